@@ -10,8 +10,10 @@ const LAYERS = [
   ['core/result'],
   ['core/scenario'],
   ['core/timeline'],
-  ['report'],
+  ['core/trace'],
   ['core/runner'],
+  ['report'],
+  ['features/run'],
   ['features/config', 'features/import', 'features/real', 'features/serve', 'features/why'],
   ['features/services', 'features/trials'],
   ['features/changes'],
@@ -34,8 +36,20 @@ const rules = [
   {
     name: 'core-knows-no-feature',
     comment: 'This also holds for a new directory that has no layer yet.',
-    from: { path: '^core/' },
+    from: { path: '^(core|report)/' },
     to: { path: '^features/' },
+  },
+  {
+    name: 'core-knows-no-report',
+    comment: 'The runner is given a RunExplainer instead.',
+    from: { path: '^core/' },
+    to: { path: '^report/' },
+  },
+  {
+    name: 'diagnosis-and-redaction-stand-alone',
+    comment: 'They import neither each other nor the reporters.',
+    from: { path: inAnyOf(['report/diagnosis', 'report/redaction']) },
+    to: { path: '^report/', pathNot: '^$1/' },
   },
   {
     name: 'nothing-imports-the-command-line',
@@ -90,7 +104,9 @@ const rules = [
   {
     name: 'threads-start-fast',
     comment: 'What runs in threads loads neither the YAML parser nor the command line.',
-    from: { path: '^(core/(simulator|workers|zookeeper|timeline|trace|runner)|report/diagnosis)/' },
+    from: {
+      path: '^(core/(simulator|workers|zookeeper|timeline|trace|runner)|report/diagnosis|features/run)/',
+    },
     to: { path: 'node_modules/(yaml|commander|tinyglobby|jiti)/' },
   },
   { name: 'nothing-unresolved', from: {}, to: { couldNotResolve: true } },

@@ -4,10 +4,10 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ScenarioResult } from '../core/result/result.ts';
 import type { StepResult } from '../core/result/step.ts';
-import { runScenario } from '../core/runner/run.ts';
 import { loadScenarios } from '../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../core/scenario/model.ts';
 import { ProgressBoard } from '../core/workers/progress-board.ts';
+import { runScenario } from '../features/run/run.ts';
 import { SOURCES, temporaryDirectory } from './places.ts';
 
 export type ExecutorName = 'inline' | 'threads';

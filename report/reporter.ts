@@ -6,11 +6,14 @@
 
 import type { Problem } from '../core/plugin/values/source.ts';
 import type { RunChart } from '../core/result/chart.ts';
-import type { CaveatResult, ScenarioResult } from '../core/result/result.ts';
+import type { CaveatResult } from '../core/result/result.ts';
 import type { StepResult } from '../core/result/step.ts';
+import type {
+  DeterminismReport,
+  ScenarioRef,
+  ScenarioReport,
+} from '../core/runner/scenario-report.ts';
 import type { DecidingSettings } from '../core/scenario/deciding-settings.ts';
-import type { SeedLimit } from '../core/scenario/over-seeds.ts';
-import type { StrictLevel } from '../core/scenario/strict-levels.ts';
 import type { UptimeSetting } from '../core/scenario/uptime.ts';
 import type { RedactedSources } from './redaction/sources.ts';
 
@@ -74,36 +77,7 @@ export interface Shard {
   readonly count: number;
 }
 
-export interface ScenarioRef {
-  readonly name: string;
-  readonly file: string;
-  readonly seed: number;
-  /** The index among the scenarios that this file's matrix expands to. Absent for the first. */
-  readonly index?: number;
-}
-
-/** The result of running one scenario in several ways and comparing the trace hashes. */
-export interface DeterminismReport {
-  readonly variants: readonly { readonly name: string; readonly traceHash: string }[];
-  readonly same: boolean;
-}
-
-export interface ScenarioReport extends ScenarioResult {
-  /** Set with `--verify-determinism`. */
-  readonly determinism?: DeterminismReport;
-  /** The scenario's `over-seeds` limits, so that they can be checked when reports are merged. */
-  readonly seedLimits?: readonly SeedLimit[];
-  /** Set in a shard that ran with `--strict`, so that its notes count when the reports are merged. */
-  readonly isStrict?: boolean;
-  /** With `isStrict`: the shard's level. Reports without it ran at level 1. */
-  readonly strictLevel?: StrictLevel;
-  /** The number of seeds, if the failure applies to the whole sweep. Set only on the run with the last seed. */
-  readonly failureOfSeeds?: number;
-  /** Set if `steps` is empty because the run was merged from a `blob` report. */
-  readonly omittedSteps?: { readonly total: number; readonly skipped: number };
-  /** Set if the scenario was selected as `file.yaml:42`, which skips the steps after that line. */
-  readonly cut?: { readonly line: number; readonly notPlayed: number } | undefined;
-}
+export type { DeterminismReport, ScenarioRef, ScenarioReport };
 
 /** The result of the whole run. */
 export interface RunSummary {

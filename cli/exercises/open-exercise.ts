@@ -1,12 +1,12 @@
 /** Loads an exercise or a course for `practise` and `grade`, and runs it in a pool. */
 
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
-import type { RunPool, RunRequest } from '../../core/runner/pool/run-pool.ts';
 import type { LoadedFiles } from '../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { loadCourse } from '../../features/interactive/course/load-course.ts';
 import type { ExerciseModel } from '../../features/interactive/exercise/grade.ts';
 import type { InteractiveRunner } from '../../features/interactive/shell/live-options.ts';
+import type { RunPool, RunRequest } from '../../features/run/pool/run-pool.ts';
 import type { Course } from '../../report/web/embedded.ts';
 import type { CommandOutput } from '../output/command-output.ts';
 

@@ -6,7 +6,7 @@ import type { ErrorCode } from '../../core/base/errors/table.ts';
 import { didYouMean } from '../../core/plugin/values/names.ts';
 import { formatList, problem } from '../../core/plugin/values/problem.ts';
 import type { Problem } from '../../core/plugin/values/source.ts';
-import { type PlannedRun, uniqueNameFilter } from '../../core/runner/pool/planned-run.ts';
+import { type PlannedRun, uniqueNameFilter } from '../../core/runner/planned-run.ts';
 import { truncateAtLine } from '../../core/runner/up-to-line.ts';
 import { uptimeFlags } from '../../core/scenario/deciding-settings.ts';
 import type { LoadedFiles } from '../../core/scenario/load-scenarios.ts';

@@ -14,6 +14,7 @@ import type { RunMode } from './modes/run-mode.ts';
 import type { ExternalPeers } from './modes/served-controller.ts';
 import type { ConsoleOptions } from './plugin-console.ts';
 import type { Replay } from './replay/replay.ts';
+import type { RunExplainer } from './run-explainer.ts';
 import type { RunSpecification } from './specification.ts';
 
 export interface RunOptions extends TimelineOptions, ConsoleOptions {
@@ -57,6 +58,7 @@ export interface RunOptions extends TimelineOptions, ConsoleOptions {
 export interface SimulationOptions
   extends Omit<RunOptions, 'plugins' | 'progressMemory' | 'perThread' | 'fenced' | 'abort'> {
   readonly plugins: PluginSource;
+  readonly explainer: RunExplainer;
   readonly makeHosts: (spec: RunSpecification) => Promise<Executor>;
   /** Called before anything of the run is scheduled. */
   readonly onRunnerCreated?: (runner: TimelineRunner) => void;

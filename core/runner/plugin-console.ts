@@ -1,6 +1,5 @@
 /** Decides which console output of a user's plugins a run prints, and masks its secrets. */
 
-import { lazy } from '../base/util/lazy.ts';
 import { areBuiltIn } from '../plugin/loading/reserved.ts';
 import type { ScenarioModel } from '../scenario/model.ts';
 import { type ConsoleFilter, setConsoleFilter } from '../workers/host-console.ts';
@@ -12,6 +11,8 @@ export const SILENT = { silentUntilUs: Number.POSITIVE_INFINITY } as const;
 export type SecretSource =
   | { readonly spellings: ReadonlyMap<string, string> }
   | { readonly scenario: ScenarioModel };
+
+export type MaskLoader = (source: SecretSource) => Promise<ConsoleFilter['mask']>;
 
 export interface ConsoleOptions {
   /** Plugins' console output before this virtual time is not printed. Default: 0. */
@@ -30,19 +31,10 @@ export function secretsToMask(
 }
 
 /** Applies to the calling thread, until its next run. */
-export async function filterConsole({
-  silentUntilUs = 0,
-  secrets,
-}: ConsoleOptions = {}): Promise<void> {
+export async function filterConsole(
+  loadMask: MaskLoader,
+  { silentUntilUs = 0, secrets }: ConsoleOptions = {},
+): Promise<void> {
   const mask = secrets ? await loadMask(secrets) : (text: string) => text;
   setConsoleFilter({ silentUntilUs, mask });
-}
-
-async function loadMask(source: SecretSource): Promise<ConsoleFilter['mask']> {
-  const { SecretMask } = await import('../../report/redaction/secret-mask.ts');
-  // Most runs print nothing.
-  const mask = lazy(() =>
-    'spellings' in source ? SecretMask.of(source.spellings) : new SecretMask(source.scenario),
-  );
-  return (text) => mask().inData(text);
 }

@@ -3,7 +3,9 @@
  * falls relative to periodic work, such as cache expiry and edit log rolls, which the seed alone barely moves.
  */
 
+import { humanDuration } from '../base/util/human-duration.ts';
 import type { DurationRange } from '../plugin/values/duration.ts';
+import type { ScenarioResult } from '../result/result.ts';
 
 /** An uptime from outside the scenario and cluster files. */
 export interface UptimeSetting {
@@ -29,4 +31,12 @@ export function pickUptimeUs(range: DurationRange | undefined, seed: number): nu
   if (!range) return 0;
   const share = (Math.imul(seed - 1, GOLDEN_STEP) >>> 0) / 2 ** 32;
   return range.min + Math.floor((share * (range.max - range.min)) / 1_000) * 1_000;
+}
+
+/** `seed 7`, or `seed 7, uptime 3 min 7 s`. */
+export function describeSeed({
+  seed,
+  uptimeMs,
+}: Pick<ScenarioResult, 'seed' | 'uptimeMs'>): string {
+  return uptimeMs ? `seed ${seed}, uptime ${humanDuration(uptimeMs)}` : `seed ${seed}`;
 }

@@ -1,11 +1,11 @@
 /** What each program of a run has touched, on all hosts together. `explore` puts its faults there. */
 
-import { askHost } from '../../report/diagnosis/log-quote.ts';
 import { groupBy, unique } from '../base/util/lists.ts';
 import type { HostPlan } from '../plugin/cluster-plan.ts';
 import type { AuditRecord, ProgramUse } from '../simulator/host/records/audit.ts';
 import type { HostCallsRecord } from '../simulator/host/records/host-calls.ts';
 import type { Coordinator } from '../simulator/kernel/coordinator.ts';
+import { askHost } from './host-queries.ts';
 
 export interface Footprint {
   readonly program: string;

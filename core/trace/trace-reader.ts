@@ -1,14 +1,15 @@
-/** Derives causes, coverage and the chart from the trace of a run. The trace is read on demand. */
+/** Derives the coverage and the chart from the trace of a run. The trace is read on demand. */
 
-import { Explainer, type ExplainerSources } from '../../report/diagnosis/explainer.ts';
 import type { RunChart, WorkloadOperations } from '../result/chart.ts';
+import type { Step } from '../scenario/model.ts';
 import type { TraceRecord } from '../simulator/kernel/trace.ts';
 import { buildChart, type ChartSources, isCharted } from './chart.ts';
 import { CoverageReader, isCoverageKind, type RunCoverage } from './coverage.ts';
 
-export interface TraceReaderSources
-  extends ChartSources,
-    Omit<ExplainerSources, 'trace' | 'cluster'> {
+export interface TraceReaderSources extends ChartSources {
+  /** Host names by lane. */
+  readonly names: readonly string[];
+  stepAt(path: string): Step | undefined;
   /** Returns the events of all hosts so far, merged into one order and optionally filtered by kind. */
   readonly read: (wants?: (kind: string) => boolean) => readonly TraceRecord[];
   readonly operations: () => readonly WorkloadOperations[];
@@ -16,24 +17,17 @@ export interface TraceReaderSources
 
 export class TraceReader {
   private records: readonly TraceRecord[] | undefined;
-  private cachedExplainer: Explainer | undefined;
 
-  constructor(private readonly sources: TraceReaderSources) {}
+  constructor(readonly sources: TraceReaderSources) {}
 
   get trace(): readonly TraceRecord[] {
     this.records ??= this.sources.read();
     return this.records;
   }
 
-  get explainer(): Explainer {
-    this.cachedExplainer ??= new Explainer({ ...this.sources, trace: this.trace });
-    return this.cachedExplainer;
-  }
-
   /** Drops the cached trace to free memory. It is read again on demand. */
   release(): void {
     this.records = undefined;
-    this.cachedExplainer = undefined;
   }
 
   coverage(): RunCoverage {

@@ -11,7 +11,6 @@
 
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
-import { OrderedScheduler } from '../../core/runner/pool/ordered-scheduler.ts';
 import { masterRoleQuorums } from '../../core/scenario/single-points.ts';
 import {
   BROKEN_WITHOUT_FAULT,
@@ -19,6 +18,7 @@ import {
   identifyAssumptions,
   openAssumptions,
 } from '../import/index.ts';
+import { OrderedScheduler } from '../run/pool/ordered-scheduler.ts';
 import { diagnostic, noteFields, notesOf, warningFields } from '../trials/diagnostic.ts';
 import { settingsOfHosts } from '../trials/host-equivalence.ts';
 import { ROW_NAMES } from '../trials/identifiers.ts';

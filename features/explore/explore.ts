@@ -11,10 +11,10 @@ import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import { uniqueBy } from '../../core/base/util/lists.ts';
 import { collectSubstitutedReleases } from '../../core/plugin/declarations/releases.ts';
 import { didYouMean } from '../../core/plugin/values/names.ts';
-import { OrderedScheduler } from '../../core/runner/pool/ordered-scheduler.ts';
 import type { LoadedScenario } from '../../core/scenario/scenario-loader.ts';
 import { RandomStream } from '../../core/simulator/kernel/random.ts';
 import type { Shard } from '../../report/reporter.ts';
+import { OrderedScheduler } from '../run/pool/ordered-scheduler.ts';
 import {
   type Diagnostic,
   diagnostic,

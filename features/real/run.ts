@@ -12,8 +12,9 @@ import { IMPORT_SOURCE } from '../../core/plugin/loading/loader.ts';
 import { simulateConfirmed } from '../../core/runner/clients/confirmed-run.ts';
 import { loadClusterRegistry } from '../../core/runner/machines.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
-import type { RunReport } from '../../core/runner/run.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
+import { RUN_EXPLAINER } from '../../report/run-explainer.ts';
+import type { RunReport } from '../run/run.ts';
 import { equipmentFor } from './hosts/equipment.ts';
 import { RealExecutor } from './hosts/real-executor.ts';
 import { WallClock } from './hosts/wall-clock.ts';
@@ -46,6 +47,7 @@ export default async function runReal(
     ...options,
     plugins: IMPORT_SOURCE,
     mode: realMode(clock, slackMs),
+    explainer: RUN_EXPLAINER,
     makeHosts: async (spec) => {
       const equipment = equipmentFor(scenario);
       executor = new RealExecutor({

@@ -1,8 +1,8 @@
 /** What a worker thread needs to run scenarios on the real software. */
 
-import type { CustomRunner } from '../../core/runner/pool/run-worker.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { compiledModule } from '../../core/workers/compiled.ts';
+import type { CustomRunner } from '../run/pool/run-worker.ts';
 import type { Installation } from './machine/install.ts';
 
 export interface RealOptions {

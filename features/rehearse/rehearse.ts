@@ -10,10 +10,10 @@
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { Truth } from '../../core/base/util/truth.ts';
 import { collectSubstitutedReleases } from '../../core/plugin/declarations/releases.ts';
-import { OrderedScheduler } from '../../core/runner/pool/ordered-scheduler.ts';
 import { listRefusals } from '../changes/refusals.ts';
 import { throwUnsupported } from '../changes/subject.ts';
 import { describeOpenAssumption, identifyAssumptions } from '../import/index.ts';
+import { OrderedScheduler } from '../run/pool/ordered-scheduler.ts';
 import { warningFields } from '../trials/diagnostic.ts';
 import { TRIAL_NAMES } from '../trials/identifiers.ts';
 import { worstSessions } from '../trials/sessions.ts';

@@ -16,7 +16,6 @@ import type {
   ServedRunApi,
   WebPort,
 } from '../../core/runner/modes/served-controller.ts';
-import { runScenario } from '../../core/runner/run.ts';
 import type { NeighbourPlan } from '../../core/runner/specification.ts';
 import type { ScenarioModel, Step } from '../../core/scenario/model.ts';
 import { buildFingerprint, packageVersion } from '../../core/scenario/version.ts';
@@ -24,6 +23,7 @@ import { CLIENT_STAND_IN, standInName } from '../../core/simulator/host/outside/
 import type { PlainValue } from '../../core/simulator/kernel/codec.ts';
 import { saveBytecode } from '../../core/workers/compiled.ts';
 import { traceLines } from '../../report/trace-lines.ts';
+import { runScenario } from '../run/run.ts';
 import { type Endpoints, type HostEndpoints, isSamePort, type WebEndpoint } from './endpoints.ts';
 import { Gateway } from './gateway.ts';
 import type { PortPlan } from './ports.ts';

@@ -4,10 +4,10 @@
  */
 
 import { mayBeSecret } from '../../core/base/util/secret-names.ts';
-import type { RunReport } from '../../core/runner/run.ts';
 import { isDistinctive } from '../../report/redaction/find-secrets.ts';
 import { isMadeOfWords } from '../../report/redaction/readers/settings.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
+import type { RunReport } from '../run/run.ts';
 
 /** Variables whose names look like passwords, but which hold directories. */
 const DIRECTORY_VARIABLES = ['PWD', 'OLDPWD'];

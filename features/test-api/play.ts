@@ -13,12 +13,7 @@ import { formatList } from '../../core/plugin/values/problem.ts';
 import type { StepResult } from '../../core/result/step.ts';
 import { abortedResult } from '../../core/runner/aborted-run.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
-import { RunDeadline } from '../../core/runner/pool/deadline.ts';
-import { withSeeds } from '../../core/runner/pool/planned-run.ts';
-import { watchdogSeconds } from '../../core/runner/pool/thread-limits.ts';
-import { Watchdog } from '../../core/runner/pool/watchdog.ts';
-import type { RunReport } from '../../core/runner/run.ts';
-import { runScenario } from '../../core/runner/run.ts';
+import { withSeeds } from '../../core/runner/planned-run.ts';
 import { placeOfRun, SuiteJudge, skippedResult } from '../../core/runner/verdict/verdict.ts';
 import {
   type DecidingSettings,
@@ -38,6 +33,11 @@ import { keepingEnvironment } from '../../core/workers/process-globals.ts';
 import type { ScenarioReport } from '../../report/reporter.ts';
 import { prepareWidths } from '../../report/text/width.ts';
 import { loadProject } from '../import/load-project.ts';
+import { RunDeadline } from '../run/pool/deadline.ts';
+import { watchdogSeconds } from '../run/pool/thread-limits.ts';
+import { Watchdog } from '../run/pool/watchdog.ts';
+import type { RunReport } from '../run/run.ts';
+import { runScenario } from '../run/run.ts';
 import { inheritedSecrets } from '../services/output-secrets.ts';
 import { runWithCommands } from '../services/run.ts';
 import { type GivenPlugin, GivenPlugins } from './object-plugins.ts';

@@ -7,7 +7,7 @@ import type { ClientFindings } from '../../core/runner/clients/confirmation.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
 import { SILENT } from '../../core/runner/plugin-console.ts';
 import type { Replayer } from '../../core/runner/replay/replay.ts';
-import type { RunReport } from '../../core/runner/run.ts';
+import type { RunReport } from '../run/run.ts';
 
 export type RunVariant = Pick<
   RunOptions,

@@ -3,7 +3,6 @@
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
 import { replayOptions } from '../../core/runner/replay/replay.ts';
-import type { RunReport } from '../../core/runner/run.ts';
 import { isExplainedSeed } from '../../core/runner/verdict/decisive-syncs.ts';
 import { preparedForLevel, settleNotes } from '../../core/runner/verdict/verdict.ts';
 import { type DecidingSettings, isSweep } from '../../core/scenario/deciding-settings.ts';
@@ -12,6 +11,7 @@ import { commandPrograms } from '../../core/scenario/real-members.ts';
 import { leaves } from '../../core/scenario/step-parts.ts';
 import type { StrictLevel } from '../../core/scenario/strict-levels.ts';
 import { collectChecks, pluginPartOf } from '../../core/timeline/assertions/check-needs.ts';
+import type { RunReport } from '../run/run.ts';
 import type { GivenPlugins } from './object-plugins.ts';
 import {
   COLLECTED,

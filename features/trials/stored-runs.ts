@@ -17,9 +17,9 @@ import {
 import { join } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import type { RunOutput } from '../../core/runner/pool/run-pool.ts';
 import { buildFingerprint } from '../../core/scenario/version.ts';
 import { userCacheDirectory } from '../../core/workers/user-cache.ts';
+import type { RunOutput } from '../run/pool/run-pool.ts';
 
 const MAX_BYTES = 200 * 2 ** 20;
 /** Matches a cached result, or a temporary file left by a killed command. Other files are never touched. */

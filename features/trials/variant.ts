@@ -3,11 +3,11 @@
 import { posix } from 'node:path';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { LeftOut } from '../../core/result/experiment-result.ts';
-import type { RunPool } from '../../core/runner/pool/run-pool.ts';
 import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
 import { fingerprint } from '../../core/scenario/fingerprint/fingerprint.ts';
 import type { LoadedFiles } from '../../core/scenario/load-scenarios.ts';
 import { CLUSTER_FILE } from '../import/index.ts';
+import type { RunPool } from '../run/pool/run-pool.ts';
 import { runExperiment } from '../why/experiment.ts';
 import { type ClusterDraft, clusterFiles, isSelfContained } from './cluster-files.ts';
 import { requireNoProblems, type TrialOutput, TrialRunner } from './runner.ts';

@@ -26,6 +26,7 @@ import type { Diagnosis } from './cause-analyzer.ts';
 import { findCauses, readHostRecords } from './causes.ts';
 import { linkedFirst, readConditions } from './conditions.ts';
 import { isOfWorkload, LIVELOCK_KINDS } from './diagnose.ts';
+import { explainerOf } from './explainer-cache.ts';
 import { pluginsBehindCheck } from './failed-programs.ts';
 import { describeFinalState } from './final-state.ts';
 import { fixFor } from './fixes.ts';
@@ -53,7 +54,7 @@ export async function explainFailure(
   coordinator: Coordinator,
   names: readonly string[],
 ): Promise<Failure> {
-  const { explainer } = reader;
+  const explainer = explainerOf(reader);
   const { history } = explainer;
   const atMs = Math.min(draft.time, outcome.end) / 1_000;
   const evidence = (draft.evidence ?? []).flatMap((ref) => history.origins.find(ref) ?? []);
@@ -211,7 +212,7 @@ function workloadLogs({ timeline, workloads }: TimelineRunner, draft: FailureDra
 
 /** Selects the log of the last role that failed and is no daemon of its host, such as the master of a job. */
 function failedChild({ scenario, registry }: TimelineRunner, reader: TraceReader): LogSource[] {
-  const { history } = reader.explainer;
+  const { history } = explainerOf(reader);
   const daemons = new Set(scenario.cluster.hosts.flatMap(({ roles }) => roles));
   const isChild = (program: string) => registry.roles.has(program) && !daemons.has(program);
   const ended = reader.trace.findLast(

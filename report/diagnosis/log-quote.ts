@@ -1,14 +1,12 @@
-/** Reads warnings and errors from the logs of hosts, for failure reports and failure modes. */
+/** Quotes warnings and errors from a host's log, for a failure report. */
 
 import { maxBy } from '../../core/base/util/lists.ts';
 import type { LogQuote } from '../../core/result/failure.ts';
-import { encodeHostCommand, type HostProbe } from '../../core/simulator/host/control/control.ts';
-import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
-import { type LogWarning, WARNING_LEVEL } from '../../core/simulator/host/records/log-warnings.ts';
+import { WARNING_LEVEL } from '../../core/simulator/host/records/log-warnings.ts';
 import type { Coordinator } from '../../core/simulator/kernel/coordinator.ts';
+import { readLogs } from '../../core/trace/host-queries.ts';
 
 const MAX_LINES = 5;
-const MAX_ROUNDS = 100;
 
 export interface LogSource {
   readonly lane: number;
@@ -50,43 +48,4 @@ function lastLines(lines: readonly string[]): string[] {
   const head = lines.findLastIndex((line) => WARNING_LEVEL.test(line));
   const isCut = head >= 0 && head < lines.length - MAX_LINES;
   return isCut ? [lines[head]!, ...lines.slice(1 - MAX_LINES)] : lines.slice(-MAX_LINES);
-}
-
-/** The last warnings and errors of each log on these lanes, before `end`. */
-export async function lastWarnings(
-  coordinator: Coordinator,
-  lanes: readonly number[],
-  end: number,
-) {
-  const all = await readLogs(coordinator, lanes, { kind: 'all-complaints' });
-  return all.flatMap(([time, text]) => (time < end ? text : []));
-}
-
-/** The distinct ERROR and FATAL entries of the logs on these lanes. */
-export async function loggedErrors(
-  coordinator: Coordinator,
-  lanes: readonly number[],
-): Promise<string[]> {
-  return (await readLogs(coordinator, lanes, { kind: 'errors' })).map(([, text]) => text);
-}
-
-async function readLogs(coordinator: Coordinator, lanes: readonly number[], probe: HostProbe) {
-  const entries: LogWarning[] = [];
-  for (const lane of lanes) entries.push(...(await askHost<LogWarning>(coordinator, lane, probe)));
-  return entries;
-}
-
-/** Asks a host for a list, after the run has ended. */
-export async function askHost<T>(coordinator: Coordinator, lane: number, probe: HostProbe) {
-  const query = encodeHostCommand({ verb: 'probe', id: 0, probe, watch: false });
-  // A host that is behind the others stops at each event that it emits, before it reaches the question.
-  // So repeat the query until the answer appears. A host that never answers yields an empty list.
-  for (let round = 0; round < MAX_ROUNDS; round++) {
-    const records = await coordinator.queryHost(lane, query);
-    const answer = records.findLast(
-      ({ kind, data }) => kind === EVENT_KIND.answered && data.id === 0,
-    );
-    if (answer) return (answer.data.answer ?? []) as unknown as readonly T[];
-  }
-  return [];
 }

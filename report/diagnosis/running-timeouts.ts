@@ -5,8 +5,8 @@ import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { Timeout } from '../../core/simulator/host/records/timeout.ts';
 import type { Coordinator } from '../../core/simulator/kernel/coordinator.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import { askHost } from '../../core/trace/host-queries.ts';
 import { findInjectedFaults } from './injected-faults.ts';
-import { askHost } from './log-quote.ts';
 import { type DaemonStatus, isReachable, RoleHealth } from './role-health.ts';
 import type { TraceIndex } from './trace-index.ts';
 

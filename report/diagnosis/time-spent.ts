@@ -16,6 +16,7 @@ import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import { outageEvidence } from '../../core/timeline/workloads/operation-log.ts';
 import { type Outage, periodLength } from '../../core/timeline/workloads/subject.ts';
 import type { TraceReader } from '../../core/trace/trace-reader.ts';
+import { explainerOf } from './explainer-cache.ts';
 import { type RunningTimeout, workerTimeouts } from './running-timeouts.ts';
 import type { FailedCommand } from './symptoms.ts';
 import type { TraceIndex } from './trace-index.ts';
@@ -44,7 +45,7 @@ export function explainOutage(
   running: readonly RunningTimeout[],
 ): OutageResult {
   const { from, to, subject, endedBy } = outage;
-  const lastError = reader.explainer.history.origins.find(outageEvidence(outage).at(-1));
+  const lastError = explainerOf(reader).history.origins.find(outageEvidence(outage).at(-1));
   // If operations fail with an error, drop unrelated server-side time-outs, since the error explains more.
   const isRefused = Boolean(lastError?.data.why);
   const waits = waitsIn(outage, workload, isRefused, reader).filter(
@@ -74,8 +75,9 @@ function waitsOfServers(
   outage: Outage,
   workload: string,
   running: readonly RunningTimeout[],
-  { explainer: { history } }: TraceReader,
+  reader: TraceReader,
 ): Wait[] {
+  const { history } = explainerOf(reader);
   const { registry } = history.sources;
   const { plugin } = registry.workloads.get(workload)!;
   if (outage.endedBy || periodLength(outage) < MIN_ENDLESS_US) return [];
@@ -110,7 +112,7 @@ function waitsIn(
   isRefused: boolean,
   reader: TraceReader,
 ): Wait[] {
-  const { history } = reader.explainer;
+  const { history } = explainerOf(reader);
   const { registry } = history.sources;
   const { plugin } = registry.workloads.get(workload)!;
   const roleOf = (record: TraceRecord) => registry.roles.get(history.programOf(record));

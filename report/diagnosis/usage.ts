@@ -3,7 +3,7 @@
 import { findNamed } from '../../core/plugin/cluster-plan.ts';
 import type { AuditRecord, ProgramUse } from '../../core/simulator/host/records/audit.ts';
 import type { Coordinator } from '../../core/simulator/kernel/coordinator.ts';
-import { askHost } from './log-quote.ts';
+import { askHost } from '../../core/trace/host-queries.ts';
 import type { HostProgram, TraceIndex } from './trace-index.ts';
 
 export class Usage {

@@ -8,6 +8,7 @@ import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
 import { MIN_OUTAGE_US, periodLength } from '../../core/timeline/workloads/subject.ts';
 import type { TraceReader } from '../../core/trace/trace-reader.ts';
 import { awaitedTimeouts } from './awaited-timeouts.ts';
+import { explainerOf } from './explainer-cache.ts';
 import { describeTimeout, explainOutage } from './time-spent.ts';
 
 export function explainWaits(
@@ -34,7 +35,7 @@ export function explainWaits(
 }
 
 function waitsOfSteps({ steps }: TimelineRunner, reader: TraceReader): TimeSpent[] {
-  const { explainer } = reader;
+  const explainer = explainerOf(reader);
   return steps
     .flatMap((step) => awaitedTimeouts(step, explainer))
     .map((record) => {

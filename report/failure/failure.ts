@@ -3,8 +3,8 @@
 import { compact } from '../../core/base/util/lists.ts';
 import type { Failure } from '../../core/result/failure.ts';
 import type { StepResult } from '../../core/result/step.ts';
+import { describeSeed } from '../../core/scenario/uptime.ts';
 import type { ReporterOptions, ScenarioReport } from '../reporter.ts';
-import { describeSeed } from '../summary/uptime.ts';
 import { formatExcerpt } from '../text/excerpt.ts';
 import { type Style, styleFor } from '../text/style.ts';
 import { packLines, prepareWidths } from '../text/width.ts';

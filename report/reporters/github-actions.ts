@@ -8,6 +8,7 @@ import { isAbsolute, relative, resolve } from 'node:path';
 import { describeFileError } from '../../core/base/errors/file-reason.ts';
 import { compact } from '../../core/base/util/lists.ts';
 import type { Problem, Span } from '../../core/plugin/values/source.ts';
+import { describeSeed } from '../../core/scenario/uptime.ts';
 import { formatError } from '../error.ts';
 import { drawFailure } from '../failure/failure.ts';
 import { markedPlace } from '../failure/interrupted-steps.ts';
@@ -15,7 +16,6 @@ import { formatRunFacts, outcomeOf, runNotes, summarizeFailure } from '../outcom
 import { groupWarnings } from '../problems.ts';
 import type { Reporter, ReporterOptions, RunSummary, ScenarioReport } from '../reporter.ts';
 import { formatTotals, formatValidationSummary } from '../summary/totals.ts';
-import { describeSeed } from '../summary/uptime.ts';
 import { printableLines, splitLines, withoutControls } from '../text/clean.ts';
 import { prepareWidths } from '../text/width.ts';
 import { transcript } from '../transcript.ts';

@@ -3,13 +3,13 @@
 import { english } from '../../core/base/errors/message.ts';
 import { groupBy, unique, uniqueBy } from '../../core/base/util/lists.ts';
 import { isAboutAllRuns, noteKey } from '../../core/scenario/strict.ts';
+import { describeSeed } from '../../core/scenario/uptime.ts';
 import { describeCapped } from '../failure/capped.ts';
 import { checkNotes, formatCaveat, outcomeBadge, placedText } from '../outcome.ts';
 import type { ScenarioReport } from '../reporter.ts';
 import { formatAssumptions, isStopOrder } from '../summary/assumptions.ts';
 import { describeDecisiveSync } from '../summary/decisive-syncs.ts';
 import { formatSubstitutions } from '../summary/substituted-releases.ts';
-import { describeSeed } from '../summary/uptime.ts';
 import type { Style } from '../text/style.ts';
 import { formatNote } from '../text/style.ts';
 import { humanDuration, pluralize } from '../text/units.ts';

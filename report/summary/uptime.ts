@@ -3,15 +3,6 @@
 import type { ScenarioResult } from '../../core/result/result.ts';
 import { STAGES_BEFORE_RUNNING } from '../../core/scenario/uptime.ts';
 import { formatNote, type Style } from '../text/style.ts';
-import { humanDuration } from '../text/units.ts';
-
-/** `seed 7`, or `seed 7, uptime 3 min 7 s`. */
-export function describeSeed({
-  seed,
-  uptimeMs,
-}: Pick<ScenarioResult, 'seed' | 'uptimeMs'>): string {
-  return uptimeMs ? `seed ${seed}, uptime ${humanDuration(uptimeMs)}` : `seed ${seed}`;
-}
 
 /** One line for a sweep in which a scenario started from a running cluster without `uptime`. */
 export function formatUnvariedUptime(runs: readonly ScenarioResult[], style: Style): string[] {

@@ -5,6 +5,7 @@
 
 import { english, joinTexts, msg, type Text } from '../../core/base/errors/message.ts';
 import type { RunChart } from '../../core/result/chart.ts';
+import { describeSeed } from '../../core/scenario/uptime.ts';
 import { drawChart } from '../chart/chart-svg.ts';
 import { withFailureMarks } from '../chart/failure-marks.ts';
 import { drawHistorySvg } from '../chart/history-svg.ts';
@@ -17,7 +18,6 @@ import { formatMatrixTable } from '../summary/matrix-table.ts';
 import { formatSeedTable } from '../summary/seed-table.ts';
 import { formatSubstitutions } from '../summary/substituted-releases.ts';
 import { formatTotals } from '../summary/totals.ts';
-import { describeSeed } from '../summary/uptime.ts';
 import { plainFormat, styleFor } from '../text/style.ts';
 import { formatTable, prepareWidths } from '../text/width.ts';
 import { element, type XmlElement } from '../text/xml.ts';

@@ -6,7 +6,6 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { runScenario } from '../../core/runner/run.ts';
 import { findFixStep, SYMPTOM_HANDLE } from '../../core/scenario/exercise.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
@@ -15,6 +14,7 @@ import { exerciseName } from '../../features/interactive/exercise/answer.ts';
 import { type ExerciseVerdict, gradeSteps } from '../../features/interactive/exercise/grade.ts';
 import { finalWait } from '../../features/interactive/exercise/rules.ts';
 import { parsePlainYaml, type TypedStepData } from '../../features/interactive/shell/plain-step.ts';
+import { runScenario } from '../../features/run/run.ts';
 import { INLINE } from '../support/ways.ts';
 import { HONEST, TEMPTING, USUAL } from './answers.ts';
 import { ADD_A_ROW, unexplained } from './unexplained.ts';

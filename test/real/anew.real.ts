@@ -1,7 +1,7 @@
 /** `npm run tool -- test:real`: plays each scenario that has a saved outcome on the real software again. */
 
 import { expect, test } from 'vitest';
-import { uniqueNameFilter } from '../../core/runner/pool/planned-run.ts';
+import { uniqueNameFilter } from '../../core/runner/planned-run.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import { findSavedOutcome } from '../../features/real/compare/saved.ts';
 import { start } from '../support/cli.ts';

@@ -7,7 +7,7 @@ const BUILT_ENTRIES = [
   'core/plugin/http',
   'core/plugin/index',
   'core/plugin/zookeeper',
-  'core/runner/run',
+  'features/run/run',
   'core/scenario/load-scenarios',
   'features/import/index',
   'features/real/compare/compare',

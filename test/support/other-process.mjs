@@ -4,7 +4,7 @@
  */
 
 import { MessageChannel } from 'node:worker_threads';
-import worker from '../../dist/core/runner/pool/run-worker.cjs';
+import worker from '../../dist/features/run/pool/run-worker.cjs';
 
 const runWorker = worker.default;
 

@@ -1,9 +1,9 @@
 /** The law that no warning predicts an outage of a service whose clients work. Clients run only if such a warning fires. */
 
 import { unique } from '../../core/base/util/lists.ts';
-import { runScenario } from '../../core/runner/run.ts';
 import { type LoadOptions, loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import { ProgressBoard } from '../../core/workers/progress-board.ts';
+import { runScenario } from '../../features/run/run.ts';
 import {
   buildWorkloadEntries,
   clientsWorkStep,

@@ -9,7 +9,7 @@ import type { Piscina as Pool } from 'piscina';
 import { vi } from 'vitest';
 import { getOrCreate } from '../../core/base/util/maps.ts';
 import { BUILT_IN_PLUGINS } from '../../core/plugin/loading/reserved.ts';
-import type { RunTask, WarmUpTask } from '../../core/runner/pool/run-worker.ts';
+import type { RunTask, WarmUpTask } from '../../features/run/pool/run-worker.ts';
 
 type Options = NonNullable<ConstructorParameters<typeof Pool>[0]>;
 

@@ -1,10 +1,10 @@
 /** The execution modes that run in this process. Each must give the same trace. */
 
 import type { RunOptions } from '../../core/runner/options.ts';
-import { type RunReport, runScenario } from '../../core/runner/run.ts';
 import { createRunSpecification } from '../../core/runner/specification.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { ProgressBoard } from '../../core/workers/progress-board.ts';
+import { type RunReport, runScenario } from '../../features/run/run.ts';
 
 export type Way = Pick<RunOptions, 'executor' | 'perThread' | 'windows' | 'ofSweep' | 'collect'>;
 

@@ -7,7 +7,7 @@ test.each([
   ['the `built` resolver', 'test/support/ways.ts'],
   ['a child process', 'test/support/real-terminal.ts'],
   ['a helper that it imports', 'test/support/temp-project.ts'],
-  ['a source that starts threads', 'core/runner/pool/run-pool.ts'],
+  ['a source that starts threads', 'features/run/pool/run-pool.ts'],
 ])('a file that reaches dist through %s uses it', (_, file) => {
   expect(usesDist([file])).toBe(true);
 });

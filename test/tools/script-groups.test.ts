@@ -35,8 +35,8 @@ test('the scripts form no cycle, in which one would read an export before it is 
 
 test.each([
   ['cli/main.js', /\/(plugins\/linux|core\/timeline|node_modules\/yaml)\//],
-  ['core/runner/pool/run-worker.cjs', /\/node_modules\/(yaml|commander)\//],
-  ['core/runner/host-factory.js', /\/(report\/diagnosis|node_modules\/yaml)\//],
+  ['features/run/pool/run-worker.cjs', /\/node_modules\/(yaml|commander)\//],
+  ['features/run/host-factory.js', /\/(report\/diagnosis|node_modules\/yaml)\//],
   ['core/workers/host-thread.cjs', /\/(report\/diagnosis|node_modules\/yaml)\//],
   ['core/plugin/history.js', /\/report\/diagnosis\//],
   ['plugins/zookeeper/index.js', /\/plugins\/hadoop-common\//],

@@ -15,7 +15,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { RunPool } from '../../core/runner/pool/run-pool.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import type { LoadedScenario } from '../../core/scenario/scenario-loader.ts';
 import { RandomStream } from '../../core/simulator/kernel/random.ts';
@@ -27,6 +26,7 @@ import { StormGenerator } from '../../features/explore/storm/storm-generator.ts'
 import { MAX_STORMS_IN_FLIGHT } from '../../features/explore/storm/storm-queue.ts';
 import type { ScenarioUnderTest } from '../../features/explore/subject.ts';
 import { StormRunner, type Trial } from '../../features/explore/trial.ts';
+import { RunPool } from '../../features/run/pool/run-pool.ts';
 import { applyClusterLayers, TrialRunner } from '../../features/trials/runner.ts';
 import { findUnsyncedWrites } from './blind-unsynced.ts';
 import { bugsOf, errorsOf, SYSTEMS } from './errors.ts';

@@ -21,10 +21,10 @@ const folder = process.argv[2] ?? 'dist';
 const ENTRIES = [
   'cli/main.ts',
   'cli/command-line.ts',
-  'core/runner/pool/run-worker.ts',
+  'features/run/pool/run-worker.ts',
   'cli/settings/define.ts',
   'core/workers/host-thread.ts',
-  'core/runner/host-factory.ts',
+  'features/run/host-factory.ts',
   'features/serve/serve-worker.ts',
   'features/real/run.ts',
   'features/services/run.ts',
@@ -40,7 +40,7 @@ const ENTRIES = [
   'bench/main.ts',
   'bench/mesh.ts',
   // For tests, which run many scenarios.
-  'core/runner/run.ts',
+  'features/run/run.ts',
   'core/scenario/load-scenarios.ts',
   'features/import/index.ts',
   'features/real/compare/compare.ts',
@@ -54,7 +54,7 @@ const SCRIPTS = 'core/shared';
 const LOADER = `${SCRIPTS}/scripts.cjs`;
 /** These entries are CommonJS, so that a thread starts Node's slow ES module loader only if it needs it. */
 const THREADS = [
-  'core/runner/pool/run-worker',
+  'features/run/pool/run-worker',
   'core/workers/host-thread',
   'features/serve/serve-worker',
 ];
@@ -90,7 +90,7 @@ const { output } = await bundle.write({
 for (const { fileName, code, isEntry, name, exports } of output) {
   if (code) writeFileSync(join(folder, fileName), escapeNonAscii(rewriteDynamicImports(code)));
   if (!isEntry) continue;
-  for (const path of [name, RELEASED_PATHS[name] ?? []].flat())
+  for (const path of [name, ...(RELEASED_PATHS[name] ?? [])])
     writeEntry(path, { name, script: basename(fileName), names: exports });
 }
 

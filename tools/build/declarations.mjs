@@ -30,8 +30,10 @@ for (const file of needed) {
   cpSync(posix.join(EMITTED, file), posix.join('dist', file));
 }
 
-for (const [entry, released] of Object.entries(RELEASED_PATHS)) {
+for (const [entry, releasedPaths] of Object.entries(RELEASED_PATHS)) {
   if (!needed.has(`${entry}.d.ts`)) continue;
-  const path = posix.relative(posix.dirname(released), entry);
-  writeFileSync(posix.join('dist', `${released}.d.ts`), `export * from '${path}.js';\n`);
+  for (const released of releasedPaths) {
+    const path = posix.relative(posix.dirname(released), entry);
+    writeFileSync(posix.join('dist', `${released}.d.ts`), `export * from '${path}.js';\n`);
+  }
 }

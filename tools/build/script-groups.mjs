@@ -26,8 +26,8 @@ const USERS = [
   [COMMAND_LINE],
   ['cli/commands/run/action.ts', 'features/import/load-project.ts', REPORTER],
   ['cli/commands/validate/action.ts', REPORTER],
-  ['core/runner/pool/run-worker.ts'],
-  ['core/workers/host-thread.ts', 'core/runner/host-factory.ts'],
+  ['features/run/pool/run-worker.ts'],
+  ['core/workers/host-thread.ts', 'features/run/host-factory.ts'],
   ['features/test-api/index.ts'],
 ];
 

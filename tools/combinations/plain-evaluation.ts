@@ -3,10 +3,10 @@
 import { dirname } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { ScenarioResult } from '../../core/result/result.ts';
-import { runScenario } from '../../core/runner/run.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import { type Reads, ReadTracker } from '../../core/timeline/view/reads.ts';
 import { ProgressBoard } from '../../core/workers/progress-board.ts';
+import { runScenario } from '../../features/run/run.ts';
 
 /** Nothing is ever current, so everything is evaluated after every event. */
 export class PlainEvaluation extends ReadTracker {

@@ -12,10 +12,10 @@ import {
 import { formatComparison } from '../../cli/commands/compare/format.ts';
 import { isPlan, planComparison } from '../../cli/commands/compare/plan.ts';
 import { CommandOutput } from '../../cli/output/command-output.ts';
-import { RunPool } from '../../core/runner/pool/run-pool.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import { RandomStream } from '../../core/simulator/kernel/random.ts';
 import { prepareRealRuns } from '../../features/real/prepare.ts';
+import { RunPool } from '../../features/run/pool/run-pool.ts';
 import { filedUnder, productOf, type Release } from '../../test/real/release-outcomes.ts';
 
 const MAX_ESTIMATE_MS = 4 * 60_000;

@@ -11,6 +11,7 @@ import type { TraceReader } from '../../core/trace/trace-reader.ts';
 import { gradeSteps } from '../../features/interactive/exercise/grade.ts';
 import type { TypedStepData } from '../../features/interactive/shell/plain-step.ts';
 import type { Explainer } from '../../report/diagnosis/explainer.ts';
+import { explainerOf, releaseTrace } from '../../report/diagnosis/explainer-cache.ts';
 import { NO_CALLS, withEvents } from './calls.ts';
 import { createGradingRunner } from './grade.ts';
 import { LocalLab } from './lab/local-lab.ts';
@@ -152,9 +153,9 @@ class LocalEngine implements Engine {
         msg`[too-many-events] the run has ${events} events, but the page can inspect at most a million`,
       );
     }
-    if (this.lastExplained !== reader) this.lastExplained?.release();
+    if (this.lastExplained && this.lastExplained !== reader) releaseTrace(this.lastExplained);
     this.lastExplained = reader;
-    return reader.explainer;
+    return explainerOf(reader);
   }
 
   async openLab(request: LabRequest, tell: (news: LabEvent) => void): Promise<Lab> {

@@ -6,7 +6,7 @@ import {
   scenarioRef,
   uniqueNameFilter,
   whyOffer,
-} from '../../core/runner/pool/planned-run.ts';
+} from '../../core/runner/planned-run.ts';
 import {
   type DecidingSettings,
   settingFlags,

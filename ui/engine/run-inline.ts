@@ -7,6 +7,7 @@ import type { SimulationResult } from '../../core/runner/simulate.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { useHostConsole } from '../../core/workers/host-console.ts';
 import type { InlineExecutor } from '../../core/workers/inline.ts';
+import { RUN_EXPLAINER } from '../../report/run-explainer.ts';
 import { PLUGINS } from './plugins.ts';
 import { reportingRejections } from './rejections.ts';
 
@@ -21,6 +22,7 @@ export function runInline(
     executor: 'inline',
     windows: 'reach',
     plugins: PLUGINS,
+    explainer: RUN_EXPLAINER,
     makeHosts: async (spec) => {
       hosts = reportingRejections(await createInlineExecutor(spec, PLUGINS, undefined));
       return hosts;

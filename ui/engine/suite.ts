@@ -1,6 +1,6 @@
 /** Finds the runs that `quorate run` judges together, and gives one of them its verdict. */
 
-import { type PlannedRun, withSeeds } from '../../core/runner/pool/planned-run.ts';
+import { type PlannedRun, withSeeds } from '../../core/runner/planned-run.ts';
 import { truncateAtLine } from '../../core/runner/up-to-line.ts';
 import { conclude, placeOfRun, SuiteJudge } from '../../core/runner/verdict/verdict.ts';
 import { type DecidingSettings, isSweep } from '../../core/scenario/deciding-settings.ts';

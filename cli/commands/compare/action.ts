@@ -2,7 +2,6 @@
 
 import type { Command } from 'commander';
 import { lazy } from '../../../core/base/util/lazy.ts';
-import { RunPool } from '../../../core/runner/pool/run-pool.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { loadProject } from '../../../features/import/load-project.ts';
 import {
@@ -10,6 +9,7 @@ import {
   formerClusterTexts,
 } from '../../../features/real/compare/legacy-clusters.ts';
 import { type PrepareOptions, prepareRealRuns } from '../../../features/real/prepare.ts';
+import { RunPool } from '../../../features/run/pool/run-pool.ts';
 import { SIGNAL_EXIT, USAGE_EXIT } from '../../../report/exit-code.ts';
 import { maskOfFiles } from '../../../report/redaction/secret-mask.ts';
 import { prepareWidths } from '../../../report/text/width.ts';

@@ -10,7 +10,6 @@
 import { IMPORT_SOURCE } from '../../../core/plugin/loading/loader.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
 import { loadClusterRegistry } from '../../../core/runner/machines.ts';
-import type { RunPool } from '../../../core/runner/pool/run-pool.ts';
 import { allSteps, type ScenarioModel } from '../../../core/scenario/model.ts';
 import { STAGES_BEFORE_RUNNING } from '../../../core/scenario/uptime.ts';
 import { type Aspect, aspectsOf } from '../../../features/real/compare/aspects.ts';
@@ -49,6 +48,7 @@ import { measureLoad } from '../../../features/real/machine/load.ts';
 import type { PlayablePart } from '../../../features/real/prepare.ts';
 import { type RealOptions, realRunner } from '../../../features/real/runner.ts';
 import { withSlack } from '../../../features/real/slack.ts';
+import type { RunPool } from '../../../features/run/pool/run-pool.ts';
 import { RealProgress } from './progress.ts';
 
 /** The result of comparing one scenario. `--json` prints an array of these. */

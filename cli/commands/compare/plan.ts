@@ -1,6 +1,5 @@
 /** The first half of a comparison, which needs no Java: it simulates the scenario, or says why that is pointless. */
 
-import type { RunPool } from '../../../core/runner/pool/run-pool.ts';
 import { withDrawnDurations } from '../../../core/scenario/drawn-durations.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { pickUptimeUs } from '../../../core/scenario/uptime.ts';
@@ -10,6 +9,7 @@ import { withFixedUptime } from '../../../features/real/compare/uptimes.ts';
 import { findLackingCommands } from '../../../features/real/lacking-commands.ts';
 import { findPlayablePart } from '../../../features/real/prepare.ts';
 import type { UnsupportedFeature } from '../../../features/real/unsupported.ts';
+import type { RunPool } from '../../../features/run/pool/run-pool.ts';
 import {
   brokenComparison,
   type ComparisonPlan,

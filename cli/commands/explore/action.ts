@@ -10,8 +10,6 @@ import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { displayPath } from '../../../core/base/util/paths.ts';
 import { problem } from '../../../core/plugin/values/problem.ts';
 import type { Problem } from '../../../core/plugin/values/source.ts';
-import { defaultJobs, inlineSize } from '../../../core/runner/pool/default-jobs.ts';
-import { RunPool } from '../../../core/runner/pool/run-pool.ts';
 import { InputFingerprints } from '../../../core/scenario/fingerprint/inputs.ts';
 import { type CommandProgram, commandPrograms } from '../../../core/scenario/real-members.ts';
 import type { LoadedScenario } from '../../../core/scenario/scenario-loader.ts';
@@ -24,6 +22,8 @@ import { explorationDocument } from '../../../features/explore/report/document.t
 import { isUsersPlugin } from '../../../features/explore/storm/role-use.ts';
 import { MAX_STORMS_IN_FLIGHT } from '../../../features/explore/storm/storm-queue.ts';
 import { type LoadedFiles, loadProject } from '../../../features/import/load-project.ts';
+import { defaultJobs, inlineSize } from '../../../features/run/pool/default-jobs.ts';
+import { RunPool } from '../../../features/run/pool/run-pool.ts';
 import type { Harm } from '../../../features/trials/harm.ts';
 import { requireNoProblems, TrialRunner } from '../../../features/trials/runner.ts';
 import { SIGNAL_EXIT } from '../../../report/exit-code.ts';

@@ -28,7 +28,6 @@ import type {
   InteractiveRequest,
   PauseState,
 } from '../../../core/runner/modes/interactive-client.ts';
-import type { RunPool } from '../../../core/runner/pool/run-pool.ts';
 import { bilingual } from '../../../core/scenario/exercise.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { exerciseName, throwBadAnswer } from '../../../features/interactive/exercise/answer.ts';
@@ -42,6 +41,7 @@ import {
 } from '../../../features/interactive/exercise/submission.ts';
 import { goalNames } from '../../../features/interactive/exercise/tutor.ts';
 import { LiveSession } from '../../../features/interactive/shell/live-session.ts';
+import type { RunPool } from '../../../features/run/pool/run-pool.ts';
 import { consequenceOf } from '../../../report/summary/short-notes.ts';
 import { styleFor } from '../../../report/text/style.ts';
 import { humanDuration } from '../../../report/text/units.ts';

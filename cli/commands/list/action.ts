@@ -1,6 +1,6 @@
 /** Implements `quorate list` and `run --list`: prints what would run. */
 
-import type { PlannedRun } from '../../../core/runner/pool/planned-run.ts';
+import type { PlannedRun } from '../../../core/runner/planned-run.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-files.ts';
 import { loadProject } from '../../../features/import/load-project.ts';
 import { maskOfFiles } from '../../../report/redaction/secret-mask.ts';

@@ -1,7 +1,6 @@
 /** Implements `quorate practise`: the user repairs a cluster that does not work. */
 
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
-import { RunPool } from '../../../core/runner/pool/run-pool.ts';
 import {
   CpuLimit,
   GRADING_CPU_LIMIT_MS,
@@ -15,6 +14,7 @@ import { LiveSession } from '../../../features/interactive/shell/live-session.ts
 import type { TypedStepData } from '../../../features/interactive/shell/plain-step.ts';
 import { writeScenario } from '../../../features/interactive/shell/save.ts';
 import type { ShellIO } from '../../../features/interactive/shell/shell-io.ts';
+import { RunPool } from '../../../features/run/pool/run-pool.ts';
 import { USAGE_EXIT } from '../../../report/exit-code.ts';
 import { SecretMask } from '../../../report/redaction/secret-mask.ts';
 import { humanDuration } from '../../../report/text/units.ts';

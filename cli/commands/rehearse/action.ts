@@ -4,8 +4,6 @@ import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { checkOutputDirectory, writeOutputDirectory } from '../../../core/base/output/directory.ts';
 import { compact } from '../../../core/base/util/lists.ts';
-import { defaultJobs, inlineSize } from '../../../core/runner/pool/default-jobs.ts';
-import { RunPool } from '../../../core/runner/pool/run-pool.ts';
 import { DEFAULT_OUTAGE_LIMIT_MS } from '../../../features/assess/comparison/policy.ts';
 import { listRolloutChanges } from '../../../features/changes/changes.ts';
 import { loadRolloutClusters } from '../../../features/changes/subject.ts';
@@ -26,6 +24,8 @@ import {
 } from '../../../features/rehearse/report/risks.ts';
 import { HELPERS_FILE, helperFile } from '../../../features/rehearse/runbook/helpers.ts';
 import { withShortLines } from '../../../features/rehearse/runbook/runbook.ts';
+import { defaultJobs, inlineSize } from '../../../features/run/pool/default-jobs.ts';
+import { RunPool } from '../../../features/run/pool/run-pool.ts';
 import { writtenStages } from '../../../features/trials/cluster-files.ts';
 import { requireSessions } from '../../../features/trials/sessions.ts';
 import { resolveStartTimes } from '../../../features/trials/start-times.ts';

@@ -3,7 +3,7 @@
 import { uniqueBy } from '../../../core/base/util/lists.ts';
 import { problem } from '../../../core/plugin/values/problem.ts';
 import type { Problem } from '../../../core/plugin/values/source.ts';
-import type { PlannedRun } from '../../../core/runner/pool/planned-run.ts';
+import type { PlannedRun } from '../../../core/runner/planned-run.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import { mayRunCommands } from '../../flags/allow-commands.ts';
 import { throwConflict } from '../../flags/conflict.ts';

@@ -2,15 +2,12 @@
 
 import type { RunChart } from '../../../core/result/chart.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
-import type { TaskHooks } from '../../../core/runner/pool/ordered-scheduler.ts';
 import {
   commandForFailure,
   type PlannedRun,
   scenarioRef,
   whyOffer,
-} from '../../../core/runner/pool/planned-run.ts';
-import type { RunPool, RunRequest } from '../../../core/runner/pool/run-pool.ts';
-import type { CustomRunner } from '../../../core/runner/pool/run-worker.ts';
+} from '../../../core/runner/planned-run.ts';
 import { isExplainedSeed } from '../../../core/runner/verdict/decisive-syncs.ts';
 import {
   preparedForLevel,
@@ -18,6 +15,9 @@ import {
   skippedResult,
 } from '../../../core/runner/verdict/verdict.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
+import type { TaskHooks } from '../../../features/run/pool/ordered-scheduler.ts';
+import type { RunPool, RunRequest } from '../../../features/run/pool/run-pool.ts';
+import type { CustomRunner } from '../../../features/run/pool/run-worker.ts';
 import { commandsRunner } from '../../../features/services/commands-runner.ts';
 import type { ScenarioReport } from '../../../report/reporter.ts';
 import type { ReporterGroup } from '../../output/reporters.ts';

@@ -2,14 +2,14 @@
 
 import { dirname, resolve } from 'node:path';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
-import type { PlannedRun } from '../../../core/runner/pool/planned-run.ts';
-import type { RunOutput, RunPool, RunRequest } from '../../../core/runner/pool/run-pool.ts';
+import type { PlannedRun } from '../../../core/runner/planned-run.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-scenarios.ts';
 import { FileSteps } from '../../../features/interactive/shell/file-steps.ts';
 import { formatStepFailure } from '../../../features/interactive/shell/format.ts';
 import { LiveSession } from '../../../features/interactive/shell/live-session.ts';
 import { writeScenario } from '../../../features/interactive/shell/save.ts';
 import { TroubleHints } from '../../../features/interactive/shell/trouble-hints.ts';
+import type { RunOutput, RunPool, RunRequest } from '../../../features/run/pool/run-pool.ts';
 import { SecretMask } from '../../../report/redaction/secret-mask.ts';
 import { styleForStream } from '../../../report/text/style.ts';
 import { pluralize } from '../../../report/text/units.ts';

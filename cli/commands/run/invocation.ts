@@ -1,8 +1,8 @@
 /** The first phase of `quorate run`: starts the worker threads, loads the files and opens the reporters. */
 
-import { RunPool } from '../../../core/runner/pool/run-pool.ts';
 import { loadSettingsOf } from '../../../core/scenario/deciding-settings.ts';
 import type { LoadedFiles, LoadOptions } from '../../../core/scenario/load-scenarios.ts';
+import { RunPool } from '../../../features/run/pool/run-pool.ts';
 import { maskOfFiles, SecretMask } from '../../../report/redaction/secret-mask.ts';
 import type { ReporterGroup } from '../../output/reporters.ts';
 import { openReporters } from '../../output/reporters.ts';

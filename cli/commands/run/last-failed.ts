@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { replaceFile } from '../../../core/base/output/write-file.ts';
 import { toPosixPath } from '../../../core/base/util/paths.ts';
-import type { PlannedRun } from '../../../core/runner/pool/planned-run.ts';
+import type { PlannedRun } from '../../../core/runner/planned-run.ts';
 import { isAboutAllRuns } from '../../../core/scenario/strict.ts';
 import { findUpwards } from '../../../features/config/find.ts';
 import type { SecretMask } from '../../../report/redaction/secret-mask.ts';

@@ -9,10 +9,10 @@
 
 import type { Failure, PendingTimeout } from '../../../core/result/failure.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
-import type { RunPool, RunRequest } from '../../../core/runner/pool/run-pool.ts';
 import { stepOfResult } from '../../../core/runner/replay/adapt-scenario.ts';
 import type { KeepWaiting } from '../../../core/runner/replay/replay.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import type { RunPool, RunRequest } from '../../../features/run/pool/run-pool.ts';
 import { runningTimeouts } from '../../../report/failure/later.ts';
 import { isPastWaiting } from './past-waiting.ts';
 

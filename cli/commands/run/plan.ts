@@ -2,8 +2,8 @@
 
 import { dirname, resolve } from 'node:path';
 import { openOutput } from '../../../core/base/output/outputs.ts';
-import type { CustomRunner } from '../../../core/runner/pool/run-worker.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-scenarios.ts';
+import type { CustomRunner } from '../../../features/run/pool/run-worker.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
 import { allowEmptySelection, type Selection } from '../../selection/selection.ts';
 import type { AppliedConfig } from '../command.ts';

@@ -1,6 +1,6 @@
 /** A progress line on stderr, shown after one second and only on a terminal. */
 
-import type { PlannedRun } from '../../../core/runner/pool/planned-run.ts';
+import type { PlannedRun } from '../../../core/runner/planned-run.ts';
 import { sanitizeLine } from '../../../report/text/clean.ts';
 import { humanDuration } from '../../../report/text/units.ts';
 import { prepareWidths, truncate } from '../../../report/text/width.ts';

@@ -2,9 +2,9 @@
 
 import { uniqueBy } from '../../../core/base/util/lists.ts';
 import { problem } from '../../../core/plugin/values/problem.ts';
-import type { CustomRunner } from '../../../core/runner/pool/run-worker.ts';
 import { findUnsupported, prepareRealRuns } from '../../../features/real/prepare.ts';
 import { realRunner } from '../../../features/real/runner.ts';
+import type { CustomRunner } from '../../../features/run/pool/run-worker.ts';
 import { type RealFlags, realOptionsFromFlags } from '../../flags/real-flags.ts';
 import type { Selection } from '../../selection/selection.ts';
 

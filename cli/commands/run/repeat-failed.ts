@@ -8,7 +8,7 @@
 
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { groupBy, unique, uniqueBy } from '../../../core/base/util/lists.ts';
-import type { PlannedRun } from '../../../core/runner/pool/planned-run.ts';
+import type { PlannedRun } from '../../../core/runner/planned-run.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-scenarios.ts';
 import type { StrictLevel } from '../../../core/scenario/strict-levels.ts';
 import { pluralize } from '../../../report/text/units.ts';

@@ -3,9 +3,9 @@
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { openOutput } from '../../../core/base/output/outputs.ts';
 import type { StepResult } from '../../../core/result/step.ts';
-import { type PlannedRun, scenarioRef } from '../../../core/runner/pool/planned-run.ts';
-import { RunPool } from '../../../core/runner/pool/run-pool.ts';
+import { type PlannedRun, scenarioRef } from '../../../core/runner/planned-run.ts';
 import { packageVersion } from '../../../core/scenario/version.ts';
+import { RunPool } from '../../../features/run/pool/run-pool.ts';
 import { readRecording } from '../../../features/serve/read-recording.ts';
 import { SecretMask } from '../../../report/redaction/secret-mask.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';

@@ -2,7 +2,7 @@
 
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
-import type { PlannedRun } from '../../../core/runner/pool/planned-run.ts';
+import type { PlannedRun } from '../../../core/runner/planned-run.ts';
 import { conclude } from '../../../core/runner/verdict/verdict.ts';
 import { blankFailure } from '../../../core/scenario/blank.ts';
 

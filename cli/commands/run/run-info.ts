@@ -3,7 +3,7 @@
 import { memoize } from '../../../core/base/util/maps.ts';
 import { pluginNames } from '../../../core/plugin/loading/registry.ts';
 import type { Problem } from '../../../core/plugin/values/source.ts';
-import { type PlannedRun, scenarioRef } from '../../../core/runner/pool/planned-run.ts';
+import { type PlannedRun, scenarioRef } from '../../../core/runner/planned-run.ts';
 import type { ClusterModel } from '../../../core/scenario/model.ts';
 import { packageVersion } from '../../../core/scenario/version.ts';
 import type { RunInfo } from '../../../report/reporter.ts';

@@ -1,8 +1,8 @@
 /** Executes the selected runs in the pool, and passes their results to the reporters in order. */
 
-import { OrderedScheduler } from '../../../core/runner/pool/ordered-scheduler.ts';
-import { type PlannedRun, scenarioRef } from '../../../core/runner/pool/planned-run.ts';
+import { type PlannedRun, scenarioRef } from '../../../core/runner/planned-run.ts';
 import { placeOfRun, SuiteJudge } from '../../../core/runner/verdict/verdict.ts';
+import { OrderedScheduler } from '../../../features/run/pool/ordered-scheduler.ts';
 import type { RunInfo, RunSummary, ScenarioReport } from '../../../report/reporter.ts';
 import { type ExecutedRun, executeRun, type RunSession, withCommands } from './execute-run.ts';
 import { jobsFor } from './settings.ts';

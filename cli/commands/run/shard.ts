@@ -1,6 +1,6 @@
 /** `--shard`: selects one machine's share of the runs, and computes the fingerprints that `merge-reports` compares. */
 
-import { type PlannedRun, replayArguments } from '../../../core/runner/pool/planned-run.ts';
+import { type PlannedRun, replayArguments } from '../../../core/runner/planned-run.ts';
 import { InputFingerprints } from '../../../core/scenario/fingerprint/inputs.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-scenarios.ts';
 import type { Shard } from '../../../report/reporter.ts';

@@ -6,11 +6,11 @@
  */
 
 import { suitsExperiment } from '../../../core/result/experiment-result.ts';
-import { defaultJobs, inlineSize } from '../../../core/runner/pool/default-jobs.ts';
-import type { PlannedRun } from '../../../core/runner/pool/planned-run.ts';
-import { RunPool } from '../../../core/runner/pool/run-pool.ts';
+import type { PlannedRun } from '../../../core/runner/planned-run.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import { defaultJobs, inlineSize } from '../../../features/run/pool/default-jobs.ts';
+import { RunPool } from '../../../features/run/pool/run-pool.ts';
 import { runExperiment } from '../../../features/why/experiment.ts';
 import type { ScenarioReport } from '../../../report/reporter.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';

@@ -4,7 +4,6 @@ import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import type { Registry } from '../../../core/plugin/loading/registry.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
 import type { PauseState } from '../../../core/runner/modes/interactive-client.ts';
-import { RunPool } from '../../../core/runner/pool/run-pool.ts';
 import { DISK_FILES } from '../../../core/scenario/load/disk-files.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { defaultExecutor } from '../../../core/workers/default-executor.ts';
@@ -19,6 +18,7 @@ import {
 } from '../../../features/interactive/shell/session-text.ts';
 import type { ShellIO } from '../../../features/interactive/shell/shell-io.ts';
 import { TroubleHints } from '../../../features/interactive/shell/trouble-hints.ts';
+import { RunPool } from '../../../features/run/pool/run-pool.ts';
 import { SIGNAL_EXIT } from '../../../report/exit-code.ts';
 import { drawFailure } from '../../../report/failure/failure.ts';
 import { SecretMask } from '../../../report/redaction/secret-mask.ts';

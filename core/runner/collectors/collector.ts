@@ -4,11 +4,10 @@ import type { CallLog } from '../../result/call-log.ts';
 import type { RunChart } from '../../result/chart.ts';
 import type { Failure } from '../../result/failure.ts';
 import type { ScenarioResult } from '../../result/result.ts';
-import type { Coordinator, RunOutcome } from '../../simulator/kernel/coordinator.ts';
-import type { Annotation, TraceRecord } from '../../simulator/kernel/trace.ts';
+import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { TimelineRunner } from '../../timeline/timeline-runner.ts';
 import type { RunCoverage } from '../../trace/coverage.ts';
-import type { TraceReader } from '../../trace/trace-reader.ts';
+import type { EndedRun, RunExplainer } from '../run-explainer.ts';
 import type { RunSpecification } from '../specification.ts';
 import type { TimelineProgress } from './progress.ts';
 import type { StartedProcess } from './started-processes.ts';
@@ -27,15 +26,9 @@ export interface Collector {
   collect?(run: FinishedRun): Contribution | Promise<Contribution>;
 }
 
-export interface FinishedRun {
-  readonly runner: TimelineRunner;
-  readonly coordinator: Coordinator;
+export interface FinishedRun extends EndedRun {
+  readonly explainer: RunExplainer;
   readonly spec: RunSpecification;
-  readonly outcome: RunOutcome;
-  readonly reader: TraceReader;
-  readonly annotations: readonly Annotation[];
-  /** The name of each lane. */
-  readonly names: readonly string[];
   readonly hostLanes: readonly number[];
   /** The failure that ended the run, even if the scenario expects it. */
   readonly failure: Failure | undefined;

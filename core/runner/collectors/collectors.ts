@@ -1,13 +1,11 @@
 /** The collectors by name. Callers request them with plain data, which can cross threads. */
 
-import { withAwaitedTimeouts } from '../../../report/diagnosis/awaited-timeouts.ts';
-import { lastWarnings, loggedErrors } from '../../../report/diagnosis/log-quote.ts';
-import { explainWaits } from '../../../report/diagnosis/waits.ts';
+import { lastWarnings, loggedErrors } from '../../trace/host-queries.ts';
 import { abortsCollector } from './aborts.ts';
 import { callsCollector } from './calls.ts';
 import type { Collector } from './collector.ts';
 import { coverageCollector } from './coverage.ts';
-import { readProgress } from './progress.ts';
+import { begunSteps } from './progress.ts';
 import { startedProcesses } from './started-processes.ts';
 import { statesCollector } from './states.ts';
 
@@ -32,8 +30,11 @@ const COLLECTORS = {
   }),
   /** The steps that began, and the limits that ran out. */
   progress: (): Collector => ({
-    collect: ({ runner, reader, annotations }) => ({
-      progress: readProgress(runner, reader.explainer.history, annotations),
+    collect: (run) => ({
+      progress: {
+        steps: begunSteps(run.runner.scenario.timeline, run.runner.stepTracker),
+        limits: run.explainer.spentLimits(run),
+      },
     }),
   }),
   /** Every process that started. */
@@ -52,8 +53,8 @@ const COLLECTORS = {
   aborts: abortsCollector,
   /** In the result: the explained outages and the longest wait. This reads the whole trace. */
   waits: (): Collector => ({
-    collect: ({ runner, reader, failure, result }) =>
-      result.interrupted ? {} : { result: explainWaits(runner, reader, failure) },
+    collect: (run) =>
+      run.result.interrupted ? {} : { result: run.explainer.explainWaits(run, run.failure) },
   }),
   /** In each workload's result: every outage of a second or more. */
   outages: (): Collector => ({
@@ -69,8 +70,8 @@ const COLLECTORS = {
   states: statesCollector,
   /** In each step's result: the timeouts that it waited for. */
   timeouts: (): Collector => ({
-    collect: ({ reader, result }) => ({
-      result: { steps: withAwaitedTimeouts(result.steps, reader.explainer) },
+    collect: (run) => ({
+      result: { steps: run.explainer.withAwaitedTimeouts(run.result.steps, run) },
     }),
   }),
 } satisfies Record<string, (settings: never) => Collector>;

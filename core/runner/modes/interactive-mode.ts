@@ -2,6 +2,7 @@
 
 import type { InteractiveClient } from './interactive-client.ts';
 import { InteractiveSession } from './interactive-session.ts';
+import { RunInspector } from './run-inspector.ts';
 import type { RunMode } from './run-mode.ts';
 
 /** Adds breakpoints to another mode. */
@@ -10,9 +11,11 @@ export function interactiveMode(base: RunMode, client: InteractiveClient): RunMo
     ...base,
     isReplayable: false,
     attach(run) {
-      const { runner, coordinator, executor } = run;
+      const { runner, coordinator, executor, explainer } = run;
       const readTrace = () => run.readTrace((wants) => coordinator.visibleRecords(wants));
-      const session = new InteractiveSession(runner, client, readTrace, executor);
+      const inspector = new RunInspector(runner, explainer, readTrace);
+      client.attachTrace?.(readTrace);
+      const session = new InteractiveSession(runner, client, inspector, executor);
 
       return {
         ...base.attach(run),

@@ -23,7 +23,6 @@ import type { NextPath } from '../../timeline/timeline-mode.ts';
 import type { BoundNames } from '../../timeline/view/names.ts';
 import type { MonitoredProbe } from '../../timeline/view/probe-monitor.ts';
 import { type HostInspector, readCallLog } from '../../trace/calls/read-log.ts';
-import type { TraceReader } from '../../trace/trace-reader.ts';
 import type {
   InteractiveClient,
   InteractiveEvent,
@@ -33,12 +32,11 @@ import type {
   StepRef,
 } from './interactive-client.ts';
 import { recentCalls } from './recent-calls.ts';
-import { RunInspector } from './run-inspector.ts';
+import type { RunInspector } from './run-inspector.ts';
 
 const MAX_ERROR_CHARS = 50_000;
 
 export class InteractiveSession {
-  private readonly inspector: RunInspector;
   private stepwise = false;
   /** Resolves when the client continues after a pause at a virtual time. */
   private timedPause: Promise<void> | undefined;
@@ -50,11 +48,9 @@ export class InteractiveSession {
   constructor(
     private readonly context: StepContext,
     private readonly client: InteractiveClient,
-    readTrace: () => TraceReader,
+    private readonly inspector: RunInspector,
     private readonly executor: Executor,
   ) {
-    this.inspector = new RunInspector(context, readTrace);
-    client.attachTrace?.(readTrace);
     context.timeline.on(EVENT_KIND.output, ({ lane, data }) => {
       const { terminal, ...part } = data as unknown as { terminal: string } & ScreenPart;
       this.client.notify({ kind: 'output', host: context.view.hostOf(lane), terminal, part });

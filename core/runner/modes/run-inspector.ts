@@ -6,6 +6,7 @@ import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { RunContext } from '../../timeline/run-context.ts';
 import type { BoundNames } from '../../timeline/view/names.ts';
 import type { TraceReader } from '../../trace/trace-reader.ts';
+import type { RunExplainer } from '../run-explainer.ts';
 import type { HostState, PauseState } from './interactive-client.ts';
 
 export class RunInspector {
@@ -13,6 +14,7 @@ export class RunInspector {
 
   constructor(
     private readonly context: RunContext,
+    private readonly explainer: RunExplainer,
     private readonly readTrace: () => TraceReader,
   ) {
     const { timeline, registry, view } = context;
@@ -60,12 +62,11 @@ export class RunInspector {
   }
 
   why(host: string | undefined): CauseLink[] {
-    const { explainer } = this.readTrace();
-    return explainer.causes(explainer.lastChange(this.lanes(host)));
+    return this.explainer.causesOfLastChange(this.readTrace(), this.lanes(host));
   }
 
   lastEvents(host: string | undefined, count: number): CauseLink[] {
-    return this.readTrace().explainer.lastEvents(this.lanes(host), count);
+    return this.explainer.lastEvents(this.readTrace(), this.lanes(host), count);
   }
 
   private lanes(host: string | undefined): ReadonlySet<number> {

@@ -7,6 +7,7 @@ import type { TimelineHooks, TimelineMode } from '../../timeline/timeline-mode.t
 import type { TimelineRunner } from '../../timeline/timeline-runner.ts';
 import type { WorkloadHistories } from '../../timeline/workloads/histories.ts';
 import type { TraceReader, TraceReaderSources } from '../../trace/trace-reader.ts';
+import type { RunExplainer } from '../run-explainer.ts';
 import type { NeighbourPlan, RunSpecification } from '../specification.ts';
 
 export interface RunMode extends TimelineMode {
@@ -35,6 +36,7 @@ export interface AttachedRun {
   readonly runner: TimelineRunner;
   readonly executor: Executor;
   readonly coordinator: Coordinator;
+  readonly explainer: RunExplainer;
   readonly histories: WorkloadHistories;
   /** Returns a reader of the given events, up to the current time. */
   readTrace(read: TraceReaderSources['read']): TraceReader;

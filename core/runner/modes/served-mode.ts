@@ -55,10 +55,12 @@ export function withOutsideLanes(
 }
 
 function serve(
-  { runner, coordinator, histories, readTrace }: AttachedRun,
+  { runner, coordinator, histories, explainer, readTrace }: AttachedRun,
   live: LiveConnection | undefined,
 ): RunHooks {
-  const inspector = new RunInspector(runner, () => readTrace(() => coordinator.tail().records));
+  const inspector = new RunInspector(runner, explainer, () =>
+    readTrace(() => coordinator.tail().records),
+  );
   const controller = new ServedRunController(runner, live, (error) =>
     runner.failOnException(error),
   );

@@ -8,13 +8,14 @@ import type { PreparedRun } from './prepare.ts';
 
 /** Returns the result with the details that the collectors add, and the data that they gather beside it. */
 export async function collect(
-  { collectors, runner, coordinator, spec, names }: PreparedRun,
+  { collectors, explainer, runner, coordinator, spec, names }: PreparedRun,
   { outcome, reader, annotations }: Execution,
   failure: Failure | undefined,
   judged: ScenarioResult,
 ): Promise<Collected & Pick<FinishedRun, 'result' | 'reader'>> {
   const hostLanes = spec.cluster.hosts.map(({ index }) => index);
   const run = {
+    explainer,
     runner,
     coordinator,
     spec,

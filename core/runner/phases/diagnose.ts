@@ -1,6 +1,5 @@
 /** The phase after a failed run: finds the causes of its failure in the trace and on the hosts. */
 
-import { explainFailure } from '../../../report/diagnosis/failure.ts';
 import type { Failure } from '../../result/failure.ts';
 import { GOALS_PATH } from '../../timeline/assertions/final-checks.ts';
 import type { FailureDraft } from '../../timeline/outcome.ts';
@@ -13,8 +12,18 @@ export function diagnose(
   execution: Execution,
   draft: FailureDraft,
 ): Promise<Failure> {
+  const { explainer, runner, coordinator, names } = run;
+  const { outcome, annotations } = execution;
   const reader = readerUpToFailure(run, execution, draft);
-  return explainFailure(draft, run.runner, execution.outcome, reader, run.coordinator, run.names);
+
+  return explainer.explainFailure(draft, {
+    runner,
+    coordinator,
+    outcome,
+    reader,
+    annotations,
+    names,
+  });
 }
 
 /** What the later checks of `eventually` did cannot explain the failure of an earlier one. */

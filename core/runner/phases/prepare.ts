@@ -26,6 +26,7 @@ import type { SimulationOptions } from '../options.ts';
 import { filterConsole } from '../plugin-console.ts';
 import { adaptScenario } from '../replay/adapt-scenario.ts';
 import { scheduleReplays } from '../replay/schedule-replays.ts';
+import type { RunExplainer } from '../run-explainer.ts';
 import { createRunSpecification, type RunSpecification } from '../specification.ts';
 
 interface Blueprint {
@@ -45,6 +46,7 @@ export interface PreparedRun extends Blueprint {
   readonly runner: TimelineRunner;
   readonly coordinator: Coordinator;
   readonly histories: WorkloadHistories;
+  readonly explainer: RunExplainer;
   readonly hooks: RunHooks;
   /** Set in a replay that runs clients. */
   readonly clients: ClientProbe | undefined;
@@ -60,7 +62,7 @@ export async function prepare(
   options: SimulationOptions,
 ): Promise<PreparedRun> {
   const startedAtMs = performance.now();
-  await filterConsole(options);
+  await filterConsole(options.explainer.loadConsoleMask, options);
   options.plugins.reset?.();
   const registry = await loadClusterRegistry(scenario, options.plugins);
   const adapted = (options.replays ?? []).reduce(
@@ -87,6 +89,7 @@ export async function prepare(
     executor,
     coordinator,
     readTrace,
+    explainer: options.explainer,
     histories: runner.histories,
   };
   const hooks = mode.attach(attached);

@@ -3,8 +3,6 @@
  * the limits of `over-seeds`. A failure is reported on the run with the last seed.
  */
 
-import type { ScenarioReport } from '../../../report/reporter.ts';
-import { describeSeed } from '../../../report/summary/uptime.ts';
 import { describeMatcher } from '../../plugin/matchers/match.ts';
 import type { Failure } from '../../result/failure.ts';
 import { blankFailure } from '../../scenario/blank.ts';
@@ -14,6 +12,8 @@ import {
   seedsWithoutValue,
   testLimit,
 } from '../../scenario/over-seeds.ts';
+import { describeSeed } from '../../scenario/uptime.ts';
+import type { ScenarioReport } from '../scenario-report.ts';
 
 interface SweepFailure {
   readonly failure: Failure;

@@ -23,7 +23,6 @@
  * and must get the runs in order. A shard sees only some runs, so `judgeInShard` leaves them to `merge-reports`.
  */
 
-import type { ScenarioReport } from '../../../report/reporter.ts';
 import type { Failure } from '../../result/failure.ts';
 import type { ScenarioResult } from '../../result/result.ts';
 import { blankFailure, blankResult } from '../../scenario/blank.ts';
@@ -46,6 +45,7 @@ import {
 } from '../../timeline/assertions/expected-failure.ts';
 import type { WatchEvidence } from '../../timeline/watch/experiment.ts';
 import type { Replayer } from '../replay/replay.ts';
+import type { ScenarioReport } from '../scenario-report.ts';
 import { findDecisiveSyncs } from './decisive-syncs.ts';
 import {
   type ExecutionEvidence,

@@ -1,7 +1,7 @@
 /** The cluster that the failures are tried on, with or without changed keys, and its run without a fault. */
 
-import type { RunOutput } from '../../../core/runner/pool/run-pool.ts';
 import type { ConfEdit } from '../../../core/stdlib/formats/conf-edit.ts';
+import type { RunOutput } from '../../run/pool/run-pool.ts';
 import type { ClusterDraft } from '../../trials/cluster-files.ts';
 import { listFailureModes, type ResolvedFailureMode } from '../../trials/failure-modes.ts';
 import type { Leaders } from '../../trials/measurements.ts';

@@ -1,6 +1,6 @@
 /** Finds when a service had a leader again. Its slowest client may wait much longer. */
 
-import type { RunOutput } from '../../../core/runner/pool/run-pool.ts';
+import type { RunOutput } from '../../run/pool/run-pool.ts';
 import { daemonSpans, processesAt } from '../../trials/measurements.ts';
 import type { TestedService } from '../../trials/services.ts';
 import type { Cell } from '../assessment.ts';

@@ -11,9 +11,9 @@ import { codesIn, identityOf, isMessage, valuesIn } from '../../../core/base/err
 import { LACKS_FILE, type Lack } from '../../../core/plugin/declarations/lacks.ts';
 import type { Statement } from '../../../core/plugin/declarations/statement.ts';
 import type { CaveatResult, ScenarioResult } from '../../../core/result/result.ts';
-import { runScenario } from '../../../core/runner/run.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import { ProgressBoard } from '../../../core/workers/progress-board.ts';
+import { runScenario } from '../../run/run.ts';
 import { argvToShellLine } from '../sources/probe-command.ts';
 import { assume } from './wordings.ts';
 

@@ -6,9 +6,9 @@ import type {
   InteractiveClient,
   PauseState,
 } from '../../../core/runner/modes/interactive-client.ts';
-import type { RunOutput } from '../../../core/runner/pool/run-pool.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import type { SecretMask } from '../../../report/redaction/secret-mask.ts';
+import type { RunOutput } from '../../run/pool/run-pool.ts';
 import type { LocalCommandOptions } from './local-commands.ts';
 import type { TypedStepData } from './plain-step.ts';
 import type { ShellIO } from './shell-io.ts';

@@ -20,9 +20,9 @@ import type {
   InteractiveRequest,
   PauseState,
 } from '../../../core/runner/modes/interactive-client.ts';
-import type { RunOutput } from '../../../core/runner/pool/run-pool.ts';
 import { styled } from '../../../report/text/style.ts';
 import { pluralize } from '../../../report/text/units.ts';
+import type { RunOutput } from '../../run/pool/run-pool.ts';
 import { assertStepAllowed, hideTeacherSteps } from '../exercise/rules.ts';
 import { willPrompt } from '../exercise/will-prompt.ts';
 import type { ColonContext, ShellAction } from './colon-command.ts';

@@ -14,7 +14,7 @@ import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import type { PluginDefinition } from '../../../core/plugin/declarations/define.ts';
 import type { PluginSource } from '../../../core/plugin/loading/loader.ts';
 import { SILENT } from '../../../core/runner/plugin-console.ts';
-import type { RunReport } from '../../../core/runner/run.ts';
+import type { RunReport } from '../../run/run.ts';
 import type { GivenPlugins } from '../object-plugins.ts';
 import {
   areSame,

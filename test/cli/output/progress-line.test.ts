@@ -2,7 +2,7 @@
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { openProgress } from '../../../cli/commands/run/progress.ts';
-import type { PlannedRun } from '../../../core/runner/pool/planned-run.ts';
+import type { PlannedRun } from '../../../core/runner/planned-run.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

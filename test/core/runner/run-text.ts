@@ -2,10 +2,10 @@
 
 import { expect } from 'vitest';
 import type { RunOptions } from '../../../core/runner/options.ts';
-import { type RunReport, runScenario } from '../../../core/runner/run.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { ProgressBoard } from '../../../core/workers/progress-board.ts';
+import { type RunReport, runScenario } from '../../../features/run/run.ts';
 
 export async function load(text: string): Promise<ScenarioModel> {
   const texts = new Map([['s.yaml', `${text}\n`]]);

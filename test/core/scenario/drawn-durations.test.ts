@@ -3,9 +3,9 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { type ComparisonPlan, SIMULATION } from '../../../cli/commands/compare/comparison.ts';
 import { planComparison } from '../../../cli/commands/compare/plan.ts';
-import { RunPool } from '../../../core/runner/pool/run-pool.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import { scenarioFingerprint } from '../../../features/real/compare/saved-fingerprint.ts';
+import { RunPool } from '../../../features/run/pool/run-pool.ts';
 import { play } from '../../../features/test-api/index.ts';
 import { scenarioOf } from '../../support/scenario-text.ts';
 import { tempProject } from '../../support/temp-project.ts';

@@ -3,7 +3,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Failure } from '../../../core/result/failure.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
-import type { RunOutput } from '../../../core/runner/pool/run-pool.ts';
 import type { Assessment, Cell, Row, RowOutcome } from '../../../features/assess/assessment.ts';
 import { claimsOf } from '../../../features/assess/comparison/claims.ts';
 import { withAcceptance } from '../../../features/assess/comparison/policy.ts';
@@ -20,6 +19,7 @@ import {
   truthOfOutcome,
 } from '../../../features/assess/rows/outcome.ts';
 import type { TrialConfig } from '../../../features/assess/rows/scenarios.ts';
+import type { RunOutput } from '../../../features/run/pool/run-pool.ts';
 import type { Harm } from '../../../features/trials/harm.ts';
 import { playSteps } from '../../support/play-text.ts';
 import { calls, failure, harm, lost, result, step } from '../trials/scripted.ts';

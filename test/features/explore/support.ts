@@ -2,8 +2,8 @@
 
 import { resolve } from 'node:path';
 import { IMPORT_SOURCE } from '../../../core/plugin/loading/loader.ts';
-import type { RunPool, RunRequest } from '../../../core/runner/pool/run-pool.ts';
 import type { Exploration } from '../../../features/explore/exploration.ts';
+import type { RunPool, RunRequest } from '../../../features/run/pool/run-pool.ts';
 import { TrialRunner } from '../../../features/trials/runner.ts';
 import { INLINE, play } from '../../support/ways.ts';
 import { project } from '../assess/project.ts';

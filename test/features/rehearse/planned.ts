@@ -2,12 +2,12 @@
 
 import { join } from 'node:path';
 import { IMPORT_SOURCE } from '../../../core/plugin/loading/loader.ts';
-import type { RunPool, RunRequest } from '../../../core/runner/pool/run-pool.ts';
 import { listJudgements, listRolloutChanges } from '../../../features/changes/changes.ts';
 import { loadRolloutClusters } from '../../../features/changes/subject.ts';
 import { RoleCatalog } from '../../../features/rehearse/plan/roles.ts';
 import { generateRolloutPlan } from '../../../features/rehearse/rehearse.ts';
 import { scriptBlocks } from '../../../features/rehearse/runbook/script.ts';
+import type { RunPool, RunRequest } from '../../../features/run/pool/run-pool.ts';
 import { readUserCluster } from '../../../features/trials/target.ts';
 import { INLINE, play } from '../../support/ways.ts';
 import { change } from './project.ts';

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { IMPORT_SOURCE } from '../../../core/plugin/loading/loader.ts';
-import type { RunPool } from '../../../core/runner/pool/run-pool.ts';
+import type { RunPool } from '../../../features/run/pool/run-pool.ts';
 import { requireFirstScenario, TrialRunner } from '../../../features/trials/runner.ts';
 import { result } from './scripted.ts';
 

@@ -7,9 +7,9 @@ import { definePlugin } from '../../../core/plugin/index.ts';
 import type { Failure } from '../../../core/result/failure.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
 import type { StepResult } from '../../../core/result/step.ts';
-import type { RunPool, RunRequest } from '../../../core/runner/pool/run-pool.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import type { RunPool, RunRequest } from '../../../features/run/pool/run-pool.ts';
 import { GivenPlugins } from '../../../features/test-api/object-plugins.ts';
 import {
   applyClusterLayers,

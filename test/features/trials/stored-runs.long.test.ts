@@ -11,7 +11,7 @@ import {
 import { join, resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import type { RunOutput } from '../../../core/runner/pool/run-pool.ts';
+import type { RunOutput } from '../../../features/run/pool/run-pool.ts';
 import { StoredRuns } from '../../../features/trials/stored-runs.ts';
 import { quorate } from '../../support/cli.ts';
 import { project, zooCfg } from '../assess/project.ts';

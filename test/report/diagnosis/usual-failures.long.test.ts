@@ -5,9 +5,9 @@
 
 import { describe, expect, test } from 'vitest';
 import type { CauseLink } from '../../../core/result/failure-facts.ts';
-import { runScenario } from '../../../core/runner/run.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import { ProgressBoard } from '../../../core/workers/progress-board.ts';
+import { runScenario } from '../../../features/run/run.ts';
 import { ROWS, type Row } from './usual-failures.ts';
 
 /** `m1 NameNode is active`, with the key behind it. */

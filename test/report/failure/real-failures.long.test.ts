@@ -5,9 +5,9 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { runScenario } from '../../../core/runner/run.ts';
 import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import { ProgressBoard } from '../../../core/workers/progress-board.ts';
+import { runScenario } from '../../../features/run/run.ts';
 import { drawFailure } from '../../../report/failure/failure.ts';
 import { drawShortEnd, drawShortFailure } from '../../../report/failure/short-failure.ts';
 import { fitLines } from '../../../report/text/fit.ts';

@@ -22,6 +22,7 @@ import { LiveSession } from '../../../features/interactive/shell/live-session.ts
 import { LoginStack } from '../../../features/interactive/shell/login-stack.ts';
 import type { TypedStepData } from '../../../features/interactive/shell/plain-step.ts';
 import { TroubleHints } from '../../../features/interactive/shell/trouble-hints.ts';
+import { explainerOf } from '../../../report/diagnosis/explainer-cache.ts';
 import { styleFor } from '../../../report/text/style.ts';
 import { prepareWidths } from '../../../report/text/width.ts';
 import { callsSince, maskCalls, withEvents } from '../calls.ts';
@@ -239,7 +240,7 @@ export class LocalLab implements Lab {
   }
 
   async calls(): Promise<RunCalls> {
-    const { explainer } = await this.traceSoFar();
+    const explainer = explainerOf(await this.traceSoFar());
     const log = this.finalCalls ?? (await this.readCalls());
     const calls = withEvents(maskCalls(log, this.base.mask()), explainer);
     return this.tutor ? callsSince(calls, this.startMs!) : calls;
@@ -255,7 +256,7 @@ export class LocalLab implements Lab {
   }
 
   async causes(event: EventRef): Promise<readonly ChainLink[]> {
-    const chain = (await this.traceSoFar()).explainer.chain(event);
+    const chain = explainerOf(await this.traceSoFar()).chain(event);
     if (!this.tutor) return chain;
     // Cut the chain at the exercise's own step, which would reveal the cause. The host '' is the timeline.
     const own = chain.findIndex(({ host, timeMs }) => host === '' && timeMs < this.startMs!);

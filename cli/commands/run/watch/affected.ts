@@ -5,7 +5,7 @@
 
 import { isAbsolute } from 'node:path';
 import { groupBy, unique } from '../../../../core/base/util/lists.ts';
-import type { PlannedRun } from '../../../../core/runner/pool/planned-run.ts';
+import type { PlannedRun } from '../../../../core/runner/planned-run.ts';
 import { fingerprint } from '../../../../core/scenario/fingerprint/fingerprint.ts';
 import type { ClusterModel } from '../../../../core/scenario/model.ts';
 import type { ScenarioReport } from '../../../../report/reporter.ts';

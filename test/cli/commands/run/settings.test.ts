@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { jobsFor } from '../../../../cli/commands/run/settings.ts';
-import type { PlannedRun } from '../../../../core/runner/pool/planned-run.ts';
+import type { PlannedRun } from '../../../../core/runner/planned-run.ts';
 import { stub } from '../../../support/stub.ts';
 
 test('one scenario with real processes makes all runs serial, even with --jobs', () => {

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { CollectorRequests } from '../../../../core/runner/collectors/collectors.ts';
-import type { RunReport } from '../../../../core/runner/run.ts';
+import type { RunReport } from '../../../../features/run/run.ts';
 import { load, run } from '../run-text.ts';
 
 const scenario = await load(`cluster: quorate/zookeeper

@@ -3,9 +3,9 @@
 import { expect, test } from 'vitest';
 import type { InteractiveClient } from '../../../../core/runner/modes/interactive-client.ts';
 import { type Replay, replayOptions } from '../../../../core/runner/replay/replay.ts';
-import type { RunReport } from '../../../../core/runner/run.ts';
 import type { ScenarioModel } from '../../../../core/scenario/model.ts';
 import type { WatchEvidence } from '../../../../core/timeline/watch/experiment.ts';
+import type { RunReport } from '../../../../features/run/run.ts';
 import { load, run } from '../run-text.ts';
 
 const SECOND_US = 1_000_000;

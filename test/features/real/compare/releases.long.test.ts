@@ -3,8 +3,8 @@
 import { afterAll, assert, expect, test } from 'vitest';
 import { compareScenario } from '../../../../cli/commands/compare/comparison.ts';
 import { isPlan, planComparison } from '../../../../cli/commands/compare/plan.ts';
-import { RunPool } from '../../../../core/runner/pool/run-pool.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
+import { RunPool } from '../../../../features/run/pool/run-pool.ts';
 import { filedUnder, releaseOutcomes } from '../../../real/release-outcomes.ts';
 import { expectKnown } from '../../../real/saved.ts';
 

@@ -5,7 +5,6 @@
 
 import { resolve } from 'node:path';
 import { IMPORT_SOURCE } from '../../../../core/plugin/loading/loader.ts';
-import type { RunPool, RunRequest } from '../../../../core/runner/pool/run-pool.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../../../core/scenario/model.ts';
 import type { LoadedScenario } from '../../../../core/scenario/scenario-loader.ts';
@@ -15,6 +14,7 @@ import { stormToScenario } from '../../../../features/explore/storm/scenario.ts'
 import { StormGenerator } from '../../../../features/explore/storm/storm-generator.ts';
 import type { ScenarioUnderTest } from '../../../../features/explore/subject.ts';
 import { buildStormCluster } from '../../../../features/explore/trial.ts';
+import type { RunPool, RunRequest } from '../../../../features/run/pool/run-pool.ts';
 import { requireFirstScenario, TrialRunner } from '../../../../features/trials/runner.ts';
 import { INLINE, play } from '../../../support/ways.ts';
 

@@ -21,6 +21,7 @@ import type { TimelineRunner } from '../../../../core/timeline/timeline-runner.t
 import { interceptRejections } from '../../../../core/workers/fence.ts';
 import { setHostsOfThread } from '../../../../core/workers/process-globals.ts';
 import { loadProject } from '../../../../features/import/load-project.ts';
+import { RUN_EXPLAINER } from '../../../../report/run-explainer.ts';
 import type { YamlMap } from '../../draw/model.ts';
 import { CHECKS, COMMANDS } from './draw.ts';
 import type { Output } from './readings.ts';
@@ -62,6 +63,7 @@ export async function record(content: YamlMap, tamper?: Tamper): Promise<Recorde
     seed: Number(content.seed),
     executor: 'inline',
     plugins: IMPORT_SOURCE,
+    explainer: RUN_EXPLAINER,
     makeHosts,
     interrupted: () => false,
     onProgress: () => {},

@@ -1,11 +1,11 @@
 /** Enforces `--timeout`, a run's wall-clock limit: first asks the run to stop, then terminates its thread. */
 
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
+import { abortedFailure } from '../../../core/runner/aborted-run.ts';
+import { conclude } from '../../../core/runner/verdict/verdict.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { humanDuration } from '../../../report/text/units.ts';
-import { QuorateError } from '../../base/errors/quorate-error.ts';
-import type { ScenarioResult } from '../../result/result.ts';
-import type { ScenarioModel } from '../../scenario/model.ts';
-import { abortedFailure } from '../aborted-run.ts';
-import { conclude } from '../verdict/verdict.ts';
 
 /** How long a run may take to report its state after the timeout. */
 const GRACE_MS = 1_000;

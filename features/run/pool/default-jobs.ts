@@ -1,7 +1,7 @@
 /** How many runs a command makes at once if the user has not set `--jobs`. */
 
-import type { ClusterPlan } from '../../plugin/cluster-plan.ts';
-import { MAX_HOST_THREADS } from '../../workers/default-executor.ts';
+import type { ClusterPlan } from '../../../core/plugin/cluster-plan.ts';
+import { MAX_HOST_THREADS } from '../../../core/workers/default-executor.ts';
 import { type MachineResources, machineResources } from './machine-resources.ts';
 
 export interface RunSize {

@@ -1,11 +1,11 @@
 /** A run that is yet to be executed: a scenario with a seed, and the command line that reproduces it. */
 
-import type { ScenarioRef } from '../../../report/reporter.ts';
-import { suitsExperiment } from '../../result/experiment-result.ts';
-import type { Failure } from '../../result/failure.ts';
-import type { ScenarioModel } from '../../scenario/model.ts';
-import type { ExternalPeers } from '../modes/served-controller.ts';
-import { HARM_PENDING } from '../verdict/pending-jobs.ts';
+import { suitsExperiment } from '../result/experiment-result.ts';
+import type { Failure } from '../result/failure.ts';
+import type { ScenarioModel } from '../scenario/model.ts';
+import type { ExternalPeers } from './modes/served-controller.ts';
+import type { ScenarioRef } from './scenario-report.ts';
+import { HARM_PENDING } from './verdict/pending-jobs.ts';
 
 /** The line at which `file.yaml:42` truncates a timeline, and the number of steps cut off. */
 export interface Truncation {

@@ -1,24 +1,24 @@
 /** The worker thread that executes runs. It reports over a port, and polls a shared stop flag. */
 
 import type { MessagePort } from 'node:worker_threads';
-import { traceLines } from '../../../report/trace-lines.ts';
-import { english } from '../../base/errors/message.ts';
-import { type PlainError, toPlainError } from '../../base/errors/plain-error.ts';
-import { importPlugin } from '../../plugin/loading/loader.ts';
-import type { ScenarioResult } from '../../result/result.ts';
-import type { StepResult } from '../../result/step.ts';
-import type { ScenarioModel } from '../../scenario/model.ts';
-import type { TraceRecord } from '../../simulator/kernel/trace.ts';
-import { saveBytecode } from '../../workers/compiled.ts';
-import type { Collected } from '../collectors/collector.ts';
+import { english } from '../../../core/base/errors/message.ts';
+import { type PlainError, toPlainError } from '../../../core/base/errors/plain-error.ts';
+import { importPlugin } from '../../../core/plugin/loading/loader.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
+import type { StepResult } from '../../../core/result/step.ts';
+import type { Collected } from '../../../core/runner/collectors/collector.ts';
 import type {
   Breakpoints,
   InteractiveClient,
   InteractiveEvent,
   InteractiveRequest,
   PauseState,
-} from '../modes/interactive-client.ts';
-import type { RunOptions } from '../options.ts';
+} from '../../../core/runner/modes/interactive-client.ts';
+import type { RunOptions } from '../../../core/runner/options.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import type { TraceRecord } from '../../../core/simulator/kernel/trace.ts';
+import { saveBytecode } from '../../../core/workers/compiled.ts';
+import { traceLines } from '../../../report/trace-lines.ts';
 import { runScenario } from '../run.ts';
 
 export type PlainRunOptions = Omit<

@@ -1,32 +1,33 @@
 /** Runs a scenario under Node, with one thread per host or with all hosts in the current thread. */
 
 import { setImmediate } from 'node:timers/promises';
-import { IMPORT_SOURCE } from '../plugin/loading/loader.ts';
-import type { PluginSource } from '../plugin/loading/plugin-source.ts';
-import { areBuiltIn } from '../plugin/loading/reserved.ts';
-import type { ScenarioResult } from '../result/result.ts';
-import type { ScenarioModel } from '../scenario/model.ts';
-import type { Executor } from '../simulator/kernel/executor.ts';
-import type { TraceRecord } from '../simulator/kernel/trace.ts';
-import { compiledModule } from '../workers/compiled.ts';
-import { MAX_HOST_THREADS } from '../workers/default-executor.ts';
-import { interceptRejections, setCurrentExecutor } from '../workers/fence.ts';
-import { useHostConsole } from '../workers/host-console.ts';
+import { IMPORT_SOURCE } from '../../core/plugin/loading/loader.ts';
+import type { PluginSource } from '../../core/plugin/loading/plugin-source.ts';
+import { areBuiltIn } from '../../core/plugin/loading/reserved.ts';
+import type { ScenarioResult } from '../../core/result/result.ts';
+import { withMistakes } from '../../core/runner/annotations/mistakes.ts';
+import type { ClientFindings } from '../../core/runner/clients/confirmation.ts';
+import { simulateConfirmed } from '../../core/runner/clients/confirmed-run.ts';
+import type { Collected } from '../../core/runner/collectors/collector.ts';
+import { createInlineExecutor } from '../../core/runner/machines.ts';
+import type { RunOptions } from '../../core/runner/options.ts';
+import { secretsToMask } from '../../core/runner/plugin-console.ts';
+import type { RunSpecification } from '../../core/runner/specification.ts';
+import { watchedSource } from '../../core/runner/watched-plugins.ts';
+import type { ScenarioModel } from '../../core/scenario/model.ts';
+import type { Executor } from '../../core/simulator/kernel/executor.ts';
+import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import { compiledModule } from '../../core/workers/compiled.ts';
+import { MAX_HOST_THREADS } from '../../core/workers/default-executor.ts';
+import { interceptRejections, setCurrentExecutor } from '../../core/workers/fence.ts';
+import { useHostConsole } from '../../core/workers/host-console.ts';
 import {
   findSharedProperties,
   runningMachine,
   setHostsOfThread,
-} from '../workers/process-globals.ts';
-import { ProgressBoard } from '../workers/progress-board.ts';
-import { withMistakes } from './annotations/mistakes.ts';
-import type { ClientFindings } from './clients/confirmation.ts';
-import { simulateConfirmed } from './clients/confirmed-run.ts';
-import type { Collected } from './collectors/collector.ts';
-import { createInlineExecutor } from './machines.ts';
-import type { RunOptions } from './options.ts';
-import { secretsToMask } from './plugin-console.ts';
-import type { RunSpecification } from './specification.ts';
-import { watchedSource } from './watched-plugins.ts';
+} from '../../core/workers/process-globals.ts';
+import { ProgressBoard } from '../../core/workers/progress-board.ts';
+import { RUN_EXPLAINER } from '../../report/run-explainer.ts';
 
 export interface RunReport extends Collected {
   readonly result: ScenarioResult;
@@ -57,6 +58,7 @@ export async function runScenario(
     ...options,
     plugins: ofTimeline,
     secrets: secretsToMask(scenario, options.secrets),
+    explainer: RUN_EXPLAINER,
     makeHosts,
     progress,
     yieldToEventLoop: periodicYield(),
@@ -93,11 +95,11 @@ async function createExecutor(
   progressBoard: ProgressBoard,
 ): Promise<Executor> {
   if (executor === 'threads') {
-    const { ThreadsExecutor } = await import('../workers/threads.ts');
+    const { ThreadsExecutor } = await import('../../core/workers/threads.ts');
     const count = spec.cluster.hosts.length;
 
     return new ThreadsExecutor({
-      hostFactoryUrl: compiledModule('core/runner/host-factory.js'),
+      hostFactoryUrl: compiledModule('features/run/host-factory.js'),
       specification: spec,
       hosts: new Map(spec.cluster.hosts.map(({ index, name }) => [index, name])),
       perThread: count > MAX_HOST_THREADS ? Math.ceil(count / LARGE_CLUSTER_THREADS) : perThread,

@@ -2,7 +2,7 @@
 
 import type { Session } from 'node:inspector';
 import { fileURLToPath } from 'node:url';
-import { isUserPath } from '../../workers/call-origin.ts';
+import { isUserPath } from '../../../core/workers/call-origin.ts';
 
 /** A thread in native code does not answer. */
 const ANSWER_TIMEOUT_MS = 2_000;

@@ -2,8 +2,8 @@
 
 import { getEventListeners } from 'node:events';
 import { expect, onTestFinished, test } from 'vitest';
-import { RunPool } from '../../../../core/runner/pool/run-pool.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
+import { RunPool } from '../../../../features/run/pool/run-pool.ts';
 
 test('a finished run leaves no listener on its signal', async () => {
   const texts = new Map([['a.yaml', 'cluster: { hosts: [m1] }\ntimeline: [wait: 1s]\n']]);

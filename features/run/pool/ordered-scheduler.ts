@@ -1,6 +1,6 @@
 /** Runs tasks concurrently up to a limit, and hands out their results in order. */
 
-import type { StepResult } from '../../result/step.ts';
+import type { StepResult } from '../../../core/result/step.ts';
 
 export interface TaskHooks {
   readonly onStep: (step: StepResult) => void;

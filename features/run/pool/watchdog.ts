@@ -1,9 +1,9 @@
 /** Terminates a run's thread if a simulated process or a plugin's function takes too much wall-clock time to return. */
 
-import type { QuorateError } from '../../base/errors/quorate-error.ts';
-import type { ScenarioModel } from '../../scenario/model.ts';
-import { type LanePosition, ProgressBoard } from '../../workers/progress-board.ts';
-import { didNotReturnError } from '../aborted-run.ts';
+import type { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { didNotReturnError } from '../../../core/runner/aborted-run.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import { type LanePosition, ProgressBoard } from '../../../core/workers/progress-board.ts';
 import { userFramesOf } from './thread-stack.ts';
 
 const CHECKS_PER_TIMEOUT = 8;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { defaultJobs, type RunSize } from '../../../../core/runner/pool/default-jobs.ts';
+import { defaultJobs, type RunSize } from '../../../../features/run/pool/default-jobs.ts';
 
 const runs = (count: number, size: Partial<RunSize> = {}): RunSize[] =>
   Array(count).fill({ hosts: 5, hasHostThreads: false, ...size });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { cgroupLimits } from '../../../../core/runner/pool/machine-resources.ts';
+import { cgroupLimits } from '../../../../features/run/pool/machine-resources.ts';
 
 const GIB = `${2 ** 30}\n`;
 const V1 = '5:cpuset:/other\n4:memory:/docker/1a\n3:cpu,cpuacct:/docker/1a\n0::/\n';

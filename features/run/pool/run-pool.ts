@@ -2,19 +2,19 @@
 
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import { Piscina } from 'piscina';
-import { fromPlainError } from '../../base/errors/plain-error.ts';
-import type { QuorateError } from '../../base/errors/quorate-error.ts';
-import { failOutput, pathForAppending } from '../../base/output/outputs.ts';
-import { maxBy } from '../../base/util/lists.ts';
-import { IMPORT_SOURCE, type PluginSource } from '../../plugin/loading/loader.ts';
-import { BUILT_IN_PLUGINS } from '../../plugin/loading/reserved.ts';
-import type { ScenarioResult } from '../../result/result.ts';
-import type { StepResult } from '../../result/step.ts';
-import type { ScenarioModel } from '../../scenario/model.ts';
-import { compiledModule } from '../../workers/compiled.ts';
-import { abortedResult, threadDiedError } from '../aborted-run.ts';
-import type { InteractiveClient } from '../modes/interactive-client.ts';
-import { type Replay, replayOptions } from '../replay/replay.ts';
+import { fromPlainError } from '../../../core/base/errors/plain-error.ts';
+import type { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { failOutput, pathForAppending } from '../../../core/base/output/outputs.ts';
+import { maxBy } from '../../../core/base/util/lists.ts';
+import { IMPORT_SOURCE, type PluginSource } from '../../../core/plugin/loading/loader.ts';
+import { BUILT_IN_PLUGINS } from '../../../core/plugin/loading/reserved.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
+import type { StepResult } from '../../../core/result/step.ts';
+import { abortedResult, threadDiedError } from '../../../core/runner/aborted-run.ts';
+import type { InteractiveClient } from '../../../core/runner/modes/interactive-client.ts';
+import { type Replay, replayOptions } from '../../../core/runner/replay/replay.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import { compiledModule } from '../../../core/workers/compiled.ts';
 import { RunDeadline } from './deadline.ts';
 import type {
   PlainRunOptions,
@@ -227,7 +227,7 @@ function forward(message: RunMessage, request: RunRequest, port: MessagePort): v
 
 function startThreads(count: number, executor?: string, youngGenerationMb?: number): ThreadGroup {
   const threads: Threads = new Piscina({
-    filename: compiledModule('core/runner/pool/run-worker.cjs'),
+    filename: compiledModule('features/run/pool/run-worker.cjs'),
     // Piscina replaces terminated threads only up to `minThreads`. With a lower value, queued runs could wait for ever.
     minThreads: count,
     maxThreads: count,

@@ -1,0 +1,36 @@
+/** A run as part of a suite: how it is identified, and what the suite adds to its result. */
+
+import type { ScenarioResult } from '../result/result.ts';
+import type { SeedLimit } from '../scenario/over-seeds.ts';
+import type { StrictLevel } from '../scenario/strict-levels.ts';
+
+export interface ScenarioRef {
+  readonly name: string;
+  readonly file: string;
+  readonly seed: number;
+  /** The index among the scenarios that this file's matrix expands to. Absent for the first. */
+  readonly index?: number;
+}
+
+/** The result of running one scenario in several ways and comparing the trace hashes. */
+export interface DeterminismReport {
+  readonly variants: readonly { readonly name: string; readonly traceHash: string }[];
+  readonly same: boolean;
+}
+
+export interface ScenarioReport extends ScenarioResult {
+  /** Set with `--verify-determinism`. */
+  readonly determinism?: DeterminismReport;
+  /** The scenario's `over-seeds` limits, so that they can be checked when reports are merged. */
+  readonly seedLimits?: readonly SeedLimit[];
+  /** Set in a shard that ran with `--strict`, so that its notes count when the reports are merged. */
+  readonly isStrict?: boolean;
+  /** With `isStrict`: the shard's level. Reports without it ran at level 1. */
+  readonly strictLevel?: StrictLevel;
+  /** The number of seeds, if the failure applies to the whole sweep. Set only on the run with the last seed. */
+  readonly failureOfSeeds?: number;
+  /** Set if `steps` is empty because the run was merged from a `blob` report. */
+  readonly omittedSteps?: { readonly total: number; readonly skipped: number };
+  /** Set if the scenario was selected as `file.yaml:42`, which skips the steps after that line. */
+  readonly cut?: { readonly line: number; readonly notPlayed: number } | undefined;
+}

@@ -1,0 +1,26 @@
+/** Diagnosis and redaction, in the form in which the runner is given them. */
+
+import type { RunExplainer } from '../core/runner/run-explainer.ts';
+import { withAwaitedTimeouts } from './diagnosis/awaited-timeouts.ts';
+import { explainerOf } from './diagnosis/explainer-cache.ts';
+import { explainFailure } from './diagnosis/failure.ts';
+import { spentLimits } from './diagnosis/spent-limits.ts';
+import { explainWaits } from './diagnosis/waits.ts';
+import { loadConsoleMask } from './redaction/console-mask.ts';
+
+export const RUN_EXPLAINER: RunExplainer = {
+  explainFailure: (draft, { runner, outcome, reader, coordinator, names }) =>
+    explainFailure(draft, runner, outcome, reader, coordinator, names),
+  explainWaits: ({ runner, reader }, failure) => explainWaits(runner, reader, failure),
+  withAwaitedTimeouts: (steps, { reader }) => withAwaitedTimeouts(steps, explainerOf(reader)),
+  spentLimits: ({ runner, reader, annotations }) =>
+    spentLimits(explainerOf(reader).history, annotations, runner.registry),
+
+  causesOfLastChange(reader, lanes) {
+    const explainer = explainerOf(reader);
+    return explainer.causes(explainer.lastChange(lanes));
+  },
+  lastEvents: (reader, lanes, count) => explainerOf(reader).lastEvents(lanes, count),
+
+  loadConsoleMask,
+};
