@@ -14,7 +14,7 @@ import type { PlainValue } from '../simulator/kernel/codec.ts';
 import type { Timeline } from '../simulator/kernel/coordinator.ts';
 import { FAILED_EVENT } from '../simulator/kernel/failure.ts';
 import { Lane } from '../simulator/kernel/lane.ts';
-import type { TraceRecord } from '../simulator/kernel/trace.ts';
+import type { RecordOf, TraceRecord } from '../simulator/kernel/trace.ts';
 
 const LIMITS = { instant: 1_000_000, events: Number.MAX_SAFE_INTEGER };
 
@@ -100,8 +100,8 @@ export class TimelineHost implements Timeline {
   }
 
   /** Registers a listener for every event of a kind. Listeners are called in order of registration. */
-  on(kind: string, listener: Listener): void {
-    getOrCreate(this.listeners, kind, () => []).push(listener);
+  on<K extends string>(kind: K, listener: (record: RecordOf<K>) => void): void {
+    getOrCreate(this.listeners, kind, () => []).push(listener as Listener);
   }
 
   /**

@@ -1,11 +1,11 @@
 /** The program that runs a plugin's `writes.attempt` on a client host. */
 
 import type { WritesDefinition } from '../../plugin/matchers/world.ts';
+import { runtimeTrace } from '../../simulator/host/event-writer.ts';
 import { type Program, ProgramError } from '../../simulator/host/system.ts';
 import { properVerdict } from '../../timeline/assertions/answers.ts';
 import { steerServerChoice } from './server-choice.ts';
 
-/** Fields: `{ system, holds, saw }`. Only replays have this event. */
 export const ATTEMPT_ENDED = 'client/attempt-ended';
 
 export function clientProgramName(system: string): string {
@@ -29,10 +29,10 @@ export function clientProgram(
       try {
         const verdict = await attempt()(sys, JSON.parse(target!));
         const { holds, saw = '' } = properVerdict('writes.attempt', verdict);
-        sys.observe(ATTEMPT_ENDED, { system, holds, saw });
+        runtimeTrace(sys).observe(ATTEMPT_ENDED, { system, holds, saw });
       } catch (error) {
         if (!(error instanceof ProgramError)) throw error;
-        sys.observe(ATTEMPT_ENDED, {
+        runtimeTrace(sys).observe(ATTEMPT_ENDED, {
           system,
           holds: false,
           saw: `${error.name}: ${error.message}`,

@@ -1,8 +1,8 @@
 /** Steers a client's random choice of a server, so that successive probes can each begin with another one. */
 
+import { runtimeTrace } from '../../simulator/host/event-writer.ts';
 import type { Random, System } from '../../simulator/host/system.ts';
 
-/** Fields: `{ system, servers }`, with the number of candidates. Only replays have this event. */
 export const SERVER_CHOSEN = 'client/server-chosen';
 
 /** An integer from a larger range is an ID or a delay. */
@@ -21,7 +21,7 @@ export function steerServerChoice(
   let draws = 0;
   const choose = (servers: number): number | undefined => {
     if (servers < 2) return undefined;
-    sys.observe(SERVER_CHOSEN, { system, servers });
+    runtimeTrace(sys).observe(SERVER_CHOSEN, { system, servers });
     return firstServer === undefined ? undefined : firstServer % servers;
   };
   const chooseIfFirst = (servers: number) =>

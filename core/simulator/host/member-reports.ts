@@ -5,7 +5,7 @@
 
 import type { PlainValue } from '../kernel/codec.ts';
 import type { Lane } from '../kernel/lane.ts';
-import type { EventRef, TraceRecord } from '../kernel/trace.ts';
+import type { EventRef, RecordOf } from '../kernel/trace.ts';
 
 export interface MemberReport {
   /** The member's role. */
@@ -26,7 +26,7 @@ export function sendMemberReport(
   master: { readonly pid: number; readonly event: EventRef },
   report: Required<MemberReport>,
 ): void {
-  const record: Omit<TraceRecord, 'cause'> = {
+  const record: Omit<RecordOf<typeof MEMBER_KIND>, 'cause'> = {
     time: lane.now,
     lane: lane.index,
     sequence: master.event.sequence,

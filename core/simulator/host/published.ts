@@ -2,7 +2,7 @@
 
 import type { PlainValue } from '../kernel/codec.ts';
 import type { Lane } from '../kernel/lane.ts';
-import type { EventRef, TraceRecord } from '../kernel/trace.ts';
+import type { EventRef, RecordOf } from '../kernel/trace.ts';
 
 /** The values with which a daemon runs, which may no longer be those of the cluster file. */
 export interface Published {
@@ -84,7 +84,7 @@ export function sendPublished(
   published: Published,
 ): void {
   // No value may be undefined, since the message is encoded between threads.
-  const record: Omit<TraceRecord, 'cause'> = {
+  const record: Omit<RecordOf<typeof PUBLISHED_KIND>, 'cause'> = {
     time: lane.now,
     lane: lane.index,
     sequence: event.sequence,

@@ -25,11 +25,12 @@ import type { ErrorCode } from '../../base/errors/table.ts';
 import { assert, lastViolation } from './assert.ts';
 import type { PlainValue } from './codec.ts';
 import { EventQueue } from './event-queue.ts';
+import type { DataOf, RecordData, RuntimeEvents, RuntimeKind } from './events.ts';
 import { FAILED_EVENT } from './failure.ts';
 import type { LaneMessage } from './message.ts';
 import { canDrainNow, drainMicrotasks, drainNow } from './microtasks.ts';
 import { formatSeconds } from './time.ts';
-import { type Cause, type EventRef, type RecordData, TraceWriter } from './trace.ts';
+import { type Cause, type EventRef, TraceWriter } from './trace.ts';
 
 export interface LaneEvent {
   time: number;
@@ -205,7 +206,7 @@ export class Lane {
   }
 
   /** Adds an event to the trace, and makes it the cause of everything else that the current lane event does. */
-  emit(kind: string, data: RecordData, pid = 0, awaits?: readonly string[]): EventRef {
+  emit<K extends string>(kind: K, data: DataOf<K>, pid = 0, awaits?: readonly string[]): EventRef {
     const ref = this.trace.write(this.now, pid, kind, data, this.cause, awaits);
     this.cause = ref;
     this.limitWindow();
@@ -213,7 +214,12 @@ export class Lane {
   }
 
   /** Like `emit`. Readers find the fields of `wording` in the event's data, but they are not hashed. */
-  emitWorded(kind: string, data: RecordData, wording: RecordData, pid = 0): void {
+  emitWorded<K extends RuntimeKind, Worded extends keyof RuntimeEvents[K]>(
+    kind: K,
+    data: Omit<RuntimeEvents[K], NoInfer<Worded>> & RecordData,
+    wording: Pick<RuntimeEvents[K], Worded> & RecordData,
+    pid = 0,
+  ): void {
     this.cause = this.trace.write(this.now, pid, kind, data, this.cause, [], wording);
     this.limitWindow();
   }

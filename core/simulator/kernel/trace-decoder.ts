@@ -2,7 +2,8 @@
 
 import { assert } from './assert.ts';
 import { Decoder } from './codec.ts';
-import { type Annotation, type RecordData, type TraceRecord, withReason } from './trace.ts';
+import type { RecordData } from './events.ts';
+import { type Annotation, type TraceRecord, withReason } from './trace.ts';
 
 /** The byte range of a record in its chunk. */
 export interface RecordSpan {
@@ -95,6 +96,6 @@ export class TraceDecoder {
     const direct = from === 0 ? undefined : { lane: from - 1, sequence: decoder.varint() };
     const cause = reason ? withReason(direct, { lane: reason[0], sequence: reason[1] }) : direct;
     const data = wording ? { ...decoder.map(), ...wording } : decoder.map();
-    return { time, lane, sequence, pid, kind, data, cause, awaits };
+    return { time, lane, sequence, pid, kind, data, cause, awaits } as TraceRecord;
   }
 }

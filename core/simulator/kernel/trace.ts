@@ -3,7 +3,8 @@
  */
 
 import { assert } from './assert.ts';
-import { Encoder, type PlainValue } from './codec.ts';
+import { Encoder } from './codec.ts';
+import type { DataOf, PluginKind, RecordData, RuntimeKind } from './events.ts';
 
 export interface EventRef {
   readonly lane: number;
@@ -25,17 +26,23 @@ export function withReason(
   return { lane, sequence, reason: { lane: reason.lane, sequence: reason.sequence } };
 }
 
-export type RecordData = Readonly<Record<string, PlainValue>>;
+/** A record of any kind. Testing its `kind` narrows the type of its `data`. */
+export type TraceRecord =
+  | { [K in RuntimeKind]: TypedRecord<K> }[RuntimeKind]
+  | TypedRecord<PluginKind>;
 
-export interface TraceRecord {
+/** A record of one of the kinds `K`. For a kind that the runtime does not declare, it is any record. */
+export type RecordOf<K extends string> = K extends RuntimeKind ? TypedRecord<K> : TraceRecord;
+
+interface TypedRecord<K extends string> {
   /** Virtual time in microseconds. */
   readonly time: number;
   readonly lane: number;
   readonly sequence: number;
   /** The process that emitted the record, or 0 for the host itself or the timeline. */
   readonly pid: number;
-  readonly kind: string;
-  readonly data: RecordData;
+  readonly kind: K;
+  readonly data: DataOf<K> & RecordData;
   readonly cause: Cause | undefined;
   /** The processes or peers that the event was waiting for. */
   readonly awaits: readonly string[];

@@ -13,8 +13,10 @@ import type {
   WorkloadDefinition,
 } from '../../plugin/declarations/workload.ts';
 import type { Values } from '../../plugin/values/types.ts';
+import { runtimeTrace } from '../../simulator/host/event-writer.ts';
 import type { ProcessSystem } from '../../simulator/host/process/process-system.ts';
 import type { Program, System, Timer } from '../../simulator/host/system.ts';
+import type { OperationEnd } from '../../simulator/kernel/events.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import { KEY_SUFFIX_VARIABLE } from './key-suffixes.ts';
 
@@ -28,19 +30,12 @@ const SLOW_FACTOR = 4;
 export const MIN_PAUSE_COMMAND = 'min-pause';
 
 export const WORKLOAD_KIND = {
-  /** `{ workload }` */
   started: 'workload/started',
-  /** Fields: `{ workload, id, what }`. If the workload has a data model, also `client`, and `input` as JSON. */
   begun: 'workload/begun',
-  /** Fields: `{ workload, id, end, why }`, plus `output` with a model. `end`: `acknowledged`, `failed` or `unknown`. */
   ended: 'workload/ended',
-  /** `{ workload }`: the workload has been asked to stop. */
   stopping: 'workload/stopping',
-  /** `{ workload }`: its clients have ended, and it only reads their results back. */
   verifying: 'workload/verifying',
-  /** `{ workload, lost }`. The id of the first lost operation is attached as a note. */
   verified: 'workload/verified',
-  /** `{ workload, measure, value }`. The id of the first counted operation is attached as a note. */
   measured: 'workload/measured',
 } as const;
 
@@ -79,7 +74,7 @@ export function workloadProgram(name: string, definition: () => WorkloadDefiniti
       const operations = new ProcessOperations(sys, workload, position, hosts);
 
       const run = () => {
-        sys.observe(WORKLOAD_KIND.started, { workload });
+        runtimeTrace(sys).observe(WORKLOAD_KIND.started, { workload });
         return definition().main(sys, JSON.parse(options) as Values<never>, operations);
       };
 
@@ -181,20 +176,24 @@ class ProcessOperations implements Operations {
   private record(what: string, beginNotes: string[], call: Call): Operation {
     const { sys, workload } = this;
     const id = this.nextId++;
-    sys.observe(
+    runtimeTrace(sys).observe(
       WORKLOAD_KIND.begun,
       { workload, id, what, ...(call && { client: `${call.client}`, input: toJson(call.input) }) },
       call ? [...beginNotes, ...notesOf(call)] : beginNotes,
     );
 
     let open = true;
-    const end = (how: string, why: string, output?: unknown) => {
+    const end = (how: OperationEnd, why: string, output?: unknown) => {
       if (!open) return;
       open = false;
       const recorded = call && output !== undefined && { output: toJson(output) };
       const server = call && how === 'acknowledged' && senderOfLastRead(sys);
       const notes = server ? [`${SERVER_PREFIX}${server}`] : [];
-      sys.observe(WORKLOAD_KIND.ended, { workload, id, end: how, why, ...recorded }, notes);
+      runtimeTrace(sys).observe(
+        WORKLOAD_KIND.ended,
+        { workload, id, end: how, why, ...recorded },
+        notes,
+      );
     };
 
     return {
@@ -211,19 +210,23 @@ class ProcessOperations implements Operations {
   }
 
   beginVerification(): void {
-    this.sys.observe(WORKLOAD_KIND.verifying, { workload: this.workload });
+    runtimeTrace(this.sys).observe(WORKLOAD_KIND.verifying, { workload: this.workload });
   }
 
   verified(lost: number): void {
     if (typeof lost !== 'number')
       throw new TypeError('verified() needs the number of lost writes, such as 0');
     const { sys, workload } = this;
-    sys.observe(WORKLOAD_KIND.verified, { workload, lost }, this.firstCountedNote('lost'));
+    runtimeTrace(sys).observe(
+      WORKLOAD_KIND.verified,
+      { workload, lost },
+      this.firstCountedNote('lost'),
+    );
   }
 
   measure(measure: string, value: number): void {
     const { sys, workload } = this;
-    sys.observe(
+    runtimeTrace(sys).observe(
       WORKLOAD_KIND.measured,
       { workload, measure, value },
       this.firstCountedNote(measure),
@@ -238,7 +241,7 @@ class ProcessOperations implements Operations {
   private stop(): void {
     if (this.stopping) return;
     this.stopping = true;
-    this.sys.observe(WORKLOAD_KIND.stopping, { workload: this.workload });
+    runtimeTrace(this.sys).observe(WORKLOAD_KIND.stopping, { workload: this.workload });
     for (const notify of this.onStop) notify();
     this.onStop.clear();
   }

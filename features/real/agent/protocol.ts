@@ -2,7 +2,7 @@
 
 import type { HostCommand } from '../../../core/simulator/host/control/control.ts';
 import type { FileContent } from '../../../core/simulator/host/disk/image.ts';
-import type { PlainValue } from '../../../core/simulator/kernel/codec.ts';
+import type { KindAndData } from '../../../core/simulator/kernel/events.ts';
 
 /** The paths of Quorate's files inside a host. Only `run` is writable, and a power-off empties it. */
 export const SANDBOX_PATHS = {
@@ -43,13 +43,11 @@ export type AgentRequest =
       readonly env: Readonly<Record<string, string>>;
     };
 
-export interface HostEvent {
-  readonly kind: string;
-  readonly data: Readonly<Record<string, PlainValue>>;
+export type HostEvent = KindAndData & {
   readonly pid: number;
   /** The client, file or region that an operation is for. */
   readonly subject?: string;
-}
+};
 
 export type AgentReport =
   | HostEvent

@@ -10,6 +10,7 @@ import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { TerminalInput } from '../../../core/simulator/host/control/control.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
+import type { KindAndData } from '../../../core/simulator/kernel/events.ts';
 import { FifoKeyboard } from './keyboard.ts';
 import type { AgentRequest, SendReport } from './protocol.ts';
 import { Screen, STREAMS, type Stream } from './screen.ts';
@@ -128,7 +129,7 @@ export class Shell {
     if (program === undefined || this.quietPolls < QUIET_POLLS) return;
     this.isWaiting = true;
     this.screen.flush();
-    this.report(EVENT_KIND.waits, { program });
+    this.report({ kind: EVENT_KIND.waits, data: { ...this.currentLine, program } });
   }
 
   private begin(id: number, text: string, prompt: string): void {
@@ -136,7 +137,10 @@ export class Shell {
     this.outputChars = 0;
     this.quietPolls = 0;
     this.isWaiting = false;
-    this.report(EVENT_KIND.output, { stream: 'typed', text, prompt });
+    this.report({
+      kind: EVENT_KIND.output,
+      data: { ...this.currentLine, stream: 'typed', text, prompt },
+    });
   }
 
   private run({ id, text, stdin, env, dir }: AgentLine): void {
@@ -210,7 +214,7 @@ export class Shell {
   private reportOutput(stream: Stream, text: string): void {
     if (text === '' || this.outputChars > MAX_OUTPUT_CHARS) return;
     this.outputChars += text.length;
-    this.report(EVENT_KIND.output, { stream, text });
+    this.report({ kind: EVENT_KIND.output, data: { ...this.currentLine, stream, text } });
   }
 
   private async ended(ownCode: number): Promise<void> {
@@ -232,12 +236,15 @@ export class Shell {
   }
 
   private reportEnd(code: number): void {
-    this.report(EVENT_KIND.lineEnded, { code, prompt: '' });
+    this.report({ kind: EVENT_KIND.lineEnded, data: { ...this.currentLine, code, prompt: '' } });
   }
 
-  private report(kind: string, data: Readonly<Record<string, string | number>>): void {
-    const { terminal, sendReport } = this.options;
-    sendReport({ kind, data: { terminal, id: this.lastTyped, ...data }, pid: 0 });
+  private get currentLine(): { terminal: string; id: number } {
+    return { terminal: this.options.terminal, id: this.lastTyped };
+  }
+
+  private report(event: KindAndData): void {
+    this.options.sendReport({ ...event, pid: 0 });
   }
 }
 

@@ -5,6 +5,7 @@ import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import type { MemberReport } from '../../../core/simulator/host/member-reports.ts';
 import type { Published } from '../../../core/simulator/host/published.ts';
 import type { PlainValue } from '../../../core/simulator/kernel/codec.ts';
+import type { PluginKind } from '../../../core/simulator/kernel/events.ts';
 import type { HostEvent } from '../agent/protocol.ts';
 
 interface Daemon {
@@ -161,7 +162,7 @@ function eventIn(line: string, pattern: RealEvent, pid: number): HostEvent[] {
   for (const [field, text = ''] of Object.entries(match.groups ?? {})) {
     data[field] = fieldValueOf(text);
   }
-  return [{ kind: pattern.kind, data, pid }];
+  return [{ kind: pattern.kind as PluginKind, data, pid }];
 }
 
 /** Logs have 64-bit ids, such as those of sessions, in hexadecimal. */

@@ -30,6 +30,7 @@ import {
 } from '../../../core/simulator/host/published.ts';
 import { LogWarnings } from '../../../core/simulator/host/records/log-warnings.ts';
 import type { PlainValue } from '../../../core/simulator/kernel/codec.ts';
+import type { KindAndData } from '../../../core/simulator/kernel/events.ts';
 import { Lane } from '../../../core/simulator/kernel/lane.ts';
 import type { EventRef } from '../../../core/simulator/kernel/trace.ts';
 import { STOP_COMMAND, SUBJECT_PREFIX } from '../../../core/timeline/workloads/operations.ts';
@@ -154,7 +155,7 @@ export class RealHost {
     );
     const roles = plugins.flatMap((real) => Object.keys(real.roles ?? {}));
     await agent.execute({ verb: 'boot', scripts, roles, keyboards: context.equipment.keyboards });
-    this.emit(EVENT_KIND.booted, {});
+    this.emit({ kind: EVENT_KIND.booted, data: {} });
     for (const probe of this.probes.values()) await agent.execute(probe);
   }
 
@@ -176,7 +177,10 @@ export class RealHost {
       case 'edit': {
         const { id, path } = control;
         if (!this.agent)
-          this.emit(EVENT_KIND.edited, { id, path, error: 'the host is powered off' });
+          this.emit({
+            kind: EVENT_KIND.edited,
+            data: { id, path, error: 'the host is powered off' },
+          });
         return this.send(control);
       }
       case 'probe':
@@ -255,7 +259,7 @@ export class RealHost {
       return void this.lane.emit(EVENT_KIND.answered, { id, answer });
     }
     this.probes.set(id, control);
-    if (!this.agent) this.emit(EVENT_KIND.answered, { id, answer: null });
+    if (!this.agent) this.emit({ kind: EVENT_KIND.answered, data: { id, answer: null } });
     // A selector for holders needs its first answer within a round trip.
     return control.isQuiet ? this.agent?.execute(control) : this.send(control);
   }
@@ -265,14 +269,15 @@ export class RealHost {
     await this.kill();
     this.emitAll(this.daemons.powerOff());
     this.endLines();
-    for (const id of this.probes.keys()) this.emit(EVENT_KIND.answered, { id, answer: null });
-    this.emit(EVENT_KIND.poweredOff, {});
+    for (const id of this.probes.keys())
+      this.emit({ kind: EVENT_KIND.answered, data: { id, answer: null } });
+    this.emit({ kind: EVENT_KIND.poweredOff, data: {} });
   }
 
   /** Ends all running command lines with exit code 255, because the host is off. */
   private endLines(): void {
     for (const [id, terminal] of this.typed) {
-      this.emit(EVENT_KIND.lineEnded, { terminal, id, code: 255, prompt: '' });
+      this.emit({ kind: EVENT_KIND.lineEnded, data: { terminal, id, code: 255, prompt: '' } });
     }
     this.typed.clear();
   }
@@ -333,8 +338,8 @@ export class RealHost {
     else this.emitAll(events);
   }
 
-  private emit(kind: string, data: HostEvent['data']): void {
-    this.emitAll([{ kind, data, pid: 0 }]);
+  private emit(event: KindAndData): void {
+    this.emitAll([{ ...event, pid: 0 }]);
   }
 
   private emitAll(events: readonly HostEvent[]): void {

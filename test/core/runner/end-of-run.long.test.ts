@@ -36,7 +36,7 @@ describe.each(['inline', 'threads', 'two hosts to a thread', 'windows of L/7'])(
     const end = result.virtualTimeMs * 1_000;
     expect(trace.filter(({ lane, time }) => lane > 0 && time >= end)).toEqual([]);
     expect(trace.filter(({ lane, time }) => lane === 0 && time > end)).toEqual([]);
-    const lastTick = trace.findLast(({ kind }) => kind === 'rules/ticked')!;
+    const lastTick = trace.findLast(({ kind }) => (kind as string) === 'rules/ticked')!;
     expect(end - lastTick.time).toBeLessThanOrEqual(100);
     expect(result.traceEvents).toBe(trace.length);
     const inline =

@@ -203,7 +203,7 @@ export class Ensemble {
       const { seen } = this.stage;
       for (; read < seen.length; read++) {
         const { kind, data } = seen[read] as TraceRecord;
-        if (kind === 'test/done' && data.at === at) return true;
+        if ((kind as string) === 'test/done' && data.at === at) return true;
       }
       return undefined;
     };

@@ -8,12 +8,13 @@ import hbase from '../../../plugins/hbase/real/index.ts';
 import hdfs from '../../../plugins/hdfs-ha/real/index.ts';
 import yarn from '../../../plugins/yarn-ha/real/index.ts';
 import zookeeper from '../../../plugins/zookeeper/real/index.ts';
+import { startedEvent } from './started-event.ts';
 
 const PID = 7;
 
 function changesIn(role: RealRole, lines: readonly string[]): string[] {
   const daemons = new DaemonStates(new Map([['Master', role]]), () => 1);
-  daemons.handleEvent({ kind: EVENT_KIND.started, pid: PID, data: { program: 'Master' } });
+  daemons.handleEvent(startedEvent(PID, 'Master'));
 
   const reports = lines.flatMap((line) => daemons.memberReportsIn(PID, line));
   return reports.map(({ host, id, isLive }) => `${isLive ? '+' : '-'} ${host} ${id}`);
@@ -60,7 +61,7 @@ test('an HMaster expires the old process of a restarted RegionServer', () => {
 
 test('a former ZooKeeper leader does not follow with its old epoch', () => {
   const daemons = new DaemonStates(new Map([['Server', zookeeper.roles.QuorumPeerMain]]), () => 1);
-  daemons.handleEvent({ kind: EVENT_KIND.started, pid: PID, data: { program: 'Server' } });
+  daemons.handleEvent(startedEvent(PID, 'Server'));
   const lines = [
     '[Leader] - Have quorum of supporters, sids: [[1, 2]]; starting up and setting last processed zxid: 0x200000000',
     '[QuorumPeer] - Peer state changed: leading - broadcast',

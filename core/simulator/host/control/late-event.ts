@@ -1,11 +1,12 @@
 /** An event of a process that has exited, with a fact that only the timeline knows, such as the losses in a history. */
 
+import type { DataOf } from '../../kernel/events.ts';
 import type { Lane } from '../../kernel/lane.ts';
-import type { RecordData, TraceRecord } from '../../kernel/trace.ts';
+import type { TraceRecord } from '../../kernel/trace.ts';
 
 export interface LateEvent {
-  readonly kind: string;
-  readonly data: RecordData;
+  readonly kind: 'workload/verified';
+  readonly data: DataOf<'workload/verified'>;
   readonly pid: number;
   readonly program: string;
 }

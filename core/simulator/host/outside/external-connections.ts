@@ -1,7 +1,8 @@
 /** Pairs the real connections of an external program with simulated sockets, with back-pressure in both directions. */
 
+import type { DataOf } from '../../kernel/events.ts';
 import type { Socket } from '../network/socket.ts';
-import { type Connection, ERRNO_TEXT, type System, type TraceData } from '../system.ts';
+import { type Connection, ERRNO_TEXT, type System } from '../system.ts';
 
 /** What an external program does on a connection. Each side numbers the connections that it opens. */
 export type ConnectionInput =
@@ -56,9 +57,7 @@ export type RelayFactory = (
 
 export const OUTSIDE_EVENT_KIND = {
   connected: 'outside/connected',
-  /** `{ connection, port, from }`: a simulated host connected to an external program. */
   reached: 'outside/reached',
-  /** `{ connection, how, sent, received, sum }`: byte counts, and a checksum of received data. */
   closed: 'outside/closed',
 } as const;
 
@@ -79,7 +78,7 @@ export class ExternalConnections {
 
   constructor(
     private readonly gate: ConnectionGateway | undefined,
-    private readonly emit: (kind: string, data: TraceData) => void,
+    private readonly emit: (kind: 'outside/closed', data: DataOf<'outside/closed'>) => void,
   ) {}
 
   get numbers(): number[] {

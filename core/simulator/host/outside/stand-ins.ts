@@ -4,6 +4,7 @@
  */
 
 import type { PlainValue } from '../../kernel/codec.ts';
+import type { DataOf, RuntimeKind } from '../../kernel/events.ts';
 import type { Host } from '../host.ts';
 import { EVENT_KIND } from '../kinds.ts';
 import type { Socket } from '../network/socket.ts';
@@ -11,7 +12,7 @@ import type { Process } from '../process/process.ts';
 import type { ProcessSystem } from '../process/process-system.ts';
 import type { StartChange } from '../process/start-changes.ts';
 import { CANNOT_RUN } from '../records/gaps.ts';
-import type { Program, Signal, System, TraceData } from '../system.ts';
+import type { Program, Signal, System } from '../system.ts';
 import {
   type ConnectionGateway,
   type ConnectionInput,
@@ -301,7 +302,7 @@ class StandIn {
     sendOutside(this.sys.machine, ['process', request as unknown as PlainValue]);
   }
 
-  private emit(kind: string, data: TraceData): void {
+  private emit<K extends RuntimeKind>(kind: K, data: DataOf<K>): void {
     this.sys.machine.lane.emit(kind, data, this.sys.pid);
   }
 }

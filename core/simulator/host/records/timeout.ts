@@ -7,8 +7,9 @@ import {
   type Text,
   term,
 } from '../../../base/errors/message.ts';
+import type { DataOf } from '../../kernel/events.ts';
 import type { Lane } from '../../kernel/lane.ts';
-import type { TraceRecord } from '../../kernel/trace.ts';
+import type { RecordOf, TraceRecord } from '../../kernel/trace.ts';
 import { EVENT_KIND } from '../kinds.ts';
 import type { Process } from '../process/process.ts';
 import type { AwaitedPeer, TimerOrigin } from '../system.ts';
@@ -16,7 +17,7 @@ import type { AwaitedPeer, TimerOrigin } from '../system.ts';
 /** A time-out, as the trace has it. */
 export type Timeout = {
   readonly pid: number;
-  readonly data: { readonly label: string; readonly key: string; readonly ms: number };
+  readonly data: DataOf<'process/timed-out'> & { readonly ms: number };
   readonly awaits: string[];
 };
 
@@ -26,6 +27,11 @@ export const RAN_OUT_TAG = 'ran-out';
 export function emitTimeout(lane: Lane, origin: TimerOrigin, ms: number, pid: number): void {
   const { data, awaits } = describeTimeout(origin, ms, pid);
   lane.emit(EVENT_KIND.timeout, data, pid, awaits);
+}
+
+/** The limit of a traced timeout. A user's plugin may have given it as a string, such as an environment variable. */
+export function limitMsOf({ data }: RecordOf<'process/timed-out'>): number {
+  return Number(data.ms);
 }
 
 /** What a traced timeout waited for, in the words of reports. Undefined if it has only a label. */

@@ -1,6 +1,7 @@
 /** The terminals of a host, each with a permanent shell. All input and output is traced. */
 
 import { pastLimit } from '../../../base/errors/limits.ts';
+import type { TerminalOutput } from '../../kernel/events.ts';
 import { isZeros } from '../../kernel/zeros.ts';
 import { type HostCommand, originalTerminal, type TerminalInput } from '../control/control.ts';
 import { type Host, loginEnvironment, type ShellTerminal } from '../host.ts';
@@ -70,7 +71,7 @@ export class HostTerminal implements ShellTerminal {
   input(id: number, input: TerminalInput): void {
     this.lastTyped = id;
     const text = 'line' in input ? input.line : input.key;
-    this.emitOutput('typed', text, { prompt: this.prompt });
+    this.emitOutput({ stream: 'typed', text, prompt: this.prompt });
     this.lastScreenLine = '';
     if ('line' in input) this.keyboard.type(toBytes(`${text}\n`));
     else if (input.key === '^D') this.keyboard.endInput();
@@ -88,7 +89,7 @@ export class HostTerminal implements ShellTerminal {
         const bytes = toBytes(data);
         if (isZeros(bytes)) this.countZeros(bytes.length);
         const text = fromUtf8.decode(bytes);
-        this.emitOutput(stream, text);
+        this.emitOutput({ stream, text });
         const newline = text.lastIndexOf('\n');
         this.lastScreenLine = newline < 0 ? this.lastScreenLine + text : text.slice(newline + 1);
       },
@@ -122,7 +123,7 @@ export class HostTerminal implements ShellTerminal {
         this.lastTyped = line.id;
         const isGenerated = this.generated.has(line.id);
         process.launchContext = { ...process.launchContext, command: line.id, isGenerated };
-        this.emitOutput('typed', text, { prompt });
+        this.emitOutput({ stream: 'typed', text, prompt });
         this.lastScreenLine = '';
       },
       ended: (_, code, prompt) => {
@@ -177,8 +178,8 @@ export class HostTerminal implements ShellTerminal {
     );
   }
 
-  private emitOutput(stream: string, text: string, more: { readonly prompt?: string } = {}): void {
-    const data = { terminal: this.name, id: this.lastTyped, stream, text, ...more };
+  private emitOutput(output: TerminalOutput): void {
+    const data = { terminal: this.name, id: this.lastTyped, ...output };
     this.machine.lane.emit(EVENT_KIND.output, data);
   }
 

@@ -53,7 +53,7 @@ const run = (windows: 'reach' | 'heap' | number) =>
 test('an echo program gives the same trace with any window size, and without windows', async () => {
   const first = await run('reach');
   expect(first.failure).toBeUndefined();
-  expect(first.trace.find((r) => r.kind === 'test/echoed')?.data.echoed).toBe('hello');
+  expect(first.trace.find((r) => (r.kind as string) === 'test/echoed')?.data.echoed).toBe('hello');
   expect(first.trace.find((r) => r.kind === 'process/exited')?.data.code).toBe(3);
   for (const windows of ['heap', 500, 250, 71] as const) {
     expect((await run(windows)).hash).toBe(first.hash);

@@ -37,8 +37,8 @@ test('a long trace decodes to what was written, even after its start is dropped'
     writer.write(at, 0, record.kind, record.data, undefined);
     if (at % 3 === 0) {
       const chunk = writer.take();
-      const wanted = whole!.push(0, chunk, (kind) => kind === 'test/7');
-      expect(wanted.every(({ kind }) => kind === 'test/7')).toBe(true);
+      const wanted = whole!.push(0, chunk, (kind) => (kind as string) === 'test/7');
+      expect(wanted.every(({ kind }) => (kind as string) === 'test/7')).toBe(true);
       short!.push(0, chunk);
     }
     return record;

@@ -2,12 +2,12 @@
 
 import { expect, test } from 'vitest';
 import type { RealRole } from '../../../../core/plugin/real.ts';
-import { EVENT_KIND } from '../../../../core/simulator/host/kinds.ts';
 import { DaemonStates } from '../../../../features/real/hosts/daemons.ts';
 import hbase from '../../../../plugins/hbase/real/index.ts';
 import hdfs from '../../../../plugins/hdfs-ha/real/index.ts';
 import yarn from '../../../../plugins/yarn-ha/real/index.ts';
 import zookeeper from '../../../../plugins/zookeeper/real/index.ts';
+import { startedEvent } from '../started-event.ts';
 
 const registered = (host: string) =>
   `Block pool BP-1 (Datanode Uuid 7) service to ${host}:9000 successfully registered with NN`;
@@ -19,7 +19,7 @@ const REPORTED = 'Successfully sent block report 0x5c with lease ID 0x3e to name
 /** The state that each line leads to, or `-` if it changes nothing. */
 function statesOf(role: RealRole, lines: readonly string[]): string {
   const daemons = new DaemonStates(new Map([['role', { ...role, events: [] }]]), () => 0);
-  daemons.handleEvent({ kind: EVENT_KIND.started, pid: 1, data: { program: 'role' } });
+  daemons.handleEvent(startedEvent(1, 'role'));
   return lines.map((line) => daemons.handleLogLine(1, line)[0]?.data.state ?? '-').join(' ');
 }
 
@@ -67,7 +67,7 @@ test('a controller is back in the election although its call to the restarted Na
     new Map([[program, { ...hdfs.roles[program], events: [] }]]),
     () => 0,
   );
-  daemons.handleEvent({ kind: EVENT_KIND.started, pid: 1, data: { program } });
+  daemons.handleEvent(startedEvent(1, program));
   const statesAfter = (line: string) =>
     daemons.handleLogLine(1, `ha.ZKFailoverController: ${line}`).map(({ data }) => data.state);
   expect(statesAfter('Quitting master election for NameNode at m1')).toEqual(['withdrawn']);
@@ -81,7 +81,7 @@ test('a session has the id that a simulated server would tell, also with a serve
     new Map([[program, zookeeper.roles[program] as RealRole]]),
     () => 0,
   );
-  daemons.handleEvent({ kind: EVENT_KIND.started, pid: 1, data: { program } });
+  daemons.handleEvent(startedEvent(1, program));
   const line = 'INFO  [CommitProcessor:1:Sessions] - Opened session 0xff00000000000001 of 4000 ms';
   expect(daemons.handleLogLine(1, line)).toMatchObject([
     { kind: 'zookeeper/session-opened', data: { session: 1n - 2n ** 56n, timeoutMs: 4000 } },
@@ -94,7 +94,7 @@ test.each([
 ])('the thread %s closes %d regions that were open', (thread, count) => {
   const program = 'HRegionServer';
   const daemons = new DaemonStates(new Map([[program, hbase.roles[program] as RealRole]]), () => 0);
-  daemons.handleEvent({ kind: EVENT_KIND.started, pid: 1, data: { program } });
+  daemons.handleEvent(startedEvent(1, program));
   const line = `INFO  [${thread}] regionserver.HRegion: Closed t,h,1798500624913.191d441a.`;
   expect(daemons.handleLogLine(1, line)).toHaveLength(count);
 });
@@ -102,7 +102,7 @@ test.each([
 test('a NameNode that is low on space has a defect until it leaves safe mode', () => {
   const program = 'NameNode';
   const daemons = new DaemonStates(new Map([[program, hdfs.roles[program] as RealRole]]), () => 0);
-  daemons.handleEvent({ kind: EVENT_KIND.started, pid: 1, data: { program } });
+  daemons.handleEvent(startedEvent(1, program));
   const defects = [
     'STATE* Safe mode is ON.',
     'NameNode low on available disk space. Entering safe mode.',
@@ -115,8 +115,8 @@ test('a NameNode that is low on space has a defect until it leaves safe mode', (
 
 test('the client of a workload is no daemon, or it would never get the command to stop', () => {
   const daemons = new DaemonStates(new Map([['DataNode', hdfs.roles.DataNode]]), () => 0);
-  daemons.handleEvent({ kind: EVENT_KIND.started, pid: 1, data: { program: 'DataNode' } });
-  daemons.handleEvent({ kind: EVENT_KIND.started, pid: 2, data: { program: 'hdfs-ha/append' } });
+  daemons.handleEvent(startedEvent(1, 'DataNode'));
+  daemons.handleEvent(startedEvent(2, 'hdfs-ha/append'));
   expect([1, 2].map((pid) => daemons.isDaemon(pid))).toEqual([true, false]);
 });
 
@@ -136,7 +136,7 @@ test('a RegionServer is online only after the master has accepted a report', () 
 test('commands do not wait for a RegionServer that has started and finds no master', () => {
   const program = 'HRegionServer';
   const daemons = new DaemonStates(new Map([[program, hbase.roles[program] as RealRole]]), () => 0);
-  daemons.handleEvent({ kind: EVENT_KIND.started, pid: 1, data: { program } });
+  daemons.handleEvent(startedEvent(1, program));
   daemons.handleLogLine(1, 'INFO  [main] ipc.NettyRpcServer: Bind to /192.168.0.4:16020');
   expect(daemons.isStarting(Infinity)).toBe(true);
   daemons.handleLogLine(1, 'INFO  [main] server.Server: Started @9310ms');

@@ -6,7 +6,7 @@ import { lastChangeOf } from '../../../../report/diagnosis/calls/znode-change.ts
 import type { TraceIndex } from '../../../../report/diagnosis/trace-index.ts';
 import { stub } from '../../../support/stub.ts';
 
-function changeBy(kind: string) {
+function changeBy(kind: `zookeeper/${string}`) {
   const event = { kind, time: 1_000, data: { session: 1n }, awaits: [`${EPHEMERAL_PREFIX}/lock`] };
   const history = stub<TraceIndex>({
     sources: { trace: [event] },

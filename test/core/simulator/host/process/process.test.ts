@@ -215,7 +215,9 @@ test('tasks on one thread never overlap, and a fair lock admits waiters in order
     },
   });
   expect(run.failure).toBeUndefined();
-  const did = run.trace.filter(({ kind }) => kind === 'test/did').map(({ data }) => data.what);
+  const did = run.trace
+    .filter(({ kind }) => (kind as string) === 'test/did')
+    .map(({ data }) => data.what);
   expect(did).toEqual(['a begins', 'a ends', 'b begins', 'b ends', 'first', 'second', 'third']);
 });
 
