@@ -9,6 +9,7 @@ import { blankFailure, blankResult } from '../scenario/blank.ts';
 import type { ScenarioModel, Step } from '../scenario/model.ts';
 import { placeInUsersFile } from '../scenario/set-up-place.ts';
 import { pickUptimeUs } from '../scenario/uptime.ts';
+import { hostOfLane } from '../simulator/kernel/host-lanes.ts';
 import { setupWithUptime } from '../timeline/steps/idle.ts';
 import type { LanePosition, ProgressBoard } from '../workers/progress-board.ts';
 import { conclude } from './verdict/verdict.ts';
@@ -105,5 +106,7 @@ export function threadDiedError(
 }
 
 function hostOf(scenario: ScenarioModel, lane: number): string {
-  return lane === 0 ? 'the timeline' : (scenario.cluster.hosts[lane - 1]?.name ?? `lane ${lane}`);
+  return lane === 0
+    ? 'the timeline'
+    : (hostOfLane(scenario.cluster.hosts, lane)?.name ?? `lane ${lane}`);
 }

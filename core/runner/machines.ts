@@ -21,6 +21,7 @@ import { Machine } from '../simulator/host/machine.ts';
 import type { NetworkOptions } from '../simulator/host/network/peers.ts';
 import { CLIENT_STAND_IN } from '../simulator/host/outside/stand-ins.ts';
 import type { Program } from '../simulator/host/system.ts';
+import { hostOfLane } from '../simulator/kernel/host-lanes.ts';
 import type { ProgressListener } from '../simulator/kernel/lane.ts';
 import { passesEventFilter } from '../timeline/actions/event-filter.ts';
 import { unitFiles } from '../timeline/actions/systemd-units.ts';
@@ -65,7 +66,7 @@ export async function buildMachines(
   for (const lane of lanes) {
     const registry = shared ?? (await loadClusterRegistry(spec, source));
     // Lane 0 is the timeline, so the hosts' lanes start at 1.
-    const host = hosts[lane - 1]!;
+    const host = hostOfLane(hosts, lane)!;
     const image = getOrCreate(images, host.name, () => buildHostImage(spec, host, registry));
     const options: MachineOptions = {
       self: { lane: host.index, name: host.name, address: host.address, site: host.site },

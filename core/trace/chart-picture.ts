@@ -12,6 +12,7 @@ import type { Flight, Hold, RunChart } from '../result/chart.ts';
 import type { ClusterModel } from '../scenario/cluster-model.ts';
 import { EVENT_KIND } from '../simulator/host/kinds.ts';
 import { DIAGRAM_TAG, type DiagramAnnotation } from '../simulator/host/records/diagram.ts';
+import { hostOfLane } from '../simulator/kernel/host-lanes.ts';
 import type { Annotation, TraceRecord } from '../simulator/kernel/trace.ts';
 
 export interface DiagramSources {
@@ -47,7 +48,7 @@ export function buildMessagesAndLocks(
 
     const [, verb, peerOrLock, textOrSession, role, pid] = words as DiagramAnnotation;
     const timeMs = time / 1_000;
-    const host = cluster.hosts[lane - 1]!.name;
+    const host = hostOfLane(cluster.hosts, lane)!.name;
     const processKey = `${lane}/${pid}`;
 
     if (verb === 'to' || verb === 'from') {

@@ -14,6 +14,7 @@ import type {
 } from '../result/chart.ts';
 import type { ScreenPart } from '../result/step.ts';
 import { EVENT_KIND } from '../simulator/host/kinds.ts';
+import { hostOfLane } from '../simulator/kernel/host-lanes.ts';
 import type { EventRef, TraceRecord } from '../simulator/kernel/trace.ts';
 import type { FaultState } from '../timeline/view/fault-state.ts';
 import { type DefectChange, PROCESS_KINDS } from '../timeline/view/observed-cluster.ts';
@@ -58,7 +59,7 @@ export function buildChart(trace: readonly TraceRecord[], sources: ChartSources)
       const fault = faults.get(String(data.id));
       if (fault) fault.toMs = timeMs;
     } else if (kind === EVENT_KIND.output) {
-      const { name } = sources.cluster.hosts[lane - 1]!;
+      const { name } = hostOfLane(sources.cluster.hosts, lane)!;
       appendScreen(screens, name, timeMs, data as unknown as { terminal: string } & ScreenPart);
     } else hosts.get(lane)?.apply(record);
   }

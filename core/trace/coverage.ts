@@ -4,7 +4,9 @@ import { faultLasts } from '../plugin/declarations/define.ts';
 import { isDaemonRole, type Registry } from '../plugin/loading/registry.ts';
 import type { ClusterModel } from '../scenario/cluster-model.ts';
 import type { Step } from '../scenario/model.ts';
+import { isSetupPath } from '../scenario/step-path.ts';
 import { EVENT_KIND } from '../simulator/host/kinds.ts';
+import { hostOfLane } from '../simulator/kernel/host-lanes.ts';
 import type { TraceRecord } from '../simulator/kernel/trace.ts';
 import type { FaultRecord, FaultState } from '../timeline/view/fault-state.ts';
 import type { Footprint } from './footprints.ts';
@@ -113,8 +115,7 @@ export class CoverageReader {
     const { kind, data, lane, pid, time } = record;
     if (kind === 'timeline/step') {
       const path = String(data.path);
-      // A path that starts with '0' belongs to the cluster's setup.
-      if (!path.startsWith('0') && this.sources.stepAt(path)?.verb !== 'wait')
+      if (!isSetupPath(path) && this.sources.stepAt(path)?.verb !== 'wait')
         this.step = { path, time };
     } else if (kind === 'timeline/resolved' && this.step) {
       const hosts = data.hosts as readonly string[];
@@ -132,7 +133,7 @@ export class CoverageReader {
     const { registry, cluster } = this.sources;
     const role = String(data.program);
     if (!isDaemonRole(registry, role)) return;
-    const { name: host, roles } = cluster.hosts[lane - 1]!;
+    const { name: host, roles } = hostOfLane(cluster.hosts, lane)!;
     if (!roles.includes(role) && isClient(role, cluster)) return;
     this.daemons.set(`${lane}/${pid}`, { host, role, state: STARTING_STATE });
   }

@@ -2,6 +2,7 @@
 
 import type { ClusterPlan } from '../plugin/cluster-plan.ts';
 import { EVENT_KIND } from '../simulator/host/kinds.ts';
+import { hostOfLane } from '../simulator/kernel/host-lanes.ts';
 import type { TraceRecord } from '../simulator/kernel/trace.ts';
 
 /** A fault lasts until it is healed, and a kill until its daemon starts again. One that never ends does not count. */
@@ -16,7 +17,7 @@ export function longestFaultMs(trace: readonly TraceRecord[], { hosts }: Cluster
 
   // Nothing restarts a killed command or container.
   const isDaemon = (lane: number, program: unknown) =>
-    hosts[lane - 1]!.roles.includes(String(program));
+    hostOfLane(hosts, lane)!.roles.includes(String(program));
   for (const { kind, data, lane, time } of trace) {
     if (kind === 'timeline/fault' || kind === EVENT_KIND.fired) beganUs.set(data.id, time);
     else if (kind === 'timeline/healed') end(data.id, time);

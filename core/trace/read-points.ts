@@ -14,6 +14,7 @@ import { isKnownMethod } from '../scenario/verbs/call-trigger.ts';
 import { matchesPath } from '../simulator/host/control/call-faults.ts';
 import { EVENT_KIND } from '../simulator/host/kinds.ts';
 import type { HostCall, HostCallsRecord } from '../simulator/host/records/host-calls.ts';
+import { hostOfLane } from '../simulator/kernel/host-lanes.ts';
 import type { TraceRecord } from '../simulator/kernel/trace.ts';
 import { STARTING_STATE } from './coverage.ts';
 import type { Point, PointDaemon, PointsRequest } from './point.ts';
@@ -96,7 +97,7 @@ class PointReader {
   }
 
   private onRecord({ kind, data, lane, pid, time }: TraceRecord): void {
-    const host = this.sources.hosts[lane - 1]?.name ?? '';
+    const host = hostOfLane(this.sources.hosts, lane)?.name ?? '';
     const key = `${host} ${pid}`;
     const role = String(data.program);
     if (kind === EVENT_KIND.started && this.request.roles.includes(role)) {

@@ -8,6 +8,7 @@
  */
 
 import { msg } from '../../core/base/errors/message.ts';
+import { isSetupPath } from '../../core/scenario/step-path.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import { WORKLOAD_KIND } from '../../core/timeline/workloads/operations.ts';
 import { type BlockedAttempt, blockedAttempts, retriedAttempt } from './blocked-attempts.ts';
@@ -118,8 +119,7 @@ export class CauseAnalyzer {
     if (events.some((event) => this.history.failed(event))) return true;
     if (root?.kind !== STEP_KIND) return false;
     const path = String(root.data.path);
-    // A path that starts with '0' belongs to the cluster's setup, and not to the user's timeline.
-    return !path.startsWith('0') && this.history.sources.stepAt(path)?.verb !== 'heal';
+    return !isSetupPath(path) && this.history.sources.stepAt(path)?.verb !== 'heal';
   }
 
   /** Explains why a daemon exited, was paused, or has just changed its state. */

@@ -8,6 +8,7 @@ import { type ClusterPlan, faultLasts } from '../../core/plugin/declarations/def
 import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { LinkRule } from '../../core/simulator/host/network/links.ts';
+import { hostOfLane } from '../../core/simulator/kernel/host-lanes.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import type { FaultState } from '../../core/timeline/view/fault-state.ts';
 
@@ -95,7 +96,7 @@ export class TimeoutCauseFinder {
   awaitedRole({ awaits: [name = ''] }: TraceRecord): string | undefined {
     const { cluster, registry } = this.sources;
     const peer = this.parsePeer(name);
-    const host = peer?.port === undefined ? undefined : cluster.hosts[peer.lane - 1];
+    const host = peer?.port === undefined ? undefined : hostOfLane(cluster.hosts, peer.lane);
     return host?.roles.find(
       (role) => registry.roles.get(role)?.definition.port?.(host) === peer!.port,
     );
@@ -170,7 +171,7 @@ export class TimeoutCauseFinder {
   private isAwaitedProgram(record: TraceRecord, { lane, port }: Peer, timeout: TraceRecord) {
     const program = this.sources.programOf(record);
     if (port === undefined) return program === this.sources.programOf(timeout);
-    const host = this.sources.cluster.hosts[lane - 1];
+    const host = hostOfLane(this.sources.cluster.hosts, lane);
     const role = this.sources.registry.roles.get(program)?.definition;
     return host !== undefined && role?.port?.(host) === port;
   }
@@ -186,7 +187,7 @@ export class TimeoutCauseFinder {
   }
 
   private hostOf(lane: number): string {
-    return this.sources.cluster.hosts[lane - 1]?.name ?? '';
+    return hostOfLane(this.sources.cluster.hosts, lane)?.name ?? '';
   }
 
   /** Parses `m1`, `m1:2181` or `m1:2181/1003`. A resource name, such as a session id, resolves to its holder. */

@@ -3,6 +3,7 @@
 import type { DaemonEnding, SignalSender } from '../../core/result/failure.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { SentSignal } from '../../core/simulator/host/records/audit.ts';
+import { hostOfLane } from '../../core/simulator/kernel/host-lanes.ts';
 import type { EventRef, TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import { baseName } from './changes.ts';
 import { STEP_KIND } from './origins.ts';
@@ -41,7 +42,7 @@ function ownerOf(start: TraceRecord, timeUs: number, history: TraceIndex): Signa
   const lineage = lineageOf(start, history);
   const daemon = lineage.find((process) => history.isDaemon(process));
   if (daemon) {
-    const host = history.sources.cluster.hosts[daemon.lane - 1]!.name;
+    const host = hostOfLane(history.sources.cluster.hosts, daemon.lane)!.name;
     return { daemon: { host, role: history.programOf(daemon) } };
   }
 

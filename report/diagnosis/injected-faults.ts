@@ -1,6 +1,7 @@
 /** Lists the injected faults of a run: which processes each one hit, and for how long. */
 
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
+import { hostOfLane } from '../../core/simulator/kernel/host-lanes.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import { affectedHosts } from '../../core/timeline/view/affected-hosts.ts';
 import { canCauseTimeout, isFault, lastsUntilHealed } from './disturbances.ts';
@@ -49,7 +50,7 @@ export function findInjectedFaults(history: TraceIndex): InjectedFault[] {
     const { programs } = injected;
     // Lane 0 is the timeline, so hosts start at lane 1. A fault that names no programs hits all programs on its hosts.
     const hits = ({ lane, program }: HostProgram) =>
-      hosts.includes(cluster.hosts[lane - 1]?.name ?? '') &&
+      hosts.includes(hostOfLane(cluster.hosts, lane)?.name ?? '') &&
       (programs.length === 0 || programs.includes(program));
     // A rule without ports covers the whole link. Blocking only some ports does not count as a cut here.
     const cuts = rules?.filter(({ cut, ports }) => cut && ports.length === 0) ?? [];

@@ -4,6 +4,7 @@ import { groupBy, uniqueBy } from '../../core/base/util/lists.ts';
 import type { CauseLink } from '../../core/result/failure-facts.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import { type LogWarning, mayBeTruncated } from '../../core/simulator/host/records/log-warnings.ts';
+import { hostOfLane } from '../../core/simulator/kernel/host-lanes.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import { messageSignature } from '../../core/timeline/workloads/error-messages.ts';
 import { allErrors, type ErrorText, isOfSilentPeer } from './error-text.ts';
@@ -67,7 +68,7 @@ export async function errorsOfDaemons(
     .slice(0, MAX_ERRORS)
     .map(({ time, lane, program, message, repeats }) => ({
       timeMs: time / 1_000,
-      host: history.sources.cluster.hosts[lane - 1]!.name,
+      host: hostOfLane(history.sources.cluster.hosts, lane)!.name,
       process: program,
       sentence: message,
       key: undefined,

@@ -2,6 +2,7 @@
 
 import { groupBy, unique } from '../../core/base/util/lists.ts';
 import type { CauseLink } from '../../core/result/failure-facts.ts';
+import { isSetupPath } from '../../core/scenario/step-path.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import type { Explainer } from './explainer.ts';
@@ -56,8 +57,7 @@ function stepBehind(event: TraceRecord, sources: SymptomSources): TraceRecord | 
   if (!isDown && !isFreshlyStarted(event, sources)) return undefined;
   const origin = isDown ? event : history.startOf(event.lane, event.pid);
   const root = history.origins.reactions(origin).at(-1);
-  // A path that starts with '0' belongs to the cluster's setup, and not to the user's timeline.
-  const isOfTimeline = root?.kind === STEP_KIND && !String(root.data.path).startsWith('0');
+  const isOfTimeline = root?.kind === STEP_KIND && !isSetupPath(String(root.data.path));
   return isOfTimeline ? root : undefined;
 }
 

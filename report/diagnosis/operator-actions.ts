@@ -6,6 +6,7 @@ import { keyCatalogue } from '../../core/plugin/keys/key-catalogue.ts';
 import type { CauseLink } from '../../core/result/failure-facts.ts';
 import type { CommandResult, StepResult } from '../../core/result/step.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
+import { hostOfLane } from '../../core/simulator/kernel/host-lanes.ts';
 import { baseName, inForceAt, type RecordedChange } from './changes.ts';
 import { errorInOutput } from './error-text.ts';
 import { printedBy, type SymptomSources } from './symptoms.ts';
@@ -116,7 +117,7 @@ function readersOf(
   { history, usage }: SymptomSources,
 ): HostProgram[] {
   const { registry, cluster } = history.sources;
-  const host = cluster.hosts[lane - 1]!;
+  const host = hostOfLane(cluster.hosts, lane)!;
   const setting = { file: baseName(path), key };
   return usage
     .programsOn(lane)

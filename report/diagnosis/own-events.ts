@@ -4,6 +4,7 @@ import { groupBy, unique } from '../../core/base/util/lists.ts';
 import type { OwnEvent } from '../../core/result/failure.ts';
 import type { CauseLink } from '../../core/result/failure-facts.ts';
 import { mayBeTruncated } from '../../core/simulator/host/records/log-warnings.ts';
+import { hostOfLane } from '../../core/simulator/kernel/host-lanes.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import { messageSignature } from '../../core/timeline/workloads/error-messages.ts';
 import { isFault } from './disturbances.ts';
@@ -81,7 +82,7 @@ async function warningsOf(daemon: HostProgram, sinceUs: number, sources: Symptom
     const { time, message, logged } = same.at(-1)!;
     return {
       timeMs: time / 1_000,
-      host: sources.history.sources.cluster.hosts[daemon.lane - 1]!.name,
+      host: hostOfLane(sources.history.sources.cluster.hosts, daemon.lane)!.name,
       process: daemon.program,
       sentence: message,
       key: undefined,

@@ -3,6 +3,7 @@
 import { msg } from '../../core/base/errors/message.ts';
 import { groupBy, unique, uniqueBy } from '../../core/base/util/lists.ts';
 import type { StepEffect, StepRecord } from '../../core/result/failure-facts.ts';
+import { isSetupPath } from '../../core/scenario/step-path.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import { HOSTS_FILE } from '../../core/simulator/host/network/address-change.ts';
 import { deletionFromNote } from '../../core/simulator/host/records/deletion.ts';
@@ -33,7 +34,7 @@ const PERIOD_KINDS: readonly string[] = [
 /**
  * The latest steps, and earlier ones that are still in force or have destroyed data. Oldest first.
  *
- * A step is listed only if it injected a fault or had an effect. Setup steps, whose paths start with '0', never are.
+ * A step is listed only if it injected a fault or had an effect. Setup steps never are.
  */
 export function stepRecords(explainer: Explainer, sources: SymptomSources): StepRecord[] {
   const { history, end } = sources;
@@ -67,7 +68,7 @@ export function stepRecords(explainer: Explainer, sources: SymptomSources): Step
   const landmarks = trace.filter(({ kind }) => PERIOD_KINDS.includes(kind));
   const records = unique([...faults.keys(), ...linked.map(({ step }) => step)])
     .filter((step) => step !== undefined)
-    .filter(({ data }) => !String(data.path).startsWith('0'))
+    .filter(({ data }) => !isSetupPath(String(data.path)))
     .sort((a, b) => a.sequence - b.sequence)
     .map((step) => ({
       ...explainer.linkTo(step),

@@ -11,6 +11,7 @@ import type { Truth } from '../../base/util/truth.ts';
 import { BUILT_IN_PLUGINS } from '../../plugin/loading/reserved.ts';
 import type { CheckWorld } from '../../plugin/matchers/world.ts';
 import { errorOfFailedEvent, FAILED_EVENT } from '../../simulator/kernel/failure.ts';
+import { hostOfLane } from '../../simulator/kernel/host-lanes.ts';
 import { SECOND } from '../../simulator/kernel/time.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { ClientOutcome } from '../../timeline/assertions/client-evidence.ts';
@@ -128,7 +129,7 @@ export class ClientProbe {
 
   private onEnded({ lane, data }: TraceRecord): void {
     const { system, holds, saw } = data as { system: string; holds: Truth; saw: string };
-    const host = this.runner.scenario.cluster.hosts[lane - 1]!.name;
+    const host = hostOfLane(this.runner.scenario.cluster.hosts, lane)!.name;
     const why = msg`[client-failed] a new \`${system}\` client on ${host} could not write: ${saw.split('\n')[0]!}`;
     this.systems.get(system)!.outcomes.push({ holds, why });
     this.start(system);

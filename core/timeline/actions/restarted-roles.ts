@@ -1,13 +1,14 @@
 /** Records which roles start again during the timeline, whoever starts them. */
 
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
+import { hostOfLane } from '../../simulator/kernel/host-lanes.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { RunContext } from '../run-context.ts';
 
 /** Returns a set that grows as the run goes on. */
 export function watchRestartedRoles({ timeline, scenario, view }: RunContext): ReadonlySet<string> {
   const { hosts } = scenario.cluster;
-  const keyOf = ({ lane, data }: TraceRecord) => `${hosts[lane - 1]?.name} ${data.program}`;
+  const keyOf = ({ lane, data }: TraceRecord) => `${hostOfLane(hosts, lane)?.name} ${data.program}`;
   const placed = hosts.flatMap(({ name, roles }) => roles.map((role) => ({ name, role })));
   const daemons = new Set(placed.map(({ name, role }) => `${name} ${role}`));
   const running = placed.filter(({ name, role }) => view.running(role, name).length > 0);

@@ -8,6 +8,7 @@ import type { Systemd } from '../../scenario/cluster-model.ts';
 import { sortByDependencies, startCommand } from '../../scenario/validate/start-roles.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import { annotateGap } from '../../simulator/host/records/gaps.ts';
+import { hostOfLane } from '../../simulator/kernel/host-lanes.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { RunContext } from '../run-context.ts';
 import type { Members } from '../view/members.ts';
@@ -283,6 +284,6 @@ export class Supervisor {
 
   private hostOf({ lane }: TraceRecord): HostPlan | undefined {
     // Lane 0 is the timeline, so the first host has lane 1.
-    return this.context.scenario.cluster.hosts[lane - 1];
+    return hostOfLane(this.context.scenario.cluster.hosts, lane);
   }
 }

@@ -9,6 +9,7 @@ import { msg, type Text } from '../../base/errors/message.ts';
 import { formatDuration } from '../../plugin/values/duration.ts';
 import type { Step } from '../../scenario/model.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
+import { hostOfLane } from '../../simulator/kernel/host-lanes.ts';
 import { SHUTDOWN_ASKED } from '../actions/shutdowns.ts';
 import { isStepError, StepFailure, type StepScope } from '../outcome.ts';
 import type { StepContext } from '../steps/step-context.ts';
@@ -104,7 +105,7 @@ export class JobHarm {
   private failOnDisruption(): void {
     const { timeline, view, scenario, viewSources } = this.context;
     const isDaemon = (lane: number, program: string) =>
-      viewSources.members.daemonsOn(scenario.cluster.hosts[lane - 1]!).includes(program);
+      viewSources.members.daemonsOn(hostOfLane(scenario.cluster.hosts, lane)!).includes(program);
 
     timeline.on(SHUTDOWN_ASKED, ({ lane, data }) => {
       if (data.action !== 'cancel')

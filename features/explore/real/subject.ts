@@ -4,6 +4,7 @@ import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import type { Nemesis } from '../../../core/scenario/nemesis.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
+import { SETUP_PREFIX } from '../../../core/scenario/step-path.ts';
 import { failureReasons } from '../../../report/failure/failure.ts';
 import { diagnostic } from '../../trials/diagnostic.ts';
 import { portablePath } from '../copy-scenario.ts';
@@ -91,8 +92,7 @@ export function workingDirectories({ cluster, at }: ScenarioModel, folder: strin
 /** @throws QuorateError explore/cannot-run, if the machine lacks something such as `nft`, or the service does not start */
 export function requireRunningCluster({ result: { failure }, doubt }: StormOutput): void {
   if (!failure || doubt?.kind === 'slow-machine') return;
-  // The steps that start the cluster have the paths `0.1`, `0.2` and so on.
-  const isInSetup = failure.step?.startsWith('0.');
+  const isInSetup = failure.step?.startsWith(SETUP_PREFIX);
   if (failure.exit !== 2 && !isInSetup) return;
   const why = failureReasons(failure).join('\n');
   const fix = failure.cure ?? 'For all the output, use `quorate run --keep-logs` on a scenario.';

@@ -4,6 +4,7 @@ import { compact, uniqueBy } from '../../../core/base/util/lists.ts';
 import type { CallParty, LoggedCall } from '../../../core/result/call-log.ts';
 import type { BrokenDaemon } from '../../../core/result/failure.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
+import { hostOfLane } from '../../../core/simulator/kernel/host-lanes.ts';
 import type { TraceRecord } from '../../../core/simulator/kernel/trace.ts';
 import { isDown } from '../broken-daemons.ts';
 import { isOfWorkload } from '../diagnose.ts';
@@ -66,7 +67,7 @@ export function findSubjects(sources: SubjectSources, calls: readonly LoggedCall
   const { history, evidence, chain, erring, broken, command, isTimeout, failedUs } = sources;
 
   const nameOf = ({ lane, program }: HostProgram) => ({
-    host: history.sources.cluster.hosts[lane - 1]?.name ?? '',
+    host: hostOfLane(history.sources.cluster.hosts, lane)?.name ?? '',
     role: program,
   });
 

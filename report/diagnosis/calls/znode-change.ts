@@ -5,6 +5,7 @@ import { maxBy } from '../../../core/base/util/lists.ts';
 import type { LoggedCall } from '../../../core/result/call-log.ts';
 import type { CauseLink } from '../../../core/result/failure-facts.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
+import { hostOfLane } from '../../../core/simulator/kernel/host-lanes.ts';
 import type { TraceRecord } from '../../../core/simulator/kernel/trace.ts';
 import { hexId } from '../../../core/stdlib/java/index.ts';
 import { EPHEMERAL_PREFIX } from '../../../core/zookeeper/events.ts';
@@ -79,7 +80,7 @@ function endOfSession(
   const held = history.disturbances.holderOf(hexId(session as bigint));
   if (!held) return { link: { ...link, host: '', process: 'a client' } };
 
-  const [host, role] = [cluster.hosts[held.lane - 1]?.name ?? '', history.programOf(held)];
+  const [host, role] = [hostOfLane(cluster.hosts, held.lane)?.name ?? '', history.programOf(held)];
   // The path of a sequential znode begins with the one in its request.
   const create = writes.findLast(
     ({ from, method, paths: [requested = ''] }) =>
