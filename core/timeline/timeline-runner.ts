@@ -18,7 +18,7 @@ import type { InterruptedStep, OtherFailure } from '../result/failure.ts';
 import type { Sighting } from '../result/result.ts';
 import type { StepResult } from '../result/step.ts';
 import { drawStep } from '../scenario/drawn-durations.ts';
-import type { ScenarioModel, Step } from '../scenario/model.ts';
+import type { ClusterModel, ScenarioModel, Step } from '../scenario/model.ts';
 import { monitoredChecks } from '../scenario/monitors.ts';
 import { translatableTitle } from '../scenario/step-title.ts';
 import { pickUptimeUs } from '../scenario/uptime.ts';
@@ -171,34 +171,9 @@ export class TimelineRunner implements StepContext {
     this.actions = new ActionLog(this);
     this.emptyChecks = new EmptyChecks(this, this.actions);
 
-    const ofRoles = [...registry.roles.values()].flatMap(
-      (role) => role.definition.quorum?.kinds ?? [],
-    );
-    const recordedKinds = new Set([...ofRoles, ...eventKindsForFaults(registry)]);
-    const roles = new Map([...registry.roles].map(([name, role]) => [name, role.definition]));
-    const userRoles = [...registry.roles].filter(
-      ([, { plugin }]) => !BUILT_IN_PLUGINS.includes(plugin),
-    );
-    const placed = scenario.cluster.hosts.flatMap((host) => host.roles);
-
+    const recordedKinds = alwaysRecordedKinds(registry);
     this.probes = new ProbeMonitor(timeline);
-    this.viewSources = {
-      recordedKinds,
-      timeline,
-      view,
-      faultState: this.faultState,
-      cluster: scenario.cluster,
-      workloads: (name) => this.workloads.processes(name, view.processes()),
-      measure: (name, within, names) => this.measures.check(name, within, names),
-      roles,
-      userRoles: new Set(userRoles.map(([name]) => name)),
-      members: new Members(timeline, view, scenario.cluster, roles),
-      systems: sortByDependencies(registry.plugins)
-        .filter(({ name }) => placed.some((role) => registry.roles.get(role)?.plugin === name))
-        .map(({ name, writes, redundancy }) => ({ name, writes, redundancy })),
-      holders: new HolderMonitor(timeline, view.tracker.part('holders'), this.probes),
-      seed: options.seed,
-    };
+    this.viewSources = this.createViewSources(recordedKinds);
 
     this.commands = new Commands(timeline, view, options.update ? [] : undefined, mode.onScreen);
     this.terminals = new Terminals(this.commands);
@@ -214,6 +189,28 @@ export class TimelineRunner implements StepContext {
     // Record these event kinds from the start, since a later check may refer to earlier events.
     const kinds = eventKindsReadByChecks(registry, collectChecks(scenario));
     for (const kind of [...kinds, ...recordedKinds]) view.keep(timeline, kind);
+  }
+
+  private createViewSources(recordedKinds: ReadonlySet<string>): ViewSources {
+    const { timeline, view, registry } = this;
+    const { cluster } = this.scenario;
+    const roles = new Map([...registry.roles].map(([name, role]) => [name, role.definition]));
+
+    return {
+      recordedKinds,
+      timeline,
+      view,
+      faultState: this.faultState,
+      cluster,
+      workloads: (name) => this.workloads.processes(name, view.processes()),
+      measure: (name, within, names) => this.measures.check(name, within, names),
+      roles,
+      userRoles: userRoleNames(registry),
+      members: new Members(timeline, view, cluster, roles),
+      systems: deployedSystems(registry, cluster),
+      holders: new HolderMonitor(timeline, view.tracker.part('holders'), this.probes),
+      seed: this.options.seed,
+    };
   }
 
   get sightings(): Sighting[] {
@@ -318,7 +315,6 @@ export class TimelineRunner implements StepContext {
   async runStep(given: Step, scope: StepScope): Promise<StepOutcome> {
     // The scenario's own durations were drawn before the run.
     const step = scope.byHand ? drawStep(given, this.options.seed, scope.path) : given;
-    const { timeline } = this;
     if (step.skip !== undefined) return this.skip(step, step.skip, scope);
 
     // `runSetup` already follows the holders that the timeline's selectors need. Any other step must ask for its own.
@@ -326,20 +322,9 @@ export class TimelineRunner implements StepContext {
     if (asking) await asking;
     if (step.notBefore !== undefined) await this.waitUntil(step, step.notBefore);
     if (this.replayWatch?.suspension) await this.replayWatch.suspension;
-    this.current = translatableTitle(step);
-    if (!scope.setup) this.currentAt = step.at;
 
-    const started = timeline.now;
-    this.hooks.onStepBegin?.(step, scope);
-    this.traceStep(step, scope);
-    this.stepTracker.begins(scope.path, step);
-    this.running.set(scope.path, { step, scope, started });
-    this.actions.begins(step);
-    if (this.mode.findsEmptyChecks) this.emptyChecks.begins(step, scope);
-    this.runWatch?.begins(step, scope);
-    this.replayWatch?.begins(step, scope);
-    if (DISRUPTIVE_VERBS.includes(step.verb) && scope.path !== GOALS_PATH)
-      this.supervisor.keepRunning(false);
+    const started = this.timeline.now;
+    this.beginStep(step, scope, started);
 
     const isTyping = TYPING_VERBS.includes(step.verb);
     const endTyping = isTyping && !scope.setup ? this.refusedHarm.begins(step) : undefined;
@@ -362,6 +347,29 @@ export class TimelineRunner implements StepContext {
       endTyping?.();
     }
 
+    this.passStep(step, scope, started, outcome);
+    return outcome;
+  }
+
+  private beginStep(step: Step, scope: StepScope, started: number): void {
+    this.current = translatableTitle(step);
+    if (!scope.setup) this.currentAt = step.at;
+
+    this.hooks.onStepBegin?.(step, scope);
+    this.traceStep(step, scope);
+    this.stepTracker.begins(scope.path, step);
+    this.running.set(scope.path, { step, scope, started });
+    this.actions.begins(step);
+    if (this.mode.findsEmptyChecks) this.emptyChecks.begins(step, scope);
+    this.runWatch?.begins(step, scope);
+    this.replayWatch?.begins(step, scope);
+
+    if (DISRUPTIVE_VERBS.includes(step.verb) && scope.path !== GOALS_PATH)
+      this.supervisor.keepRunning(false);
+  }
+
+  private passStep(step: Step, scope: StepScope, started: number, outcome: StepOutcome): void {
+    const { timeline } = this;
     if (step.as !== undefined && !scope.names.handle(step.as)) {
       scope.names.setHandle(step.as, { endedAt: timeline.now });
     }
@@ -373,9 +381,9 @@ export class TimelineRunner implements StepContext {
     this.jobHarm.stepPassed(step, scope);
     this.signals.openAhead(scope);
     this.stepTracker.ends(scope.path);
+
     timeline.lane.emit('timeline/passed', { path: scope.path });
     this.report(step, scope, started, outcome, true);
-    return outcome;
   }
 
   async runUnrecorded(step: Step, scope: StepScope): Promise<void> {
@@ -575,4 +583,26 @@ export class TimelineRunner implements StepContext {
       ...(outcome.hit?.length ? { hit: outcome.hit } : {}),
     };
   }
+}
+
+/** The kinds of events that quorums and faults read, whatever the scenario checks. */
+function alwaysRecordedKinds(registry: Registry): Set<string> {
+  const roles = [...registry.roles.values()];
+  const quorumKinds = roles.flatMap((role) => role.definition.quorum?.kinds ?? []);
+  return new Set([...quorumKinds, ...eventKindsForFaults(registry)]);
+}
+
+function userRoleNames({ roles }: Registry): Set<string> {
+  const userRoles = [...roles].filter(([, { plugin }]) => !BUILT_IN_PLUGINS.includes(plugin));
+  return new Set(userRoles.map(([name]) => name));
+}
+
+/** The plugins that have a role on some host, in the order of their dependencies. */
+function deployedSystems(registry: Registry, { hosts }: ClusterModel): ViewSources['systems'] {
+  const roles = hosts.flatMap((host) => host.roles);
+  const deployedPlugins = new Set(roles.map((role) => registry.roles.get(role)?.plugin));
+
+  return sortByDependencies(registry.plugins)
+    .filter(({ name }) => deployedPlugins.has(name))
+    .map(({ name, writes, redundancy }) => ({ name, writes, redundancy }));
 }

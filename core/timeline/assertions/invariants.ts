@@ -8,72 +8,104 @@ import type { VacuousCheck } from '../../result/result.ts';
 import { toNote } from '../../scenario/strict.ts';
 import type { StrictRule } from '../../scenario/strict-levels.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
+import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { RunContext } from '../run-context.ts';
 
 /** Starts checking invariants. Returns a function that lists those that held only because they saw no events, or excused a loss. */
 export function monitorInvariants(context: RunContext): () => readonly VacuousCheck[] {
-  const { registry, scenario, timeline, view } = context;
+  const { registry, scenario } = context;
+  const startedPlugins = trackStartedPlugins(context);
+
   const disabled = new Set(scenario.without.map(({ invariant }) => invariant));
-  // The invariants that have not yet seen an event of their `on` handlers, each with its plugin.
-  const silent = new Map<string, string>();
-  const noteSources: (() => VacuousCheck[])[] = [];
-  const restarts: RunContext['onLossAccepted'][] = [];
+  const monitors: InvariantMonitor[] = [];
+  for (const [name, { plugin, definition }] of registry.invariants) {
+    if (!disabled.has(name)) monitors.push(new InvariantMonitor(context, name, plugin, definition));
+  }
+
   context.onLossAccepted = (role, hosts) => {
-    for (const restart of restarts) restart(role, hosts);
+    for (const monitor of monitors) monitor.acceptLoss(role, hosts);
   };
 
-  // The plugins of which a role has started. Only their invariants are listed for having seen no events.
-  const active = new Set<string>();
+  return () => [
+    ...monitors.flatMap((monitor) => monitor.notes()),
+    ...idleNotes(monitors, startedPlugins),
+  ];
+}
+
+/** Returns a set that gains a plugin when one of its roles starts. */
+function trackStartedPlugins({ timeline, registry }: RunContext): ReadonlySet<string> {
+  const plugins = new Set<string>();
   timeline.on(EVENT_KIND.started, ({ data }) => {
     const role = registry.roles.get(String(data.program));
-    if (role) active.add(role.plugin);
+    if (role) plugins.add(role.plugin);
   });
+  return plugins;
+}
 
-  for (const [name, { plugin, definition }] of registry.invariants) {
-    if (disabled.has(name)) continue;
+class InvariantMonitor {
+  /** True until an event reaches one of the invariant's `on` handlers. */
+  isIdle = true;
+  private state: unknown;
 
-    silent.set(name, plugin);
-    let state = definition.start(scenario.cluster);
-    restarts.push((loser, hosts) => {
-      if (registry.roles.get(loser)!.plugin !== plugin) return;
-      if (definition.dataOf !== undefined && definition.dataOf !== loser) return;
-      if (definition.afterLoss) definition.afterLoss(state, hosts);
-      else state = definition.start(scenario.cluster);
-    });
+  constructor(
+    private readonly context: RunContext,
+    readonly name: string,
+    readonly plugin: string,
+    private readonly definition: InvariantDefinition,
+  ) {
+    this.state = definition.start(context.scenario.cluster);
 
-    noteSources.push(
-      () => excuseNotes(name, definition.excused?.(state), context),
-      () => ownNotes(name, definition, state, context),
-    );
-
+    const { timeline, view } = context;
     const { background = {}, on } = definition;
     for (const [key, handler] of [...Object.entries(background), ...Object.entries(on)]) {
-      let endsSilence = key in on;
+      const isEvidence = key in on;
       timeline.on(eventKind(plugin, key), (record) => {
-        if (endsSilence) silent.delete(name);
-        endsSilence = false;
-        handler(state, view.event(record), (why, hint) =>
-          context.fail({
-            kind: 'invariant',
-            by: name,
-            message: concat`${name}: ${why}`,
-            at: scenario.at,
-            expected: definition.summary,
-            actual: why,
-            hint,
-            about: record,
-          }),
-        );
+        if (isEvidence) this.isIdle = false;
+        handler(this.state, view.event(record), (why, hint) => this.fail(record, why, hint));
       });
     }
   }
 
-  return () => [
-    ...noteSources.flatMap((notes) => notes()),
-    ...[...silent].flatMap(([check, plugin]) =>
-      active.has(plugin) ? [{ check, at: undefined, why: 'none of its events occurred' }] : [],
-    ),
-  ];
+  acceptLoss(role: string, hosts: readonly string[]): void {
+    const { context, definition } = this;
+    if (context.registry.roles.get(role)!.plugin !== this.plugin) return;
+    if (definition.dataOf !== undefined && definition.dataOf !== role) return;
+
+    if (definition.afterLoss) definition.afterLoss(this.state, hosts);
+    else this.state = definition.start(context.scenario.cluster);
+  }
+
+  notes(): VacuousCheck[] {
+    const { name, definition, state, context } = this;
+    return [
+      ...excuseNotes(name, definition.excused?.(state), context),
+      ...declaredNotes(name, definition, state, context),
+    ];
+  }
+
+  private fail(about: TraceRecord, why: Text, hint: Text | undefined): void {
+    const { name, context } = this;
+    context.fail({
+      kind: 'invariant',
+      by: name,
+      message: concat`${name}: ${why}`,
+      at: context.scenario.at,
+      expected: this.definition.summary,
+      actual: why,
+      hint,
+      about,
+    });
+  }
+}
+
+/** An invariant of software that never ran is expected to be idle, and gets no note. */
+function idleNotes(
+  monitors: readonly InvariantMonitor[],
+  startedPlugins: ReadonlySet<string>,
+): VacuousCheck[] {
+  return monitors
+    .filter(({ isIdle, plugin }) => isIdle && startedPlugins.has(plugin))
+    .map(({ name }) => ({ check: name, at: undefined, why: 'none of its events occurred' }));
 }
 
 function excuseNotes(
@@ -86,7 +118,7 @@ function excuseNotes(
   return [{ ...toNote(name, warning(code, { why }, scenario.at)), isMinor: true }];
 }
 
-function ownNotes(
+function declaredNotes(
   check: string,
   definition: InvariantDefinition,
   state: unknown,

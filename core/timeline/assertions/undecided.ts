@@ -1,6 +1,6 @@
 /** Finds a check that has no verdict yet, for a run that is stopped from outside. */
 
-import { allSteps, type Step } from '../../scenario/model.ts';
+import { allSteps, type ScenarioModel, type Step } from '../../scenario/model.ts';
 import { monitoredChecks } from '../../scenario/monitors.ts';
 import type { StepContext } from '../steps/step-context.ts';
 import type { Monitor } from './monitor.ts';
@@ -22,31 +22,37 @@ export function findUndecidedCheck(
   context: StepContext,
   isTimelineOver: boolean,
 ): UndecidedCheck | undefined {
-  const windows = context.monitors.flatMap((monitor) => monitor.unansweredRules);
-  if (isTimelineOver) return windows[0];
+  const unansweredRules = context.monitors.flatMap((monitor) => monitor.unansweredRules);
+  if (isTimelineOver) return unansweredRules[0];
 
-  const { scenario, stepTracker } = context;
-  const own = allSteps([
-    ...scenario.timeline,
-    ...scenario.eventually.flatMap(({ steps }) => steps),
-  ]);
-  const running = [...stepTracker.running].filter(([, step]) => own.includes(step));
-  const waiting = stepsToCome(own, context);
+  const { scenario, stepTracker, armed } = context;
+  const finalSteps = scenario.eventually.flatMap((goal) => goal.steps);
+  const steps = allSteps([...scenario.timeline, ...finalSteps]);
 
-  return [
-    ...running.flatMap(([path, step]) => (isCheck(step) ? { ...step, path } : [])),
-    ...windows,
-    ...waiting.filter(isCheck),
-    ...[...context.armed.values()].flatMap(({ step }) => (own.includes(step) ? step : [])),
-    ...unseenChecks(context),
-    ...undecidedMonitoredChecks(
-      context,
-      running.map(([, step]) => step),
-      waiting,
-    ),
-    ...scenario.workloads.map(({ name, at }) => ({ title: `workload: ${name}`, at })),
-    ...(scenario.fails ? [{ title: `fails: ${scenario.fails.by}`, at: scenario.fails.at }] : []),
-  ][0];
+  const running: Step[] = [];
+  for (const [path, step] of stepTracker.running) {
+    if (!steps.includes(step)) continue;
+    if (isCheck(step)) return { ...step, path };
+    running.push(step);
+  }
+
+  const waiting = stepsToCome(steps, context);
+  const armedFault = [...armed.values()].find(({ step }) => steps.includes(step));
+  return (
+    unansweredRules[0] ??
+    waiting.find(isCheck) ??
+    armedFault?.step ??
+    unseenChecks(context)[0] ??
+    undecidedMonitoredChecks(context, running, waiting)[0] ??
+    claimAboutWholeRun(scenario)
+  );
+}
+
+/** A workload and `fails` are decided only when the run ends. */
+function claimAboutWholeRun({ workloads, fails }: ScenarioModel): Noted | undefined {
+  const [workload] = workloads;
+  if (workload) return { title: `workload: ${workload.name}`, at: workload.at };
+  return fails && { title: `fails: ${fails.by}`, at: fails.at };
 }
 
 /** Omits the steps of a skipped group, and those that a finished group has passed over, as with `choose`. */

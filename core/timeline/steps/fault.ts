@@ -199,6 +199,22 @@ function faultTitle({ title, subject = title, messages }: Step<'fault'>): Text {
   return messages?.title ? createMessage('timeline/fault', messages.title.facts, subject) : subject;
 }
 
+interface FaultInstance {
+  readonly id: string;
+  readonly handle: StepHandle;
+  end(): void;
+}
+
+/** A fault whose targets and control messages are chosen, but that has not taken effect. */
+interface PlannedFault extends FaultInstance {
+  readonly definition: FaultDefinition;
+  readonly planner: FaultInjector;
+  readonly options: ReturnType<typeof boundOptions>;
+  /** The messages for the hosts that do not have the trigger. */
+  readonly deferredCommands: readonly SentCommand[];
+  restoreChanges(): void;
+}
+
 /**
  * Installs the trigger on the first affected host. Other hosts get the fault once the timeline sees it fire.
  *
@@ -210,9 +226,10 @@ function faultTitle({ title, subject = title, messages }: Step<'fault'>): Text {
 function arm(
   running: RunningStep<'fault'>,
   definition: FaultDefinition,
-  { id, handle, end }: { id: string; handle: StepHandle; end(): void },
+  fault: FaultInstance,
 ): readonly string[] {
   const { context, step, scope } = running;
+  const { id, handle } = fault;
   const { timeline } = context;
   const { when, subject, nth, fields, isAtCall } = step.armed!;
   const { plugin } = context.registry.faults.get(step.fault)!;
@@ -228,59 +245,84 @@ function arm(
 
   // Checks and other faults must not see its changes before the trigger has fired.
   const restoreChanges = context.faultState.suspend(id);
-  const [place] = planner.touched;
-  if (place === undefined)
+  const [triggerHost] = planner.touched;
+  if (triggerHost === undefined)
     throw new StepFailure(msg`[touches-no-host] it touches no host where it could be armed`);
 
-  const target = planned.find(({ host, control }) => host === place && 'pid' in control);
-  const pid = target && 'pid' in target.control ? { pid: target.control.pid } : {};
-  noteUnseenWrites(running, place, pid.pid);
-
-  const own = planned.filter(({ host }) => host === place).map(({ control }) => control);
-  const others = planned.filter(({ host }) => host !== place);
-  const disarm = () => {
-    if (context.armed.delete(id)) timeline.send(place, { verb: 'disarm', id });
-  };
-  context.armed.set(id, { step, path: scope.path, handle, disarm });
-  context.missedFaults.add(step);
+  const actions = planned.filter(({ host }) => host === triggerHost).map(({ control }) => control);
+  const target = targetProcess(actions);
+  noteUnseenWrites(running, triggerHost, target.pid);
+  registerAsArmed(running, fault, triggerHost);
   recordFault(running, planner);
-
-  const { heal } = handle;
-  if (heal) {
-    handle.heal = () => {
-      disarm();
-      heal();
-    };
-  }
 
   const trigger = { when, subject: 'call' in subject ? subject.call : subject.event, nth };
   const filter = matchers && { filter: encodeEventFilter(matchers, scope.names.text) };
+  if (isAtCall) {
+    for (const control of actions) timeline.send(triggerHost, control);
+  } else {
+    const trap = { id, ...target, ...trigger, ...filter, actions };
+    timeline.send(triggerHost, { verb: 'arm', trap });
+  }
 
-  if (isAtCall) for (const control of own) timeline.send(place, control);
-  else
-    timeline.send(place, {
-      verb: 'arm',
-      trap: { id, ...pid, ...trigger, ...filter, actions: own },
-    });
-
+  const deferredCommands = planned.filter(({ host }) => host !== triggerHost);
+  const plan = { ...fault, definition, planner, options, deferredCommands, restoreChanges };
   timeline.on(EVENT_KIND.fired, ({ data }) => {
-    if (data.id !== id) return;
-
-    context.missedFaults.delete(step);
-    noteIfUntriggered(context.notes, step, false);
-    // The fault may have been healed while this event was in transit.
-    if (handle.endedAt !== undefined) return isAtCall ? undefined : end();
-
-    context.armed.delete(id);
-    handle.beganAt = timeline.now;
-    if (!scope.outside) context.effects.began(id, step, scope.path, options);
-    for (const { host, control } of others) timeline.send(host, control);
-    trackFault(running, id, handle, () => definition.describe?.(planner, options));
-    restoreChanges();
-    void startAgain(context, planner);
-    if (planner.rebooted.length > 0) void shutDown(running, planner, handle);
-    timeline.changed();
-    void untilEffectVisible(context).then(() => context.signals.openAhead(scope));
+    if (data.id === id) onTriggerFired(running, plan);
   });
   return planner.targetHosts();
+}
+
+/** The first process that the messages address, if any. */
+function targetProcess(controls: readonly HostCommand[]): { pid?: number } {
+  for (const control of controls) {
+    if ('pid' in control) return { pid: control.pid };
+  }
+  return {};
+}
+
+/** Lists the fault as waiting for its trigger, and makes `heal` remove the trigger too. */
+function registerAsArmed(
+  { context, step, scope }: RunningStep<'fault'>,
+  { id, handle }: FaultInstance,
+  triggerHost: string,
+): void {
+  const disarm = () => {
+    if (context.armed.delete(id)) context.timeline.send(triggerHost, { verb: 'disarm', id });
+  };
+  context.armed.set(id, { step, path: scope.path, handle, disarm });
+  context.missedFaults.add(step);
+
+  const { heal } = handle;
+  if (!heal) return;
+  handle.heal = () => {
+    disarm();
+    heal();
+  };
+}
+
+function onTriggerFired(running: RunningStep<'fault'>, fault: PlannedFault): void {
+  const { context, step, scope } = running;
+  const { timeline } = context;
+  const { id, handle, definition, planner, options } = fault;
+
+  context.missedFaults.delete(step);
+  noteIfUntriggered(context.notes, step, false);
+
+  // The fault may have been healed while the event was in transit.
+  if (handle.endedAt !== undefined) {
+    if (!step.armed!.isAtCall) fault.end();
+    return;
+  }
+
+  context.armed.delete(id);
+  handle.beganAt = timeline.now;
+  if (!scope.outside) context.effects.began(id, step, scope.path, options);
+  for (const { host, control } of fault.deferredCommands) timeline.send(host, control);
+  trackFault(running, id, handle, () => definition.describe?.(planner, options));
+  fault.restoreChanges();
+
+  void startAgain(context, planner);
+  if (planner.rebooted.length > 0) void shutDown(running, planner, handle);
+  timeline.changed();
+  void untilEffectVisible(context).then(() => context.signals.openAhead(scope));
 }

@@ -69,6 +69,11 @@ const HIDDEN_OUTAGE_MARGIN_US = 5_000_000;
 /** A workload with a client that has waited this long keeps its pace, so that its own outage is measured exactly. */
 const OWN_WAIT_US = 10_000_000;
 
+/** The longest pause before an operation, as a multiple of `every`. */
+const MAX_PAUSE_FACTOR = 1.5;
+
+const UNLIMITED_TIMEOUT_MS = 0;
+
 const ERROR_COUNTS = ['errors', 'failed', 'unknown'];
 /** The standard measures that a dead client does not make look better. */
 const AMOUNTS_OF_WORK = ['ops', 'acknowledged', 'acknowledged-writes', 'rate'];
@@ -540,6 +545,15 @@ export class Workloads {
   }
 
   private listen(): void {
+    this.listenForStarts();
+    this.listenForOperations();
+    this.listenForMeasures();
+    this.onWorkerEvent(EVENT_KIND.exited, (record, worker, running) =>
+      this.onExit(record, worker, running),
+    );
+  }
+
+  private listenForStarts(): void {
     const { timeline, view } = this.context;
     timeline.on(EVENT_KIND.started, ({ pid, lane, data }) => {
       const [program, name] = data.argv as readonly string[];
@@ -553,11 +567,13 @@ export class Workloads {
 
     this.onWorkerEvent(WORKLOAD_KIND.started, (record, worker, { log, model }) => {
       worker.start = record;
-      // The first operation is due within 1.5 times `every`, the longest pause. The factor also converts ms to µs.
-      const dueAt = record.time + 1_500 * (Number(model.options.every) || 0);
+      const everyMs = Number(model.options.every) || 0;
+      const dueAt = record.time + MAX_PAUSE_FACTOR * 1_000 * everyMs;
       log.started(sourceOf(worker), dueAt, record);
     });
+  }
 
+  private listenForOperations(): void {
     // Only a subject's first operation has the message that names it.
     const subjects = new Map<string, Text>();
     this.onWorkerEvent(WORKLOAD_KIND.begun, (record, worker, { log, model }) => {
@@ -573,10 +589,11 @@ export class Workloads {
       this.adjustPace();
     });
     this.onWorkerEvent(EVENT_KIND.timeout, (record, worker) => {
-      // A timeout of 0 ms means no limit.
-      worker.endless = record.data.ms === 0 ? record : undefined;
+      worker.endless = record.data.ms === UNLIMITED_TIMEOUT_MS ? record : undefined;
     });
+  }
 
+  private listenForMeasures(): void {
     this.onWorkerEvent(WORKLOAD_KIND.verifying, ({ time }, worker, { log }) =>
       log.clientsEnded(sourceOf(worker), time),
     );
@@ -586,23 +603,28 @@ export class Workloads {
     this.onWorkerEvent(WORKLOAD_KIND.measured, (record, worker, { log }) =>
       log.measured(sourceOf(worker), record.data.measure as string, record),
     );
+  }
 
-    this.onWorkerEvent(EVENT_KIND.exited, (record, worker, running) => {
-      const { time, data } = record;
-      worker.exitedAt = time;
-      if (data.signal === '' && data.code !== 0) worker.errorCode = Number(data.code);
+  private onExit(record: TraceRecord, worker: Worker, running: RunningWorkload): void {
+    const { time, data } = record;
+    const wasAskedToStop = running.stoppedAt !== undefined;
+    const wasSignalled = data.signal !== '';
+    const hasError = !wasSignalled && data.code !== 0;
+    const gaveUp = hasError && !wasAskedToStop;
 
-      const gaveUp = running.stoppedAt === undefined && data.signal === '' && data.code !== 0;
-      running.log.exited(sourceOf(worker), record, gaveUp);
+    worker.exitedAt = time;
+    if (hasError) worker.errorCode = Number(data.code);
+    running.log.exited(sourceOf(worker), record, gaveUp);
 
-      if (running.stoppedAt === undefined || data.signal !== '') {
-        worker.early = describeExit(data);
-        worker.hasEndedByItself = !data.signal;
-      } else worker.hasFinished = data.code === 0;
-      if (running.workers.every((other) => other.exitedAt !== undefined)) {
-        running.handle.endedAt = timeline.now;
-      }
-    });
+    if (wasAskedToStop && !wasSignalled) {
+      worker.hasFinished = data.code === 0;
+    } else {
+      worker.early = describeExit(data);
+      worker.hasEndedByItself = !data.signal;
+    }
+
+    const haveAllExited = running.workers.every(({ exitedAt }) => exitedAt !== undefined);
+    if (haveAllExited) running.handle.endedAt = this.context.timeline.now;
   }
 
   private onWorkerEvent(kind: string, listener: WorkerListener): void {

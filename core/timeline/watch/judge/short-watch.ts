@@ -14,10 +14,22 @@
  */
 
 import type { RecordedCheck, WatchRecord } from '../record.ts';
-import { interferenceWith, isActOfLaterStep, sameFallWithinUs, showsCrash } from './causes.ts';
+import {
+  type Interference,
+  interferenceWith,
+  isActOfLaterStep,
+  sameFallWithinUs,
+  showsCrash,
+} from './causes.ts';
 import { isExpected, isExpectedInRun } from './expected-change.ts';
 import type { Inquiry, Outcome, Watched } from './inquiry.ts';
-import { isNormalEnd, outcomeWithoutFall, watchInReplay, watchUnderLoad } from './replays.ts';
+import {
+  isNormalEnd,
+  outcomeWithoutFall,
+  type Replayed,
+  watchInReplay,
+  watchUnderLoad,
+} from './replays.ts';
 import {
   type Fall,
   firstFalseOrLost,
@@ -33,6 +45,7 @@ export function* judgeShortWatch(watched: Watched): Inquiry<Outcome> {
   if (!fall) return yield* judgeWithoutFall(watched);
   if (isNormalEnd(watched, fall)) return { kind: 'transient' };
   if (isExpectedInRun(watched, fall)) return { kind: 'expected' };
+
   const outcome =
     watched.canReplay && fellAfterWorkloads(check, record, fall)
       ? yield* judgeInReplay(watched)
@@ -94,35 +107,68 @@ function* judgeFall(
   fall: Fall,
 ): Inquiry<Outcome> {
   const { watch, canReplay } = watched;
+
   // `since` asks about a past moment, after which a restart policy was free to act.
   const followsRestart = record.daemonStartsUs.some(
     (timeUs) => timeUs > check.passedUs && timeUs <= fall.time,
   );
   if (check.hasLapsed && followsRestart && !showsCrash(check, record, fall))
     return { kind: 'changed' };
+
   const interference = interferenceWith(check, record, fall);
   if (!interference) return { kind: 'failed', watch: 'short', fall };
+
   // A later step's own act excuses the fall, but not for an early check: the step may have masked the delayed effect of
   // earlier harm, so such a check always gets its whole watch in a replay.
   if (!watch.early && isActOfLaterStep(check, record, fall)) return { kind: 'changed' };
   if (!canReplay) return { kind: 'unverified' };
 
-  const sameFallUs = watch.early
-    ? watch.forUs
-    : Math.min(watch.forUs, sameFallWithinUs(fall, interference.firstUs));
-  // For an early check, keep the parallel steps in the replay, since the check may have passed before they took effect.
-  const { omitted: _, ...withParallelSteps } = interference.variation;
+  if (watch.early) return yield* judgeEarlyCheckAlone(watched, fall, interference);
+  return yield* judgeCheckAlone(watched, fall, interference);
+}
+
+function* judgeCheckAlone(
+  watched: Watched,
+  fall: Fall,
+  { firstUs, variation }: Interference,
+): Inquiry<Outcome> {
+  const withinUs = Math.min(watched.watch.forUs, sameFallWithinUs(fall, firstUs));
+  const { replayed, repeatedFall } = yield* tryToRepeatFall(watched, fall, withinUs, variation);
+
+  if (repeatedFall) return outcomeOfUnprovokedFall(watched, repeatedFall);
+  return replayed.isComplete ? { kind: 'changed' } : outcomeWithoutFall(replayed);
+}
+
+/** Keeps the parallel steps in the replay, since the check may have passed before they took effect. */
+function* judgeEarlyCheckAlone(
+  watched: Watched,
+  fall: Fall,
+  interference: Interference,
+): Inquiry<Outcome> {
+  const { omitted: _parallelSteps, ...variation } = interference.variation;
+  const withinUs = watched.watch.forUs;
+  const { replayed, repeatedFall } = yield* tryToRepeatFall(watched, fall, withinUs, variation);
+
+  if (repeatedFall) return outcomeOfUnprovokedFall(watched, repeatedFall);
+  return outcomeWithoutFall(replayed);
+}
+
+function* tryToRepeatFall(
+  watched: Watched,
+  fall: Fall,
+  withinUs: number,
+  variation: Interference['variation'],
+): Inquiry<{ replayed: Replayed; repeatedFall: Fall | undefined }> {
   // A check is lost if it became unknown and stayed so. Only a recording of the whole watch can show that again.
   const isLost = fall.truth === 'unknown';
-  const alone = yield* watchInReplay(
-    watched,
-    isLost ? watch.forUs : sameFallUs,
-    watch.early ? withParallelSteps : interference.variation,
-  );
-  const again = isLost && alone.check ? firstFalseOrLost(alone.check, sameFallUs) : alone.fall;
-  if (again)
-    return isNormalEnd(watched, again)
-      ? { kind: 'transient' }
-      : { kind: 'failed', watch: 'short', fall: again };
-  return watch.early || !alone.isComplete ? outcomeWithoutFall(alone) : { kind: 'changed' };
+  const recordedUs = isLost ? watched.watch.forUs : withinUs;
+  const replayed = yield* watchInReplay(watched, recordedUs, variation);
+
+  if (!isLost || !replayed.check) return { replayed, repeatedFall: replayed.fall };
+  return { replayed, repeatedFall: firstFalseOrLost(replayed.check, withinUs) };
+}
+
+function outcomeOfUnprovokedFall(watched: Watched, fall: Fall): Outcome {
+  if (isNormalEnd(watched, fall)) return { kind: 'transient' };
+  return { kind: 'failed', watch: 'short', fall };
 }
