@@ -21,8 +21,8 @@ export class RandomLabels {
 
   /** Gives the same label if it is asked again about the same copy. `path` is that of the step. */
   of(written: Written, label: string, path = ''): string {
-    const own = getOrCreate(this.assigned, written, () => new Map<string, string>());
-    return getOrCreate(own, label, () => this.next(label, sourceOf(written, path)));
+    const labels = getOrCreate(this.assigned, written, () => new Map<string, string>());
+    return getOrCreate(labels, label, () => this.next(label, sourceOf(written, path)));
   }
 
   private next(label: string, source: string): string {

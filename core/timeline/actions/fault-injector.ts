@@ -43,8 +43,8 @@ export class FaultInjector extends StepView implements FaultWorld {
   /** Selects one process. The result is cached, so that healing the fault reaches the same process. */
   process(role: string, host: Selector): ProcessHandle {
     const key = `${role} ${JSON.stringify(host)}`;
-    const known = this.handles.get(key);
-    if (known) return known;
+    const cached = this.handles.get(key);
+    if (cached) return cached;
 
     const words = { quantifier: 'one', state: undefined, role, group: undefined } as const;
     const [found, another] = this.findTargets({ kind: 'role', ...words }, host);

@@ -17,6 +17,7 @@ import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { RunContext } from '../run-context.ts';
 import type { FaultState } from '../view/fault-state.ts';
 import type { BoundNames, StepHandle } from '../view/names.ts';
+import { HIDDEN_PREFIX } from '../view/names.ts';
 
 /** How long a host is off in a reboot, unless the fault has `for`. */
 export const REBOOT_US = 60_000_000;
@@ -143,8 +144,7 @@ export class Shutdowns {
 
     // Like a lasting fault, so that `heal: all` switches the host on.
     handle.heal = switchOn;
-    // The NUL prefix keeps the handle apart from the user's names.
-    names.setHandle(`\0${id}`, handle);
+    names.setHandle(HIDDEN_PREFIX + id, handle);
     faultState.poweredOff.hold(host, id, true);
     return switchOn;
   }

@@ -6,6 +6,8 @@ import type { Systemd } from '../../scenario/cluster-model.ts';
 import { startCommand } from '../../scenario/validate/start-roles.ts';
 import { type FileTree, OPTIONAL_FILE_MARK } from '../../simulator/host/disk/image.ts';
 
+const STARTED_SUBCOMMAND = /\bstart (\w+)$/;
+
 const UNITS = '/etc/systemd/system';
 
 export function hasUnit(systemd: Systemd | undefined, host: HostPlan, role: string): boolean {
@@ -28,7 +30,7 @@ export function unitFiles(
     const { definition } = roles.get(role)!;
     const start = startCommand(role, definition, { hosts: [host] });
     // Prefer the start script's subcommand as the unit name: `master` in `hbase-daemon.sh start master`.
-    const subcommand = /\bstart (\w+)$/.exec(start)?.slice(1) ?? [];
+    const subcommand = STARTED_SUBCOMMAND.exec(start)?.slice(1) ?? [];
     const names = [role.toLowerCase(), ...(definition.aliases ?? []), ...subcommand];
     const unit = `${names.at(-1)}.service`;
     const { initScript } = definition;

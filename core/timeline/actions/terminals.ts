@@ -44,18 +44,18 @@ export class Terminals {
    * @throws StepFailure
    */
   at(name: string, source: string | undefined, hosts: () => readonly string[]): NamedTerminal {
-    const known = this.open.get(name);
-    const isReopened = source !== undefined && known?.openedBy === source;
-    if (known && (!isReopened || known.waiting !== undefined)) return known;
+    const existing = this.open.get(name);
+    const isReopened = source !== undefined && existing?.openedBy === source;
+    if (existing && (!isReopened || existing.waiting !== undefined)) return existing;
 
     const [host, second] = hosts();
     if (host === undefined || second !== undefined) {
-      const found = host === undefined ? msg`[no-host] no host` : hosts().join(', ');
+      const selectedHosts = host === undefined ? msg`[no-host] no host` : hosts().join(', ');
       throw new StepFailure(
-        msg`[terminal-one-host] the terminal \`${name}\` is on one host, not on ${found}`,
+        msg`[terminal-one-host] the terminal \`${name}\` is on one host, not on ${selectedHosts}`,
       );
     }
-    if (known?.host === host) return known;
+    if (existing?.host === host) return existing;
 
     const terminal = new NamedTerminal(name, host, source, this.commands);
     this.open.set(name, terminal);

@@ -18,8 +18,10 @@ export function eventKindsReadByChecks(
     const { definition, plugin } = registry.expectations.get(expectation)!;
     const part = pluginPartOf({ expectation, options });
     if (part) return registry.plugins.flatMap((declared) => declared[part]?.kinds ?? []);
-    const own = definition.kinds?.(options as Values<Options>);
-    return own?.map((kind) => eventKind(plugin, kind)) ?? eventKindsOfPlugin(registry, plugin);
+    const declaredKinds = definition.kinds?.(options as Values<Options>);
+    return (
+      declaredKinds?.map((kind) => eventKind(plugin, kind)) ?? eventKindsOfPlugin(registry, plugin)
+    );
   });
   return new Set(kinds);
 }
@@ -36,16 +38,17 @@ export function pluginPartOf({
 
 export function eventKindsForFaults(registry: Registry): readonly string[] {
   return [...registry.faults.values()].flatMap(({ plugin, definition }) => {
-    const own = definition.tookEffect ? eventKindsOfPlugin(registry, plugin) : [];
-    return definition.kinds ?? own;
+    const defaultKinds = definition.tookEffect ? eventKindsOfPlugin(registry, plugin) : [];
+    return definition.kinds ?? defaultKinds;
   });
 }
 
 export function collectChecks(scenario: ScenarioModel): Check[] {
   const { setup, timeline, eventually } = scenario;
-  const ofStep = (step: Step) => (step.verb === 'steps' ? monitoredChecks(step) : checksOf(step));
+  const checksInStep = (step: Step) =>
+    step.verb === 'steps' ? monitoredChecks(step) : checksOf(step);
   const steps = allSteps([...setup, ...timeline, ...eventually.flatMap((goal) => goal.steps)]);
-  return [...steps.flatMap(ofStep), ...monitoredChecks(scenario)];
+  return [...steps.flatMap(checksInStep), ...monitoredChecks(scenario)];
 }
 
 /** The checks that an `expect` or a `wait` judges. */

@@ -103,7 +103,7 @@ export class CheckRun {
       const { definition, plugin } = registry.expectations.get(leaf.expectation)!;
       const options = bindMatchers(definition.options, filled, world);
       const kinds = [...eventKindsReadByChecks(registry, [leaf])];
-      const own = world.forPlugin(plugin, 0, {
+      const pluginView = world.forPlugin(plugin, 0, {
         name: leaf.expectation,
         kinds: new Set(kinds.filter((kind) => registry.events.has(kind))),
         onUnclear: (code, facts) => this.noteUnclear(leaf, code, facts),
@@ -113,10 +113,10 @@ export class CheckRun {
       // A user's check may also depend on its closures, unless it declares `tracked`. Closing its reads turns caching
       // off, so it is evaluated every time.
       if (!definition.tracked && !BUILT_IN_PLUGINS.includes(plugin))
-        for (const one of [this.selectionReads, reads.verdict, reads.further]) one.close();
+        for (const readSet of [this.selectionReads, reads.verdict, reads.further]) readSet.close();
       this.prepared.set(leaf, {
         definition,
-        world: own,
+        world: pluginView,
         options,
         probes: [],
         openProbes: [],
@@ -211,18 +211,18 @@ export class CheckRun {
       if (!definition.furtherProbes || check.unselected) continue;
       if (reads.further.areCurrent) continue;
 
-      const first = check.openProbes.slice(0, check.probes.length);
-      if (!first.every(({ answered }) => answered)) continue;
+      const initialProbes = check.openProbes.slice(0, check.probes.length);
+      if (!initialProbes.every(({ answered }) => answered)) continue;
 
-      const answers = first.map(({ answer }) => answer);
+      const answers = initialProbes.map(({ answer }) => answer);
       const probes = reads.further.track(() =>
         definition.furtherProbes!(options, world, answers, check.probes),
       );
       if (JSON.stringify(probes) === JSON.stringify(furtherProbes)) continue;
 
-      for (const probe of check.openProbes.slice(first.length)) probeMonitor.forget(probe);
+      for (const probe of check.openProbes.slice(initialProbes.length)) probeMonitor.forget(probe);
       check.furtherProbes = probes;
-      check.openProbes = [...first, ...this.send(check, probes)];
+      check.openProbes = [...initialProbes, ...this.send(check, probes)];
     }
   }
 
@@ -289,8 +289,8 @@ export class CheckRun {
   private doubtAt(level: number): DoubtfulCheck | undefined {
     for (const [check, { verdict }] of this.prepared) {
       if (!verdict?.doubt || failingLevel(verdict.doubt) > level) continue;
-      const meant = this.truthWith((one) => {
-        const { holds, doubt } = one.verdict!;
+      const meant = this.truthWith((leaf) => {
+        const { holds, doubt } = leaf.verdict!;
         return doubt && failingLevel(doubt) <= level ? doubt.meant : holds;
       });
       return meant === this.last?.holds ? undefined : { check, doubt: verdict.doubt };

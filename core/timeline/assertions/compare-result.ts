@@ -90,10 +90,10 @@ function forbiddenLines(
   names: Pick<BoundNames, 'text'>,
 ): Pick<ResultMismatch, 'matched'> {
   const { length } = trimmedLines(text);
-  const found = matchedLines(matcher, text, (part, seen) => testMatcher(part, seen, names.text));
-  if (found.length === 0 || found.length >= length) return {};
+  const matches = matchedLines(matcher, text, (part, seen) => testMatcher(part, seen, names.text));
+  if (matches.length === 0 || matches.length >= length) return {};
   return {
-    matched: msg`[output-contains] the output (${length} lines) contains: ${found.join('\n')}`,
+    matched: msg`[output-contains] the output (${length} lines) contains: ${matches.join('\n')}`,
   };
 }
 

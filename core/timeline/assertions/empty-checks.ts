@@ -90,8 +90,9 @@ export class EmptyChecks {
     const scopes = [names, ...[...this.outerNames.values()].reverse()];
     for (const next of this.waitingAfter(step)) {
       const checks = checksOf(next);
-      const known = scopes.find((one) => namesIn(this.context, checks, one));
-      if (known) this.monitor(next, { checks, names: known, isFromNow: !!next.within?.since });
+      const bindingScope = scopes.find((candidate) => namesIn(this.context, checks, candidate));
+      if (bindingScope)
+        this.monitor(next, { checks, names: bindingScope, isFromNow: !!next.within?.since });
     }
     for (const [rule, monitored] of this.rules) this.monitor(rule, monitored);
   }
@@ -170,9 +171,10 @@ export class EmptyChecks {
 
   /** Records the owner's checks from now on. An earlier recording that has always been true is kept instead. */
   private monitor(owner: Owner, monitored: QuietChecks): void {
-    const known = this.earlier.get(owner)?.recording;
-    if (known && !known.hasFailed && known.samples.every(({ truth }) => truth === true)) return;
-    known?.close();
+    const previous = this.earlier.get(owner)?.recording;
+    if (previous && !previous.hasFailed && previous.samples.every(({ truth }) => truth === true))
+      return;
+    previous?.close();
     const recording = recordQuietly(this.context, monitored, (holds) => !holds);
     const names = namesIn(this.context, monitored.checks, monitored.names)!;
     if (recording)

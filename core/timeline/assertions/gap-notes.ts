@@ -15,6 +15,10 @@ import { CANNOT_RUN, type ReportedGap } from '../../simulator/host/records/gaps.
 import type { TypedCommand } from '../actions/commands.ts';
 import type { RunningStep } from '../steps/step-context.ts';
 
+const NEGATED_COMMAND = /^\s*!\s/;
+
+const BRACKETED_LETTER = /\[(\w)\]/g;
+
 type CommandStep = RunningStep<'run' | 'type' | 'transcript'>;
 type UnrunCommand = Extract<ReportedGap, { kind: 'missing' | 'refused' }>;
 
@@ -82,7 +86,9 @@ function isHarmless(gap: ReportedGap, command: TypedCommand, result: ExpectedRes
  * error is no gap in the simulation, and matters only if it can pass for the failure that the step is about.
  */
 function acceptsAnyFailure({ exit, text }: TypedCommand, result: ExpectedResult): boolean {
-  const hasFailed = /^\s*!\s/.test(text) ? exit === 0 : result.exit !== undefined && exit !== 0;
+  const hasFailed = NEGATED_COMMAND.test(text)
+    ? exit === 0
+    : result.exit !== undefined && exit !== 0;
   const demandsFailure = hasFailed && result.exit !== 'any';
   // Every text contains the empty one.
   return demandsFailure && !expectsWordsIn(result, ['']);
@@ -139,12 +145,12 @@ function noteGap(
     case 'unseen': {
       // The simulation knows the answer if the command asks about one of its roles, programs or ports.
       const roles = scenario.cluster.hosts.flatMap((plan) => plan.roles);
-      const known = SOCKET_TOOLS.includes(gap.tool)
+      const candidates = SOCKET_TOOLS.includes(gap.tool)
         ? roles.filter((role) => !realPrograms.includes(role))
         : [...roles, ...realPrograms];
       // `grep [N]ameNode` is the usual way to leave out grep itself.
-      const words = (gap.wanted ?? text).replace(/\[(\w)\]/g, '$1').split(/[^\w-]+/);
-      if ([...known, ...gap.knownPorts].some((name) => words.includes(String(name)))) return;
+      const words = (gap.wanted ?? text).replace(BRACKETED_LETTER, '$1').split(/[^\w-]+/);
+      if ([...candidates, ...gap.knownPorts].some((name) => words.includes(String(name)))) return;
 
       return add(
         msg`[gap-unseen] \`${gap.tool}\` does not see the real processes on ${gap.host}, nor their sockets`,

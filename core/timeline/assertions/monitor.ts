@@ -57,13 +57,13 @@ export class Monitor {
     readonly group?: string,
   ) {
     // A later `let` must not change what is watched.
-    const own = names.branch();
+    const monitorNames = names.branch();
     this.checks = WORDS.flatMap((word) =>
-      (monitored[word] ?? []).map((check) => this.open(word, check, own)),
+      (monitored[word] ?? []).map((check) => this.open(word, check, monitorNames)),
     );
     for (const { recording } of this.checks) recording.sample();
     this.rules = (monitored.whenever ?? []).map(
-      (rule) => new WheneverMonitor(context, rule, own, group),
+      (rule) => new WheneverMonitor(context, rule, monitorNames, group),
     );
   }
 

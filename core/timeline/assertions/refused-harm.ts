@@ -90,9 +90,9 @@ export class RefusedHarm {
   private recordOrigin({ lane, pid, data }: TraceRecord): void {
     // sshd outlives the step that starts it, and also lets fencers in.
     if (data.program === 'sshd') return;
-    const ofParent = this.origins.get(`${lane} ${data.ppid}`);
+    const parentOrigin = this.origins.get(`${lane} ${data.ppid}`);
     const running = this.typed.findLast(({ isRunning }) => isRunning)?.step;
-    const origin = data.role === true ? 'daemon' : (ofParent ?? running);
+    const origin = data.role === true ? 'daemon' : (parentOrigin ?? running);
     if (origin) this.origins.set(`${lane} ${pid}`, origin);
   }
 

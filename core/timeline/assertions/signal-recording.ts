@@ -127,9 +127,9 @@ export class SignalRecording {
    * level.
    */
   doubtIn(from = 0, to = Number.POSITIVE_INFINITY): DoubtfulCheck | undefined {
-    const first = this.samples.findLastIndex(({ time }) => time <= from);
+    const startIndex = this.samples.findLastIndex(({ time }) => time <= from);
     const doubts = this.samples.flatMap(({ time, doubt }, at) =>
-      doubt && at >= first && time <= to ? doubt : [],
+      doubt && at >= startIndex && time <= to ? doubt : [],
     );
     return doubts.sort((a, b) => failingLevel(a.doubt) - failingLevel(b.doubt))[0];
   }

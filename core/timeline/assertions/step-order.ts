@@ -3,6 +3,8 @@
 import { unique } from '../../base/util/lists.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../scenario/model.ts';
 
+const SLEEP_COMMAND = /^\s*sleep +[\d.]+[smhd]?\s*$/;
+
 const ACTIONS: readonly Step['verb'][] = [
   'fault',
   'heal',
@@ -20,7 +22,7 @@ export function isAction({ verb }: Step): boolean {
 
 /** Like `isAction`, except that a command line which only sleeps is a wait. */
 export function changesCluster(step: Step): boolean {
-  return isAction(step) && !(step.verb === 'run' && /^\s*sleep +[\d.]+[smhd]?\s*$/.test(step.text));
+  return isAction(step) && !(step.verb === 'run' && SLEEP_COMMAND.test(step.text));
 }
 
 /** The top-level steps of `timeline`, and then those of `eventually`. */
@@ -52,8 +54,8 @@ export class StepOrder {
 
   /** Replaces the steps that a group might run with those that it has selected. */
   select(group: Step<'steps'>, selected: readonly Step[]): void {
-    const first = this.undecided.get(group);
-    const place = first && this.places.get(first);
+    const firstUndecided = this.undecided.get(group);
+    const place = firstUndecided && this.places.get(firstUndecided);
     this.undecided.delete(group);
     if (place === undefined) return;
     const after = this.steps.slice(place + flatten(group.steps).length);
@@ -70,11 +72,11 @@ export class StepOrder {
 
   /** This step and those after it, up to the first fault that follows a step other than an action. */
   untilNextFault(step: Step): Step[] {
-    const rest = this.steps.slice(this.places.get(step));
-    const end = rest.findIndex(
-      ({ verb }, at) => verb === 'fault' && at > 0 && !changesCluster(rest[at - 1]!),
+    const remainingSteps = this.steps.slice(this.places.get(step));
+    const end = remainingSteps.findIndex(
+      ({ verb }, at) => verb === 'fault' && at > 0 && !changesCluster(remainingSteps[at - 1]!),
     );
-    return end === -1 ? rest : rest.slice(0, end);
+    return end === -1 ? remainingSteps : remainingSteps.slice(0, end);
   }
 
   /**
@@ -87,16 +89,16 @@ export class StepOrder {
   checksAfter(action: Step): Step<'expect'>[] {
     const { steps } = this;
     const place = this.places.get(action)!;
-    let first = place;
-    while (steps[first] && isAction(steps[first]!)) first++;
+    let afterActions = place;
+    while (steps[afterActions] && isAction(steps[afterActions]!)) afterActions++;
 
-    const next = untilAction(steps, first);
-    const end = first + next.length;
+    const next = untilAction(steps, afterActions);
+    const end = afterActions + next.length;
     const handles = steps.slice(place, end).flatMap((step) => this.handlesOf(step));
 
     // `end + 1` includes the next action: if it opens a group, another round that starts with checks may run first.
     const adjacent = new Set([...next, ...this.possibleStarts(steps.slice(place + 1, end + 1))]);
-    const candidates = handles.length > 0 ? steps.slice(first) : [];
+    const candidates = handles.length > 0 ? steps.slice(afterActions) : [];
 
     return unique([...adjacent, ...candidates]).filter((step): step is Step<'expect'> => {
       if (step.verb !== 'expect' || step.screen) return false;
@@ -116,10 +118,10 @@ export class StepOrder {
   }
 
   private handlesOf(step: Step): string[] {
-    const ofGroups = this.namedGroups.flatMap(({ handle, steps }) =>
+    const groupHandles = this.namedGroups.flatMap(({ handle, steps }) =>
       steps.has(step) ? handle : [],
     );
-    return step.as === undefined ? ofGroups : [step.as, ...ofGroups];
+    return step.as === undefined ? groupHandles : [step.as, ...groupHandles];
   }
 
   private setSteps(steps: readonly Step[]): void {

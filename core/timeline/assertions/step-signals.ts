@@ -158,19 +158,20 @@ export class StepSignals {
 
   /** The steps with `since` that have not begun, and can see the names of this scope. */
   private ahead({ position }: StepScope): CheckingStep[] {
-    const found: CheckingStep[] = [];
-    for (let list = position; list; list = list.outer) found.push(...this.withSince(list.steps));
-    return found.filter((step) => !this.begun.has(step));
+    const candidates: CheckingStep[] = [];
+    for (let list = position; list; list = list.outer)
+      candidates.push(...this.withSince(list.steps));
+    return candidates.filter((step) => !this.begun.has(step));
   }
 
   private withSince(steps: readonly Step[]): readonly CheckingStep[] {
-    let found = this.stepsWithSince.get(steps);
-    if (found) return found;
-    found = allSteps(steps)
+    let checkingSteps = this.stepsWithSince.get(steps);
+    if (checkingSteps) return checkingSteps;
+    checkingSteps = allSteps(steps)
       .filter(isChecking)
       .filter(({ within, skip }) => within?.since !== undefined && skip === undefined);
-    this.stepsWithSince.set(steps, found);
-    return found;
+    this.stepsWithSince.set(steps, checkingSteps);
+    return checkingSteps;
   }
 }
 

@@ -27,7 +27,7 @@ import { noteSkippedMembers } from '../assertions/skipped-members.ts';
 import { StepFailure, type StepOutcome } from '../outcome.ts';
 import { affectedHosts } from '../view/affected-hosts.ts';
 import type { ActiveFault } from '../view/fault-state.ts';
-import type { StepHandle } from '../view/names.ts';
+import { HIDDEN_PREFIX, type StepHandle } from '../view/names.ts';
 import { SelectionError } from '../view/selection.ts';
 import { failOnHungStart } from './hanging.ts';
 import { checkMissedEffects, noteUnseenWrites } from './missed-effects.ts';
@@ -92,7 +92,7 @@ async function inject(running: RunningStep<'fault'>, id: string): Promise<readon
   // Store the handle only after the targets are resolved, so that a failed injection cannot be healed.
   const keepHandle = () => {
     if (step.as !== undefined) scope.names.setHandle(step.as, handle);
-    else if (lasts) scope.names.setHandle(`\0${id}`, handle);
+    else if (lasts) scope.names.setHandle(HIDDEN_PREFIX + id, handle);
   };
 
   if (step.armed) {

@@ -46,8 +46,8 @@ function roundsFor(hosts: readonly string[], { steps, batch }: Step<'steps'>): r
 /** If the group has `choose: n`, picks n of its steps at random and keeps their order. Otherwise returns all steps. */
 function chosen({ steps, choose }: Step<'steps'>, random: RandomStream): readonly Step[] {
   if (choose === undefined) return steps;
-  const some = new Set(random.shuffle(steps).slice(0, choose));
-  return steps.filter((step) => some.has(step));
+  const chosenSteps = new Set(random.shuffle(steps).slice(0, choose));
+  return steps.filter((step) => chosenSteps.has(step));
 }
 
 /** Starts all branches at the same time, so that a `wait` in one branch cannot miss an event caused by another. */

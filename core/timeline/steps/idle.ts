@@ -26,12 +26,12 @@ export async function idle(context: StepContext, uptimeUs: number): Promise<void
   const { timeline, scenario } = context;
   const endUs = timeline.now + uptimeUs;
 
-  let first: TraceRecord | undefined;
+  let firstCrash: TraceRecord | undefined;
   timeline.on(EVENT_KIND.exited, (record) => {
-    if (timeline.now <= endUs && isCrash(context, record)) first ??= record;
+    if (timeline.now <= endUs && isCrash(context, record)) firstCrash ??= record;
   });
 
-  const crash = await timeline.until(() => first, endUs, EXITS);
+  const crash = await timeline.until(() => firstCrash, endUs, EXITS);
   if (!crash) return;
 
   const { program, code } = crash.data;

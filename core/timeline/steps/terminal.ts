@@ -142,8 +142,8 @@ function earlierSamples(
 ): Sample[] {
   if (!window || step.within?.since === undefined) return [];
   const { history } = command;
-  const first = history.findLastIndex(({ time }) => time <= window.start);
-  return history.slice(Math.max(0, first)).map(({ time, ...state }) => ({
+  const startIndex = history.findLastIndex(({ time }) => time <= window.start);
+  return history.slice(Math.max(0, startIndex)).map(({ time, ...state }) => ({
     time,
     truth: !compare({ ...command, ...state }, scope.names),
   }));

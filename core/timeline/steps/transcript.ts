@@ -16,6 +16,8 @@ import { StepFailure, type StepOutcome } from '../outcome.ts';
 import { untilSettled } from './hanging.ts';
 import type { RunningStep } from './step-context.ts';
 
+const DIRECTORY_IN_PROMPT = /:(\S*?)[#$] $/;
+
 export async function runTranscript(running: RunningStep<'transcript'>): Promise<StepOutcome> {
   const commands: CommandResult[] = [];
   const run: TranscriptRun = { ...running, commands };
@@ -47,14 +49,14 @@ async function runPasted(pasted: PastedCommand, run: TranscriptRun): Promise<voi
   const { commands } = run.context;
   const { host } = pasted;
   const text = expandPlaceholders(pasted.text, run.scope.names.text);
-  const first = { command: commands.typeFor(run.scope, host, text), at: pasted.typedUntil };
-  const { terminal } = first.command;
+  const firstAttempt = { command: commands.typeFor(run.scope, host, text), at: pasted.typedUntil };
+  const { terminal } = firstAttempt.command;
 
-  let typed: TypedLine = first;
+  let typed: TypedLine = firstAttempt;
   let left = pasted.output;
   for (;;) {
     await settled(typed.command, run);
-    if (typed === first) checkStepDirectory(pasted, first.command);
+    if (typed === firstAttempt) checkStepDirectory(pasted, firstAttempt.command);
     const { waits } = typed.command;
     if (typed.command.exit !== undefined || !waits) break;
 
@@ -128,8 +130,7 @@ function compare(
 function checkStepDirectory(pasted: PastedCommand, { output, host }: TypedCommand): void {
   const part = output.find(({ stream }) => stream === 'typed');
   const prompt = part?.stream === 'typed' ? part.prompt : '';
-  // Takes `/etc` from `root@m1:/etc# `.
-  const real = /:(\S*?)[#$] $/.exec(prompt)?.[1];
+  const real = DIRECTORY_IN_PROMPT.exec(prompt)?.[1];
   const { directory } = pasted;
   if (real === undefined || directory === '' || isSameDirectory(directory, real)) return;
   const message = msg`[prompt-stands-but] the prompt shows ${directory}, but the shell of ${host} is in ${real}`;

@@ -12,10 +12,10 @@ export type Throughout =
 
 /** Holds if the signal is never false, and ends true. An unknown period at the end could hide a violation. */
 export function always(signal: TruthSignal): Throughout {
-  const all = stretches(signal, 0);
-  const broken = all.find(({ truth }) => truth === false);
+  const periods = stretches(signal, 0);
+  const broken = periods.find(({ truth }) => truth === false);
   if (broken) return { kind: 'broken', at: broken.from };
-  const last = all.at(-1);
+  const last = periods.at(-1);
   if (last?.truth !== true) return { kind: 'unobserved', since: last?.from ?? signal.until };
   return { kind: 'held', unknownUs: unknownTime(signal) };
 }

@@ -50,12 +50,14 @@ export interface Undecided {
  */
 export function within(signal: TruthSignal, window: Window): WindowDecision | Undecided {
   const { start, earliest, deadline, lasts } = window;
-  const all = withoutEarlierTruth(stretches(signal, start), window);
-  const inTime = all.filter(({ truth, from }) => truth === true && from <= deadline);
+  const periods = withoutEarlierTruth(stretches(signal, start), window);
+  const inTime = periods.filter(({ truth, from }) => truth === true && from <= deadline);
   const stable = inTime.find(({ from, to, isLast }) => lasts === 0 || isLast || to > from + lasts);
   if (stable) {
     const end = stable.from + lasts;
-    return signal.until < end ? { kind: 'undecided', next: end } : decideStart(stable, all, window);
+    return signal.until < end
+      ? { kind: 'undecided', next: end }
+      : decideStart(stable, periods, window);
   }
   if (signal.until < deadline) {
     // A measure can grow without any event, so look once more just before each bound.
@@ -65,9 +67,9 @@ export function within(signal: TruthSignal, window: Window): WindowDecision | Un
   const last = inTime.at(-1);
   if (last) return { kind: 'broken', heldUs: last.to - last.from };
 
-  const before = all[0]?.from ?? signal.until;
-  if (all.length === 0 || before > deadline) return { kind: 'unobserved', before };
-  return { kind: 'late', at: all.find(({ truth }) => truth === true)?.from };
+  const before = periods[0]?.from ?? signal.until;
+  if (periods.length === 0 || before > deadline) return { kind: 'unobserved', before };
+  return { kind: 'late', at: periods.find(({ truth }) => truth === true)?.from };
 }
 
 /**

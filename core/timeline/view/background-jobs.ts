@@ -148,8 +148,8 @@ export class BackgroundJobs {
       this.foregroundListener?.onCommandEnd(process.program, process.startedAt);
     process?.session.delete(process);
     this.sessions.get(key)?.clear();
-    for (const known of [this.sessions, this.processes, this.sshServers, this.parentsOfDaemons])
-      known.delete(key);
+    for (const table of [this.sessions, this.processes, this.sshServers, this.parentsOfDaemons])
+      table.delete(key);
   }
 }
 

@@ -28,7 +28,8 @@ export class CommandResults {
   /** @param hostsOf resolves a name from `let` @throws UnavailableValueError */
   read(path: string, hostsOf: (name: string) => readonly string[] | undefined): string {
     const { where, field } = splitResultField(path);
-    const valuesOf = (results: readonly HostResult[]) => results.map((one) => fieldOf(one, field));
+    const valuesOf = (results: readonly HostResult[]) =>
+      results.map((result) => fieldOf(result, field));
     if (where === undefined) {
       if (this.results.length > 1) this.onOneHostRead?.(field, valuesOf(this.results));
       return fieldOf(this.last, field);
@@ -46,8 +47,8 @@ export class CommandResults {
 
   private on(host: string): HostResult {
     const names = this.results.map((result) => result.host);
-    const found = this.results.find((result) => result.host === findHostByName(host, names));
-    if (found) return found;
+    const hostResult = this.results.find((result) => result.host === findHostByName(host, names));
+    if (hostResult) return hostResult;
     const hosts = names.join(', ');
     throw new UnavailableValueError(
       msg`[no-result-on-host] the command has no result on ${host}, because it ran only on ${hosts}`,

@@ -89,11 +89,11 @@ export class FaultState {
   /** Takes the changes of a fault out of force. Returns a function that puts them back. */
   suspend(fault: string): () => void {
     this.suspended.add(fault);
-    const own = this.linksOf.get(fault) ?? [];
-    this.rules = this.rules.filter((rule) => !own.includes(rule));
+    const faultRules = this.linksOf.get(fault) ?? [];
+    this.rules = this.rules.filter((rule) => !faultRules.includes(rule));
     return () => {
       this.suspended.delete(fault);
-      this.rules = [...this.rules, ...own];
+      this.rules = [...this.rules, ...faultRules];
     };
   }
 

@@ -33,9 +33,9 @@ export class HolderMonitor {
 
   /** Follows the subjects of the selectors in a part of a scenario. Returns a promise if it must ask hosts first. */
   follow(part: unknown, world: CheckWorld): Promise<void> | undefined {
-    const known = this.followed.size;
+    const countBefore = this.followed.size;
     for (const selector of roleSelectorsIn(part)) this.followOne(selector, world);
-    if (this.followed.size === known) return undefined;
+    if (this.followed.size === countBefore) return undefined;
     return this.timeline.sleepUntil(this.timeline.now + this.timeline.roundTripUs);
   }
 

@@ -102,9 +102,9 @@ export class Members {
 
   /** The roles that should run on a host now, a repeated one several times. */
   daemonsOn(host: HostPlan): readonly string[] {
-    const all = this.installedOn(host);
-    if (this.left.size === 0) return all;
-    return all.filter(
+    const installedRoles = this.installedOn(host);
+    if (this.left.size === 0) return installedRoles;
+    return installedRoles.filter(
       (role) => !this.hasLeft(host, role) || this.returning.has(`${host.name} ${role}`),
     );
   }

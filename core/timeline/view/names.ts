@@ -4,6 +4,9 @@ import type { BoundKind } from '../../plugin/values/types.ts';
 import type { NameValues } from '../../scenario/step-parts.ts';
 import type { CommandResults } from './command-results.ts';
 
+/** Starts the names of handles without `as`. No name of the user can contain it. */
+export const HIDDEN_PREFIX = '\0';
+
 /** The result of a step with `as:`. */
 export interface StepHandle {
   /** When the step ended, in microseconds. For a lasting fault, when the fault was healed. */
@@ -170,7 +173,7 @@ export class BoundNames {
 
 /** Whether the user chose the name. Faults without `as:` get internal names that start with NUL. */
 function isUserName(name: string): boolean {
-  return !name.startsWith('\0');
+  return !name.startsWith(HIDDEN_PREFIX);
 }
 
 function kindOf({ command, heal }: StepHandle): BoundKind {

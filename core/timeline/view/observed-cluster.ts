@@ -173,7 +173,7 @@ export class ObservedCluster {
     const { ppid } = record.data;
     const terminal = originalTerminal(String(record.data.terminal ?? ''));
     const parent = this.living.find(record.lane, ppid as number);
-    const own = terminal === '' || terminal === MAIN_TERMINAL ? undefined : terminal;
+    const namedTerminal = terminal === '' || terminal === MAIN_TERMINAL ? undefined : terminal;
     const key = `${record.lane}/${record.pid}`;
     const published = this.early.get(key) ?? NOTHING_PUBLISHED;
     this.early.delete(key);
@@ -182,7 +182,7 @@ export class ObservedCluster {
       lane: record.lane,
       host,
       pid: record.pid,
-      terminal: own ?? parent?.terminal,
+      terminal: namedTerminal ?? parent?.terminal,
       program: record.data.program as string,
       jvm: record.data.jvm as boolean,
       state: undefined,

@@ -18,8 +18,9 @@ export class ProcessList<P extends Placed> {
   /** Adds the process, or replaces the one with its lane and pid. */
   put(process: P): void {
     const at = this.placeOf(process);
-    const other = this.processes[at];
-    if (other?.lane === process.lane && other.pid === process.pid) this.processes[at] = process;
+    const occupant = this.processes[at];
+    if (occupant?.lane === process.lane && occupant.pid === process.pid)
+      this.processes[at] = process;
     else this.processes.splice(at, 0, process);
     this.copy = undefined;
   }
@@ -34,8 +35,8 @@ export class ProcessList<P extends Placed> {
     let [low, high] = [0, this.processes.length];
     while (low < high) {
       const middle = (low + high) >>> 1;
-      const other = this.processes[middle]!;
-      if ((other.lane - lane || other.pid - pid) < 0) low = middle + 1;
+      const pivot = this.processes[middle]!;
+      if ((pivot.lane - lane || pivot.pid - pid) < 0) low = middle + 1;
       else high = middle;
     }
     return low;

@@ -46,8 +46,8 @@ export function findGroups(hosts: readonly GroupedHost[]): RoleGroup[] {
 
 function labelsOf(host: GroupedHost): string[] {
   const members = host.published?.members;
-  const others = members?.map((name) => `host ${name}`) ?? [`group ${nameOf(host) ?? ''}`];
-  return [`host ${host.name}`, ...others];
+  const peerKeys = members?.map((name) => `host ${name}`) ?? [`group ${nameOf(host) ?? ''}`];
+  return [`host ${host.name}`, ...peerKeys];
 }
 
 function nameOf({ published, planned }: GroupedHost): string | undefined {

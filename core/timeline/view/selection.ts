@@ -59,13 +59,13 @@ export function resolveHosts(
       return world.hostNames;
     case 'rest': {
       const excluded = new Set(others ?? world.ofCheck?.lastHit());
-      const rest = world.hostNames.filter((name) => !excluded.has(name));
+      const remainingHosts = world.hostNames.filter((name) => !excluded.has(name));
       // A check on an empty set of hosts would always pass.
-      if (rest.length === 0 && !others)
+      if (remainingHosts.length === 0 && !others)
         throw new SelectionError(
           msg`[rest-is-empty] \`rest\` selects no host, since the last fault has named all of them`,
         );
-      return rest;
+      return remainingHosts;
     }
     case 'bound': {
       const { name, field } = selector;
@@ -78,16 +78,18 @@ export function resolveHosts(
     case 'list': {
       const named = selector.items.filter((item) => item.kind !== 'rest');
       const hosts = named.flatMap((item) => resolveHosts(item, world));
-      const rest = named.length < selector.items.length;
+      const includesRest = named.length < selector.items.length;
       if (named.length === 0) return resolveHosts({ kind: 'rest' }, world, others);
-      return unique(rest ? [...hosts, ...resolveHosts({ kind: 'rest' }, world, hosts)] : hosts);
+      return unique(
+        includesRest ? [...hosts, ...resolveHosts({ kind: 'rest' }, world, hosts)] : hosts,
+      );
     }
     case 'role': {
-      const own = selector.includesDead
+      const memberHosts = selector.includesDead
         ? world.membersOf(selector)
         : (mayIncludeDead(selector) && world.ofCheck?.hostsOf(selector)) || [];
-      return own.length > 0
-        ? own
+      return memberHosts.length > 0
+        ? memberHosts
         : unique(resolveProcesses(selector, world).map(({ host }) => host));
     }
   }
@@ -108,27 +110,27 @@ export function resolveProcesses(
   world: SelectorContext,
   hosts?: readonly string[],
 ): readonly ProcessView[] {
-  const found = matchingProcesses(selector, world, hosts);
+  const matches = matchingProcesses(selector, world, hosts);
   const { quantifier } = selector;
   const words = describeSelector(selector);
   const where = hosts ? msg`[on-hosts]  on ${hosts.join(', ')}` : '';
 
   if (quantifier === 'each' || quantifier === 'one') {
     const wanted = concat`${words}${where}`;
-    if (found.length === 0) throw noMatchError(wanted, selector, world);
-    return quantifier === 'each' ? found : [selectOne(found, wanted, selector)];
+    if (matches.length === 0) throw noMatchError(wanted, selector, world);
+    return quantifier === 'each' ? matches : [selectOne(matches, wanted, selector)];
   }
 
   // In a check, a majority is one of all members, and not one of the survivors.
   const isOfMembers = quantifier === 'majority' && selector.state === undefined && !hosts;
   const members = (isOfMembers && world.ofCheck?.hostsOf(selector)) || [];
-  const wanted = quantity(quantifier, Math.max(found.length, members.length));
-  if (found.length < wanted || wanted === 0) {
+  const wanted = quantity(quantifier, Math.max(matches.length, members.length));
+  if (matches.length < wanted || wanted === 0) {
     throw new SelectionError(
-      msg`[finds-only] \`${words}\` matches only ${found.length} of ${selector.role}${where}`,
+      msg`[finds-only] \`${words}\` matches only ${matches.length} of ${selector.role}${where}`,
     );
   }
-  return world.shuffle(selector, found).slice(0, wanted);
+  return world.shuffle(selector, matches).slice(0, wanted);
 }
 
 export function matchingProcesses(
@@ -170,15 +172,17 @@ function noMatchError(
   { role, holds }: RoleSelector,
   world: SelectorContext,
 ): SelectionError {
-  const all = world.processes(role);
-  if (holds !== undefined && all.length > 0)
+  const roleProcesses = world.processes(role);
+  if (holds !== undefined && roleProcesses.length > 0)
     return new SelectionError(
       msg`[finds-no-holder] \`${words}\` matches nothing; no such ${role} is known to hold ${holds} now`,
     );
 
-  const states = all.map(({ host, state }) => `${host} ${state ?? 'starting'}`).join(', ');
+  const states = roleProcesses
+    .map(({ host, state }) => `${host} ${state ?? 'starting'}`)
+    .join(', ');
   return new SelectionError(
-    msg`[finds-nothing] \`${words}\` matches nothing; ${all.length === 0 ? msg`[no-runs] no ${role} is running` : msg`[there-are] current states: ${states}`}`,
+    msg`[finds-nothing] \`${words}\` matches nothing; ${roleProcesses.length === 0 ? msg`[no-runs] no ${role} is running` : msg`[there-are] current states: ${states}`}`,
   );
 }
 

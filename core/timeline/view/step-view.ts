@@ -259,9 +259,9 @@ export class StepView implements CheckWorld, SelectorContext {
   /** Whether the host reaches no other host with daemons or, if there are none, no client. No leader can work then. */
   private isAlone(host: string): boolean {
     if (this.linkRules().length === 0) return false;
-    const others = this.cluster.hosts.filter(({ name }) => name !== host);
-    const daemons = others.filter(({ roles }) => roles.length > 0);
-    const peers = daemons.length > 0 ? daemons : others;
+    const otherHosts = this.cluster.hosts.filter(({ name }) => name !== host);
+    const daemons = otherHosts.filter(({ roles }) => roles.length > 0);
+    const peers = daemons.length > 0 ? daemons : otherHosts;
     return peers.length > 0 && !peers.some(({ name }) => this.reaches(host, name));
   }
 
@@ -293,10 +293,10 @@ export class StepView implements CheckWorld, SelectorContext {
   }
 
   events(kind: string): readonly TraceEvent[] {
-    const all = this.eventsOfRun(kind);
-    if (this.since === 0) return all;
-    const first = all.findIndex(({ time }) => time >= this.since);
-    return first < 0 ? [] : all.slice(first);
+    const runEvents = this.eventsOfRun(kind);
+    if (this.since === 0) return runEvents;
+    const startIndex = runEvents.findIndex(({ time }) => time >= this.since);
+    return startIndex < 0 ? [] : runEvents.slice(startIndex);
   }
 
   /**
@@ -406,8 +406,8 @@ export class StepView implements CheckWorld, SelectorContext {
   }
 
   hosts(selector: Selector): readonly string[] {
-    const known = this.resolved.get(selector);
-    if (known) return known;
+    const cached = this.resolved.get(selector);
+    if (cached) return cached;
     // The first resolution changes this view or throws, so the verdict of this evaluation must not be cached.
     this.tracker.untracked();
     const hosts = resolveHosts(selector, this);
@@ -425,8 +425,8 @@ export class StepView implements CheckWorld, SelectorContext {
 
   /** Selects processes. The result is cached, so that ending a pause resumes the process that was stopped. */
   targets(process: Selector, host?: Selector): readonly ProcessView[] {
-    const known = this.targeted.get(process);
-    if (known) return known;
+    const cached = this.targeted.get(process);
+    if (cached) return cached;
     this.tracker.untracked();
     const targets = this.findTargets(process, host);
     this.targeted.set(process, targets);
@@ -437,8 +437,8 @@ export class StepView implements CheckWorld, SelectorContext {
 
   /** Returns the hosts of the selected processes or, if no process was selected, the selected hosts. */
   targetHosts(): readonly string[] {
-    const ofProcesses = [...this.targeted.values()].flat().map(({ host }) => host);
-    return unique(ofProcesses.length > 0 ? ofProcesses : [...this.resolved.values()].flat());
+    const processHosts = [...this.targeted.values()].flat().map(({ host }) => host);
+    return unique(processHosts.length > 0 ? processHosts : [...this.resolved.values()].flat());
   }
 
   targetPrograms(): readonly string[] {
@@ -451,10 +451,10 @@ export class StepView implements CheckWorld, SelectorContext {
     const isLocation = host?.kind === 'list' && host.name !== undefined;
     if (process.kind !== 'list' || process.name !== undefined)
       return this.findOn(process, hosts, isLocation);
-    const found = process.items.flatMap((item) =>
+    const matches = process.items.flatMap((item) =>
       this.findOn(item, hosts && this.hostsForItem(item, process.items, hosts), isLocation),
     );
-    return uniqueBy(found, ({ host, pid }) => `${host} ${pid}`);
+    return uniqueBy(matches, ({ host, pid }) => `${host} ${pid}`);
   }
 
   /**
@@ -467,10 +467,10 @@ export class StepView implements CheckWorld, SelectorContext {
       selector.kind === 'role' &&
       (this.processesOn(name, selector.role).length > 0 || this.membersOf(selector).includes(name));
     if (item.kind !== 'role') return hosts;
-    const own = hosts.filter(
+    const itemHosts = hosts.filter(
       (name) => isOn(name, item) || !items.some((other) => isOn(name, other)),
     );
-    return own.length > 0 ? own : hosts;
+    return itemHosts.length > 0 ? itemHosts : hosts;
   }
 
   /**
@@ -494,8 +494,9 @@ export class StepView implements CheckWorld, SelectorContext {
 
     // The processes of a workload are not a part of the view.
     this.tracker.untracked();
-    const ofWorkload = process.kind === 'bound' ? this.sources.workloads(process.name) : undefined;
-    const selected = ofWorkload?.filter((view) => !hosts || hosts.includes(view.host));
+    const workloadProcesses =
+      process.kind === 'bound' ? this.sources.workloads(process.name) : undefined;
+    const selected = workloadProcesses?.filter((view) => !hosts || hosts.includes(view.host));
     if (selected && selected.length > 0) return selected;
 
     const why = selected
@@ -557,15 +558,15 @@ export class StepView implements CheckWorld, SelectorContext {
     this.tracker.compared(() => this.names.text(name, field));
 
   testAll(pairs: readonly (readonly [Matcher, TraceValue])[]): boolean {
-    const found = [];
+    const captureSets = [];
     for (const [matcher, seen] of pairs) {
       const captures = matchValue(withHostsResolved(matcher, this), seen, this.textOfName);
       if (captures === undefined) return false;
-      found.push(captures);
+      captureSets.push(captures);
     }
     // The last check that captures a name decides its value, so none of them can be left out.
-    if (found.some((captures) => Object.keys(captures).length > 0)) this.tracker.untracked();
-    Object.assign(this.captured, ...found);
+    if (captureSets.some((captures) => Object.keys(captures).length > 0)) this.tracker.untracked();
+    Object.assign(this.captured, ...captureSets);
     return true;
   }
 

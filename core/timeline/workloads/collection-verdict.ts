@@ -39,23 +39,25 @@ const MAX_REPORTED_VALUES = 1_000;
 export function judgeCollection(
   workload: string,
   model: CollectionModel,
-  all: readonly RecordedOperation[],
+  history: readonly RecordedOperation[],
 ): HistoryVerdict {
-  const operations = effectiveOperations(all).map(withRedirect);
+  const operations = effectiveOperations(history).map(withRedirect);
   const checked = checkCollection(model, operations);
   const isViolated = checked.lost.length > 0 || checked.anomalies.length > 0;
   const unproven = checked.vacuous && vacuousHistory(workload, checked.vacuous);
   const result = {
     operations: operations.length,
     linearizable: isViolated ? false : undefined,
-    collection: summaryOf(model, checked, all),
+    collection: summaryOf(model, checked, history),
   };
 
   const lost = checked.lost.length || (unproven?.lost ?? 0);
-  if (isViolated) return { result, lost, failure: violation(workload, checked, all) };
+  if (isViolated) return { result, lost, failure: violation(workload, checked, history) };
   if (!unproven) return { result, lost };
 
-  const needed = all.filter((one) => (checked.vacuous === 'no-write' ? !isRead(one) : one.isFinal));
+  const needed = history.filter((operation) =>
+    checked.vacuous === 'no-write' ? !isRead(operation) : operation.isFinal,
+  );
   return { result, lost, failure: { ...unproven.failure, actual: lastErrors(needed) } };
 }
 
@@ -72,10 +74,10 @@ function withRedirect(operation: RecordedOperation): RecordedOperation {
 function summaryOf(
   { collection, allow = [] }: CollectionModel,
   { valid, lost, anomalies }: Checked,
-  all: readonly RecordedOperation[],
+  history: readonly RecordedOperation[],
 ): CollectionSummary {
-  const finalReads = all.filter(({ isFinal, server }) => isFinal && server !== undefined);
-  const writes = all.filter((one) => !isRead(one) && isAcknowledged(one));
+  const finalReads = history.filter(({ isFinal, server }) => isFinal && server !== undefined);
+  const writes = history.filter((operation) => !isRead(operation) && isAcknowledged(operation));
   const keysIn = (reads: readonly RecordedOperation[]) =>
     unique(reads.map((read) => valueKey(inputOf(read).key))).length;
   const count = (wanted: Anomaly['kind']) => anomalies.filter(({ kind }) => kind === wanted).length;
@@ -86,7 +88,7 @@ function summaryOf(
     valid,
     acknowledgedWrites: writes.length,
     lastWriteMs: maxBy(writes, ({ endMs }) => endMs!)?.endMs,
-    keys: keysIn(all),
+    keys: keysIn(history),
     // After a redirect, the answer says nothing about the server that was asked.
     finalReads: unique(finalReads.flatMap((read) => [read.server!, serverOf(read)!])).map(
       (server) => ({
@@ -121,10 +123,10 @@ function lostValue({ write, reads }: Lost): LostValue {
 function violation(
   workload: string,
   { lost, anomalies }: Checked,
-  all: readonly RecordedOperation[],
+  history: readonly RecordedOperation[],
 ): HistoryVerdict['failure'] {
   const kinds = groupBy(anomalies, ({ kind }) => kind).map(([first, ...more]) => {
-    const text = describeAnomaly(first!, all);
+    const text = describeAnomaly(first!, history);
     return more.length === 0
       ? text
       : msg`[more-such-reads] ${text} (${more.length + 1} such reads)`;
@@ -135,7 +137,7 @@ function violation(
     kind: 'invariant',
     by: lost.length > 0 ? LOST_WRITES : 'linearizability',
     ...(lost.length > 0
-      ? lossHeadline(workload, lost, all)
+      ? lossHeadline(workload, lost, history)
       : anomalyHeadline(workload, anomalies[0]!)),
     actual: joinTexts([...describeLosses(lost), ...kinds], '\n'),
     about: end,
@@ -144,10 +146,14 @@ function violation(
   };
 }
 
-function lossHeadline(workload: string, lost: readonly Lost[], all: readonly RecordedOperation[]) {
+function lossHeadline(
+  workload: string,
+  lost: readonly Lost[],
+  history: readonly RecordedOperation[],
+) {
   const { length } = lost;
   const surviving = new Set<unknown>(
-    all.flatMap(({ isFinal, output }) => (isFinal ? (output ?? []) : [])),
+    history.flatMap(({ isFinal, output }) => (isFinal ? (output ?? []) : [])),
   );
   const isElsewhere = lost.every(({ write }) => surviving.has(inputOf(write).value));
 
@@ -199,14 +205,16 @@ function anomalyHeadline(
  * force, and the same servers that lack the values.
  */
 function describeLosses(lost: readonly Lost[]): Text[] {
-  const groups = groupBy(lost, (one) => {
-    const { server, faults, missingOn } = lostValue(one);
+  const groups = groupBy(lost, (loss) => {
+    const { server, faults, missingOn } = lostValue(loss);
     return valueKey([server, faults, missingOn]);
   }).sort((a, b) => b.length - a.length);
-  const rest = groups.slice(MAX_GROUPS_OF_LOSSES).flat();
+  const unlistedLosses = groups.slice(MAX_GROUPS_OF_LOSSES).flat();
   return [
     ...groups.slice(0, MAX_GROUPS_OF_LOSSES).flatMap(describeGroup),
-    ...(rest.length > 0 ? [msg`[lost-also] also lost: ${listValues(rest)}`] : []),
+    ...(unlistedLosses.length > 0
+      ? [msg`[lost-also] also lost: ${listValues(unlistedLosses)}`]
+      : []),
   ];
 }
 
@@ -240,15 +248,16 @@ function listValues(lost: readonly Lost[]): Text {
   return more > 0 ? msg`[lost-and-more] ${names.join(', ')} and ${more} more` : names.join(', ');
 }
 
-function describeAnomaly(anomaly: Anomaly, all: readonly RecordedOperation[]): Text {
+function describeAnomaly(anomaly: Anomaly, history: readonly RecordedOperation[]): Text {
   const read = nameOf(anomaly.read);
   const [value, otherValue] = [anomaly.value, anomaly.otherValue].map(formatValue);
-  const other = anomaly.other!;
+  const otherOperation = anomaly.other!;
 
   switch (anomaly.kind) {
     case 'unexpected': {
-      const refused = all.find(
-        (one) => one.outcome === 'failed' && isEqual(inputOf(one).value, anomaly.value),
+      const refused = history.find(
+        (candidate) =>
+          candidate.outcome === 'failed' && isEqual(inputOf(candidate).value, anomaly.value),
       );
       return refused
         ? msg`[read-has-refused] ${read} has ${value}, although ${nameOf(refused)} failed: ${refused.end!.data.why}`
@@ -257,19 +266,19 @@ function describeAnomaly(anomaly: Anomaly, all: readonly RecordedOperation[]): T
     case 'duplicated':
       return msg`[read-has-twice] ${read} has ${value} more than once`;
     case 'stale':
-      return isRead(other)
-        ? msg`[read-lacks-seen] ${read} lacks ${value}, which ${nameOf(other)} had returned`
-        : msg`[read-lacks-acknowledged] ${read} lacks ${value}, although ${nameOf(other)} had been acknowledged`;
+      return isRead(otherOperation)
+        ? msg`[read-lacks-seen] ${read} lacks ${value}, which ${nameOf(otherOperation)} had returned`
+        : msg`[read-lacks-acknowledged] ${read} lacks ${value}, although ${nameOf(otherOperation)} had been acknowledged`;
     case 'order':
-      return isRead(other)
-        ? msg`[reads-disagree] ${read} has ${value} where ${nameOf(other)} has ${otherValue}`
-        : msg`[read-has-overtaken] ${read} lacks ${otherValue} before ${value}, which was sent after ${nameOf(other)}`;
+      return isRead(otherOperation)
+        ? msg`[reads-disagree] ${read} has ${value} where ${nameOf(otherOperation)} has ${otherValue}`
+        : msg`[read-has-overtaken] ${read} lacks ${otherValue} before ${value}, which was sent after ${nameOf(otherOperation)}`;
   }
 }
 
 /** The last error from each server. */
 function lastErrors(operations: readonly RecordedOperation[]): Text | undefined {
-  const errors = operations.filter((one) => one.end && !isAcknowledged(one));
+  const errors = operations.filter((operation) => operation.end && !isAcknowledged(operation));
   const lines = groupBy(errors, ({ server = '' }) => server).map((ofServer) => {
     const { begin, end } = ofServer.at(-1)!;
     return `${begin.data.what}: ${end!.data.why}`;

@@ -4,6 +4,8 @@ import type { ClusterPlan } from '../../plugin/declarations/define.ts';
 import type { Registry } from '../../plugin/loading/registry.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 
+const PROPERTY_LIKE_WORD = /[a-z][\w-]*(?:\.[\w-]+){2,}/g;
+
 /** The maximum length at which a message's second sentence is kept, as for `Name node is in safe mode.` */
 const MAX_REASON_LENGTH = 30;
 
@@ -33,9 +35,8 @@ export function confKeyInMessage(
   record: TraceRecord,
   sources: ConfLookupContext,
 ): string | undefined {
-  // The candidates are the words with at least three dot-separated parts.
-  const found = findConfKey(message.match(/[a-z][\w-]*(?:\.[\w-]+){2,}/g) ?? [], record, sources);
-  return found?.value === undefined ? found?.key : `${found.key} = ${found.value}`;
+  const property = findConfKey(message.match(PROPERTY_LIKE_WORD) ?? [], record, sources);
+  return property?.value === undefined ? property?.key : `${property.key} = ${property.value}`;
 }
 
 /** Finds the first of `words` that is a configuration key, and returns it with its value on the event's host. */

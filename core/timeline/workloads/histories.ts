@@ -149,15 +149,15 @@ export class WorkloadHistories {
   }
 
   private judge({ workload: { name }, model, operations }: History): HistoryVerdict {
-    const all = [...operations.values()];
+    const recorded = [...operations.values()];
     try {
       return isCollectionModel(model)
-        ? judgeCollection(name, model, all)
-        : judgeBySearch(name, model, all, this.context.timeline.lane.progress);
+        ? judgeCollection(name, model, recorded)
+        : judgeBySearch(name, model, recorded, this.context.timeline.lane.progress);
     } catch (thrown) {
       const parameters = { workload: name, why: String(thrown) };
       const error = new QuorateError('history/model-threw', parameters, (thrown as Error)?.stack);
-      return uncheckedHistory(error, effectiveOperations(all).length);
+      return uncheckedHistory(error, effectiveOperations(recorded).length);
     }
   }
 

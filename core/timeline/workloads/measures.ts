@@ -23,7 +23,7 @@ const PART_WORDS = ['since', 'during', 'outside'] as const;
 interface Reading {
   readonly measure: string;
   readonly part: string | undefined;
-  readonly found: Measurement;
+  readonly measurement: Measurement;
 }
 
 export class Measures {
@@ -81,11 +81,11 @@ export class Measures {
   /** Reads a measure for a check. */
   check(measure: string, within: MeasureWindow, names: BoundNames): MeasureReading {
     const filter = periodsOf(within, names, this.context.view.tracker);
-    const found = this.read(measure, filter, within.measuring);
+    const measurement = this.read(measure, filter, within.measuring);
     const word = PART_WORDS.find((candidate) => within[candidate] !== undefined);
     const part = word && `${word} ${within[word]}`;
-    if (!within.isQuiet) this.lastChecked.set(`${measure} ${part}`, { measure, part, found });
-    return { found, changesWithTime: this.changesWithTime(measure, filter) };
+    if (!within.isQuiet) this.lastChecked.set(`${measure} ${part}`, { measure, part, measurement });
+    return { found: measurement, changesWithTime: this.changesWithTime(measure, filter) };
   }
 
   private changesWithTime(name: string, filter: PeriodFilter | undefined): boolean {
@@ -102,14 +102,14 @@ export class Measures {
   }
 
   get checked(): readonly CheckedMeasure[] {
-    const ofChecks = [...this.lastChecked.values()].map(({ measure, part, found }) => {
+    const readByChecks = [...this.lastChecked.values()].map(({ measure, part, measurement }) => {
       if (part === undefined) return { measure };
-      const ofPart = readMeasureResults([measure], () => found)[measure];
+      const ofPart = readMeasureResults([measure], () => measurement)[measure];
       return { measure, part, ...(ofPart && { ofPart }) };
     });
-    const ofLimits = this.context.scenario.seedLimits.map(({ measure }) => ({ measure }));
+    const limitedOverSeeds = this.context.scenario.seedLimits.map(({ measure }) => ({ measure }));
     return uniqueBy<CheckedMeasure>(
-      [...ofChecks, ...ofLimits],
+      [...readByChecks, ...limitedOverSeeds],
       ({ measure, part }) => `${measure} ${part}`,
     );
   }
@@ -145,28 +145,28 @@ export class Measures {
       });
     }
 
-    const own = context.registry.measures.get(name)?.definition;
-    if (!own) {
-      const found = this.workloads.checked(...splitName(name), filter, isMonitored);
-      if (!isMonitored || 'missing' in found) return found;
+    const pluginMeasure = context.registry.measures.get(name)?.definition;
+    if (!pluginMeasure) {
+      const measurement = this.workloads.checked(...splitName(name), filter, isMonitored);
+      if (!isMonitored || 'missing' in measurement) return measurement;
       // A running workload nearly always has an operation in flight, so a short wait does not count as an open outage.
-      const isOpen = isLast && found.isOpen === true && found.value >= MIN_OUTAGE_US;
-      return { ...found, isOpen, isIdle: isLast && found.isIdle === true };
+      const isOpen = isLast && measurement.isOpen === true && measurement.value >= MIN_OUTAGE_US;
+      return { ...measurement, isOpen, isIdle: isLast && measurement.isIdle === true };
     }
 
-    const value = own.value(this.states.get(name), periods, now);
-    const evidence = () => own.evidence?.(this.states.get(name), periods) ?? [];
+    const value = pluginMeasure.value(this.states.get(name), periods, now);
+    const evidence = () => pluginMeasure.evidence?.(this.states.get(name), periods) ?? [];
 
     if (isMonitored)
       return {
-        ...toMeasurement(value ?? 0, own.unit),
+        ...toMeasurement(value ?? 0, pluginMeasure.unit),
         ...(!isLast && { isOpen: false }),
         ...(isLast && value === undefined && { assumed: neverMeasured(name) }),
         evidence,
       };
     if (value === undefined)
       return render({ missing: msg`[nothing-measured] nothing was measured` });
-    return { ...toMeasurement(value, own.unit), evidence };
+    return { ...toMeasurement(value, pluginMeasure.unit), evidence };
   }
 
   get results(): Readonly<Record<string, MeasureResult>> {

@@ -29,10 +29,10 @@ export function operationSeries(
     }))
     .sort((a, b) => a.startUs - b.startUs);
 
-  return groupBy(points, ({ outcome }) => outcome).map((all) => ({
-    outcome: all[0]!.outcome,
-    count: all.length,
-    points: thin(all).map(({ startUs, latencyUs }) => [startUs / 1_000, latencyUs / 1_000]),
+  return groupBy(points, ({ outcome }) => outcome).map((series) => ({
+    outcome: series[0]!.outcome,
+    count: series.length,
+    points: thin(series).map(({ startUs, latencyUs }) => [startUs / 1_000, latencyUs / 1_000]),
   }));
 }
 

@@ -32,8 +32,8 @@ export interface HistoryVerdict {
 }
 
 /** Leaves out the failed operations, which had no effect. */
-export function effectiveOperations(all: readonly RecordedOperation[]): RecordedOperation[] {
-  return all.filter(({ outcome }) => outcome !== 'failed');
+export function effectiveOperations(history: readonly RecordedOperation[]): RecordedOperation[] {
+  return history.filter(({ outcome }) => outcome !== 'failed');
 }
 
 export function formatValue(value: unknown): string {

@@ -157,9 +157,9 @@ export class Workloads {
       }
     }
 
-    const all = [...this.running.values()].flatMap(({ workers }) => workers);
+    const allWorkers = [...this.running.values()].flatMap(({ workers }) => workers);
     const hasBegun = ({ start, exitedAt }: Worker) => start !== undefined || exitedAt !== undefined;
-    await timeline.until(() => (all.every(hasBegun) ? true : undefined));
+    await timeline.until(() => (allWorkers.every(hasBegun) ? true : undefined));
 
     const prepares = ({ workload }: WorkloadModel) =>
       hasPreparation(context.registry.workloads.get(workload)!.definition);
@@ -178,8 +178,8 @@ export class Workloads {
 
   /** 0 until an operation has succeeded. */
   medianLatencyMs(workload: string): number {
-    const found = this.measure(workload, 'p50', undefined);
-    return 'missing' in found ? 0 : found.value / 1_000;
+    const median = this.measure(workload, 'p50', undefined);
+    return 'missing' in median ? 0 : median.value / 1_000;
   }
 
   /**
@@ -315,10 +315,10 @@ export class Workloads {
    * when that wait ends, or when its own clients have to wait.
    */
   private adjustPace(): void {
-    const all = [...this.running.values()];
-    if (all.every(({ model }) => model.slowAfter === undefined)) return;
-    const waits = all.map(({ log }) => log.longestWait(this.context.timeline.now));
-    for (const [at, running] of all.entries()) {
+    const workloads = [...this.running.values()];
+    if (workloads.every(({ model }) => model.slowAfter === undefined)) return;
+    const waits = workloads.map(({ log }) => log.longestWait(this.context.timeline.now));
+    for (const [at, running] of workloads.entries()) {
       const { slowAfter = Infinity } = running.model;
       const isSlow = Math.max(...waits) > slowAfter && waits[at]! < OWN_WAIT_US;
       if (isSlow === (running.isSlow ?? false)) continue;
@@ -337,11 +337,11 @@ export class Workloads {
     );
   }
 
-  processes(name: string, all: readonly ProcessView[]): readonly ProcessView[] | undefined {
+  processes(name: string, candidates: readonly ProcessView[]): readonly ProcessView[] | undefined {
     const workers = this.running.get(name)?.workers;
     const isWorker = ({ host, pid }: ProcessView) =>
       workers?.some((worker) => worker.host === host && worker.pid === pid);
-    return workers && all.filter(isWorker);
+    return workers && candidates.filter(isWorker);
   }
 
   /** Returns a measure's value for a check. With `soFar`, an outage measure is 0 until the first operation begins. */
@@ -355,8 +355,8 @@ export class Workloads {
     const running = this.running.get(workload);
     if (running && name === 'longest-gap') running.isGapChecked = true;
 
-    const found = this.measure(workload, name, cut);
-    if (running && name === 'lost' && 'missing' in found) {
+    const measurement = this.measure(workload, name, cut);
+    if (running && name === 'lost' && 'missing' in measurement) {
       const isOver = running.workers.every(({ hasFinished }) => hasFinished);
       if (isOver && !this.countsLosses(running.model)) {
         const isIdle = running.log.value('acknowledged', this.extentOf(running, cut)) === 0;
@@ -364,11 +364,11 @@ export class Workloads {
       }
       this.isLossUnknown ||= this.hasCompleteHistory(running) && !this.context.failure;
     }
-    if (!running || !['longest-outage', 'unserved'].includes(name)) return found;
+    if (!running || !['longest-outage', 'unserved'].includes(name)) return measurement;
 
     // A check after the first failure must not change the facts of that failure.
     if (!this.context.failure) running.isOutageChecked = true;
-    return soFar && 'missing' in found ? { value: 0, unit: 'duration' } : found;
+    return soFar && 'missing' in measurement ? { value: 0, unit: 'duration' } : measurement;
   }
 
   /** Whether a measure can change before the workload's next event. The time without a client counts too. */
@@ -395,9 +395,11 @@ export class Workloads {
         .evidence(name, this.extentOf(running, cut))
         .map(({ lane, sequence }) => ({ hostIndex: lane, sequence }));
 
-    const own = this.ownMeasures(model);
-    const isStandard = isStandardMeasure(name, own);
-    const spec: MeasureSpec | undefined = isStandard ? STANDARD_MEASURES[name] : own[name];
+    const declaredMeasures = this.ownMeasures(model);
+    const isStandard = isStandardMeasure(name, declaredMeasures);
+    const spec: MeasureSpec | undefined = isStandard
+      ? STANDARD_MEASURES[name]
+      : declaredMeasures[name];
     // Nothing can be lost unless it was acknowledged, and nothing can fail unless it was tried.
     const basis = spec?.isHarm
       ? 'acknowledged'
@@ -632,7 +634,9 @@ export class Workloads {
     timeline.on(kind, (record) => {
       const host = view.hostOf(record.lane);
       for (const running of this.running.values()) {
-        const worker = running.workers.find((own) => own.host === host && own.pid === record.pid);
+        const worker = running.workers.find(
+          (candidate) => candidate.host === host && candidate.pid === record.pid,
+        );
         if (!worker) continue;
         listener(record, worker, running);
         this.part.changed(running.model.name);
@@ -655,9 +659,9 @@ export function readMeasureResults(
   read: (name: string) => Measurement,
 ): Readonly<Record<string, MeasureResult>> {
   const results = names.flatMap((name) => {
-    const found = read(name);
-    if ('missing' in found) return [];
-    const { value, unit, isOpen } = found;
+    const measurement = read(name);
+    if ('missing' in measurement) return [];
+    const { value, unit, isOpen } = measurement;
     const text = formatValueOrLowerBound(value, unit, isOpen);
     return [[name, render({ value, unit, ...(isOpen && { isOpen }), text })] as const];
   });

@@ -28,13 +28,13 @@ export function actionsBefore(
 export function isActOfLaterStep(check: RecordedCheck, record: WatchRecord, fall: Fall): boolean {
   if (showsCrash(check, record, fall)) return false;
   return actionsBefore(fall, check, record).some(({ beganUs, hosts, stopped }) => {
-    const own = stopped.filter(
+    const stoppedByStep = stopped.filter(
       ({ host, timeUs }) =>
         hosts.includes(host) &&
         timeUs - SHUTDOWN_US <= fall.time &&
         fall.time <= timeUs + INSTANT_US,
     );
-    return fall.time === beganUs || isAboutAny(check.subjects, own);
+    return fall.time === beganUs || isAboutAny(check.subjects, stoppedByStep);
   });
 }
 

@@ -204,7 +204,7 @@ function turnsTrueOnTime(
   const replayed = checkIn(result, check.id);
   const shiftUs = ((replayed && turnedTrueUs(replayed)) ?? NEVER) - turnedTrueUs(check)!;
   const [inRun, inReplay] = [record, result.record].map(
-    (one) => one?.actions[check.actionCount - 1]?.endedUs ?? NEVER,
+    (source) => source?.actions[check.actionCount - 1]?.endedUs ?? NEVER,
   );
   const delayUs = inReplay! > inRun! ? inReplay! - inRun! : 0;
   return shiftUs !== NEVER && shiftUs >= -REPLAY_JITTER_US && shiftUs <= delayUs + REPLAY_JITTER_US;

@@ -69,8 +69,8 @@ export function evaluate<T>(
 
 /** Experiments that differ only in the check that they watch share one replay. */
 export function combineExperiments(experiments: readonly Experiment[]): Experiment[] {
-  const setupOf = (one: Experiment) =>
-    JSON.stringify(isCombinable(one) ? { ...one, checks: [] } : one);
+  const setupOf = (candidate: Experiment) =>
+    JSON.stringify(isCombinable(candidate) ? { ...candidate, checks: [] } : candidate);
   return groupBy(experiments, setupOf).map((group) => ({
     ...group[0]!,
     checks: group.flatMap(({ checks }) => checks),

@@ -87,7 +87,7 @@ export function settledNotes(
   const added = [
     ...(rules.longWatch === 'too-soon'
       ? []
-      : judged.flatMap((one) => notesOf(one, rules, settings))),
+      : judged.flatMap((judgedCheck) => notesOf(judgedCheck, rules, settings))),
     ...(replays === 'real-processes' ? noteOnRealProcesses(judged, kept) : []),
   ];
   // The rounds of a loop give one note, which must fail every level that one of them fails.
@@ -103,14 +103,16 @@ function isDismissed(
 ): boolean {
   if (!isOpen(note)) return false;
 
-  const own = judged.filter(({ check }) => isAbout(note, check));
-  const hasSurvived = (one: JudgedCheck) => isSurvival(outcomeAt(level, one), one.check);
+  const notedChecks = judged.filter(({ check }) => isAbout(note, check));
+  const hasSurvived = (noted: JudgedCheck) => isSurvival(outcomeAt(level, noted), noted.check);
   // What a scenario with `fails` does after its expected failure is no part of its claim.
-  if (note.code === TOO_SOON) return expectsFailure || own.every(hasSurvived);
+  if (note.code === TOO_SOON) return expectsFailure || notedChecks.every(hasSurvived);
 
   return (
-    own.length > 0 &&
-    own.every((one) => one.watch.early && one.check.claimsSurvival && hasSurvived(one))
+    notedChecks.length > 0 &&
+    notedChecks.every(
+      (noted) => noted.watch.early && noted.check.claimsSurvival && hasSurvived(noted),
+    )
   );
 }
 

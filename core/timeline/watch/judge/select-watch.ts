@@ -112,17 +112,17 @@ function isTrue(truth: Truth): boolean {
  * so before the last step. The row ends where time passes, or where the timeline has already checked this subject.
  */
 function lastHarm(check: RecordedCheck, { actions, checks }: WatchRecord) {
-  let first = actions
+  let startIndex = actions
     .slice(0, check.actionCount)
     .findLastIndex((action) => isHarmBefore(check, action));
-  if (first === -1) return undefined;
-  const endedUs = Math.max(actions[first]!.endedUs, check.cluster.lastTriggerUs);
+  if (startIndex === -1) return undefined;
+  const endedUs = Math.max(actions[startIndex]!.endedUs, check.cluster.lastTriggerUs);
   const continuesRow = (at: number) =>
     actions[at - 1]?.harmUs !== undefined &&
     actions[at]!.beganUs <= actions[at - 1]!.endedUs + INSTANT_US &&
     !checks.some((other) => other.actionCount === at && overlap(other.subjects, check.subjects));
-  while (continuesRow(first)) first--;
-  return { beganUs: actions[first]!.beganUs, endedUs };
+  while (continuesRow(startIndex)) startIndex--;
+  return { beganUs: actions[startIndex]!.beganUs, endedUs };
 }
 
 function isHarmPending({ cluster, passedUs }: RecordedCheck): boolean {

@@ -18,10 +18,12 @@ export function haveSameSubject(
 
 /** Whether both look at a common thing, as `cluster: whole` and a check of one daemon do. */
 export function overlap(first: Subjects, second: Subjects): boolean {
-  return first.some((one) =>
+  return first.some((subject) =>
     second.some(
       ({ kind, name, hosts }) =>
-        kind === one.kind && name === one.name && (!hosts || !one.hosts || isOnAny([one], hosts)),
+        kind === subject.kind &&
+        name === subject.name &&
+        (!hosts || !subject.hosts || isOnAny([subject], hosts)),
     ),
   );
 }

@@ -109,7 +109,7 @@ function periodOfAct(
   { beganUs, endedUs, programs }: Action,
   timeUs: number,
 ): Pick<Action, 'beganUs' | 'endedUs'> {
-  const program = programs.find((one) => one.endedUs >= timeUs);
+  const program = programs.find((run) => run.endedUs >= timeUs);
   if (!program) return { beganUs, endedUs };
 
   const hasDoneIt = program.beganUs <= timeUs + INSTANT_US && !program.isSleep;

@@ -160,7 +160,7 @@ export class OutageLog {
 
   private isDown({ host, role }: Daemon): boolean {
     const running = this.context.view.running(role, host.name).filter(({ stopped }) => !stopped);
-    return running.length < this.rolesOn(host).filter((one) => one === role).length;
+    return running.length < this.rolesOn(host).filter((placedRole) => placedRole === role).length;
   }
 
   private isStarting({ host, role }: Daemon): boolean {

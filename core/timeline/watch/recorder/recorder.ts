@@ -46,7 +46,8 @@ export class Recorder {
     this.outages = new OutageLog(context, this.steps);
     this.watchable = watchableChecks(context.scenario);
     this.commandIds = numberCommands(context.scenario, this.watchable.length);
-    for (const one of this.watchable) getOrCreate(this.checksByStep, one.step, () => []).push(one);
+    for (const check of this.watchable)
+      getOrCreate(this.checksByStep, check.step, () => []).push(check);
   }
 
   get record(): WatchRecord {
@@ -100,7 +101,7 @@ export class Recorder {
   /** Stops recording the past for a step that has ended, and for those of its rounds that did not run. */
   forget(step: Step): void {
     for (const ended of allSteps([step]))
-      for (const one of this.checksOf(ended)) this.history.remove(one);
+      for (const check of this.checksOf(ended)) this.history.remove(check);
   }
 
   timelineEnded(): void {

@@ -59,9 +59,11 @@ export class ReplayWatch {
 
     const { watchable } = this.recorder;
     const queries = checks.filter(({ id }) => !watchable[id]);
-    this.unopenedQueries = new Map(queries.map((one) => [one.id, one]));
+    this.unopenedQueries = new Map(queries.map((query) => [query.id, query]));
     this.unopened = new Map(
-      checks.flatMap((one) => (watchable[one.id] ? [[watchable[one.id]!, one]] : [])),
+      checks.flatMap((request) =>
+        watchable[request.id] ? [[watchable[request.id]!, request]] : [],
+      ),
     );
     timeline.on(FAILED_EVENT, ({ data }) => this.abort(errorOfFailedEvent(data)));
 
@@ -88,7 +90,7 @@ export class ReplayWatch {
     const { recorder, unopened } = this;
     recorder.steps.begins(step, path);
     if (this.experiment.recordsPast) {
-      if (recorder.checksComingUp(step).some((one) => unopened.has(one)))
+      if (recorder.checksComingUp(step).some((upcoming) => unopened.has(upcoming)))
         recorder.history.add([...unopened.keys()]);
       if (this.context.actions.order.has(step)) recorder.history.update(names);
     }
@@ -157,7 +159,7 @@ export class ReplayWatch {
   private withoutOtherChecks(step: Step): Step {
     const checks = this.recorder
       .checksOf(step)
-      .flatMap((one) => (this.unopened.has(one) ? one.check : []));
+      .flatMap((candidate) => (this.unopened.has(candidate) ? candidate.check : []));
     const hasOthers =
       step.verb === 'expect' && checks.length > 0 && checks.length < step.checks.length;
     return hasOthers ? { ...step, checks } : step;

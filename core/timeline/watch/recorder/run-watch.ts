@@ -48,7 +48,7 @@ export class RunWatch {
     const { now } = this.context.timeline;
     return (
       this.earliestEndUs > now ||
-      [...this.followed].some((one) => runNeededUntilUs(this.stateOf(one)) > now)
+      [...this.followed].some((check) => runNeededUntilUs(this.stateOf(check)) > now)
     );
   }
 
@@ -72,7 +72,7 @@ export class RunWatch {
 
   ends(step: Step, { names }: StepScope, beganUs: number, outcome: StepOutcome): void {
     this.recorder.steps.ends(step, beganUs, outcome);
-    for (const one of this.followed) this.closeIfDone(one);
+    for (const check of this.followed) this.closeIfDone(check);
     if (outcome.passed) this.addChecksOf(step, names, outcome.passed);
     if (outcome.repeatable && this.rules.repeatsQueries && this.recorder.steps.wasQuery(step))
       this.recorder.addQuery(step, outcome.repeatable);

@@ -53,7 +53,7 @@ export class StepLog {
   /** A line of builtins alone, such as `cd`, changes nothing in the cluster, but reads nothing from it either. */
   wasQuery(step: Step): boolean {
     const id = this.ids.get(step);
-    const action = this.actions.findLast((one) => one.step === id);
+    const action = this.actions.findLast((candidate) => candidate.step === id);
     return action?.isQuery === true && action.programs.length > 0;
   }
 

@@ -30,9 +30,9 @@ export interface WatchableCheck {
 }
 
 export function watchableChecks(scenario: ScenarioModel): WatchableCheck[] {
-  const ofSteps = allSteps(stepsAfterSetup(scenario)).flatMap(checksOfStep);
+  const stepChecks = allSteps(stepsAfterSetup(scenario)).flatMap(checksOfStep);
   const monitored = mustHold(scenario).map((check) => ({ check, step: undefined }));
-  return [...ofSteps, ...monitored].map((watchable, id) => ({ ...watchable, id }));
+  return [...stepChecks, ...monitored].map((watchable, id) => ({ ...watchable, id }));
 }
 
 /** Numbers the `run` steps, after the checks. Only the run can tell which of them are queries. */
@@ -79,7 +79,7 @@ export function declarationOf(
   { id, check, step }: WatchableCheck,
   { scenario, registry }: RunContext,
 ): DeclaredCheck {
-  const ofStep = leaves(step?.verb === 'expect' ? step.checks : [check]);
+  const stepLeaves = leaves(step?.verb === 'expect' ? step.checks : [check]);
   return {
     id,
     title: check.title,
@@ -88,7 +88,10 @@ export function declarationOf(
     owner: step?.verb === 'steps' ? 'group' : (step?.verb ?? 'scenario'),
     isOfWaitingGroup: step?.verb === 'steps' && !endsWithAction(step),
     forUs: step?.verb === 'expect' ? step.throughout : undefined,
-    excused: [...ofStep.flatMap(({ excused = [] }) => excused), ...(scenario.silencedNotes ?? [])],
+    excused: [
+      ...stepLeaves.flatMap(({ excused = [] }) => excused),
+      ...(scenario.silencedNotes ?? []),
+    ],
     isCombined: check.kind !== 'check',
     readsMeasure: leaves([check]).some(({ expectation }) => expectation === 'measure'),
     claimsSurvival: leaves([check]).every((leaf) => readsPresentState(leaf, registry)),
