@@ -2,6 +2,8 @@
 
 import { QuorateError, throwAll } from '../../core/base/errors/quorate-error.ts';
 import { groupBy, uniqueBy } from '../../core/base/util/lists.ts';
+import type { HostPlan } from '../../core/plugin/cluster-plan.ts';
+import type { SettingChange } from '../../core/plugin/declarations/procedure.ts';
 import { keyCatalogue } from '../../core/plugin/keys/key-catalogue.ts';
 import { didYouMean } from '../../core/plugin/values/names.ts';
 import { OTHER_WORDS_NAME } from '../trials/identifiers.ts';
@@ -26,8 +28,22 @@ const NO_READER: DifferenceJudgement = {
   check: "check that it is in the intended daemon's file",
 };
 
-/** Returns each setting change on each host, with the roles that the host has both before and after. */
-export function changesOnHosts({ cluster, target, opaqueFiles }: RolloutClusters) {
+interface ChangeOnHost {
+  readonly change: SettingChange;
+  /** The host before the rollout. */
+  readonly host: HostPlan;
+  /** The host after the rollout. */
+  readonly next: HostPlan;
+  /** The roles that the host has both before and after. */
+  readonly staying: readonly string[];
+}
+
+/** A judgement, with the names by which `--accept` can refer to it. */
+interface NamedJudgement extends Pick<ConfigDifference, 'name' | 'paths'> {
+  readonly judgement: DifferenceJudgement;
+}
+
+export function changesOnHosts({ cluster, target, opaqueFiles }: RolloutClusters): ChangeOnHost[] {
   return target.hosts.flatMap((next) => {
     const host = hostNamed(cluster.model.hosts, next.name)!;
     const staying = host.roles.filter((role) => next.roles.includes(role));
@@ -47,82 +63,129 @@ export function listRolloutChanges(
   roles: Roles,
   accepted: Readonly<Record<string, string>>,
 ): Changes {
-  const { target, next } = subject;
-  const unused = new Set(Object.keys(accepted).filter((name) => !isInChangedScript(name, subject)));
-  const unknownNames: string[] = [];
-  const withAcceptance = (
-    names: Pick<ConfigDifference, 'name' | 'paths'>,
-    account: DifferenceJudgement,
-  ): DifferenceJudgement => {
-    const all = [names.name, ...(names.paths ?? [])];
-    // `--accept` may still name a difference that an earlier release reported as unknown, so that is no error.
-    if (account.is !== 'fatal' && account.is !== 'must-agree')
-      for (const name of all) unused.delete(name);
-    if (account.is !== 'unknown') return account;
+  const settings = listChangedSettings(subject, roles).map((setting) =>
+    withAcceptance(setting, reasonFor({ name: setting.key ?? setting.file }, accepted)),
+  );
+  const differences = [
+    ...listOtherDifferences(subject, roles, settings),
+    ...listCorrectionChanges(subject.old, subject.next),
+  ].map((difference) => withAcceptance(difference, reasonFor(difference, accepted)));
+  const { added, removed } = daemonChanges(subject);
 
-    unknownNames.push(...all);
-    const reason = reasonFor(names, accepted);
-    return reason === undefined ? account : { ...account, accepted: reason };
+  const changes = {
+    settings,
+    others: differences,
+    added: roles.sorted(added),
+    removed: roles.sorted(removed),
   };
+  checkAcceptedNames(Object.keys(accepted), changes, subject);
+  return changes;
+}
 
-  const ofRecovery = next ? ignoredKeys(next.cluster).ofRecovery.map(({ key }) => key) : [];
+/** Returns each distinct change of a setting once, however many hosts have it. */
+function listChangedSettings(subject: RolloutClusters, roles: Roles): ChangedSetting[] {
+  const { target, next } = subject;
+  const recoveryKeys = next ? ignoredKeys(next.cluster).ofRecovery.map(({ key }) => key) : [];
   const groups = groupBy(changesOnHosts(subject), ({ change }) => JSON.stringify(change));
-  const settings = groups.map((group): ChangedSetting => {
+
+  return groups.map((group) => {
     const { change } = group[0]!;
-    const readers = group.flatMap(({ next: host, staying }) =>
-      staying
-        .filter((role) => roles.reads(role, change, host))
-        .map((role) => ({
-          role,
-          refreshes:
-            !subject.pods.has(host.name) &&
-            Boolean(roles.procedureOf(role)?.refreshedWith?.(change, host, target)),
-        })),
-    );
-
-    const rolesThat = (refreshes: boolean) =>
-      roles.order.filter((name) =>
-        readers.some((reader) => reader.role === name && reader.refreshes === refreshes),
-      );
-
-    const unread = ofRecovery.includes(change.key ?? '') ? 'bears-on-recovery' : 'harmless';
-    const account = worstJudgement(
-      group.map(({ host }) => judgeSetting(change, host, subject, roles)),
-    );
-    const { readers: by, restart } = keyCatalogue(roles.registry).readers(change, target);
-    const isUnread = account.is === 'simulated' && by === 'daemons' && restart?.length === 0;
+    const isOnAllHosts = group.length === target.hosts.length;
 
     return {
       ...change,
       // A change without a key replaces the whole file. Omit the file's contents.
       ...(change.key === undefined && { before: undefined, after: undefined }),
-      hosts: group.length === target.hosts.length ? [] : group.map(({ host }) => host.name),
-      restart: rolesThat(false),
-      refresh: rolesThat(true),
-      notSimulated:
-        keyCatalogue(roles.registry).isSimulated(change) && unread === 'harmless'
-          ? undefined
-          : unread,
-      account: withAcceptance({ name: change.key ?? change.file }, isUnread ? NO_READER : account),
+      hosts: isOnAllHosts ? [] : group.map(({ host }) => host.name),
+      ...affectedRoles(group, subject, roles),
+      notSimulated: classifyUnsimulated(change, recoveryKeys, roles),
+      account: judgeOnHosts(group, subject, roles),
     };
   });
+}
 
-  const { added, removed } = daemonChanges(subject);
-  const others = [
-    ...listOtherDifferences(subject, roles, settings),
-    ...listCorrectionChanges(subject.old, next),
-  ].map((other) => ({
-    ...other,
-    account: withAcceptance(other, other.account),
-  }));
+function affectedRoles(
+  group: readonly ChangeOnHost[],
+  { pods, target }: RolloutClusters,
+  roles: Roles,
+): Pick<ChangedSetting, 'restart' | 'refresh'> {
+  const restarted = new Set<string>();
+  const refreshed = new Set<string>();
+  for (const { change, next: host, staying } of group) {
+    for (const role of staying) {
+      if (!roles.reads(role, change, host)) continue;
 
+      const canRefresh =
+        !pods.has(host.name) && roles.procedureOf(role)?.refreshedWith?.(change, host, target);
+      if (canRefresh) refreshed.add(role);
+      else restarted.add(role);
+    }
+  }
+
+  return {
+    restart: roles.order.filter((role) => restarted.has(role)),
+    refresh: roles.order.filter((role) => refreshed.has(role)),
+  };
+}
+
+function classifyUnsimulated(
+  change: SettingChange,
+  recoveryKeys: readonly string[],
+  { registry }: Roles,
+): ChangedSetting['notSimulated'] {
+  if (recoveryKeys.includes(change.key ?? '')) return 'bears-on-recovery';
+  return keyCatalogue(registry).isSimulated(change) ? undefined : 'harmless';
+}
+
+/** Returns the worst judgement that one change gets on any of its hosts. */
+function judgeOnHosts(
+  group: readonly ChangeOnHost[],
+  subject: RolloutClusters,
+  roles: Roles,
+): DifferenceJudgement {
+  const { change } = group[0]!;
+  const judgement = worstJudgement(
+    group.map(({ host }) => judgeSetting(change, host, subject, roles)),
+  );
+
+  const { readers, restart } = keyCatalogue(roles.registry).readers(change, subject.target);
+  const isUnread = judgement.is === 'simulated' && readers === 'daemons' && restart?.length === 0;
+  return isUnread ? NO_READER : judgement;
+}
+
+/** Adds the user's reason to a difference. Only an unknown one can be accepted. */
+function withAcceptance<T extends ChangedSetting | ConfigDifference>(
+  difference: T,
+  reason: string | undefined,
+): T {
+  const judgement = difference.account;
+  if (judgement.is !== 'unknown' || reason === undefined) return difference;
+  return { ...difference, account: { ...judgement, accepted: reason } };
+}
+
+/** @throws QuorateError rehearse/nothing-to-accept */
+function checkAcceptedNames(
+  acceptedNames: readonly string[],
+  changes: Changes,
+  subject: RolloutClusters,
+): void {
+  const validNames: string[] = [];
+  const suggestions: string[] = [];
+  for (const { name, paths = [], judgement } of namedJudgements(changes)) {
+    // `--accept` may still name a difference that an earlier release reported as unknown, so that is no error.
+    if (judgement.is !== 'fatal' && judgement.is !== 'must-agree') validNames.push(name, ...paths);
+    if (judgement.is === 'unknown') suggestions.push(name, ...paths);
+  }
+
+  const invalidNames = acceptedNames.filter(
+    (name) => !validNames.includes(name) && !isInChangedScript(name, subject),
+  );
   throwAll(
-    [...unused].map(
+    invalidNames.map(
       (name) =>
-        new QuorateError('rehearse/nothing-to-accept', { name }, didYouMean(name, unknownNames)),
+        new QuorateError('rehearse/nothing-to-accept', { name }, didYouMean(name, suggestions)),
     ),
   );
-  return { settings, others, added: roles.sorted(added), removed: roles.sorted(removed) };
 }
 
 /**
@@ -137,14 +200,17 @@ function isInChangedScript(name: string, { sourceChanges }: RolloutClusters): bo
   );
 }
 
-/** Returns the name and the judgement (`account`) of each difference. */
-export function listJudgements({
-  settings,
-  others,
-}: Changes): Pick<ConfigDifference, 'name' | 'paths' | 'account'>[] {
-  const all: Pick<ConfigDifference, 'name' | 'paths' | 'account'>[] = [
-    ...settings.map(({ key, file, account }) => ({ name: key ?? file, account })),
-    ...others,
+/** Returns the name and the judgement of each difference, without duplicates. */
+export function listJudgements(changes: Changes): NamedJudgement[] {
+  return uniqueBy(
+    namedJudgements(changes),
+    ({ name, paths, judgement }) => `${name} ${paths} ${judgement.why}`,
+  );
+}
+
+function namedJudgements({ settings, others }: Changes): NamedJudgement[] {
+  return [
+    ...settings.map(({ key, file, account: judgement }) => ({ name: key ?? file, judgement })),
+    ...others.map(({ account: judgement, ...difference }) => ({ ...difference, judgement })),
   ];
-  return uniqueBy(all, ({ name, paths, account }) => `${name} ${paths} ${account.why}`);
 }

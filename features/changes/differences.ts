@@ -11,7 +11,7 @@
  */
 
 import { posix } from 'node:path';
-import { groupBy, unique } from '../../core/base/util/lists.ts';
+import { compact, groupBy, unique } from '../../core/base/util/lists.ts';
 import type { Logging } from '../../core/plugin/declarations/procedure.ts';
 import { hasRange } from '../../core/plugin/values/host-range.ts';
 import type { UserCluster } from '../trials/target.ts';
@@ -139,7 +139,7 @@ class DifferenceJudge {
   }
 
   ofValue(value: ValueChange): PlacedDifference[] {
-    if (this.isAccountedElsewhere(value)) return [];
+    if (this.isReportedElsewhere(value)) return [];
     const isApart = !this.concernsDaemons(value);
     return this.findingsOf(value).map((finding) => {
       const { isOutOfScope } = finding.account;
@@ -174,84 +174,90 @@ class DifferenceJudge {
   }
 
   private findingsOf(value: ValueChange): PlacedDifference[] {
-    const { kind, name, file, path, owner, before, after } = value;
-    const container = path[path.indexOf('containers') + 1];
-    const within = isManifestPath(path)
-      ? [path.includes('containers') && container, path[0]]
-      : [owner];
-    const place = [...within.filter(Boolean), kind === 'file' && name === file ? '' : file].join(
-      ' in ',
-    );
-
     const account = this.judge(value);
-    if (!account) {
-      const isOfContainer = path[0] === 'services' || path[2] === 'template';
-      const findings = judgeVariable(value, place, {
-        isPartial: true,
-        logging: this.logging,
-        limitBytes: this.memoryLimit(isOfContainer ? [owner] : undefined),
-        variables: this.variablesBeside(value),
-        java: this.javaOf(owner),
-        judgeProperty: () => undefined,
-      });
+    if (!account) return this.findingsOfVariable(value);
 
-      return findings.map((finding) =>
-        finding.kind === 'variable' ? { ...finding, kind } : finding,
-      );
-    }
+    const { kind, name, before, after } = value;
+    const values = this.publicValuesOf(value);
+    return [
+      { kind, name, place: describePlace(value), change: changeOf(before, after), values, account },
+    ];
+  }
 
+  /** Judges a variable or a flag, which may hold several Java options. */
+  private findingsOfVariable(value: ValueChange): PlacedDifference[] {
+    const { kind, path, owner } = value;
+    const isInContainer = path[0] === 'services' || path[2] === 'template';
+    const findings = judgeVariable(value, describePlace(value), {
+      isPartial: true,
+      logging: this.logging,
+      limitBytes: this.memoryLimit(isInContainer ? [owner] : undefined),
+      variables: this.variablesBeside(value),
+      java: this.javaOf(owner),
+      judgeProperty: () => undefined,
+    });
+
+    return findings.map((finding) =>
+      finding.kind === 'variable' ? { ...finding, kind } : finding,
+    );
+  }
+
+  /** Returns the old and the new value, if a report may show them. */
+  private publicValuesOf({ kind, path, before, after }: ValueChange): ConfigDifference['values'] {
     const isPublic =
       kind === 'field' && PUBLIC_VALUE.test(path.join(' ')) && !path[0]!.startsWith('Secret/');
-    const hidden = (text: string | undefined) =>
-      text && this.subject.variant.draft.secrets.inText(text);
-    const values = isPublic ? ([hidden(before), hidden(after)] as const) : undefined;
-    return [{ kind, name, place, change: changeOf(before, after), values, account }];
+    if (!isPublic) return undefined;
+
+    const { secrets } = this.subject.variant.draft;
+    return [before && secrets.inText(before), after && secrets.inText(after)];
   }
 
   /** Whether this value is already reported as a changed setting, a changed launch, or an added or removed daemon. */
-  private isAccountedElsewhere({
-    kind,
-    name,
-    conf,
-    before,
-    after,
-    path,
-    owner,
-    script,
-  }: ValueChange): boolean {
-    const { old, next = old, pods } = this.subject;
-    const isIn = ({ pods: own }: typeof old) =>
-      [...own.values()].some(({ workload }) => workload.name === owner);
-    if (
-      isIn(old) !== isIn(next) &&
-      this.moved.some((host) => pods.get(host)?.workload.name === owner)
-    )
-      return true;
+  private isReportedElsewhere(value: ValueChange): boolean {
+    const { kind, conf, owner, script } = value;
+    if (this.isAddedOrRemovedWorkload(owner)) return true;
 
     if (kind === 'file')
       return (
         script !== undefined || this.settings.some(({ file }) => posix.basename(file) === conf)
       );
-    if (kind === 'field' && old.isClusterFile && path[0] === 'hosts') {
-      const [, host = '', field = 'roles'] = path;
-      if (hasRange(host))
-        return isRangeFieldCovered(field, old.cluster.model.hosts, next.cluster.model.hosts);
-      const stays = [old, next].every(({ cluster }) => hostNamed(cluster.model.hosts, host));
-      return (
-        /^(roles|add-roles|conf)$/.test(field) ||
-        (!stays && (before === undefined || after === undefined))
-      );
-    }
-    if (kind === 'field')
-      return old.isClusterFile === true && /^(conf|name|extends)$/.test(path[0] ?? '');
-    if (kind !== 'key') return false;
+    if (kind === 'field') return this.isCoveredClusterField(value);
+    return kind === 'key' && this.isCoveredKey(value);
+  }
+
+  private isAddedOrRemovedWorkload(name: string | undefined): boolean {
+    const { old, next = old, pods } = this.subject;
+    const isIn = (side: UserCluster) =>
+      [...side.pods.values()].some(({ workload }) => workload.name === name);
+    return (
+      isIn(old) !== isIn(next) && this.moved.some((host) => pods.get(host)?.workload.name === name)
+    );
+  }
+
+  /** Whether this is a field of a cluster file whose effect shows as changed settings or daemons. */
+  private isCoveredClusterField({ path, before, after }: ValueChange): boolean {
+    const { old, next = old } = this.subject;
+    if (!old.isClusterFile) return false;
+
+    const [section = '', host = '', field = 'roles'] = path;
+    if (section !== 'hosts') return ['conf', 'name', 'extends'].includes(section);
+    if (hasRange(host))
+      return isRangeFieldCovered(field, old.cluster.model.hosts, next.cluster.model.hosts);
+    if (['roles', 'add-roles', 'conf'].includes(field)) return true;
+
+    const isOnBothSides = [old, next].every(({ cluster }) => hostNamed(cluster.model.hosts, host));
+    return !isOnBothSides && changeOf(before, after) !== 'changed';
+  }
+
+  private isCoveredKey({ name, before, after }: ValueChange): boolean {
+    if (this.settings.some(({ key }) => key === name)) return true;
 
     // A key may only have moved to another file, or be written with its newer name.
-    const [side, value] = after === undefined ? [next, before] : [old, after];
-    const isUnchanged = side.cluster.model.hosts.some((host) =>
+    const { old, next = old } = this.subject;
+    const [otherSide, value] = after === undefined ? [next, before] : [old, after];
+    return otherSide.cluster.model.hosts.some((host) =>
       Object.values(host.conf).some(({ keys }) => keys[name] === value),
     );
-    return isUnchanged || this.settings.some(({ key }) => key === name);
   }
 
   /**
@@ -406,6 +412,14 @@ class DifferenceJudge {
       ...limits.map((limit) => amountOf(limit.path, limit.value) || Number.POSITIVE_INFINITY),
     );
   }
+}
+
+/** Says where a value is, as in `zookeeper in StatefulSet/zk in zk.yaml`. */
+function describePlace({ kind, name, file, path, owner }: ValueChange): string {
+  const container = path.includes('containers') && path[path.indexOf('containers') + 1];
+  const parents = isManifestPath(path) ? [container, path[0]] : [owner];
+  const isWholeFile = kind === 'file' && name === file;
+  return [...compact(parents), isWholeFile ? '' : file].join(' in ');
 }
 
 /** Clears the flags that make a difference a risk, so that `assess --against` at most mentions an unknown one. */

@@ -15,18 +15,25 @@ import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { compareVersions } from '../../core/simulator/host/release.ts';
 import { joinNames } from '../../report/document/wording.ts';
 import { BROKEN_WITHOUT_FAULT, type ImportedHost, openAssumption } from '../import/index.ts';
-import { type Changes, type DifferenceJudgement, outOfScope, type Refusal } from './account.ts';
+import {
+  type ChangedSetting,
+  type Changes,
+  type ConfigDifference,
+  type DifferenceJudgement,
+  outOfScope,
+  type Refusal,
+} from './account.ts';
 import { listChangedNames } from './checksums.ts';
 import { IMAGE_OF_CLIENT, listOtherDifferences } from './differences.ts';
 import { isRiskyKeyChange, judgeValues } from './judge-settings.ts';
 import { compareLaunches } from './launch-changes.ts';
 import { refusalsOfRoles, refusalsOfSetting } from './refusals.ts';
-import { describeRenamedHosts } from './renamed-hosts.ts';
+import { describeRenamedHosts, type RenamedHost } from './renamed-hosts.ts';
 import type { Roles } from './roles.ts';
 import { normalizedScript } from './script-outline.ts';
 import { withEdits } from './settings.ts';
 import { listUpgrades } from './software.ts';
-import { readSourceValues } from './source-changes.ts';
+import { readSourceValues, type SourceChanges } from './source-changes.ts';
 import { listSecretNames, type SourceRecord } from './source-record.ts';
 import { isScript } from './source-values.ts';
 import { hostNamed, type RolloutClusters } from './subject.ts';
@@ -61,34 +68,51 @@ export function listObjections(
   { old, next, sourceChanges, renamed }: RolloutClusters,
   unmodelledKeys: readonly string[],
 ): Objection[] {
-  const ofSettings = settings.flatMap((change) => {
-    const { file, key, account } = change;
-    const isEditedFile =
-      key === undefined &&
-      !isScript(file) &&
-      sourceChanges.values.some(({ conf }) => conf === posix.basename(file));
-    const isUnjudged = isEditedFile && account.is === 'unknown' && !isRiskyKeyChange(account);
-
-    return isUnjudged
-      ? weigh(file, outOfScope(account.why), true)
-      : weighSetting(change, account, unmodelledKeys);
-  });
-
-  // If only one side is a cluster file, every value looks added or removed. Only options present in OLD are comparable.
+  const { model: newModel, registry } = (next ?? old).cluster;
   const isSameForm = old.isClusterFile === next?.isClusterFile;
-  const ofOthers = others.flatMap(({ kind, name, paths, change, account }) =>
-    weigh(
-      name,
-      account,
-      account.isRisk === true && (isSameForm || (kind === 'option' && change !== 'added')),
-    ).map((objection) => ({ ...objection, paths })),
-  );
 
-  const why = describeRenamedHosts(renamed);
-  const ofNames: Objection[] = why ? [{ name: 'hosts', weight: 'note', isGeneral: true, why }] : [];
-  const { model, registry } = (next ?? old).cluster;
-  const ofTolerance = objectionsToTolerance(old.cluster.model, model, settings, registry);
-  return [...ofTolerance, ...ofSettings, ...ofOthers, ...ofNames];
+  return [
+    ...objectionsToTolerance(old.cluster.model, newModel, settings, registry),
+    ...settings.flatMap((setting) => objectionsToSetting(setting, sourceChanges, unmodelledKeys)),
+    ...others.flatMap((difference) => objectionsToDifference(difference, isSameForm)),
+    ...objectionsToRenamedHosts(renamed),
+  ];
+}
+
+function objectionsToSetting(
+  setting: ChangedSetting,
+  sourceChanges: SourceChanges,
+  unmodelledKeys: readonly string[],
+): Objection[] {
+  const judgement = setting.account;
+  const isUnjudged = judgement.is === 'unknown' && !isRiskyKeyChange(judgement);
+  if (isUnjudged && isWholeFileEdit(setting, sourceChanges))
+    return weigh(setting.file, outOfScope(judgement.why), true);
+
+  return weighSetting(setting, judgement, unmodelledKeys);
+}
+
+function isWholeFileEdit({ file, key }: SettingChange, sourceChanges: SourceChanges): boolean {
+  if (key !== undefined || isScript(file)) return false;
+  return sourceChanges.values.some((value) => value.conf === posix.basename(file));
+}
+
+function objectionsToDifference(difference: ConfigDifference, isSameForm: boolean): Objection[] {
+  const { kind, name, paths, change, account: judgement } = difference;
+
+  // If only one side is a cluster file, every value looks added or removed.
+  // Then only the options that OLD has can be compared.
+  const isOptionOfOld = kind === 'option' && change !== 'added';
+  const isComparable = isSameForm || isOptionOfOld;
+  const isRisk = judgement.isRisk === true && isComparable;
+
+  return weigh(name, judgement, isRisk).map((objection) => ({ ...objection, paths }));
+}
+
+function objectionsToRenamedHosts(renamed: readonly RenamedHost[]): Objection[] {
+  const reason = describeRenamedHosts(renamed);
+  if (!reason) return [];
+  return [{ name: 'hosts', weight: 'note', isGeneral: true, why: reason }];
 }
 
 function objectionsToTolerance(

@@ -85,31 +85,50 @@ const NAMED_PORT =
 /** Undefined unless the change is on the list. */
 export function judgeHarmlessField(
   change: ValueChange,
-  { old, next }: SourceChanges,
+  sources: SourceChanges,
 ): DifferenceJudgement | undefined {
   const { path, name, before, after } = change;
+  const { next } = sources;
   const fields = path.join(' ');
-  if (DESCRIPTIONS.test(fields) || (NAMED_PORT.test(`${fields}=${after}`) && before === undefined))
-    return DESCRIBES;
-  if (path[0] === 'services' && path[2] === 'labels')
-    return next.some(controlsDocker) ? undefined : DESCRIBES;
-  if (METADATA.test(fields) && PLAIN_NAME.test(name))
-    return [...old, ...next].some((value) => selectsBy(value, change)) ? undefined : DESCRIBES;
+  const assignment = `${fields}=${after}`;
+  const isAdded = before === undefined;
+
+  if (DESCRIPTIONS.test(fields)) return DESCRIBES;
+  if (isAdded && NAMED_PORT.test(assignment)) return DESCRIBES;
+  if (isInServiceField(path, 'labels')) return next.some(controlsDocker) ? undefined : DESCRIBES;
+  if (METADATA.test(fields) && PLAIN_NAME.test(name)) return judgeLabel(change, sources);
+
   if (COLLECTION.test(name) && !before && !after) return UNUSED;
-  if (LOG_ROTATION.test(`${fields}=${after}`)) {
-    const driver = [...path.slice(0, 3), 'driver'].join();
-    const drivers = [...old, ...next].filter((value) => value.path.join() === driver);
-    return drivers.every(({ value }) => ROTATING_DRIVERS.includes(value)) ? LOGS : undefined;
-  }
+  if (LOG_ROTATION.test(assignment)) return judgeLogRotation(change, sources);
 
   // Compose creates such a volume once a service mounts it, which is a change of its own.
-  if (path[0] === 'volumes' && path.length === 2 && after === '' && before === undefined)
-    return UNUSED;
-  if (path[0] === 'services' && path[2] === 'healthcheck')
-    return next.some(actsOnHealth) ? undefined : UNUSED;
+  const isPlainVolume = path[0] === 'volumes' && path.length === 2 && after === '';
+  if (isAdded && isPlainVolume) return UNUSED;
+  if (isInServiceField(path, 'healthcheck')) return next.some(actsOnHealth) ? undefined : UNUSED;
 
-  const growth = GROWTHS.find((known) => known.fields.test(fields));
+  const growth = GROWTHS.find((candidate) => candidate.fields.test(fields));
   return growth && isModestGrowth(change, growth, next) ? growth.account : undefined;
+}
+
+function isInServiceField([section, _service, field]: readonly string[], name: string): boolean {
+  return section === 'services' && field === name;
+}
+
+function judgeLabel(
+  label: ValueChange,
+  { old, next }: SourceChanges,
+): DifferenceJudgement | undefined {
+  const isInSelector = [...old, ...next].some((value) => selectsBy(value, label));
+  return isInSelector ? undefined : DESCRIBES;
+}
+
+function judgeLogRotation(
+  { path }: ValueChange,
+  { old, next }: SourceChanges,
+): DifferenceJudgement | undefined {
+  const driverPath = [...path.slice(0, 3), 'driver'].join();
+  const drivers = [...old, ...next].filter((value) => value.path.join() === driverPath);
+  return drivers.every(({ value }) => ROTATING_DRIVERS.includes(value)) ? LOGS : undefined;
 }
 
 /** Reads a size in bytes, a number, or a duration in seconds. */

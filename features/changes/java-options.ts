@@ -29,6 +29,9 @@ const HEAP_SHARE = 0.85;
  * The JVM's default heap fraction for the young generation. The rest must hold long-lived data, such as a namespace.
  */
 const YOUNG_SHARE = 1 / 3;
+const HEAP = /^-Xm[sx]$/;
+/** A size of any other form may be a secret. */
+const PLAIN_SIZE = /^\w{0,12}$/;
 const YOUNG = /^-X(mn|X:(Max)?NewSize)$/;
 const PROTECTION = /^-XX:([+-])(HeapDump|Exit)OnOutOfMemoryError$/;
 const CRASH_FILE = /^-XX:(HeapDumpPath|ErrorFile)$/;
@@ -57,6 +60,18 @@ export interface OptionContext {
   judgeProperty(name: string, before?: string, after?: string): DifferenceJudgement | undefined;
 }
 
+type OptionValues = Pick<OptionChange, 'name' | 'before' | 'after'>;
+
+/** The facts about two whole lists of options that bear on each single option. */
+interface OptionLists {
+  readonly oldText: string;
+  readonly newText: string;
+  /** The value of `-Xmx` in the new list. */
+  readonly maxHeap: string | undefined;
+  /** The options with which Java may not start, by name. */
+  readonly uncertain: ReadonlyMap<string, DifferenceJudgement>;
+}
+
 export function hasJavaOptions(variable: string): boolean {
   return /(OPTS|JVMFLAGS|_OPTIONS|JVM_?ARGS)$/i.test(variable);
 }
@@ -72,62 +87,89 @@ export function isHeapVariable(variable: string): boolean {
  * options whose removal ends or changes that refusal. If there is no culprit, all changed options are blamed.
  */
 export function compareJavaOptions(
-  before: string,
-  after: string,
+  oldText: string,
+  newText: string,
   context: OptionContext,
 ): OptionChange[] {
-  const [was, is] = [optionsIn(before), optionsIn(after)];
-  const starts = (text: string) => compareStarts(wordsOf(before), wordsOf(text), context);
-  const { refusal, doubts } = starts(after);
-  const changed = unique([...was.keys(), ...is.keys()]).filter(
-    (name) => was.get(name) !== is.get(name),
+  const oldOptions = optionsIn(oldText);
+  const newOptions = optionsIn(newText);
+  const changed = unique([...oldOptions.keys(), ...newOptions.keys()]).filter(
+    (name) => oldOptions.get(name) !== newOptions.get(name),
   );
+
+  const startWith = (text: string) => compareStarts(wordsOf(oldText), wordsOf(text), context);
+  const { refusal, doubts } = startWith(newText);
+  const suspects = changed.length > 0 ? changed : [...newOptions.keys()];
+  const culprits = suspects.filter(
+    (name) => refusal && startWith(withoutOption(newText, name)).refusal !== refusal,
+  );
+  const blamed = culprits.length > 0 ? culprits : changed;
 
   // An unchanged option can become uncertain too, with a different Java release or next to a new option.
   const uncertain = new Map(doubts.map(({ word, kind }) => [nameOf(word), UNCERTAIN_STARTS[kind]]));
-  const culprits = (changed.length > 0 ? changed : [...is.keys()]).filter(
-    (name) => refusal && starts(withoutOption(after, name)).refusal !== refusal,
-  );
-  const refused = culprits.length > 0 ? culprits : changed;
+  const lists = { oldText, newText, maxHeap: newOptions.get('-Xmx'), uncertain };
 
   return unique([...changed, ...uncertain.keys(), ...culprits]).map((name) => {
-    const [from, to] = [was.get(name), is.get(name)];
-    const isHeap = /^-Xm[sx]$/.test(name);
-
-    const judge = (): DifferenceJudgement | undefined => {
-      if (refusal && refused.includes(name))
-        return { is: 'fatal', why: `Java does not start: ${refusal}` };
-      if (name === '-Xmx') return judgeHeap(from, to, context.limitBytes);
-      if (OTHER_HEAP.test(name)) return UNKNOWN_HEAP;
-      if (name === OTHER_WORDS_NAME) return OTHER_WORDS;
-      if (uncertain.has(name)) return uncertain.get(name);
-      if (name === '-Xms') return judgeFirstHeap(to, is.get('-Xmx'), context);
-      if (YOUNG.test(name))
-        return judgeYoung(javaBytes(to), javaBytes(from), javaBytes(is.get('-Xmx')));
-
-      if (PROTECTION.test(name)) return judgeProtection(name, to !== undefined);
-      if (CRASH_FILE.test(name) && to && !to.startsWith('/dev/')) return AFTER_CRASH;
-      if (MEMORY_LIMIT.test(name) && javaBytes(to) < javaBytes(from)) return LOW_LIMIT;
-      if (LIMITED_BY_DEFAULT.includes(name) && to === undefined) return LOW_LIMIT;
-      if (name === '-XX:+UseSerialGC' && to !== undefined) return ONE_THREAD;
-      if (to === undefined && (name.startsWith('--add-') || isJavaProperty(`${name}=${from}`)))
-        return MAY_BE_NEEDED;
-      if (!name.startsWith('-D')) return judgeLogging(name, before, after, context);
-
-      const property = [name.slice(2), from, to] as const;
-      return (
-        context.judgeProperty(...property) ??
-        judgeLogSetting(...property, context.logging) ??
-        UNREAD_PROPERTY
-      );
-    };
-
-    const values =
-      (isHeap || YOUNG.test(name)) && [from, to].every((size) => /^\w{0,12}$/.test(size ?? ''))
-        ? ([from, to] as const)
-        : undefined;
-    return { name, before: from, after: to, values, account: judge() ?? OTHER_OPTION };
+    const option = { name, before: oldOptions.get(name), after: newOptions.get(name) };
+    const account: DifferenceJudgement =
+      refusal && blamed.includes(name)
+        ? { is: 'fatal', why: `Java does not start: ${refusal}` }
+        : (judgeOption(option, lists, context) ?? OTHER_OPTION);
+    return { ...option, values: publicSizes(option), account };
   });
+}
+
+/** Returns undefined if no rule covers the option. */
+function judgeOption(
+  option: OptionValues,
+  { oldText, newText, maxHeap, uncertain }: OptionLists,
+  context: OptionContext,
+): DifferenceJudgement | undefined {
+  const { name, before, after } = option;
+  const isRemoved = after === undefined;
+
+  // These three take precedence over a doubt about the start.
+  if (name === '-Xmx') return judgeHeap(before, after, context.limitBytes);
+  if (OTHER_HEAP.test(name)) return UNKNOWN_HEAP;
+  if (name === OTHER_WORDS_NAME) return OTHER_WORDS;
+  if (uncertain.has(name)) return uncertain.get(name);
+
+  if (name === '-Xms') return judgeFirstHeap(after, maxHeap, context);
+  if (YOUNG.test(name)) return judgeYoung(javaBytes(after), javaBytes(before), javaBytes(maxHeap));
+  if (mayLowerMemoryLimit(option)) return LOW_LIMIT;
+
+  if (PROTECTION.test(name)) return judgeProtection(name, !isRemoved);
+  if (CRASH_FILE.test(name) && after && !after.startsWith('/dev/')) return AFTER_CRASH;
+  if (name === '-XX:+UseSerialGC' && !isRemoved) return ONE_THREAD;
+  if (isRemoved && (name.startsWith('--add-') || isJavaProperty(`${name}=${before}`)))
+    return MAY_BE_NEEDED;
+
+  if (name.startsWith('-D')) return judgeSystemProperty(option, context);
+  return judgeLogging(name, oldText, newText, context);
+}
+
+function mayLowerMemoryLimit({ name, before, after }: OptionValues): boolean {
+  if (after === undefined) return LIMITED_BY_DEFAULT.includes(name);
+  return MEMORY_LIMIT.test(name) && javaBytes(after) < javaBytes(before);
+}
+
+function judgeSystemProperty(
+  { name, before, after }: OptionValues,
+  context: OptionContext,
+): DifferenceJudgement {
+  const property = name.slice('-D'.length);
+  return (
+    context.judgeProperty(property, before, after) ??
+    judgeLogSetting(property, before, after, context.logging) ??
+    UNREAD_PROPERTY
+  );
+}
+
+/** Returns the old and the new value, if they are sizes that a report may show. */
+function publicSizes({ name, before, after }: OptionValues): OptionChange['values'] {
+  const isSize = HEAP.test(name) || YOUNG.test(name);
+  const isPlain = PLAIN_SIZE.test(before ?? '') && PLAIN_SIZE.test(after ?? '');
+  return isSize && isPlain ? [before, after] : undefined;
 }
 
 function withoutOption(text: string, name: string): string {
@@ -298,12 +340,9 @@ function optionsIn(text: string): Map<string, string> {
     if (/^-XX:[+-]/.test(word))
       options.delete(`-XX:${word[4] === '+' ? '-' : '+'}${word.slice(5)}`);
 
-    if (name !== undefined && !REPEATED.includes(name)) options.set(name, value);
-    else
-      options.set(
-        name ?? OTHER_WORDS_NAME,
-        `${options.get(name ?? OTHER_WORDS_NAME) ?? ''} ${word}`,
-      );
+    const key = name ?? OTHER_WORDS_NAME;
+    const accumulates = name === undefined || REPEATED.includes(name);
+    options.set(key, accumulates ? `${options.get(key) ?? ''} ${word}` : value);
   }
 
   return options;

@@ -30,37 +30,49 @@ const RELEASE_IN_NAME = /(?:java|jdk|jre|temurin|zulu|corretto)[-_]?(?:1\.)?(8|[
 export function compareStarts(
   old: readonly string[],
   next: readonly string[],
-  { java, isPartial, variables }: StartContext,
+  context: StartContext,
 ): { readonly refusal?: string | undefined; readonly doubts: readonly JavaDoubt[] } {
+  const oldStart = predictStart(old, context.java.old, old, context);
+  const newStart = predictStart(next, context.java.next, old, context);
+
+  // If even the old options are predicted to fail, the prediction says nothing about the change.
+  if (oldStart.starts === false || newStart.starts === true) return { doubts: [] };
+  if (newStart.starts === false) return { refusal: firstLine(newStart.output), doubts: [] };
+
+  const oldDoubts = oldStart.starts === true ? [] : oldStart.doubts;
+  const isNew = ({ word, kind }: JavaDoubt) =>
+    !oldDoubts.some((doubt) => doubt.word === word && doubt.kind === kind);
+  return { doubts: newStart.doubts.filter(isNew) };
+}
+
+/** Predicts whether the Java of `side` starts with `options`, given that OLD starts with `oldOptions`. */
+function predictStart(
+  options: readonly string[],
+  side: JavaOfSide,
+  oldOptions: readonly string[],
+  { java, isPartial, variables }: StartContext,
+): ReturnType<typeof javaStart> {
   const directories = [
-    ...old.flatMap((word) => logDirectoryOf(word) ?? []),
+    ...oldOptions.flatMap((word) => logDirectoryOf(word) ?? []),
     ...logDirectories(variables),
   ];
+  const assumedOptions = isPartial ? UNLOCKS : [];
   const start = (words: readonly string[], releases: readonly number[]) =>
-    javaStart([...(isPartial ? UNLOCKS : []), ...withKnownHeap(words)], releases, directories);
+    javaStart([...assumedOptions, ...withKnownHeap(words)], releases, directories);
 
-  const startOn = (words: readonly string[], side: JavaOfSide) => {
-    const isSameJava = likelyVersion(side) === likelyVersion(java.old);
-    // The old options work today. So unless Java changes too, rule out the releases that would reject them.
-    const likely = recordedJavas(likelyVersion(side)).filter(
-      (release) => !isSameJava || start(old, [release]).starts !== false,
-    );
-    const found = start(words, likely.length > 0 ? likely : recordedJavas(side.named));
-    // A release guessed from a path or image name can make the start uncertain, but cannot prove that it fails.
-    return found.starts === false ? start(words, recordedJavas(side.named)) : found;
-  };
+  // The old options work today. So unless Java changes too, rule out the releases that would reject them.
+  const isSameJava = likelyVersion(side) === likelyVersion(java.old);
+  const likelyReleases = recordedJavas(likelyVersion(side)).filter(
+    (release) => !isSameJava || start(oldOptions, [release]).starts !== false,
+  );
 
-  const [was, is] = [startOn(old, java.old), startOn(next, java.next)];
-  // If even the old options are predicted to fail, the prediction says nothing about the change.
-  if (was.starts === false || is.starts === true) return { doubts: [] };
-  if (is.starts === false) return { refusal: firstLine(is.output), doubts: [] };
+  // A release guessed from a path or image name can make the start uncertain, but cannot prove that it fails.
+  if (likelyReleases.length > 0) {
+    const prediction = start(options, likelyReleases);
+    if (prediction.starts !== false) return prediction;
+  }
 
-  const known = was.starts === true ? [] : was.doubts;
-  return {
-    doubts: is.doubts.filter(
-      ({ word, kind }) => !known.some((other) => other.word === word && other.kind === kind),
-    ),
-  };
+  return start(options, recordedJavas(side.named));
 }
 
 function likelyVersion({ named, place = '' }: JavaOfSide): string | undefined {

@@ -7,7 +7,9 @@ import { lastOfEach, readProperties } from '../../core/stdlib/formats/properties
 import type { DifferenceJudgement } from './account.ts';
 import { dockerBytes } from './sizes.ts';
 
+/** From the most to the least verbose. A level's rank is its index. */
 const LEVELS = ['ALL', 'TRACE', 'DEBUG', 'INFO', 'WARN', 'ERROR', 'FATAL', 'OFF'];
+const UNKNOWN_RANK = -1;
 /** The name of a key, a property or a variable that sets a level. */
 const SETS_LEVEL = /^log4j\.(logger|category)\.|(logger|\.level|loglevel|threshold)$/i;
 const SETS_SIZE = /max(filesize|backupindex)$/i;
@@ -28,6 +30,18 @@ const OTHER = unknown(
   'more than a log level changes, and a daemon with a wrong appender or path runs without a log',
   'restart one daemon with it, and look at its log files',
 );
+const RESIZED = unknown(
+  'the logs may fill a disk, or be gone before you need them',
+  'multiply the size of the files by their number',
+);
+const TOO_VERBOSE = unknown(
+  'a busy daemon may log so much that it slows down or fills its disk',
+  'set the level in one running daemon for a minute, and watch its log grow',
+);
+const SILENCED = unknown(
+  'the audit trail or all errors are no longer logged',
+  'find out who relies on that log',
+);
 
 export function isLogFile(name: string): boolean {
   return /^(log4j2?\.properties|logback\.xml)$/.test(name);
@@ -44,51 +58,44 @@ export function judgeLogSetting(
   logging: readonly Logging[],
   logger = name,
 ): DifferenceJudgement | undefined {
-  if (SETS_SIZE.test(name)) {
-    const growth = dockerBytes(after) / dockerBytes(before);
-    return growth <= MAX_FACTOR && growth >= 1 / MAX_FACTOR
-      ? HARMLESS
-      : unknown(
-          'the logs may fill a disk, or be gone before you need them',
-          'multiply the size of the files by their number',
-        );
-  }
+  if (SETS_SIZE.test(name)) return judgeLogSize(before, after);
 
-  const [usualRoot] = logging.flatMap(({ rootLoggers = {} }) =>
+  const [rootDefault] = logging.flatMap(({ rootLoggers = {} }) =>
     Object.hasOwn(rootLoggers, name) ? rootLoggers[name]! : [],
   );
-  if (!usualRoot && !SETS_LEVEL.test(name)) return undefined;
+  if (!rootDefault && !SETS_LEVEL.test(name)) return undefined;
 
-  // A value is a level followed by appenders (`targets`). `was` and `is` index `LEVELS`: a lower number logs more, and
-  // -1 is an unknown level.
-  const [[old, ...oldTargets], [level, ...targets]] = [before ?? usualRoot, after].map(
-    (value = 'INFO') => value.split(',').map((word) => word.trim()),
-  ) as [string[], string[]];
-  const [was, is] = [old, level].map((word) => LEVELS.indexOf(word!.toUpperCase())) as [
-    number,
-    number,
-  ];
-  if (is < 0 || String(targets) !== String(oldTargets)) return OTHER;
+  const old = parseLoggerValue(before ?? rootDefault);
+  const next = parseLoggerValue(after);
+  if (next.rank === UNKNOWN_RANK || next.appenders !== old.appenders) return OTHER;
 
-  const isOneClass =
+  const mayLogMore = old.rank === UNKNOWN_RANK || next.rank < old.rank;
+  if (mayLogMore && isTooVerbose(next.rank, logger, logging)) return TOO_VERBOSE;
+
+  const logsLess = next.rank > old.rank;
+  const isRoot = Boolean(rootDefault) || /root|threshold/i.test(logger);
+  return logsLess && isTooQuiet(next.rank, logger, isRoot) ? SILENCED : HARMLESS;
+}
+
+function judgeLogSize(before: string | undefined, after: string | undefined): DifferenceJudgement {
+  const growth = dockerBytes(after) / dockerBytes(before);
+  return growth <= MAX_FACTOR && growth >= 1 / MAX_FACTOR ? HARMLESS : RESIZED;
+}
+
+function parseLoggerValue(value = 'INFO'): { rank: number; appenders: string } {
+  const [level = '', ...appenders] = value.split(',').map((word) => word.trim());
+  return { rank: LEVELS.indexOf(level.toUpperCase()), appenders: appenders.join() };
+}
+
+function isTooVerbose(rank: number, logger: string, logging: readonly Logging[]): boolean {
+  const isQuietClass =
     CLASS.test(logger) && !logging.some(({ busyLoggers }) => busyLoggers?.test(logger));
-  // A verbose level is a risk, unless the old level was at least as verbose.
-  if (is < LEVELS.indexOf(isOneClass ? 'DEBUG' : 'INFO') && !(was >= 0 && was <= is))
-    return unknown(
-      'a busy daemon may log so much that it slows down or fills its disk',
-      'set the level in one running daemon for a minute, and watch its log grow',
-    );
+  return rank < LEVELS.indexOf(isQuietClass ? 'DEBUG' : 'INFO');
+}
 
-  const isSilenced = AUDIT.test(logger)
-    ? is > LEVELS.indexOf('INFO')
-    : (usualRoot || /root|threshold/i.test(logger)) && is > LEVELS.indexOf('ERROR');
-
-  return isSilenced && is > was
-    ? unknown(
-        'the audit trail or all errors are no longer logged',
-        'find out who relies on that log',
-      )
-    : HARMLESS;
+function isTooQuiet(rank: number, logger: string, isRoot: boolean): boolean {
+  if (AUDIT.test(logger)) return rank > LEVELS.indexOf('INFO');
+  return isRoot && rank > LEVELS.indexOf('ERROR');
 }
 
 export function judgeLogFile(

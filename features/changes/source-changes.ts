@@ -13,6 +13,7 @@ import { proceduresOf, readLaunches } from './launches.ts';
 import { runScripts } from './scripts.ts';
 import {
   DOT_ENV,
+  isInPodTemplate,
   isManifestPath,
   ownerOf,
   SourceSplitter,
@@ -28,6 +29,17 @@ export interface ValueChange extends Omit<SourceValue, 'value'> {
   readonly commands?: Readonly<Record<'before' | 'after', readonly string[]>> | undefined;
 }
 
+interface IdentifiedChange extends ValueChange {
+  /** The value's id, which is the same in OLD and NEW. */
+  readonly id: string;
+}
+
+interface ChangedFile {
+  readonly oldName: string | undefined;
+  readonly newName: string | undefined;
+  readonly isManifest: boolean;
+}
+
 export interface SourceChanges {
   readonly values: readonly ValueChange[];
   /** What differs after the scripts have run. */
@@ -35,11 +47,7 @@ export interface SourceChanges {
   /** The scripts for which `launches` lists every affected daemon. */
   readonly launchScripts: ReadonlySet<string>;
   /** The files that have these changes, by their paths in OLD and NEW. */
-  readonly files: readonly {
-    readonly oldName: string | undefined;
-    readonly newName: string | undefined;
-    readonly isManifest: boolean;
-  }[];
+  readonly files: readonly ChangedFile[];
   /** The workloads whose pod template changes, which makes Kubernetes replace their pods. */
   readonly templates: ReadonlySet<string>;
   /** All values of each side. */
@@ -73,42 +81,69 @@ export async function compareSources(
       next: [],
     };
 
-  const [was, is] = [readSide(old), readSide(next)];
-  const values = uniqueBy([...is.values, ...was.values], ([id]) => id).flatMap(([id, found]) => {
-    const [before, after] = [was, is].map((side) => side.values.get(id)?.value);
-    if (before === after || isOnlyMoved(found, before === undefined ? [is, was] : [was, is]))
-      return [];
-    const { value: _, ...place } = found;
-    const commands = commandsAt(found.path, was, is);
-    return { ...place, before, after, owner: ownerOf(found.path), commands, id };
-  });
-  const files = values.map(({ id, file, path }) => {
-    const own = is.fileIds.get(file) ?? was.fileIds.get(file);
-    const [oldName, newName] = [was, is].map(
-      (side) =>
-        side.values.get(id)?.file ?? [...side.fileIds].find(([, other]) => other === own)?.[0],
-    );
-    return { oldName, newName, isManifest: isManifestPath(path) };
-  });
-
-  // A variable that Compose fills in counts where it is used, but `.env` is the file that has changed.
-  const [oldEnv, newEnv] = [old, next].map((side) => side.sourceTexts().get(DOT_ENV));
-  const nameIf = (text: string | undefined) => (text === undefined ? undefined : DOT_ENV);
-  if (oldEnv !== newEnv && values.some(({ path }) => path[0] === 'services'))
-    files.push({ oldName: nameIf(oldEnv), newName: nameIf(newEnv), isManifest: false });
-
-  const templates = values.flatMap(({ path, owner }) =>
-    isManifestPath(path) && path[2] === 'template' ? owner! : [],
-  );
+  const oldSide = readSide(old);
+  const newSide = readSide(next);
+  const values = listValueChanges(oldSide, newSide);
+  const templateChanges = values.filter(({ path }) => isInPodTemplate(path));
 
   return {
     values,
-    ...(await compareScripts(was, is, values, runner)),
-    files: uniqueBy(files, (file) => JSON.stringify(file)),
-    templates: new Set(templates),
-    old: [...was.values.values()],
-    next: [...is.values.values()],
+    ...(await compareScripts(oldSide, newSide, values, runner)),
+    files: listChangedFiles(values, oldSide, newSide),
+    templates: new Set(templateChanges.map(({ owner }) => owner!)),
+    old: [...oldSide.values.values()],
+    next: [...newSide.values.values()],
   };
+}
+
+function listValueChanges(old: Side, next: Side): IdentifiedChange[] {
+  const changes: IdentifiedChange[] = [];
+  for (const [id, source] of uniqueBy([...next.values, ...old.values], ([id]) => id)) {
+    const before = old.values.get(id)?.value;
+    const after = next.values.get(id)?.value;
+    if (before === after) continue;
+
+    const [side, otherSide] = before === undefined ? [next, old] : [old, next];
+    if (isOnlyMoved(source, side, otherSide)) continue;
+
+    const { value: _, ...place } = source;
+    const commands = commandsAt(source.path, old, next);
+    changes.push({ ...place, before, after, owner: ownerOf(source.path), commands, id });
+  }
+
+  return changes;
+}
+
+function listChangedFiles(
+  changes: readonly IdentifiedChange[],
+  old: Side,
+  next: Side,
+): ChangedFile[] {
+  const files = changes.map(({ id, file, path }) => {
+    const fileId = next.fileIds.get(file) ?? old.fileIds.get(file);
+    return {
+      oldName: old.values.get(id)?.file ?? pathOfFile(fileId, old),
+      newName: next.values.get(id)?.file ?? pathOfFile(fileId, next),
+      isManifest: isManifestPath(path),
+    };
+  });
+
+  // A variable that Compose fills in counts where it is used, but `.env` is the file that has changed.
+  const oldEnv = old.user.sourceTexts().get(DOT_ENV);
+  const newEnv = next.user.sourceTexts().get(DOT_ENV);
+  if (oldEnv !== newEnv && changes.some(({ path }) => path[0] === 'services')) {
+    files.push({
+      oldName: oldEnv === undefined ? undefined : DOT_ENV,
+      newName: newEnv === undefined ? undefined : DOT_ENV,
+      isManifest: false,
+    });
+  }
+
+  return uniqueBy(files, (file) => JSON.stringify(file));
+}
+
+function pathOfFile(fileId: string | undefined, { fileIds }: Side): string | undefined {
+  return [...fileIds.keys()].find((path) => fileIds.get(path) === fileId);
 }
 
 function commandsAt(path: readonly string[], was: Side, is: Side): ValueChange['commands'] {
@@ -123,7 +158,7 @@ function commandsAt(path: readonly string[], was: Side, is: Side): ValueChange['
 async function compareScripts(
   was: Side,
   is: Side,
-  changes: readonly (ValueChange & { id: string })[],
+  changes: readonly IdentifiedChange[],
   runner: TrialRunner,
 ) {
   const old = await readLaunches(was.user, [...was.values.values()], runner);
@@ -225,15 +260,22 @@ function isReplaced(
  */
 function isOnlyMoved(
   { file, name, value, conf }: SourceValue,
-  [own, other]: readonly Side[],
+  side: Side,
+  otherSide: Side,
 ): boolean {
-  if (conf === undefined || [...other!.fileIds.values()].includes(own!.fileIds.get(file)!))
-    return false;
-  const isElsewhere = (side: Side) =>
-    [...side.values.values()].some(
-      (same) =>
-        same.file !== file && same.conf === conf && same.name === name && same.value === value,
-    );
-  const procedures = [...proceduresOf(own!.user.cluster.registry).values()];
-  return procedures.some(({ idFile }) => idFile === conf) || isElsewhere(other!);
+  if (conf === undefined) return false;
+
+  const isFileOnBothSides = pathOfFile(side.fileIds.get(file), otherSide) !== undefined;
+  if (isFileOnBothSides) return false;
+
+  const procedures = [...proceduresOf(side.user.cluster.registry).values()];
+  if (procedures.some(({ idFile }) => idFile === conf)) return true;
+
+  return [...otherSide.values.values()].some(
+    (candidate) =>
+      candidate.file !== file &&
+      candidate.conf === conf &&
+      candidate.name === name &&
+      candidate.value === value,
+  );
 }

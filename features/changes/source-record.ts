@@ -36,6 +36,16 @@ export interface SourceRecord {
   readonly checksums: Checksums;
 }
 
+/** What decides whether a value needs a checksum of its own. */
+interface RecordContext {
+  readonly values: readonly SourceValue[];
+  /** The Compose services and Kubernetes workloads that run daemons. */
+  readonly daemonOwners: readonly string[];
+  readonly launchScripts: ClusterLaunches['scripts'];
+  readonly launchVariables: readonly string[];
+  readonly simulatedKeys: readonly string[];
+}
+
 const SIZE = /^(-X(m[sxn]|ss))?[\d.]+[a-z]{0,2}$/i;
 /** Captures the Java release in a path: 8 in `jdk1.8.0_292`, or 11 in `java-11-openjdk`. */
 const JAVA_IN_PATH = /(?:java|jdk|jre)-?(?:1\.)?(8|[12]\d)(?!\d)/i;
@@ -108,39 +118,49 @@ function riskyValues(
   { daemons, scripts }: ClusterLaunches,
   { cluster, pods }: UserCluster,
 ): OwnedValue[] {
-  const owners = [...pods.values()].map(({ workload }) => workload.name);
-  const launched = daemons.flatMap((own) => javaVariablesOf(launchOf(own, cluster)!));
   const files = unique(cluster.model.hosts.flatMap(({ conf }) => Object.values(conf)));
-  const keys = unique(files.flatMap((file) => Object.keys(file.keys)));
-  const isSimulated = (flag: string) =>
-    MEMBERS.test(flag) || keys.some((key) => namesKey(flag, key));
-
-  // Returns the text for the value's checksum. Undefined if the value is no risk, or is recorded elsewhere: as a key,
-  // or in a daemon's launch.
-  const textOf = (own: SourceValue): string | undefined => {
-    const { kind, name, value, path, script, argv } = own;
-    const isOfStart = START_FIELD.test(path.join(' ')) && owners.includes(ownerOf(path) ?? '');
-    if (script !== undefined) return scripts.has(value) ? undefined : publicScript(script);
-    if (argv && isOfStart) return publicScript(commandLine(own, values), false);
-    if (kind === 'field')
-      return isOfStart || RISKY_FIELD.test(path.join(' ')) ? publicValue('', value) : undefined;
-    if (kind === 'key' || (launched.includes(name) && owners.includes(ownerOf(path) ?? '')))
-      return undefined;
-    if (isHeapVariable(name) || isRiskyVariable(name, value)) return publicValue(name, value);
-
-    const isOwnFlag = isOfStart && !isSimulated(name);
-    return isOwnFlag || hasJavaOptions(name)
-      ? publicOptions(name, value.replace(/["';]+$/, ''))
-      : undefined;
+  const context: RecordContext = {
+    values,
+    daemonOwners: [...pods.values()].map(({ workload }) => workload.name),
+    launchScripts: scripts,
+    launchVariables: daemons.flatMap((daemon) => javaVariablesOf(launchOf(daemon, cluster)!)),
+    simulatedKeys: unique(files.flatMap((file) => Object.keys(file.keys))),
   };
 
-  return values.flatMap((own) => {
-    const text = textOf(own);
+  return values.flatMap((source) => {
+    const text = checksumText(source, context);
     if (text === undefined) return [];
+
     // The fields below the owner tell its containers and its mounts apart.
-    const fields = ownerOf(own.path) === undefined ? [] : own.path.slice(2);
-    return { owner: ownerOrFile(own), name: own.name, value: [...fields, text].join(' ') };
+    const fields = ownerOf(source.path) === undefined ? [] : source.path.slice(2);
+    return { owner: ownerOrFile(source), name: source.name, value: [...fields, text].join(' ') };
   });
+}
+
+/** Returns undefined if the value is no risk, or is recorded elsewhere: as a key, or in a daemon's launch. */
+function checksumText(source: SourceValue, context: RecordContext): string | undefined {
+  const { kind, name, value, path, script, argv } = source;
+  if (script !== undefined)
+    return context.launchScripts.has(value) ? undefined : publicScript(script);
+
+  const fields = path.join(' ');
+  const belongsToDaemon = context.daemonOwners.includes(ownerOf(path) ?? '');
+  const startsDaemon = belongsToDaemon && START_FIELD.test(fields);
+  if (argv && startsDaemon) return publicScript(commandLine(source, context.values), false);
+  if (kind === 'field')
+    return startsDaemon || RISKY_FIELD.test(fields) ? publicValue('', value) : undefined;
+
+  const isInLaunch = belongsToDaemon && context.launchVariables.includes(name);
+  if (kind === 'key' || isInLaunch) return undefined;
+  if (isHeapVariable(name) || isRiskyVariable(name, value)) return publicValue(name, value);
+
+  const isUnreadFlag = startsDaemon && !isSimulatedFlag(name, context.simulatedKeys);
+  if (!isUnreadFlag && !hasJavaOptions(name)) return undefined;
+  return publicOptions(name, value.replace(/["';]+$/, ''));
+}
+
+function isSimulatedFlag(flag: string, simulatedKeys: readonly string[]): boolean {
+  return MEMBERS.test(flag) || simulatedKeys.some((key) => namesKey(flag, key));
 }
 
 /** Whether a daemon may miss its files once the variable has changed to this value. */

@@ -27,10 +27,17 @@ export interface SourceValue {
 }
 
 type Place = Pick<SourceValue, 'file' | 'path'>;
+type ConfPlace = Place & { readonly conf: string };
+type Pair = readonly [name: string, value: string];
 
 export const DOT_ENV = '.env';
 const SCRIPT = /(\.sh|^java\.env|\.bashrc|^profile)$/;
 const ENV_FILE = /(\.env|^config)$/;
+const YAML_FILE = /\.ya?ml$/;
+const JSON_START = /^\s*\{/;
+const XML_CONFIGURATION = /^\s*<.*?configuration\b/s;
+const COMMENT_OR_BLANK = /^\s*(#|$)/;
+const FLAG_WITH_VALUE = /(?<!\S)(--[\w-]+|-D[\w.-]+)=(\S*)/g;
 const ASSIGNMENT = /^([A-Za-z_][\w.-]*)\+?=(.*)$/s;
 const COMMAND_FIELDS = ['command', 'args', 'entrypoint'];
 
@@ -40,6 +47,11 @@ export function isScript(name: string): boolean {
 
 export function isManifestPath([first = '']: readonly string[]): boolean {
   return /^[A-Z]\w+\//.test(first);
+}
+
+/** Matches paths such as `['StatefulSet/zk', 'spec', 'template', …]`. */
+export function isInPodTemplate(path: readonly string[]): boolean {
+  return isManifestPath(path) && path[2] === 'template';
 }
 
 /** The Compose service or the Kubernetes object that has the value at this path. */
@@ -86,47 +98,49 @@ export class SourceSplitter {
    * script stays one value of the kind `file`. So does a file of any other format, and YAML or JSON that is embedded in
    * another file (`place.path` is then not empty).
    */
-  private ofFile(written: string, text: string, place: Place): SourceValue[] {
-    const otherNames = this.registry.plugins.flatMap(({ importing }) =>
+  private ofFile(fileName: string, text: string, place: Place): SourceValue[] {
+    const conf = this.canonicalName(fileName);
+    const declared = this.registry.configurationFiles.get(conf)?.definition;
+    const confPlace = { ...place, conf };
+
+    if (isScript(conf)) return scriptValues(text, confPlace);
+    if (declared?.format === 'properties') return propertyValues(text, confPlace);
+
+    const xmlValues = this.hadoopXmlValues(text, confPlace);
+    if (xmlValues) return xmlValues;
+    if (declared) return wholeFileValues(text, confPlace);
+    if (ENV_FILE.test(conf)) return pairValues('variable', envLines(text), confPlace);
+
+    const isEmbedded = place.path.length > 0;
+    const isStructured = YAML_FILE.test(conf) || JSON_START.test(text);
+    const documents = isStructured && !isEmbedded && parseDocuments(text);
+    if (!documents) return wholeFileValues(text, confPlace);
+    return documents.flatMap((document) => this.ofDocument(document, place.file));
+  }
+
+  private canonicalName(fileName: string): string {
+    const aliases = this.registry.plugins.flatMap(({ importing }) =>
       Object.entries(importing?.otherNames ?? {}),
     );
-    const conf = new Map(otherNames).get(written) ?? written;
-    const each = (kind: SourceValue['kind'], pairs: Iterable<readonly [string, string]>) =>
-      [...new Map(pairs)].map(([name, value]) => ({ ...place, kind, name, value, conf }));
-    const declared = this.registry.configurationFiles.get(conf)?.definition;
+    return new Map(aliases).get(fileName) ?? fileName;
+  }
 
-    if (isScript(conf)) {
-      const value = normalizedScript(text);
-      return value ? [{ ...place, kind: 'file', name: conf, value, conf, script: text }] : [];
-    }
-    if (declared?.format === 'properties')
-      return each(
-        'key',
-        readProperties(text).map(({ key, value }) => [key, value]),
-      );
+  /** Returns undefined for a file of another format. */
+  private hadoopXmlValues(text: string, place: ConfPlace): SourceValue[] | undefined {
+    const xml = XML_CONFIGURATION.test(text) && readHadoopXml(text);
+    if (!xml || !('properties' in xml)) return undefined;
 
-    const xml = /^\s*<.*?configuration\b/s.test(text) ? readHadoopXml(text) : undefined;
     // Other programs, such as Logback, have the same root element.
-    if (xml && 'properties' in xml && (declared || xml.properties.length > 0)) {
-      const pairs = xml.properties.map(
-        ({ name, value = '' }) => [declared?.renamed?.[name] ?? name, value] as const,
-      );
-      const finals = xml.properties.flatMap(({ name, final }) =>
-        final ? [[`${name}.final`, 'true'] as const] : [],
-      );
-      return [...each('key', pairs), ...each('field', finals)];
-    }
-    if (!declared && ENV_FILE.test(conf)) return each('variable', envLines(text));
+    const declared = this.registry.configurationFiles.get(place.conf)?.definition;
+    if (!declared && xml.properties.length === 0) return undefined;
 
-    const documents =
-      !declared && (/\.ya?ml$/.test(conf) || /^\s*\{/.test(text))
-        ? parseDocuments(text)
-        : undefined;
-    if (documents && place.path.length === 0)
-      return documents.flatMap((document) => this.ofDocument(document, place.file));
-
-    const lines = text.split('\n').filter((line) => !/^\s*(#|$)/.test(line));
-    return each('file', lines.length > 0 ? [[conf, lines.join('\n')]] : []);
+    const keys = xml.properties.map(
+      ({ name, value = '' }): Pair => [declared?.renamed?.[name] ?? name, value],
+    );
+    const finals = xml.properties
+      .filter(({ final }) => final)
+      .map(({ name }): Pair => [`${name}.final`, 'true']);
+    return [...pairValues('key', keys, place), ...pairValues('field', finals, place)];
   }
 
   private ofDocument(document: unknown, file: string): SourceValue[] {
@@ -198,16 +212,7 @@ export class SourceSplitter {
     if (!COMMAND_FIELDS.includes(name) || path.some((key) => key.endsWith('Probe')))
       return [{ kind: 'field', name: fieldName(path), value, file, path }];
 
-    const flags: SourceValue[] = [];
-    const rest = value.replace(/(?<!\S)(--[\w-]+|-D[\w.-]+)=(\S*)/g, (_, flag, given) => {
-      flags.push({ kind: 'flag', name: flag, value: given, file, path });
-      return '';
-    });
-
-    return [
-      ...flags,
-      { kind: 'field', name, value: rest.replace(/\s+/g, ' ').trim(), file, path, argv: texts },
-    ];
+    return commandValues(name, texts, { file, path });
   }
 
   /**
@@ -225,6 +230,45 @@ export class SourceSplitter {
     };
     return interpolate(text, lookup, () => {});
   }
+}
+
+/** If a name occurs more than once, its last value counts. */
+function pairValues(
+  kind: SourceValue['kind'],
+  pairs: readonly Pair[],
+  { file, path, conf }: ConfPlace,
+): SourceValue[] {
+  return [...new Map(pairs)].map(([name, value]) => ({ file, path, kind, name, value, conf }));
+}
+
+function scriptValues(script: string, { file, path, conf }: ConfPlace): SourceValue[] {
+  const value = normalizedScript(script);
+  return value ? [{ file, path, kind: 'file', name: conf, value, conf, script }] : [];
+}
+
+function propertyValues(text: string, place: ConfPlace): SourceValue[] {
+  const pairs = readProperties(text).map(({ key, value }): Pair => [key, value]);
+  return pairValues('key', pairs, place);
+}
+
+function wholeFileValues(text: string, place: ConfPlace): SourceValue[] {
+  const lines = text.split('\n').filter((line) => !COMMENT_OR_BLANK.test(line));
+  if (lines.length === 0) return [];
+  return pairValues('file', [[place.conf, lines.join('\n')]], place);
+}
+
+function commandValues(
+  field: string,
+  argv: readonly string[],
+  { file, path }: Place,
+): SourceValue[] {
+  const command = argv.join(' ');
+  const flags = [...command.matchAll(FLAG_WITH_VALUE)].map(
+    ([, name = '', value = '']): SourceValue => ({ kind: 'flag', name, value, file, path }),
+  );
+  const withoutFlags = command.replace(FLAG_WITH_VALUE, '').replace(/\s+/g, ' ').trim();
+
+  return [...flags, { kind: 'field', name: field, value: withoutFlags, file, path, argv }];
 }
 
 /** Whether this is a version 1 Compose file, which has its services at the top level. */
@@ -270,7 +314,7 @@ function parseDocuments(text: string): unknown[] | undefined {
   }
 }
 
-function envLines(text: string): (readonly [string, string])[] {
+function envLines(text: string): Pair[] {
   return text.split(/\r?\n/).flatMap((line) => {
     const [, name, value = ''] = ASSIGNMENT.exec(line.trim().replace(/^export\s+/, '')) ?? [];
     return name === undefined ? [] : [[name, value.replace(/^(["'])(.*)\1$/, '$2')] as const];

@@ -3,7 +3,7 @@
 import { QuorateError, throwAll } from '../../core/base/errors/quorate-error.ts';
 import { groupBy } from '../../core/base/util/lists.ts';
 import type { ClusterPlan, HostPlan } from '../../core/plugin/cluster-plan.ts';
-import type { Prerequisite } from '../../core/plugin/declarations/procedure.ts';
+import type { Prerequisite, SettingChange } from '../../core/plugin/declarations/procedure.ts';
 import { UNUSED_VALUE } from '../../core/plugin/keys/configuration-keys.ts';
 import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
 import { masterRoleQuorums } from '../../core/scenario/single-points.ts';
@@ -86,8 +86,7 @@ export async function loadRolloutClusters(
 
   const skipped = new Set(leftOut.flatMap(({ hosts }) => hosts));
   const isRun = ({ name }: HostPlan) => !skipped.has(name);
-  const added = after.filter((host) => host.roles.length > 0 && !hostNamed(before, host.name));
-  const hosts = withFreeAddresses([...before, ...added.map((host) => ({ ...host, roles: [] }))]);
+  const hosts = initialHosts(before, after);
   const prerequisites = isPlanned ? listPrerequisites(from, to) : [];
   const edits = prerequisites.flatMap(({ keys = [] }) => keys);
   const shared = { secrets: new Secrets(), edits, startTimes };
@@ -101,14 +100,10 @@ export async function loadRolloutClusters(
     const wanted = hostNamed(redacted.model.hosts, host.name);
     if (!wanted) return [];
 
-    const [was, is] = [hosts, after].map((all) => hostNamed(all, host.name)!.conf);
-    // Redaction gives an unread key the same placeholder on both sides, which would hide its change. So give the new
-    // side a different placeholder.
-    const unread = changesBetween(was!, is!, from.registry)
-      .filter((change) => change.key && settingValue(wanted.conf, change) === UNUSED_VALUE)
-      .map((change) => ({ ...change, after: CHANGED_UNUSED_VALUE }));
-    const roles = rolesAfter(host, wanted, old, next);
-    return { ...host, roles, conf: withEdits(wanted.conf, unread) };
+    const oldConf = hostNamed(hosts, host.name)!.conf;
+    const newConf = hostNamed(after, host.name)!.conf;
+    const conf = markUnreadChanges(wanted.conf, changesBetween(oldConf, newConf, from.registry));
+    return { ...host, roles: rolesAfter(host, wanted, old, next), conf };
   });
 
   const pods = new Map([...old.pods, ...(next?.pods ?? [])]);
@@ -116,30 +111,53 @@ export async function loadRolloutClusters(
   const runner = new TrialRunner(context.pool, '', context.root);
   const sourceChanges = await compareSources(old, next ?? old, runner);
   const opaque = isPlanned ? listOpaqueFiles(sourceChanges, cluster, targetHosts, pods) : [];
-  const withOpaque = targetHosts.map((host) => {
-    const own = opaque.filter((file) => file.hosts.includes(host.name));
-    const files = own.map(({ name, path }) => [name, { name, path, text: 'changed', keys: {} }]);
-    return { ...host, conf: { ...host.conf, ...Object.fromEntries(files) } };
-  });
 
   return {
-    ...{
-      old,
-      next,
-      variant,
-      cluster,
-      nextDraft,
-      client,
-      pods,
-      leftOut,
-      renamed,
-      sourceChanges,
-      prerequisites,
+    old,
+    next,
+    variant,
+    cluster,
+    nextDraft,
+    client,
+    pods,
+    leftOut,
+    renamed,
+    sourceChanges,
+    prerequisites,
+    target: {
+      name: cluster.model.name,
+      hosts: targetHosts.map((host) => withOpaqueFiles(host, opaque)),
     },
-    target: { name: cluster.model.name, hosts: withOpaque },
     staged: redacted.model.hosts,
     opaqueFiles: new Map(opaque.map((file) => [file.name, file])),
   };
+}
+
+/** Returns the old hosts, and the added ones without their daemons. */
+function initialHosts(before: readonly HostPlan[], after: readonly HostPlan[]): HostPlan[] {
+  const added = after.filter((host) => host.roles.length > 0 && !hostNamed(before, host.name));
+  return withFreeAddresses([...before, ...added.map((host) => ({ ...host, roles: [] }))]);
+}
+
+/**
+ * Redaction gives an unread key the same placeholder on both sides, which would hide its change. So the new side gets
+ * a different placeholder.
+ */
+function markUnreadChanges(
+  redacted: HostPlan['conf'],
+  changes: readonly SettingChange[],
+): HostPlan['conf'] {
+  const edits = changes
+    .filter((change) => change.key && settingValue(redacted, change) === UNUSED_VALUE)
+    .map((change) => ({ ...change, after: CHANGED_UNUSED_VALUE }));
+  return withEdits(redacted, edits);
+}
+
+function withOpaqueFiles(host: HostPlan, files: readonly OpaqueFile[]): HostPlan {
+  const entries = files
+    .filter((file) => file.hosts.includes(host.name))
+    .map(({ name, path }) => [name, { name, path, text: 'changed', keys: {} }]);
+  return { ...host, conf: { ...host.conf, ...Object.fromEntries(entries) } };
 }
 
 function listPrerequisites(from: LoadedCluster, to: LoadedCluster): Prerequisite[] {
@@ -211,27 +229,38 @@ function workersToOmit(
   // User-defined stages may refer to any host, so keep all hosts.
   if ([...cluster.stages.values()].some(({ at }) => at)) return [];
 
-  const masters = masterRoleQuorums(cluster.registry.plugins);
-  const sides = [before, after].map((all) => ({
-    byName: new Map(all.map((host) => [host.name, host])),
-    equivalence: new HostEquivalence(all, cluster.registry.plugins),
+  const racks = new Map(hosts.map(({ name, rack }) => [name, rack]));
+  return groupEquivalentWorkers(before, after, cluster).flatMap((group) => {
+    const kept = pickRepresentativeHosts(group, (name) => racks.get(name));
+    const omitted = group.filter((host) => !kept.includes(host)).map(({ name }) => name);
+    return omitted.length > 0 ? { like: kept[0]!.name, hosts: omitted } : [];
+  });
+}
+
+/** Groups the hosts that have daemons, but no master in either cluster. */
+function groupEquivalentWorkers(
+  before: readonly HostPlan[],
+  after: readonly HostPlan[],
+  { registry: { plugins } }: LoadedCluster,
+): HostPlan[][] {
+  const sides = [before, after].map((hosts) => ({
+    byName: indexByName(hosts),
+    equivalence: new HostEquivalence(hosts, plugins),
   }));
-  const workers = [
-    ...new Map([...after, ...before].map((host) => [host.name, host])).values(),
-  ].filter(({ name }) => {
+
+  const masters = masterRoleQuorums(plugins);
+  const workers = [...indexByName([...after, ...before]).values()].filter(({ name }) => {
     const roles = sides.flatMap(({ byName }) => byName.get(name)?.roles ?? []);
     return roles.length > 0 && !roles.some((role) => masters.has(role));
   });
 
-  const kindOf = ({ name }: HostPlan) =>
+  return groupBy(workers, ({ name }) =>
     sides
       .map(({ byName, equivalence }) => byName.has(name) && equivalence.of(byName.get(name)!))
-      .join();
+      .join(),
+  );
+}
 
-  const racks = new Map(hosts.map(({ name, rack }) => [name, rack]));
-  return groupBy(workers, kindOf).flatMap((group) => {
-    const few = pickRepresentativeHosts(group, (name) => racks.get(name));
-    const others = group.filter((host) => !few.includes(host)).map(({ name }) => name);
-    return others.length > 0 ? { like: few[0]!.name, hosts: others } : [];
-  });
+function indexByName(hosts: readonly HostPlan[]): Map<string, HostPlan> {
+  return new Map(hosts.map((host) => [host.name, host]));
 }

@@ -22,23 +22,57 @@ export function listLowerTolerances(
   next: ClusterPlan,
   registry: Registry,
 ): LowerTolerance[] {
-  const ofMasters = [...masterRoleQuorums(registry.plugins)].flatMap(([role, needs]) => {
-    const toleranceOf = (hosts: readonly HostPlan[]) => {
-      if (needs === 'all') return 0;
-      const votes = hosts.map((host) => voteOf(host, role, registry.plugins));
-      const voters = votes.filter(({ weight }) => weight > 0);
-      return (needs === 'one' ? voters.length : failuresToEndQuorum(voters)) - 1;
-    };
+  const tolerances = [
+    ...masterTolerances(old, next, registry),
+    ...workerTolerances(old, next, registry),
+  ];
 
-    const groups = groupsOf(role, next, registry);
-    return groupsOf(role, old, registry).flatMap((was) => {
-      // Compare each old group with the new group that shares the most hosts with it.
-      const is = maxBy(groups, (hosts) => hosts.filter((host) => hasHost(was, host)).length);
-      return is ? { role, before: toleranceOf(was), after: toleranceOf(is) } : [];
-    });
-  });
+  // Skip roles that are removed entirely, since `refusalsOfRoles` reports them.
+  return tolerances.filter(({ before, after }) => after < before && after >= 0);
+}
 
-  const ofWorkers = registry.plugins.flatMap(({ service }) =>
+/** Compares each old group of masters with the new group that shares the most hosts with it. */
+function masterTolerances(
+  old: ClusterPlan,
+  next: ClusterPlan,
+  registry: Registry,
+): LowerTolerance[] {
+  const tolerances: LowerTolerance[] = [];
+  for (const role of masterRoleQuorums(registry.plugins).keys()) {
+    const newGroups = groupsOf(role, next, registry);
+    for (const oldGroup of groupsOf(role, old, registry)) {
+      const newGroup = maxBy(
+        newGroups,
+        (hosts) => hosts.filter((host) => hasHost(oldGroup, host)).length,
+      );
+      if (!newGroup) continue;
+
+      const before = groupTolerance(role, oldGroup, registry);
+      const after = groupTolerance(role, newGroup, registry);
+      tolerances.push({ role, before, after });
+    }
+  }
+
+  return tolerances;
+}
+
+function groupTolerance(role: string, hosts: readonly HostPlan[], { plugins }: Registry): number {
+  const needs = masterRoleQuorums(plugins).get(role);
+  if (needs === 'all') return 0;
+
+  const voters = hosts
+    .map((host) => voteOf(host, role, plugins))
+    .filter(({ weight }) => weight > 0);
+  const fatalFailures = needs === 'one' ? voters.length : failuresToEndQuorum(voters);
+  return fatalFailures - 1;
+}
+
+function workerTolerances(
+  old: ClusterPlan,
+  next: ClusterPlan,
+  { plugins }: Registry,
+): LowerTolerance[] {
+  return plugins.flatMap(({ service }) =>
     (service?.workers ?? []).map((role) => {
       // A lower number of replicas is judged as a key.
       const replicas = service?.replicas?.(next) ?? USUAL_REPLICAS;
@@ -46,8 +80,6 @@ export function listLowerTolerances(
       return { role, before: toleranceOf(old), after: toleranceOf(next) };
     }),
   );
-  // Skip roles that are removed entirely, since `refusalsOfRoles` reports them.
-  return [...ofMasters, ...ofWorkers].filter(({ before, after }) => after < before && after >= 0);
 }
 
 export function describeLowerTolerance({ role, before, after }: LowerTolerance): string {

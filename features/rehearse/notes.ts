@@ -223,10 +223,10 @@ export function listUncertainties(
       `The outage depends on the number of ${role}s, which is a guess. Provide ${guess.supply}.`,
   ]);
 
-  const unsimulated = listJudgements(changes).filter(({ account }) =>
-    account.is === 'unknown'
-      ? !account.accepted
-      : account.is === 'must-agree' && problems.length === 0,
+  const unsimulated = listJudgements(changes).filter(({ judgement }) =>
+    judgement.is === 'unknown'
+      ? !judgement.accepted
+      : judgement.is === 'must-agree' && problems.length === 0,
   );
 
   const changesClients = changes.settings.some(({ file }) => file.endsWith('.xml'));
@@ -238,7 +238,7 @@ export function listUncertainties(
       (key) => `The plan relies on \`${key}\`, whose value has no effect here.`,
     ),
     ...listPodUncertainties(context.subject, plan, trial),
-    ...unsimulated.map(({ account: { is, why }, ...names }) => {
+    ...unsimulated.map(({ judgement: { is, why }, ...names }) => {
       const { shown, toAccept } = labelsOf(names);
       return is === 'unknown'
         ? `The change of ${shown} is not judged: ${why}. If you have tried it, pass \`--accept '${toAccept}=your reason'\`.`

@@ -38,6 +38,14 @@ export interface ClusterDraft {
   readonly stages?: Readonly<Record<string, unknown>>;
 }
 
+/** The generated configuration files, and the `conf:` maps of the cluster file that refer to them. */
+interface ConfLayout {
+  /** The text of each file, by its path. */
+  readonly files: Map<string, string>;
+  readonly sharedConf: Record<string, string>;
+  readonly confByHost: ReadonlyMap<string, Record<string, string>>;
+}
+
 const HEAD = 'The cluster that `quorate assess` simulated. Secrets in its files are replaced.';
 /** Sections that are copied from the original cluster file. */
 const KEPT = [
@@ -55,66 +63,25 @@ const KEPT = [
 
 const IDLE_PLUGINS = { warning: 'cluster/no-daemon', because: 'all loaded plugins are listed' };
 
-/**
- * Returns the text of each generated file, by its path in `directory`.
- *
- * Each distinct version of a configuration file is written once. If all hosts have the file, its most common version
- * becomes `conf/NAME`, the cluster's default. Any other becomes `conf/HOST/NAME`, after the first host that has it.
- */
+/** Returns the text of each generated file, by its path in `directory`. */
 export function clusterFiles(draft: ClusterDraft, directory: string): ReadonlyMap<string, string> {
   const { original, hosts, startTimes = {} } = draft;
-  const from = (path: string) => `./${toPosixPath(relative(directory, path))}`;
-  const kept = original.root.entries.filter(({ key }) => KEPT.includes(key));
-  const sections = toPlainData({ ...original.root, entries: kept }, ({ text, at }, keys) => {
-    const key = keys.at(-1);
-    const isPath = key === 'use' || key === 'script' || (key === 'model' && /[./]/.test(text));
-    return isPath ? from(resolve(dirname(at.file), text)) : draft.secrets.inStep(text);
-  }) as { readonly stages?: object };
-  const redacted = new ConfFileRedactor([original], draft.secrets, JSON.stringify(sections));
-
-  const files = new Map<string, string>();
-  const shared: Record<string, string> = {};
-  const own = new Map(hosts.map(({ name }) => [name, {} as Record<string, string>]));
-  const names = new Set([
-    ...hosts.flatMap(({ conf }) => Object.keys(conf)),
-    ...draft.edits.map(({ file }) => file),
-  ]);
-
-  for (const name of names) {
-    const file = original.registry.configurationFiles.get(name)?.definition;
-    const edits = draft.edits.filter((edit) => edit.file === name);
-    const having = hosts.filter(({ conf }) => conf[name] || edits.length > 0);
-    const versions = groupBy(having, ({ conf }) =>
-      JSON.stringify([conf[name]?.text, conf[name]?.keys]),
-    );
-
-    for (const [at, group] of versions.toSorted((a, b) => b.length - a.length).entries()) {
-      const isShared = at === 0 && having.length === hosts.length;
-      const path = `./${posix.join('conf', isShared ? '' : group[0]!.name, name)}`;
-      let text = redacted.redactPlan(name, group[0]!.conf[name]);
-      for (const { key, value } of edits) text = setKey(text, file!, key, value);
-      files.set(path.slice(2), text);
-      for (const conf of isShared ? [shared] : group.map((host) => own.get(host.name)!))
-        conf[name] = path;
-    }
-  }
+  const sections = copyKeptSections(draft, directory);
+  const redactor = new ConfFileRedactor([original], draft.secrets, JSON.stringify(sections));
+  const { files, sharedConf, confByHost } = layOutConfFiles(draft, redactor);
 
   const hasIdlePlugin = original.registry.plugins.some(
     (plugin) => placesDaemons(plugin) && !runsAnyRole({ hosts }, plugin),
   );
-  const policies = (draft.restartPolicies ?? [])
-    .map((policy) => ({ ...policy, hosts: policy.hosts.filter((name) => own.has(name)) }))
-    .filter((policy) => policy.hosts.length > 0);
+  const policies = restartPoliciesOf(draft);
+
   const data = {
     name: original.model.name,
-    plugins: original.model.plugins.map((name) => {
-      const path = name.startsWith('file:') ? fileURLToPath(name) : name;
-      return BUILT_IN_PLUGINS.includes(name) || !isAbsolute(path) ? name : from(path);
-    }),
+    plugins: original.model.plugins.map((name) => pluginReference(name, directory)),
     hosts: Object.fromEntries(
-      hosts.map((host) => [host.name, hostEntry(host, own.get(host.name)!, draft)]),
+      hosts.map((host) => [host.name, hostEntry(host, confByHost.get(host.name)!, draft)]),
     ),
-    ...(Object.keys(shared).length > 0 && { conf: shared }),
+    ...(Object.keys(sharedConf).length > 0 && { conf: sharedConf }),
     ...sections,
     ...(draft.software && { software: draft.software }),
     ...(policies.length > 0 && { 'restart-policies': policies }),
@@ -123,6 +90,89 @@ export function clusterFiles(draft: ClusterDraft, directory: string): ReadonlyMa
     ...(draft.stages && { stages: { ...sections.stages, ...draft.stages } }),
   };
   return files.set(CLUSTER_FILE, formatYaml(HEAD, data));
+}
+
+/** Copies the sections without their secrets, and makes their paths relative to `directory`. */
+function copyKeptSections(
+  { original, secrets }: ClusterDraft,
+  directory: string,
+): { readonly stages?: object } {
+  const entries = original.root.entries.filter(({ key }) => KEPT.includes(key));
+
+  return toPlainData({ ...original.root, entries }, ({ text, at }, keys) => {
+    const key = keys.at(-1);
+    const isPath = key === 'use' || key === 'script' || (key === 'model' && /[./]/.test(text));
+    return isPath ? pathFrom(directory, resolve(dirname(at.file), text)) : secrets.inStep(text);
+  }) as object;
+}
+
+/**
+ * Each distinct version of a configuration file is written once. If all hosts have the file, its most common version
+ * becomes `conf/NAME`, the cluster's default. Any other becomes `conf/HOST/NAME`, after the first host that has it.
+ */
+function layOutConfFiles(draft: ClusterDraft, redactor: ConfFileRedactor): ConfLayout {
+  const { hosts, edits } = draft;
+  const names = new Set([
+    ...hosts.flatMap(({ conf }) => Object.keys(conf)),
+    ...edits.map(({ file }) => file),
+  ]);
+  const layout: ConfLayout = {
+    files: new Map(),
+    sharedConf: {},
+    confByHost: new Map(hosts.map(({ name }) => [name, {}])),
+  };
+
+  for (const name of names) {
+    const versions = groupHostsByVersion(name, draft);
+    const isOnAllHosts = versions.flat().length === hosts.length;
+
+    for (const group of versions) {
+      const firstHost = group[0]!;
+      const isShared = isOnAllHosts && group === versions[0];
+      const path = posix.join('conf', isShared ? '' : firstHost.name, name);
+      const text = redactor.redactPlan(name, firstHost.conf[name]);
+      layout.files.set(path, applyEdits(name, text, draft));
+
+      if (isShared) layout.sharedConf[name] = `./${path}`;
+      else for (const host of group) layout.confByHost.get(host.name)![name] = `./${path}`;
+    }
+  }
+
+  return layout;
+}
+
+/** Groups the hosts that have a file, the largest group first. An edit creates its file on every host. */
+function groupHostsByVersion(name: string, { hosts, edits }: ClusterDraft): HostPlan[][] {
+  const isEdited = edits.some(({ file }) => file === name);
+  const hostsWithFile = hosts.filter(({ conf }) => conf[name] || isEdited);
+  const groups = groupBy(hostsWithFile, ({ conf }) =>
+    JSON.stringify([conf[name]?.text, conf[name]?.keys]),
+  );
+  return groups.toSorted((a, b) => b.length - a.length);
+}
+
+function applyEdits(name: string, text: string, { original, edits }: ClusterDraft): string {
+  const definition = original.registry.configurationFiles.get(name)?.definition;
+  return edits
+    .filter(({ file }) => file === name)
+    .reduce((edited, { key, value }) => setKey(edited, definition!, key, value), text);
+}
+
+/** Limits the policies to the hosts of the draft. */
+function restartPoliciesOf({ restartPolicies = [], hosts }: ClusterDraft): RestartPolicy[] {
+  const hostNames = new Set(hosts.map(({ name }) => name));
+  return restartPolicies
+    .map((policy) => ({ ...policy, hosts: policy.hosts.filter((name) => hostNames.has(name)) }))
+    .filter((policy) => policy.hosts.length > 0);
+}
+
+function pluginReference(name: string, directory: string): string {
+  const path = name.startsWith('file:') ? fileURLToPath(name) : name;
+  return BUILT_IN_PLUGINS.includes(name) || !isAbsolute(path) ? name : pathFrom(directory, path);
+}
+
+function pathFrom(directory: string, path: string): string {
+  return `./${toPosixPath(relative(directory, path))}`;
 }
 
 /**

@@ -1,5 +1,7 @@
 /** Extracts structured facts about a failure from the result of a run. */
 
+import { compact } from '../../core/base/util/lists.ts';
+import { mapValues } from '../../core/base/util/records.ts';
 import type { FailureFacts, FaultFacts } from '../../core/plugin/declarations/failure-mode.ts';
 import type { Violation } from '../../core/plugin/matchers/world.ts';
 import type { Failure } from '../../core/result/failure.ts';
@@ -21,33 +23,52 @@ export function extractFailureFacts(
   const { violations = [], outages = [], causes = [], timeouts = [] } = failure ?? {};
   const step = steps.find(({ path, passed }) => path === failure?.step && !passed)?.name;
   const [daemon] = violationsOfKind(violations, 'daemon');
-  const [stuck] = violationsOfKind(violations, 'stuck-workload');
-  const [missed] = violationsOfKind(violations, 'measure');
-  const owner = workloads.find(
-    ({ name }) => name === stuck?.workload || missed?.measure.startsWith(`${name}.`),
-  );
-  const harm = noRecovery ? undefined : findOnlyDataViolation(violations)?.measure;
+  const failedWorkload = findFailedWorkload(workloads, violations);
+  const isClusterDown = noRecovery && violations.some(isOfCluster);
   const ofOutages = outageFacts(outages);
 
   return {
     service: undefined,
     noRecovery,
     isOverLimit: false,
-    workload: noRecovery && violations.some(isOfCluster) ? undefined : owner?.workload,
+    workload: isClusterDown ? undefined : failedWorkload?.workload,
     daemon: daemon && { role: daemon.role, state: daemon.state },
     leaderless: violationsOfKind(violations, 'no-leader').map(({ role }) => role),
-    // A workload's measure loses its prefix, so `append.lost` becomes `lost`. A plugin's measure keeps its full name.
-    harms: harm === undefined ? [] : [harm.slice(owner ? owner.name.length + 1 : 0)],
-    isUnverified: stuck !== undefined,
+    harms: noRecovery ? [] : violatedDataMeasures(violations, failedWorkload?.name),
+    isUnverified: violationsOfKind(violations, 'stuck-workload').length > 0,
     invariant: failure?.kind === 'invariant' ? failure.by : undefined,
     step,
-    measures: Object.fromEntries(Object.entries(measures).map(([key, { value }]) => [key, value])),
+    measures: mapValues(measures, ({ value }) => value),
     timeouts: [...ofOutages.timeouts, ...timeouts.flatMap(keysIn)],
     untimedMs: ofOutages.untimedMs,
-    programs: [...causes, ...(failure?.log ? [failure.log] : [])].map(({ process }) => process),
+    programs: compact([...causes, failure?.log]).map(({ process }) => process),
     logs: [...ofOutages.logs, ...warnings],
     faults,
   };
+}
+
+/** Returns the workload that is stuck, or whose measure is out of bounds. */
+function findFailedWorkload(
+  workloads: ScenarioResult['workloads'],
+  violations: readonly Violation[],
+) {
+  const [stuck] = violationsOfKind(violations, 'stuck-workload');
+  const [missed] = violationsOfKind(violations, 'measure');
+  return workloads.find(
+    ({ name }) => name === stuck?.workload || missed?.measure.startsWith(`${name}.`),
+  );
+}
+
+/** A workload's measure loses its prefix, so `append.lost` becomes `lost`. A plugin's measure keeps its full name. */
+function violatedDataMeasures(
+  violations: readonly Violation[],
+  workloadName: string | undefined,
+): string[] {
+  const measure = findOnlyDataViolation(violations)?.measure;
+  if (measure === undefined) return [];
+
+  const prefix = workloadName === undefined ? '' : `${workloadName}.`;
+  return [measure.slice(prefix.length)];
 }
 
 export function outageFacts(

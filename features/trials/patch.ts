@@ -1,7 +1,7 @@
 /** Applies proposed configuration changes to the files of a user-written cluster. */
 
 import { resolve } from 'node:path';
-import { isMap, isScalar, parseDocument } from 'yaml';
+import { isMap, isScalar, parseDocument, type Scalar, type YAMLMap } from 'yaml';
 import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
 import { isClusterName } from '../../core/scenario/named-clusters.ts';
 import type { ConfEdit } from '../../core/stdlib/formats/conf-edit.ts';
@@ -9,24 +9,19 @@ import { detectLineEnding, replaceRange, setKey } from '../../core/stdlib/format
 import { insertAt } from '../import/document.ts';
 import type { Patch } from '../import/index.ts';
 
+/** The key under which `origins` has the origin of a whole configuration file. */
+const WHOLE_FILE = '';
+
 /** Changes each key in the file that sets it. A new key goes in the configuration file or the YAML `conf` map. */
 export function patchCluster(
-  { model, origins, registry }: LoadedCluster,
+  cluster: LoadedCluster,
   sources: ReadonlyMap<string, string>,
   edits: readonly ConfEdit[],
 ): Patch {
   const texts = new Map<string, string>();
   const rejected: Patch['rejected'][number][] = [];
   for (const edit of edits) {
-    // For each host, the file to edit: the one that sets the key (unless it is a built-in cluster), or else the one
-    // with the configuration file's text, or else the cluster file. The key '' holds the origin of the whole file.
-    const places = [...origins.values()].map((files) => {
-      const [own, whole] = [edit.key, ''].map((key) => files.get(edit.file)?.get(key));
-      if (own?.kind === 'written' && !isClusterName(own.at.file)) return own.at.file;
-      return whole?.kind === 'written' ? whole.placeAt!(1).file : model.file;
-    });
-
-    for (const place of new Set(places)) {
+    for (const place of filesToEdit(edit, cluster)) {
       if (isClusterName(place)) {
         rejected.push({
           edit,
@@ -37,7 +32,7 @@ export function patchCluster(
 
       const text = texts.get(place) ?? sources.get(place)!;
       const why = `${place} does not have \`${edit.file}\` as a map of properties under \`conf\`.`;
-      const { definition } = registry.configurationFiles.get(edit.file)!;
+      const { definition } = cluster.registry.configurationFiles.get(edit.file)!;
       const changed = /\.ya?ml$/.test(place)
         ? inYaml(text, edit)
         : setKey(text, definition, edit.key, edit.value);
@@ -55,6 +50,22 @@ export function patchCluster(
 }
 
 /**
+ * Returns each host's file for an edit: the one that sets the key (unless it is a built-in cluster), or else the one
+ * with the configuration file's text, or else the cluster file.
+ */
+function filesToEdit({ file, key }: ConfEdit, { model, origins }: LoadedCluster): Set<string> {
+  const paths = [...origins.values()].map((hostOrigins) => {
+    const keyOrigin = hostOrigins.get(file)?.get(key);
+    if (keyOrigin?.kind === 'written' && !isClusterName(keyOrigin.at.file))
+      return keyOrigin.at.file;
+
+    const fileOrigin = hostOrigins.get(file)?.get(WHOLE_FILE);
+    return fileOrigin?.kind === 'written' ? fileOrigin.placeAt!(1).file : model.file;
+  });
+  return new Set(paths);
+}
+
+/**
  * Sets `conf.FILE.KEY` in a cluster file. Returns undefined for a scenario file, or if that path is not made of maps.
  */
 function inYaml(text: string, { file, key, value }: ConfEdit): string | undefined {
@@ -68,11 +79,7 @@ function inYaml(text: string, { file, key, value }: ConfEdit): string | undefine
   const keys = ['conf', file, key];
   const written = /^\d+$/.test(value) ? value : JSON.stringify(value);
   const old = document.getIn(keys, true);
-  if (isScalar(old)) {
-    const [start, end] = old.range!;
-    const lineEnd = old.type?.startsWith('BLOCK') ? detectLineEnding(text) : '';
-    return replaceRange(text, start, end, written + lineEnd);
-  }
+  if (isScalar(old)) return replaceScalar(text, old, written);
 
   // Add the path from its first missing key on. If only `conf` exists, it gains `zoo.cfg: { tickTime: 500 }`.
   const depth = keys.findIndex((_, at) => !document.hasIn(keys.slice(0, at + 1)));
@@ -82,10 +89,21 @@ function inYaml(text: string, { file, key, value }: ConfEdit): string | undefine
   const nested = keys
     .slice(depth + 1)
     .reduceRight((inner, name) => `{ ${name}: ${inner} }`, written);
-  const entry = `${keys[depth]}: ${nested}`;
-  const [start, end] = parent.range!;
-  if (parent.flow)
-    return insertAt(text, start + 1, ` ${entry}${parent.items.length > 0 ? ',' : ' '}`);
+  return insertEntry(text, parent, `${keys[depth]}: ${nested}`);
+}
+
+function replaceScalar(text: string, scalar: Scalar, replacement: string): string {
+  const [start, end] = scalar.range!;
+  const lineEnd = scalar.type?.startsWith('BLOCK') ? detectLineEnding(text) : '';
+  return replaceRange(text, start, end, replacement + lineEnd);
+}
+
+function insertEntry(text: string, map: YAMLMap, entry: string): string {
+  const [start, end] = map.range!;
+  if (map.flow) {
+    const separator = map.items.length > 0 ? ',' : ' ';
+    return insertAt(text, start + 1, ` ${entry}${separator}`);
+  }
 
   const indent = ' '.repeat(start - text.lastIndexOf('\n', start - 1) - 1);
   const line = `${indent}${entry}${detectLineEnding(text)}`;

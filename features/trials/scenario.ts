@@ -16,7 +16,7 @@ import {
   type TestedService,
 } from './services.ts';
 import { noExpiryChecks, sessionWorkloads } from './sessions.ts';
-import { formatYaml } from './yaml-text.ts';
+import { formatYaml, type Plain } from './yaml-text.ts';
 
 export interface ScenarioText {
   readonly name: string;
@@ -53,54 +53,71 @@ export interface TrialScript {
   readonly slowsClients?: boolean;
 }
 
-export function trialScenario(
-  clients: TrialClients,
-  { name, stage, params, uptimeUs, never = [], timeline, slowsClients }: TrialScript,
-): ScenarioText {
-  const { command, services, client, seed, limitMs, serviceLimitsMs, sessionsMs } = clients;
+export function trialScenario(clients: TrialClients, script: TrialScript): ScenarioText {
+  const { command, services, client, seed, sessionsMs } = clients;
+  const { name, stage, params, uptimeUs, never = [], timeline } = script;
   const taken = takenNames(clients);
-  const file = `./${CLUSTER_FILE}`;
   const sessions = sessionWorkloads(services, client, sessionsMs);
-  const limits = limitMs === undefined ? undefined : { limitMs, serviceLimitsMs };
-  const pace =
-    slowsClients && limits && services.length > 1
-      ? { 'slow-after': durationOf(highestLimitOf(limits, services)) }
-      : {};
+  const hasClients = services.length > 0;
 
-  const checks = [
+  const finalChecks = [
     ...nothingLostChecks(services),
-    ...(limits
-      ? services.flatMap((it) => outageLimitChecks([it], durationOf(limitOf(limits, it.name))))
-      : []),
-    ...(limits ? noExpiryChecks(sessions) : []),
+    ...limitChecks(clients, sessions),
     // `never` ends with the timeline, but the clients then still finish and verify their work.
-    ...(services.length > 0 ? never.map((check) => ({ not: check })) : []),
+    ...(hasClients ? never.map((check) => ({ not: check })) : []),
   ];
+
   const text = formatYaml(`Written by \`quorate ${command}\`.`, {
     name,
-    ...(stage
-      ? {
-          cluster: {
-            extends: file,
-            stages: { [stage.name]: withUnusedHandles(stage.steps, taken) },
-          },
-          start: stage.name,
-        }
-      : { cluster: file }),
+    ...clusterFields(stage, taken),
     ...(uptimeUs !== undefined && { uptime: formatDuration(uptimeUs) }),
     seed,
     params,
     ...(never.length > 0 && { never }),
-    ...(services.length > 0 && {
-      workloads: { ...buildWorkloadEntries(services, client, pace), ...sessions },
+    ...(hasClients && {
+      workloads: {
+        ...buildWorkloadEntries(services, client, paceFields(clients, script)),
+        ...sessions,
+      },
     }),
-    // Drop empty `expect` steps, which occur if there are no clients to check.
-    timeline: withUnusedHandles(timeline, taken).filter(
-      (step) => (step as { expect?: { length?: number } }).expect?.length !== 0,
-    ),
-    ...(checks.length > 0 && { eventually: checks }),
+    timeline: withUnusedHandles(timeline, taken).filter((step) => !isEmptyExpect(step)),
+    ...(finalChecks.length > 0 && { eventually: finalChecks }),
   });
   return { name, text };
+}
+
+function clusterFields(stage: TrialScript['stage'], taken: readonly string[]): Plain {
+  const file = `./${CLUSTER_FILE}`;
+  if (!stage) return { cluster: file };
+
+  const stages = { [stage.name]: withUnusedHandles(stage.steps, taken) };
+  return { cluster: { extends: file, stages }, start: stage.name };
+}
+
+function paceFields(
+  { services, limitMs, serviceLimitsMs }: TrialClients,
+  { slowsClients }: TrialScript,
+): Plain {
+  if (!slowsClients || limitMs === undefined || services.length <= 1) return {};
+  return { 'slow-after': durationOf(highestLimitOf({ limitMs, serviceLimitsMs }, services)) };
+}
+
+function limitChecks(
+  { services, limitMs, serviceLimitsMs }: TrialClients,
+  sessions: ReturnType<typeof sessionWorkloads>,
+): unknown[] {
+  if (limitMs === undefined) return [];
+
+  const limits = { limitMs, serviceLimitsMs };
+  const outageChecks = services.flatMap((service) =>
+    outageLimitChecks([service], durationOf(limitOf(limits, service.name))),
+  );
+  return [...outageChecks, ...noExpiryChecks(sessions)];
+}
+
+/** Such steps occur if there are no clients to check. */
+function isEmptyExpect(step: unknown): boolean {
+  return (step as { expect?: { length?: number } }).expect?.length === 0;
 }
 
 function takenNames({ cluster, registry, services }: TrialClients): string[] {

@@ -213,8 +213,8 @@ function scopeOf(rehearsal: Rehearsal): string {
   const { services, seeds, limitMs, faults, failovers, changes, interrupted, scenario } = rehearsal;
   if (interrupted && scenario === undefined) return 'The runs of the plan have not ended.';
 
-  const accepted = listJudgements(changes).flatMap(({ name, account }) =>
-    account.accepted ? `\`${name}\`` : [],
+  const accepted = listJudgements(changes).flatMap(({ name, judgement }) =>
+    judgement.accepted ? `\`${name}\`` : [],
   );
   const tried = [
     `${pluralize(seeds.length, 'run')} with clients of ${joinNames(services) || 'no service'}`,

@@ -30,22 +30,22 @@ export function findFatalDifferences(
     return { step, kind: 'difference', reason, log: [] };
   };
 
-  return listJudgements(changes).flatMap(({ name, account }) => {
-    if (account.is === 'fatal') {
+  return listJudgements(changes).flatMap(({ name, judgement }) => {
+    if (judgement.is === 'fatal') {
       // Report this only if the run passed. If the simulated daemon rejected the option too, that error is more
       // informative.
       return trial.result.passed
-        ? problemAt(starts[0]?.atMs, `with \`${name}\`, ${account.why}`)
+        ? problemAt(starts[0]?.atMs, `with \`${name}\`, ${judgement.why}`)
         : [];
     }
-    if (account.is !== 'must-agree') return [];
+    if (judgement.is !== 'must-agree') return [];
 
-    const own = starts.filter(({ role }) => account.roles.includes(role));
+    const own = starts.filter(({ role }) => judgement.roles.includes(role));
     const [first] = own;
     if (!first) return [];
 
     const running = daemonsRunningAt(trial, first.atMs).filter(({ role }) =>
-      account.roles.includes(role),
+      judgement.roles.includes(role),
     );
     const [other] = subtractDaemons(
       running,
@@ -54,6 +54,6 @@ export function findFatalDifferences(
     if (!other) return [];
 
     const mixed = `${first.role} on ${first.host} gets the new \`${name}\` while ${other.role} on ${other.host} has the old one`;
-    return problemAt(first.atMs, `${mixed}: ${account.why}`);
+    return problemAt(first.atMs, `${mixed}: ${judgement.why}`);
   });
 }

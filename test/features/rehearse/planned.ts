@@ -49,7 +49,7 @@ export async function planned(...files: Parameters<typeof change>) {
     changes,
     /** The name of each difference -> how it counts. */
     accounts: Object.fromEntries(
-      listJudgements(changes()).map(({ name, account }) => [name, account.is]),
+      listJudgements(changes()).map(({ name, judgement }) => [name, judgement.is]),
     ),
     titles: plan.steps.map(({ title }) => title),
     script: scripts.join('\n'),
