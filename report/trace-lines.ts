@@ -34,7 +34,7 @@ export function traceLines(
   const hosts = [TIMELINE, ...scenario.cluster.hosts.map(({ name }) => name)];
   return trace.map(({ time, lane, sequence, pid, kind, data, cause }) => {
     const process = `${lane}/${pid}`;
-    if (kind === 'process/started') programs.set(process, String(data.program));
+    if (kind === 'process/started') programs.set(process, data.program);
 
     const line: TraceLine = {
       scenario: scenario.name,

@@ -54,9 +54,9 @@ export function buildChart(trace: readonly TraceRecord[], sources: ChartSources)
     if (kind === FAULT.began || kind === EVENT_KIND.fired) {
       // An instantaneous fault has zero length. A fault with a trigger begins at its `fired` event.
       const toMs = data.lasts === false ? timeMs : undefined;
-      faults.set(String(data.id), { event: refOf(record), fromMs: timeMs, toMs });
+      faults.set(data.id, { event: refOf(record), fromMs: timeMs, toMs });
     } else if (kind === FAULT.ended) {
-      const fault = faults.get(String(data.id));
+      const fault = faults.get(data.id);
       if (fault) fault.toMs = timeMs;
     } else if (kind === EVENT_KIND.output) {
       const { name } = hostOfLane(sources.cluster.hosts, lane)!;
@@ -143,7 +143,7 @@ class HostHistory {
         this.end(process, timeMs);
         this.processes.delete(pid);
       } else if (kind === EVENT_KIND.state) {
-        const state = String(data.state);
+        const state = data.state;
         const standing = process.standing[state] ?? 'follows';
         if (state !== process.now.state) change(process, record, timeMs, { state, standing });
       } else if (kind === EVENT_KIND.stopped) change(process, record, timeMs, { paused: true });

@@ -114,14 +114,14 @@ export class CoverageReader {
   private apply(record: TraceRecord): void {
     const { kind, data, lane, pid, time } = record;
     if (kind === 'timeline/step') {
-      const path = String(data.path);
+      const path = data.path;
       if (!isSetupPath(path) && this.sources.stepAt(path)?.verb !== 'wait')
         this.step = { path, time };
     } else if (kind === 'timeline/resolved' && this.step) {
-      const hosts = data.hosts as readonly string[];
-      this.choices.push({ step: this.step.path, selector: String(data.selector), hosts });
+      const hosts = data.hosts;
+      this.choices.push({ step: this.step.path, selector: data.selector, hosts });
     } else if (kind === 'timeline/fault' || kind === EVENT_KIND.fired) this.onFault(record);
-    else if (kind === 'timeline/healed') this.activeFaults.delete(String(data.id));
+    else if (kind === 'timeline/healed') this.activeFaults.delete(data.id);
     else if (kind === EVENT_KIND.started) this.onStart(record);
     else {
       const daemon = this.daemons.get(`${lane}/${pid}`);
@@ -140,7 +140,7 @@ export class CoverageReader {
 
   private onDaemonEvent(daemon: Daemon, { kind, data, lane, pid, time }: TraceRecord): void {
     const { host, role, state: before } = daemon;
-    const state = kind === EVENT_KIND.state ? String(data.state) : undefined;
+    const state = kind === EVENT_KIND.state ? data.state : undefined;
     const next = kind === EVENT_KIND.exited ? ENDED_STATE : state;
 
     // Record the state even if unchanged: a role may itself report a state named `starting` or `ended`.

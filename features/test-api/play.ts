@@ -335,7 +335,7 @@ function toTraceEvents(trace: readonly TraceRecord[], { cluster }: ScenarioModel
   const programs = new Map<string, string>();
   return trace.map(({ time, lane, sequence, pid, kind, data, cause }) => {
     const process = `${lane}/${pid}`;
-    if (kind === 'process/started') programs.set(process, String(data.program));
+    if (kind === 'process/started') programs.set(process, data.program);
 
     return {
       time,

@@ -118,7 +118,7 @@ export class CauseAnalyzer {
     const root = events.at(-1);
     if (events.some((event) => this.history.failed(event))) return true;
     if (root?.kind !== STEP_KIND) return false;
-    const path = String(root.data.path);
+    const path = root.data.path;
     return !isSetupPath(path) && this.history.sources.stepAt(path)?.verb !== 'heal';
   }
 

@@ -57,7 +57,7 @@ function stepBehind(event: TraceRecord, sources: SymptomSources): TraceRecord | 
   if (!isDown && !isFreshlyStarted(event, sources)) return undefined;
   const origin = isDown ? event : history.startOf(event.lane, event.pid);
   const root = history.origins.reactions(origin).at(-1);
-  const isOfTimeline = root?.kind === STEP_KIND && !isSetupPath(String(root.data.path));
+  const isOfTimeline = root?.kind === STEP_KIND && !isSetupPath(root.data.path);
   return isOfTimeline ? root : undefined;
 }
 

@@ -109,7 +109,7 @@ export class EventOrigins {
     const root = this.reactions(event).find(
       ({ kind }) => kind === STEP_KIND || kind === 'timeline/healed',
     );
-    return root?.kind === 'timeline/healed' ? this.stepOfFault(String(root.data.id)) : root;
+    return root?.kind === 'timeline/healed' ? this.stepOfFault(root.data.id) : root;
   }
 
   stepEvent(path: string): TraceRecord | undefined {
@@ -125,7 +125,7 @@ export class EventOrigins {
    * silenced that peer. Otherwise it is the reason that was recorded with the cause, if any.
    */
   private findObstacle(record: TraceRecord): EventRef | undefined {
-    if (record.kind === EVENT_KIND.fired) return this.stepOfFault(String(record.data.id));
+    if (record.kind === EVENT_KIND.fired) return this.stepOfFault(record.data.id);
     const silence = record.awaits.length > 0 ? this.disturbances.causeOfTimeout(record) : undefined;
     return silence ?? record.cause?.reason;
   }

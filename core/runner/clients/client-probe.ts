@@ -56,8 +56,8 @@ export class ClientProbe {
     const { timeline } = runner;
     timeline.on(ATTEMPT_ENDED, (record) => this.onEnded(record));
     timeline.on(SERVER_CHOSEN, ({ data }) => {
-      const attempts = this.systems.get(String(data.system))!;
-      attempts.servers = Math.max(attempts.servers, Number(data.servers));
+      const attempts = this.systems.get(data.system)!;
+      attempts.servers = Math.max(attempts.servers, data.servers);
     });
     timeline.on(FAILED_EVENT, ({ data }) => {
       const error = errorOfFailedEvent(data);

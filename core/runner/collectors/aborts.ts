@@ -10,7 +10,7 @@ export function abortsCollector(): Collector {
   return {
     attach({ timeline, registry, view }) {
       timeline.on(EVENT_KIND.exited, ({ lane, time, data }) => {
-        const [role, code] = [String(data.program), Number(data.code)];
+        const [role, code] = [data.program, Number(data.code)];
         // A JVM that is stopped by the signal N returns 128 + N.
         const isError = (code >= 1 && code <= 127) || code === 255;
         if (isError && isDaemonRole(registry, role))

@@ -56,7 +56,7 @@ export class InteractiveSession {
       this.client.notify({ kind: 'output', host: context.view.hostOf(lane), terminal, part });
     });
     context.timeline.on(EVENT_KIND.exited, ({ lane, data }) => {
-      const ended = { host: context.view.hostOf(lane), program: String(data.program) };
+      const ended = { host: context.view.hostOf(lane), program: data.program };
       if (data.code !== 0) this.failedPrograms.set(`${ended.host} ${ended.program}`, ended);
     });
   }

@@ -21,8 +21,8 @@ export class RunInspector {
     // Keeps all event kinds, since a check typed later may refer to earlier events.
     for (const kind of registry.events.keys()) view.keep(timeline, kind);
     timeline.on(EVENT_KIND.lineEnded, ({ lane, data }) => {
-      const place = terminalKey(view.hostOf(lane), data.terminal as string);
-      this.prompts[place] = data.prompt as string;
+      const place = terminalKey(view.hostOf(lane), data.terminal);
+      this.prompts[place] = data.prompt;
     });
   }
 

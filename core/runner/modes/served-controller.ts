@@ -111,7 +111,7 @@ export class ServedRunController {
   ) {
     context.timeline.onInput = (input) => this.input(input);
     context.timeline.on(EVENT_KIND.started, ({ lane, pid, data }) =>
-      this.programs.set(`${lane}/${pid}`, String(data.program)),
+      this.programs.set(`${lane}/${pid}`, data.program),
     );
   }
 

@@ -92,25 +92,25 @@ export class Commands {
     onScreen: (text: string) => string = (text) => text,
   ) {
     timeline.on(EVENT_KIND.output, ({ data }) => {
-      const command = this.typed.get(data.id as number);
+      const command = this.typed.get(data.id);
       if (!command) return;
       const part = data as unknown as ScreenPart;
       appendOutput(command.output, { ...part, text: onScreen(part.text) });
       this.remember(command);
     });
     timeline.on(EVENT_KIND.waits, (record) => {
-      const command = this.typed.get(record.data.id as number);
+      const command = this.typed.get(record.data.id);
       if (!command) return;
       const prompt = textIn(command.output).split('\n').at(-1) ?? '';
-      command.waits = { program: record.data.program as string, prompt };
+      command.waits = { program: record.data.program, prompt };
       settle(command, record);
       this.remember(command);
     });
 
     timeline.on(EVENT_KIND.lineEnded, (record) => {
-      const command = this.typed.get(record.data.id as number);
+      const command = this.typed.get(record.data.id);
       if (!command) return;
-      command.exit = record.data.code as number;
+      command.exit = record.data.code;
       command.lostPower = !view.isPowered(command.host);
       settle(command, record);
       this.remember(command);

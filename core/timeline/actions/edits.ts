@@ -10,7 +10,7 @@ export class FileEdits {
 
   constructor(timeline: TimelineHost) {
     timeline.on(EVENT_KIND.edited, ({ data }) => {
-      this.results.set(data.id as number, data.error as string);
+      this.results.set(data.id, data.error);
     });
   }
 

@@ -21,7 +21,7 @@ export function watchRestartedRoles({ timeline, scenario, view }: RunContext): R
     if (wasEnded && daemons.has(keyOf(record))) hasRun.add(keyOf(record));
   });
   timeline.on(EVENT_KIND.started, (record) => {
-    if (hasRun.has(keyOf(record))) restarted.add(String(record.data.program));
+    if (hasRun.has(keyOf(record))) restarted.add(record.data.program);
   });
   return restarted;
 }

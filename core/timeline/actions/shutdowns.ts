@@ -51,7 +51,7 @@ export class Shutdowns {
   constructor(private readonly context: ShutdownContext) {
     const { timeline, view } = context;
     timeline.on(SHUTDOWN_ASKED, (record) => this.asked(view.hostOf(record.lane), record));
-    timeline.on(POWER_CUT_ASKED, ({ data }) => this.cutPower(String(data.address)));
+    timeline.on(POWER_CUT_ASKED, ({ data }) => this.cutPower(data.address));
     timeline.on(EVENT_KIND.poweredOff, ({ lane }) => {
       const host = view.hostOf(lane);
       this.scheduled.delete(host);

@@ -41,7 +41,7 @@ export class ActionLog {
     const { scenario, timeline, registry } = context;
     this.order = new StepOrder(stepsAfterSetup(scenario));
     timeline.on(EVENT_KIND.exited, ({ data }) => {
-      if (isDaemonRole(registry, String(data.program))) this.daemonEndedUs = timeline.now;
+      if (isDaemonRole(registry, data.program)) this.daemonEndedUs = timeline.now;
     });
   }
 

@@ -112,7 +112,7 @@ export class JobHarm {
         this.fail(msg`[job-shuts-down] ${view.hostOf(lane)} shuts down`);
     });
     timeline.on(EVENT_KIND.exited, ({ lane, data }) => {
-      const program = String(data.program);
+      const program = data.program;
       if (SIGNAL_STATUSES.includes(data.code) && isDaemon(lane, program))
         this.fail(msg`[job-ends-daemon] the ${program} on ${view.hostOf(lane)} is terminated`);
     });
@@ -123,8 +123,7 @@ export class JobHarm {
         this.fail(msg`[job-pauses-daemon] the ${process} on ${host} is paused`);
     });
     timeline.on(EVENT_KIND.refused, ({ data: { harm } }) => {
-      if (harm)
-        this.fail(msg`[job-runs-refused] it runs \`${String(harm)}\`, which is not modelled`);
+      if (harm) this.fail(msg`[job-runs-refused] it runs \`${harm}\`, which is not modelled`);
     });
   }
 

@@ -36,9 +36,9 @@ export class RefusedHarm {
   constructor(timeline: TimelineHost, notes: CheckNotes) {
     timeline.on(EVENT_KIND.started, (record) => this.recordOrigin(record));
     timeline.on(EVENT_KIND.started, ({ lane, pid, data }) => {
-      const harm = possibleHarmOf(String(data.program), (data.argv as string[]).slice(1));
+      const harm = possibleHarmOf(data.program, data.argv.slice(1));
       if (harm) this.possibleHarms.set(`${lane} ${pid}`, harm);
-      if (data.program !== 'sudo') this.settle(lane, String(data.program));
+      if (data.program !== 'sudo') this.settle(lane, data.program);
     });
 
     timeline.on(EVENT_KIND.exited, ({ lane, pid }) => {
@@ -53,7 +53,7 @@ export class RefusedHarm {
       // Unless the refusal itself names the harm, it is only inferred from the program's arguments.
       const rule = data.harm ? HARM_REFUSED : 'check/harm-refused:uncertain';
       const origin = this.origins.get(`${lane} ${pid}`);
-      const step = this.stepBehind(command, String(data.terminal), origin);
+      const step = this.stepBehind(command, data.terminal, origin);
       if (!step || acceptsRefusal(step)) return;
 
       const addNote = () => notes.add(rule, { command, instead: faultsInstead(harm) }, step, []);

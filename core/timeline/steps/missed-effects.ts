@@ -42,7 +42,7 @@ export function checkMissedEffects(
   timeline.on(EVENT_KIND.started, ({ lane, data }) => {
     const host = view.hostOf(lane);
     const isHealed = handle.heal !== undefined && handle.endedAt !== undefined;
-    if (isHealed || commandHosts.has(host) || !programs.includes(String(data.program))) return;
+    if (isHealed || commandHosts.has(host) || !programs.includes(data.program)) return;
     for (const missed of findMissed(commandHosts.add(host))) addNote(running, missed, 4);
   });
 }

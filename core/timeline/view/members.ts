@@ -65,7 +65,7 @@ export class Members {
     on(EVENT_KIND.state, (event) => this.changedState(event));
     on(EVENT_KIND.state, (event) => this.awaitReturn(event, timeline));
     on(EVENT_KIND.exited, (event) => this.exited(event));
-    timeline.on(PUBLISHED_KIND, ({ data }) => this.forgetGroups(String(data.role)));
+    timeline.on(PUBLISHED_KIND, ({ data }) => this.forgetGroups(data.role));
 
     for (const [role, { membership }] of roles) {
       for (const [kind, isMember] of Object.entries(membership?.on ?? {})) {

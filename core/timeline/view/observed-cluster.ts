@@ -81,7 +81,7 @@ export class ObservedCluster {
     timeline.on(EVENT_KIND.stopped, (record) => this.edit(record, { stopped: true }));
     timeline.on(EVENT_KIND.continued, (record) => this.edit(record, { stopped: false }));
     timeline.on(EVENT_KIND.state, (record) =>
-      this.edit(record, { state: record.data.state as string, rank: record.data.rank as number }),
+      this.edit(record, { state: record.data.state, rank: record.data.rank }),
     );
     timeline.on(PUBLISHED_KIND, (record) => this.published(record));
     timeline.on(EVENT_KIND.booted, ({ lane }) => this.setPower(lane, true));

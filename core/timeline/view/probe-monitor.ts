@@ -31,9 +31,7 @@ export class ProbeMonitor {
   private nextQuietId = -1;
 
   constructor(private readonly timeline: TimelineHost) {
-    timeline.on(EVENT_KIND.answered, ({ data }) =>
-      this.store(data.id as number, data.answer as TraceValue),
-    );
+    timeline.on(EVENT_KIND.answered, ({ data }) => this.store(data.id, data.answer));
     timeline.onQuietAnswer = (id, answer) => this.store(id, answer);
     timeline.on(EVENT_KIND.booted, ({ lane }) => this.awaitNewAnswers(lane));
   }

@@ -51,7 +51,7 @@ export class Measures {
     }
 
     timeline.on(EVENT_KIND.started, ({ data }) => {
-      const role = registry.roles.get(String(data.program));
+      const role = registry.roles.get(data.program);
       if (role) this.activePlugins.add(role.plugin);
     });
 

@@ -558,7 +558,7 @@ export class Workloads {
   private listenForStarts(): void {
     const { timeline, view } = this.context;
     timeline.on(EVENT_KIND.started, ({ pid, lane, data }) => {
-      const [program, name] = data.argv as readonly string[];
+      const [program, name] = data.argv;
       const running = this.running.get(name ?? '');
       const host = view.hostOf(lane);
       const worker = running?.workers.find((candidate) => candidate.host === host);

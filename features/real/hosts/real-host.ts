@@ -329,8 +329,8 @@ export class RealHost {
     }
 
     const { kind, data } = report;
-    if (kind === EVENT_KIND.started) this.programs.set(pid, String(data.program));
-    if (kind === EVENT_KIND.lineEnded) this.typed.delete(data.id as number);
+    if (kind === EVENT_KIND.started) this.programs.set(pid, data.program);
+    if (kind === EVENT_KIND.lineEnded) this.typed.delete(data.id);
 
     const events = this.daemons.handleEvent(report);
     if (kind === EVENT_KIND.lineEnded && this.context.equipment.followsHolders)
@@ -350,7 +350,7 @@ export class RealHost {
         const notes = subject === undefined ? [] : [`${SUBJECT_PREFIX}${subject}`];
         const event = this.lane.emit(kind, data, pid, notes);
         if (kind !== EVENT_KIND.started) return;
-        this.starts.set(pid, { role: String(data.program), event });
+        this.starts.set(pid, { role: data.program, event });
         this.publish(pid);
       });
     }
