@@ -4,9 +4,16 @@ import { hostNames, type ShortHostNames } from '../core/base/util/host-names.ts'
 import type { FailingCall } from '../core/result/call-log.ts';
 import { mapCaveatHosts } from '../core/result/caveats.ts';
 import type { Failure } from '../core/result/failure.ts';
-import type { CauseLink, StepRecord } from '../core/result/failure-facts.ts';
+import type { CauseLink, HostCondition, StepRecord } from '../core/result/failure-facts.ts';
 import type { StepResult } from '../core/result/step.ts';
 import { stepTitle } from '../core/scenario/step-title.ts';
+import { sectionsOf, toReleasedFailure } from './diagnosis/released-fields.ts';
+import {
+  type CheckSection,
+  type FailureSections,
+  type NowSection,
+  quotedError,
+} from './diagnosis/sections.ts';
 import type { ScenarioReport } from './reporter.ts';
 
 /** Shortens the host names in a result, except in program output, where an error may be about the full name. */
@@ -45,49 +52,84 @@ function shownStep(step: StepResult, names: ShortHostNames): StepResult {
 }
 
 function shownFailure(failure: Failure, names: ShortHostNames, isOfCommand: boolean): Failure {
-  const { actual, comparable, log, daemons, later, ownEvents, during } = failure;
-  const links = (all: readonly CauseLink[] = []) => all.map((link) => shownLink(link, names));
+  const { check, waited, now, calls, errors, timeline, cause, next, addresses } =
+    sectionsOf(failure);
+  const { longerRun } = next;
+
+  const shown: FailureSections = {
+    check: shownCheck(check, names, isOfCommand),
+    waited,
+    now: shownNow(now, names),
+    calls: calls.map((call) => shownCall(call, names)),
+    errors: {
+      ...errors,
+      operations: shownLinks(errors.operations, names),
+      logged: withShortHosts(errors.logged, names),
+      log: errors.log && { ...errors.log, host: names.of(errors.log.host) },
+    },
+    timeline: {
+      steps: timeline.steps.map((step) => shownRecord(step, names)),
+      ineffectiveActions: withShortHosts(timeline.ineffectiveActions, names),
+      userEvents: shownLinks(timeline.userEvents, names),
+      recentEvents: shownLinks(timeline.recentEvents, names),
+    },
+    cause: {
+      ...cause,
+      chain: shownLinks(cause.chain, names),
+      otherFaults: shownLinks(cause.otherFaults, names),
+      suspectedEdits: shownLinks(cause.suspectedEdits, names),
+    },
+    next: {
+      ...next,
+      longerRun: longerRun && {
+        ...longerRun,
+        timeOuts: shownLinks(longerRun.timeOuts ?? [], names),
+      },
+    },
+    addresses: withShortHosts(addresses, names),
+  };
+
+  // The commands to replay the run, and the result of `--why`, are in no section.
+  return { ...failure, ...toReleasedFailure(shown) };
+}
+
+function shownCheck(
+  check: CheckSection,
+  names: ShortHostNames,
+  isOfCommand: boolean,
+): CheckSection {
+  const { message, expected, actual, comparable, during, evidence, znodeChange } = check;
+  const shown = {
+    ...check,
+    during: during.map((step) => ({ ...step, ...shownStep(step, names) })),
+    evidence: shownLinks(evidence, names),
+    znodeChange: znodeChange && shownLink(znodeChange, names),
+  };
+
   // Keep full names if the check compared values, since the domain may be the only difference.
-  const isAboutDaemons = !isOfCommand && !comparable && !failure.expected?.includes(names.domain);
+  if (isOfCommand || comparable || expected?.includes(names.domain)) return shown;
+  return { ...shown, message: names.inText(message), actual: actual && names.inText(actual) };
+}
+
+function shownNow(now: NowSection, names: ShortHostNames): NowSection {
+  const { conditions, daemons, awaits, state } = now;
 
   return {
-    ...failure,
-    ...(isAboutDaemons && { message: names.inText(failure.message) }),
-    ...(isAboutDaemons && actual !== undefined && { actual: names.inText(actual) }),
-    ...(during && { during: during.map((step) => ({ ...step, ...shownStep(step, names) })) }),
-    causes: links(failure.causes),
-    evidence: links(failure.evidence),
-    said: links(failure.said),
-    faults: links(failure.faults),
-    suspects: links(failure.suspects),
-    actions: failure.actions?.map((action) => ({ ...action, host: names.of(action.host) })) ?? [],
-    daemonErrors:
-      failure.daemonErrors?.map((error) => ({ ...error, host: names.of(error.host) })) ?? [],
-    calls: failure.calls?.map((call) => shownCall(call, names)) ?? [],
-    awaits: failure.awaits?.map((wait) => ({ ...wait, host: names.of(wait.host) })) ?? [],
-    ...(failure.lastChange && { lastChange: shownLink(failure.lastChange, names) }),
-    conditions:
-      failure.conditions?.map((condition) => ({
-        ...condition,
-        host: names.of(condition.host),
-        message: names.inText(condition.message),
-        ...(condition.waitsFor?.host && {
-          waitsFor: { ...condition.waitsFor, host: names.of(condition.waitsFor.host) },
-        }),
-      })) ?? [],
-    addresses: failure.addresses?.map((one) => ({ ...one, host: names.of(one.host) })) ?? [],
-    timeline: failure.timeline?.map((step) => shownRecord(step, names)) ?? [],
-    lastEvents: links(failure.lastEvents),
-    ownEvents: ownEvents?.map((event) => shownLink(event, names)) ?? [],
-    state: failure.state.map(names.inText),
-    log: log && { ...log, host: names.of(log.host) },
-    ...(later && { later: { ...later, timeOuts: links(later.timeOuts) } }),
-    ...(daemons && {
-      daemons: {
-        ...daemons,
-        broken: daemons.broken.map((daemon) => ({ ...daemon, host: names.of(daemon.host) })),
-      },
-    }),
+    ...now,
+    conditions: conditions.map((condition) => shownCondition(condition, names)),
+    daemons: daemons && { ...daemons, broken: withShortHosts(daemons.broken, names) },
+    awaits: withShortHosts(awaits, names),
+    state: { ...state, lines: state.lines.map(names.inText) },
+  };
+}
+
+function shownCondition(condition: HostCondition, names: ShortHostNames): HostCondition {
+  const { host, message, waitsFor } = condition;
+  return {
+    ...condition,
+    host: names.of(host),
+    message: names.inText(message),
+    ...(waitsFor?.host && { waitsFor: { ...waitsFor, host: names.of(waitsFor.host) } }),
   };
 }
 
@@ -116,8 +158,13 @@ function shownLink<Link extends CauseLink>(link: Link, names: ShortHostNames): L
   return { ...link, host: names.of(host), sentence: shown };
 }
 
-/** The error of a program, if the link quotes one. */
-export function quotedError({ messages }: CauseLink): string | undefined {
-  const sentence = messages?.sentence;
-  return sentence?.code === 'fails-with' ? String(sentence.facts[1]) : undefined;
+function shownLinks<Link extends CauseLink>(links: readonly Link[], names: ShortHostNames): Link[] {
+  return links.map((link) => shownLink(link, names));
+}
+
+function withShortHosts<Item extends { readonly host: string }>(
+  items: readonly Item[],
+  names: ShortHostNames,
+): Item[] {
+  return items.map((item) => ({ ...item, host: names.of(item.host) }));
 }

@@ -222,6 +222,6 @@ function onOneLine(text: string): string {
 const MAX_VALUE_LENGTH = 200;
 
 /** Whether a plugin's invariant failed. The message then already includes its name and the observed value. */
-export function isOfPluginInvariant({ kind, by }: Failure): boolean {
+export function isOfPluginInvariant({ kind, by }: Pick<Failure, 'kind' | 'by'>): boolean {
   return kind === 'invariant' && by !== 'linearizability' && by !== LOST_WRITES;
 }

@@ -9,8 +9,7 @@ import { explainWaits } from './diagnosis/waits.ts';
 import { loadConsoleMask } from './redaction/console-mask.ts';
 
 export const RUN_EXPLAINER: RunExplainer = {
-  explainFailure: (draft, { runner, outcome, reader, coordinator, names }) =>
-    explainFailure(draft, runner, outcome, reader, coordinator, names),
+  explainFailure,
   explainWaits: ({ runner, reader }, failure) => explainWaits(runner, reader, failure),
   withAwaitedTimeouts: (steps, { reader }) => withAwaitedTimeouts(steps, explainerOf(reader)),
   spentLimits: ({ runner, reader, annotations }) =>

@@ -30,7 +30,9 @@
 
 import { unique } from '../../core/base/util/lists.ts';
 import { displayPath, isPath, toPosixPath } from '../../core/base/util/paths.ts';
+import type { Span } from '../../core/plugin/values/source.ts';
 import type { CauseLink } from '../../core/result/failure-facts.ts';
+import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { LogWarning } from '../../core/simulator/host/records/log-warnings.ts';
 import type { Coordinator } from '../../core/simulator/kernel/coordinator.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
@@ -42,26 +44,35 @@ import { changesByLines, changesBySteps } from './changes.ts';
 import { diagnoseFailure } from './diagnose.ts';
 import { type CompletedChain, ErrorChain } from './error-chain.ts';
 import { placeInStack } from './error-text.ts';
-import type { ChainPart, Explainer } from './explainer.ts';
+import { type Explainer, eventsOf } from './explainer.ts';
+import { isAboutScenario, isDefect } from './failure-kinds.ts';
 import { isInForce } from './injected-faults.ts';
 import type { LostDaemon } from './lost-daemons.ts';
+import { type CauseSection, endsAtCause } from './sections.ts';
 import { type FailedCommand, findSymptoms, type SymptomSources } from './symptoms.ts';
 import type { TraceIndex } from './trace-index.ts';
 import { Usage } from './usage.ts';
 
 export interface Causes {
   readonly diagnosis: Diagnosis | undefined;
-  readonly causes: readonly CauseLink[];
-  readonly faults: readonly TraceRecord[];
-  readonly suspects: readonly TraceRecord[];
+  readonly section: CauseSection;
 }
 
-interface CauseSources {
+/** A chain, and the steps outside it that may have led to the failure too. */
+interface TracedCauses {
+  readonly chain: readonly CauseLink[];
+  readonly faults: readonly TraceRecord[];
+  readonly edits: readonly TraceRecord[];
+}
+
+export interface CauseSources {
   readonly explainer: Explainer;
   readonly hosts: HostRecords;
+  /** The events that the failed check has returned. */
   readonly evidence: readonly TraceRecord[];
   readonly lost: readonly LostDaemon[];
   readonly command: FailedCommand | undefined;
+  /** The time of the failure. */
   readonly atMs: number;
 }
 
@@ -100,32 +111,56 @@ export async function readHostRecords(
 }
 
 export async function findCauses(draft: FailureDraft, sources: CauseSources): Promise<Causes> {
-  const { explainer, hosts, evidence, lost, command, atMs } = sources;
-  const { history } = explainer;
-  const { usage, analyzer, changes } = hosts;
-  const known = usage.isKnown ? command : undefined;
+  const { explainer, hosts, evidence, lost, command } = sources;
+  const auditedCommand = hosts.usage.isKnown ? command : undefined;
   const subjects = lost.length > 0 ? lost.map(({ event }) => event) : evidence;
-  const diagnosis = diagnoseFailure(draft, subjects, history, analyzer, known);
-  const { parts = [] } = diagnosis ?? {};
-  if (draft.exit === 3) {
-    const causes = explainer.causes(parts[0]?.events[0], true);
-    return { diagnosis, causes, faults: otherFaults(analyzer, parts), suspects: [] };
+
+  const diagnosis = diagnoseFailure(
+    draft,
+    subjects,
+    explainer.history,
+    hosts.analyzer,
+    auditedCommand,
+  );
+  const { chain, faults, edits } = await traceCauses(draft, diagnosis, sources);
+
+  const section: CauseSection = {
+    chain: withoutFailedStep(chain, explainer.history.sources.stepAt(draft.step ?? '')?.at),
+    timeoutKeys: timeoutKeysBehind(eventsOf(diagnosis?.parts), chain, hosts.analyzer),
+    otherFaults: faults.map((step) => explainer.linkTo(step)),
+    suspectedEdits: edits.map((step) => explainer.linkTo(step)),
+  };
+  return { diagnosis, section };
+}
+
+async function traceCauses(
+  draft: FailureDraft,
+  diagnosis: Diagnosis | undefined,
+  { explainer, hosts, lost, command, atMs }: CauseSources,
+): Promise<TracedCauses> {
+  const { analyzer, changes } = hosts;
+  const parts = diagnosis?.parts ?? [];
+  if (isDefect(draft)) {
+    const chain = explainer.causes(parts[0]?.events[0], true);
+    return { chain, faults: faultsOutside(eventsOf(parts), analyzer), edits: [] };
   }
-  if (draft.kind === 'fault' || draft.kind === 'sometimes')
-    return { diagnosis, causes: explainer.joinParts(parts, atMs), faults: [], suspects: [] };
+  if (isAboutScenario(draft))
+    return { chain: explainer.joinParts(parts, atMs), faults: [], edits: [] };
 
   const symptoms = await findSymptoms(diagnosis, command, hosts);
-  const chain = new ErrorChain(explainer, hosts, atMs).complete(parts, symptoms);
+  const completed = new ErrorChain(explainer, hosts, atMs).complete(parts, symptoms);
+  const endsAtEdit = completed.change !== undefined;
   const isProven =
-    chain.change !== undefined ||
-    (!diagnosis?.isCircumstantial && endsAtFaultInForce(chain, analyzer));
+    endsAtEdit || (!diagnosis?.isCircumstantial && endsAtFaultInForce(completed, analyzer));
+
+  const explainedEvents = [...eventsOf(completed.parts), ...lost.map(({ step }) => step)];
   const edits = unique(changes.flatMap(({ step }) => step ?? []));
   const earlierEdits = edits.filter(({ data }) => data.path !== draft.step);
+
   return {
-    diagnosis,
-    causes: isProven ? withCauseMarked(chain.causes) : chain.causes,
-    faults: otherFaults(analyzer, [...chain.parts, { events: lost.map(({ step }) => step) }]),
-    suspects: chain.change ? [] : earlierEdits.slice(-MAX_LISTED_STEPS),
+    chain: isProven ? withCauseMarked(completed.causes) : completed.causes,
+    faults: faultsOutside(explainedEvents, analyzer),
+    edits: endsAtEdit ? [] : earlierEdits.slice(-MAX_LISTED_STEPS),
   };
 }
 
@@ -143,11 +178,38 @@ function withCauseMarked(links: readonly CauseLink[]): CauseLink[] {
   return links.map((link) => (link === links.at(-1) ? { ...link, isCause: true } : link));
 }
 
-/** The steps of the latest faults that are not in the chain. */
-function otherFaults({ faults }: CauseAnalyzer, parts: readonly ChainPart[]): TraceRecord[] {
-  const inChain = parts.flatMap(({ events }) => events);
+/** The steps of the latest faults that are not among these events. */
+function faultsOutside(events: readonly TraceRecord[], { faults }: CauseAnalyzer): TraceRecord[] {
   const steps = unique(faults.map(({ step }) => step));
-  return steps.filter((step) => !inChain.includes(step)).slice(-MAX_LISTED_STEPS);
+  return steps.filter((step) => !events.includes(step)).slice(-MAX_LISTED_STEPS);
+}
+
+/** Drops a chain that consists only of the failed step itself. */
+function withoutFailedStep(
+  chain: readonly CauseLink[],
+  step: Span | undefined,
+): readonly CauseLink[] {
+  const place = chain[0]?.place;
+  const startsAtStep = step && place?.file === step.file && place.line === step.line;
+  return chain.length === 1 && startsAtStep ? [] : chain;
+}
+
+/** The properties of the timeouts among `events`. Without those or a cause, tries the services that were needed. */
+function timeoutKeysBehind(
+  events: readonly TraceRecord[],
+  chain: readonly CauseLink[],
+  analyzer: CauseAnalyzer,
+): string[] {
+  const keys = timeoutKeys(events);
+  const [failedEvent] = events;
+  if (keys.length > 0 || !failedEvent || endsAtCause({ chain })) return keys;
+
+  return timeoutKeys(analyzer.eventsOfDependencies(failedEvent));
+}
+
+function timeoutKeys(events: readonly TraceRecord[]): string[] {
+  const keys = events.flatMap(({ kind, data }) => (kind === EVENT_KIND.timeout && data.key) || []);
+  return unique(keys.map(String));
 }
 
 function placeInPlugins(stack: string, plugins: readonly string[]): CauseLink['place'] {

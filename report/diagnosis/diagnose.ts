@@ -6,11 +6,10 @@ import type { FailureDraft } from '../../core/timeline/outcome.ts';
 import { findLivelockEvent } from './blocked-attempts.ts';
 import type { CauseAnalyzer, Diagnosis } from './cause-analyzer.ts';
 import { isFault } from './disturbances.ts';
+import { isLivelock } from './failure-kinds.ts';
 import { STEP_KIND } from './origins.ts';
 import type { FailedCommand } from './symptoms.ts';
 import type { TraceIndex } from './trace-index.ts';
-
-export const LIVELOCK_KINDS = ['kernel/too-many-events', 'kernel/livelock'];
 
 /**
  * A command gave up at a timeout if it failed within this time of it. This is shorter than a round trip, so the command
@@ -38,7 +37,7 @@ export function diagnoseFailure(
   if (draft.kind === 'sometimes') return undefined;
   if (draft.kind === 'fault') return plain(disturbances.lastFault ?? [...changes].at(-1));
   if (draft.exit === 3 && about)
-    return plain(LIVELOCK_KINDS.includes(draft.kind) ? findLivelockEvent(history, about) : about);
+    return plain(isLivelock(draft) ? findLivelockEvent(history, about) : about);
 
   // The best starting point is a daemon that exited with an error, then one that waits, then any daemon, then a client.
   const subject =

@@ -12,7 +12,7 @@ import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import { describeChange, type RecordedChange } from './changes.ts';
 import { hasTimeoutAfter, isFault } from './disturbances.ts';
 import { shortened } from './error-text.ts';
-import type { ChainPart, Explainer } from './explainer.ts';
+import { type ChainPart, type Explainer, eventsOf } from './explainer.ts';
 import { changeNamedBy, lineNaming } from './named-change.ts';
 import type { Symptom, SymptomSources } from './symptoms.ts';
 
@@ -145,10 +145,6 @@ export class ErrorChain {
   private join(parts: readonly ChainPart[]): CauseLink[] {
     return this.explainer.joinParts(parts, this.endMs);
   }
-}
-
-function eventsOf(parts: readonly ChainPart[]): TraceRecord[] {
-  return parts.flatMap(({ events }) => events);
 }
 
 /**

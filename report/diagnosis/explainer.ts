@@ -72,6 +72,10 @@ export interface ChainPart {
   readonly repeats?: number;
 }
 
+export function eventsOf(parts: readonly ChainPart[] = []): TraceRecord[] {
+  return parts.flatMap(({ events }) => events);
+}
+
 export class Explainer {
   readonly history: TraceIndex;
 

@@ -1,15 +1,24 @@
 /** Finds the warning about the cluster that is most closely linked to a failure. */
 
-import { compact, maxBy, unique, uniqueBy } from '../../core/base/util/lists.ts';
+import { compact, maxBy, uniqueBy } from '../../core/base/util/lists.ts';
 import { hasToken } from '../../core/base/util/tokens.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { rootPluginOf } from '../../core/plugin/loading/reserved.ts';
 import { namesInAdvice } from '../../core/plugin/values/problem.ts';
-import type { ClusterWarning, Failure } from '../../core/result/failure.ts';
-import type { FailureDraft } from '../../core/timeline/outcome.ts';
+import type { ClusterWarning } from '../../core/result/failure.ts';
 import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import type { FailureContext } from './context.ts';
 import { failedPrograms, pluginsBehind, pluginsOf } from './failed-programs.ts';
-import { type FailedCommand, type SymptomSources, unusualEntries } from './symptoms.ts';
+import { isFailedCheck } from './failure-kinds.ts';
+import { brokenDaemons, endsAtCause, type FailureSections } from './sections.ts';
+import { unusualEntries } from './symptoms.ts';
+
+type DiagnosedSections = Pick<FailureSections, 'waited' | 'now' | 'errors' | 'cause'>;
+
+interface Suspect {
+  readonly host: string;
+  readonly role: string;
+}
 
 interface FailedPrograms {
   /** The errors and warnings that the failed programs have logged or printed. */
@@ -33,78 +42,88 @@ const LINKS = ['stops-service', 'quoted', 'symptom'] as const;
 const DISTINCTIVE = /\w[._:/]\w/;
 
 export async function linkedWarning(
-  failure: Failure,
-  draft: FailureDraft,
-  runner: TimelineRunner,
-  sources: SymptomSources,
-  command: FailedCommand | undefined,
+  sections: DiagnosedSections,
+  context: FailureContext,
 ): Promise<ClusterWarning | undefined> {
-  const { scenario, registry, faultState } = runner;
+  const { scenario, registry } = context.runner;
   const { clusterWarnings = [] } = scenario;
-  if (clusterWarnings.length === 0 || failure.exit !== 1) return undefined;
+  if (clusterWarnings.length === 0 || !isFailedCheck(context.draft)) return undefined;
 
-  const suspects = suspectsOf(failure).filter(({ role }) => registry.roles.has(role));
-  const daemons = [...failedPrograms(draft, scenario), ...suspects.map(({ role }) => role)];
-  const clients = [...(command?.programs ?? []), ...(command?.peers ?? [])];
-  const programs = unique([...daemons, ...clients.map(({ program }) => program)]);
+  const failed = await readFailedPrograms(sections, context);
+  const linked = clusterWarnings
+    .map((warning) => ({ warning, rank: rankOf(warning, failed, registry) }))
+    .filter(({ rank }) => rank > 0);
 
-  const logs: string[] = [];
-  for (const { host, role: program } of suspects) {
-    const daemon = { lane: runner.timeline.laneOf(host), program };
-    const log = unusualEntries(await sources.readLog(daemon), sources);
-    logs.push(...log.map(([, text]) => text));
-  }
+  return maxBy(linked, ({ rank }) => rank)?.warning;
+}
 
-  // The error of a workload that has exited appears only in the quoted log.
-  if (runner.workloads.failedProcesses.length > 0) logs.push(...(failure.log?.lines ?? []));
-  const failed: FailedPrograms = {
-    errors: [...logs, ...quotedErrors(failure, command)].join('\n'),
-    ownPlugins: pluginsOf(daemons, registry),
-    plugins: command ? allPlugins(registry) : pluginsBehind(programs, registry, sources.usage),
-    areUnexplained: faultState.injected.size === 0 && !isExplained(failure, runner),
+async function readFailedPrograms(
+  sections: DiagnosedSections,
+  context: FailureContext,
+): Promise<FailedPrograms> {
+  const { draft, runner, hosts, command } = context;
+  const { scenario, registry, faultState } = runner;
+
+  const suspects = suspectsOf(sections).filter(({ role }) => registry.roles.has(role));
+  const programs = [...failedPrograms(draft, scenario), ...suspects.map(({ role }) => role)];
+  const logEntries = await readUnusualEntries(suspects, context);
+
+  return {
+    errors: [...logEntries, ...quotedErrors(sections, context)].join('\n'),
+    ownPlugins: pluginsOf(programs, registry),
+    plugins: command ? allPlugins(registry) : pluginsBehind(programs, registry, hosts.usage),
+    areUnexplained: faultState.injected.size === 0 && !isExplained(sections, runner),
   };
-  const ranked = clusterWarnings.map((warning) => ({
-    warning,
-    rank: rankOf(warning, failed, registry),
-  }));
+}
 
-  return maxBy(
-    ranked.filter(({ rank }) => rank > 0),
-    ({ rank }) => rank,
-  )?.warning;
+async function readUnusualEntries(
+  suspects: readonly Suspect[],
+  { runner, hosts }: FailureContext,
+): Promise<string[]> {
+  const entries: string[] = [];
+  for (const { host, role } of suspects) {
+    const log = await hosts.readLog({ lane: runner.timeline.laneOf(host), program: role });
+    entries.push(...unusualEntries(log, hosts).map(([, text]) => text));
+  }
+  return entries;
 }
 
 /**
  * Whether the failure has an explanation without any cluster warning. A daemon's error counts only after the setup,
  * because during startup it may be a symptom of the very mistake that a warning describes.
  */
-function isExplained({ causes, daemons }: Failure, { steps }: TimelineRunner): boolean {
-  if (causes.at(-1)?.isCause) return true;
+function isExplained({ cause, now }: DiagnosedSections, { steps }: TimelineRunner): boolean {
+  if (endsAtCause(cause)) return true;
+
   const hasStarted = steps.every(({ setup, passed }) => !setup || passed);
-  return hasStarted && (daemons?.broken.some(({ error }) => error) ?? false);
+  return hasStarted && brokenDaemons(now).some(({ error }) => error);
 }
 
 /** The daemons in the chain of causes, those with an error, and those that have killed another. */
-function suspectsOf({ causes, daemons }: Failure): { host: string; role: string }[] {
-  const { broken = [] } = daemons ?? {};
-  const all = [
-    ...causes.map(({ host, process: role }) => ({ host, role })),
+function suspectsOf({ cause, now }: DiagnosedSections): Suspect[] {
+  const broken = brokenDaemons(now);
+  const suspects = [
+    ...cause.chain.map(({ host, process: role }) => ({ host, role })),
     ...broken.filter(({ error }) => error),
     ...broken.flatMap(({ ending }) => ending?.sender?.daemon ?? []),
   ];
-  return uniqueBy(all, ({ host, role }) => `${host} ${role}`);
+  return uniqueBy(suspects, ({ host, role }) => `${host} ${role}`);
 }
 
 function quotedErrors(
-  { said = [], daemonErrors = [], outages = [], childLog }: Failure,
-  command: FailedCommand | undefined,
+  { errors, waited }: DiagnosedSections,
+  { runner, command }: FailureContext,
 ): string[] {
-  return compact([
+  // The error of a workload that has exited appears only in the quoted log.
+  const workloadLog = runner.workloads.failedProcesses.length > 0 ? errors.log : undefined;
+  const otherErrors = compact([
     command?.error?.text,
-    ...[...said, ...daemonErrors].map(({ sentence }) => sentence),
-    ...outages.flatMap(({ said, saidFurther = [] }) => [said, ...saidFurther]),
-    ...(childLog?.lines ?? []),
+    ...[...errors.operations, ...errors.logged].map(({ sentence }) => sentence),
+    ...waited.outages.flatMap(({ said, saidFurther = [] }) => [said, ...saidFurther]),
+    ...(errors.childLog?.lines ?? []),
   ]);
+
+  return [...(workloadLog?.lines ?? []), ...otherErrors];
 }
 
 /** Any service can be behind the error of a command, even one that the command never got to call. */

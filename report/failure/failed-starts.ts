@@ -2,6 +2,8 @@
 
 import { getOrCreate } from '../../core/base/util/maps.ts';
 import { errorInOutput } from '../diagnosis/error-text.ts';
+import { sectionsOf } from '../diagnosis/released-fields.ts';
+import type { FailureSections } from '../diagnosis/sections.ts';
 import type { ScenarioReport } from '../reporter.ts';
 
 export class FailedStarts {
@@ -11,10 +13,14 @@ export class FailedStarts {
   earlierLike(scenario: ScenarioReport): ScenarioReport | undefined {
     const { failure, steps, file, name } = scenario;
     if (!failure || !steps.some(({ setup, passed }) => setup && !passed)) return undefined;
-    const { message, actual = '', daemons, causes } = failure;
-    const error = errorInOutput(actual, 0)?.message ?? actual;
-    const reason = JSON.stringify([message, error, daemons?.broken, causes.at(-1)?.place]);
-    const first = getOrCreate(this.firstByReason, reason, () => scenario);
+
+    const first = getOrCreate(this.firstByReason, reasonKey(sectionsOf(failure)), () => scenario);
     return first.file === file && first.name === name ? undefined : first;
   }
+}
+
+function reasonKey({ check, now, cause }: FailureSections): string {
+  const { message, actual = '' } = check;
+  const error = errorInOutput(actual, 0)?.message ?? actual;
+  return JSON.stringify([message, error, now.daemons?.broken, cause.chain.at(-1)?.place]);
 }

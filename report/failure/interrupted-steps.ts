@@ -16,7 +16,12 @@ export function withInterruptedSteps({
 }
 
 /** Returns the source location to highlight. An invariant has none in the scenario, so the running step is used. */
-export function markedPlace({ kind, at, remark, during }: Failure): Pick<Failure, 'at' | 'remark'> {
+export function markedPlace({
+  kind,
+  at,
+  remark,
+  during,
+}: Pick<Failure, 'kind' | 'at' | 'remark' | 'during'>): Pick<Failure, 'at' | 'remark'> {
   const step = during?.findLast(({ setup }) => !setup);
   return kind === 'invariant' && step
     ? { at: step.at, remark: 'an invariant was violated during this step' }

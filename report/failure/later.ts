@@ -3,6 +3,7 @@
 import type { Failure } from '../../core/result/failure.ts';
 import type { CauseLink } from '../../core/result/failure-facts.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
+import { sectionsOf } from '../diagnosis/released-fields.ts';
 
 /**
  * If the step passed in the longer run, returns the timeouts that expired before it did. Otherwise returns the timeouts
@@ -14,7 +15,9 @@ export function runningTimeouts(
 ): readonly CauseLink[] {
   const step = longer.steps.find(({ path }) => path === failure.step);
   if (step?.passed) return step.timeOuts ?? [];
-  const { causes = [], timeouts = [] } = longer.failure ?? {};
-  const isTimeout = ({ key }: CauseLink) => timeouts.some((name) => key?.includes(name));
-  return causes.filter((link) => isTimeout(link) && link.timeMs > failure.atMs).reverse();
+  if (!longer.failure) return [];
+
+  const { chain, timeoutKeys } = sectionsOf(longer.failure).cause;
+  const isTimeout = ({ key }: CauseLink) => timeoutKeys.some((name) => key?.includes(name));
+  return chain.filter((link) => isTimeout(link) && link.timeMs > failure.atMs).reverse();
 }

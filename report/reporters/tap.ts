@@ -3,6 +3,7 @@
 import { groupBy } from '../../core/base/util/lists.ts';
 import type { Problem } from '../../core/plugin/values/source.ts';
 import type { CauseLink } from '../../core/result/failure-facts.ts';
+import { sectionsOf } from '../diagnosis/released-fields.ts';
 import { eventKey } from '../failure/model/wording.ts';
 import { formatRunFacts, placedText, runNotes, testCaseName, toTestCases } from '../outcome.ts';
 import type {
@@ -108,11 +109,12 @@ function diagnosis(scenario: ScenarioReport): Readonly<Record<string, unknown>> 
   if (!failure)
     return scenario.interrupted ? { severity: 'fail', message: 'interrupted' } : undefined;
 
-  const { message, kind, at, step, expected, actual, attempts, causes, state, cure } = failure;
-  const why = causes.map(formatCause);
-  const first = causes[0] && eventKey(causes[0]);
-  const said = (failure.said ?? []).filter((link) => eventKey(link) !== first).map(formatCause);
-  const also = (failure.faults ?? []).map(formatCause);
+  const { message, kind, at, step, expected, actual, attempts, state, cure } = failure;
+  const { cause, errors } = sectionsOf(failure);
+  const why = cause.chain.map(formatCause);
+  const chainStart = cause.chain[0] && eventKey(cause.chain[0]);
+  const said = errors.operations.filter((link) => eventKey(link) !== chainStart).map(formatCause);
+  const also = cause.otherFaults.map(formatCause);
 
   return {
     message,

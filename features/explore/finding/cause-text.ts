@@ -4,6 +4,7 @@ import { english } from '../../../core/base/errors/message.ts';
 import { compact } from '../../../core/base/util/lists.ts';
 import type { Failure } from '../../../core/result/failure.ts';
 import type { CauseLink } from '../../../core/result/failure-facts.ts';
+import { sectionsOf } from '../../../report/diagnosis/released-fields.ts';
 import { formatCauses } from '../../../report/failure/causes.ts';
 import { formatHistory } from '../../../report/failure/history.ts';
 import { checkFacts } from '../../../report/failure/model/check.ts';
@@ -12,22 +13,15 @@ import { INDENT, type LabelledRow, labelled } from '../../../report/failure/scre
 import { styleFor } from '../../../report/text/style.ts';
 
 export function textForCauses(failure: Failure): string[] {
-  const {
-    message,
-    expected,
-    actual,
-    history,
-    causes,
-    otherFailures = [],
-    waits = [],
-    log,
-    detail,
-  } = failure;
+  const sections = sectionsOf(failure);
+  const { check, waited, errors, timeline, cause } = sections;
+  const { message, expected, actual, history, otherFailures } = check;
+  const { log, detail } = errors;
 
   const style = styleFor(false);
-  const events = (links: readonly CauseLink[] = []) =>
+  const events = (links: readonly CauseLink[]) =>
     formatCauses(links, 'side by side', style).map(english);
-  const more = checkFacts(failure, []).saw.flatMap(({ kind, text }) =>
+  const more = checkFacts(sections, []).saw.flatMap(({ kind, text }) =>
     kind === 'history' || english(text) === actual ? [] : english(text).split('\n'),
   );
   const rows: LabelledRow[] = [
@@ -38,15 +32,15 @@ export function textForCauses(failure: Failure): string[] {
       otherFailures.map((other) => `${other.title}; last saw ${other.actual ?? other.message}`),
     ],
     ['history', history ? formatHistory(history) : []],
-    ['evidence', events(failure.evidence)],
-    ['outage', longOutages(failure).flatMap(formatOutage)],
-    ['waited', waits.map(({ what, key }) => compact([what, key]).join('; '))],
-    ['changed', events(compact([failure.lastChange]))],
-    ['errors', events(failure.said)],
-    ['why', formatCauses(causes, 'chain', style).map(english)],
-    ['also', events(failure.faults)],
-    ['edits', events(failure.suspects)],
-    ['earlier', events(failure.actions)],
+    ['evidence', events(check.evidence)],
+    ['outage', longOutages(sections).flatMap(formatOutage)],
+    ['waited', waited.commandWaits.map(({ what, key }) => compact([what, key]).join('; '))],
+    ['changed', events(compact([check.znodeChange]))],
+    ['errors', events(errors.operations)],
+    ['why', formatCauses(cause.chain, 'chain', style).map(english)],
+    ['also', events(cause.otherFaults)],
+    ['edits', events(cause.suspectedEdits)],
+    ['earlier', events(timeline.ineffectiveActions)],
     ['log', log ? [`last warnings from ${log.process} on ${log.host}:`, ...log.lines] : []],
   ];
 

@@ -6,91 +6,125 @@
  */
 
 import { isDaemonRole } from '../../../core/plugin/loading/registry.ts';
-import type { CallLog } from '../../../core/result/call-log.ts';
-import type { Failure } from '../../../core/result/failure.ts';
+import type { CallLog, LoggedCall } from '../../../core/result/call-log.ts';
 import type { CauseLink } from '../../../core/result/failure-facts.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import type { TraceRecord } from '../../../core/simulator/kernel/trace.ts';
 import type { FailureDraft } from '../../../core/timeline/outcome.ts';
 import type { TimelineRunner } from '../../../core/timeline/timeline-runner.ts';
-import { type HostInspector, readCallLog } from '../../../core/trace/calls/read-log.ts';
+import { readCallLog } from '../../../core/trace/calls/read-log.ts';
 import { isDown } from '../broken-daemons.ts';
+import type { FailureContext } from '../context.ts';
 import { isOfWorkload } from '../diagnose.ts';
 import { isFault } from '../disturbances.ts';
 import type { Explainer } from '../explainer.ts';
-import type { FailedCommand, SymptomSources } from '../symptoms.ts';
+import { isAboutScenario, isFailedCheck } from '../failure-kinds.ts';
+import { brokenDaemons, type FailureSections, quotedError } from '../sections.ts';
 import { findAwaits } from './awaits.ts';
 import { type RankSources, rankCalls } from './rank.ts';
 import { MIN_LONG_WAIT_MS } from './streaks.ts';
-import { findSubjects } from './subjects.ts';
+import { findSubjects, type SubjectSources } from './subjects.ts';
 import { lastChangeOf } from './znode-change.ts';
 
-interface CallSources {
-  readonly draft: FailureDraft;
-  readonly runner: TimelineRunner;
-  readonly explainer: Explainer;
-  readonly hosts: SymptomSources;
-  readonly inspect: HostInspector;
-  readonly evidence: readonly TraceRecord[];
+/** The calls up to the failure, and the events against which they are judged. */
+interface CallEvidence {
+  readonly calls: readonly LoggedCall[];
+  /** The events that made the check fail. */
+  readonly events: readonly TraceRecord[];
   /** The events in the chain of causes. */
   readonly chain: readonly TraceRecord[];
-  readonly command: FailedCommand | undefined;
+  /** The end of the log, exclusive. */
+  readonly endUs: number;
 }
 
-/** Kinds of failure that come from the scenario itself, so that no call explains them. */
-const UNRELATED_KINDS = ['fault', 'sometimes'];
 /** Kinds of failure in which something forbidden happened. In the others, something expected did not happen. */
 const VIOLATION_KINDS = ['invariant', 'never', 'always'];
 /** These steps cannot harm a cluster. */
 const PASSIVE_VERBS = ['wait', 'expect', 'let', 'steps', 'parallel'];
 const MAX_AWAIT_AGE_US = 10_000;
 
-export async function withCalls(failure: Failure, sources: CallSources): Promise<Failure> {
-  const { draft, runner, explainer, hosts, inspect, chain, command } = sources;
-  const { history } = explainer;
-  const about = history.origins.find(draft.about);
-  const evidence = [...sources.evidence, ...(about && !command ? [about] : [])];
+/** @param chain the events in the chain of causes */
+export async function withCalls(
+  sections: FailureSections,
+  context: FailureContext,
+  chain: readonly TraceRecord[],
+): Promise<FailureSections> {
+  const { draft, runner, explainer, hosts, coordinator } = context;
+  const events = failingEvents(context);
   // The end is exclusive, so add 1 µs to include what happened at the very moment of the failure.
-  const endUs = lastRelevantUs(draft, evidence, hosts.end) + 1;
-  const log = await readCallLog(inspect, runner.scenario.cluster.hosts, endUs, {
+  const endUs = lastRelevantUs(draft, events, hosts.end) + 1;
+  const log = await readCallLog(coordinator.inspectHost, runner.scenario.cluster.hosts, endUs, {
     withRpcArguments: true,
   });
-  const located = withEventLines(failure, log, explainer);
-  if (draft.exit !== 1 || UNRELATED_KINDS.includes(draft.kind)) return located;
 
-  const stepMs = runner.steps.findLast(({ path }) => path === draft.step)?.startMs ?? 0;
-  const hasWrongOutput = draft.comparable === true && command !== undefined && !command.error;
-  const change =
-    draft.znode === undefined ? undefined : lastChangeOf(draft.znode, log.calls, history, endUs);
-  const subjects = findSubjects(
-    {
-      history,
-      evidence,
-      chain,
-      erring: failure.causes
-        .filter(({ messages }) => messages?.sentence?.code === 'fails-with')
-        .map(({ host, process }) => ({ host, role: process })),
-      broken: failure.daemons?.broken ?? [],
-      owner: change?.owner,
-      command: command && { programs: command.programs, sinceMs: stepMs },
-      unnoticed: unnoticedExits(runner, explainer),
-      isTimeout: !VIOLATION_KINDS.includes(draft.kind) && !draft.history && !hasWrongOutput,
-      failedUs: hosts.end,
-    },
-    log.calls,
-  );
+  const located = withEventLines(sections, log, explainer);
+  if (!isFailedCheck(draft) || isAboutScenario(draft)) return located;
+
+  return withFailingCalls(located, context, { calls: log.calls, events, chain, endUs });
+}
+
+/** The check's evidence, and the event that the failure is about, unless that is merely the end of a command. */
+function failingEvents({
+  draft,
+  explainer,
+  evidence,
+  command,
+}: FailureContext): readonly TraceRecord[] {
+  const about = explainer.history.origins.find(draft.about);
+  return about && !command ? [...evidence, about] : evidence;
+}
+
+async function withFailingCalls(
+  sections: FailureSections,
+  context: FailureContext,
+  evidence: CallEvidence,
+): Promise<FailureSections> {
+  const { draft, runner, hosts, coordinator } = context;
+  const { calls, endUs } = evidence;
+
+  const znodeChange =
+    draft.znode === undefined ? undefined : lastChangeOf(draft.znode, calls, hosts.history, endUs);
+  const sources = subjectSources(sections, context, evidence);
+  const subjects = findSubjects({ ...sources, owner: znodeChange?.owner }, calls);
+
   // The hosts know only where roles wait now, so the run must not have gone on after the failure.
   const isCurrent = runner.timeline.now < endUs + MAX_AWAIT_AGE_US;
-  const all = isCurrent ? await findAwaits(subjects, inspect, hosts) : [];
-  const waiting = all.filter(({ sinceMs }) => sinceMs <= endUs / 1_000 - MIN_LONG_WAIT_MS);
-  const calls = rankCalls(log.calls, { ...factsOfRun(failure, sources, endUs), subjects, waiting });
-  // A short `await` may be just a pause in a retry loop, so show it only if there is no call to show.
-  const awaits = calls.length > 0 ? waiting : all;
+  const awaits = isCurrent ? await findAwaits(subjects, coordinator.inspectHost, hosts) : [];
+  const longAwaits = awaits.filter(({ sinceMs }) => sinceMs <= endUs / 1_000 - MIN_LONG_WAIT_MS);
+  const failingCalls = rankCalls(calls, {
+    ...factsOfRun(sections, context, endUs),
+    subjects,
+    waiting: longAwaits,
+  });
+
   return {
-    ...located,
-    ...(change && { lastChange: change.link }),
-    ...(calls.length > 0 && { calls }),
-    ...(awaits.length > 0 && { awaits }),
+    ...sections,
+    check: { ...sections.check, znodeChange: znodeChange?.link },
+    // A short `await` may be just a pause in a retry loop, so show it only if there is no call to show.
+    now: { ...sections.now, awaits: failingCalls.length > 0 ? longAwaits : awaits },
+    calls: failingCalls,
+  };
+}
+
+function subjectSources(
+  { cause, now }: FailureSections,
+  { draft, runner, explainer, hosts, command }: FailureContext,
+  { events, chain }: CallEvidence,
+): Omit<SubjectSources, 'owner'> {
+  const stepStartMs = runner.steps.findLast(({ path }) => path === draft.step)?.startMs ?? 0;
+  const hasWrongOutput = draft.comparable === true && command !== undefined && !command.error;
+  const errorsInChain = cause.chain.filter((link) => quotedError(link) !== undefined);
+
+  return {
+    history: explainer.history,
+    evidence: events,
+    chain,
+    erring: errorsInChain.map(({ host, process }) => ({ host, role: process })),
+    broken: brokenDaemons(now),
+    command: command && { programs: command.programs, sinceMs: stepStartMs },
+    unnoticed: unnoticedExits(runner, explainer),
+    isTimeout: !VIOLATION_KINDS.includes(draft.kind) && !draft.history && !hasWrongOutput,
+    failedUs: hosts.end,
   };
 }
 
@@ -126,8 +160,8 @@ function lastRelevantUs(
 }
 
 function factsOfRun(
-  { daemons }: Failure,
-  { runner, explainer, draft }: CallSources,
+  { now }: FailureSections,
+  { runner, explainer, draft }: FailureContext,
   endUs: number,
 ): Omit<RankSources, 'subjects' | 'waiting'> {
   const { trace, cluster } = explainer.history.sources;
@@ -146,7 +180,7 @@ function factsOfRun(
     }));
 
   return {
-    down: daemons?.broken.filter(isDown) ?? [],
+    down: brokenDaemons(now).filter(isDown),
     hits,
     hasFaults: firstFault !== undefined,
     startedMs: runner.startedAt / 1_000,
@@ -156,34 +190,43 @@ function factsOfRun(
   };
 }
 
-/**
- * Adds to each link the source line that emitted its event. A link has no reference to its event, so the two are
- * matched by host, time and sentence.
- */
-function withEventLines(failure: Failure, { events }: CallLog, explainer: Explainer): Failure {
-  const { origins, sources } = explainer.history;
+/** Adds to each event the line of the user's code that emitted it. */
+function withEventLines(
+  sections: FailureSections,
+  log: CallLog,
+  explainer: Explainer,
+): FailureSections {
+  const { check, timeline, cause } = sections;
+  const locate = <Link extends CauseLink>(link: Link) => withEventLine(link, log, explainer);
 
-  const locate = <Link extends CauseLink>(link: Link): Link => {
-    if (link.place) return link;
-
-    const lane = sources.cluster.hosts.find(({ name }) => name === link.host)?.index ?? 0;
-    const event = events.find(({ host, timeMs, sequence }) => {
-      const record =
-        host === link.host && timeMs === link.timeMs && origins.find({ lane, sequence });
-      return record && link.sentence.startsWith(explainer.linkTo(record).sentence);
-    });
-    return event ? { ...link, place: event.place } : link;
-  };
-
-  const { causes, evidence, ownEvents, lastEvents } = failure;
   return {
-    ...failure,
-    causes: causes.map(locate),
-    lastEvents: lastEvents.map(locate),
-    ...(failure.timeline && {
-      timeline: failure.timeline.map((step) => ({ ...step, effects: step.effects.map(locate) })),
-    }),
-    ...(evidence && { evidence: evidence.map(locate) }),
-    ...(ownEvents && { ownEvents: ownEvents.map(locate) }),
+    ...sections,
+    check: { ...check, evidence: check.evidence.map(locate) },
+    timeline: {
+      ...timeline,
+      steps: timeline.steps.map((step) => ({ ...step, effects: step.effects.map(locate) })),
+      userEvents: timeline.userEvents.map(locate),
+      recentEvents: timeline.recentEvents.map(locate),
+    },
+    cause: { ...cause, chain: cause.chain.map(locate) },
   };
+}
+
+/** A link has no reference to its event, so the two are matched by host, time and sentence. */
+function withEventLine<Link extends CauseLink>(
+  link: Link,
+  { events }: CallLog,
+  explainer: Explainer,
+): Link {
+  if (link.place) return link;
+
+  const { origins, sources } = explainer.history;
+  const lane = sources.cluster.hosts.find(({ name }) => name === link.host)?.index ?? 0;
+  const event = events.find(({ host, timeMs, sequence }) => {
+    if (host !== link.host || timeMs !== link.timeMs) return false;
+    const record = origins.find({ lane, sequence });
+    return record && link.sentence.startsWith(explainer.linkTo(record).sentence);
+  });
+
+  return event ? { ...link, place: event.place } : link;
 }

@@ -1,45 +1,58 @@
 /** Builds a failure report's advice: a related warning, a fix, and the result of a replay with more time. */
 
-import { messageAt, msg, type Text } from '../../../core/base/errors/message.ts';
+import { msg, type Text } from '../../../core/base/errors/message.ts';
 import { compact } from '../../../core/base/util/lists.ts';
-import type { Failure } from '../../../core/result/failure.ts';
+import type { ClusterWarning } from '../../../core/result/failure.ts';
+import type { CheckSection, FailureSections, NextSection } from '../../diagnosis/sections.ts';
 import type { ReportFact } from './fact.ts';
 import { duration, eventFact, longestTimeout } from './wording.ts';
+
+type LongerRun = NonNullable<NextSection['longerRun']>;
 
 /** Shorter timeouts are not reported, since they are the ticks and retries of normal operation. */
 const MIN_TIMEOUT_MS = 1_000;
 
-export function adviceFacts(failure: Failure): ReportFact[] {
-  const { warning, later } = failure;
-  const cure = messageAt(failure, 'cure');
-  const timeouts = later?.timeOuts ?? [];
-  const longest = longestTimeout(timeouts, MIN_TIMEOUT_MS);
-  const limit = longest && eventFact({ ...longest, times: 1 }, 'detail').note;
+export function adviceFacts({ next, check }: FailureSections): ReportFact[] {
+  const { warning, fix, longerRun } = next;
 
   return compact<ReportFact>([
-    warning && {
-      kind: 'warning',
-      priority: 'essential',
-      text: compact([`${warning.message}.`, warning.hint]).join(' '),
-      place: warning.at && { file: warning.at.file, line: warning.at.line },
-    },
-    cure !== undefined && { kind: 'fix', priority: 'essential', text: cure },
-    later && {
-      kind: 'later',
-      priority: 'essential',
-      text: describeLater(later, failure),
-      effects: timeouts.map((link) => eventFact(link, 'detail')),
-    },
-    limit !== undefined && {
-      kind: 'later',
-      priority: 'essential',
-      text: msg`[report-later-timeout] that longer run waited for a timeout ${limit}`,
-    },
+    warning && warningFact(warning),
+    fix !== undefined && { kind: 'fix', priority: 'essential', text: fix },
+    longerRun && longerRunFact(longerRun, check),
+    longerRun && awaitedTimeoutFact(longerRun),
   ]);
 }
 
-function describeLater(later: NonNullable<Failure['later']>, { hadHeld }: Failure): Text {
-  const { heldAfterMs, limitMs, hadLimit, wasStopped, timesTyped } = later;
+function warningFact({ message, hint, at }: ClusterWarning): ReportFact {
+  return {
+    kind: 'warning',
+    priority: 'essential',
+    text: compact([`${message}.`, hint]).join(' '),
+    place: at && { file: at.file, line: at.line },
+  };
+}
+
+function longerRunFact(longerRun: LongerRun, check: CheckSection): ReportFact {
+  const { timeOuts = [] } = longerRun;
+  return {
+    kind: 'later',
+    priority: 'essential',
+    text: describeLongerRun(longerRun, check),
+    effects: timeOuts.map((link) => eventFact(link, 'detail')),
+  };
+}
+
+function awaitedTimeoutFact({ timeOuts = [] }: LongerRun): ReportFact | undefined {
+  const longest = longestTimeout(timeOuts, MIN_TIMEOUT_MS);
+  const limit = longest && eventFact({ ...longest, times: 1 }, 'detail').note;
+  if (limit === undefined) return undefined;
+
+  const text = msg`[report-later-timeout] that longer run waited for a timeout ${limit}`;
+  return { kind: 'later', priority: 'essential', text };
+}
+
+function describeLongerRun(longerRun: LongerRun, { hadHeld }: CheckSection): Text {
+  const { heldAfterMs, limitMs, hadLimit, wasStopped, timesTyped } = longerRun;
   if (wasStopped)
     return msg`[report-later-stopped] it still had not passed after ${duration(limitMs)}, when the second run was stopped`;
   if (heldAfterMs === undefined)

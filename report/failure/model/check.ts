@@ -9,15 +9,21 @@ import {
 } from '../../../core/base/errors/message.ts';
 import { compact } from '../../../core/base/util/lists.ts';
 import type { Violation } from '../../../core/plugin/matchers/world.ts';
-import type { Failure, OtherFailure } from '../../../core/result/failure.ts';
+import type { BrokenDaemon, OtherFailure } from '../../../core/result/failure.ts';
 import type { StepResult } from '../../../core/result/step.ts';
 import { entryTitle } from '../../../core/scenario/step-title.ts';
 import { errorInOutput } from '../../diagnosis/error-text.ts';
+import { isDefect } from '../../diagnosis/failure-kinds.ts';
+import {
+  brokenDaemons,
+  type CheckSection,
+  type FailureSections,
+} from '../../diagnosis/sections.ts';
 import { isOfPluginInvariant } from '../../outcome.ts';
 import { lineDiff } from '../../text/line-diff.ts';
 import { formatTimestamp } from '../../text/units.ts';
 import { formatHistory } from '../history.ts';
-import type { FailureReport, ReportFact } from './fact.ts';
+import type { FailureReport, Priority, ReportFact } from './fact.ts';
 
 const DIFF_MARKS = { both: '  ', expected: '- ', actual: '+ ' } as const;
 const DIFF_LEGEND = '- expected  + last saw';
@@ -25,30 +31,28 @@ const DIFF_LEGEND = '- expected  + last saw';
 const LAST_OPERATIONS = 4;
 
 export function checkFacts(
-  failure: Failure,
+  sections: FailureSections,
   steps: readonly StepResult[],
 ): Pick<FailureReport, 'expected' | 'saw'> {
-  const { expected, actual, comparable, otherFailures = [] } = failure;
-  const more = [
-    ...compact([attemptsFact(failure), historyFact(failure)]),
+  const { check } = sections;
+  const { expected, actual, comparable, otherFailures } = check;
+  const furtherFacts = compact([
+    attemptsFact(check),
+    historyFact(check),
     ...otherFailures.map(otherFact),
-  ];
+  ]);
 
   if (comparable && expected?.includes('\n') && actual?.includes('\n'))
-    return { expected: [], saw: [diffFact(expected, actual), ...more] };
-
-  const wanted = orNothing(messageAt(failure, 'expected'));
-  // An expected exit status of 0 is only a detail: it is obvious, and the message has the actual status.
-  const priority = wanted && identityOf(wanted) === 'exit(0)' ? 'detail' : 'essential';
+    return { expected: [], saw: [diffFact(expected, actual), ...furtherFacts] };
 
   return {
-    expected: wanted ? [{ kind: 'expected', priority, text: wanted }] : [],
-    saw: compact([actualFact(failure, steps), ...more]),
+    expected: compact([expectedFact(check)]),
+    saw: compact([actualFact(sections, steps), ...furtherFacts]),
   };
 }
 
 /** The field that reports show as the actual result. */
-export function seenField({ matched, nearest }: Pick<Failure, 'matched' | 'nearest'>) {
+export function seenField({ matched, nearest }: Pick<CheckSection, 'matched' | 'nearest'>) {
   if (matched !== undefined) return 'matched';
   return nearest === undefined ? 'actual' : 'nearest';
 }
@@ -57,31 +61,47 @@ function orNothing(text: Text | undefined): Text | undefined {
   return text === '' ? msg`[report-nothing] (nothing)` : text;
 }
 
-function actualFact(failure: Failure, steps: readonly StepResult[]): ReportFact | undefined {
-  const { expected, exit } = failure;
-  const text = orNothing(messageAt(failure, seenField(failure)));
-  // For a bug in code (exit code 3), `actual` holds only a host name, so omit it.
-  if (text === undefined || (exit === 3 && expected === undefined)) return undefined;
+function expectedFact(check: CheckSection): ReportFact | undefined {
+  const text = orNothing(messageAt(check, 'expected'));
+  if (!text) return undefined;
 
-  // The message of an invariant already has what it saw.
-  const priority = isOfPluginInvariant(failure)
-    ? 'detail'
-    : listsBrokenDaemons(failure)
-      ? 'low'
-      : 'essential';
-  const command = steps.findLast(({ path }) => path === failure.step)?.commands.at(-1);
+  // An expected exit status of 0 is obvious, and the message has the actual status.
+  const isObvious = identityOf(text) === 'exit(0)';
+  return { kind: 'expected', priority: isObvious ? 'detail' : 'essential', text };
+}
+
+function actualFact(
+  sections: FailureSections,
+  steps: readonly StepResult[],
+): ReportFact | undefined {
+  const { check } = sections;
+  const text = orNothing(messageAt(check, seenField(check)));
+  const isOnlyHostName = isDefect(check) && check.expected === undefined;
+  if (text === undefined || isOnlyHostName) return undefined;
+
+  const command = steps.findLast(({ path }) => path === check.step)?.commands.at(-1);
   const isRunning = command !== undefined && command.exit === undefined;
-  return { kind: 'actual', priority, text, gist: gistOfOutput(english(text), isRunning) };
+  const gist = gistOfOutput(english(text), isRunning);
+  return { kind: 'actual', priority: priorityOfActual(sections), text, gist };
+}
+
+function priorityOfActual({ check, now }: FailureSections): Priority {
+  // The message of an invariant already has what it saw.
+  if (isOfPluginInvariant(check)) return 'detail';
+  return listsBrokenDaemons(check.violations, brokenDaemons(now)) ? 'low' : 'essential';
 }
 
 /** Whether the violations only list several broken daemons, which the `now` section already shows with reasons. */
-function listsBrokenDaemons({ violations = [], daemons }: Failure): boolean {
-  const isListed = (one: Violation) =>
-    one.kind === 'no-leader' ||
-    (one.kind === 'daemon' &&
-      daemons?.broken.some(({ host, role }) => host === one.host && role === one.role));
-  return (
-    violations.filter(({ kind }) => kind === 'daemon').length > 1 && violations.every(isListed)
+function listsBrokenDaemons(
+  violations: readonly Violation[],
+  broken: readonly BrokenDaemon[],
+): boolean {
+  const daemons = violations.filter((violation) => violation.kind === 'daemon');
+  const hasOtherKinds = violations.some(({ kind }) => kind !== 'daemon' && kind !== 'no-leader');
+  if (daemons.length < 2 || hasOtherKinds) return false;
+
+  return daemons.every((daemon) =>
+    broken.some(({ host, role }) => host === daemon.host && role === daemon.role),
   );
 }
 
@@ -106,14 +126,14 @@ function diffFact(expected: string, actual: string): ReportFact {
   return { kind: 'diff', priority: 'essential', text: format(diff), gist };
 }
 
-function historyFact({ history }: Failure): ReportFact | undefined {
+function historyFact({ history }: CheckSection): ReportFact | undefined {
   if (!history) return undefined;
   const [heading, ...rows] = formatHistory(history);
   const gist = [heading, ...rows.slice(-LAST_OPERATIONS)].join('\n');
   return { kind: 'history', priority: 'essential', text: [heading, ...rows].join('\n'), gist };
 }
 
-function attemptsFact({ attempts, atMs, looks }: Failure): ReportFact | undefined {
+function attemptsFact({ attempts, atMs, looks }: CheckSection): ReportFact | undefined {
   const about = { kind: 'attempts', priority: 'detail' } as const;
   if ((looks?.times ?? attempts) < 2) return undefined;
   if (!looks)

@@ -4,14 +4,21 @@ import { concat, mapText, msg, type Text } from '../../../core/base/errors/messa
 import { CALLER_FRAME } from '../../../core/base/errors/quorate-error.ts';
 import { compact } from '../../../core/base/util/lists.ts';
 import type { CallParty, FailingCall } from '../../../core/result/call-log.ts';
-import type { Failure } from '../../../core/result/failure.ts';
 import type { CauseLink, StepRecord } from '../../../core/result/failure-facts.ts';
 import { isOfSilentPeer } from '../../diagnosis/error-text.ts';
-import { quotedError } from '../../display.ts';
+import {
+  brokenDaemons,
+  type CauseSection,
+  type ErrorsSection,
+  type FailureSections,
+  type NowSection,
+  quotedError,
+} from '../../diagnosis/sections.ts';
 import { sanitizeLine } from '../../text/clean.ts';
 import { formatTimestamp } from '../../text/units.ts';
 import { formatOutcome, formatParty, formatRequest } from '../calls.ts';
 import type { FailureReport, Priority, ReportFact } from './fact.ts';
+import { blocksDaemon } from './now.ts';
 import { duration, eventFact, quotes, roleOn } from './wording.ts';
 
 const MAX_PATH_LENGTH = 40;
@@ -22,71 +29,97 @@ const MAX_PATH_LENGTH = 40;
 const EXISTENCE_ERRORS = ['NoNode', 'NodeExists'];
 
 /**
- * One error often appears in a command's output, a call and several logs. Repeats get the priority `detail`.
- *
- * `told` holds the errors reported so far, and `tell` adds to it, so the order of the code decides which mention keeps
- * its priority: the check's output and the broken daemons, then calls, the causal chain, the workloads' errors
- * (`said`), and finally the daemons' logs.
+ * One error often appears in a command's output, a call and several logs. Only its first mention keeps its priority,
+ * in this order: the check's output and the broken daemons, calls, the causal chain, operations, and the daemons' logs.
  */
-export function errorFacts(failure: Failure): Pick<FailureReport, 'calls' | 'errors'> {
-  const { calls = [], causes, said = [], daemonErrors = [], daemons, actual = '' } = failure;
-  const ofDaemons = compact(daemons?.broken.map(({ error }) => error) ?? []);
-  const told = [actual, ...ofDaemons];
+export function errorFacts(sections: FailureSections): Pick<FailureReport, 'calls' | 'errors'> {
+  const { check, now, errors } = sections;
+  const mentioned = new MentionedErrors([check.actual ?? '', ...errorsOfBrokenDaemons(now)]);
 
-  const tell = (error: string, priority: Priority): Priority => {
-    if (told.some((text) => quotes(text, error))) return 'detail';
-    told.push(error);
-    return priority;
-  };
+  const calls = callFacts(sections, mentioned);
+  const programErrors = programErrorFacts(sections, mentioned);
 
-  const errorFact = (link: CauseLink, priority: Priority): ReportFact => {
-    const error = quotedError(link) ?? link.sentence;
-    // An unresponsive peer is expected after a fault or a stop, so rank such errors lower then.
-    const ofSilence = failure.timeline?.some(mayHaveSilenced) ? 'detail' : 'low';
-    return {
-      ...eventFact(link, tell(error, isOfSilentPeer(error) ? ofSilence : priority)),
-      kind: 'error',
-    };
-  };
+  return { calls, errors: compact([stackFact(errors), ...programErrors, logFact(errors)]) };
+}
 
-  const callFacts = calls.map((call, at) => {
-    const usual = isExplained(call, failure) ? 'low' : priorityOfCall(call, at);
-    const priority = call.outcome === 'error' && call.error ? tell(call.error, usual) : usual;
+/** The texts of the report so far that may quote an error. */
+class MentionedErrors {
+  constructor(private readonly texts: string[]) {}
+
+  /** Returns false if the error has been mentioned before. */
+  add(error: string): boolean {
+    if (this.texts.some((text) => quotes(text, error))) return false;
+    this.texts.push(error);
+    return true;
+  }
+}
+
+function errorsOfBrokenDaemons(now: NowSection): string[] {
+  return compact(brokenDaemons(now).map(({ error }) => error));
+}
+
+function callFacts({ calls, now }: FailureSections, mentioned: MentionedErrors): ReportFact[] {
+  return calls.map((call, position) => {
+    const isRepeat = call.outcome === 'error' && call.error && !mentioned.add(call.error);
     // A call from user code keeps its priority even if the error is a repeat, since it adds a source location.
-    return callFact(call, call.place ? usual : priority);
+    if (isRepeat && !call.place) return callFact(call, 'detail');
+
+    return callFact(call, isExplained(call, now) ? 'low' : priorityOfCall(call, position));
   });
+}
 
-  const inChain = causes.filter((link) => {
-    const error = quotedError(link);
-    return (
-      error !== undefined &&
-      link !== thrownCause(failure) &&
-      (link.place || !ofDaemons.includes(error))
-    );
-  });
+function programErrorFacts(sections: FailureSections, mentioned: MentionedErrors): ReportFact[] {
+  const { errors, timeline } = sections;
+  const logged = errors.logged.filter((link) => !isShownElsewhere(link, sections));
+  // An unresponsive peer is expected after a fault or a stop, so rank such errors lower then.
+  const silentPeerPriority = timeline.steps.some(mayHaveSilenced) ? 'detail' : 'low';
 
-  const isListed = ({ host, process, sentence }: CauseLink) =>
-    daemons?.broken.some(
-      (one) => one.host === host && one.role === process && one.error === sentence,
-    ) || causes.some((link) => link.host === host && quotedError(link) === sentence);
+  const toFact = (link: CauseLink, priority: Priority): ReportFact => {
+    const error = quotedError(link) ?? link.sentence;
+    if (!mentioned.add(error)) return errorFact(link, 'detail');
+    return errorFact(link, isOfSilentPeer(error) ? silentPeerPriority : priority);
+  };
 
-  const errors = [
-    ...inChain.map((link) => errorFact(link, 'high')),
-    ...said.map((link, at) => errorFact(link, at === 0 ? 'high' : 'low')),
-    ...daemonErrors
-      .filter((link) => !isListed(link))
-      .map((link, at) => errorFact(link, at === 0 ? 'medium' : 'low')),
+  return [
+    ...errorsInChain(sections).map((link) => toFact(link, 'high')),
+    ...errors.operations.map((link, position) => toFact(link, position === 0 ? 'high' : 'low')),
+    ...logged.map((link, position) => toFact(link, position === 0 ? 'medium' : 'low')),
   ];
-  return { calls: callFacts, errors: compact([stackFact(failure), ...errors, logFact(failure)]) };
+}
+
+function errorFact(link: CauseLink, priority: Priority): ReportFact {
+  return { ...eventFact(link, priority), kind: 'error' };
+}
+
+/** Omits the error that is shown as the cause, and that of a broken daemon unless the chain adds its source line. */
+function errorsInChain({ cause, now }: FailureSections): CauseLink[] {
+  const shownWithDaemons = errorsOfBrokenDaemons(now);
+
+  return cause.chain.filter((link) => {
+    const error = quotedError(link);
+    if (error === undefined || link === thrownCause(cause)) return false;
+    return link.place || !shownWithDaemons.includes(error);
+  });
+}
+
+/** Whether a logged error is that of a broken daemon, or is in the chain. */
+function isShownElsewhere(
+  { host, process, sentence }: CauseLink,
+  { now, cause }: FailureSections,
+): boolean {
+  return (
+    brokenDaemons(now).some(
+      (daemon) => daemon.host === host && daemon.role === process && daemon.error === sentence,
+    ) || cause.chain.some((link) => link.host === host && quotedError(link) === sentence)
+  );
 }
 
 /** Whether this is a failed connection attempt by a built-in daemon whose condition already says why it is stuck. */
-function isExplained({ from, place, sentMs }: FailingCall, { conditions = [] }: Failure): boolean {
+function isExplained({ from, place, sentMs }: FailingCall, { conditions }: NowSection): boolean {
   if (place || sentMs !== undefined) return false;
-  return conditions.some(
-    ({ host, role, subject, isDegraded }) =>
-      host === from.host && role === from.role && !subject && !isDegraded,
-  );
+  return conditions
+    .filter(blocksDaemon)
+    .some(({ host, role }) => host === from.host && role === from.role);
 }
 
 /** Whether a step may have made a peer unresponsive: it is a fault, active or ended, or it killed a process. */
@@ -95,15 +128,15 @@ function mayHaveSilenced({ isInForce, endMs, effects }: StepRecord): boolean {
 }
 
 /** The line of the user's code that threw, if the chain of causes ends there. */
-export function thrownCause({ causes }: Failure): CauseLink | undefined {
-  const last = causes.at(-1);
-  return last?.place && quotedError(last) !== undefined ? last : undefined;
+export function thrownCause({ chain }: CauseSection): CauseLink | undefined {
+  const root = chain.at(-1);
+  return root?.place && quotedError(root) !== undefined ? root : undefined;
 }
 
 /**
  * Ranks error replies, long waits and calls from user code above a built-in program's lost connections.
  *
- * `at` is the index in `failure.calls`, which has the most relevant call first. Each later position ranks one level
+ * `at` is the index in the section, which has the most relevant call first. Each later position ranks one level
  * lower. A `place` marks a call from user code.
  */
 function priorityOfCall(
@@ -151,14 +184,14 @@ function describeResult(call: FailingCall): Text {
     : msg`[report-no-answer] no answer for ${length}`;
 }
 
-function logFact({ log }: Failure): ReportFact | undefined {
+function logFact({ log }: ErrorsSection): ReportFact | undefined {
   if (!log) return undefined;
   const heading = msg`[report-last-warnings] last warnings from ${roleOn(log.process, [log.host])}:`;
   return { kind: 'log', priority: 'detail', text: concat`${heading}\n${log.lines.join('\n')}` };
 }
 
-/** Reports `failure.detail`. Only a stack trace gets a short form; other text, such as a trace diff, stays whole. */
-function stackFact({ detail }: Failure): ReportFact | undefined {
+/** Only a stack trace gets a short form; other text, such as a trace diff, stays whole. */
+function stackFact({ detail }: ErrorsSection): ReportFact | undefined {
   if (!detail) return undefined;
   const lines = detail.split('\n').map((line) => line.trim());
   const first = lines.findIndex((line) => line.startsWith('at '));

@@ -8,10 +8,11 @@
 import { concat, messageAt, msg } from '../../../core/base/errors/message.ts';
 import { compact, groupBy } from '../../../core/base/util/lists.ts';
 import type { FailingCall, RoleAwait } from '../../../core/result/call-log.ts';
-import type { BrokenDaemon, Failure, PendingTimeout } from '../../../core/result/failure.ts';
+import type { BrokenDaemon, PendingTimeout } from '../../../core/result/failure.ts';
 import type { HostCondition } from '../../../core/result/failure-facts.ts';
 import type { MemberResult } from '../../../core/result/result.ts';
 import { isDown } from '../../diagnosis/broken-daemons.ts';
+import { brokenDaemons, type FailureSections, type NowSection } from '../../diagnosis/sections.ts';
 import { formatTimestamp } from '../../text/units.ts';
 import { formatPlace } from '../calls.ts';
 import { markedPlace } from '../interrupted-steps.ts';
@@ -20,86 +21,101 @@ import { byPriority, type Priority, type ReportFact } from './fact.ts';
 import { memberFacts } from './members.ts';
 import { eachRoleOn, joinNotes, limitNote, quotes, roleOn } from './wording.ts';
 
-export function nowFacts(failure: Failure, members: readonly MemberResult[]): ReportFact[] {
-  const { conditions = [], awaits = [], pendingTimeouts = [], daemons, stateAtMs } = failure;
-  // The daemons whose state is already described, by a blocking condition or as a real process (a member).
-  const speakers = [...conditions.filter((one) => !one.subject && !one.isDegraded), ...members];
+export function nowFacts(
+  { now, check, calls }: FailureSections,
+  members: readonly MemberResult[],
+): ReportFact[] {
+  const { conditions } = now;
+  const broken = brokenDaemons(now);
+  const daemonsToShow = broken.filter((daemon) => addsInformation(daemon, conditions, members));
 
-  // Omit a daemon's bare state, such as `looking`, if another fact already describes that daemon.
-  const isNews = ({ host, role, error, hasDefect, ending }: BrokenDaemon) =>
-    (error && !conditions.some((one) => one.host === host && quotes(one.message, error))) ||
-    hasDefect ||
-    ending?.sender ||
-    !speakers.some((one) => one.host === host && one.role === role);
+  const problems = [
+    ...daemonFacts(daemonsToShow, markedPlace(check).at.file),
+    ...conditionFacts(conditions, broken.filter(isDown)),
+  ].sort(byPriority);
+  const factsAtEnd = compact([...problems, ...pendingFacts(now), unstartedFact(now)]);
 
-  const broken = daemonFacts(daemons?.broken.filter(isNews) ?? [], markedPlace(failure).at.file);
-  const published = conditionFacts(conditions, daemons?.broken.filter(isDown) ?? []);
-  // These facts describe the end of the run. They get a timestamp only if the run went on after the failure.
-  const ofEnd = [
-    ...[...broken, ...published].sort(byPriority),
-    ...pendingTimeouts
-      .filter(({ key }) => !key || !conditions.some((one) => one.key === key))
-      .map(pendingFact),
-    ...compact([unstartedFact(failure)]),
-  ];
-
-  return [
-    ...ofEnd.map((fact) => ({ ...fact, atMs: stateAtMs })),
-    ...awaits.map((wait) => awaitFact(wait, failure.calls?.[0])),
+  return compact([
+    ...factsAtEnd.map((fact) => ({ ...fact, atMs: now.atMs })),
+    ...now.awaits.map((wait) => awaitFact(wait, calls[0])),
     ...memberFacts(members),
-    ...compact([stateFact(failure)]),
-  ];
+    stateFact(now),
+  ]);
 }
 
-/** Merges equal conditions from several hosts into one fact. The first condition with each code ranks higher. */
+/** A daemon's bare state, such as `looking`, adds nothing if a condition or a real process (a member) describes it. */
+function addsInformation(
+  daemon: BrokenDaemon,
+  conditions: readonly HostCondition[],
+  members: readonly MemberResult[],
+): boolean {
+  const { error, hasDefect, ending } = daemon;
+  const hasUnquotedError =
+    error &&
+    !conditions.some(({ host, message }) => host === daemon.host && quotes(message, error));
+  if (hasUnquotedError || hasDefect || ending?.sender) return true;
+
+  const described = [...conditions.filter(blocksDaemon), ...members];
+  return !described.some(({ host, role }) => host === daemon.host && role === daemon.role);
+}
+
+/** Whether the condition says why the daemon itself does not work. */
+export function blocksDaemon({ subject, isDegraded }: HostCondition): boolean {
+  return !subject && !isDegraded;
+}
+
+/** Merges equal conditions from several hosts into one fact. */
 function conditionFacts(
   conditions: readonly HostCondition[],
   down: readonly BrokenDaemon[],
 ): ReportFact[] {
-  const sorted = conditions.toSorted(
+  const degradedLast = conditions.toSorted(
     (a, b) => Number(a.isDegraded ?? 0) - Number(b.isDegraded ?? 0),
   );
-
-  const priorityOf = (condition: HostCondition): Priority => {
-    const { waitsFor, isDegraded } = condition;
-    // Waiting for a daemon that is down is a mere consequence. Without a host, any daemon of the role matches.
-    if (down.some(({ role, host }) => role === waitsFor?.role && host === (waitsFor.host ?? host)))
-      return 'low';
-    if (sorted.find(({ code }) => code === condition.code) !== condition)
-      return isDegraded ? 'low' : 'medium';
-    return isDegraded ? 'medium' : 'high';
-  };
-
-  return groupBy(sorted, ({ role, subject, message }) => `${subject ?? role} ${message}`).map(
-    (alike) => {
-      const first = alike[0]!;
-      const who =
-        messageAt(first, 'subject') ??
-        eachRoleOn(
-          first.role,
-          alike.map(({ host }) => host),
-        );
-
-      // Name the reporting daemon only for a plugin's subject, which is a plain string. The built-in subjects, jobs and
-      // regions, are translatable messages and belong to the whole cluster.
-      const isOfPlugin = first.subject !== undefined && !first.messages?.subject;
-      const text = concat`${who} ${messageAt(first, 'message')}`;
-
-      return {
-        kind: 'condition',
-        priority: priorityOf(first),
-        text,
-        note: joinNotes(
-          first.key && `(${first.key})`,
-          isOfPlugin &&
-            msg`[report-said-by] (reported by ${roleOn(
-              first.role,
-              alike.map(({ host }) => host),
-            )})`,
-        ),
-      };
-    },
+  const groups = groupBy(
+    degradedLast,
+    ({ role, subject, message }) => `${subject ?? role} ${message}`,
   );
+
+  return groups.map((alike) =>
+    conditionFact(alike, priorityOfCondition(alike[0]!, degradedLast, down)),
+  );
+}
+
+function priorityOfCondition(
+  condition: HostCondition,
+  conditions: readonly HostCondition[],
+  down: readonly BrokenDaemon[],
+): Priority {
+  const { waitsFor, isDegraded } = condition;
+  // Waiting for a daemon that is down is a mere consequence. Without a host, any daemon of the role matches.
+  const isConsequence = down.some(
+    ({ role, host }) => role === waitsFor?.role && host === (waitsFor.host ?? host),
+  );
+  if (isConsequence) return 'low';
+
+  const isFirstWithCode = conditions.find(({ code }) => code === condition.code) === condition;
+  if (isFirstWithCode) return isDegraded ? 'medium' : 'high';
+  return isDegraded ? 'low' : 'medium';
+}
+
+function conditionFact(alike: readonly HostCondition[], priority: Priority): ReportFact {
+  const condition = alike[0]!;
+  const { role, key } = condition;
+  const hosts = alike.map(({ host }) => host);
+  const subject = messageAt(condition, 'subject') ?? eachRoleOn(role, hosts);
+
+  // Name the reporting daemon only for a plugin's subject, which is a plain string. The built-in subjects, jobs and
+  // regions, are translatable messages and belong to the whole cluster.
+  const isPluginSubject = condition.subject !== undefined && !condition.messages?.subject;
+  const reporter = isPluginSubject && msg`[report-said-by] (reported by ${roleOn(role, hosts)})`;
+
+  return {
+    kind: 'condition',
+    priority,
+    text: concat`${subject} ${messageAt(condition, 'message')}`,
+    note: joinNotes(key && `(${key})`, reporter),
+  };
 }
 
 function awaitFact(
@@ -115,6 +131,12 @@ function awaitFact(
   return { kind: 'await', priority: isInCall ? 'detail' : 'high', text, place };
 }
 
+/** Omits a timeout whose property a condition already names. */
+function pendingFacts({ pendingTimeouts, conditions }: NowSection): ReportFact[] {
+  const namedKeys = conditions.map(({ key }) => key);
+  return pendingTimeouts.filter(({ key }) => !key || !namedKeys.includes(key)).map(pendingFact);
+}
+
 function pendingFact({ what, key, limitMs }: PendingTimeout, at: number): ReportFact {
   const text = msg`[report-pending] a timeout is pending: ${what}`;
   return {
@@ -125,17 +147,13 @@ function pendingFact({ what, key, limitMs }: PendingTimeout, at: number): Report
   };
 }
 
-function unstartedFact({ daemons }: Failure): ReportFact | undefined {
+function unstartedFact({ daemons }: NowSection): ReportFact | undefined {
   if (!daemons?.unstarted) return undefined;
   const text = msg`[report-unstarted] daemons that have not been started: ${daemons.unstarted}`;
   return { kind: 'daemon', priority: 'low', text };
 }
 
-function stateFact({ state, messages }: Failure): ReportFact | undefined {
-  if (state.length === 0) return undefined;
-  return {
-    kind: 'state',
-    priority: 'detail',
-    text: messageAt({ state: state.join('\n'), messages }, 'state'),
-  };
+function stateFact({ state }: NowSection): ReportFact | undefined {
+  if (state.lines.length === 0) return undefined;
+  return { kind: 'state', priority: 'detail', text: state.text };
 }

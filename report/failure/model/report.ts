@@ -1,10 +1,11 @@
-/** Builds the report of a failure. It is pure, so the stored failures of earlier releases get one too. */
+/** Words the sections of a failure. It is pure, so the stored failures of earlier releases get one too. */
 
 import { english, mapText, msg } from '../../../core/base/errors/message.ts';
 import { ADDRESS_IN_TEXT } from '../../../core/base/util/host-names.ts';
 import { hasToken } from '../../../core/base/util/tokens.ts';
 import type { Failure } from '../../../core/result/failure.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
+import { sectionsOf } from '../../diagnosis/released-fields.ts';
 import { adviceFacts } from './advice.ts';
 import { checkFacts } from './check.ts';
 import { errorFacts } from './errors.ts';
@@ -23,15 +24,17 @@ const QUOTING_KINDS: readonly FactKind[] = ['daemon', 'condition', 'call', 'erro
 const MAX_NAMED_ADDRESSES = 3;
 
 export function failureReport(failure: Failure, run: FailedRun = { steps: [] }): FailureReport {
+  const sections = sectionsOf(failure);
   const report: FailureReport = {
-    ...checkFacts(failure, run.steps),
-    waited: waitFacts(failure),
-    now: nowFacts(failure, run.realProcesses?.members ?? []),
-    ...errorFacts(failure),
-    ...timelineFacts(failure, run.steps),
-    next: adviceFacts(failure),
+    ...checkFacts(sections, run.steps),
+    waited: waitFacts(sections),
+    now: nowFacts(sections, run.realProcesses?.members ?? []),
+    ...errorFacts(sections),
+    ...timelineFacts(sections, run.steps),
+    next: adviceFacts(sections),
   };
-  const hosts = new Map(failure.addresses?.map(({ address, host }) => [address, host]));
+
+  const hosts = new Map(sections.addresses.map(({ address, host }) => [address, host]));
   return mapFacts(report, (fact) => withHostNames(fact, hosts));
 }
 

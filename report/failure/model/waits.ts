@@ -2,31 +2,41 @@
 
 import { msg } from '../../../core/base/errors/message.ts';
 import { compact, maxBy } from '../../../core/base/util/lists.ts';
-import type { Failure } from '../../../core/result/failure.ts';
 import type { OutageResult, TimeSpent } from '../../../core/result/outage.ts';
+import type { CheckSection, FailureSections } from '../../diagnosis/sections.ts';
 import { formatTimestamp } from '../../text/units.ts';
 import { longOutages, outageRemainder } from '../outage.ts';
 import type { ReportFact } from './fact.ts';
 import { duration, limitNote } from './wording.ts';
 
-export function waitFacts(failure: Failure): ReportFact[] {
-  const { waits = [], violations = [] } = failure;
-  const outages = longOutages(failure);
-  const isChecked = ({ workload }: OutageResult) =>
-    violations.some((one) => one.kind === 'measure' && one.measure.startsWith(`${workload}.`));
-  // The one outage that the short report may show: that of a workload whose metric failed, or else the longest. If the
-  // failure has its own `waits`, those are shown instead.
-  const failed = waits.length > 0 ? undefined : (outages.find(isChecked) ?? outages[0]);
-  const asDetail = (fact: ReportFact): ReportFact => ({ ...fact, priority: 'detail' });
+export function waitFacts(sections: FailureSections): ReportFact[] {
+  const { commandWaits } = sections.waited;
+  const outages = longOutages(sections);
+
+  // The short report shows the waits of a failed command, or else one outage.
+  const mainOutage = commandWaits.length > 0 ? undefined : failedOutage(outages, sections.check);
+  const otherOutages = outages.filter((outage) => outage !== mainOutage);
 
   return [
-    ...timeoutFacts(waits),
-    ...(failed ? outageFacts(failed) : []),
-    ...outages
-      .filter((outage) => outage !== failed)
-      .flatMap(outageFacts)
-      .map(asDetail),
+    ...timeoutFacts(commandWaits),
+    ...(mainOutage ? outageFacts(mainOutage) : []),
+    ...otherOutages.flatMap(outageFacts).map(asDetail),
   ];
+}
+
+/** The outage of a workload whose metric failed, or else the longest. */
+function failedOutage(
+  outages: readonly OutageResult[],
+  { violations }: CheckSection,
+): OutageResult | undefined {
+  const metrics = violations.filter((violation) => violation.kind === 'measure');
+  const hasFailedMetric = ({ workload }: OutageResult) =>
+    metrics.some(({ measure }) => measure.startsWith(`${workload}.`));
+  return outages.find(hasFailedMetric) ?? outages[0];
+}
+
+function asDetail(fact: ReportFact): ReportFact {
+  return { ...fact, priority: 'detail' };
 }
 
 function outageFacts(outage: OutageResult): ReportFact[] {

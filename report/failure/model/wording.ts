@@ -66,7 +66,7 @@ export function eventFact(link: CauseLink, priority: Priority, hosts = [link.hos
   };
 }
 
-/** Identifies an event for deduplication, since several fields of a failure may contain it. */
+/** Identifies an event for deduplication, since several sections of a failure may contain it. */
 export function eventKey({ timeMs, host, process, sentence }: CauseLink): string {
   return `${timeMs} ${host} ${process} ${sentence}`;
 }

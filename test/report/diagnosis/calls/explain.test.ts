@@ -4,6 +4,8 @@ import { expect, test } from 'vitest';
 import type { Failure } from '../../../../core/result/failure.ts';
 import type { CauseLink } from '../../../../core/result/failure-facts.ts';
 import { withCalls } from '../../../../report/diagnosis/calls/explain.ts';
+import type { FailureContext } from '../../../../report/diagnosis/context.ts';
+import { sectionsOf } from '../../../../report/diagnosis/released-fields.ts';
 import { stub } from '../../../support/stub.ts';
 
 const LINK = stub<CauseLink>({ host: 'm1', timeMs: 1, sentence: 'assigns work' });
@@ -13,19 +15,20 @@ const THROWN_AT = { file: 'role.ts', line: 20 };
 test('an event gets the line that emitted it, unless it already has a location', async () => {
   const cluster = { hosts: [{ name: 'm1', index: 1 }] };
   const events = [{ timeUs: 1_000, sequence: 1, source: EMITTED_AT }];
-  const failure = stub<Failure>({ causes: [LINK, { ...LINK, place: THROWN_AT }], lastEvents: [] });
-  const { causes } = await withCalls(failure, {
-    draft: stub({ kind: 'fault', exit: 1 }),
-    runner: stub({ scenario: { cluster } }),
-    explainer: stub({
+  const causes = [LINK, { ...LINK, place: THROWN_AT }];
+  const sections = sectionsOf(stub<Failure>({ causes, lastEvents: [], state: [] }));
+  const context = stub<FailureContext>({
+    draft: { kind: 'fault', exit: 1 },
+    runner: { scenario: { cluster } },
+    explainer: {
       history: { origins: { find: () => ({}) }, sources: { cluster } },
       linkTo: () => LINK,
-    }),
-    hosts: stub({ end: 2_000 }),
-    inspect: () => ({ events, calls: [], prints: [], listeners: [] }),
+    },
+    hosts: { end: 2_000 },
+    coordinator: { inspectHost: () => ({ events, calls: [], prints: [], listeners: [] }) },
     evidence: [],
-    chain: [],
-    command: undefined,
   });
-  expect(causes.map(({ place }) => place)).toEqual([EMITTED_AT, THROWN_AT]);
+
+  const { cause } = await withCalls(sections, context, []);
+  expect(cause.chain.map(({ place }) => place)).toEqual([EMITTED_AT, THROWN_AT]);
 });

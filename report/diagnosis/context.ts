@@ -1,0 +1,60 @@
+/** Gathers the inputs of a diagnosis: the failed check's evidence, and what the hosts know beside the trace. */
+
+import type { HostCondition } from '../../core/result/failure-facts.ts';
+import type { EndedRun } from '../../core/runner/run-explainer.ts';
+import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import type { FailureDraft } from '../../core/timeline/outcome.ts';
+import { type CauseSources, readHostRecords } from './causes.ts';
+import { readConditions } from './conditions.ts';
+import { isOfWorkload } from './diagnose.ts';
+import { explainerOf } from './explainer-cache.ts';
+import { pluginsBehindCheck } from './failed-programs.ts';
+import { lostDaemons } from './lost-daemons.ts';
+import { readRunningTimeouts } from './running-timeouts.ts';
+import { failedCommand } from './symptoms.ts';
+
+export interface FailureContext extends EndedRun, CauseSources {
+  readonly draft: FailureDraft;
+  readonly conditions: readonly HostCondition[];
+  /** The timers that still wait for a silenced peer, each as the event that its expiry would be. */
+  readonly runningTimeouts: readonly TraceRecord[];
+  /** The plugins whose daemons can bear on the failed check; undefined if any can. */
+  readonly relevantPlugins: ReadonlySet<string> | undefined;
+}
+
+export async function readFailureContext(
+  draft: FailureDraft,
+  run: EndedRun,
+): Promise<FailureContext> {
+  const { runner, outcome, coordinator } = run;
+  const explainer = explainerOf(run.reader);
+  const { history } = explainer;
+  const atMs = Math.min(draft.time, outcome.end) / 1_000;
+
+  // Read the conditions first, because the hosts' time advances while they answer the other queries.
+  const conditions = await readConditions(
+    coordinator.inspectHost,
+    runner.scenario.cluster.hosts,
+    runner.timeline.now,
+  );
+  const runningTimeouts = await readRunningTimeouts(coordinator, history, outcome.end);
+  const hosts = await readHostRecords(coordinator, history, runner, Math.round(atMs * 1_000));
+
+  const evidence = (draft.evidence ?? []).flatMap((ref) => history.origins.find(ref) ?? []);
+  const daemonEvents = evidence.filter((record) => !isOfWorkload(record));
+  const failedStep = runner.steps.find(({ path, passed }) => path === draft.step && !passed);
+
+  return {
+    ...run,
+    draft,
+    explainer,
+    atMs,
+    conditions,
+    runningTimeouts,
+    hosts,
+    evidence,
+    lost: daemonEvents.length > 1 ? lostDaemons(evidence, hosts) : [],
+    command: failedCommand(failedStep, history, hosts.usage),
+    relevantPlugins: pluginsBehindCheck(draft, runner, hosts.usage),
+  };
+}
