@@ -180,21 +180,26 @@ class TextBuilder {
   }
 
   steps(steps: readonly ExplainedStep[], indent = 0, width = widthOfPaths(steps)): void {
-    for (const { path, heading, yaml, steps: inner } of steps) {
-      const margin = (text: string) => this.style.dim(padEnd(text, width));
-      const row = (label: string, line: string) =>
-        this.plain(`${margin(label)}  ${' '.repeat(indent)}${line}`.trimEnd());
-      const room = Math.max(this.columns - MARGIN - width - indent - 4, MIN_ROOM);
-      for (const [at, line] of (heading === undefined ? [] : wrapWords(heading, room)).entries()) {
-        row(at === 0 ? path : '', this.style.dim(at === 0 ? `# ${line}` : `#   ${line}`));
+    const room = Math.max(this.columns - MARGIN - width - indent - 4, MIN_ROOM);
+
+    for (const { path, heading, yaml, steps: innerSteps } of steps) {
+      if (heading === undefined) {
+        this.stepLines(path, asListItem(yaml), indent, width);
+      } else {
+        const comment = asComment(wrapWords(heading, room)).map((line) => this.style.dim(line));
+        this.stepLines(path, comment, indent, width);
+        this.stepLines('', asListItem(yaml), indent, width);
       }
 
-      const isItem = yaml[0]?.startsWith('- ');
-      for (const [at, line] of yaml.entries()) {
-        const label = at === 0 && heading === undefined ? path : '';
-        row(label, isItem ? line : `${at === 0 ? '- ' : '  '}${line}`);
-      }
-      this.steps(inner, yaml.length === 0 ? indent : indent + 4, width);
+      this.steps(innerSteps, yaml.length === 0 ? indent : indent + 4, width);
+    }
+  }
+
+  /** Writes `path` into the margin of the first line. */
+  private stepLines(path: string, lines: readonly string[], indent: number, width: number): void {
+    for (const [index, line] of lines.entries()) {
+      const margin = this.style.dim(padEnd(index === 0 ? path : '', width));
+      this.plain(`${margin}  ${' '.repeat(indent)}${line}`.trimEnd());
     }
   }
 
@@ -245,4 +250,13 @@ function wrapWords(text: string, room: number): string[] {
   }
   lines.push(line.trimEnd());
   return lines.flatMap((wrapped) => wrap(wrapped, room));
+}
+
+function asComment(lines: readonly string[]): string[] {
+  return lines.map((line, index) => (index === 0 ? `# ${line}` : `#   ${line}`));
+}
+
+function asListItem(yaml: readonly string[]): readonly string[] {
+  if (yaml[0]?.startsWith('- ')) return yaml;
+  return yaml.map((line, index) => (index === 0 ? `- ${line}` : `  ${line}`));
 }

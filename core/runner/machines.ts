@@ -3,13 +3,7 @@
 import { SIZE_LIMITS } from '../base/errors/limits.ts';
 import { getOrCreate } from '../base/util/maps.ts';
 import type { HostPlan, PluginDefinition } from '../plugin/declarations/define.ts';
-import { releaseDifferencesFor } from '../plugin/declarations/releases.ts';
-import { createConfReader } from '../plugin/keys/conf-reader.ts';
-import {
-  freshDefinitionFactory,
-  isFromUserFile,
-  isShareable,
-} from '../plugin/loading/fresh-plugin.ts';
+import { isShareable } from '../plugin/loading/fresh-plugin.ts';
 import { loadPluginsFrom, type PluginSource } from '../plugin/loading/plugin-source.ts';
 import { addProgramRoles, makeRegistry, type Registry } from '../plugin/loading/registry.ts';
 import { areBuiltIn } from '../plugin/loading/reserved.ts';
@@ -20,20 +14,14 @@ import type { MachineOptions } from '../simulator/host/host.ts';
 import { Machine } from '../simulator/host/machine.ts';
 import type { NetworkOptions } from '../simulator/host/network/peers.ts';
 import { CLIENT_STAND_IN } from '../simulator/host/outside/stand-ins.ts';
-import type { Program } from '../simulator/host/system.ts';
 import { hostOfLane } from '../simulator/kernel/host-lanes.ts';
 import type { ProgressListener } from '../simulator/kernel/lane.ts';
 import { passesEventFilter } from '../timeline/actions/event-filter.ts';
 import { unitFiles } from '../timeline/actions/systemd-units.ts';
-import { workloadProgram } from '../timeline/workloads/operations.ts';
-import { findCallOrigin, markSourceLine } from '../workers/call-origin.ts';
 import { InlineExecutor } from '../workers/inline.ts';
-import { clientProgram } from './clients/client-program.ts';
+import { programsOf } from './programs.ts';
 import type { RunSpecification } from './specification.ts';
-import { createEventChecker } from './undeclared-events.ts';
 
-const ROLE_STARTUP = { minMs: 500, maxMs: 900 };
-const COMMAND_STARTUP = { minMs: 1, maxMs: 3 };
 const BIN = '/usr/local/bin';
 /** The directory on a simulated host from which `wget` takes the plugins' archives. */
 export const ARCHIVES = '/usr/share/quorate/archives';
@@ -205,90 +193,4 @@ function prefixPaths(directory: string, tree: FileTree): FileTree {
   return Object.fromEntries(
     Object.entries(tree).map(([path, content]) => [`${directory}/${path}`, content]),
   );
-}
-
-/**
- * Returns everything that a host can run, by name: roles, commands, workloads and the clients that probe writes. Roles
- * must be added before workloads, whose `cachesDns` depends on them.
- */
-function programsOf(
-  registry: Registry,
-  { cluster, recordedRoles, clientHosts }: RunSpecification,
-): ReadonlyMap<string, Program> {
-  const programs = new Map<string, Program>();
-  const { plugins } = registry;
-  const hosts = cluster.hosts.map(({ name }) => name);
-  const { software } = cluster;
-  const releases = new Map(
-    software && plugins.map(({ name }) => [name, releaseDifferencesFor(plugins, software, name)]),
-  );
-
-  const callOrigins = new Map(
-    plugins
-      .filter(({ name }) => !areBuiltIn([name]))
-      .map((plugin) => [plugin.name, () => findCallOrigin(isFromUserFile(plugin))]),
-  );
-  const withLines = plugins.filter(isFromUserFile).map(({ name }) => name);
-
-  const ofPlugin = (plugin: string) => ({
-    plugin,
-    conf: createConfReader(registry, plugin, hosts),
-    release: releases.get(plugin),
-    isUserCode: !areBuiltIn([plugin]),
-    checkEvent: areBuiltIn([plugin]) ? undefined : createEventChecker(registry, plugin),
-    callOrigin: callOrigins.get(plugin),
-    markLine: withLines.includes(plugin) && !recordedRoles ? markSourceLine : undefined,
-  });
-
-  for (const [name, { plugin, definition }] of registry.roles) {
-    const { jvm = true, startup = ROLE_STARTUP } = definition;
-    const fresh = freshDefinitionFactory(plugins, 'roles', definition);
-    const main: Program['main'] = (sys, args) => fresh().main(sys, args);
-
-    // Capturing a stack for every promise is too slow for a search, which sets `recordedRoles`. The search reruns each
-    // finding without that option, and gets the call sites then.
-    const keepsCallSites = !areBuiltIn([plugin]) && !recordedRoles;
-    programs.set(name, {
-      name,
-      kind: 'role',
-      jvm,
-      startup,
-      main,
-      keepsCallSites,
-      ...ofPlugin(plugin),
-    });
-  }
-
-  for (const [name, { plugin, definition }] of registry.commands) {
-    // A role wins over a built-in command, so that adding a command never breaks a cluster with a `logger` of its own.
-    if (registry.roles.has(name) && areBuiltIn([plugin])) continue;
-
-    const {
-      jvm = false,
-      startup = COMMAND_STARTUP,
-      usage,
-      javaVariables,
-      setuid = false,
-    } = definition;
-    const fresh = freshDefinitionFactory(plugins, 'commands', definition);
-    const main: Program['main'] = (sys, args) => fresh().main(sys, args);
-    const program = { jvm, startup, usage, javaVariables, setuid, main, ...ofPlugin(plugin) };
-    programs.set(name, { name, kind: 'command', ...program });
-  }
-
-  for (const [name, { plugin, definition }] of registry.workloads) {
-    const fresh = freshDefinitionFactory(plugins, 'workloads', definition);
-    // Make a workload cache DNS like a JVM if its plugin has Java daemons, since their real clients are Java too.
-    const cachesDns = [...programs.values()].some((other) => other.plugin === plugin && other.jvm);
-    programs.set(name, { ...workloadProgram(name, fresh), cachesDns, ...ofPlugin(plugin) });
-  }
-
-  for (const { name, writes } of plugins) {
-    if (!writes?.attempt) continue;
-    const client = clientProgram(name, freshDefinitionFactory(plugins, 'writes', writes.attempt));
-    programs.set(client.name, { ...client, ...ofPlugin(name) });
-  }
-
-  if (clientHosts?.length) programs.set(CLIENT_STAND_IN.name, CLIENT_STAND_IN);
-  return programs;
 }

@@ -34,48 +34,14 @@ const CHARACTER_WIDTH = 7.3;
 const COLOURS = { ordered: '#3b82c4', impossible: '#e5484d' };
 
 export function drawHistorySvg(operations: readonly ShownOperation[], words = ENGLISH): XmlElement {
-  const all = operations.flatMap(({ startMs, endMs }) => [startMs, endMs ?? startMs]);
-  const times = [...new Set(all)].sort((a, b) => a - b);
-  // An operation without a response has no end time. Its bar extends one tick past the last timestamp.
-  const xOf = (timeMs: number | undefined) =>
-    LEFT + TICK_DISTANCE * (timeMs === undefined ? times.length : times.indexOf(timeMs));
+  const timestamps = operations.flatMap(({ startMs, endMs }) => [startMs, endMs ?? startMs]);
+  const times = [...new Set(timestamps)].sort((a, b) => a - b);
   const bottom = ROW_HEIGHT * operations.length + MARGIN;
-  const ticks = times.flatMap((timeMs, index) => {
-    const x = xOf(timeMs);
-    const y = bottom + (index % 2 === 0 ? 14 : 28);
-    const label = { x, y, 'text-anchor': 'middle', 'font-size': 11, opacity: 0.75 };
-    return [
-      element('path', { d: `M${x} 0V${y - 12}`, stroke: 'currentColor', opacity: 0.15 }),
-      element('text', label, formatPreciseSeconds(timeMs)),
-    ];
-  });
 
-  let width = xOf(undefined);
-  const rows = operations.flatMap((operation, index) => {
-    const { client, startMs, endMs, state } = operation;
-    const x = xOf(startMs);
-    const y = ROW_HEIGHT * (index + 0.5);
+  const ticks = times.flatMap((timeMs, index) => drawTick(timeMs, index, bottom));
+  const rows = operations.map((operation, index) => drawRow(operation, index, times, words));
 
-    // Only the operation that cannot be ordered has no resulting state.
-    const fill = state === undefined ? COLOURS.impossible : COLOURS.ordered;
-    const call = `${client}: ${formatOperation(operation)}${endMs === undefined ? ` (${words.noAnswer})` : ''}`;
-    const result = state === undefined ? words.impossible : `${words.state} ${state}`;
-    const length = Math.max(xOf(endMs) - x, 2);
-
-    // Put the result left of the bar if there is room, so that the picture fits a narrow panel.
-    const leftOfBar = x - MARGIN - widthOf(result);
-    const resultX = state === undefined && leftOfBar >= 0 ? leftOfBar : x + length + MARGIN;
-    const callX = Math.max(0, Math.min(x, xOf(undefined) - widthOf(call)));
-    width = Math.max(width, callX + widthOf(call), resultX + widthOf(result));
-    const opacity = endMs === undefined ? 0.4 : 1;
-
-    return [
-      element('text', { x: callX, y: y - 6 }, call),
-      element('rect', { x, y, width: length, height: BAR_HEIGHT, rx: 3, fill, opacity }),
-      element('text', { x: resultX, y: y + BAR_HEIGHT - 2, fill, 'font-weight': 'bold' }, result),
-    ];
-  });
-
+  const width = Math.max(xOfTick(times.length), ...rows.map(({ right }) => right));
   const size = { width: Math.ceil(width + MARGIN), height: bottom + 36 };
   const attributes = {
     xmlns: 'http://www.w3.org/2000/svg',
@@ -87,7 +53,73 @@ export function drawHistorySvg(operations: readonly ShownOperation[], words = EN
     'font-family': 'ui-monospace, monospace',
     'font-size': 12,
   };
-  return element('svg', attributes, element('title', {}, words.title), ...ticks, ...rows);
+  return element(
+    'svg',
+    attributes,
+    element('title', {}, words.title),
+    ...ticks,
+    ...rows.flatMap(({ elements }) => elements),
+  );
+}
+
+function xOfTick(index: number): number {
+  return LEFT + TICK_DISTANCE * index;
+}
+
+/** The labels alternate between two lines, so that they do not overlap. */
+function drawTick(timeMs: number, index: number, bottom: number): XmlElement[] {
+  const x = xOfTick(index);
+  const y = bottom + (index % 2 === 0 ? 14 : 28);
+  const label = { x, y, 'text-anchor': 'middle', 'font-size': 11, opacity: 0.75 };
+  return [
+    element('path', { d: `M${x} 0V${y - 12}`, stroke: 'currentColor', opacity: 0.15 }),
+    element('text', label, formatPreciseSeconds(timeMs)),
+  ];
+}
+
+function drawRow(
+  operation: ShownOperation,
+  index: number,
+  times: readonly number[],
+  words: HistoryLabels,
+): { elements: XmlElement[]; right: number } {
+  const { startMs, endMs, state } = operation;
+  const isAnswered = endMs !== undefined;
+  const isImpossible = state === undefined;
+  const { call, result } = labelsOf(operation, words);
+
+  // Without an answer, the bar extends one tick past the last timestamp.
+  const axisEnd = xOfTick(times.length);
+  const x = xOfTick(times.indexOf(startMs));
+  const endX = isAnswered ? xOfTick(times.indexOf(endMs)) : axisEnd;
+  const length = Math.max(endX - x, 2);
+  const y = ROW_HEIGHT * (index + 0.5);
+
+  // Put the result left of the bar if there is room, so that the picture fits a narrow panel.
+  const leftOfBar = x - MARGIN - widthOf(result);
+  const resultX = isImpossible && leftOfBar >= 0 ? leftOfBar : x + length + MARGIN;
+  const callX = Math.max(0, Math.min(x, axisEnd - widthOf(call)));
+
+  const fill = isImpossible ? COLOURS.impossible : COLOURS.ordered;
+  const opacity = isAnswered ? 1 : 0.4;
+  const elements = [
+    element('text', { x: callX, y: y - 6 }, call),
+    element('rect', { x, y, width: length, height: BAR_HEIGHT, rx: 3, fill, opacity }),
+    element('text', { x: resultX, y: y + BAR_HEIGHT - 2, fill, 'font-weight': 'bold' }, result),
+  ];
+  return { elements, right: Math.max(callX + widthOf(call), resultX + widthOf(result)) };
+}
+
+function labelsOf(
+  operation: ShownOperation,
+  words: HistoryLabels,
+): { call: string; result: string } {
+  const { client, endMs, state } = operation;
+  const remark = endMs === undefined ? ` (${words.noAnswer})` : '';
+  return {
+    call: `${client}: ${formatOperation(operation)}${remark}`,
+    result: state === undefined ? words.impossible : `${words.state} ${state}`,
+  };
 }
 
 /** Estimates the width of a text in pixels. Chinese characters count double. */

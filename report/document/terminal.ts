@@ -121,31 +121,53 @@ function drawTable({ head, rows }: Table, layout: Layout): string[] {
     Math.max(displayWidth(title), ...rows.map((row) => displayWidth(row[at]!.text))),
   );
   const fits = widths.reduce((sum, column) => sum + column + 2, -2) <= width;
-  const aligned = (text: string, at: number) =>
-    (at === 0 ? padEnd : padStart)(sanitizeLine(text), widths[at]!);
 
-  const drawRow = (row: readonly Field[]) => {
-    if (fits)
-      return [row.map((field, at) => painted(aligned(field.text, at), field, style)).join('  ')];
+  if (!fits) {
+    const sentences = rows.map((row) => [
+      ...drawRowAsSentence(row, head, layout),
+      ...drawRowNotes(row, layout),
+    ]);
+    return truncateItems(sentences, layout);
+  }
 
-    // The table is too wide, so write the row as a sentence and omit unremarkable cells.
-    const fields = row.flatMap(({ text, tone }, at) =>
-      at === 0 || !text || tone === 'quiet' || tone === 'good' ? [] : `${head[at]} ${text}`,
-    );
-    const sentence = [row[0]!.text, fields.join(', ')].filter(Boolean).join(': ');
-    const [first = '', ...rest] = wrapText(sentence, width - 4);
-    return [first, ...hangingIndent('    ', rest)].map((line) => painted(line, row[0]!, style));
-  };
+  const titles = head.map((title, column) => alignCell(title, column, widths)).join('  ');
+  const body = rows.map((row) => [drawRow(row, widths, style), ...drawRowNotes(row, layout)]);
+  return [style.dim(titles), ...truncateItems(body, layout)];
+}
 
-  const drawNotes = (row: readonly Field[]) => {
-    const shown = row.filter(({ isNoteNeeded }) => isNoteNeeded || layout.maxItems === Infinity);
-    const notes = shown.flatMap(({ note }) => note ?? []).join('; ');
-    return notes ? hangingIndent('    ', wrapText(notes, width - 4).map(style.dim)) : [];
-  };
+function drawRow(row: readonly Field[], widths: readonly number[], style: Style): string {
+  return row
+    .map((field, column) => painted(alignCell(field.text, column, widths), field, style))
+    .join('  ');
+}
 
-  const body = rows.map((row) => [...drawRow(row), ...drawNotes(row)]);
-  const titles = fits ? [style.dim(head.map(aligned).join('  '))] : [];
-  return [...titles, ...truncateItems(body, layout)];
+function alignCell(text: string, column: number, widths: readonly number[]): string {
+  const pad = column === 0 ? padEnd : padStart;
+  return pad(sanitizeLine(text), widths[column]!);
+}
+
+/** For a table that is too wide. Omits the unremarkable cells. */
+function drawRowAsSentence(
+  row: readonly Field[],
+  head: Table['head'],
+  { style, width }: Layout,
+): string[] {
+  const subject = row[0]!;
+  const facts: string[] = [];
+  for (const [column, { text, tone }] of row.entries()) {
+    const isRemarkable = tone !== 'quiet' && tone !== 'good';
+    if (column > 0 && text && isRemarkable) facts.push(`${head[column]} ${text}`);
+  }
+
+  const sentence = [subject.text, facts.join(', ')].filter(Boolean).join(': ');
+  const [first = '', ...rest] = wrapText(sentence, width - 4);
+  return [first, ...hangingIndent('    ', rest)].map((line) => painted(line, subject, style));
+}
+
+function drawRowNotes(row: readonly Field[], { style, width, maxItems }: Layout): string[] {
+  const fields = row.filter(({ isNoteNeeded }) => isNoteNeeded || maxItems === Infinity);
+  const notes = fields.flatMap(({ note }) => note ?? []).join('; ');
+  return notes ? hangingIndent('    ', wrapText(notes, width - 4).map(style.dim)) : [];
 }
 
 function painted(text: string, field: Field, style: Style): string {

@@ -31,6 +31,7 @@ const PLAIN = /^(|true|false|\*|(\$\{[\w.-]+\})+|org\.apache(\.[a-z\d]+)+\.[A-Z]
 const NUMBERS = /^([+-]?(0x[\da-f]{1,8}|[\d.]+(e-?\d+)?)[a-z]{0,2}\s*(,\s*|$))+$/i;
 /** Keys whose value may be a secret even if it is a number. */
 const NUMERIC_SECRET = /(pass\w*|pwd|secret|token|key|pin|credentials?|salt|\bid)$/i;
+const VARIABLE_USE = /\$\{?(\w+)/g;
 const SHELL_VARIABLES = ['PATH', 'HOME', 'USER', 'IFS', 'JAVA_HOME', 'KRB5CCNAME'];
 const JAVA_PROPERTIES = [
   'java.security.auth.login.config',
@@ -71,31 +72,31 @@ export class ConfFileRedactor {
     this.prefixes = new Set(
       this.definitions.flatMap(({ keys }) => Object.keys(keys).map(prefixOf)),
     );
+    this.plans = distinctPlans(clusters);
+    this.scripts = this.createScriptRedactor(clusters.some(hasUserPrograms));
 
-    const plans = clusters.flatMap(({ model }) =>
-      model.hosts.flatMap(({ conf }) => Object.values(conf)),
-    );
-    this.plans = uniqueBy([...new Set(plans)], (plan) => JSON.stringify(plan));
+    this.followReferences(steps);
+  }
 
-    // If the cluster has user-written programs, assume that they read every variable.
-    const hasOwnCode = clusters.some(
-      ({ model }) =>
-        model.programs !== undefined ||
-        model.plugins.some((name) => !BUILT_IN_PLUGINS.includes(name)),
-    );
-    this.scripts = new ScriptRedactor({
-      secrets,
+  /** A user's programs are assumed to read every variable. */
+  private createScriptRedactor(hasUserCode: boolean): ScriptRedactor {
+    return new ScriptRedactor({
+      secrets: this.secrets,
       readsVariable: (name) =>
         SHELL_VARIABLES.includes(name) ||
         this.referenced.has(`env.${name}`) ||
         this.isListed(name) ||
-        hasOwnCode,
+        hasUserCode,
       readsProperty: (name) =>
         JAVA_PROPERTIES.includes(name) || this.isRead(name.replace(/^zookeeper\./, '')),
       readsArguments: (command) => this.readsArguments(command),
     });
+  }
+
+  /** Notes every key and variable that the steps or a kept value refer to. */
+  private followReferences(steps: string): void {
     this.noteReferences(steps);
-    for (const [, name = ''] of steps.matchAll(/\$\{?(\w+)/g)) this.scripts.used.add(name);
+    for (const [, name = ''] of steps.matchAll(VARIABLE_USE)) this.scripts.used.add(name);
 
     // Iterate to a fixed point: keeping a value also keeps the keys that it refers to, in any file.
     const count = () => this.referenced.size + this.mentioned.size + this.scripts.used.size;
@@ -272,4 +273,17 @@ function prefixOf(key: string): string {
 /** Returns the names in `${key}` and `${env.NAME:-default}` references, including nested references. */
 function referencesIn(text: string): string[] {
   return [...text.matchAll(/\$\{(env\.\w+|[^${}\s]+)/g)].map(([, name = '']) => name);
+}
+
+function distinctPlans(clusters: readonly RedactedCluster[]): ConfPlan[] {
+  const plans = clusters
+    .flatMap(({ model }) => model.hosts)
+    .flatMap(({ conf }) => Object.values(conf));
+  return uniqueBy([...new Set(plans)], (plan) => JSON.stringify(plan));
+}
+
+function hasUserPrograms({ model }: RedactedCluster): boolean {
+  return (
+    model.programs !== undefined || model.plugins.some((name) => !BUILT_IN_PLUGINS.includes(name))
+  );
 }

@@ -13,6 +13,8 @@ export type Token =
 const BLANK = /([ \t]|\\\n)+/y;
 const COMMENT = /#.*/y;
 const OPERATOR = /<<<|<<-?|\d*[<>][<>&|]?|&>>?|[;&|()\n]/y;
+const HEREDOC_OPERATOR = /^<<-?$/;
+const KEYWORD_BEFORE_COMMAND = /^(do|then|else)$/;
 const WORD_END = /[ \t\n;&|()<>]/;
 const VARIABLE = /\$([A-Za-z_]\w*|[\d@*#?$!-])/y;
 const BACKTICKS = /`(\\.|[^`\\])*`?/sy;
@@ -30,6 +32,36 @@ export function shellParts(text: string): ShellWordPart[] {
   return new Scanner(text).parts(undefined, 0);
 }
 
+/** Finds the `)` that closes the enclosing `$(`. */
+class Nesting {
+  private openParentheses = 0;
+  /** The patterns of a `case` statement end with an unmatched `)`. */
+  private openCases = 0;
+
+  get isClosed(): boolean {
+    return this.openParentheses < 0;
+  }
+
+  /** Returns whether the token opens or closes something. */
+  track({ raw }: Token, before: Token | undefined): boolean {
+    if (raw === '(') this.openParentheses++;
+    else if (raw === ')') this.closeParenthesis();
+    else if (raw === 'case' && precedesCommand(before)) this.openCases++;
+    else if (raw === 'esac') this.openCases--;
+    else return false;
+    return true;
+  }
+
+  private closeParenthesis(): void {
+    const endsPattern = this.openParentheses === 0 && this.openCases > 0;
+    if (!endsPattern) this.openParentheses--;
+  }
+}
+
+function precedesCommand(token: Token | undefined): boolean {
+  return token?.kind !== 'word' || KEYWORD_BEFORE_COMMAND.test(token.raw);
+}
+
 class Scanner {
   private at = 0;
 
@@ -40,27 +72,17 @@ class Scanner {
     const tokens: Token[] = [];
     /** The delimiters of this line's here-documents, whose bodies begin after the next line break. */
     const delimiters: string[] = [];
-    /** The number of open parentheses. It drops to -1 at the `)` that closes the enclosing `$(`. */
-    let open = 0;
-    /** The number of open `case` statements, whose patterns end with an unmatched `)`. */
-    let cases = 0;
+    const nesting = new Nesting();
 
-    while (this.at < this.text.length && (open >= 0 || depth === 0)) {
+    while (this.at < this.text.length && (depth === 0 || !nesting.isClosed)) {
       if (this.take(COMMENT)) continue;
 
       const token = this.token(depth);
       const before = tokens.findLast(({ kind }) => kind !== 'blank');
       tokens.push(token);
 
-      if (token.raw === '(') open++;
-      else if (token.raw === ')') open -= open === 0 && cases > 0 ? 0 : 1;
-      else if (
-        token.raw === 'case' &&
-        (before?.kind !== 'word' || /^(do|then|else)$/.test(before.raw))
-      )
-        cases++;
-      else if (token.raw === 'esac') cases--;
-      else if (token.kind === 'word' && /^<<-?$/.test(before?.raw ?? ''))
+      if (nesting.track(token, before)) continue;
+      if (token.kind === 'word' && HEREDOC_OPERATOR.test(before?.raw ?? ''))
         delimiters.push(token.raw.replace(/["'\\]/g, ''));
       else if (token.raw === '\n')
         for (const delimiter of delimiters.splice(0)) tokens.push(...this.heredoc(delimiter));
@@ -137,13 +159,16 @@ class Scanner {
     if (this.take(BACKTICKS)) return 'command';
 
     const opening = depth < MAX_DEPTH ? this.take(/\$[({]/y)?.[0] : undefined;
-    if (opening === '$(') this.tokens(depth + 1);
-
+    if (opening === '$(') {
+      this.tokens(depth + 1);
+      return 'command';
+    }
     if (opening === '${') {
       this.parts(/\}/, depth + 1);
       this.at++;
+      return 'braces';
     }
-    return opening === undefined ? undefined : opening === '$(' ? 'command' : 'braces';
+    return undefined;
   }
 
   private take(pattern: RegExp): RegExpExecArray | null {

@@ -3,19 +3,18 @@
  * and line numbers are preserved. Steps and the text that they quote are unchanged, since the page shows them anyway.
  */
 
-import { dirname, posix, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { displayPath } from '../../core/base/util/paths.ts';
 import { mapValues } from '../../core/base/util/records.ts';
-import type { MapNode, ScalarNode, SourceNode } from '../../core/plugin/values/source.ts';
 import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
 import type { LoadedFiles } from '../../core/scenario/load-files.ts';
-import { asList, entryOf } from '../../core/scenario/validate/shape.ts';
 import type { IncludeReader } from '../../core/stdlib/formats/hadoop-xml.ts';
 import { ConfFileRedactor } from './redacted-files.ts';
 import type { SecretMask } from './secret-mask.ts';
 import { isSecretName, Secrets } from './secrets.ts';
+import { ANY_SITE_FILE, sortSources } from './source-kinds.ts';
 import { redactXml } from './xml.ts';
-import { type ConfRedactor, YamlFile } from './yaml.ts';
+import type { ConfRedactor, YamlFile } from './yaml.ts';
 
 export interface RedactedSources {
   /** File name -> contents. Files that no scenario needs are omitted. */
@@ -39,11 +38,9 @@ export interface RedactOptions {
   readonly mask?: SecretMask;
 }
 
-const OUR_KEYS = ['timeline', 'hosts', 'cluster', 'extends', 'steps'];
-/** XML files that no plugin declares are treated like this file. */
-const ANY_SITE_FILE = 'core-site.xml';
 const PLACEHOLDER = '${{';
 const COMMENTED_OUT = /^\s*#\s*((?:export )?[\w.-]+=.*)/;
+const WORD_SEPARATOR = /[\s=]/;
 /** Shorter texts would match by chance. */
 const MIN_REDACTED_LENGTH = 4;
 
@@ -68,59 +65,28 @@ function givenParams(loaded: LoadedFiles['loaded']): Record<string, string> {
 }
 
 /**
- * Sorts the loaded files into configuration files (`confNames`: path -> name under `conf:`) and Quorate's YAML files,
- * and redacts each in its format. Other files are omitted. The text that will be published unchanged (`steps` and
- * `unredacted`) is collected first, because a credential that it quotes must stay in the configuration too.
+ * Redacts each configuration file and each of Quorate's YAML files. The text that will be published unchanged (`steps`
+ * and `unredacted`) is collected first, because a credential that it quotes must stay in the configuration too.
  */
 export function redactSources(
   { loaded, sources }: LoadedFiles,
   { cwd = process.cwd(), only, mask }: RedactOptions = {},
 ): RedactedSources {
   const clusters = [...new Set(loaded.map((item) => ('cluster' in item ? item.cluster : item)))];
-  const confNames = new Map(clusters.flatMap((cluster) => confFilesOf(cluster, sources, cwd)));
-  const used = new Set(clusters.flatMap(({ root }) => root.entries.map(({ keyAt }) => keyAt.file)));
-  const yamlFiles = new Map<string, YamlFile>();
-  for (const [path, text] of sources) {
-    if (confNames.has(path)) continue;
-    // An XML file that is not listed under any `conf:` must have been loaded by an `xi:include`.
-    if (/^\s*</.test(text)) confNames.set(path, ANY_SITE_FILE);
-    else {
-      // Skip the YAML files of other tools, which the loader opens when it scans a folder.
-      const file = new YamlFile(text);
-      if (OUR_KEYS.some((key) => file.has(key)) || used.has(path) || isSchema(path, clusters))
-        yamlFiles.set(path, file);
-    }
-  }
+  const { confNames, yamlFiles } = sortSources(clusters, sources, cwd);
+  const isSelected = (path: string) => !only || only.includes(path);
 
-  const unredacted = [...sources].flatMap(([path, text]) =>
-    only && !only.includes(path) ? text : [],
-  );
-
-  // A password in a matrix or a parameter reaches the steps too, and must still match the configuration.
-  const values = loaded.flatMap((item) =>
-    'cluster' in item ? Object.entries({ ...item.model.cell, ...item.model.params }) : [],
-  );
-  const steps = [
-    ...[...yamlFiles.values()].flatMap(({ otherValues }) => otherValues),
-    ...values.filter(([, value]) => mask?.secrets.has(value)).map((pair) => pair.join('=')),
-  ].join('\n');
+  const steps = textOfSteps([...yamlFiles.values()], loaded, mask);
+  const unredacted = [...sources].filter(([path]) => !isSelected(path)).map(([, text]) => text);
   const hasExercise = loaded.some((item) => 'cluster' in item && item.model.exercise);
   const sourceRedactor = new SourceRedactor(clusters, steps, unredacted.join('\n'), hasExercise);
 
-  const includeBeside =
-    (from: string): IncludeReader =>
-    (href) => {
-      const path = displayPath(cwd, resolve(cwd, dirname(from), href));
-      const text = sources.get(path);
-      return text === undefined ? undefined : { text, include: includeBeside(path) };
-    };
-
   const files = new Map<string, string>();
   for (const [path, text] of sources) {
-    if (only && !only.includes(path)) continue;
+    if (!isSelected(path)) continue;
     const name = confNames.get(path);
     const redacted = name
-      ? sourceRedactor.redactText(name, text, includeBeside(path))
+      ? sourceRedactor.redactText(name, text, includeBeside(path, sources, cwd))
       : yamlFiles.get(path)?.redact(sourceRedactor);
     if (redacted !== undefined) files.set(path, redacted);
   }
@@ -132,45 +98,35 @@ export function redactSources(
   return { files, isChanged: sourceRedactor.isChanged, redact };
 }
 
-function isSchema(path: string, clusters: readonly LoadedCluster[]): boolean {
-  return clusters.some(({ registry }) =>
-    [...registry.configurationFiles.values()].some(
-      ({ definition: { schema } }) =>
-        typeof schema === 'string' && posix.basename(schema) === posix.basename(path),
-    ),
-  );
+function textOfSteps(
+  yamlFiles: readonly YamlFile[],
+  loaded: LoadedFiles['loaded'],
+  mask: SecretMask | undefined,
+): string {
+  const lines = yamlFiles.flatMap(({ otherValues }) => otherValues);
+
+  // A password in a matrix or a parameter reaches the steps too, and must still match the configuration.
+  for (const item of loaded) {
+    if (!('cluster' in item)) continue;
+    for (const [name, value] of Object.entries({ ...item.model.cell, ...item.model.params })) {
+      if (mask?.secrets.has(value)) lines.push(`${name}=${value}`);
+    }
+  }
+
+  return lines.join('\n');
 }
 
-/** Returns the path of each file that a `conf:` refers to, with its name under `conf:`. */
-function confFilesOf(
-  { root, registry }: LoadedCluster,
+/** Resolves the `xi:include`s of a file among the loaded files. */
+function includeBeside(
+  file: string,
   sources: ReadonlyMap<string, string>,
   cwd: string,
-): [path: string, name: string][] {
-  const entriesOf = (node: SourceNode | undefined) => (node?.kind === 'map' ? node.entries : []);
-  const pathOf = ({ at, text }: ScalarNode) => resolve(cwd, dirname(at.file), text);
-  const hosts = entriesOf(entryOf(root, 'hosts')?.value).map(({ value }) => value);
-  const layers = [root, ...hosts]
-    .filter((node): node is MapNode => node.kind === 'map')
-    .flatMap((map) => entryOf(map, 'conf') ?? [])
-    .flatMap(({ value }) => asList(value));
-
-  const inDirectory = (directory: ScalarNode) =>
-    [...sources.keys()].filter(
-      (path) =>
-        registry.configurationFiles.has(posix.basename(path)) &&
-        resolve(cwd, path).startsWith(pathOf(directory)),
-    );
-
-  return layers.flatMap((layer): [string, string][] =>
-    layer.kind === 'scalar'
-      ? inDirectory(layer).map((path) => [path, posix.basename(path)])
-      : entriesOf(layer).flatMap(({ key, value }) =>
-          asList(value)
-            .filter((node) => node.kind === 'scalar')
-            .map((node): [string, string] => [displayPath(cwd, pathOf(node)), key]),
-        ),
-  );
+): IncludeReader {
+  return (href) => {
+    const path = displayPath(cwd, resolve(cwd, dirname(file), href));
+    const text = sources.get(path);
+    return text === undefined ? undefined : { text, include: includeBeside(path, sources, cwd) };
+  };
 }
 
 class SourceRedactor implements ConfRedactor {
@@ -271,20 +227,28 @@ function redactor(
 ): RedactedSources['redact'] {
   const removed = [...replacements.keys()]
     .filter((text) => text.length >= MIN_REDACTED_LENGTH && !kept.includes(text))
-    .sort((a, b) => b.length - a.length)
-    .map((text) => text.replace(/[^\w ]/g, (sign) => (sign < '\x7f' ? `\\${sign}` : sign)));
+    .sort((a, b) => b.length - a.length);
   if (removed.length === 0) return (result) => result;
-  const pattern = new RegExp(`(?<!\\w)(?:${removed.join('|')})(?!\\w)`, 'g');
 
-  const copy = (value: unknown): unknown => {
-    if (typeof value === 'string')
-      return /[\s=]/.test(value)
-        ? value.replace(pattern, (text) => replacements.get(text)!)
-        : value;
-    if (Array.isArray(value)) return value.map(copy);
-    if (value === null || typeof value !== 'object') return value;
-    return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, copy(item)]));
+  const pattern = new RegExp(`(?<!\\w)(?:${removed.map(escapePunctuation).join('|')})(?!\\w)`, 'g');
+  const redactText = (text: string) => {
+    if (!WORD_SEPARATOR.test(text)) return text;
+    return text.replace(pattern, (match) => replacements.get(match)!);
   };
 
-  return <T>(result: T) => copy(result) as T;
+  return <T>(result: T) => mapStrings(result, redactText) as T;
+}
+
+function escapePunctuation(text: string): string {
+  return text.replace(/[^\w ]/g, (sign) => (sign < '\x7f' ? `\\${sign}` : sign));
+}
+
+/** Copies plain data, with each string value converted. */
+function mapStrings(value: unknown, convert: (text: string) => string): unknown {
+  if (typeof value === 'string') return convert(value);
+  if (Array.isArray(value)) return value.map((item) => mapStrings(item, convert));
+  if (value === null || typeof value !== 'object') return value;
+  return Object.fromEntries(
+    Object.entries(value).map(([key, item]) => [key, mapStrings(item, convert)]),
+  );
 }

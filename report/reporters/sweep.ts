@@ -49,22 +49,14 @@ export class SweepSummary {
     if (!scenarioReport) return [];
 
     const stopped = reports.filter((report) => report.interrupted).length;
-    // These failures are reported with the last seed, but concern all seeds.
-    const whole = failing.find(({ failureOfSeeds }) => failureOfSeeds !== undefined);
-    const single = failing.filter((report) => report !== whole);
     const withoutFailure = stopped > 0 ? 'interrupted' : 'passed';
     const badge = outcomeBadge(failing.length > 0 ? 'failed' : withoutFailure, style);
-    const seedCount = pluralize(reports.length - stopped, 'seed');
-    const outcome =
-      single.length > 0
-        ? `fails with ${single.length} of ${seedCount}: ${listSeeds(single)}`
-        : whole
-          ? describeSweepFailure(whole.failure!.kind, seedCount)
-          : `passes with ${seedCount}`;
 
-    const left = this.size - reports.length + stopped;
-    const rest = left > 0 ? `, ${left} not finished` : '';
-    const result = [outcome + rest, ...formatSubstitutions(reports)].join('   ');
+    const finished = reports.length - stopped;
+    let outcome = this.describeOutcome(pluralize(finished, 'seed'));
+    if (finished < this.size) outcome += `, ${this.size - finished} not finished`;
+    const result = [outcome, ...formatSubstitutions(reports)].join('   ');
+
     const virtual = reports.reduce((sum, { virtualTimeMs }) => sum + virtualTimeMs, 0);
     const { uptimeRange } = scenarioReport;
     const uptime = uptimeRange === undefined ? '' : `   uptime ${uptimeRange}`;
@@ -78,6 +70,17 @@ export class SweepSummary {
       ...formatAssumptions(reports, isVerbose).map((line) => formatNote(line, style)),
       `${badge} ${style.bold(scenarioReport.name)}   ${result}${facts}`,
     ];
+  }
+
+  private describeOutcome(seedCount: string): string {
+    // This failure is reported with the last seed, but concerns all seeds.
+    const failedSweep = this.failing.find(({ failureOfSeeds }) => failureOfSeeds !== undefined);
+    const failedRuns = this.failing.filter((report) => report !== failedSweep);
+
+    if (failedRuns.length > 0)
+      return `fails with ${failedRuns.length} of ${seedCount}: ${listSeeds(failedRuns)}`;
+    if (failedSweep) return describeSweepFailure(failedSweep.failure!.kind, seedCount);
+    return `passes with ${seedCount}`;
   }
 
   /** Lists each note about a check once. A note that its subject never existed is shown only if every seed has it. */

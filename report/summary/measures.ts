@@ -1,7 +1,4 @@
-/** A table of measures: one row per workload, and the measures of plugins. */
-
-import { unique } from '../../core/base/util/lists.ts';
-import type { MeasureResult, ScenarioResult } from '../../core/result/result.ts';
+import type { ScenarioResult } from '../../core/result/result.ts';
 import { formatOutage } from '../failure/outage.ts';
 import type { ReporterOptions } from '../reporter.ts';
 import type { Style } from '../text/style.ts';
@@ -12,63 +9,78 @@ import { DETAIL_MEASURES, repeatsErrors } from './matrix.ts';
 const INDENT = '   ';
 const ALWAYS_SHOWN = ['acknowledged', 'errors', 'lost', 'p99', 'longest-outage'];
 
+type MeasuredRun = Pick<
+  ScenarioResult,
+  'workloads' | 'measures' | 'failure' | 'outages' | 'checkedMeasures'
+>;
+
 /** Shows the main measures, those that failed a check, and others that are not 0. With `verbose`, shows all, and the outages. */
 export function formatMeasureTable(
-  {
-    workloads,
-    measures,
-    failure,
-    outages = [],
-    checkedMeasures = [],
-  }: Pick<ScenarioResult, 'workloads' | 'measures' | 'failure' | 'outages' | 'checkedMeasures'>,
+  run: MeasuredRun,
   style: Style,
   { verbose, columns }: Pick<ReporterOptions, 'verbose' | 'columns'>,
 ): string[] {
+  const { workloads, measures, failure, outages = [] } = run;
   if (workloads.length === 0) return [];
 
-  const failed = (failure?.violations ?? []).flatMap((found) =>
-    found.kind === 'measure' ? found.measure : [],
-  );
-
-  const matters = (fullName: string, { value }: MeasureResult, isDetail = false) => {
-    if (verbose || failed.includes(fullName)) return true;
-    if (repeatsErrors(fullName, workloads))
-      return checkedMeasures.some(({ measure }) => measure === fullName);
-    return !isDetail && value !== 0;
-  };
-
-  const names = unique(
-    workloads.flatMap((workload) =>
-      Object.entries(workload.measures).flatMap(([name, result]) =>
-        ALWAYS_SHOWN.includes(name) ||
-        matters(`${workload.name}.${name}`, result, DETAIL_MEASURES.includes(name))
-          ? name
-          : [],
-      ),
-    ),
-  );
-
-  const tableOf = (some: readonly string[]) => {
-    const rows = workloads.map(({ name, measures }) => [
-      name,
-      ...some.map((measure) => measures[measure]?.text ?? '-'),
-    ]);
-    return formatTable([['', ...some], ...rows], true).map(
-      (line, at) => INDENT + (at === 0 ? style.dim(line) : line),
-    );
-  };
-
-  const pluginLines = Object.entries(measures).flatMap(([name, result]) =>
-    matters(name, result) ? `${INDENT}${name}  ${result.text}` : [],
+  const tables = fitColumns(
+    columnNames(run, verbose),
+    (names) => drawTable(workloads, names, style),
+    columns,
   );
   const histories = workloads.flatMap(({ name, history }) =>
-    describeHistory(history).map((line) => `${INDENT}${name}  ${line}`),
+    describeHistory(history).map((line) => `${name}  ${line}`),
   );
-
+  const pluginMeasures = Object.entries(measures)
+    .filter(([name, { value }]) => verbose || isWorthShowing(run, name, value !== 0))
+    .map(([name, { text }]) => `${name}  ${text}`);
   // A failure lists its own outages.
-  const explained = verbose && !failure?.outages ? outages.flatMap(formatOutage) : [];
-  const waits = explained.map((line) => INDENT + line);
-  return [...fitColumns(names, tableOf, columns), ...histories, ...pluginLines, ...waits, ''];
+  const waits = verbose && !failure?.outages ? outages.flatMap(formatOutage) : [];
+
+  const details = [...histories, ...pluginMeasures, ...waits].map((line) => INDENT + line);
+  return [...tables, ...details, ''];
+}
+
+/** A measure gets a column if it is worth showing for any workload. */
+function columnNames(run: MeasuredRun, isVerbose: boolean): string[] {
+  const names = new Set<string>();
+  for (const workload of run.workloads) {
+    for (const [name, { value }] of Object.entries(workload.measures)) {
+      const isAlwaysShown = isVerbose || ALWAYS_SHOWN.includes(name);
+      const isNotable = value !== 0 && !DETAIL_MEASURES.includes(name);
+      if (isAlwaysShown || isWorthShowing(run, `${workload.name}.${name}`, isNotable))
+        names.add(name);
+    }
+  }
+  return [...names];
+}
+
+function isWorthShowing(
+  { workloads, failure, checkedMeasures = [] }: MeasuredRun,
+  fullName: string,
+  isNotable: boolean,
+): boolean {
+  const hasFailed = failure?.violations?.some(
+    (violation) => violation.kind === 'measure' && violation.measure === fullName,
+  );
+  if (hasFailed) return true;
+
+  if (repeatsErrors(fullName, workloads))
+    return checkedMeasures.some(({ measure }) => measure === fullName);
+  return isNotable;
+}
+
+function drawTable(
+  workloads: MeasuredRun['workloads'],
+  measureNames: readonly string[],
+  style: Style,
+): string[] {
+  const rows = workloads.map(({ name, measures }) => [
+    name,
+    ...measureNames.map((measure) => measures[measure]?.text ?? '-'),
+  ]);
+  const [heading, ...body] = formatTable([['', ...measureNames], ...rows], true);
+  return [style.dim(heading!), ...body].map((line) => INDENT + line);
 }
 
 /** A table that the terminal wraps loses its headings, so columns that do not fit get a table of their own. */

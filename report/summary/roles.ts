@@ -1,7 +1,8 @@
 /** Says what runs where, in a line or two: `m1, m2: NameNode   m1 to m4: DataNode   c1: no daemon`. */
 
 import { hostNames } from '../../core/base/util/host-names.ts';
-import { groupBy, unique } from '../../core/base/util/lists.ts';
+import { unique } from '../../core/base/util/lists.ts';
+import { getOrCreate } from '../../core/base/util/maps.ts';
 import { untunedName } from '../../core/scenario/named-clusters.ts';
 import type { HostRoles } from '../reporter.ts';
 import type { Style } from '../text/style.ts';
@@ -21,22 +22,28 @@ export function formatRoles(
   style: Style,
   columns = USUAL_COLUMNS,
 ): string[] {
-  const { of: shown, domain } = hostNames(hosts.map(({ name }) => name));
-  const hostsOf = (has: (host: HostRoles) => boolean) =>
-    formatHosts(hosts.filter(has).map(({ name }) => shown(name)));
-  const places = unique(hosts.flatMap(({ roles }) => roles)).map((role) => ({
-    role,
-    where: hostsOf(({ roles }) => roles.includes(role)),
-  }));
+  const { of: shortName, domain } = hostNames(hosts.map(({ name }) => name));
+  const rolesByHosts = new Map<string, string[]>();
+  for (const [role, members] of hostsByRole(hosts)) {
+    const hostList = formatHosts(members.map(({ name }) => shortName(name)));
+    getOrCreate(rolesByHosts, hostList, () => []).push(role);
+  }
 
-  const idle = hostsOf(({ roles }) => roles.length === 0);
-  const items = groupBy(
-    idle === '' ? places : [...places, { role: 'no daemon', where: idle }],
-    ({ where }) => where,
-  ).map((group) => `${group[0]!.where}: ${group.map(({ role }) => role).join(', ')}`);
-
+  const items = [...rolesByHosts].map(([hostList, roles]) => `${hostList}: ${roles.join(', ')}`);
   if (domain !== '') items.push(`(in ${domain})`);
   return packLines(items, '   ', columns - INDENT.length).map((line) => INDENT + style.dim(line));
+}
+
+/** The hosts without a role come last. */
+function hostsByRole(hosts: readonly HostRoles[]): [role: string, hosts: HostRoles[]][] {
+  const groups: [string, HostRoles[]][] = [];
+  for (const role of unique(hosts.flatMap(({ roles }) => roles))) {
+    groups.push([role, hosts.filter(({ roles }) => roles.includes(role))]);
+  }
+
+  const idleHosts = hosts.filter(({ roles }) => roles.length === 0);
+  if (idleHosts.length > 0) groups.push(['no daemon', idleHosts]);
+  return groups;
 }
 
 /** Warns that a built-in cluster overrides the software's defaults, and names its untuned variant. */

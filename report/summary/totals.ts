@@ -54,20 +54,19 @@ function formatFailures({ scenarios }: RunSummary, style: Style): string[] {
 /** Formats counts such as `2 failed`, `5 passed` and `1 not run`. Zero counts are omitted. */
 export function formatOutcomeCounts(summary: RunSummary, style: Style): string[] {
   const { scenarios, notRun, problems } = summary;
-  const number = (is: (scenario: ScenarioReport) => boolean) => scenarios.filter(is).length;
-  const skipped = number((scenario) => scenario.skipped !== undefined);
-  const passed = number((scenario) => scenario.passed) - skipped;
-  const stopped = number((scenario) => scenario.interrupted);
+  const skipped = scenarios.filter((scenario) => scenario.skipped !== undefined).length;
+  const passed = scenarios.filter((scenario) => scenario.passed).length - skipped;
+  const stopped = scenarios.filter((scenario) => scenario.interrupted).length;
   const failed = scenarios.length - passed - skipped - stopped;
 
-  return [
-    failed > 0 ? style.red(`${failed} failed`) : '',
-    passed > 0 ? style.green(`${passed} passed`) : '',
-    skipped > 0 ? `${skipped} skipped` : '',
-    stopped > 0 ? style.yellow(`${stopped} interrupted`) : '',
-    notRun.length > 0 ? style.yellow(`${notRun.length} not run`) : '',
-    problems.length > 0 ? style.red(pluralize(problems.length, 'error')) : '',
-  ].filter((part) => part !== '');
+  const counts: string[] = [];
+  if (failed > 0) counts.push(style.red(`${failed} failed`));
+  if (passed > 0) counts.push(style.green(`${passed} passed`));
+  if (skipped > 0) counts.push(`${skipped} skipped`);
+  if (stopped > 0) counts.push(style.yellow(`${stopped} interrupted`));
+  if (notRun.length > 0) counts.push(style.yellow(`${notRun.length} not run`));
+  if (problems.length > 0) counts.push(style.red(pluralize(problems.length, 'error')));
+  return counts;
 }
 
 export function formatValidationSummary(

@@ -70,31 +70,47 @@ export async function staticReport(content: StaticReport): Promise<XmlElement[]>
 
 /** Returns the report's headline, such as `2 of 50 runs failed`. It says "passed" only if the exit code is 0. */
 export function headline(summary: RunSummary, mode: RunInfo['mode']): Text {
-  const { scenarios, problems, errors, exitCode } = summary;
-  const [only] = scenarios;
-  if (!only && problems.length > 0) return 'The files have problems';
-  if (!only)
-    return mode === 'validate' && exitCode === 0
-      ? 'The files have no problems'
-      : 'No scenario was run';
+  const { scenarios, exitCode } = summary;
+  const [firstRun] = scenarios;
+  if (!firstRun) return headlineWithoutRuns(summary, mode);
 
-  const count = (...outcomes: RunStatus[]) =>
-    scenarios.filter((report) => outcomes.includes(outcomeOf(report))).length;
-  const [all, failed, skipped] = [scenarios.length, count('failed', 'broken'), count('skipped')];
-  const missing = summary.notRun.length + count('interrupted');
-  const remarks = [
-    ...(skipped > 0 ? [msg`[runs-skipped] ${skipped} skipped`] : []),
-    ...(missing > 0 ? [msg`[runs-unfinished] ${missing} not finished`] : []),
-    ...(problems.length > 0 ? [msg`[files-invalid] some files are invalid`] : []),
-    ...errors.map(({ message }) => message),
-  ];
-  if (all === 1 && remarks.length === skipped)
-    return msg`[one-run] ${only.name}: ${skipped > 0 ? 'skipped' : only.passed ? 'passed' : 'failed'}`;
+  const total = scenarios.length;
+  const failed = countRuns(scenarios, 'failed') + countRuns(scenarios, 'broken');
+  const skipped = countRuns(scenarios, 'skipped');
+  const remarks = reasonsForIncomplete(summary);
+
+  if (total === 1 && remarks.length === 0) {
+    const verdict = firstRun.passed ? 'passed' : 'failed';
+    return msg`[one-run] ${firstRun.name}: ${skipped > 0 ? 'skipped' : verdict}`;
+  }
+
+  if (skipped > 0) remarks.unshift(msg`[runs-skipped] ${skipped} skipped`);
   if (failed > 0)
-    return joinTexts([msg`[some-failed] ${failed} of ${all} runs failed`, ...remarks], ', ');
+    return joinTexts([msg`[some-failed] ${failed} of ${total} runs failed`, ...remarks], ', ');
   if (exitCode !== 0) return msg`[runs-incomplete] Incomplete: ${joinTexts(remarks, ', ')}`;
-  if (skipped === 0) return msg`[all-passed] All ${all} runs passed`;
-  return joinTexts([msg`[some-passed] ${all - skipped} of ${all} runs passed`, ...remarks], ', ');
+  if (skipped === 0) return msg`[all-passed] All ${total} runs passed`;
+  return joinTexts(
+    [msg`[some-passed] ${total - skipped} of ${total} runs passed`, ...remarks],
+    ', ',
+  );
+}
+
+function headlineWithoutRuns({ problems, exitCode }: RunSummary, mode: RunInfo['mode']): Text {
+  if (problems.length > 0) return 'The files have problems';
+  if (mode === 'validate' && exitCode === 0) return 'The files have no problems';
+  return 'No scenario was run';
+}
+
+function reasonsForIncomplete({ scenarios, notRun, problems, errors }: RunSummary): Text[] {
+  const reasons: Text[] = [];
+  const unfinished = notRun.length + countRuns(scenarios, 'interrupted');
+  if (unfinished > 0) reasons.push(msg`[runs-unfinished] ${unfinished} not finished`);
+  if (problems.length > 0) reasons.push(msg`[files-invalid] some files are invalid`);
+  return [...reasons, ...errors.map(({ message }) => message)];
+}
+
+function countRuns(runs: readonly ScenarioReport[], outcome: RunStatus): number {
+  return runs.filter((run) => outcomeOf(run) === outcome).length;
 }
 
 async function section(
