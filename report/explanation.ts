@@ -219,8 +219,8 @@ class TextBuilder {
     this.rows(shown.map((key) => this.key(key)));
     if (!isMany) return;
 
-    const rest = `and ${unwritten.length} properties at their defaults; use --host ${hosts[0]} to show them`;
-    this.plain(this.style.dim(rest));
+    const omission = `and ${unwritten.length} properties at their defaults; use --host ${hosts[0]} to show them`;
+    this.plain(this.style.dim(omission));
   }
 
   private key({ key, value, origin, kind }: ExplainedKey): string[] {

@@ -50,7 +50,7 @@ export function maskValues(text: string, problem: Problem): { text: string; at: 
   // commas and spaces directly after the span stay.
   const after = rest.startsWith('<')
     ? masked(rest.replace(/(?<=<\/property>).+/, ' x'))
-    : rest.replace(/^(["',\s]*).*/, (all, end) => (all === end ? end : end + MASK));
+    : rest.replace(/^(["',\s]*).*/, (match, end) => (match === end ? end : end + MASK));
 
   // Lines before the excerpt are emptied rather than removed, to preserve the line numbers.
   const context = lines

@@ -53,15 +53,15 @@ function groupErrors(errors: readonly Problem[]): Problem[][] {
 
 function countByFile(problems: readonly Problem[]): string {
   const files = byFile(problems).map((inFile) => `${inFile.length} in ${inFile[0]!.at.file}`);
-  const rest = files.length > MAX_NAMED_FILES ? ', …' : '';
-  return files.slice(0, MAX_NAMED_FILES).join(', ') + rest;
+  const ellipsis = files.length > MAX_NAMED_FILES ? ', …' : '';
+  return files.slice(0, MAX_NAMED_FILES).join(', ') + ellipsis;
 }
 
 /** Sorts warnings by file and line, minor ones last. Groups warnings of a kind that occurs often in one file. */
 export function groupWarnings(warnings: readonly Problem[]): readonly (readonly Problem[])[] {
   const isMinor = ({ code, recoveryKey }: Problem) => MINOR.test(code) && !recoveryKey;
-  const rest = warnings.filter((warning) => !isMinor(warning));
-  return [...grouped(rest), ...grouped(warnings.filter(isMinor))];
+  const major = warnings.filter((warning) => !isMinor(warning));
+  return [...grouped(major), ...grouped(warnings.filter(isMinor))];
 }
 
 function grouped(warnings: readonly Problem[]): readonly (readonly Problem[])[] {
@@ -106,9 +106,11 @@ function sharedText(problems: readonly Problem[]) {
   const template = WARNINGS[problems[0]!.code as WarningCode]?.message ?? '';
   const [, subject = '', predicate = ''] = LEADING_NAME.exec(template) ?? [];
   const facts = problems.map(({ messages }) => messages?.message?.facts ?? {});
-  const [text, ...others] = unique(facts.map((own) => fillPlaceholders(predicate, own)));
-  if (others.length > 0 || !facts.every((own) => subject in own)) return undefined;
-  const names = facts.map((own, at) => `${problems[at]!.at.line} \`${english(own[subject]!)}\``);
+  const [text, ...others] = unique(facts.map((values) => fillPlaceholders(predicate, values)));
+  if (others.length > 0 || !facts.every((values) => subject in values)) return undefined;
+  const names = facts.map(
+    (values, at) => `${problems[at]!.at.line} \`${english(values[subject]!)}\``,
+  );
   return { text, names };
 }
 

@@ -44,10 +44,10 @@ export async function buildMachines(
   source: PluginSource,
 ): Promise<Machine[]> {
   const { hosts, disk, epochMs, startup, limits, systemd } = spec.cluster;
-  const first = await loadClusterRegistry(spec, source);
-  const shared = first.plugins.every(isShareable) ? first : undefined;
+  const firstRegistry = await loadClusterRegistry(spec, source);
+  const shared = firstRegistry.plugins.every(isShareable) ? firstRegistry : undefined;
   const sharedPrograms = shared && programsOf(shared, spec);
-  const images = imagesOf(spec, first);
+  const images = imagesOf(spec, firstRegistry);
   const network = networkOptionsFor(spec);
 
   const machines: Machine[] = [];
@@ -118,9 +118,9 @@ export async function loadClusterRegistry(
 function registryOfPlugins(plugins: readonly string[], source: PluginSource): Promise<Registry> {
   const load = async () => makeRegistry(await loadPluginsFrom(source, plugins, '/'));
   if (!areBuiltIn(plugins)) return load();
-  const known = registries.get(source) ?? new Map<string, Promise<Registry>>();
-  registries.set(source, known);
-  return getOrCreate(known, plugins.join(), load);
+  const byPlugins = registries.get(source) ?? new Map<string, Promise<Registry>>();
+  registries.set(source, byPlugins);
+  return getOrCreate(byPlugins, plugins.join(), load);
 }
 
 export function networkOptionsFor({ cluster, seed, outside }: RunSpecification): NetworkOptions {

@@ -45,8 +45,8 @@ export function createRunSpecification(
 ): RunSpecification {
   const { cluster, image } = scenario;
   const { latency } = cluster.network;
-  const first = cluster.hosts.length + 1;
-  const outside = neighbours ? outsideOf(neighbours, first) : [];
+  const firstOutsideLane = cluster.hosts.length + 1;
+  const outside = neighbours ? outsideOf(neighbours, firstOutsideLane) : [];
   const lookahead =
     cluster.hosts.length + outside.length > 1
       ? Math.min(latency, MAX_LOOKAHEAD_US)

@@ -14,11 +14,11 @@ const OWN_KINDS: readonly string[] = [...Object.values(WORKLOAD_KIND), ATTEMPT_E
 const NO_MISTAKES: readonly Mistake[] = [];
 
 export function createEventChecker(registry: Registry, plugin: string): Program['checkEvent'] {
-  const ofUndeclared = new Map<string, readonly Mistake[]>();
+  const mistakesByKind = new Map<string, readonly Mistake[]>();
   return (name, kind, data) => {
     const entry = registry.events.get(kind);
     if (!entry)
-      return getOrCreate(ofUndeclared, name, () => undeclaredEvent(name, plugin, registry));
+      return getOrCreate(mistakesByKind, name, () => undeclaredEvent(name, plugin, registry));
     return areBuiltIn([entry.plugin])
       ? NO_MISTAKES
       : undeclaredFields(name, entry.definition, data);
@@ -32,9 +32,11 @@ function undeclaredEvent(name: string, plugin: string, registry: Registry): read
   // Quorate's clients and workloads emit events of their own inside a user's process.
   if (areBuiltIn([prefix]) || OWN_KINDS.includes(name)) return NO_MISTAKES;
 
-  const ofUser = registry.plugins.map(({ name }) => name).filter((name) => !areBuiltIn([name]));
+  const userPlugins = registry.plugins
+    .map(({ name }) => name)
+    .filter((name) => !areBuiltIn([name]));
   // The prefix itself may be misspelt. One that resembles none of the user's plugins is not reported.
-  const owner = ofUser.includes(prefix) ? prefix : nearestStrictly(prefix, ofUser);
+  const owner = userPlugins.includes(prefix) ? prefix : nearestStrictly(prefix, userPlugins);
   if (owner === undefined) return NO_MISTAKES;
 
   const kinds = eventKindsOfPlugin(registry, owner);

@@ -53,10 +53,10 @@ export async function runScenario(
   const progress = new ProgressBoard(options.progressMemory);
   const makeHosts = (spec: RunSpecification) => createExecutor(spec, options, plugins, progress);
   const isWatched = options.fenced && !areBuiltIn(scenario.cluster.plugins);
-  const ofTimeline = isWatched ? watchedSource(plugins, progress) : plugins;
+  const timelinePlugins = isWatched ? watchedSource(plugins, progress) : plugins;
   const run = {
     ...options,
-    plugins: ofTimeline,
+    plugins: timelinePlugins,
     secrets: secretsToMask(scenario, options.secrets),
     explainer: RUN_EXPLAINER,
     makeHosts,

@@ -25,9 +25,9 @@ export function withFailureMarks(
       const isOwn = (daemon: { host: string; role: string }) =>
         daemon.host === host.name && daemon.role === band.role;
       const isRunning = band.spans.at(-1)?.toMs === chart.endMs;
-      const own = isRunning ? blocking.filter(isOwn) : [];
-      if (own.length === 0 && !broken.some(isOwn)) return band;
-      const reasons = own.length > 0 ? own : lastingDefect(band, chart);
+      const bandConditions = isRunning ? blocking.filter(isOwn) : [];
+      if (bandConditions.length === 0 && !broken.some(isOwn)) return band;
+      const reasons = bandConditions.length > 0 ? bandConditions : lastingDefect(band, chart);
       return { ...band, atFailure: { isRunning, conditions: reasons } };
     });
 

@@ -34,10 +34,12 @@ export function groupHosts<Host extends Located>(
   return groupBy(hosts, ({ site = '' }) => site).flatMap((ofSite) => {
     const racks = groupBy(ofSite, ({ rack = '' }) => rack);
     const likeRacks = fold(racks, (a, b) => mayFold(a[0]!, b[0]!) && isUniform(a) && isUniform(b));
-    return likeRacks.map((some) => ({
+    return likeRacks.map((similarRacks) => ({
       site: ofSite[0]!.site,
-      racks: some.flatMap(([first]) => first!.rack ?? []),
-      folds: fold(some.flat(), mayFold).sort((a, b) => Number(a.length > 1) - Number(b.length > 1)),
+      racks: similarRacks.flatMap(([first]) => first!.rack ?? []),
+      folds: fold(similarRacks.flat(), mayFold).sort(
+        (a, b) => Number(a.length > 1) - Number(b.length > 1),
+      ),
     }));
   });
 }
@@ -49,15 +51,15 @@ export function groupHosts<Host extends Located>(
 function fold<T>(items: readonly T[], areAlike: (a: T, b: T) => boolean): T[][] {
   const folds: T[][] = [];
   const foldOfItem = items.map((item) => {
-    const found = folds.find(([first]) => areAlike(first!, item));
-    if (found) found.push(item);
+    const similarFold = folds.find(([first]) => areAlike(first!, item));
+    if (similarFold) similarFold.push(item);
     else folds.push([item]);
-    return found ?? folds.at(-1)!;
+    return similarFold ?? folds.at(-1)!;
   });
   return items.flatMap((item, at) => {
-    const own = foldOfItem[at]!;
-    if (own.length < MIN_FOLDED) return [[item]];
-    return own[0] === item ? [own] : [];
+    const itemFold = foldOfItem[at]!;
+    if (itemFold.length < MIN_FOLDED) return [[item]];
+    return itemFold[0] === item ? [itemFold] : [];
   });
 }
 

@@ -11,6 +11,8 @@ import {
 } from './document.ts';
 import { toTextBlock } from './wording.ts';
 
+const CODE_SPAN = /(`[^`]+`)/;
+
 export function renderMarkdown({ name, status, verdict, scope, sections }: ReportDocument): string {
   const title = `## ${STATUS_MARKS[status]} ${inline(`${name}: ${verdict}`)}`;
   const parts = [title, inline(scope), ...sections.flatMap(sectionParts)];
@@ -53,7 +55,7 @@ function cellOf(field: Field): string {
 /** Escapes text, so that names from the user's files cannot create markup, links or mentions. */
 function inline(text: string): string {
   // The odd parts are code spans, which need no escaping. Elsewhere, an empty comment after `@` prevents a mention.
-  const parts = joinLines(text.replace(/\s*\n\s*/g, ' ')).split(/(`[^`]+`)/);
+  const parts = joinLines(text.replace(/\s*\n\s*/g, ' ')).split(CODE_SPAN);
   return parts
     .map((part, at) =>
       at % 2 === 1 ? part : part.replace(/[\\`*_[\]<>&~!#]/g, '\\$&').replaceAll('@', '@<!-- -->'),

@@ -5,6 +5,10 @@ import { jaasComments, jaasOptions } from './readers/jaas.ts';
 import type { Secrets } from './secrets.ts';
 import { applyEdits, keepOnlyNewlines } from './text-edits.ts';
 
+/** `key = value` or `key* = value`. A value of `{` opens a subsection. */
+const KERBEROS_SETTING = /^(\s*([^={}]+?)\*?\s*=\s*)(.*?)\s*$/;
+/** A section heading, a closing brace, an include or a blank line. */
+const STRUCTURE_LINE = /^\s*(\[|\}|include|$)/;
 const JAAS_MODULES = /\.(Digest|Krb5)LoginModule$/;
 const JAAS_OPTIONS = ['username', 'principal', 'keyTab', 'ticketCache'];
 const KERBEROS_KEYS = [
@@ -39,10 +43,8 @@ export function redactJaas(text: string, secrets: Secrets): string {
 export function redactKerberos(text: string): string {
   const redacted = text.split(/\r?\n|\r/).map((line) => {
     if (/^\s*[#;]/.test(line)) return '';
-    // `head` is everything before the value in `key = value` or `key* = value`. A value of `{` opens a subsection.
-    const [, head, key = '', value] = /^(\s*([^={}]+?)\*?\s*=\s*)(.*?)\s*$/.exec(line) ?? [];
-    // Of the lines without a value, keep section headings, closing braces, includes and blank lines.
-    if (head === undefined) return /^\s*(\[|\}|include|$)/.test(line) ? line : UNUSED_VALUE;
+    const [, head, key = '', value] = KERBEROS_SETTING.exec(line) ?? [];
+    if (head === undefined) return STRUCTURE_LINE.test(line) ? line : UNUSED_VALUE;
     return value === '{' || KERBEROS_KEYS.includes(key) ? line : head + UNUSED_VALUE;
   });
   return redacted.join('\n');

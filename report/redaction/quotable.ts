@@ -16,8 +16,8 @@ const ABOUT_SECRETS = /pass|pwd|secret|token|key\b|login|credential/i;
  * @param redactedText the cluster's files without their unread values. Reports show this text anyway
  */
 export function createQuotableLineTest(redactedText: string): (line: string) => boolean {
-  const known = new Set(redactedText.match(WORD));
-  const isKnown = (word: string) => known.has(word) || /^\d{1,3}$/.test(word);
+  const keptWords = new Set(redactedText.match(WORD));
+  const isKnown = (word: string) => keptWords.has(word) || /^\d{1,3}$/.test(word);
   const isProse = (comment: string) =>
     !ABOUT_SECRETS.test(comment) && comment.split(/\s+/).every((word) => PROSE.test(word));
   return (line) => {

@@ -25,6 +25,7 @@ import { isSecretValue } from './readers/settings.ts';
 import { ScriptRedactor } from './script.ts';
 import { isSecretName, type Secrets } from './secrets.ts';
 
+const CONTINUATION_OR_LONE_CR = /\\\r?$|\r./;
 /** Values too trivial to be secrets. They are kept, since daemons validate many keys that they do not use. */
 const PLAIN = /^(|true|false|\*|(\$\{[\w.-]+\})+|org\.apache(\.[a-z\d]+)+\.[A-Z][a-z]\w*)$/;
 /** A comma-separated list of decimal or hexadecimal numbers, each with an optional unit: `30s`, `0x1f`, `1.5,2`. */
@@ -203,8 +204,8 @@ export class ConfFileRedactor {
   private withoutUnreadParts(key: string, value: string): string {
     if (key.endsWith('opts')) return this.scripts.options(value);
     if (key.endsWith('env')) {
-      return value.replace(/(\w+)=([^,]*)/g, (all, name) =>
-        this.scripts.isRead(name) ? all : `${name}=${UNUSED_VALUE}`,
+      return value.replace(/(\w+)=([^,]*)/g, (pair, name) =>
+        this.scripts.isRead(name) ? pair : `${name}=${UNUSED_VALUE}`,
       );
     }
     return value.replace(
@@ -258,7 +259,7 @@ function redactProperties(text: string, redactValue: ValueRedactor): string {
     const kept = redactValue(key, value);
     const written = lines[line - 1] ?? '';
     // Copy a line only if it is exactly one property. A final `\` continues it, and a lone `\r` may start another.
-    const isWhole = !/\\\r?$|\r./.test(written);
+    const isWhole = !CONTINUATION_OR_LONE_CR.test(written);
     const separator = redacted[line - 1] ? '\n' : '';
     redacted[line - 1] +=
       separator + (kept === value && isWhole ? written : propertyLine([key, kept]).slice(0, -1));

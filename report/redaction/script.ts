@@ -10,6 +10,9 @@ import { javaStartError } from '../../core/stdlib/java/options.ts';
 import { isSecretName, type Secrets } from './secrets.ts';
 import { type ShellWordPart, shellParts, shellTokens, type Token } from './shell-words.ts';
 
+const TEST_COMMAND = /^(\[\[?|test)$/;
+const EMPTINESS_TEST = /^-[zn]$/;
+
 export interface ScriptReadRules {
   readonly secrets: Secrets;
   readsVariable(name: string): boolean;
@@ -83,7 +86,7 @@ export class ScriptRedactor {
       if (DECLARES.test(command) || PLAIN_ARGUMENT.test(word.raw)) return word.raw;
 
       // Hide the operand of `-z` and `-n`: they only test for emptiness, which a placeholder preserves.
-      const isTested = /^(\[\[?|test)$/.test(command) && /^-[zn]$/.test(previous);
+      const isTested = TEST_COMMAND.test(command) && EMPTINESS_TEST.test(previous);
       return this.value(word.parts, !isTested && keepsArguments(command));
     };
 
@@ -152,22 +155,22 @@ export class ScriptRedactor {
    * exactly once, from left to right.
    */
   private withoutUnreadOptions(parts: readonly ShellWordPart[]): string {
-    const others = parts.filter(({ kind }) => kind !== 'text');
+    const nonTextParts = parts.filter(({ kind }) => kind !== 'text');
     const masked = parts.map(({ kind, raw }) =>
       kind === 'text' ? raw.replace(/[\uE000\uE001]/g, '') : kind === 'quote' ? QUOTE : EXPANSION,
     );
     const text = masked.join('');
     const restore = (piece: string, isRead: boolean) =>
-      piece.replace(/[\uE000\uE001]/g, () => this.expansion(others.shift()!, isRead));
+      piece.replace(/[\uE000\uE001]/g, () => this.expansion(nonTextParts.shift()!, isRead));
 
     let result = '';
-    let rest = 0;
+    let copiedUpTo = 0;
     for (const match of text.matchAll(OPTION)) {
-      const { 0: all, 1: head = '', 2: property, 3: value = '', index } = match;
+      const { 0: option, 1: head = '', 2: property, 3: value = '', index } = match;
       const isSecret = isSecretName(property ?? head.slice(0, -1));
       const isRead = property !== undefined && this.readers.readsProperty(property);
       if (!isSecret && (isRead || PLAIN_VALUE.test(value))) continue;
-      if (decidesOutcome(all.replaceAll(QUOTE, ''))) continue;
+      if (decidesOutcome(option.replaceAll(QUOTE, ''))) continue;
 
       // After an expansion, `-` keeps the placeholder from becoming part of the variable's name.
       const hidden = value.replace(
@@ -175,11 +178,11 @@ export class ScriptRedactor {
         (literal, at) =>
           (value[at - 1] === EXPANSION ? '-' : '') + this.readers.secrets.placeholderOf(literal),
       );
-      result += restore(text.slice(rest, index) + head, true) + restore(hidden, false);
-      rest = index + all.length;
+      result += restore(text.slice(copiedUpTo, index) + head, true) + restore(hidden, false);
+      copiedUpTo = index + option.length;
     }
 
-    return result + restore(text.slice(rest), true);
+    return result + restore(text.slice(copiedUpTo), true);
   }
 
   private expansion({ kind, raw }: ShellWordPart, isRead: boolean): string {

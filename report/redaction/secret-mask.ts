@@ -99,7 +99,9 @@ export class SecretMask {
   constructor(...inputs: unknown[]) {
     const isKnown = (input: unknown) =>
       input instanceof SecretMask || input instanceof KnownSecrets;
-    const programs = inputs.map((one) => (one instanceof SecretMask ? one.read.programs : one));
+    const programs = inputs.map((input) =>
+      input instanceof SecretMask ? input.read.programs : input,
+    );
     this.read = readersFor(new ProgramCommands(programs));
 
     const unread = inputs.filter((input) => !isKnown(input));
@@ -244,10 +246,10 @@ export class SecretMask {
   /** Parses the text, and replaces known secrets in the positions where its format holds a secret. */
   private replaceParsed(text: string, name: string, replace: RangeReplacer): string {
     if (![...this.spellings.keys()].some((spelling) => text.includes(spelling))) return text;
-    const known = candidatesIn(name, text, this.read).filter(({ value }) =>
+    const occurrences = candidatesIn(name, text, this.read).filter(({ value }) =>
       this.secrets.has(value.text),
     );
-    return replaceCandidates(text, known, replace);
+    return replaceCandidates(text, occurrences, replace);
   }
 
   /**
@@ -276,9 +278,9 @@ export class SecretMask {
   }
 
   private replaceDistinctive(text: string, replace: Replacer): string {
-    let rest = text;
-    for (const spelling of this.distinctive.keys()) rest = rest.replaceAll(spelling, replace);
-    return rest;
+    let masked = text;
+    for (const spelling of this.distinctive.keys()) masked = masked.replaceAll(spelling, replace);
+    return masked;
   }
 
   /** Titles and long errors end in an ellipsis, which may fall inside a secret. */

@@ -64,7 +64,7 @@ export class Secrets {
     const isLogin = ({ login, value }: SecretCandidate) => login && !value.text.startsWith('$');
     return this.hideAll(
       text,
-      candidates.filter((one) => isHidden(one) || isLogin(one)),
+      candidates.filter((candidate) => isHidden(candidate) || isLogin(candidate)),
     );
   }
 
@@ -108,8 +108,8 @@ export class Secrets {
 
   /** Hides secrets in a message that quotes the user's files. */
   inMessage(message: string): string {
-    const quoted = message.replace(/`([^`]+)`/g, (all, text) =>
-      this.declared.has(text) ? `\`${this.hideLiteral(text)}\`` : all,
+    const quoted = message.replace(/`([^`]+)`/g, (quotation, text) =>
+      this.declared.has(text) ? `\`${this.hideLiteral(text)}\`` : quotation,
     );
     return this.inText(quoted);
   }

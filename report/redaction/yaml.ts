@@ -13,6 +13,9 @@ import {
 } from 'yaml';
 import { applyEdits, keepOnlyNewlines, type TextEdit } from './text-edits.ts';
 
+const LITERAL_BLOCK = /^\|[+-]?\s/;
+const STARTS_INDENTED = /^\n*[ \t]/;
+
 export interface ConfRedactor {
   /** `file` is the file's name under `conf:`. */
   redactText(file: string, text: string): string;
@@ -79,7 +82,7 @@ export class YamlFile {
 
     const written = this.text.slice(start, end);
     // A block's first non-empty line sets its indentation, so a value that starts with whitespace must be quoted too.
-    if (!/^\|[+-]?\s/.test(written) || /^\n*[ \t]/.test(value)) {
+    if (!LITERAL_BLOCK.test(written) || STARTS_INDENTED.test(value)) {
       // Without a newline, the quoted contents of a file would be taken for its path (see `redactLeaf`).
       const text = JSON.stringify(value.includes('\n') ? value : `${value}\n`);
       return { start, end, text: text + keepOnlyNewlines(written) };

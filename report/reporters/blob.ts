@@ -45,12 +45,12 @@ export function packRuns(runs: readonly JsonScenario[]): PackedRuns {
 export function unpackRuns(blob: unknown): unknown[] | undefined {
   try {
     const { runs, chunks } = blob as PackedRuns;
-    const all: unknown[] = [];
+    const unpacked: unknown[] = [];
     for (const chunk of chunks) {
       const text = gunzipSync(Buffer.from(chunk, 'base64')).toString();
-      for (const run of JSON.parse(text)) all.push(shareEqualParts(run, all.at(-1)));
+      for (const run of JSON.parse(text)) unpacked.push(shareEqualParts(run, unpacked.at(-1)));
     }
-    return all.length === runs ? all : undefined;
+    return unpacked.length === runs ? unpacked : undefined;
   } catch {
     return undefined;
   }

@@ -62,8 +62,8 @@ async function resolveModule(name: string, known: readonly string[]): Promise<st
     throw unknown(name, known, `there is no file ${path}`);
   }
   const { createJiti } = await import('jiti');
-  const found = createJiti(join(directory, 'quorate.js')).esmResolve(name, { try: true });
-  if (found !== undefined && /^(file:|\/)/.test(found)) return found;
+  const resolved = createJiti(join(directory, 'quorate.js')).esmResolve(name, { try: true });
+  if (resolved !== undefined && /^(file:|\/)/.test(resolved)) return resolved;
   const isFile = existsSync(resolve(directory, name));
   throw unknown(name, known, isFile ? `write \`./${name}\`` : didYouMean(name, known));
 }

@@ -73,7 +73,11 @@ function suiteOfFile(ofFile: readonly CaseOfFile[]): JunitSuite {
   const { file } = ofFile[0]!;
   // Replace slashes with dots, which CI servers display as a folder hierarchy.
   const classname = file.replace(/\.ya?ml$/, '').replaceAll('/', '.');
-  const cases = ofFile.map((one) => ({ ...one, classname, seconds: one.seconds ?? 0 }));
+  const cases = ofFile.map((testCase) => ({
+    ...testCase,
+    classname,
+    seconds: testCase.seconds ?? 0,
+  }));
   const seconds = cases.reduce((sum, one) => sum + one.seconds, 0);
   return { file, seconds, cases };
 }

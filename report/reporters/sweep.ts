@@ -86,18 +86,18 @@ export class SweepSummary {
   /** Lists each note about a check once. A note that its subject never existed is shown only if every seed has it. */
   private checkNotes(style: Style): string[] {
     const { reports } = this;
-    const all = reports.flatMap((report) =>
+    const occurrences = reports.flatMap((report) =>
       report.vacuous.filter(({ at }) => at).map((entry) => ({ report, entry })),
     );
-    const byCheck = groupBy(all, ({ entry }) => noteKey(entry));
+    const byCheck = groupBy(occurrences, ({ entry }) => noteKey(entry));
 
     return byCheck.flatMap((group) => {
       const { entry } = group[0]!;
       const affected = unique(group.map(({ report }) => report));
       if (!entry.code && affected.length < reports.length) return [];
 
-      const some = `${affected.length > 1 ? 'seeds' : 'seed'} ${listSeeds(affected)}`;
-      const seeds = isAboutAllRuns(entry.code) ? 'all seeds' : some;
+      const affectedSeeds = `${affected.length > 1 ? 'seeds' : 'seed'} ${listSeeds(affected)}`;
+      const seeds = isAboutAllRuns(entry.code) ? 'all seeds' : affectedSeeds;
 
       return checkNotes({ vacuous: [entry] }).map((note) =>
         formatNote(`${placedText(note)}   ${style.dim(`with ${seeds}`)}`, style),
@@ -106,8 +106,8 @@ export class SweepSummary {
   }
 
   private cappedTimes(style: Style): string[] {
-    const all = this.reports.flatMap(({ capped = [] }) => capped);
-    const chosen = uniqueBy(all, ({ programs: _, ...time }) => JSON.stringify(time)).filter(
+    const times = this.reports.flatMap(({ capped = [] }) => capped);
+    const chosen = uniqueBy(times, ({ programs: _, ...time }) => JSON.stringify(time)).filter(
       ({ isDefault }) => !isDefault,
     );
     return chosen.map((time) => formatNote(english(describeCapped(time)), style));
@@ -115,20 +115,20 @@ export class SweepSummary {
 
   /** Lists each sync property that decided a verdict, with one example seed. Only the first seeds are tested for it. */
   private decisiveSyncs(style: Style): string[] {
-    const all = this.reports.flatMap(({ seed, decisiveSyncs = [] }) =>
+    const syncs = this.reports.flatMap(({ seed, decisiveSyncs = [] }) =>
       decisiveSyncs.map((sync) => ({ seed, sync })),
     );
-    return uniqueBy(all, ({ sync }) => sync.key).map(({ seed, sync }) =>
+    return uniqueBy(syncs, ({ sync }) => sync.key).map(({ seed, sync }) =>
       formatNote(`seed ${seed}: ${english(describeDecisiveSync(sync))}`, style),
     );
   }
 
   /** Lists each caveat once, with the text of its first occurrence and all seeds that hit it. */
   private caveats(style: Style): string[] {
-    const all = this.reports
+    const occurrences = this.reports
       .flatMap(({ caveats = [] }) => caveats)
       .filter((caveat) => !isStopOrder(caveat));
-    return uniqueBy(all, ({ name }) => name).map((first) => {
+    return uniqueBy(occurrences, ({ name }) => name).map((first) => {
       const affected = this.reports.filter(({ caveats }) =>
         caveats?.some(({ name }) => name === first.name),
       );

@@ -52,8 +52,11 @@ export abstract class TextReporter implements Reporter {
   /** One line in place of a failed start that has already been printed. */
   protected repeatedStart(scenario: ScenarioReport): string | undefined {
     if (this.options.verbose || this.info?.findsCauses) return undefined;
-    const first = this.failedStarts.earlierLike(scenario);
-    return first && this.style.dim(`       the cluster did not start; see "${first.name}" above`);
+    const earlierRun = this.failedStarts.earlierLike(scenario);
+    return (
+      earlierRun &&
+      this.style.dim(`       the cluster did not start; see "${earlierRun.name}" above`)
+    );
   }
 
   /** The failure as far as it is known before further runs. {@link failureEnd} has the rest. */

@@ -25,8 +25,8 @@ export function withUnmeasuredLost(reporter: Reporter): Reporter {
   // The reporter may be an instance with private fields, so each method must be called on the reporter itself.
   return new Proxy(adapted, {
     get(_, name: keyof Reporter) {
-      const own = reporter[name];
-      return typeof own === 'function' ? (adapted[name] ?? own.bind(reporter)) : own;
+      const member = reporter[name];
+      return typeof member === 'function' ? (adapted[name] ?? member.bind(reporter)) : member;
     },
   });
 }

@@ -15,9 +15,9 @@ export function isStopOrder({ name }: CaveatResult): boolean {
 
 /** Returns one line for all assumptions of these runs, or with `isWhole`, one for each. */
 export function formatAssumptions(runs: readonly Run[], isWhole = false): string[] {
-  const all = uniqueBy(runs.flatMap(assumptionsOf), ({ id, text }) => id ?? text);
-  if (isWhole) return all.map(({ id, text }) => `assumed: ${text}${id ? ` [${id}]` : ''}`);
-  const summaries = unique(all.map(({ summary }) => summary));
+  const distinct = uniqueBy(runs.flatMap(assumptionsOf), ({ id, text }) => id ?? text);
+  if (isWhole) return distinct.map(({ id, text }) => `assumed: ${text}${id ? ` [${id}]` : ''}`);
+  const summaries = unique(distinct.map(({ summary }) => summary));
   if (summaries.length === 0) return [];
   const labels = summaries.map(shorten);
   const fits = (count: number) => labels.slice(0, count).join('; ').length <= MAX_LIST_LENGTH;
@@ -36,6 +36,6 @@ function shorten(summary: string): string {
 }
 
 function assumptionsOf({ assumptions = [], caveats = [] }: Run): RunAssumption[] {
-  const ofReboots = caveats.filter(isStopOrder).map(({ name, text }) => ({ summary: name, text }));
-  return [...assumptions, ...ofReboots];
+  const stopOrders = caveats.filter(isStopOrder).map(({ name, text }) => ({ summary: name, text }));
+  return [...assumptions, ...stopOrders];
 }

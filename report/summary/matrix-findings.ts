@@ -36,15 +36,20 @@ export interface MatrixFinding {
 /** Compares the cells that differ in one variable only. */
 export function findDifferences(cells: readonly ComparedCell[], measure: string): MatrixFinding[] {
   return Object.keys(cells[0]!.cell).flatMap((variable) => {
-    const others = ({ cell: { [variable]: _, ...rest } }: ComparedCell) => rest;
-    const findings = groupBy(cells, (cell) => JSON.stringify(others(cell)))
+    const otherVariables = ({ cell: { [variable]: _, ...rest } }: ComparedCell) => rest;
+    const findings = groupBy(cells, (cell) => JSON.stringify(otherVariables(cell)))
       .filter((group) => group.length > 1)
       .map((group) => {
         const ranges = group.map(({ cell, ranges }) => ({
           value: cell[variable]!,
           range: ranges.get(measure),
         }));
-        return { measure, variable, where: others(group[0]!), difference: compareRanges(ranges) };
+        return {
+          measure,
+          variable,
+          where: otherVariables(group[0]!),
+          difference: compareRanges(ranges),
+        };
       });
     const kinds = groupBy(findings, ({ difference }) => JSON.stringify(difference));
     return kinds.length === 1 ? { ...findings[0]!, where: {} } : findings;
@@ -61,18 +66,23 @@ export function findDifferences(cells: readonly ComparedCell[], measure: string)
 function compareRanges(
   cells: readonly { readonly value: string; readonly range: CellMeasureRange | undefined }[],
 ): CellDifference {
-  const known = cells.flatMap(({ value, range }) =>
+  const completeRanges = cells.flatMap(({ value, range }) =>
     range && !range.isPartial ? { value, ...range } : [],
   );
-  const ended = known.filter(({ most }) => !most.isOpen);
+  const ended = completeRanges.filter(({ most }) => !most.isOpen);
   const lowest = maxBy(ended, ({ most }) => -most.value);
-  const higher = known.filter(({ least }) => lowest && least.value > lowest.most.value);
+  const higher = completeRanges.filter(({ least }) => lowest && least.value > lowest.most.value);
   if (lowest && higher.length > 0)
     return { is: 'lower', lowest: lowest.value, higher: higher.map(({ value }) => value) };
 
   const reachesAll = ({ least }: CellMeasureRange) =>
-    !least.isOpen && known.every(({ most }) => least.value <= most.value);
-  return { is: known.length === cells.length && known.every(reachesAll) ? 'none' : 'unknown' };
+    !least.isOpen && completeRanges.every(({ most }) => least.value <= most.value);
+  return {
+    is:
+      completeRanges.length === cells.length && completeRanges.every(reachesAll)
+        ? 'none'
+        : 'unknown',
+  };
 }
 
 /** The sentences below the table of a matrix. */
@@ -126,9 +136,9 @@ function describeFinding(alike: readonly MatrixFinding[]): Text {
     ', ',
   );
 
-  const others = Object.entries(where).map((pair) => pair.join(': '));
+  const fixedValues = Object.entries(where).map((pair) => pair.join(': '));
   const subject = joinTexts(
-    [measures, ...(others.length > 0 ? [`[${others.join(', ')}]`] : [])],
+    [measures, ...(fixedValues.length > 0 ? [`[${fixedValues.join(', ')}]`] : [])],
     ' ',
   );
 

@@ -138,7 +138,7 @@ function isFinal(name: string, { passed, failure, checkedMeasures = [] }: Scenar
   const { step, violations = [] } = failure ?? {};
   return (
     step === FINAL_PATH ||
-    violations.some((found) => found.kind === 'measure' && found.measure === measure)
+    violations.some((violation) => violation.kind === 'measure' && violation.measure === measure)
   );
 }
 
@@ -173,10 +173,10 @@ function checkedNames({ checkedMeasures = [] }: ScenarioResult): string[] {
 
 /** A measure that is checked for a part of the run is compared for that part. */
 function withMeasuresOfParts(run: ScenarioResult): ScenarioResult {
-  const ofParts = (run.checkedMeasures ?? []).flatMap((checked) =>
+  const partMeasures = (run.checkedMeasures ?? []).flatMap((checked) =>
     checked.ofPart ? [[nameOf(checked), checked.ofPart] as const] : [],
   );
-  return { ...run, measures: { ...run.measures, ...Object.fromEntries(ofParts) } };
+  return { ...run, measures: { ...run.measures, ...Object.fromEntries(partMeasures) } };
 }
 
 /** Tables have `errors`, so they show the standard `error-rate` only if the scenario checks it. */

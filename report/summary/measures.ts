@@ -86,7 +86,7 @@ function drawTable(
 /** A table that the terminal wraps loses its headings, so columns that do not fit get a table of their own. */
 export function fitColumns(
   names: readonly string[],
-  tableOf: (some: readonly string[]) => string[],
+  tableOf: (names: readonly string[]) => string[],
   columns: number | undefined,
 ): string[] {
   const groups: string[][] = [[]];

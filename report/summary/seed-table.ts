@@ -21,8 +21,8 @@ function distributionsByScenario(
   reports: readonly ScenarioReport[],
 ): readonly (readonly [ScenarioReport, ReadonlyMap<string, Distribution>])[] {
   return groupBy(reports, ({ file, name }) => `${file} ${name}`).flatMap((runs) => {
-    const found = [...distributions(runs)].filter(([, { most }]) => most.value !== 0);
-    return runs.length > 1 && found.length > 0 ? [[runs[0]!, new Map(found)] as const] : [];
+    const nonZero = [...distributions(runs)].filter(([, { most }]) => most.value !== 0);
+    return runs.length > 1 && nonZero.length > 0 ? [[runs[0]!, new Map(nonZero)] as const] : [];
   });
 }
 

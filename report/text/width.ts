@@ -69,13 +69,13 @@ export function wrap(line: string, width: number): string[] {
 }
 
 function pieces(line: string, width: number): string[] {
-  const found: string[] = [];
+  const lines: string[] = [];
   let piece = '';
   let columns = 0;
   for (const letter of splitGraphemes(line)) {
     const wide = displayWidth(letter);
     if (columns + wide > width) {
-      found.push(piece);
+      lines.push(piece);
       piece = '';
       columns = 0;
     }
@@ -83,7 +83,7 @@ function pieces(line: string, width: number): string[] {
     columns += wide;
   }
 
-  return [...found, piece];
+  return [...lines, piece];
 }
 
 let graphemes: Intl.Segmenter | undefined;
@@ -96,15 +96,15 @@ export function splitGraphemes(text: string): string[] {
 
 /** Cuts a long text between graphemes, because segmenting takes quadratic time in Node 20. */
 function slices(text: string): string[] {
-  const found: string[] = [];
+  const pieces: string[] = [];
   let rest = text;
   while (rest.length > SLICE_LENGTH) {
     const { index } = segmentsOf(rest.slice(0, 2 * SLICE_LENGTH)).containing(SLICE_LENGTH)!;
     const end = index || SLICE_LENGTH;
-    found.push(rest.slice(0, end));
+    pieces.push(rest.slice(0, end));
     rest = rest.slice(end);
   }
-  return [...found, rest];
+  return [...pieces, rest];
 }
 
 function segmentsOf(text: string): Intl.Segments {

@@ -58,8 +58,9 @@ export async function staticReport(content: StaticReport): Promise<XmlElement[]>
     parts.push(element('p', {}, `${message}. ${cure}`));
   for (const run of shown) parts.push(...(await section(redact(run), info, readFile)));
 
-  const others = scenarios.filter((report) => !shown.some((run) => run.report === report));
-  if (others.length > 0) parts.push(element('h2', {}, 'Other runs'), text(listed(others)));
+  const unshownRuns = scenarios.filter((report) => !shown.some((run) => run.report === report));
+  if (unshownRuns.length > 0)
+    parts.push(element('h2', {}, 'Other runs'), text(listed(unshownRuns)));
 
   const table = info.seeds ? formatSeedTable(scenarios, PLAIN) : [];
   const matrices = matrixTables(scenarios).flatMap((matrix) => formatMatrixTable(matrix, PLAIN));

@@ -29,9 +29,9 @@ export function collectCappedTimes(
       time: withKey(time, program, registry, configured),
     }));
 
-  const capped = groupBy(reports, ({ time }) => JSON.stringify(time)).map((same) => ({
-    ...same[0]!.time,
-    programs: unique(same.map(({ program }) => program)),
+  const capped = groupBy(reports, ({ time }) => JSON.stringify(time)).map((group) => ({
+    ...group[0]!.time,
+    programs: unique(group.map(({ program }) => program)),
   }));
   return capped.length > 0 ? { capped } : {};
 }

@@ -35,9 +35,11 @@ export function collectCaveats(
   lanes: readonly string[],
   ofTimeline: readonly CaveatResult[],
 ): Pick<ScenarioResult, 'caveats'> {
-  const own = annotations.filter(({ words }) => !OTHER_TAGS.includes(words[0]!));
-  const ofHosts = groupBy(own, ({ words: [, name] }) => name!).map((same) => merge(same, lanes));
-  const caveats = [...ofHosts, ...ofTimeline].sort((a, b) => a.atMs - b.atMs);
+  const caveatReports = annotations.filter(({ words }) => !OTHER_TAGS.includes(words[0]!));
+  const hostCaveats = groupBy(caveatReports, ({ words: [, name] }) => name!).map((reports) =>
+    merge(reports, lanes),
+  );
+  const caveats = [...hostCaveats, ...ofTimeline].sort((a, b) => a.atMs - b.atMs);
   return caveats.length > 0 ? { caveats } : {};
 }
 
@@ -48,17 +50,17 @@ export function collectCaveats(
 function merge(same: readonly Annotation[], lanes: readonly string[]): CaveatResult {
   const { time, words } = same[0]!;
   const [kind, name, text, program] = words as [CaveatResult['kind'], string, string, string];
-  const hostsOf = (some: readonly Annotation[]) => some.map(({ lane }) => lanes[lane]!);
-  const programOf = (one: Annotation) => one.words[3]!;
-  const programs = groupBy(same, programOf).map((some) => ({
-    program: programOf(some[0]!),
-    hosts: hostsOf(some),
+  const hostsOf = (reports: readonly Annotation[]) => reports.map(({ lane }) => lanes[lane]!);
+  const programOf = (report: Annotation) => report.words[3]!;
+  const programs = groupBy(same, programOf).map((reports) => ({
+    program: programOf(reports[0]!),
+    hosts: hostsOf(reports),
   }));
   const message = withExtent(messageFromNotes(words, text));
 
   return {
     ...render({ kind, name, text: message, program, atMs: time / 1_000, hosts: hostsOf(same) }),
-    ...(same.some((one) => one.words[4] === CERTAIN_BUG) && { isCertain: true }),
+    ...(same.some((report) => report.words[4] === CERTAIN_BUG) && { isCertain: true }),
     ...(programs.length > 1 && { programs }),
   };
 }

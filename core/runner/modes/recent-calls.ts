@@ -20,8 +20,10 @@ export function recentCalls(
   filter: CallFilter,
   count: number,
 ): RecentCalls {
-  const all = foldCalls(filterCalls(calls, filter)).sort((a, b) => a.last.startMs - b.last.startMs);
-  const earlier = Math.max(0, all.length - count);
+  const foldedCalls = foldCalls(filterCalls(calls, filter)).sort(
+    (a, b) => a.last.startMs - b.last.startMs,
+  );
+  const earlier = Math.max(0, foldedCalls.length - count);
   const methods = unique(calls.map(({ method }) => method)).sort();
-  return { folds: all.slice(earlier), earlier, methods, dropped };
+  return { folds: foldedCalls.slice(earlier), earlier, methods, dropped };
 }

@@ -46,9 +46,9 @@ export function currentName(registry: Registry, file: string, key: string): stri
 /** A daemon may load several files, so the key is also set in the others that have it. */
 function onHost(host: HostPlan, registry: Registry, { file, key, value }: KeyValue): HostPlan {
   const { path } = definitionOf(registry, file);
-  const own = host.conf[file] ?? { name: file, path, text: '', keys: {} };
+  const declaringFile = host.conf[file] ?? { name: file, path, text: '', keys: {} };
   const conf = { ...host.conf };
-  for (const plan of [own, ...filesWith(key, host)]) {
+  for (const plan of [declaringFile, ...filesWith(key, host)]) {
     // An older release may know the key by a former name. The file's text uses that name, and `keys` the current one.
     const name = host.release?.formerNames?.[key] ?? key;
     const includes = Object.entries(plan.includes ?? {}).map(([included, text]) => [

@@ -25,12 +25,12 @@ export async function findDecisiveSyncs(
   const { syncEffects = [] } = result;
   const keys = unique(syncEffects.flatMap(({ key, effect }) => (effect === suspected ? key : [])));
 
-  const found: DecisiveSync[] = [];
+  const decisive: DecisiveSync[] = [];
   for (const key of keys) {
     const hosts = await hostsOfDecisiveLoss(key, result.passed, replay);
-    if (hosts.length > 0) found.push({ key, isSynced: result.passed, hosts });
+    if (hosts.length > 0) decisive.push({ key, isSynced: result.passed, hosts });
   }
-  return found;
+  return decisive;
 }
 
 /**
@@ -48,8 +48,8 @@ async function hostsOfDecisiveLoss(
   if (!passesIfSynced && !(await vary(true)).passed) return [];
 
   const unsynced = await vary(false);
-  const hosts = (unsynced.syncEffects ?? []).flatMap((one) =>
-    one.key === key && one.effect === 'lost' ? one.host : [],
+  const hosts = (unsynced.syncEffects ?? []).flatMap((sync) =>
+    sync.key === key && sync.effect === 'lost' ? sync.host : [],
   );
   if (!hasFailedCheck(unsynced) || hosts.length === 0) return [];
   // Skipping the syncs also changes the timing, which alone can change a verdict. As a control, run without the syncs

@@ -84,17 +84,19 @@ function violatedLimit(runs: readonly ScenarioReport[], last: ScenarioReport): F
     if (testLimit(limit, runs)) continue;
 
     const { measure, statistic, is, at } = limit;
-    const found = measured.get(measure)?.[statistic];
+    const observed = measured.get(measure)?.[statistic];
     const missing = seedsWithoutValue(measure, runs);
-    const rest = missing.length > 0 ? `; no value for seeds ${missing.join(', ')}` : '';
+    const missingRemark = missing.length > 0 ? `; no value for seeds ${missing.join(', ')}` : '';
     const message = `the ${STATISTIC_NAMES[statistic]} of ${measure} across ${runs.length} seeds is out of range`;
 
     return {
       ...blankFailure({ kind: 'over-seeds', by: 'over-seeds', message, at }),
       expected: `${statistic}: ${describeMatcher(is)}`,
-      actual: found ? `${found.text}, with ${describeSeed(found)}${rest}` : 'no value for any seed',
+      actual: observed
+        ? `${observed.text}, with ${describeSeed(observed)}${missingRemark}`
+        : 'no value for any seed',
       atMs: last.virtualTimeMs,
-      replay: `npx quorate run ${last.file} --seed ${missing[0] ?? found?.seed}${uptimeFlag(last)}`,
+      replay: `npx quorate run ${last.file} --seed ${missing[0] ?? observed?.seed}${uptimeFlag(last)}`,
     };
   }
 

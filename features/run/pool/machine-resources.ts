@@ -53,8 +53,8 @@ export function cgroupLimits(read: FileReader): MachineResources {
 function groupDirectories(memberships: string, controller: string, mount: string): string[] {
   // Each line is `ID:CONTROLLERS:PATH`, such as `4:cpu,cpuacct:/a/b`, or `0::/a/b` in v2. The path may contain colons.
   const lines = memberships.split('\n').map((line) => line.split(':'));
-  const own = lines.find(([, controllers]) => controllers?.split(',').includes(controller));
-  const names = (own ?? []).slice(2).join(':').split('/').filter(Boolean);
+  const membership = lines.find(([, controllers]) => controllers?.split(',').includes(controller));
+  const names = (membership ?? []).slice(2).join(':').split('/').filter(Boolean);
   return [mount, ...names.map((_, at) => [mount, ...names.slice(0, at + 1)].join('/'))];
 }
 

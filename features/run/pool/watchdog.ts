@@ -44,12 +44,12 @@ export class Watchdog {
     }
 
     for (const position of inside) {
-      const known = this.since.get(position.lane);
-      if (known?.event !== position.event) {
+      const lastSeen = this.since.get(position.lane);
+      if (lastSeen?.event !== position.event) {
         this.since.set(position.lane, { event: position.event, at: now });
-      } else if (now - known.at >= this.seconds * 1_000) {
+      } else if (now - lastSeen.at >= this.seconds * 1_000) {
         return void this.endHungRun(position);
-      } else if (now - known.at >= INTERRUPTED_TIMEOUT_MS && this.isInterrupted()) {
+      } else if (now - lastSeen.at >= INTERRUPTED_TIMEOUT_MS && this.isInterrupted()) {
         this.stop();
         this.hasForcedStop = true;
         return this.abort.abort();

@@ -40,7 +40,9 @@ export interface FormatReaders {
 }
 
 export function asProse(candidates: readonly SecretCandidate[]): SecretCandidate[] {
-  return candidates.map((one) => (one.evidence === 'named' ? { ...one, evidence: 'prose' } : one));
+  return candidates.map((candidate) =>
+    candidate.evidence === 'named' ? { ...candidate, evidence: 'prose' } : candidate,
+  );
 }
 
 /**

@@ -139,10 +139,11 @@ export class DataReader {
   private visitProgram(record: Fields): void {
     const line = commandLineOf(record);
     // The command's own options are read with the rest of its line.
-    const own = line?.matches(/\S+/dg).filter(({ text }) => !text.startsWith('-')) ?? [];
-    this.visitArguments(own, record);
+    const commandWords = line?.matches(/\S+/dg).filter(({ text }) => !text.startsWith('-')) ?? [];
+    this.visitArguments(commandWords, record);
     if (line)
-      for (const start of Object.values(record.hosts ?? {})) this.visitArguments(own, start);
+      for (const start of Object.values(record.hosts ?? {}))
+        this.visitArguments(commandWords, start);
     const configured = toMappedText(record.verb === 'configure' ? record.file : record.configure);
     for (const words of configured ? this.read.programs.commandsOf(configured.text) : [])
       this.visitArguments(words, record.start ?? record);
@@ -156,9 +157,9 @@ export class DataReader {
     const { args } = Object(start) as Fields;
     if (!Array.isArray(args)) return;
     const words = args.flatMap((arg) => toMappedText(arg) ?? []);
-    const found = inArguments([...command, ...words]);
+    const candidates = inArguments([...command, ...words]);
     this.candidates.push(
-      found.filter(({ value }) => words.some(({ root }) => root === value.root)),
+      candidates.filter(({ value }) => words.some(({ root }) => root === value.root)),
     );
   }
 
@@ -233,9 +234,9 @@ export class DataReader {
   }
 
   private addNames({ name, roles, file, keys }: Fields): void {
-    const ofHost = Array.isArray(roles) ? [name, ...roles] : [];
-    const ofFile = typeof file === 'string' ? file.split(/[/.]/) : [];
-    const ofKeys = Object.keys(keys ?? {}).flatMap((key) => key.split('.'));
-    for (const word of [...ofHost, ...ofFile, ...ofKeys]) this.names.add(String(word));
+    const hostWords = Array.isArray(roles) ? [name, ...roles] : [];
+    const fileWords = typeof file === 'string' ? file.split(/[/.]/) : [];
+    const keyWords = Object.keys(keys ?? {}).flatMap((key) => key.split('.'));
+    for (const word of [...hostWords, ...fileWords, ...keyWords]) this.names.add(String(word));
   }
 }

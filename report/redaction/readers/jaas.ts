@@ -60,12 +60,14 @@ export function inJaas(file: MappedText): SecretCandidate[] {
   return jaasOptions(file.text).flatMap(({ name, range, value }) => {
     const written = file.slice(range.start, range.end);
     const decoded = written.decodedAs(value, ESCAPE);
-    const found = name.startsWith('user_') ? asSecret(decoded, 'named') : inSetting(name, decoded);
-    if (found.length === 0) return inUrls(decoded, true);
+    const candidates = name.startsWith('user_')
+      ? asSecret(decoded, 'named')
+      : inSetting(name, decoded);
+    if (candidates.length === 0) return inUrls(decoded, true);
     // Java's syntax errors quote single tokens, so each token of a malformed secret is a candidate too.
     const tokens = jaasTokens(written.text).filter(({ text }) => text && text !== value);
     return [
-      ...found,
+      ...candidates,
       ...tokens.flatMap(({ start, end }) => asSecret(written.slice(start, end), 'suspect')),
     ];
   });

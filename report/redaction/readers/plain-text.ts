@@ -8,6 +8,9 @@ import type { MappedText } from './mapped-text.ts';
 import { asSecret, evidenceFromName, inSetting } from './settings.ts';
 import { inUrls } from './urls.ts';
 
+const AFTER_QUOTE_OR_INDICATOR = /^["'*&!|>@%#](.+)/dg;
+const SHELL_EXPANSION = /^\$[({]/;
+
 interface TextKind {
   /** True for a decoded word or setting, which no syntax surrounds. */
   readonly isOneValue: boolean;
@@ -86,7 +89,7 @@ function inAssignment(name: string, before: string, rest: MappedText): SecretCan
   const quoted = quotedValue(rest);
   if (quoted) return inSetting(name, quoted);
   // Leave `$(…)` and `${…}` to the shell reader.
-  if (/^\$[({]/.test(rest.text)) return [];
+  if (SHELL_EXPANSION.test(rest.text)) return [];
   const isProperty = /^\w[\w-]*\./.test(name);
   const isAlone =
     before === '' && !(isProperty ? MORE_THAN_PROPERTY : MORE_THAN_WORD).test(rest.text);
@@ -109,7 +112,7 @@ function keyedValues(before: string, rest: MappedText): MappedText[] {
   const end = /[{,]/.test(before) ? /,\s|\s*\}+(\s|,|$)|\s#/ : /\s#/;
   const value = rest.slice(0, end.exec(rest.text)?.index);
   // Also report the value without a leading quote or YAML indicator, since an error message may quote it that way.
-  return [value, ...value.matches(/^["'*&!|>@%#](.+)/dg)];
+  return [value, ...value.matches(AFTER_QUOTE_OR_INDICATOR)];
 }
 
 function quotedValue(rest: MappedText): MappedText | undefined {
@@ -138,8 +141,8 @@ function inAuthorization(line: MappedText): SecretCandidate[] {
 function inDigests(text: MappedText, isOneValue: boolean): SecretCandidate[] {
   const passwords = [...text.text.matchAll(DIGEST_LOGIN)].flatMap(({ 1: user = '', indices }) => {
     const written = text.slice(...indices![2]!);
-    const found = asSecret(isOneValue ? written : leading(written, PROPERTY_VALUE), 'named');
-    return found.map(
+    const candidates = asSecret(isOneValue ? written : leading(written, PROPERTY_VALUE), 'named');
+    return candidates.map(
       (candidate): SecretCandidate => ({ ...candidate, login: { user, part: 'password' } }),
     );
   });

@@ -12,6 +12,9 @@ import {
   looksRandom,
 } from './settings.ts';
 
+/** A colon within `${USER:-ann}` separates nothing. */
+const USER_BEFORE_COLON = /^((?:\$\{[^}]*\}|[^:])*):/;
+
 interface SecretOption {
   /** Any program, if absent. */
   readonly program?: RegExp;
@@ -96,8 +99,8 @@ function valuesOf(
 function afterName(word: MappedText, previous = '', beforePrevious = ''): SecretCandidate[] {
   if (beforePrevious === 'addauth' && previous === 'digest') {
     const { user, password } = splitLogin(word);
-    const found = password ? asSecret(password, 'typed') : [];
-    return found.map((candidate) => ({ ...candidate, login: { user, part: 'password' } }));
+    const candidates = password ? asSecret(password, 'typed') : [];
+    return candidates.map((candidate) => ({ ...candidate, login: { user, part: 'password' } }));
   }
   // Redis Sentinel's syntax is `auth-pass MASTER PASSWORD`.
   if (beforePrevious === 'auth-pass') return asSecret(word, 'named');
@@ -119,8 +122,7 @@ function inCurlLogin(login: MappedText): SecretCandidate[] {
 }
 
 export function splitLogin(login: MappedText): { user: string; password: MappedText | undefined } {
-  // A colon within `${USER:-ann}` separates nothing.
-  const [, user] = /^((?:\$\{[^}]*\}|[^:])*):/.exec(login.text) ?? [];
+  const [, user] = USER_BEFORE_COLON.exec(login.text) ?? [];
   return {
     user: user ?? login.text,
     password: user === undefined ? undefined : login.slice(user.length + 1),

@@ -105,7 +105,7 @@ export function inSetting(name: string, value: MappedText): SecretCandidate[] {
   // Only the password of a ZooKeeper login is secret, and it is found by its form.
   if (text.startsWith('digest:')) return [];
   if (/authorization$/i.test(name))
-    return value.matches(HTTP_SCHEME).flatMap((one) => asSecret(one, 'named'));
+    return value.matches(HTTP_SCHEME).flatMap((credential) => asSecret(credential, 'named'));
   const evidence = isUnusualSuperDigest(name, text) ? 'named' : evidenceFromName(name);
   if (evidence === 'suspect' && !name.includes('.') && ANY_TOKEN.test(name) && !looksRandom(text))
     return [];

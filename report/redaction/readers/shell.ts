@@ -126,11 +126,11 @@ function inWord(word: DecodedWord, usage: Usage, read: FormatReaders): SecretCan
   const isList =
     (usage.isCurl && /&\w+=/.test(value.text)) ||
     (usage.printed.has(word) && value.text.includes('\\n'));
-  const own = isList ? [] : inAssignment(value);
-  const isWhole = own.some(({ evidence }) => evidence === 'named');
+  const assigned = isList ? [] : inAssignment(value);
+  const isWhole = assigned.some(({ evidence }) => evidence === 'named');
 
   return [
-    ...own,
+    ...assigned,
     ...(isWhole ? [] : inPlainText(value, { isOneValue: true })),
     ...parts.flatMap((part) => inExpansion(part, read)),
   ];
@@ -155,8 +155,8 @@ function inAssignment(word: MappedText): SecretCandidate[] {
   const [head, name = ''] = ASSIGNMENT.exec(word.text) ?? [];
   if (head === undefined) return [];
   const value = word.slice(head.length);
-  const found = inSetting(name, value);
-  return found.length > 0 || /\s/.test(value.text) ? found : inAssignment(value);
+  const candidates = inSetting(name, value);
+  return candidates.length > 0 || /\s/.test(value.text) ? candidates : inAssignment(value);
 }
 
 function inArray(words: readonly DecodedWord[]): SecretCandidate[] {
@@ -194,16 +194,16 @@ function sidesOfSubstitution(script: MappedText): MappedText[] {
 
 /** `sed` edits a part of a line, so a JAAS option is known only by its quoted value. */
 function inEditedText(side: MappedText, read: FormatReaders): SecretCandidate[] {
-  const found = [...read.text(side), ...side.matches(JAAS_LOGINS).flatMap(inJaas)];
-  return found.filter(({ value }) => !WILDCARD.test(value.text));
+  const candidates = [...read.text(side), ...side.matches(JAAS_LOGINS).flatMap(inJaas)];
+  return candidates.filter(({ value }) => !WILDCARD.test(value.text));
 }
 
 /** A command that names a JAAS file may quote a part of it. */
 function inJaasEdit({ words, files, piped }: ParsedCommand): SecretCandidate[] {
   if (![...words, ...files].some(({ value }) => /jaas[^\s]*$/i.test(value.text))) return [];
   const texts = [...words, ...(piped?.words ?? [])].map(({ value }) => value);
-  const found = texts.flatMap((text) => text.matches(JAAS_LOGINS).flatMap(inJaas));
-  return found.filter(({ value }) => !WILDCARD.test(value.text));
+  const logins = texts.flatMap((text) => text.matches(JAAS_LOGINS).flatMap(inJaas));
+  return logins.filter(({ value }) => !WILDCARD.test(value.text));
 }
 
 /** The word `echo` or `printf`, and those after it. */
@@ -215,13 +215,13 @@ function printingWords({ words }: ParsedCommand): DecodedWord[] {
 /** What `echo` prints, or each operand of `printf`. */
 function printedBy(command: ParsedCommand): MappedText[] {
   const [program, ...rest] = printingWords(command);
-  const first = rest.findIndex(({ value }) => !/^-[neE]+$/.test(value.text));
-  if (!program || first < 0) return [];
-  const operands = rest.slice(first);
+  const firstOperand = rest.findIndex(({ value }) => !/^-[neE]+$/.test(value.text));
+  if (!program || firstOperand < 0) return [];
+  const operands = rest.slice(firstOperand);
   if (program.value.text.endsWith('printf'))
     return operands.map(({ value }, at) => (at === 0 ? decodeEscapes(value) : value));
   const line = decodeWord(operands[0]!.written.through(operands.at(-1)!.written));
-  const hasEscapes = rest.slice(0, first).some(({ value }) => value.text.includes('e'));
+  const hasEscapes = rest.slice(0, firstOperand).some(({ value }) => value.text.includes('e'));
   return [hasEscapes ? decodeEscapes(line) : line];
 }
 

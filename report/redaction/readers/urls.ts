@@ -7,6 +7,10 @@ import type { SecretCandidate } from './candidate.ts';
 import type { MappedText } from './mapped-text.ts';
 import { asSecret, inSetting, looksRandom } from './settings.ts';
 
+/** Up to the first colon outside `${…}`. There is no user if a path, a query or an IPv6 address starts before it. */
+const USER_AND_COLON = /^(?:\$\{[^}]*\}|[^:/?[])*:/;
+/** A path, an option such as `;name=`, or the end of a quoted list item. */
+const HOST_END = /\/|[?;&][\w.-]+=|["'],/;
 const AFTER_SCHEME = /(?<![\w+.-])([\w+.-]*):\/\//g;
 /** `jdbc:oracle:thin:USER/PASSWORD@HOST`. A password with special characters is in double quotes. */
 const ORACLE_PASSWORD = /\bjdbc:oracle:\w+:[^\s/@]+\/("[^"]+"|[^\s"]+)@/dgi;
@@ -40,28 +44,28 @@ function inSignatures(text: MappedText): SecretCandidate[] {
   return [...text.text.matchAll(SIGNATURE)].flatMap(({ 1: separator, 2: value = '', indices }) => {
     // Outside a query, `sig=SIGWINCH` is an ordinary variable.
     if (!separator && !looksRandom(value)) return [];
-    return withDecoded(text.slice(...indices![2]!)).flatMap((one) => asSecret(one, 'named'));
+    return withDecoded(text.slice(...indices![2]!)).flatMap((spelling) =>
+      asSecret(spelling, 'named'),
+    );
   });
 }
 
 /** Reads `USER:PASSWORD@HOST`. The password ends at the last `@` before the path. */
 function passwordOf(url: MappedText, scheme: string): MappedText | undefined {
-  // Up to the first colon outside `${…}`. There is no user if a path, a query or an IPv6 address starts before it.
-  const [user] = /^(?:\$\{[^}]*\}|[^:/?[])*:/.exec(url.text) ?? [];
+  const [user] = USER_AND_COLON.exec(url.text) ?? [];
   if (user === undefined) return undefined;
 
-  const rest = url.slice(user.length);
-  const firstAt = rest.text.indexOf('@');
+  const afterUser = url.slice(user.length);
+  const firstAt = afterUser.text.indexOf('@');
   if (firstAt < 0) return undefined;
 
-  const candidate = rest.text.slice(0, firstAt);
+  const candidate = afterUser.text.slice(0, firstAt);
   // A path or an option can have an `@` too, as in `http://m1:9870/?user=ann@LAB`.
   const isPort = PORT.test(candidate) && /[/="'<]/.test(candidate) && !WITHOUT_PORT.test(scheme);
   if (isPort || candidate.includes('://')) return undefined;
 
-  // The host ends at a path, at an option such as `;name=`, or at the end of a quoted list item.
-  const [authority = ''] = rest.text.slice(firstAt).split(/\/|[?;&][\w.-]+=|["'],/, 1);
-  return rest.slice(0, firstAt + authority.lastIndexOf('@'));
+  const [authority = ''] = afterUser.text.slice(firstAt).split(HOST_END, 1);
+  return afterUser.slice(0, firstAt + authority.lastIndexOf('@'));
 }
 
 function inOptions(url: MappedText, option: RegExp): SecretCandidate[] {
