@@ -108,7 +108,9 @@ export class Adviser {
       this.patch = isStructural
         ? plan.filter(({ mode }) => this.helpsUnchangedCluster(mode))
         : plan;
-      [this.combined, this.patched] = isStructural ? [solution, undefined] : [undefined, solution];
+      this.combined = isStructural ? solution : undefined;
+      this.patched = isStructural ? undefined : solution;
+
       for (const row of rows)
         row.replaceRuns(solution.after.get(row.trial.failure.name)!.relevantSamples);
       open = rows.filter((row) => search.hasRemedyFor(row));
@@ -143,33 +145,39 @@ export class Adviser {
     const describe = (mode: ResolvedFailureMode) =>
       changeOf([mode], (combined ?? patched)!, baseline);
     const decisions = unsafe ? decisionsOf(unsafe, patched?.changed ?? baseline) : [];
-    const measured = [...this.trialsWithPatch, ...(unsafe?.after.values() ?? [])];
-    const proposedLimitsMs = measured.every(({ isFinished }) => isFinished)
-      ? limitsThatAreMet(measured, baseline)
-      : {};
-    const proposed = Object.values(proposedLimitsMs);
-
     return {
-      rows: rows.map((row) => {
-        const [after, afterAll] = [patched, combined].map(
-          (solution) => solution && outcomeAfter(row, solution, [...patchModes, ...followUps]),
-        );
-
-        return {
-          ...withModes(row, compact([patched, unsafe])),
-          ...(after && { after }),
-          ...(afterAll && { afterAll }),
-        };
-      }),
+      rows: rows.map((row) => this.withAdvice(row, [...patchModes, ...followUps])),
       changes: patchModes.map((mode, at) => ({ ...describe(mode), ...this.costs[at] })),
       ...(followUps.length > 0 && { followUpChanges: followUps.map(describe) }),
       ...(structuralChanges.length > 0 && { structuralChanges }),
       ...(decisions.length > 0 && { decisions }),
-      ...(proposed.length > 0 && { bestLimitMs: Math.max(...proposed), proposedLimitsMs }),
+      ...this.proposedLimits(),
       files: new Map(
         compact([combined, patched, unsafe]).flatMap(({ changed }) => [...changed.variant.files]),
       ),
     };
+  }
+
+  /** Adds the row's failure modes, and its outcomes with the changes. `modes` are in the order of their numbers. */
+  private withAdvice(row: Row, modes: readonly ResolvedFailureMode[]): Row {
+    const { patched, combined, unsafe } = this;
+    const after = patched && outcomeAfter(row, patched, modes);
+    const afterAll = combined && outcomeAfter(row, combined, modes);
+
+    return {
+      ...withModes(row, compact([patched, unsafe])),
+      ...(after && { after }),
+      ...(afterAll && { afterAll }),
+    };
+  }
+
+  private proposedLimits(): Pick<Assessment, 'bestLimitMs' | 'proposedLimitsMs'> {
+    const trials = [...this.trialsWithPatch, ...(this.unsafe?.after.values() ?? [])];
+    if (!trials.every(({ isFinished }) => isFinished)) return {};
+
+    const proposedLimitsMs = limitsThatAreMet(trials, this.baseline);
+    const limitsMs = Object.values(proposedLimitsMs);
+    return limitsMs.length > 0 ? { bestLimitMs: Math.max(...limitsMs), proposedLimitsMs } : {};
   }
 
   private get trialsWithPatch(): RowTrial[] {

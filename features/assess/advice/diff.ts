@@ -19,6 +19,12 @@ export interface Diff {
 /** Whether a line may appear in the diff. */
 export type LineFilter = (line: string) => boolean;
 
+interface DiffLine {
+  readonly sign: '+' | '-' | ' ';
+  /** Includes the line break, if there is one. */
+  readonly text: string;
+}
+
 interface Hunk {
   readonly text: string;
   readonly lacksContext: boolean;
@@ -67,42 +73,59 @@ export function formatDiff(files: readonly ChangedFile[], cwd: string, mayQuote:
 
 /** Builds hunks with one line of context on each side. Omits a context line that `mayQuote` rejects. */
 function hunksOf(before: string, after: string, mayQuote: LineFilter): Hunk[] {
-  const lines = diffLines(before, after).flatMap(({ added, removed, value }) =>
-    value.split(/(?<=\n)/).map((text) => ({ sign: added ? '+' : removed ? '-' : ' ', text })),
-  );
+  const lines = signedLines(before, after);
   const isChange = (at: number) => (lines[at]?.sign ?? ' ') !== ' ';
   const isContext = (at: number) => lines[at]?.sign === ' ' && mayQuote(lines[at].text.trimEnd());
 
-  // One side's `line,count` in a hunk header. An empty range names the line before it, so it gets no `+ 1`.
-  const range = (start: number, end: number, otherSign: string) => {
-    const count = (from: number, to: number) =>
-      lines.slice(from, to).filter(({ sign }) => sign !== otherSign).length;
-    const length = count(start, end);
-    return `${count(0, start) + (length > 0 ? 1 : 0)},${length}`;
-  };
-
   const hunks: Hunk[] = [];
-  for (let start = 0, previousEnd = 0; start < lines.length; start++) {
-    if (!isChange(start)) continue;
+  let previousEnd = 0;
+  for (const at of lines.keys()) {
+    if (at < previousEnd || !isChange(at)) continue;
 
-    let end = start;
     // Changes that are separated by a single quotable line share a hunk.
+    let end = at;
     while (isChange(end) || (isContext(end) && isChange(end + 1))) end++;
 
     const lacksContext = end < lines.length && !isContext(end);
     if (isContext(end)) end++;
-    // Add leading context only with trailing context, or `patch` would anchor the hunk at the end of the file.
-    if (!lacksContext && start > previousEnd && isContext(start - 1)) start--;
 
-    const body = lines
-      .slice(start, end)
-      .map(({ sign, text }) => sign + text.replace(/(?<!\n)$/, '\n\\ No newline at end of file\n'));
-    const head = `@@ -${range(start, end, '+')} +${range(start, end, '-')} @@\n`;
-    hunks.push({ text: head + body.join(''), lacksContext });
-    [start, previousEnd] = [end - 1, end];
+    // Add leading context only with trailing context, or `patch` would anchor the hunk at the end of the file.
+    const hasLeadingContext = !lacksContext && at > previousEnd && isContext(at - 1);
+    const start = hasLeadingContext ? at - 1 : at;
+
+    hunks.push({ text: formatHunk(lines.slice(0, start), lines.slice(start, end)), lacksContext });
+    previousEnd = end;
   }
 
   return hunks;
+}
+
+function signedLines(before: string, after: string): DiffLine[] {
+  return diffLines(before, after).flatMap(({ added, removed, value }) => {
+    const sign = added ? '+' : removed ? '-' : ' ';
+    return value.split(/(?<=\n)/).map((text) => ({ sign, text }));
+  });
+}
+
+function formatHunk(preceding: readonly DiffLine[], lines: readonly DiffLine[]): string {
+  const header = `@@ ${formatRange('-', preceding, lines)} ${formatRange('+', preceding, lines)} @@\n`;
+  return header + lines.map(formatLine).join('');
+}
+
+/** Formats one side of a hunk header, such as `-3,2`. An empty range names the line before it. */
+function formatRange(
+  side: '+' | '-',
+  preceding: readonly DiffLine[],
+  lines: readonly DiffLine[],
+): string {
+  const isOnSide = ({ sign }: DiffLine) => sign === side || sign === ' ';
+  const lineBefore = preceding.filter(isOnSide).length;
+  const length = lines.filter(isOnSide).length;
+  return `${side}${length > 0 ? lineBefore + 1 : lineBefore},${length}`;
+}
+
+function formatLine({ sign, text }: DiffLine): string {
+  return text.endsWith('\n') ? sign + text : `${sign}${text}\n\\ No newline at end of file\n`;
 }
 
 function readBytes(path: string): Buffer {

@@ -18,7 +18,7 @@ import { describeHarm, isCoveredBy } from '../../trials/harm.ts';
 import { statusOf } from '../../trials/verdict.ts';
 import { missingFailures } from '../account.ts';
 import type { Assessment, Cell, Row } from '../assessment.ts';
-import { truthOfOutcome } from '../rows/outcome.ts';
+import { allRows, truthOfOutcome } from '../rows/outcome.ts';
 import { problemsOf, type RowProblem } from '../rows/problems.ts';
 import { matchRows, withoutPlaces } from './match-rows.ts';
 import { isWithinStatedLength, neverRecovers } from './policy.ts';
@@ -66,6 +66,8 @@ export interface JudgedChange {
   readonly untouched?: Untouched;
 }
 
+type SentenceKind = 'problems' | 'doubts' | 'notes';
+
 interface ComparisonContext extends JudgedChange {
   readonly path: string;
   readonly notes: readonly string[];
@@ -79,53 +81,29 @@ export function compareAssessments(
   context: ComparisonContext,
 ): AssessmentComparison {
   const { path, notes, objections = [], accepted = {}, isClearOfAssumptions } = context;
-  const [oldRows, newRows] = [old, now].map(({ rows, withoutFault }) =>
-    [rows, withoutFault ?? []].flat(),
-  ) as [Row[], Row[]];
-  const isComplete = !now.only && !now.interrupted && now.broken.length === 0;
-  const all = matchRows({ ...old, rows: oldRows }, { ...now, rows: newRows }).flatMap(
-    ({ before, after, isNoLongerTried }): RowDifference[] => {
-      if (after) return compareRows(before, after, old, now);
-      const isAcceptable = !isNoLongerTried || 'unknown';
-      return isComplete
-        ? [{ name: before!.name, change: 'gone', isAcceptable, before, after }]
-        : [];
-    },
+  const rowDifferences = listRowDifferences(old, now);
+  const untouched = rowDifferences.filter(
+    (row) => isClearOfAssumptions && isEquallyUnknown(row, old, now),
   );
+  const differences = rowDifferences.filter((row) => !untouched.includes(row));
 
-  const untouched = isClearOfAssumptions
-    ? all.filter((row) => isEquallyUnknown(row, old, now))
-    : [];
-  const differences = all.filter((row) => !untouched.includes(row));
-  const isUndecided = ({ change, isAcceptable, before }: RowDifference) =>
-    change === 'unknown' && isAcceptable === 'unknown' && truthOfOutcome(before!) === 'unknown';
-
-  const oldHarms = [...(old.otherHarms ?? []), ...oldRows.flatMap(({ harms = [] }) => harms)];
-  const services = compareServices(old, now);
   const gaps = describeGaps(old, now, context.untouched);
   const judged = describeObjections(objections, accepted);
   const problems = [
     ...judged.problems,
-    ...services.problems,
-    ...(now.otherHarms ?? []).flatMap((harm) =>
-      harm.fails && !isCoveredBy(harm, oldHarms) ? describeHarm(harm) : [],
-    ),
+    ...serviceProblems(old, now),
+    ...describeNewHarms(old, now),
   ];
-
   const doubts = compact([
     (old.interrupted || now.interrupted) && 'the run was interrupted',
     now.rows.length === 0 && 'no failures were tested',
-    ...differences.map(
-      ({ name, change, isAcceptable }) =>
-        change === 'gone' &&
-        isAcceptable !== true &&
-        `failures like \`${name}\` are no longer tested`,
-    ),
+    ...describeDroppedFailures(differences),
     ...gaps.doubts,
-    ...services.doubts,
+    ...serviceDoubts(old, now),
     ...judged.doubts,
     now.unfinishedRuns?.length && 'the simulator aborted a run',
   ]);
+
   const holds = every([
     problems.length === 0,
     doubts.length === 0 || 'unknown',
@@ -153,11 +131,42 @@ export function compareAssessments(
   };
 }
 
+function listRowDifferences(old: Assessment, now: Assessment): RowDifference[] {
+  const pairs = matchRows({ ...old, rows: allRows(old) }, { ...now, rows: allRows(now) });
+  const isComplete = !now.only && !now.interrupted && now.broken.length === 0;
+
+  return pairs.flatMap(({ before, after, isNoLongerTried }): RowDifference[] => {
+    if (after) return compareRows(before, after, old, now);
+    if (!isComplete) return [];
+
+    const isAcceptable = isNoLongerTried ? 'unknown' : true;
+    return [{ name: before!.name, change: 'gone', isAcceptable, before, after }];
+  });
+}
+
+/** Whether the row is unknown on both sides. */
+function isUndecided({ change, isAcceptable, before }: RowDifference): boolean {
+  return (
+    change === 'unknown' && isAcceptable === 'unknown' && truthOfOutcome(before!) === 'unknown'
+  );
+}
+
+function describeDroppedFailures(differences: readonly RowDifference[]): string[] {
+  return differences
+    .filter(({ change, isAcceptable }) => change === 'gone' && isAcceptable !== true)
+    .map(({ name }) => `failures like \`${name}\` are no longer tested`);
+}
+
+function describeNewHarms(old: Assessment, { otherHarms = [] }: Assessment): string[] {
+  const oldHarms = [...(old.otherHarms ?? []), ...allRows(old).flatMap(({ harms = [] }) => harms)];
+  return otherHarms.filter((harm) => harm.fails && !isCoveredBy(harm, oldHarms)).map(describeHarm);
+}
+
 function describeObjections(
   objections: readonly Objection[],
   accepted: Readonly<Record<string, string>>,
 ) {
-  const texts: Record<'problems' | 'doubts' | 'notes', string[]> = {
+  const texts: Record<SentenceKind, string[]> = {
     problems: [],
     doubts: [],
     notes: [],
@@ -170,23 +179,8 @@ function describeObjections(
   );
 
   for (const objection of lines) {
-    const { name, weight, why, isGeneral, isOutOfScope } = objection;
-    const { shown, toAccept } = labelsOf(objection);
-    const reason = reasonFor(objection, accepted);
-
-    if (weight === 'fatal') texts.problems.push(`with \`${name}\`, ${why}`);
-    else if (reason !== undefined)
-      texts.notes.push(`The change to ${shown} is accepted: ${reason}`);
-    else if (isGeneral && weight === 'risk')
-      texts.doubts.push(`${why} (to accept this, use the name \`${name}\`)`);
-    else if (isGeneral) texts.notes.push(`${capitalized(why)}.`);
-    else if (weight === 'note')
-      texts.notes.push(`The change to ${shown} is not evaluated: ${why}.`);
-    else if (isOutOfScope)
-      texts.doubts.push(
-        `the change to ${shown} is out of scope: ${why}${objection.paths && toAccept === name ? ` (\`${name}\` accepts all changes with this name)` : ''}`,
-      );
-    else texts.doubts.push(`\`${name}\` has changed, and ${why}`);
+    const [kind, text] = describeObjection(objection, reasonFor(objection, accepted));
+    texts[kind].push(text);
   }
 
   if (open.some(({ isOutOfScope, weight }) => isOutOfScope && weight === 'risk'))
@@ -200,6 +194,27 @@ function describeObjections(
   return texts;
 }
 
+/** @param reason the user's reason, if the objection is accepted */
+function describeObjection(
+  objection: Objection,
+  reason: string | undefined,
+): [kind: SentenceKind, text: string] {
+  const { name, paths, weight, why, isGeneral, isOutOfScope } = objection;
+  const { shown, toAccept } = labelsOf(objection);
+
+  if (weight === 'fatal') return ['problems', `with \`${name}\`, ${why}`];
+  if (reason !== undefined) return ['notes', `The change to ${shown} is accepted: ${reason}`];
+  if (weight === 'note' && isGeneral) return ['notes', `${capitalized(why)}.`];
+  if (weight === 'note') return ['notes', `The change to ${shown} is not evaluated: ${why}.`];
+
+  if (isGeneral) return ['doubts', `${why} (to accept this, use the name \`${name}\`)`];
+  if (!isOutOfScope) return ['doubts', `\`${name}\` has changed, and ${why}`];
+
+  const hint =
+    paths && toAccept === name ? ` (\`${name}\` accepts all changes with this name)` : '';
+  return ['doubts', `the change to ${shown} is out of scope: ${why}${hint}`];
+}
+
 /** Describes what was not measured. A gap is only a note if OLD has it too and the change cannot affect it. */
 function describeGaps(old: Assessment, now: Assessment, untouched: Untouched | undefined) {
   const ofFailures = missingFailures(now.account).map(({ kind, what, why }) => ({
@@ -210,7 +225,7 @@ function describeGaps(old: Assessment, now: Assessment, untouched: Untouched | u
   }));
 
   const ofServices = now.broken
-    .filter(({ service }) => old.broken.some((other) => other.service === service))
+    .filter(({ service }) => isBroken(service, old))
     .map(({ service }) => ({
       text: `${service} does not work before or after the change, so it was not compared`,
       isShared: true,
@@ -235,31 +250,35 @@ function newDiagnostics(old: Assessment, now: Assessment): Diagnostic[] {
   return diagnosticsOf(now).filter((one) => !known.has(diagnosticId(one)));
 }
 
-function compareServices(old: Assessment, now: Assessment) {
-  const broken = now.broken.map(({ service }) => service);
-  const present = [...now.services, ...(now.notRun ?? []), ...broken];
-  const wasBroken = (name: string) => old.broken.some(({ service }) => service === name);
-  const fresh = now.broken.filter(({ service }) => !wasBroken(service));
-  const problems = [
-    ...fresh
-      .filter(({ isNotSimulated }) => !isNotSimulated)
-      .map(({ service, why }) => `${service} does not work: ${why}`),
-    ...[...old.services, ...(old.notRun ?? [])].flatMap((name) =>
-      present.includes(name) ? [] : `${name} is no longer in the cluster`,
-    ),
-    ...(now.notRun ?? []).flatMap((name) =>
-      old.services.includes(name) && !broken.includes(name) ? `${name} is no longer measured` : [],
-    ),
-  ];
+function serviceProblems(old: Assessment, now: Assessment): string[] {
+  const { services, notRun = [] } = now;
+  const failing = newlyBroken(old, now).filter(({ isNotSimulated }) => !isNotSimulated);
+  const removed = [...old.services, ...(old.notRun ?? [])].filter(
+    (name) => !services.includes(name) && !notRun.includes(name) && !isBroken(name, now),
+  );
+  const unmeasured = notRun.filter((name) => old.services.includes(name) && !isBroken(name, now));
 
-  const doubts = compact([
-    ...fresh.map(
-      ({ service, why, isNotSimulated }) =>
-        isNotSimulated && `${service} could not be simulated: ${why}`,
-    ),
+  return [
+    ...failing.map(({ service, why }) => `${service} does not work: ${why}`),
+    ...removed.map((name) => `${name} is no longer in the cluster`),
+    ...unmeasured.map((name) => `${name} is no longer measured`),
+  ];
+}
+
+function serviceDoubts(old: Assessment, now: Assessment): string[] {
+  const unsimulated = newlyBroken(old, now).filter(({ isNotSimulated }) => isNotSimulated);
+  return compact([
+    ...unsimulated.map(({ service, why }) => `${service} could not be simulated: ${why}`),
     now.unknownWithoutFault && 'the failure without any fault may be caused by an assumption',
   ]);
-  return { problems, doubts };
+}
+
+function newlyBroken(old: Assessment, now: Assessment): Assessment['broken'] {
+  return now.broken.filter(({ service }) => !isBroken(service, old));
+}
+
+function isBroken(name: string, { broken }: Assessment): boolean {
+  return broken.some(({ service }) => service === name);
 }
 
 /**

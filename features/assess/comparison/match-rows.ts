@@ -26,60 +26,86 @@ interface Identity {
   readonly places: readonly string[];
 }
 
+interface Match {
+  readonly before: Identity;
+  readonly after: Identity;
+}
+
+const ANY_PLACE = '?';
+
 /** Every row is in a pair. A row that was split or merged is in several. */
 export function matchRows(old: Side, now: Side): RowPair[] {
-  const [olds, news] = [old, now].map((side) => side.rows.map((row) => identify(row, side))) as [
-    Identity[],
-    Identity[],
-  ];
+  const oldRows = old.rows.map((row) => identify(row, old));
+  const newRows = now.rows.map((row) => identify(row, now));
+  const matches = findMatches(oldRows, newRows);
 
-  const pairs: (readonly [Identity, Identity])[] = [];
-  const isPaired = (one: Identity) => pairs.some((pair) => pair.includes(one));
-
-  const pairUp = (matches: (before: Identity, after: Identity) => boolean) => {
-    for (const after of news)
-      for (const before of olds)
-        if (before.failure === after.failure && matches(before, after)) pairs.push([before, after]);
-  };
-
-  // The surest match comes first, since later passes look at what is still unpaired.
-  pairUp((a, b) => a.daemons === b.daemons && sharePlace(a, b));
-  // Renamed hosts. Rows come worst first, so several with equal daemons pair up by their rank.
-  pairUp((a, b) => a.daemons === b.daemons && !isPaired(a) && !isPaired(b));
-
-  // Hosts that gained or lost a daemon.
-  const unpaired = new Set([...olds, ...news].filter((one) => !isPaired(one)));
-  pairUp((a, b) => sharePlace(a, b) && (unpaired.has(a) || unpaired.has(b)));
-
-  // Renamed hosts whose rows have merged. The worst new row comes first.
-  const oldPlaces = new Set(olds.flatMap(({ places }) => places));
-  const isRenamed = ({ places }: Identity) => places.some((place) => !oldPlaces.has(place));
-  pairUp((a, b) => a.daemons === b.daemons && !isPaired(a) && isRenamed(b));
-  const gone = olds.filter((before) => !isPaired(before));
+  const testedFailures = new Set(newRows.map(({ failure }) => failure));
+  const gone = oldRows.filter((before) => !isMatched(before, matches));
 
   return [
-    ...news.flatMap((after): RowPair[] => {
-      const befores = pairs.flatMap((pair) => (pair[1] === after ? pair[0].row : []));
-      return (befores.length > 0 ? befores : [undefined]).map((before) => ({
-        before,
-        after: after.row,
-      }));
-    }),
+    ...newRows.flatMap((after) => pairsOfNewRow(after, matches)),
     ...gone.map(({ row, failure }) => ({
       before: row,
       after: undefined,
-      isNoLongerTried: failure.includes('?') && !news.some((after) => after.failure === failure),
+      isNoLongerTried: failure.includes(ANY_PLACE) && !testedFailures.has(failure),
     })),
   ];
+}
+
+/** Makes the surest matches first, since later passes look at what is still unmatched. */
+function findMatches(oldRows: readonly Identity[], newRows: readonly Identity[]): Match[] {
+  const candidates = pairsWithSameFailure(oldRows, newRows);
+  const withSameDaemons = candidates.filter(
+    ({ before, after }) => before.daemons === after.daemons,
+  );
+  const matches = withSameDaemons.filter(sharePlace);
+
+  // Renamed hosts. Rows come worst first, so several with equal daemons pair up by their rank.
+  for (const pair of withSameDaemons) {
+    if (!isMatched(pair.before, matches) && !isMatched(pair.after, matches)) matches.push(pair);
+  }
+
+  // Hosts that gained or lost a daemon.
+  const withOtherDaemons = candidates
+    .filter(sharePlace)
+    .filter(({ before, after }) => !isMatched(before, matches) || !isMatched(after, matches));
+  matches.push(...withOtherDaemons);
+
+  // Renamed hosts whose rows have merged. The worst new row comes first.
+  const oldPlaces = new Set(oldRows.flatMap(({ places }) => places));
+  for (const pair of withSameDaemons) {
+    const isRenamed = pair.after.places.some((place) => !oldPlaces.has(place));
+    if (isRenamed && !isMatched(pair.before, matches)) matches.push(pair);
+  }
+
+  return matches;
+}
+
+function pairsWithSameFailure(oldRows: readonly Identity[], newRows: readonly Identity[]): Match[] {
+  return newRows.flatMap((after) =>
+    oldRows.filter(({ failure }) => failure === after.failure).map((before) => ({ before, after })),
+  );
+}
+
+function isMatched(row: Identity, matches: readonly Match[]): boolean {
+  return matches.some(({ before, after }) => before === row || after === row);
+}
+
+function pairsOfNewRow(after: Identity, matches: readonly Match[]): RowPair[] {
+  const rowMatches = matches.filter((match) => match.after === after);
+  if (rowMatches.length === 0) return [{ before: undefined, after: after.row }];
+  return rowMatches.map(({ before }) => ({ before: before.row, after: after.row }));
 }
 
 /** Replaces the names of hosts, racks and sites by `?`, and returns those that it found. */
 export function withoutPlaces(text: string, { hosts }: Pick<Side, 'hosts'>) {
   const known = new Set(hosts.flatMap(placesOf));
   const places: string[] = [];
-  const rest = text.replace(/[^\s,()]+/g, (word) =>
-    known.has(word) && places.push(word) ? '?' : word,
-  );
+  const rest = text.replace(/[^\s,()]+/g, (word) => {
+    if (!known.has(word)) return word;
+    places.push(word);
+    return ANY_PLACE;
+  });
   return { rest, places };
 }
 
@@ -91,12 +117,13 @@ function identify(row: Row, side: Side): Identity {
   const { rest, places } = withoutPlaces(row.name, side);
   const failure = rowKind(rest);
   const hit = side.hosts.filter((host) => placesOf(host).some((place) => places.includes(place)));
-  const roles = failure.includes('?')
+  const roles = failure.includes(ANY_PLACE)
     ? hit.flatMap(({ daemons }) => daemons.map(({ role }) => role))
     : [];
   return { row, failure, daemons: unique(roles).sort().join(), places: [...places, ...row.alike] };
 }
 
-function sharePlace({ places: a }: Identity, { places: b }: Identity): boolean {
-  return a.length === 0 || b.length === 0 || a.some((place) => b.includes(place));
+function sharePlace({ before, after }: Match): boolean {
+  if (before.places.length === 0 || after.places.length === 0) return true;
+  return before.places.some((place) => after.places.includes(place));
 }

@@ -6,6 +6,7 @@ import {
   type Field,
   list,
   type ReportDocument,
+  type Section,
   STATUS_MARKS,
   section,
 } from '../../../report/document/document.ts';
@@ -17,12 +18,11 @@ import { otherHarmsSection } from '../../trials/report.ts';
 import { statusOf } from '../../trials/verdict.ts';
 import type { Assessment, Row } from '../assessment.ts';
 import type { AssessmentComparison, KeyDifference, RowDifference } from '../comparison/against.ts';
-import { hasLoss, truthOfOutcome } from '../rows/outcome.ts';
+import { allRows, hasLoss, truthOfOutcome } from '../rows/outcome.ts';
 import { describeAcceptance, describeAcceptedRows } from './acceptance.ts';
 import { describeLosses, prefixTextsWithRowNames } from './explanations.ts';
 import { formatCellOutage, outcomeStatus } from './grid.ts';
 import { substitutedReleasesOf } from './releases.ts';
-import { allRows } from './verdict.ts';
 
 const MAX_NAMED_ROWS = 3;
 const MAX_UNKNOWNS = 2;
@@ -44,66 +44,8 @@ export function comparisonDocument(
   now: Assessment,
   whole: ReportDocument,
 ): ReportDocument {
-  const { old, status, keys = [], rows, undecided, problems, doubts = [], notes } = comparison;
-  const table = { head: ['', 'before', 'after'], rows: rows.map(rowFields) };
-  const unchanged = allRows(now).filter(
-    (row) =>
-      truthOfOutcome(row) === false &&
-      row.accepted === undefined &&
-      !rows.some(({ name }) => name === row.name) &&
-      !undecided.includes(row.name),
-  );
-
-  const open = allRows(now).filter(
-    (row) =>
-      undecided.includes(row.name) ||
-      rows.some((it) => it.after === row && it.isAcceptable === 'unknown'),
-  );
-  const unknowns = compact([
-    ...doubts.map((text) => `${capitalized(text)}.`),
-    ...now.broken.map(({ service, why }) => doubts.length > 0 && `${service}: ${why}.`),
-    now.unknownWithoutFault,
-    ...(now.unfinishedRuns ?? []),
-    ...prefixTextsWithRowNames(open, unknownReasonsOf),
-  ]);
-
-  const risks = prefixTextsWithRowNames(allRows(now), (row) => compact([describeAcceptance(row)]));
-  const asBefore = groupBy(unchanged, (row) => String(row.harms?.length ?? 0)).map((group) => {
-    const harms = [...new Set(group.flatMap(({ harms = [] }) => harms.map(describeHarm)))];
-    const names = joinNames(
-      group.map(({ name }) => name),
-      MAX_NAMED_ROWS,
-    );
-    return `Still failing: ${names}${harms.length > 0 ? ` (${harms.join('; ')})` : ''}.`;
-  });
-  const sections = [
-    ...section('Changed properties', list(keys.map(keyText))),
-    ...section('Changed rows', rows.length > 0 ? [table] : []),
-    ...section('New problems', list(problems.map((text) => `${capitalized(text)}.`))),
-    ...section('Unknowns', list(unknowns)),
-    ...section('Accepted risks', list(risks)),
-    ...section('What still fails', list(asBefore), 'details'),
-    ...otherHarmsSection(now.otherHarms?.filter(({ fails }) => fails)),
-    ...section('Notes', list(notes)),
-  ];
-
-  const failure = (message: string) => ({ message, blocks: [] });
-  const checks = [
-    {
-      name: 'the comparison is complete',
-      failure: doubts.length > 0 ? failure(`${capitalized(doubts.join('; '))}.`) : undefined,
-    },
-    ...problems.map((text) => ({ name: 'no new problem', failure: failure(text) })),
-    ...allRows(now).map((row): DocumentCheck => {
-      const { name } = row;
-      if (undecided.includes(name))
-        return { name, failure: failure(unknownReasonsOf(row).join(' ')) };
-      const worse = rows.find((it) => it.after === row && it.isAcceptable !== true);
-      if (!worse) return { name, skipped: row.accepted && describeAcceptance(row) };
-      const [, before, after] = rowFields(worse);
-      return { name, failure: failure(`${before!.text} → ${after!.text}`) };
-    }),
-  ];
+  const { old, status } = comparison;
+  const sections = sectionsOf(comparison, now);
 
   return {
     ...whole,
@@ -113,9 +55,95 @@ export function comparisonDocument(
     scores: [],
     sections,
     brief: { details: [], summary: sections },
-    checks,
+    checks: checksOf(comparison, now),
     json: { ...whole.json, data: { ...now, against: comparison } },
   };
+}
+
+function sectionsOf(comparison: AssessmentComparison, now: Assessment): Section[] {
+  const { keys = [], rows, problems, notes } = comparison;
+  const table = { head: ['', 'before', 'after'], rows: rows.map(rowFields) };
+  const risks = prefixTextsWithRowNames(allRows(now), (row) => compact([describeAcceptance(row)]));
+
+  return [
+    ...section('Changed properties', list(keys.map(keyText))),
+    ...section('Changed rows', rows.length > 0 ? [table] : []),
+    ...section('New problems', list(problems.map(asSentence))),
+    ...section('Unknowns', list(describeUnknowns(comparison, now))),
+    ...section('Accepted risks', list(risks)),
+    ...section('What still fails', list(describeStillFailing(comparison, now)), 'details'),
+    ...otherHarmsSection(now.otherHarms?.filter(({ fails }) => fails)),
+    ...section('Notes', list(notes)),
+  ];
+}
+
+function describeUnknowns(
+  { rows, undecided, doubts = [] }: AssessmentComparison,
+  now: Assessment,
+): string[] {
+  const isUnknown = (row: Row) =>
+    undecided.includes(row.name) ||
+    rows.some(({ after, isAcceptable }) => after === row && isAcceptable === 'unknown');
+  const broken = doubts.length > 0 ? now.broken : [];
+
+  return compact([
+    ...doubts.map(asSentence),
+    ...broken.map(({ service, why }) => `${service}: ${why}.`),
+    now.unknownWithoutFault,
+    ...(now.unfinishedRuns ?? []),
+    ...prefixTextsWithRowNames(allRows(now).filter(isUnknown), unknownReasonsOf),
+  ]);
+}
+
+function describeStillFailing(
+  { rows, undecided }: AssessmentComparison,
+  now: Assessment,
+): string[] {
+  const listedNames = [...rows.map(({ name }) => name), ...undecided];
+  const stillFailing = allRows(now).filter(
+    (row) =>
+      truthOfOutcome(row) === false &&
+      row.accepted === undefined &&
+      !listedNames.includes(row.name),
+  );
+
+  return groupBy(stillFailing, (row) => String(row.harms?.length ?? 0)).map((group) => {
+    const names = group.map(({ name }) => name);
+    const harms = unique(group.flatMap((row) => row.harms ?? []).map(describeHarm));
+    const detail = harms.length > 0 ? ` (${harms.join('; ')})` : '';
+    return `Still failing: ${joinNames(names, MAX_NAMED_ROWS)}${detail}.`;
+  });
+}
+
+function checksOf(comparison: AssessmentComparison, now: Assessment): DocumentCheck[] {
+  const { problems, doubts = [] } = comparison;
+  const incomplete = doubts.length > 0 ? failureWith(asSentence(doubts.join('; '))) : undefined;
+
+  return [
+    { name: 'the comparison is complete', failure: incomplete },
+    ...problems.map((text) => ({ name: 'no new problem', failure: failureWith(text) })),
+    ...allRows(now).map((row) => rowCheck(row, comparison)),
+  ];
+}
+
+function rowCheck(row: Row, { rows, undecided }: AssessmentComparison): DocumentCheck {
+  const { name } = row;
+  if (undecided.includes(name))
+    return { name, failure: failureWith(unknownReasonsOf(row).join(' ')) };
+
+  const regression = rows.find(({ after, isAcceptable }) => after === row && isAcceptable !== true);
+  if (!regression) return { name, skipped: row.accepted && describeAcceptance(row) };
+
+  const [, before, after] = rowFields(regression);
+  return { name, failure: failureWith(`${before!.text} → ${after!.text}`) };
+}
+
+function failureWith(message: string): DocumentCheck['failure'] {
+  return { message, blocks: [] };
+}
+
+function asSentence(clause: string): string {
+  return `${capitalized(clause)}.`;
 }
 
 function verdictOf(
@@ -133,12 +161,15 @@ function verdictOf(
   const first =
     doubts.length > MAX_UNKNOWNS ? [doubts[0], `${doubts.length - 1} more unknowns`] : doubts;
   const found = compact([...problems, ...first, ...counts, open]).join('; ');
-  const same = keys?.length
-    ? `no row differs, with ${pluralize(keys.length, 'changed setting')}`
-    : notes.length > 0
-      ? 'the results are unchanged, but see the notes'
-      : 'the properties and results are unchanged';
-  return compact([found || same, describeAcceptedRows(now.rows)]).join('; ');
+  const summary = found || describeNoDifference(keys?.length ?? 0, notes);
+  return compact([summary, describeAcceptedRows(now.rows)]).join('; ');
+}
+
+function describeNoDifference(changedKeyCount: number, notes: readonly string[]): string {
+  if (changedKeyCount > 0)
+    return `no row differs, with ${pluralize(changedKeyCount, 'changed setting')}`;
+  if (notes.length > 0) return 'the results are unchanged, but see the notes';
+  return 'the properties and results are unchanged';
 }
 
 function unknownReasonsOf({ cells }: Row): string[] {

@@ -9,6 +9,7 @@ import { sessionsSection } from '../../trials/sessions.ts';
 import { guessedDaemons } from '../../trials/target.ts';
 import type { OtherHarm } from '../../trials/verdict.ts';
 import type { Assessment, Row } from '../assessment.ts';
+import { allRows } from '../rows/outcome.ts';
 import { describeOmissions } from './account.ts';
 import { causesSection } from './causes.ts';
 import { briefAdvice } from './changes.ts';
@@ -30,7 +31,6 @@ import {
   unknownSection,
 } from './notes.ts';
 import { describeReleases } from './releases.ts';
-import { allRows } from './verdict.ts';
 
 const MAX_NAMED_GUESSES = 6;
 const MAX_NAMED_HOSTS = 3;

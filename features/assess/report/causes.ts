@@ -9,8 +9,16 @@ import {
 } from '../../../report/document/document.ts';
 import { describeEdit } from '../../../report/document/wording.ts';
 import { pluralize } from '../../../report/text/units.ts';
-import type { AdviceDecision, Assessment, FailureCause, FailureTable, Row } from '../assessment.ts';
-import { describeStructuralChange, describeTest, describeValues } from './changes.ts';
+import type {
+  AdviceDecision,
+  AdvisedChange,
+  Assessment,
+  FailureCause,
+  FailureTable,
+  Row,
+} from '../assessment.ts';
+import { allRows } from '../rows/outcome.ts';
+import { describeStructuralChange, describeTest, describeValues, lowersLimits } from './changes.ts';
 import { type ExplainOptions, explainRows } from './explanations.ts';
 import { describeWorstOutages, fixedOutcome } from './grid.ts';
 
@@ -42,37 +50,48 @@ function causeBlocks(
   assessment: Assessment,
   options: ExplainOptions,
 ): Block[] {
-  const { changes, structuralChanges = [], decisions = [] } = assessment;
-  const isOwn = ({ id }: { readonly id?: string }) => Boolean(id) && id === cause.id;
   const rows = rowsOf(cause, assessment);
-  const structural = structuralChanges.find(isOwn);
-  const decision = decisions.find(isOwn);
-  const keys = changes.filter(isOwn).flatMap(({ set }) => set);
-  const edits = keys.map((key) => `${describeEdit(key)}${options.isBrief && key.floor ? '*' : ''}`);
+  const { structural, changes, isFollowUp, decision } = remediesFor(cause, assessment);
+  const isTested =
+    structural !== undefined || changes.some(({ set }) => set.length > 0) || isFollowUp;
+  const suggestion = decision?.alternative ?? cause.fix;
 
-  const isFollowUp = assessment.followUpChanges?.some(isOwn) ?? false;
-  const isTested = structural !== undefined || keys.length > 0 || isFollowUp;
-  const suggestion = isTested ? undefined : (decision?.alternative ?? cause.fix);
-  const facts = pairsBlock([
-    whenLine(cause, options),
-    ['Fix', structural && describeStructuralChange(structural)],
-    ['Fix', edits.join('; ')],
-    ['Fix', isFollowUp ? `${cause.fix} This helps only after the structural changes.` : undefined],
-    // For a lowered timeout or retry count, the `*` footnote replaces the cost.
-    ['Cost', keys.some(({ floor }) => floor) ? undefined : changes.find(isOwn)?.price],
-    ['Fix', suggestion && `${suggestion} No run has confirmed this.`],
-    ['Unsafe', decision && describeUnsafeChange(decision)],
-    ['Outage', describeOutages(rows, isTested, options.limitMs)],
-    [
-      'Tested',
-      structural && !rows.some(fixedOutcome) ? describeTest(structural.firstTest) : undefined,
-    ],
-  ]);
+  const lines = [whenLine(cause, options)];
+  if (structural) lines.push(['Fix', describeStructuralChange(structural)]);
+  lines.push(['Fix', describeEdits(changes, options)]);
+  if (isFollowUp) lines.push(['Fix', `${cause.fix} This helps only after the structural changes.`]);
+  // For a lowered timeout or retry count, the `*` footnote replaces the cost.
+  if (!changes.some(lowersLimits)) lines.push(['Cost', changes[0]?.price]);
+  if (!isTested && suggestion) lines.push(['Fix', `${suggestion} No run has confirmed this.`]);
+  if (decision) lines.push(['Unsafe', describeUnsafeChange(decision)]);
+
+  lines.push(['Outage', describeOutages(rows, isTested, options.limitMs)]);
+  if (structural && !rows.some(fixedOutcome))
+    lines.push(['Tested', describeTest(structural.firstTest)]);
 
   // Without a tested fix, the waits are the reader's only lead. The full report has a section for them.
   const showsWaits =
     options.isBrief && !isTested && (cause.kind === 'delay' || cause.kind === 'unexplained');
-  return [...facts, ...(showsWaits ? explainRows(rows, options) : [])];
+  return [...pairsBlock(lines), ...(showsWaits ? explainRows(rows, options) : [])];
+}
+
+function remediesFor(cause: FailureCause, assessment: Assessment) {
+  const { changes, structuralChanges = [], followUpChanges = [], decisions = [] } = assessment;
+  const addressesCause = ({ id }: { readonly id?: string }) => Boolean(id) && id === cause.id;
+
+  return {
+    structural: structuralChanges.find(addressesCause),
+    changes: changes.filter(addressesCause),
+    isFollowUp: followUpChanges.some(addressesCause),
+    decision: decisions.find(addressesCause),
+  };
+}
+
+function describeEdits(changes: readonly AdvisedChange[], { isBrief }: ExplainOptions): string {
+  return changes
+    .flatMap(({ set }) => set)
+    .map((key) => `${describeEdit(key)}${isBrief && key.floor ? '*' : ''}`)
+    .join('; ');
 }
 
 /** The first property is the unsafe one. The full report lists the others. */
@@ -105,8 +124,6 @@ function whenLine({ rows }: FailureCause, { isBrief }: ExplainOptions): Line {
   return ['When', `${shown.join(', ')}${rest > 0 ? `, and ${rest} more` : ''}`];
 }
 
-function rowsOf(cause: FailureCause, { rows, withoutFault }: FailureTable): Row[] {
-  return [...rows, ...(withoutFault ? [withoutFault] : [])].filter(({ name }) =>
-    cause.rows.includes(name),
-  );
+function rowsOf(cause: FailureCause, table: FailureTable): Row[] {
+  return allRows(table).filter(({ name }) => cause.rows.includes(name));
 }

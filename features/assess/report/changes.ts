@@ -8,6 +8,7 @@
 
 import { compact, groupBy } from '../../../core/base/util/lists.ts';
 import {
+  type Block,
   type Panel,
   pairsBlock,
   type Section,
@@ -25,6 +26,7 @@ import { UNDER_LOAD } from '../../trials/failure-modes.ts';
 import { limitOf } from '../../trials/limits.ts';
 import { durationOf } from '../../trials/scenario.ts';
 import type {
+  AdviceDecision,
   AdvisedChange,
   Assessment,
   Cell,
@@ -82,61 +84,63 @@ export function adviceSections(assessment: Assessment): Section[] {
 
 /** The advice for a terminal, without the fixes that already stand beside their cause. */
 export function briefAdvice(assessment: Assessment): Section[] {
-  const {
-    changes,
-    causes = [],
-    structuralChanges = [],
-    followUpChanges = [],
-    decisions = [],
-  } = assessment;
+  const { changes, structuralChanges = [], decisions = [] } = assessment;
+  const keys = withoutListedCause(changes, assessment).flatMap(({ set }) => set);
+  const structural = withoutListedCause(structuralChanges, assessment);
+  const unsafe = withoutListedCause(decisions, assessment);
 
-  const all = allPropertyChanges(assessment);
-  const isLeft = ({ id }: { readonly id?: string }) =>
-    !id || !causes.some((cause) => cause.id === id);
-  const keys = changes.filter(isLeft).flatMap(({ set }) => set);
   const fixes = pairsBlock([
-    ...structuralChanges
-      .filter(isLeft)
-      .map((change) => ['Structural', describeStructuralChange(change)] as const),
+    ...structural.map((change) => ['Structural', describeStructuralChange(change)] as const),
     ...valuesByFile(keys),
-    ...decisions
-      .filter(isLeft)
-      .map(
-        (decision) =>
-          [
-            'Unsafe',
-            `${describeValues(decision.set)} (not in the patch). Safe alternative: ${decision.alternative}`,
-          ] as const,
-      ),
+    ...unsafe.map((decision) => ['Unsafe', describeDecision(decision)] as const),
     ['Restart', restartsOf(changes)],
     ['Cost', pausesOf(changes)],
   ]);
 
+  const blocks = [...fixes, ...followUpBlocks(assessment), ...footnoteBlocks(assessment)];
+  return [...section(briefAdviceTitle(assessment, keys), blocks), ...marginsSection(assessment)];
+}
+
+/** Returns the fixes that the report does not show beside a cause. */
+function withoutListedCause<Fix extends { readonly id?: string }>(
+  fixes: readonly Fix[],
+  { causes = [] }: Assessment,
+): Fix[] {
+  return fixes.filter(({ id }) => !id || !causes.some((cause) => cause.id === id));
+}
+
+function briefAdviceTitle(assessment: Assessment, remainingKeys: readonly ChangedKey[]): string {
+  const { changes, structuralChanges = [], followUpChanges = [] } = assessment;
+  const fixes = [...changes, ...structuralChanges];
+
+  if (withoutListedCause(fixes, assessment).length === fixes.length) return 'What to change';
+  if (remainingKeys.length + followUpChanges.length > 0) return 'What else to change';
+  return 'Applying the fixes';
+}
+
+function describeDecision({ set, alternative }: AdviceDecision): string {
+  return `${describeValues(set)} (not in the patch). Safe alternative: ${alternative}`;
+}
+
+function followUpBlocks({ followUpChanges = [] }: Assessment): Block[] {
+  const values = pairsBlock(valuesByFile(followUpChanges.flatMap(({ set }) => set)));
+  if (values.length === 0) return [];
+
+  const text = 'After the structural changes, also set these, which are not in the patch:';
+  return [{ text }, ...values];
+}
+
+function footnoteBlocks(assessment: Assessment): Block[] {
+  const { decisions = [] } = assessment;
+  const changes = allPropertyChanges(assessment);
+
   const text = compact([
-    [...all, ...decisions].some(lowersLimits) &&
+    [...changes, ...decisions].some(lowersLimits) &&
       '* Tested only on an empty cluster: compare the value with your slowest calls and longest pauses.',
     ...caveats(assessment).map((caveat) => caveat.text),
-    all.length > 0 && '`-v` shows the trade-offs.',
+    changes.length > 0 && '`-v` shows the trade-offs.',
   ]).join(' ');
-
-  const title = [...changes, ...structuralChanges].every(isLeft)
-    ? 'What to change'
-    : keys.length + followUpChanges.length > 0
-      ? 'What else to change'
-      : 'Applying the fixes';
-  const followUps = pairsBlock(valuesByFile(followUpChanges.flatMap(({ set }) => set)));
-
-  return [
-    ...section(title, [
-      ...fixes,
-      ...(followUps.length > 0
-        ? [{ text: 'After the structural changes, also set these, which are not in the patch:' }]
-        : []),
-      ...followUps,
-      ...(text ? [{ text }] : []),
-    ]),
-    ...marginsSection(assessment),
-  ];
+  return text ? [{ text }] : [];
 }
 
 function valuesByFile(keys: readonly ChangedKey[]): [file: string, values: string][] {
@@ -187,7 +191,7 @@ function describeGain({ why, shortens }: AdvisedChange): string {
   return compact([why, gain]).join(' ');
 }
 
-function lowersLimits({ set }: AdvisedChange): boolean {
+export function lowersLimits({ set }: AdvisedChange): boolean {
   return set.some(({ floor }) => floor);
 }
 
@@ -295,11 +299,16 @@ function describeProposedLimits(assessment: Assessment): string | undefined {
   const limits = Object.entries(proposedLimitsMs);
   // These limits are for the cluster without its structural changes, which come first.
   if (limits.length === 0 || assessment.structuralChanges) return undefined;
-  const [missed, flags] = [
-    limits.map(([name]) => `${name} (${roundDuration(limitOf(assessment, name))})`),
-    limits.map(([name, ms]) => `--limit ${name}=${durationOf(ms)}`),
-  ];
-  return `No ${changes.length > 0 ? 'proposed' : assessment.isQuick || isCutShort(assessment) ? 'tested' : 'known'} change meets the limit for ${joinNames(missed)}. Consider \`${flags.join(' ')}\`${changes.length > 0 ? ', or assess the changed files' : ''}.`;
+  const missed = limits.map(([name]) => `${name} (${roundDuration(limitOf(assessment, name))})`);
+  const flags = limits.map(([name, ms]) => `--limit ${name}=${durationOf(ms)}`);
+  const alternative = changes.length > 0 ? ', or assess the changed files' : '';
+  return `No ${kindOfChanges(assessment)} change meets the limit for ${joinNames(missed)}. Consider \`${flags.join(' ')}\`${alternative}.`;
+}
+
+/** Only a complete search supports a statement about all known changes. */
+function kindOfChanges(assessment: Assessment): string {
+  if (assessment.changes.length > 0) return 'proposed';
+  return assessment.isQuick || isCutShort(assessment) ? 'tested' : 'known';
 }
 
 function changePanel(heading: string, change: AdvisedChange, helped: readonly string[]): Panel {

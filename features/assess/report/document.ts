@@ -3,8 +3,10 @@
 import { compact } from '../../../core/base/util/lists.ts';
 import type { LoadedCluster } from '../../../core/scenario/cluster-loader.ts';
 import {
+  type Block,
   type DocumentCheck,
   list,
+  type Panel,
   type ReportDocument,
   type Section,
   section,
@@ -24,6 +26,7 @@ import { missingFailures } from '../account.ts';
 import type { AssessResult } from '../assess.ts';
 import type { Assessment, FailureTable, Row } from '../assessment.ts';
 import { ASSESSMENT_SCHEMA } from '../assessment.ts';
+import { allRows } from '../rows/outcome.ts';
 import { describeAcceptance } from './acceptance.ts';
 import { accountSection, allFilesSection, describeUntried } from './account.ts';
 import { briefSections } from './brief.ts';
@@ -45,7 +48,6 @@ import {
 } from './notes.ts';
 import { describeReleases, substitutedReleasesOf } from './releases.ts';
 import {
-  allRows,
   assessmentScores,
   describeAssessmentScope,
   formatAssessmentVerdict,
@@ -94,25 +96,11 @@ export function earlySections(table: FailureTable, cluster: LoadedCluster): Sect
 }
 
 function sectionsOf(assessment: Assessment, options: ExplainOptions): Section[] {
-  const { withoutFault, waitMs, warnings, assumptions } = assessment;
+  const { warnings, assumptions } = assessment;
   const rows = allRows(assessment);
-  const isCutShort = rows.some(({ cells }) => cells.some((cell) => cell.isCutShort));
-  const legend = `Each figure is the longest wait of any client, file or region, shown as a range if runs differed. \`>\` means that it was still waiting ${isCutShort ? 'when its run was stopped' : `after ${roundDuration(waitMs)}`}.${rows.some(({ cells }) => cells.some(({ unknown }) => unknown)) ? ' A figure marked `?` is valid only under the stated assumption.' : ''}`;
-
-  const tableWith = (outcomeOf: (row: Row) => Row['after']) => {
-    const changed = rows.flatMap((row) => {
-      const outcome = outcomeOf(row);
-      if (!outcome) return [];
-      const isPartial = outcome.cells.some((cell) => cell.isCutShort);
-      return { name: row.name, alike: row.alike, singlePoints: [], ...outcome, isPartial };
-    });
-    return changed.length > 0 ? [failureTable(changed, assessment)] : [];
-  };
-
-  const similar = groupByCause(rows)
-    .flatMap((group) => (group[0]!.cell.unknown ? [] : group.slice(1)))
-    .map((failed) => explainCells([failed], options));
-  const table = withoutFault ? [failureTable(rows, assessment), { text: legend }] : [];
+  const similar = explainSimilarOutages(rows, options);
+  const withAllChanges = retestedTable(assessment, fixedOutcome);
+  const withPatchAlone = retestedTable(assessment, ({ after, afterAll }) => afterAll && after);
 
   return [
     ...causesSection(assessment, options),
@@ -120,7 +108,7 @@ function sectionsOf(assessment: Assessment, options: ExplainOptions): Section[] 
     ...accountSection(assessment),
     ...risksSection(assessment),
     ...brokenSections(assessment),
-    ...section('Failures by service', table),
+    ...section('Failures by service', tableWithLegend(assessment)),
     ...beforeAndAfterSection(assessment),
     ...limitReasonsSection(assessment),
     ...sessionsSection(rows),
@@ -142,13 +130,48 @@ function sectionsOf(assessment: Assessment, options: ExplainOptions): Section[] 
     ),
     ...section('Notes on the runs', list(notesWithRowNames(rows)), 'appendix'),
     ...section('Other outages with the same causes', similar, 'appendix'),
-    ...section('All services with the changes', tableWith(fixedOutcome), 'appendix'),
-    ...section(
-      'All services with the patch alone',
-      tableWith(({ after, afterAll }) => afterAll && after),
-      'appendix',
-    ),
+    ...section('All services with the changes', withAllChanges, 'appendix'),
+    ...section('All services with the patch alone', withPatchAlone, 'appendix'),
   ];
+}
+
+function tableWithLegend(assessment: Assessment): Block[] {
+  const { withoutFault, waitMs } = assessment;
+  if (!withoutFault) return [];
+
+  const rows = allRows(assessment);
+  const cells = rows.flatMap((row) => row.cells);
+  const end = cells.some(({ isCutShort }) => isCutShort)
+    ? 'when its run was stopped'
+    : `after ${roundDuration(waitMs)}`;
+  const legend = compact([
+    'Each figure is the longest wait of any client, file or region, shown as a range if runs differed.',
+    `\`>\` means that it was still waiting ${end}.`,
+    cells.some(({ unknown }) => unknown) &&
+      'A figure marked `?` is valid only under the stated assumption.',
+  ]);
+
+  return [failureTable(rows, assessment), { text: legend.join(' ') }];
+}
+
+/** A table of the rows that were run again with changes, if there are any. */
+function retestedTable(assessment: Assessment, outcomeOf: (row: Row) => Row['after']): Block[] {
+  const rows = allRows(assessment).flatMap((row) => {
+    const outcome = outcomeOf(row);
+    if (!outcome) return [];
+
+    const isPartial = outcome.cells.some((cell) => cell.isCutShort);
+    return { name: row.name, alike: row.alike, singlePoints: [], ...outcome, isPartial };
+  });
+  return rows.length > 0 ? [failureTable(rows, assessment)] : [];
+}
+
+/** Explains all outages of each cause but the longest, which `explainRows` covers. */
+function explainSimilarOutages(rows: readonly Row[], options: ExplainOptions): Panel[] {
+  return groupByCause(rows)
+    .filter(([longest]) => !longest!.cell.unknown)
+    .flatMap((group) => group.slice(1))
+    .map((failed) => explainCells([failed], options));
 }
 
 function checksOf(assessment: Assessment, options: ExplainOptions): DocumentCheck[] {

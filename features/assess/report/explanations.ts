@@ -1,6 +1,6 @@
 /** Explains failing rows: the breakdown of each outage, and other problems of their runs. */
 
-import { groupBy } from '../../../core/base/util/lists.ts';
+import { compact, groupBy } from '../../../core/base/util/lists.ts';
 import type { OutageResult } from '../../../core/result/outage.ts';
 import type { LoadedCluster } from '../../../core/scenario/cluster-loader.ts';
 import { shortenMessage } from '../../../core/timeline/workloads/error-messages.ts';
@@ -113,37 +113,56 @@ export function describeServiceReturn(cell: Cell): string | undefined {
   return `the service as a whole recovered within ${formatWholeDuration(Math.max(gapMs, 1_000))}`;
 }
 
-function measurementBlocks(
-  { row, cell }: FailedCell,
-  { cluster, isBrief }: ExplainOptions,
-): Block[] {
-  const { outage, outageMs, range } = cell;
-  const causes = [...(cell.singlePoints ?? []), ...(cell.stoppedBy ?? [])];
-  const losses = describeLosses(cell, row);
-  const verb = isLowerBound(cell) ? 'was still waiting after' : 'waited';
-  const time = outageDuration(cell);
-  const waited = outageMs !== undefined && `${outage?.subject ?? 'a client'} ${verb} ${time}`;
-
-  // Show no range if the worst run never recovered, since the best run may not have recovered either.
-  const runs =
-    range && range.runs > 1 && !isLowerBound(cell)
-      ? ` in the worst of ${range.runs} runs (best: ${formatWholeDuration(range.minMs)})`
-      : '';
-  const facts =
-    [waited && waited + runs, describeServiceReturn(cell), ...losses].filter(Boolean).join('; ') ||
-    'nothing was measured';
+function measurementBlocks({ row, cell }: FailedCell, options: ExplainOptions): Block[] {
+  const facts = compact([
+    describeWait(cell),
+    describeServiceReturn(cell),
+    ...describeLosses(cell, row),
+  ]);
+  const summary = facts.join('; ') || 'nothing was measured';
 
   // Omit the breakdown if the servers cannot recover, where it would only show the clients' retries.
-  const parts = outage && causes.length === 0 ? timeParts(outage, cluster) : [];
-  const shown = parts.filter(({ ms }) => !isBrief || ms >= MIN_BRIEF_SHARE * (outageMs ?? 0));
-  const said = isBrief && outage?.said ? shortenMessage(outage.said) : outage?.said;
+  const causes = [...(cell.singlePoints ?? []), ...(cell.stoppedBy ?? [])];
+  const breakdown = causes.length === 0 ? breakdownBlocks(cell, options) : [];
 
   return [
-    { text: `${capitalized(facts)}.` },
-    ...(shown.length > 0 ? [{ parts: shown }] : []),
-    ...(said ? [quoteWithHostNames(said, cluster)] : []),
+    { text: `${capitalized(summary)}.` },
+    ...breakdown,
+    ...quoteBlocks(cell, options),
     ...list(causes),
   ];
+}
+
+function describeWait(cell: Cell): string | undefined {
+  const { outage, outageMs, range } = cell;
+  if (outageMs === undefined) return undefined;
+
+  const subject = outage?.subject ?? 'a client';
+  // Show no range if the worst run never recovered, since the best run may not have recovered either.
+  if (isLowerBound(cell)) return `${subject} was still waiting after ${outageDuration(cell)}`;
+
+  const waited = `${subject} waited ${outageDuration(cell)}`;
+  if (!range || range.runs <= 1) return waited;
+  return `${waited} in the worst of ${range.runs} runs (best: ${formatWholeDuration(range.minMs)})`;
+}
+
+function breakdownBlocks(
+  { outage, outageMs = 0 }: Cell,
+  { cluster, isBrief }: ExplainOptions,
+): Block[] {
+  if (!outage) return [];
+
+  const parts = timeParts(outage, cluster).filter(
+    ({ ms }) => !isBrief || ms >= MIN_BRIEF_SHARE * outageMs,
+  );
+  return parts.length > 0 ? [{ parts }] : [];
+}
+
+function quoteBlocks({ outage }: Cell, { cluster, isBrief }: ExplainOptions): Block[] {
+  if (!outage?.said) return [];
+
+  const message = isBrief ? shortenMessage(outage.said) : outage.said;
+  return message ? [quoteWithHostNames(message, cluster)] : [];
 }
 
 function timeParts(outage: OutageResult, cluster: LoadedCluster): TimeBreakdown['parts'] {

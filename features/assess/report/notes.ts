@@ -13,10 +13,10 @@ import { describeBrokenService } from '../../trials/report.ts';
 import type { BrokenService } from '../../trials/working-services.ts';
 import { missingFailures } from '../account.ts';
 import type { Assessment, Row } from '../assessment.ts';
+import { allRows } from '../rows/outcome.ts';
 import { describeUntried } from './account.ts';
 import { prefixTextsWithRowNames, textsWithRowNames } from './explanations.ts';
 import { downDaemonNames } from './grid.ts';
-import { allRows } from './verdict.ts';
 
 const MAX_NAMED_RISK_ROWS = 2;
 const MAX_NAMED_NOTE_ROWS = 4;

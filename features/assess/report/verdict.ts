@@ -16,7 +16,7 @@ import type { BrokenService } from '../../trials/working-services.ts';
 import { missingFailures } from '../account.ts';
 import type { Assessment, Cell, Row } from '../assessment.ts';
 import { claimsOf } from '../comparison/claims.ts';
-import { hasLoss } from '../rows/outcome.ts';
+import { allRows, hasLoss } from '../rows/outcome.ts';
 import { describeAcceptedRows } from './acceptance.ts';
 import { allPropertyChanges, describeFixes } from './changes.ts';
 import { causeGroupingKey, describeServiceReturn } from './explanations.ts';
@@ -33,11 +33,6 @@ import {
 } from './grid.ts';
 
 const MAX_RISKS = 3;
-
-/** Returns the failure rows plus the fault-free run, which can fail too. */
-export function allRows({ rows, withoutFault }: Assessment): Row[] {
-  return withoutFault ? [...rows, withoutFault] : [...rows];
-}
 
 export function overallStatus(assessment: Assessment): Status {
   const isHarmed = assessment.otherHarms?.some(({ fails }) => fails);
@@ -83,22 +78,43 @@ function unaccepted(rows: readonly Row[]): Row[] {
   return rows.filter(({ accepted }) => accepted === undefined);
 }
 
-function survivalText({ rows, services, broken, only, interrupted }: Assessment): string {
-  const open = unaccepted(rows);
-  const failed = open.filter((row) => outcomeStatus(row) === 'fail').length;
-  const unknown = open.filter((row) => outcomeStatus(row) === 'unknown').length;
-  const kind = interrupted ? 'tested' : only?.skipped ? 'selected' : 'single';
-  const all = pluralize(rows.length, `${kind} failure`);
-  const share = (number: number) =>
-    rows.length === 1 ? `the ${kind} failure` : `${number} of ${all}`;
+function survivalText(assessment: Assessment): string {
+  const { rows, services, broken } = assessment;
+  const statuses = unaccepted(rows).map(outcomeStatus);
+  const failed = statuses.filter((status) => status === 'fail').length;
+  const unknown = statuses.filter((status) => status === 'unknown').length;
 
-  if (failed > 0)
-    return `did not survive ${share(failed)}${unknown > 0 ? `, with ${unknown} more unknown` : ''}`;
-  if (unknown > 0) return `the files leave the result unknown for ${share(unknown)}`;
+  if (failed > 0) {
+    const alsoUnknown = unknown > 0 ? `, with ${unknown} more unknown` : '';
+    return `did not survive ${someFailures(failed, assessment)}${alsoUnknown}`;
+  }
+  if (unknown > 0)
+    return `the files leave the result unknown for ${someFailures(unknown, assessment)}`;
 
   const survived = broken.length > 0 ? `${joinNames(services)} survived` : 'survived';
-  if (open.length < rows.length) return `${survived} ${share(open.length)}`;
-  return `${survived} ${rows.length === 1 ? share(1) : rows.length === 2 ? `both ${kind} failures` : `all ${all}`}`;
+  if (statuses.length < rows.length)
+    return `${survived} ${someFailures(statuses.length, assessment)}`;
+  return `${survived} ${allFailures(assessment)}`;
+}
+
+/** For example, "3 of 12 single failures". */
+function someFailures(count: number, assessment: Assessment): string {
+  const total = assessment.rows.length;
+  if (total === 1) return allFailures(assessment);
+  return `${count} of ${pluralize(total, `${kindOfFailures(assessment)} failure`)}`;
+}
+
+function allFailures(assessment: Assessment): string {
+  const total = assessment.rows.length;
+  const kind = kindOfFailures(assessment);
+  if (total === 1) return `the ${kind} failure`;
+  if (total === 2) return `both ${kind} failures`;
+  return `all ${pluralize(total, `${kind} failure`)}`;
+}
+
+function kindOfFailures({ interrupted, only }: Assessment): string {
+  if (interrupted) return 'tested';
+  return only?.skipped ? 'selected' : 'single';
 }
 
 /** An interrupted search may have found fixes with which no row was rerun. */
@@ -108,23 +124,33 @@ function hasConfirmedFixes({ rows, changes, structuralChanges = [] }: Assessment
 
 function changesText(assessment: Assessment): string {
   const { rows, structuralChanges = [], limitMs } = assessment;
-  const changes = allPropertyChanges(assessment);
   const failing = unaccepted(rows).filter(({ holds }) => !holds);
   const fixed = failing.filter((row) => fixedOutcome(row)?.holds).length;
   const worsened = rows.filter(isBrokenByFixes).length;
-  const count = changes.length + structuralChanges.length;
-  const [fix, help, spoil] = count === 1 ? ['fixes', 'helps', 'breaks'] : ['fix', 'help', 'break'];
 
-  const which = fixed < failing.length ? `${fixed} of them` : fixed === 1 ? 'it' : 'all of them';
-  const gain = fixed > 0 ? `${fix} ${which}` : `${help}, but not enough`;
+  const propertyCount = allPropertyChanges(assessment).length;
+  const changes = describeChangeCounts(structuralChanges.length, propertyCount);
+  const isSingular = structuralChanges.length + propertyCount === 1;
+  const [fix, help, spoil] = isSingular ? ['fixes', 'helps', 'breaks'] : ['fix', 'help', 'break'];
+
+  const gain =
+    fixed > 0 ? `${fix} ${describeShare(fixed, failing.length)}` : `${help}, but not enough`;
   const loss = worsened > 0 ? `, and ${spoil} ${pluralize(worsened, 'other')}` : '';
   const figures = describeWorstOutages(unaccepted(rows), limitMs);
-  const kinds = compact([
-    structuralChanges.length > 0 && pluralize(structuralChanges.length, 'structural change'),
-    changes.length > 0 &&
-      pluralize(changes.length, count > changes.length ? 'configuration change' : 'change'),
-  ]);
-  return `${joinNames(kinds)} ${gain}${loss}${figures && ` (${figures})`}`;
+  return `${changes} ${gain}${loss}${figures && ` (${figures})`}`;
+}
+
+function describeChangeCounts(structuralCount: number, propertyCount: number): string {
+  if (structuralCount === 0) return pluralize(propertyCount, 'change');
+
+  const structural = pluralize(structuralCount, 'structural change');
+  if (propertyCount === 0) return structural;
+  return joinNames([structural, pluralize(propertyCount, 'configuration change')]);
+}
+
+function describeShare(count: number, total: number): string {
+  if (count < total) return `${count} of them`;
+  return count === 1 ? 'it' : 'all of them';
 }
 
 export function describeAssessmentScope(assessment: Assessment): string {

@@ -8,7 +8,7 @@ import {
   isBlocker,
   type ResolvedFailureMode,
 } from '../../trials/failure-modes.ts';
-import type { FailureCause, Row } from '../assessment.ts';
+import type { Cell, FailureCause, Row } from '../assessment.ts';
 import type { Baseline } from './baseline.ts';
 import { compareCells, compareOutcomes, hasLoss, truthOfOutcome } from './outcome.ts';
 import type { TrialConfig } from './scenarios.ts';
@@ -21,29 +21,47 @@ interface ExplainedRow {
   readonly evidence: readonly Evidence[];
 }
 
+interface RankedCause {
+  readonly cause: FailureCause;
+  readonly severity: number;
+  readonly failedCellCount: number;
+}
+
+const SEVERITY = { delay: 0, permanentOutage: 1, dataLoss: 2 };
+
 /** Lists the causes by severity: data loss first, then permanent outages, then by the number of failed cells. */
 export function listCauses(
-  all: readonly ExplainedRow[],
+  explainedRows: readonly ExplainedRow[],
   modes: readonly ResolvedFailureMode[],
 ): FailureCause[] {
-  const failed = all
+  const failed = explainedRows
     .filter(({ row }) => truthOfOutcome(row) === false && row.accepted === undefined)
     .sort((a, b) => compareOutcomes(b.row, a.row))
-    .map((one) => ({ row: one.row, cause: mainCause(one, modes) }));
-  const groups = groupBy(failed, ({ cause }) => cause.id ?? cause.why ?? '').map((group) => {
-    const { cause } = group[0]!;
-    const cells = group.flatMap(({ row }) => row.cells.filter(({ holds }) => !holds));
-    const rows = group.map(({ row }) => row.name);
-    const services = unique(cells.map(({ service }) => service));
-    const isLasting = cause.kind === 'blocker' || cause.kind === 'single-point';
+    .map((explained) => ({ row: explained.row, cause: mainCause(explained, modes) }));
 
-    return {
-      cause: { ...cause, rows, services },
-      harm: cells.some(hasLoss) ? 2 : Number(isLasting),
-      cells: cells.length,
-    };
-  });
-  return groups.sort((a, b) => b.harm - a.harm || b.cells - a.cells).map(({ cause }) => cause);
+  return groupBy(failed, ({ cause }) => cause.id ?? cause.why ?? '')
+    .map(rankCause)
+    .sort((a, b) => b.severity - a.severity || b.failedCellCount - a.failedCellCount)
+    .map(({ cause }) => cause);
+}
+
+/** Merges the rows that have the same cause. */
+function rankCause(group: readonly { readonly row: Row; readonly cause: Cause }[]): RankedCause {
+  const { cause } = group[0]!;
+  const rows = group.map(({ row }) => row.name);
+  const failedCells = group.flatMap(({ row }) => row.cells).filter(({ holds }) => !holds);
+  const services = unique(failedCells.map(({ service }) => service));
+
+  return {
+    cause: { ...cause, rows, services },
+    severity: severityOf(cause, failedCells),
+    failedCellCount: failedCells.length,
+  };
+}
+
+function severityOf({ kind }: Cause, failedCells: readonly Cell[]): number {
+  if (failedCells.some(hasLoss)) return SEVERITY.dataLoss;
+  return kind === 'blocker' || kind === 'single-point' ? SEVERITY.permanentOutage : SEVERITY.delay;
 }
 
 /** A cause that only a log suggested is confirmed once its own fix has helped. */
@@ -86,38 +104,44 @@ function mainCause({ row, evidence }: ExplainedRow, modes: readonly ResolvedFail
 
   const failed = row.cells
     .map((cell, at) => ({ cell, facts: evidence[at]! }))
-    .filter(({ cell }) => !cell.holds && !cell.unknown)
-    .map((one) => ({ ...one, matching: modes.filter((mode) => mode.matches(one.facts)) }));
+    .filter(({ cell }) => !cell.holds && !cell.unknown);
 
   // The cells are in dependency order, so the first blocker also holds up the services on top.
-  for (const { cell, facts, matching } of failed) {
+  for (const { cell, facts } of failed) {
     const isOpen = cell.needsOperator || cell.isCutShort;
-    const blocker = isOpen && matching.find((mode) => isBlocker(mode, facts));
+    const blocker = isOpen && modes.find((mode) => mode.matches(facts) && isBlocker(mode, facts));
     if (blocker) return causeOf('blocker', blocker, facts);
   }
 
-  for (const { cell, facts, matching } of failed.sort((a, b) => compareCells(b.cell, a.cell))) {
-    // Matching is not enough. The mode must set the key of the longest wait, or already be listed in the cell.
-    const [longest] = hasLoss(cell)
-      ? []
-      : (cell.outage?.spent ?? []).toSorted((a, b) => b.ms - a.ms);
-    const keys = keysIn(longest?.key ?? '');
-
-    // `owners` change the key of the longest wait, `listed` are named by the cell, and `helped` are the listed modes
-    // whose fix sets keys. The array below ranks them.
-    const owners = matching.filter(({ set }) => set?.some(({ key }) => keys.includes(key)));
-    const listed = matching.filter(({ id }) => cell.modes?.some((other) => other.id === id));
-    const helped = listed.filter(({ set }) => set);
-    const [mode] = [
-      ...owners.filter((owner) => helped.includes(owner)),
-      ...helped,
-      ...owners,
-      ...listed,
-    ];
-    if (mode) return causeOf('delay', mode, facts);
+  for (const { cell, facts } of failed.sort((a, b) => compareCells(b.cell, a.cell))) {
+    const matching = modes.filter((mode) => mode.matches(facts));
+    const explanation = bestExplanation(cell, matching);
+    if (explanation) return causeOf('delay', explanation, facts);
   }
 
   return { kind: 'unexplained' };
+}
+
+/** Matching is not enough. The mode must set the key of the longest wait, or already be listed in the cell. */
+function bestExplanation(
+  cell: Cell,
+  matching: readonly ResolvedFailureMode[],
+): ResolvedFailureMode | undefined {
+  const keys = hasLoss(cell) ? [] : keysOfLongestWait(cell);
+  const shortensWait = ({ set }: ResolvedFailureMode) => set?.some(({ key }) => keys.includes(key));
+  const listed = matching.filter(({ id }) => cell.modes?.some((mode) => mode.id === id));
+
+  return (
+    listed.find(shortensWait) ??
+    listed.find(({ set }) => set) ??
+    matching.find(shortensWait) ??
+    listed[0]
+  );
+}
+
+function keysOfLongestWait({ outage }: Cell): string[] {
+  const [longest] = (outage?.spent ?? []).toSorted((a, b) => b.ms - a.ms);
+  return keysIn(longest?.key ?? '');
 }
 
 function causeOf(kind: Cause['kind'], mode: ResolvedFailureMode, evidence: Evidence): Cause {

@@ -5,7 +5,7 @@
  * verdict. In this file, a "point" is a single point of failure.
  */
 
-import { uniqueBy } from '../../../core/base/util/lists.ts';
+import { unique, uniqueBy } from '../../../core/base/util/lists.ts';
 import type { Assumption } from '../../../core/plugin/declarations/assumption.ts';
 import type { PluginDefinition } from '../../../core/plugin/declarations/define.ts';
 import { idOf, type Statement } from '../../../core/plugin/declarations/statement.ts';
@@ -33,95 +33,137 @@ import {
 import type { Baseline } from './baseline.ts';
 import type { Injection, SingleFailure } from './failures.ts';
 import { bugsOfFailure } from './known-bugs.ts';
-import { problemFields, problemsOf } from './problems.ts';
+import { problemFields, problemsOf, type RowProblem } from './problems.ts';
 import { dependsOn, type TrialConfig } from './scenarios.ts';
-import { unknownBecause } from './unknown.ts';
+import { type Unknown, unknownBecause } from './unknown.ts';
 import { unknownReason } from './wordings.ts';
+
+/** What the cells of a row share. */
+interface RowContext {
+  readonly injection: Injection;
+  readonly outcome: RowOutcome;
+  readonly otherOutcomes: OtherOutcomes;
+  /** The single points of failure that the fault hits. */
+  readonly points: readonly SinglePointOfFailure[];
+  readonly modes: readonly ResolvedFailureMode[];
+  readonly config: TrialConfig;
+}
 
 /**
  * Turns a measured outcome into a row. If both a guess and an assumption make a cell unknown, the guess is reported.
- * `evidence` has one entry per cell, and `others` has the outcomes on the clusters of alternatives.ts.
+ * `evidence` has one entry per cell, and `otherOutcomes` has the outcomes on the clusters of alternatives.ts.
  */
 export function explainRow(
   failure: SingleFailure,
   outcome: RowOutcome,
   evidence: readonly Evidence[],
   { config, modes }: Baseline,
-  others: OtherOutcomes = new Map(),
+  otherOutcomes: OtherOutcomes = new Map(),
 ): Row {
-  const {
-    name,
-    equivalentTargets: alike,
-    injections: [injection],
-  } = failure;
+  const injection = failure.injections[0]!;
+  const points = pointsOf(injection, config);
+  const context = { injection, outcome, otherOutcomes, points, modes, config };
 
-  const { services } = config;
-  const points = pointsOf(injection!, config);
-  const cells = outcome.cells.map((cell, at): Cell => {
-    const own = points.filter((point) => dependsOn(services[at]!.plugin, point.role, config));
-    const stoppingPoints = cell.needsOperator ? own : [];
-    const matching = cell.holds
-      ? []
-      : modes
-          .filter((mode) => mode.matches(evidence[at]!))
-          .map((mode) => markIfSuspected(mode, evidence[at]!));
-
-    const { plugin } = services[at]!;
-    const assumptions = relevantAssumptions(at, injection!, outcome, config);
-    const untestable = untestableAssumption(assumptions, cell, injection!, config);
-    const ofAssumptions = untestable
-      ? describeUnverified([untestable])
-      : describeDisagreement(
-          cell,
-          assumptions,
-          others.get(assumptionsKey(assumptions)),
-          stoppingPoints.length > 0,
-        );
-
-    const ofGuess = cell.holds
-      ? uncertaintyOfPass(cell, plugin, injection!, config)
-      : uncertaintyOfFailure(cell, injection!, stoppingPoints, matching, config);
-    const unknown = ofGuess ? unknownBecause(ofGuess) : ofAssumptions;
-
-    // Skip failure modes whose fix changes keys. They are added later, once the search has shown that the fix helps.
-    const withoutKeys = matching.filter(({ set }) => !set && stoppingPoints.length === 0);
-    const causes =
-      cell.needsOperator && stoppingPoints.length === 0
-        ? causesOfStop(evidence[at]!, matching)
-        : [];
-
-    return {
-      ...cell,
-      ...(causes.length > 0 && { stoppedBy: causes }),
-      ...(unknown && { holds: false, ...unknown }),
-      ...(stoppingPoints.length > 0 && {
-        singlePoints: stoppingPoints.map((point) => formatSinglePoint(point, config)),
-      }),
-      ...(withoutKeys.length > 0 && { modes: withoutKeys.map(summarizeFailureMode) }),
-    };
-  });
-
-  // Report single points of failure on the row itself if their service has no clients, and hence no cell.
-  const unobserved = points.filter(
-    ({ role }) =>
-      injection!.fault.fault !== 'disk' &&
-      !services.some(({ plugin }) => plugin === ownerOf(role, config)) &&
-      masterRoleQuorums(config.registry.plugins).has(role),
-  );
-  const texts = [
+  const cells = outcome.cells.map((_, at) => explainCell(at, evidence[at]!, context));
+  const singlePoints = unique([
     ...cells.flatMap((cell) => cell.singlePoints ?? []),
-    ...unobserved.map((point) => formatSinglePoint(point, config)),
-  ];
-
-  const bugs = bugsOfFailure(failure, config).flatMap(({ bug, service, what, failsRow }) =>
-    failsRow
-      ? ({ kind: 'known-bug', of: bug, text: `${service} has the bug ${bug}: ${what}` } as const)
-      : [],
-  );
-  const problems = problemFields([...problemsOf(outcome), ...bugs]);
+    ...describeUnobservedPoints(context),
+  ]);
+  const bugs = knownBugProblems(failure, config);
   const holds =
-    outcome.holds && texts.length + bugs.length === 0 && cells.every((cell) => cell.holds);
-  return { name, alike, ...outcome, cells, holds, ...problems, singlePoints: [...new Set(texts)] };
+    outcome.holds && singlePoints.length + bugs.length === 0 && cells.every((cell) => cell.holds);
+
+  return {
+    name: failure.name,
+    alike: failure.equivalentTargets,
+    ...outcome,
+    cells,
+    holds,
+    ...problemFields([...problemsOf(outcome), ...bugs]),
+    singlePoints,
+  };
+}
+
+function explainCell(at: number, evidence: Evidence, context: RowContext): Cell {
+  const { injection, outcome, points, modes, config } = context;
+  const cell = outcome.cells[at]!;
+  const { plugin } = config.services[at]!;
+
+  const stoppingPoints = points.filter(
+    ({ role }) => cell.needsOperator && dependsOn(plugin, role, config),
+  );
+  const hasSinglePoint = stoppingPoints.length > 0;
+  const matching = cell.holds ? [] : matchingModes(evidence, modes);
+
+  const guess = cell.holds
+    ? uncertaintyOfPass(cell, plugin, injection, config)
+    : uncertaintyOfFailure(cell, injection, stoppingPoints, matching, config);
+  const unknown = guess
+    ? unknownBecause(guess)
+    : uncertaintyOfAssumptions(at, hasSinglePoint, context);
+  const unknownFields = unknown && { holds: false, ...unknown };
+
+  if (hasSinglePoint) {
+    const singlePoints = stoppingPoints.map((point) => formatSinglePoint(point, config));
+    return { ...cell, ...unknownFields, singlePoints };
+  }
+
+  const stoppedBy = cell.needsOperator ? causesOfStop(evidence, matching) : [];
+  // Skip failure modes whose fix changes keys. They are added later, once the search has shown that the fix helps.
+  const modesWithoutKeys = matching.filter(({ set }) => !set);
+
+  return {
+    ...cell,
+    ...(stoppedBy.length > 0 && { stoppedBy }),
+    ...unknownFields,
+    ...(modesWithoutKeys.length > 0 && { modes: modesWithoutKeys.map(summarizeFailureMode) }),
+  };
+}
+
+function matchingModes(
+  evidence: Evidence,
+  modes: readonly ResolvedFailureMode[],
+): ResolvedFailureMode[] {
+  return modes
+    .filter((mode) => mode.matches(evidence))
+    .map((mode) => markIfSuspected(mode, evidence));
+}
+
+function uncertaintyOfAssumptions(
+  at: number,
+  hasSinglePoint: boolean,
+  { injection, outcome, otherOutcomes, config }: RowContext,
+): Unknown | undefined {
+  const cell = outcome.cells[at]!;
+  const assumptions = relevantAssumptions(at, injection, outcome, config);
+
+  const untestable = untestableAssumption(assumptions, cell, injection, config);
+  if (untestable) return describeUnverified([untestable]);
+
+  const alternatives = otherOutcomes.get(assumptionsKey(assumptions));
+  return describeDisagreement(cell, assumptions, alternatives, hasSinglePoint);
+}
+
+/** Describes the single points of failure whose service has no clients, and hence no cell. */
+function describeUnobservedPoints({ injection, points, config }: RowContext): string[] {
+  if (injection.fault.fault === 'disk') return [];
+
+  const masters = masterRoleQuorums(config.registry.plugins);
+  const hasClients = (role: string) =>
+    config.services.some(({ plugin }) => plugin === ownerOf(role, config));
+  return points
+    .filter(({ role }) => masters.has(role) && !hasClients(role))
+    .map((point) => formatSinglePoint(point, config));
+}
+
+function knownBugProblems(failure: SingleFailure, config: TrialConfig): RowProblem[] {
+  return bugsOfFailure(failure, config)
+    .filter(({ failsRow }) => failsRow)
+    .map(({ bug, service, what }) => ({
+      kind: 'known-bug',
+      of: bug,
+      text: `${service} has the bug ${bug}: ${what}`,
+    }));
 }
 
 /** Returns the unverified assumptions that could flip the verdict of the cell at index `at`. */

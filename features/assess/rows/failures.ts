@@ -70,6 +70,38 @@ export interface ClusterLayout {
   rackOf(host: string): string | undefined;
 }
 
+/** Equivalent hosts, which share their rows. */
+interface HostGroup {
+  /** The simulated ones. The first one fails: clients try it first, so losing it costs the most. */
+  readonly hosts: readonly HostPlan[];
+  /** The user's hosts other than the first, whether or not they are simulated. */
+  readonly equivalentTargets: readonly string[];
+  readonly electedRoles: readonly string[];
+}
+
+interface HostFault {
+  readonly rowName: (host: string) => string;
+  readonly step: (host: string) => Injection['fault'];
+}
+
+interface Rack {
+  readonly name: string;
+  readonly hosts: readonly HostPlan[];
+}
+
+const POWER_OFF: HostFault = {
+  rowName: ROW_NAMES.powerOff,
+  step: (host) => ({ fault: 'power-off', host }),
+};
+const PARTITION: HostFault = {
+  rowName: ROW_NAMES.partition,
+  step: (host) => ({ fault: 'partition', between: [host, 'rest'] }),
+};
+const FULL_DISK: HostFault = {
+  rowName: ROW_NAMES.fullDisk,
+  step: (host) => ({ fault: 'disk', host, is: 'full' }),
+};
+
 export function singleFailures(layout: ClusterLayout): SingleFailure[] {
   const all = [
     ...daemonFailures(layout),
@@ -115,80 +147,78 @@ export function namesOfFailure({ name, otherNames = [] }: SingleFailure): string
  * also hit the host that leads the fewest roles after startup, unless even that host leads them all.
  */
 function hostFailures(layout: ClusterLayout): SingleFailure[] {
-  const { cluster, client, equivalence, everyHost, leaders, pods, registry } = layout;
+  return hostGroups(layout).flatMap((group) => {
+    const target = group.hosts[0]!.name;
+    const fullDisk = hostFailure(FULL_DISK, group);
+    // Do not take down the client host, since that would leave nothing to measure.
+    if (target === layout.client) return [fullDisk];
+
+    const follower = pickFollower(group, layout.leaders);
+    const powerOff = hostFailure(POWER_OFF, group, follower);
+    const partition = { ...hostFailure(PARTITION, group, follower), similarTo: powerOff.name };
+
+    const failures = [powerOff, partition, fullDisk];
+    if (layout.pods.has(target)) failures.push(podReplacement(group, layout));
+    return failures;
+  });
+}
+
+function hostGroups(layout: ClusterLayout): HostGroup[] {
+  const { cluster, equivalence, everyHost } = layout;
   const servers = cluster.hosts.filter(({ roles }) => roles.length > 0);
 
-  return groupBy(servers, (host) => equivalence.of(host)).flatMap((group) => {
-    // Fail the first host of the group: clients try it first, so losing it costs the most.
-    const first = group[0]!;
-    const leads = elected(first, layout);
-    const led = (host: HostPlan) =>
-      leads.filter((role) => leaders.get(role)?.includes(host.name)).length;
-    const follower = group.reduce((least, host) => (led(host) < led(least) ? host : least));
-    const kind = equivalence.of(first);
-    const equivalentTargets = everyHost.flatMap((host) =>
-      host.name !== first.name && equivalence.of(host) === kind ? host.name : [],
-    );
-
-    const failure = (
-      describe: (host: string) => string,
-      fault: (host: string) => Injection['fault'],
-      triesFollower = led(follower) < leads.length,
-    ) => {
-      const injection = (host: HostPlan, leads: readonly string[]): Injection => ({
-        name: leads.length > 0 ? ROW_NAMES.whileLeading(describe(host.name)) : describe(host.name),
-        fault: fault(host.name),
-        hosts: [host],
-        leads,
-      });
-
-      const others = triesFollower ? [{ ...injection(follower, []), isFollower: true }] : [];
-      return {
-        name: describe(first.name),
-        equivalentTargets,
-        otherNames: equivalentTargets.map(describe),
-        injections: [onFirstOf(group, (host) => injection(host, leads)), ...others],
-      };
-    };
-
-    const full = failure(
-      ROW_NAMES.fullDisk,
-      (host) => ({ fault: 'disk', host, is: 'full' }),
-      false,
-    );
-
-    // Do not take down the client host, since that would leave nothing to measure.
-    if (first.name === client) return [full];
-    const powerOff = failure(ROW_NAMES.powerOff, (host) => ({ fault: 'power-off', host }));
-    const partition = failure(ROW_NAMES.partition, (host) => ({
-      fault: 'partition',
-      between: [host, 'rest'],
-    }));
-    const failures = [powerOff, { ...partition, similarTo: powerOff.name }, full];
-    if (!pods.has(first.name)) return failures;
-
-    const describe = ROW_NAMES.replacedPod;
-    const name = describe(first.name);
-    const injection = onFirstOf(
-      group.filter((host) => pods.has(host.name)),
-      (host) => ({
-        name: describe(host.name),
-        ...podReplacementSteps(host, pods.get(host.name)!, registry),
-        hosts: [host],
-        leads,
-      }),
-    );
-
-    return [
-      ...failures,
-      {
-        name,
-        equivalentTargets,
-        otherNames: equivalentTargets.map(describe),
-        injections: [injection],
-      },
-    ];
+  return groupBy(servers, (host) => equivalence.of(host)).map((hosts) => {
+    const target = hosts[0]!;
+    const kind = equivalence.of(target);
+    const equivalentTargets = everyHost
+      .filter((host) => host.name !== target.name && equivalence.of(host) === kind)
+      .map(({ name }) => name);
+    return { hosts, equivalentTargets, electedRoles: elected(target, layout) };
   });
+}
+
+/** Returns the host that leads the fewest roles, or undefined if even that one leads them all. */
+function pickFollower({ hosts, electedRoles }: HostGroup, leaders: Leaders): HostPlan | undefined {
+  const countLed = ({ name }: HostPlan) =>
+    electedRoles.filter((role) => leaders.get(role)?.includes(name)).length;
+  const follower = hosts.reduce((least, host) => (countLed(host) < countLed(least) ? host : least));
+  return countLed(follower) < electedRoles.length ? follower : undefined;
+}
+
+function hostFailure(fault: HostFault, group: HostGroup, follower?: HostPlan): SingleFailure {
+  const injections = [
+    onFirstOf(group.hosts, (host) => hostInjection(fault, host, group.electedRoles)),
+  ];
+  if (follower) injections.push({ ...hostInjection(fault, follower, []), isFollower: true });
+  return { ...namesOfGroup(group, fault.rowName), injections };
+}
+
+function hostInjection(fault: HostFault, host: HostPlan, leads: readonly string[]): Injection {
+  const rowName = fault.rowName(host.name);
+  const name = leads.length > 0 ? ROW_NAMES.whileLeading(rowName) : rowName;
+  return { name, fault: fault.step(host.name), hosts: [host], leads };
+}
+
+function podReplacement(group: HostGroup, { pods, registry }: ClusterLayout): SingleFailure {
+  const podHosts = group.hosts.filter((host) => pods.has(host.name));
+  const injection = onFirstOf(podHosts, (host) => ({
+    name: ROW_NAMES.replacedPod(host.name),
+    ...podReplacementSteps(host, pods.get(host.name)!, registry),
+    hosts: [host],
+    leads: group.electedRoles,
+  }));
+  return { ...namesOfGroup(group, ROW_NAMES.replacedPod), injections: [injection] };
+}
+
+function namesOfGroup(
+  { hosts, equivalentTargets }: HostGroup,
+  rowName: HostFault['rowName'],
+): Omit<SingleFailure, 'injections'> {
+  return {
+    name: rowName(hosts[0]!.name),
+    equivalentTargets,
+    otherNames: equivalentTargets.map(rowName),
+  };
 }
 
 /**
@@ -196,48 +226,69 @@ function hostFailures(layout: ClusterLayout): SingleFailure[] {
  * equivalent, for example because their files differ, get separate rows, whose names then include the host.
  */
 function daemonFailures(layout: ClusterLayout): SingleFailure[] {
-  const { cluster, registry, equivalence, leaders, masters } = layout;
-  return masters.flatMap((role) => {
-    const hosts = cluster.hosts.filter(({ roles }) => roles.includes(role));
-    const { plugin, definition } = registry.roles.get(role)!;
-    const { requires = {} } = registry.plugins.find(({ name }) => name === plugin)!;
+  return layout.masters.flatMap((role) => {
+    const groups = groupEquivalentDaemons(role, layout);
+    const isOnlyGroup = groups.length === 1;
+    return groups.flatMap((group) => failuresOfDaemonGroup(role, group, isOnlyGroup, layout));
+  });
+}
 
-    const reads = (file: string) => {
-      const owner = registry.configurationFiles.get(file)?.plugin;
-      return owner === undefined || owner === plugin || owner in requires;
-    };
+function groupEquivalentDaemons(
+  role: string,
+  { cluster, registry, equivalence }: ClusterLayout,
+): HostPlan[][] {
+  const { plugin } = registry.roles.get(role)!;
+  const { requires = {} } = registry.plugins.find(({ name }) => name === plugin)!;
+  const reads = (file: string) => {
+    const owner = registry.configurationFiles.get(file)?.plugin;
+    return owner === undefined || owner === plugin || owner in requires;
+  };
 
-    const groups = groupBy(
-      hosts,
-      (host) => `${equivalence.ofDaemon(host, role)} ${equivalence.ofFiles(host, reads)}`,
+  const hosts = cluster.hosts.filter(({ roles }) => roles.includes(role));
+  return groupBy(
+    hosts,
+    (host) => `${equivalence.ofDaemon(host, role)} ${equivalence.ofFiles(host, reads)}`,
+  );
+}
+
+function failuresOfDaemonGroup(
+  role: string,
+  group: readonly HostPlan[],
+  isOnlyGroup: boolean,
+  layout: ClusterLayout,
+): SingleFailure[] {
+  const target = group.find(({ name }) => layout.leaders.get(role)?.includes(name)) ?? group[0]!;
+  const hosts = unique([target, ...group]);
+  const { state, leads, process } = targetDaemon(role, target, layout);
+  const daemon = { role, state, isOnly: isOnlyGroup && group.length === 1 };
+  const [namedHost, ...otherNamedHosts] = isOnlyGroup ? [] : hosts;
+
+  return (['kill', 'pause'] as const).map((kind) => {
+    const name = ROW_NAMES[kind]({ ...daemon, host: namedHost?.name });
+    const otherNames = otherNamedHosts.map((host) =>
+      ROW_NAMES[kind]({ ...daemon, host: host.name }),
     );
 
-    return groups.flatMap((group) => {
-      const host = group.find(({ name }) => leaders.get(role)?.includes(name)) ?? group[0]!;
-      const [state] =
-        voteOf(host, role, registry.plugins).weight > 0 ? leadingStates(definition) : [];
-      const isOfPlugin = (other: string) => registry.roles.get(other)!.plugin === plugin;
-      const leads = state ? elected(host, layout).filter(isOfPlugin) : [];
-      const daemon = { role, state, isOnly: hosts.length === 1 };
-      const others = groups.length > 1 ? group.filter((other) => other !== host) : [];
-      const isRepeated = host.roles.filter((candidate) => candidate === role).length > 1;
-      const process = isRepeated ? `any ${state ?? ''} ${role}` : role;
-
-      return (['kill', 'pause'] as const).map((kind) => {
-        const name = ROW_NAMES[kind]({
-          ...daemon,
-          host: groups.length > 1 ? host.name : undefined,
-        });
-
-        const otherNames = others.map((other) => ROW_NAMES[kind]({ ...daemon, host: other.name }));
-        const injection = onFirstOf(unique([host, ...group]), (target) => {
-          const fault = { fault: kind, process, host: target.name };
-          return { name, fault, hosts: [target], role, leads };
-        });
-        return { name, equivalentTargets: [], otherNames, injections: [injection] };
-      });
+    const injection = onFirstOf(hosts, (host) => {
+      const fault = { fault: kind, process, host: host.name };
+      return { name, fault, hosts: [host], role, leads };
     });
+    return { name, equivalentTargets: [], otherNames, injections: [injection] };
   });
+}
+
+/** Returns the daemon's leading `state`, if any, the roles that its host must lead, and the fault's `process`. */
+function targetDaemon(role: string, host: HostPlan, layout: ClusterLayout) {
+  const { roles, plugins } = layout.registry;
+  const { plugin, definition } = roles.get(role)!;
+
+  const isVoter = voteOf(host, role, plugins).weight > 0;
+  const state = isVoter ? leadingStates(definition)[0] : undefined;
+  const isInSamePlugin = (electedRole: string) => roles.get(electedRole)!.plugin === plugin;
+  const leads = state ? elected(host, layout).filter(isInSamePlugin) : [];
+
+  const isRepeated = host.roles.indexOf(role) !== host.roles.lastIndexOf(role);
+  return { state, leads, process: isRepeated ? `any ${state ?? ''} ${role}` : role };
 }
 
 function machineFailures({ cluster, client, assumed }: ClusterLayout): SingleFailure[] {
@@ -255,45 +306,49 @@ function machineFailures({ cluster, client, assumed }: ClusterLayout): SingleFai
 }
 
 function rackFailures(layout: ClusterLayout): SingleFailure[] {
-  const { cluster, everyHost, client, equivalence, rackOf } = layout;
+  const racks = racksOf(layout.everyHost, layout);
+  if (racks.length < 2) return [];
 
-  const racksOf = (hosts: readonly HostPlan[]) =>
-    groupBy(
-      hosts.filter(({ name }) => name !== client && rackOf(name) !== undefined),
-      ({ name }) => rackOf(name)!,
-    );
+  const simulatedRacks = racksOf(layout.cluster.hosts, layout);
+  return groupBy(racks, (rack) => rackKind(rack, layout)).flatMap((group) => {
+    const names = group.map(({ name }) => name);
+    const target = simulatedRacks.find(({ name }) => names.includes(name));
+    if (!target) return [];
 
-  const nameOf = (rack: readonly HostPlan[]) => rackOf(rack[0]!.name)!;
-  const all = racksOf(everyHost);
-  if (all.length < 2) return [];
-  const simulated = racksOf(cluster.hosts);
-
-  // Count at most two hosts of each kind: a second master in a rack matters, but more workers hardly do.
-  const kindsIn = (rack: readonly HostPlan[]) =>
-    groupBy(rack, (host) => equivalence.of(host)).flatMap((group) =>
-      group.slice(0, 2).map((host) => equivalence.of(host)),
-    );
-
-  return groupBy(all, (rack) => kindsIn(rack).sort().join()).flatMap((racks) => {
-    const hosts = simulated.find((rack) => racks.map(nameOf).includes(nameOf(rack)));
-    if (!hosts) return [];
-
-    const describe = ROW_NAMES.rackPowerOff;
-    const name = describe(nameOf(hosts));
-    const fault = { fault: 'power-off', host: hosts.map((host) => host.name) };
-    const equivalentTargets = racks.map(nameOf).filter((rack) => rack !== nameOf(hosts));
-    const injections = groupInjections({ name, fault, hosts, isOfRack: true }, layout);
-
-    return [
-      {
-        name,
-        group: 'rack',
-        equivalentTargets,
-        otherNames: equivalentTargets.map(describe),
-        injections,
-      },
-    ];
+    const equivalentTargets = names.filter((name) => name !== target.name);
+    return rackFailure(target, equivalentTargets, layout);
   });
+}
+
+function racksOf(hosts: readonly HostPlan[], { client, rackOf }: ClusterLayout): Rack[] {
+  const servers = hosts.filter(({ name }) => name !== client && rackOf(name) !== undefined);
+  const groups = groupBy(servers, ({ name }) => rackOf(name)!);
+  return groups.map((group) => ({ name: rackOf(group[0]!.name)!, hosts: group }));
+}
+
+/** Counts at most two hosts of each kind: a second master in a rack matters, but more workers hardly do. */
+function rackKind({ hosts }: Rack, { equivalence }: ClusterLayout): string {
+  const kindOf = (host: HostPlan) => equivalence.of(host);
+  const counted = groupBy(hosts, kindOf).flatMap((group) => group.slice(0, 2));
+  return counted.map(kindOf).sort().join();
+}
+
+function rackFailure(
+  rack: Rack,
+  equivalentTargets: readonly string[],
+  layout: ClusterLayout,
+): SingleFailure {
+  const { hosts } = rack;
+  const name = ROW_NAMES.rackPowerOff(rack.name);
+  const fault = { fault: 'power-off', host: hosts.map((host) => host.name) };
+
+  return {
+    name,
+    group: 'rack',
+    equivalentTargets,
+    otherNames: equivalentTargets.map(ROW_NAMES.rackPowerOff),
+    injections: groupInjections({ name, fault, hosts, isOfRack: true }, layout),
+  };
 }
 
 /** The clients stay outside the failed site, since otherwise nothing could be measured. */

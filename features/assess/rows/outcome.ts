@@ -6,7 +6,7 @@
  */
 
 import { identityOf, messageAt } from '../../../core/base/errors/message.ts';
-import { uniqueBy } from '../../../core/base/util/lists.ts';
+import { unique, uniqueBy } from '../../../core/base/util/lists.ts';
 import type { Truth } from '../../../core/base/util/truth.ts';
 import { COMMAND_NOT_IN_RELEASE } from '../../../core/result/caveats.ts';
 import type { Failure } from '../../../core/result/failure.ts';
@@ -14,7 +14,13 @@ import type { CaveatResult, ScenarioResult } from '../../../core/result/result.t
 import { SCRIPT_INCOMPLETE } from '../../../core/simulator/host/records/mistakes.ts';
 import { consequenceOf } from '../../../report/summary/short-notes.ts';
 import type { RunOutput } from '../../run/pool/run-pool.ts';
-import { diagnostic, diagnosticOfCaveat, noteFields, notesOf } from '../../trials/diagnostic.ts';
+import {
+  type Diagnostic,
+  diagnostic,
+  diagnosticOfCaveat,
+  noteFields,
+  notesOf,
+} from '../../trials/diagnostic.ts';
 import { isUndecided, unfinishedReason } from '../../trials/facts.ts';
 import { type Harm, isSevere, largestHarms } from '../../trials/harm.ts';
 import { limitOf } from '../../trials/limits.ts';
@@ -26,9 +32,10 @@ import {
   describeExpiry,
   failedByExpiry,
   readSessions,
+  type SessionResult,
   worstSessions,
 } from '../../trials/sessions.ts';
-import type { Cell, RowOutcome } from '../assessment.ts';
+import type { Cell, FailureTable, Row, RowOutcome } from '../assessment.ts';
 import { problemFields, problemOfHarm, problemsOf, type RowProblem } from './problems.ts';
 import type { TrialConfig } from './scenarios.ts';
 import { type Unknown, unknownBecause } from './unknown.ts';
@@ -40,59 +47,88 @@ export function outcomeFromResult(
   config: TrialConfig,
   file = '',
 ): RowOutcome {
+  const { passed, caveats = [] } = result;
   const cells = config.services.map((service) => cellOf(service, result, config, file));
-  const { failure, passed, steps, caveats = [], vacuous = [] } = result;
-  const isShownByCells =
-    failure?.kind === 'expectation' && failure.step !== undefined && cells.some(isBad);
-  const step = steps.find(({ path }) => path === failure?.step);
-  // All failed checks have the same message, so only the step tells them apart.
-  const missed = step?.name ?? (failure?.kind === 'expectation' ? step?.title : undefined);
-  const whatFailed: RowProblem = {
-    kind: 'failure',
-    of: `${failure?.kind} ${missed ?? failure?.by}`,
-    text: `${missed ? `${missed}: ` : ''}${failure?.message}`,
-  };
-
-  // Skip bugs that a plugin declares. known-bugs.ts reports them from the release and the fault, whether or not a run
-  // hits them.
-  const isDeclared = ({ name }: CaveatResult) =>
-    config.registry.plugins.some(({ service }) => service?.knownBugs?.[name]);
-  const bugs = caveats.filter((caveat) => caveat.isCertain && !isDeclared(caveat));
-
-  // A violated invariant or a defect in code (exit code 3) is already reported as the run's failure.
-  const isShown = (harm: Harm) =>
-    harm.kind === 'invariant' ||
-    (harm.kind === 'crash' && failure?.exit === 3) ||
-    isInCells(harm, cells, config);
-
-  const severe = harms.filter(isSevere);
+  const severeHarms = harms.filter(isSevere);
   const sessions = readSessions(result, config.sessionsMs);
-  const isExpiry = failedByExpiry(result, config.sessionsMs);
+  const undeclared = caveats.filter((caveat) => !isDeclaredBug(caveat, config));
+
+  const harmsToReport = severeHarms.filter(
+    (harm) => !isRunFailure(harm, result) && !isInCells(harm, cells, config),
+  );
   const problems = [
-    ...sessions
-      .filter(({ expired }) => expired === true)
-      .map(
-        (session): RowProblem => ({
-          kind: 'session',
-          of: `${session.requestedMs} ms`,
-          text: describeExpiry(session),
-        }),
-      ),
-    ...(failure && !isShownByCells && !isExpiry && !isUndecided(failure) ? [whatFailed] : []),
-    ...severe.flatMap((harm) => (isShown(harm) ? [] : problemOfHarm(harm))),
-    ...bugs.map(({ name, text }): RowProblem => ({ kind: 'known-bug', of: name, text })),
+    ...sessionProblems(sessions),
+    ...failureProblems(result, cells, config),
+    ...harmsToReport.map(problemOfHarm),
+    ...bugProblems(undeclared),
   ];
 
-  const noted = caveats
-    // Skip caveats about commands missing from the release, since Quorate generated those commands.
-    .filter((caveat) => consequenceOf(caveat)?.code !== COMMAND_NOT_IN_RELEASE)
-    .filter((caveat) => !bugs.includes(caveat) && !isDeclared(caveat))
-    .filter((caveat) => !config.ignoredKeys.includes(caveat.name));
-  const notModelled = noted.flatMap(({ kind, name }) =>
-    kind === 'not-modelled' ? name.split('=', 1) : [],
-  );
+  const noted = undeclared.filter((caveat) => needsNote(caveat, config));
+  const notModelled = noted
+    .filter(({ kind }) => kind === 'not-modelled')
+    .flatMap(({ name }) => name.split('=', 1));
 
-  const scriptNotes = vacuous
+  return {
+    holds: passed && problems.length === 0 && severeHarms.length === 0,
+    cells,
+    ...problemFields(problems),
+    ...noteFields([...noted.map((caveat) => diagnosticOfCaveat(caveat)), ...scriptNotes(result)]),
+    ...(notModelled.length > 0 && { notModelled }),
+    scenarios: [file],
+    ...(unfinishedReason(result) !== undefined && { isUnfinished: true }),
+    ...(sessions.length > 0 && { sessions }),
+    ...(severeHarms.length > 0 && { harms: severeHarms }),
+  };
+}
+
+function sessionProblems(sessions: readonly SessionResult[]): RowProblem[] {
+  return sessions
+    .filter(({ expired }) => expired === true)
+    .map((session) => ({
+      kind: 'session',
+      of: `${session.requestedMs} ms`,
+      text: describeExpiry(session),
+    }));
+}
+
+/** Returns the run's failure as a problem, unless a cell or an expired session already shows it. */
+function failureProblems(
+  result: ScenarioResult,
+  cells: readonly Cell[],
+  config: TrialConfig,
+): RowProblem[] {
+  const { failure, steps } = result;
+  if (!failure || isUndecided(failure) || failedByExpiry(result, config.sessionsMs)) return [];
+
+  const isFailedCheck = failure.kind === 'expectation';
+  if (isFailedCheck && failure.step !== undefined && cells.some(isBad)) return [];
+
+  // All failed checks have the same message, so only the step tells them apart.
+  const step = steps.find(({ path }) => path === failure.step);
+  const stepName = step?.name ?? (isFailedCheck ? step?.title : undefined);
+  const text = stepName ? `${stepName}: ${failure.message}` : failure.message;
+  return [{ kind: 'failure', of: `${failure.kind} ${stepName ?? failure.by}`, text }];
+}
+
+function bugProblems(caveats: readonly CaveatResult[]): RowProblem[] {
+  return caveats
+    .filter(({ isCertain }) => isCertain)
+    .map(({ name, text }) => ({ kind: 'known-bug', of: name, text }));
+}
+
+/** known-bugs.ts reports such bugs from the release and the fault, whether or not a run hits them. */
+function isDeclaredBug({ name }: CaveatResult, { registry }: TrialConfig): boolean {
+  return registry.plugins.some(({ service }) => service?.knownBugs?.[name]);
+}
+
+function needsNote(caveat: CaveatResult, { ignoredKeys }: TrialConfig): boolean {
+  // Quorate generated the commands, so one that the release lacks is not the user's concern.
+  if (consequenceOf(caveat)?.code === COMMAND_NOT_IN_RELEASE) return false;
+  return !caveat.isCertain && !ignoredKeys.includes(caveat.name);
+}
+
+function scriptNotes({ vacuous = [] }: ScenarioResult): Diagnostic[] {
+  return vacuous
     .filter(({ code }) => code === SCRIPT_INCOMPLETE)
     .map(({ check, why, messages }) =>
       diagnostic(
@@ -101,19 +137,12 @@ export function outcomeFromResult(
         `${check}: ${why}.`,
       ),
     );
+}
 
-  const holds = passed && problems.length === 0 && severe.length === 0;
-  const outcome = {
-    holds,
-    cells,
-    ...problemFields(problems),
-    ...noteFields([...noted.map((caveat) => diagnosticOfCaveat(caveat)), ...scriptNotes]),
-    ...(notModelled.length > 0 && { notModelled }),
-    scenarios: [file],
-    ...(unfinishedReason(result) !== undefined && { isUnfinished: true }),
-    ...(sessions.length > 0 && { sessions }),
-  };
-  return severe.length > 0 ? { ...outcome, harms: severe } : outcome;
+/** Whether the harm is already reported as the run's failure. */
+function isRunFailure({ kind }: Harm, { failure }: ScenarioResult): boolean {
+  const isDefectInCode = kind === 'crash' && failure?.exit === 3;
+  return kind === 'invariant' || isDefectInCode;
 }
 
 export function isInCells(
@@ -130,10 +159,15 @@ export function isInCells(
 export function truthOfOutcome({ holds, cells, problems, isUnplayed }: RowOutcome): Truth {
   if (holds) return true;
   if (isUnplayed) return 'unknown';
-  const isOnlyUnknown = cells.every((cell) => cell.holds || cell.unknown);
-  return (
-    isOnlyUnknown && cells.some(({ unknown }) => unknown) && problems.length === 0 && 'unknown'
-  );
+
+  const hasFailedCell = cells.some((cell) => !cell.holds && !cell.unknown);
+  if (hasFailedCell || problems.length > 0) return false;
+  return cells.some(({ unknown }) => unknown) ? 'unknown' : false;
+}
+
+/** Returns the failure rows plus the fault-free run, which can fail too. */
+export function allRows({ rows, withoutFault }: FailureTable): Row[] {
+  return withoutFault ? [...rows, withoutFault] : [...rows];
 }
 
 function cellOf(
@@ -191,45 +225,23 @@ export function compareOutages(a: Cell, b: Cell): number {
   return Number(a.needsOperator) - Number(b.needsOperator) || (a.outageMs ?? 0) - (b.outageMs ?? 0);
 }
 
-/**
- * Merges the outcomes of several runs, keeping the worst cell for each service.
- *
- * A cell's parts can come from different runs. Its outage is the longest. For `lost`, a loss outranks unverified data
- * (undefined), which outranks intact data (`{}`). The cell is unknown only if no run has definitely failed it.
- */
+/** Merges the outcomes of several runs, keeping the worst cell for each service. */
 export function mergeWorstOutcomes(outcomes: readonly RowOutcome[]): RowOutcome {
-  const cells = outcomes[0]!.cells.map((_, at) => {
-    const all = outcomes.map((outcome) => outcome.cells[at]!);
-    const [longest] = all.toSorted((a, b) => compareOutages(b, a));
-    const { lost } = all.find(hasLoss) ?? all.find((cell) => !cell.lost) ?? longest!;
-    const open = all.filter(({ holds }) => !holds);
-    const { unknown, doubts } = (open.every((cell) => cell.unknown) && open[0]) || {};
-    const { unknown: _unknown, doubts: _doubts, ...cell } = longest!;
-
-    return {
-      ...cell,
-      lost,
-      holds: open.length === 0,
-      ...(unknown && { unknown }),
-      ...(doubts && { doubts }),
-    };
-  });
-
-  const joined = (part: 'notModelled' | 'scenarios') => [
-    ...new Set(outcomes.flatMap((outcome) => outcome[part] ?? [])),
-  ];
+  const cells = outcomes[0]!.cells.map((_, at) =>
+    mergeWorstCells(outcomes.map((outcome) => outcome.cells[at]!)),
+  );
+  const notModelled = unique(outcomes.flatMap((outcome) => outcome.notModelled ?? []));
   const sessions = worstSessions(outcomes.flatMap((outcome) => outcome.sessions ?? []));
   const down = outcomes.flatMap((outcome) => outcome.down ?? []);
   const harms = largestHarms(outcomes.flatMap((outcome) => outcome.harms ?? []));
-  const holds = outcomes.every((outcome) => outcome.holds);
 
   return {
-    holds,
+    holds: outcomes.every(({ holds }) => holds),
     cells,
     ...problemFields(outcomes.flatMap(problemsOf)),
-    ...(joined('notModelled').length > 0 && { notModelled: joined('notModelled') }),
+    ...(notModelled.length > 0 && { notModelled }),
     ...noteFields(outcomes.flatMap(notesOf)),
-    scenarios: joined('scenarios'),
+    scenarios: unique(outcomes.flatMap(({ scenarios }) => scenarios)),
     ...(outcomes.some(({ isUnfinished }) => isUnfinished) && { isUnfinished: true }),
     ...(harms.length > 0 && { harms }),
     ...(sessions.length > 0 && { sessions }),
@@ -237,17 +249,44 @@ export function mergeWorstOutcomes(outcomes: readonly RowOutcome[]): RowOutcome 
   };
 }
 
+/**
+ * A cell's parts can come from different runs. Its outage is the longest. For `lost`, a loss outranks unverified data
+ * (undefined), which outranks intact data (`{}`). The cell is unknown only if no run has definitely failed it.
+ */
+function mergeWorstCells(cells: readonly Cell[]): Cell {
+  const longest = cells.toSorted((a, b) => compareOutages(b, a))[0]!;
+  const { unknown: _unknown, doubts: _doubts, ...measured } = longest;
+  const { lost } = cells.find(hasLoss) ?? cells.find((cell) => !cell.lost) ?? longest;
+
+  const failing = cells.filter(({ holds }) => !holds);
+  const unknownCell = failing.every((cell) => cell.unknown) ? failing[0] : undefined;
+  const { unknown, doubts } = unknownCell ?? {};
+
+  return {
+    ...measured,
+    lost,
+    holds: failing.length === 0,
+    ...(unknown && { unknown }),
+    ...(doubts && { doubts }),
+  };
+}
+
 /** Positive if `a` is worse. Ranks by lost data, then need for an operator, problems, and outage length. */
 export function compareOutcomes(a: RowOutcome, b: RowOutcome): number {
-  const [first, second] = [a, b].map(({ holds, cells, problems }) => [
+  const severityOfB = severityOf(b);
+  const differences = severityOf(a).map((value, at) => value - severityOfB[at]!);
+  return differences.find((difference) => difference !== 0) ?? 0;
+}
+
+/** The figures by which outcomes are ranked, the most important first. */
+function severityOf({ holds, cells, problems }: RowOutcome): number[] {
+  return [
     Number(!holds),
     cells.filter(hasLoss).length,
     cells.filter(({ needsOperator }) => needsOperator).length,
     problems.length,
     cells.reduce((sum, { outageMs = 0 }) => sum + outageMs, 0),
-  ]) as [number[], number[]];
-  const differences = first.map((value, at) => value - second[at]!);
-  return differences.find((difference) => difference !== 0) ?? 0;
+  ];
 }
 
 /** Returns the start time of the fault, or undefined if the run ended before it. Faults in a group only prepare it. */

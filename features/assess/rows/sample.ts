@@ -14,6 +14,7 @@ import { isSevere } from '../../trials/harm.ts';
 import { highestLimitOf, limitOf } from '../../trials/limits.ts';
 import type { Leaders, TrialDaemon } from '../../trials/measurements.ts';
 import { leadersAt } from '../../trials/measurements.ts';
+import type { TrialOutput } from '../../trials/runner.ts';
 import type { Cell, RowOutcome } from '../assessment.ts';
 import type { Baseline } from './baseline.ts';
 import { collectFailureEvidence } from './evidence.ts';
@@ -56,6 +57,11 @@ export interface AttemptResult {
   readonly isWaiting: readonly boolean[];
   /** The daemons that an operator would find down. */
   readonly downAtRepair: readonly TrialDaemon[];
+}
+
+/** How a run was set up. */
+interface RunSetup extends Pick<AttemptResult, 'attempt' | 'leaders' | 'timingNotes'> {
+  readonly waitMs: number;
 }
 
 /** How far a short run extends past the outage limit. Covers the recovery check's 45 s delay and client think time. */
@@ -126,71 +132,69 @@ async function runWithSetup(
   waitMs: number,
 ): Promise<AttemptResult> {
   const { variant, config } = baseline;
-  const { injection } = attempt;
-
-  const timingNotes: Diagnostic[] = [];
-  let leaders: Leaders | undefined =
+  const { injection, skipped = 0 } = attempt;
+  const leaders: Leaders =
     injection.leads.length > 0 ? await baseline.leaders(attemptSeed(attempt, config)) : new Map();
+  const run = await variant.run(faultScenario(attempt, { ...config, waitMs }, leaders));
 
-  let run = await variant.run(faultScenario(attempt, { ...config, waitMs }, leaders));
+  // Without setup steps, or after harm, an early failure is the result.
   const { failure } = run.result;
   const isEarly = failure?.exit === 1 && faultTimeMs(run.result) === undefined;
-  // Retry only if the scenario has setup steps that may have failed. Otherwise, or after harm, the failure is the
-  // result.
-  if (isEarly && !run.harms.some(isSevere) && hasSetupSteps(attempt, config, leaders)) {
-    const { skipped = 0 } = attempt;
-    if (skipped < MAX_SKIPPED_SEEDS)
-      return runWithSetup({ ...attempt, skipped: skipped + 1 }, baseline, waitMs);
+  const isSetupFailure =
+    isEarly && !run.harms.some(isSevere) && hasSetupSteps(attempt, config, leaders);
+  if (!isSetupFailure)
+    return evaluateRun(run, { attempt, leaders, timingNotes: [], waitMs }, baseline);
 
-    const why = failure.actual?.split('\n')[0] ?? failure.message;
-    timingNotes.push(
-      diagnostic(
-        'assess/other-timing',
-        {},
-        `The worst-case timing could not be set up (${why}), so the fault was injected at a different time.`,
-      ),
-    );
-    leaders = undefined;
-    run = await variant.run(faultScenario(attempt, { ...config, waitMs }, leaders));
-  }
+  if (skipped < MAX_SKIPPED_SEEDS)
+    return runWithSetup({ ...attempt, skipped: skipped + 1 }, baseline, waitMs);
 
+  const timingNotes = [otherTimingNote(failure.actual?.split('\n')[0] ?? failure.message)];
+  const plainRun = await variant.run(faultScenario(attempt, { ...config, waitMs }, undefined));
+  return evaluateRun(plainRun, { attempt, leaders: undefined, timingNotes, waitMs }, baseline);
+}
+
+function evaluateRun(
+  run: TrialOutput,
+  { attempt, leaders, timingNotes, waitMs }: RunSetup,
+  baseline: Baseline,
+): AttemptResult {
+  const { config } = baseline;
+  const { injection } = attempt;
   const { result, chart } = run;
   const outcome = outcomeFromResult(run, configForAttempt(attempt, config));
   const faultMs = faultTimeMs(result);
-  const host = injection.hosts[0]!.name;
+  const wasInjected = faultMs !== undefined;
 
   // Look 1 ms before the fault, which may itself end a leadership.
   const leadersAtFault = leadersAt(chart, (faultMs ?? 0) - 1);
-  const missed = faultMs === undefined ? [] : missedRoles(injection, leadersAtFault);
-  const notes = [...timingNotes];
+  const missed = wasInjected ? missedRoles(injection, leadersAtFault) : [];
+  const notes = [
+    ...timingNotes,
+    ...followerNotes(injection, missed),
+    ...newNotes(outcome, baseline),
+  ];
+  const problems = problemsOf(outcome).map((problem) =>
+    wasInjected ? problem : inPhase('before-fault', problem),
+  );
 
-  if (missed.length > 0)
-    notes.push(
-      diagnostic(
-        'assess/tested-as-follower',
-        { host, roles: missed.join() },
-        `${host} could not be made the leader (${missed.join(', ')}), so it was tested as a follower.`,
-      ),
-    );
+  const endMs = result.virtualTimeMs;
+  const repairMs = Math.min((faultMs ?? 0) + REPAIR_AFTER_MS, endMs);
+  const down = daemonsDownAt(endMs, run, config).filter(
+    (daemon) => !isEndedByFault(daemon, injection),
+  );
 
-  const ofBaseline = notesOf(baseline.outcome).map(diagnosticId);
-  notes.push(...notesOf(outcome).filter((note) => !ofBaseline.includes(diagnosticId(note))));
-
-  const downAt = (timeMs: number) =>
-    daemonsDownAt(Math.min(timeMs, result.virtualTimeMs), run, config);
-  const down = downAt(Infinity).filter((daemon) => !isEndedByFault(daemon, injection));
-  const measured = config.services.map(({ name }) =>
+  const measuredCells = config.services.map(({ name }) =>
     outcome.cells.find(({ service }) => service === name),
   );
   const cells = config.services.map((service, at) => ({
-    ...(measured[at] ?? unaffectedCell(service.name)),
+    ...(measuredCells[at] ?? unaffectedCell(service.name)),
     ...findTakeover(service, injection, run),
     fault: injection.name,
   }));
-
-  const problems = problemsOf(outcome).map((problem) =>
-    faultMs === undefined ? inPhase('before-fault', problem) : problem,
-  );
+  const evidence = cells.map((cell, at) => {
+    const limitMs = limitOf(config, cell.service);
+    return collectFailureEvidence(cell, config.services[at]!, result, injection.fault, limitMs);
+  });
   const isWaiting = config.services.map(({ handle }) => hasWaitingClients(handle, result));
 
   return {
@@ -201,20 +205,34 @@ async function runWithSetup(
     timingNotes,
     leaders,
     outcome: { ...outcome, cells, ...problemFields(problems), ...noteFields(notes), down },
-    evidence: cells.map((cell, at) =>
-      collectFailureEvidence(
-        cell,
-        config.services[at]!,
-        result,
-        injection.fault,
-        limitOf(config, cell.service),
-      ),
-    ),
-    wasMeasured: measured.map(Boolean),
-    isCutShort: waitMs < config.waitMs && faultMs !== undefined && isWaiting.includes(true),
+    evidence,
+    wasMeasured: measuredCells.map(Boolean),
+    isCutShort: waitMs < config.waitMs && wasInjected && isWaiting.includes(true),
     isWaiting,
-    downAtRepair: downAt((faultMs ?? 0) + REPAIR_AFTER_MS),
+    downAtRepair: daemonsDownAt(repairMs, run, config),
   };
+}
+
+function otherTimingNote(reason: string): Diagnostic {
+  return diagnostic(
+    'assess/other-timing',
+    {},
+    `The worst-case timing could not be set up (${reason}), so the fault was injected at a different time.`,
+  );
+}
+
+function followerNotes({ hosts }: Injection, missed: readonly string[]): Diagnostic[] {
+  if (missed.length === 0) return [];
+
+  const host = hosts[0]!.name;
+  const text = `${host} could not be made the leader (${missed.join(', ')}), so it was tested as a follower.`;
+  return [diagnostic('assess/tested-as-follower', { host, roles: missed.join() }, text)];
+}
+
+/** Returns the notes that the run without a fault does not have. */
+function newNotes(outcome: RowOutcome, baseline: Baseline): Diagnostic[] {
+  const baselineIds = notesOf(baseline.outcome).map(diagnosticId);
+  return notesOf(outcome).filter((note) => !baselineIds.includes(diagnosticId(note)));
 }
 
 /** A passing placeholder for a service that this run left out. The row's first run measures all services. */

@@ -264,34 +264,61 @@ export function hasSetupSteps(attempt: RowAttempt, config: TrialConfig, leaders:
  * Without `leaders`, there is neither a stage nor a moment.
  */
 function untilFault(attempt: RowAttempt, config: TrialConfig, leaders: Leaders | undefined) {
-  const { injection, number, worstMomentOf = '' } = attempt;
+  const { injection, number } = attempt;
+  const { kind, moment } = faultTiming(attempt, config, leaders);
+  const hasMoment = moment.length > 0;
+
+  const steps: unknown[] = [
+    clientsWorkStep(config.services),
+    { wait: durationOf(FIRST_FAULT_TIME_MS + number * FAULT_TIME_STRIDE_MS) },
+  ];
+  if (hasMoment) steps.push({ name: STEP_NAMES.worstMoment, steps: moment });
+  if (kind !== 'worst-moment') steps.push(...untilOperation(injection, number, config, hasMoment));
+  steps.push({ ...injection.fault, as: 'failure' }, ...(injection.followUp ?? []));
+
+  const stage = leaders && stageSteps(injection, kind, leaders, config);
+  return { stage, steps, moment };
+}
+
+interface FaultTiming {
+  readonly kind: 'untimed' | 'worst-moment' | 'busy';
+  /** The steps that wait for it. */
+  readonly moment: readonly unknown[];
+}
+
+function faultTiming(
+  { injection, isUntimed, worstMomentOf = '' }: RowAttempt,
+  config: TrialConfig,
+  leaders: Leaders | undefined,
+): FaultTiming {
+  if (!leaders || isUntimed) return { kind: 'untimed', moment: [] };
+
+  const worstMoment = worstMoments(injection, config).get(worstMomentOf);
+  if (worstMoment) return { kind: 'worst-moment', moment: worstMoment };
+
+  const lostHosts = injection.role === undefined ? injection.hosts : [];
+  return { kind: 'busy', moment: untilBusy(lostHosts, config) };
+}
+
+function stageSteps(
+  injection: Injection,
+  timing: FaultTiming['kind'],
+  leaders: Leaders,
+  config: TrialConfig,
+): unknown[] {
   const { services, cluster } = config;
   const host = cluster.hosts.find(({ name }) => name === injection.hosts[0]!.name)!;
-  const lost = injection.role === undefined ? injection.hosts : [];
-  const isTimed = leaders !== undefined && !attempt.isUntimed;
-  const worstMomentSteps = isTimed ? worstMoments(injection, config).get(worstMomentOf) : undefined;
-  const moment = worstMomentSteps ?? (isTimed ? untilBusy(lost, config) : []);
-  const steps = [
-    clientsWorkStep(services),
-    { wait: durationOf(FIRST_FAULT_TIME_MS + number * FAULT_TIME_STRIDE_MS) },
-    ...(moment.length > 0 ? [{ name: STEP_NAMES.worstMoment, steps: moment }] : []),
-    ...(worstMomentSteps ? [] : untilOperation(injection, number, config, moment.length > 0)),
-    { ...injection.fault, as: 'failure' },
-    ...(injection.followUp ?? []),
-  ];
+  const handOvers = injection.leads.flatMap((role) => handOver(role, host, leaders, config));
 
   // `arrange` moves work onto the failing host, whereas a `worstMoment` needs work on the other hosts.
-  const isLoss =
-    isTimed &&
-    !worstMomentSteps &&
-    lost.length > 0 &&
-    !injection.isFollower &&
-    injection.fault.fault !== 'disk';
-  const stage = leaders && [
-    ...injection.leads.flatMap((role) => handOver(role, host, leaders, config)),
-    ...services.flatMap(({ plugin }) => (isLoss && plugin.service?.arrange?.(host, cluster)) || []),
-  ];
-  return { stage, steps, moment };
+  const losesHost = injection.role === undefined && injection.fault.fault !== 'disk';
+  const movesWork = timing === 'busy' && losesHost && !injection.isFollower;
+  if (!movesWork) return handOvers;
+
+  const arrangements = services.flatMap(
+    ({ plugin }) => plugin.service?.arrange?.(host, cluster) || [],
+  );
+  return [...handOvers, ...arrangements];
 }
 
 function untilBusy(lost: readonly HostPlan[], { services, cluster }: TrialConfig): unknown[] {
