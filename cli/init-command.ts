@@ -11,32 +11,16 @@ import { formatList } from '../core/plugin/values/problem.ts';
 import { CLUSTER_NAMES, NAME_PREFIX, namedClusterText } from '../core/scenario/named-clusters.ts';
 import { packageVersion } from '../core/scenario/version.ts';
 import { CONFIG_FILE_NAMES } from '../features/config/find.ts';
-import {
-  CLUSTER_FILE,
-  describeAssumptions,
-  formatHostTable,
-  formatProjectFile,
-  formatRestartTimes,
-  type ImportedCluster,
-  importCluster,
-  isStandIn,
-  isUrl,
-  unmeasuredRoles,
-  withRestartTimes,
-} from '../features/import/index.ts';
-import { loadProject } from '../features/import/load-project.ts';
-import { STARTER_SCENARIO_FILE, starterScenarios } from '../features/trials/starter-scenario.ts';
+import { CLUSTER_FILE, formatRestartTimes, importCluster } from '../features/import/index.ts';
+import { STARTER_SCENARIO_FILE } from '../features/trials/starter-scenario.ts';
 import { capitalized } from '../report/document/wording.ts';
-import { sanitizeLine } from '../report/text/clean.ts';
 import type { Style } from '../report/text/style.ts';
-import { assessWorkflow, validatingWorkflow, WORKFLOW_FILE } from './assess-workflow.ts';
 import type { SharedFlags } from './commands/command.ts';
 import { throwConflict } from './flags/conflict.ts';
+import { addImportedFiles, type ImportSummary, reportImport } from './init-import.ts';
 import { installation } from './install-commands.ts';
 import { installSpecifier } from './install-specifier.ts';
 import { CommandOutput } from './output/command-output.ts';
-import { IGNORED_KEYS_FILE, ignoredKeysText } from './output/ignored-keys.ts';
-import { misspellingNotes } from './output/misspellings.ts';
 import { type Replacement, relativeToCwd, templateFiles, writeScaffold } from './scaffold.ts';
 import {
   findSchemaDirectory,
@@ -53,14 +37,20 @@ export interface InitFlags extends SharedFlags {
   readonly connectTo?: readonly string[];
 }
 
+interface Scaffold {
+  /** The directory, as the user has named it. */
+  readonly into: string;
+  /** Path -> text. */
+  readonly files: Map<string, string>;
+  readonly isPlugin: boolean;
+}
+
 const PREFIX = 'quorate-plugin-';
-/** Limits the host table and the list of assumptions, so that the whole output fits in 60 lines. */
-const MAX_LISTED_LINES = 14;
+const VERSION_PLACEHOLDER = /\b0\.0\.0-own\b/g;
+const INSTALL_SOURCE_PLACEHOLDER = /\bown-source\b/g;
 const MAX_NAME_LENGTH = 100;
 /** Template files that are skipped if the project already has them. */
 const USUAL_FILES = ['package.json', 'README.md', '.gitignore', '.yamllint'];
-const NO_WORKFLOW =
-  'The source is outside the project, so no workflow was created to assess pull requests.';
 
 /** Returns the exit code. @throws QuorateError command-line/bad-plugin-name, …/would-overwrite */
 export async function initCommand(
@@ -77,131 +67,80 @@ export async function initCommand(
     );
 
   const into = directory ?? (plugin === undefined ? '.' : PREFIX + plugin);
-  const source = installSpecifier(resolve(into));
-  // Fill in the templates' placeholders for Quorate's version and its install source.
-  const words: Replacement[] = [
-    [/\b0\.0\.0-own\b/g, packageVersion()],
-    [/\bown-source\b/g, source],
-  ];
-  if (flags.conf !== undefined) words.push([/\bfirst\.yaml\b/g, STARTER_SCENARIO_FILE]);
-
-  const files =
-    plugin === undefined
-      ? projectFiles(clusterName(flags.cluster), words)
-      : pluginFiles(plugin, flags.template, words);
+  const files = startingFiles(into, plugin, flags);
+  const scaffold = { into, files, isPlugin: plugin !== undefined };
   const page = new CommandOutput(flags.color);
 
-  const imported =
-    flags.conf === undefined
-      ? undefined
-      : await importCluster(flags.conf, {
-          into,
-          connectTo: flags.connectTo,
-          onProgress: printProgress,
-        });
-  if (imported && 'problems' in imported) {
-    return page.rejectFiles(imported, { hidesValues: true });
-  }
+  let summary: ImportSummary | undefined;
+  if (flags.conf !== undefined) {
+    const options = { into, connectTo: flags.connectTo, onProgress: printProgress };
+    const imported = await importCluster(flags.conf, options);
+    if ('problems' in imported) return page.rejectFiles(imported, { hidesValues: true });
 
-  let leftOut: string[] = [];
-  let misspellings: string[] = [];
-  if (imported) {
     printSaveCommands(imported);
-    files.delete('first.yaml');
-
-    // No later command may depend on a running cluster, so its files are saved.
-    if (isUrl(imported.path)) {
-      for (const [path, text] of imported.files) files.set(path, text);
-      files.set(
-        CLUSTER_FILE,
-        withRestartTimes(files.get(CLUSTER_FILE)!, unmeasuredRoles(imported)),
-      );
-    } else files.set(CLUSTER_FILE, formatProjectFile(imported));
-
-    const { warnings, loaded } = await loadProject([CLUSTER_FILE], {
-      cwd: resolve(into),
-      texts: imported.files,
-    });
-    const cluster = loaded.find((one) => 'origins' in one);
-    const { findRuledOutClients, describeRuledOutClients } = await import('./ruled-out-clients.ts');
-    const ruledOut = cluster && (await findRuledOutClients(imported, cluster));
-    if (ruledOut) leftOut = describeRuledOutClients(ruledOut);
-    for (const [path, text] of starterScenarios(imported, ruledOut)) files.set(path, text);
-    files.set('.github/workflows/quorate.yml', validatingWorkflow());
-
-    const workflow = assessWorkflow(imported);
-    if (workflow) files.set(WORKFLOW_FILE, workflow);
-    misspellings = shortened(
-      misspellingNotes(warnings, imported.placeInSource),
-      '`quorate validate` lists all misspellings',
-    );
-
-    const ignored = ignoredKeysText(warnings);
-    if (ignored) files.set(IGNORED_KEYS_FILE, ignored);
+    summary = await addImportedFiles(files, imported, resolve(into));
   }
 
   const schemas = findSchemaDirectory(resolve(into));
   for (const [path, text] of files) files.set(path, withSchemaDirectory(text, schemas));
-  if (plugin === undefined)
-    for (const path of USUAL_FILES) if (existsSync(resolve(into, path))) files.delete(path);
-  if (CONFIG_FILE_NAMES.some((name) => name !== 'package.json' && existsSync(resolve(into, name))))
-    files.delete('quorate.config.yaml');
+  skipExistingFiles(scaffold);
   writeScaffold(resolve(into), files, {
     cure: 'Choose another directory: `quorate init <directory>`.',
   });
 
-  const at = relativeToCwd(into);
-  const written = [...files.keys()].map((path) => {
-    return `${page.style.green(' wrote ')} ${at === '.' ? path : `${at}/${path}`}`;
-  });
-  const go = at === '.' ? [] : [`cd ${at}`];
-  const isNew = files.has('package.json');
-  const { commands, notes } = installation(resolve(into), isNew, plugin !== undefined);
-  const run = plugin === undefined ? 'npx quorate run' : 'npm test';
-  page.print(written);
-
-  if (imported) {
-    page.print(describeImport(imported, files.has(WORKFLOW_FILE), page.style));
-    page.print(misspellings.map((note) => `${page.style.yellow(' note ')}  ${sanitizeLine(note)}`));
-    await (await import('./first-boot.ts')).bootOnce(imported, page);
-    page.print(
-      leftOut.map((line, at) => `${at === 0 ? page.style.yellow(' note ') : '      '}  ${line}`),
-    );
-  }
-
-  const lines = ['', `  next  ${[...go, ...commands, run].join(' && ')}`];
-  const ofSchemas = plugin === undefined && !schemas.isInstalled ? [schemaNote(schemas)] : [];
-  for (const note of [...notes, ...ofSchemas]) lines.push(`  note  ${note}`);
-  page.print(lines);
+  const nextSteps = describeNextSteps(scaffold, schemas);
+  page.print(describeWrittenFiles(scaffold, page.style));
+  if (summary) await reportImport(summary, page);
+  page.print(nextSteps);
   return 0;
 }
 
-function describeImport(imported: ImportedCluster, hasWorkflow: boolean, style: Style): string[] {
-  const table = shortened(
-    formatHostTable(imported),
-    `\`quorate explain ${CLUSTER_FILE}\` lists all hosts`,
-  );
-
-  // List guesses first, so that truncation drops the facts that the source states.
-  const ranked = imported.assumed.toSorted((a, b) => Number(isStandIn(b)) - Number(isStandIn(a)));
-  const notes = shortened(describeAssumptions(ranked), '`quorate run -v` lists all guesses');
-  notes.unshift(...imported.remarks.map(({ why }) => why));
-  if (!hasWorkflow) notes.push(NO_WORKFLOW);
-
-  return [
-    '',
-    `  read  ${imported.source}`,
-    '',
-    ...table.map((line) => `        ${line}`),
-    '',
-    ...notes.map((note) => `${style.yellow(' note ')}  ${note}`),
+function startingFiles(
+  into: string,
+  plugin: string | undefined,
+  flags: InitFlags,
+): Map<string, string> {
+  const words: Replacement[] = [
+    [VERSION_PLACEHOLDER, packageVersion()],
+    [INSTALL_SOURCE_PLACEHOLDER, installSpecifier(resolve(into))],
   ];
+  if (flags.conf !== undefined) words.push([/\bfirst\.yaml\b/g, STARTER_SCENARIO_FILE]);
+
+  if (plugin !== undefined) return pluginFiles(plugin, flags.template, words);
+  return projectFiles(clusterName(flags.cluster), words);
 }
 
-function shortened(lines: string[], whereElse: string): string[] {
-  if (lines.length <= MAX_LISTED_LINES) return lines;
-  const shown = lines.slice(0, MAX_LISTED_LINES - 1);
-  return [...shown, `… ${lines.length - shown.length} more lines; ${whereElse}`];
+function skipExistingFiles({ into, files, isPlugin }: Scaffold): void {
+  const exists = (path: string) => existsSync(resolve(into, path));
+  if (!isPlugin) {
+    for (const path of USUAL_FILES.filter(exists)) files.delete(path);
+  }
+
+  const hasConfig = CONFIG_FILE_NAMES.some((name) => name !== 'package.json' && exists(name));
+  if (hasConfig) files.delete('quorate.config.yaml');
+}
+
+function describeWrittenFiles({ into, files }: Scaffold, style: Style): string[] {
+  const directory = relativeToCwd(into);
+  const prefix = directory === '.' ? '' : `${directory}/`;
+  return [...files.keys()].map((path) => `${style.green(' wrote ')} ${prefix}${path}`);
+}
+
+function describeNextSteps(
+  { into, files, isPlugin }: Scaffold,
+  schemas: SchemaDirectory,
+): string[] {
+  const isNew = files.has('package.json');
+  const install = installation(resolve(into), isNew, isPlugin);
+
+  const directory = relativeToCwd(into);
+  const commands = [...install.commands, isPlugin ? 'npm test' : 'npx quorate run'];
+  if (directory !== '.') commands.unshift(`cd ${directory}`);
+
+  const notes = [...install.notes];
+  if (!isPlugin && !schemas.isInstalled) notes.push(schemaNote(schemas));
+
+  return ['', `  next  ${commands.join(' && ')}`, ...notes.map((note) => `  note  ${note}`)];
 }
 
 function schemaNote({ path }: SchemaDirectory): string {

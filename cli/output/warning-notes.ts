@@ -36,49 +36,62 @@ export function warningNotes(
   const scenarios = loaded.filter((item) => 'cluster' in item);
   const accepted = acceptedKeys(warnings, scenarios, isWhole);
   const fresh = warnings.filter((warning) => !accepted.covers(warning));
-  const typos = fresh.filter(isProbableMisspelling);
-  const rest = fresh.filter((warning) => !typos.includes(warning));
-  const ofRecovery = unique(rest.flatMap(({ recoveryKey }) => recoveryKey ?? []));
-  const others = rest.filter(({ recoveryKey }) => !recoveryKey);
-  const idle = unique(keysOf(others));
-
-  const remaining = others.filter((warning) => ignoredKeyOf(warning) === undefined);
-  const list = (keys: readonly string[]) => listKeys(keys, isWhole ? keys.length : MAX_NAMED_KEYS);
-  const notes = compact([
-    ...misspellingNotes(typos),
-    ofRecovery.length > 0 &&
-      `these properties affect recovery, but are not simulated: ${list(ofRecovery)}`,
-    idle.length > 0 && `these properties have no effect in the simulation: ${list(idle)}`,
-    ...groupBy(remaining, ({ code }) => code).map(noteOfKind),
+  const notes = [
+    ...condenseWarnings(fresh, isWhole ? Infinity : MAX_NAMED_KEYS),
     ...accepted.notes,
-  ]);
-  const notedKeys = memoize((scenario: LoadedScenario) => keysNotedFor(scenario, isWhole));
+  ];
 
-  const isNoted = (caveat: CaveatResult, scenario?: ScenarioRef) => {
-    const mayNotice = consequenceOf(caveat)?.code === 'real-daemon-may-notice';
-    return scenarios
+  const notedKeys = memoize((scenario: LoadedScenario) => keysNotedFor(scenario, isWhole));
+  const isNoted = (caveat: CaveatResult, scenario?: ScenarioRef) =>
+    scenarios
       .filter(({ model }) => !scenario || model.file === scenario.file)
       .map(notedKeys)
-      .some(
-        (own) => own.accepted.has(caveat.name) || (mayNotice && own.ofRecovery.has(caveat.name)),
-      );
-  };
+      .some((keys) => repeatsNote(caveat, keys));
 
   return { notes, isNoted };
+}
+
+function condenseWarnings(warnings: readonly Problem[], maxKeys: number): string[] {
+  const typos = warnings.filter(isProbableMisspelling);
+  const wellSpelt = warnings.filter((warning) => !typos.includes(warning));
+  const recoveryKeys = unique(wellSpelt.flatMap(({ recoveryKey }) => recoveryKey ?? []));
+
+  const unrelatedToRecovery = wellSpelt.filter(({ recoveryKey }) => !recoveryKey);
+  const ignoredKeys = unique(keysOf(unrelatedToRecovery));
+  const withoutKey = unrelatedToRecovery.filter((warning) => ignoredKeyOf(warning) === undefined);
+
+  return compact([
+    ...misspellingNotes(typos),
+    recoveryKeys.length > 0 &&
+      `these properties affect recovery, but are not simulated: ${listKeys(recoveryKeys, maxKeys)}`,
+    ignoredKeys.length > 0 &&
+      `these properties have no effect in the simulation: ${listKeys(ignoredKeys, maxKeys)}`,
+    ...groupBy(withoutKey, ({ code }) => code).map(noteOfKind),
+  ]);
+}
+
+interface NotedKeys {
+  readonly accepted: ReadonlySet<string>;
+  readonly affectingRecovery: ReadonlySet<string>;
+}
+
+function repeatsNote(caveat: CaveatResult, { accepted, affectingRecovery }: NotedKeys): boolean {
+  const mayNotice = consequenceOf(caveat)?.code === 'real-daemon-may-notice';
+  return accepted.has(caveat.name) || (mayNotice && affectingRecovery.has(caveat.name));
 }
 
 /**
  * Returns the keys that the notes already cover, so that a run's caveats need not repeat them. A key that the scenario
  * itself sets is under test, so it never counts as accepted.
  */
-function keysNotedFor(scenario: LoadedScenario, isWhole: boolean) {
+function keysNotedFor(scenario: LoadedScenario, isWhole: boolean): NotedKeys {
   const warnings = warningsOf(scenario);
   const { covers } = acceptedKeys(warnings, [scenario], isWhole);
   const fresh = warnings.filter((warning) => !covers(warning));
   const named = keysOf(fresh);
   return {
     accepted: new Set(keysOf(warnings).filter((key) => !named.includes(key))),
-    ofRecovery: new Set(fresh.flatMap(({ recoveryKey }) => recoveryKey ?? [])),
+    affectingRecovery: new Set(fresh.flatMap(({ recoveryKey }) => recoveryKey ?? [])),
   };
 }
 

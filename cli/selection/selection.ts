@@ -53,19 +53,11 @@ export function selectRuns(found: LoadedFiles, criteria: SelectionCriteria): Sel
   const runs: PlannedRun[] = [];
   const errors: ReportedError[] = [];
   for (const scenario of selected) {
-    const siblings = scenarios.filter((model) => model.file === scenario.file);
-    const index = siblings.indexOf(scenario);
-    const others = siblings.filter((sibling) => sibling !== scenario).map(({ name }) => name);
-    const name = publicName(scenario, index, mask);
-    const isMasked = name !== scenario.name;
-    const named = isMasked ? { ...scenario, name } : scenario;
-    const nameFlag =
-      isMasked && others.length > 0 ? cellLabel(index) : uniqueNameFilter(name, others);
+    const { scenario: named, nameFlag, index } = identify(scenario, scenarios, mask);
 
     for (const line of targets.lines.get(scenario.file) ?? [undefined]) {
       try {
-        const part =
-          line === undefined ? { scenario: named, cut: undefined } : truncateAtLine(named, line);
+        const part = partUpTo(named, line);
         for (const run of planRuns({ ...part, nameFlag, index }, criteria)) runs.push(run);
       } catch (thrown) {
         if (!(thrown instanceof QuorateError)) throw thrown;
@@ -75,6 +67,30 @@ export function selectRuns(found: LoadedFiles, criteria: SelectionCriteria): Sel
   }
 
   return { runs, problems, errors, notes: [] };
+}
+
+/** Gives a scenario a name without secrets, and finds what tells it from the others of its file. */
+function identify(
+  scenario: ScenarioModel,
+  scenarios: readonly ScenarioModel[],
+  mask: SecretMask,
+): Required<Pick<PlannedRun, 'scenario' | 'nameFlag' | 'index'>> {
+  const siblings = scenarios.filter(({ file }) => file === scenario.file);
+  const index = siblings.indexOf(scenario);
+  const otherNames = siblings.filter((sibling) => sibling !== scenario).map(({ name }) => name);
+
+  const name = publicName(scenario, index, mask);
+  const isMasked = name !== scenario.name;
+  const nameFlag =
+    isMasked && otherNames.length > 0 ? cellLabel(index) : uniqueNameFilter(name, otherNames);
+  return { scenario: isMasked ? { ...scenario, name } : scenario, nameFlag, index };
+}
+
+function partUpTo(
+  scenario: ScenarioModel,
+  line: number | undefined,
+): Pick<PlannedRun, 'scenario' | 'cut'> {
+  return line === undefined ? { scenario, cut: undefined } : truncateAtLine(scenario, line);
 }
 
 const EMPTY_SELECTION_CODES: ReadonlySet<string> = new Set([

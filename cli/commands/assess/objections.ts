@@ -39,7 +39,7 @@ import type { OldReport } from './old-report.ts';
 /** The verdict for a change that is out of scope (`--out-of-scope`). */
 export type OutOfScope = 'unknown' | 'note';
 
-interface GateContext extends VariantContext {
+export interface GateContext extends VariantContext {
   readonly startTimes: StartTimes;
   readonly accepted: Readonly<Record<string, string>>;
   readonly outOfScope: OutOfScope | undefined;

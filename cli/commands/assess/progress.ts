@@ -2,6 +2,7 @@
 
 import type { LoadedCluster } from '../../../core/scenario/cluster-loader.ts';
 import type { AssessProgress } from '../../../features/assess/assess.ts';
+import type { FailureTable, Row } from '../../../features/assess/assessment.ts';
 import { accountSection } from '../../../features/assess/report/account.ts';
 import { describeTestedFix } from '../../../features/assess/report/changes.ts';
 import { earlySections } from '../../../features/assess/report/document.ts';
@@ -28,18 +29,11 @@ export function showProgress(
     },
     onPhase: (name, expectedRuns) => bar.begin(name, expectedRuns),
     onFixTested: (fix, row, cells) => bar.print(`   ${describeTestedFix(fix, row, cells)}`),
-    onRow(row, number, total) {
-      const failed = row.cells.flatMap((cell) =>
-        cell.holds ? [] : `${cell.service} ${formatCellOutage(cell)}`,
-      );
-      const place = `${number}/${total}`.padStart(8);
-      bar.print(`${place} ${STATUS_MARKS[outcomeStatus(row)]} ${row.name}   ${failed.join(', ')}`);
-    },
+    onRow: (row, number, total) => bar.print(formatRow(row, number, total)),
     async onCauses(table) {
-      const causes = (table.causes ?? [])
-        .map((cause) => ({ ...cause, rows: cause.rows.filter((name) => !explained.has(name)) }))
-        .filter(({ rows }) => rows.length > 0);
+      const causes = unexplainedCauses(table, explained);
       if (causes.length === 0) return;
+
       for (const name of causes.flatMap(({ rows }) => rows)) explained.add(name);
       bar.write(await renderSections(earlySections({ ...table, causes }, cluster), display));
       bar.print('');
@@ -50,4 +44,18 @@ export function showProgress(
       );
     },
   };
+}
+
+function formatRow(row: Row, number: number, total: number): string {
+  const outages = row.cells
+    .filter((cell) => !cell.holds)
+    .map((cell) => `${cell.service} ${formatCellOutage(cell)}`);
+  const position = `${number}/${total}`.padStart(8);
+  return `${position} ${STATUS_MARKS[outcomeStatus(row)]} ${row.name}   ${outages.join(', ')}`;
+}
+
+function unexplainedCauses({ causes = [] }: FailureTable, explainedRows: ReadonlySet<string>) {
+  return causes
+    .map((cause) => ({ ...cause, rows: cause.rows.filter((name) => !explainedRows.has(name)) }))
+    .filter(({ rows }) => rows.length > 0);
 }

@@ -3,6 +3,7 @@
 import type { Command } from 'commander';
 import { lazy } from '../../../core/base/util/lazy.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import type { LoadOptions } from '../../../features/import/load-project.ts';
 import { loadProject } from '../../../features/import/load-project.ts';
 import {
   findFormerScenario,
@@ -19,6 +20,7 @@ import type { RunFlags } from '../../flags/run-flags.ts';
 import { uptimeSetting } from '../../flags/uptime-flag.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { selectRuns } from '../../selection/selection.ts';
+import type { RunTargets } from '../../selection/targets.ts';
 import { readTargets } from '../../selection/targets.ts';
 import { SignalHandler } from '../../signal-handler.ts';
 import {
@@ -45,10 +47,7 @@ export async function compareCommand(
   flags: CompareFlags,
   command: Command,
 ): Promise<number> {
-  if (flags.save && flags.saved)
-    throwConflict('--save', '--saved', 'saving needs the real software');
-  if (flags.keepLogs !== undefined && flags.saved)
-    throwConflict('--keep-logs', '--saved', 'a saved outcome has no logs');
+  checkConflicts(flags);
 
   const page = new CommandOutput(flags.color);
   const targets = readTargets(words);
@@ -61,15 +60,9 @@ export async function compareCommand(
   if (problems.length + errors.length > 0) return USAGE_EXIT;
 
   const scenarios = runs.map(({ scenario }) => scenario);
-  const loadOnFormerClusters = lazy(async () => {
-    const former = await loadProject(targets.paths, {
-      ...loadOptions,
-      texts: formerClusterTexts(),
-    });
-    const selected = selectRuns(former, { ...flags, targets }).runs;
-    // The scenarios are paired by position, so none may be missing.
-    return selected.length === runs.length ? selected.map(({ scenario }) => scenario) : [];
-  });
+  const loadOnFormerClusters = lazy(() =>
+    selectOnFormerClusters(targets, flags, loadOptions, scenarios.length),
+  );
 
   const pool = new RunPool(1, 'inline');
   const mask = maskOfFiles(loaded);
@@ -81,6 +74,7 @@ export async function compareCommand(
     const ahead = flags.saved ? undefined : await planRealRuns(scenarios, pool, options);
     const interruption = new SignalHandler(() => pool.stopAll());
     const context = { pool, real: ahead?.real, save: flags.save ?? false, onProgress };
+
     for (const [at, scenario] of scenarios.entries()) {
       const loadFormer = async () => (await loadOnFormerClusters())[at];
       const planned = ahead?.planned[at] ?? (await planSavedRun(scenario, loadFormer, pool));
@@ -90,11 +84,7 @@ export async function compareCommand(
       if (interruption.signal) return SIGNAL_EXIT[interruption.signal];
 
       comparisons.push(comparison);
-      if (flags.json) continue;
-
-      await prepareWidths(JSON.stringify(comparison));
-      const steps = flags.verbose ? 'all' : scenarios.length === 1 || !agrees(comparison);
-      page.print(formatComparison(comparison, steps, page.style));
+      if (!flags.json) await printComparison(comparison, scenarios.length, flags, page);
     }
   } finally {
     await pool.close();
@@ -103,6 +93,38 @@ export async function compareCommand(
   if (flags.json) page.json(comparisons);
   else page.print(formatComparisonTotals(comparisons));
   return exitCodeOf(comparisons);
+}
+
+function checkConflicts({ save, saved, keepLogs }: CompareFlags): void {
+  if (!saved) return;
+  if (save) throwConflict('--save', '--saved', 'saving needs the real software');
+  if (keepLogs !== undefined)
+    throwConflict('--keep-logs', '--saved', 'a saved outcome has no logs');
+}
+
+/** Loads the selected scenarios again, on the earlier definitions of the built-in clusters. */
+async function selectOnFormerClusters(
+  targets: RunTargets,
+  flags: CompareFlags,
+  options: LoadOptions,
+  expectedCount: number,
+): Promise<ScenarioModel[]> {
+  const loaded = await loadProject(targets.paths, { ...options, texts: formerClusterTexts() });
+  const { runs } = selectRuns(loaded, { ...flags, targets });
+
+  // The scenarios are paired by position, so none may be missing.
+  return runs.length === expectedCount ? runs.map(({ scenario }) => scenario) : [];
+}
+
+async function printComparison(
+  comparison: ScenarioComparison,
+  scenarioCount: number,
+  { verbose }: CompareFlags,
+  page: CommandOutput,
+): Promise<void> {
+  const showsSteps = scenarioCount === 1 || !agrees(comparison);
+  await prepareWidths(JSON.stringify(comparison));
+  page.print(formatComparison(comparison, verbose ? 'all' : showsSteps, page.style));
 }
 
 /** Simulates the cluster on which the saved outcome ran, even if a built-in cluster has changed since. */

@@ -1,18 +1,14 @@
-/** Formats a comparison: the simulated and the real run step by step, with each difference below its step. */
+/** Formats a comparison of a simulated and a real run: its verdict, the reasons, and the totals of several. */
 
+import { compact } from '../../../core/base/util/lists.ts';
 import { formatDuration } from '../../../core/plugin/values/duration.ts';
 import { ASPECTS, type Aspect } from '../../../features/real/compare/aspects.ts';
 import { errorsByConcern } from '../../../features/real/compare/errors.ts';
 import { describeRange } from '../../../features/real/compare/measures.ts';
-import type { OutcomeDifference } from '../../../features/real/compare/outcome.ts';
 import {
-  begunSteps,
   type ComparedOutcome,
-  type ComparedStep,
   haveSameResult,
   STAGE_PATH,
-  STILL_RUNNING,
-  statesAfter,
 } from '../../../features/real/compare/outcome.ts';
 import type { ResultSeeds } from '../../../features/real/compare/seeds.ts';
 import type { Style } from '../../../report/text/style.ts';
@@ -20,13 +16,10 @@ import { formatVersions, humanDuration } from '../../../report/text/units.ts';
 import { truncate } from '../../../report/text/width.ts';
 import { agrees, type ScenarioComparison } from './comparison.ts';
 import { describeDelays } from './delays.ts';
+import { formatStepTable, TITLE_WIDTH } from './step-table.ts';
 
-const TITLE_WIDTH = 64;
-const SIDE_WIDTH = 20;
-const MAX_LINES = 8;
 const MAX_DAEMONS = 4;
-/** The metrics that the table shows even if both sides agree on them. */
-const MEASURES = /\.(acknowledged|lost|longest-\w+)$/;
+const INDENT = ' '.repeat(8);
 
 /** @param steps whether to show the steps; `all` adds the output of their commands */
 export function formatComparison(
@@ -34,73 +27,100 @@ export function formatComparison(
   steps: boolean | 'all',
   style: Style,
 ): string[] {
-  const { name, file, verdict, why, simulated, real, savedAs, logs, ranges = [] } = comparison;
-  const { differsIn = [], unconfirmed = [] } = comparison;
-  // Aspects are sorted by seriousness, and output comes last. So if it is first, nothing else differs.
-  const isOnlyOutput = differsIn[0] === 'output';
-  const differs = differsIn.length > 0 ? ` DIFFERS ${describeAspects(differsIn)} ` : ' DIFFERS ';
-  const badges = {
-    same: style.green(' SAME '),
-    'partly same': style.yellow(' PARTLY SAME '),
-    differs: isOnlyOutput ? style.yellow(differs) : style.red(differs),
-    'cannot be played': style.yellow(' NOT COMPARED '),
-  };
-  const head = `${style.inverse(badges[verdict])} ${style.bold(name)}   ${style.dim(file)}`;
-  if (!simulated || !real) return [head, `        ${why}`];
-
-  const { outcome, simulationMs, versions } = real;
-  const behavesAlike = agrees(comparison) || (verdict === 'differs' && isOnlyOutput);
-  const facts = [
-    `simulated in ${humanDuration(simulationMs)}, real in ${humanDuration(outcome.wallTimeMs)}`,
-    formatVersions(versions),
-    ...(real.uptimeMs ? [`uptime ${formatUptime(real.uptimeMs)}`] : []),
-    ...(comparison.needsSlack ? ['without the slack, the simulation misses a time limit'] : []),
-    ...(savedAs ? [`saved as ${savedAs}`] : []),
-    ...(logs ? [`logs in ${logs}`] : []),
-  ];
-
-  const table = steps
-    ? ['', ...formatSteps(comparison, simulated, outcome, steps === 'all', style), '']
-    : [];
-  const errors = behavesAlike ? [] : formatErrors(simulated, outcome, steps === 'all', style);
-  const seeds = comparison.resultSeeds && describeResultSeeds(comparison.resultSeeds);
-
-  const leftOut = (comparison.leftOut ?? []).map(
-    ({ check, line, needs }) =>
-      `left out, line ${line}: ${check}   (real hosts lack ${needs.join(', ')})`,
-  );
-  const reason = [
-    ...formatFormerCluster(comparison),
+  const {
+    name,
+    file,
+    verdict,
     why,
-    describeSharedFailure(simulated, outcome),
-    simulated.failure?.isInvariant &&
-      'the simulation violated an invariant, which real runs do not check; `quorate run` explains it',
-    seeds,
-    describeUptimes(comparison),
-    ...describeDelays(comparison),
-    ...leftOut,
-    ...formatUnconfirmed(unconfirmed),
-    ...formatWeakenedCounts(comparison),
-  ].flatMap((line) => (line ? `        ${line}` : []));
+    simulated,
+    real,
+    differences = [],
+    differsIn = [],
+  } = comparison;
+  const head = `${style.inverse(formatBadge(comparison, style))} ${style.bold(name)}   ${style.dim(file)}`;
+  if (!simulated || !real) return [head, `${INDENT}${why}`];
 
-  const durations = ranges.map(
-    (range) =>
-      `        ${range.measure}: simulated ${describeRange(range)}; real ${outcome.measures[range.measure]}`,
-  );
+  const { outcome } = real;
+  const isVerbose = steps === 'all';
+  const sides = { simulated, real: outcome, differences };
+  const table = steps ? ['', ...formatStepTable(sides, isVerbose, style), ''] : [];
+
+  const behavesAlike = agrees(comparison) || (verdict === 'differs' && isOnlyOutput(differsIn));
+  const errors = behavesAlike ? [] : formatErrors(simulated, outcome, isVerbose, style);
 
   return [
     ...table,
     ...errors,
     head,
-    ...reason,
-    ...durations,
-    style.dim(`        ${facts.join('   ')}`),
+    ...explainVerdict(comparison, simulated, outcome).map((line) => INDENT + line),
+    style.dim(INDENT + listRunFacts(comparison, real).join('   ')),
   ];
+}
+
+function formatBadge({ verdict, differsIn = [] }: ScenarioComparison, style: Style): string {
+  if (verdict === 'same') return style.green(' SAME ');
+  if (verdict === 'partly same') return style.yellow(' PARTLY SAME ');
+  if (verdict === 'cannot be played') return style.yellow(' NOT COMPARED ');
+
+  const text = differsIn.length > 0 ? ` DIFFERS ${describeAspects(differsIn)} ` : ' DIFFERS ';
+  return isOnlyOutput(differsIn) ? style.yellow(text) : style.red(text);
+}
+
+function explainVerdict(
+  comparison: ScenarioComparison,
+  simulated: ComparedOutcome,
+  real: ComparedOutcome,
+): string[] {
+  const { why, resultSeeds, leftOut = [], unconfirmed = [], ranges = [] } = comparison;
+  const leftOutChecks = leftOut.map(
+    ({ check, line, needs }) =>
+      `left out, line ${line}: ${check}   (real hosts lack ${needs.join(', ')})`,
+  );
+  const durations = ranges.map(
+    (range) =>
+      `${range.measure}: simulated ${describeRange(range)}; real ${real.measures[range.measure]}`,
+  );
+
+  return compact([
+    ...formatFormerCluster(comparison),
+    why,
+    describeSharedFailure(simulated, real),
+    simulated.failure?.isInvariant &&
+      'the simulation violated an invariant, which real runs do not check; `quorate run` explains it',
+    resultSeeds && describeResultSeeds(resultSeeds),
+    describeUptimes(comparison),
+    ...describeDelays(comparison),
+    ...leftOutChecks,
+    ...formatUnconfirmed(unconfirmed),
+    ...formatWeakenedCounts(comparison),
+    ...durations,
+  ]);
+}
+
+function listRunFacts(
+  { needsSlack, savedAs, logs }: ScenarioComparison,
+  { outcome, simulationMs, versions, uptimeMs }: NonNullable<ScenarioComparison['real']>,
+): string[] {
+  const facts = [
+    `simulated in ${humanDuration(simulationMs)}, real in ${humanDuration(outcome.wallTimeMs)}`,
+    formatVersions(versions),
+  ];
+
+  if (uptimeMs) facts.push(`uptime ${formatUptime(uptimeMs)}`);
+  if (needsSlack) facts.push('without the slack, the simulation misses a time limit');
+  if (savedAs) facts.push(`saved as ${savedAs}`);
+  if (logs) facts.push(`logs in ${logs}`);
+  return facts;
+}
+
+/** Aspects are sorted by seriousness, and output comes last. So if it is first, nothing else differs. */
+function isOnlyOutput(aspects: readonly Aspect[]): boolean {
+  return aspects[0] === 'output';
 }
 
 /** `in result, timing`, or `only in output`. */
 function describeAspects(aspects: readonly Aspect[]): string {
-  return aspects[0] === 'output' ? 'only in output' : `in ${aspects.join(', ')}`;
+  return isOnlyOutput(aspects) ? 'only in output' : `in ${aspects.join(', ')}`;
 }
 
 /** Names the step or check at which both runs fail, even if they differ otherwise or were not compared. */
@@ -208,95 +228,4 @@ function formatAspectCounts(all: readonly ScenarioComparison[]): string {
     return length > 0 ? `${length} ${label}` : [];
   });
   return counts.length > 0 ? ` (${counts.join(', ')})` : '';
-}
-
-function formatSteps(
-  { differences = [] }: ScenarioComparison,
-  simulated: ComparedOutcome,
-  real: ComparedOutcome,
-  withOutput: boolean,
-  style: Style,
-): string[] {
-  const row = (mark: string, title: string, left: string, right: string) =>
-    ` ${mark} ${truncate(title, TITLE_WIDTH).padEnd(TITLE_WIDTH)}  ${left.padEnd(SIDE_WIDTH)}${right}`;
-  const longer = begunSteps(real).length > begunSteps(simulated).length ? real : simulated;
-  const steps = begunSteps(longer).flatMap(({ path, title }) => {
-    const [left, right] = [simulated, real].map((side) =>
-      side.steps.find((step) => step.path === path),
-    );
-    const stepDifferences = differences.filter(({ step, measure }) => step === path && !measure);
-    const mark =
-      stepDifferences.length > 0
-        ? style.red('≠')
-        : left && left.passed === right?.passed
-          ? style.green('=')
-          : ' ';
-
-    const notes = (side: ComparedOutcome, step: ComparedStep | undefined) =>
-      step ? [...(withOutput ? outputOf(step) : []), ...changesIn(side, step)] : [];
-
-    return [
-      row(mark, title, formatResult(simulated, path), formatResult(real, path)),
-      ...bothSides(notes(simulated, left), notes(real, right), Infinity).map(style.dim),
-      ...stepDifferences.flatMap((difference) => formatDifference(difference, style)),
-    ];
-  });
-
-  const measures = Object.entries(simulated.measures).flatMap(([name, text]) => {
-    const difference = differences.find(({ measure }) => measure === name);
-    const line = row(difference ? style.red('≠') : ' ', name, text, real.measures[name] ?? '');
-    if (difference) return [line, ...formatDifference(difference, style)];
-    return MEASURES.test(name) ? [line] : [];
-  });
-  return [style.bold(row(' ', '', 'simulated', 'real')), ...steps, ...measures];
-}
-
-/** Formats a step's result as `exit 0   2.1 s`. */
-function formatResult(side: ComparedOutcome, path: string): string {
-  const step = begunSteps(side).find((begun) => begun.path === path);
-  if (!step) return 'not reached';
-  if (!side.steps.includes(step)) return 'interrupted';
-  const exits = [...new Set(step.commands?.map(({ exit }) => exit))];
-  const ended = exits.every((exit) => exit === STILL_RUNNING)
-    ? 'runs on'
-    : `exit ${exits.join(',')}`;
-  const result = exits.length > 0 ? ended : step.passed ? 'ok' : 'failed';
-  return `${result.padEnd(9)}${((step.endMs - step.startMs) / 1_000).toFixed(1).padStart(5)} s`;
-}
-
-function outputOf({ commands = [] }: ComparedStep): string[] {
-  return commands.flatMap(({ stdout = [], stderr = [] }) => [...stdout, ...stderr]);
-}
-
-/** Lists the state changes of a step: `m1 NameNode gone, m2 NameNode active`. None for the start stage. */
-function changesIn(side: ComparedOutcome, step: ComparedStep): string[] {
-  const at = side.steps.indexOf(step);
-  if (!step.states || at === 0) return [];
-  const before = statesAfter(side, at);
-  const daemonOf = (line: string) => line.replace(/ \S+$/, '');
-  const living = step.states.map(daemonOf);
-  const gone = before.map(daemonOf).filter((daemon) => !living.includes(daemon));
-  const changed = step.states.filter((line) => !before.includes(line));
-  const all = [...gone.map((daemon) => `${daemon} gone`), ...changed];
-  return all.length > 0 ? [all.join(', ')] : [];
-}
-
-function formatDifference({ what, simulated, real }: OutcomeDifference, style: Style): string[] {
-  const shown = (lines: readonly string[]) => (lines.length > 0 ? lines : ['(nothing more)']);
-  const sides = bothSides(shown(simulated), shown(real), MAX_LINES);
-  return [style.red(`     different ${what}:`), ...sides];
-}
-
-function bothSides(
-  simulated: readonly string[],
-  real: readonly string[],
-  maxLines: number,
-): string[] {
-  const side = (label: string, lines: readonly string[]) => {
-    const more = lines.length > maxLines ? [`… ${lines.length - maxLines} more lines`] : [];
-    const shown = [...lines.slice(0, maxLines), ...more];
-    return shown.map((line, at) => `     ${(at === 0 ? label : '').padEnd(9)} │ ${line}`);
-  };
-  if (String(simulated) === String(real)) return side('both', real);
-  return [...side('simulated', simulated), ...side('real', real)];
 }

@@ -14,8 +14,11 @@ import { InputFingerprints } from '../../../core/scenario/fingerprint/inputs.ts'
 import { type CommandProgram, commandPrograms } from '../../../core/scenario/real-members.ts';
 import type { LoadedScenario } from '../../../core/scenario/scenario-loader.ts';
 import { portablePath } from '../../../features/explore/copy-scenario.ts';
-import type { StormFinding } from '../../../features/explore/exploration.ts';
-import type { ExploreResult } from '../../../features/explore/explore.ts';
+import type {
+  ExploreListener,
+  ExploreOptions,
+  ExploreResult,
+} from '../../../features/explore/explore.ts';
 import { explore } from '../../../features/explore/explore.ts';
 import { RealTrialRunner } from '../../../features/explore/real/runner.ts';
 import { explorationDocument } from '../../../features/explore/report/document.ts';
@@ -51,6 +54,8 @@ interface ExploreFlags
   readonly verifyDeterminism?: boolean;
 }
 
+type ExploreSettings = Omit<ExploreOptions, 'isOver'>;
+
 /**
  * The default number of storms. It is higher for user-defined roles, whose storms are several times shorter, and lower
  * for real processes, which run in wall-clock time.
@@ -66,75 +71,31 @@ export async function exploreCommand(
   if (statSync(path, { throwIfNoEntry: false })?.isDirectory())
     throw new QuorateError('explore/not-one-file', { path });
 
-  const load = (texts?: ReadonlyMap<string, string>) =>
-    loadProject([path], { params: flags.param, software: flags.software, texts });
-  const loaded = await load();
+  const loaded = await loadFile(path, flags);
   const problems = loaded.problems.length > 0 ? loaded.problems : refusedCommands(loaded, flags);
   if (problems.length > 0)
     return new CommandOutput(flags.color).rejectFiles({ ...loaded, problems });
 
-  const isReal = commandsOf(loaded).length > 0;
-  const folder = displayPath(process.cwd(), flags.out ?? 'findings');
-  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() === false)
-    throw new QuorateError('command-line/unwritable', {
-      path: folder,
-      why: 'it is not a directory',
-    });
-
+  const isReal = hasRealProcesses(loaded);
+  const folder = findingsFolder(flags);
   const report = openDocument(ignoreConfiguredReporters(command, flags));
-  const {
-    seed = 1,
-    shard,
-    runs = flags.for === undefined ? defaultRuns(loaded) : Infinity,
-  } = flags;
-  const sizes = [...loaded.registries.keys()].map(inlineSize);
+  const settings = resolveSettings(loaded, flags);
+  const { runs, seed, shard } = settings;
 
-  // Real clusters would compete for the processors.
-  const maxJobs = isReal ? 1 : MAX_STORMS_IN_FLIGHT;
-  const jobs = Math.min(maxJobs, flags.jobs ?? defaultJobs({ sizes, maxJobs }));
-  const pool = new RunPool(jobs, 'inline');
+  const pool = new RunPool(settings.jobs, 'inline');
   const interruption = new SignalHandler(() => pool.stopAll());
-  const options = {
-    runs,
-    seed,
-    shard,
-    jobs,
-    isGuided: !flags.unguided,
-    // With `--runs` on built-in systems, skip the opening storms by default. They could use up the few runs of an
-    // existing CI job, which would then get no storms with several faults.
-    hasOpening: flags.opening ?? (flags.runs === undefined || hasOwnRoles(loaded)),
-    vary: flags.vary ?? false,
-    isEnough: ({ accepted }: StormFinding) => flags.bail === true && accepted === undefined,
-    verifiesDeterminism: flags.verifyDeterminism ?? false,
-    isOver: () =>
-      interruption.signal !== undefined ||
-      performance.now() - begun > (flags.for ?? Infinity) / 1_000,
-  };
-
-  const { isGuided, hasOpening, vary } = options;
-  const settings = [seed, runs, isGuided, vary, flags.param, flags.software];
-  const id = new InputFingerprints().ofShards(
-    loaded,
-    hasOpening ? [...settings, 'opening'] : settings,
-  );
+  const durationMs = (flags.for ?? Infinity) / 1_000;
+  const isOver = () => interruption.signal !== undefined || performance.now() - begun > durationMs;
+  const id = explorationId(loaded, settings, flags);
 
   const progress = new Progress(shard || runs === Infinity ? undefined : runs);
   const runner = isReal ? new RealTrialRunner(pool, folder) : new TrialRunner(pool, folder);
   try {
-    // Run the storms on the reduced form of an inline cluster, since that form is what a saved finding contains.
-    // Real processes need their real passwords.
-    const inline = redactSources(loaded, { only: loaded.scenarios.map(({ file }) => file) });
-    const subject =
-      inline.isChanged && !isReal ? requireNoProblems(await load(inline.files)) : loaded;
-    const explored = await explore(await scenariosOf(path, subject, runner), runner, options, {
-      onStorm: (sums, number, trial) => {
-        if (flags.verbose) progress.list(number, trial);
-        progress.onStorm(sums);
-      },
-      onFailure: (number, title, draft) =>
-        progress.onFailure(number, title, isReal ? draft : undefined),
-      onFile: saveFinding,
-    }).finally(() => progress.end());
+    const scenarios = await scenariosOf(path, await filesToExplore(path, loaded, flags), runner);
+    const listener = createListener(progress, flags, isReal);
+    const explored = await explore(scenarios, runner, { ...settings, isOver }, listener).finally(
+      () => progress.end(),
+    );
 
     const { signal } = interruption;
     const hasFound = explored.findings.some(({ accepted }) => accepted === undefined);
@@ -152,6 +113,7 @@ export async function exploreCommand(
       ...redacted(explored, loaded),
     };
     await report(explorationDocument(exploration, maskOfFiles(loaded)));
+
     if (signal && !hasFound) return SIGNAL_EXIT[signal];
     return exploration.passed ? 0 : 1;
   } finally {
@@ -161,8 +123,86 @@ export async function exploreCommand(
   }
 }
 
+function loadFile(
+  path: string,
+  flags: ExploreFlags,
+  texts?: ReadonlyMap<string, string>,
+): Promise<LoadedFiles> {
+  return loadProject([path], { params: flags.param, software: flags.software, texts });
+}
+
+/** Storms run on the reduced form of an inline cluster, since that form is what a saved finding contains. */
+async function filesToExplore(
+  path: string,
+  loaded: LoadedFiles,
+  flags: ExploreFlags,
+): Promise<LoadedFiles> {
+  // Real processes need their real passwords.
+  if (hasRealProcesses(loaded)) return loaded;
+
+  const inline = redactSources(loaded, { only: loaded.scenarios.map(({ file }) => file) });
+  return inline.isChanged ? requireNoProblems(await loadFile(path, flags, inline.files)) : loaded;
+}
+
+function findingsFolder({ out = 'findings' }: ExploreFlags): string {
+  const path = displayPath(process.cwd(), out);
+  if (statSync(path, { throwIfNoEntry: false })?.isDirectory() === false)
+    throw new QuorateError('command-line/unwritable', { path, why: 'it is not a directory' });
+  return path;
+}
+
+function resolveSettings(loaded: LoadedFiles, flags: ExploreFlags): ExploreSettings {
+  const sizes = [...loaded.registries.keys()].map(inlineSize);
+  // Real clusters would compete for the processors.
+  const maxJobs = hasRealProcesses(loaded) ? 1 : MAX_STORMS_IN_FLIGHT;
+
+  return {
+    runs: flags.runs ?? (flags.for === undefined ? defaultRuns(loaded) : Infinity),
+    seed: flags.seed ?? 1,
+    shard: flags.shard,
+    jobs: Math.min(maxJobs, flags.jobs ?? defaultJobs({ sizes, maxJobs })),
+    isGuided: !flags.unguided,
+    // With `--runs` on built-in systems, skip the opening storms by default. They could use up the few runs of an
+    // existing CI job, which would then get no storms with several faults.
+    hasOpening: flags.opening ?? (flags.runs === undefined || hasOwnRoles(loaded)),
+    vary: flags.vary ?? false,
+    isEnough: ({ accepted }) => flags.bail === true && accepted === undefined,
+    verifiesDeterminism: flags.verifyDeterminism ?? false,
+  };
+}
+
+/** Equal for all shards of one exploration. */
+function explorationId(
+  loaded: LoadedFiles,
+  { seed, runs, isGuided, vary, hasOpening }: ExploreSettings,
+  flags: ExploreFlags,
+): string {
+  const settings = [seed, runs, isGuided, vary, flags.param, flags.software];
+  return new InputFingerprints().ofShards(loaded, hasOpening ? [...settings, 'opening'] : settings);
+}
+
+function createListener(
+  progress: Progress,
+  { verbose }: ExploreFlags,
+  isReal: boolean,
+): ExploreListener {
+  return {
+    onStorm(totals, number, trial) {
+      if (verbose) progress.list(number, trial);
+      progress.onStorm(totals);
+    },
+    onFailure: (number, title, draft) =>
+      progress.onFailure(number, title, isReal ? draft : undefined),
+    onFile: saveFinding,
+  };
+}
+
 function commandsOf({ registries }: LoadedFiles): CommandProgram[] {
   return [...registries.keys()].flatMap(commandPrograms);
+}
+
+function hasRealProcesses(loaded: LoadedFiles): boolean {
+  return commandsOf(loaded).length > 0;
 }
 
 function refusedCommands(loaded: LoadedFiles, flags: ExploreFlags): Problem[] {
@@ -175,7 +215,7 @@ function refusedCommands(loaded: LoadedFiles, flags: ExploreFlags): Problem[] {
 }
 
 function defaultRuns(loaded: LoadedFiles): number {
-  if (commandsOf(loaded).length > 0) return DEFAULT_RUNS.real;
+  if (hasRealProcesses(loaded)) return DEFAULT_RUNS.real;
   return DEFAULT_RUNS[hasOwnRoles(loaded) ? 'own' : 'builtIn'];
 }
 

@@ -1,5 +1,6 @@
 /** Shows the progress of an exploration on stderr: a live line on a terminal, else a line every 10 s. */
 
+import { compact } from '../../../core/base/util/lists.ts';
 import type { ExploreListener } from '../../../features/explore/explore.ts';
 import { formatAction } from '../../../features/explore/storm/storm.ts';
 import type { Trial } from '../../../features/explore/trial.ts';
@@ -33,23 +34,10 @@ export class Progress {
   }
 
   /** Prints a storm and its steps. Skipped steps are marked with `-`. */
-  list(number: number, { storm, result, symptom, doubt }: Trial): void {
-    const { actions, lasting } = storm;
-    // Each action is one top-level step of the storm's scenario, and step paths count from 1.
-    const isSkipped = (at: number) =>
-      result.steps.some((step) => step.path === `${at + 1}` && step.skipped);
-    const steps = [...actions, ...(lasting ? [lasting] : [])].flatMap((action, at) =>
-      action.isOwn
-        ? []
-        : `${isSkipped(at) ? '-' : ' '} ${formatAction(action)}${action === lasting ? ', lasting' : ''}`,
-    );
-
-    const times = `${humanDuration(result.virtualTimeMs)} in ${humanDuration(result.wallTimeMs)}`;
-    const name = storm.opening ? ` (${storm.opening})` : '';
-    const mark = doubt ? '?' : symptom ? '✗' : '✓';
-    const head = ` ${mark} storm ${number}${name}, ${times}${symptom ? `: ${symptom.title}` : ''}`;
+  list(number: number, trial: Trial): void {
+    const lines = [formatHeading(number, trial), ...formatSteps(trial)];
     this.wipe();
-    process.stderr.write(`${[head, ...steps].map(sanitizeLine).join('\n   ')}\n`);
+    process.stderr.write(`${lines.map(sanitizeLine).join('\n   ')}\n`);
   }
 
   /** `draft` is the saved scenario of a storm with real processes, whose reruns take minutes. */
@@ -74,4 +62,29 @@ export class Progress {
   private wipe(): void {
     if (process.stderr.isTTY) process.stderr.write(WIPE);
   }
+}
+
+function formatHeading(number: number, trial: Trial): string {
+  const { storm, result, symptom } = trial;
+  const name = storm.opening ? ` (${storm.opening})` : '';
+  const times = `${humanDuration(result.virtualTimeMs)} in ${humanDuration(result.wallTimeMs)}`;
+  const failure = symptom ? `: ${symptom.title}` : '';
+  return ` ${markOf(trial)} storm ${number}${name}, ${times}${failure}`;
+}
+
+function markOf({ doubt, symptom }: Trial): string {
+  if (doubt) return '?';
+  return symptom ? '✗' : '✓';
+}
+
+function formatSteps({ storm: { actions, lasting }, result }: Trial): string[] {
+  return compact([...actions, lasting]).flatMap((action, index) => {
+    if (action.isOwn) return [];
+
+    // Each action is one top-level step of the storm's scenario.
+    const stepPath = `${index + 1}`;
+    const isSkipped = result.steps.some(({ path, skipped }) => path === stepPath && skipped);
+    const suffix = action === lasting ? ', lasting' : '';
+    return `${isSkipped ? '-' : ' '} ${formatAction(action)}${suffix}`;
+  });
 }

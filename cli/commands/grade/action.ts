@@ -6,6 +6,7 @@ import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { registerInputFile } from '../../../core/base/output/inputs.ts';
 import { hasOutputMark, readFileHead } from '../../../core/base/output/marks.ts';
 import { openOutput } from '../../../core/base/output/outputs.ts';
+import { unique } from '../../../core/base/util/lists.ts';
 import { exerciseName } from '../../../features/interactive/exercise/answer.ts';
 import { GRADING_CPU_LIMIT_MS } from '../../../features/interactive/exercise/cpu-limit.ts';
 import { type ExerciseModel, gradeSteps } from '../../../features/interactive/exercise/grade.ts';
@@ -53,7 +54,7 @@ export async function gradeCommand(
   const opened = await openExercises(findExerciseFile(name), page);
   if (!opened) return USAGE_EXIT;
 
-  const { exercises, course } = opened;
+  const { exercises } = opened;
   // Earlier CSV and HTML results may be in the answers' folder, and must not be graded.
   const outputs = [flags.csv ?? '', flags.html ?? ''].filter(isResult);
   const files = answersIn(target, [...outputs, ...exercises[0].loaded.sources.keys()]);
@@ -61,6 +62,22 @@ export async function gradeCommand(
 
   const writeCsv = flags.csv === undefined ? undefined : openOutput(flags.csv);
   const writePage = flags.html === undefined ? undefined : openOutput(flags.html);
+  const graded = await gradeFiles(files, opened, flags, page);
+
+  writeCsv?.(gradesCsv(opened, graded));
+  writePage?.(await gradesPage(opened, graded));
+  page.print(formatTotals(opened, graded));
+  return 0;
+}
+
+/** Prints each grade as soon as it is known, and then the warnings about the exercises. */
+async function gradeFiles(
+  files: readonly AnswerFile[],
+  opened: ExerciseSet,
+  flags: GradeFlags,
+  page: CommandOutput,
+): Promise<GradedAnswer[]> {
+  const { exercises } = opened;
   const sizes = exercises.map(({ scenario }) => inlineSize(scenario.cluster));
   const maxJobs = files.length;
   const jobs = Math.min(maxJobs, flags.jobs ?? defaultJobs({ sizes, maxJobs }));
@@ -78,31 +95,37 @@ export async function gradeCommand(
       page.print([formatGrade(graded[at]!, opened, page.style)]);
     }
 
-    for (const exercise of new Set(
-      graded.flatMap((answer) => exerciseOfAnswer(answer, exercises) ?? []),
-    )) {
-      const { registry } = exercises.find(({ scenario }) => scenario === exercise)!;
-      page.print(await unearnedPointsWarnings({ scenario: exercise, registry }, pool, page.style));
-    }
+    for (const exercise of answeredExercises(opened, graded))
+      page.print(await unearnedPointsWarnings(exercise, pool, page.style));
+    return graded;
   } finally {
     await pool.close();
   }
+}
 
-  writeCsv?.(gradesCsv(opened, graded));
-  writePage?.(await gradesPage(opened, graded));
+function answeredExercises(
+  { exercises }: ExerciseSet,
+  graded: readonly GradedAnswer[],
+): ExerciseModel[] {
+  const scenarios = unique(graded.flatMap((answer) => exerciseOfAnswer(answer, exercises) ?? []));
+  return scenarios.map((scenario) => exercises.find((exercise) => exercise.scenario === scenario)!);
+}
+
+function formatTotals(opened: ExerciseSet, graded: readonly GradedAnswer[]): string[] {
+  const lines = [''];
+  if (opened.course) {
+    lines.push('Points of each student:');
+    for (const { student, points, possible } of studentTotals(opened, graded))
+      lines.push(`  ${points}/${possible}  ${singleLine(student)}`);
+    lines.push('');
+  }
+
+  const toReview = graded.filter(({ review }) => review !== '').length;
+  if (toReview > 0) lines.push(`For your review: ${pluralize(toReview, 'answer')}, marked with ?.`);
 
   const solved = graded.filter((answer) => answer.solved).length;
-  const toReview = graded.filter(({ review }) => review !== '').length;
-  const totals = (course ? studentTotals(opened, graded) : []).map(
-    ({ student, points, possible }) => `  ${points}/${possible}  ${singleLine(student)}`,
-  );
-  page.print([
-    ...(course ? ['', 'Points of each student:', ...totals] : []),
-    '',
-    ...(toReview > 0 ? [`For your review: ${pluralize(toReview, 'answer')}, marked with ?.`] : []),
-    `Solved: ${solved} of ${pluralize(graded.length, 'answer')}.`,
-  ]);
-  return 0;
+  lines.push(`Solved: ${solved} of ${pluralize(graded.length, 'answer')}.`);
+  return lines;
 }
 
 /** Grades the empty answer, which must get no point. */

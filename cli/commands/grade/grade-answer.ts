@@ -41,6 +41,7 @@ import {
 } from '../../../features/interactive/exercise/submission.ts';
 import { goalNames } from '../../../features/interactive/exercise/tutor.ts';
 import { LiveSession } from '../../../features/interactive/shell/live-session.ts';
+import type { TypedStepData } from '../../../features/interactive/shell/plain-step.ts';
 import type { RunPool } from '../../../features/run/pool/run-pool.ts';
 import { consequenceOf } from '../../../report/summary/short-notes.ts';
 import { styleFor } from '../../../report/text/style.ts';
@@ -50,6 +51,7 @@ import { createPoolRunner, type LoadedExercise } from '../../exercises/open-exer
 import { matchExercise } from './assign.ts';
 
 const MAX_QUOTE_LENGTH = 60;
+const BLANK_OR_COMMENT = /^\s*(#|$)/;
 const NOT_FOUND = /(\S+): command not found$/gm;
 /** The wall-clock limit, as a multiple of the CPU limit, for runs that ignore the request to stop. */
 const WALL_TIMEOUT_FACTOR = 10;
@@ -130,25 +132,14 @@ function readAnswerFile(path: Buffer): Uint8Array {
 
 /** Runs the submitted commands as `quorate practise` would, without printing or saving anything. */
 async function runSubmission(
-  { lines, saved }: Submission,
+  submission: Submission,
   grading: GradingContext & ExerciseModel,
   limit: CpuLimit,
 ) {
-  const { scenario, registry, pool, timeoutMs } = grading;
-  const seed = saved?.seed ?? scenario.seed;
-  const silent = () => [];
-  const io = new ScriptedIO(within(limit, lines));
-  const live = new LiveSession({
-    scenario,
-    registry,
-    io,
-    style: styleFor(false),
-    stops: exerciseBreakpoints(scenario),
-    greeting: silent,
-    save: silent,
-    exercise: { task: silent, hint: silent, check: async () => [] },
-  });
-
+  const { scenario, pool, timeoutMs } = grading;
+  const seed = submission.saved?.seed ?? scenario.seed;
+  const io = new ScriptedIO(within(limit, submission.lines));
+  const live = silentSession(grading, io);
   const run = createPoolRunner(pool, scenario, seed, {
     timeoutMs: WALL_TIMEOUT_FACTOR * timeoutMs,
   });
@@ -165,33 +156,49 @@ async function runSubmission(
   const { solved, hold, points } = verdict;
   const problem = messageAt(verdict, 'problem');
   const isLate = limit.signal.aborted || result.failure?.kind === 'executor/timed-out';
-  const last = client.isTyping ? live.plainSteps.at(-1) : undefined;
-  const where = last ? `${quoted(String(last.run ?? last.type ?? io.history.at(-1)))}: ` : '';
+  const fatalStep = client.isTyping ? live.plainSteps.at(-1) : undefined;
 
-  const why = isLate
-    ? msg`[does-not-end] it does not end within ${humanDuration(timeoutMs)}`
-    : problem;
-  const notes = [
-    ...(problem === undefined ? brokenGoalNotes(scenario, hold) : [concat`${where}${why!}`]),
-    ...rejectedLineNotes(live),
-    ...(solved ? [] : unendedProgramNotes(live)),
-    ...(lines.every((line) => /^\s*(#|$)/.test(line))
-      ? [msg`[no-commands] it has no commands`]
-      : []),
-    ...(saved?.exercise && saved.exercise !== exerciseName(scenario.file)
-      ? [msg`[saved] it was saved for ${quoted(saved.exercise)}`]
-      : []),
-    ...(seed === scenario.seed ? [] : [msg`[seed] its seed is ${seed}`]),
-  ];
+  const notes: Text[] = [];
+  if (problem === undefined) {
+    notes.push(...brokenGoalNotes(scenario, hold));
+  } else {
+    const why = isLate
+      ? msg`[does-not-end] it does not end within ${humanDuration(timeoutMs)}`
+      : problem;
+    notes.push(concat`${stepPrefix(fatalStep, io)}${why}`);
+  }
+  notes.push(...rejectedLineNotes(live));
+  if (!solved) notes.push(...unendedProgramNotes(live));
+  notes.push(...submissionNotes(submission, scenario, seed));
 
   // Drop the step that ended the run, so that the report can open the state before it.
-  const steps = last ? live.plainSteps.slice(0, -1) : live.plainSteps;
-  const unmodelled = solved ? [] : unmodelledFeatures(result, client, live);
-  const review =
-    unmodelled.length === 0
-      ? ''
-      : msg`[needs-review-not] needs review (not modelled: ${unmodelled.map(quoted).join(', ')})`;
+  const steps = fatalStep ? live.plainSteps.slice(0, -1) : live.plainSteps;
+  const review = solved ? '' : reviewRequest(unmodelledFeatures(result, client, live));
   return render({ solved, points, note: joinTexts(notes, '; '), review, seed, steps });
+}
+
+function silentSession({ scenario, registry }: ExerciseModel, io: ScriptedIO): LiveSession {
+  const silent = () => [];
+  return new LiveSession({
+    scenario,
+    registry,
+    io,
+    style: styleFor(false),
+    stops: exerciseBreakpoints(scenario),
+    greeting: silent,
+    save: silent,
+    exercise: { task: silent, hint: silent, check: async () => [] },
+  });
+}
+
+function stepPrefix(step: TypedStepData | undefined, { history }: ScriptedIO): string {
+  if (!step) return '';
+  return `${quoted(String(step.run ?? step.type ?? history.at(-1)))}: `;
+}
+
+function reviewRequest(unmodelled: readonly string[]): Text {
+  if (unmodelled.length === 0) return '';
+  return msg`[needs-review-not] needs review (not modelled: ${unmodelled.map(quoted).join(', ')})`;
 }
 
 /** The codes of notes about scripts that still did their job, and so do not explain an unsolved answer. */
@@ -301,6 +308,20 @@ function unendedProgramNotes({ position, plainSteps }: LiveSession): Text[] {
   if (!position.seat.forProgram || plainSteps.at(-1)?.type === undefined) return [];
   const program = String(plainSteps.findLast(({ run }) => run !== undefined)?.run);
   return [msg`[last-lines-went] its last lines went to ${quoted(program)}, which had not ended`];
+}
+
+function submissionNotes(
+  { lines, saved }: Submission,
+  scenario: ScenarioModel,
+  seed: number,
+): Text[] {
+  const notes: Text[] = [];
+  if (lines.every((line) => BLANK_OR_COMMENT.test(line)))
+    notes.push(msg`[no-commands] it has no commands`);
+  if (saved?.exercise && saved.exercise !== exerciseName(scenario.file))
+    notes.push(msg`[saved] it was saved for ${quoted(saved.exercise)}`);
+  if (seed !== scenario.seed) notes.push(msg`[seed] its seed is ${seed}`);
+  return notes;
 }
 
 function quoted(text: string): string {

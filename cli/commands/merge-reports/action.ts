@@ -7,10 +7,15 @@ import { SecretMask } from '../../../report/redaction/secret-mask.ts';
 import type { ScenarioRef, ScenarioReport } from '../../../report/reporter.ts';
 import type { DocumentFlags } from '../../output/documents.ts';
 import { toReportedError } from '../../output/errors.ts';
-import { openReporters } from '../../output/reporters.ts';
+import { openReporters, type ReporterGroup } from '../../output/reporters.ts';
 import { mergeExplorations } from './explorations.ts';
+import type { ReportFile } from './read-reports.ts';
 import { readReports } from './read-reports.ts';
 import { groupIntoSweeps, missingShards } from './sweeps.ts';
+
+type RunReportFile = Extract<ReportFile, { scenarios: unknown }>;
+/** The runs of one scenario with all its seeds, gathered from the shards. */
+type Sweep = readonly ScenarioReport[];
 
 /** Returns the exit code. @throws QuorateError command-line/bad-report, command-line/other-sweep */
 export async function mergeCommand(paths: string[], flags: DocumentFlags): Promise<number> {
@@ -18,41 +23,14 @@ export async function mergeCommand(paths: string[], flags: DocumentFlags): Promi
   const reports = all.filter((report) => 'scenarios' in report);
   if (reports.length < all.length) return mergeExplorations(all, flags);
 
-  // A sweep is the runs of one scenario with all its seeds, gathered from the shards.
   const sweeps = groupIntoSweeps(reports);
-  const runs = sweeps.flat();
-  const seeds = [...new Set(runs.map(({ seed }) => seed))].sort((a, b) => a - b);
-  const fingerprints = reports.flatMap((report) => Object.entries(report.fingerprints ?? {}));
+  const problems = unique(reports.flatMap((report) => report.problems));
 
   // Each shard has masked its own results.
   const reporter = await openReporters(flags, new SecretMask());
-  const problems = unique(reports.flatMap((report) => report.problems));
   await reporter.reportProblems(problems);
-  await reporter.emit('onRunStart', {
-    mode: 'run',
-    version: packageVersion(),
-    seed: runs[0]?.seed ?? 1,
-    seeds: sweeps.some(({ length }) => length > 1) ? seeds : undefined,
-    fingerprints: fingerprints.length > 0 ? Object.fromEntries(fingerprints) : undefined,
-    executor: reports[0]?.executor ?? 'inline',
-    scenarios: scenarioRefs(sweeps),
-  });
-
-  const scenarios: ScenarioReport[] = [];
-  const judge = new SuiteJudge();
-  for (const [at, sweep] of sweeps.entries()) {
-    const seeds = sweep.map(({ seed }) => seed);
-    for (const report of sweep) {
-      const isLastSeed = report === sweep.at(-1);
-      const isLastOfFile = isLastSeed && sweeps[at + 1]?.[0]?.file !== report.file;
-      const strictLevel = report.isStrict ? (report.strictLevel ?? 1) : undefined;
-      const checked = judge.judge(report, { strictLevel, seeds, isLastSeed, isLastOfFile });
-      const { name, file, seed } = report;
-      await reporter.emit('onScenarioStart', { name, file, seed });
-      await reporter.emit('onScenarioEnd', checked);
-      scenarios.push(checked);
-    }
-  }
+  await reportStart(reports, sweeps, reporter);
+  const scenarios = await judgeAndReportRuns(sweeps, reporter);
 
   return reporter.finish({
     scenarios,
@@ -68,8 +46,56 @@ export async function mergeCommand(paths: string[], flags: DocumentFlags): Promi
   });
 }
 
+async function reportStart(
+  reports: readonly RunReportFile[],
+  sweeps: readonly Sweep[],
+  reporter: ReporterGroup,
+): Promise<void> {
+  const runs = sweeps.flat();
+  const seeds = [...new Set(runs.map(({ seed }) => seed))].sort((a, b) => a - b);
+  const hasSeveralSeeds = sweeps.some((sweep) => sweep.length > 1);
+  const fingerprints = reports.flatMap((report) => Object.entries(report.fingerprints ?? {}));
+
+  await reporter.emit('onRunStart', {
+    mode: 'run',
+    version: packageVersion(),
+    seed: runs[0]?.seed ?? 1,
+    seeds: hasSeveralSeeds ? seeds : undefined,
+    fingerprints: fingerprints.length > 0 ? Object.fromEntries(fingerprints) : undefined,
+    executor: reports[0]?.executor ?? 'inline',
+    scenarios: scenarioRefs(sweeps),
+  });
+}
+
+async function judgeAndReportRuns(
+  sweeps: readonly Sweep[],
+  reporter: ReporterGroup,
+): Promise<ScenarioReport[]> {
+  const judgedRuns: ScenarioReport[] = [];
+  const suite = new SuiteJudge();
+
+  for (const [index, sweep] of sweeps.entries()) {
+    const seeds = sweep.map(({ seed }) => seed);
+    const nextFile = sweeps[index + 1]?.[0]?.file;
+
+    for (const run of sweep) {
+      const { name, file, seed } = run;
+      const isLastSeed = run === sweep.at(-1);
+      const isLastOfFile = isLastSeed && nextFile !== file;
+      const strictLevel = run.isStrict ? (run.strictLevel ?? 1) : undefined;
+      const judged = suite.judge(run, { strictLevel, seeds, isLastSeed, isLastOfFile });
+
+      await reporter.emit('onScenarioStart', { name, file, seed });
+      await reporter.emit('onScenarioEnd', judged);
+      judgedRuns.push(judged);
+    }
+  }
+
+  return judgedRuns;
+}
+
 /** `index` tells the scenarios of one file apart. */
-function scenarioRefs(sweeps: readonly (readonly ScenarioReport[])[]): ScenarioRef[] {
+function scenarioRefs(sweeps: readonly Sweep[]): ScenarioRef[] {
   const counts = new Map<string, number>();
   return sweeps.flatMap((sweep) => {
     const { file } = sweep[0]!;

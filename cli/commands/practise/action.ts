@@ -17,8 +17,10 @@ import type { ShellIO } from '../../../features/interactive/shell/shell-io.ts';
 import { RunPool } from '../../../features/run/pool/run-pool.ts';
 import { USAGE_EXIT } from '../../../report/exit-code.ts';
 import { SecretMask } from '../../../report/redaction/secret-mask.ts';
+import type { Style } from '../../../report/text/style.ts';
 import { humanDuration } from '../../../report/text/units.ts';
 import { findExerciseFile } from '../../exercises/find-exercises.ts';
+import type { LoadedExercise } from '../../exercises/open-exercise.ts';
 import { createPoolRunner, openExercises } from '../../exercises/open-exercise.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { TerminalIO } from '../../terminal/terminal-io.ts';
@@ -39,88 +41,132 @@ export async function practiseCommand(name: string, flags: PractiseFlags): Promi
   if (!opened) return USAGE_EXIT;
   if (opened.course) throw new QuorateError('exercise/none', { file: name }, COURSE_HINT);
 
-  const [exercise] = opened.exercises;
-  const { scenario } = exercise;
-  const { style } = page;
-  const { LC_ALL, LC_MESSAGES, LANG } = process.env;
-  const language = flags.lang ?? languageForLocale(LC_ALL || LC_MESSAGES || LANG);
-  const seed = flags.seed ?? scenario.seed;
-
-  // One thread runs the student's cluster, and the other grades in the background.
-  const pool = new RunPool(2);
-  const run = createPoolRunner(pool, scenario, seed);
-  const tutor = new Tutor({ ...exercise, seed, language, style, run });
-  const { texts } = tutor;
-  const isTerminal = process.stdin.isTTY && process.stdout.isTTY;
-  const io: ShellIO = isTerminal
-    ? new TerminalIO(() => live)
-    : pipedSubmissionIO(seed, exercise.registry);
-  const limit = new CpuLimit(isTerminal ? Number.POSITIVE_INFINITY : GRADING_CPU_LIMIT_MS);
-
-  let startedAt = performance.now();
-  const solved = () => {
-    const took = humanDuration(performance.now() - startedAt);
-    const text = texts.solved(took, live.steps.length, tutor.hintsUsed);
-    return `${style.green('✓')} ${style.bold(text)}`;
-  };
-
-  let isExplained = false;
-  const explanation = () => {
-    if (isExplained) return [];
-    isExplained = true;
-    const { values = {} } = live.context().place;
-    const source = { ...createStepLineContext(scenario, exercise.loaded), values };
-    return tutor.explain(collectSolutions(scenario, live.plainSteps, source));
-  };
-
-  const monitor = new SolutionMonitor(tutor, () =>
-    io.printAbovePrompt(...explanation(), '', solved(), style.dim(texts.howToSubmit)),
-  );
-  const live: LiveSession = new LiveSession({
-    mask: new SecretMask(scenario),
-    ...exercise,
-    io,
-    style,
-    stops: exerciseBreakpoints(scenario),
-    exercise: tutor,
-    greeting: () => {
-      startedAt = performance.now();
-      return ['', ...tutor.task(), style.dim(texts.instructions)];
-    },
-    save: (path, over) => {
-      writeScenario(path, over, tutor.answer(live.plainSteps));
-      return [style.dim(texts.saved(path, live.steps.length))];
-    },
-    ...(io.isTerminal && { onSteps: (steps) => monitor.follow(steps) }),
-  });
-
+  const session = new PracticeSession(opened.exercises[0], flags, page.style);
   try {
-    const runLive = createPoolRunner(pool, scenario, seed, {
+    const isSolved = await session.run();
+    return isSolved ? 0 : 1;
+  } finally {
+    await session.close();
+  }
+}
+
+/** A student's shell, with the tutor that grades what is typed in it. */
+class PracticeSession {
+  /** One thread runs the student's cluster, and the other grades in the background. */
+  private readonly pool = new RunPool(2);
+  private readonly isTerminal = process.stdin.isTTY && process.stdout.isTTY;
+  private readonly seed: number;
+  private readonly tutor: Tutor;
+  private readonly io: ShellIO;
+  private readonly limit: CpuLimit;
+  private readonly monitor: SolutionMonitor;
+  private readonly live: LiveSession;
+  private startedAt = performance.now();
+  private isExplained = false;
+
+  constructor(
+    private readonly exercise: LoadedExercise,
+    flags: PractiseFlags,
+    private readonly style: Style,
+  ) {
+    const { LC_ALL, LC_MESSAGES, LANG } = process.env;
+    const language = flags.lang ?? languageForLocale(LC_ALL || LC_MESSAGES || LANG);
+    const seed = flags.seed ?? exercise.scenario.seed;
+    const run = createPoolRunner(this.pool, exercise.scenario, seed);
+
+    this.seed = seed;
+    this.tutor = new Tutor({ ...exercise, seed, language, style, run });
+    this.io = this.isTerminal
+      ? new TerminalIO(() => this.live)
+      : pipedSubmissionIO(seed, exercise.registry);
+    this.limit = new CpuLimit(this.isTerminal ? Number.POSITIVE_INFINITY : GRADING_CPU_LIMIT_MS);
+    this.monitor = new SolutionMonitor(this.tutor, () => this.announceSolution());
+    this.live = this.createShell();
+  }
+
+  /** Runs until the student leaves. Returns whether the exercise is solved. */
+  async run(): Promise<boolean> {
+    const { tutor, io, limit, style } = this;
+    const { texts } = tutor;
+
+    const runLive = createPoolRunner(this.pool, this.exercise.scenario, this.seed, {
       onStep: (step) => tutor.onStep(step),
     });
-    const { result } = await live.run((client, signal) =>
+    const { result } = await this.live.run((client, signal) =>
       runLive(client, AbortSignal.any([signal, limit.signal])),
     );
-    monitor.stop();
+    this.monitor.stop();
 
     const isEndless = limit.signal.aborted;
     // Skip grading if the run failed, since the grading run would hit the same invariant or limit.
     const problem = result.interrupted ? undefined : result.failure?.message;
     if (problem !== undefined || isEndless) {
       io.print('', style.red(problem ?? texts.commandNeverEnds), style.bold(texts.notSolved));
-      return 1;
+      return false;
     }
 
-    const isSolved = (await tutor.verdict(live.plainSteps)).solved;
+    return this.grade();
+  }
+
+  async close(): Promise<void> {
+    this.limit.stop();
+    this.io.close();
+    if (!this.isTerminal) process.stdin.destroy();
+    await this.pool.close();
+  }
+
+  private createShell(): LiveSession {
+    const { exercise, tutor, io, style } = this;
+
+    return new LiveSession({
+      mask: new SecretMask(exercise.scenario),
+      ...exercise,
+      io,
+      style,
+      stops: exerciseBreakpoints(exercise.scenario),
+      exercise: tutor,
+      greeting: () => {
+        this.startedAt = performance.now();
+        return ['', ...tutor.task(), style.dim(tutor.texts.instructions)];
+      },
+      save: (path, overwrite) => {
+        writeScenario(path, overwrite, tutor.answer(this.live.plainSteps));
+        return [style.dim(tutor.texts.saved(path, this.live.steps.length))];
+      },
+      ...(io.isTerminal && { onSteps: (steps) => this.monitor.follow(steps) }),
+    });
+  }
+
+  private async grade(): Promise<boolean> {
+    const { tutor, live, io, style } = this;
+    const { solved } = await tutor.verdict(live.plainSteps);
     const goals = await tutor.check(live.plainSteps);
-    if (isSolved) io.print(...explanation());
-    io.print('', ...goals, isSolved ? solved() : style.bold(texts.notSolved));
-    return isSolved ? 0 : 1;
-  } finally {
-    limit.stop();
-    io.close();
-    if (!isTerminal) process.stdin.destroy();
-    await pool.close();
+
+    if (solved) io.print(...this.explainOnce());
+    io.print('', ...goals, solved ? this.solvedLine() : style.bold(tutor.texts.notSolved));
+    return solved;
+  }
+
+  private announceSolution(): void {
+    const howToSubmit = this.style.dim(this.tutor.texts.howToSubmit);
+    this.io.printAbovePrompt(...this.explainOnce(), '', this.solvedLine(), howToSubmit);
+  }
+
+  private solvedLine(): string {
+    const { tutor, live, style } = this;
+    const took = humanDuration(performance.now() - this.startedAt);
+    const text = tutor.texts.solved(took, live.steps.length, tutor.hintsUsed);
+    return `${style.green('✓')} ${style.bold(text)}`;
+  }
+
+  private explainOnce() {
+    if (this.isExplained) return [];
+    this.isExplained = true;
+
+    const { scenario, loaded } = this.exercise;
+    const { values = {} } = this.live.context().place;
+    const source = { ...createStepLineContext(scenario, loaded), values };
+    return this.tutor.explain(collectSolutions(scenario, this.live.plainSteps, source));
   }
 }
 

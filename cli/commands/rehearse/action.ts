@@ -6,10 +6,12 @@ import { checkOutputDirectory, writeOutputDirectory } from '../../../core/base/o
 import { compact } from '../../../core/base/util/lists.ts';
 import { DEFAULT_OUTAGE_LIMIT_MS } from '../../../features/assess/comparison/policy.ts';
 import { listRolloutChanges } from '../../../features/changes/changes.ts';
+import type { RolloutClusters } from '../../../features/changes/subject.ts';
 import { loadRolloutClusters } from '../../../features/changes/subject.ts';
 import type { ImportProblems } from '../../../features/import/index.ts';
 import { RoleCatalog } from '../../../features/rehearse/plan/roles.ts';
 import { readUserPlan } from '../../../features/rehearse/plan/user-plan.ts';
+import type { Rehearsal } from '../../../features/rehearse/rehearsal.ts';
 import {
   generateRolloutPlan,
   type RehearseProgress,
@@ -24,12 +26,12 @@ import {
 } from '../../../features/rehearse/report/risks.ts';
 import { HELPERS_FILE, helperFile } from '../../../features/rehearse/runbook/helpers.ts';
 import { withShortLines } from '../../../features/rehearse/runbook/runbook.ts';
-import { defaultJobs, inlineSize } from '../../../features/run/pool/default-jobs.ts';
 import { RunPool } from '../../../features/run/pool/run-pool.ts';
 import { writtenStages } from '../../../features/trials/cluster-files.ts';
 import { requireSessions } from '../../../features/trials/sessions.ts';
 import { resolveStartTimes } from '../../../features/trials/start-times.ts';
 import type { UserCluster } from '../../../features/trials/target.ts';
+import type { ReportDocument } from '../../../report/document/document.ts';
 import { renderMarkdown } from '../../../report/document/markdown.ts';
 import { SIGNAL_EXIT } from '../../../report/exit-code.ts';
 import { SecretMask } from '../../../report/redaction/secret-mask.ts';
@@ -40,7 +42,7 @@ import { maskedDocument, openDocument } from '../../output/documents.ts';
 import { ProgressBar } from '../../output/progress-bar.ts';
 import { SignalHandler } from '../../signal-handler.ts';
 import { readSourceArgument, splitSources } from '../../source-argument.ts';
-import { type AssessFlags, MAX_JOBS } from '../assess/action.ts';
+import { type AssessFlags, defaultJobsFor } from '../assess/input.ts';
 import { isPatchFile, readPatchedSource } from './patched-source.ts';
 
 export interface RehearseFlags
@@ -88,20 +90,15 @@ export async function rehearseCommand(
   const [oldPaths, newPaths] = splitSources([first, ...others]);
   const old = await readSourceArgument(oldPaths, flags, newPaths[0]);
   const next = await readNewSource(newPaths, first, old, flags);
-  if ('problems' in old || (next && 'problems' in next)) {
-    const invalid = [old, next].flatMap((side) => (side && 'problems' in side ? side : []));
-    const sources = new Map(invalid.flatMap((side) => [...side.sources]));
-    const problems = invalid.flatMap((side) => side.problems);
-    return page.rejectFiles({ problems, sources }, { hidesValues: true });
-  }
+  if ('problems' in old || (next && 'problems' in next))
+    return page.rejectFiles(combineProblems(compact([old, next])), { hidesValues: true });
 
   requireSessions(old.cluster, flags.session);
   const startTimes = resolveStartTimes(old.cluster.model, flags.startup ?? {});
   if (flags.out !== undefined) checkOutputDirectory(flags.out);
 
   const root = resolve(flags.out ?? 'rehearsal');
-  const sizes = compact([old, next]).map(({ cluster }) => inlineSize(cluster.model));
-  const jobs = flags.jobs ?? defaultJobs({ sizes, maxJobs: MAX_JOBS });
+  const jobs = flags.jobs ?? defaultJobsFor(compact([old, next]));
   const pool = new RunPool(jobs, 'inline');
   const interruption = new SignalHandler(() => pool.stopAll());
   try {
@@ -137,21 +134,35 @@ export async function rehearseCommand(
     const document = rehearsalDocument(rehearsal, subject);
     await report(maskedDocument(document, mask));
 
-    if (flags.out !== undefined) {
-      const runbook = withShortLines(
-        renderMarkdown(mask.inData(runbookDocument(rehearsal, subject, document))),
-      );
-      const files = new Map([
-        ...mask.inReplayedFiles(subject.variant.files),
-        ['runbook.md', runbook],
-      ]);
-      if (rehearsal.helpers) files.set(HELPERS_FILE, helperFile(rehearsal.helpers));
-      writeOutputDirectory(flags.out, files);
-    }
+    if (flags.out !== undefined)
+      writeOutputDirectory(flags.out, outputFiles(rehearsal, subject, document, mask));
 
     if (interruption.signal) return SIGNAL_EXIT[interruption.signal];
     return rehearsal.status === 'pass' ? 0 : 1;
   } finally {
     await pool.close();
   }
+}
+
+function combineProblems(sides: readonly (UserCluster | ImportProblems)[]): ImportProblems {
+  const invalid = sides.filter((side) => 'problems' in side);
+  return {
+    problems: invalid.flatMap((side) => side.problems),
+    sources: new Map(invalid.flatMap((side) => [...side.sources])),
+  };
+}
+
+/** The files of `--out`: the generated scenarios, the runbook and its shell helpers. */
+function outputFiles(
+  rehearsal: Rehearsal,
+  subject: RolloutClusters,
+  report: ReportDocument,
+  mask: SecretMask,
+): Map<string, string> {
+  const runbook = mask.inData(runbookDocument(rehearsal, subject, report));
+
+  const files = new Map(mask.inReplayedFiles(subject.variant.files));
+  files.set('runbook.md', withShortLines(renderMarkdown(runbook)));
+  if (rehearsal.helpers) files.set(HELPERS_FILE, helperFile(rehearsal.helpers));
+  return files;
 }

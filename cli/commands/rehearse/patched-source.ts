@@ -16,6 +16,7 @@ import { type ImportProblems, isUrl } from '../../../features/import/index.ts';
 import { readUserCluster, type UserCluster } from '../../../features/trials/target.ts';
 
 const NO_FILE = '/dev/null';
+const GIT_NEW_NAME_PREFIX = /^b\//;
 
 export function isPatchFile(path: string): boolean {
   try {
@@ -39,8 +40,7 @@ export async function readPatchedSource(
 
   const edited = new Map<string, string>();
   for (const diff of readDiffs(patch)) {
-    // The patch was read as Latin-1, so decode the name as UTF-8. Git prefixes the new name with `b/`.
-    const name = Buffer.from(diff.newFileName!, 'latin1').toString().replace(/^b\//, '');
+    const name = fileNameOf(diff);
     if (name === NO_FILE) refuse(patch, 'it deletes a file');
 
     const isNew = diff.oldFileName === NO_FILE;
@@ -49,17 +49,30 @@ export async function readPatchedSource(
 
     for (const path of paths) {
       if (edited.has(path)) refuse(patch, `it changes ${name} twice`);
-      if (isNew && existsSync(path)) refuse(patch, `${name} exists already`);
-      const after = applyPatch(isNew ? '' : readFileSync(path, 'latin1'), diff);
-      if (after === false) refuse(patch, `${name} does not have the lines that it changes`);
-      const decoded = decodeText(path, Buffer.from(after, 'latin1'));
-      if (!('text' in decoded)) refuse(patch, `${name} would not be text`);
-      edited.set(path, decoded.text);
+      edited.set(path, patchedText(path, diff, patch));
     }
   }
 
   const next = await readUserCluster(old.path, software, { edited, project: old.project });
   return 'problems' in next ? next : { ...next, patchFile: patch };
+}
+
+function patchedText(path: string, diff: StructuredPatch, patch: string): string {
+  const name = fileNameOf(diff);
+  const isNew = diff.oldFileName === NO_FILE;
+  if (isNew && existsSync(path)) refuse(patch, `${name} exists already`);
+
+  const patched = applyPatch(isNew ? '' : readFileSync(path, 'latin1'), diff);
+  if (patched === false) refuse(patch, `${name} does not have the lines that it changes`);
+
+  const decoded = decodeText(path, Buffer.from(patched, 'latin1'));
+  if (!('text' in decoded)) refuse(patch, `${name} would not be text`);
+  return decoded.text;
+}
+
+function fileNameOf({ newFileName }: StructuredPatch): string {
+  // The patch was read as Latin-1, so decode the name as UTF-8.
+  return Buffer.from(newFileName!, 'latin1').toString().replace(GIT_NEW_NAME_PREFIX, '');
 }
 
 /** Latin-1 keeps every byte, whatever the encodings of the files are. */

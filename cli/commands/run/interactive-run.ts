@@ -2,6 +2,7 @@
 
 import { dirname, resolve } from 'node:path';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import type { Breakpoints } from '../../../core/runner/modes/interactive-client.ts';
 import type { PlannedRun } from '../../../core/runner/planned-run.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-scenarios.ts';
 import { FileSteps } from '../../../features/interactive/shell/file-steps.ts';
@@ -25,6 +26,9 @@ export interface InteractiveRun {
   leave(): void;
 }
 
+const PAUSED_HELP =
+  'The run is paused. :next runs the step, :continue runs the rest, :help lists all commands.';
+
 /** @throws QuorateError shell/needs-terminal */
 export function assertTerminal(flags: InteractiveFlags): void {
   if (process.stdin.isTTY && process.stdout.isTTY) return;
@@ -46,15 +50,9 @@ export function openInteractiveRun(
   const { scenario } = run;
   const steps = new FileSteps(scenario, sources.get(scenario.file) ?? '');
   const style = styleForStream(flags.color, process.stdout);
-  const stop = flags.break;
-  const stops = {
-    ...(typeof stop === 'number' && { at: steps.stopAt(stop) }),
-    failure: stop === 'failure',
-    every: flags.pause ?? false,
-  };
+  const stops = breakpointsOf(flags, steps);
+  const greeting = flags.pause ? style.bold(scenario.name) : style.dim(PAUSED_HELP);
 
-  const help =
-    'The run is paused. :next runs the step, :continue runs the rest, :help lists all commands.';
   const io = openShellIO(() => live);
   const live: LiveSession = new LiveSession({
     mask: new SecretMask(scenario),
@@ -65,17 +63,13 @@ export function openInteractiveRun(
     stops,
     hints: scenario.exercise ? undefined : new TroubleHints(troublesWithExercises),
     pausing: flags.pause ?? false,
-    greeting: () => [flags.pause ? style.bold(scenario.name) : style.dim(help)],
+    greeting: () => [greeting],
     describe: (place) => [
       ...steps.describe(place, style),
       ...(place.failure ? formatStepFailure(place.failure, style) : []),
     ],
     save: (path, overwrite, typed) => {
-      if (dirname(resolve(path)) !== dirname(resolve(scenario.file))) {
-        const sibling = scenario.file.replace(/(\.ya?ml)?$/, '-2.yaml');
-        const why = `the file has relative paths, so save it in the same directory, as \`${sibling}\``;
-        throw new QuorateError('shell/usage', { word: 'save', why, usage: ':save lab.yaml' });
-      }
+      requireSameDirectory(path, scenario.file);
       writeScenario(path, overwrite, steps.textWith(typed));
       return [style.dim(`${scenario.file} and ${pluralize(typed.length, 'step')} in ${path}`)];
     },
@@ -83,14 +77,37 @@ export function openInteractiveRun(
 
   return {
     leave: () => live.leave(),
-    // The wall-clock limit does not apply to interactive runs.
-    run: ({ onStep: _, timeoutMs: __, signal: outer, ...rest }) =>
-      live
-        .run((client, signal) =>
-          pool.run({ ...rest, client, signal: outer ? AbortSignal.any([signal, outer]) : signal }),
-        )
-        .finally(() => io.close()),
+    run: (request) => runSession(live, pool, request).finally(() => io.close()),
   };
+}
+
+function breakpointsOf(
+  { break: stop, pause = false }: InteractiveFlags,
+  steps: FileSteps,
+): Breakpoints {
+  return {
+    ...(typeof stop === 'number' && { at: steps.stopAt(stop) }),
+    failure: stop === 'failure',
+    every: pause,
+  };
+}
+
+function requireSameDirectory(path: string, scenarioFile: string): void {
+  if (dirname(resolve(path)) === dirname(resolve(scenarioFile))) return;
+
+  const sibling = scenarioFile.replace(/(\.ya?ml)?$/, '-2.yaml');
+  const why = `the file has relative paths, so save it in the same directory, as \`${sibling}\``;
+  throw new QuorateError('shell/usage', { word: 'save', why, usage: ':save lab.yaml' });
+}
+
+function runSession(live: LiveSession, pool: RunPool, request: RunRequest): Promise<RunOutput> {
+  // The wall-clock limit does not apply to interactive runs.
+  const { onStep: _, timeoutMs: __, signal: callerSignal, ...options } = request;
+
+  return live.run((client, sessionSignal) => {
+    const signal = callerSignal ? AbortSignal.any([sessionSignal, callerSignal]) : sessionSignal;
+    return pool.run({ ...options, client, signal });
+  });
 }
 
 function flagOf({ break: stop }: InteractiveFlags): string {

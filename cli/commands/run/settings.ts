@@ -47,22 +47,20 @@ export function resolveRunSettings(flags: RunFlags, command: Command): RunSettin
   checkConflicts(flags, command);
   const { seed, trace, timeout } = flags;
 
-  // Between rival flags, the stronger source wins: `--seed` on the command line overrides configured `seeds`.
-  const precedence = (flag: keyof RunFlags) => SOURCES.indexOf(command.getOptionValueSource(flag));
-  const sweep = precedence('seed') > precedence('seeds') ? [] : (flags.seeds ?? []);
-  const single = seed === undefined ? undefined : [seed];
-  const isReal = flags.executor === 'real';
-  const isSerial = isReal || flags.break !== undefined || flags.pause;
-  const strictLevel =
-    precedence('strictLevel') > precedence('strict') ? flags.strictLevel : selectedLevel(flags);
+  const sweep = overrides('seed', 'seeds', command) ? [] : (flags.seeds ?? []);
+  const isSweep = sweep.length > 0;
+  const singleSeed = seed === undefined ? undefined : [seed];
+  const strictLevel = overrides('strictLevel', 'strict', command)
+    ? flags.strictLevel
+    : selectedLevel(flags);
 
   return {
     seed,
-    seeds: sweep.length > 0 ? sweep : single,
+    seeds: isSweep ? sweep : singleSeed,
     sweep,
-    executor: flags.executor ?? (sweep.length > 0 ? 'inline' : 'threads'),
-    isDefaultExecutor: flags.executor === undefined && sweep.length === 0,
-    jobs: trace === undefined ? (flags.jobs ?? (isSerial ? 1 : undefined)) : 1,
+    executor: flags.executor ?? (isSweep ? 'inline' : 'threads'),
+    isDefaultExecutor: flags.executor === undefined && !isSweep,
+    jobs: jobsFromFlags(flags),
     timeoutMs: timeout === undefined ? undefined : Math.max(1, timeout / 1_000),
     bail: flags.bail ?? false,
     strictLevel,
@@ -73,6 +71,19 @@ export function resolveRunSettings(flags: RunFlags, command: Command): RunSettin
     verbose: flags.verbose ?? false,
     replayFlags: replayFlagsOf(flags, strictLevel),
   };
+}
+
+/** Between rival flags, the stronger source wins: `--seed` on the command line overrides configured `seeds`. */
+function overrides(flag: keyof RunFlags, rival: keyof RunFlags, command: Command): boolean {
+  const precedence = (name: keyof RunFlags) => SOURCES.indexOf(command.getOptionValueSource(name));
+  return precedence(flag) > precedence(rival);
+}
+
+function jobsFromFlags(flags: RunFlags): number | undefined {
+  if (flags.trace !== undefined) return 1;
+
+  const isSerial = flags.executor === 'real' || flags.break !== undefined || flags.pause;
+  return flags.jobs ?? (isSerial ? 1 : undefined);
 }
 
 export function replayFlagsOf(flags: RunFlags, strictLevel: StrictLevel | undefined): string[] {

@@ -68,20 +68,13 @@ export function formatVerdictJson({
 }
 
 export function formatServeInfo(info: ServeInfo, style: Style): string[] {
-  const { scenario, seed, endpoints, web, control, token, recording, certificates } = info;
+  const { scenario, seed, control, token, recording } = info;
   const timeline = scenario.timeline.length > 0 ? [`timeline ${scenario.file}`] : [];
   const facts = [scenario.start, ...timeline, `seed ${seed}`].join('   ');
+
   const tokenNote = token === undefined ? '' : style.dim('   with the token');
   const rows = [
-    ...(endpoints.clients.length > 0 ? [['connect', connectString(endpoints.clients)]] : []),
-    ...endpoints.clients.map(({ host, address }) => [host, address]),
-    ...(endpoints.secure.length > 0 ? [['with TLS', connectString(endpoints.secure)]] : []),
-    ...hostRows(endpoints, 'clients', (host) => `client on ${host}`),
-    ...hostRows(endpoints, 'secure', (host) => `client on ${host}, with TLS`),
-    ...(certificates?.ca ? [['trust', certificates.ca]] : []),
-    ...(certificates?.client ? [['key and certificate', certificates.client]] : []),
-    ...Object.entries(addressesByHostPort(endpoints.doors)),
-    ...web.map(formatWebRow),
+    ...connectionRows(info),
     ['control', control === undefined ? style.dim('none') : control + tokenNote],
     ['recording', recording ?? style.dim('none; --record <file> keeps what clients send')],
   ];
@@ -92,6 +85,23 @@ export function formatServeInfo(info: ServeInfo, style: Style): string[] {
     ...groupBy(info.disabledInvariants, ({ because }) => because).map(describeDisabled),
     style.dim('Ctrl-C ends it.'),
   ];
+}
+
+/** What clients need to connect: addresses and certificates. */
+function connectionRows({ endpoints, certificates, web }: ServeInfo): (readonly string[])[] {
+  const { clients, secure, doors } = endpoints;
+  const rows: string[][] = [];
+
+  if (clients.length > 0) rows.push(['connect', connectString(clients)]);
+  for (const { host, address } of clients) rows.push([host, address]);
+  if (secure.length > 0) rows.push(['with TLS', connectString(secure)]);
+  rows.push(...hostRows(endpoints, 'clients', (host) => `client on ${host}`));
+  rows.push(...hostRows(endpoints, 'secure', (host) => `client on ${host}, with TLS`));
+
+  if (certificates?.ca) rows.push(['trust', certificates.ca]);
+  if (certificates?.client) rows.push(['key and certificate', certificates.client]);
+
+  return [...rows, ...Object.entries(addressesByHostPort(doors)), ...web.map(formatWebRow)];
 }
 
 function hostRows(

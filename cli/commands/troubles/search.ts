@@ -1,5 +1,6 @@
 /** Searches the known troubles for an error message, whether pasted from a log or paraphrased. */
 
+import { unique } from '../../../core/base/util/lists.ts';
 import type { Trouble } from '../../../core/scenario/exercise.ts';
 import { startsLogEntry } from '../../../features/interactive/troubles/log-entries.ts';
 import {
@@ -23,6 +24,15 @@ const MIN_WORDS = 3;
 /** Stop words that occur in all kinds of messages. */
 const STOP_WORDS =
   /\b(?:java|javax|org|apache|hadoop|zookeeper|io|ipc|ioexception|remoteexception|exception|error|warn|info|fatal)\b/g;
+
+type Words = ReadonlySet<string>;
+
+/** One line of a trouble's `message`. */
+interface IndexedMessage {
+  readonly trouble: Trouble;
+  readonly text: string;
+  readonly words: Words;
+}
 
 /** Tries an exact match first, and falls back to a search by similar words. */
 export function searchTroubles(text: string, troubles = allTroubles()): readonly TroubleAnswer[] {
@@ -53,47 +63,78 @@ export function searchTroubles(text: string, troubles = allTroubles()): readonly
 
 /** Ranks troubles by weighted word overlap, best first. */
 function similarTo(text: string, troubles: readonly Trouble[]): readonly Trouble[] {
-  const query = wordsOf(text);
-  const entries = troubles.flatMap((trouble) =>
-    trouble.message.split('\n').map((message) => ({
-      trouble,
-      message,
-      words: wordsOf(message),
-      fixed: fixedWords(message),
-      title: wordsOf(trouble.title),
-    })),
-  );
+  const messages = troubles.flatMap(indexMessages);
+  const query = new Query(text, messages);
 
-  // Rare words weigh more than common ones, and ports weigh little.
-  const weight = (word: string) =>
-    /\d/.test(word) ? PORT_WEIGHT : 1 / (1 + entries.filter(({ words }) => words.has(word)).length);
-  const sum = (words: Iterable<string>) => [...words].reduce((all, word) => all + weight(word), 0);
+  const matches: { trouble: Trouble; score: number }[] = [];
+  for (const message of messages) {
+    const score = query.score(message);
+    if (score !== undefined) matches.push({ trouble: message.trouble, score });
+  }
 
-  /** The weighted share of the first set's words that the second set contains. */
-  const share = (words: ReadonlySet<string>, other: ReadonlySet<string>): number => {
-    const common = intersection(words, other);
-    return common.length === 0 ? 0 : sum(common) / sum(words);
-  };
-
-  const part = text.trim().toLowerCase();
-  const found = entries.flatMap(({ trouble, message, words, fixed, title }) => {
-    // A message that contains the query verbatim scores infinity, which drops all inexact results from `best`.
-    if (part !== '' && message.toLowerCase().includes(part)) return [{ trouble, score: Infinity }];
-
-    // The query may be a part of the message, or a longer text that quotes it.
-    const isPart = Math.max(share(query, words), share(query, title)) >= MIN_SHARED;
-    const isQuoted = fixed.size >= MIN_WORDS && share(fixed, query) >= MIN_QUOTED;
-    // Ties go to the shorter message.
-    const score = sum(intersection(query, words)) + share(words, query) / 100;
-    return isPart || isQuoted ? [{ trouble, score }] : [];
-  });
-  found.sort((a, b) => b.score - a.score);
-  const best = found.filter(({ score }) => score >= MIN_RELATIVE_SCORE * found[0]!.score);
+  matches.sort((a, b) => b.score - a.score);
+  const best = matches.filter(({ score }) => score >= MIN_RELATIVE_SCORE * matches[0]!.score);
+  const ranked = unique(best.map(({ trouble }) => trouble));
 
   // Keep every trouble that shares an ambiguous message, even beyond MAX_FOUND.
-  return [...new Set(best.map(({ trouble }) => trouble))].filter(
-    ({ context }, at) => at < MAX_FOUND || context !== undefined,
-  );
+  return ranked.filter(({ context }, rank) => rank < MAX_FOUND || context !== undefined);
+}
+
+function indexMessages(trouble: Trouble): IndexedMessage[] {
+  return trouble.message.split('\n').map((text) => ({ trouble, text, words: wordsOf(text) }));
+}
+
+class Query {
+  private readonly phrase: string;
+  private readonly words: Words;
+
+  constructor(
+    text: string,
+    private readonly corpus: readonly IndexedMessage[],
+  ) {
+    this.phrase = text.trim().toLowerCase();
+    this.words = wordsOf(text);
+  }
+
+  /** Returns undefined if the message is not similar. */
+  score(message: IndexedMessage): number | undefined {
+    // An infinite score drops all inexact results.
+    const isVerbatim = this.phrase !== '' && message.text.toLowerCase().includes(this.phrase);
+    if (isVerbatim) return Infinity;
+    if (!this.isPartOf(message) && !this.quotes(message)) return undefined;
+
+    // Ties go to the shorter message.
+    const tieBreak = this.share(message.words, this.words) / 100;
+    return this.totalWeight(intersection(this.words, message.words)) + tieBreak;
+  }
+
+  private isPartOf({ words, trouble }: IndexedMessage): boolean {
+    const inMessage = this.share(this.words, words);
+    const inTitle = this.share(this.words, wordsOf(trouble.title));
+    return Math.max(inMessage, inTitle) >= MIN_SHARED;
+  }
+
+  private quotes({ text }: IndexedMessage): boolean {
+    const fixed = fixedWords(text);
+    return fixed.size >= MIN_WORDS && this.share(fixed, this.words) >= MIN_QUOTED;
+  }
+
+  /** The weighted share of `words` that `container` has. */
+  private share(words: Words, container: Words): number {
+    const common = intersection(words, container);
+    return common.length === 0 ? 0 : this.totalWeight(common) / this.totalWeight(words);
+  }
+
+  private totalWeight(words: Iterable<string>): number {
+    return [...words].reduce((total, word) => total + this.weight(word), 0);
+  }
+
+  /** Rare words weigh more than common ones, and ports weigh little. */
+  private weight(word: string): number {
+    const isPort = /\d/.test(word);
+    if (isPort) return PORT_WEIGHT;
+    return 1 / (1 + this.corpus.filter(({ words }) => words.has(word)).length);
+  }
 }
 
 /** Returns a message's words without the parts that vary: paths, `name=value` and the exception. */

@@ -2,6 +2,7 @@
 
 import { pluginNames } from '../../../core/plugin/loading/registry.ts';
 import { lessonSections } from '../../../core/scenario/lesson.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { element } from '../../../report/text/xml.ts';
 import type { PageData } from '../../../report/web/embedded.ts';
 import { collectUserPlugins } from '../../../report/web/own-plugins.ts';
@@ -19,16 +20,9 @@ export function buildPlaygroundPage(
   { loaded, settings, course, files, opened, folder, targetName }: PageFiles,
   { title, isHomework, ...more }: PlaygroundOptions,
 ): WebPage {
-  const { scenarios, clusters, registries } = loaded;
-  const only = opened === undefined && clusters.length !== 1 ? undefined : clusters[0];
-  const subject = opened === undefined ? only : (scenarios[0] ?? only);
-  const heading = title ?? course?.en.title ?? subject?.name ?? targetName;
+  const { scenarios, registries } = loaded;
+  const heading = title ?? course?.en.title ?? subjectName(loaded, opened) ?? targetName;
   const lessonStart = lessonSections(scenarios[0]?.timeline ?? [])[0]?.path;
-
-  // Exercises are listed by task, since their names would reveal the answer.
-  const items = scenarios.map(({ name, file, exercise }) =>
-    element('li', {}, exercise ? exercise.task : `${name} (${file})`),
-  );
 
   return {
     embedded: {
@@ -45,10 +39,31 @@ export function buildPlaygroundPage(
     plugins: more.live ? undefined : pluginNames(registries.values()),
     ownPlugins: collectUserPlugins(registries.keys(), folder),
     folder,
-    still: [
-      element('h1', {}, heading),
-      element('p', {}, 'This page runs scenarios in your browser. It needs JavaScript.'),
-      ...(items.length > 0 ? [element('ul', {}, ...items)] : []),
-    ],
+    still: contentWithoutScripts(heading, scenarios),
   };
+}
+
+function subjectName(
+  { scenarios, clusters }: PageFiles['loaded'],
+  opened: string | undefined,
+): string | undefined {
+  if (opened !== undefined) return (scenarios[0] ?? clusters[0])?.name;
+  return clusters.length === 1 ? clusters[0]!.name : undefined;
+}
+
+function contentWithoutScripts(
+  heading: string,
+  scenarios: readonly ScenarioModel[],
+): WebPage['still'] {
+  const introduction = [
+    element('h1', {}, heading),
+    element('p', {}, 'This page runs scenarios in your browser. It needs JavaScript.'),
+  ];
+  if (scenarios.length === 0) return introduction;
+
+  // Exercises are listed by task, since their names would reveal the answer.
+  const items = scenarios.map(({ name, file, exercise }) =>
+    element('li', {}, exercise ? exercise.task : `${name} (${file})`),
+  );
+  return [...introduction, element('ul', {}, ...items)];
 }

@@ -30,6 +30,12 @@ interface CheckedFile {
   readonly registry?: Registry | undefined;
 }
 
+interface ParsedFile extends CheckedFile {
+  readonly file: string;
+  readonly text: string;
+  readonly data: unknown;
+}
+
 const SCHEMA_LINE = /^\uFEFF?#\s*yaml-language-server:\s*\$schema=(\S+)/m;
 
 /**
@@ -39,48 +45,70 @@ const SCHEMA_LINE = /^\uFEFF?#\s*yaml-language-server:\s*\$schema=(\S+)/m;
  * from its cluster's plugins, or the published schema if it is a course or the project's configuration.
  */
 export function schemaWarnings(course: LoadedCourse, configFile?: string): readonly Problem[] {
-  const files = [...filesOf(course, configFile)].flatMap(([file, { text, ...rest }]) => {
-    if (text === undefined || course.loaded.problems.some(({ at }) => at.file === file)) return [];
-    const data: unknown = parse(text, { merge: true, logLevel: 'silent', maxAliasCount: -1 });
-    return { file, text, data, ...rest };
+  const files = parseAcceptedFiles(course, configFile);
+  const checks = new SchemaChecks(keysIn(files.map(({ data }) => data)));
+
+  return files.flatMap((file) => {
+    const check = checks.namedIn(file) ?? checks.defaultFor(file);
+    return check ? mismatchWarnings(file, check) : [];
   });
-  const keys = keysIn(files.map(({ data }) => data));
+}
 
-  const checks = new Map<string, SchemaCheck | undefined>();
-  const checkOf = (key: string, read: () => JsonSchema | undefined) => {
-    if (!checks.has(key)) {
-      const schema = read();
-      checks.set(key, schema && compileSchema(schema, keys));
-    }
-    return checks.get(key);
-  };
+function parseAcceptedFiles(course: LoadedCourse, configFile: string | undefined): ParsedFile[] {
+  return [...filesOf(course, configFile)].flatMap(([file, { text, kind, registry }]) => {
+    const isRejected = course.loaded.problems.some(({ at }) => at.file === file);
+    if (text === undefined || isRejected) return [];
 
-  // Plugins of the same name can differ: they may come from different files, or include a cluster's programs.
-  let pluginCount = 0;
-  const idOf = memoize((_: PluginDefinition) => pluginCount++);
+    const data: unknown = parse(text, { merge: true, logLevel: 'silent', maxAliasCount: -1 });
+    return { file, text, data, kind, registry };
+  });
+}
 
-  const usualCheckOf = ({ kind, registry }: Pick<CheckedFile, 'kind' | 'registry'>) => {
+function mismatchWarnings({ file, text, data }: ParsedFile, check: SchemaCheck): Problem[] {
+  const mismatches = check(data);
+  if (mismatches.length === 0) return [];
+
+  const { root } = readYaml(file, text);
+  if (!root) return [];
+
+  return mismatches.map(({ path, why, advice }) =>
+    warning('schema/mismatch', { field: formatPath(path), why }, spanOf(root, path), advice),
+  );
+}
+
+/** Finds the schema of a file, and compiles each schema once. */
+class SchemaChecks {
+  private readonly compiled = new Map<string, SchemaCheck | undefined>();
+  private pluginCount = 0;
+  /** Plugins of the same name can differ: they may come from different files, or include a cluster's programs. */
+  private readonly pluginId = memoize((_: PluginDefinition) => this.pluginCount++);
+
+  constructor(private readonly usedKeys: ReadonlySet<string>) {}
+
+  namedIn({ file, text }: ParsedFile): SchemaCheck | undefined {
+    const [, reference] = SCHEMA_LINE.exec(text) ?? [];
+    if (!reference) return undefined;
+
+    const path = resolve(dirname(file), decodePath(reference));
+    return this.compileOnce(path, () => readSchemaFile(path));
+  }
+
+  defaultFor({ kind, registry }: ParsedFile): SchemaCheck | undefined {
     // A file of steps names no cluster, so its plugins are unknown.
     if (kind === 'steps') return undefined;
-    return checkOf(`${kind} ${registry?.plugins.map(idOf)}`, () =>
-      registry
-        ? buildUncompactedSchema(kind as SchemaKind, registry)
-        : readSchemaFile(schemaPath(kind)),
-    );
-  };
+    if (!registry) return this.compileOnce(kind, () => readSchemaFile(schemaPath(kind)));
 
-  return files.flatMap(({ file, text, data, ...about }) => {
-    const [, named] = SCHEMA_LINE.exec(text) ?? [];
-    const path = named && resolve(dirname(file), decodePath(named));
-    const check = (path && checkOf(path, () => readSchemaFile(path))) || usualCheckOf(about);
-    const mismatches = check?.(data) ?? [];
-    const root = mismatches.length > 0 ? readYaml(file, text).root : undefined;
-    if (!root) return [];
+    const key = `${kind} ${registry.plugins.map(this.pluginId)}`;
+    return this.compileOnce(key, () => buildUncompactedSchema(kind as SchemaKind, registry));
+  }
 
-    return mismatches.map(({ path, why, advice }) =>
-      warning('schema/mismatch', { field: formatPath(path), why }, spanOf(root, path), advice),
-    );
-  });
+  private compileOnce(key: string, read: () => JsonSchema | undefined): SchemaCheck | undefined {
+    if (!this.compiled.has(key)) {
+      const schema = read();
+      this.compiled.set(key, schema && compileSchema(schema, this.usedKeys));
+    }
+    return this.compiled.get(key);
+  }
 }
 
 function filesOf({ loaded, courseFiles }: LoadedCourse, configFile: string | undefined) {

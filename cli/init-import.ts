@@ -1,0 +1,121 @@
+/** `init --conf`: adds the files of an imported cluster to a new project, and says what was read. */
+
+import {
+  CLUSTER_FILE,
+  describeAssumptions,
+  formatHostTable,
+  formatProjectFile,
+  type ImportedCluster,
+  isStandIn,
+  isUrl,
+  unmeasuredRoles,
+  withRestartTimes,
+} from '../features/import/index.ts';
+import { loadProject } from '../features/import/load-project.ts';
+import { starterScenarios } from '../features/trials/starter-scenario.ts';
+import { sanitizeLine } from '../report/text/clean.ts';
+import type { Style } from '../report/text/style.ts';
+import { assessWorkflow, validatingWorkflow, WORKFLOW_FILE } from './assess-workflow.ts';
+import type { CommandOutput } from './output/command-output.ts';
+import { IGNORED_KEYS_FILE, ignoredKeysText } from './output/ignored-keys.ts';
+import { misspellingNotes } from './output/misspellings.ts';
+
+/** Limits the host table and the list of assumptions, so that the whole output fits in 60 lines. */
+const MAX_LISTED_LINES = 14;
+const NO_WORKFLOW =
+  'The source is outside the project, so no workflow was created to assess pull requests.';
+
+export interface ImportSummary {
+  readonly imported: ImportedCluster;
+  readonly hasWorkflow: boolean;
+  readonly misspellings: readonly string[];
+  /** The lines of the note on the clients that the first scenarios leave out. */
+  readonly leftOutClients: readonly string[];
+}
+
+/** Changes `files`, which come from the project template. */
+export async function addImportedFiles(
+  files: Map<string, string>,
+  imported: ImportedCluster,
+  directory: string,
+): Promise<ImportSummary> {
+  files.delete('first.yaml');
+  addClusterFiles(files, imported);
+
+  const { warnings, loaded } = await loadProject([CLUSTER_FILE], {
+    cwd: directory,
+    texts: imported.files,
+  });
+  const cluster = loaded.find((item) => 'origins' in item);
+  const { findRuledOutClients, describeRuledOutClients } = await import('./ruled-out-clients.ts');
+  const ruledOut = cluster && (await findRuledOutClients(imported, cluster));
+  for (const [path, text] of starterScenarios(imported, ruledOut)) files.set(path, text);
+
+  files.set('.github/workflows/quorate.yml', validatingWorkflow());
+  const workflow = assessWorkflow(imported);
+  if (workflow) files.set(WORKFLOW_FILE, workflow);
+
+  const ignoredKeys = ignoredKeysText(warnings);
+  if (ignoredKeys) files.set(IGNORED_KEYS_FILE, ignoredKeys);
+
+  const misspellings = misspellingNotes(warnings, imported.placeInSource);
+  return {
+    imported,
+    hasWorkflow: files.has(WORKFLOW_FILE),
+    misspellings: shortened(misspellings, '`quorate validate` lists all misspellings'),
+    leftOutClients: ruledOut ? describeRuledOutClients(ruledOut) : [],
+  };
+}
+
+function addClusterFiles(files: Map<string, string>, imported: ImportedCluster): void {
+  if (!isUrl(imported.path)) {
+    files.set(CLUSTER_FILE, formatProjectFile(imported));
+    return;
+  }
+
+  // No later command may depend on a running cluster, so its files are saved.
+  for (const [path, text] of imported.files) files.set(path, text);
+  files.set(CLUSTER_FILE, withRestartTimes(files.get(CLUSTER_FILE)!, unmeasuredRoles(imported)));
+}
+
+/** Also boots the cluster once, and prints how that went. */
+export async function reportImport(
+  { imported, hasWorkflow, misspellings, leftOutClients }: ImportSummary,
+  page: CommandOutput,
+): Promise<void> {
+  const noteLabel = page.style.yellow(' note ');
+  page.print(describeImport(imported, hasWorkflow, page.style));
+  page.print(misspellings.map((note) => `${noteLabel}  ${sanitizeLine(note)}`));
+
+  const { bootOnce } = await import('./first-boot.ts');
+  await bootOnce(imported, page);
+  page.print(leftOutClients.map((line, at) => `${at === 0 ? noteLabel : '      '}  ${line}`));
+}
+
+function describeImport(imported: ImportedCluster, hasWorkflow: boolean, style: Style): string[] {
+  const table = shortened(
+    formatHostTable(imported),
+    `\`quorate explain ${CLUSTER_FILE}\` lists all hosts`,
+  );
+
+  // List guesses first, so that truncation drops the facts that the source states.
+  const ranked = imported.assumed.toSorted((a, b) => Number(isStandIn(b)) - Number(isStandIn(a)));
+  const notes = shortened(describeAssumptions(ranked), '`quorate run -v` lists all guesses');
+  notes.unshift(...imported.remarks.map(({ why }) => why));
+  if (!hasWorkflow) notes.push(NO_WORKFLOW);
+
+  return [
+    '',
+    `  read  ${imported.source}`,
+    '',
+    ...table.map((line) => `        ${line}`),
+    '',
+    ...notes.map((note) => `${style.yellow(' note ')}  ${note}`),
+  ];
+}
+
+function shortened(lines: string[], whereElse: string): string[] {
+  if (lines.length <= MAX_LISTED_LINES) return lines;
+  const shown = lines.slice(0, MAX_LISTED_LINES - 1);
+  return [...shown, `… ${lines.length - shown.length} more lines; ${whereElse}`];
+}
