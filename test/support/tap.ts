@@ -36,11 +36,7 @@ export function parseTap(text: string): TapDocument {
       const skip = directive === 'SKIP' ? (reason ?? '') : undefined;
       points.push({ ok: !not, number: Number(at), description, skip, diagnostic: undefined });
     } else if (line === '  ---') {
-      const end = lines.indexOf('  ...');
-      if (end < 0) throw new Error('a YAML block without an end');
-      const block = lines.splice(0, end + 1).slice(0, -1);
-      if (block.some((one) => one !== '' && !one.startsWith('  '))) throw new Error('indentation');
-      points.at(-1)!.diagnostic = parse(block.map((one) => one.slice(2)).join('\n'));
+      points.at(-1)!.diagnostic = takeYamlBlock(lines);
     } else if (number) plan = Number(number[1]);
     else if (line.startsWith('# ')) comments.push(line.slice(2));
     else if (line.startsWith('Bail out!')) bailOut = line.slice('Bail out!'.length).trim();
@@ -49,4 +45,12 @@ export function parseTap(text: string): TapDocument {
   if (plan !== undefined && plan !== points.length) throw new Error('the plan counts otherwise');
   if (points.some((point, at) => point.number !== at + 1)) throw new Error('a number is missing');
   return { plan, points, comments, bailOut };
+}
+
+function takeYamlBlock(lines: string[]): TestPoint['diagnostic'] {
+  const end = lines.indexOf('  ...');
+  if (end < 0) throw new Error('a YAML block without an end');
+  const block = lines.splice(0, end + 1).slice(0, -1);
+  if (block.some((line) => line !== '' && !line.startsWith('  '))) throw new Error('indentation');
+  return parse(block.map((line) => line.slice(2)).join('\n'));
 }

@@ -145,8 +145,8 @@ async function search(errors: readonly string[]): Promise<void> {
     }
     let trial = await play(storm, left);
     const control = trial.symptom && (await play(storm, []));
-    for (const { trial, cause } of control ? await diagnose(control, trials) : [])
-      if (!cause) keep('without-errors', storms, trial);
+    if (control) await keepUnexplained(control, storms);
+
     while (control?.result.passed && left.length > 0) {
       const culprit = await culpritOf(storm, trial, left);
       if (!culprit) break;
@@ -159,6 +159,11 @@ async function search(errors: readonly string[]): Promise<void> {
     queue.push(draw(storms + MAX_STORMS_IN_FLIGHT));
   }
   for (const error of left) process.stdout.write(`${error}: not found in ${flags.runs} storms\n`);
+}
+
+async function keepUnexplained(control: Trial, stormNumber: number): Promise<void> {
+  for (const { trial, cause } of await diagnose(control, trials))
+    if (!cause) keep('without-errors', stormNumber, trial);
 }
 
 function keep(name: string, first: number, trial: Trial): void {

@@ -87,17 +87,14 @@ function damagesOf(system: System, scenario: ScenarioModel, registry: Registry):
     for (const daemon of system.daemons) {
       for (const key of Object.keys(keys)) {
         if (!daemon.keys.test(key) || !text.includes(key)) continue;
-        const run = `sed -i '${isXml ? `s/<name>${key}</<name>removed</` : `/^${key}=/d`}' ${path}`;
+        const run = commandToRemove(key, path, isXml);
         removed.push({ what: `${key} is removed`, daemon, path, run });
       }
       for (const [key, type] of Object.entries(declared.keys)) {
         if (!daemon.keys.test(key) || key.includes('*') || !/^\d/.test(type.default ?? ''))
           continue;
         for (const value of BAD_VALUES) {
-          const property = `<property><name>${key}</name><value>${value}</value></property>`;
-          const run = isXml
-            ? `sed -i 's#</configuration>#${property}&#' ${path}`
-            : `echo ${key}=${value} >> ${path}`;
+          const run = commandToSet(key, value, path, isXml);
           outOfRange.push({ what: `${key} is ${value}`, daemon, path, run });
         }
       }
@@ -105,6 +102,18 @@ function damagesOf(system: System, scenario: ScenarioModel, registry: Registry):
   }
   const kinds = [removed, outOfRange, outOfRange, ofFiles(system), ofZnodes(system)];
   return kinds.filter((some) => some.length > 0);
+}
+
+function commandToRemove(key: string, path: string, isXml: boolean): string {
+  const script = isXml ? `s/<name>${key}</<name>removed</` : `/^${key}=/d`;
+  return `sed -i '${script}' ${path}`;
+}
+
+function commandToSet(key: string, value: string, path: string, isXml: boolean): string {
+  if (!isXml) return `echo ${key}=${value} >> ${path}`;
+
+  const property = `<property><name>${key}</name><value>${value}</value></property>`;
+  return `sed -i 's#</configuration>#${property}&#' ${path}`;
 }
 
 /** Root ignores file modes, so "unreadable" files get content that cannot be parsed. */

@@ -74,6 +74,15 @@ const REQUESTS = ['packets', 'multi', 'watches', 'values', 'quotas'].flatMap((na
 
 const PACKETS = Number(process.env.QUORATE_MUTATED_PACKETS ?? 1_000);
 
+function corruptRequest(dice: ReturnType<System['random']>): Uint8Array {
+  const packet = new Uint8Array(REQUESTS[dice.int(0, REQUESTS.length - 1)] as Buffer);
+  for (let flips = dice.int(1, 4); flips > 0; flips--) {
+    const at = dice.int(dice.int(0, 9) === 0 ? 0 : 4, packet.length - 1);
+    packet[at] = dice.int(0, 255);
+  }
+  return packet;
+}
+
 describe('malformed packets', () => {
   it.each([
     ['a server on its own', 1],
@@ -89,14 +98,7 @@ describe('malformed packets', () => {
         for (let i = 0; i < PACKETS; i += 20) {
           const raw = new Raw(sys);
           raw.tcp.write(handshake());
-          for (let j = 0; j < 20; j++) {
-            const packet = new Uint8Array(REQUESTS[dice.int(0, REQUESTS.length - 1)] as Buffer);
-            for (let flips = dice.int(1, 4); flips > 0; flips--) {
-              const at = dice.int(dice.int(0, 9) === 0 ? 0 : 4, packet.length - 1);
-              packet[at] = dice.int(0, 255);
-            }
-            raw.tcp.write(packet);
-          }
+          for (let j = 0; j < 20; j++) raw.tcp.write(corruptRequest(dice));
           await sys.sleep(20);
           if (raw.bytes === 0 && raw.ended === undefined) unanswered++;
           raw.tcp.close();

@@ -66,6 +66,14 @@ export async function nemesis(seed: number, mutant?: Mutant): Promise<Outcome> {
     if (mutant) for (const name of names) lab.mutate(name, mutant);
   }
 
+  async function restartDead(lab: Journals): Promise<void> {
+    const down = lab.nodes.filter((name) => !lab.isUp(name));
+    if (down.length > 0) await startNodes(lab, ...down);
+    for (const host of WRITERS) {
+      if (!lab.pid(host, 'Writer')) await startWriter(lab, host);
+    }
+  }
+
   async function strike(lab: Journals): Promise<void> {
     const node = dice.pick(lab.nodes);
     const fault = dice.pick(['kill', 'power', 'power-all', 'pause', 'cut', 'cut-writer', 'trap']);
@@ -89,11 +97,7 @@ export async function nemesis(seed: number, mutant?: Mutant): Promise<Outcome> {
     lab.signal(node, 'CONT');
     lab.disarm(node);
     await lab.stage.sleep(50);
-    const down = lab.nodes.filter((name) => !lab.isUp(name));
-    if (down.length > 0) await startNodes(lab, ...down);
-    for (const host of WRITERS) {
-      if (!lab.pid(host, 'Writer')) await startWriter(lab, host);
-    }
+    await restartDead(lab);
   }
 
   const { violations } = await journals({

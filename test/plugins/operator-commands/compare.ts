@@ -147,27 +147,27 @@ export async function compare(subject: Subject, seed: number) {
 
   const disagreements: string[] = [];
   const agreed = new Set<string>();
-  for (const { fault, seconds, asked } of rounds) {
-    for (const { question, name } of asked) {
-      const [command] = run.steps.find((step) => step.name === name)!.commands;
-      const output = command!.output
-        .flatMap((part) => (part.stream === 'typed' ? [] : part.text))
-        .join('');
-      const mayBelieve = question.readsBelief && fault.some(silences);
-      const isAnswered = question.answered.test(output);
-      for (const [at, [check, says]] of question.checks.entries()) {
-        const holds = verdicts.get(`${name}/${at}/before`) ?? 'unknown';
-        if (holds !== (verdicts.get(`${name}/${at}/after`) ?? 'unknown')) continue;
-        if (holds === 'unknown' && question.mayBeUnknown) continue;
-        const agrees = isAnswered ? holds === says(output) : holds !== true || mayBelieve;
-        const what = `${seconds} s after ${JSON.stringify(fault)}, ${JSON.stringify(check)} is ${holds}`;
-        if (!agrees)
-          disagreements.push(
-            `${what}, but \`${command!.text}\` prints ${JSON.stringify(output.slice(0, 600))}`,
-          );
-        else if (isAnswered) agreed.add(`${checkName(question)}: ${question.command}: ${holds}`);
-      }
+  const questions = rounds.flatMap((round) => round.asked.map((asked) => ({ ...round, ...asked })));
+  for (const { fault, seconds, question, name } of questions) {
+    const [command] = run.steps.find((step) => step.name === name)!.commands;
+    const output = command!.output
+      .flatMap((part) => (part.stream === 'typed' ? [] : part.text))
+      .join('');
+    const mayBelieve = question.readsBelief && fault.some(silences);
+    const isAnswered = question.answered.test(output);
+    for (const [at, [check, says]] of question.checks.entries()) {
+      const holds = verdicts.get(`${name}/${at}/before`) ?? 'unknown';
+      if (holds !== (verdicts.get(`${name}/${at}/after`) ?? 'unknown')) continue;
+      if (holds === 'unknown' && question.mayBeUnknown) continue;
+      const agrees = isAnswered ? holds === says(output) : holds !== true || mayBelieve;
+      const what = `${seconds} s after ${JSON.stringify(fault)}, ${JSON.stringify(check)} is ${holds}`;
+      if (!agrees)
+        disagreements.push(
+          `${what}, but \`${command!.text}\` prints ${JSON.stringify(output.slice(0, 600))}`,
+        );
+      else if (isAnswered) agreed.add(`${checkName(question)}: ${question.command}: ${holds}`);
     }
   }
+
   return { disagreements, agreed: [...agreed] };
 }

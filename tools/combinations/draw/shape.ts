@@ -14,7 +14,6 @@ export function drawShape(dice: Dice): Shape {
   const isFederated = hasHdfs && dice.chance(20);
   const ownName = hasHdfs ? dice.pick([['prod'], ['my-cluster'], []]) : [];
   const nameNodesPerService = hasHdfs ? dice.pick([1, 2, 2, 2, isHadoop3 && !isFederated && 3]) : 0;
-  const nameNodes = nameNodesPerService * (isFederated ? 2 : 1);
   const isHa = nameNodesPerService > 1;
   const hasControllers = isHa && (kind !== 'hdfs' || isFederated || dice.chance(88));
 
@@ -24,7 +23,7 @@ export function drawShape(dice: Dice): Shape {
   if (hasZooKeeper && dice.chance(25)) software.zookeeper = '3.9.5';
   const hasKerberos = hasHdfs && dice.chance(18);
 
-  return {
+  const features = {
     kind,
     hasZooKeeper,
     hasHdfs,
@@ -42,21 +41,34 @@ export function drawShape(dice: Dice): Shape {
     isHa,
     hasControllers,
     observers: hasZooKeeper && servers > 3 && dice.chance(60) ? dice.int(1, servers - 3) : 0,
-    counts: {
-      QuorumPeerMain: hasZooKeeper ? servers : 0,
-      NameNode: nameNodes,
-      DFSZKFailoverController: 0,
-      JournalNode: isHa ? dice.pick([3, 3, 3, 3, 5, 1]) : 0,
-      SecondaryNameNode: hasHdfs && !isHa && dice.chance(50) ? nameNodes : 0,
-      DataNode: hasHdfs ? dice.int(hasHBase ? 4 : 1, 5) : 0,
-      ResourceManager: managers,
-      NodeManager: hasYarn ? dice.int(1, 3) : 0,
-      JobHistoryServer: hasYarn ? dice.int(0, 1) : 0,
-      HMaster: hasHBase ? dice.pick([1, 2, 2, 3]) : 0,
-      HRegionServer: hasHBase ? dice.int(1, 3) : 0,
-      KDC: hasKerberos ? 1 : 0,
-      Scheduler: !hasHdfs && dice.chance(20) ? dice.int(1, 3) : 0,
-    },
+  };
+
+  return { ...features, counts: drawCounts(dice, features, servers, managers) };
+}
+
+function drawCounts(
+  dice: Dice,
+  features: Omit<Shape, 'counts'>,
+  servers: number,
+  managers: number,
+): Shape['counts'] {
+  const { hasZooKeeper, hasHdfs, hasYarn, hasHBase, hasKerberos, isHa } = features;
+  const nameNodes = features.nameNodesPerService * (features.isFederated ? 2 : 1);
+
+  return {
+    QuorumPeerMain: hasZooKeeper ? servers : 0,
+    NameNode: nameNodes,
+    DFSZKFailoverController: 0,
+    JournalNode: isHa ? dice.pick([3, 3, 3, 3, 5, 1]) : 0,
+    SecondaryNameNode: hasHdfs && !isHa && dice.chance(50) ? nameNodes : 0,
+    DataNode: hasHdfs ? dice.int(hasHBase ? 4 : 1, 5) : 0,
+    ResourceManager: managers,
+    NodeManager: hasYarn ? dice.int(1, 3) : 0,
+    JobHistoryServer: hasYarn ? dice.int(0, 1) : 0,
+    HMaster: hasHBase ? dice.pick([1, 2, 2, 3]) : 0,
+    HRegionServer: hasHBase ? dice.int(1, 3) : 0,
+    KDC: hasKerberos ? 1 : 0,
+    Scheduler: !hasHdfs && dice.chance(20) ? dice.int(1, 3) : 0,
   };
 }
 
