@@ -1,6 +1,7 @@
 /** An HTTP client for simulated programs. It opens a new connection for each request. */
 
 import {
+  type Connection,
   ERRNO_TEXT,
   ProgramError,
   type RemoteCall,
@@ -65,89 +66,129 @@ export function hostHeader({ host, port }: HttpTarget): string {
 
 /** Sends a request and waits for the answer. @throws HttpFailure */
 export function exchange(sys: System, target: HttpTarget, request: HttpCall): Promise<HttpResult> {
-  const { method, headers, body = new Uint8Array(0), hasAnswerBody = method !== 'HEAD' } = request;
-  const { timeoutMs, connectTimeoutMs, readTimeoutMs, timeoutKey, timeoutOrigin } = request;
-
   return sys.promise((resolve, reject) => {
-    const connection = sys.net.connect(target.host, target.port, {
+    new Exchange(sys, target, request, { resolve, reject }).start();
+  });
+}
+
+const CONTINUE_STATUS_LINE = /^\S+ 100 /;
+
+interface Completion {
+  resolve(response: HttpResult): void;
+  reject(failure: HttpFailure): void;
+}
+
+/** One request and its response, on a connection of their own. */
+class Exchange {
+  private readonly connection: Connection;
+  private readonly attempt: ReturnType<System['logCall']>;
+  private readonly reader: MessageReader;
+  private readonly body: Uint8Array;
+  private isOpen = false;
+  private deadline: Timer | undefined;
+  private readTimer: Timer | undefined;
+
+  constructor(
+    private readonly sys: System,
+    private readonly target: HttpTarget,
+    private readonly request: HttpCall,
+    private readonly completion: Completion,
+  ) {
+    const { method, hasAnswerBody = method !== 'HEAD', connectTimeoutMs, timeoutKey } = request;
+    this.body = request.body ?? new Uint8Array(0);
+    this.reader = new MessageReader({ hasBodies: hasAnswerBody, readsResponses: true });
+
+    this.connection = sys.net.connect(target.host, target.port, {
       ...(connectTimeoutMs ? { timeoutMs: connectTimeoutMs } : {}),
       ...(timeoutKey !== undefined && { timeoutKey }),
     });
-    const attempt = sys.logCall(request.call ?? describeRequest(sys, method, target));
-    attempt.to(connection.remote);
+    this.attempt = sys.logCall(request.call ?? describeRequest(sys, method, target));
+    this.attempt.to(this.connection.remote);
+  }
 
-    const reader = new MessageReader({ hasBodies: hasAnswerBody, readsResponses: true });
-    let isOpen = false;
-    let readTimer: Timer | undefined;
-    const end = () => {
-      deadline?.cancel();
-      readTimer?.cancel();
-      connection.close();
-    };
+  start(): void {
+    const { timeoutMs, timeoutOrigin } = this.request;
+    if (timeoutMs !== undefined) this.deadline = this.startTimeout(timeoutMs, timeoutOrigin);
 
-    const fail = (kind: HttpFailure['kind'], error?: SystemError) => {
-      const isLate = kind === 'late' || error?.code === 'ETIMEDOUT';
-      const why = error ? ERRNO_TEXT[error.code] : 'closed without an answer';
-      attempt.end(isLate ? 'timed-out' : 'lost', isLate ? '' : why);
-      end();
-      reject(new HttpFailure(kind, error));
-    };
+    this.connection.onOpen = () => this.sendRequest();
+    this.connection.onData = (bytes) => this.receive(bytes);
+    this.connection.onEnd = () => this.receiveEnd();
+    this.connection.onError = (error) => this.fail(this.isOpen ? 'reset' : 'not connected', error);
+  }
 
-    const timeout = () => fail('late');
-    const originOf = (origin: TimerOrigin) => ({
-      ...origin,
-      awaits: connection,
-      ...(timeoutKey && { key: timeoutKey }),
-    });
+  private sendRequest(): void {
+    const { request, connection } = this;
+    this.isOpen = true;
+    request.onOpen?.();
+    this.attempt.sent(connection.remote);
+    if (request.call) this.sys.beginCall(request.call, connection);
 
-    const origin = timeoutOrigin && originOf(timeoutOrigin);
-    const deadline = timeoutMs === undefined ? undefined : sys.timer(timeoutMs, timeout, origin);
+    const requestLine = `${request.method} ${this.target.path} HTTP/1.1`;
+    const initialBody = request.onContinue ? new Uint8Array(0) : this.body;
+    connection.write(writeMessage(requestLine, request.headers, initialBody));
+    this.waitForBytes();
+  }
 
-    const waitForBytes = () => {
-      readTimer?.cancel();
-      if (!readTimeoutMs) return;
-      const label = `no answer from http://${hostHeader(target)}`;
-      readTimer = sys.timer(readTimeoutMs, timeout, originOf({ label }));
-    };
+  private receive(bytes: Uint8Array): void {
+    let message = this.reader.push(bytes);
+    if (message !== undefined && CONTINUE_STATUS_LINE.test(message.first)) {
+      this.request.onContinue?.(message.head);
+      this.connection.write(this.body);
+      message = this.reader.push(new Uint8Array(0));
+    }
 
-    connection.onOpen = () => {
-      isOpen = true;
-      request.onOpen?.();
-      attempt.sent(connection.remote);
-      if (request.call) sys.beginCall(request.call, connection);
-      const initialBody = request.onContinue ? new Uint8Array(0) : body;
-      connection.write(writeMessage(`${method} ${target.path} HTTP/1.1`, headers, initialBody));
-      waitForBytes();
-    };
-    connection.onData = (bytes) => {
-      let message = reader.push(bytes);
-      if (message !== undefined && /^\S+ 100 /.test(message.first)) {
-        request.onContinue?.(message.head);
-        connection.write(body);
-        message = reader.push(new Uint8Array(0));
-      }
+    if (message === undefined) this.waitForBytes();
+    else this.finish(message);
+  }
 
-      if (message === undefined) waitForBytes();
-      else finish(message);
-    };
+  private receiveEnd(): void {
+    const message = this.reader.end();
+    if (message === undefined) this.fail('closed');
+    else this.finish(message);
+  }
 
-    const finish = (message: HttpMessage) => {
-      const [, status = '0', ...reason] = message.first.split(' ');
-      if (request.call && status.startsWith('2') && !sys.endCall(request.call, connection)) return;
-      const response = { ...message, status: Number(status), reason: reason.join(' ') };
-      const error = (request.errorOf ?? errorOfStatus)(response);
-      attempt.end(error === undefined ? 'answered' : 'error', error, response.body);
-      end();
-      resolve(response);
-    };
+  private waitForBytes(): void {
+    const { readTimeoutMs } = this.request;
+    this.readTimer?.cancel();
+    if (!readTimeoutMs) return;
 
-    connection.onEnd = () => {
-      const message = reader.end();
-      if (message === undefined) fail('closed');
-      else finish(message);
-    };
-    connection.onError = (error) => fail(isOpen ? 'reset' : 'not connected', error);
-  });
+    const label = `no answer from http://${hostHeader(this.target)}`;
+    this.readTimer = this.startTimeout(readTimeoutMs, { label });
+  }
+
+  private startTimeout(delayMs: number, origin: TimerOrigin | undefined): Timer {
+    const key = this.request.timeoutKey;
+    const fullOrigin = origin && { ...origin, awaits: this.connection, ...(key && { key }) };
+    return this.sys.timer(delayMs, () => this.fail('late'), fullOrigin);
+  }
+
+  private finish(message: HttpMessage): void {
+    const { call, errorOf = errorOfStatus } = this.request;
+    const [, status = '0', ...reason] = message.first.split(' ');
+    if (call && status.startsWith('2') && !this.sys.endCall(call, this.connection)) return;
+
+    const response = { ...message, status: Number(status), reason: reason.join(' ') };
+    const error = errorOf(response);
+    this.attempt.end(error === undefined ? 'answered' : 'error', error, response.body);
+
+    this.close();
+    this.completion.resolve(response);
+  }
+
+  private fail(kind: HttpFailure['kind'], error?: SystemError): void {
+    const isLate = kind === 'late' || error?.code === 'ETIMEDOUT';
+    if (isLate) this.attempt.end('timed-out', '');
+    else this.attempt.end('lost', error ? ERRNO_TEXT[error.code] : 'closed without an answer');
+
+    this.close();
+    this.completion.reject(new HttpFailure(kind, error));
+  }
+
+  private close(): void {
+    this.deadline?.cancel();
+    this.readTimer?.cancel();
+    this.connection.close();
+  }
 }
 
 /** The query is left out, since it is data. */

@@ -72,6 +72,9 @@ export class CommandLine {
   }
 }
 
+const END_OF_OPTIONS = '--';
+const DOUBLE_QUOTED = /^"([^"]*)"$/;
+
 const PACKAGE = 'org.apache.commons.cli';
 export const MISSING_ARGUMENT = `${PACKAGE}.MissingArgumentException`;
 
@@ -87,46 +90,74 @@ export function parseCommandLine(syntax: CommandSyntax, words: readonly string[]
   const options = optionsOf(syntax.options);
   const read = (word: string) => readWord(syntax.parser, options, word);
 
-  const found = new Map<string, string[]>();
+  const selected = new Map<string, string[]>();
   const args: string[] = [];
-  const left = [...words];
-  for (let word = left.shift(); word !== undefined; word = left.shift()) {
-    if (word === '--') args.push(...left.splice(0));
-    else if (!/^-./s.test(word)) args.push(word);
-    else {
-      const reading = read(word);
-      if (!reading) throw parseError('UnrecognizedOption', `Unrecognized option: ${word}`);
-
-      for (const { name } of reading.options) {
-        const other = syntax.choice && [...found.keys()].find((key) => key !== name);
-        if (other) {
-          const why = `an option from this group has already been selected: '${other}'`;
-          throw parseError('AlreadySelected', `The option '${name}' was specified but ${why}`);
-        }
-        found.set(name, found.get(name) ?? []);
-      }
-
-      const { name, least: minValues, most: maxValues, isList } = reading.options.at(-1)!;
-      const values = reading.value === undefined ? [] : [reading.value];
-
-      // Any argument that is not a known option counts as a value, even `-1`.
-      while (values.length < maxValues && left.length > 0 && left[0] !== '--' && !read(left[0]!)) {
-        values.push(left.shift()!.replace(/^"([^"]*)"$/, '$1'));
-      }
-
-      if (values.length < minValues) {
-        throw parseError('MissingArgument', `Missing argument for option: ${name}`);
-      }
-
-      found.get(name)!.push(...(isList ? values.flatMap((value) => value.split(',')) : values));
+  const remaining = [...words];
+  for (let word = remaining.shift(); word !== undefined; word = remaining.shift()) {
+    if (word === END_OF_OPTIONS) {
+      args.push(...remaining);
+      break;
     }
+    if (!word.startsWith('-') || word === '-') {
+      args.push(word);
+      continue;
+    }
+
+    const parsed = read(word);
+    if (!parsed) throw parseError('UnrecognizedOption', `Unrecognized option: ${word}`);
+
+    for (const { name } of parsed.options) {
+      if (syntax.choice) checkExclusive(name, [...selected.keys()]);
+      selected.set(name, selected.get(name) ?? []);
+    }
+
+    const lastOption = parsed.options.at(-1)!;
+    selected.get(lastOption.name)!.push(...takeValues(lastOption, parsed.value, remaining, read));
   }
 
-  const missing = (syntax.required ?? []).filter((name) => !found.has(name));
-  if (syntax.choice === 'required' && found.size === 0) {
+  checkRequired(syntax, options, [...selected.keys()]);
+  return new CommandLine(selected, args);
+}
+
+function checkExclusive(name: string, selected: readonly string[]): void {
+  const rival = selected.find((key) => key !== name);
+  if (!rival) return;
+
+  const why = `an option from this group has already been selected: '${rival}'`;
+  throw parseError('AlreadySelected', `The option '${name}' was specified but ${why}`);
+}
+
+/** Removes the option's values from `remaining`. Any argument that is not a known option counts as a value, even `-1`. */
+function takeValues(
+  option: Option,
+  attached: string | undefined,
+  remaining: string[],
+  read: (word: string) => ParsedWord | undefined,
+): string[] {
+  const values = attached === undefined ? [] : [attached];
+  while (values.length < option.most) {
+    const [next] = remaining;
+    if (next === undefined || next === END_OF_OPTIONS || read(next)) break;
+
+    remaining.shift();
+    values.push(next.replace(DOUBLE_QUOTED, '$1'));
+  }
+
+  if (values.length < option.least)
+    throw parseError('MissingArgument', `Missing argument for option: ${option.name}`);
+  return option.isList ? values.flatMap((value) => value.split(',')) : values;
+}
+
+function checkRequired(
+  syntax: CommandSyntax,
+  options: readonly Option[],
+  selected: readonly string[],
+): void {
+  const missing = (syntax.required ?? []).filter((name) => !selected.includes(name));
+  if (syntax.choice === 'required' && selected.length === 0) {
     missing.push(`[${options.map(({ name, about }) => `-${name} ${about}`).join(', ')}]`);
   }
-  if (missing.length === 0) return new CommandLine(found, args);
+  if (missing.length === 0) return;
 
   const what = missing.length > 1 ? 'options' : 'option';
   throw parseError('MissingOption', `Missing required ${what}: ${missing.join(', ')}`);
@@ -172,24 +203,35 @@ function readWord(
   if (dashes === undefined) return undefined;
 
   const [head = '', value] = parser === 'basic' ? [text] : text.split(/=(.*)/s);
-  const named = (name: string) =>
-    options.find((option) => option.name === name || option.long === name);
+  const exactMatch = findOption(options, head);
   const prefixMatches =
     parser === 'default' ? options.filter(({ long }) => long?.startsWith(head)) : [];
-  if (!named(head) && prefixMatches.length > 1) {
+  if (!exactMatch && prefixMatches.length > 1) {
     const names = prefixMatches.map(({ long }) => `'${long}'`).join(', ');
     const message = `Ambiguous option: '${dashes}${head}'  (could be: ${names})`;
     throw parseError('AmbiguousOption', message);
   }
 
-  const whole = named(head) ?? prefixMatches[0];
+  const whole = exactMatch ?? prefixMatches[0];
   const isLongForm = dashes === '--' || (value !== undefined && head.length > 1);
   if (parser === 'default' && isLongForm && !whole?.long) return undefined;
   if (whole) return value === undefined || whole.most > 0 ? { options: [whole], value } : undefined;
   if (parser === 'basic' || dashes === '--') return undefined;
 
-  // Read combined short options up to the first that takes a value. The rest of the argument is that value.
-  const letters = [...text].map(named);
+  return readShortOptions(parser, options, text);
+}
+
+function findOption(options: readonly Option[], name: string): Option | undefined {
+  return options.find((option) => option.name === name || option.long === name);
+}
+
+/** Reads combined short options up to the first that takes a value. The rest of the text is that value. */
+function readShortOptions(
+  parser: CommandSyntax['parser'],
+  options: readonly Option[],
+  text: string,
+): ParsedWord | undefined {
+  const letters = [...text].map((letter) => findOption(options, letter));
   const last = letters.findIndex((letter) => letter === undefined || letter.most > 0);
   const joined = last < 0 ? letters : letters.slice(0, last + 1);
   if (!joined.every((option) => option !== undefined)) return undefined;

@@ -31,7 +31,6 @@ const HANDSHAKE = {
 };
 
 export function peerNetwork(sys: System, config: QuorumConfig, logger: Logger): PeerNetwork {
-  const { sslQuorum, portUnification: allowsPlain, reloadsCertificates } = config;
   const lastAddresses = new Map<string, string>();
   const refreshAddress = (host: string) => {
     try {
@@ -55,7 +54,17 @@ export function peerNetwork(sys: System, config: QuorumConfig, logger: Logger): 
     return false;
   };
 
-  if (!sslQuorum && !allowsPlain) return { ...sys.net, refreshAddress, logIn };
+  const usesTls = config.sslQuorum || config.portUnification;
+  const network = usesTls ? tlsNetwork(sys, config, logger) : sys.net;
+  return { ...network, refreshAddress, logIn };
+}
+
+function tlsNetwork(
+  sys: System,
+  config: QuorumConfig,
+  logger: Logger,
+): Pick<Network, 'connect' | 'listen'> {
+  const { sslQuorum, portUnification: allowsPlain, reloadsCertificates } = config;
   const kind = sslQuorum ? 'TLS encrypted' : 'insecure (non-TLS)';
   logger.info('QuorumPeer', `Using ${kind} quorum communication`);
   logger.info('QuorumPeer', `Port unification ${allowsPlain ? 'enabled' : 'disabled'}`);
@@ -84,8 +93,6 @@ export function peerNetwork(sys: System, config: QuorumConfig, logger: Logger): 
   };
 
   return {
-    refreshAddress,
-    logIn,
     connect(host, port, options) {
       if (!sslQuorum) return sys.net.connect(host, port, options);
 

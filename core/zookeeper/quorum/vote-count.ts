@@ -19,17 +19,7 @@ export interface VoteCount {
 }
 
 export function countVotes(peers: readonly Peer[], counts: (peer: Peer) => boolean): VoteCount {
-  const groups = groupBy(peers, ({ votingGroup = 0 }) => String(votingGroup)).filter(
-    (group) => weightOf(group) > 0,
-  );
-  const won = groups.filter((group) => weightOf(group.filter(counts)) > weightOf(group) / 2);
-  const isWeighted = peers.some(({ weight = 1 }) => weight !== 1);
-
-  const counted = peers.filter(counts);
-  const [unit, total, present] =
-    groups.length > 1
-      ? (['groups', groups.length, won.length] as const)
-      : ([isWeighted ? 'weight' : 'votes', weightOf(peers), weightOf(counted)] as const);
+  const { unit, total, present } = tally(peers, counts);
   const needed = Math.floor(total / 2) + 1;
   const needs = {
     votes: msg`[quorum-of-votes] ${needed} of ${total} votes`,
@@ -37,7 +27,7 @@ export function countVotes(peers: readonly Peer[], counts: (peer: Peer) => boole
     groups: msg`[quorum-of-groups] a majority in ${needed} of ${total} groups`,
   }[unit];
 
-  const voters = counted.map(({ host }) => host);
+  const voters = peers.filter(counts).map(({ host }) => host);
   const has =
     unit === 'votes'
       ? `${present} (${voters.join(', ')})`
@@ -47,6 +37,26 @@ export function countVotes(peers: readonly Peer[], counts: (peer: Peer) => boole
     needs,
     has: voters.length > 0 ? has : '0',
     facts: { unit, needed, total, present, voters },
+  };
+}
+
+function tally(
+  peers: readonly Peer[],
+  counts: (peer: Peer) => boolean,
+): Pick<VoteCount['facts'], 'unit' | 'total' | 'present'> {
+  const groups = groupBy(peers, ({ votingGroup = 0 }) => String(votingGroup)).filter(
+    (group) => weightOf(group) > 0,
+  );
+  if (groups.length > 1) {
+    const won = groups.filter((group) => weightOf(group.filter(counts)) > weightOf(group) / 2);
+    return { unit: 'groups', total: groups.length, present: won.length };
+  }
+
+  const isWeighted = peers.some(({ weight = 1 }) => weight !== 1);
+  return {
+    unit: isWeighted ? 'weight' : 'votes',
+    total: weightOf(peers),
+    present: weightOf(peers.filter(counts)),
   };
 }
 

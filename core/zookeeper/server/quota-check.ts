@@ -22,15 +22,21 @@ export type QuotaCheck = (path: string, growth: Record<'count' | 'bytes', number
 export function quotaCheck({ db, logger, metrics }: ServerContext): QuotaCheck {
   /** Suppresses consecutive identical warnings, as the real server does. */
   let lastWarning = '';
+  const warn = (text: string) => {
+    if (text !== lastWarning) logger.warn('ZooKeeperServer', `Message:${text} Value:null`);
+    lastWarning = text;
+  };
+
   return (path, growth) => {
     const { quotas } = db.tree;
     const root = quotas.above(path);
-    const limits = root === undefined ? 'missing' : requireParsed(quotas.limitsOf(root));
-    if (root === undefined || limits === 'missing') return;
+    if (root === undefined) return;
+
+    const limits = requireParsed(quotas.limitsOf(root));
+    if (limits === 'missing') return;
 
     for (const { key, hardKey, limitName } of MEASURES) {
-      const kind = limits[hardKey] >= 0 ? 'hard' : 'soft';
-      const limit = limits[kind === 'hard' ? hardKey : key];
+      const { kind, limit } = effectiveLimit(limits[key], limits[hardKey]);
       if (growth[key] === 0 || limit < 0) continue;
 
       const usage = requireParsed(quotas.countsOf(root));
@@ -41,14 +47,18 @@ export function quotaCheck({ db, logger, metrics }: ServerContext): QuotaCheck {
       if (wanted <= limit) continue;
 
       const text = `Quota exceeded: ${root} [current ${key}=${wanted}, ${kind}${limitName}=${limit}]`;
-      if (text !== lastWarning) logger.warn('ZooKeeperServer', `Message:${text} Value:null`);
-      lastWarning = text;
+      warn(text);
       if (kind === 'soft') continue;
 
       metrics.quota_exceeded_error_per_namespace.of(topNamespace(root) ?? '').add();
       throw new KeeperError(Code.quotaExceeded, root);
     }
   };
+}
+
+/** A negative limit is not set. */
+function effectiveLimit(soft: number, hard: number): { kind: 'hard' | 'soft'; limit: number } {
+  return hard >= 0 ? { kind: 'hard', limit: hard } : { kind: 'soft', limit: soft };
 }
 
 function requireParsed<T>(numbers: T | undefined): T {
