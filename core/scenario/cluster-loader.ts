@@ -1,24 +1,20 @@
 /** Loads a cluster: follows `cluster:` and `extends:`, loads its plugins, and checks the result. */
 
-import { dirname, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { resolve } from 'node:path';
 import { msg, type Text } from '../base/errors/message.ts';
 import { allErrors, QuorateError } from '../base/errors/quorate-error.ts';
 import { getOrCreate } from '../base/util/maps.ts';
 import type { PluginDefinition } from '../plugin/declarations/define.ts';
 import type { Versions } from '../plugin/declarations/releases.ts';
-import {
-  BASE_PLUGIN,
-  type PluginSource,
-  requiredBuiltIns,
-} from '../plugin/loading/plugin-source.ts';
+import { BASE_PLUGIN, type PluginSource } from '../plugin/loading/plugin-source.ts';
 import { addProgramRoles, makeRegistry, type Registry } from '../plugin/loading/registry.ts';
-import { builtInPluginOf, subPluginsOf } from '../plugin/loading/reserved.ts';
+import { builtInPluginOf } from '../plugin/loading/reserved.ts';
 import { didYouMean } from '../plugin/values/names.ts';
 import { collectInto, formatList, report } from '../plugin/values/problem.ts';
 import type { MapNode, Problem, ScalarNode, SourceNode, Span } from '../plugin/values/source.ts';
 import { documentChecker } from './document-schemas.ts';
 import { listPackagedClusters } from './load/packaged-clusters.ts';
+import { PluginList } from './load/plugin-list.ts';
 import { type ParsedYaml, readYaml } from './load/read-yaml.ts';
 import type { Sources } from './load/sources.ts';
 import type { ClusterModel } from './model.ts';
@@ -321,79 +317,90 @@ export class ClusterLoader {
   /**
    * Loads plugins in this order: the base plugin, those under `plugins:` (or the defaults), those that the plugin
    * source adds, the built-in plugins of listed roles that are still unknown, and `node` if `programs` has commands.
-   * Each comes after the built-in plugins that it requires, and before its sub-plugins.
-   *
-   * `names` and `plugins` are parallel lists. `named` has only the plugins that the user listed, with their locations,
-   * for the warning about plugins without daemons. Returns undefined after reporting a problem.
+   * Returns undefined after reporting a problem.
    */
   async #loadPlugins(root: MapNode) {
-    const { sources, plugins: source } = this.context;
-    const entry = entryOf(root, 'plugins');
+    const { sources } = this.context;
+    const at = entryOf(root, 'plugins')?.keyAt ?? root.at;
+
+    const plugins = new PluginList(this.context.plugins, sources);
+    const named = await this.#addRequestedPlugins(plugins, root, at);
+    if (!named) return undefined;
+
+    try {
+      await addPluginsOfRoles(plugins, root);
+      if (hasCommands(root)) await plugins.add(PROGRAMS_PLUGIN, at);
+
+      const registry = makeRegistry(plugins.definitions);
+      const { problem } = collectInto(this.problems);
+      const programs = readPrograms({ cluster: root, registry, sources, problem });
+      if (!programs) return undefined;
+
+      return {
+        registry: addProgramRoles(registry, programs),
+        directories: plugins.directories,
+        named,
+        programs,
+        plugins: plugins.resolvedNames.filter((name) => name !== BASE_PLUGIN),
+      };
+    } catch (error) {
+      return this.#reportError(error, at);
+    }
+  }
+
+  /**
+   * Returns the plugins that the user listed, with their locations, for the warning about plugins without daemons.
+   * Returns undefined after reporting each plugin that fails to load.
+   */
+  async #addRequestedPlugins(
+    plugins: PluginList,
+    root: MapNode,
+    listAt: Span,
+  ): Promise<Map<PluginDefinition, Span> | undefined> {
     const written = scalarsAt(root, 'plugins', this);
-    const at = entry?.keyAt ?? root.at;
-    const wanted = entry ? written : DEFAULT_PLUGINS.map((text) => ({ text, at }));
+    const defaults = entryOf(root, 'plugins') ? [] : DEFAULT_PLUGINS;
+    const unwritten = [...defaults, ...(this.context.plugins.added ?? [])];
+    const requested = [
+      { text: BASE_PLUGIN, at: root.at },
+      ...written,
+      ...unwritten.map((text) => ({ text, at: listAt })),
+    ];
 
-    const names: string[] = [];
-    const plugins: PluginDefinition[] = [];
-    const directories = new Map<string, string>();
-    const named = new Map<PluginDefinition, Span>();
+    const locations = new Map<PluginDefinition, Span>();
     let isValid = true;
-
-    const add = async (text: string, from: Span): Promise<void> => {
-      const resolved = source.resolve(text, sources.directoryOf(from.file));
-      if (names.includes(resolved)) return;
-
-      const plugin = await source.load(resolved);
-      if (plugins.includes(plugin)) return;
-
-      for (const needed of requiredBuiltIns(plugin)) await add(needed, from);
-      // Skip a plugin that is already loaded. This happens to a sub-plugin whose parent was just loaded above.
-      if (names.includes(resolved)) return;
-
-      names.push(resolved);
-      plugins.push(plugin);
-      directories.set(plugin.name, directoryOf(resolved));
-      for (const part of subPluginsOf(plugin.name)) await add(part, from);
-    };
-
-    const added = (source.added ?? []).map((text) => ({ text, at }));
-    for (const { text, at } of [{ text: BASE_PLUGIN, at: root.at }, ...wanted, ...added]) {
+    for (const { text, at } of requested) {
       try {
-        await add(text, at);
-        if (written.some((node) => node.at === at)) {
-          const loaded = plugins[names.indexOf(source.resolve(text, sources.directoryOf(at.file)))];
-          if (loaded && !named.has(loaded)) named.set(loaded, at);
-        }
-        for (const part of IMPLIED_PLUGINS[text] ?? []) await add(part, at);
+        await plugins.add(text, at);
+
+        const isWritten = written.some((node) => node.at === at);
+        const plugin = isWritten && plugins.get(text, at);
+        if (plugin && !locations.has(plugin)) locations.set(plugin, at);
+
+        for (const implied of IMPLIED_PLUGINS[text] ?? []) await plugins.add(implied, at);
       } catch (error) {
         this.#reportError(error, at);
         isValid = false;
       }
     }
-    if (!isValid) return undefined;
 
-    try {
-      const own = entryOf(root, 'programs')?.value;
-      for (const { text, at } of claimedRoles(root)) {
-        const isKnown = (role: string) => role.toLowerCase() === text.toLowerCase();
-        if (own?.kind === 'map' && own.entries.some(({ key }) => isKnown(key))) continue;
-        if (plugins.some(({ roles = {} }) => Object.keys(roles).some(isKnown))) continue;
-        const plugin = builtInPluginOf(text);
-        if (plugin !== undefined) await add(plugin, at);
-      }
-      if (hasCommands(root)) await add(PROGRAMS_PLUGIN, at);
+    return isValid ? locations : undefined;
+  }
+}
 
-      const loaded = makeRegistry(plugins);
-      const { problem } = collectInto(this.problems);
-      const programs = readPrograms({ cluster: root, registry: loaded, sources, problem });
-      if (!programs) return undefined;
+/** Adds the built-in plugin of each listed role that no program or loaded plugin defines. */
+async function addPluginsOfRoles(plugins: PluginList, root: MapNode): Promise<void> {
+  const programs = entryOf(root, 'programs')?.value;
+  const programNames = programs?.kind === 'map' ? programs.entries.map(({ key }) => key) : [];
 
-      const listed = names.filter((name) => name !== BASE_PLUGIN);
-      const registry = addProgramRoles(loaded, programs);
-      return { registry, directories, named, programs, plugins: listed };
-    } catch (error) {
-      return this.#reportError(error, at);
-    }
+  for (const { text, at } of claimedRoles(root)) {
+    const pluginRoles = plugins.definitions.flatMap(({ roles = {} }) => Object.keys(roles));
+    const isDefined = [...programNames, ...pluginRoles].some(
+      (role) => role.toLowerCase() === text.toLowerCase(),
+    );
+    if (isDefined) continue;
+
+    const builtIn = builtInPluginOf(text);
+    if (builtIn !== undefined) await plugins.add(builtIn, at);
   }
 }
 
@@ -408,11 +415,6 @@ function clusterNameHint(path: string, packaged: readonly string[]): Text | unde
 function suggestCluster(name: string, known: readonly string[]): Text {
   const names = msg`[cluster-names] built-in clusters: ${formatList(known)}`;
   return didYouMean(name, known) ?? names;
-}
-
-/** The folder of a resolved plugin, which is a path or a file URL. */
-function directoryOf(resolved: string): string {
-  return dirname(resolved.startsWith('file:') ? fileURLToPath(resolved) : resolved);
 }
 
 /** Derives a cluster name: the folder name for a `cluster.yaml`, otherwise the file name without its extension. */

@@ -81,23 +81,9 @@ export async function loadFiles(
   sources: Sources,
   options: LoadFilesOptions,
 ): Promise<LoadedFiles> {
-  const { plugins, known = new ClusterCache(), software = {}, importSource } = options;
+  const context = createLoadContext(sources, options);
+
   const problems = [...searchProblems];
-
-  const given = new Map(Object.entries(options.params ?? {}));
-  const use = createStepsLoader(sources);
-  const context: LoadContext = {
-    sources,
-    plugins,
-    use,
-    known,
-    software,
-    uptime: options.uptime,
-    maxTime: options.maxTime,
-    params: given,
-    importSource,
-  };
-
   const params: DeclaredParam[] = [];
   const stepsFiles: string[] = [];
   const details: (LoadedScenario | LoadedCluster)[] = [];
@@ -110,7 +96,8 @@ export async function loadFiles(
 
     const loaded = await loadFile(file, context, options.checkSteps ?? false);
     problems.push(...loaded.problems);
-    details.push(...loaded.scenarios, ...(loaded.cluster ? [loaded.cluster] : []));
+    details.push(...loaded.scenarios);
+    if (loaded.cluster) details.push(loaded.cluster);
     if (loaded.isSteps) stepsFiles.push(file.name);
 
     for (const { name, type, about, choices } of loaded.params) {
@@ -123,17 +110,9 @@ export async function loadFiles(
   const used = details.map((loaded) => ('cluster' in loaded ? loaded.cluster : loaded));
 
   const loadedCount = details.length + stepsFiles.length + problems.length;
-  if (loadedCount + unread.length === 0) {
-    const where =
-      paths.length === 0
-        ? msg`[folder] this directory`
-        : paths.map((path) => `\`${path}\``).join(', ');
-    problems.push(
-      problem('input/nothing-matched', { paths: where }, syntheticSpan(paths[0] ?? '.')),
-    );
-  }
+  if (loadedCount + unread.length === 0) problems.push(nothingMatched(paths));
 
-  const unknown = unread.length > 0 ? [] : unknownParams(given, params);
+  const unknown = unread.length > 0 ? [] : unknownParams(context.params, params);
   problems.push(...unknown);
 
   return {
@@ -149,6 +128,26 @@ export async function loadFiles(
     sources: sources.texts,
     registries: new Map(used.map(({ model, registry }) => [model, registry])),
   };
+}
+
+function createLoadContext(sources: Sources, options: LoadFilesOptions): LoadContext {
+  const {
+    plugins,
+    known = new ClusterCache(),
+    software = {},
+    uptime,
+    maxTime,
+    importSource,
+  } = options;
+  const params = new Map(Object.entries(options.params ?? {}));
+  const use = createStepsLoader(sources);
+  return { sources, plugins, use, known, software, uptime, maxTime, params, importSource };
+}
+
+function nothingMatched(paths: readonly string[]): Problem {
+  const quotedPaths = paths.map((path) => `\`${path}\``).join(', ');
+  const where = paths.length === 0 ? msg`[folder] this directory` : quotedPaths;
+  return problem('input/nothing-matched', { paths: where }, syntheticSpan(paths[0] ?? '.'));
 }
 
 function hasTimeline({ name }: FoundFile, sources: Sources): boolean {

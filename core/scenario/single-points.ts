@@ -1,6 +1,14 @@
 /** Finds single points of failure: roles with too few processes to survive losing one, however they are configured. */
 
-import { concat, joinTexts, msg, render, type Translatable, term } from '../base/errors/message.ts';
+import {
+  concat,
+  joinTexts,
+  msg,
+  render,
+  type Text,
+  type Translatable,
+  term,
+} from '../base/errors/message.ts';
 import { groupBy, unique } from '../base/util/lists.ts';
 import type { ClusterPlan, HostPlan } from '../plugin/cluster-plan.ts';
 import { leadingStates, type NeededDaemons, type Vote } from '../plugin/declarations/service.ts';
@@ -62,49 +70,60 @@ export function findSinglePoints(
   ];
 
   return needed.flatMap(([role, needs]) => {
-    const votes = hosts.flatMap((host) =>
-      host.roles.flatMap((candidate) => {
-        if (candidate !== role) return [];
+    const voters: Voter[] = [];
+    for (const host of hosts) {
+      for (const hostRole of host.roles) {
+        if (hostRole !== role) continue;
         const vote = voteOf(host, role, registry.plugins);
-        return { ...vote, host: host.name, isLeft: !isLost(host.name, role) };
-      }),
-    );
-
-    const voters = votes.filter(({ weight }) => weight > 0);
-    const lost = voters.flatMap(({ host, isLeft }) => (isLeft ? [] : host));
-    if (lost.length === 0) return [];
-    if (needs === 'all') {
-      const advice = msg`[needs-every-daemon] The service needs every ${role}, so no configuration change helps.`;
-      return [render({ role, advice })];
-    }
-    if (needs === 'one' ? lost.length < voters.length : hasQuorum(voters)) return [];
-
-    const where = unique(lost);
-    if (voters.some(({ group }) => group !== undefined)) {
-      const hosts = joinTexts(where, concat` ${term('and')} `);
-      const advice = msg`[weights-leave-no-quorum] Without ${hosts}, the groups and weights of ${role} leave no quorum. Spread the weight across more hosts.`;
-      return [render({ role, advice })];
+        if (vote.weight > 0)
+          voters.push({ ...vote, host: host.name, isLeft: !isLost(host.name, role) });
+      }
     }
 
-    const share =
-      voters.length === 1
-        ? msg`[the-only] the only ${role}`
-        : msg`[some-of-role] ${lost.length} of the ${voters.length} ${role}s`;
-    const what = msg`[hosts-have] ${joinTexts(where, concat` ${term('and')} `)} ${where.length > 1 ? 'have' : 'has'} ${share}`;
-    const more =
-      needs === 'one'
-        ? msg`[add-second] Add a second ${role}`
-        : msg`[run-three-since] Run three ${role}s, so that a majority survives`;
+    if (hasEnoughLeft(voters, needs)) return [];
 
-    // Several hosts are lost together only if they share a rack or a site.
-    const spread =
-      where.length > 1
-        ? msg`[spread-over-racks] Spread them over more racks or sites`
-        : msg`[place-them-apart] Put them on separate hosts`;
-    const add = lost.length > 1 ? spread : more;
-
-    return [
-      render({ role, advice: msg`[so-no-key] ${what}, so no configuration change helps. ${add}.` }),
-    ];
+    return [render({ role, advice: adviseRedundancy(role, needs, voters) })];
   });
+}
+
+interface Voter extends Vote {
+  readonly host: string;
+  /** Whether the process survives the failure. */
+  readonly isLeft: boolean;
+}
+
+function hasEnoughLeft(voters: readonly Voter[], needs: NeededDaemons): boolean {
+  if (voters.every(({ isLeft }) => isLeft)) return true;
+  if (needs === 'all') return false;
+  return needs === 'one' ? voters.some(({ isLeft }) => isLeft) : hasQuorum(voters);
+}
+
+function adviseRedundancy(role: string, needs: NeededDaemons, voters: readonly Voter[]): Text {
+  if (needs === 'all')
+    return msg`[needs-every-daemon] The service needs every ${role}, so no configuration change helps.`;
+
+  const lost = voters.filter(({ isLeft }) => !isLeft);
+  const lostHosts = unique(lost.map(({ host }) => host));
+  const hostList = joinTexts(lostHosts, concat` ${term('and')} `);
+  if (voters.some(({ group }) => group !== undefined))
+    return msg`[weights-leave-no-quorum] Without ${hostList}, the groups and weights of ${role} leave no quorum. Spread the weight across more hosts.`;
+
+  const share =
+    voters.length === 1
+      ? msg`[the-only] the only ${role}`
+      : msg`[some-of-role] ${lost.length} of the ${voters.length} ${role}s`;
+  const cause = msg`[hosts-have] ${hostList} ${lostHosts.length > 1 ? 'have' : 'has'} ${share}`;
+  const remedy = lost.length > 1 ? adviseSpreading(lostHosts) : adviseAdding(role, needs);
+  return msg`[so-no-key] ${cause}, so no configuration change helps. ${remedy}.`;
+}
+
+/** Several hosts are lost together only if they share a rack or a site. */
+function adviseSpreading(lostHosts: readonly string[]): Text {
+  if (lostHosts.length > 1) return msg`[spread-over-racks] Spread them over more racks or sites`;
+  return msg`[place-them-apart] Put them on separate hosts`;
+}
+
+function adviseAdding(role: string, needs: NeededDaemons): Text {
+  if (needs === 'one') return msg`[add-second] Add a second ${role}`;
+  return msg`[run-three-since] Run three ${role}s, so that a majority survives`;
 }

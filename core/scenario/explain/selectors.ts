@@ -56,24 +56,28 @@ function meaningOf(selector: Selector, cluster: ClusterModel): string | undefine
   }
 }
 
-function roleMeaning(
-  { quantifier, state, role, group, among, holds, includesDead }: RoleSelector,
-  cluster: ClusterModel,
-) {
+function roleMeaning(selector: RoleSelector, cluster: ClusterModel): string {
+  const { quantifier, role, among } = selector;
   const owners = cluster.hosts
     .filter(({ name, roles }) => roles.includes(role) && (among?.hosts.includes(name) ?? true))
     .map(({ name }) => name);
-  const who = owners.length === 0 ? 'any host where it runs' : formatList(owners, 'or', 20);
-  const having = includesDead ? `that should run a ${role}` : `with a ${role}`;
-  const being = state === undefined ? having : `whose ${role} is ${state}`;
-  const inGroup = (group ? ` of ${group}` : '') + (holds ? ` that holds ${holds}` : '');
-  const at = `${being}${inGroup} when the step begins: ${who}`;
+  const candidates = owners.length === 0 ? 'any host where it runs' : formatList(owners, 'or', 20);
+  const clause = `${describeCriteria(selector)} when the step begins: ${candidates}`;
 
-  if (quantifier === 'one') return `the one host ${at}`;
-  if (quantifier === 'each') return `every host ${at.replace(' or ', ' and ')}`;
-  if (quantifier === 'any') return `one host ${at}, chosen by the seed`;
+  if (quantifier === 'one') return `the one host ${clause}`;
+  if (quantifier === 'each') return `every host ${clause.replace(' or ', ' and ')}`;
+  if (quantifier === 'any') return `one host ${clause}, chosen by the seed`;
+  if (typeof quantifier === 'object')
+    return `${quantifier.count} hosts ${clause}, chosen by the seed`;
+  return `a ${quantifier} of the hosts ${clause}, chosen by the seed`;
+}
 
-  const many = typeof quantifier === 'object' ? `${quantifier.count} hosts` : `a ${quantifier}`;
-  const of = typeof quantifier === 'object' ? '' : ' of the hosts';
-  return `${many}${of} ${at}, chosen by the seed`;
+/** For example, `whose NameNode is active`. */
+function describeCriteria({ state, role, group, holds, includesDead }: RoleSelector): string {
+  const hasRole = includesDead ? `that should run a ${role}` : `with a ${role}`;
+
+  const criteria = [state === undefined ? hasRole : `whose ${role} is ${state}`];
+  if (group) criteria.push(`of ${group}`);
+  if (holds) criteria.push(`that holds ${holds}`);
+  return criteria.join(' ');
 }

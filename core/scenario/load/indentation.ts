@@ -101,14 +101,14 @@ function isValidAlone({ content, kind }: Line): boolean {
 
 /** Each move is tried for the line alone, and together with the lines that it contains. */
 function movesOf(line: Line, lines: readonly Line[], text: string): Move[] {
-  const after = lines.slice(lines.indexOf(line) + 1);
-  const end = after.findIndex(({ indent }) => indent <= line.indent);
-  const inner = line.hasTab ? [] : after.slice(0, end < 0 ? undefined : end);
+  const inner = linesInside(line, lines);
   const groups = inner.length > 0 ? [[line], [line, ...inner]] : [[line]];
 
   return [...placesFor(line, lines)].flatMap(([indent, like]) => {
     const shift = indent - line.indent;
-    if (line.hasTab ? indent === 0 : shift === 0 || Math.abs(shift) > MAX_SHIFT) return [];
+    const isSmallShift = shift !== 0 && Math.abs(shift) <= MAX_SHIFT;
+    const isPlausible = line.hasTab ? indent !== 0 : isSmallShift;
+    if (!isPlausible) return [];
 
     return groups.map((group) => {
       const moved = shifted(text, group, shift);
@@ -117,6 +117,14 @@ function movesOf(line: Line, lines: readonly Line[], text: string): Move[] {
       return { line, indent, like, text: moved, nextErrorIndex, emptyKeys: countEmptyKeys(moved) };
     });
   });
+}
+
+function linesInside(line: Line, lines: readonly Line[]): Line[] {
+  if (line.hasTab) return [];
+
+  const following = lines.slice(lines.indexOf(line) + 1);
+  const end = following.findIndex(({ indent }) => indent <= line.indent);
+  return end < 0 ? following : following.slice(0, end);
 }
 
 /**

@@ -13,6 +13,8 @@ import type { Problem } from '../../plugin/values/source.ts';
 import { describeYamlError } from '../../stdlib/formats/syntax-errors.ts';
 import type { SpanFinder } from './span-finder.ts';
 
+const KEY_THEN_VALUE = /^(\s*(?:- +)*[\w./-]+:\s+)(\S.*?)\s*$/;
+
 export interface SyntaxProblems {
   readonly problems: Problem[];
   /** True if all errors are `harmless`, so that the parsed tree can still be validated. */
@@ -110,8 +112,7 @@ function diagnoseByLine(
     return { problem: problem('yaml/syntax', { why }, at, hint), harmless: false };
   }
 
-  // Splits `  - key: value` into the value and everything before it.
-  const [, before = '', value = ''] = /^(\s*(?:- +)*[\w./-]+:\s+)(\S.*?)\s*$/.exec(line) ?? [];
+  const [, before = '', value = ''] = KEY_THEN_VALUE.exec(line) ?? [];
   if (value === '') return undefined;
 
   const from = lineStart + before.length;

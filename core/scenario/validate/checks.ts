@@ -7,7 +7,7 @@ import { msg, type Text } from '../../base/errors/message.ts';
 import { CHECK_NOTE_CODES } from '../../base/errors/warnings.ts';
 import type { EventDefinition } from '../../plugin/declarations/define.ts';
 import { unqualifiedName } from '../../plugin/loading/registry.ts';
-import { MATCHER_KEYS } from '../../plugin/matchers/matcher.ts';
+import { MATCHER_KEYS, type Matcher } from '../../plugin/matchers/matcher.ts';
 import type { Selector } from '../../plugin/matchers/selector.ts';
 import { reportUnknownState } from '../../plugin/matchers/selector.ts';
 import { unknownNameHint } from '../../plugin/values/names.ts';
@@ -109,15 +109,8 @@ function readCheck(map: MapNode, scope: Scope): Check | undefined {
     { owner: `\`${key}\``, entries, at: keyAt, beside, placeOf },
     scope,
   );
-
-  const role = entryOf(map, 'role')?.value;
-  const matchers = others.filter(isField).map((entry) => {
-    const field = fields[entry.key]!;
-    const matcher = t.matcher(field).read(entry.value, scope);
-    if (matcher) checkFilter(entry, field, matcher, role && formatOneLine(role), scope);
-    return [entry.key, matcher];
-  });
-  if (!values || matchers.some(([, matcher]) => !matcher)) return undefined;
+  const filters = readEventFilters(others.filter(isField), fields, map, scope);
+  if (!values || !filters) return undefined;
 
   const why = registered.definition.conflict?.(values) ?? ambiguousCount(subject, scope);
   if (why) return scope.report('language/bad-options', { owner: `\`${key}\``, why }, map.at);
@@ -128,7 +121,7 @@ function readCheck(map: MapNode, scope: Scope): Check | undefined {
   if (key === 'role' && !stateIsKnown(values.role as Selector | string, map, scope))
     return undefined;
 
-  const options = option === 'event' ? { ...values, fields: Object.fromEntries(matchers) } : values;
+  const options = option === 'event' ? { ...values, fields: filters } : values;
   return {
     kind: 'check',
     expectation: key,
@@ -137,6 +130,29 @@ function readCheck(map: MapNode, scope: Scope): Check | undefined {
     ...scope.titled((format) => format(map)),
     at: map.at,
   };
+}
+
+/** Returns a matcher for each filtered field, or undefined after reporting every invalid one. */
+function readEventFilters(
+  entries: readonly MapEntry[],
+  fields: EventDefinition['fields'],
+  check: MapNode,
+  scope: Scope,
+): Record<string, Matcher> | undefined {
+  const roleNode = entryOf(check, 'role')?.value;
+  const role = roleNode && formatOneLine(roleNode);
+
+  const filters: [string, Matcher][] = [];
+  for (const entry of entries) {
+    const field = fields[entry.key]!;
+    const matcher = t.matcher(field).read(entry.value, scope);
+    if (!matcher) continue;
+
+    checkFilter(entry, field, matcher, role, scope);
+    filters.push([entry.key, matcher]);
+  }
+
+  return filters.length === entries.length ? Object.fromEntries(filters) : undefined;
 }
 
 /**

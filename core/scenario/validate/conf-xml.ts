@@ -165,15 +165,6 @@ function effectiveKeys(
 
 /**
  * Validates each value against its key's declared type. Warns about deprecated, final, misplaced and unknown keys.
- *
- * After the warnings about deprecated and final keys, the first case that fits a key applies:
- *
- * 1. A value refers to it with `${…}`: it serves as a variable, and is not checked further.
- * 2. The cluster's release lacks it.
- * 3. It is in a file that its readers do not load.
- * 4. A plugin declares its type: the value is validated, unless it contains `${…}`.
- * 5. Only the real software knows it, so it is not modelled.
- * 6. It is unknown. That is reported only for a file that lists its `known` keys.
  */
 export function checkXmlKeys(
   name: string,
@@ -184,9 +175,11 @@ export function checkXmlKeys(
   const releaseKeys = new KeysOfRelease(name, registry, release);
   const { file, names } = indexOfKeys(name, declared, registry, releaseKeys.added);
   const { renamed = {} } = file;
+  const context = { name, file, names, releaseKeys, registry, reporter };
 
   const finals = new Map<string, string | undefined>();
-  for (const { name: old, value, final, keyAt, at } of written) {
+  for (const property of written) {
+    const { name: old, value, final, keyAt } = property;
     const isRenamed = Object.hasOwn(renamed, old);
     const key = isRenamed ? renamed[old]! : old;
     if (isRenamed && !releaseKeys.lacks(key))
@@ -196,29 +189,55 @@ export function checkXmlKeys(
       reporter.warning(warning('conf/final', { name, key }, keyAt));
     }
     if (final && !finals.has(key)) finals.set(key, value);
-    if (placeholders?.has(old)) continue;
 
-    const type = names.typeOf(key) ?? typeInLaterFile(name, key, registry);
-    const missing = releaseKeys.warnIfMissing(old, value, keyAt);
-    const unread = readersThatSkipFile(name, key, registry);
-
-    if (missing) reporter.warning(missing);
-    else if (unread) {
-      const facts = { key: old, name, readers: formatList(unread.readers), own: unread.ownFile };
-      reporter.warning(warning('conf/wrong-file', facts, keyAt));
-    } else if (type) {
-      const isLiteral = value !== undefined && !value.includes('${');
-      if (isLiteral) type.read(createScalarNode(value.trim(), at), plainContext(reporter));
-      if (isLiteral && type.facts?.classes)
-        checkClasses({ name: old, value, at }, type.facts.classes, reporter);
-      if (type.inert) reporter.warning(notModelledWarning(file, old, keyAt, value));
-    } else if (names.isKnown(key)) reporter.warning(notModelledWarning(file, old, keyAt, value));
-    else if (file.known) {
-      const hint = releaseKeys.hintAtOthers(key) ?? formatSuggestion(names.suggest(key));
-      const unknown = warning('conf/unknown-key', { key: old, name }, keyAt, hint);
-      reporter.warning(file.bearsOnRecovery?.(old) ? { ...unknown, recoveryKey: old } : unknown);
-    }
+    // A key that some value refers to with `${…}` may have any name and value.
+    const isVariable = placeholders?.has(old);
+    if (!isVariable) checkProperty(property, key, context);
   }
+}
+
+interface FileContext extends Pick<ConfContext, 'registry' | 'reporter'> {
+  readonly name: string;
+  readonly file: ConfigurationFile;
+  readonly names: KeyNames;
+  readonly releaseKeys: KeysOfRelease;
+}
+
+/** @param key the property's current name, which differs from the written one if that is deprecated */
+function checkProperty(
+  property: LocatedProperty,
+  key: string,
+  { name, file, names, releaseKeys, registry, reporter }: FileContext,
+): void {
+  const { name: writtenKey, value, keyAt, at } = property;
+
+  const notInRelease = releaseKeys.warnIfMissing(writtenKey, value, keyAt);
+  if (notInRelease) return reporter.warning(notInRelease);
+
+  const unread = readersThatSkipFile(name, key, registry);
+  if (unread) {
+    const readers = formatList(unread.readers);
+    const facts = { key: writtenKey, name, readers, own: unread.ownFile };
+    return reporter.warning(warning('conf/wrong-file', facts, keyAt));
+  }
+
+  const type = names.typeOf(key) ?? typeInLaterFile(name, key, registry);
+  const isLiteral = value !== undefined && !value.includes('${');
+  if (type && isLiteral) {
+    type.read(createScalarNode(value.trim(), at), plainContext(reporter));
+    if (type.facts?.classes) checkClasses(property, type.facts.classes, reporter);
+  }
+
+  const isUnmodelled = type ? type.inert : names.isKnown(key);
+  if (isUnmodelled) return reporter.warning(notModelledWarning(file, writtenKey, keyAt, value));
+
+  // A key can be called unknown only if its file lists the keys of the real software.
+  if (type || !file.known) return;
+
+  const hint = releaseKeys.hintAtOthers(key) ?? formatSuggestion(names.suggest(key));
+  const unknown = warning('conf/unknown-key', { key: writtenKey, name }, keyAt, hint);
+  const affectsRecovery = file.bearsOnRecovery?.(writtenKey);
+  reporter.warning(affectsRecovery ? { ...unknown, recoveryKey: writtenKey } : unknown);
 }
 
 /**

@@ -20,6 +20,8 @@ import { createMapType, linePatterns } from './program-types.ts';
 import { planWorkload, workloadType } from './program-workload.ts';
 import { checkName, entryOf, mapAt, reportNameTaken } from './shape.ts';
 
+const NON_JAVASCRIPT_SHEBANG = /^#!(?!.*\b(node|nodejs|tsx|bun|deno)\b)/;
+
 const OTHER_LANGUAGES =
   /\.(py|rb|go|rs|java|jar|class|kt|scala|clj|c|cc|cpp|cs|php|pl|lua|erl|exs?|sh|bash|ps1|exe)$/i;
 const HEAD_BYTES = 200;
@@ -147,15 +149,7 @@ function readProgram(
   const values = type.read(value, isReal ? commandContext(context) : plainContext(context));
   if (value.kind !== 'map') return undefined;
 
-  const states = keysOf(value, 'states');
-  for (const state of states) checkSelectorName(state, context);
-  const described = [...keysOf(value, 'exclusive'), ...keysOf(value, 'standing')];
-  checkDeclared(described, states, msg`[state] a state of \`${name}\``, context);
-
-  const hosts = entryOf(context.cluster, 'hosts');
-  const declaredHosts = hosts && toHostMap(hosts.value);
-  if (declaredHosts?.kind === 'map')
-    checkDeclared(keysOf(value, 'hosts'), declaredHosts.entries, msg`[a-host] a host`, context);
+  checkStatesAndHosts(name, value, context);
 
   const written = entryOf(value, 'script')?.value;
   const script = written && findScript(written, context);
@@ -166,11 +160,7 @@ function readProgram(
     report(context, 'cluster/script-or-command', { name }, keyAt);
   if (isReal) checkPoll(value, context);
   else rejectKeysOfCommands(value, context);
-
-  for (const { key, keyAt } of value.entries) {
-    if (states.length === 0 && (key === 'formed-by' || (isReal && key === 'ready-within')))
-      report(context, 'language/needs', { key, other: '`states`' }, keyAt);
-  }
+  rejectKeysThatNeedStates(value, isReal, context);
   if (!values) return undefined;
 
   const {
@@ -205,6 +195,27 @@ function readProgram(
   };
 }
 
+function checkStatesAndHosts(name: string, program: MapNode, context: Context): void {
+  const states = keysOf(program, 'states');
+  for (const state of states) checkSelectorName(state, context);
+  const described = [...keysOf(program, 'exclusive'), ...keysOf(program, 'standing')];
+  checkDeclared(described, states, msg`[state] a state of \`${name}\``, context);
+
+  const hosts = entryOf(context.cluster, 'hosts');
+  const declaredHosts = hosts && toHostMap(hosts.value);
+  if (declaredHosts?.kind === 'map')
+    checkDeclared(keysOf(program, 'hosts'), declaredHosts.entries, msg`[a-host] a host`, context);
+}
+
+function rejectKeysThatNeedStates(program: MapNode, isReal: boolean, context: Context): void {
+  if (keysOf(program, 'states').length > 0) return;
+
+  for (const { key, keyAt } of program.entries) {
+    const needsStates = key === 'formed-by' || (isReal && key === 'ready-within');
+    if (needsStates) report(context, 'language/needs', { key, other: '`states`' }, keyAt);
+  }
+}
+
 function rejectKeysOfCommands(program: MapNode, reporter: ProblemSink): void {
   for (const { key, keyAt } of program.entries) {
     if (KEYS_OF_COMMANDS.includes(key))
@@ -234,8 +245,8 @@ function isJavaScript(path: string, files: Files): boolean {
   if (OTHER_LANGUAGES.test(path)) return false;
   try {
     const head = new TextDecoder().decode(files.read(path).subarray(0, HEAD_BYTES));
-    // Reject a binary file, and a `#!` line that names no JavaScript runtime.
-    return !head.includes('\0') && !/^#!(?!.*\b(node|nodejs|tsx|bun|deno)\b)/.test(head);
+    const isBinary = head.includes('\0');
+    return !isBinary && !NON_JAVASCRIPT_SHEBANG.test(head);
   } catch {
     // The run reports why the file cannot be read.
     return true;

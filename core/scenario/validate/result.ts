@@ -43,6 +43,10 @@ export function readResult(
     return matcher && { [main]: matcher, exit: undefined, at: node.at };
   }
 
+  return readResultMap(node, scope);
+}
+
+function readResultMap(node: MapNode, scope: Scope): ExpectedResult | undefined {
   const expect: { -readonly [K in keyof RunExpectation]: RunExpectation[K] } = {};
   let exit: ExitMatcher | undefined;
   let isValid = true;
@@ -59,13 +63,9 @@ export function readResult(
     } else {
       isValid = false;
       // If the user wrote a check where a command's result belongs, do not suggest moving its options, such as `host`.
-      const hasCheck = entries.some((entry) => scope.registry.expectations.has(entry.key));
-      reportUnknownResult(
-        key,
-        keyAt,
-        scope,
-        hasCheck ? undefined : tooDeepHint(key, scope.enclosing),
-      );
+      const hasCheck = node.entries.some((entry) => scope.registry.expectations.has(entry.key));
+      const hint = hasCheck ? undefined : tooDeepHint(key, scope.enclosing);
+      reportUnknownResult(key, keyAt, scope, hint);
     }
   }
 

@@ -88,11 +88,8 @@ export function readScenario(source: ScenarioDocument, problems: Problem[]): Sce
   const beginning = readStart(root, stages, scope);
   if (tooLarge && beginning.image !== 'bare') scope.problem(tooLarge);
 
-  // These warnings count only after the built-in `running` stage. Otherwise the timeline may set up the daemons itself.
-  if (stagePath(beginning.start, stages)?.some(({ name, at }) => name === 'running' && !at)) {
-    for (const problem of source.cluster.warnings)
-      if (SURPRISES.includes(problem.code)) notes.push({ check: 'cluster', problem });
-  }
+  for (const problem of listSurprises(source.cluster, beginning.start))
+    notes.push({ check: 'cluster', problem });
 
   const uptime = readUptime(source, beginning.start, scope);
   const bindings = read('let') ?? [];
@@ -151,6 +148,14 @@ export function readScenario(source: ScenarioDocument, problems: Problem[]): Sce
     ...(notes.length > 0 && { notes }),
     ...(silencedNotes.length > 0 && { silencedNotes }),
   };
+}
+
+/** These warnings count only after the built-in `running` stage. Otherwise the timeline may set up the daemons itself. */
+function listSurprises({ stages, warnings }: LoadedCluster, start: string): Problem[] {
+  const usesBuiltInStart = stagePath(start, stages)?.some(
+    ({ name, at }) => name === 'running' && !at,
+  );
+  return usesBuiltInStart ? warnings.filter(({ code }) => SURPRISES.includes(code)) : [];
 }
 
 const DEFAULT_SEED = 1;

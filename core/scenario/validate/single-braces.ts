@@ -8,6 +8,8 @@ import type { Scope } from './scope.ts';
 import { entryOf } from './shape.ts';
 import { entriesUnder, textsIn, type WrittenText } from './written-texts.ts';
 
+const CLOSED_QUOTES = /'[^']*'|"[^"]*"/g;
+
 const SINGLE_BRACES = /(?<!\\)\$\{\s*([\w-]+(?:\.[\w-]+)*)\s*\}/g;
 const CAPTURE = /<\w+ as ([\w-]+)>/g;
 /** Profiles and start scripts set such variables, outside any file of the scenario. */
@@ -136,6 +138,6 @@ function mayBeLiteral(text: WrittenText, index: number): boolean {
   if (isUnder([...PROSE_KEYS, ...FILE_KEYS], text)) return true;
   const { node } = text;
   // The shell expands nothing in single quotes or a quoted here-document. Strip closed quotes to find an open one.
-  const before = node.text.slice(0, index).replace(/'[^']*'|"[^"]*"/g, '');
+  const before = node.text.slice(0, index).replace(CLOSED_QUOTES, '');
   return /^[^"]*'/.test(before) || /<<-?\s*['"\\]/.test(node.text.slice(0, index));
 }

@@ -25,6 +25,8 @@ import type { Scope } from './scope.ts';
 import { entryOf, expectMap, formatOneLine } from './shape.ts';
 import { isLoop, type RawStep, readLoop } from './step-loop.ts';
 
+const KEY_WITHOUT_SPACE = /^([a-z]+):(\S.*)$/;
+
 /** Parses a list of steps. Each can use the names bound by earlier steps. Invalid steps are reported and omitted. */
 export function readSteps(node: SourceNode, scope: Scope, what: Text = '`steps`'): Step[] {
   if (node.kind !== 'list') {
@@ -37,7 +39,7 @@ export function readSteps(node: SourceNode, scope: Scope, what: Text = '`steps`'
 
 export function readStep(node: SourceNode, scope: Scope): Step | undefined {
   // YAML reads `- wait:5s` as a string, and not as a map.
-  const [, glued, rest] = (node.kind === 'scalar' && /^([a-z]+):(\S.*)$/.exec(node.text)) || [];
+  const [, glued, rest] = (node.kind === 'scalar' && KEY_WITHOUT_SPACE.exec(node.text)) || [];
   if (glued !== undefined && isVerb(glued)) {
     const why = msg`[space-missing-after] a space is missing after the colon`;
     const hint = msg`[write-key-value] write \`${glued}: ${rest}\``;
