@@ -5,7 +5,7 @@ import type { ConfPlan, HostPlan } from '../../plugin/declarations/define.ts';
 import { formatList } from '../../plugin/values/problem.ts';
 import type { Span } from '../../plugin/values/source.ts';
 import type { LoadedCluster } from '../cluster-loader.ts';
-import type { KeyOrigin } from '../validate/origins.ts';
+import { type KeyOrigin, WHOLE_FILE } from '../validate/origins.ts';
 import type { ExplainedFile, ExplainedHost, ExplainedKey } from './explanation.ts';
 
 export function explainHosts(cluster: LoadedCluster): ExplainedHost[] {
@@ -27,7 +27,7 @@ function explainFile(file: ConfPlan, host: HostPlan, cluster: LoadedCluster): Ex
   keys.push(...defaultKeys(file, host, cluster));
   if (keys.length > 0) return { name, path, keys, text: undefined, origin: undefined };
   // A file without keys is shown as text. Its origin is stored under the key ''.
-  const whole = origins?.get('');
+  const whole = origins?.get(WHOLE_FILE);
   return { name, path, keys, text, origin: whole && describeOrigin(whole, name, cluster) };
 }
 

@@ -6,6 +6,9 @@ import { readHadoopXml } from '../../stdlib/formats/hadoop-xml.ts';
 import { readProperties } from '../../stdlib/formats/properties.ts';
 import type { Layer, TextLayer } from './conf-layers.ts';
 
+/** The key that stands for the whole text of a file. */
+export const WHOLE_FILE = '';
+
 export type KeyOrigin =
   /** From the defaults of the plugin's file. */
   | { readonly kind: 'base' }
@@ -16,11 +19,11 @@ export type KeyOrigin =
       readonly kind: 'written';
       readonly at: Span;
       readonly host: string | undefined;
-      /** Maps a position in the configuration file to its source location. Set only for the whole file (key ''). */
+      /** Maps a position in the configuration file to its source location. Set only for `WHOLE_FILE`. */
       readonly placeAt?: TextLayer['placeAt'];
     };
 
-/** For one file of one host: key -> origin. A file without keys has one entry with the key ''. */
+/** For one file of one host: key -> origin. A file without keys has only the entry `WHOLE_FILE`. */
 export type FileOrigins = ReadonlyMap<string, KeyOrigin>;
 
 /** Host name -> file name -> origins. */
@@ -38,7 +41,10 @@ export function traceKeyOrigins(
       // A layer with the file's complete content replaces all lower layers.
       origins.clear();
       const { at, host, placeAt, isComputed } = layer;
-      origins.set('', isComputed ? { kind: 'computed' } : { kind: 'written', at, host, placeAt });
+      origins.set(
+        WHOLE_FILE,
+        isComputed ? { kind: 'computed' } : { kind: 'written', at, host, placeAt },
+      );
       for (const [key, keyAt] of keysIn(layer, definition)) {
         origins.set(key, { kind: 'written', at: keyAt, host });
       }

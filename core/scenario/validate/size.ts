@@ -6,7 +6,7 @@ import type { HostPlan } from '../../plugin/declarations/define.ts';
 import type { Registry } from '../../plugin/loading/registry.ts';
 import { problem } from '../../plugin/values/problem.ts';
 import type { MapNode, Problem } from '../../plugin/values/source.ts';
-import type { ConfOrigins } from './origins.ts';
+import { type ConfOrigins, WHOLE_FILE } from './origins.ts';
 import { entryOf } from './shape.ts';
 
 /** Ends the loading of a cluster. */
@@ -63,7 +63,7 @@ function findLargeEnsemble(
     const listed = registry.configurationFiles.get(name)?.definition.ensemble?.(conf);
     if (!listed || listed.keys.length <= limit) continue;
     const keyOrigins = origins.get(host)?.get(listed.file);
-    const origin = keyOrigins?.get(listed.keys[limit]!) ?? keyOrigins?.get('');
+    const origin = keyOrigins?.get(listed.keys[limit]!) ?? keyOrigins?.get(WHOLE_FILE);
     const facts = { count: listed.keys.length, limit };
     if (origin?.kind === 'written')
       return { problem: problem('cluster/too-many-servers', facts, origin.at), isWritten: true };

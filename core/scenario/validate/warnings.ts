@@ -8,7 +8,7 @@ import { type ProblemSink, report, warning } from '../../plugin/values/problem.t
 import type { MapNode, Problem, Span } from '../../plugin/values/source.ts';
 import type { ConfReporter } from './conf-layers.ts';
 import { locateConfErrors } from './invalid-conf-value.ts';
-import type { ConfOrigins } from './origins.ts';
+import { type ConfOrigins, WHOLE_FILE } from './origins.ts';
 import { findPortConflicts } from './ports.ts';
 import { entryOf, expandNamePattern, readExemptions, unknownWarningHint } from './shape.ts';
 
@@ -78,7 +78,7 @@ export class Warnings implements ConfReporter {
     const key = at?.key === undefined ? undefined : file?.get(at.key);
     if (key?.kind === 'written') return key.at;
     // The key '' holds the origin of the file as a whole.
-    const whole = file?.get('');
+    const whole = file?.get(WHOLE_FILE);
     if (whole?.kind !== 'written') return anywhere;
     return at?.line === undefined ? whole.at : (whole.placeAt?.(at.line) ?? whole.at);
   }

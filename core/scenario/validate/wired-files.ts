@@ -7,10 +7,7 @@ import { loadOrdersWith } from '../../plugin/keys/role-files.ts';
 import type { Registry } from '../../plugin/loading/registry.ts';
 import type { Span } from '../../plugin/values/source.ts';
 import type { Layer, LayeredFiles } from './conf-layers.ts';
-import type { FileOrigins } from './origins.ts';
-
-/** The key that stands for the whole text of a file. */
-export const WHOLE_FILE = '';
+import { type FileOrigins, WHOLE_FILE } from './origins.ts';
 
 /** One key of a file, or the text of a file without keys. */
 export interface WiredSetting {
