@@ -1,3 +1,5 @@
+/** A table of measures: one row per workload, and the measures of plugins. */
+
 import type { ScenarioResult } from '../../core/result/result.ts';
 import { formatOutage } from '../failure/outage.ts';
 import type { ReporterOptions } from '../reporter.ts';
