@@ -13,11 +13,11 @@ import { stepOfResult } from '../../../core/runner/replay/adapt-scenario.ts';
 import type { KeepWaiting } from '../../../core/runner/replay/replay.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import type { RunPool, RunRequest } from '../../../features/run/pool/run-pool.ts';
-import { runningTimeouts } from '../../../report/failure/later.ts';
+import { runningTimeouts, USUAL_EXTRA_MS } from '../../../report/failure/later.ts';
 import { isPastWaiting } from './past-waiting.ts';
 
 const SECOND_US = 1_000_000;
-const USUAL_EXTRA_US = 120 * SECOND_US;
+const USUAL_EXTRA_US = USUAL_EXTRA_MS * 1_000;
 /** A pending timeout is worth waiting for if it expires this soon. */
 const HORIZON_MS = 420_000;
 /** The extra time that the cluster gets to recover after a pending timeout has expired. */

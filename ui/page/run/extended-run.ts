@@ -1,6 +1,12 @@
-/** Finds out whether a failed check would have passed later, by repeating the run with longer time limits. */
+/**
+ * Finds out whether a failed check would have passed later, by repeating the run with longer time limits.
+ *
+ * The page shows this run, so it extends every `within` and plays the rest of the timeline. The command line
+ * (cli/commands/run/later.ts) stops after the failed step, and has other rules for when and how long to wait.
+ */
 
 import type { RunChart } from '../../../core/result/chart.ts';
+import { USUAL_EXTRA_MS } from '../../../report/failure/later.ts';
 import type { SelectedEvent } from '../chart/picking.ts';
 import type { Run } from '../finished-run.ts';
 import type { Workspace } from '../workspace.ts';
@@ -14,8 +20,6 @@ export interface ExtendedRun {
   readonly longerMs: number;
 }
 
-const EXTENSION_MS = 120_000;
-
 /** Whether the run failed on a polling check with a deadline, the only kind that could pass with more time. */
 export function mayPassLater({ result }: Run): boolean {
   const { failure } = result;
@@ -25,12 +29,16 @@ export function mayPassLater({ result }: Run): boolean {
 export async function runExtended(workspace: Workspace, run: Run): Promise<ExtendedRun> {
   const later = await workspace.runWithoutStoring(run, {
     seed: run.seed,
-    longerMs: EXTENSION_MS,
+    longerMs: USUAL_EXTRA_MS,
     needsVerdict: false,
   });
   const path = run.result.failure?.step;
   const step = later.result.steps.find((result) => result.path === path);
-  return { run: later, passedAtMs: step?.passed ? step.endMs : undefined, longerMs: EXTENSION_MS };
+  return {
+    run: later,
+    passedAtMs: step?.passed ? step.endMs : undefined,
+    longerMs: USUAL_EXTRA_MS,
+  };
 }
 
 /** The last state change before a time, taken as the event that made the check pass. */
