@@ -15,7 +15,7 @@ import type {
 import type { ScreenPart } from '../result/step.ts';
 import { EVENT_KIND } from '../simulator/host/kinds.ts';
 import { hostOfLane } from '../simulator/kernel/host-lanes.ts';
-import type { EventRef, TraceRecord } from '../simulator/kernel/trace.ts';
+import type { EventRef, RecordOf, TraceRecord } from '../simulator/kernel/trace.ts';
 import type { FaultState } from '../timeline/view/fault-state.ts';
 import { type DefectChange, PROCESS_KINDS } from '../timeline/view/observed-cluster.ts';
 import { buildMessagesAndLocks, type DiagramSources, endedSessionField } from './chart-picture.ts';
@@ -60,7 +60,7 @@ export function buildChart(trace: readonly TraceRecord[], sources: ChartSources)
       if (fault) fault.toMs = timeMs;
     } else if (kind === EVENT_KIND.output) {
       const { name } = hostOfLane(sources.cluster.hosts, lane)!;
-      appendScreen(screens, name, timeMs, data as unknown as { terminal: string } & ScreenPart);
+      appendScreen(screens, name, timeMs, data);
     } else hosts.get(lane)?.apply(record);
   }
 
@@ -108,7 +108,7 @@ function appendScreen(
 }
 
 interface TrackedProcess {
-  readonly start: TraceRecord;
+  readonly start: RecordOf<'process/started'>;
   readonly defects: DefectPeriod[];
   readonly spans: StateSpan[];
   readonly standing: Readonly<Record<string, Standing>>;
@@ -193,8 +193,8 @@ class HostHistory {
     this.offSince = undefined;
   }
 
-  private start(record: TraceRecord, fromMs: number): void {
-    const role = String(record.data.program);
+  private start(record: RecordOf<'process/started'>, fromMs: number): void {
+    const role = record.data.program;
     const definition = this.sources.registry.roles.get(role)?.definition;
     if (!definition || !isDaemonRole(this.sources.registry, role)) return;
 

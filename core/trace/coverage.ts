@@ -7,7 +7,7 @@ import type { Step } from '../scenario/model.ts';
 import { isSetupPath } from '../scenario/step-path.ts';
 import { EVENT_KIND } from '../simulator/host/kinds.ts';
 import { hostOfLane } from '../simulator/kernel/host-lanes.ts';
-import type { TraceRecord } from '../simulator/kernel/trace.ts';
+import type { RecordOf, TraceRecord } from '../simulator/kernel/trace.ts';
 import type { FaultRecord, FaultState } from '../timeline/view/fault-state.ts';
 import type { Footprint } from './footprints.ts';
 import { longestFaultMs } from './longest-fault.ts';
@@ -129,9 +129,9 @@ export class CoverageReader {
     }
   }
 
-  private onStart({ lane, pid, data }: TraceRecord): void {
+  private onStart({ lane, pid, data }: RecordOf<'process/started'>): void {
     const { registry, cluster } = this.sources;
-    const role = String(data.program);
+    const role = data.program;
     if (!isDaemonRole(registry, role)) return;
     const { name: host, roles } = hostOfLane(cluster.hosts, lane)!;
     if (!roles.includes(role) && isClient(role, cluster)) return;
@@ -166,8 +166,8 @@ export class CoverageReader {
    * Adds to `pairs` each daemon that the fault hits, once alone and once for each fault that already affects it:
    * `kill: active NameNode, in a partition`. Other daemons are added with `beside`, but only if they are not ready.
    */
-  private onFault({ data }: TraceRecord): void {
-    const id = String(data.id);
+  private onFault({ data }: RecordOf<'timeline/fault' | 'fault/fired'>): void {
+    const id = data.id;
     const { faultState, registry } = this.sources;
     const fault = faultState.injected.get(id);
     if (!fault) return;

@@ -8,16 +8,16 @@ import type { TraceRecord } from '../simulator/kernel/trace.ts';
 /** A fault lasts until it is healed, and a kill until its daemon starts again. One that never ends does not count. */
 export function longestFaultMs(trace: readonly TraceRecord[], { hosts }: ClusterPlan): number {
   /** By fault ID, or by lane and program. */
-  const beganUs = new Map<unknown, number>();
+  const beganUs = new Map<string, number>();
   let longestUs = 0;
-  const end = (key: unknown, timeUs: number) => {
+  const end = (key: string, timeUs: number) => {
     longestUs = Math.max(longestUs, timeUs - (beganUs.get(key) ?? timeUs));
     beganUs.delete(key);
   };
 
   // Nothing restarts a killed command or container.
-  const isDaemon = (lane: number, program: unknown) =>
-    hostOfLane(hosts, lane)!.roles.includes(String(program));
+  const isDaemon = (lane: number, program: string) =>
+    hostOfLane(hosts, lane)!.roles.includes(program);
   for (const { kind, data, lane, time } of trace) {
     if (kind === 'timeline/fault' || kind === EVENT_KIND.fired) beganUs.set(data.id, time);
     else if (kind === 'timeline/healed') end(data.id, time);

@@ -99,10 +99,9 @@ class PointReader {
   private onRecord({ kind, data, lane, pid, time }: TraceRecord): void {
     const host = hostOfLane(this.sources.hosts, lane)?.name ?? '';
     const key = `${host} ${pid}`;
-    const role = String(data.program);
-    if (kind === EVENT_KIND.started && this.request.roles.includes(role)) {
+    if (kind === EVENT_KIND.started && this.request.roles.includes(data.program)) {
       const fresh = { state: STARTING_STATE, isPaused: false, previous: '' };
-      this.daemons.set(key, { host, role, startedUs: time, ...fresh });
+      this.daemons.set(key, { host, role: data.program, startedUs: time, ...fresh });
     }
 
     const daemon = this.daemons.get(key);

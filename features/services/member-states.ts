@@ -3,7 +3,7 @@
 import type { MemberResult } from '../../core/result/result.ts';
 import { commandPrograms } from '../../core/scenario/real-members.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
-import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import type { RecordOf, TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
 
 const KEPT_LINES = 10;
@@ -61,10 +61,10 @@ export class MemberStates {
    * that role, the process is a client and is ignored.
    */
   private onStart(
-    record: TraceRecord,
+    record: RecordOf<'process/started'>,
     { scenario: { cluster }, view, failure }: TimelineRunner,
   ): void {
-    const [role, host] = [String(record.data.program), view.hostOf(record.lane)];
+    const [role, host] = [record.data.program, view.hostOf(record.lane)];
     if (failure || !commandPrograms(cluster).some(({ name }) => name === role)) return;
 
     const { roles } = cluster.hosts.find(({ name }) => name === host)!;

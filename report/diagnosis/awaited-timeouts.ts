@@ -4,7 +4,8 @@ import { groupBy, unique } from '../../core/base/util/lists.ts';
 import type { CauseLink } from '../../core/result/failure-facts.ts';
 import type { StepResult } from '../../core/result/step.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
-import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import { limitMsOf } from '../../core/simulator/host/records/timeout.ts';
+import type { RecordOf, TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import type { Explainer } from './explainer.ts';
 import { describeTimeout } from './time-spent.ts';
 
@@ -23,7 +24,10 @@ export function withAwaitedTimeouts(
 }
 
 /** Returns the timeouts that expired during the step and are among the causes of its passing, oldest first. */
-export function awaitedTimeouts(step: StepResult, explainer: Explainer): TraceRecord[] {
+export function awaitedTimeouts(
+  step: StepResult,
+  explainer: Explainer,
+): RecordOf<'process/timed-out'>[] {
   if (!step.passed || step.setup || !WAITING_VERBS.includes(step.verb)) return [];
 
   const { history } = explainer;
@@ -40,14 +44,17 @@ export function awaitedTimeouts(step: StepResult, explainer: Explainer): TraceRe
   const takeover = isIndirect ? events.findLast((event) => history.takesLead(event)) : undefined;
 
   return unique([passed, takeover].flatMap((end) => history.origins.chain(end)))
-    .filter((event) => event.kind === EVENT_KIND.timeout && isDuring(event))
-    .filter(({ data }) => Number(data.ms) >= MIN_TIMEOUT_MS)
+    .filter((event) => event.kind === EVENT_KIND.timeout)
+    .filter((timeout) => isDuring(timeout) && limitMsOf(timeout) >= MIN_TIMEOUT_MS)
     .sort((a, b) => a.time - b.time);
 }
 
 /** Returns one link for each property (or label, if there is no property): its last expiry, with a count. */
-function linksTo(timeouts: readonly TraceRecord[], explainer: Explainer): CauseLink[] {
-  const links = groupBy(timeouts, ({ data }) => String(data.key || data.label)).map((same) => {
+function linksTo(
+  timeouts: readonly RecordOf<'process/timed-out'>[],
+  explainer: Explainer,
+): CauseLink[] {
+  const links = groupBy(timeouts, ({ data }) => data.key || data.label).map((same) => {
     const last = same.at(-1)!;
     const link = explainer.linkTo(last);
     // A session expires on the server, but its owner has the property that sets the timeout.
@@ -55,7 +62,7 @@ function linksTo(timeouts: readonly TraceRecord[], explainer: Explainer): CauseL
 
     return {
       ...link,
-      key: link.key?.replace(String(last.data.key), key),
+      key: link.key?.replace(last.data.key, key),
       ...(key !== last.data.key && { property: key }),
       ...(same.length > 1 && { times: same.length }),
     };

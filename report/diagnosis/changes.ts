@@ -6,7 +6,7 @@ import type { ConfigurationFile } from '../../core/plugin/declarations/define.ts
 import type { StepResult } from '../../core/result/step.ts';
 import type { WrittenKey } from '../../core/scenario/model.ts';
 import type { FileAction, FileChange } from '../../core/simulator/host/records/audit.ts';
-import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import type { RecordOf } from '../../core/simulator/kernel/trace.ts';
 import { readHadoopXml } from '../../core/stdlib/formats/hadoop-xml.ts';
 import { readProperties } from '../../core/stdlib/formats/properties.ts';
 import type { TraceIndex } from './trace-index.ts';
@@ -22,7 +22,7 @@ export interface RecordedChange {
   /** The new value of the key, unless it was removed. */
   readonly value?: string | undefined;
   /** The step that made the change, or else the line that has set the key from the start. */
-  readonly step?: TraceRecord;
+  readonly step?: RecordOf<'timeline/step'>;
   readonly place?: WrittenKey['place'];
 }
 
@@ -102,7 +102,7 @@ function stepOf(
   { time, cause }: FileChange,
   steps: readonly StepResult[],
   { origins }: TraceIndex,
-): TraceRecord | undefined {
+): RecordOf<'timeline/step'> | undefined {
   const root = origins.chain(cause ?? undefined).at(-1);
   const recorded = steps.find(({ path }) => path === root?.data.path);
   const running = steps.filter(({ startMs, endMs }) => startMs < time / 1e3 && time / 1e3 <= endMs);

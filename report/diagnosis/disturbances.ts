@@ -9,7 +9,7 @@ import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { LinkRule } from '../../core/simulator/host/network/links.ts';
 import { hostOfLane } from '../../core/simulator/kernel/host-lanes.ts';
-import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import type { RecordOf, TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import type { FaultState } from '../../core/timeline/view/fault-state.ts';
 
 /** The peer that a timed-out process waited for: a process, a port, or a host. */
@@ -63,7 +63,7 @@ export class TimeoutCauseFinder {
     for (const record of sources.trace) {
       const { kind, lane, pid, data } = record;
       if (isFault(record)) {
-        if (lastsUntilHealed(String(data.id), sources)) begin(`fault/${data.id}`, record);
+        if (lastsUntilHealed(record.data.id, sources)) begin(`fault/${data.id}`, record);
       } else if (kind === 'timeline/healed') end(`fault/${data.id}`, record);
       else if (kind === EVENT_KIND.poweredOff) begin(`power/${lane}`, record);
       else if (kind === EVENT_KIND.booted) end(`power/${lane}`, record);
@@ -144,8 +144,8 @@ export class TimeoutCauseFinder {
 
   /** Whether the disturbance `record` prevented the peer's messages from reaching the process that timed out. */
   private isSilencer(record: TraceRecord, peer: Peer, timeout: TraceRecord): boolean {
-    const { kind, lane, pid, data } = record;
-    if (isFault(record)) return this.isCut(String(data.id), peer, timeout);
+    const { kind, lane, pid } = record;
+    if (isFault(record)) return this.isCut(record.data.id, peer, timeout);
     if (kind === EVENT_KIND.poweredOff) return lane === peer.lane;
     // What remains is a pause or an exit. A process that was itself paused could not hear any peer.
     if (lane === timeout.lane && pid === timeout.pid) return true;
@@ -180,7 +180,7 @@ export class TimeoutCauseFinder {
   private touches(record: TraceRecord, { lane }: Peer): boolean {
     if (!isFault(record)) return false;
     const { linksOf, touchedBy, injected } = this.sources.faultState;
-    const id = String(record.data.id);
+    const id = record.data.id;
     // A wrong clock silences nobody, and a pause has its own event for each process that it stops.
     if (['clock', 'pause'].includes(injected.get(id)?.name ?? '')) return false;
     return !linksOf.has(id) && touchedBy.get(id)?.has(this.hostOf(lane)) === true;
@@ -218,7 +218,8 @@ export function hasTimeoutAfter(events: readonly TraceRecord[], timeUs: number):
 }
 
 /** Whether this event marks the start of a fault, either immediate or fired by a trigger. */
-export function isFault({ kind }: TraceRecord): boolean {
+export function isFault(record: TraceRecord): record is RecordOf<'timeline/fault' | 'fault/fired'> {
+  const { kind } = record;
   return kind === 'timeline/fault' || kind === EVENT_KIND.fired;
 }
 

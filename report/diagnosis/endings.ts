@@ -4,7 +4,7 @@ import type { DaemonEnding, SignalSender } from '../../core/result/failure.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { SentSignal } from '../../core/simulator/host/records/audit.ts';
 import { hostOfLane } from '../../core/simulator/kernel/host-lanes.ts';
-import type { EventRef, TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import type { EventRef, RecordOf, TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import { baseName } from './changes.ts';
 import { STEP_KIND } from './origins.ts';
 import type { TraceIndex } from './trace-index.ts';
@@ -13,10 +13,14 @@ import type { Usage } from './usage.ts';
 /** A daemon catches these in order to shut down, and then exits by itself. */
 const SHUTDOWN_SIGNALS: readonly string[] = ['TERM', 'INT'];
 
-export function endingOf(exit: TraceRecord, history: TraceIndex, usage: Usage): DaemonEnding {
+export function endingOf(
+  exit: RecordOf<'process/exited'>,
+  history: TraceIndex,
+  usage: Usage,
+): DaemonEnding {
   const code = Number(exit.data.code);
   // The signal that killed the process, or '' if it exited by itself, possibly because a signal asked it to.
-  const fatal = String(exit.data.signal);
+  const fatal = exit.data.signal;
   const wanted = fatal === '' ? SHUTDOWN_SIGNALS : [fatal];
   const sent = usage.audits
     .get(exit.lane)
@@ -29,7 +33,7 @@ function senderOf(sent: SentSignal, lane: number, history: TraceIndex): SignalSe
   const start = history.startOf(lane, sent.senderPid);
   // No known process sent the signal, so look for a step among its causes.
   if (!start) return stepBehind(sent.cause ?? undefined, history);
-  const [path = '', ...operands] = start.data.argv as readonly string[];
+  const [path = '', ...operands] = start.data.argv;
   const isCommand = !history.isDaemon(start) && !start.data.terminal;
   return {
     ...(isCommand && { command: [baseName(path), ...operands].join(' ') }),
@@ -38,7 +42,11 @@ function senderOf(sent: SentSignal, lane: number, history: TraceIndex): SignalSe
 }
 
 /** The daemon or step for which a process was acting at this time. */
-function ownerOf(start: TraceRecord, timeUs: number, history: TraceIndex): SignalSender {
+function ownerOf(
+  start: RecordOf<'process/started'>,
+  timeUs: number,
+  history: TraceIndex,
+): SignalSender {
   const lineage = lineageOf(start, history);
   const daemon = lineage.find((process) => history.isDaemon(process));
   if (daemon) {
@@ -61,12 +69,15 @@ function ownerOf(start: TraceRecord, timeUs: number, history: TraceIndex): Signa
 }
 
 /** The start events of a process and of its ancestors, nearest first. */
-function lineageOf(start: TraceRecord, history: TraceIndex): TraceRecord[] {
-  const parent = history.startOf(start.lane, Number(start.data.ppid));
+function lineageOf(
+  start: RecordOf<'process/started'>,
+  history: TraceIndex,
+): RecordOf<'process/started'>[] {
+  const parent = history.startOf(start.lane, start.data.ppid);
   return parent ? [start, ...lineageOf(parent, history)] : [start];
 }
 
-function lineTyped(shell: TraceRecord, untilUs: number, history: TraceIndex) {
+function lineTyped(shell: RecordOf<'process/started'>, untilUs: number, history: TraceIndex) {
   return history.sources.trace.findLast(
     ({ kind, lane, time, data }) =>
       kind === EVENT_KIND.output &&
@@ -78,8 +89,8 @@ function lineTyped(shell: TraceRecord, untilUs: number, history: TraceIndex) {
 }
 
 function stepBehind(event: EventRef | undefined, history: TraceIndex): SignalSender {
-  const begin = history.origins.reactions(event).find(({ kind }) => kind === STEP_KIND);
-  const step = begin && history.sources.stepAt(String(begin.data.path));
+  const begin = history.origins.reactions(event).find((record) => record.kind === STEP_KIND);
+  const step = begin && history.sources.stepAt(begin.data.path);
   // The steps that a plugin adds to start the cluster are in no file.
   // Their location is a placeholder such as `(plugin zookeeper)`, which the user cannot open.
   if (!step || step.at.file.startsWith('(')) return {};

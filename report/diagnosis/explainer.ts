@@ -19,6 +19,7 @@ import type { EventDefinition } from '../../core/plugin/declarations/define.ts';
 import { areBuiltIn } from '../../core/plugin/loading/reserved.ts';
 import type { ChainLink, ChartEvent, EventQuery, ProcessEvent } from '../../core/result/chart.ts';
 import type { CauseLink } from '../../core/result/failure-facts.ts';
+import { isSetupPath } from '../../core/scenario/step-path.ts';
 import { translatableTitle } from '../../core/scenario/step-title.ts';
 import { EVENT_KIND, UNSYNCED_PREFIX } from '../../core/simulator/host/kinds.ts';
 import { timeoutDescription } from '../../core/simulator/host/records/timeout.ts';
@@ -134,7 +135,7 @@ export class Explainer {
       record.kind === EVENT_KIND.timeout && origins.stepBehind(origins.obstacleOf(record));
     return {
       ...(this.history.importanceOf(record) === 'high' && { isImportant: true }),
-      ...(step && { blockedBy: String(step.data.path) }),
+      ...(step && { blockedBy: step.data.path }),
     };
   }
 
@@ -231,7 +232,7 @@ export class Explainer {
   /** Whether the event is the exit of a workload that has failed by itself. */
   private isGivingUp({ kind, data }: TraceRecord): boolean {
     const hasFailed = kind === EVENT_KIND.exited && data.signal === '' && data.code !== 0;
-    return hasFailed && this.sources.registry.workloads.has(String(data.program));
+    return hasFailed && this.sources.registry.workloads.has(data.program);
   }
 
   /** Builds a chain link. Adds a repeat count if `isRepeated`, or if `isFirst` and the event is a failed operation. */
@@ -297,7 +298,7 @@ export class Explainer {
 
   private link(record: TraceRecord, sentence = this.sentence(record)): CauseLink {
     const { time, lane, kind, data } = record;
-    const at = kind === 'timeline/step' ? this.sources.stepAt(String(data.path))?.at : undefined;
+    const at = kind === 'timeline/step' ? this.sources.stepAt(data.path)?.at : undefined;
     // Keep only peer names. `awaits` also holds notes for reports, which are the entries that contain a space.
     const awaits = record.awaits.filter((candidate) => !candidate.includes(' '));
     // Omit the synthetic location, such as `(plugin hdfs)`, of a built-in setup step.
@@ -323,12 +324,12 @@ export class Explainer {
     const definition = this.sources.registry.events.get(kind)?.definition;
     if (definition) return this.eventSentence(record, definition);
     if (kind === 'timeline/step') {
-      const step = this.sources.stepAt(String(data.path));
-      const title = step ? translatableTitle(step) : String(data.title);
-      return String(data.path).startsWith('0') ? msg`[start] start: ${title}` : title;
+      const step = this.sources.stepAt(data.path);
+      const title = step ? translatableTitle(step) : data.title;
+      return isSetupPath(data.path) ? msg`[start] start: ${title}` : title;
     }
     if (kind === 'timeline/healed') return msg`[fault-ends] the fault \`${data.fault}\` ends`;
-    return kind === 'timeline/failed' ? String(data.message) : kind;
+    return kind === 'timeline/failed' ? data.message : kind;
   }
 
   private eventSentence(record: TraceRecord, definition: EventDefinition): Text {

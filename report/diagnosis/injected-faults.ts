@@ -39,7 +39,7 @@ export function findInjectedFaults(history: TraceIndex): InjectedFault[] {
     cluster.hosts.some(({ name, roles }) => roles.length > 0 && names.includes(name));
 
   return trace.filter(isFault).flatMap((begin): InjectedFault | [] => {
-    const id = String(begin.data.id);
+    const id = begin.data.id;
     const step = origins.stepOfFault(id);
     const injected = faultState.injected.get(id);
     const rules = faultState.linksOf.get(id);

@@ -4,7 +4,7 @@ import { groupBy, unique } from '../../core/base/util/lists.ts';
 import type { CauseLink } from '../../core/result/failure-facts.ts';
 import { isSetupPath } from '../../core/scenario/step-path.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
-import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import type { RecordOf, TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import type { Explainer } from './explainer.ts';
 import { STEP_KIND } from './origins.ts';
 import type { SymptomSources } from './symptoms.ts';
@@ -12,7 +12,7 @@ import type { SymptomSources } from './symptoms.ts';
 /** `event` is the daemon's last change. */
 export interface LostDaemon {
   readonly event: TraceRecord;
-  readonly step: TraceRecord;
+  readonly step: RecordOf<'timeline/step'>;
 }
 
 /**
@@ -37,10 +37,10 @@ export function lostDaemons(
  * host.
  */
 export function describeLosses(lost: readonly LostDaemon[], explainer: Explainer): CauseLink[] {
-  return groupBy(lost, ({ step }) => String(step.data.path)).flatMap((ofStep) => {
+  return groupBy(lost, ({ step }) => step.data.path).flatMap((ofStep) => {
     const { step } = ofStep[0]!;
     const effects = ofStep.map(({ event }) => explainer.linkTo(event));
-    const isFault = explainer.history.sources.stepAt(String(step.data.path))?.verb === 'fault';
+    const isFault = explainer.history.sources.stepAt(step.data.path)?.verb === 'fault';
     const host = isFault || effects.length > 1 ? '' : effects[0]!.host;
     return [{ ...explainer.linkTo(step), host }, ...effects];
   });
@@ -50,7 +50,10 @@ export function describeLosses(lost: readonly LostDaemon[], explainer: Explainer
  * Returns the step that directly stopped, paused or freshly started the daemon. A daemon that exited with an error of
  * its own is not attributed to a step.
  */
-function stepBehind(event: TraceRecord, sources: SymptomSources): TraceRecord | undefined {
+function stepBehind(
+  event: TraceRecord,
+  sources: SymptomSources,
+): RecordOf<'timeline/step'> | undefined {
   const { history } = sources;
   if (!history.isDaemon(event) || history.exitedWithError(event)) return undefined;
   const isDown = event.kind === EVENT_KIND.exited || event.kind === EVENT_KIND.stopped;

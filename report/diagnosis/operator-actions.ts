@@ -80,7 +80,7 @@ function unreadEdits(
     if (unread.length === 0) return [];
 
     const { step, time, path } = ofStep[0]!;
-    const { file, line } = stepAt(String(step!.data.path))!.at;
+    const { file, line } = stepAt(step!.data.path)!.at;
     const keys = unique(unread.map(({ edit }) => edit.key)).join(', ');
     const roles = unique(unread.map(({ daemon }) => daemon.program)).join(', ');
     const sentence = msg`[edit-not-reread] ${keys} changed in ${baseName(path)}, which has not been reread by ${roles}`;

@@ -7,7 +7,8 @@
  */
 
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
-import type { EventRef, TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import { limitMsOf } from '../../core/simulator/host/records/timeout.ts';
+import type { EventRef, RecordOf, TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import type { FaultState } from '../../core/timeline/view/fault-state.ts';
 import { WORKLOAD_KIND } from '../../core/timeline/workloads/operations.ts';
 import type { TimeoutCauseFinder } from './disturbances.ts';
@@ -42,7 +43,7 @@ export class EventOrigins {
   /** The node of each event, indexed by lane and then by sequence number. */
   private readonly nodes: Map<number, Node>[] = [];
   /** The event of each step, by step path. */
-  private readonly steps = new Map<unknown, TraceRecord>();
+  private readonly steps = new Map<string | undefined, RecordOf<'timeline/step'>>();
 
   constructor(
     trace: readonly TraceRecord[],
@@ -105,18 +106,18 @@ export class EventOrigins {
   }
 
   /** What follows from the end of a fault, such as the exit of a daemon that resumes too late, belongs to that fault. */
-  stepBehind(event: EventRef | undefined): TraceRecord | undefined {
+  stepBehind(event: EventRef | undefined): RecordOf<'timeline/step'> | undefined {
     const root = this.reactions(event).find(
-      ({ kind }) => kind === STEP_KIND || kind === 'timeline/healed',
+      (record) => record.kind === STEP_KIND || record.kind === 'timeline/healed',
     );
     return root?.kind === 'timeline/healed' ? this.stepOfFault(root.data.id) : root;
   }
 
-  stepEvent(path: string): TraceRecord | undefined {
+  stepEvent(path: string): RecordOf<'timeline/step'> | undefined {
     return this.steps.get(path);
   }
 
-  stepOfFault(id: string): TraceRecord | undefined {
+  stepOfFault(id: string): RecordOf<'timeline/step'> | undefined {
     return this.steps.get(this.faultState.injected.get(id)?.path);
   }
 
@@ -136,7 +137,7 @@ export class EventOrigins {
 }
 
 /** Whether an event follows its cause soon enough to be a reaction. A time-out is allowed its own duration extra. */
-function isPromptReaction({ time, kind, data }: TraceRecord, cause: TraceRecord): boolean {
-  const waited = kind === EVENT_KIND.timeout ? Number(data.ms) * 1_000 : 0;
-  return time - cause.time <= waited + MAX_REACTION_US;
+function isPromptReaction(record: TraceRecord, cause: TraceRecord): boolean {
+  const waited = record.kind === EVENT_KIND.timeout ? limitMsOf(record) * 1_000 : 0;
+  return record.time - cause.time <= waited + MAX_REACTION_US;
 }

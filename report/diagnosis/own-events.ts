@@ -35,8 +35,8 @@ export async function ownEvents(
 
   const begins = trace.filter(isFault);
   const sinceUs = begins[0]?.time ?? timelineStartUs;
-  const faults = groupBy(begins, ({ data }) => String(data.id)).flatMap(([begin]) => {
-    const step = history.origins.stepOfFault(String(begin!.data.id));
+  const faults = groupBy(begins, ({ data }) => data.id).flatMap(([begin]) => {
+    const step = history.origins.stepOfFault(begin!.data.id);
     return step ? { ...explainer.linkTo(step), timeMs: begin!.time / 1_000 } : [];
   });
 

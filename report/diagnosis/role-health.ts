@@ -47,7 +47,7 @@ export class RoleHealth {
     return {
       ...actor,
       change,
-      state: lastReport?.data.state as string | undefined,
+      state: lastReport?.kind === EVENT_KIND.state ? lastReport.data.state : undefined,
       isDown: change.kind === EVENT_KIND.exited || change.kind === EVENT_KIND.stopped,
       activeFault: this.faults.findLast((fault) => isInForce(fault) && fault.hits(actor)),
     };

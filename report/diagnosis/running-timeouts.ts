@@ -4,7 +4,7 @@ import type { PendingTimeout } from '../../core/result/failure.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { Timeout } from '../../core/simulator/host/records/timeout.ts';
 import type { Coordinator } from '../../core/simulator/kernel/coordinator.ts';
-import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import type { RecordOf } from '../../core/simulator/kernel/trace.ts';
 import { askHost } from '../../core/trace/host-queries.ts';
 import { findInjectedFaults } from './injected-faults.ts';
 import { type DaemonStatus, isReachable, RoleHealth } from './role-health.ts';
@@ -12,7 +12,7 @@ import type { TraceIndex } from './trace-index.ts';
 
 export interface RunningTimeout {
   /** The trace event that the timeout would emit if it expired now. */
-  readonly record: TraceRecord;
+  readonly record: RecordOf<'process/timed-out'>;
   /** Whether the service of this plugin needs the master that is missing. */
   stops(plugin: string): boolean;
 }
@@ -22,8 +22,8 @@ export async function readRunningTimeouts(
   coordinator: Coordinator,
   history: TraceIndex,
   end: number,
-): Promise<TraceRecord[]> {
-  const found: TraceRecord[] = [];
+): Promise<RecordOf<'process/timed-out'>[]> {
+  const found: RecordOf<'process/timed-out'>[] = [];
   for (const { index: lane } of history.sources.cluster.hosts) {
     const place = { lane, time: end, sequence: 0, cause: undefined, kind: EVENT_KIND.timeout };
     for (const timeout of await askHost<Timeout>(coordinator, lane, { kind: 'time-outs' }))
@@ -34,7 +34,7 @@ export async function readRunningTimeouts(
 
 /** The running timeouts of the masters of a service that has no leader. */
 export function timeoutsBeforeTakeover(
-  running: readonly TraceRecord[],
+  running: readonly RecordOf<'process/timed-out'>[],
   history: TraceIndex,
 ): RunningTimeout[] {
   const health = new RoleHealth(history, findInjectedFaults(history));

@@ -4,8 +4,8 @@ import { uniqueBy } from '../../core/base/util/lists.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
 import type { SpentLimit } from '../../core/runner/collectors/progress.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
-import { RAN_OUT_TAG } from '../../core/simulator/host/records/timeout.ts';
-import type { Annotation, TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import { limitMsOf, RAN_OUT_TAG } from '../../core/simulator/host/records/timeout.ts';
+import type { Annotation, RecordOf } from '../../core/simulator/kernel/trace.ts';
 import type { TraceIndex } from './trace-index.ts';
 
 /** ZooKeeper's word for the time-out that the client of a session has asked for. */
@@ -17,7 +17,7 @@ export function spentLimits(
   registry: Registry,
 ): SpentLimit[] {
   const timeouts = history.sources.trace
-    .filter(({ kind }) => kind === EVENT_KIND.timeout)
+    .filter((record) => record.kind === EVENT_KIND.timeout)
     .flatMap((record) => limitsOfTimeout(record, history, registry));
   const noted = annotations
     .filter(({ words }) => words[0] === RAN_OUT_TAG)
@@ -27,12 +27,12 @@ export function spentLimits(
 
 /** A time-out may be made of several keys, as in `syncLimit * tickTime`. */
 function limitsOfTimeout(
-  record: TraceRecord,
+  record: RecordOf<'process/timed-out'>,
   history: TraceIndex,
   { roles, plugins }: Registry,
 ): SpentLimit[] {
-  const amount = Number(record.data.ms);
-  const keys = String(record.data.key).split(' ');
+  const amount = limitMsOf(record);
+  const keys = record.data.key.split(' ');
   if (!keys.includes(SESSION_TIMEOUT))
     return keys.map((key) => ({ key, lane: record.lane, amount }));
 

@@ -7,7 +7,7 @@ import { isSetupPath } from '../../core/scenario/step-path.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import { HOSTS_FILE } from '../../core/simulator/host/network/address-change.ts';
 import { deletionFromNote } from '../../core/simulator/host/records/deletion.ts';
-import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import type { RecordOf, TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import { hexId } from '../../core/stdlib/java/index.ts';
 import { baseName, describeChange, inForceAt, type RecordedChange } from './changes.ts';
 import { isFault, lastsUntilHealed } from './disturbances.ts';
@@ -17,7 +17,7 @@ import type { SymptomSources } from './symptoms.ts';
 import type { TraceIndex } from './trace-index.ts';
 
 interface LinkedEffect {
-  readonly step: TraceRecord | undefined;
+  readonly step: RecordOf<'timeline/step'> | undefined;
   readonly effect: StepEffect;
 }
 
@@ -53,9 +53,7 @@ export function stepRecords(explainer: Explainer, sources: SymptomSources): Step
     .sort((a, b) => a.effect.timeMs - b.effect.timeMs);
 
   const faults = new Map(
-    trace
-      .filter(isFault)
-      .map((begin) => [history.origins.stepOfFault(String(begin.data.id)), begin]),
+    trace.filter(isFault).map((begin) => [history.origins.stepOfFault(begin.data.id), begin]),
   );
 
   const effects = new Map(
@@ -68,11 +66,11 @@ export function stepRecords(explainer: Explainer, sources: SymptomSources): Step
   const landmarks = trace.filter(({ kind }) => PERIOD_KINDS.includes(kind));
   const records = unique([...faults.keys(), ...linked.map(({ step }) => step)])
     .filter((step) => step !== undefined)
-    .filter(({ data }) => !isSetupPath(String(data.path)))
+    .filter(({ data }) => !isSetupPath(data.path))
     .sort((a, b) => a.sequence - b.sequence)
     .map((step) => ({
       ...explainer.linkTo(step),
-      path: String(step.data.path),
+      path: step.data.path,
       ...periodOf(faults.get(step), landmarks, sources),
       effects: bounded(effects.get(step) ?? []),
     }));
@@ -98,16 +96,16 @@ function bounded(effects: readonly StepEffect[]): StepEffect[] {
  * ended by the failure. `begin` is undefined for a step without a fault.
  */
 function periodOf(
-  begin: TraceRecord | undefined,
+  begin: RecordOf<'timeline/fault' | 'fault/fired'> | undefined,
   trace: readonly TraceRecord[],
   { history, end: failedUs }: SymptomSources,
 ): Pick<StepRecord, 'isInForce' | 'endMs' | 'firedMs'> {
   if (!begin) return {};
   const { id } = begin.data;
   const fired = begin.kind === EVENT_KIND.fired ? { firedMs: begin.time / 1_000 } : {};
-  if (!lastsUntilHealed(String(id), history.sources)) return fired;
+  if (!lastsUntilHealed(id, history.sources)) return fired;
   const healed = trace.find(({ kind, data }) => kind === 'timeline/healed' && data.id === id);
-  const endUs = Math.min(healed?.time ?? Infinity, endOfPausesUs(String(id), trace, history));
+  const endUs = Math.min(healed?.time ?? Infinity, endOfPausesUs(id, trace, history));
   return endUs <= failedUs ? { ...fired, endMs: endUs / 1_000 } : { ...fired, isInForce: true };
 }
 

@@ -12,7 +12,8 @@ import type { PendingTimeout } from '../../core/result/failure.ts';
 import type { OutageResult, TimeSpent } from '../../core/result/outage.ts';
 import type { WorkloadModel } from '../../core/scenario/model.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
-import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import { limitMsOf } from '../../core/simulator/host/records/timeout.ts';
+import type { RecordOf, TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import { outageEvidence } from '../../core/timeline/workloads/operation-log.ts';
 import { type Outage, periodLength } from '../../core/timeline/workloads/subject.ts';
 import type { TraceReader } from '../../core/trace/trace-reader.ts';
@@ -83,7 +84,7 @@ function waitsOfServers(
   if (outage.endedBy || periodLength(outage) < MIN_ENDLESS_US) return [];
 
   return running.flatMap(({ record, stops }) => {
-    const limitMs = Number(record.data.ms);
+    const limitMs = limitMsOf(record);
     if (!stops(plugin) || limitMs * 1_000 < periodLength(outage)) return [];
 
     const { program, awaited, key } = describeTimeout(record, history);
@@ -126,7 +127,8 @@ function waitsIn(
       history.programOf(record) === workload,
   );
   const isLead = (record: TraceRecord | undefined) =>
-    record && roleOf(record)?.definition.standing?.[String(record.data.state)] === 'leads';
+    record?.kind === EVENT_KIND.state &&
+    roleOf(record)?.definition.standing?.[record.data.state] === 'leads';
 
   // If the client gets error responses, only events of a leader count as progress.
   const isProgress = (record: TraceRecord) => {
@@ -173,13 +175,18 @@ function waitsIn(
   };
 
   return during.flatMap((record) => {
-    const rank = record.kind === EVENT_KIND.timeout ? rankOf(record) : undefined;
+    if (record.kind !== EVENT_KIND.timeout) return [];
+    const rank = rankOf(record);
     return rank === undefined ? [] : { ...waitOf(record, outage, history), rank };
   });
 }
 
-function waitOf(record: TraceRecord, outage: Period, history: TraceIndex): Omit<Wait, 'rank'> {
-  const limitMs = Number(record.data.ms);
+function waitOf(
+  record: RecordOf<'process/timed-out'>,
+  outage: Period,
+  history: TraceIndex,
+): Omit<Wait, 'rank'> {
+  const limitMs = limitMsOf(record);
   const from = limitMs === 0 ? outage.from : Math.max(outage.from, record.time - limitMs * 1_000);
   const to = limitMs === 0 ? Math.min(outage.to, record.time + PING_INTERVAL) : record.time;
   return { from, to, limitMs, ...describeTimeout(record, history) };
@@ -193,7 +200,8 @@ export function waitsOfCommand(
 ): TimeSpent[] {
   const period = { from: startedAt, to: endUs };
   const waits = history.sources.trace
-    .filter(({ kind, time }) => kind === EVENT_KIND.timeout && time > startedAt)
+    .filter((record) => record.kind === EVENT_KIND.timeout)
+    .filter(({ time }) => time > startedAt)
     .filter((record) => programs.some((program) => history.isEventOf(record, program)))
     .map((record) => ({ ...waitOf(record, period, history), rank: RANK.ofClient }));
   return divideOutage(period, waits);
@@ -201,12 +209,12 @@ export function waitsOfCommand(
 
 /** The timeouts that have not expired, longest first. A timer has at most its full length left. */
 export function pendingTimeouts(
-  running: readonly TraceRecord[],
+  running: readonly RecordOf<'process/timed-out'>[],
   endUs: number,
   history: TraceIndex,
 ): PendingTimeout[] {
   const timers = running.map((record) => {
-    const limitMs = Number(record.data.ms);
+    const limitMs = limitMsOf(record);
     return { ...describeTimeout(record, history), limitMs, remainingMs: limitMs };
   });
   const all = [...timers, ...workerTimeouts(history, endUs)].sort((a, b) => b.limitMs - a.limitMs);
@@ -214,7 +222,7 @@ export function pendingTimeouts(
 }
 
 /** Returns a time-out's description and configuration key. A session expiry is attributed to the session's owner. */
-export function describeTimeout(record: TraceRecord, history: TraceIndex) {
+export function describeTimeout(record: RecordOf<'process/timed-out'>, history: TraceIndex) {
   const { roles, plugins } = history.sources.registry;
   const held = history.disturbances.holderOf(record.awaits[0] ?? '');
   const holder = held && history.programOf(held);
@@ -222,8 +230,8 @@ export function describeTimeout(record: TraceRecord, history: TraceIndex) {
   const key = owner?.service?.sessionKey;
   if (holder && key) return { ...describeWaiter(holder, 'waiting for its session to expire'), key };
   // The label, and not its description, because plugins' `cures` match this text.
-  const waiter = describeWaiter(history.programOf(record), String(record.data.label));
-  return { ...waiter, key: String(record.data.key) || undefined };
+  const waiter = describeWaiter(history.programOf(record), record.data.label);
+  return { ...waiter, key: record.data.key || undefined };
 }
 
 function describeWaiter(program: string, awaited: string) {

@@ -4,7 +4,7 @@ import { isDaemonRole } from '../../core/plugin/loading/registry.ts';
 import { areBuiltIn } from '../../core/plugin/loading/reserved.ts';
 import type { Step } from '../../core/scenario/model.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
-import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import type { RecordOf, TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import {
   COUNTED_OPERATION_PREFIX,
   WORKLOAD_KIND,
@@ -39,9 +39,9 @@ export class TraceIndex {
   readonly origins: EventOrigins;
   /** Events that changed the state of a daemon. Repeated reports of the same state are omitted. */
   readonly changes: ReadonlySet<TraceRecord>;
-  private readonly starts = new Map<string, TraceRecord>();
-  private readonly exits = new Map<string, TraceRecord>();
-  private readonly begins = new Map<string, TraceRecord>();
+  private readonly starts = new Map<string, RecordOf<'process/started'>>();
+  private readonly exits = new Map<string, RecordOf<'process/exited'>>();
+  private readonly begins = new Map<string, RecordOf<'workload/begun'>>();
 
   constructor(readonly sources: TraceIndexSources) {
     const { trace, faultState } = sources;
@@ -73,14 +73,14 @@ export class TraceIndex {
 
   /** Returns '' for an event that belongs to no process, such as a step. */
   programOf({ lane, pid }: TraceRecord): string {
-    return String(this.startOf(lane, pid)?.data.program ?? '');
+    return this.startOf(lane, pid)?.data.program ?? '';
   }
 
-  startOf(lane: number, pid: number): TraceRecord | undefined {
+  startOf(lane: number, pid: number): RecordOf<'process/started'> | undefined {
     return this.starts.get(`${lane}/${pid}`);
   }
 
-  exitOf({ lane, pid }: TraceRecord): TraceRecord | undefined {
+  exitOf({ lane, pid }: TraceRecord): RecordOf<'process/exited'> | undefined {
     return this.exits.get(`${lane}/${pid}`);
   }
 
@@ -124,7 +124,7 @@ export class TraceIndex {
   }
 
   /** Given the end event of an operation, returns its start event. */
-  beginOf({ kind, lane, pid, data }: TraceRecord): TraceRecord | undefined {
+  beginOf({ kind, lane, pid, data }: TraceRecord): RecordOf<'workload/begun'> | undefined {
     return kind === WORKLOAD_KIND.ended ? this.begins.get(`${lane}/${pid}/${data.id}`) : undefined;
   }
 
@@ -140,8 +140,9 @@ export class TraceIndex {
   }
 
   takesLead(event: TraceRecord): boolean {
+    if (event.kind !== EVENT_KIND.state) return false;
     const role = this.sources.registry.roles.get(this.programOf(event))?.definition;
-    return this.changes.has(event) && role?.standing?.[String(event.data.state)] === 'leads';
+    return this.changes.has(event) && role?.standing?.[event.data.state] === 'leads';
   }
 
   /** Whether this event is the step of a fault that lasts until it is healed. */

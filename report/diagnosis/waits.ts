@@ -4,6 +4,7 @@ import { maxBy } from '../../core/base/util/lists.ts';
 import type { Failure } from '../../core/result/failure.ts';
 import type { TimeSpent } from '../../core/result/outage.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
+import { limitMsOf } from '../../core/simulator/host/records/timeout.ts';
 import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
 import { MIN_OUTAGE_US, periodLength } from '../../core/timeline/workloads/subject.ts';
 import type { TraceReader } from '../../core/trace/trace-reader.ts';
@@ -39,7 +40,7 @@ function waitsOfSteps({ steps }: TimelineRunner, reader: TraceReader): TimeSpent
   return steps
     .flatMap((step) => awaitedTimeouts(step, explainer))
     .map((record) => {
-      const limitMs = Number(record.data.ms);
+      const limitMs = limitMsOf(record);
       return { ms: limitMs, limitMs, ...describeTimeout(record, explainer.history) };
     });
 }

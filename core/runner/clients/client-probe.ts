@@ -13,7 +13,7 @@ import type { CheckWorld } from '../../plugin/matchers/world.ts';
 import { errorOfFailedEvent, FAILED_EVENT } from '../../simulator/kernel/failure.ts';
 import { hostOfLane } from '../../simulator/kernel/host-lanes.ts';
 import { SECOND } from '../../simulator/kernel/time.ts';
-import type { TraceRecord } from '../../simulator/kernel/trace.ts';
+import type { RecordOf } from '../../simulator/kernel/trace.ts';
 import type { ClientOutcome } from '../../timeline/assertions/client-evidence.ts';
 import { type Instant, spread } from '../../timeline/temporal/client-moments.ts';
 import type { TimelineRunner } from '../../timeline/timeline-runner.ts';
@@ -127,8 +127,8 @@ export class ClientProbe {
       this.runner.timeline.deliver(host, { verb: 'start', program, argv });
   }
 
-  private onEnded({ lane, data }: TraceRecord): void {
-    const { system, holds, saw } = data as { system: string; holds: Truth; saw: string };
+  private onEnded({ lane, data }: RecordOf<'client/attempt-ended'>): void {
+    const { system, holds, saw } = data;
     const host = hostOfLane(this.runner.scenario.cluster.hosts, lane)!.name;
     const why = msg`[client-failed] a new \`${system}\` client on ${host} could not write: ${saw.split('\n')[0]!}`;
     this.systems.get(system)!.outcomes.push({ holds, why });

@@ -22,14 +22,14 @@ export function startedProcesses(
   const byPid = new Map<string, StartedProcess>();
   const byEvent = new Map<string, StartedProcess>();
   return trace
-    .filter(({ kind }) => kind === EVENT_KIND.started)
+    .filter((record) => record.kind === EVENT_KIND.started)
     .map(({ lane, sequence, pid, cause, data }) => {
       const local = byPid.get(`${lane}/${data.ppid}`);
       const remote = cause && byEvent.get(`${cause.lane}/${cause.sequence}`);
       const process: StartedProcess = {
         host: hosts[lane]!,
-        program: String(data.program),
-        args: (data.argv as readonly string[]).slice(1),
+        program: data.program,
+        args: data.argv.slice(1),
         isJvm: data.jvm === true,
         hasTerminal: data.terminal !== '',
         parent: local?.program === 'sshd' ? remote : local,

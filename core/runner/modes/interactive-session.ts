@@ -6,7 +6,7 @@
 import { messageAt, render } from '../../base/errors/message.ts';
 import type { Probe } from '../../plugin/declarations/define.ts';
 import type { CallLog } from '../../result/call-log.ts';
-import type { CommandResult, ScreenPart } from '../../result/step.ts';
+import type { CommandResult } from '../../result/step.ts';
 import type { Step } from '../../scenario/model.ts';
 import type { Binding, Check } from '../../scenario/step-parts.ts';
 import type { HostProbe } from '../../simulator/host/control/control.ts';
@@ -52,7 +52,7 @@ export class InteractiveSession {
     private readonly executor: Executor,
   ) {
     context.timeline.on(EVENT_KIND.output, ({ lane, data }) => {
-      const { terminal, ...part } = data as unknown as { terminal: string } & ScreenPart;
+      const { terminal, ...part } = data;
       this.client.notify({ kind: 'output', host: context.view.hostOf(lane), terminal, part });
     });
     context.timeline.on(EVENT_KIND.exited, ({ lane, data }) => {

@@ -21,7 +21,7 @@ import {
   type ReportedGap,
 } from '../../simulator/host/records/gaps.ts';
 import type { TypedLine } from '../../simulator/host/system.ts';
-import type { EventRef, TraceRecord } from '../../simulator/kernel/trace.ts';
+import type { EventRef, RecordOf, TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { StepScope } from '../outcome.ts';
 import type { TimelineHost } from '../timeline.ts';
 import type { ObservedCluster } from '../view/observed-cluster.ts';
@@ -94,8 +94,7 @@ export class Commands {
     timeline.on(EVENT_KIND.output, ({ data }) => {
       const command = this.typed.get(data.id);
       if (!command) return;
-      const part = data as unknown as ScreenPart;
-      appendOutput(command.output, { ...part, text: onScreen(part.text) });
+      appendOutput(command.output, { ...data, text: onScreen(data.text) });
       this.remember(command);
     });
     timeline.on(EVENT_KIND.waits, (record) => {
@@ -143,12 +142,12 @@ export class Commands {
   }
 
   /** Adds an unmodelled feature to the command running in the event's terminal, or to all running commands. */
-  private noteRefusal({ lane, data }: TraceRecord): void {
+  private noteRefusal({ lane, data }: RecordOf<'process/refused'>): void {
     for (const command of this.typed.values()) {
       if (command.exit !== undefined) continue;
       const isOwn =
         data.terminal === command.terminal && lane === this.timeline.laneOf(command.host);
-      if (isOwn || data.terminal === '') command.refused.add(data.name as string);
+      if (isOwn || data.terminal === '') command.refused.add(data.name);
     }
   }
 

@@ -13,7 +13,7 @@ import { type CaveatResult, STOP_ORDER } from '../../result/result.ts';
 import { sortByDependencies } from '../../scenario/validate/start-roles.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { Signal } from '../../simulator/host/system.ts';
-import type { TraceRecord } from '../../simulator/kernel/trace.ts';
+import type { RecordOf, TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { RunContext } from '../run-context.ts';
 import type { FaultState } from '../view/fault-state.ts';
 import type { BoundNames, StepHandle } from '../view/names.ts';
@@ -96,8 +96,8 @@ export class Shutdowns {
     }
   }
 
-  private asked(host: string, record: TraceRecord): void {
-    const delayUs = Number(record.data.ms) * 1_000;
+  private asked(host: string, record: RecordOf<'linux/shutdown-asked'>): void {
+    const delayUs = record.data.ms * 1_000;
     this.scheduled.delete(host);
     if (record.data.action === 'cancel') return;
     this.scheduled.set(host, { record, at: this.context.currentAt });

@@ -9,7 +9,7 @@ import { sortByDependencies, startCommand } from '../../scenario/validate/start-
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import { annotateGap } from '../../simulator/host/records/gaps.ts';
 import { hostOfLane } from '../../simulator/kernel/host-lanes.ts';
-import type { TraceRecord } from '../../simulator/kernel/trace.ts';
+import type { RecordOf, TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { RunContext } from '../run-context.ts';
 import type { Members } from '../view/members.ts';
 import type { ViewSources } from '../view/step-view.ts';
@@ -176,9 +176,9 @@ export class Supervisor {
     if (isOn) this.restarts.clear();
   }
 
-  private ended(record: TraceRecord): void {
+  private ended(record: RecordOf<'process/exited'>): void {
     const host = this.hostOf(record);
-    const role = String(record.data.program);
+    const role = record.data.program;
     if (!host || !this.members.installedOn(host).includes(role)) return;
     if (this.context.shutdowns.isGoingDown(host.name)) return;
 

@@ -5,7 +5,8 @@ import { formatDuration } from '../../plugin/values/duration.ts';
 import { blankStep } from '../../scenario/blank.ts';
 import type { ScenarioModel, Step } from '../../scenario/model.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
-import type { TraceRecord } from '../../simulator/kernel/trace.ts';
+import { hostOfLane } from '../../simulator/kernel/host-lanes.ts';
+import type { RecordOf } from '../../simulator/kernel/trace.ts';
 import { restartPolicyOf } from '../actions/container-restarts.ts';
 import { StepFailure } from '../outcome.ts';
 import type { StepContext } from './step-context.ts';
@@ -26,7 +27,7 @@ export async function idle(context: StepContext, uptimeUs: number): Promise<void
   const { timeline, scenario } = context;
   const endUs = timeline.now + uptimeUs;
 
-  let firstCrash: TraceRecord | undefined;
+  let firstCrash: RecordOf<'process/exited'> | undefined;
   timeline.on(EVENT_KIND.exited, (record) => {
     if (timeline.now <= endUs && isCrash(context, record)) firstCrash ??= record;
   });
@@ -35,10 +36,10 @@ export async function idle(context: StepContext, uptimeUs: number): Promise<void
   if (!crash) return;
 
   const { program, code } = crash.data;
-  const { name } = scenario.cluster.hosts[crash.lane - 1]!;
+  const { name } = hostOfLane(scenario.cluster.hosts, crash.lane)!;
 
   throw new StepFailure(
-    msg`[exited-during-uptime] ${String(program)} on ${name} exited with status ${String(code)} during the uptime`,
+    msg`[exited-during-uptime] ${program} on ${name} exited with status ${String(code)} during the uptime`,
     {
       about: crash,
       hint: msg`[uptime-needs-daemons] The timeline must start from a running cluster. To test this exit, set \`uptime: 0s\` and \`wait\` in the timeline.`,
@@ -47,10 +48,13 @@ export async function idle(context: StepContext, uptimeUs: number): Promise<void
 }
 
 /** A daemon may give up with status 0, as a DataNode does. That is planned only if a supervisor has a rule for it. */
-function isCrash({ scenario, viewSources }: StepContext, { lane, data }: TraceRecord): boolean {
+function isCrash(
+  { scenario, viewSources }: StepContext,
+  { lane, data }: RecordOf<'process/exited'>,
+): boolean {
   const { hosts, systemd, restartPolicies } = scenario.cluster;
-  const host = hosts[lane - 1];
-  const role = String(data.program);
+  const host = hostOfLane(hosts, lane);
+  const role = data.program;
   if (!host || !viewSources.members.daemonsOn(host).includes(role)) return false;
   const isSupervised =
     systemd?.restart === 'always' ||

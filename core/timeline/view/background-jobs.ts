@@ -7,7 +7,7 @@
 
 import type { Span } from '../../plugin/values/source.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
-import type { TraceRecord } from '../../simulator/kernel/trace.ts';
+import type { RecordOf } from '../../simulator/kernel/trace.ts';
 import type { TimelineHost } from '../timeline.ts';
 
 /** These change nothing. If a shell waits for one of them, that shell is the job. */
@@ -113,11 +113,11 @@ export class BackgroundJobs {
     return process ? [process, ...this.ancestry(process.parentKey)] : [];
   }
 
-  private started({ lane, pid, time, data }: TraceRecord): void {
+  private started({ lane, pid, time, data }: RecordOf<'process/started'>): void {
     const [key, parentKey] = [`${lane} ${pid}`, `${lane} ${data.ppid}`];
-    const program = String(data.program);
+    const program = data.program;
     if (this.isOfCurrentLine(parentKey))
-      this.foregroundListener?.onStart(program, (data.argv as string[]).slice(1));
+      this.foregroundListener?.onStart(program, data.argv.slice(1));
 
     if (program === 'sshd') this.sshServers.add(key);
     else if (data.role === true) this.parentsOfDaemons.set(key, parentKey);

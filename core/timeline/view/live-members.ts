@@ -2,8 +2,8 @@
 
 import { getOrCreate } from '../../base/util/maps.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
-import { MEMBER_KIND, type MemberReport } from '../../simulator/host/member-reports.ts';
-import type { TraceRecord } from '../../simulator/kernel/trace.ts';
+import { MEMBER_KIND } from '../../simulator/host/member-reports.ts';
+import type { RecordOf } from '../../simulator/kernel/trace.ts';
 import type { TimelineHost } from '../timeline.ts';
 import type { ReadTracker, TrackedPart } from './reads.ts';
 
@@ -56,8 +56,8 @@ export class LiveMembers {
     return this.lists.get(masterKey);
   }
 
-  private onReport({ lane, pid, data }: TraceRecord): void {
-    const { role, host, id, isLive } = data as unknown as Required<MemberReport>;
+  private onReport({ lane, pid, data }: RecordOf<'process/member'>): void {
+    const { role, host, id, isLive } = data;
     const masterKey = keyOf(this.hostOf(lane), pid);
     const { placesById, countsByPlace } = getOrCreate(this.lists, masterKey, () => ({
       placesById: new Map(),

@@ -19,6 +19,8 @@ import type {
 import type { RoleGroup } from '../../plugin/matchers/observed.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import { PUBLISHED_KIND } from '../../simulator/host/published.ts';
+import type { DataOf } from '../../simulator/kernel/events.ts';
+import { hostOfLane } from '../../simulator/kernel/host-lanes.ts';
 import type { TimelineHost } from '../timeline.ts';
 import { Dismissals } from './dismissals.ts';
 import type { ObservedCluster } from './observed-cluster.ts';
@@ -61,10 +63,10 @@ export class Members {
 
     const on: Subscribe = (kind, listener) =>
       timeline.on(kind, (record) => listener(view.event(record)));
-    on(EVENT_KIND.started, (event) => this.started(event));
-    on(EVENT_KIND.state, (event) => this.changedState(event));
-    on(EVENT_KIND.state, (event) => this.awaitReturn(event, timeline));
-    on(EVENT_KIND.exited, (event) => this.exited(event));
+    timeline.on(EVENT_KIND.started, (record) => this.started(view.event(record)));
+    timeline.on(EVENT_KIND.state, (record) => this.changedState(view.event(record)));
+    timeline.on(EVENT_KIND.state, (record) => this.awaitReturn(view.event(record), timeline));
+    timeline.on(EVENT_KIND.exited, (record) => this.exited(view.event(record)));
     timeline.on(PUBLISHED_KIND, ({ data }) => this.forgetGroups(data.role));
 
     for (const [role, { membership }] of roles) {
@@ -154,23 +156,28 @@ export class Members {
     return (host.roles.includes(role) || hasJoined) && !this.hasLeft(host, role);
   }
 
-  private started({ hostIndex, pid, process: role, data }: TraceEvent): void {
-    const host = this.cluster.hosts[hostIndex - 1];
+  private started({
+    hostIndex,
+    pid,
+    process: role,
+    data,
+  }: TraceEvent<DataOf<'process/started'>>): void {
+    const host = hostOfLane(this.cluster.hosts, hostIndex);
     const definition = this.roles.get(role);
     if (!host || !definition || this.installedOn(host).includes(role)) return;
     this.forgetGroups(role);
     // Other roles come and go, such as the tasks of a job.
     const isDaemon = this.plannedRoles.has(role) || definition.runsOn !== undefined;
-    const args = Array.isArray(data.argv) ? data.argv.slice(1).map(String) : [];
+    const args = data.argv.slice(1).map(String);
     if (!isDaemon || !isUsualStart(definition, args)) return;
     const joined = getOrCreate(this.joined, host.name, () => new Map());
     joined.set(role, definition.states.length === 0 ? 'ready' : pid);
     this.parts.daemons.changed();
   }
 
-  private changedState({ host, pid, process: role, data }: TraceEvent): void {
+  private changedState({ host, pid, process: role, data }: TraceEvent<DataOf<'role/state'>>): void {
     const joined = this.joined.get(host);
-    const isReady = this.roles.get(role)?.standing?.[String(data.state)] !== 'seeks';
+    const isReady = this.roles.get(role)?.standing?.[data.state] !== 'seeks';
     if (!isReady || joined?.get(role) !== pid) return;
     joined.set(role, 'ready');
     this.forgetGroups(role);
@@ -190,9 +197,9 @@ export class Members {
     });
   }
 
-  private exited({ host, pid, data }: TraceEvent): void {
+  private exited({ host, pid, data }: TraceEvent<DataOf<'process/exited'>>): void {
     const joined = this.joined.get(host);
-    const role = String(data.program);
+    const role = data.program;
     if (this.returning.delete(`${host} ${role}`)) this.parts.daemons.changed();
     if (joined?.get(role) !== pid) return;
     joined.delete(role);

@@ -8,7 +8,7 @@ import { programOfLateEvent } from '../../simulator/host/control/late-event.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import { PUBLISHED_KIND, type Published, withHostNames } from '../../simulator/host/published.ts';
 import { deletionFromNote } from '../../simulator/host/records/deletion.ts';
-import type { TraceRecord } from '../../simulator/kernel/trace.ts';
+import type { RecordOf, TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { TimelineHost } from '../timeline.ts';
 import { LiveMembers } from './live-members.ts';
 import { LivingProcesses, type ProcessEdit } from './living-processes.ts';
@@ -141,10 +141,10 @@ export class ObservedCluster {
   }
 
   /** Converts a trace record to a plugin API event. Caches the last result, since several listeners get each record. */
-  event(record: TraceRecord): TraceEvent {
+  event<R extends TraceRecord>(record: R): TraceEvent<R['data']> {
     if (this.lastConverted?.record !== record)
       this.lastConverted = { record, event: this.toEvent(record) };
-    return this.lastConverted.event;
+    return this.lastConverted.event as TraceEvent<R['data']>;
   }
 
   private toEvent(record: TraceRecord): TraceEvent {
@@ -168,11 +168,11 @@ export class ObservedCluster {
     };
   }
 
-  private started(record: TraceRecord): void {
+  private started(record: RecordOf<'process/started'>): void {
     const host = this.names[record.lane]!;
     const { ppid } = record.data;
-    const terminal = originalTerminal(String(record.data.terminal ?? ''));
-    const parent = this.living.find(record.lane, ppid as number);
+    const terminal = originalTerminal(record.data.terminal);
+    const parent = this.living.find(record.lane, ppid);
     const namedTerminal = terminal === '' || terminal === MAIN_TERMINAL ? undefined : terminal;
     const key = `${record.lane}/${record.pid}`;
     const published = this.early.get(key) ?? NOTHING_PUBLISHED;
@@ -183,8 +183,8 @@ export class ObservedCluster {
       host,
       pid: record.pid,
       terminal: namedTerminal ?? parent?.terminal,
-      program: record.data.program as string,
-      jvm: record.data.jvm as boolean,
+      program: record.data.program,
+      jvm: record.data.jvm,
       state: undefined,
       rank: 0,
       published,
@@ -195,9 +195,9 @@ export class ObservedCluster {
   }
 
   /** A publication is no event. Only a new defect counts as a change of the process. */
-  private published(record: TraceRecord): void {
+  private published(record: RecordOf<'process/published'>): void {
     const { time, lane, sequence, pid, data } = record;
-    const role = String(data.role);
+    const role = data.role;
     // A name that the process could not resolve then may resolve later.
     const nameOf = (written: string) => findNamed(this.plans, written)?.name ?? written;
     const published = withHostNames(data.published as Published, nameOf);

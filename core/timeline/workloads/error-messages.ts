@@ -2,6 +2,7 @@
 
 import type { ClusterPlan } from '../../plugin/declarations/define.ts';
 import type { Registry } from '../../plugin/loading/registry.ts';
+import { hostOfLane } from '../../simulator/kernel/host-lanes.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 
 const PROPERTY_LIKE_WORD = /[a-z][\w-]*(?:\.[\w-]+){2,}/g;
@@ -45,7 +46,7 @@ export function findConfKey(
   { lane }: TraceRecord,
   { registry, cluster }: ConfLookupContext,
 ): { readonly key: string; readonly value: string | undefined } | undefined {
-  const host = cluster.hosts[lane - 1];
+  const host = hostOfLane(cluster.hosts, lane);
   for (const [name, { definition }] of registry.configurationFiles) {
     const key = words.find((word) => Object.hasOwn(definition.keys, word));
     if (key === undefined) continue;

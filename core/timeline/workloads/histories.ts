@@ -13,7 +13,7 @@ import { MODELS } from '../../plugin/history/models.ts';
 import { MODEL_OPERATIONS } from '../../plugin/workload/operations.ts';
 import type { HistoryResult, WorkloadResult } from '../../result/result.ts';
 import type { WorkloadModel } from '../../scenario/model.ts';
-import type { TraceRecord } from '../../simulator/kernel/trace.ts';
+import type { RecordOf } from '../../simulator/kernel/trace.ts';
 import type { FailureDraft } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
 import type { FaultState } from '../view/fault-state.ts';
@@ -63,11 +63,11 @@ export class WorkloadHistories {
   }
 
   /** Whether the operation that begins with this event changes data. Undefined if the model does not know. */
-  isWrite({ data }: TraceRecord): boolean | undefined {
-    const model = this.histories.get(String(data.workload))?.model;
+  isWrite({ data }: RecordOf<'workload/begun'>): boolean | undefined {
+    const model = this.histories.get(data.workload)?.model;
     if (!model || data.input === undefined) return undefined;
 
-    const input = JSON.parse(String(data.input));
+    const input = JSON.parse(data.input);
     if (isCollectionModel(model)) return input?.op !== 'read';
     try {
       const isRead = model.isRead?.(input);
@@ -161,14 +161,14 @@ export class WorkloadHistories {
     }
   }
 
-  private began(begin: TraceRecord): void {
+  private began(begin: RecordOf<'workload/begun'>): void {
     const { data, lane, time } = begin;
-    const history = this.histories.get(String(data.workload));
+    const history = this.histories.get(data.workload);
     if (!history || data.input === undefined) return;
     history.verdict = undefined;
     history.operations.set(idOf(begin), {
       client: `${this.context.view.hostOf(lane)}/${data.client}`,
-      input: JSON.parse(String(data.input)),
+      input: JSON.parse(data.input),
       startMs: time / 1_000,
       server: noteOf(begin, ASKED_PREFIX),
       isFinal: begin.awaits.includes(FINAL_READ),
@@ -176,23 +176,26 @@ export class WorkloadHistories {
     });
   }
 
-  private ended(end: TraceRecord): void {
-    const history = this.histories.get(String(end.data.workload));
+  private ended(end: RecordOf<'workload/ended'>): void {
+    const history = this.histories.get(end.data.workload);
     const operation = history?.operations.get(idOf(end));
     if (!history || !operation) return;
     history.verdict = undefined;
-    const outcome = end.data.end as RecordedOperation['outcome'];
+    const outcome = end.data.end;
     const answer = outcome === 'acknowledged' && this.answerTo(operation, end);
     history.operations.set(idOf(end), { ...operation, end, outcome, ...answer });
   }
 
-  private answerTo({ server }: RecordedOperation, end: TraceRecord): Partial<RecordedOperation> {
+  private answerTo(
+    { server }: RecordedOperation,
+    end: RecordOf<'workload/ended'>,
+  ): Partial<RecordedOperation> {
     const { data, time, lane } = end;
     const { view, faultState } = this.context;
     const sender = noteOf(end, SERVER_PREFIX);
     const faults = [...faultState.active.values()].filter(({ beganAt }) => beganAt <= time);
     return {
-      output: data.output === undefined ? undefined : JSON.parse(String(data.output)),
+      output: data.output === undefined ? undefined : JSON.parse(data.output),
       endMs: time / 1_000,
       // An adapter on the client's own host only passes the answer on.
       answeredBy: server !== undefined && sender === view.hostOf(lane) ? undefined : sender,
@@ -201,6 +204,6 @@ export class WorkloadHistories {
   }
 }
 
-function idOf({ lane, pid, data }: TraceRecord): string {
+function idOf({ lane, pid, data }: RecordOf<'workload/begun' | 'workload/ended'>): string {
   return `${lane}/${pid}/${data.id}`;
 }

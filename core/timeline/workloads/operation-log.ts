@@ -14,7 +14,7 @@ import type { MeasureSpec, Period } from '../../plugin/declarations/workload.ts'
 import { isStandardMeasure } from '../../plugin/declarations/workload.ts';
 import type { MeasureValue } from '../../plugin/matchers/measurement.ts';
 import type { OperationSeries } from '../../result/chart.ts';
-import type { EventRef, TraceRecord } from '../../simulator/kernel/trace.ts';
+import type { EventRef, RecordOf, TraceRecord } from '../../simulator/kernel/trace.ts';
 import { messageSignature } from './error-messages.ts';
 import { operationSeries, type TimedOperation } from './operation-series.ts';
 import {
@@ -62,7 +62,7 @@ export class OperationLog {
   began(
     source: string,
     name: Text,
-    { time, lane, sequence, data }: TraceRecord,
+    { time, lane, sequence, data }: RecordOf<'workload/begun'>,
     isWrite?: boolean,
   ): void {
     const dueAt = this.dueAt.get(source);
@@ -77,7 +77,7 @@ export class OperationLog {
     this.pending.set(`${source}/${data.id}`, operation);
   }
 
-  beganForHistory(source: string, { time, data }: TraceRecord): void {
+  beganForHistory(source: string, { time, data }: RecordOf<'workload/begun'>): void {
     this.historyOnly.set(`${source}/${data.id}`, {
       beganAt: time,
       endedAt: undefined,
@@ -85,10 +85,10 @@ export class OperationLog {
     });
   }
 
-  ended(source: string, { time, data, lane, sequence }: TraceRecord): void {
+  ended(source: string, { time, data, lane, sequence }: RecordOf<'workload/ended'>): void {
     const key = `${source}/${data.id}`;
     const operation = this.pending.get(key);
-    const end = data.end as LoggedOperation['end'];
+    const end = data.end;
 
     if (!operation) {
       this.endForHistory(key, end, time);

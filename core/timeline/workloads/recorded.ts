@@ -5,16 +5,16 @@ import type { HistoryOperation } from '../../plugin/history/model.ts';
 import { valueKey } from '../../plugin/history/value-key.ts';
 import type { HistoryResult } from '../../result/result.ts';
 import { truncate } from '../../scenario/validate/shape.ts';
-import type { TraceRecord } from '../../simulator/kernel/trace.ts';
+import type { RecordOf } from '../../simulator/kernel/trace.ts';
 import type { FailureDraft } from '../outcome.ts';
 
 const MAX_VALUE_LENGTH = 60;
 
 export interface RecordedOperation extends HistoryOperation {
   readonly server?: string | undefined;
-  readonly begin: TraceRecord;
+  readonly begin: RecordOf<'workload/begun'>;
   /** Unset while the operation is open. Only an acknowledged operation also has `endMs`. */
-  readonly end?: TraceRecord;
+  readonly end?: RecordOf<'workload/ended'>;
   readonly outcome?: 'acknowledged' | 'failed' | 'unknown';
   /** The host whose response acknowledged it. After a redirect, this differs from `server`. */
   readonly answeredBy?: string | undefined;

@@ -37,7 +37,8 @@ import type { WorkloadModel } from '../../scenario/model.ts';
 import { leaves } from '../../scenario/step-parts.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import { timeoutDescription } from '../../simulator/host/records/timeout.ts';
-import type { TraceRecord } from '../../simulator/kernel/trace.ts';
+import type { RuntimeKind } from '../../simulator/kernel/events.ts';
+import type { RecordOf, TraceRecord } from '../../simulator/kernel/trace.ts';
 import { collectChecks } from '../assertions/check-needs.ts';
 import { StepFailure } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
@@ -95,7 +96,7 @@ interface Worker {
   /** The exit code, if the process ended by itself with an error. */
   errorCode?: number;
   /** If the process is blocked in a wait without a timeout, the event that recorded this wait. */
-  endless?: TraceRecord | undefined;
+  endless?: RecordOf<'process/timed-out'> | undefined;
 }
 
 interface RunningWorkload {
@@ -526,7 +527,10 @@ export class Workloads {
     return { periods: cut?.periods(whole) ?? [whole], counted: cut?.counted ?? 'all', now };
   }
 
-  private isWrite({ workload }: WorkloadModel, begin: TraceRecord): boolean | undefined {
+  private isWrite(
+    { workload }: WorkloadModel,
+    begin: RecordOf<'workload/begun'>,
+  ): boolean | undefined {
     const { definition } = this.context.registry.workloads.get(workload)!;
     // As with `prepare`, a class instance may have an unrelated method of that name.
     const isDeclared = Object.hasOwn(definition, 'isWrite');
@@ -603,11 +607,15 @@ export class Workloads {
       log.measured(sourceOf(worker), 'lost', record),
     );
     this.onWorkerEvent(WORKLOAD_KIND.measured, (record, worker, { log }) =>
-      log.measured(sourceOf(worker), record.data.measure as string, record),
+      log.measured(sourceOf(worker), record.data.measure, record),
     );
   }
 
-  private onExit(record: TraceRecord, worker: Worker, running: RunningWorkload): void {
+  private onExit(
+    record: RecordOf<'process/exited'>,
+    worker: Worker,
+    running: RunningWorkload,
+  ): void {
     const { time, data } = record;
     const wasAskedToStop = running.stoppedAt !== undefined;
     const wasSignalled = data.signal !== '';
@@ -629,7 +637,7 @@ export class Workloads {
     if (haveAllExited) running.handle.endedAt = this.context.timeline.now;
   }
 
-  private onWorkerEvent(kind: string, listener: WorkerListener): void {
+  private onWorkerEvent<K extends RuntimeKind>(kind: K, listener: WorkerListener<K>): void {
     const { timeline, view } = this.context;
     timeline.on(kind, (record) => {
       const host = view.hostOf(record.lane);
@@ -651,7 +659,11 @@ export interface PeriodFilter {
   periods(whole: Period): readonly Period[];
 }
 
-type WorkerListener = (record: TraceRecord, worker: Worker, running: RunningWorkload) => void;
+type WorkerListener<K extends RuntimeKind> = (
+  record: RecordOf<K>,
+  worker: Worker,
+  running: RunningWorkload,
+) => void;
 
 /** Returns the results of the named measures, omitting measures without a value. */
 export function readMeasureResults(
@@ -669,10 +681,13 @@ export function readMeasureResults(
 }
 
 /** Builds the failure for a client that is blocked, without a time-out, on an unresponsive server. */
-function stillWaits({ name, at }: WorkloadModel, endless: TraceRecord): StepFailure {
+function stillWaits(
+  { name, at }: WorkloadModel,
+  endless: RecordOf<'process/timed-out'>,
+): StepFailure {
   const { key } = endless.data;
   const awaited = timeoutDescription(endless);
-  const label = awaited ? msg`[needs-awaited] it needs ${awaited}` : String(endless.data.label);
+  const label = awaited ? msg`[needs-awaited] it needs ${awaited}` : endless.data.label;
   const why = msg`[sets-no-limit] ${label}, and \`${key}\` sets no limit`;
   return new StepFailure(msg`[workload-still-waits] the workload \`${name}\` still waits: ${why}`, {
     at,

@@ -9,6 +9,7 @@ import { isDaemonRole } from '../../../core/plugin/loading/registry.ts';
 import type { CallLog, LoggedCall } from '../../../core/result/call-log.ts';
 import type { CauseLink } from '../../../core/result/failure-facts.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
+import { hostOfLane } from '../../../core/simulator/kernel/host-lanes.ts';
 import type { TraceRecord } from '../../../core/simulator/kernel/trace.ts';
 import type { FailureDraft } from '../../../core/timeline/outcome.ts';
 import type { TimelineRunner } from '../../../core/timeline/timeline-runner.ts';
@@ -143,8 +144,7 @@ function unnoticedExits(
   return history.sources.trace.filter(({ kind, data, time }) => {
     if (kind !== EVENT_KIND.exited || time < startedAt || data.code === 0 || data.signal)
       return false;
-    if (registry.roles.has(String(data.program)) || registry.workloads.has(String(data.program)))
-      return false;
+    if (registry.roles.has(data.program) || registry.workloads.has(data.program)) return false;
     return !failed.some(({ startMs, endMs }) => startMs <= time / 1_000 && time / 1_000 <= endMs);
   });
 }
@@ -174,7 +174,7 @@ function factsOfRun(
   const hits = trace
     .filter(({ kind }) => kind === EVENT_KIND.fired)
     .map(({ lane, pid, time }) => ({
-      host: cluster.hosts[lane - 1]?.name ?? '',
+      host: hostOfLane(cluster.hosts, lane)?.name ?? '',
       pid,
       timeMs: time / 1_000,
     }));

@@ -10,7 +10,8 @@ import { getOrCreate } from '../../../base/util/maps.ts';
 import type { HostPlan, ProcessView } from '../../../plugin/declarations/define.ts';
 import { whyNotJoined } from '../../../plugin/matchers/joined.ts';
 import { EVENT_KIND } from '../../../simulator/host/kinds.ts';
-import type { TraceRecord } from '../../../simulator/kernel/trace.ts';
+import { hostOfLane } from '../../../simulator/kernel/host-lanes.ts';
+import type { RecordOf } from '../../../simulator/kernel/trace.ts';
 import { isSignalEvent } from '../../assertions/action-log.ts';
 import { type ClusterAtCheck, type DaemonExit, NEVER, type Outage } from '../record.ts';
 import type { StepLog } from './step-log.ts';
@@ -97,9 +98,9 @@ export class OutageLog {
     }
   }
 
-  private onStart(event: TraceRecord): void {
+  private onStart(event: RecordOf<'process/started'>): void {
     const { program, jvm } = event.data;
-    if (jvm && !this.context.registry.roles.has(String(program))) this.clientPrograms.add(program);
+    if (jvm && !this.context.registry.roles.has(program)) this.clientPrograms.add(program);
     if (!this.daemonOf(event)) return;
     this.daemonStartsUs.push(this.context.timeline.now);
     // A daemon that starts reads its data, so any damage to that shows now.
@@ -107,7 +108,7 @@ export class OutageLog {
     this.onReturn(event);
   }
 
-  private onReturn(event: TraceRecord): void {
+  private onReturn(event: RecordOf<'process/started' | 'process/continued'>): void {
     const daemon = this.daemonOf(event);
     if (!daemon) this.end(`client ${event.lane} ${event.pid}`);
     else if (!this.isDown(daemon)) this.end(keyOf(daemon));
@@ -117,7 +118,7 @@ export class OutageLog {
    * Handles an exit or a pause. A daemon that exits without a signal has crashed; its outage is left to `snapshot`. Any
    * other process matters only if it is signalled during an action, which counts as damage.
    */
-  private onEnd(event: TraceRecord): void {
+  private onEnd(event: RecordOf<'process/exited' | 'process/stopped'>): void {
     const { scenario, timeline } = this.context;
     const daemon = this.daemonOf(event);
     if (daemon && !isSignalEvent(event))
@@ -128,7 +129,7 @@ export class OutageLog {
     // Date the damage from the start of the action. A shutdown kills other processes after the daemons, so a check that
     // has seen the daemons exit would otherwise count as early.
     const { beganUs } = this.steps.actions.at(-1)!;
-    const hasDaemons = this.rolesOn(scenario.cluster.hosts[lane - 1]).length > 0;
+    const hasDaemons = this.rolesOn(hostOfLane(scenario.cluster.hosts, lane)).length > 0;
     // The session or lease of a killed client outlives it, whatever starts again.
     if (kind === EVENT_KIND.stopped || this.clientPrograms.has(data.program))
       this.addDamage(`client ${lane} ${pid}`, beganUs);
@@ -151,10 +152,12 @@ export class OutageLog {
     return host ? this.context.viewSources.members.daemonsOn(host) : [];
   }
 
-  private daemonOf(event: TraceRecord): Daemon | undefined {
+  private daemonOf(
+    event: RecordOf<'process/started' | 'process/exited' | 'process/stopped' | 'process/continued'>,
+  ): Daemon | undefined {
     const { scenario, view } = this.context;
-    const role = String(event.data.program ?? view.event(event).process);
-    const host = scenario.cluster.hosts[event.lane - 1];
+    const role = event.data.program ?? view.event(event).process;
+    const host = hostOfLane(scenario.cluster.hosts, event.lane);
     return host && this.rolesOn(host).includes(role) ? { host, role } : undefined;
   }
 

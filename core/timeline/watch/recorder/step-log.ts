@@ -3,7 +3,7 @@
 import { isDaemonRole, type Registry } from '../../../plugin/loading/registry.ts';
 import { allSteps, type Step } from '../../../scenario/model.ts';
 import { EVENT_KIND } from '../../../simulator/host/kinds.ts';
-import type { TraceRecord } from '../../../simulator/kernel/trace.ts';
+import type { RecordOf } from '../../../simulator/kernel/trace.ts';
 import { isSignalEvent } from '../../assertions/action-log.ts';
 import { changesCluster, isAction, stepsAfterSetup } from '../../assertions/step-order.ts';
 import type { StepOutcome } from '../../outcome.ts';
@@ -124,9 +124,9 @@ export class StepLog {
     for (const { programs } of this.running.values()) programs.push({ beganUs, endedUs, isSleep });
   }
 
-  private onExitOrPause(event: TraceRecord): void {
+  private onExitOrPause(event: RecordOf<'process/exited' | 'process/stopped'>): void {
     const { timeline, registry, view } = this.context;
-    const role = String(event.data.program ?? view.event(event).process);
+    const role = event.data.program ?? view.event(event).process;
     if (!isDaemonRole(registry, role)) return;
     if (isSignalEvent(event)) this.lastSignalUs = timeline.now;
     for (const action of this.running.values()) {
