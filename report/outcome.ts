@@ -5,6 +5,8 @@ import { compact, groupBy } from '../core/base/util/lists.ts';
 import type { Span } from '../core/plugin/values/source.ts';
 import { programsOf } from '../core/result/caveats.ts';
 import type { Failure } from '../core/result/failure.ts';
+import { IDLE, isLocated, type LocatedNote } from '../core/result/note.ts';
+import { readNotes } from '../core/result/released-notes.ts';
 import type { CaveatResult } from '../core/result/result.ts';
 import { LOST_WRITES } from '../core/scenario/fails.ts';
 import { failingLevel } from '../core/scenario/strict-levels.ts';
@@ -89,36 +91,40 @@ export function formatRunFacts(scenario: ScenarioReport): string[] {
 
 export const SHORT_HASH_LENGTH = 12;
 
-export interface Note {
+/** A line under a run's verdict, as it is printed. */
+export interface NoteLine {
   readonly text: string;
   readonly at: Span | undefined;
 }
 
-/** Returns the notes about checks that proved nothing, or less than they seem to say. */
-export function checkNotes({ vacuous }: Pick<ScenarioReport, 'vacuous'>): (Note & { at: Span })[] {
-  return vacuous.flatMap((note) => {
-    const { check, at, why, code, rule = code, hint } = note;
-    if (!at) return [];
+/** Returns a line for each note that points at the user's files. */
+export function locatedNoteLines(scenario: ScenarioReport): (NoteLine & { at: Span })[] {
+  return readNotes(scenario).filter(isLocated).map(toNoteLine);
+}
 
-    const label = Number.isFinite(failingLevel(note)) ? rule : `${rule}, informational`;
-    return {
-      text: code ? `${check}: ${why}. ${hint} [${label}]` : `${check} had nothing to check: ${why}`,
-      at,
-    };
-  });
+export function toNoteLine(note: LocatedNote): NoteLine & { at: Span } {
+  const { subject, code, rule, at } = note;
+  const message = english(note.message);
+  if (code === IDLE) return { text: `${subject} had nothing to check: ${message}`, at };
+
+  const hint = note.hint && english(note.hint);
+  const label = Number.isFinite(failingLevel(note)) ? rule : `${rule}, informational`;
+  return { text: `${subject}: ${message}. ${hint} [${label}]`, at };
 }
 
 /** A short note lists at most this many names. Above that, it gives only their count. */
 export const MAX_LISTED = 3;
 
 /** Returns the notes to print with a run. `isWhole` also names idle and disabled invariants, and capped defaults. */
-export function runNotes(scenario: ScenarioReport, isWhole = true): Note[] {
-  const { vacuous, workloads, without, cut } = scenario;
+export function runNotes(scenario: ScenarioReport, isWhole = true): NoteLine[] {
+  const { workloads, without, cut } = scenario;
   const expectedFailure = scenario.expectedFailure ?? scenario.brokeAsTold;
-  const notes: Note[] = checkNotes(scenario);
+  const notes: NoteLine[] = locatedNoteLines(scenario);
   const addNote = (text: string) => void notes.push({ text, at: undefined });
 
-  const idle = vacuous.filter(({ at }) => at === undefined).map(({ check }) => check);
+  const idle = readNotes(scenario)
+    .filter((note) => !isLocated(note))
+    .map(({ subject }) => subject);
   if (isWhole && idle.length > 0) {
     addNote(`${pluralize(idle.length, 'invariant')} had nothing to check: ${idle.join(', ')}`);
   }
@@ -177,7 +183,7 @@ export function runNotes(scenario: ScenarioReport, isWhole = true): Note[] {
 }
 
 /** The text of a note with its place, for a report that has no other way to show the line. */
-export function placedText({ text, at }: Note): string {
+export function placedText({ text, at }: NoteLine): string {
   return at ? `${at.file}:${at.line}: ${text}` : text;
 }
 

@@ -5,13 +5,14 @@ import type { DurationRange } from '../plugin/values/duration.ts';
 import type { Defaulted } from '../plugin/values/options.ts';
 import type { Span } from '../plugin/values/source.ts';
 import type { ClusterWarning } from '../result/failure.ts';
+import type { LocatedNote } from '../result/note.ts';
 import type { ClusterModel } from './cluster-model.ts';
 import type { Exercise } from './exercise.ts';
 import type { ExpectedFailure } from './fails.ts';
 import type { MonitoredChecks } from './monitors.ts';
 import type { Nemesis } from './nemesis.ts';
 import type { SeedLimit } from './over-seeds.ts';
-import type { Binding, Check, CheckWarning, StepBase } from './step-parts.ts';
+import type { Binding, Check, StepBase } from './step-parts.ts';
 import type { VERBS, Verb } from './verbs/index.ts';
 import type { WatchRules } from './watch-levels.ts';
 
@@ -77,7 +78,7 @@ export interface ScenarioModel extends MonitoredChecks {
   readonly exercise: Exercise | undefined;
   readonly fails: ExpectedFailure | undefined;
   /** Absent if there are none. */
-  readonly notes?: readonly CheckWarning[];
+  readonly notes?: readonly LocatedNote[];
   /** The codes of the notes about checks that the cluster's `without` suppresses. Absent if there are none. */
   readonly silencedNotes?: readonly string[];
   /** Set in a replay that waits at its end for background jobs, and fails if they do harm. */

@@ -3,7 +3,7 @@
 import type { Translatable } from '../base/errors/message.ts';
 import type { Matcher } from '../plugin/matchers/matcher.ts';
 import type { Selector } from '../plugin/matchers/selector.ts';
-import type { Problem, Span } from '../plugin/values/source.ts';
+import type { Span } from '../plugin/values/source.ts';
 import type { Micros } from './cluster-model.ts';
 
 export interface Titled {
@@ -139,13 +139,4 @@ export interface Whenever {
   readonly within: Pick<TimeLimit, 'min' | 'max'>;
   readonly title: string;
   readonly at: Span;
-}
-
-/** A warning about a check that can be given before the run, such as a filter that cannot match. */
-export interface CheckWarning {
-  /** The text of the check. */
-  readonly check: string;
-  readonly problem: Problem;
-  /** It only informs, also with `--strict`. */
-  readonly isMinor?: boolean;
 }

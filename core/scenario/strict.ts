@@ -1,10 +1,11 @@
-/** Notes about checks that proved less than they seem to say. `--strict` fails a run for them. */
+/** Creates, identifies and compares notes (core/result/note.ts), for which `--strict` can fail a run. */
 
-import { messageAt, render } from '../base/errors/message.ts';
-import type { WarningCode } from '../base/errors/warnings.ts';
-import type { Problem } from '../plugin/values/source.ts';
-import type { VacuousCheck } from '../result/result.ts';
-import { failingLevel } from './strict-levels.ts';
+import type { Facts, Text } from '../base/errors/message.ts';
+import { renderErrorEntry } from '../base/errors/quorate-error.ts';
+import { WARNINGS, type WarningCode } from '../base/errors/warnings.ts';
+import type { Span } from '../plugin/values/source.ts';
+import type { LocatedNote, Note } from '../result/note.ts';
+import { codeOfRule, failingLevel, type StrictRule } from './strict-levels.ts';
 
 /**
  * Notes that are reported once for all loop iterations, matrix cells and seeds, and only if none of those refutes them.
@@ -30,21 +31,27 @@ export function isAboutAllRuns(code: string | undefined): boolean {
   return code !== undefined && ALL_RUNS_CODES.includes(code);
 }
 
-export function noteKey({ code, at }: Pick<VacuousCheck, 'code' | 'at'>): string {
+export function noteKey({ code, at }: Partial<Pick<Note, 'code' | 'at'>>): string {
   return `${code} ${at?.file}:${at?.line}:${at?.column}`;
 }
 
-/** @param rule the case of the problem's code that applies, if it is a rule of its own */
-export function toNote(
-  check: string,
-  { code, at, ...problem }: Problem,
-  rule: string = code,
-): VacuousCheck {
-  const [why, hint] = [messageAt(problem, 'message'), messageAt(problem, 'hint')];
-  return render({ check, at, why, code, rule, hint });
+/** A plugin can name any warning, which is then its own rule. */
+export type NoteRule = StrictRule | WarningCode;
+
+/** Creates a note whose message and default hint come from the table of warnings. */
+export function createNote(
+  subject: string,
+  rule: NoteRule,
+  facts: Facts,
+  at: Span,
+  hint?: Text,
+): LocatedNote {
+  const code = codeOfRule(rule);
+  const wording = renderErrorEntry(code, WARNINGS[code], facts);
+  return { subject, code, rule, message: wording.message, hint: hint ?? wording.hint, at };
 }
 
 /** Returns the note that fails at the lower level, or the first if both fail at the same. */
-export function moreSevere(first: VacuousCheck, second: VacuousCheck): VacuousCheck {
+export function moreSevere(first: Note, second: Note): Note {
   return failingLevel(second) < failingLevel(first) ? second : first;
 }

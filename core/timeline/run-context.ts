@@ -5,7 +5,7 @@ import type { Span } from '../plugin/values/source.ts';
 import type { ScenarioModel, Step } from '../scenario/model.ts';
 import type { Terminals } from './actions/terminals.ts';
 import type { ClientEvidence } from './assertions/client-evidence.ts';
-import type { CheckNotes } from './assertions/notes.ts';
+import type { NoteLog } from './assertions/notes.ts';
 import type { FailureDraft, FailureReason } from './outcome.ts';
 import type { RandomLabels } from './random-labels.ts';
 import type { TimelineHost } from './timeline.ts';
@@ -23,7 +23,7 @@ export interface RunContext {
   readonly probes: ProbeMonitor;
   readonly terminals: Terminals;
   readonly names: BoundNames;
-  readonly notes: CheckNotes;
+  readonly notes: NoteLog;
   readonly randomLabels: RandomLabels;
   /** The faults that were skipped, have not fired, or changed nothing. */
   readonly missedFaults: Set<Step>;

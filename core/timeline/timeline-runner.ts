@@ -47,7 +47,7 @@ import { checkEventually, failOnUntriggeredFault, GOALS_PATH } from './assertion
 import { JobHarm } from './assertions/job-harm.ts';
 import { noteMissedStep } from './assertions/missed-steps.ts';
 import { Monitor } from './assertions/monitor.ts';
-import { CheckNotes } from './assertions/notes.ts';
+import { NoteLog } from './assertions/notes.ts';
 import { RefusedHarm } from './assertions/refused-harm.ts';
 import { noteSkippedMembers } from './assertions/skipped-members.ts';
 import { StepSignals } from './assertions/step-signals.ts';
@@ -102,7 +102,7 @@ export class TimelineRunner implements StepContext {
   readonly supervisor = new Supervisor(this);
   readonly effects = new FaultEffectChecker(this);
   readonly signals = new StepSignals(this);
-  readonly notes: CheckNotes;
+  readonly notes: NoteLog;
   readonly clientEvidence: ClientEvidence;
   readonly jobs: BackgroundJobs;
   readonly actions: ActionLog;
@@ -159,7 +159,7 @@ export class TimelineRunner implements StepContext {
     this.uptimeUs = pickUptimeUs(scenario.uptime, options.seed);
     this.faultState = new FaultState(view.tracker.part('faults'));
     this.clientEvidence = new ClientEvidence(timeline, view.tracker.part('clients'));
-    this.notes = new CheckNotes(scenario);
+    this.notes = new NoteLog(scenario);
     this.refusedHarm = new RefusedHarm(timeline, this.notes);
 
     this.jobs = new BackgroundJobs(

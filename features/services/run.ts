@@ -2,11 +2,11 @@
 
 import { msg } from '../../core/base/errors/message.ts';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
-import { warning } from '../../core/plugin/values/problem.ts';
-import type { VacuousCheck } from '../../core/result/result.ts';
+import type { Note } from '../../core/result/note.ts';
+import { readNotes, withNotes } from '../../core/result/released-notes.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
-import { toNote } from '../../core/scenario/strict.ts';
+import { createNote } from '../../core/scenario/strict.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
 import { humanDuration } from '../../report/text/units.ts';
 import { type RunReport, runScenario } from '../run/run.ts';
@@ -62,37 +62,34 @@ export async function runWithCommands(
     );
 
     const { lagMs } = processes;
-    const vacuous = [
-      ...result.vacuous,
+    const notes = [
+      ...readNotes(result),
       ...notesOnLag(scenario, processes),
       ...notesOnDrops(scenario, processes),
     ];
 
     // The members' states are for the report of a failure. Notes and strict rules can still fail a run that passed.
-    const mayFail = !result.passed || vacuous.length > 0 || scenario.watchRules !== undefined;
+    const mayFail = !result.passed || notes.length > 0 || scenario.watchRules !== undefined;
     const realProcesses = { lagMs, ...(mayFail && { members: members.results }) };
-    return { ...collected, result: { ...result, vacuous, realProcesses } };
+    return { ...collected, result: { ...withNotes(result, notes), realProcesses } };
   } finally {
     await processes.close();
   }
 }
 
-function notesOnDrops(
-  { at, silencedNotes }: ScenarioModel,
-  { delayDrops }: RealProcesses,
-): VacuousCheck[] {
+function notesOnDrops({ at, silencedNotes }: ScenarioModel, { delayDrops }: RealProcesses): Note[] {
   if (delayDrops === 0 || silencedNotes?.includes(DROPPED)) return [];
-  return [toNote('timeline', warning(DROPPED, { count: delayDrops }, at))];
+  return [createNote('timeline', DROPPED, { count: delayDrops }, at)];
 }
 
 function notesOnLag(
   { at, silencedNotes }: ScenarioModel,
   { lagMs, output }: RealProcesses,
-): VacuousCheck[] {
+): Note[] {
   if (lagMs < NOTED_LAG_MS || silencedNotes?.includes(TOO_SLOW)) return [];
   const noisy = output.noisySource;
   const hint =
     noisy &&
     msg`[noisy-process] ${noisy.program} on ${noisy.host} printed a lot, which may be the cause. Lower its log level.`;
-  return [toNote('timeline', warning(TOO_SLOW, { lag: humanDuration(lagMs) }, at, hint))];
+  return [createNote('timeline', TOO_SLOW, { lag: humanDuration(lagMs) }, at, hint)];
 }

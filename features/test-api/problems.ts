@@ -1,9 +1,11 @@
 /** The errors in a scenario and the mistakes of its plugins, in the forms that a test runner shows. */
 
-import { isMessage } from '../../core/base/errors/message.ts';
+import { english, isMessage } from '../../core/base/errors/message.ts';
 import type { WarningCode } from '../../core/base/errors/warnings.ts';
 import type { PluginDefinition } from '../../core/plugin/declarations/define.ts';
 import type { Problem } from '../../core/plugin/values/source.ts';
+import { isLocated, type Note } from '../../core/result/note.ts';
+import { readNotes } from '../../core/result/released-notes.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { formatProblems } from '../../report/problems.ts';
@@ -56,14 +58,23 @@ export async function invalidScenarioError(
 }
 
 /** Returns the notes about a plugin's code. Each is also a warning of the process, since a test that passes prints no report. */
-export function warnOfMistakes({ vacuous }: ScenarioResult): Problem[] {
-  return vacuous.flatMap(({ check, code, why, at, hint, messages }) => {
-    // A note about a step's option shares its code, but has its own wording.
-    if (isMessage(messages?.why) && messages.why.code !== code) return [];
-    if (!code || !at || ![...MISTAKE_CODES, ...PRINTED_CODES].includes(code)) return [];
-    warnOnce(`${check}: ${why}. ${hint}`, code);
-    return MISTAKE_CODES.includes(code) ? { code, message: `${check}: ${why}`, at, hint } : [];
-  });
+export function warnOfMistakes(result: ScenarioResult): Problem[] {
+  const problems: Problem[] = [];
+  for (const note of readNotes(result).filter(isLocated).filter(isAboutPluginCode)) {
+    const { code, at } = note;
+    const message = `${note.subject}: ${english(note.message)}`;
+    const hint = note.hint && english(note.hint);
+
+    warnOnce(`${message}. ${hint}`, code);
+    if (MISTAKE_CODES.includes(code)) problems.push({ code, message, at, hint });
+  }
+  return problems;
+}
+
+function isAboutPluginCode({ code, message }: Note): boolean {
+  // A note about a step's option shares its code, but has its own wording.
+  if (isMessage(message) && message.code !== code) return false;
+  return MISTAKE_CODES.includes(code) || PRINTED_CODES.includes(code);
 }
 
 /** Nothing shows that the plugin relies on the sharing, so this is not among the `warnings` that a test may assert on. */

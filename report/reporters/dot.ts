@@ -7,8 +7,8 @@ import { english } from '../../core/base/errors/message.ts';
 import { uniqueBy } from '../../core/base/util/lists.ts';
 import { prepareReportWidths } from '../failure/failure.ts';
 import {
-  checkNotes,
   formatCaveat,
+  locatedNoteLines,
   outcomeBadge,
   outcomeOf,
   placedText,
@@ -67,7 +67,7 @@ class DotReporter extends TextReporter {
     this.printCaveats(summary.scenarios);
     this.printDecisiveSyncs(summary.scenarios);
 
-    const notes = summary.scenarios.flatMap(checkNotes);
+    const notes = summary.scenarios.flatMap(locatedNoteLines);
     const distinct = uniqueBy(notes, ({ at }) => `${at.file}:${at.line}:${at.column}`);
     this.print(distinct.map((note) => formatNote(placedText(note), style)));
 

@@ -2,7 +2,7 @@
 
 import { english } from '../../core/base/errors/message.ts';
 import { drawFailure } from '../failure/failure.ts';
-import { checkNotes, outcomeOf, placedText, summarizeFailure } from '../outcome.ts';
+import { locatedNoteLines, outcomeOf, placedText, summarizeFailure } from '../outcome.ts';
 import type { ReporterOptions, RunInfo, RunSummary, ScenarioReport } from '../reporter.ts';
 import { formatAssumptions } from '../summary/assumptions.ts';
 import { describeDecisiveSync } from '../summary/decisive-syncs.ts';
@@ -57,7 +57,7 @@ function table(scenarios: readonly ScenarioReport[]): string[] {
       !scenario.decisiveSyncs &&
       !scenario.assumptions &&
       !scenario.substitutedReleases &&
-      checkNotes(scenario).length === 0,
+      locatedNoteLines(scenario).length === 0,
   );
 
   const hidden = new Set(passed.slice(MAX_PASSED_ROWS));
@@ -70,7 +70,7 @@ function table(scenarios: readonly ScenarioReport[]): string[] {
       ...caveats.map(({ text }) => text),
       ...(scenario.decisiveSyncs ?? []).map(describeDecisiveSync).map(english),
       ...formatAssumptions([{ ...scenario, caveats: [] }]),
-      ...checkNotes(scenario).map(placedText),
+      ...locatedNoteLines(scenario).map(placedText),
     ];
     const cells = [
       MARKS[outcomeOf(scenario)],

@@ -3,6 +3,8 @@
  * sessions that failed. Long sessions, outputs and failures are shortened, unless `--verbose` is set.
  */
 
+import { isLocated } from '../../core/result/note.ts';
+import { readNotes } from '../../core/result/released-notes.ts';
 import { prepareReportWidths } from '../failure/failure.ts';
 import { formatRunFacts, outcomeBadge, outcomeOf, runNotes } from '../outcome.ts';
 import type {
@@ -74,7 +76,7 @@ class PrettyReporter extends TextReporter {
     const { options, style, printedNotes } = this;
     // Most runs of a sweep are only counted, so they need no copy for display.
     const isOnlyCounted =
-      report.passed && !report.caveats && !options.verbose && report.vacuous.every(({ at }) => !at);
+      report.passed && !report.caveats && !options.verbose && !readNotes(report).some(isLocated);
     if (this.sweep && isOnlyCounted) return this.print(this.sweepLines(report));
 
     await prepareReportWidths(report, options.readFile);

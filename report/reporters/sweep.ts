@@ -2,10 +2,12 @@
 
 import { english } from '../../core/base/errors/message.ts';
 import { groupBy, unique, uniqueBy } from '../../core/base/util/lists.ts';
+import { IDLE, isLocated } from '../../core/result/note.ts';
+import { readNotes } from '../../core/result/released-notes.ts';
 import { isAboutAllRuns, noteKey } from '../../core/scenario/strict.ts';
 import { describeSeed } from '../../core/scenario/uptime.ts';
 import { describeCapped } from '../failure/capped.ts';
-import { checkNotes, formatCaveat, outcomeBadge, placedText } from '../outcome.ts';
+import { formatCaveat, outcomeBadge, placedText, toNoteLine } from '../outcome.ts';
 import type { ScenarioReport } from '../reporter.ts';
 import { formatAssumptions, isStopOrder } from '../summary/assumptions.ts';
 import { describeDecisiveSync } from '../summary/decisive-syncs.ts';
@@ -66,7 +68,7 @@ export class SweepSummary {
       ...this.caveats(style),
       ...this.cappedTimes(style),
       ...this.decisiveSyncs(style),
-      ...this.checkNotes(style),
+      ...this.locatedNoteLines(style),
       ...formatAssumptions(reports, isVerbose).map((line) => formatNote(line, style)),
       `${badge} ${style.bold(scenarioReport.name)}   ${result}${facts}`,
     ];
@@ -84,24 +86,25 @@ export class SweepSummary {
   }
 
   /** Lists each note about a check once. A note that its subject never existed is shown only if every seed has it. */
-  private checkNotes(style: Style): string[] {
+  private locatedNoteLines(style: Style): string[] {
     const { reports } = this;
     const occurrences = reports.flatMap((report) =>
-      report.vacuous.filter(({ at }) => at).map((entry) => ({ report, entry })),
+      readNotes(report)
+        .filter(isLocated)
+        .map((note) => ({ report, note })),
     );
-    const byCheck = groupBy(occurrences, ({ entry }) => noteKey(entry));
+    const byCheck = groupBy(occurrences, ({ note }) => noteKey(note));
 
     return byCheck.flatMap((group) => {
-      const { entry } = group[0]!;
+      const { note } = group[0]!;
       const affected = unique(group.map(({ report }) => report));
-      if (!entry.code && affected.length < reports.length) return [];
+      if (note.code === IDLE && affected.length < reports.length) return [];
 
       const affectedSeeds = `${affected.length > 1 ? 'seeds' : 'seed'} ${listSeeds(affected)}`;
-      const seeds = isAboutAllRuns(entry.code) ? 'all seeds' : affectedSeeds;
+      const seeds = isAboutAllRuns(note.code) ? 'all seeds' : affectedSeeds;
 
-      return checkNotes({ vacuous: [entry] }).map((note) =>
-        formatNote(`${placedText(note)}   ${style.dim(`with ${seeds}`)}`, style),
-      );
+      const line = placedText(toNoteLine(note));
+      return formatNote(`${line}   ${style.dim(`with ${seeds}`)}`, style);
     });
   }
 

@@ -1,10 +1,12 @@
 /** The notes of a run without `--verbose`: those of one kind share a line. */
 
-import { isMessage } from '../../core/base/errors/message.ts';
+import { english, isMessage } from '../../core/base/errors/message.ts';
 import { groupBy, unique } from '../../core/base/util/lists.ts';
 import { IGNORED_BY_SOME, mapCaveatHosts } from '../../core/result/caveats.ts';
-import type { CaveatResult, VacuousCheck } from '../../core/result/result.ts';
-import { checkNotes, formatCaveat, MAX_LISTED, type Note, runNotes } from '../outcome.ts';
+import { isLocated, type LocatedNote, type Note } from '../../core/result/note.ts';
+import { readNotes, withNotes } from '../../core/result/released-notes.ts';
+import type { CaveatResult } from '../../core/result/result.ts';
+import { formatCaveat, MAX_LISTED, type NoteLine, runNotes, toNoteLine } from '../outcome.ts';
 import type { RunInfo, ScenarioReport } from '../reporter.ts';
 import { isStopOrder } from './assumptions.ts';
 import { formatHosts } from './roles.ts';
@@ -12,20 +14,24 @@ import { formatHosts } from './roles.ts';
 export function shortNotes(
   scenario: ScenarioReport,
   isNoted: RunInfo['isNotedFor'] = () => false,
-): Note[] {
-  const { vacuous, caveats = [] } = scenario;
-  const placed = vacuous.filter(({ at }) => at !== undefined);
+): NoteLine[] {
+  const { caveats = [] } = scenario;
+  const placed = readNotes(scenario).filter(isLocated);
   const unnoted = caveats.filter((caveat) => !isNoted(caveat, scenario) && !isStopOrder(caveat));
   return [
-    ...groupBy(placed, ({ code, why, hint }) => `${code} ${why} ${hint}`).map(noteOfChecks),
+    ...groupBy(placed, kindOfNote).map(sharedLine),
     ...groupBy(unnoted, kindOfCaveat).map((same) => ({ text: textOfCaveats(same), at: undefined })),
-    ...runNotes({ ...scenario, vacuous: [], caveats: [], assumptions: [] }, false),
+    ...runNotes({ ...withNotes(scenario, []), caveats: [], assumptions: [] }, false),
   ];
 }
 
-function noteOfChecks([first, ...others]: readonly VacuousCheck[]): Note {
-  const places = others.map(({ at }) => `${at?.file}:${at?.line}`);
-  const note = checkNotes({ vacuous: [first!] })[0]!;
+function kindOfNote({ code, message, hint = '' }: Note): string {
+  return `${code} ${english(message)} ${english(hint)}`;
+}
+
+function sharedLine([first, ...others]: readonly LocatedNote[]): NoteLine {
+  const places = others.map(({ at }) => `${at.file}:${at.line}`);
+  const note = toNoteLine(first!);
   if (places.length === 0) return note;
   return { ...note, text: `${note.text} (also at ${unique(places).join(', ')})` };
 }

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../core/base/util/lists.ts';
 import type { CheckWatch } from '../../core/result/watches.ts';
-import type { Note } from '../outcome.ts';
+import type { NoteLine } from '../outcome.ts';
 
 const WATCHES: Record<CheckWatch['watch'], string> = {
   none: 'not watched',
@@ -25,7 +25,7 @@ const OUTCOMES: Record<CheckWatch['outcome'], string> = {
 };
 
 /** The rounds of a loop that have the same outcome share a line. */
-export function describeWatches(watches: readonly CheckWatch[]): Note[] {
+export function describeWatches(watches: readonly CheckWatch[]): NoteLine[] {
   return groupBy(watches, (one) => JSON.stringify(one)).map((rounds) => {
     const { check, at, watch, outcome } = rounds[0]!;
     const times = rounds.length > 1 ? ` (${rounds.length} times)` : '';

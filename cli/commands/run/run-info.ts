@@ -3,6 +3,7 @@
 import { memoize } from '../../../core/base/util/maps.ts';
 import { pluginNames } from '../../../core/plugin/loading/registry.ts';
 import type { Problem } from '../../../core/plugin/values/source.ts';
+import { noteToProblem } from '../../../core/result/released-notes.ts';
 import { type PlannedRun, scenarioRef } from '../../../core/runner/planned-run.ts';
 import type { ClusterModel } from '../../../core/scenario/model.ts';
 import { packageVersion } from '../../../core/scenario/version.ts';
@@ -67,6 +68,6 @@ function unnotedWarnings(
   warnings: readonly Problem[],
   runs: readonly PlannedRun[],
 ): readonly Problem[] {
-  const noted = runs.flatMap(({ scenario }) => scenario.notes ?? []).map(({ problem }) => problem);
+  const noted = runs.flatMap(({ scenario }) => scenario.notes ?? []).map(noteToProblem);
   return warnings.filter((warning) => !noted.includes(warning));
 }

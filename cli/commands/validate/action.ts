@@ -2,6 +2,7 @@
 
 import { groupBy, uniqueBy } from '../../../core/base/util/lists.ts';
 import type { Problem } from '../../../core/plugin/values/source.ts';
+import { noteToProblem } from '../../../core/result/released-notes.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { packageVersion } from '../../../core/scenario/version.ts';
 import { loadCourse } from '../../../features/interactive/course/load-course.ts';
@@ -52,7 +53,7 @@ export async function validateCommand(
 function notesOf(scenarios: readonly ScenarioModel[]): Problem[] {
   const all = groupBy(scenarios, ({ file }) => file).flatMap((cells) => {
     const ofCells = cells.flatMap(({ notes = [], silencedNotes = [] }) =>
-      notes.map(({ problem }) => problem).filter(({ code }) => !silencedNotes.includes(code)),
+      notes.map(noteToProblem).filter(({ code }) => !silencedNotes.includes(code)),
     );
     return uniqueBy(ofCells, ({ code, at }) => JSON.stringify([code, at]));
   });

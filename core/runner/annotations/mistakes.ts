@@ -1,13 +1,15 @@
 /** Turns the mistakes that a run has met in a plugin's code into notes, which reports show and `--strict` judges. */
 
+import { english } from '../../base/errors/message.ts';
 import { groupBy } from '../../base/util/lists.ts';
 import { isDaemonRole, type Registry } from '../../plugin/loading/registry.ts';
 import { formatSuggestion, nearestStrictly } from '../../plugin/values/names.ts';
-import { warning } from '../../plugin/values/problem.ts';
-import type { ScenarioResult, VacuousCheck } from '../../result/result.ts';
+import type { Note } from '../../result/note.ts';
+import { readNotes, withAddedNotes } from '../../result/released-notes.ts';
+import type { ScenarioResult } from '../../result/result.ts';
 import { isDeclaredAbsent } from '../../scenario/absent-programs.ts';
 import type { ScenarioModel, Step } from '../../scenario/model.ts';
-import { moreSevere, toNote } from '../../scenario/strict.ts';
+import { createNote, moreSevere } from '../../scenario/strict.ts';
 import {
   fromMistakeAnnotation,
   MISTAKE_TAG,
@@ -23,7 +25,7 @@ export function collectMistakes(
   registry: Registry,
   scenario: ScenarioModel,
   stepAt: StepLookup,
-): VacuousCheck[] {
+): Note[] {
   const tagged = annotations.filter(({ words }) => words[0] === MISTAKE_TAG);
   // Note incomplete scripts only for daemons and workloads. sshd runs commands for a client, which sees their exit
   // status.
@@ -41,26 +43,33 @@ export function withMistakes(
   mistakes: readonly ProgramMistake[],
   scenario: ScenarioModel,
 ): ScenarioResult {
-  const known = result.vacuous.map(({ why }) => why);
-  const added = toNotes(mistakes, scenario).filter(({ why }) => !known.includes(why));
-  return added.length === 0 ? result : { ...result, vacuous: [...result.vacuous, ...added] };
+  const notedTexts = readNotes(result).map(textOf);
+  const added = toNotes(mistakes, scenario).filter((note) => !notedTexts.includes(textOf(note)));
+  return added.length === 0 ? result : withAddedNotes(result, added);
 }
 
 function toNotes(
   mistakes: readonly ProgramMistake[],
   scenario: ScenarioModel,
   stepAt?: StepLookup,
-): VacuousCheck[] {
+): Note[] {
   const notes = mistakes
     .filter(({ code }) => !scenario.silencedNotes?.includes(code))
     .filter(({ facts }) => !isDeclaredAbsent(scenario.cluster, facts.notFound ?? ''))
-    .map(({ program, code, rule, facts, spelling, isMinor, ...mistake }) => {
-      const meant = mistake.meant ?? (spelling && meantName(spelling.given, spelling.known));
-      const { at } = stepAt?.(mistake.step ?? '') ?? scenario;
-      const note = toNote(program, warning(code, facts, at, formatSuggestion(meant)), rule);
-      return isMinor && meant === undefined ? { ...note, isMinor } : note;
-    });
-  return groupBy(notes, ({ why }) => why).map((same) => same.reduce(moreSevere));
+    .map((mistake) => noteFromMistake(mistake, stepAt?.(mistake.step ?? '') ?? scenario));
+  return groupBy(notes, textOf).map((same) => same.reduce(moreSevere));
+}
+
+function noteFromMistake(mistake: ProgramMistake, { at }: Step | ScenarioModel): Note {
+  const { program, code, rule = code, facts, spelling } = mistake;
+  const meant = mistake.meant ?? (spelling && meantName(spelling.given, spelling.known));
+  const isMinor = mistake.isMinor && meant === undefined;
+
+  return { ...createNote(program, code, facts, at, formatSuggestion(meant)), rule, isMinor };
+}
+
+function textOf({ message }: Note): string {
+  return english(message);
 }
 
 /** The name that is spelt nearly so, or that is longer or shorter by a word: `ttl` for `ttlMs`, `createMode` for `mode`. */

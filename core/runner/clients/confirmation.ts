@@ -8,7 +8,7 @@
 
 import { msg, type Text } from '../../base/errors/message.ts';
 import { getOrCreate } from '../../base/util/maps.ts';
-import type { VacuousCheck } from '../../result/result.ts';
+import type { Note } from '../../result/note.ts';
 import type { Leaf } from '../../scenario/step-parts.ts';
 import { noteKey } from '../../scenario/strict.ts';
 import {
@@ -34,7 +34,7 @@ export interface Unconfirmed {
 /** All that the replays with clients have contributed to a run. */
 export interface ClientFindings {
   readonly changes: readonly ClientChange[];
-  readonly notes: readonly VacuousCheck[];
+  readonly notes: readonly Note[];
 }
 
 export class Confirmation {

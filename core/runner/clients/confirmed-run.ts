@@ -19,7 +19,8 @@
  */
 
 import { msg } from '../../base/errors/message.ts';
-import type { VacuousCheck } from '../../result/result.ts';
+import type { Note } from '../../result/note.ts';
+import { withAddedNotes } from '../../result/released-notes.ts';
 import type { StepResult } from '../../result/step.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
 import type {
@@ -28,7 +29,7 @@ import type {
   ClientOutcome,
   ServingClaim,
 } from '../../timeline/assertions/client-evidence.ts';
-import { CheckNotes } from '../../timeline/assertions/notes.ts';
+import { NoteLog } from '../../timeline/assertions/notes.ts';
 import { selectMode } from '../modes/select-mode.ts';
 import type { SimulationOptions } from '../options.ts';
 import { SILENT } from '../plugin-console.ts';
@@ -99,7 +100,7 @@ export async function simulateConfirmed(
     const notes = notesOn(scenario, confirmation.unconfirmed);
     const ended = isInterrupted
       ? conclude(result, { interrupted: true })
-      : { ...result, vacuous: [...result.vacuous, ...notes] };
+      : withAddedNotes(result, notes);
     const clientFindings = { changes: confirmation.changes, notes };
 
     return {
@@ -123,7 +124,7 @@ async function simulateWith(
       evidence.schedule(changes);
     },
   });
-  const result = { ...run.result, vacuous: [...run.result.vacuous, ...notes] };
+  const result = withAddedNotes(run.result, notes);
   return { ...run, result, ...(evidence.isNeeded && { clientFindings: { changes, notes } }) };
 }
 
@@ -139,14 +140,11 @@ async function simulateLive(
       evidence = runner.clientEvidence;
     },
   });
-  const vacuous = [...run.result.vacuous, ...notesWithoutClients(scenario, evidence.claims)];
-  return { ...run, result: { ...run.result, vacuous } };
+  const notes = notesWithoutClients(scenario, evidence.claims);
+  return { ...run, result: withAddedNotes(run.result, notes) };
 }
 
-function notesWithoutClients(
-  scenario: ScenarioModel,
-  claims: readonly ServingClaim[],
-): VacuousCheck[] {
+function notesWithoutClients(scenario: ScenarioModel, claims: readonly ServingClaim[]): Note[] {
   const why = msg`[run-not-replayable] this run cannot be replayed, so only the servers were checked`;
   const first = claims.find(({ servers }) => servers === true);
   const notes = notesOn(scenario, first ? [{ check: first.check, why }] : []);
@@ -183,8 +181,8 @@ async function tryClients(
   return clients ?? { holds: 'unknown', why: msg`[replay-ended-early] the replay ended early` };
 }
 
-function notesOn(scenario: ScenarioModel, unconfirmed: readonly Unconfirmed[]): VacuousCheck[] {
-  const notes = new CheckNotes(scenario);
+function notesOn(scenario: ScenarioModel, unconfirmed: readonly Unconfirmed[]): Note[] {
+  const notes = new NoteLog(scenario);
   for (const { check, why } of unconfirmed) notes.add(NOTE, { why }, check, [check]);
   return notes.all.filter(({ code }) => code === NOTE);
 }

@@ -4,6 +4,7 @@
  * before the final checks, the extra time to recover could let a strict run pass where a plain one fails.
  */
 
+import { withAddedNotes } from '../../result/released-notes.ts';
 import type { ScenarioResult } from '../../result/result.ts';
 import type { WatchEvidence } from '../../timeline/watch/experiment.ts';
 import { conclude } from '../verdict/verdict.ts';
@@ -22,10 +23,11 @@ export async function playOvertime(
   const earlierNotes = notes.all;
   runWatch.beginOvertime();
   const interrupted = (await coordinator.resume()) === 'interrupted';
+
+  const newNotes = notes.all.filter((note) => !earlierNotes.includes(note));
   const watched = {
-    ...result,
+    ...withAddedNotes(result, newNotes),
     watchRecord: runWatch.record,
-    vacuous: [...result.vacuous, ...notes.all.filter((note) => !earlierNotes.includes(note))],
     wallTimeMs: performance.now() - startedAtMs,
   };
   return conclude(watched, { interrupted });

@@ -2,7 +2,7 @@
 
 import { messageAt, msg } from '../../base/errors/message.ts';
 import type { Registry } from '../../plugin/loading/registry.ts';
-import type { VacuousCheck } from '../../result/result.ts';
+import type { Note } from '../../result/note.ts';
 import { withDrawnDurations } from '../../scenario/drawn-durations.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
 import { rejectCommands } from '../../scenario/real-members.ts';
@@ -51,7 +51,7 @@ export interface PreparedRun extends Blueprint {
   /** Set in a replay that runs clients. */
   readonly clients: ClientProbe | undefined;
   /** Returns the notes about invariants that had nothing to check. */
-  invariantNotes(): readonly VacuousCheck[];
+  invariantNotes(): readonly Note[];
   /** Returns a reader of the given events. `endUs` defaults to the current time. */
   readTrace(read: TraceReaderSources['read'], endUs?: number): TraceReader;
 }

@@ -4,6 +4,7 @@ import { uniqueBy } from '../../base/util/lists.ts';
 import { collectSubstitutedReleases } from '../../plugin/declarations/releases.ts';
 import { statementOf } from '../../plugin/declarations/statement.ts';
 import type { Failure } from '../../result/failure.ts';
+import { withNotes } from '../../result/released-notes.ts';
 import type { ScenarioResult } from '../../result/result.ts';
 import { blankResult } from '../../scenario/blank.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
@@ -30,16 +31,15 @@ export function summarize(
   const hasOtherRuns = evidence.isSweep || Object.keys(scenario.cell).length > 0;
   const unvariedRestarts = evidence.isSweep ? findUnvariedRestarts(scenario, runner) : [];
 
+  const notes = [
+    ...runner.notes.all,
+    ...(failure ? [] : invariantNotes()),
+    ...collectMistakes(annotations, registry, scenario, (path) => runner.stepTracker.stepAt(path)),
+  ];
+
   return {
-    ...blankResult(scenario, options),
+    ...withNotes(blankResult(scenario, options), notes),
     interrupted: evidence.wasInterrupted,
-    vacuous: [
-      ...runner.notes.all,
-      ...(failure ? [] : invariantNotes()),
-      ...collectMistakes(annotations, registry, scenario, (path) =>
-        runner.stepTracker.stepAt(path),
-      ),
-    ],
     ...(hasOtherRuns && exercised.length > 0 && { exercised }),
     ...(unvariedRestarts.length > 0 && { unvariedRestarts }),
     ...(runner.replayWatch && { experiment: runner.replayWatch.result }),

@@ -1,11 +1,12 @@
 /** The notes that depend on how a scenario is run, and not on what happened in the run. */
 
-import { formatList, warning } from '../../plugin/values/problem.ts';
+import { formatList } from '../../plugin/values/problem.ts';
+import { withAddedNotes } from '../../result/released-notes.ts';
 import type { ScenarioResult } from '../../result/result.ts';
 import { REALISTIC_RESTART_TIME } from '../../scenario/cluster-model.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../scenario/model.ts';
 import { monitoredChecks } from '../../scenario/monitors.ts';
-import { toNote } from '../../scenario/strict.ts';
+import { createNote } from '../../scenario/strict.ts';
 
 interface InvocationFacts {
   readonly isSweep: boolean;
@@ -20,19 +21,19 @@ export function withNotesOfInvocation<R extends ScenarioResult>(
 ): R {
   const [limit] = isSweep ? [] : scenario.seedLimits;
   const notes = [
-    ...(limit ? [toNote('over-seeds', warning('check/one-seed', {}, limit.at))] : []),
+    ...(limit ? [createNote('over-seeds', 'check/one-seed', {}, limit.at)] : []),
     ...(isStrict && checksNothing(scenario)
-      ? [toNote('timeline', warning('check/no-checks', {}, scenario.at))]
+      ? [createNote('timeline', 'check/no-checks', {}, scenario.at)]
       : []),
     ...(isSweep && unvariedRestarts.length > 0 ? [restartNote(unvariedRestarts, scenario)] : []),
-  ].filter(({ code }) => !scenario.silencedNotes?.includes(code!));
-  return { ...result, vacuous: [...result.vacuous, ...notes] };
+  ].filter(({ code }) => !scenario.silencedNotes?.includes(code));
+  return withAddedNotes(result, notes);
 }
 
 function restartNote(roles: readonly string[], { at }: ScenarioModel) {
   const ranges = roles.map((role) => `${role}: ${REALISTIC_RESTART_TIME}`).join(', ');
   const facts = { roles: formatList(roles), setting: `restart-times: { ${ranges} }` };
-  return toNote('restart-times', warning('check/same-restart-times', facts, at));
+  return createNote('restart-times', 'check/same-restart-times', facts, at);
 }
 
 /** Whether the timeline has steps, but nothing is checked from its first fault on. */

@@ -1,10 +1,10 @@
 /** Turns the known bugs that would certainly have failed the real software into notes, which a strict level can fail. */
 
 import { messageAt } from '../../base/errors/message.ts';
-import { warning } from '../../plugin/values/problem.ts';
+import { withAddedNotes } from '../../result/released-notes.ts';
 import type { CaveatResult, ScenarioResult } from '../../result/result.ts';
 import { allSteps, type ScenarioModel } from '../../scenario/model.ts';
-import { toNote } from '../../scenario/strict.ts';
+import { createNote } from '../../scenario/strict.ts';
 
 export const KNOWN_BUG = 'check/known-bug';
 
@@ -17,9 +17,9 @@ export function withKnownBugsNoted(
     .filter(({ kind, isCertain }) => kind === 'known-bug' && isCertain)
     .map((bug) => {
       const at = stepBefore(bug, result, scenario)?.at ?? scenario.at;
-      return toNote(bug.name, warning(KNOWN_BUG, { bug: messageAt(bug, 'text') }, at));
+      return createNote(bug.name, KNOWN_BUG, { bug: messageAt(bug, 'text') }, at);
     });
-  return { ...result, vacuous: [...result.vacuous, ...notes] };
+  return withAddedNotes(result, notes);
 }
 
 /** Returns the last step of the timeline that had begun when the run met the bug. */

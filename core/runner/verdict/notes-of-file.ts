@@ -1,6 +1,7 @@
 /** Judges empty checks over all runs of a file, since one cell or seed can refute such a note for the others. */
 
 import { groupBy } from '../../base/util/lists.ts';
+import { readNotes, withNotes } from '../../result/released-notes.ts';
 import type { ScenarioResult } from '../../result/result.ts';
 import { isAboutAllRuns, moreSevere, noteKey } from '../../scenario/strict.ts';
 
@@ -15,16 +16,16 @@ export class NotesOfFile {
     if (isLastOfFile) this.runs = [];
     if (isLastOfFile && runs.length === 1) return result;
 
-    const own = result.vacuous.filter(({ code }) => !isAboutAllRuns(code));
+    const own = readNotes(result).filter(({ code }) => !isAboutAllRuns(code));
     // Report the file-wide notes only if all runs were complete, since a run that ended early might have refuted them.
-    if (!isLastOfFile || runs.some(endedEarly)) return { ...result, vacuous: own };
+    if (!isLastOfFile || runs.some(endedEarly)) return withNotes(result, own);
 
     const exercised = new Set(runs.flatMap((run) => run.exercised ?? []));
     const empty = runs
-      .flatMap(({ vacuous }) => vacuous)
+      .flatMap(readNotes)
       .filter((note) => isAboutAllRuns(note.code) && !exercised.has(noteKey(note)));
     const kept = groupBy(empty, noteKey).map((same) => same.reduce(moreSevere));
-    return { ...result, vacuous: [...own, ...kept] };
+    return withNotes(result, [...own, ...kept]);
   }
 }
 

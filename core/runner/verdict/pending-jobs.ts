@@ -1,10 +1,10 @@
 /** Finds out whether the background jobs that outlived a run would have done harm, by waiting for them in a replay. */
 
 import { messageAt } from '../../base/errors/message.ts';
-import { warning } from '../../plugin/values/problem.ts';
+import { readNotes, withNotes } from '../../result/released-notes.ts';
 import type { ScenarioResult } from '../../result/result.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
-import { noteKey, toNote } from '../../scenario/strict.ts';
+import { createNote, noteKey } from '../../scenario/strict.ts';
 import { JOB_RUNNING } from '../../timeline/assertions/job-harm.ts';
 import type { Replayer } from '../replay/replay.ts';
 
@@ -16,16 +16,17 @@ export async function withPendingJobsVerified(
   scenario: ScenarioModel,
   replay: Replayer,
 ): Promise<ScenarioResult> {
-  const jobs = result.vacuous.filter(({ code }) => code === JOB_RUNNING);
+  const notes = readNotes(result);
+  const jobs = notes.filter(({ code }) => code === JOB_RUNNING);
   if (!result.passed || jobs.length === 0 || scenario.silencedNotes?.includes(HARM_PENDING))
     return result;
 
   const { passed, failure } = await replay({ until: 'end', next: 'await-jobs' });
-  const others = result.vacuous.filter((note) => !jobs.includes(note));
-  if (!failure) return passed ? { ...result, vacuous: others } : result;
+  const others = notes.filter((note) => !jobs.includes(note));
+  if (!failure) return passed ? withNotes(result, others) : result;
 
   const blamed = noteKey({ code: JOB_RUNNING, at: failure.at });
-  const { check, at } = jobs.find((job) => noteKey(job) === blamed) ?? jobs.at(-1)!;
+  const { subject, at } = jobs.find((job) => noteKey(job) === blamed) ?? jobs.at(-1)!;
   const harm = messageAt(failure, 'message');
-  return { ...result, vacuous: [...others, toNote(check, warning(HARM_PENDING, { harm }, at!))] };
+  return withNotes(result, [...others, createNote(subject, HARM_PENDING, { harm }, at!)]);
 }

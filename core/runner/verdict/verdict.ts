@@ -23,7 +23,9 @@
  * and must get the runs in order. A shard sees only some runs, so `judgeInShard` leaves them to `merge-reports`.
  */
 
+import { english } from '../../base/errors/message.ts';
 import type { Failure } from '../../result/failure.ts';
+import { readNotes, withNotes } from '../../result/released-notes.ts';
 import type { ScenarioResult } from '../../result/result.ts';
 import { blankFailure, blankResult } from '../../scenario/blank.ts';
 import type { DecidingSettings } from '../../scenario/deciding-settings.ts';
@@ -158,7 +160,7 @@ export async function settleNotes(
 
   if (isStrict && result.passed) {
     const { notes, watches } = await watchChecks(executed, scenario, strictLevel, timedReplay);
-    result = { ...result, vacuous: notes, ...(listsWatches && { watches }) };
+    result = { ...withNotes(result, notes), ...(listsWatches && { watches }) };
     if (timedReplay && applies(HARM_PENDING))
       result = await withPendingJobsVerified(result, scenario, timedReplay);
   }
@@ -236,9 +238,12 @@ export function applyStrict<R extends ScenarioResult>(
   level: StrictLevel = 1,
   counts: (code: string) => boolean = () => true,
 ): R {
-  const note = result.vacuous.find((note) => failingLevel(note) <= level && counts(note.code!));
+  const note = readNotes(result).find((note) => failingLevel(note) <= level && counts(note.code));
   if (!result.passed || !note?.at) return result;
-  const message = `strict rule ${note.rule ?? note.code}: ${note.why}`;
-  const failure = blankFailure({ kind: 'strict', by: note.code!, message, at: note.at });
-  return conclude(result, { failure: { ...failure, atMs: result.virtualTimeMs, cure: note.hint } });
+
+  const message = `strict rule ${note.rule}: ${english(note.message)}`;
+  const failure = blankFailure({ kind: 'strict', by: note.code, message, at: note.at });
+  return conclude(result, {
+    failure: { ...failure, atMs: result.virtualTimeMs, cure: note.hint && english(note.hint) },
+  });
 }

@@ -5,6 +5,8 @@
  * record, but runs nothing itself. Where the record is not enough, it asks for replays, called experiments.
  */
 
+import type { Note } from '../../result/note.ts';
+import { readNotes } from '../../result/released-notes.ts';
 import type { ScenarioResult } from '../../result/result.ts';
 import type { CheckWatch } from '../../result/watches.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
@@ -18,18 +20,20 @@ import type { Replayer } from '../replay/replay.ts';
 const UNFINISHED = { record: undefined, isComplete: false, hasOtherFailure: false } as const;
 
 export async function watchChecks(
-  { watchRecord: record, vacuous, realProcesses }: ScenarioResult & WatchEvidence,
+  result: ScenarioResult & WatchEvidence,
   { fails, silencedNotes = [] }: ScenarioModel,
   level: StrictLevel,
   replay: Replayer | undefined,
-): Promise<{ notes: ScenarioResult['vacuous']; watches: readonly CheckWatch[] }> {
-  if (!record) return { notes: vacuous, watches: [] };
+): Promise<{ notes: readonly Note[]; watches: readonly CheckWatch[] }> {
+  const { watchRecord: record, realProcesses } = result;
+  const notes = readNotes(result);
+  if (!record) return { notes, watches: [] };
 
   const unreplayable = realProcesses ? 'real-processes' : 'unavailable';
   const run: RecordedRun = {
     record,
     level,
-    notes: vacuous,
+    notes,
     silencedNotes,
     expectsFailure: fails !== undefined,
     replays: replay ? 'possible' : unreplayable,

@@ -6,6 +6,8 @@ import { readSelector } from '../../plugin/matchers/selector.ts';
 import { unknownNameHint } from '../../plugin/values/names.ts';
 import type { MapNode, Problem, Span } from '../../plugin/values/source.ts';
 import type { ClusterWarning } from '../../result/failure.ts';
+import type { LocatedNote } from '../../result/note.ts';
+import { noteFromProblem } from '../../result/released-notes.ts';
 import type { LoadedCluster } from '../cluster-loader.ts';
 import type { Param } from '../expand/params.ts';
 import { otherLevelHint } from '../grammar/file-levels.ts';
@@ -13,7 +15,6 @@ import { SCENARIO_KEYS } from '../grammar/index.ts';
 import { SCENARIO_KEYWORDS } from '../grammar/scenario-words.ts';
 import { readKeyword } from '../grammar/word.ts';
 import type { ScenarioModel } from '../model.ts';
-import type { CheckWarning } from '../step-parts.ts';
 import { STAGES_BEFORE_RUNNING, type UptimeSetting } from '../uptime.ts';
 import { checkExercise } from './exercise.ts';
 import { type FailsSource, readFails } from './fails.ts';
@@ -61,7 +62,7 @@ export function readScenario(source: ScenarioDocument, problems: Problem[]): Sce
   const { file, root, unexpanded, cell, axes, written } = source;
   const { model: cluster, registry, stages, tooLarge } = source.cluster;
 
-  const notes: CheckWarning[] = [];
+  const notes: LocatedNote[] = [];
   const files = new Map([[file, unexpanded]]);
   const use: ScopeContext['use'] = (...args) => {
     const used = source.use(...args);
@@ -89,7 +90,7 @@ export function readScenario(source: ScenarioDocument, problems: Problem[]): Sce
   if (tooLarge && beginning.image !== 'bare') scope.problem(tooLarge);
 
   for (const problem of listSurprises(source.cluster, beginning.start))
-    notes.push({ check: 'cluster', problem });
+    notes.push(noteFromProblem('cluster', problem));
 
   const uptime = readUptime(source, beginning.start, scope);
   const bindings = read('let') ?? [];

@@ -6,7 +6,8 @@ import type { WorkloadDefinition } from '../../plugin/declarations/workload.ts';
 import type { Selector } from '../../plugin/matchers/selector.ts';
 import { type ProblemSink, report } from '../../plugin/values/problem.ts';
 import type { MapNode, ScalarNode, SourceNode } from '../../plugin/values/source.ts';
-import type { CheckWarning, StepBase } from '../step-parts.ts';
+import type { LocatedNote } from '../../result/note.ts';
+import type { StepBase } from '../step-parts.ts';
 
 /** A named terminal. `host` is undefined if the step that opened the terminal was invalid. */
 export interface OpenTerminal {
@@ -40,7 +41,7 @@ export interface ScopeContext {
   readonly loopUses: WeakSet<SourceNode>;
   readonly budget: { steps: number };
   readonly written: StepSources;
-  readonly notes: CheckWarning[];
+  readonly notes: LocatedNote[];
   /** The open terminals. All scopes share this map, since a terminal outlives the branch that opened it. */
   readonly terminals: Map<string, OpenTerminal>;
   readonly workloads: Map<string, WorkloadDefinition>;

@@ -20,13 +20,14 @@ import {
 } from '../../plugin/loading/registry.ts';
 import { SELECTOR_KEYWORDS, type Selector } from '../../plugin/matchers/selector.ts';
 import { unknownNameHint } from '../../plugin/values/names.ts';
-import { problem, reportWrongShape, warning } from '../../plugin/values/problem.ts';
+import { problem, reportWrongShape } from '../../plugin/values/problem.ts';
 import type { MapNode, Problem, ScalarNode, SourceNode, Span } from '../../plugin/values/source.ts';
 import type { BoundKind, ReadContext } from '../../plugin/values/types.ts';
 import { MAIN_TERMINAL } from '../../simulator/host/control/control.ts';
 import type { ClusterModel } from '../cluster-model.ts';
 import type { StepBase, Titled } from '../step-parts.ts';
 import { type StepTitle, stepTitle } from '../step-title.ts';
+import { createNote } from '../strict.ts';
 import {
   emptyScopeContext,
   type OpenTerminal,
@@ -107,12 +108,8 @@ export class Scope implements ReadContext {
   }
 
   note(code: WarningCode, facts: Facts, node: SourceNode, hint?: Text, isMinor = false): void {
-    const found = warning(code, facts, node.at, hint);
-    this.context.notes.push({
-      check: formatOneLine(node),
-      problem: found,
-      ...(isMinor && { isMinor }),
-    });
+    const note = createNote(formatOneLine(node), code, facts, node.at, hint);
+    this.context.notes.push({ ...note, isMinor });
   }
 
   /** Calls `read`, and drops the notes with these codes that it gives. */
@@ -120,7 +117,7 @@ export class Scope implements ReadContext {
     const { notes } = this.context;
     const before = notes.length;
     const value = read();
-    notes.push(...notes.splice(before).filter(({ problem }) => !codes.includes(problem.code)));
+    notes.push(...notes.splice(before).filter(({ code }) => !codes.includes(code)));
     return value;
   }
 

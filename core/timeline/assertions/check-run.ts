@@ -35,7 +35,7 @@ import type { StepView } from '../view/step-view.ts';
 import { askServers, properVerdict } from './answers.ts';
 import { eventKindsReadByChecks, hasChangingSelector, pluginPartOf } from './check-needs.ts';
 import type { OpenQuestion } from './client-evidence.ts';
-import type { DoubtfulCheck } from './notes.ts';
+import type { CheckDoubt } from './notes.ts';
 
 interface PreparedCheck {
   readonly definition: ExpectationDefinition;
@@ -273,11 +273,11 @@ export class CheckRun {
    * Returns the first check whose last verdict is probably not what its author meant (it has a `doubt`), provided that
    * the intended readings would change the combined verdict.
    */
-  get doubt(): DoubtfulCheck | undefined {
+  get doubt(): CheckDoubt | undefined {
     // Try the lowest strict level first, so that a rule of a higher level cannot change what a lower level reports.
     for (const level of STRICT_LEVELS) {
-      const doubtful = this.doubtAt(level);
-      if (doubtful) return doubtful;
+      const doubt = this.doubtAt(level);
+      if (doubt) return doubt;
     }
     return this.doubtAt(Number.POSITIVE_INFINITY);
   }
@@ -286,14 +286,14 @@ export class CheckRun {
    * Gives all leaves whose doubt fails at `level` their intended value at once. Returns the first of them if that
    * changes the combined verdict. In `any: [a, b]`, a doubt about `a` thus does not count while `b` clearly holds.
    */
-  private doubtAt(level: number): DoubtfulCheck | undefined {
+  private doubtAt(level: number): CheckDoubt | undefined {
     for (const [check, { verdict }] of this.prepared) {
       if (!verdict?.doubt || failingLevel(verdict.doubt) > level) continue;
       const meant = this.truthWith((leaf) => {
         const { holds, doubt } = leaf.verdict!;
         return doubt && failingLevel(doubt) <= level ? doubt.meant : holds;
       });
-      return meant === this.last?.holds ? undefined : { check, doubt: verdict.doubt };
+      return meant === this.last?.holds ? undefined : { check, ...verdict.doubt };
     }
     return undefined;
   }

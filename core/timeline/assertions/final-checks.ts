@@ -11,7 +11,7 @@ import { type FailureDraft, isStepError, StepFailure, type StepScope } from '../
 import { openGroup } from '../steps/group.ts';
 import type { StepContext } from '../steps/step-context.ts';
 import type { StepHandle } from '../view/names.ts';
-import type { CheckNotes } from './notes.ts';
+import type { NoteLog } from './notes.ts';
 
 /** Fails the run if a fault is still waiting for its trigger. `healed` limits this to the faults that a step ends. */
 export function failOnUntriggeredFault(context: StepContext, healed?: readonly StepHandle[]): void {
@@ -36,7 +36,7 @@ export function noteUntriggeredFaults({ armed, notes }: StepContext): void {
 
 /** Notes a fault whose trigger never fired. The note is withdrawn if it fires in any other round, cell or seed. */
 export function noteIfUntriggered(
-  notes: CheckNotes,
+  notes: NoteLog,
   step: Step<'fault'>,
   isUntriggered: boolean,
 ): void {

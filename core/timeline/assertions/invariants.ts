@@ -1,18 +1,17 @@
 /** Evaluates invariants, which are pure reducers over the trace. Skips those that the scenario lists in `without`. */
 
-import { concat, render, type Text } from '../../base/errors/message.ts';
+import { concat, type Text } from '../../base/errors/message.ts';
 import type { InvariantDefinition } from '../../plugin/declarations/define.ts';
 import { eventKind } from '../../plugin/loading/reserved.ts';
-import { warning } from '../../plugin/values/problem.ts';
-import type { VacuousCheck } from '../../result/result.ts';
-import { toNote } from '../../scenario/strict.ts';
+import { idleNote, type Note } from '../../result/note.ts';
+import { createNote } from '../../scenario/strict.ts';
 import type { StrictRule } from '../../scenario/strict-levels.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { RunContext } from '../run-context.ts';
 
 /** Starts checking invariants. Returns a function that lists those that held only because they saw no events, or excused a loss. */
-export function monitorInvariants(context: RunContext): () => readonly VacuousCheck[] {
+export function monitorInvariants(context: RunContext): () => readonly Note[] {
   const { registry, scenario } = context;
   const startedPlugins = trackStartedPlugins(context);
 
@@ -75,7 +74,7 @@ class InvariantMonitor {
     else this.state = definition.start(context.scenario.cluster);
   }
 
-  notes(): VacuousCheck[] {
+  notes(): Note[] {
     const { name, definition, state, context } = this;
     return [
       ...excuseNotes(name, definition.excused?.(state), context),
@@ -102,32 +101,28 @@ class InvariantMonitor {
 function idleNotes(
   monitors: readonly InvariantMonitor[],
   startedPlugins: ReadonlySet<string>,
-): VacuousCheck[] {
+): Note[] {
   return monitors
     .filter(({ isIdle, plugin }) => isIdle && startedPlugins.has(plugin))
-    .map(({ name }) => ({ check: name, at: undefined, why: 'none of its events occurred' }));
+    .map(({ name }) => idleNote(name, 'none of its events occurred'));
 }
 
-function excuseNotes(
-  name: string,
-  why: Text | undefined,
-  { scenario }: RunContext,
-): VacuousCheck[] {
+function excuseNotes(name: string, why: Text | undefined, { scenario }: RunContext): Note[] {
   const code = 'check/loss-excused';
   if (why === undefined || scenario.silencedNotes?.includes(code)) return [];
-  return [{ ...toNote(name, warning(code, { why }, scenario.at)), isMinor: true }];
+  return [{ ...createNote(name, code, { why }, scenario.at), isMinor: true }];
 }
 
 function declaredNotes(
-  check: string,
+  subject: string,
   definition: InvariantDefinition,
   state: unknown,
   { scenario }: RunContext,
-): VacuousCheck[] {
+): Note[] {
   return (definition.notes?.(state) ?? [])
     .filter(({ code }) => !scenario.silencedNotes?.includes(code))
-    .map((note) => {
-      const rule: StrictRule = `${note.code}:invariant`;
-      return render({ ...note, check, at: scenario.at, rule });
+    .map(({ code, why, hint }) => {
+      const rule: StrictRule = `${code}:invariant`;
+      return { subject, code, rule, message: why, hint, at: scenario.at };
     });
 }

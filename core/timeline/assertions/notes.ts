@@ -1,16 +1,15 @@
-/** Collects the notes about checks that passed without proving what they seem to say. */
+/** Collects the notes that arise while the timeline runs. */
 
-import { type Facts, render, type Text } from '../../base/errors/message.ts';
+import type { Facts, Text } from '../../base/errors/message.ts';
 import type { WarningCode } from '../../base/errors/warnings.ts';
 import type { Doubt } from '../../plugin/matchers/world.ts';
 import { didYouMean } from '../../plugin/values/names.ts';
-import { warning } from '../../plugin/values/problem.ts';
 import type { Span } from '../../plugin/values/source.ts';
-import type { VacuousCheck } from '../../result/result.ts';
+import type { Note } from '../../result/note.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
 import { type Check, leaves } from '../../scenario/step-parts.ts';
-import { moreSevere, noteKey, toNote } from '../../scenario/strict.ts';
-import { codeOfRule, type StrictRule } from '../../scenario/strict-levels.ts';
+import { createNote, moreSevere, type NoteRule, noteKey } from '../../scenario/strict.ts';
+import { codeOfRule } from '../../scenario/strict-levels.ts';
 import { formatPlainSeconds } from '../../simulator/kernel/time.ts';
 import type { TruthSignal } from '../temporal/signal.ts';
 import { isBrieflyUnknown, unknownTime } from '../temporal/throughout.ts';
@@ -19,14 +18,8 @@ import { NamedSubjects } from './named-subjects.ts';
 /** How one note differs from the others of its rule. */
 type NoteOptions = Pick<Doubt, 'isMinor' | 'wording'> & { readonly hint?: Text | undefined };
 
-/** A plugin's doubt can name any warning, which is then its own rule. */
-type NoteRule = StrictRule | WarningCode;
-
-/** A check whose verdict is literally correct, but probably not what its author meant. */
-export interface DoubtfulCheck {
-  readonly check: Check;
-  readonly doubt: Doubt;
-}
+/** The doubt in a check's verdict. It leads to a note only if a pass relies on that verdict. */
+export type CheckDoubt = Doubt & { readonly check: Check };
 
 /** The step, rule or check at whose line a note is shown. */
 export interface Noted {
@@ -39,20 +32,19 @@ interface Recorded {
   readonly run: { readonly readsOnlyDisks: boolean };
 }
 
-export class CheckNotes {
+export class NoteLog {
   readonly namedSubjects = new NamedSubjects();
   /** By code and place, so that a loop gives each note once. */
-  private readonly found = new Map<string, VacuousCheck>();
+  private readonly notes = new Map<string, Note>();
   /** The keys of the notes that are withdrawn, because their check proved something at least once (`addIfEmpty`). */
   private readonly exercisedKeys = new Set<string>();
 
   constructor(private readonly scenario: ScenarioModel) {
-    for (const { check, problem, isMinor } of scenario.notes ?? [])
-      this.keep({ ...toNote(check, problem), ...(isMinor && { isMinor }) });
+    for (const note of scenario.notes ?? []) this.keep(note);
   }
 
-  get all(): VacuousCheck[] {
-    return [...this.found].flatMap(([key, note]) => (this.exercisedKeys.has(key) ? [] : note));
+  get all(): Note[] {
+    return [...this.notes].flatMap(([key, note]) => (this.exercisedKeys.has(key) ? [] : note));
   }
 
   get exercised(): string[] {
@@ -71,19 +63,21 @@ export class CheckNotes {
     if (leaves(checks).some(({ excused }) => excused?.includes(code))) return;
 
     const { title, at } = noted;
-    const problem = wording ? render({ code, at, ...wording }) : warning(code, facts, at, hint);
-    this.keep({ ...toNote(title, problem, rule), ...(isMinor && { isMinor }) });
+    const note = wording
+      ? { subject: title, code, rule, at, ...wording }
+      : createNote(title, rule, facts, at, hint);
+    this.keep({ ...note, isMinor });
   }
 
   /** Makes room for a fuller note, which would otherwise replace the one at its place only if it were more severe. */
   remove(code: WarningCode, at: Span): void {
-    this.found.delete(noteKey({ code, at }));
+    this.notes.delete(noteKey({ code, at }));
   }
 
   /**
    * Adds the note if the check was vacuous this time. One round, cell or seed in which it was not withdraws the note.
    */
-  addIfEmpty(isEmpty: boolean, ...note: Parameters<CheckNotes['add']>): void {
+  addIfEmpty(isEmpty: boolean, ...note: Parameters<NoteLog['add']>): void {
     const [rule, , { at }] = note;
     if (isEmpty) this.add(...note);
     else this.exercisedKeys.add(noteKey({ code: codeOfRule(rule), at }));
@@ -107,16 +101,17 @@ export class CheckNotes {
     this.add('check/unknown', { time: formatPlainSeconds(unknownUs) }, noted, checks, { isMinor });
   }
 
-  addDoubt(doubtful: DoubtfulCheck | undefined): void {
-    if (!doubtful) return;
-    const { check, doubt } = doubtful;
+  addDoubt(doubt: CheckDoubt | undefined): void {
+    if (!doubt) return;
+    const { check } = doubt;
     this.add(doubt.rule ?? doubt.code, doubt.facts, check, [check], doubt);
   }
 
-  private keep(note: VacuousCheck): void {
+  private keep(note: Note): void {
+    if (this.scenario.silencedNotes?.includes(note.code)) return;
+
     const key = noteKey(note);
-    const known = this.found.get(key);
-    if (this.scenario.silencedNotes?.includes(note.code!)) return;
-    this.found.set(key, known ? moreSevere(known, note) : note);
+    const earlier = this.notes.get(key);
+    this.notes.set(key, earlier ? moreSevere(earlier, note) : note);
   }
 }

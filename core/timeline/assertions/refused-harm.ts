@@ -12,7 +12,7 @@ import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import { SUPERVISOR_TERMINAL } from '../actions/supervisor.ts';
 import type { TimelineHost } from '../timeline.ts';
-import type { CheckNotes } from './notes.ts';
+import type { NoteLog } from './notes.ts';
 
 /** The step during which a process or its ancestor started, or `daemon` if a daemon started it. */
 type Origin = Step | 'daemon';
@@ -33,7 +33,7 @@ export class RefusedHarm {
   /** By lane. */
   private readonly pending = new Map<number, PendingRefusal>();
 
-  constructor(timeline: TimelineHost, notes: CheckNotes) {
+  constructor(timeline: TimelineHost, notes: NoteLog) {
     timeline.on(EVENT_KIND.started, (record) => this.recordOrigin(record));
     timeline.on(EVENT_KIND.started, ({ lane, pid, data }) => {
       const harm = possibleHarmOf(data.program, data.argv.slice(1));

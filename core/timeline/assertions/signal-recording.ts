@@ -8,12 +8,12 @@ import type { Sample, TruthSignal } from '../temporal/signal.ts';
 import { type Window, type WindowDecision, within } from '../temporal/within.ts';
 import type { TimelineHost } from '../timeline.ts';
 import type { CheckRun } from './check-run.ts';
-import type { DoubtfulCheck } from './notes.ts';
+import type { CheckDoubt } from './notes.ts';
 
 const TICK_US = 100_000;
 
 interface RecordedSample extends Sample {
-  readonly doubt: DoubtfulCheck | undefined;
+  readonly doubt: CheckDoubt | undefined;
   readonly isTransient: boolean;
 }
 
@@ -123,15 +123,15 @@ export class SignalRecording {
   }
 
   /**
-   * Returns a check whose verdict in this period was doubtful. Of several, returns the first with the lowest strict
+   * Returns the doubt about a verdict in this period. Of several, returns the first with the lowest strict
    * level.
    */
-  doubtIn(from = 0, to = Number.POSITIVE_INFINITY): DoubtfulCheck | undefined {
+  doubtIn(from = 0, to = Number.POSITIVE_INFINITY): CheckDoubt | undefined {
     const startIndex = this.samples.findLastIndex(({ time }) => time <= from);
     const doubts = this.samples.flatMap(({ time, doubt }, at) =>
       doubt && at >= startIndex && time <= to ? doubt : [],
     );
-    return doubts.sort((a, b) => failingLevel(a.doubt) - failingLevel(b.doubt))[0];
+    return doubts.sort((a, b) => failingLevel(a) - failingLevel(b))[0];
   }
 
   /** Takes no more samples. */
@@ -152,8 +152,8 @@ export class SignalRecording {
     const last = this.samples.at(-1);
     const isSameDoubt =
       last?.doubt?.check === doubt?.check &&
-      last?.doubt?.doubt.code === doubt?.doubt.code &&
-      last?.doubt?.doubt.rule === doubt?.doubt.rule;
+      last?.doubt?.code === doubt?.code &&
+      last?.doubt?.rule === doubt?.rule;
     if (last?.truth === truth && isSameDoubt) return;
 
     const time = (last ? undefined : this.options.from) ?? this.timeline.now;

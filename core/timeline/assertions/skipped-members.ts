@@ -9,7 +9,7 @@ import {
 import type { StepScope } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
 import type { StepView } from '../view/step-view.ts';
-import type { CheckNotes, Noted } from './notes.ts';
+import type { Noted, NoteLog } from './notes.ts';
 
 interface StepOnHosts {
   readonly context: RunContext;
@@ -26,7 +26,7 @@ export function selectHosts({ context, step, scope }: StepOnHosts): readonly str
 }
 
 /** Examines the selectors that `world` has just resolved to hosts. */
-export function noteSkippedMembers(notes: CheckNotes, world: StepView, noted: Noted): void {
+export function noteSkippedMembers(notes: NoteLog, world: StepView, noted: Noted): void {
   const selected = new Set([...world.selectedHosts.values()].flat());
   for (const selector of roleSelectorsIn([...world.selectedHosts.keys()]).filter(mayIncludeDead)) {
     const skipped = world.membersOf(selector).filter((host) => !selected.has(host));

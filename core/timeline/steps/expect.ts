@@ -96,10 +96,10 @@ function addNotes(
   } = running;
 
   const { at, unknownUs } = held;
-  const doubtful = recording.doubtIn(at, at + window.lasts);
-  notes.addDoubt(doubtful);
+  const doubt = recording.doubtIn(at, at + window.lasts);
+  notes.addDoubt(doubt);
   // One note is enough, provided that it fails every strict level.
-  if (!doubtful || failingLevel(doubtful.doubt) > 1) noteIfEmpty(running, recording, held, window);
+  if (!doubt || failingLevel(doubt) > 1) noteIfEmpty(running, recording, held, window);
   if (unknownUs === 0) return;
 
   // The note only informs if the check was unknown for less than half of the lower bound of `within`.

@@ -5,11 +5,12 @@
  * invariant or an expired session. What a cell already shows is not repeated as a problem.
  */
 
-import { identityOf, messageAt } from '../../../core/base/errors/message.ts';
+import { english, identityOf, isMessage, messageAt } from '../../../core/base/errors/message.ts';
 import { unique, uniqueBy } from '../../../core/base/util/lists.ts';
 import type { Truth } from '../../../core/base/util/truth.ts';
 import { COMMAND_NOT_IN_RELEASE } from '../../../core/result/caveats.ts';
 import type { Failure } from '../../../core/result/failure.ts';
+import { readNotes } from '../../../core/result/released-notes.ts';
 import type { CaveatResult, ScenarioResult } from '../../../core/result/result.ts';
 import { SCRIPT_INCOMPLETE } from '../../../core/simulator/host/records/mistakes.ts';
 import { consequenceOf } from '../../../report/summary/short-notes.ts';
@@ -127,16 +128,13 @@ function needsNote(caveat: CaveatResult, { ignoredKeys }: TrialConfig): boolean 
   return !caveat.isCertain && !ignoredKeys.includes(caveat.name);
 }
 
-function scriptNotes({ vacuous = [] }: ScenarioResult): Diagnostic[] {
-  return vacuous
+function scriptNotes(result: ScenarioResult): Diagnostic[] {
+  return readNotes(result)
     .filter(({ code }) => code === SCRIPT_INCOMPLETE)
-    .map(({ check, why, messages }) =>
-      diagnostic(
-        SCRIPT_INCOMPLETE,
-        { program: check, name: messages?.why?.facts.name ?? '' },
-        `${check}: ${why}.`,
-      ),
-    );
+    .map(({ code, subject, message }) => {
+      const { name = '' } = isMessage(message) ? message.facts : {};
+      return diagnostic(code, { program: subject, name }, `${subject}: ${english(message)}.`);
+    });
 }
 
 /** Whether the harm is already reported as the run's failure. */

@@ -1,5 +1,7 @@
 /** Decides whether a run with real processes is evidence about the service. */
 
+import { english } from '../../../core/base/errors/message.ts';
+import { readNotes } from '../../../core/result/released-notes.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
 import { LOST_WRITES } from '../../../core/scenario/fails.ts';
 import { humanDuration } from '../../../report/text/units.ts';
@@ -26,13 +28,19 @@ const STEP_GAP = 'check/script-incomplete:in-step';
  * the machine's load during the run, from 0 to 1.
  */
 export function doubtAbout(result: ScenarioResult, load: number): Doubt | undefined {
-  const { failure, interrupted, vacuous, realProcesses, virtualTimeMs } = result;
+  const { failure, interrupted, realProcesses, virtualTimeMs } = result;
   if (interrupted) return undefined;
   if (!failure) {
-    const note = vacuous.find(
-      ({ code = '', rule, isMinor }) => UNCHECKED.includes(code) && rule !== STEP_GAP && !isMinor,
+    const note = readNotes(result).find(
+      ({ code, rule, isMinor }) => UNCHECKED.includes(code) && rule !== STEP_GAP && !isMinor,
     );
-    return note && { kind: 'no-verdict', why: note.why, hint: note.hint };
+    return (
+      note && {
+        kind: 'no-verdict',
+        why: english(note.message),
+        hint: note.hint && english(note.hint),
+      }
+    );
   }
   if (failure.kind === 'machine/program-threw') return undefined;
   if (failure.exit !== 1) return { kind: 'no-verdict', why: failure.message, hint: failure.cure };
@@ -85,11 +93,13 @@ export function noteOnDoubt(doubt: Doubt, { number, result, logs }: DoubtedStorm
  * Reports what would go unnoticed: a clean exit or an accepted crash fails no storm, and healing hides it. Nor does a
  * command that could not run.
  */
-export function notesOnExits({ vacuous }: ScenarioResult): Diagnostic[] {
-  return vacuous
+export function notesOnExits(result: ScenarioResult): Diagnostic[] {
+  return readNotes(result)
     .filter(
       ({ code, rule, isMinor }) =>
         (code === 'check/member-exited' || rule === STEP_GAP) && !isMinor,
     )
-    .map(({ code, why }) => diagnostic(code!, { why }, `${why}.`));
+    .map(({ code, message }) =>
+      diagnostic(code, { why: english(message) }, `${english(message)}.`),
+    );
 }

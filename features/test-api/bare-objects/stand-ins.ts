@@ -13,6 +13,7 @@
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import type { PluginDefinition } from '../../../core/plugin/declarations/define.ts';
 import type { PluginSource } from '../../../core/plugin/loading/loader.ts';
+import { readNotes } from '../../../core/result/released-notes.ts';
 import { SILENT } from '../../../core/runner/plugin-console.ts';
 import type { RunReport } from '../../run/run.ts';
 import type { GivenPlugins } from '../object-plugins.ts';
@@ -197,6 +198,6 @@ class BareRun {
 function verdictOf({ result }: RunReport): string {
   return JSON.stringify([
     result.passed,
-    result.vacuous.map(({ check, code, rule, isMinor }) => [check, code, rule, isMinor]),
+    readNotes(result).map(({ subject, code, rule, isMinor }) => [subject, code, rule, isMinor]),
   ]);
 }

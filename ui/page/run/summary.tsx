@@ -1,6 +1,8 @@
 /** The summary of a passed run: caveats, notes about checks, takeovers and measures. */
 
 import { programsOf } from '../../../core/result/caveats.ts';
+import { IDLE } from '../../../core/result/note.ts';
+import { readNotes } from '../../../core/result/released-notes.ts';
 import type { CaveatResult, ScenarioResult } from '../../../core/result/result.ts';
 import { describeCapped } from '../../../report/failure/capped.ts';
 import { describeDecisiveSync } from '../../../report/summary/decisive-syncs.ts';
@@ -37,16 +39,14 @@ export function Summary({ result }: { result: ScenarioResult }) {
       )}
       <SettingNotes result={result} />
       <Caveats caveats={result.caveats ?? []} />
-      {result.vacuous.map(
+      {readNotes(result).map(
         (note) =>
-          note.code &&
+          note.code !== IDLE &&
           note.at && (
             <p key={`${note.code} ${note.at.line}:${note.at.column}`}>
-              <strong>{t('Note:')}</strong> <code>{note.check}</code>:{' '}
-              <InlineMarkup
-                text={`${translateField(note, 'why')}. ${translateField(note, 'hint')}`}
-              />{' '}
-              <code>{note.rule ?? note.code}</code> <SourceLink place={note.at} />
+              <strong>{t('Note:')}</strong> <code>{note.subject}</code>:{' '}
+              <InlineMarkup text={`${translate(note.message)}. ${translate(note.hint ?? '')}`} />{' '}
+              <code>{note.rule}</code> <SourceLink place={note.at} />
             </p>
           ),
       )}

@@ -20,7 +20,7 @@
  * expires just after an unrelated fault has ended looks exactly like one that the end of that fault has removed.
  */
 
-import type { VacuousCheck } from '../../../result/result.ts';
+import type { Note } from '../../../result/note.ts';
 import type { CheckWatch } from '../../../result/watches.ts';
 import type { StrictLevel } from '../../../scenario/strict-levels.ts';
 import { type WatchRules, watchRulesOf, withoutReplays } from '../../../scenario/watch-levels.ts';
@@ -47,7 +47,7 @@ export type RecordedRun = NoteSettings;
 export type Judgement =
   | { readonly experiments: readonly Experiment[] }
   /** `notes` are all notes of the run, including the new ones. */
-  | { readonly notes: readonly VacuousCheck[]; readonly watches: readonly CheckWatch[] };
+  | { readonly notes: readonly Note[]; readonly watches: readonly CheckWatch[] };
 
 const LAST_FROZEN_LEVEL = 4;
 

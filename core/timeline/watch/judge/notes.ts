@@ -5,12 +5,11 @@
  * in the result, but makes it minor, so that it fails nothing. ../record.ts defines the watches and a fall.
  */
 
-import { type Facts, messageAt, msg, render, type Text } from '../../../base/errors/message.ts';
+import { type Facts, msg, type Text } from '../../../base/errors/message.ts';
 import { groupBy } from '../../../base/util/lists.ts';
-import { warning } from '../../../plugin/values/problem.ts';
-import type { VacuousCheck } from '../../../result/result.ts';
-import { moreSevere, noteKey, toNote } from '../../../scenario/strict.ts';
-import { codeOfRule, type StrictLevel, type StrictRule } from '../../../scenario/strict-levels.ts';
+import type { Note } from '../../../result/note.ts';
+import { createNote, moreSevere, noteKey } from '../../../scenario/strict.ts';
+import type { StrictLevel, StrictRule } from '../../../scenario/strict-levels.ts';
 import type { WatchRules } from '../../../scenario/watch-levels.ts';
 import { formatPlainSeconds, SECOND } from '../../../simulator/kernel/time.ts';
 import { SHORT_WATCH_US } from '../durations.ts';
@@ -22,9 +21,8 @@ import { incidentalWaitUs } from './waits.ts';
 
 const TOO_SOON = 'check/too-soon';
 const HELD_BEFORE_FAULT = 'check/held-before-fault';
-const NOT_VERIFIED = 'check/not-verified';
 /** Notes that also need replays to be settled, although not the watch's replays. */
-const NOTES_FOR_REPLAYS: readonly unknown[] = ['check/job-running', 'check/serving-unconfirmed'];
+const NOTES_FOR_REPLAYS: readonly string[] = ['check/job-running', 'check/serving-unconfirmed'];
 
 /** The rule of a note, by the watch in which the check failed and by the lowest level that rejects it. */
 const RULES = {
@@ -39,7 +37,7 @@ const RULES = {
     5: 'check/false-later:fewer-excuses',
   },
   unverified: {
-    3: NOT_VERIFIED,
+    3: 'check/not-verified',
     4: 'check/not-verified:any-watch',
     5: 'check/not-verified:fewer-excuses',
   },
@@ -49,7 +47,7 @@ export interface NoteSettings {
   readonly level: StrictLevel;
   readonly record: WatchRecord;
   /** The notes that the run has given. */
-  readonly notes: readonly VacuousCheck[];
+  readonly notes: readonly Note[];
   /** The codes that the cluster's `without` turns off. */
   readonly silencedNotes: readonly string[];
   /** The scenario has `fails`. */
@@ -67,7 +65,7 @@ export interface JudgedCheck {
 }
 
 /** Whether the check's step has a note that a watch can dismiss. */
-export function hasOpenNote(check: RecordedCheck, notes: readonly VacuousCheck[]): boolean {
+export function hasOpenNote(check: RecordedCheck, notes: readonly Note[]): boolean {
   return notes.some((note) => isOpen(note) && isAbout(note, check));
 }
 
@@ -75,7 +73,7 @@ export function settledNotes(
   judged: readonly JudgedCheck[],
   rules: WatchRules,
   settings: NoteSettings,
-): VacuousCheck[] {
+): Note[] {
   const { replays, silencedNotes } = settings;
   const wasWatched = replays === 'possible' || (rules.hasShortWatch && judged.length > 0);
   const kept = settings.notes.map((note) =>
@@ -92,12 +90,12 @@ export function settledNotes(
   ];
   // The rounds of a loop give one note, which must fail every level that one of them fails.
   const merged = groupBy(added, noteKey).map((same) => same.reduce(moreSevere));
-  return [...kept, ...merged.filter(({ code }) => !silencedNotes.includes(code!))];
+  return [...kept, ...merged.filter(({ code }) => !silencedNotes.includes(code))];
 }
 
 /** A check that a fault never made false is a fair claim of survival, once a watch has seen it stay true. */
 function isDismissed(
-  note: VacuousCheck,
+  note: Note,
   judged: readonly JudgedCheck[],
   { expectsFailure, level }: NoteSettings,
 ): boolean {
@@ -120,13 +118,13 @@ function isDismissed(
  * Replaces a note's hint with one that says when the check stopped being true. The generic hint lets the user guess a
  * duration, and a guess that is too short would pass.
  */
-function withMeasuredAdvice(note: VacuousCheck, judged: readonly JudgedCheck[]): VacuousCheck {
+function withMeasuredAdvice(note: Note, judged: readonly JudgedCheck[]): Note {
   if (!isOpen(note)) return note;
   for (const { check, outcome } of judged) {
     if (outcome.kind !== 'failed' || !isAbout(note, check)) continue;
     const { fall } = outcome;
     const hint = msg`[stops-being-true] It stops being true ${formatPlainSeconds(fall.afterUs)} after this step. To see why, ${editThatShows(fall, check)}.`;
-    return render({ ...note, why: messageAt(note, 'why'), hint });
+    return { ...note, hint };
   }
   return note;
 }
@@ -145,10 +143,9 @@ function notesOf(
   judged: JudgedCheck,
   rules: WatchRules,
   { replays, record }: NoteSettings,
-): VacuousCheck[] {
+): Note[] {
   const { check, outcome } = judged;
-  const note = (rule: StrictRule, facts: Facts) =>
-    toNote(check.title, warning(codeOfRule(rule), facts, check.at), rule);
+  const note = (rule: StrictRule, facts: Facts) => createNote(check.title, rule, facts, check.at);
 
   if (outcome.kind === 'unverified' && replays === 'possible') {
     const why = outcome.error ?? msg`[replay-ended-early] the replay ended early`;
@@ -201,10 +198,7 @@ function withAdviceOnCommands(edit: Text, check: RecordedCheck, { actions }: Wat
 }
 
 /** A run with real processes cannot be replayed. Says so once, at the first note or check that needed a replay. */
-function noteOnRealProcesses(
-  judged: readonly JudgedCheck[],
-  notes: readonly VacuousCheck[],
-): VacuousCheck[] {
+function noteOnRealProcesses(judged: readonly JudgedCheck[], notes: readonly Note[]): Note[] {
   const open = notes.find(
     ({ code, isMinor }) => NOTES_FOR_REPLAYS.includes(code) || (code === TOO_SOON && !isMinor),
   );
@@ -212,20 +206,20 @@ function noteOnRealProcesses(
     ({ watch, outcome }) => watch.early && outcome.kind === 'unverified',
   );
   const unexcused = open?.at
-    ? { title: open.check, at: open.at }
+    ? { title: open.subject, at: open.at }
     : unverified.find(({ frozenExcuse }) => !frozenExcuse)?.check;
   const noted = unexcused ?? unverified[0]?.check;
   if (!noted) return [];
 
   const rule = RULES.unverified[unexcused ? 3 : 5];
   const why = msg`[real-processes-not-replayable] a run with real processes cannot be replayed; add \`for\` to show that the check stays true`;
-  return [toNote(noted.title, warning(NOT_VERIFIED, { why }, noted.at), rule)];
+  return [createNote(noted.title, rule, { why }, noted.at)];
 }
 
-function isOpen({ code, isMinor }: VacuousCheck): boolean {
+function isOpen({ code, isMinor }: Note): boolean {
   return !isMinor && (code === TOO_SOON || code === HELD_BEFORE_FAULT);
 }
 
-function isAbout(note: VacuousCheck, { stepAt }: RecordedCheck): boolean {
+function isAbout(note: Note, { stepAt }: RecordedCheck): boolean {
   return noteKey(note) === noteKey({ ...note, at: stepAt });
 }

@@ -1,6 +1,7 @@
 /** Usual slips of a first scenario, whose messages must name the fix. */
 
 import { describe, expect, test } from 'vitest';
+import { noteToProblem } from '../../../../core/result/released-notes.ts';
 import { readYaml } from '../../../../core/scenario/load/read-yaml.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import { play } from '../../../../features/test-api/index.ts';
@@ -121,8 +122,8 @@ timeline:
     const { problems, scenarios } = await load(withStep(step));
     expect(problems).toEqual([]);
     const notes = (scenarios[0]!.notes ?? [])
-      .filter(({ problem }) => problem.code !== 'check/unused-param')
-      .map(({ problem }) => problem.hint);
+      .filter(({ code }) => code !== 'check/unused-param')
+      .map((note) => noteToProblem(note).hint);
     expect(notes).toEqual(meant.map((text) => expect.stringContaining(`Write \`${text}\``)));
   });
 

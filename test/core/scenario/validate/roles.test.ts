@@ -123,7 +123,7 @@ describe('probably unintended clusters', () => {
   const BASE = { 'base.yaml': 'hosts: [m1, m2, m3]' };
   const notesOf = async (cluster: string, start = 'running') => {
     const { scenarios } = await load(`cluster: ${cluster}\nstart: ${start}\ntimeline: []`, BASE);
-    return (scenarios[0]!.notes ?? []).map(({ problem }) => problem.code);
+    return (scenarios[0]!.notes ?? []).map(({ code }) => code);
   };
 
   test.each(['hdfs-ha', 'yarn-ha', 'hbase'])(

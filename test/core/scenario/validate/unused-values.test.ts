@@ -1,6 +1,7 @@
 /** Values that nothing uses, and `${name}` for `${{ name }}`: which get a note, and at which strict level. */
 
 import { describe, expect, test } from 'vitest';
+import { noteToProblem } from '../../../../core/result/released-notes.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import { failingLevel } from '../../../../core/scenario/strict-levels.ts';
 
@@ -21,7 +22,7 @@ async function load(text: string, { params = {}, shared = '' }: Input = {}) {
 
 /** Each note as `code`, or as `(code)` if it only informs. */
 async function notesOf(text: string, input?: Input): Promise<string> {
-  const notes = (await load(text, input)).map(({ problem: { code }, isMinor }) =>
+  const notes = (await load(text, input)).map(({ code, isMinor }) =>
     failingLevel({ code, ...(isMinor && { isMinor }) }) === 3 ? code : `(${code})`,
   );
   return [...new Set(notes)].join(' ').replaceAll('check/', '');
@@ -104,7 +105,7 @@ describe('single braces', () => {
       'matrix: { size: [1, 2] }\ntimeline:\n  - { host: m1, run: "echo ${size}" }',
     );
     const hint = expect.stringContaining('`${{ matrix.size }}`');
-    expect(notes.map(({ problem }) => problem)).toMatchObject([
+    expect(notes.map(noteToProblem)).toMatchObject([
       { code: 'check/single-braces', at: { line: 3, column: 28, length: 7 }, hint },
       { code: 'check/unused-matrix', at: { line: 1, column: 11 }, hint },
     ]);

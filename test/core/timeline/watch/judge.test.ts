@@ -2,6 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { createNote } from '../../../../core/scenario/strict.ts';
 import type { ExperimentResult } from '../../../../core/timeline/watch/experiment.ts';
 import type { MadeExperiment } from '../../../../core/timeline/watch/judge/inquiry.ts';
 import { judgeWatches, type RecordedRun } from '../../../../core/timeline/watch/judge/judge.ts';
@@ -126,7 +127,7 @@ test('a replay that shows nothing never lets a false claim pass', () => {
 });
 
 test('a note that needs a replay of real processes is not verified, unless the scenario silences that', () => {
-  const notes = [{ code: 'check/too-soon', check: 'lamp', why: '', at: AT }];
+  const notes = [createNote('lamp', 'check/too-soon', {}, AT)];
   const codesWith = (silencedNotes: string[]) =>
     notesOf([], { notes, silencedNotes, replays: 'real-processes' });
   expect(codesWith([])).toEqual(['check/too-soon', 'check/not-verified']);
