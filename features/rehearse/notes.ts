@@ -1,6 +1,6 @@
 /** The notes that accompany a rehearsal's verdict: assumptions, warnings, and reasons for uncertainty. */
 
-import { compact, uniqueBy } from '../../core/base/util/lists.ts';
+import { compact, unique, uniqueBy } from '../../core/base/util/lists.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
 import { capitalized, joinNames } from '../../report/document/wording.ts';
 import { humanDuration } from '../../report/text/units.ts';
@@ -198,53 +198,84 @@ export function listUncertainties(
   context: RehearsalContext,
   plan: Plan,
   changes: Changes,
-  { trial, problems, hasNewClients }: Evidence,
+  evidence: Evidence,
 ) {
-  const { old, prerequisites } = context.subject;
-  const { result, services } = trial;
-  const refused = result.steps.flatMap(({ commands }) =>
-    commands.flatMap(({ notModelled = [] }) => notModelled),
-  );
+  const { subject } = context;
+  const { trial, problems } = evidence;
+  const possibleCauses = listSpuriousCauses(context, plan, evidence);
+  const reliedKeys = listReliedKeysWithoutEffect(context, plan, changes, trial.result.caveats);
+  const doubtful = subject.prerequisites.filter(({ isDoubtful }) => isDoubtful);
 
-  // The role of the step with the first problem, or '' if there is none. Step numbers start at 1.
-  const role = plan.steps[(problems[0]?.step ?? 0) - 1]?.role ?? '';
-  const guess =
-    problems[0]?.kind === 'outage' &&
-    old.guesses.find(({ kind, roles }) => kind !== 'keys' && roles.includes(role));
-  const ofFailure = compact([
-    describeAssumedPart(
-      context,
-      plan.steps.flatMap((step) => step.role ?? []),
-      problems.length === 0,
-      result,
-    ),
-    ...refused.map((name) => `The plan uses \`${name}\`, which is not simulated.`),
-    guess &&
-      `The outage depends on the number of ${role}s, which is a guess. Provide ${guess.supply}.`,
+  const texts = compact([
+    ...possibleCauses,
+    ...reliedKeys.map((key) => `The plan relies on \`${key}\`, whose value has no effect here.`),
+    ...listPodUncertainties(subject, plan, trial),
+    ...describeUnsimulatedChanges(changes, problems),
+    ...doubtful.map(({ text }) => text),
+    ...describeClientGaps(changes, evidence),
   ]);
+  return { texts: unique(texts), mayExplainFailure: possibleCauses.length > 0 };
+}
 
-  const unsimulated = listJudgements(changes).filter(({ judgement }) =>
-    judgement.is === 'unknown'
-      ? !judgement.accepted
-      : judgement.is === 'must-agree' && problems.length === 0,
+/** Lists the uncertainties that could make a good plan fail. */
+function listSpuriousCauses(
+  context: RehearsalContext,
+  plan: Plan,
+  { trial: { result }, problems }: Evidence,
+): string[] {
+  const restartedRoles = plan.steps.flatMap((step) => step.role ?? []);
+  const refused = result.steps
+    .flatMap(({ commands }) => commands)
+    .flatMap(({ notModelled = [] }) => notModelled);
+
+  return compact([
+    describeAssumedPart(context, restartedRoles, problems.length === 0, result),
+    ...refused.map((name) => `The plan uses \`${name}\`, which is not simulated.`),
+    problems[0] && describeGuessedCount(context, plan, problems[0]),
+  ]);
+}
+
+function describeGuessedCount(
+  { subject }: RehearsalContext,
+  plan: Plan,
+  problem: RehearsalProblem,
+): string | undefined {
+  if (problem.kind !== 'outage' || problem.step === undefined) return undefined;
+
+  const role = plan.steps[problem.step - 1]?.role;
+  if (role === undefined) return undefined;
+
+  const guess = subject.old.guesses.find(
+    ({ kind, roles }) => kind !== 'keys' && roles.includes(role),
   );
+  return (
+    guess &&
+    `The outage depends on the number of ${role}s, which is a guess. Provide ${guess.supply}.`
+  );
+}
 
+function describeUnsimulatedChanges(
+  changes: Changes,
+  problems: readonly RehearsalProblem[],
+): string[] {
+  return listJudgements(changes).flatMap(({ judgement, ...names }) => {
+    const { shown, toAccept } = labelsOf(names);
+    if (judgement.is === 'unknown' && !judgement.accepted)
+      return `The change of ${shown} is not judged: ${judgement.why}. If you have tried it, pass \`--accept '${toAccept}=your reason'\`.`;
+    if (judgement.is === 'must-agree' && problems.length === 0)
+      return `The plan never mixes the two values of ${shown}, but the effect of the new one is not simulated.`;
+    return [];
+  });
+}
+
+/** Says what the clients could not observe. */
+function describeClientGaps(changes: Changes, { trial, hasNewClients }: Evidence): string[] {
+  const { result, services } = trial;
   const changesClients = changes.settings.some(({ file }) => file.endsWith('.xml'));
   const reachedEnd = result.failure?.step === 'end' || result.passed || isUndecided(result.failure);
   const unverified = services.filter((service) => reachedEnd && !countLosses(service, result));
-  const texts = compact([
-    ...ofFailure,
-    ...listReliedKeysWithoutEffect(context, plan, changes, result.caveats).map(
-      (key) => `The plan relies on \`${key}\`, whose value has no effect here.`,
-    ),
-    ...listPodUncertainties(context.subject, plan, trial),
-    ...unsimulated.map(({ judgement: { is, why }, ...names }) => {
-      const { shown, toAccept } = labelsOf(names);
-      return is === 'unknown'
-        ? `The change of ${shown} is not judged: ${why}. If you have tried it, pass \`--accept '${toAccept}=your reason'\`.`
-        : `The plan never mixes the two values of ${shown}, but the effect of the new one is not simulated.`;
-    }),
-    ...prerequisites.flatMap(({ text, isDoubtful }) => (isDoubtful ? text : [])),
+
+  return compact([
     !hasNewClients &&
       changesClients &&
       "The plan works only after clients have written, so no clients were started with NEW's files.",
@@ -254,5 +285,4 @@ export function listUncertainties(
       ({ name }) => `The clients of ${name} do not check their data, so no loss can be seen.`,
     ),
   ]);
-  return { texts: [...new Set(texts)], mayExplainFailure: ofFailure.length > 0 };
 }

@@ -70,6 +70,17 @@ export interface RehearseProgress {
   onFault(fault: FaultResult, number: number, total: number): void;
 }
 
+/** A part of the result, with its claim for the verdict. */
+type Finding = Partial<Rehearsal> & { readonly claim?: ReportClaim };
+
+/** The plan's run under load, on which the later phases build. */
+interface PlanRun {
+  readonly context: RehearsalContext;
+  readonly plan: Plan;
+  /** The first trial with a problem, or else the first of all. */
+  readonly trial: RehearsalTrial;
+}
+
 /** Use two seeds, since one could pass by luck. The large offset keeps `--seed 1` and `--seed 2` from overlapping. */
 const SEED_OFFSETS = [0, 1_000];
 
@@ -179,127 +190,170 @@ function claimOf(problems: readonly RehearsalProblem[], ifAny: Truth): ReportCla
  * rollback from that point. Otherwise it runs the rollbacks from all steps.
  */
 async function* findings(
-  given: RehearsalContext,
+  initialContext: RehearsalContext,
   plan: Plan | GeneratedPlan,
   { seeds, changes }: Rehearsal,
   options: RehearseOptions,
   progress: RehearseProgress,
-): AsyncGenerator<Partial<Rehearsal> & { readonly claim?: ReportClaim }> {
+): AsyncGenerator<Finding> {
   progress.onPhase('running the plan', seeds.length);
-  const { context, trials, rollbackTrials } = await runPlanWithSeeds(given, plan, seeds);
-  const { subject, limitMs } = context;
-  const trial =
-    trials.find((candidate) => findTrialProblems(candidate, limitMs).length > 0) ?? trials[0]!;
+  const { context, trials, rollbackTrials } = await runPlanWithSeeds(initialContext, plan, seeds);
+  const { subject } = context;
+  const trial = trials.find((candidate) => hasProblems(candidate, context)) ?? trials[0]!;
+  const run = { context, plan, trial };
+
   const broken = hasTrialStarted(trial) ? [] : await brokenServices(context);
   if (broken.length > 0) {
-    const standIn = standInOfAll(broken);
-    const open =
-      describeAssumedPart(context, [], false) ?? (standIn && describeOpenAssumption(standIn));
-    const isUnknown = open || broken.every(({ isNotSimulated }) => isNotSimulated);
+    yield brokenClusterFinding(context, broken);
+    return;
+  }
 
-    return yield {
-      broken,
-      unknowns: open ? [open] : [],
-      claim: {
-        holds: isUnknown ? 'unknown' : false,
-        shows: broken.flatMap(({ harms = [] }) => harms),
-      },
-    };
-  }
-  let problems = findTrialProblems(trial, limitMs);
-  if (problems.some(({ kind }) => kind === 'loss')) {
-    const step = await findDataLossStep(context, plan, trial);
-    problems = sortProblemsByStep(
-      problems.map((problem) => (problem.kind === 'loss' ? { ...problem, step } : problem)),
-    );
-  }
-  // What is known to fail on the real software needs no search for its cause.
-  const known = findFatalDifferences(changes, plan, trial);
-  problems = sortProblemsByStep([...problems, ...known]);
+  const trialProblems = await locateProblems(run);
+  const fatalDifferences = findFatalDifferences(changes, plan, trial);
+  const planProblems = sortProblemsByStep([...trialProblems, ...fatalDifferences]);
   const steps = stepReports(plan.steps, trials);
-  const sessions = worstSessions(trials.flatMap((own) => own.sessions ?? []));
+  const sessions = worstSessions(trials.flatMap((seedTrial) => seedTrial.sessions ?? []));
   yield {
     steps,
     ...(sessions.length > 0 && { sessions }),
-    problems,
+    problems: planProblems,
     scenario: trial.save(),
     ...warningFields(listRehearsalWarnings(context, plan, trial)),
   };
 
-  let after: PostPlanFailovers | undefined;
   // A rolling restart changes no configuration, so failovers are tested only if faults are injected too.
   const isChange = subject.next !== undefined || plan.path !== undefined;
-  if (problems.length === 0 && (options.injectsFaults || isChange)) {
-    const injections = options.injectsFaults ? listRolloutFaults(context, plan, trial) : undefined;
-    const injected: FaultResult[] = [];
-    const onFault = (fault: FaultResult) =>
-      progress.onFault(fault, injected.push(fault), injections!.length);
-    progress.onPhase(
-      injections ? 'injecting failures' : 'failing over',
-      (injections?.length ?? 0) + 1,
-    );
+  const triesFailures = planProblems.length === 0 && (options.injectsFaults || isChange);
+  const { problems, afterPlan } = triesFailures
+    ? yield* failureFindings(run, options, progress)
+    : { problems: planProblems, afterPlan: undefined };
 
-    try {
-      [after] = await Promise.all([
-        failOverMasters(context, plan),
-        injectFaults(new FaultTrials(context, plan), injections ?? [], options.jobs, onFault),
-      ]);
-    } catch (error) {
-      if (error instanceof Interrupted && injections)
-        yield { faults: injected, problems: harmsOf(injected) };
-      throw error;
-    }
-
-    const faults = injections && injected;
-    problems = [...after.problems, ...harmsOf(injected)];
-    yield {
-      faults,
-      failovers: after.failovers,
-      problems,
-      claim: { holds: true, shows: after.preexistingHarms },
-    };
-  }
-  const [first] = after?.problems ?? problems;
-  if (first && 'initial' in plan && subject.next) {
-    const failedRoles = after?.failovers
-      .flatMap(({ role, problem, failsBefore }) => (problem && !failsBefore ? role : []))
-      .slice(0, 1);
-
-    const failsUnderLoad: PlanTest = async (other, partial) => {
-      const runs = await Promise.all(seeds.map((seed) => runPlan(other, partial, seed)));
-      return runs.some((run) => findTrialProblems(run, limitMs).length > 0);
-    };
-
-    const failsOver = async (other: RehearsalContext, partial: Plan, only?: readonly string[]) =>
-      (await failOverMasters(other, partial, only)).problems.length === 0;
-
-    const fails: PlanTest = async (other, partial) =>
-      failedRoles
-        ? !(await failsOver(other, partial, failedRoles))
-        : failsUnderLoad(other, partial);
-
-    const passes: PlanTest = async (other, partial) =>
-      !(await failsUnderLoad(other, partial)) && failsOver(other, partial);
+  const [firstProblem] = afterPlan?.problems ?? planProblems;
+  if (firstProblem && 'initial' in plan && subject.next) {
     progress.onPhase('looking for the cause');
-
+    // What is known to fail on the real software needs no search for its cause.
+    const isCauseKnown = fatalDifferences.length > 0;
+    const tests = createPlanTests(seeds, afterPlan);
     const [culprit, wayBack] = await Promise.all([
-      known.length > 0
-        ? undefined
-        : findBreakingSetting(context, changes.settings, { fails, passes }),
-      runRollback(context, plan, trial, first),
+      isCauseKnown ? undefined : findBreakingSetting(context, changes.settings, tests),
+      runRollback(context, plan, trial, firstProblem),
     ]);
-    yield { culprit, wayBack, claim: { ...claimOf(wayBack?.problems ?? [], false), holds: true } };
+    yield { culprit, wayBack, claim: claimOf(wayBack?.problems ?? [], true) };
   } else if (rollbackTrials) {
     progress.onPhase('running the rollbacks');
-    const { failures, ...found } = await rollbackTrials.runAll(
-      steps.flatMap(({ outages }) => outages),
-      seeds.slice(0, -1),
-    );
-    yield { ...found, claim: { ...claimOf(failures, false), holds: true } };
+    const outages = steps.flatMap((step) => step.outages);
+    const { failures, ...rollbacks } = await rollbackTrials.runAll(outages, seeds.slice(0, -1));
+    yield { ...rollbacks, claim: claimOf(failures, true) };
   }
-  const evidence = { trial, problems, hasNewClients: after?.hasNewClients ?? true };
+
+  const evidence = { trial, problems, hasNewClients: afterPlan?.hasNewClients ?? true };
   const { texts, mayExplainFailure } = listUncertainties(context, plan, changes, evidence);
   yield { unknowns: texts, claim: claimOf(problems, mayExplainFailure ? 'unknown' : false) };
+}
+
+function hasProblems(trial: RehearsalTrial, { limitMs }: RehearsalContext): boolean {
+  return findTrialProblems(trial, limitMs).length > 0;
+}
+
+function brokenClusterFinding(
+  context: RehearsalContext,
+  broken: readonly BrokenService[],
+): Finding {
+  const standIn = standInOfAll(broken);
+  const assumption =
+    describeAssumedPart(context, [], false) ?? (standIn && describeOpenAssumption(standIn));
+  const isUnknown = assumption || broken.every(({ isNotSimulated }) => isNotSimulated);
+
+  return {
+    broken,
+    unknowns: assumption ? [assumption] : [],
+    claim: {
+      holds: isUnknown ? 'unknown' : false,
+      shows: broken.flatMap(({ harms = [] }) => harms),
+    },
+  };
+}
+
+/** Returns the trial's problems. A data loss shows only at the end, so further runs search for its step. */
+async function locateProblems({ context, plan, trial }: PlanRun): Promise<RehearsalProblem[]> {
+  const problems = findTrialProblems(trial, context.limitMs);
+  if (!problems.some(({ kind }) => kind === 'loss')) return problems;
+
+  const step = await findDataLossStep(context, plan, trial);
+  return problems.map((problem) => (problem.kind === 'loss' ? { ...problem, step } : problem));
+}
+
+/** Injects faults during the plan, and fails over the masters after it. Returns the problems of both. */
+async function* failureFindings(
+  { context, plan, trial }: PlanRun,
+  { injectsFaults, jobs }: RehearseOptions,
+  progress: RehearseProgress,
+): AsyncGenerator<Finding, { problems: RehearsalProblem[]; afterPlan: PostPlanFailovers }> {
+  const injections = injectsFaults ? listRolloutFaults(context, plan, trial) : [];
+  progress.onPhase(injectsFaults ? 'injecting failures' : 'failing over', injections.length + 1);
+
+  const faults: FaultResult[] = [];
+  const onFault = (fault: FaultResult) => {
+    faults.push(fault);
+    progress.onFault(fault, faults.length, injections.length);
+  };
+
+  let afterPlan: PostPlanFailovers;
+  try {
+    [afterPlan] = await Promise.all([
+      failOverMasters(context, plan),
+      injectFaults(new FaultTrials(context, plan), injections, jobs, onFault),
+    ]);
+  } catch (error) {
+    if (error instanceof Interrupted && injectsFaults) yield { faults, problems: harmsOf(faults) };
+    throw error;
+  }
+
+  const problems = [...afterPlan.problems, ...harmsOf(faults)];
+  yield {
+    faults: injectsFaults ? faults : undefined,
+    failovers: afterPlan.failovers,
+    problems,
+    claim: { holds: true, shows: afterPlan.preexistingHarms },
+  };
+  return { problems, afterPlan };
+}
+
+/**
+ * Returns the tests for a plan with only some of the changes. `fails` repeats what has failed: a failover if
+ * `afterPlan` is given, and otherwise the run under load. `passes` requires both to work.
+ */
+function createPlanTests(
+  seeds: readonly number[],
+  afterPlan: PostPlanFailovers | undefined,
+): Record<'fails' | 'passes', PlanTest> {
+  const passes: PlanTest = async (context, plan) =>
+    !(await failsUnderLoad(context, plan, seeds)) && !(await breaksFailover(context, plan));
+  if (!afterPlan) return { fails: (context, plan) => failsUnderLoad(context, plan, seeds), passes };
+
+  const regression = afterPlan.failovers.find(
+    ({ problem, failsBefore }) => problem && !failsBefore,
+  );
+  const roles = regression ? [regression.role] : [];
+  return { fails: (context, plan) => breaksFailover(context, plan, roles), passes };
+}
+
+async function failsUnderLoad(
+  context: RehearsalContext,
+  plan: Plan,
+  seeds: readonly number[],
+): Promise<boolean> {
+  const trials = await Promise.all(seeds.map((seed) => runPlan(context, plan, seed)));
+  return trials.some((trial) => hasProblems(trial, context));
+}
+
+async function breaksFailover(
+  context: RehearsalContext,
+  plan: Plan,
+  roles?: readonly string[],
+): Promise<boolean> {
+  const { problems } = await failOverMasters(context, plan, roles);
+  return problems.length > 0;
 }
 
 /**

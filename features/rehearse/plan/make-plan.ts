@@ -10,8 +10,9 @@ import {
   type RolloutClusters,
   throwUnsupported,
 } from '../../changes/subject.ts';
+import type { ClusterState } from './cluster-state.ts';
 import { daemonId, listDaemons, type Plan, subtractDaemons, type TrialDaemon } from './plan.ts';
-import { Planner, type TrackedPlan, type TrackedStep } from './planner.ts';
+import { type Edits, Planner, type TrackedPlan, type TrackedStep } from './planner.ts';
 import { prepare } from './preparations.ts';
 import type { RoleCatalog } from './roles.ts';
 import { listRollbacks, type PlannedRollback, stepId } from './rollback.ts';
@@ -30,58 +31,28 @@ export function makePlan(
   roles: RoleCatalog,
   restarts: readonly TrialDaemon[],
 ): GeneratedPlan {
-  const { target } = subject;
-  const { hosts } = subject.cluster.model;
-  const files = new Map(hosts.map(({ name, conf }) => [name, conf]));
-  const forced = new Set(restarts.map(daemonId));
-  const daemons = listDaemons(hosts).map((daemon) => ({
-    ...daemon,
-    loaded: forced.has(daemonId(daemon)) ? undefined : files.get(daemon.host),
-  }));
-  const initial = { files, daemons, history: [] };
-  const planner = new Planner(subject, roles, initial, target);
-  const wanted = listDaemons(target.hosts);
-  const isMemberList = createMemberListTest(subject, roles);
-  // All changes except those to member lists, which are left to the procedures that add and remove daemons.
-  const ordinaryEdits = (host: HostPlan, { conf }: HostPlan) =>
-    changesBetween(host.conf, conf, roles.registry).filter((change) => !isMemberList(change, host));
-  const missing = () => roles.sorted(subtractDaemons(wanted, planner.state.daemons));
-  const surplus = () => roles.sorted(subtractDaemons(planner.state.daemons, wanted)).toReversed();
+  const initial = initialState(subject.cluster.model.hosts, restarts);
+  const planner = new Planner(subject, roles, initial, subject.target);
 
-  for (const daemon of missing()) {
-    if (!roles.procedureOf(daemon.role)?.add) continue;
-    planner.edit(`Change the files of ${daemon.host}`, (host, next) =>
-      host.name === daemon.host ? ordinaryEdits(host, next) : [],
-    );
-    add(daemon, surplus(), planner, roles);
-  }
-  const leaving = surplus().filter(({ role }) => roles.procedureOf(role)?.remove);
-  if (leaving.length > 0) {
-    // Before removing a daemon, update the daemons whose settings may still refer to it.
-    const before = planner.state.files;
-    planner.edit('Change the files', ordinaryEdits);
-    const readers = planner.state.daemons.filter(({ host, role }) => {
-      const now = planner.host(host);
-      const changes = changesBetween(before.get(host)!, now.conf, roles.registry);
-      return changes.some((change) => roles.reads(role, change, now));
-    });
-    planner.updateAll(subtractDaemons(readers, surplus()));
-  }
-  for (const { host, role } of leaving) {
-    planner.task = `the removal of ${role} from ${host}`;
-    roles.procedureOf(role)!.remove!(planner.host(host), planner);
-  }
-  const unplanned = [
-    ...missing().map(({ host, role }) => `the new ${role} on ${host}`),
-    ...surplus().map(({ host, role }) => `the removal of ${role} from ${host}`),
-  ];
-  throwUnsupported(unplanned.map((what) => ({ what, why: 'its plugin has no procedure for it' })));
-  planner.edit(leaving.length > 0 ? 'Finish the files' : 'Change the files', (host, { conf }) =>
-    changesBetween(host.conf, conf, roles.registry),
+  const allEdits = (host: HostPlan, wanted: HostPlan) =>
+    changesBetween(host.conf, wanted.conf, roles.registry);
+  // Member lists are left to the procedures that add and remove daemons.
+  const isMemberList = createMemberListTest(subject, roles);
+  const ordinaryEdits: Edits = (host, wanted) =>
+    allEdits(host, wanted).filter((change) => !isMemberList(change, host));
+
+  planAdditions(planner, roles, ordinaryEdits);
+  const leaving = surplusDaemons(planner, roles).filter(
+    ({ role }) => roles.procedureOf(role)?.remove,
   );
+  planRemovals(leaving, planner, roles, ordinaryEdits);
+  refuseUnplannedDaemons(planner, roles);
+
+  planner.edit(leaving.length > 0 ? 'Finish the files' : 'Change the files', allEdits);
   planner.updateAll(planner.state.daemons);
   const notReadBack = planner.readBack(subject.cluster.model);
   planner.restartClients();
+
   const plan = { steps: planner.steps, initial, notReadBack };
   const rollbacks = subject.next ? listRollbacks({ subject, roles }, plan) : [];
   const rollbackSteps = uniqueBy(
@@ -89,6 +60,78 @@ export function makePlan(
     stepId,
   );
   return { ...plan, rollbacks, ...prepare(subject, roles, planner, rollbackSteps) };
+}
+
+function initialState(hosts: readonly HostPlan[], restarts: readonly TrialDaemon[]): ClusterState {
+  const files = new Map(hosts.map(({ name, conf }) => [name, conf]));
+  const forced = new Set(restarts.map(daemonId));
+  const daemons = listDaemons(hosts).map((daemon) => ({
+    ...daemon,
+    loaded: forced.has(daemonId(daemon)) ? undefined : files.get(daemon.host),
+  }));
+  return { files, daemons, history: [] };
+}
+
+/** The daemons that are still to be added, in start order. */
+function missingDaemons({ state, target }: Planner, roles: RoleCatalog): TrialDaemon[] {
+  return roles.sorted(subtractDaemons(listDaemons(target.hosts), state.daemons));
+}
+
+/** The daemons that are still to be removed, in stop order. */
+function surplusDaemons({ state, target }: Planner, roles: RoleCatalog): TrialDaemon[] {
+  return roles.sorted(subtractDaemons(state.daemons, listDaemons(target.hosts))).toReversed();
+}
+
+function planAdditions(planner: Planner, roles: RoleCatalog, edits: Edits): void {
+  for (const daemon of missingDaemons(planner, roles)) {
+    if (!roles.procedureOf(daemon.role)?.add) continue;
+
+    planner.edit(`Change the files of ${daemon.host}`, (host, wanted) =>
+      host.name === daemon.host ? edits(host, wanted) : [],
+    );
+    add(daemon, surplusDaemons(planner, roles), planner, roles);
+  }
+}
+
+function planRemovals(
+  leaving: readonly TrialDaemon[],
+  planner: Planner,
+  roles: RoleCatalog,
+  edits: Edits,
+): void {
+  if (leaving.length === 0) return;
+
+  // Before removing a daemon, update the daemons whose settings may still refer to it.
+  const filesBefore = planner.state.files;
+  planner.edit('Change the files', edits);
+  const readers = planner.state.daemons.filter(({ host, role }) => {
+    const edited = planner.host(host);
+    const changes = changesBetween(filesBefore.get(host)!, edited.conf, roles.registry);
+    return changes.some((change) => roles.reads(role, change, edited));
+  });
+  planner.updateAll(subtractDaemons(readers, surplusDaemons(planner, roles)));
+
+  for (const daemon of leaving) {
+    planner.task = describeRemoval(daemon);
+    roles.procedureOf(daemon.role)!.remove!(planner.host(daemon.host), planner);
+  }
+}
+
+/** @throws QuorateError rehearse/unsupported if a daemon is still to be added or removed */
+function refuseUnplannedDaemons(planner: Planner, roles: RoleCatalog): void {
+  const unplanned = [
+    ...missingDaemons(planner, roles).map(describeAddition),
+    ...surplusDaemons(planner, roles).map(describeRemoval),
+  ];
+  throwUnsupported(unplanned.map((what) => ({ what, why: 'its plugin has no procedure for it' })));
+}
+
+function describeAddition({ host, role }: TrialDaemon): string {
+  return `the new ${role} on ${host}`;
+}
+
+function describeRemoval({ host, role }: TrialDaemon): string {
+  return `the removal of ${role} from ${host}`;
 }
 
 /** Plans the addition of a daemon. If a daemon that is being removed has the same id, plans a move instead. */
@@ -106,7 +149,7 @@ function add(
     .flatMap((daemon) => (daemon.role === role ? planner.host(daemon.host) : []))
     .find((plan) => identity(plan) !== undefined && identity(plan) === identity(to));
 
-  planner.task = `the new ${role} on ${host}`;
+  planner.task = describeAddition({ host, role });
   if (from && procedure.move) procedure.move(from, to, planner);
   else procedure.add!(to, planner);
 }

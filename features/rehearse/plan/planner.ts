@@ -40,7 +40,7 @@ import {
   type StepCommands,
   type TrialDaemon,
 } from './plan.ts';
-import { podEditCommands, podReplacementStep } from './pods.ts';
+import { type PodReplacement, podEditCommands, podReplacementStep } from './pods.ts';
 import { planReadBack } from './read-back.ts';
 import type { RoleCatalog } from './roles.ts';
 
@@ -59,7 +59,7 @@ export interface TrackedPlan {
   readonly initial: ClusterState;
 }
 
-type Edits = (host: HostPlan, wanted: HostPlan) => readonly SettingEdit[];
+export type Edits = (host: HostPlan, wanted: HostPlan) => readonly SettingEdit[];
 
 /** The timeout of pre-stop checks. It is short, since a healthy cluster passes them immediately. */
 const BEFORE_STOP_LIMIT_MS = 120_000;
@@ -413,45 +413,58 @@ export class Planner implements Rollout {
    * - An operator guards each pod separately, unless it is already down.
    */
   private replacePod(host: string, role: string, isDown: boolean): void {
-    const { pods } = this.subject;
-    const workloadOf = (name = '') => pods.get(name)?.workload.name;
-    const siblings = this.state.daemons.filter(
-      (other) => workloadOf(other.host) === workloadOf(host),
-    );
-    const own = this.roles
+    const siblings = this.daemonsOfSameWorkload(host);
+    const podDaemons = this.roles
       .sorted(siblings.filter((daemon) => daemon.host === host))
-      .map(({ role }) => ({ host, role }));
+      .map((daemon) => ({ host, role: daemon.role }));
+    const rollout = isDown ? undefined : this.controllerRollout(host, siblings);
 
-    const each = (
-      daemons: readonly TrialDaemon[],
-      make: (host: string, role: string) => PlannedCommand | PlannedCommand[],
-    ) => daemons.flatMap((daemon) => make(daemon.host, daemon.role));
+    let guarded: readonly TrialDaemon[] = [];
+    if (rollout?.triggers) guarded = siblings;
+    else if (!rollout && !isDown) guarded = podDaemons;
 
-    const isRolledOut = pods.get(host)!.workload.isRolledOut && !isDown;
-    const isFirst = workloadOf(this.steps.at(-1)?.pod) !== workloadOf(host);
-    const isLast = !siblings.some(
-      (other) => other.host !== host && this.isOutdated(other.host, other.role),
-    );
-    const triggers = isRolledOut && isFirst && !this.isRolledByEdit(host);
-    const guarded = isRolledOut ? (triggers ? siblings : []) : isDown ? [] : own;
-
-    const checks = each(own, (...daemon) => this.checks(...daemon));
-    const starts = each(own, (...daemon) => this.start(...daemon));
+    const checks = podDaemons.flatMap((daemon) => this.checks(host, daemon.role));
+    const starts = podDaemons.map((daemon) => this.start(host, daemon.role));
     const { untilStop, ...step } = podReplacementStep(this.subject, host, {
-      rollout: isRolledOut ? { triggers, isLast } : undefined,
+      rollout,
       guards: this.commandsOf(this.checksBeforeStop(guarded)),
-      stops: each(own.toReversed(), (...daemon) => this.stop(...daemon)),
+      stops: podDaemons.toReversed().map((daemon) => this.stop(host, daemon.role)),
       starts,
       checks: this.commandsOf(checks),
       handle: `${this.rollback ?? ''}${this.steps.length}`,
       checkTimeoutMs: this.roles.checkTimeoutMs,
     });
-    const losses = this.lossesOf(own);
+
+    const losses = this.lossesOf(podDaemons);
     for (const command of [...starts, ...checks]) this.apply(command);
 
     const states = step.commands.map(() => this.state);
     const down = { host, role, commands: untilStop };
-    this.steps.push({ ...step, pod: host, down, role, losses, states, restarts: own });
+    this.steps.push({ ...step, pod: host, down, role, losses, states, restarts: podDaemons });
+  }
+
+  /** Returns the pod's position in its controller's rollout, or undefined if the operator replaces it. */
+  private controllerRollout(
+    host: string,
+    siblings: readonly TrialDaemon[],
+  ): PodReplacement['rollout'] {
+    if (!this.subject.pods.get(host)!.workload.isRolledOut) return undefined;
+
+    const previousPod = this.steps.at(-1)?.pod;
+    const isFirst = !previousPod || this.workloadOf(previousPod) !== this.workloadOf(host);
+    const isLast = !siblings.some(
+      (sibling) => sibling.host !== host && this.isOutdated(sibling.host, sibling.role),
+    );
+    return { triggers: isFirst && !this.isRolledByEdit(host), isLast };
+  }
+
+  private daemonsOfSameWorkload(host: string): RunningDaemon[] {
+    const workload = this.workloadOf(host);
+    return this.state.daemons.filter((daemon) => this.workloadOf(daemon.host) === workload);
+  }
+
+  private workloadOf(host: string): string | undefined {
+    return this.subject.pods.get(host)?.workload.name;
   }
 
   private lossesOf(daemons: readonly TrialDaemon[]): string[] {

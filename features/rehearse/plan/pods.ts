@@ -35,49 +35,27 @@ export function podReplacementStep(
   host: string,
   replacement: PodReplacement,
 ) {
-  const { rollout, guards, stops, starts, checks, handle, checkTimeoutMs } = replacement;
+  const { rollout, guards, stops, starts, checks, handle } = replacement;
   const pod = subject.pods.get(host)!;
   const { kind, statefulSet, readiness, resolvesWhenReady, workload } = pod;
-  const [gone, unnamed] = [`replaced-${handle}`, `unnamed-${handle}`];
-
-  // Whatever still runs after the grace period is killed with the pod.
-  const stopping = (workload.graceMs > 0 ? stops : []).map(({ run }) => ({
-    host,
-    run: `timeout ${workload.graceMs / 1_000} ${run}`,
-    exit: 'any',
-  }));
-  const untilStop = [...guards.commands, ...stopping];
-  const run = readiness?.command && subject.variant.draft.secrets.inText(readiness.command);
-  const within = formatMillis(checkTimeoutMs);
-
-  // If the readiness probe cannot be simulated, the roles' own checks stand in for it.
-  const probe = run
-    ? [{ host, run, every: formatMillis(readiness.periodMs), within }]
-    : checks.commands;
-  const isProbed = kind === 'pod' && readiness !== undefined;
+  const downHandle = `replaced-${handle}`;
+  const dnsHandle = `unnamed-${handle}`;
 
   // A controller does not wait for the operator between pods, so the operator checks only after the last one.
-  const isChecked = !rollout || rollout.isLast;
+  const finalChecks = !rollout || rollout.isLast ? checks : { commands: [], typed: [] };
+  const untilStop = [...guards.commands, ...gracefulStopSteps(host, workload, stops)];
   const commands = compact<Plain>([
     ...untilStop,
-    resolvesWhenReady && { fault: 'unresolvable', host, as: unnamed, 'if possible': true },
-    { ...podReplacementFault(host, pod), for: formatMillis(POD_DOWN_MS), as: gone },
-    { wait: gone },
+    resolvesWhenReady && { fault: 'unresolvable', host, as: dnsHandle, 'if possible': true },
+    { ...podReplacementFault(host, pod), for: formatMillis(POD_DOWN_MS), as: downHandle },
+    { wait: downHandle },
     ...starts.map(({ run }) => ({ host, run })),
-    isProbed && readiness.initialDelayMs && { wait: formatMillis(readiness.initialDelayMs) },
-    ...(isProbed ? probe : []),
-    resolvesWhenReady && { heal: unnamed },
+    ...readinessSteps(subject, host, replacement),
+    resolvesWhenReady && { heal: dnsHandle },
     rollout && statefulSet?.minReadyMs && { wait: formatMillis(statefulSet.minReadyMs) },
-    ...(isChecked ? checks.commands : []),
+    ...finalChecks.commands,
   ]);
 
-  const count = [...subject.pods.values()].filter(
-    (other) => other.workload.name === workload.name,
-  ).length;
-  const seconds = Math.ceil(checkTimeoutMs / 1_000);
-  const own = rollout
-    ? rolloutCommands(workload, rollout, seconds * count)
-    : replaceCommands(host, workload, seconds);
   const gate = readiness
     ? 'its readiness probe passes'
     : 'it has started, since it has no readiness probe';
@@ -86,9 +64,51 @@ export function podReplacementStep(
     title: `Replace the ${kind} ${host}`,
     why: rollout && `Kubernetes does this, and goes on as soon as ${gate}.`,
     commands,
-    typed: [...guards.typed, ...own, ...(isChecked ? checks.typed : [])],
+    typed: [...guards.typed, ...operatorCommands(subject, host, replacement), ...finalChecks.typed],
     untilStop,
   };
+}
+
+/** Whatever still runs after the grace period is killed with the pod. */
+function gracefulStopSteps(
+  host: string,
+  { graceMs }: Workload,
+  stops: readonly ShellCommand[],
+): Plain[] {
+  const hasGracePeriod = graceMs > 0;
+  if (!hasGracePeriod) return [];
+  return stops.map(({ run }) => ({ host, run: `timeout ${graceMs / 1_000} ${run}`, exit: 'any' }));
+}
+
+/** Waits for the pod's readiness probe. If that cannot be simulated, the roles' own checks stand in for it. */
+function readinessSteps(
+  { pods, variant }: RolloutClusters,
+  host: string,
+  { checks, checkTimeoutMs }: PodReplacement,
+): Plain[] {
+  const { kind, readiness } = pods.get(host)!;
+  if (kind !== 'pod' || !readiness) return [];
+
+  const { command, initialDelayMs, periodMs } = readiness;
+  const delay = initialDelayMs ? [{ wait: formatMillis(initialDelayMs) }] : [];
+  const run = command && variant.draft.secrets.inText(command);
+  if (!run) return [...delay, ...checks.commands];
+
+  const probe = { host, run, every: formatMillis(periodMs), within: formatMillis(checkTimeoutMs) };
+  return [...delay, probe];
+}
+
+function operatorCommands(
+  { pods }: RolloutClusters,
+  host: string,
+  { rollout, checkTimeoutMs }: PodReplacement,
+): OperatorLine[] {
+  const { workload } = pods.get(host)!;
+  const secondsPerPod = Math.ceil(checkTimeoutMs / 1_000);
+  if (!rollout) return replaceCommands(host, workload, secondsPerPod);
+
+  const replicas = [...pods.values()].filter((pod) => pod.workload.name === workload.name);
+  return rolloutCommands(workload, rollout, secondsPerPod * replicas.length);
 }
 
 function rolloutCommands(

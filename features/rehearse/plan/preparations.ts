@@ -7,6 +7,7 @@ import { quoted } from '../../../core/plugin/values/shell-words.ts';
 import { joinNames } from '../../../report/document/wording.ts';
 import type { RolloutClusters } from '../../changes/subject.ts';
 import type { Plain } from '../../trials/yaml-text.ts';
+import type { FileEditor } from '../runbook/edit-commands.ts';
 import { HELPERS_FILE, helperBlock, helperFile, helpersFor } from '../runbook/helpers.ts';
 import { scriptBlocks } from '../runbook/script.ts';
 import type { Plan, StepCommands } from './plan.ts';
@@ -18,68 +19,102 @@ import type { RoleCatalog } from './roles.ts';
 const NEW_DIRECTORY = '/root/new';
 const OLD_DIRECTORY = '/root/old';
 
+/** A variable that the operator exports, with its value in the simulation. */
+type ShellVariable = readonly [name: string, value: string];
+
 export function prepare(
   subject: RolloutClusters,
   roles: RoleCatalog,
-  { editor, steps, state }: Planner,
+  planner: Planner,
   rollbacks: readonly StepCommands[],
 ): Pick<Plan, 'setup' | 'preparations' | 'helpers'> {
-  const { prerequisites, pods, staged, cluster } = subject;
-  const { directories, copied, compared } = editor;
-  const variables = [
-    ...directories,
-    ...(copied.size > 0 ? [['NEW', NEW_DIRECTORY] as const] : []),
-    ...(compared.length > 0 ? [['OLD', OLD_DIRECTORY] as const] : []),
-    ...prerequisites.flatMap(({ variables = {} }) => Object.entries(variables)),
-  ];
+  const { editor, steps } = planner;
+  const variables = shellVariables(subject, editor);
+  const variableNames = variables.map(([name]) => name);
+  const helpers = helperBlock(calledHelpers([...steps, ...rollbacks], roles), variableNames);
 
-  const typed = steps.flatMap((step) => step.typed);
-  const loop = typed.find((command) => command.loop?.isOnEach)?.loop;
-  const scripts = [...steps, ...rollbacks].flatMap((step) => scriptBlocks(step.typed));
-  const all = roles.helpers;
-  const called = new Set(scripts.flatMap((lines) => helpersFor(lines.join('\n'), all)));
-  const helpers = helperBlock(
-    Object.values(all).filter((text) => called.has(text)),
-    variables.map(([name]) => name),
-  );
-
-  const exports = variables.map(([name, value]) => `${name}=${quoted(value)}`);
-  const names = (all: Iterable<string>) => joinNames([...all].map((name) => `\`${name}\``));
-  const user = cluster.model.systemd
-    ? 'as root (`sudo -i`)'
-    : 'as the user that starts its daemons';
   const preparations = compact([
-    pods.size > 0
-      ? podPreparation(subject)
-      : `Paste each block into bash on the host that it names, ${user}. The daemons' commands must be on the \`PATH\`, and so must \`curl\` and \`nc\`.`,
+    ...describeShells(subject, planner),
+    ...describeDirectories(editor),
+    ...subject.prerequisites.map(({ text }) => text),
+  ]);
+  return { setup: setupSteps(subject, editor, variables, helpers), preparations, helpers };
+}
+
+function shellVariables(
+  { prerequisites }: RolloutClusters,
+  { directories, copied, compared }: FileEditor,
+): ShellVariable[] {
+  return compact<ShellVariable>([
+    ...directories,
+    copied.size > 0 && ['NEW', NEW_DIRECTORY],
+    compared.length > 0 && ['OLD', OLD_DIRECTORY],
+    ...prerequisites.flatMap(({ variables = {} }) => Object.entries(variables)),
+  ]);
+}
+
+/** Returns the definitions of the bash functions that these steps need. */
+function calledHelpers(steps: readonly StepCommands[], { helpers }: RoleCatalog): string[] {
+  const scripts = steps.flatMap((step) => scriptBlocks(step.typed));
+  const called = new Set(scripts.flatMap((lines) => helpersFor(lines.join('\n'), helpers)));
+  return Object.values(helpers).filter((definition) => called.has(definition));
+}
+
+/** Tells the operator where and how to run the blocks. */
+function describeShells(subject: RolloutClusters, { steps, state }: Planner): string[] {
+  const hasPods = subject.pods.size > 0;
+  const loop = steps.flatMap((step) => step.typed).find((command) => command.loop?.isOnEach)?.loop;
+  const editsFiles = !hasPods && state.history.some(({ isLive }) => !isLive);
+
+  return compact([
+    hasPods ? podPreparation(subject) : hostPreparation(subject),
     'Go on only after a block has printed `OK`. It stops at the first command that fails, and at Ctrl-C.',
     loop &&
       `Loops reach the workers with \`ssh\` from ${loop.from}. Their login shells need that \`PATH\` too.`,
-    pods.size === 0 &&
-      state.history.some(({ isLive }) => !isLive) &&
-      'An edit calls `sudo` if you may not write the file or its folder.',
+    editsFiles && 'An edit calls `sudo` if you may not write the file or its folder.',
+  ]);
+}
+
+function hostPreparation({ cluster }: RolloutClusters): string {
+  const user = cluster.model.systemd
+    ? 'as root (`sudo -i`)'
+    : 'as the user that starts its daemons';
+  return `Paste each block into bash on the host that it names, ${user}. The daemons' commands must be on the \`PATH\`, and so must \`curl\` and \`nc\`.`;
+}
+
+function describeDirectories({ directories, copied, compared }: FileEditor): string[] {
+  const asCode = (names: Iterable<string>) => joinNames([...names].map((name) => `\`${name}\``));
+
+  return compact([
     directories.size > 0 &&
-      `In each shell, export the folder of the configuration files as ${names(directories.keys())}.`,
+      `In each shell, export the folder of the configuration files as ${asCode(directories.keys())}.`,
     copied.size > 0 &&
-      `Put NEW's ${names(copied)} into a folder on each host that gets ${copied.size > 1 ? 'them' : 'it'}, and export that folder as \`NEW\`.`,
+      `Put NEW's ${asCode(copied)} into a folder on each host that gets ${copied.size > 1 ? 'them' : 'it'}, and export that folder as \`NEW\`.`,
     compared.length > 0 &&
       `Do the same with OLD's, as \`OLD\`. A file that differs from it is not replaced.`,
-    ...prerequisites.map(({ text }) => text),
   ]);
+}
 
-  const setup = [
-    ...(pods.size > 0 ? [] : byHosts(editor.layouts)),
-    ...(copied.size > 0 ? stagingSteps(staged, copied) : []),
-    ...byHosts(
-      compared.map(({ host, path }) => ({
-        host,
-        run: `mkdir -p ${OLD_DIRECTORY} && cat ${quoted(path)} > ${OLD_DIRECTORY}/${quoted(posix.basename(path))} || true`,
-      })),
-    ),
-    ...(exports.length > 0 ? [{ host: 'all', run: `export ${exports.join(' ')}` }] : []),
-    ...(pods.size > 0 ? [] : loadingSteps(helpers)),
-  ];
-  return { setup, preparations, helpers };
+function setupSteps(
+  { pods, staged }: RolloutClusters,
+  { layouts, copied, compared }: FileEditor,
+  variables: readonly ShellVariable[],
+  helpers: readonly string[],
+): Plain[] {
+  const runsBlocks = pods.size === 0;
+  const assignments = variables.map(([name, value]) => `${name}=${quoted(value)}`);
+  const oldFileCopies = compared.map(({ host, path }) => ({
+    host,
+    run: `mkdir -p ${OLD_DIRECTORY} && cat ${quoted(path)} > ${OLD_DIRECTORY}/${quoted(posix.basename(path))} || true`,
+  }));
+
+  const steps: Plain[] = [];
+  if (runsBlocks) steps.push(...byHosts(layouts));
+  if (copied.size > 0) steps.push(...stagingSteps(staged, copied));
+  steps.push(...byHosts(oldFileCopies));
+  if (assignments.length > 0) steps.push({ host: 'all', run: `export ${assignments.join(' ')}` });
+  if (runsBlocks) steps.push(...loadingSteps(helpers));
+  return steps;
 }
 
 function loadingSteps(helpers: readonly string[]): Plain[] {

@@ -60,30 +60,16 @@ export class RoleCatalog {
     );
     this.order = [...new Set([...roles, ...registry.roles.keys()])];
 
-    const changes = listFailureModes(registry, model).flatMap(({ set = [] }) => set);
-    this.knownReaders = new Map(
-      changes.flatMap(({ file, key, restart }) => (restart ? [[`${file} ${key}`, restart]] : [])),
-    );
+    this.knownReaders = readersByKey(registry, model);
     this.helpers = Object.assign(
       {},
       builtInHelpers(),
       ...[...this.procedures.values()].map(({ helpers }) => helpers),
     );
 
-    const masters = masterRoleQuorums(registry.plugins);
-    const mastersOf = ({ roles }: HostPlan) => roles.filter((role) => masters.has(role)).length;
-    const all = [...model.hosts, ...subject.target.hosts].filter(({ roles }) => roles.length > 0);
-    const staying = model.hosts.filter(
-      ({ name }) => all.filter((host) => host.name === name).length > 1,
-    );
-    const admin = maxBy(staying, mastersOf) ?? all[0]!;
+    const admin = pickAdminHost(subject);
     this.adminHost = admin.name;
-
-    const loops = subject.pods.size === 0 && (mastersOf(admin) > 0 || subject.leftOut.length > 0);
-    const ofMasters = new Set(all.filter(mastersOf).map(({ name }) => name));
-    this.workers = uniqueBy(all, ({ name }) => name).filter(
-      ({ name }) => loops && !ofMasters.has(name),
-    );
+    this.workers = listLoopedWorkers(subject, admin);
 
     const startsMs = Object.values(model.restartTimes ?? {}).map(({ maxMs }) => maxMs);
     this.checkTimeoutMs = STEP_TIMEOUT_MS + Math.max(0, ...startsMs);
@@ -211,6 +197,44 @@ export class RoleCatalog {
     if (systemd.roles?.includes(role) === false) return undefined;
     return `systemctl ${verb} ${this.registry.roles.get(role)!.definition.aliases?.[0] ?? role}`;
   }
+}
+
+function readersByKey(registry: Registry, model: ClusterModel): Map<string, readonly string[]> {
+  const changes = listFailureModes(registry, model).flatMap(({ set = [] }) => set);
+  return new Map(
+    changes.flatMap(({ file, key, restart }) => (restart ? [[`${file} ${key}`, restart]] : [])),
+  );
+}
+
+function pickAdminHost({ cluster, target }: RolloutClusters): HostPlan {
+  const oldServers = cluster.model.hosts.filter(hasDaemons);
+  const newServers = target.hosts.filter(hasDaemons);
+  const staying = oldServers.filter(({ name }) => hostNamed(newServers, name));
+
+  const withMostMasters = maxBy(staying, (host) => countMasters(host, cluster.registry));
+  return withMostMasters ?? oldServers[0] ?? newServers[0]!;
+}
+
+function listLoopedWorkers(
+  { cluster, target, pods, leftOut }: RolloutClusters,
+  admin: HostPlan,
+): HostPlan[] {
+  const hasMaster = (host: HostPlan) => countMasters(host, cluster.registry) > 0;
+  const usesLoops = pods.size === 0 && (hasMaster(admin) || leftOut.length > 0);
+  if (!usesLoops) return [];
+
+  const servers = [...cluster.model.hosts, ...target.hosts].filter(hasDaemons);
+  const masterHosts = servers.filter(hasMaster);
+  return uniqueBy(servers, ({ name }) => name).filter(({ name }) => !hostNamed(masterHosts, name));
+}
+
+function hasDaemons({ roles }: HostPlan): boolean {
+  return roles.length > 0;
+}
+
+function countMasters({ roles }: HostPlan, { plugins }: Registry): number {
+  const masters = masterRoleQuorums(plugins);
+  return roles.filter((role) => masters.has(role)).length;
 }
 
 /** Returns the daemon scripts that refer to this path (a JAAS file, for example), directly or through other scripts. */

@@ -7,7 +7,7 @@ import { groupBy } from '../../../core/base/util/lists.ts';
 import { masterRoleQuorums } from '../../../core/scenario/single-points.ts';
 import { changesBetween } from '../../changes/settings.ts';
 import { hostNamed, type RolloutClusters } from '../../changes/subject.ts';
-import type { ClusterState, RunningDaemon } from './cluster-state.ts';
+import type { ClusterState, Revision, RunningDaemon } from './cluster-state.ts';
 import { intersectDaemons, type PlanStep, subtractDaemons, type TrialDaemon } from './plan.ts';
 import { Planner, type TrackedPlan, type TrackedStep } from './planner.ts';
 import type { RoleCatalog } from './roles.ts';
@@ -18,6 +18,19 @@ export const PAUSE = { wait: '15s' };
 interface PlanContext {
   readonly subject: RolloutClusters;
   readonly roles: RoleCatalog;
+}
+
+/** One pass of a rollback, which undoes one change of the files. */
+interface UndoPass {
+  /** Undefined in the last pass, which undoes whatever preceded the first change. */
+  readonly revision: Revision | undefined;
+  /** The daemons that ran just before this change. The pass returns to them. */
+  readonly daemons: readonly TrialDaemon[];
+  /** The daemons that ran just before the previous change. */
+  readonly earlierDaemons: readonly TrialDaemon[];
+  /** The daemons that ran just before the next change, in the order of their restarts. */
+  readonly laterDaemons: readonly TrialDaemon[];
+  readonly broken: readonly TrialDaemon[];
 }
 
 export interface PlannedRollback {
@@ -56,61 +69,86 @@ export function planRollback(
   );
   const start = { ...state, daemons: marked };
   const planner = new Planner(subject, roles, start, subject.cluster.model, handlePrefix);
-  const isRolledOut = ({ host }: TrialDaemon) => subject.pods.get(host)?.workload.isRolledOut;
-  const quorums = masterRoleQuorums(roles.registry.plugins);
-  // Each pass undoes one file change, newest first: it stops the daemons added since (`surplus`), restores the files,
-  // starts the missing daemons, and updates the outdated ones. The final `undefined` is a pass for whatever preceded
-  // the first change. So `at + 1` is the older revision, and `at - 1` the newer one.
-  const revisions = [...state.history.toReversed(), undefined];
-
-  let down = broken;
-  for (const [at, revision] of revisions.entries()) {
-    const { daemons } = revision?.before ?? initial;
-    const surplus = subtractDaemons(planner.state.daemons, daemons);
-
-    // The daemons that the plan stopped between the older revision and this one.
-    const stopped = subtractDaemons((revisions[at + 1]?.before ?? initial).daemons, daemons);
-    // A quorum member that was stopped before the edit must be running again before its peers count it.
-    const members = stopped.filter(({ role }) => quorums.get(role) === 'majority');
-    const masters = roles.sorted(stopped.filter(({ role }) => quorums.get(role) === 'one'));
-    // The peer of a master that has moved restarts last, when that master is back and can take over.
-    const peers = planner.state.daemons.filter(
-      ({ role }) =>
-        roles.procedureOf(role)?.move &&
-        [masters, surplus].every((list) => list.some((other) => other.role === role)),
-    );
-
-    for (const daemon of roles.sorted(subtractDaemons(surplus, members)).toReversed())
-      planner.retire(daemon);
-    if (revision) planner.undo(revision);
-
-    const stillDown = intersectDaemons(down, planner.state.daemons);
-    for (const own of groupBy(stillDown, ({ host }) => host)) planner.restartFailed(own);
-    down = [];
-
-    const started = roles.sorted(subtractDaemons([...daemons, ...members], planner.state.daemons));
-    // Check a member right away only if it replaces none. A replacement can join only once its peers know its address.
-    const joined = surplus.length === 0 ? intersectDaemons(started, members) : [];
-    for (const daemon of started) {
-      const { host, role } = daemon;
-      const checks = joined.includes(daemon) ? planner.checks(host, role) : [];
-      planner.step(`Start ${role} on ${host}`, [planner.start(host, role), ...checks]);
-    }
-    // Kubernetes replaces pods in the same order each time.
-    planner.updateAll(planner.state.daemons.filter(isRolledOut));
-
-    // Restart in reverse rollout order, so that only the old and new combinations of the rollout occur.
-    const latest = (revisions[at - 1]?.before ?? state).daemons;
-    for (const daemon of subtractDaemons([...latest.toReversed(), ...planner.state.daemons], peers))
-      planner.updateDaemon(daemon);
-    for (const { host, role } of subtractDaemons(started, joined))
-      planner.step(`Check ${role} on ${host}`, planner.checks(host, role));
-    updateAfterStart(planner, peers, masters);
+  const newestFirst = [...state.history.toReversed(), undefined];
+  for (const [at, revision] of newestFirst.entries()) {
+    const older = newestFirst[at + 1];
+    const newer = newestFirst[at - 1];
+    planUndoPass({ subject, roles }, planner, {
+      revision,
+      daemons: (revision?.before ?? initial).daemons,
+      earlierDaemons: (older?.before ?? initial).daemons,
+      laterDaemons: (newer?.before ?? state).daemons,
+      broken: at === 0 ? broken : [],
+    });
   }
 
   planner.readBack(subject.target);
   if (state.history.length > 0) planner.restartClients();
   return planner.steps.filter(({ commands }) => commands.length > 0);
+}
+
+/** Stops the daemons added since the change, restores the files, starts the missing daemons, and updates the rest. */
+function planUndoPass(
+  { subject, roles }: PlanContext,
+  planner: Planner,
+  { revision, daemons, earlierDaemons, laterDaemons, broken }: UndoPass,
+): void {
+  const quorums = masterRoleQuorums(roles.registry.plugins);
+  const surplus = subtractDaemons(planner.state.daemons, daemons);
+  const stopped = subtractDaemons(earlierDaemons, daemons);
+
+  // A quorum member that was stopped before the edit must be running again before its peers count it.
+  const members = stopped.filter(({ role }) => quorums.get(role) === 'majority');
+  const masters = roles.sorted(stopped.filter(({ role }) => quorums.get(role) === 'one'));
+  // The peer of a master that has moved restarts last, when that master is back and can take over.
+  const peers = planner.state.daemons.filter(
+    ({ role }) => roles.procedureOf(role)?.move && hasRole(masters, role) && hasRole(surplus, role),
+  );
+
+  const retired = roles.sorted(subtractDaemons(surplus, members)).toReversed();
+  for (const daemon of retired) planner.retire(daemon);
+  if (revision) planner.undo(revision);
+
+  const stillDown = intersectDaemons(broken, planner.state.daemons);
+  for (const sameHost of groupBy(stillDown, ({ host }) => host)) planner.restartFailed(sameHost);
+
+  const started = roles.sorted(subtractDaemons([...daemons, ...members], planner.state.daemons));
+  // Check a member right away only if it replaces none. A replacement can join only once its peers know its address.
+  const joined = surplus.length === 0 ? intersectDaemons(started, members) : [];
+  planStarts(planner, started, joined);
+
+  // Kubernetes replaces pods in the same order each time.
+  const isRolledOut = ({ host }: TrialDaemon) => subject.pods.get(host)?.workload.isRolledOut;
+  planner.updateAll(planner.state.daemons.filter(isRolledOut));
+
+  // Restart in reverse rollout order, so that only the old and new combinations of the rollout occur.
+  const restartOrder = [...laterDaemons.toReversed(), ...planner.state.daemons];
+  for (const daemon of subtractDaemons(restartOrder, peers)) planner.updateDaemon(daemon);
+
+  planChecks(planner, subtractDaemons(started, joined));
+  updateAfterStart(planner, peers, masters);
+}
+
+function hasRole(daemons: readonly TrialDaemon[], role: string): boolean {
+  return daemons.some((daemon) => daemon.role === role);
+}
+
+/** @param awaited the daemons whose step also waits until they are ready */
+function planStarts(
+  planner: Planner,
+  daemons: readonly TrialDaemon[],
+  awaited: readonly TrialDaemon[] = [],
+): void {
+  for (const daemon of daemons) {
+    const { host, role } = daemon;
+    const checks = awaited.includes(daemon) ? planner.checks(host, role) : [];
+    planner.step(`Start ${role} on ${host}`, [planner.start(host, role), ...checks]);
+  }
+}
+
+function planChecks(planner: Planner, daemons: readonly TrialDaemon[]): void {
+  for (const { host, role } of daemons)
+    planner.step(`Check ${role} on ${host}`, planner.checks(host, role));
 }
 
 /** If one of `peers` is outdated, starts `masters`, waits until they are ready, and then updates the peers. */
@@ -120,10 +158,9 @@ function updateAfterStart(
   masters: readonly TrialDaemon[],
 ) {
   if (!peers.some(({ host, role }) => planner.isOutdated(host, role))) return;
-  for (const { host, role } of masters)
-    planner.step(`Start ${role} on ${host}`, [planner.start(host, role)]);
-  for (const { host, role } of masters)
-    planner.step(`Check ${role} on ${host}`, planner.checks(host, role));
+
+  planStarts(planner, masters);
+  planChecks(planner, masters);
   planner.updateAll(peers);
 }
 
@@ -156,12 +193,7 @@ export function planRoundTrip(
   const rollbacks = [first];
   const legs = first.stopped ? [{ step: first.stopped, rollback: first }] : [];
 
-  // No detour can begin while a daemon is down. So detours begin after the last step that brings one back or, if there
-  // is no such step (-1 + 1 is 0), at the end.
-  const firstMeeting = first.stopped
-    ? first.undoSteps.findLastIndex(({ restartsFailedDaemon }) => restartsFailedDaemon) + 1 ||
-      first.undoSteps.length
-    : 0;
+  const firstMeeting = stepsUntilAllDaemonsRun(first);
 
   for (let at = 0; at <= first.undoSteps.length; at++) {
     const state = first.undoSteps[at - 1]?.states.at(-1) ?? stateAfter(plan, first.step);
@@ -178,6 +210,14 @@ export function planRoundTrip(
   }
 
   return { rollbacks, forwardSteps: plan.steps.slice(0, stepsBefore(first)), legs };
+}
+
+/** No detour can begin while a daemon is down. If no step brings the daemon back, detours begin at the end. */
+function stepsUntilAllDaemonsRun({ stopped, undoSteps }: PlannedRollback): number {
+  if (!stopped) return 0;
+
+  const lastRestart = undoSteps.findLastIndex(({ restartsFailedDaemon }) => restartsFailedDaemon);
+  return lastRestart < 0 ? undoSteps.length : lastRestart + 1;
 }
 
 /**

@@ -179,34 +179,50 @@ function sharedSections(rehearsal: Rehearsal, { cluster }: RolloutClusters) {
 }
 
 function verdictOf(rehearsal: Rehearsal): string {
-  const { status, interrupted, broken, problems, culprit, steps, plan, faults = [] } = rehearsal;
-  const what = plan ?? (rehearsal.new ? 'the change' : 'a rolling restart');
-  const [first] = problems;
+  const { status, interrupted, broken, problems, steps, plan } = rehearsal;
   if (broken.length > 0) return brokenClauses(broken, 'even before the first step').join('; ');
-  if (first && status === 'fail') {
-    const key = culprit ? ` because of \`${culprit.key ?? culprit.file}\`` : '';
-    return `${what} fails ${first.step ? `at step ${first.step}` : 'after its last step'}${key}: ${first.reason}`;
-  }
+
+  const subject = plan ?? (rehearsal.new ? 'the change' : 'a rolling restart');
+  if (problems[0] && status === 'fail')
+    return `${subject} ${describeFailure(problems[0], rehearsal)}`;
 
   const harm = rehearsal.otherHarms?.find(({ fails }) => fails);
-  if (harm) return `${what} fails: ${describeOtherHarm(harm)}`;
+  if (harm) return `${subject} fails: ${describeOtherHarm(harm)}`;
   if (interrupted) return 'the rehearsal was interrupted';
-  if (status === 'unknown') return `whether ${what} works is not known`;
+  if (status === 'unknown') return `whether ${subject} works is not known`;
 
-  const [worst] = longestOutagePerService(steps.flatMap(({ outages }) => outages)).toSorted(
-    (a, b) => b.ms - a.ms,
-  );
-  const wait = worst
-    ? `clients of ${worst.service} wait up to ${humanDuration(worst.ms)}`
-    : 'no client waits for a second';
-  const roles = rehearsal.failovers.flatMap(({ role, failsBefore }) => (failsBefore ? role : []));
-  const asBefore = roles.length > 0 ? `; the failover of ${joinNames(roles)} fails, as in OLD` : '';
-  const blocked =
-    rehearsal.waysBack?.from.flatMap((rollback, at) => (rollback.blocked ? at + 1 : [])) ?? [];
-  const noReturn = blocked.length > 0 ? `; a rollback is missing from ${stepsText(blocked)}` : '';
+  return [
+    `${subject} works in ${pluralize(steps.length, 'step')}`,
+    describeLongestWait(steps),
+    ...caveatsOfPass(rehearsal),
+  ].join('; ');
+}
 
-  const exposed = new Set(faults.filter(isUnsurvivedFault).map(({ step }) => step)).size;
-  return `${what} works in ${pluralize(steps.length, 'step')}; ${wait}${exposed > 0 ? `; in ${pluralize(exposed, 'step')}, one more failure stops a service` : ''}${asBefore}${noReturn}`;
+function describeFailure({ step, reason }: RehearsalProblem, { culprit }: Rehearsal): string {
+  const when = step ? `at step ${step}` : 'after its last step';
+  const cause = culprit ? ` because of \`${culprit.key ?? culprit.file}\`` : '';
+  return `fails ${when}${cause}: ${reason}`;
+}
+
+function describeLongestWait(steps: readonly StepReport[]): string {
+  const outages = longestOutagePerService(steps.flatMap((step) => step.outages));
+  const [longest] = outages.toSorted((a, b) => b.ms - a.ms);
+  if (!longest) return 'no client waits for a second';
+  return `clients of ${longest.service} wait up to ${humanDuration(longest.ms)}`;
+}
+
+function caveatsOfPass({ faults = [], failovers, waysBack }: Rehearsal): string[] {
+  const exposedSteps = new Set(faults.filter(isUnsurvivedFault).map(({ step }) => step));
+  const failingRoles = failovers.filter(({ failsBefore }) => failsBefore).map(({ role }) => role);
+  const irreversibleSteps =
+    waysBack?.from.flatMap(({ blocked }, at) => (blocked ? at + 1 : [])) ?? [];
+
+  return compact([
+    exposedSteps.size > 0 &&
+      `in ${pluralize(exposedSteps.size, 'step')}, one more failure stops a service`,
+    failingRoles.length > 0 && `the failover of ${joinNames(failingRoles)} fails, as in OLD`,
+    irreversibleSteps.length > 0 && `a rollback is missing from ${stepsText(irreversibleSteps)}`,
+  ]);
 }
 
 function scopeOf(rehearsal: Rehearsal): string {
@@ -366,33 +382,52 @@ function rollbackSections(rehearsal: Rehearsal): Record<'full' | 'brief', Sectio
 
 function checksOf(rehearsal: Rehearsal): DocumentCheck[] {
   const { steps, problems, failovers, broken, interrupted, unknowns } = rehearsal;
+  const finalProblems = problems.filter(({ step, kind }) => !step && kind !== 'failover');
+  const uncertainties = interrupted ? [...unknowns, 'The run was interrupted.'] : unknowns;
 
-  const failureOf = (own: readonly RehearsalProblem[]) =>
-    own.length > 0
-      ? { message: own[0]!.reason, blocks: own.map((problem) => problemPanel(problem, steps)) }
-      : undefined;
-
-  const open = [...unknowns, ...(interrupted ? ['The run was interrupted.'] : [])];
   return [
     ...broken.map((service) => ({
       name: `${service.service} works in OLD`,
       failure: { message: service.why, blocks: describeBrokenService(service) },
     })),
-    ...steps.map(({ number, title, durationMs }) => ({
-      name: `step ${number}: ${title}`,
-      failure: failureOf(problems.filter(({ step }) => step === number)),
-      skipped: durationMs === undefined ? 'not run' : undefined,
-    })),
-    {
-      name: 'the cluster works after the last step',
-      failure: failureOf(problems.filter(({ step, kind }) => !step && kind !== 'failover')),
-    },
-    ...failovers.map((failover) => ({
-      name: failoverName(failover),
-      failure: failureOf(failover.problem && !failover.failsBefore ? [failover.problem] : []),
-      skipped: failover.failsBefore ? 'it fails without the change, too' : undefined,
-    })),
+    ...steps.map((step) => stepCheck(step, rehearsal)),
+    { name: 'the cluster works after the last step', failure: checkFailure(finalProblems, steps) },
+    ...failovers.map((failover) => failoverCheck(failover, steps)),
     ...otherHarmChecks(rehearsal.otherHarms),
-    ...open.map((message) => ({ name: 'the result is known', failure: { message, blocks: [] } })),
+    ...uncertainties.map((message) => ({
+      name: 'the result is known',
+      failure: { message, blocks: [] },
+    })),
   ];
+}
+
+function stepCheck(
+  { number, title, durationMs }: StepReport,
+  { problems, steps }: Rehearsal,
+): DocumentCheck {
+  const stepProblems = problems.filter(({ step }) => step === number);
+  return {
+    name: `step ${number}: ${title}`,
+    failure: checkFailure(stepProblems, steps),
+    skipped: durationMs === undefined ? 'not run' : undefined,
+  };
+}
+
+function failoverCheck(failover: FailoverResult, steps: readonly StepReport[]): DocumentCheck {
+  const { problem, failsBefore } = failover;
+  return {
+    name: failoverName(failover),
+    failure: problem && !failsBefore ? checkFailure([problem], steps) : undefined,
+    skipped: failsBefore ? 'it fails without the change, too' : undefined,
+  };
+}
+
+function checkFailure(
+  problems: readonly RehearsalProblem[],
+  steps: readonly StepReport[],
+): DocumentCheck['failure'] {
+  if (!problems[0]) return undefined;
+
+  const blocks = problems.map((problem) => problemPanel(problem, steps));
+  return { message: problems[0].reason, blocks };
 }

@@ -27,6 +27,8 @@ import { ANY, UNSET } from './helpers.ts';
 import { withLayout } from './layouts.ts';
 import { hostsLike, pasted } from './shell-commands.ts';
 
+const MAY_BE_ESCAPED = /[<>&"'\\\p{Cc}]/u;
+
 /** The commands for one file of one host. Without any, `note` says what to do. */
 interface FileCommands {
   readonly host: string;
@@ -188,44 +190,27 @@ export class FileEditor {
    * Returns a filter that sets one key. If the old value is known, the filter fails unless it finds that value or the
    * new one.
    */
-  private keyFilter(host: string, { file, key = '', before, after }: SettingChange): string {
+  private keyFilter(host: string, change: SettingChange): string {
+    const { file, key = '', after } = change;
     const text = this.writtenText(host, file);
-    const isXml = this.isXml(file);
+    const spellings = this.spellingsOf(key, file, text);
+    const names = spellings.length > 0 ? spellings : [key];
+    const expected = expectedValue(change, spellings, text);
+
+    if (this.isXml(file)) {
+      const value = after === undefined ? UNSET : escapeXml(after).replaceAll('\n', '&#10;');
+      return names.map((name) => sh`set_xml ${escapeXml(name)} ${expected} ${value}`).join(' | ');
+    }
+
+    const value = after === undefined ? UNSET : escapePropertyValue(after);
+    return names.map((name) => sh`set_property ${name} ${expected} ${value}`).join(' | ');
+  }
+
+  /** Returns the key's current and former names. For XML, only those that `text` has. */
+  private spellingsOf(key: string, file: string, text: string): string[] {
     const { renamed = {} } = this.formatOf(file);
-    const written = [
-      key,
-      ...Object.keys(renamed).filter((former) => renamed[former] === key),
-    ].filter((name) => !isXml || text.includes(`<name>${name}</name>`));
-
-    const isPlain = (value: string) =>
-      written.length === 1 &&
-      !isRedactedValue(value) &&
-      !/[<>&"'\\\p{Cc}]/u.test(value) &&
-      text.includes(value);
-
-    // The value that the filter expects to find. `UNSET` requires that the key is absent. `ANY` skips the test where it
-    // would be unreliable: the value is redacted, may be escaped or is not in the file verbatim, the key does not have
-    // exactly one spelling, or the file mentions a key that is supposedly unset.
-    const old =
-      before === undefined
-        ? text.includes(key)
-          ? ANY
-          : UNSET
-        : isPlain(before)
-          ? before.trim()
-          : ANY;
-
-    // Escape the value for a properties file, by formatting a line with a dummy key and removing that key.
-    const [, asProperty = ''] = /^x=(.*)\n$/s.exec(propertyLine(['x', after ?? ''])) ?? [];
-    const value = isXml ? escapeXml(after ?? '').replaceAll('\n', '&#10;') : asProperty;
-
-    return (written.length > 0 ? written : [key])
-      .map((name) =>
-        isXml
-          ? sh`set_xml ${escapeXml(name)} ${old} ${after === undefined ? UNSET : value}`
-          : sh`set_property ${name} ${old} ${after === undefined ? UNSET : value}`,
-      )
-      .join(' | ');
+    const names = [key, ...Object.keys(renamed).filter((former) => renamed[former] === key)];
+    return this.isXml(file) ? names.filter((name) => text.includes(`<name>${name}</name>`)) : names;
   }
 
   /** The text of the user's file, which may have secrets. */
@@ -267,32 +252,47 @@ export class FileEditor {
   }
 
   /** Hosts with the same commands share a block, and several workers a loop. */
-  private merged(all: readonly FileCommands[]): StepCommands {
-    const { subject, roles } = this;
-    const { client, cluster } = subject;
-    const isOfClients = (host: string) =>
-      host === client && hostNamed(cluster.model.hosts, host)!.roles.length === 0;
-    const workers = all.filter(
-      ({ host, lines }) => lines.length > 0 && hostNamed(roles.workers, host),
+  private merged(edits: readonly FileCommands[]): StepCommands {
+    const looped = this.loopedEdits(edits);
+    const direct = edits.filter((edit) => !looped.includes(edit));
+
+    const typed = [
+      ...groupByCommands(direct).flatMap((group) => this.operatorLines(group, 'block', edits)),
+      ...groupByCommands(looped).flatMap((group) => this.operatorLines(group, 'loop', edits)),
+    ];
+    return pasted(typed, this.subject);
+  }
+
+  /** Returns the edits on workers, unless they are all on the same one. */
+  private loopedEdits(edits: readonly FileCommands[]): FileCommands[] {
+    const onWorkers = edits.filter(
+      ({ host, lines }) => lines.length > 0 && hostNamed(this.roles.workers, host),
     );
+    const workerCount = new Set(onWorkers.map(({ host }) => host)).size;
+    return workerCount > 1 ? onWorkers : [];
+  }
 
-    const isLooped = (one: FileCommands) =>
-      workers.includes(one) && workers.some(({ host }) => host !== one.host);
-    const ordered = [...all.filter((one) => !isLooped(one)), ...all.filter(isLooped)];
-    const groups = groupBy(ordered, (one) => JSON.stringify([one.note, one.lines, isLooped(one)]));
-    const typed = groups.flatMap((group): OperatorLine[] => {
-      const { note, lines } = group[0]!;
-      const names = group.flatMap(({ host }) => (isOfClients(host) ? [] : host));
-      const alike = hostsLike(subject, names);
-      const hosts = [...names, ...alike, ...(names.length < group.length ? [CLIENT_HOSTS] : [])];
-      const loop = isLooped(group[0]!) && { from: roles.adminHost, names, alike, isOnEach: true };
-      if (lines.length === 0) return [{ hosts, note }];
+  private operatorLines(
+    group: readonly FileCommands[],
+    form: 'block' | 'loop',
+    allEdits: readonly FileCommands[],
+  ): OperatorLine[] {
+    const { note, lines } = group[0]!;
+    const names = group.map(({ host }) => host).filter((host) => !this.standsForClients(host));
+    const hasClients = names.length < group.length;
+    const alike = hostsLike(this.subject, names);
+    const hosts = [...names, ...alike, ...(hasClients ? [CLIENT_HOSTS] : [])];
+    if (lines.length === 0) return [{ hosts, note }];
 
-      const otherHosts = hosts.includes(CLIENT_HOSTS) ? this.hostsWithout(lines, all) : [];
-      const place = { hosts, ...(loop && { loop }), ...(otherHosts.length > 0 && { otherHosts }) };
-      return lines.map((run) => ({ ...place, run }));
-    });
-    return pasted(typed, subject);
+    const loop = form === 'loop' && { from: this.roles.adminHost, names, alike, isOnEach: true };
+    const otherHosts = hasClients ? this.hostsWithout(lines, allEdits) : [];
+    const place = { hosts, ...(loop && { loop }), ...(otherHosts.length > 0 && { otherHosts }) };
+    return lines.map((run) => ({ ...place, run }));
+  }
+
+  private standsForClients(host: string): boolean {
+    const { client, cluster } = this.subject;
+    return host === client && hostNamed(cluster.model.hosts, host)!.roles.length === 0;
   }
 
   /** Returns the hosts with daemons that do not get these commands. `localhost` would match every host. */
@@ -305,4 +305,29 @@ export class FileEditor {
       .filter((name) => !all.some((one) => one.host === name && isSame(one)));
     return [...names, ...hostsLike(this.subject, names)];
   }
+}
+
+function groupByCommands(edits: readonly FileCommands[]): FileCommands[][] {
+  return groupBy(edits, ({ note, lines }) => JSON.stringify([note, lines]));
+}
+
+/**
+ * Returns the value that a filter expects to find in the user's file, `text`. `UNSET` requires that the key is absent,
+ * and `ANY` skips the test where it would be unreliable.
+ */
+function expectedValue(
+  { key = '', before }: SettingChange,
+  spellings: readonly string[],
+  text: string,
+): string {
+  if (before === undefined) return text.includes(key) ? ANY : UNSET;
+
+  const isVerbatim =
+    !isRedactedValue(before) && !MAY_BE_ESCAPED.test(before) && text.includes(before);
+  return isVerbatim && spellings.length === 1 ? before.trim() : ANY;
+}
+
+/** Formats a line with a dummy key, and removes that key. */
+function escapePropertyValue(value: string): string {
+  return /^x=(.*)\n$/s.exec(propertyLine(['x', value]))?.[1] ?? '';
 }

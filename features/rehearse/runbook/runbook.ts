@@ -45,52 +45,60 @@ export function runbookBlocks(rehearsal: Rehearsal): Block[] {
   return next === undefined ? [{ text }, ...panels] : [...panels, ...notReadBackBlocks(rehearsal)];
 }
 
-/**
- * Formats the rollbacks as one list, in which each step says when it is taken.
- *
- * Rollback steps are numbered B1, B2 and so on, and `from[n - 1]` lists those to take from plan step n. This function
- * inverts that: `after` and `ifDown` are the plan steps whose rollbacks include the group. It prints the simplest
- * condition that fits: none, "step n is done" if all rollbacks from n on include the group, or else a list of steps.
- */
+/** Formats the rollbacks as one list of the steps B1, B2 and so on, each of which says when it is taken. */
 export function rollbackBlocks(rehearsal: Rehearsal, { steps, from }: Rollbacks): Block[] {
-  const panels = groupsOf(steps).map((group) => {
-    const takes = (rollback: readonly number[] = []) =>
-      group.some(({ number }) => rollback.includes(number));
-    const numbers = (test: (rollback: Rollback) => unknown) =>
-      from.flatMap((rollback, at) => (test(rollback) ? at + 1 : []));
-    const [after, ifDown] = [
-      numbers((rollback) => takes(rollback.after)),
-      numbers((rollback) => takes(rollback.ifDown)),
-    ];
-    const isLoop = hostsOf(group).length > 1;
-
-    if (after.length === 0 && ifDown.length > 0) {
-      const when = `Only if the daemon stays down in ${stepsText(ifDown)}.`;
-      return isLoop
-        ? stepPanel(group, 'B', [], `${when} Set \`DOWN\` to its host.`, '"${DOWN:?}"')
-        : stepPanel(group, 'B', [], when);
-    }
-
-    const isAlways = from.every(
-      (rollback) => (rollback.blocked && !rollback.ifDown) || takes(rollback.after),
-    );
-    const isFromThen = numbers(
-      (rollback) => rollback.after.length > 0 && !takes(rollback.after),
-    ).every((step) => step < after[0]!);
-    const when = isFromThen
-      ? `Only if step ${after[0]} is done.`
-      : `Only in the rollback from ${stepsText(after)}.`;
-    const names = 'Keep only the names of the hosts for which the step was done.';
-    const hasRollbackPerHost = isLoop && group.length > 1;
-
-    return stepPanel(
-      group,
-      'B',
-      [],
-      compact([!isAlways && when, hasRollbackPerHost && names]).join(' '),
-    );
-  });
+  const panels = groupsOf(steps).map((group) => rollbackPanel(group, from));
   return [...panels, ...notReadBackBlocks(rehearsal)];
+}
+
+/** @param rollbacks one for each step of the plan */
+function rollbackPanel(group: Group, rollbacks: readonly Rollback[]): Panel {
+  const isLoop = hostsOf(group).length > 1;
+  const followsDoneStep = rollbacks.some(({ after }) => includesGroup(after, group));
+  const failedSteps = planStepsWhere(rollbacks, ({ ifDown = [] }) => includesGroup(ifDown, group));
+
+  if (!followsDoneStep && failedSteps.length > 0) {
+    const when = `Only if the daemon stays down in ${stepsText(failedSteps)}.`;
+    if (!isLoop) return stepPanel(group, 'B', [], when);
+    return stepPanel(group, 'B', [], `${when} Set \`DOWN\` to its host.`, '"${DOWN:?}"');
+  }
+
+  const hasRollbackPerHost = isLoop && group.length > 1;
+  const sentences = compact([
+    describeCondition(group, rollbacks),
+    hasRollbackPerHost && 'Keep only the names of the hosts for which the step was done.',
+  ]);
+  return stepPanel(group, 'B', [], sentences.join(' '));
+}
+
+/**
+ * Returns the simplest condition that says which rollbacks include the group: none, "step n is done" if all from n on
+ * do, or else a list of steps.
+ */
+function describeCondition(group: Group, rollbacks: readonly Rollback[]): string | undefined {
+  const takesGroup = ({ after }: Rollback) => includesGroup(after, group);
+  const possible = rollbacks.filter(({ blocked, ifDown }) => !blocked || ifDown);
+  if (possible.every(takesGroup)) return undefined;
+
+  const taking = planStepsWhere(rollbacks, takesGroup);
+  const skipping = planStepsWhere(
+    rollbacks,
+    (rollback) => rollback.after.length > 0 && !takesGroup(rollback),
+  );
+  if (skipping.every((step) => step < taking[0]!)) return `Only if step ${taking[0]} is done.`;
+  return `Only in the rollback from ${stepsText(taking)}.`;
+}
+
+function includesGroup(stepNumbers: readonly number[], group: Group): boolean {
+  return group.some(({ number }) => stepNumbers.includes(number));
+}
+
+/** Returns the numbers of the plan steps whose rollback passes the test. */
+function planStepsWhere(
+  rollbacks: readonly Rollback[],
+  test: (rollback: Rollback) => boolean,
+): number[] {
+  return rollbacks.flatMap((rollback, at) => (test(rollback) ? at + 1 : []));
 }
 
 function notReadBackBlocks({ notReadBack = [] }: Rehearsal): Block[] {
@@ -138,7 +146,7 @@ function stepPanel(
   const [{ why, commands, typed, losses }] = group;
   const hosts = hostsOf(group);
   const looped = hosts.length > 0 ? (names ?? hosts.map(quoted).join(' ')) : undefined;
-  const scripts = typed ? scriptBlocks(typed, looped) : [commands.flatMap(ownLines)];
+  const scripts = typed ? scriptBlocks(typed, looped) : [commands.flatMap(userStepLines)];
   const text = compact([when, why]).join(' ');
   const blocks = compact([
     text && { text },
@@ -208,54 +216,74 @@ export function withShortLines(markdown: string): string {
 
 /** Says what was simulated, and which steps cannot be undone. `last` has the outages. */
 export function describeRollbacks({ from }: Rollbacks, last: RollbackResult | undefined): Block[] {
-  const numbered = from.map((rollback, at) => ({ ...rollback, step: at + 1 }));
-  const run = numbered.flatMap(({ blocked, step }) => (blocked ? [] : step));
+  const sentences = compact([
+    ...describeBlockedRollbacks(from),
+    describeSimulatedRollbacks(from, last),
+    'Follow it from top to bottom. A step that a check has stopped before it changed anything is not done.',
+  ]);
+  return list(sentences);
+}
+
+function describeBlockedRollbacks(rollbacks: readonly Rollback[]): string[] {
+  const reasons = unique(compact(rollbacks.map(({ blocked }) => blocked)));
+
+  return reasons.map((reason) => {
+    const hasReason = ({ blocked }: Rollback) => blocked === reason;
+    const steps = stepsText(planStepsWhere(rollbacks, hasReason));
+    // With `ifDown`, the reason is a condition that continues the sentence.
+    const colon = rollbacks.find(hasReason)!.ifDown ? '' : ':';
+    return `${capitalized(steps)} cannot be undone${colon} ${reason}.`;
+  });
+}
+
+function describeSimulatedRollbacks(
+  rollbacks: readonly Rollback[],
+  last: RollbackResult | undefined,
+): string | undefined {
+  const steps = planStepsWhere(rollbacks, ({ blocked }) => !blocked);
+  if (steps.length === 0) return undefined;
+
+  const alsoDown = rollbacks.some(({ ifDown }) => ifDown)
+    ? ', also with each restarted daemon staying down'
+    : '';
   const waits = (last?.outages ?? []).map(
     ({ service, ms }) => `${humanDuration(ms)} for ${service}`,
   );
-  const blocked = groupBy(
-    numbered.filter((rollback) => rollback.blocked),
-    (rollback) => rollback.blocked!,
-  ).map(
-    (same) =>
-      `${capitalized(stepsText(same.map(({ step }) => step)))} cannot be undone${same[0]!.ifDown ? '' : ':'} ${same[0]!.blocked}.`,
-  );
-
-  return list(
-    compact([
-      ...blocked,
-      run.length > 0 &&
-        `It was simulated from ${stepsText(run)}${from.some(({ ifDown }) => ifDown) ? ', also with each restarted daemon staying down' : ''}. There and back, the longest outage is ${joinNames(waits) || 'below a second'}.`,
-      'Follow it from top to bottom. A step that a check has stopped before it changed anything is not done.',
-    ]),
-  );
+  return `It was simulated from ${stepsText(steps)}${alsoDown}. There and back, the longest outage is ${joinNames(waits) || 'below a second'}.`;
 }
 
 /** Formats a step of the user's own plan, which the user types as it is. */
-function ownLines(command: Plain): string[] {
-  const { host, as: _, ...rest } = command;
-  const { run, within, expect, configure, set = {}, unset = [], write, wait, fault } = command;
-  const hosts = host === undefined || fault ? [] : [host].flat().map(String);
-  const place = hosts.length > 0 ? [`# on ${hosts.join(', ')}`] : [];
+function userStepLines(step: Plain): string[] {
+  const { run, expect, configure, write, wait } = step;
+  const place = hostComment(step);
 
-  if (typeof run === 'string' && expect === undefined) {
-    const repeats =
-      within === undefined ? [] : [`# repeat until it succeeds, for at most ${within}`];
-    return [...place, ...repeats, ...run.trimEnd().split('\n')];
-  }
-
-  if (configure !== undefined) {
-    const values = Object.entries(set as Record<string, string>).map(
-      ([key, value]) =>
-        `# in ${configure}, set ${key} to ${isRedactedValue(value) ? 'its value in NEW' : singleLineValue(value)}`,
-    );
-    return [
-      ...place,
-      ...values,
-      ...[unset].flat().map((key) => `# in ${configure}, remove ${key}`),
-    ];
-  }
+  if (typeof run === 'string' && expect === undefined)
+    return [...place, ...repeatComment(step), ...run.trimEnd().split('\n')];
+  if (configure !== undefined) return [...place, ...configureComments(step)];
   if (write !== undefined) return [...place, `# write ${write}`];
-  if (typeof wait === 'string') return /^\d/.test(wait) ? [`# wait ${wait}`] : [];
-  return [...place, ...yamlLines(rest).map((line) => `# ${line}`)];
+  if (typeof wait === 'string') {
+    const isDuration = /^\d/.test(wait);
+    return isDuration ? [`# wait ${wait}`] : [];
+  }
+
+  const { host: _host, as: _handle, ...fields } = step;
+  return [...place, ...yamlLines(fields).map((line) => `# ${line}`)];
+}
+
+function hostComment({ host = [], fault }: Plain): string[] {
+  const hosts = [host].flat().map(String);
+  return hosts.length > 0 && !fault ? [`# on ${hosts.join(', ')}`] : [];
+}
+
+function repeatComment({ within }: Plain): string[] {
+  return within === undefined ? [] : [`# repeat until it succeeds, for at most ${within}`];
+}
+
+function configureComments({ configure: file, set = {}, unset = [] }: Plain): string[] {
+  const assignments = Object.entries(set as Record<string, string>).map(([key, value]) => {
+    const shown = isRedactedValue(value) ? 'its value in NEW' : singleLineValue(value);
+    return `# in ${file}, set ${key} to ${shown}`;
+  });
+  const removals = [unset].flat().map((key) => `# in ${file}, remove ${key}`);
+  return [...assignments, ...removals];
 }

@@ -95,30 +95,36 @@ type NamesOf = (loop: NonNullable<OperatorLine['loop']>) => string;
  */
 function blocksOf(commands: readonly OperatorLine[], namesOf: NamesOf): ScriptBlock[] {
   const numbered = commands.map((command, at) => ({ ...command, exit: at + FIRST_EXIT }));
-  const placeOf = ({ loop, hosts }: OperatorLine) => (loop ? [loop.from] : hosts);
 
-  return runsOf(numbered, placeOf).map((run) => {
-    const hosts = placeOf(run[0]!);
-    const place = hosts.length > 0 ? commentLines(`on ${hosts.join(', ')}`, '') : [];
-
-    if (run.every((command) => command.run === undefined))
-      return {
-        hosts,
-        lines: [...place, ...run.flatMap(({ note = '' }) => commentLines(note, ''))],
-      };
-
-    const body = runsOf(run, ({ loop }) => loop?.names).flatMap((same) =>
-      same[0]!.loop ? loopLines(same, namesOf) : same.flatMap((one) => linesOf(one, INDENT)),
-    );
-    const check = hostCheck(hosts, run[0]!.otherHosts);
-    const first = compact([
-      (check || helpersFor(body.join('\n'), builtInHelpers()).length > 0) && 'eval "${HELPERS:?}"',
-      check,
-    ]);
-    const opening = first.length > 0 ? `( ${first.join(' && ')} || exit` : '(';
-    const lines = [...place, folded(opening, COLUMNS, INDENT.repeat(2)), ...body, BLOCK_END];
-    return { hosts, lines };
+  return runsOf(numbered, typedOn).map((samePlace) => {
+    const hosts = typedOn(samePlace[0]!);
+    const heading = hosts.length > 0 ? commentLines(`on ${hosts.join(', ')}`, '') : [];
+    return { hosts, lines: [...heading, ...blockLines(samePlace, namesOf)] };
   });
+}
+
+function typedOn({ loop, hosts }: OperatorLine): readonly string[] {
+  return loop ? [loop.from] : hosts;
+}
+
+function blockLines(commands: readonly Numbered[], namesOf: NamesOf): string[] {
+  const hasOnlyNotes = commands.every(({ run }) => run === undefined);
+  if (hasOnlyNotes) return commands.flatMap(({ note = '' }) => commentLines(note, ''));
+
+  const body = runsOf(commands, ({ loop }) => loop?.names).flatMap((sameLoop) => {
+    if (sameLoop[0]!.loop) return loopLines(sameLoop, namesOf);
+    return sameLoop.flatMap((command) => linesOf(command, INDENT));
+  });
+  return [openingLine(commands[0]!, body), ...body, BLOCK_END];
+}
+
+function openingLine(firstCommand: OperatorLine, body: readonly string[]): string {
+  const check = hostCheck(typedOn(firstCommand), firstCommand.otherHosts);
+  const needsHelpers = check || helpersFor(body.join('\n'), builtInHelpers()).length > 0;
+  if (!needsHelpers) return '(';
+
+  const preamble = compact(['eval "${HELPERS:?}"', check]).join(' && ');
+  return folded(`( ${preamble} || exit`, COLUMNS, INDENT.repeat(2));
 }
 
 /** The names of client hosts are unknown, so their block checks that it is on none of the `others` instead. */

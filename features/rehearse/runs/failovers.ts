@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../../core/base/util/lists.ts';
 import { every } from '../../../core/base/util/truth.ts';
-import type { ClusterPlan } from '../../../core/plugin/cluster-plan.ts';
+import type { ClusterPlan, HostPlan } from '../../../core/plugin/cluster-plan.ts';
 import { leadingStates } from '../../../core/plugin/declarations/service.ts';
 import { masterRoleQuorums, voteOf } from '../../../core/scenario/single-points.ts';
 import { joinNames } from '../../../report/document/wording.ts';
@@ -11,7 +11,7 @@ import { type Harm, isCoveredBy, isSevere } from '../../trials/harm.ts';
 import { STEP_NAMES, TRIAL_NAMES } from '../../trials/identifiers.ts';
 import type { Plain } from '../../trials/yaml-text.ts';
 import { listDaemons, type Plan, type PlanStep } from '../plan/plan.ts';
-import { formatMillis } from '../plan/roles.ts';
+import { formatMillis, type RoleCatalog } from '../plan/roles.ts';
 import type { FailoverResult, RehearsalProblem } from '../rehearsal.ts';
 import { plainStep } from '../runbook/shell-commands.ts';
 import { restartAllSteps } from './faults.ts';
@@ -41,6 +41,19 @@ interface Failover extends PlanStep {
   readonly firstKill: Plain;
 }
 
+/** The daemons of a role that stand in for each other, such as the NameNodes of one nameservice. */
+interface MasterGroup {
+  readonly role: string;
+  readonly hosts: readonly HostPlan[];
+  readonly cluster: ClusterPlan;
+}
+
+interface ComparedFailover {
+  readonly result: FailoverResult;
+  readonly blamed: readonly RehearsalProblem[];
+  readonly harms: readonly Harm[];
+}
+
 export interface PostPlanFailovers {
   readonly failovers: readonly FailoverResult[];
   /** Problems of newly started clients, and failovers that are worse than in the old cluster. */
@@ -64,56 +77,71 @@ export async function failOverMasters(
   plan: Plan,
   roles?: readonly string[],
 ): Promise<PostPlanFailovers> {
-  const all = failoversOf(context, context.subject.target).filter(
-    ({ role }) => roles?.includes(role) ?? true,
+  const failovers = failoversOf(context, context.subject.target).filter(
+    ({ role }) => !roles || roles.includes(role),
   );
-  // One run is enough if all goes well. Otherwise each role needs its own, since a loss shows only at the end.
-  const together = await runFailovers(context, all, plan);
-  const problems = findTrialProblems(together, context.limitMs);
-  const { hasNewClients = false } = together.script;
 
-  if (problems.length > 0 && (all.length === 0 || !hasTrialStarted(together))) {
-    together.save();
+  // One run is enough if all goes well. Otherwise each role needs its own, since a loss shows only at the end.
+  const combined = await runFailovers(context, failovers, plan);
+  const problems = findTrialProblems(combined, context.limitMs);
+  const { hasNewClients = false } = combined.script;
+
+  if (problems.length === 0) {
+    const results = passedResults(failovers, plan, combined);
+    return { failovers: results, problems, preexistingHarms: [], hasNewClients };
+  }
+
+  const failsBeforeAnyKill = failovers.length === 0 || !hasTrialStarted(combined);
+  if (failsBeforeAnyKill) {
+    combined.save();
     return { failovers: [], problems, preexistingHarms: [], hasNewClients };
   }
-  if (problems.length === 0) {
-    const failovers = all.map(({ role, hosts }, at) => {
-      const own = outagesByStep(together).filter(({ step }) => step === plan.steps.length + at + 1);
-      const outages = longestOutagePerService(own);
 
-      return {
-        role,
-        hosts,
-        outages,
-        problem: undefined,
-        failsBefore: false,
-        scenario: together.save(),
-      };
-    });
-    return { failovers, problems, preexistingHarms: [], hasNewClients };
-  }
+  const compared = await compareEachWithOld(context, plan, failovers, combined);
+  const preexisting = compared.filter(({ result }) => result.failsBefore);
+  return {
+    failovers: compared.map(({ result }) => result),
+    problems: compared.flatMap(({ blamed }) => blamed),
+    preexistingHarms: preexisting.flatMap(({ harms }) => harms),
+    hasNewClients,
+  };
+}
 
+function passedResults(
+  failovers: readonly Failover[],
+  plan: Plan,
+  trial: RehearsalTrial,
+): FailoverResult[] {
+  const trialOutages = outagesByStep(trial);
+
+  return failovers.map(({ role, hosts }, at) => {
+    const stepNumber = plan.steps.length + at + 1;
+    const outages = longestOutagePerService(trialOutages.filter(({ step }) => step === stepNumber));
+    return { role, hosts, outages, problem: undefined, failsBefore: false, scenario: trial.save() };
+  });
+}
+
+/** @param combined the failed run of all `failovers` */
+async function compareEachWithOld(
+  context: RehearsalContext,
+  plan: Plan,
+  failovers: readonly Failover[],
+  combined: RehearsalTrial,
+): Promise<ComparedFailover[]> {
   const compared = await Promise.all(
-    all.map(async (failover) => {
-      const trial = all.length === 1 ? together : await runFailovers(context, [failover], plan);
+    failovers.map(async (failover) => {
+      const trial =
+        failovers.length === 1 ? combined : await runFailovers(context, [failover], plan);
       return compareWithOld(context, plan, [failover], trial);
     }),
   );
 
-  // If the per-role runs do not reproduce the problem, it needs consecutive failovers, so report the combined run too.
-  const isExplained =
-    together.harms
-      .filter(isSevere)
-      .every((harm) => compared.some(({ harms }) => isCoveredBy(harm, harms))) &&
-    compared.some(({ result }) => result.problem);
-  if (!isExplained) compared.push(await compareWithOld(context, plan, all, together));
+  const isReproduced = (harm: Harm) => compared.some(({ harms }) => isCoveredBy(harm, harms));
+  const hasProblem = compared.some(({ result }) => result.problem);
+  if (hasProblem && combined.harms.filter(isSevere).every(isReproduced)) return compared;
 
-  return {
-    failovers: compared.map(({ result }) => result),
-    problems: compared.flatMap(({ blamed }) => blamed),
-    preexistingHarms: compared.flatMap(({ result, harms }) => (result.failsBefore ? harms : [])),
-    hasNewClients,
-  };
+  // The problem needs consecutive failovers, so report the combined run too.
+  return [...compared, await compareWithOld(context, plan, failovers, combined)];
 }
 
 /** Runs the failovers after `plan`, or on the old cluster if there is no plan. */
@@ -143,7 +171,7 @@ async function compareWithOld(
   plan: Plan,
   failovers: readonly Failover[],
   trial: RehearsalTrial,
-) {
+): Promise<ComparedFailover> {
   const roles = [...new Set(failovers.map(({ role }) => role))];
   const now = await measure(context, failovers, plan, trial);
   const inOld = failoversOf(context, context.subject.cluster.model).filter(({ role }) =>
@@ -232,75 +260,105 @@ function victimOf({ chart, result }: RehearsalTrial, role: string): string {
  */
 function failoversOf(context: RehearsalContext, cluster: ClusterPlan): Failover[] {
   const { roles } = context;
-  const masters = masterRoleQuorums(roles.registry.plugins);
-  const groups = roles.order.flatMap((role) => {
-    if (masters.get(role) === 'all') return [];
+  const quorums = masterRoleQuorums(roles.registry.plugins);
+  const groups = roles.order.flatMap((role) => redundantGroups(role, cluster, roles));
 
-    const hosts = cluster.hosts
-      .filter((host) => masters.has(role) && host.roles.includes(role))
-      // Skip daemons that can never lead, or killing the leaders in turn would leave only such a daemon to take over.
-      .filter(
-        (host) =>
-          masters.get(role) !== 'one' || voteOf(host, role, roles.registry.plugins).weight > 0,
-      );
-    const needed = masters.get(role) === 'one' ? 2 : 3;
-
-    return groupBy(hosts, (host) => roles.procedureOf(role)?.group?.(host) ?? '')
-      .filter((group) => group.length >= needed)
-      .map((group) => ({ role, group }));
-  });
-
-  return groups.map(({ role, group }, number) => {
-    const hosts = group.map(({ name }) => name);
-    // Wait beyond the limit, so that a long outage is measured in full and the clients can verify their data.
-    const checkTimeout = formatMillis(Math.max(MIN_TIMEOUT_MS, 2 * context.limitMs));
-    const goOn = (at: number) =>
-      clientProgressSteps(context, checkTimeout, 'fault', `killed-${number}-${at}`);
-    const hasClients = servicesForTrial(context.subject, false).some(
-      ({ plugin }) => plugin.roles?.[role],
-    );
-    const within = hasClients ? checkTimeout : formatMillis(context.limitMs);
-
-    const restart = (names: readonly string[]) => [
-      ...names.map((host) => roles.startIfDownStep({ host, role })),
-      {
-        expect: roles.readyChecks(names.map((host) => ({ host, role }))),
-        within: roles.checkTimeout,
-      },
-      ...group
-        .filter(({ name }) => names.includes(name))
-        .flatMap((host) => roles.procedureOf(role)?.checks(host, cluster) ?? [])
-        .map(({ shows: _, limitMs: __, ...check }) =>
-          plainStep({ ...check, isRepeated: true }, roles),
-        ),
-    ];
-
-    const [state] = leadingStates(roles.registry.roles.get(role)!.definition);
-    const process = `${state} ${role}`;
-
-    const killLeader = (at: number): Plain[] => [
-      { parallel: hosts.map((host) => ({ fault: 'kill', process, host, 'if possible': true })) },
-      { wait: '1s' },
-      {
-        name: STEP_NAMES.takeover(role),
-        expect: { any: hosts.map((host) => ({ role, host, is: state })) },
-        within,
-      },
-      ...goOn(at),
-    ];
-
-    // Leave killed daemons down until only one remains, so that each daemon becomes the leader once.
+  return groups.map((group, number) => {
+    const { role } = group;
+    const [leaderState] = leadingStates(roles.registry.roles.get(role)!.definition);
+    const handle = `killed-${number}`;
     const commands =
-      masters.get(role) === 'one' && state
-        ? hosts.flatMap((_, at) => [
-            ...killLeader(at),
-            ...(at >= hosts.length - 2 ? restart(hosts) : []),
-          ])
-        : hosts.flatMap((host, at) => [
-            { fault: 'kill', process: role, host },
-            ...goOn(at),
-            ...restart([host]),
-          ]);
+      quorums.get(role) === 'one' && leaderState
+        ? killEachLeaderSteps(context, group, leaderState, handle)
+        : killEachMemberSteps(context, group, handle);
+
+    const hosts = group.hosts.map(({ name }) => name);
     return { title: `Kill each ${role} once`, role, hosts, commands, firstKill: commands[0]! };
   });
+}
+
+function redundantGroups(role: string, cluster: ClusterPlan, roles: RoleCatalog): MasterGroup[] {
+  const { plugins } = roles.registry;
+  const needs = masterRoleQuorums(plugins).get(role);
+  if (needs === undefined || needs === 'all') return [];
+
+  const members = cluster.hosts
+    .filter((host) => host.roles.includes(role))
+    // Skip daemons that can never lead, or killing the leaders in turn would leave only such a daemon to take over.
+    .filter((host) => needs !== 'one' || voteOf(host, role, plugins).weight > 0);
+  const minSize = needs === 'one' ? 2 : 3;
+
+  return groupBy(members, (host) => roles.procedureOf(role)?.group?.(host) ?? '')
+    .filter((hosts) => hosts.length >= minSize)
+    .map((hosts) => ({ role, hosts, cluster }));
+}
+
+function killEachMemberSteps(
+  context: RehearsalContext,
+  group: MasterGroup,
+  handle: string,
+): Plain[] {
+  return group.hosts.flatMap((host, at) => [
+    { fault: 'kill', process: group.role, host: host.name },
+    ...clientProgressSteps(context, recoveryTimeout(context), 'fault', `${handle}-${at}`),
+    ...restartSteps({ ...group, hosts: [host] }, context.roles),
+  ]);
+}
+
+/** Leaves killed daemons down until only one remains, so that each daemon becomes the leader once. */
+function killEachLeaderSteps(
+  context: RehearsalContext,
+  group: MasterGroup,
+  leaderState: string,
+  handle: string,
+): Plain[] {
+  return group.hosts.flatMap((_, at) => {
+    const needsRestart = at >= group.hosts.length - 2;
+    return [
+      ...killLeaderSteps(context, group, leaderState),
+      ...clientProgressSteps(context, recoveryTimeout(context), 'fault', `${handle}-${at}`),
+      ...(needsRestart ? restartSteps(group, context.roles) : []),
+    ];
+  });
+}
+
+/** Kills the leader, wherever it is, and waits for its successor. */
+function killLeaderSteps(
+  context: RehearsalContext,
+  { role, hosts }: MasterGroup,
+  leaderState: string,
+): Plain[] {
+  const names = hosts.map(({ name }) => name);
+  const process = `${leaderState} ${role}`;
+  const hasClients = servicesForTrial(context.subject, false).some(
+    ({ plugin }) => plugin.roles?.[role],
+  );
+
+  return [
+    { parallel: names.map((host) => ({ fault: 'kill', process, host, 'if possible': true })) },
+    { wait: '1s' },
+    {
+      name: STEP_NAMES.takeover(role),
+      expect: { any: names.map((host) => ({ role, host, is: leaderState })) },
+      within: hasClients ? recoveryTimeout(context) : formatMillis(context.limitMs),
+    },
+  ];
+}
+
+function restartSteps({ role, hosts, cluster }: MasterGroup, roles: RoleCatalog): Plain[] {
+  const daemons = hosts.map(({ name }) => ({ host: name, role }));
+  const checks = hosts.flatMap((host) => roles.procedureOf(role)?.checks(host, cluster) ?? []);
+
+  return [
+    ...daemons.map((daemon) => roles.startIfDownStep(daemon)),
+    { expect: roles.readyChecks(daemons), within: roles.checkTimeout },
+    ...checks.map(({ shows: _, limitMs: __, ...check }) =>
+      plainStep({ ...check, isRepeated: true }, roles),
+    ),
+  ];
+}
+
+/** Exceeds the limit, so that a long outage is measured in full and the clients can verify their data. */
+function recoveryTimeout({ limitMs }: RehearsalContext): string {
+  return formatMillis(Math.max(MIN_TIMEOUT_MS, 2 * limitMs));
 }

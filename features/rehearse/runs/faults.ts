@@ -4,7 +4,7 @@ import { groupBy } from '../../../core/base/util/lists.ts';
 import { masterRoleQuorums, voteOf } from '../../../core/scenario/single-points.ts';
 import { ROW_NAMES, TRIAL_NAMES } from '../../trials/identifiers.ts';
 import type { DaemonSpan } from '../../trials/measurements.ts';
-import { servicesWithFailedClients, type TestedService } from '../../trials/services.ts';
+import { servicesWithFailedClients } from '../../trials/services.ts';
 import type { Plain } from '../../trials/yaml-text.ts';
 import { rolesGainingOrLosingDaemons } from '../plan/make-plan.ts';
 import {
@@ -17,7 +17,7 @@ import {
   type TrialDaemon,
 } from '../plan/plan.ts';
 import { formatMillis } from '../plan/roles.ts';
-import type { FaultResult } from '../rehearsal.ts';
+import type { FaultResult, RehearsalProblem, ServiceOutage } from '../rehearsal.ts';
 import {
   daemonsRunningAt,
   findTrialProblems,
@@ -25,12 +25,14 @@ import {
   longestOutagePerService,
   outagesByStep,
   processEvents,
+  type StepTime,
   stepTimes,
 } from './outcome.ts';
 import {
   clientProgressSteps,
   type RehearsalContext,
   type RehearsalTrial,
+  type RehearsalTrialSpec,
   runTrial,
   splitAtClientStart,
 } from './trial.ts';
@@ -47,6 +49,12 @@ export interface RolloutFault {
   readonly running: readonly TrialDaemon[];
 }
 
+/** A state during or after a step that changes the daemons of `role`. */
+interface IntermediateState extends Omit<RolloutFault, 'lost'> {
+  readonly role: string;
+  readonly running: readonly DaemonSpan[];
+}
+
 /**
  * Lists the faults to inject. `trial` is the fault-free run, which shows each state's daemons and leaders.
  *
@@ -59,53 +67,64 @@ export function listRolloutFaults(
   plan: Plan,
   trial: RehearsalTrial,
 ): RolloutFault[] {
+  return stepTimes(trial)
+    .flatMap((time) => statesOfStep(context, plan, trial, time))
+    .flatMap((state) => faultsInState(context, state));
+}
+
+function statesOfStep(
+  context: RehearsalContext,
+  plan: Plan,
+  trial: RehearsalTrial,
+  { number, fromMs, toMs }: StepTime,
+): IntermediateState[] {
   const { subject } = context;
-  const masters = masterRoleQuorums(subject.cluster.registry.plugins);
-  const changing = rolesGainingOrLosingDaemons(subject);
+  const step = plan.steps[number - 1]!;
+  const role = step.role ?? roleChangedIn(context, trial, fromMs, toMs);
+  if (role === undefined) return [];
+
   // Every step of a rolling restart begins in the same state, so earlier steps can be skipped.
   const isRestart = !subject.next && plan.path === undefined;
+  const earlierSteps = isRestart ? [] : plan.steps.slice(0, number - 1);
+  const after = {
+    step: number,
+    role,
+    down: undefined,
+    steps: [...earlierSteps, step],
+    running: daemonsRunningAt(trial, toMs),
+  };
+  if (!step.down) return [after];
 
-  return stepTimes(trial).flatMap(({ number, fromMs, toMs }) => {
-    const step = plan.steps[number - 1]!;
-    const earlier = isRestart ? [] : plan.steps.slice(0, number - 1);
+  const down = { host: step.down.host, role };
+  const during = {
+    step: number,
+    role,
+    down,
+    steps: [...earlierSteps, { ...step, commands: step.down.commands }],
+    running: subtractDaemons(daemonsRunningAt(trial, fromMs), [down]),
+  };
 
-    const inState = (
-      role: string,
-      down: TrialDaemon | undefined,
-      last: PlanStep,
-      all: DaemonSpan[],
-    ) => {
-      const running = subtractDaemons(all, down ? [down] : []);
-      const peers = peersOf(context, role, down?.host, running);
-      // While a quorum's members or votes change, its members are not interchangeable, so try the loss of each.
-      const isChanging =
-        changing.includes(role) || peers.some((peer) => new Set(weightsOf(context, peer)).size > 1);
-      const tried = masters.get(role) === 'majority' && isChanging ? peers : peers.slice(0, 1);
+  const comesBack = after.running.some((daemon) => daemonId(daemon) === daemonId(down));
+  const isMaster = masterRoleQuorums(subject.cluster.registry.plugins).has(role);
+  const changesMembers = rolesGainingOrLosingDaemons(subject).includes(role);
+  return comesBack && isMaster && changesMembers ? [during, after] : [during];
+}
 
-      return tried.map(({ host }) => ({
-        step: number,
-        down,
-        lost: { host, role },
-        steps: [...earlier, last],
-        running,
-      }));
-    };
+function faultsInState(
+  context: RehearsalContext,
+  { step, role, down, steps, running }: IntermediateState,
+): RolloutFault[] {
+  const { subject } = context;
+  const peers = peersOf(context, role, down?.host, running);
 
-    const { down } = step;
-    const role = step.role ?? roleChangedIn(context, trial, fromMs, toMs);
-    if (role === undefined) return [];
+  // While a quorum's members or votes change, its members are not interchangeable, so try the loss of each.
+  const isQuorum = masterRoleQuorums(subject.cluster.registry.plugins).get(role) === 'majority';
+  const isChanging =
+    rolesGainingOrLosingDaemons(subject).includes(role) ||
+    peers.some((peer) => new Set(weightsOf(context, peer)).size > 1);
+  const targets = isQuorum && isChanging ? peers : peers.slice(0, 1);
 
-    const after = () => inState(role, undefined, step, daemonsRunningAt(trial, toMs));
-    if (!down) return after();
-
-    const daemon = { host: down.host, role };
-    const untilStop = { ...step, commands: down.commands };
-    const during = inState(role, daemon, untilStop, daemonsRunningAt(trial, fromMs));
-    const returns = daemonsRunningAt(trial, toMs).some(
-      (other) => daemonId(other) === daemonId(daemon),
-    );
-    return [...during, ...(returns && masters.has(role) && changing.includes(role) ? after() : [])];
-  });
+  return targets.map(({ host }) => ({ step, down, lost: { host, role }, steps, running }));
 }
 
 /** Returns the first role whose daemons start or stop in this period. User-written steps declare no role. */
@@ -172,76 +191,60 @@ export class FaultTrials {
    * @throws Interrupted
    */
   async run(injection: RolloutFault): Promise<FaultResult> {
-    const { context, plan } = this;
-    const { step, down, lost, steps, running } = injection;
-    const isWholeHost = await this.survivesLossOf(lost.host);
-    const faultName = isWholeHost
-      ? ROW_NAMES.powerOff(lost.host)
-      : TRIAL_NAMES.kill(lost.role, lost.host);
-    const name = TRIAL_NAMES.atStep(down ? 'in' : 'after', step, faultName);
-
-    const fault = isWholeHost
-      ? [{ fault: 'power-off', host: lost.host }]
-      : [{ fault: 'kill', process: lost.role, host: lost.host, 'if possible': true }];
-    const failing = splitAtClientStart([...steps, { title: 'the failure', commands: fault }]);
-    const script = { name, plan, ...failing, isTolerant: true };
-
+    const { context } = this;
     const { limitMs } = context;
-    const needs = masterRoleQuorums(context.roles.registry.plugins).get(lost.role);
-    const countVoters = (daemons: readonly TrialDaemon[]) =>
-      daemons.filter((daemon) => daemon.role === lost.role && !isObserver(context, daemon)).length;
-    const left = countVoters(running.filter(({ host }) => host !== lost.host));
-    const missing = countVoters(down ? [lost, down] : [lost]);
-    const losesMajority = needs === 'majority' && left <= missing;
-
-    const repair = [
-      { wait: formatMillis(limitMs) },
-      ...(isWholeHost ? [{ heal: 'all' }] : []),
-      ...restartAllSteps(context, running),
-    ];
-    const runWithRepair = () =>
-      runTrial(context, { ...script, name: TRIAL_NAMES.repaired(name), ending: repair });
-    const ending = clientProgressSteps(context, formatMillis(limitMs), 'fault');
+    const { step, down, lost, steps } = injection;
+    const isWholeHost = await this.survivesLossOf(lost.host);
+    const { withRepair, withoutRepair } = this.trialSpecs(injection, isWholeHost);
 
     // A lost majority never recovers by itself, so go straight to the run with a repair, which also shows the outage.
-    const halted = await (losesMajority
-      ? runWithRepair()
-      : runTrial(context, { ...script, ending }));
-    const outages = longestOutagePerService(
-      outagesByStep(halted).filter((outage) => (outage.step ?? 0) >= steps.length),
-    ).map((outage) =>
+    const losesMajority = isMajorityLost(context, injection);
+    const halted = await runTrial(context, losesMajority ? withRepair : withoutRepair);
+    const outages = outagesSinceStep(steps.length, halted).map((outage) =>
       losesMajority && outage.ms > limitMs ? { ...outage, isOpen: true } : outage,
     );
-
-    const { failure } = halted.result;
-    const waiting = failure ? servicesWithFailedClients(halted.services, failure) : [];
-    const isStopped = (service: TestedService) =>
-      waiting.includes(service) ||
-      outages.some((outage) => outage.service === service.name && outage.ms > limitMs);
-    const stopped = halted.services.filter(isStopped).map((service) => service.name);
+    const stopped = stoppedServices(halted, outages, limitMs);
 
     // Blocked clients cannot verify their data, so repeat a failed run with a repair, unless an invariant broke.
+    const { failure } = halted.result;
     const needsRepair = failure && failure.kind !== 'invariant' && !losesMajority;
-    const last = needsRepair ? await runWithRepair() : halted;
-    const harmIn = (trial: RehearsalTrial) =>
-      findTrialProblems(trial, context.limitMs).find(isDataProblem);
-    const harmed = [halted, last].find(harmIn);
-    const harm = harmed && harmIn(harmed);
-    const endsQuorum = losesMajority && stopped.length > 0;
-    const recovers = last.result.passed || harm !== undefined;
-    const scenario = (harmed ?? halted).save();
+    const lastTrial = needsRepair ? await runTrial(context, withRepair) : halted;
+
+    const harmedTrial = [halted, lastTrial].find((trial) => findDataProblem(trial, limitMs));
+    const harm = harmedTrial && findDataProblem(harmedTrial, limitMs);
 
     return {
       step,
       down,
       lost,
       isWholeHost,
-      endsQuorum,
+      endsQuorum: losesMajority && stopped.length > 0,
       outages,
       stopped,
-      recovers,
+      recovers: lastTrial.result.passed || harm !== undefined,
       harm: harm && { ...harm, step },
-      scenario,
+      scenario: (harmedTrial ?? halted).save(),
+    };
+  }
+
+  private trialSpecs(
+    { step, down, lost, steps, running }: RolloutFault,
+    isWholeHost: boolean,
+  ): Record<'withRepair' | 'withoutRepair', RehearsalTrialSpec> {
+    const { context, plan } = this;
+    const fault = isWholeHost ? powerOffFault(lost) : killFault(lost);
+    const name = TRIAL_NAMES.atStep(down ? 'in' : 'after', step, fault.name);
+    const untilFault = splitAtClientStart([
+      ...steps,
+      { title: 'the failure', commands: fault.inject },
+    ]);
+    const spec = { name, plan, ...untilFault, isTolerant: true };
+
+    const limit = formatMillis(context.limitMs);
+    const repair = [{ wait: limit }, ...fault.heal, ...restartAllSteps(context, running)];
+    return {
+      withRepair: { ...spec, name: TRIAL_NAMES.repaired(name), ending: repair },
+      withoutRepair: { ...spec, ending: clientProgressSteps(context, limit, 'fault') },
     };
   }
 
@@ -260,6 +263,53 @@ export class FaultTrials {
     this.survivals.set(host, survives);
     return survives;
   }
+}
+
+interface FaultSteps {
+  readonly name: string;
+  readonly inject: readonly Plain[];
+  readonly heal: readonly Plain[];
+}
+
+function powerOffFault({ host }: TrialDaemon): FaultSteps {
+  const inject = [{ fault: 'power-off', host }];
+  return { name: ROW_NAMES.powerOff(host), inject, heal: [{ heal: 'all' }] };
+}
+
+function killFault({ host, role }: TrialDaemon): FaultSteps {
+  const inject = [{ fault: 'kill', process: role, host, 'if possible': true }];
+  return { name: TRIAL_NAMES.kill(role, host), inject, heal: [] };
+}
+
+function isMajorityLost(context: RehearsalContext, { down, lost, running }: RolloutFault): boolean {
+  if (masterRoleQuorums(context.roles.registry.plugins).get(lost.role) !== 'majority') return false;
+
+  const isVoter = (daemon: TrialDaemon) =>
+    daemon.role === lost.role && !isObserver(context, daemon);
+  const surviving = running.filter(({ host }) => host !== lost.host);
+  const missing = down ? [lost, down] : [lost];
+  return surviving.filter(isVoter).length <= missing.filter(isVoter).length;
+}
+
+function outagesSinceStep(stepNumber: number, trial: RehearsalTrial): ServiceOutage[] {
+  return longestOutagePerService(outagesByStep(trial).filter(({ step = 0 }) => step >= stepNumber));
+}
+
+/** Names the services whose clients failed, or waited for longer than the limit. */
+function stoppedServices(
+  { services, result }: RehearsalTrial,
+  outages: readonly ServiceOutage[],
+  limitMs: number,
+): string[] {
+  const waiting = result.failure ? servicesWithFailedClients(services, result.failure) : [];
+  const overLimit = outages.filter(({ ms }) => ms > limitMs).map(({ service }) => service);
+  return services
+    .filter((service) => waiting.includes(service) || overLimit.includes(service.name))
+    .map(({ name }) => name);
+}
+
+function findDataProblem(trial: RehearsalTrial, limitMs: number): RehearsalProblem | undefined {
+  return findTrialProblems(trial, limitMs).find(isDataProblem);
 }
 
 /**

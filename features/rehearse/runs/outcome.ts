@@ -10,7 +10,7 @@ import { countLosses, type DaemonSpan, daemonSpans } from '../../trials/measurem
 import { servicesWithFailedClients } from '../../trials/services.ts';
 import { describeExpiry, workloadOfSession } from '../../trials/sessions.ts';
 import type { Plain } from '../../trials/yaml-text.ts';
-import type { PlanStep, TrialDaemon } from '../plan/plan.ts';
+import type { OperatorLine, PlanStep, TrialDaemon } from '../plan/plan.ts';
 import type { RehearsalProblem, ServiceOutage } from '../rehearsal.ts';
 import { commandStoppedAt, isBlock, outputOfLast } from '../runbook/script.ts';
 import { LEAD_IN_STEP_COUNT, type RehearsalTrial } from './trial.ts';
@@ -35,6 +35,8 @@ export interface ProcessEvent extends TrialDaemon {
 
 const MAX_LOG_LINES = 4;
 const MAX_LOG_COLUMNS = 300;
+const INFO_OR_STACK_FRAME = /\bINFO\b|^\s+at /;
+const HOST_VARIABLE = /"\$host"|\$\{?host\}?/g;
 /** An outage that begins up to this long before a step is blamed on the step, which stalled a request in flight. */
 const GRACE_MS = 1_000;
 
@@ -209,77 +211,141 @@ function lossProblems({ services, harms }: RehearsalTrial): RehearsalProblem[] {
 
 /**
  * Converts the run's failure to a problem. The first case that applies wins, so a daemon's abort is reported rather
- * than the command that failed after it:
- * 1. An invariant was broken.
- * 2. A simulated program threw, or a daemon aborted.
- * 3. Setup passed, but the clients never worked.
- * 4. A command failed. In a runbook block, the exit status tells which of the operator's commands it was.
- * 5. Anything else, such as a failed check. After the last plan step, its kind is `unfinished`.
+ * than the command that failed after it.
  */
 function problemOf(failure: Failure, trial: RehearsalTrial): RehearsalProblem {
-  const { kind, message, atMs, expected, actual, log: quote } = failure;
-  const log = clipped(quote?.lines ?? []);
-  const times = stepTimes(trial);
-  const current = times.find(({ toMs }) => atMs <= toMs);
-  const harms = trial.harms.filter((harm) => harm.kind === 'invariant' || harm.kind === 'crash');
+  if (failure.kind === 'invariant') return invariantProblem(failure, trial);
 
-  if (kind === 'invariant') {
-    const reason = `the rule "${expected}" is broken: ${actual ?? message}`;
-    return {
-      step: createStepLookup(trial)(atMs),
-      kind,
-      reason,
-      log: [],
-      harms: harms.filter((harm) => harm.kind === kind),
-    };
+  const crash = crashProblem(failure, trial);
+  if (crash) return crash;
+
+  const failedStep = trial.result.steps.find(({ passed }) => !passed);
+  const clientsNeverWorked = !hasTrialStarted(trial) && !failedStep?.setup;
+  if (clientsNeverWorked) return clientsProblem(failure, trial);
+
+  if (failedStep?.commands.length) return commandProblem(failedStep, failure, trial);
+
+  const step = stepRunningAt(trial, failure.atMs);
+  const reason = describeFailedCheck(failedStep, failure, trial);
+  return { step, kind: step === undefined ? 'unfinished' : 'command', reason, log: logOf(failure) };
+}
+
+function invariantProblem(
+  { message, atMs, expected, actual }: Failure,
+  trial: RehearsalTrial,
+): RehearsalProblem {
+  return {
+    step: createStepLookup(trial)(atMs),
+    kind: 'invariant',
+    reason: `the rule "${expected}" is broken: ${actual ?? message}`,
+    log: [],
+    harms: trial.harms.filter(({ kind }) => kind === 'invariant'),
+  };
+}
+
+/** Returns undefined unless a simulated program threw, or a daemon aborted. */
+function crashProblem(failure: Failure, trial: RehearsalTrial): RehearsalProblem | undefined {
+  const log = logOf(failure);
+  const harms = trial.harms.filter(({ kind }) => kind === 'invariant' || kind === 'crash');
+  if (failure.kind === 'machine/program-threw') {
+    const step = stepRunningAt(trial, failure.atMs);
+    return { step, kind: 'crash', reason: failure.message, log, harms };
   }
-  if (kind === 'machine/program-threw')
-    return { step: current?.number, kind: 'crash', reason: message, log, harms };
 
-  const crash = fatalAbort(trial.result);
-  if (crash) {
-    const reason = `${crash.role} on ${crash.host} aborts`;
-    const causes = failure.causes.filter(({ process }) => process === crash.role);
-    const lines = log.length > 0 ? log : clipped(causes.map(({ sentence }) => sentence).reverse());
-    return { step: createStepLookup(trial)(crash.atMs), kind: 'crash', reason, log: lines, harms };
-  }
+  const abort = fatalAbort(trial.result);
+  if (!abort) return undefined;
 
-  const failed = trial.result.steps.find(({ passed }) => !passed);
-  const command = failed?.commands.at(-1);
-  const unserved = servicesWithFailedClients(trial.services, failure)
+  const causes = failure.causes.filter(({ process }) => process === abort.role);
+  return {
+    step: createStepLookup(trial)(abort.atMs),
+    kind: 'crash',
+    reason: `${abort.role} on ${abort.host} aborts`,
+    log: log.length > 0 ? log : clipped(causes.map(({ sentence }) => sentence).reverse()),
+    harms,
+  };
+}
+
+function clientsProblem(failure: Failure, trial: RehearsalTrial): RehearsalProblem {
+  const clientError = failure.outages?.find((outage) => outage.isOpen && outage.said)?.said;
+  return {
+    step: undefined,
+    kind: 'clients',
+    reason: `clients that start with the new files get no service: ${unservedNames(failure, trial)}`,
+    log: clientError ? clipped([clientError]) : logOf(failure),
+  };
+}
+
+function commandProblem(
+  failedStep: StepResult,
+  failure: Failure,
+  trial: RehearsalTrial,
+): RehearsalProblem {
+  const command = failedStep.commands.at(-1)!;
+
+  // In a runbook block, the exit status tells which of the operator's lines failed. A block that never ends has none.
+  const block = stepThatTyped(trial, command)?.typed ?? [];
+  const stoppedAt = commandStoppedAt(block, command.exit);
+  const failedLine = stoppedAt === undefined ? undefined : block[stoppedAt];
+
+  const printed = failedLine ? outputOfLast(outputLines(command)) : outputLines(command);
+  const output = clipped(printed.filter((line) => line && !INFO_OR_STACK_FRAME.test(line)));
+  const quotesLog = output.length === 0 && failure.log?.host === command.host;
+
+  return {
+    step: stepRunningAt(trial, failure.atMs),
+    kind: 'command',
+    reason: describeFailedCommand(failedStep, failedLine, block),
+    log: quotesLog ? logOf(failure) : output,
+  };
+}
+
+/** @param block the operator's lines, if the command is a runbook block */
+function describeFailedCommand(
+  failedStep: StepResult,
+  failedLine: OperatorLine | undefined,
+  block: readonly OperatorLine[],
+): string {
+  const command = failedStep.commands.at(-1)!;
+  const { run = command.text, note = failedStep.note, repeat, hosts, loop } = failedLine ?? {};
+  const fails = repeat || command.attempts > 0 ? 'never succeeds' : 'fails';
+
+  if (note) return `the check that ${withLoopHosts(note, loop)} ${fails}`;
+  if (!failedLine && block.length > 0) return `the block ${fails} on ${command.host}`;
+
+  const commandLine = withLoopHosts(run.trim().split('\n').join('; '), loop);
+  const host = hosts?.length === 1 ? hosts[0] : command.host;
+  return `\`${commandLine}\` ${fails} on ${host}`;
+}
+
+function withLoopHosts(text: string, loop: OperatorLine['loop']): string {
+  return loop ? text.replace(HOST_VARIABLE, loop.names.join(' or ')) : text;
+}
+
+function describeFailedCheck(
+  failedStep: StepResult | undefined,
+  failure: Failure,
+  trial: RehearsalTrial,
+): string {
+  const unserved = unservedNames(failure, trial);
+  if (unserved) return `clients of ${unserved} do not recover`;
+
+  const summary = failedStep?.name ? `the check that ${failedStep.name} fails` : failure.message;
+  return failure.actual ? `${summary}: ${failure.actual.split('\n')[0]}` : summary;
+}
+
+function unservedNames(failure: Failure, { services }: RehearsalTrial): string {
+  return servicesWithFailedClients(services, failure)
     .map(({ name }) => name)
     .join(', ');
+}
 
-  if (!hasTrialStarted(trial) && !failed?.setup) {
-    const said = failure.outages?.find((outage) => outage.isOpen && outage.said)?.said;
-    const reason = `clients that start with the new files get no service: ${unserved}`;
-    return { step: undefined, kind: 'clients', reason, log: said ? clipped([said]) : log };
-  }
+/** Returns the number of the plan step, or undefined after the last one. */
+function stepRunningAt(trial: RehearsalTrial, timeMs: number): number | undefined {
+  return stepTimes(trial).find(({ toMs }) => timeMs <= toMs)?.number;
+}
 
-  if (command) {
-    const { typed = [] } = stepThatTyped(trial, command) ?? {};
-    // A block that never ends has no exit code.
-    const at = commandStoppedAt(typed, command.exit);
-    const { run = command.text, note = failed?.note, repeat, hosts, loop } = typed[at ?? -1] ?? {};
-    const named = (text: string) =>
-      loop ? text.replace(/"\$host"|\$\{?host\}?/g, loop.names.join(' or ')) : text;
-    const how = repeat || command.attempts > 0 ? 'never succeeds' : 'fails';
-
-    const line = `\`${named(run.trim().split('\n').join('; '))}\``;
-    const host = hosts?.length === 1 ? hosts[0] : command.host;
-    const what = at === undefined && typed.length > 0 ? 'the block' : line;
-    const reason = note ? `the check that ${named(note)} ${how}` : `${what} ${how} on ${host}`;
-    const printed = at === undefined ? outputLines(command) : outputOfLast(outputLines(command));
-    const output = clipped(printed.filter((line) => line && !/\bINFO\b|^\s+at /.test(line)));
-    // If no output is left after filtering, quote the failure's log lines, but only if they are from the same host.
-    const lines = output.length > 0 || quote?.host !== command.host ? output : log;
-    return { step: current?.number, kind: 'command', reason, log: lines };
-  }
-
-  const reason = unserved
-    ? `clients of ${unserved} do not recover`
-    : `${failed?.name ? `the check that ${failed.name} fails` : message}${actual ? `: ${actual.split('\n')[0]}` : ''}`;
-  return { step: current?.number, kind: current ? 'command' : 'unfinished', reason, log };
+function logOf({ log }: Failure): string[] {
+  return clipped(log?.lines ?? []);
 }
 
 /** Returns the step that contains this shell block. User plans and simulated pod replacements have no blocks. */
