@@ -38,29 +38,40 @@ export function timeWithoutLeader(role: string, about: string, leader: string) {
     on: {},
     tracked: true,
     onChange(state, world, time) {
-      const leaders = world.processes(role).filter((one) => world.leads(one));
-      const hosts = leaders.map(({ host }) => host);
-      const groups = world.groupsOf(role);
-      const hasLeader = (group: RoleGroup) => hosts.some((host) => group.hosts.includes(host));
-      const isLed = hosts.length > 0 && groups.every(hasLeader);
-      // With several groups, their leaders hold the role together.
-      const holders = groups.length > 1 ? [hosts.join(', ')] : hosts;
-      state.absence.heldBy(isLed ? holders : [], time);
+      const leaders = world.processes(role).filter((view) => world.leads(view));
+      const holders = holdersOf(leaders, world.groupsOf(role));
+      state.absence.heldBy(holders, time);
 
-      const from = state.vacantSince;
-      state.vacantSince = isLed ? undefined : (from ?? time);
-      if (!isLed) return;
-
-      // A leader that is only in reach again has no event of its own for that.
-      const changes = leaders.map(({ changed }) => changed);
-      const endedBy = changes.filter((change) => !state.known.some((old) => isSame(old, change)));
-      if (from !== undefined) state.gaps.push({ from, to: time, endedBy });
-      state.known = changes;
+      if (holders.length === 0) state.vacantSince ??= time;
+      else recordLeaders(state, leaders, time);
     },
     evidence: endOfLongestGap,
     value: ({ absence }, periods, now) => absence.measure(periods, now),
     takeover: { of: leader, last: ({ absence }) => absence.takeover },
   });
+}
+
+/** Who holds the role: nobody unless every group has a leader. The leaders of several groups hold it together. */
+function holdersOf(leaders: readonly ProcessView[], groups: readonly RoleGroup[]): string[] {
+  const hosts = leaders.map(({ host }) => host);
+  const hasLeader = (group: RoleGroup) => hosts.some((host) => group.hosts.includes(host));
+
+  if (!groups.every(hasLeader)) return [];
+  return groups.length > 1 ? [hosts.join(', ')] : hosts;
+}
+
+/** Remembers the leaders, and ends the current gap if there is one. */
+function recordLeaders(state: Leadership, leaders: readonly ProcessView[], timeUs: number): void {
+  const changes = leaders.map(({ changed }) => changed);
+
+  if (state.vacantSince !== undefined) {
+    // A leader that is only in reach again has no event of its own for that.
+    const endedBy = changes.filter((change) => !state.known.some((old) => isSame(old, change)));
+    state.gaps.push({ from: state.vacantSince, to: timeUs, endedBy });
+  }
+
+  state.vacantSince = undefined;
+  state.known = changes;
 }
 
 /** Empty while that gap lasts. A report then starts from the daemons that are stuck. */

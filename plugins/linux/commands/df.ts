@@ -1,12 +1,17 @@
 /** df: the space on the disk of this host, which has one file system. */
 
+import type { System } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
 import { humanSize } from '../lib/file-format.ts';
 import { forEachPath } from '../lib/files.ts';
+import type { Options } from '../lib/options.ts';
 import { resolvePath } from '../lib/paths.ts';
 
 const DEVICE = '/dev/sda1';
 const TYPE = 'ext4';
+const DEVICE_WIDTH = 14;
+/** Of the columns for total, used and free space, and the percentage. */
+const MIN_WIDTHS = [5, 5, 5, 4];
 
 export const df = command({
   name: 'df',
@@ -26,33 +31,48 @@ export const df = command({
     });
     if (paths.length === 0) return code;
 
-    const isHuman = options.has('h');
-    const unit = options.has('m') ? 1_048_576 : 1_024;
-    const size = (bytes: number) => (isHuman ? humanSize(bytes) : String(Math.ceil(bytes / unit)));
-    const total = sys.disk.totalBytes();
-    const rows = paths.map((path) => {
-      const free = Math.max(0, sys.disk.freeBytes(path));
-      const used = total - free;
-      return [size(total), size(used), size(free), `${Math.ceil((100 * used) / total)}%`];
-    });
-
-    const isPortable = options.has('P') && !isHuman;
-    const blocks = `${options.has('m') ? '1M' : isPortable ? '1024' : '1K'}-blocks`;
-    const heads = isHuman
-      ? ['Size', 'Used', 'Avail', 'Use%']
-      : [blocks, 'Used', 'Available', isPortable ? 'Capacity' : 'Use%'];
-    const widths = heads.map((head, at) =>
-      Math.max(at === 3 ? 4 : 5, head.length, ...rows.map((row) => row[at]!.length)),
-    );
-
-    const line = (device: string, type: string, cells: readonly string[], place: string) => {
-      const columns = cells.map((cell, at) => cell.padStart(widths[at]!));
-      const name = options.has('T') ? `${device.padEnd(14)} ${type}` : device.padEnd(14);
-      sys.print(`${name} ${columns.join(' ')} ${place}`);
-    };
-
-    line('Filesystem', 'Type', heads, 'Mounted on');
-    for (const row of rows) line(DEVICE, TYPE, row, '/');
+    const rows = paths.map((path) => usageCells(sys, path, options));
+    printTable(sys, rows, options);
     return code;
   },
 });
+
+function usageCells({ disk }: System, path: string, options: Options): string[] {
+  const total = disk.totalBytes();
+  const free = Math.max(0, disk.freeBytes(path));
+  const used = total - free;
+
+  const sizes = [total, used, free].map((bytes) => formatSize(bytes, options));
+  return [...sizes, `${Math.ceil((100 * used) / total)}%`];
+}
+
+function formatSize(bytes: number, options: Options): string {
+  if (options.has('h')) return humanSize(bytes);
+  const blockBytes = options.has('m') ? 1_048_576 : 1_024;
+  return String(Math.ceil(bytes / blockBytes));
+}
+
+function usageHeaders(options: Options): string[] {
+  if (options.has('h')) return ['Size', 'Used', 'Avail', 'Use%'];
+
+  const isPortable = options.has('P');
+  const kilobyte = isPortable ? '1024' : '1K';
+  const blockSize = options.has('m') ? '1M' : kilobyte;
+  return [`${blockSize}-blocks`, 'Used', 'Available', isPortable ? 'Capacity' : 'Use%'];
+}
+
+function printTable(sys: System, rows: readonly string[][], options: Options): void {
+  const headers = usageHeaders(options);
+  const widths = headers.map((header, at) =>
+    Math.max(MIN_WIDTHS[at]!, header.length, ...rows.map((row) => row[at]!.length)),
+  );
+
+  const printRow = (device: string, type: string, cells: readonly string[], mountPoint: string) => {
+    const columns = cells.map((cell, at) => cell.padStart(widths[at]!));
+    if (options.has('T')) columns.unshift(type);
+    sys.print(`${device.padEnd(DEVICE_WIDTH)} ${columns.join(' ')} ${mountPoint}`);
+  };
+
+  printRow('Filesystem', 'Type', headers, 'Mounted on');
+  for (const row of rows) printRow(DEVICE, TYPE, row, '/');
+}

@@ -136,13 +136,9 @@ class Comparison {
     }
     if (code > 0) return code;
 
-    const [before = [], after = []] = contents.map((bytes) => {
-      const text = new TextDecoder().decode(bytes);
-      return text === '' ? [] : text.split(/(?<=\n)/);
-    });
+    const [before = [], after = []] = contents.map(linesWithEnds);
     const isBinary = contents.some((bytes) => bytes.includes(0));
-    const context = options.has('u') ? USUAL_CONTEXT : 0;
-    const lines = options.number('U') ?? contextLength(options.value('u') ?? `${context}`);
+    const contextLines = unifiedContextLines(options);
 
     const keyOf = (line: string) => comparedPart(options, line);
     const hunks = computeHunks(before.map(keyOf), after.map(keyOf));
@@ -156,12 +152,11 @@ class Comparison {
     }
 
     const texts = { before, after };
-    const isUnified = lines > 0 || options.value('U') !== undefined;
-    const body = isUnified
-      ? formatUnifiedDiff(hunks, texts, lines)
-      : formatNormalDiff(hunks, texts);
-    const heads = isUnified ? this.heads(first, second) : '';
-    sys.stdout.write(`${title}${heads}${body}`);
+    const differences =
+      contextLines === undefined
+        ? formatNormalDiff(hunks, texts)
+        : this.heads(first, second) + formatUnifiedDiff(hunks, texts, contextLines);
+    sys.stdout.write(title + differences);
     return 1;
   }
 
@@ -175,6 +170,20 @@ class Comparison {
       })
       .join('');
   }
+}
+
+function linesWithEnds(bytes: Uint8Array): string[] {
+  const text = new TextDecoder().decode(bytes);
+  return text === '' ? [] : text.split(/(?<=\n)/);
+}
+
+/** The lines of context in the unified format, or undefined for the normal format. */
+function unifiedContextLines(options: Options): number | undefined {
+  const defaultLines = options.has('u') ? USUAL_CONTEXT : 0;
+  const lines = options.number('U') ?? contextLength(options.value('u') ?? `${defaultLines}`);
+
+  const isUnified = lines > 0 || options.value('U') !== undefined;
+  return isUnified ? lines : undefined;
 }
 
 function kindOf(sys: System, path: string): string | undefined {

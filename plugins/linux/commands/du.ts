@@ -1,10 +1,12 @@
 /** du: the disk space of files, and of directories with their contents. */
 
+import type { System } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
 import { UsageError } from '../lib/errors.ts';
 import { humanSize, kilobytesOf } from '../lib/file-format.ts';
 import { forEachPath } from '../lib/files.ts';
 import { integer } from '../lib/numbers.ts';
+import type { Options } from '../lib/options.ts';
 import { type WalkEntry, walk } from '../lib/walk.ts';
 
 export const du = command({
@@ -17,35 +19,61 @@ export const du = command({
     long: { all: 'a', total: 'c', 'human-readable': 'h', 'max-depth': 'd', summarize: 's' },
   },
   async main(sys, options) {
-    const deepest = options.has('s') ? 0 : (options.number('d') ?? Infinity);
-
-    const print = (kilobytes: number, name: string) => {
-      const isHuman = options.has('h');
-      const plain = options.has('m') ? Math.ceil(kilobytes / 1_024) : kilobytes;
-      sys.print(`${isHuman ? humanSize(kilobytes * 1_024) : plain}\t${name}`);
-    };
-
-    /** Paths already counted, so that a file counts only once even if the operands overlap. */
-    const counted = new Set<string>();
-    let total = 0;
-    /** By depth: the total before the entry that is being measured. */
-    const before: number[] = [];
-    const enters = ({ path }: WalkEntry) => !counted.has(path);
-
-    const leave = ({ name, path, stat, depth }: WalkEntry) => {
-      if (counted.has(path)) return;
-      counted.add(path);
-      total += kilobytesOf(stat);
-      const isShown = depth === 0 || stat.kind === 'directory' || options.has('a');
-      if (isShown && depth <= deepest) print(total - before[depth]!, name);
-    };
-
     const names = options.operands.length > 0 ? options.operands : ['.'];
     const failure = (name: string) => `du: cannot access '${name}'`;
-    const code = await forEachPath(sys, names, failure, (name) => {
-      for (const { depth } of walk(sys, name, { enters, leave })) before[depth] = total;
-    });
-    if (options.has('c')) print(total, 'total');
+
+    const usage = new DiskUsage(sys, options);
+    const code = await forEachPath(sys, names, failure, (name) => usage.measure(name));
+    if (options.has('c')) usage.printTotal();
     return code;
   },
 });
+
+class DiskUsage {
+  /** A file counts only once, even if the operands overlap. */
+  private readonly countedPaths = new Set<string>();
+  private totalKilobytes = 0;
+  /** By depth: the total before the entry that is being measured. */
+  private readonly kilobytesBefore: number[] = [];
+  private readonly maxDepth: number;
+
+  constructor(
+    private readonly sys: System,
+    private readonly options: Options,
+  ) {
+    this.maxDepth = options.has('s') ? 0 : (options.number('d') ?? Infinity);
+  }
+
+  /** Prints the usage of a tree, each directory after its contents. */
+  measure(name: string): void {
+    const entries = walk(this.sys, name, {
+      enters: ({ path }) => !this.countedPaths.has(path),
+      leave: (entry) => this.count(entry),
+    });
+    for (const { depth } of entries) this.kilobytesBefore[depth] = this.totalKilobytes;
+  }
+
+  printTotal(): void {
+    this.print(this.totalKilobytes, 'total');
+  }
+
+  private count({ name, path, stat, depth }: WalkEntry): void {
+    if (this.countedPaths.has(path)) return;
+    this.countedPaths.add(path);
+    this.totalKilobytes += kilobytesOf(stat);
+
+    const isShown = depth === 0 || stat.kind === 'directory' || this.options.has('a');
+    if (isShown && depth <= this.maxDepth) {
+      this.print(this.totalKilobytes - this.kilobytesBefore[depth]!, name);
+    }
+  }
+
+  private print(kilobytes: number, name: string): void {
+    this.sys.print(`${formatSize(kilobytes, this.options)}\t${name}`);
+  }
+}
+
+function formatSize(kilobytes: number, options: Options): string {
+  if (options.has('h')) return humanSize(kilobytes * 1_024);
+  return String(options.has('m') ? Math.ceil(kilobytes / 1_024) : kilobytes);
+}

@@ -15,11 +15,7 @@ export const head = rawCommand({
   name: 'head',
   summary: 'Prints the beginning of files',
   usage: 'head [-n NUMBER | -c NUMBER] [FILE]...',
-  main: (sys, args) =>
-    showParts(sys, 'head', parsePartOptions(args), (units, amount, sign) => {
-      const end = sign === '-' ? Math.max(0, units.length - amount) : amount;
-      return units instanceof Uint8Array ? units.subarray(0, end) : units.slice(0, end);
-    }),
+  main: (sys, args) => showParts(sys, 'head', parsePartOptions(args)),
 });
 
 export const tail = rawCommand({
@@ -32,10 +28,8 @@ export const tail = rawCommand({
     // `+2` is short for `-n +2`, unless several files follow.
     const hasShortStart = /^\+\d+$/.test(others[0] ?? '') && others.length <= 2;
     const options = parsePartOptions(hasShortStart ? ['-n', ...others] : others);
-    const code = await showParts(sys, 'tail', options, (units, amount, sign) => {
-      if (sign === '+') return units.slice(Math.max(0, amount - 1));
-      return amount === 0 ? units.slice(0, 0) : units.slice(-amount);
-    });
+    const code = await showParts(sys, 'tail', options);
+
     const { operands } = options;
     return follows && code === 0 && operands.length > 0 ? follow(sys, operands) : code;
   },
@@ -43,6 +37,13 @@ export const tail = rawCommand({
 
 /** Lines (with their newlines) or bytes. */
 type Units = readonly string[] | Uint8Array;
+
+/** The argument of `-n` or `-c`. */
+interface Count {
+  readonly unit: 'lines' | 'bytes';
+  readonly amount: number;
+  readonly sign: string | undefined;
+}
 
 function parsePartOptions(args: readonly string[]): Options {
   // `-5` is short for `-n 5`.
@@ -54,56 +55,73 @@ function parsePartOptions(args: readonly string[]): Options {
   });
 }
 
-/** Prints part of each file. `choose` selects the part, given the count from `-n` or `-c` and its sign. */
-async function showParts(
-  sys: System,
-  name: 'head' | 'tail',
-  options: Options,
-  choose: (units: Units, amount: number, sign: string | undefined) => Units,
-): Promise<number> {
-  const { letter, value: count = '10' } = options.values.at(-1) ?? {};
+function parseCount(options: Options): Count {
+  const { letter, value = '10' } = options.values.at(-1) ?? {};
   const unit = letter === 'c' ? 'bytes' : 'lines';
-  const sign = /^[+-]/.exec(count)?.[0];
-  const amount = readSize(sign ? count.slice(1) : count);
-  if (amount === undefined) throw new CommandError(`invalid number of ${unit}: ‘${count}’`);
+  const sign = /^[+-]/.exec(value)?.[0];
 
-  // Limits reads from an endless device such as /dev/zero. Only `head -c N` has such a limit.
-  const deviceBytes = name === 'head' && unit === 'bytes' && sign !== '-' ? amount : Infinity;
-  const paths = orStdin(options.operands);
-  const hasHeaders = options.has('v') || (paths.length > 1 && !options.has('q'));
+  const amount = readSize(sign ? value.slice(1) : value);
+  if (amount === undefined) throw new CommandError(`invalid number of ${unit}: ‘${value}’`);
+  return { unit, amount, sign };
+}
+
+/** Prints the first or last part of each file. */
+async function showParts(sys: System, name: 'head' | 'tail', options: Options): Promise<number> {
+  const count = parseCount(options);
+  const stopsEarly = name === 'head' && count.sign !== '-';
+  // Limits reads from an endless device such as /dev/zero.
+  const deviceBytes = stopsEarly && count.unit === 'bytes' ? count.amount : Infinity;
+  const printHeader = createHeaderPrinter(sys, options);
 
   let code = 0;
-  let shown = 0;
-  const header = (path: string): void => {
-    if (!hasHeaders) return;
-    const title = path === '-' ? 'standard input' : path;
-    sys.print(`${shown > 0 ? '\n' : ''}==> ${title} <==`);
-    shown += 1;
-  };
-
-  for (const path of paths) {
+  for (const path of orStdin(options.operands)) {
     try {
-      const isInput = name === 'head' && path === '-';
+      const isHeadOfStdin = name === 'head' && path === '-';
       const bytes =
         readDevice(sys, path, deviceBytes) ??
-        (await (isInput ? sys.stdin.readReady() : readBytes(sys, path)));
-      header(path);
+        (await (isHeadOfStdin ? sys.stdin.readReady() : readBytes(sys, path)));
+      printHeader(path);
 
-      const units = unit === 'bytes' ? bytes : new TextDecoder().decode(bytes).split(/(?<=\n)/);
-      const chosen = choose(units, amount, sign);
-      const part =
-        chosen instanceof Uint8Array ? chosen : new TextEncoder().encode(chosen.join(''));
+      const part = selectPart(name, bytes, count);
       sys.stdout.write(part);
-      if (isInput && sign !== '-')
+      if (isHeadOfStdin && stopsEarly)
         sys.stdin.unread?.(bytes.subarray(part.length), READ_AHEAD_BYTES);
     } catch (error) {
       const reason = strerror(error);
       if (reason === 'Is a directory') {
-        header(path);
+        printHeader(path);
         code = sys.fail(1, `${name}: error reading '${path}': ${reason}`);
       } else code = sys.fail(1, `${name}: cannot open '${path}' for reading: ${reason}`);
     }
   }
 
   return code;
+}
+
+function createHeaderPrinter(sys: System, options: Options): (path: string) => void {
+  const hasHeaders = options.has('v') || (options.operands.length > 1 && !options.has('q'));
+  let separator = '';
+
+  return (path) => {
+    if (!hasHeaders) return;
+    const title = path === '-' ? 'standard input' : path;
+    sys.print(`${separator}==> ${title} <==`);
+    separator = '\n';
+  };
+}
+
+function selectPart(name: 'head' | 'tail', bytes: Uint8Array, count: Count): Uint8Array {
+  const units = count.unit === 'bytes' ? bytes : new TextDecoder().decode(bytes).split(/(?<=\n)/);
+  const part = name === 'head' ? firstUnits(units, count) : lastUnits(units, count);
+  return part instanceof Uint8Array ? part : new TextEncoder().encode(part.join(''));
+}
+
+function firstUnits(units: Units, { amount, sign }: Count): Units {
+  const end = sign === '-' ? Math.max(0, units.length - amount) : amount;
+  return units instanceof Uint8Array ? units.subarray(0, end) : units.slice(0, end);
+}
+
+function lastUnits(units: Units, { amount, sign }: Count): Units {
+  if (sign === '+') return units.slice(Math.max(0, amount - 1));
+  return amount === 0 ? units.slice(0, 0) : units.slice(-amount);
 }

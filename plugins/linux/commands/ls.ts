@@ -14,6 +14,9 @@ interface ListedFile {
   readonly stat: LinkStat;
 }
 
+/** A line of `ls -l`, before its columns are aligned. */
+type LongRow = Record<'mode' | 'links' | 'owner' | 'group' | 'size' | 'date' | 'name', string>;
+
 const HALF_YEAR_MS = (365.2425 / 2) * 86_400_000;
 
 export const ls = command({
@@ -93,27 +96,43 @@ function sort(entries: readonly ListedFile[], options: Options): ListedFile[] {
 
 function formatEntries(sys: System, entries: readonly ListedFile[], options: Options): string {
   if (!options.has('l')) return entries.map(({ name }) => `${name}\n`).join('');
+  return alignRows(entries.map((entry) => longRow(sys, entry, options)));
+}
 
-  const rows = entries.map((entry) => ({
-    entry,
+function longRow(sys: System, entry: ListedFile, options: Options): LongRow {
+  const { name, stat } = entry;
+  return {
+    mode: formatMode(stat),
     links: String(linksOf(sys, entry)),
-    size: options.has('h') ? humanSize(entry.stat.size) : String(entry.stat.size),
-  }));
+    owner: stat.owner,
+    group: stat.group,
+    size: options.has('h') ? humanSize(stat.size) : String(stat.size),
+    date: dateOf(sys, stat),
+    name: stat.target === undefined ? name : `${name} -> ${stat.target}`,
+  };
+}
 
-  const widest = (texts: readonly string[]): number => Math.max(0, ...texts.map((t) => t.length));
-  const linksWidth = widest(rows.map(({ links }) => links));
-  const sizeWidth = widest(rows.map(({ size }) => size));
-  const ownerWidth = widest(entries.map(({ stat }) => stat.owner));
-  const groupWidth = widest(entries.map(({ stat }) => stat.group));
+function alignRows(rows: readonly LongRow[]): string {
+  const widthOf = (column: keyof LongRow) => Math.max(0, ...rows.map((row) => row[column].length));
+  const linksWidth = widthOf('links');
+  const ownerWidth = widthOf('owner');
+  const groupWidth = widthOf('group');
+  const sizeWidth = widthOf('size');
 
-  return rows
-    .map(({ entry: { name, stat }, links, size }) => {
-      const shown = stat.target === undefined ? name : `${name} -> ${stat.target}`;
-      const owner = `${stat.owner.padEnd(ownerWidth)} ${stat.group.padEnd(groupWidth)}`;
-      const counts = `${links.padStart(linksWidth)} ${owner} ${size.padStart(sizeWidth)}`;
-      return `${formatMode(stat)} ${counts} ${dateOf(sys, stat)} ${shown}\n`;
-    })
-    .join('');
+  let text = '';
+  for (const row of rows) {
+    const cells = [
+      row.mode,
+      row.links.padStart(linksWidth),
+      row.owner.padEnd(ownerWidth),
+      row.group.padEnd(groupWidth),
+      row.size.padStart(sizeWidth),
+      row.date,
+      row.name,
+    ];
+    text += `${cells.join(' ')}\n`;
+  }
+  return text;
 }
 
 function dateOf(sys: System, { modifiedMs }: LinkStat): string {

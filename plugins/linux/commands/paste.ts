@@ -15,18 +15,9 @@ export const paste = command({
     long: { serial: 's', delimiters: 'd' },
   },
   async main(sys, options) {
-    const list = (options.value('d') ?? '\t').replaceAll('\\0', '\0');
-    const joints = [...expandEscapes(list, 'printf').text];
-
-    const join = (cells: readonly string[]) => {
-      const text = cells.map((cell, at) => {
-        const joint = joints.length > 0 ? joints[(at - 1) % joints.length]! : '';
-        return at === 0 ? cell : `${joint === '\0' ? '' : joint}${cell}`;
-      });
-      sys.print(text.join(''));
-    };
-
+    const delimiters = parseDelimiters(options.value('d') ?? '\t');
     const paths = orStdin(options.operands);
+
     /** The unread lines by path. Repeated operands share an entry, so `paste - -` alternates lines of stdin. */
     const files = new Map<string, string[]>();
     let code = 0;
@@ -40,15 +31,47 @@ export const paste = command({
       }
     }
 
-    if (options.has('s')) {
-      for (const path of paths) if (files.has(path)) join(files.get(path)!.splice(0));
-      return code;
-    }
-
-    const columns = paths.map((path) => (path === '-' ? files.get(path)! : [...files.get(path)!]));
-    while (columns.some((column) => column.length > 0)) {
-      join(columns.map((column) => column.shift() ?? ''));
-    }
+    const rows = options.has('s') ? serialRows(paths, files) : parallelRows(paths, files);
+    for (const cells of rows) sys.print(joinCells(cells, delimiters));
     return code;
   },
 });
+
+/** `\0` stands for an empty delimiter. */
+function parseDelimiters(list: string): string[] {
+  const { text } = expandEscapes(list.replaceAll('\\0', '\0'), 'printf');
+  if (text === '') return [''];
+  return [...text].map((char) => (char === '\0' ? '' : char));
+}
+
+/** One row for each file that could be read. */
+function* serialRows(
+  paths: readonly string[],
+  files: ReadonlyMap<string, string[]>,
+): Iterable<string[]> {
+  for (const path of paths) {
+    const lines = files.get(path);
+    if (lines) yield lines.splice(0);
+  }
+}
+
+/** Each row has the next line of every file. */
+function* parallelRows(
+  paths: readonly string[],
+  files: ReadonlyMap<string, string[]>,
+): Iterable<string[]> {
+  const columns = paths.map((path) => (path === '-' ? files.get(path)! : [...files.get(path)!]));
+  while (columns.some((column) => column.length > 0)) {
+    yield columns.map((column) => column.shift() ?? '');
+  }
+}
+
+/** Cycles through the delimiters. */
+function joinCells(
+  [first = '', ...rest]: readonly string[],
+  delimiters: readonly string[],
+): string {
+  let line = first;
+  for (const [at, cell] of rest.entries()) line += delimiters[at % delimiters.length] + cell;
+  return line;
+}

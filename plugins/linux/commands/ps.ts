@@ -23,6 +23,9 @@ const LONG = {
 const UNIX_SYNTAX: OptionSpec = { flags: 'eAfw', values: 'opuUC', longValues: 'P', long: LONG };
 const BSD_SYNTAX: OptionSpec = { flags: 'axuwhf', values: 'opU', longValues: 'P', long: LONG };
 
+/** A first argument without a dash. `-aux` and `-ax` are read as if they had none. */
+const BSD_ARGUMENT = /^([^-]|-[afuw]*x)/;
+
 const FORMATS = {
   short: 'pid,tname,time,ucmd',
   full: 'user=UID,pid,ppid,c,stime,tname,time,cmd',
@@ -35,34 +38,58 @@ export const ps = rawCommand({
   summary: 'Lists the processes on this host',
   usage:
     'ps [-e | aux | -p PID | -u USER | -C NAME] [-f | -o COLUMN,...] [--forest] [--no-headers]',
-  main(sys, [first, ...rest]) {
+  main(sys, args) {
     reportUnseen(sys, 'ps');
-    // `-aux` and `-ax` are read as if they had no dash.
-    const isBsd = first !== undefined && /^([^-]|-[afuw]*x)/.test(first);
-    const args = first === undefined ? [] : [first.replace(/^(?=[a-z])/i, '-'), ...rest];
-    const options = parseOptions(args, isBsd ? BSD_SYNTAX : UNIX_SYNTAX);
-    const chosen = columnsOf(options.all('o'));
-    const columns = chosen.length > 0 ? chosen : columnsOf([usualFormat(options, isBsd)]);
-    noteMissingFigures(sys, chosen.length > 0 ? chosen : columnsReadByAwk(sys, columns));
-    const selected = selectedProcesses(sys, options);
-    const found =
-      options.all('p').length > 0 ? selected.map((info) => afterExec(sys, info)) : selected;
-    const headers = columns.map(({ header }) => header);
-    if (!options.has('h') && headers.some((header) => header !== ''))
-      sys.print(formatRow(columns, headers));
+    const isBsd = BSD_ARGUMENT.test(args[0] ?? '');
+    const options = parseOptions(withLeadingDash(args), isBsd ? BSD_SYNTAX : UNIX_SYNTAX);
+    const columns = chooseColumns(sys, options, isBsd);
 
-    const isForest = options.has('|') || (isBsd && options.has('f'));
-    const includesInit = options.has('e', 'A', 'a') || (options.has('x') && sys.user === 'root');
-    const rows = isForest
-      ? arrangeAsForest(found, includesInit)
-      : found.map((info) => ({ info, branch: '' }));
-    for (const { info, branch } of rows) {
+    let processes = selectedProcesses(sys, options);
+    if (options.all('p').length > 0) processes = processes.map((info) => afterExec(sys, info));
+
+    if (!options.has('h')) printHeaders(sys, columns);
+    for (const { info, branch } of arrangeRows(sys, processes, options, isBsd)) {
       const cells = columns.map(({ cell }) => String(cell?.(info, sys) ?? '-'));
       sys.print(formatRow(columns, cells, branch));
     }
-    return found.length > 0 ? 0 : 1;
+    return processes.length > 0 ? 0 : 1;
   },
 });
+
+function withLeadingDash([first, ...rest]: readonly string[]): string[] {
+  if (first === undefined) return [];
+  return [first.replace(/^(?=[a-z])/i, '-'), ...rest];
+}
+
+function chooseColumns(sys: System, options: Options, isBsd: boolean): ProcessColumn[] {
+  const requested = columnsOf(options.all('o'));
+  if (requested.length > 0) {
+    noteMissingFigures(sys, requested);
+    return requested;
+  }
+
+  const defaults = columnsOf([usualFormat(options, isBsd)]);
+  noteMissingFigures(sys, columnsReadByAwk(sys, defaults));
+  return defaults;
+}
+
+function printHeaders(sys: System, columns: readonly ProcessColumn[]): void {
+  const headers = columns.map(({ header }) => header);
+  if (headers.some((header) => header !== '')) sys.print(formatRow(columns, headers));
+}
+
+function arrangeRows(
+  sys: System,
+  processes: readonly ProcessInfo[],
+  options: Options,
+  isBsd: boolean,
+): { info: ProcessInfo; branch: string }[] {
+  const isForest = options.has('|') || (isBsd && options.has('f'));
+  if (!isForest) return processes.map((info) => ({ info, branch: '' }));
+
+  const includesInit = options.has('e', 'A', 'a') || (options.has('x') && sys.user === 'root');
+  return arrangeAsForest(processes, includesInit);
+}
 
 function usualFormat(options: Options, isBsd: boolean): string {
   if (isBsd) return options.has('u') ? FORMATS.bsdUser : FORMATS.bsd;

@@ -3,24 +3,21 @@
  * over scp's channel instead of using the delta protocol, so it prints no transfer statistics.
  */
 
-import { type FileStat, type System, SystemError } from '../../../core/plugin/index.ts';
+import type { FileStat, System } from '../../../core/plugin/index.ts';
 import { reportSimplification } from '../../../core/plugin/internal.ts';
-import { type Attributes, setAttributes } from '../lib/attributes.ts';
+import type { Attributes } from '../lib/attributes.ts';
 import { command } from '../lib/command.ts';
-import { BareError, failureOf, NotModelled } from '../lib/errors.ts';
+import { BareError, NotModelled } from '../lib/errors.ts';
 import { createExcludeFilter } from '../lib/exclude.ts';
-import { statOf } from '../lib/files.ts';
 import { parseOptions } from '../lib/options.ts';
-import { baseName, joinPath, resolvePath, stripSlashes } from '../lib/paths.ts';
+import { baseName, joinPath, stripSlashes } from '../lib/paths.ts';
 import { lookUpCommand } from '../shell/lookup.ts';
 import { parseDestination, type SshChannel, SshFailure } from '../ssh/client.ts';
 import { RemoteFiles } from '../ssh/files.ts';
+import { type Files, LocalFiles } from '../ssh/local-files.ts';
 import { openLoggedIn } from '../ssh/log-in.ts';
 import { readSshSettings } from '../ssh/options.ts';
 import { parseScpOperand } from './scp.ts';
-
-/** The files of one side of the transfer, local or remote. */
-type Files = Pick<RemoteFiles, keyof RemoteFiles>;
 
 interface CopyOptions {
   readonly isRecursive: boolean;
@@ -98,7 +95,7 @@ export const rsync = command({
 
     let channel: SshChannel | undefined;
     const filesOf = async (place: string | undefined): Promise<Files> => {
-      if (place === undefined) return localFiles(sys);
+      if (place === undefined) return new LocalFiles(sys);
 
       const { user, host } = parseDestination(sys, place);
       const to = { user, host, ...settings };
@@ -165,36 +162,49 @@ class Copy {
 
   /** Copies all sources. A trailing `/` copies a directory's contents. Only a single file can be renamed. */
   async all(sources: readonly string[], target: string): Promise<number> {
+    const mayRename = sources.length === 1 && !target.endsWith('/');
+
     for (const source of sources) {
       const stat = await this.from.stat(source);
-      if (!stat)
+      if (!stat) {
         this.reportError(`[sender] link_stat "${source}" failed: No such file or directory`);
-      else if (stat.kind === 'directory' && !this.options.isRecursive) {
-        this.sys.print(`skipping directory ${baseName(source)}`);
-      } else {
-        const name = /(^|\/)\.?$/.test(source) ? '' : baseName(source);
-        if (stat.kind === 'directory') await this.listTree(source);
-
-        const known = await this.to.stat(target);
-        const isOne = stat.kind === 'file' && sources.length === 1 && !target.endsWith('/');
-        const isRenamed = isOne && known?.kind !== 'directory';
-        if (!known && !isRenamed) {
-          const failed = await this.to.mkdir(target);
-          if (failed !== undefined) {
-            this.reportError(`[Receiver] mkdir "${target}" failed: ${failed}`);
-            return this.sys.fail(FILE_IO, `rsync error: error in file IO (code ${FILE_IO})`);
-          }
-          this.printVerbose(
-            `created directory ${stripSlashes(target)}${name === '' ? '\n./' : ''}`,
-          );
-        }
-        await this.entry(source, stat, isRenamed ? target : joinPath(target, name), name);
+        continue;
       }
+      if (stat.kind === 'directory' && !this.options.isRecursive) {
+        this.sys.print(`skipping directory ${baseName(source)}`);
+        continue;
+      }
+
+      const name = nameInTarget(source);
+      if (stat.kind === 'directory') await this.listTree(source);
+
+      const targetStat = await this.to.stat(target);
+      const isRenamed = mayRename && stat.kind === 'file' && targetStat?.kind !== 'directory';
+      if (!targetStat && !isRenamed) {
+        const failure = await this.to.mkdir(target);
+        if (failure !== undefined) return this.abortWithoutTarget(target, failure);
+        this.printCreatedTarget(target, name);
+      }
+
+      await this.entry(source, stat, isRenamed ? target : joinPath(target, name), name);
     }
 
-    this.printVerbose(
-      `\ntotal size is ${String(this.totalBytes).replace(/\B(?=(\d{3})+$)/g, ',')}`,
-    );
+    return this.finish();
+  }
+
+  private abortWithoutTarget(target: string, reason: string): number {
+    this.reportError(`[Receiver] mkdir "${target}" failed: ${reason}`);
+    return this.sys.fail(FILE_IO, `rsync error: error in file IO (code ${FILE_IO})`);
+  }
+
+  private printCreatedTarget(target: string, name: string): void {
+    const topEntry = name === '' ? '\n./' : '';
+    this.printVerbose(`created directory ${stripSlashes(target)}${topEntry}`);
+  }
+
+  /** Prints the summary. @returns the exit code */
+  private finish(): number {
+    this.printVerbose(`\ntotal size is ${withThousandsSeparators(this.totalBytes)}`);
     if (!this.isPartial) return 0;
 
     const why = 'some files/attrs were not transferred (see previous errors)';
@@ -332,34 +342,11 @@ function passesQuickCheck(source: FileStat, target: FileStat): boolean {
 
 const below = (name: string, child: string) => (name === '' ? child : `${name}/${child}`);
 
-/** Wraps the local disk in the same interface as a remote host's files. */
-function localFiles(sys: System): Files {
-  const { disk } = sys;
-  const at = (path: string) => resolvePath(sys.cwd, path);
+/** The name that a source gets in the target directory. It is empty for `dir/` and `dir/.`, which copy the contents. */
+function nameInTarget(source: string): string {
+  return /(^|\/)\.?$/.test(source) ? '' : baseName(source);
+}
 
-  const tryRead = async <T>(read: () => T): Promise<T | undefined> => {
-    try {
-      return read();
-    } catch (error) {
-      if (error instanceof SystemError) return undefined;
-      throw error;
-    }
-  };
-
-  const changed = async (change: () => void) => failureOf(change);
-  return {
-    stat: async (path) => statOf(sys, path),
-    list: async (path) => (await tryRead(() => disk.list(at(path)))) ?? [],
-    read: (path) => tryRead(() => disk.read(at(path))),
-    mkdir: (path) => changed(() => disk.mkdir(at(path))),
-    remove: (path) => changed(() => disk.remove(at(path), { recursive: true })),
-    readLink: (path) => tryRead(() => disk.readLink(at(path))?.target),
-    symlink: (target, path) => changed(() => disk.symlink(target, at(path))),
-    setAttributes: (path, wanted) => changed(() => setAttributes(sys, sys.user, at(path), wanted)),
-    write: (path, content, { mode }) =>
-      changed(() => {
-        disk.write(at(path), content);
-        disk.chmod(at(path), mode);
-      }),
-  };
+function withThousandsSeparators(count: number): string {
+  return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
 }

@@ -3,6 +3,7 @@
  * It does not prompt for the password but assumes it was entered, so that a scenario can fix logins in one step.
  */
 
+import type { System } from '../../../core/plugin/index.ts';
 import { command } from '../lib/command.ts';
 import { resolvePath } from '../lib/paths.ts';
 import { loginWith, parseDestination, SshChannel, SshFailure } from '../ssh/client.ts';
@@ -26,23 +27,10 @@ export const sshCopyId = command({
     if (target === undefined)
       return sys.fail(1, `Usage: ${NAME} [-i [identity_file]] [user@]hostname`);
 
-    const given = options.value('i');
-    const names =
-      given === undefined
-        ? DEFAULT_IDENTITY_FILES.map((name) => `${homeOf(sys)}/.ssh/${name}`)
-        : [given];
-
-    // Take the newest key, which usually comes from the last ssh-keygen.
-    const [path] = names
-      .map((name) => resolvePath(sys.cwd, name.endsWith('.pub') ? name : `${name}.pub`))
-      .filter((file) => sys.disk.exists(file))
-      .sort((a, b) => sys.disk.stat(b).modifiedMs - sys.disk.stat(a).modifiedMs);
+    const identity = options.value('i');
+    const path = findPublicKey(sys, identity);
     if (path === undefined) {
-      const why =
-        given === undefined
-          ? 'No identities found'
-          : `failed to open ID file '${given}': No such file`;
-      return sys.fail(1, `\n${NAME}: ERROR: ${why}`);
+      return sys.fail(1, `\n${NAME}: ERROR: ${describeMissingKey(identity)}`);
     }
 
     const inform = (text: string) => sys.stderr.write(`${NAME}: INFO: ${text}\n`);
@@ -71,13 +59,8 @@ export const sshCopyId = command({
         return 0;
       }
 
-      const answer = async () => {
-        sys.stderr.write('\n');
-        return 'typed';
-      };
-
       const append = (login: Login) => channel.run({ ...login, command: APPEND, stdin });
-      const code = await withLogin(sys, channel, to, append, answer);
+      const code = await withLogin(sys, channel, to, append, () => assumePassword(sys));
       if (code === 0) sys.print('\nNumber of key(s) added: 1\n');
       return Math.min(code, 1);
     } catch (error) {
@@ -86,3 +69,28 @@ export const sshCopyId = command({
     }
   },
 });
+
+/** Without `identity`, takes the newest default key, which usually comes from the last ssh-keygen. */
+function findPublicKey(sys: System, identity: string | undefined): string | undefined {
+  const { disk } = sys;
+  const names =
+    identity === undefined
+      ? DEFAULT_IDENTITY_FILES.map((name) => `${homeOf(sys)}/.ssh/${name}`)
+      : [identity];
+
+  const [newest] = names
+    .map((name) => resolvePath(sys.cwd, name.endsWith('.pub') ? name : `${name}.pub`))
+    .filter((file) => disk.exists(file))
+    .sort((a, b) => disk.stat(b).modifiedMs - disk.stat(a).modifiedMs);
+  return newest;
+}
+
+function describeMissingKey(identity: string | undefined): string {
+  if (identity === undefined) return 'No identities found';
+  return `failed to open ID file '${identity}': No such file`;
+}
+
+async function assumePassword(sys: System): Promise<string> {
+  sys.stderr.write('\n');
+  return 'typed';
+}

@@ -18,21 +18,7 @@ export async function runShellAs(
   tool: string,
   args: readonly string[],
 ): Promise<number> {
-  let isLogin = false;
-  let text: string | undefined;
-  const operands: string[] = [];
-  const queue = [...args];
-  for (let arg = queue.shift(); arg !== undefined; arg = queue.shift()) {
-    if (arg === '-' || arg === '-l' || arg === '--login') isLogin = true;
-    else if (arg === '-c' || arg === '--command') text = queue.shift() ?? '';
-    else if (arg === '-s' || arg === '--shell') queue.shift();
-    else if (arg === '-m' || arg === '-p') isLogin = false;
-    else if (arg === '--') operands.push(...queue.splice(0));
-    else if (/^-./.test(arg)) throw new NotModelled(`option ${arg}`);
-    else operands.push(arg);
-  }
-
-  const [name = 'root', ...rest] = operands;
+  const { isLogin, name, shellArgs } = parseArguments(args);
   const account = accountOf(sys, name);
   const unknown = 'does not exist or the user entry does not contain all the required fields';
   if (!account) return sys.fail(1, `${tool}: user ${name} ${unknown}`);
@@ -42,9 +28,36 @@ export async function runShellAs(
   const env = isLogin
     ? login
     : new Map([...sys.env, ...login, ['PATH', sys.env.get('PATH') ?? '']]);
-  const shell = isLogin ? '-bash' : 'bash';
-  const argv = text === undefined ? [shell, ...rest] : [shell, '-c', text, ...rest];
+  const argv = [isLogin ? '-bash' : 'bash', ...shellArgs];
   const cwd = isLogin && sys.disk.exists(account.home) ? account.home : sys.cwd;
+
   const child = sys.spawnProgram('bash', argv, { env, cwd, user: account.name });
   return (await child.exited).code;
+}
+
+interface SuArguments {
+  readonly isLogin: boolean;
+  /** The name of the user. */
+  readonly name: string;
+  readonly shellArgs: readonly string[];
+}
+
+function parseArguments(args: readonly string[]): SuArguments {
+  let isLogin = false;
+  let commandArgs: string[] = [];
+  const operands: string[] = [];
+
+  const queue = [...args];
+  for (let arg = queue.shift(); arg !== undefined; arg = queue.shift()) {
+    if (arg === '-' || arg === '-l' || arg === '--login') isLogin = true;
+    else if (arg === '-c' || arg === '--command') commandArgs = ['-c', queue.shift() ?? ''];
+    else if (arg === '-s' || arg === '--shell') queue.shift();
+    else if (arg === '-m' || arg === '-p') isLogin = false;
+    else if (arg === '--') operands.push(...queue.splice(0));
+    else if (/^-./.test(arg)) throw new NotModelled(`option ${arg}`);
+    else operands.push(arg);
+  }
+
+  const [name = 'root', ...rest] = operands;
+  return { isLogin, name, shellArgs: [...commandArgs, ...rest] };
 }

@@ -24,6 +24,9 @@ const NOW = new Map([
   ['disable', 'stop'],
 ]);
 
+const STARTING_ACTIONS = ['start', 'restart', 'reload'];
+const INACTIVE_CODE = 3;
+
 const OPTIONS = ['--now', '--quiet', '-q', '--no-pager', '--full', '-l', '--no-wall', '-i'];
 
 export const systemctl = rawCommand({
@@ -112,53 +115,67 @@ const DAEMON_OPTIONS: SpawnOptions = {
 async function control(sys: System, action: string, name: string, isQuiet = false) {
   const unit = /\.\w+$/.test(name) ? name : `${name}.service`;
   const installed = findUnit(sys, unit);
-  const isSshd = SSHD.test(name);
-  const program = installed?.program ?? (isSshd ? 'sshd' : undefined);
-  const running = program === undefined ? undefined : findProcessOfProgram(sys, program);
-  if (program === undefined) reportUnseen(sys, 'systemctl', unit);
+  if (!installed && !SSHD.test(name)) return controlMissingUnit(sys, action, unit, isQuiet);
 
-  if (action === 'is-active') {
-    if (!isQuiet) sys.print(running ? 'active' : 'inactive');
-    return running ? 0 : 3;
-  }
+  const running = findProcessOfProgram(sys, installed?.program ?? 'sshd');
+  const isRunning = running !== undefined;
+  if (action === 'is-active') return answerIsActive(sys, isRunning, isQuiet);
   if (action === 'is-enabled') {
-    if (program === undefined) {
-      return sys.fail(1, `Failed to get unit file state for ${unit}: No such file or directory`);
-    }
-    const enabled = !installed || isEnabled(sys, installed);
-    if (!isQuiet) sys.print(enabled ? 'enabled' : 'disabled');
-    return enabled ? 0 : 1;
+    return answerIsEnabled(sys, !installed || isEnabled(sys, installed), isQuiet);
   }
   if (installed) return controlUnit(sys, action, installed);
+
+  // Only sshd is left, which has no unit file.
+  if (action === 'status') return printSshdStatus(sys, isRunning);
+  if (action === 'enable' || action === 'disable') return 0;
+  if (action === 'stop') throw new NotModelled('a host without sshd');
+  if (!STARTING_ACTIONS.includes(action)) throw new NotModelled(`the action ${action}`);
+  if (sys.user !== 'root') return sys.fail(1, `Failed to ${action} ${unit}: Access denied`);
+
+  // Treats a restart of a running sshd as a reload, since existing sessions survive both.
+  if (!running) sys.spawnProgram('sshd', ['sshd'], DAEMON_OPTIONS);
+  await sys.sleep(RELOAD_MS);
+  if (running && action !== 'start') sys.kill(running.pid, 'HUP');
+  return 0;
+}
+
+function controlMissingUnit(sys: System, action: string, unit: string, isQuiet: boolean): number {
+  reportUnseen(sys, 'systemctl', unit);
   if (action === 'stop' && NETWORK_UNITS.includes(unit)) throw new NotModelled(`the unit ${unit}`);
   if (action === 'start' && unit.endsWith('.target')) throw new NotModelled(`the unit ${unit}`);
 
   switch (action) {
+    case 'is-active':
+      return answerIsActive(sys, false, isQuiet);
+    case 'is-enabled':
+      return sys.fail(1, `Failed to get unit file state for ${unit}: No such file or directory`);
     case 'status':
-      if (!isSshd) return sys.fail(4, `Unit ${unit} could not be found.`);
-      sys.print(`${running ? '●' : '○'} ssh.service - OpenBSD Secure Shell server`);
-      sys.print(`     Active: ${running ? 'active (running)' : 'inactive (dead)'}`);
-      return running ? 0 : 3;
+      return sys.fail(4, `Unit ${unit} could not be found.`);
     case 'enable':
     case 'disable':
-      if (isSshd) return 0;
       return sys.fail(1, `Failed to ${action} unit: Unit file ${unit} does not exist.`);
-    case 'start':
-    case 'restart':
-    case 'reload':
-      if (!isSshd) return sys.fail(5, `Failed to ${action} ${unit}: Unit ${unit} not found.`);
-      if (sys.user !== 'root') return sys.fail(1, `Failed to ${action} ${unit}: Access denied`);
-      // Treats a restart of a running sshd as a reload, since existing sessions survive both.
-      if (!running) sys.spawnProgram('sshd', ['sshd'], DAEMON_OPTIONS);
-      await sys.sleep(RELOAD_MS);
-      if (running && action !== 'start') sys.kill(running.pid, 'HUP');
-      return 0;
     case 'stop':
-      if (isSshd) throw new NotModelled('a host without sshd');
       return sys.fail(5, `Failed to stop ${unit}: Unit ${unit} not loaded.`);
     default:
-      throw new NotModelled(`the action ${action}`);
+      if (!STARTING_ACTIONS.includes(action)) throw new NotModelled(`the action ${action}`);
+      return sys.fail(5, `Failed to ${action} ${unit}: Unit ${unit} not found.`);
   }
+}
+
+function answerIsActive(sys: System, isRunning: boolean, isQuiet: boolean): number {
+  if (!isQuiet) sys.print(isRunning ? 'active' : 'inactive');
+  return isRunning ? 0 : INACTIVE_CODE;
+}
+
+function answerIsEnabled(sys: System, enabled: boolean, isQuiet: boolean): number {
+  if (!isQuiet) sys.print(enabled ? 'enabled' : 'disabled');
+  return enabled ? 0 : 1;
+}
+
+function printSshdStatus(sys: System, isRunning: boolean): number {
+  sys.print(`${isRunning ? '●' : '○'} ssh.service - OpenBSD Secure Shell server`);
+  sys.print(`     Active: ${isRunning ? 'active (running)' : 'inactive (dead)'}`);
+  return isRunning ? 0 : INACTIVE_CODE;
 }
 
 function isEnabled({ disk }: System, { enabledBy }: ServiceUnit): boolean {
@@ -196,7 +213,7 @@ function printStatus(sys: System, unit: ServiceUnit): number {
      Loaded: loaded (${unit.path}; ${isEnabled(sys, unit) ? 'enabled' : 'disabled'}; preset: enabled)
      Active: ${running ? 'active (running)' : 'inactive (dead)'}`);
   if (running) sys.print(`   Main PID: ${running.pid} (${commandName(running)})`);
-  return running ? 0 : 3;
+  return running ? 0 : INACTIVE_CODE;
 }
 
 function setEnabled(sys: System, unit: ServiceUnit, enabled: boolean): number {

@@ -11,7 +11,7 @@ import { rawCommand } from '../lib/command.ts';
 import { copyTree } from '../lib/copy.ts';
 import { CommandError, failureOf, NotModelled, strerror } from '../lib/errors.ts';
 import { createExcludeFilter } from '../lib/exclude.ts';
-import { entryAt, isDirectory, readToEnd } from '../lib/files.ts';
+import { entryAt, isDirectory, type LinkStat, readToEnd } from '../lib/files.ts';
 import { type Options, parseOptions } from '../lib/options.ts';
 import {
   MAX_BZIP2_ARCHIVE_BYTES,
@@ -156,53 +156,74 @@ function strippedLevels(options: Options): number {
 }
 
 async function create(sys: System, options: Options): Promise<number> {
-  const { disk } = sys;
   const { operands } = options;
   if (operands.length === 0) {
     throw new CommandError(`Cowardly refusing to create an empty archive\n${HINT}`, 2);
   }
+
   const file = options.value('f') ?? '-';
-  const own = file === '-' ? undefined : resolvePath(sys.cwd, file);
-  const listing = own === undefined ? sys.stderr : sys.stdout;
-  const members: TarMember[] = [];
+  const archivePath = file === '-' ? undefined : resolvePath(sys.cwd, file);
+  const { members, hasFailed } = collectMembers(sys, options, archivePath);
+
+  const packed = packMembers(members);
+  const compresses = options.has('j') && packed.length <= MAX_BZIP2_ARCHIVE_BYTES;
+  const archive = compresses ? await compressBzip2(packed, () => sys.sleep(0)) : packed;
+
+  if (archivePath === undefined) sys.stdout.write(archive);
+  else openOrFail(file, () => sys.disk.write(archivePath, archive));
+  return hasFailed ? sys.fail(2, PREVIOUS_ERRORS) : 0;
+}
+
+/** Reads the trees that the operands name. `archivePath` is undefined for the standard output. */
+function collectMembers(
+  sys: System,
+  options: Options,
+  archivePath: string | undefined,
+): { members: TarMember[]; hasFailed: boolean } {
+  const directory = resolvePath(sys.cwd, options.value('C') ?? '.');
+  const listing = archivePath === undefined ? sys.stderr : sys.stdout;
   const isExcluded = createExcludeFilter(options, '!');
+  const members: TarMember[] = [];
   let hasFailed = false;
-  const add = (shown: string): void => {
-    const path = resolvePath(resolvePath(sys.cwd, options.value('C') ?? '.'), shown);
-    if (path === own || isExcluded(shown)) return;
+
+  const addTree = (shown: string): void => {
+    const path = resolvePath(directory, shown);
+    if (path === archivePath || isExcluded(shown)) return;
 
     try {
-      const { kind, mode, owner, group, modifiedMs, target } = entryAt(sys, path);
-      const name = kind === 'directory' ? shown.replace(/\/*$/, '/') : shown;
-      const content = kind === 'file' ? disk.read(path) : new Uint8Array(0);
+      const stat = entryAt(sys, path);
+      const name = stat.kind === 'directory' ? shown.replace(/\/*$/, '/') : shown;
+      const content = stat.kind === 'file' ? sys.disk.read(path) : new Uint8Array(0);
 
       if (options.has('v')) listing.write(`${name}\n`);
-      members.push({
-        name: name.replace(/^(\/|\.\.\/)+/, '') || './',
-        mode,
-        owner,
-        group,
-        modifiedMs: Math.floor(modifiedMs / 1_000) * 1_000,
-        content,
-        ...(target && { target }),
-      });
-      if (kind === 'directory') for (const child of disk.list(path)) add(name + child);
+      members.push(toMember(name, stat, content));
+      if (stat.kind === 'directory') for (const child of sys.disk.list(path)) addTree(name + child);
     } catch (error) {
       sys.stderr.write(`tar: ${shown}: Cannot stat: ${strerror(error)}\n`);
       hasFailed = true;
     }
   };
-  if (operands.some((name) => name.startsWith('/'))) {
+
+  if (options.operands.some((name) => name.startsWith('/'))) {
     sys.stderr.write("tar: Removing leading `/' from member names\n");
   }
-  operands.forEach(add);
+  for (const operand of options.operands) addTree(operand);
+  return { members, hasFailed };
+}
 
-  const packed = packMembers(members);
-  const compresses = options.has('j') && packed.length <= MAX_BZIP2_ARCHIVE_BYTES;
-  const archive = compresses ? await compressBzip2(packed, () => sys.sleep(0)) : packed;
-  if (own === undefined) sys.stdout.write(archive);
-  else openOrFail(file, () => disk.write(own, archive));
-  return hasFailed ? sys.fail(2, PREVIOUS_ERRORS) : 0;
+function toMember(name: string, stat: LinkStat, content: Uint8Array): TarMember {
+  const { mode, owner, group, modifiedMs, target } = stat;
+  const relativeName = name.replace(/^(\/|\.\.\/)+/, '');
+
+  return {
+    name: relativeName || './',
+    mode,
+    owner,
+    group,
+    modifiedMs: Math.floor(modifiedMs / 1_000) * 1_000,
+    content,
+    ...(target && { target }),
+  };
 }
 
 function extract(sys: System, members: readonly TarMember[], into: string, options: Options): void {

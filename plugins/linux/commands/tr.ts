@@ -37,22 +37,37 @@ export const tr = command({
     long: { complement: 'c', delete: 'd', 'squeeze-repeats': 's' },
   },
   async main(sys, options) {
-    const [first, second] = readOperands(options);
-    const listed = readSet(first);
-    const from = options.has('c') ? ALL_BYTES.filter((byte) => !listed.includes(byte)) : listed;
-    const to = second === undefined ? undefined : readReplacements(second, from.length);
-
-    const deleted = new Set(options.has('d') ? from : []);
-    const squeezed = new Set(options.has('s') ? (to ?? from) : []);
-    const replacements = new Map(to && !options.has('d') ? pair(from, to) : []);
-
-    const output = (await sys.stdin.readAll())
-      .filter((byte) => !deleted.has(byte))
-      .map((byte) => replacements.get(byte) ?? byte)
-      .filter((byte, at, all) => !(byte === all[at - 1] && squeezed.has(byte)));
-    sys.stdout.write(output);
+    const translation = readTranslation(options);
+    sys.stdout.write(translate(await sys.stdin.readAll(), translation));
   },
 });
+
+/** What happens to the bytes of the input, in this order. */
+interface Translation {
+  readonly deleted: ReadonlySet<number>;
+  readonly replacements: ReadonlyMap<number, number>;
+  readonly squeezed: ReadonlySet<number>;
+}
+
+function readTranslation(options: Options): Translation {
+  const [first, second] = readOperands(options);
+  const listed = readSet(first);
+  const from = options.has('c') ? ALL_BYTES.filter((byte) => !listed.includes(byte)) : listed;
+  const to = second === undefined ? undefined : readReplacements(second, from.length);
+
+  const squeezed = new Set(options.has('s') ? (to ?? from) : []);
+  if (options.has('d')) return { deleted: new Set(from), replacements: new Map(), squeezed };
+  return { deleted: new Set(), replacements: new Map(to && pair(from, to)), squeezed };
+}
+
+function translate(
+  input: Uint8Array,
+  { deleted, replacements, squeezed }: Translation,
+): Uint8Array {
+  const kept = input.filter((byte) => !deleted.has(byte));
+  const replaced = kept.map((byte) => replacements.get(byte) ?? byte);
+  return replaced.filter((byte, at) => byte !== replaced[at - 1] || !squeezed.has(byte));
+}
 
 function readOperands(options: Options): [first: string, second: string | undefined] {
   const onlyDeletes = options.has('d') && !options.has('s');

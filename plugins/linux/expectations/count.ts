@@ -6,11 +6,20 @@ import {
   describeSelector,
   type Matcher,
   type ProcessView,
+  type Selector,
   type Truth,
   t,
   type Verdict,
 } from '../../../core/plugin/index.ts';
-import { concat, joinTexts, msg, render, setOf, term } from '../../../core/plugin/internal.ts';
+import {
+  concat,
+  joinTexts,
+  msg,
+  render,
+  setOf,
+  type Text,
+  term,
+} from '../../../core/plugin/internal.ts';
 import { deposedDoubt } from '../leaders.ts';
 import {
   lastChangeOfCandidate,
@@ -22,6 +31,13 @@ import {
 } from './subject.ts';
 import { isTransientCount } from './transient.ts';
 import { possibleMatches, testCount } from './unobserved.ts';
+
+interface CountOptions {
+  readonly count: Selector;
+  readonly is: Matcher;
+  readonly host: Selector | undefined;
+  readonly except: Selector | undefined;
+}
 
 export const count = defineExpectation({
   summary: 'Counts the running processes that match a selector',
@@ -54,78 +70,13 @@ export const count = defineExpectation({
       ]
     );
   },
-  check({ count, is, host, except }, world) {
-    const { role, state: wanted } = count.kind === 'role' ? count : {};
-
-    const isIncluded = (name: string) =>
-      (!host || setOf(world.hosts(host)).has(name)) &&
-      !(except && setOf(world.hosts(except)).has(name)) &&
-      world.isAmong(count, name);
+  check(options, world) {
+    const { count } = options;
+    if (count.kind === 'role') return countRole(count, options, world);
 
     const roles = count.kind === 'list' ? listedRoles(count) : undefined;
-    if (roles?.every(isUncounted)) return countRoles(roles, is, isIncluded, world);
-
-    const findCounted = (isOn = isIncluded) =>
-      role === undefined
-        ? []
-        : processesOf(world, role).filter(
-            (view) => isOn(view.host) && (wanted === undefined || view.state === wanted),
-          );
-
-    const counted = findCounted();
-    const seen =
-      role === undefined
-        ? world.hosts(count).filter((name) => world.isPowered(name) && isIncluded(name)).length
-        : counted.length;
-
-    const unobserved = count.kind === 'role' ? possibleMatches(count, world) : [];
-    const possible = unobserved.filter((view) => isIncluded(view.host)).length;
-    const holds = testCount(is, seen, possible, world);
-    const isLeading = role && wanted && world.roles.get(role)?.standing?.[wanted] === 'leads';
-
-    // With one host, the author asks about that process, whether it works or not.
-    const isAnywhere = !host || world.hosts(host).length > 1;
-    const isDeposed =
-      isLeading && isAnywhere && seen > 0 && !counted.some((view) => world.leads(view));
-    const all = () => (role === undefined ? [] : processesOf(world, role));
-
-    const saw = () => {
-      const states = all().map(({ host, state }) => concat`${host} ${term(state ?? 'starting')}`);
-      const list = states.length > 0 ? concat` (${joinTexts(states, ', ')})` : '';
-      const only = host ? msg`[on-hosts]  on ${world.hosts(host).join(', ')}` : '';
-      const others = except
-        ? msg`[except-hosts] , not counting ${world.hosts(except).join(', ')}`
-        : '';
-      return render({ saw: concat`${seen} ${describeSelector(count)}${only}${others}${list}` });
-    };
-
-    return {
-      holds,
-      isTransient: count.kind === 'role' && isTransientCount(count, seen, world),
-      doubt: isDeposed ? deposedDoubt(counted, world.test(is, 0), world) : undefined,
-      get absent() {
-        return role !== undefined && all().length === 0 ? `no ${role} was running` : undefined;
-      },
-      get saw() {
-        return saw().saw;
-      },
-      get messages() {
-        return saw().messages;
-      },
-      /** Each counted process's last state change, if the role's latest change is among them; else only that change. */
-      get evidence() {
-        if (isLeading && seen === 0) return [lastChangeOfCandidate(role, world) ?? []].flat();
-
-        const last = role === undefined ? undefined : world.lastChange(role);
-        // This is read later, when the holders may have become unknown.
-        const countedHosts = new Set(counted.map((view) => view.host));
-        const made = findCounted((name) => countedHosts.has(name)).map(({ changed }) => changed);
-        const isTheirs = made.some(
-          (place) => place.sequence === last?.sequence && place.hostIndex === last.hostIndex,
-        );
-        return made.length > 1 && isTheirs ? made : last && [last];
-      },
-    };
+    if (roles?.every(isUncounted)) return countRoles(roles, options, world);
+    return countHosts(options, world);
   },
 });
 
@@ -133,28 +84,140 @@ function isUncounted({ quantifier }: RoleSelector): boolean {
   return quantifier === 'one' || quantifier === 'each';
 }
 
+function isIncluded(
+  name: string,
+  { count, host, except }: CountOptions,
+  world: CheckWorld,
+): boolean {
+  if (host && !setOf(world.hosts(host)).has(name)) return false;
+  if (except && setOf(world.hosts(except)).has(name)) return false;
+  return world.isAmong(count, name);
+}
+
+/** Counts the hosts that are powered on. */
+function countHosts(options: CountOptions, world: CheckWorld): Verdict<Truth> {
+  const seen = world
+    .hosts(options.count)
+    .filter((name) => world.isPowered(name) && isIncluded(name, options, world)).length;
+
+  return {
+    holds: testCount(options.is, seen, 0, world),
+    isTransient: false,
+    get saw() {
+      return describeCount(seen, options, world).saw;
+    },
+    get messages() {
+      return describeCount(seen, options, world).messages;
+    },
+  };
+}
+
+/** Counts the processes of one role. What only a report needs is computed when it is read. */
+function countRole(
+  selector: RoleSelector,
+  options: CountOptions,
+  world: CheckWorld,
+): Verdict<Truth> {
+  const { role, state } = selector;
+  const isOnIncludedHost = (view: ProcessView) => isIncluded(view.host, options, world);
+  const counted = processesOf(world, role).filter(
+    (view) => isOnIncludedHost(view) && isInState(view, state),
+  );
+
+  const seen = counted.length;
+  const possible = possibleMatches(selector, world).filter(isOnIncludedHost).length;
+  const holds = testCount(options.is, seen, possible, world);
+
+  const countsLeaders = state && world.roles.get(role)?.standing?.[state] === 'leads';
+  // With one host, the author asks about that process, whether it works or not.
+  const isAnywhere = !options.host || world.hosts(options.host).length > 1;
+  const isDeposed =
+    countsLeaders && isAnywhere && seen > 0 && !counted.some((view) => world.leads(view));
+
+  return {
+    holds,
+    isTransient: isTransientCount(selector, seen, world),
+    doubt: isDeposed ? deposedDoubt(counted, world.test(options.is, 0), world) : undefined,
+    get absent() {
+      return processesOf(world, role).length === 0 ? `no ${role} was running` : undefined;
+    },
+    get saw() {
+      return describeCount(seen, options, world).saw;
+    },
+    get messages() {
+      return describeCount(seen, options, world).messages;
+    },
+    get evidence() {
+      if (countsLeaders && seen === 0) return [lastChangeOfCandidate(role, world) ?? []].flat();
+      return lastChanges(selector, counted, world);
+    },
+  };
+}
+
+function isInState(view: ProcessView, state: string | undefined): boolean {
+  return state === undefined || view.state === state;
+}
+
+function describeCount(seen: number, { count, host, except }: CountOptions, world: CheckWorld) {
+  const states = count.kind === 'role' ? describeStates(processesOf(world, count.role)) : '';
+  const included = host ? msg`[on-hosts]  on ${world.hosts(host).join(', ')}` : '';
+  const excluded = except
+    ? msg`[except-hosts] , not counting ${world.hosts(except).join(', ')}`
+    : '';
+
+  return render({ saw: concat`${seen} ${describeSelector(count)}${included}${excluded}${states}` });
+}
+
+function describeStates(processes: readonly ProcessView[]): Text {
+  if (processes.length === 0) return '';
+  const states = processes.map(({ host, state }) => concat`${host} ${term(state ?? 'starting')}`);
+  return concat` (${joinTexts(states, ', ')})`;
+}
+
+/** Each counted process's last state change, if the role's latest change is among them; else only that change. */
+function lastChanges(
+  { role, state }: RoleSelector,
+  counted: readonly ProcessView[],
+  world: CheckWorld,
+): Verdict['evidence'] {
+  const latest = world.lastChange(role);
+
+  // This is read later, when the holders may have become unknown.
+  const countedHosts = new Set(counted.map((view) => view.host));
+  const changes = processesOf(world, role)
+    .filter((view) => countedHosts.has(view.host) && isInState(view, state))
+    .map(({ changed }) => changed);
+
+  const includesLatest = changes.some(
+    (change) => change.sequence === latest?.sequence && change.hostIndex === latest.hostIndex,
+  );
+  if (changes.length > 1 && includesLatest) return changes;
+  return latest && [latest];
+}
+
 /** Counts the processes that match any selector of a list. */
 function countRoles(
   roles: readonly RoleSelector[],
-  is: Matcher,
-  isIncluded: (host: string) => boolean,
+  options: CountOptions,
   world: CheckWorld,
 ): Verdict<Truth> {
   const matching = roles.flatMap((selector) =>
     processesOf(world, selector.role).filter(
-      ({ host, state }) =>
-        isIncluded(host) && world.isAmong(selector, host) && (selector.state ?? state) === state,
+      (view) =>
+        isIncluded(view.host, options, world) &&
+        world.isAmong(selector, view.host) &&
+        isInState(view, selector.state),
     ),
   );
 
   const unobserved = roles
     .flatMap((selector) => possibleMatches(selector, world))
-    .filter(({ host }) => isIncluded(host));
+    .filter(({ host }) => isIncluded(host, options, world));
   const seen = countDistinct(matching);
   const possible = countDistinct([...matching, ...unobserved]) - seen;
 
   return {
-    holds: testCount(is, seen, possible, world),
+    holds: testCount(options.is, seen, possible, world),
     isTransient: roles.every((selector) => isTransientCount(selector, seen, world)),
     saw: `${seen} ${describeSelector({ kind: 'list', items: roles })}`,
     evidence: roles.flatMap(({ role }) => world.lastChange(role) ?? []),

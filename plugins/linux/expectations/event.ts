@@ -1,6 +1,7 @@
 /** `{ event: zookeeper/elected, times: 1 }`: counts events by kind, data and host. */
 
 import {
+  type CheckWorld,
   defineExpectation,
   type Matcher,
   type Selector,
@@ -23,6 +24,12 @@ interface EventFilter {
   readonly host: Selector | undefined;
   /** Matchers for the event's data fields, which a scenario writes next to the check's options. */
   readonly fields?: Readonly<Record<string, Matcher>>;
+}
+
+interface Occurrences {
+  readonly inWindow: readonly TraceEvent[];
+  /** Only looked up if the window has none. */
+  readonly lastBeforeWindow?: TraceEvent | undefined;
 }
 
 /** The check runs after each event, so it cannot try every lower count. */
@@ -61,51 +68,62 @@ export const event = defineExpectation({
     const { event: kind, times } = options;
     const { fields = {} } = options as EventFilter;
     const from = options.since === undefined ? world.windowStart : world.endOf(options.since);
-    const ofKind = world.events(kind);
-    const hosts = options.host && world.hosts(filterOf(options.host));
-    const isWanted = (one: TraceEvent) =>
-      (!hosts || setOf(hosts).has(one.host)) && hasFields(one, fields, world);
+    const eventsOfKind = world.events(kind);
+    const occurrences = findOccurrences(eventsOfKind, options, from, world);
+    const { inWindow } = occurrences;
 
-    const found = findEvents(
-      ofKind,
-      options as EventFilter,
-      `from ${from} ${hosts}`,
-      (one) => one.time >= from && isWanted(one),
-    );
-    const last = found.at(-1);
-    const before = last
-      ? undefined
-      : findEvents(
-          ofKind,
-          options as EventFilter,
-          `before ${from} ${hosts}`,
-          (one) => one.time < from && isWanted(one),
-        ).at(-1);
-
-    const seconds = (time: number) => (time / 1e6).toFixed(3);
-    const when = last
-      ? msg`[last] , most recently on ${last.host} at ${seconds(last.time)} s`
-      : before &&
-        msg`[before-window] ; the one at ${seconds(before.time)} s occurred before the window`;
-
-    const narrowed = options.host ?? options.since ?? Object.keys(fields)[0];
-    const never = narrowed !== undefined && ofKind.length === 0;
-    const holds = world.test(times, found.length);
+    const holds = world.test(times, inWindow.length);
     const isTooHigh =
-      !holds && found.slice(0, MAX_TRIED_COUNTS).some((_, fewer) => world.test(times, fewer));
+      !holds && inWindow.slice(0, MAX_TRIED_COUNTS).some((_, fewer) => world.test(times, fewer));
+    const isFiltered = (options.host ?? options.since ?? Object.keys(fields)[0]) !== undefined;
+    const isAbsent = isFiltered && eventsOfKind.length === 0;
+
     // Omits the expected count if the check holds. Such a result is reported only under `never`.
-    const wanted = holds ? '' : msg`[saw-expected]  (expected ${matcherToMessage(times)})`;
+    const expected = holds ? '' : msg`[saw-expected]  (expected ${matcherToMessage(times)})`;
+    const last = inWindow.at(-1);
+    const values = last ? matchedFields(last, fields) : '';
 
     return render({
-      evidence: found.slice(-2),
-      absent: never ? `no ${kind} event occurred on any host` : undefined,
+      evidence: inWindow.slice(-2),
+      absent: isAbsent ? `no ${kind} event occurred on any host` : undefined,
       holds,
       // A count only grows.
       ...(isTooHigh && { isFinal: true }),
-      saw: concat`${kind} ${howOften(found.length)}${when ?? ''}${wanted}${last ? matchedFields(last, fields) : ''}`,
+      saw: concat`${kind} ${howOften(inWindow.length)}${describeLatest(occurrences)}${expected}${values}`,
     });
   },
 });
+
+function findOccurrences(
+  events: readonly TraceEvent[],
+  filter: EventFilter,
+  fromUs: number,
+  world: CheckWorld,
+): Occurrences {
+  const { fields = {} } = filter;
+  const hosts = filter.host && world.hosts(filterOf(filter.host));
+  const matches = (event: TraceEvent) =>
+    (!hosts || setOf(hosts).has(event.host)) && hasFields(event, fields, world);
+
+  const isInWindow = (event: TraceEvent) => event.time >= fromUs && matches(event);
+  const inWindow = findEvents(events, filter, `from ${fromUs} ${hosts}`, isInWindow);
+  if (inWindow.length > 0) return { inWindow };
+
+  const isEarlier = (event: TraceEvent) => event.time < fromUs && matches(event);
+  const earlier = findEvents(events, filter, `before ${fromUs} ${hosts}`, isEarlier);
+  return { inWindow, lastBeforeWindow: earlier.at(-1) };
+}
+
+function describeLatest({ inWindow, lastBeforeWindow }: Occurrences): Text {
+  const last = inWindow.at(-1);
+  if (last) return msg`[last] , most recently on ${last.host} at ${formatSeconds(last.time)} s`;
+  if (!lastBeforeWindow) return '';
+  return msg`[before-window] ; the one at ${formatSeconds(lastBeforeWindow.time)} s occurred before the window`;
+}
+
+function formatSeconds(timeUs: number): string {
+  return (timeUs / 1e6).toFixed(3);
+}
 
 /** An event on `any` host of a role is one on whichever of them. */
 function filterOf(host: Selector): Selector {

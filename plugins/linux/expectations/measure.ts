@@ -10,6 +10,7 @@ import {
   messageAt,
   msg,
   render,
+  type Text,
 } from '../../../core/plugin/internal.ts';
 
 export const measure = defineExpectation({
@@ -32,68 +33,84 @@ export const measure = defineExpectation({
     'No command shows a metric. It is computed from client and daemon activity over a period.',
   kinds: () => [],
   check({ measure, is, during, outside, since }, world) {
-    const found = world.measure(measure, { during, outside, since });
-    const violations = (value?: number) =>
-      [{ kind: 'measure', measure, value, mustBeZero: allowsOnlyZero(is) }] as const;
-
-    if ('missing' in found) {
-      const saw = msg`[no-measure] no ${measure}: ${messageAt(found, 'missing')}`;
+    const measured = world.measure(measure, { during, outside, since });
+    if ('missing' in measured) {
       return render({
         holds: 'unknown' as const,
-        saw,
-        absent: found.missing,
-        violations: violations(),
+        saw: msg`[no-measure] no ${measure}: ${messageAt(measured, 'missing')}`,
+        absent: measured.missing,
+        violations: violationsOf(measure, is),
       });
     }
 
-    const { value, unit, isOpen } = found;
-    const said =
-      found.assumed?.message ??
-      msg`[value] ${measure} is ${isOpen ? msg`[at-least] at least ` : ''}${measureToMessage(value, unit)}${isOpen ? msg`[saw-not-ended]  and ongoing` : ''}`;
+    const { value, isOpen } = measured;
+    const saw = measured.assumed?.message ?? describeValue(measure, measured);
     const holds = isOpen ? testLowerBound(is, value, world) : world.test(is, value);
-    const facts = { measure, workload: measure.split('.')[0]! };
-    const idle =
-      found.isIdle && !world.test(is, 1)
-        ? ({ meant: 'unknown', code: 'check/no-operations', facts } as const)
-        : undefined;
-
-    // A client that had lived on could have measured any larger value.
-    const dead =
-      found.hadNoClient && testLowerBound(is, value, world) === 'unknown'
-        ? ({ meant: 'unknown', code: 'check/dead-client', facts } as const)
-        : undefined;
-
-    // Without the reads, the value would be 0.
-    const restsOnReads = found.hasOnlyReads && world.test(is, 0) !== holds;
-    const onlyReads =
-      restsOnReads && (since ?? during) !== undefined
-        ? ({ meant: 'unknown', code: 'check/only-reads', facts } as const)
-        : undefined;
-
-    if (holds === true)
-      return render({
-        holds,
-        saw: said,
-        doubt: idle ?? assumptionIn(found, facts) ?? dead ?? onlyReads,
-        isTransient: isWorkSoFar(measure, is),
-      });
+    const isPeriodLimited = (since ?? during) !== undefined;
+    const doubt = doubtAbout(measured, { measure, is, holds, isPeriodLimited }, world);
+    if (holds === true) return render({ holds, saw, doubt, isTransient: isWorkSoFar(measure, is) });
 
     return {
       holds,
-      doubt: assumptionIn(found, facts) ?? dead ?? onlyReads,
-      ...render({ saw: msg`[wrong-measure] ${said} (expected ${matcherToMessage(is)})` }),
-      violations: violations(value),
+      doubt,
+      ...render({ saw: msg`[wrong-measure] ${saw} (expected ${matcherToMessage(is)})` }),
+      violations: violationsOf(measure, is, value),
       // Computed lazily, because it scans all operations and a wait step needs it only once, when the wait ends.
       get evidence() {
-        return found.evidence?.() ?? [];
+        return measured.evidence?.() ?? [];
       },
     };
   },
 });
 
+type MeasuredValue = Exclude<Measurement, { missing: string }>;
+
+interface EvaluatedCheck {
+  readonly measure: string;
+  readonly is: Matcher;
+  readonly holds: Truth;
+  /** Whether the check has `since` or `during`. */
+  readonly isPeriodLimited: boolean;
+}
+
+function violationsOf(measure: string, is: Matcher, value?: number) {
+  return [{ kind: 'measure', measure, value, mustBeZero: allowsOnlyZero(is) }] as const;
+}
+
+function describeValue(measure: string, { value, unit, isOpen }: MeasuredValue): Text {
+  const atLeast = isOpen ? msg`[at-least] at least ` : '';
+  const ongoing = isOpen ? msg`[saw-not-ended]  and ongoing` : '';
+  return msg`[value] ${measure} is ${atLeast}${measureToMessage(value, unit)}${ongoing}`;
+}
+
+/** The first reason why the value may not show what the author meant to check. */
+function doubtAbout(
+  measured: MeasuredValue,
+  { measure, is, holds, isPeriodLimited }: EvaluatedCheck,
+  world: CheckWorld,
+): Verdict['doubt'] {
+  const facts = { measure, workload: measure.split('.')[0]! };
+
+  const holdsBecauseIdle = holds === true && measured.isIdle && !world.test(is, 1);
+  if (holdsBecauseIdle) return { meant: 'unknown', code: 'check/no-operations', facts };
+
+  const assumption = assumptionIn(measured, facts);
+  if (assumption) return assumption;
+
+  // A client that had lived on could have measured any larger value.
+  if (measured.hadNoClient && testLowerBound(is, measured.value, world) === 'unknown') {
+    return { meant: 'unknown', code: 'check/dead-client', facts };
+  }
+
+  // Without the reads, the value would be 0.
+  const restsOnReads = measured.hasOnlyReads && world.test(is, 0) !== holds;
+  if (restsOnReads && isPeriodLimited) return { meant: 'unknown', code: 'check/only-reads', facts };
+  return undefined;
+}
+
 type ReleasedRule = NonNullable<NonNullable<Verdict['doubt']>['rule']>;
 
-function assumptionIn({ assumed }: Exclude<Measurement, { missing: string }>, facts: Facts) {
+function assumptionIn({ assumed }: MeasuredValue, facts: Facts) {
   if (!assumed) return undefined;
   const { isMinor, ...wording } = assumed;
   // The public type lists only the released rules, since programs may read it as a closed set.

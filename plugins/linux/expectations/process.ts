@@ -106,13 +106,12 @@ function checkProcess(
   const { is } = options;
   const wanted = is === 'stopped' ? 'paused' : is;
   const stateOf = ({ stopped }: ProcessView) => (stopped ? 'paused' : 'running');
-  const { result, evidence, goneFrom } = checkStates(
-    world,
-    process,
+  const { result, evidence, goneFrom } = checkStates(world, {
+    subject: process,
     options,
     stateOf,
-    (state) => state === wanted,
-  );
+    isWanted: (state) => state === wanted,
+  });
 
   const absent = is === 'gone' ? undefined : result.absent;
   const mayBeMisread = is === 'stopped' && result.holds === false;
@@ -143,9 +142,8 @@ function checkRole(
     return undecided;
   };
 
-  const { result, evidence } = checkStates(world, role, options, stateOf, (state) =>
-    undecidedStates.has(state) ? 'unknown' : test(state),
-  );
+  const isWanted = (state: string) => (undecidedStates.has(state) ? 'unknown' : test(state));
+  const { result, evidence } = checkStates(world, { subject: role, options, stateOf, isWanted });
   const doubt = result.doubt ?? deposedLeader(world, roleOf(role), result);
   return withEvidence(render({ ...result, doubt }), evidence);
 }
@@ -179,30 +177,27 @@ function deposedLeader(
   return deposedDoubt(found, false, world);
 }
 
+interface StateCheck {
+  readonly subject: Selector;
+  readonly options: HostOptions;
+  readonly stateOf: (view: ProcessView) => string;
+  readonly isWanted: (state: string) => Truth;
+}
+
+interface HostResult {
+  readonly host: string;
+  /** The states of the host's processes, separated by commas. */
+  readonly state: string;
+  readonly holds: Truth;
+  readonly isOneGone: boolean;
+  readonly isTransient: boolean;
+}
+
 /** Checks a program's state on each given host. The state is `gone` on a host where the program is not running. */
-function checkStates(
-  world: CheckWorld,
-  subject: Selector,
-  options: HostOptions,
-  stateOf: (view: ProcessView) => string,
-  isWanted: (state: string) => Truth,
-) {
+function checkStates(world: CheckWorld, check: StateCheck) {
+  const { subject, options } = check;
   const program = roleOf(subject);
-  const quantifier = subject.kind === 'role' ? subject.quantifier : 'one';
-  const skipsDead = subject.kind === 'role' && subject.includesDead === false;
-  const isOfEachProcess = !skipsDead && (quantifier !== 'one' || options['any-host'] !== undefined);
-  const seen = checkedHosts(options, world, subject).map((host) => {
-    // A host may run several processes of a role. `each`, `any` and `any-host` also see those that are missing.
-    const found = world.processesOn(host, program).map(stateOf);
-    const planned = planOf(world, host).roles.filter((role) => role === program).length;
-    const isOneGone = found.length === 0 || (isOfEachProcess && found.length < planned);
-    const states = isOneGone ? [...found, 'gone'] : found;
-    const isOfAll = quantifier === 'each' && subject.kind === 'role' && !subject.state;
-    const holds = isOfAll ? every(states.map(isWanted)) : some(states.map(isWanted));
-    const isTransient =
-      holds === true && found.some((state) => isTransientState(program, state, world));
-    return { host, state: states.join(', '), holds, isOneGone, isTransient };
-  });
+  const seen = checkedHosts(options, world, subject).map((host) => checkHost(world, check, host));
 
   const counted = withoutBystanders(seen, program, options, world);
   const combined = overHosts(options, counted, subject);
@@ -227,6 +222,33 @@ function checkStates(
   const evidence = () => wrong.flatMap(({ host }) => world.lastChange(program, host) ?? []);
   const goneFrom = seen.filter(({ isOneGone }) => isOneGone).map(({ host }) => host);
   return { result, evidence, goneFrom };
+}
+
+function checkHost(world: CheckWorld, check: StateCheck, host: string): HostResult {
+  const { subject, stateOf, isWanted } = check;
+  const program = roleOf(subject);
+  const liveStates = world.processesOn(host, program).map(stateOf);
+  const planned = planOf(world, host).roles.filter((role) => role === program).length;
+
+  const isOneGone =
+    liveStates.length === 0 || (liveStates.length < planned && seesMissingProcesses(check));
+  const states = isOneGone ? [...liveStates, 'gone'] : liveStates;
+
+  const mustAllMatch = subject.kind === 'role' && subject.quantifier === 'each' && !subject.state;
+  const matches = states.map(isWanted);
+  const holds = mustAllMatch ? every(matches) : some(matches);
+  const isTransient =
+    holds === true && liveStates.some((state) => isTransientState(program, state, world));
+
+  return { host, state: states.join(', '), holds, isOneGone, isTransient };
+}
+
+/** A host may run several processes of a role. `each`, `any` and `any-host` also see those that are missing. */
+function seesMissingProcesses({ subject, options }: StateCheck): boolean {
+  const isAnyHost = options['any-host'] !== undefined;
+  if (subject.kind !== 'role') return isAnyHost;
+  if (subject.includesDead === false) return false;
+  return isAnyHost || subject.quantifier !== 'one';
 }
 
 /** A daemon is always gone from a host that never had it. That says nothing about "any host". */

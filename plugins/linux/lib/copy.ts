@@ -3,6 +3,7 @@
 import { ERRNO_TEXT, type System } from '../../../core/plugin/index.ts';
 import { launchContextOf, setModifiedTime } from '../../../core/plugin/internal.ts';
 import { failureOf } from './errors.ts';
+import type { LinkStat } from './files.ts';
 import { resolvePath } from './paths.ts';
 import { walk } from './walk.ts';
 
@@ -11,6 +12,15 @@ export interface CopyOptions {
   readonly preserves?: boolean;
   /** Replaces a file that cannot be opened for writing. */
   readonly isForced?: boolean;
+}
+
+interface CopiedEntry {
+  readonly source: string;
+  readonly target: string;
+  /** Of the source. */
+  readonly stat: LinkStat;
+  /** Whether the copy creates the target, instead of writing into an existing one. */
+  isNew: boolean;
 }
 
 /**
@@ -23,41 +33,57 @@ export function copyTree(
   from: string,
   to: string,
   visit: (from: string, isDirectory: boolean) => void = () => {},
-  { preserves, isForced }: CopyOptions = {},
+  options: CopyOptions = {},
 ): void {
-  const { disk, user } = sys;
-  const targetOf = (source: string) => resolvePath(to, `./${source.slice(from.length)}`);
   // Lists the source first, since a link can put the target inside it.
-  const entries = [...walk(sys, from, { followsStart: true })];
-  const added = new Set(entries.filter(({ path }) => !disk.exists(targetOf(path))));
+  const sources = [...walk(sys, from, { followsStart: true })];
+  const entries = sources.map(({ path, stat }): CopiedEntry => {
+    const target = resolvePath(to, `./${path.slice(from.length)}`);
+    return { source: path, target, stat, isNew: !sys.disk.exists(target) };
+  });
 
   for (const entry of entries) {
-    const { path, stat } = entry;
-    const target = targetOf(path);
-    if (stat.kind !== 'link') visit(path, stat.kind === 'directory');
+    const { kind } = entry.stat;
+    if (kind !== 'link') visit(entry.source, kind === 'directory');
 
-    if (stat.kind === 'file') {
-      const content = disk.read(path);
-      if (isForced && !added.has(entry) && isWriteProtected(sys, target)) {
-        disk.remove(target);
-        added.add(entry);
-      }
-      disk.write(target, content);
-    } else if (!added.has(entry)) continue;
-    else if (stat.kind === 'directory') disk.mkdir(target);
-    else if (!disk.readLink(target)) disk.symlink(stat.target!, target);
+    if (kind === 'file') copyFile(sys, entry, options);
+    else if (entry.isNew) createDirectoryOrLink(sys, entry);
   }
 
+  for (const entry of entries.toReversed()) {
+    if (entry.stat.kind !== 'link') copyAttributes(sys, entry, options);
+  }
+}
+
+function copyFile(sys: System, entry: CopiedEntry, { isForced }: CopyOptions): void {
+  const content = sys.disk.read(entry.source);
+  if (isForced && !entry.isNew && isWriteProtected(sys, entry.target)) {
+    sys.disk.remove(entry.target);
+    entry.isNew = true;
+  }
+  sys.disk.write(entry.target, content);
+}
+
+function createDirectoryOrLink({ disk }: System, { target, stat }: CopiedEntry): void {
+  if (stat.kind === 'directory') disk.mkdir(target);
+  else if (!disk.readLink(target)) disk.symlink(stat.target!, target);
+}
+
+function copyAttributes(
+  sys: System,
+  { target, stat, isNew }: CopiedEntry,
+  { preserves }: CopyOptions,
+): void {
+  const { disk, user } = sys;
   const keepsOwner = preserves && user === 'root';
-  for (const entry of entries.toReversed().filter(({ stat }) => stat.kind !== 'link')) {
-    const { owner, group, mode, modifiedMs } = entry.stat;
-    const target = targetOf(entry.path);
-    if (keepsOwner) disk.chown(target, owner, group);
-    if (keepsOwner || added.has(entry))
-      disk.chmod(target, preserves ? mode : mode & 0o777 & ~launchContextOf(sys).umask);
-    const isOwn = keepsOwner || (preserves && disk.stat(target).owner === user);
-    if (isOwn) setModifiedTime(sys, target, modifiedMs);
+  if (keepsOwner) disk.chown(target, stat.owner, stat.group);
+
+  if (keepsOwner || isNew) {
+    disk.chmod(target, preserves ? stat.mode : stat.mode & 0o777 & ~launchContextOf(sys).umask);
   }
+
+  const keepsTime = keepsOwner || (preserves && disk.stat(target).owner === user);
+  if (keepsTime) setModifiedTime(sys, target, stat.modifiedMs);
 }
 
 function isWriteProtected({ disk, user }: System, path: string): boolean {

@@ -19,6 +19,7 @@ const MAX_REDIRECTS = 20;
 const USUAL_TRIES = 20;
 const MAX_PAUSE_S = 10;
 const READ_TIMEOUT_S = 900;
+const FILE_FAILURE = 3;
 const NETWORK_FAILURE = 4;
 const LOGIN_FAILURE = 6;
 const SERVER_ERROR = 8;
@@ -51,10 +52,8 @@ export class Download {
 
       const status = `${message.status}`;
       const to = message.headers.get('location');
-      if (!/^30[12378]$/.test(status) || to === undefined) {
-        if (!status.startsWith('2')) return this.refuse(address, status, message.reason);
-        return this.save(message, ms, address, nameOf(first));
-      }
+      const isRedirect = /^30[12378]$/.test(status) && to !== undefined;
+      if (!isRedirect) return this.finish(message, ms, address, nameOf(first));
 
       this.log(`Location: ${to} [following]\n`);
       const next = to.startsWith('/') ? { ...target, path: to } : parseLocation(to);
@@ -115,64 +114,62 @@ export class Download {
     login: Record<string, string>,
   ): Promise<HttpResult> {
     const { sys, options } = this;
-    const { host, port } = target;
-    const data = options.value('D');
-    const address = sys.net.resolve(host);
-    const isName = address !== host;
-    const isReused = this.connected === `${host}:${port}`;
+    const address = sys.net.resolve(target.host);
+    const server = `${target.host}:${target.port}`;
+    const isReused = this.connected === server;
     this.connected = undefined;
 
-    if (isReused) this.log(`Reusing existing connection to ${host}:${port}.\n`);
-    else {
-      if (isName && !this.resolved.has(host)) {
-        this.log(`Resolving ${host} (${host})... ${address}\n`);
-      }
-      this.resolved.add(host);
-      this.log(`Connecting to ${isName ? `${host} (${host})|${address}|` : host}:${port}... `);
-    }
-
-    const own = options
-      .all('H')
-      .map((line) => [line.replace(/:.*/s, ''), line.replace(/^[^:]*:\s*/, '')]);
+    if (isReused) this.log(`Reusing existing connection to ${server}.\n`);
+    else this.logConnecting(target, address);
 
     try {
       const message = await exchange(sys, target, {
-        method: options.has('s') ? 'HEAD' : data === undefined ? 'GET' : 'POST',
-        headers: {
-          Host: hostHeader(target),
-          'User-Agent': 'Wget/1.21.3',
-          Accept: '*/*',
-          'Accept-Encoding': 'identity',
-          Connection: 'Keep-Alive',
-          ...login,
-          ...(data !== undefined && {
-            'Content-Type': 'application/x-www-form-urlencoded',
-            'Content-Length': `${new TextEncoder().encode(data).length}`,
-          }),
-          ...Object.fromEntries(own),
-        },
-        body: new TextEncoder().encode(data ?? ''),
+        method: requestMethod(options),
+        headers: requestHeaders(target, login, options),
+        body: new TextEncoder().encode(options.value('D') ?? ''),
         timeoutMs: options.number('T') || READ_TIMEOUT_S * 1_000,
         onOpen: () => {
           this.log(`${isReused ? '' : 'connected.\n'}HTTP request sent, awaiting response... `);
         },
       });
-      const isKept = message.first.startsWith('HTTP/1.1');
-      const isClosed = message.headers.get('connection')?.toLowerCase() === 'close';
-      if (isKept && !isClosed) this.connected = `${host}:${port}`;
 
-      const lines = message.head.trimEnd().split('\r\n');
-      if (options.has('S')) this.log(`\n${lines.map((line) => `  ${line}\n`).join('')}`);
-      else this.log(`${message.first.replace(/^\S+ /, '')}\n`);
+      if (keepsConnection(message)) this.connected = server;
+      this.logResponse(message);
       return message;
     } catch (error) {
-      if (!(error instanceof HttpFailure)) throw error;
-      const reason = error.error ? strerror(error.error) : 'Connection timed out';
-      if (error.kind === 'closed') this.log('No data received.\n');
-      else if (error.kind === 'not connected') this.logAlways(`failed: ${reason}.\n`);
-      else this.log(`Read error (${reason}) in headers.\n`);
+      if (error instanceof HttpFailure) this.logFailure(error);
       throw error;
     }
+  }
+
+  private logConnecting({ host, port }: HttpTarget, address: string | undefined): void {
+    const isName = address !== host;
+    if (isName && !this.resolved.has(host)) this.log(`Resolving ${host} (${host})... ${address}\n`);
+    this.resolved.add(host);
+
+    const peer = isName ? `${host} (${host})|${address}|` : host;
+    this.log(`Connecting to ${peer}:${port}... `);
+  }
+
+  private logResponse(message: HttpResult): void {
+    const lines = message.head.trimEnd().split('\r\n');
+    if (this.options.has('S')) this.log(`\n${lines.map((line) => `  ${line}\n`).join('')}`);
+    else this.log(`${message.first.replace(/^\S+ /, '')}\n`);
+  }
+
+  private logFailure({ kind, error }: HttpFailure): void {
+    const reason = error ? strerror(error) : 'Connection timed out';
+    if (kind === 'closed') this.log('No data received.\n');
+    else if (kind === 'not connected') this.logAlways(`failed: ${reason}.\n`);
+    else this.log(`Read error (${reason}) in headers.\n`);
+  }
+
+  /** Handles the response that is not a redirect. @returns the exit code */
+  private finish(message: HttpResult, ms: number, address: string, name: string): number {
+    const status = `${message.status}`;
+    if (!status.startsWith('2')) return this.refuse(address, status, message.reason);
+    if (this.options.has('s')) return this.confirmExistence(message);
+    return this.save(message, ms, address, name);
   }
 
   private refuse(address: string, status: string, reason: string): number {
@@ -185,29 +182,35 @@ export class Download {
     return SERVER_ERROR;
   }
 
-  private save({ headers, body }: HttpResult, ms: number, address: string, name: string): number {
-    const { sys, options } = this;
-    const declaredLength = headers.get('content-length');
-    const kind = headers.get('content-type')?.replace(/;.*/, '');
-    const size = options.has('s') ? Number(declaredLength ?? 0) : body.length;
-    const length = declaredLength === undefined ? 'unspecified' : `${size}${roundedLength(size)}`;
-    this.log(`Length: ${length}${kind ? ` [${kind}]` : ''}\n`);
+  /** What `--spider` does instead of saving. */
+  private confirmExistence(message: HttpResult): number {
+    this.logLength(message, Number(message.headers.get('content-length') ?? 0));
 
-    if (options.has('s')) {
-      const isPage = kind === 'text/html';
-      const more = ' and could contain further links,\nbut recursion is disabled -- not retrieving';
-      this.log(`Remote file exists${isPage ? more : ''}.\n\n`);
-      return 0;
-    }
+    const isPage = mediaType(message) === 'text/html';
+    const more = ' and could contain further links,\nbut recursion is disabled -- not retrieving';
+    this.log(`Remote file exists${isPage ? more : ''}.\n\n`);
+    return 0;
+  }
+
+  private logLength(message: HttpResult, size: number): void {
+    const type = mediaType(message);
+    const length = declaresLength(message) ? `${size}${roundedLength(size)}` : 'unspecified';
+    this.log(`Length: ${length}${type ? ` [${type}]` : ''}\n`);
+  }
+
+  private save(message: HttpResult, ms: number, address: string, name: string): number {
+    const { sys, options } = this;
+    const size = message.body.length;
+    this.logLength(message, size);
 
     const file = this.chooseFile(name);
     const isStdout = file === '-';
     this.log(`Saving to: ‘${isStdout ? 'STDOUT' : file}’\n`);
-    if (isStdout) sys.stdout.write(body);
-    else if (this.write(file, body) > 0) return 3;
+    if (isStdout) sys.stdout.write(message.body);
+    else if (this.write(file, message.body) > 0) return FILE_FAILURE;
 
-    const counts = `[${size}${declaredLength === undefined ? '' : `/${size}`}]`;
-    this.log(formatProgress(size, ms, declaredLength !== undefined));
+    const counts = declaresLength(message) ? `[${size}/${size}]` : `[${size}]`;
+    this.log(formatProgress(size, ms, declaresLength(message)));
 
     const result = isStdout ? 'written to stdout' : `‘${file}’ saved`;
     this.log(`${this.now()} (${formatRate(size, ms)}) - ${result} ${counts}\n\n`);
@@ -255,6 +258,48 @@ export class Download {
   private logAlways(text: string): void {
     if (!this.options.has('q')) this.sys.stderr.write(text);
   }
+}
+
+function requestMethod(options: Options): string {
+  if (options.has('s')) return 'HEAD';
+  return options.value('D') === undefined ? 'GET' : 'POST';
+}
+
+function requestHeaders(
+  target: HttpTarget,
+  login: Record<string, string>,
+  options: Options,
+): Record<string, string> {
+  const postData = options.value('D');
+  const userHeaders = options
+    .all('H')
+    .map((line) => [line.replace(/:.*/s, ''), line.replace(/^[^:]*:\s*/, '')]);
+
+  return {
+    Host: hostHeader(target),
+    'User-Agent': 'Wget/1.21.3',
+    Accept: '*/*',
+    'Accept-Encoding': 'identity',
+    Connection: 'Keep-Alive',
+    ...login,
+    ...(postData !== undefined && {
+      'Content-Type': 'application/x-www-form-urlencoded',
+      'Content-Length': `${new TextEncoder().encode(postData).length}`,
+    }),
+    ...Object.fromEntries(userHeaders),
+  };
+}
+
+function keepsConnection({ first: statusLine, headers }: HttpResult): boolean {
+  return statusLine.startsWith('HTTP/1.1') && headers.get('connection')?.toLowerCase() !== 'close';
+}
+
+function declaresLength({ headers }: HttpResult): boolean {
+  return headers.get('content-length') !== undefined;
+}
+
+function mediaType({ headers }: HttpResult): string | undefined {
+  return headers.get('content-type')?.replace(/;.*/, '');
 }
 
 /** A URL as wget prints it. */

@@ -44,51 +44,13 @@ export class MissingArgument extends UsageError {
 
 /** @throws NotModelled, CommandError */
 export function parseOptions(args: readonly string[], spec: OptionSpec): Options {
-  const flags = new Set<string>();
-  const values: { letter: string; value: string }[] = [];
-  const operands: string[] = [];
-  const { flags: flagLetters = '', numbers = {}, long = {} } = spec;
-  const valueLetters = `${spec.values ?? ''}${Object.keys(numbers).join('')}`;
-  const queue = [...args];
-
-  const takeValue = (letter: string): void => {
-    const value = queue.shift();
-    if (value === undefined) throw new MissingArgument(letter, spec.usageCode);
-    values.push({ letter, value });
-  };
-
-  while (queue.length > 0) {
-    const arg = queue.shift() ?? '';
-    if (arg === '--') {
-      operands.push(...queue.splice(0));
-    } else if (arg.startsWith('--')) {
-      const [name = '', ...rest] = arg.slice(2).split('=');
-      const letter = Object.hasOwn(long, name) ? long[name] : undefined;
-      if (letter === undefined) throw new NotModelled(`option --${name}`);
-      if (rest.length > 0) values.push({ letter, value: rest.join('=') });
-      else if (`${valueLetters}${spec.longValues ?? ''}`.includes(letter)) takeValue(letter);
-      else flags.add(letter);
-    } else if (arg.startsWith('-') && arg !== '-') {
-      for (let rest = arg.slice(1); rest !== ''; rest = rest.slice(1)) {
-        const letter = rest[0] ?? '';
-        if (valueLetters.includes(letter)) {
-          if (rest.length > 1) values.push({ letter, value: rest.slice(1) });
-          else takeValue(letter);
-          break;
-        }
-        if (!flagLetters.includes(letter)) throw new NotModelled(`option -${letter}`);
-        flags.add(letter);
-      }
-    } else {
-      operands.push(arg);
-      if (spec.ordered) operands.push(...queue.splice(0));
-    }
-  }
-
+  const { flags, values, operands } = new ArgumentScanner(args, spec).scan();
+  const parsed = new Map(
+    values.map(({ letter, value }) => [letter, spec.numbers?.[letter]?.(value)]),
+  );
   const all = (letter: string) =>
-    values.filter((each) => each.letter === letter).map(({ value }) => value);
+    values.filter((option) => option.letter === letter).map(({ value }) => value);
 
-  const parsed = new Map(values.map(({ letter, value }) => [letter, numbers[letter]?.(value)]));
   return {
     number: (letter) => parsed.get(letter),
     has: (...letters) => letters.some((letter) => flags.has(letter)),
@@ -97,6 +59,72 @@ export function parseOptions(args: readonly string[], spec: OptionSpec): Options
     values,
     operands,
   };
+}
+
+/** Sorts arguments into flags, options with a value, and operands. */
+class ArgumentScanner {
+  readonly flags = new Set<string>();
+  readonly values: { letter: string; value: string }[] = [];
+  readonly operands: string[] = [];
+  private readonly queue: string[];
+  private readonly valueLetters: string;
+
+  constructor(
+    args: readonly string[],
+    private readonly spec: OptionSpec,
+  ) {
+    this.queue = [...args];
+    this.valueLetters = (spec.values ?? '') + Object.keys(spec.numbers ?? {}).join('');
+  }
+
+  scan(): this {
+    while (this.queue.length > 0) {
+      const arg = this.queue.shift() ?? '';
+      if (arg === '--') break;
+
+      if (arg.startsWith('--')) this.scanLongOption(arg.slice(2));
+      else if (arg.startsWith('-') && arg !== '-') this.scanShortOptions(arg.slice(1));
+      else {
+        this.operands.push(arg);
+        if (this.spec.ordered) break;
+      }
+    }
+
+    this.operands.push(...this.queue);
+    return this;
+  }
+
+  /** @param text `name` or `name=value` */
+  private scanLongOption(text: string): void {
+    const { long = {}, longValues = '' } = this.spec;
+    const [name = '', ...valueParts] = text.split('=');
+    const letter = Object.hasOwn(long, name) ? long[name] : undefined;
+    if (letter === undefined) throw new NotModelled(`option --${name}`);
+
+    const needsValue = `${this.valueLetters}${longValues}`.includes(letter);
+    if (valueParts.length > 0) this.addValue(letter, valueParts.join('='));
+    else if (needsValue) this.addValue(letter, this.queue.shift());
+    else this.flags.add(letter);
+  }
+
+  /** An option with a value takes the remaining letters, or else the next argument. */
+  private scanShortOptions(letters: string): void {
+    for (let at = 0; at < letters.length; at++) {
+      const letter = letters.charAt(at);
+      if (this.valueLetters.includes(letter)) {
+        this.addValue(letter, letters.slice(at + 1) || this.queue.shift());
+        return;
+      }
+
+      if (!this.spec.flags?.includes(letter)) throw new NotModelled(`option -${letter}`);
+      this.flags.add(letter);
+    }
+  }
+
+  private addValue(letter: string, value: string | undefined): void {
+    if (value === undefined) throw new MissingArgument(letter, this.spec.usageCode);
+    this.values.push({ letter, value });
+  }
 }
 
 /** Returns the operands if there are `min` to `max` of them. @throws UsageError as coreutils do */

@@ -53,101 +53,155 @@ export function evaluateArithmetic(text: string, variables: Variables, depth = 0
   if (tokens.length === 0) return 0n;
   if (depth > MAX_DEPTH) throw new ArithmeticError(`${text}: expression recursion level exceeded`);
 
-  let at = 0;
-  // An operand that `&&`, `||` or `?:` leaves out is parsed, but has no effects and no errors.
-  let isSkipped = false;
-  const skippedIf = (skips: boolean, parse: () => bigint): bigint => {
-    const wasSkipped = isSkipped;
-    isSkipped ||= skips;
-    const value = parse();
-    isSkipped = wasSkipped;
+  return new Evaluator(text, tokens, variables, depth).evaluate();
+}
+
+/** A recursive descent parser that computes values as it goes. Each rule consumes its tokens. */
+class Evaluator {
+  private position = 0;
+  /** An operand that `&&`, `||` or `?:` leaves out is parsed, but has no effects and no errors. */
+  private isSkipped = false;
+
+  constructor(
+    private readonly text: string,
+    private readonly tokens: readonly string[],
+    private readonly variables: Variables,
+    private readonly depth: number,
+  ) {}
+
+  evaluate(): bigint {
+    const value = this.sequence();
+    if (this.position < this.tokens.length) throw this.syntaxError();
+    return BigInt.asIntN(64, value);
+  }
+
+  private sequence(): bigint {
+    let value = this.assignment();
+    while (this.take(',')) value = this.assignment();
     return value;
-  };
+  }
 
-  const combine = (a: bigint, operator: string, b: bigint) =>
-    isSkipped ? 0n : apply(text, a, operator, b);
-  const fail = (): never => {
-    throw new ArithmeticError(`${text}: syntax error: operand expected`);
-  };
-  const take = (token: string): boolean => tokens[at] === token && ++at > 0;
-  const numberIn = (name: string): bigint =>
-    isSkipped ? 0n : evaluateArithmetic(readOperand(variables, name), variables, depth + 1);
+  private assignment(): bigint {
+    const name = this.peek();
+    const match = NAME.test(name) && ASSIGNMENT.exec(this.peek(1));
+    if (!match) return this.conditional();
 
-  const store = (name: string, value: bigint): bigint => {
-    if (!isSkipped) writeOperand(variables, name, String(BigInt.asIntN(64, value)));
-    return value;
-  };
+    this.position += 2;
+    const [, operator] = match;
+    const right = this.assignment();
+    return this.store(name, operator ? this.combine(this.load(name), operator, right) : right);
+  }
 
-  const sequence = (): bigint => {
-    let value = assignment();
-    while (take(',')) value = assignment();
-    return value;
-  };
+  private conditional(): bigint {
+    const condition = this.binary(0);
+    if (!this.take('?')) return condition;
 
-  const assignment = (): bigint => {
-    const [name = '', operator = ''] = tokens.slice(at, at + 2);
-    const found = NAME.test(name) ? ASSIGNMENT.exec(operator) : null;
-    if (!found) return ternary();
-    at += 2;
-    const [, change] = found;
-    const right = assignment();
-    return store(name, change ? combine(numberIn(name), change, right) : right);
-  };
+    const whenTrue = this.skippedIf(condition === 0n, () => this.sequence());
+    this.expect(':');
+    const whenFalse = this.skippedIf(condition !== 0n, () => this.assignment());
+    return condition === 0n ? whenFalse : whenTrue;
+  }
 
-  const ternary = (): bigint => {
-    const condition = level(0);
-    if (!take('?')) return condition;
-    const yes = skippedIf(condition === 0n, sequence);
-    if (!take(':')) fail();
-    const no = skippedIf(condition !== 0n, assignment);
-    return condition === 0n ? no : yes;
-  };
+  /** @param level an index of `LEVELS` */
+  private binary(level: number): bigint {
+    const operators = LEVELS[level]?.split(' ');
+    if (!operators) return this.unary();
 
-  const level = (index: number): bigint => {
-    const operators = LEVELS[index]?.split(' ');
-    if (!operators) return unary();
-
-    let left = level(index + 1);
-    while (operators.includes(tokens[at] ?? '')) {
-      const operator = tokens[at++] as string;
+    let left = this.binary(level + 1);
+    while (operators.includes(this.peek())) {
+      const operator = this.next();
       const isDecided = operator === (left === 0n ? '&&' : '||');
       // Only `**` groups to the right.
-      const right = skippedIf(isDecided, () => level(operator === '**' ? index : index + 1));
-      left = combine(left, operator, right);
+      const rightLevel = operator === '**' ? level : level + 1;
+      const right = this.skippedIf(isDecided, () => this.binary(rightLevel));
+      left = this.combine(left, operator, right);
     }
     return left;
-  };
+  }
 
-  const unary = (): bigint => {
-    const next = tokens[at + 1] ?? '';
-    if (/^(\+\+|--)$/.test(tokens[at] ?? '') && NAME.test(next)) {
-      const step = tokens[at] === '++' ? 1n : -1n;
-      at += 2;
-      return store(next, numberIn(next) + step);
-    }
-    if (take('-')) return -unary();
-    if (take('+')) return unary();
-    if (take('!')) return unary() === 0n ? 1n : 0n;
-    if (take('~')) return ~unary();
-    if (take('(')) {
-      const inner = sequence();
-      return take(')') ? inner : fail();
+  private unary(): bigint {
+    if (NAME.test(this.peek(1))) {
+      if (this.take('++')) return this.increment(this.next(), 1n);
+      if (this.take('--')) return this.increment(this.next(), -1n);
     }
 
-    const token = tokens[at++] ?? fail();
-    if (/^\d+#/.test(token)) return numberInBase(text, token);
-    if (/^0\d/.test(token)) return BigInt(`0o${token.slice(1)}`);
-    if (/^\d/.test(token)) return BigInt(token);
-    if (!NAME.test(token)) return fail();
+    if (this.take('-')) return -this.unary();
+    if (this.take('+')) return this.unary();
+    if (this.take('!')) return BigInt(this.unary() === 0n);
+    if (this.take('~')) return ~this.unary();
+    return this.operand();
+  }
 
-    const before = numberIn(token);
-    if (take('++')) store(token, before + 1n);
-    else if (take('--')) store(token, before - 1n);
+  private operand(): bigint {
+    if (this.take('(')) {
+      const inner = this.sequence();
+      this.expect(')');
+      return inner;
+    }
+
+    const token = this.next();
+    if (/^\d/.test(token)) return parseNumber(this.text, token);
+    if (!NAME.test(token)) throw this.syntaxError();
+
+    const before = this.load(token);
+    if (this.take('++')) this.store(token, before + 1n);
+    else if (this.take('--')) this.store(token, before - 1n);
     return before;
-  };
+  }
 
-  const value = sequence();
-  return at < tokens.length ? fail() : BigInt.asIntN(64, value);
+  // --- effects -----------------------------------------------------------------------------
+
+  private skippedIf(skips: boolean, parse: () => bigint): bigint {
+    const wasSkipped = this.isSkipped;
+    this.isSkipped ||= skips;
+    const value = parse();
+    this.isSkipped = wasSkipped;
+    return value;
+  }
+
+  private combine(left: bigint, operator: string, right: bigint): bigint {
+    return this.isSkipped ? 0n : apply(this.text, left, operator, right);
+  }
+
+  /** A variable's value is an expression itself. */
+  private load(name: string): bigint {
+    if (this.isSkipped) return 0n;
+    return evaluateArithmetic(readOperand(this.variables, name), this.variables, this.depth + 1);
+  }
+
+  private store(name: string, value: bigint): bigint {
+    if (!this.isSkipped) writeOperand(this.variables, name, String(BigInt.asIntN(64, value)));
+    return value;
+  }
+
+  private increment(name: string, step: bigint): bigint {
+    return this.store(name, this.load(name) + step);
+  }
+
+  // --- tokens ------------------------------------------------------------------------------
+
+  /** Empty past the last token. */
+  private peek(ahead = 0): string {
+    return this.tokens[this.position + ahead] ?? '';
+  }
+
+  private next(): string {
+    return this.tokens[this.position++] ?? '';
+  }
+
+  private take(token: string): boolean {
+    if (this.peek() !== token) return false;
+    this.position += 1;
+    return true;
+  }
+
+  private expect(token: string): void {
+    if (!this.take(token)) throw this.syntaxError();
+  }
+
+  private syntaxError(): ArithmeticError {
+    return new ArithmeticError(`${this.text}: syntax error: operand expected`);
+  }
 }
 
 /** Evaluates an expression for `((`, `[[` or `let`. Errors are prefixed with `name`. @throws ArithmeticError */
@@ -187,6 +241,12 @@ function writeOperand(variables: Variables, operand: string, value: string): voi
   const key = keyOf(variables, name, subscript);
   if (key === undefined) throw new ArithmeticError(`${operand}: bad array subscript`);
   variables.setElement(name, key, value);
+}
+
+function parseNumber(text: string, token: string): bigint {
+  if (token.includes('#')) return numberInBase(text, token);
+  const isOctal = /^0\d/.test(token);
+  return BigInt(isOctal ? `0o${token.slice(1)}` : token);
 }
 
 /** `10#08` */

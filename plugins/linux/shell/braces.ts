@@ -7,6 +7,10 @@ import { append } from './word-parts.ts';
 /** A single unquoted character, or a part that brace expansion does not change. */
 type Item = string | WordPart;
 
+const NUMBER_SEQUENCE = /^(-?\d+)\.\.(-?\d+)(?:\.\.(-?\d+))?$/;
+const LETTER_SEQUENCE = /^([A-Za-z])\.\.([A-Za-z])(?:\.\.(-?\d+))?$/;
+const LEADING_ZERO = /^-?0\d/;
+
 export function expandBraces(word: Word): Word[] {
   if (!word.parts.some((part) => part.kind === 'text' && part.text.includes('{'))) return [word];
   const items = word.parts.flatMap((part): Item[] =>
@@ -61,26 +65,37 @@ function expandSequence(items: readonly Item[]): Item[][] | undefined {
   if (!items.every((item) => typeof item === 'string')) return undefined;
 
   const text = items.join('');
-  const numbers = /^(-?\d+)\.\.(-?\d+)(?:\.\.(-?\d+))?$/.exec(text);
-  const letters = /^([A-Za-z])\.\.([A-Za-z])(?:\.\.(-?\d+))?$/.exec(text);
-  const found = numbers ?? letters;
-  if (!found) return undefined;
+  const words = expandNumbers(text) ?? expandLetters(text);
+  return words?.map((word) => [...word]);
+}
 
-  const [, first = '', last = '', increment] = found;
-  const from = numbers ? Number(first) : first.codePointAt(0)!;
-  const to = numbers ? Number(last) : last.codePointAt(0)!;
-  const step = Math.abs(Number(increment ?? 1)) || 1;
+function expandNumbers(text: string): string[] | undefined {
+  const [, first, last, increment] = NUMBER_SEQUENCE.exec(text) ?? [];
+  if (!first || !last) return undefined;
+
+  const isPadded = LEADING_ZERO.test(first) || LEADING_ZERO.test(last);
+  const width = isPadded ? Math.max(first.length, last.length) : 0;
+  return range(Number(first), Number(last), increment)?.map((value) => padNumber(value, width));
+}
+
+function expandLetters(text: string): string[] | undefined {
+  const [, first, last, increment] = LETTER_SEQUENCE.exec(text) ?? [];
+  if (!first || !last) return undefined;
+
+  const codes = range(first.charCodeAt(0), last.charCodeAt(0), increment);
+  return codes?.map((code) => String.fromCharCode(code));
+}
+
+/** Counts up or down, whatever the sign of the increment. Undefined if a bound is too large to count exactly. */
+function range(from: number, to: number, increment = '1'): number[] | undefined {
+  const step = Math.abs(Number(increment)) || 1;
   checkSizeLimit('braceWords', Math.floor(Math.abs(to - from) / step) + 1);
   if (![from, to].every(Number.isSafeInteger)) return undefined;
 
-  const isPadded = numbers && [first, last].some((each) => /^-?0\d/.test(each));
-  const width = isPadded ? Math.max(first.length, last.length) : 0;
-
-  const words: Item[][] = [];
-  for (let n = from; from <= to ? n <= to : n >= to; n += from <= to ? step : -step) {
-    words.push([...(numbers ? padNumber(n, width) : String.fromCodePoint(n))]);
-  }
-  return words;
+  const values: number[] = [];
+  if (from <= to) for (let value = from; value <= to; value += step) values.push(value);
+  else for (let value = from; value >= to; value -= step) values.push(value);
+  return values;
 }
 
 function padNumber(value: number, width: number): string {

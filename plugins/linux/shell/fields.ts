@@ -9,8 +9,10 @@ export type Piece =
 
 export type Field = readonly PatternChar[];
 
+const BLANKS = ' \t\n';
+
 /** Fast path: returns the word's text if it needs no splitting or globbing, otherwise undefined. */
-export function singleField(pieces: readonly Piece[], ifs = ' \t\n'): string | undefined {
+export function singleField(pieces: readonly Piece[], ifs = BLANKS): string | undefined {
   let text = '';
   let hasField = false;
   for (const piece of pieces) {
@@ -24,45 +26,53 @@ export function singleField(pieces: readonly Piece[], ifs = ' \t\n'): string | u
 }
 
 /** @param ifs the value of `IFS`; space, tab and newline if it is unset */
-export function splitFields(pieces: readonly Piece[], ifs = ' \t\n'): Field[] {
-  const fields: PatternChar[][] = [];
-  let current: PatternChar[] | undefined;
-  const finish = (): void => {
-    if (current) fields.push(current);
-    current = undefined;
-  };
-
+export function splitFields(pieces: readonly Piece[], ifs = BLANKS): Field[] {
+  const builder = new FieldBuilder();
   for (const piece of pieces) {
-    if (piece === 'boundary') finish();
-    else if (!piece.splits) {
-      if (piece.quoted || piece.text !== '') {
-        current ??= [];
-        for (const char of patternChars(piece.text, piece.quoted)) current.push(char);
-      }
-    } else {
-      let afterDelimiter = false;
-      for (const char of piece.text) {
-        if (!ifs.includes(char)) {
-          current ??= [];
-          current.push({ char, quoted: false });
-          afterDelimiter = false;
-        } else if (' \t\n'.includes(char)) {
-          if (current) {
-            finish();
-            afterDelimiter = true;
-          }
-        } else {
-          // A non-blank delimiter can terminate an empty field, unless it follows blanks that already ended a field.
-          if (!current && !afterDelimiter) current = [];
-          finish();
-          afterDelimiter = false;
-        }
+    if (piece === 'boundary') builder.endField();
+    else if (piece.splits) builder.appendAndSplit(piece.text, ifs);
+    else builder.append(piece.text, piece.quoted);
+  }
+
+  builder.endField();
+  return builder.fields;
+}
+
+class FieldBuilder {
+  readonly fields: Field[] = [];
+  /** Undefined between fields. An empty array is an empty field, such as `""`. */
+  private current: PatternChar[] | undefined;
+
+  append(text: string, isQuoted: boolean): void {
+    if (!isQuoted && text === '') return;
+    this.current ??= [];
+    for (const char of patternChars(text, isQuoted)) this.current.push(char);
+  }
+
+  appendAndSplit(text: string, ifs: string): void {
+    let wasEndedByBlank = false;
+
+    for (const char of text) {
+      if (!ifs.includes(char)) {
+        this.current ??= [];
+        this.current.push({ char, quoted: false });
+        wasEndedByBlank = false;
+      } else if (BLANKS.includes(char)) {
+        if (this.current) wasEndedByBlank = true;
+        this.endField();
+      } else {
+        // A non-blank delimiter can terminate an empty field, unless it follows blanks that already ended a field.
+        if (!wasEndedByBlank) this.current ??= [];
+        this.endField();
+        wasEndedByBlank = false;
       }
     }
   }
 
-  finish();
-  return fields;
+  endField(): void {
+    if (this.current) this.fields.push(this.current);
+    this.current = undefined;
+  }
 }
 
 export function fieldText(field: Field): string {

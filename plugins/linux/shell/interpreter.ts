@@ -246,7 +246,7 @@ class Interpreter implements Runner {
         new NotModelled(past).record(this.shell.sys, 'bash'),
         command.line,
       );
-      throw this.shell.interactive ? new Interrupted(2) : new ExitShell(2);
+      throw this.jumpAfterRefusal();
     }
 
     this.depth += 1;
@@ -284,38 +284,55 @@ class Interpreter implements Runner {
   private statusAfter(error: unknown, command: Command, streams: Streams): number {
     const { shell } = this;
     const complain = (message: string) => shell.complain(streams, message, command.line);
+
     if (error instanceof RedirectFailure) {
       for (const line of error.message.split('\n'))
         shell.complain(error.streams ?? streams, line, command.line);
       this.unstarted = command;
       return 1;
     }
-    if (
-      error instanceof ArithmeticError ||
-      error instanceof PatternError ||
-      error instanceof TestError
-    ) {
+
+    if (error instanceof ArithmeticError) {
       complain(error.message);
-      return error instanceof ArithmeticError ? 1 : error.code;
+      return 1;
     }
+
+    if (error instanceof PatternError || error instanceof TestError) {
+      complain(error.message);
+      return error.code;
+    }
+
     if (error instanceof NotModelled) {
       complain(error.record(shell.sys, 'bash'));
       // A trap usually only reports, so it must not decide how the script goes on or ends.
-      if (error instanceof Refusal && !this.trapFrames) {
-        throw shell.interactive ? new Interrupted(2) : new ExitShell(2);
-      }
+      if (error instanceof Refusal && !this.trapFrames) throw this.jumpAfterRefusal();
       this.unstarted = command;
       return 2;
     }
-    if (!(error instanceof ExpansionFailure || error instanceof AssignmentError)) throw error;
 
-    complain(error.message);
-    if (error instanceof ReadonlyError && command.kind !== 'simple') return 1;
-    if (shell.interactive) throw new Interrupted(1);
-    if (error instanceof ExpansionFailure && error.isFatal) {
-      throw new ExitShell(shell.runsCommandString && !shell.exitsOnError ? 127 : 1);
+    if (error instanceof ExpansionFailure || error instanceof AssignmentError) {
+      complain(error.message);
+      if (error instanceof ReadonlyError && command.kind !== 'simple') return 1;
+      throw this.jumpAfter(error);
     }
-    throw this.endsOnFailure ? new ExitShell(1) : new AbandonLine(1);
+
+    throw error;
+  }
+
+  private jumpAfterRefusal(): Interrupted | ExitShell {
+    return this.shell.interactive ? new Interrupted(2) : new ExitShell(2);
+  }
+
+  private jumpAfter(
+    error: ExpansionFailure | AssignmentError,
+  ): Interrupted | ExitShell | AbandonLine {
+    const { interactive, runsCommandString, exitsOnError } = this.shell;
+    if (interactive) return new Interrupted(1);
+
+    if (error instanceof ExpansionFailure && error.isFatal) {
+      return new ExitShell(runsCommandString && !exitsOnError ? 127 : 1);
+    }
+    return this.endsOnFailure ? new ExitShell(1) : new AbandonLine(1);
   }
 
   // --- children ----------------------------------------------------------------------------

@@ -18,31 +18,43 @@ export const echo: Builtin = ({ args, print }) => {
 };
 
 export const printf: Builtin = async ({ shell, args, streams, print, fail, usage }) => {
-  const variable = args[0] === '-v' ? args[1] : undefined;
+  const { variable, words } = takeVariableOption(args);
   const target = variable === undefined ? undefined : parseReference(variable);
   if (variable !== undefined && !NAME.test(target?.name ?? ''))
     return fail(2, `\`${variable}': not a valid identifier`);
 
-  const words = variable === undefined ? args : args.slice(2);
-  const [format, ...rest] = words[0] === '--' ? words.slice(1) : words;
+  const hasEndOfOptions = words[0] === '--';
+  const [format, ...values] = hasEndOfOptions ? words.slice(1) : words;
   if (format === undefined) {
     usage('printf [-v var] format [arguments]');
     return 2;
   }
-  if (words[0] !== '--' && /^-./.test(format)) throw new NotModelled(`option ${format}`);
+  if (!hasEndOfOptions && /^-./.test(format)) throw new NotModelled(`option ${format}`);
 
-  // Only the program printf stops at `\c`.
-  const builtinFormat = format.replace(/\\./gs, (sequence) =>
-    sequence === '\\c' ? '\\\\c' : sequence,
-  );
-  const printed = formatPrintf(builtinFormat, rest, (layout, seconds) =>
+  const printed = formatPrintf(quoteStopEscapes(format), values, (layout, seconds) =>
     formatTime(shell, layout, seconds),
   );
   for (const error of printed.errors) fail(1, error);
+
   if (target === undefined) print(printed.text);
   else await shell.runner.expander(streams).assign(target, printed.text);
   return printed.errors.length > 0 ? 1 : 0;
 };
+
+/** Separates a leading `-v VARIABLE` from the other arguments. */
+function takeVariableOption(args: readonly string[]): {
+  variable?: string;
+  words: readonly string[];
+} {
+  const [option, variable] = args;
+  if (option !== '-v' || variable === undefined) return { words: args };
+  return { variable, words: args.slice(2) };
+}
+
+/** Only the program printf stops at `\c`. The builtin prints it. */
+function quoteStopEscapes(format: string): string {
+  return format.replace(/\\./gs, (sequence) => (sequence === '\\c' ? '\\\\c' : sequence));
+}
 
 function formatTime({ sys, variables }: Shell, format: string, seconds: number): string {
   if (seconds === -2) throw new NotModelled('the start time of the shell');

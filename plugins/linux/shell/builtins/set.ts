@@ -30,16 +30,26 @@ export const set: Builtin = (call) => {
       return 0;
     }
 
-    const isOn = arg.startsWith('-');
-    for (const letter of arg.slice(1)) {
-      const name = letter === 'o' ? queue.shift() : (optionOfLetter(letter) ?? '');
-      if (name === undefined) printOptions(call, Object.keys(SET_OPTIONS), !isOn);
-      else if (!isSetOption(name) || !setOption(shell, name, isOn))
-        throw new NotModelled(letter === 'o' ? `option ${name}` : `option -${letter}`);
-    }
+    applyLetters(call, arg, queue);
   }
   return 0;
 };
+
+/** Applies an argument such as `-euo` or `+x`. Each `o` takes the name of its option from `queue`. */
+function applyLetters(call: BuiltinCall, arg: string, queue: string[]): void {
+  const isOn = arg.startsWith('-');
+
+  for (const letter of arg.slice(1)) {
+    const name = letter === 'o' ? queue.shift() : (optionOfLetter(letter) ?? '');
+    if (name === undefined) {
+      printOptions(call, Object.keys(SET_OPTIONS), !isOn);
+      continue;
+    }
+
+    const isApplied = isSetOption(name) && setOption(call.shell, name, isOn);
+    if (!isApplied) throw new NotModelled(letter === 'o' ? `option ${name}` : `option -${letter}`);
+  }
+}
 
 export const shopt: Builtin = (call) => {
   const { shell, args } = call;
