@@ -1,6 +1,7 @@
 /** `node:crypto`: Node's own hashes and ciphers, with random bytes derived from the run's seed. */
 
 import crypto from 'node:crypto';
+import type { Random } from '../../../core/plugin/index.ts';
 import { errorWithCode } from '../runtime/errors.ts';
 import type { Loop } from '../runtime/loop.ts';
 import { pick } from '../runtime/real.ts';
@@ -39,9 +40,8 @@ export function withCallback(loop: Loop, work: (...values: never[]) => unknown):
   };
 }
 
-export function createCrypto(runtime: Runtime): object {
-  const { loop } = runtime;
-  const random = runtime.sys.random('crypto');
+/** The functions that draw random bytes, all from one seeded stream. */
+function randomFunctions(random: Random) {
   const randomBytes = (size: number) => Buffer.from(random.bytes(size));
 
   const randomFillSync = <T extends ArrayBufferView | ArrayBuffer>(
@@ -70,14 +70,24 @@ export function createCrypto(runtime: Runtime): object {
     return bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
   };
 
-  const digest = async (algorithm: string | { name: string }, data: Uint8Array | ArrayBuffer) => {
-    const hash = crypto.createHash(typeof algorithm === 'string' ? algorithm : algorithm.name);
-    hash.update(ArrayBuffer.isView(data) ? data : new Uint8Array(data));
-    return new Uint8Array(hash.digest()).buffer;
-  };
+  return { randomBytes, randomFillSync, randomInt, randomUUID };
+}
+
+async function digest(algorithm: string | { name: string }, data: Uint8Array | ArrayBuffer) {
+  const hash = crypto.createHash(typeof algorithm === 'string' ? algorithm : algorithm.name);
+  hash.update(ArrayBuffer.isView(data) ? data : new Uint8Array(data));
+  return new Uint8Array(hash.digest()).buffer;
+}
+
+export function createCrypto(runtime: Runtime): object {
+  const { sys, loop } = runtime;
+  const { randomBytes, randomFillSync, randomInt, randomUUID } = randomFunctions(
+    sys.random('crypto'),
+  );
 
   const subtle = { ...refusingStubs(runtime, 'crypto.subtle', SUBTLE), digest };
   const webcrypto = { getRandomValues: randomFillSync, randomUUID, subtle };
+
   const { hkdfSync: hkdf, pbkdf2Sync: pbkdf2, scryptSync: scrypt, sign, verify } = crypto;
   const calls = {
     hkdf,

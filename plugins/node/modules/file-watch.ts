@@ -16,17 +16,27 @@ interface Options {
   readonly signal?: AbortSignal;
 }
 
-/** @param fs the simulated `fs` module, whose synchronous functions are used for polling */
-export function watchCalls(
-  { sys, guest, loop }: Runtime,
-  fs: Readonly<Record<string, Callback>>,
-): Record<'watch' | 'watchFile' | 'unwatchFile' | 'watchAsIterator', unknown> {
-  const statOf = (path: string) =>
-    fs.statSync!(path, { throwIfNoEntry: false }) as Stats | undefined;
-  const pathOf = (name: unknown) =>
-    posix.resolve(sys.cwd, name instanceof URL ? name.pathname : `${name}`);
+/** The simulated `fs` module, whose synchronous functions are used for polling. */
+type Fs = Readonly<Record<string, Callback>>;
 
-  class Watcher extends EventEmitter {
+/** Maps each watched file name to its inode and a version that changes on every modification. */
+type Snapshot = ReadonlyMap<string, { readonly inode: number; readonly version: string }>;
+
+type WatcherClass = ReturnType<typeof watcherClass>;
+type Watcher = InstanceType<WatcherClass>;
+
+export function watchCalls(
+  runtime: Runtime,
+  fs: Fs,
+): Record<'watch' | 'watchFile' | 'unwatchFile' | 'watchAsIterator', unknown> {
+  const Watcher = watcherClass(runtime);
+  const { watch, watchAsIterator } = eventWatchCalls(runtime, fs, Watcher);
+  return { watch, ...statWatchCalls(runtime, fs, Watcher), watchAsIterator };
+}
+
+/** Each process has its own class, so that a program which patches it affects no other. */
+function watcherClass({ loop }: Runtime) {
+  return class Watcher extends EventEmitter {
     isClosed = false;
 
     constructor(intervalMs: number, { persistent = true, signal }: Options, look: () => void) {
@@ -58,66 +68,24 @@ export function watchCalls(
       loop.keep(this, false);
       return this;
     }
-  }
-
-  /** Maps each watched file name to its inode and a version that changes on every modification. */
-  const snapshotOf = (path: string, recursive = false) => {
-    const isFolder = statOf(path)?.isDirectory();
-    const folder = isFolder ? path : posix.dirname(path);
-    const names = isFolder
-      ? (fs.readdirSync!(path, { recursive }) as string[])
-      : [posix.basename(path)];
-
-    const found = new Map<string, { readonly inode: number; readonly version: string }>();
-    for (const name of names) {
-      const stats = statOf(posix.join(folder, name));
-      const changes = guest.inodeOf(posix.join(folder, name))?.changes;
-      const version = stats?.isFile() ? `${changes} ${stats.mode} ${stats.mtimeMs}` : '';
-      if (stats) found.set(name, { inode: stats.ino, version });
-    }
-    return found;
   };
+}
 
+/** The calls that report which files were renamed or changed. */
+function eventWatchCalls(runtime: Runtime, fs: Fs, Watcher: WatcherClass) {
   const watch = (name: unknown, ...rest: unknown[]): Watcher => {
     const [options, listener] = optionsAndListener(rest);
     fs.accessSync!(name);
 
-    const path = pathOf(name);
-    let known = snapshotOf(path, options.recursive);
+    const path = pathOf(runtime, name);
+    let current = takeSnapshot(runtime, fs, path, options.recursive);
     const watcher: Watcher = new Watcher(WATCH_INTERVAL_MS, options, () => {
-      const before = known;
-      known = snapshotOf(path, options.recursive);
-      for (const file of new Set([...before.keys(), ...known.keys()])) {
-        const [old, now] = [before.get(file), known.get(file)];
-        if (old?.inode !== now?.inode) watcher.emit('change', 'rename', file);
-        if (now?.version && old?.version !== now.version) watcher.emit('change', 'change', file);
-      }
+      const previous = current;
+      current = takeSnapshot(runtime, fs, path, options.recursive);
+      emitChanges(watcher, previous, current);
     });
+
     return listener ? watcher.on('change', listener) : watcher;
-  };
-
-  const watched = new Map<string, Watcher>();
-  const watchFile = (name: unknown, ...rest: unknown[]): Watcher => {
-    const [options, listener] = optionsAndListener(rest);
-    const path = pathOf(name);
-    let known = statOf(path) ?? new Stats();
-    const look = () => {
-      const before = known;
-      known = statOf(path) ?? new Stats();
-      if (JSON.stringify(known) !== JSON.stringify(before)) watcher.emit('change', known, before);
-    };
-
-    const watcher =
-      watched.get(path) ?? new Watcher(options.interval ?? STAT_INTERVAL_MS, options, look);
-    watched.set(path, watcher);
-    return watcher.on('change', listener!);
-  };
-
-  const unwatchFile = (name: unknown, listener?: Callback): void => {
-    const watcher = watched.get(pathOf(name));
-    if (listener && watcher?.off('change', listener).listenerCount('change')) return;
-    watcher?.close();
-    watched.delete(pathOf(name));
   };
 
   async function* watchAsIterator(name: unknown, options: Options = {}) {
@@ -131,7 +99,79 @@ export function watchCalls(
     }
   }
 
-  return { watch, watchFile, unwatchFile, watchAsIterator };
+  return { watch, watchAsIterator };
+}
+
+function takeSnapshot({ guest }: Runtime, fs: Fs, path: string, recursive = false): Snapshot {
+  const isFolder = statOf(fs, path)?.isDirectory();
+  const folder = isFolder ? path : posix.dirname(path);
+  const names = isFolder
+    ? (fs.readdirSync!(path, { recursive }) as string[])
+    : [posix.basename(path)];
+
+  const snapshot = new Map<string, { inode: number; version: string }>();
+  for (const name of names) {
+    const stats = statOf(fs, posix.join(folder, name));
+    const changes = guest.inodeOf(posix.join(folder, name))?.changes;
+    const version = stats?.isFile() ? `${changes} ${stats.mode} ${stats.mtimeMs}` : '';
+    if (stats) snapshot.set(name, { inode: stats.ino, version });
+  }
+  return snapshot;
+}
+
+function emitChanges(watcher: Watcher, previous: Snapshot, current: Snapshot): void {
+  for (const file of new Set([...previous.keys(), ...current.keys()])) {
+    const [old, now] = [previous.get(file), current.get(file)];
+    if (old?.inode !== now?.inode) watcher.emit('change', 'rename', file);
+    if (now?.version && old?.version !== now.version) watcher.emit('change', 'change', file);
+  }
+}
+
+/** The calls that report a file's old and new `Stats`. All listeners of a path share one watcher. */
+function statWatchCalls(runtime: Runtime, fs: Fs, Watcher: WatcherClass) {
+  const watchers = new Map<string, Watcher>();
+
+  const watchFile = (name: unknown, ...rest: unknown[]): Watcher => {
+    const [options, listener] = optionsAndListener(rest);
+    const path = pathOf(runtime, name);
+
+    let current = statOf(fs, path) ?? new Stats();
+    const poll = () => {
+      const previous = current;
+      current = statOf(fs, path) ?? new Stats();
+      const hasChanged = JSON.stringify(current) !== JSON.stringify(previous);
+      if (hasChanged) watcher.emit('change', current, previous);
+    };
+
+    const watcher =
+      watchers.get(path) ?? new Watcher(options.interval ?? STAT_INTERVAL_MS, options, poll);
+    watchers.set(path, watcher);
+    return watcher.on('change', listener!);
+  };
+
+  const unwatchFile = (name: unknown, listener?: Callback): void => {
+    const path = pathOf(runtime, name);
+    const watcher = watchers.get(path);
+    if (!watcher) return;
+
+    if (listener) {
+      watcher.off('change', listener);
+      if (watcher.listenerCount('change') > 0) return;
+    }
+
+    watcher.close();
+    watchers.delete(path);
+  };
+
+  return { watchFile, unwatchFile };
+}
+
+function statOf(fs: Fs, path: string): Stats | undefined {
+  return fs.statSync!(path, { throwIfNoEntry: false }) as Stats | undefined;
+}
+
+function pathOf({ sys }: Runtime, name: unknown): string {
+  return posix.resolve(sys.cwd, name instanceof URL ? name.pathname : `${name}`);
 }
 
 function optionsAndListener(values: unknown[]): [Options, Callback | undefined] {

@@ -3,144 +3,41 @@
 import fs from 'node:fs';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
-import { abortError, checkCallback } from '../runtime/errors.ts';
-import { POOL_MS } from '../runtime/loop.ts';
+import { checkCallback } from '../runtime/errors.ts';
 import { callableSubclass } from '../runtime/real.ts';
 import { refusingStubs } from '../runtime/refusal.ts';
 import type { Callback, Runtime } from '../runtime/runtime.ts';
-import type { Done } from './disk.ts';
-import { checkPath, FS_CONSTANTS, type Options } from './file-arguments.ts';
-import { ONLY_OPEN } from './file-calls/copies.ts';
-import { asNodeError } from './file-calls/errors.ts';
-import { fileCalls } from './file-calls/index.ts';
+import { checkPath, FS_CONSTANTS } from './file-arguments.ts';
+import { type Calls, COUNTS, FileCallRunner } from './file-calls/runner.ts';
 import { watchCalls } from './file-watch.ts';
 import { Dir, Dirent, Stats } from './stats.ts';
-import { drawPoolMs, type PoolCall, writeFileCalls } from './write-file.ts';
+import { writeFileCalls } from './write-file.ts';
 
-/** For calls that return a byte count and a buffer: the count's property name in the promise's result. */
-const COUNTS = {
-  read: 'bytesRead',
-  readv: 'bytesRead',
-  write: 'bytesWritten',
-  writev: 'bytesWritten',
-};
 const OF_HANDLES = `appendFile chmod:fchmod chown:fchown datasync:fdatasync read readFile readv
   stat:fstat sync:fsync truncate:ftruncate utimes:futimes write writeFile writev`.split(/\s+/);
 
 const OF_DESCRIPTORS = /^(close|readv?|writev?|f\w+)$/;
-const CHANGES = /^(writev?|f?truncate|rename|unlink|rm)$/;
+/** The calls that write a whole file, with the flag that they open it with. */
+const WRITE_FLAGS = { writeFile: 'w', appendFile: 'a' } as const;
 
-type Calls = Record<string, Callback>;
+type Streams = ReturnType<typeof streamsOf>;
 
 export function createFs(runtime: Runtime): object {
   const { loop } = runtime;
-  /** Set while an asynchronous call runs, to defer its disk wait instead of blocking the process. */
-  let defer: ((start: (done: Done) => void) => void) | undefined;
-  const calls = fileCalls(runtime, (start) => (defer ? defer(start) : start())) as Calls;
-
-  const atOnce = (name: string, values: unknown[]) => {
-    try {
-      return calls[name]!(...values);
-    } catch (error) {
-      throw asNodeError(error, name, values);
-    }
-  };
-  const later = (name: string, values: unknown[], done: Callback) => {
-    let result: unknown;
-    let isWaiting = false;
-
-    const finish = (error?: unknown) => {
-      if (error) done(asNodeError(error, name, values));
-      else done(null, result, ...(name in COUNTS ? [values[1]] : []));
-    };
-
-    defer = (start) => {
-      if (!isWaiting) loop.request(start, finish);
-      isWaiting = true;
-    };
-
-    let failure: unknown;
-    try {
-      const signal = name === 'readFile' ? (values[1] as Options | undefined)?.signal : undefined;
-      if (signal?.aborted) throw abortError(signal);
-      result = calls[name]!(...values);
-    } catch (error) {
-      failure = error;
-    }
-
-    defer = undefined;
-    if (!isWaiting && runtime.guest.isAlive) finish(failure);
-  };
-
-  /** The first argument of each call that changes a file and has not run yet. */
-  const changing: unknown[] = [];
-  /** Calls run in several threads, so one can overtake another. That matters only if they change the same file. */
-  const inAnyOrder = (name: string, values: unknown[], done: Callback) => {
-    const [file] = values;
-    const ms = changing.includes(file) ? drawPoolMs(runtime) : POOL_MS;
-    const changes = CHANGES.test(name);
-    if (changes) changing.push(file);
-    loop.later(() => {
-      if (changes) changing.splice(changing.indexOf(file), 1);
-      later(name, values, done);
-    }, ms);
-  };
-  /** Other code can see the target empty, and a kill can leave it so. */
-  const copyInSteps = ([from, to, flags]: unknown[], done: Callback) => {
-    const step = (values: unknown[], next: Callback) =>
-      loop.later(() => later('copyFile', values, next), POOL_MS / 2);
-    step([from, to, flags, ONLY_OPEN], (error) => (error ? done(error) : step([from, to], done)));
-  };
-
-  const module: Calls = {};
-  const promised: Calls = {};
-  for (const name of Object.keys(calls)) {
-    const call = (...values: unknown[]) => {
-      const done = name === 'close' && values.length === 1 ? () => {} : values.pop();
-      checkCallback(done, 'cb');
-      const takesDescriptor = OF_DESCRIPTORS.test(name) || typeof values[0] === 'number';
-      if (!takesDescriptor && name !== 'realpath') checkPath(values[0]);
-      if (name === 'copyFile') copyInSteps(values, done as Callback);
-      else inAnyOrder(name, withBuffer(name, values), done as Callback);
-    };
-
-    const count = COUNTS[name as keyof typeof COUNTS];
-    promised[name] = (...values) =>
-      new Promise((resolve, reject) =>
-        call(...values, (error: unknown, result: unknown, buffer: unknown) =>
-          error ? reject(error) : resolve(count ? { [count]: result, buffer } : result),
-        ),
-      );
-    module[name] = Object.assign(call, count && { [promisify.custom]: promised[name] });
-    module[`${name}Sync`] = (...values) => atOnce(name, values);
-  }
-  const inPool: PoolCall = (name, values, ms) =>
-    new Promise((resolve, reject) => {
-      loop.later(
-        () => later(name, values, (error, result) => (error ? reject(error) : resolve(result))),
-        ms,
-      );
-    });
-  for (const [name, flag] of [
-    ['writeFile', 'w'],
-    ['appendFile', 'a'],
-  ] as const) {
-    const inSteps = writeFileCalls(runtime, inPool, flag);
-    module[name] = inSteps.withCallback;
-    promised[name] = inSteps.promised;
-  }
-  for (const name of ['realpath', 'realpathSync'])
-    Reflect.set(module[name]!, 'native', module[name]);
+  const runner = new FileCallRunner(runtime);
+  const { module, promised } = deriveForms(runtime, runner);
 
   const existsSync = (path: unknown) => {
     try {
-      return atOnce('access', [path]) === undefined;
+      return runner.runSync('access', [path]) === undefined;
     } catch {
       return false;
     }
   };
+
   const streams = streamsOf(module);
   const { watchAsIterator, ...watches } = watchCalls(runtime, module);
+
   return Object.assign(module, FS_CONSTANTS, streams, watches, {
     ...refusingStubs(runtime, 'fs', 'openAsBlob'),
     constants: FS_CONSTANTS,
@@ -156,6 +53,56 @@ export function createFs(runtime: Runtime): object {
       constants: FS_CONSTANTS,
     },
   });
+}
+
+/** `module` has the callback form and the synchronous form of each call, and `promised` the one with a promise. */
+function deriveForms(runtime: Runtime, runner: FileCallRunner): { module: Calls; promised: Calls } {
+  const module: Calls = {};
+  const promised: Calls = {};
+
+  for (const name of runner.names) {
+    const call = callbackForm(runner, name);
+    promised[name] = promiseForm(call, COUNTS[name]);
+    if (name in COUNTS) Reflect.set(call, promisify.custom, promised[name]);
+
+    module[name] = call;
+    module[`${name}Sync`] = (...values) => runner.runSync(name, values);
+  }
+
+  for (const [name, flag] of Object.entries(WRITE_FLAGS)) {
+    const inSteps = writeFileCalls(runtime, runner.runAfterDelay, flag);
+    module[name] = inSteps.withCallback;
+    promised[name] = inSteps.promised;
+  }
+
+  for (const name of ['realpath', 'realpathSync'])
+    Reflect.set(module[name]!, 'native', module[name]);
+  return { module, promised };
+}
+
+function callbackForm(runner: FileCallRunner, name: string): Callback {
+  const call = (...values: unknown[]) => {
+    const omitsCallback = name === 'close' && values.length === 1;
+    const done = omitsCallback ? () => {} : values.pop();
+    checkCallback(done, 'cb');
+
+    const takesDescriptor = OF_DESCRIPTORS.test(name) || typeof values[0] === 'number';
+    if (!takesDescriptor && name !== 'realpath') checkPath(values[0]);
+
+    if (name === 'copyFile') runner.copyInSteps(values, done as Callback);
+    else runner.runInAnyOrder(name, withBuffer(name, values), done as Callback);
+  };
+  return call;
+}
+
+function promiseForm(call: Callback, countProperty: string | undefined): Callback {
+  return (...values) =>
+    new Promise((resolve, reject) => {
+      call(...values, (error: unknown, result: unknown, buffer: unknown) => {
+        if (error) reject(error);
+        else resolve(countProperty ? { [countProperty]: result, buffer } : result);
+      });
+    });
 }
 
 /** Normalizes the arguments of `read`, whose buffer may be passed in an options object or omitted. */
@@ -200,8 +147,8 @@ function streamsOf(module: Calls) {
   };
 }
 
-function promisesOf(promised: Calls, streams: ReturnType<typeof streamsOf>): object {
-  class FileHandle {
+function fileHandleClass(promised: Calls, streams: Streams) {
+  return class FileHandle {
     readonly #pending = new Set<Promise<unknown>>();
 
     constructor(public fd: number) {
@@ -242,16 +189,21 @@ function promisesOf(promised: Calls, streams: ReturnType<typeof streamsOf>): obj
         crlfDelay: Number.POSITIVE_INFINITY,
       });
     }
+  };
+}
+
+/** The calls of `fs.promises`, which have a `FileHandle` in place of a descriptor. */
+function promisesOf(promised: Calls, streams: Streams): Calls {
+  const FileHandle = fileHandleClass(promised, streams);
+
+  const calls: Calls = {};
+  for (const [name, call] of Object.entries(promised)) {
+    if (OF_DESCRIPTORS.test(name)) continue;
+    calls[name] = (file, ...rest) =>
+      file instanceof FileHandle ? file.use(call, rest) : call(file, ...rest);
   }
 
-  const ofPaths = Object.entries(promised)
-    .filter(([name]) => !OF_DESCRIPTORS.test(name))
-    .map(([name, call]) => [
-      name,
-      (file: unknown, ...rest: unknown[]) =>
-        file instanceof FileHandle ? file.use(call, rest) : call(file, ...rest),
-    ]);
   const open = async (...values: unknown[]) =>
     new FileHandle((await promised.open!(...values)) as number);
-  return { ...Object.fromEntries(ofPaths), open };
+  return { ...calls, open };
 }

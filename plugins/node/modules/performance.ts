@@ -96,14 +96,9 @@ function createTimeline(now: () => number, listeners: ReadonlySet<(entry: Entry)
   };
 
   const clear = (type: string) => (name?: string) => {
-    entries = entries.filter((one) => one.entryType !== type || one.name !== (name ?? one.name));
-  };
-
-  const timeOf = (moment: Moment) => {
-    if (typeof moment !== 'string') return moment;
-    const mark = entries.findLast(({ entryType, name }) => entryType === 'mark' && name === moment);
-    if (mark) return mark.startTime;
-    throw new DOMException(`The "${moment}" performance mark has not been set`, 'SyntaxError');
+    entries = entries.filter(
+      (entry) => entry.entryType !== type || entry.name !== (name ?? entry.name),
+    );
   };
 
   return {
@@ -113,14 +108,37 @@ function createTimeline(now: () => number, listeners: ReadonlySet<(entry: Entry)
     mark: (name: string, { startTime = now(), detail = null }: Partial<Entry> = {}) =>
       add({ name: `${name}`, entryType: 'mark', startTime, duration: 0, detail }),
     measure(name: string, from?: string | MeasureOptions, endMark?: string) {
-      const options = typeof from === 'object' ? from : { start: from };
-      const { duration, detail = null }: MeasureOptions = options;
-      const [start, end] = [timeOf(options.start), timeOf(endMark ?? options.end)];
-      const endTime = end ?? (start !== undefined && duration ? start + duration : now());
-      const startTime = start ?? (duration ? endTime - duration : 0);
-      return add({ name, entryType: 'measure', startTime, duration: endTime - startTime, detail });
+      const options: MeasureOptions = typeof from === 'object' ? from : { start: from };
+      const { duration, detail = null } = options;
+      const start = timeOf(options.start, entries);
+      const end = timeOf(endMark ?? options.end, entries);
+
+      return add({
+        name,
+        entryType: 'measure',
+        ...completeSpan({ start, end, duration }, now),
+        detail,
+      });
     },
   };
+}
+
+function timeOf(moment: Moment, entries: readonly Entry[]): number | undefined {
+  if (typeof moment !== 'string') return moment;
+
+  const mark = entries.findLast(({ entryType, name }) => entryType === 'mark' && name === moment);
+  if (mark) return mark.startTime;
+  throw new DOMException(`The "${moment}" performance mark has not been set`, 'SyntaxError');
+}
+
+/** A missing bound follows from the duration. Failing that, a measure starts at 0 and ends now. */
+function completeSpan(
+  { start, end, duration }: Record<'start' | 'end' | 'duration', number | undefined>,
+  now: () => number,
+): Pick<Entry, 'startTime' | 'duration'> {
+  const endTime = end ?? (start !== undefined && duration ? start + duration : now());
+  const startTime = start ?? (duration ? endTime - duration : 0);
+  return { startTime, duration: endTime - startTime };
 }
 
 function observerClass(

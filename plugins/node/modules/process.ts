@@ -1,22 +1,21 @@
-/** `process`: arguments, environment, signals, and the ways in which a program ends. */
+/** `process`: arguments, environment, resources and signals. */
 
 import { EventEmitter } from 'node:events';
 import { posix } from 'node:path';
-import { inspect, types } from 'node:util';
 import { type Signal, SystemError } from '../../../core/plugin/index.ts';
 import { changeLaunchContext, launchContextOf } from '../../../core/plugin/internal.ts';
-import { callError, checkCallback, fileError, topFrameLocation } from '../runtime/errors.ts';
-import { noteNewerApi } from '../runtime/newer-apis.ts';
+import { callError, checkCallback, fileError } from '../runtime/errors.ts';
 import { defineLazily } from '../runtime/real.ts';
 import { refusal, refuseValues, refusingStubs } from '../runtime/refusal.ts';
 import type { Callback, Runtime } from '../runtime/runtime.ts';
 import { createInputStream, createOutputStream } from './console.ts';
+import { EXIT, type ExitingProcess, ProcessExit } from './process-exit.ts';
 
 /** The reported Node version. Fixed at the oldest supported release, so packages behave the same on every machine. */
 const VERSION = '20.19.0';
 const CAUGHT = ['SIGHUP', 'SIGINT', 'SIGTERM'];
 const SIGNALS = { SIGHUP: 1, SIGINT: 2, SIGKILL: 9, SIGTERM: 15, SIGCONT: 18, SIGSTOP: 19 };
-const EXIT = { uncaught: 1, handlerThrew: 7, unsettledAwait: 13, aborted: 134 };
+const UTC_OR_UNSET = /^((Etc\/)?(UTC|GMT))?$/;
 export const MEMORY = {
   rss: 2 ** 26,
   heapTotal: 2 ** 25,
@@ -38,10 +37,9 @@ export const AWAIT_MAIN = Symbol('await main');
 export type NodeProcess = ReturnType<typeof createProcess>;
 
 export function createProcess(runtime: Runtime) {
-  const { sys, loop, launch, project, global } = runtime;
-  const startedMs = loop.monotonic();
-  const id = () => (sys.user === 'root' ? 0 : 1_000);
-  const own = Object.assign(new EventEmitter(), refusingStubs(runtime, 'process', REFUSED), {
+  const { sys, launch, project, global } = runtime;
+
+  const simulated = Object.assign(new EventEmitter(), refusingStubs(runtime, 'process', REFUSED), {
     [Symbol.toStringTag]: 'process',
     title: 'node',
     version: `v${VERSION}`,
@@ -61,11 +59,55 @@ export function createProcess(runtime: Runtime) {
     exitCode: undefined as number | string | undefined,
     stdout: createOutputStream(runtime, sys.stdout, 1),
     stderr: createOutputStream(runtime, sys.stderr, 2),
+    ...accountMembers(runtime),
+    ...fileSystemMembers(runtime),
+    ...resourceMembers(runtime),
+    report: refusingStubs(runtime, 'process.report', 'getReport writeReport'),
+    debugPort: 9229,
+    domain: null,
+    _preload_modules: [],
+    // Stacks always have the lines of the source.
+    sourceMapsEnabled: false,
+    setSourceMapsEnabled() {},
+    openStdin: (): unknown => (Reflect.get(simulated, 'stdin') as NodeJS.ReadableStream).resume(),
+    nextTick(task: Callback, ...values: unknown[]) {
+      checkCallback(task);
+      process.nextTick(task, ...values);
+    },
+    getBuiltinModule: (name: string) => runtime.builtin(name.replace(/^node:/, '')),
+    emitWarning(text: string | Error, kind?: string | { type?: string }) {
+      const warning = toWarning(text, kind);
+      process.nextTick(() => simulated.emit('warning', warning));
+    },
+    kill: (pid: number, signal?: string | number) => kill(runtime, pid, signal),
+    abort: () => sys.exit(EXIT.aborted),
+  });
+
+  simulated.on('warning', (warning) => simulated.stderr.write(`(node:${sys.pid}) ${warning}\n`));
+  defineLazily(simulated, 'stdin', () => createInputStream(runtime));
+  refuseValues(runtime, simulated, 'process', 'allowedNodeEnvironmentFlags moduleLoadList');
+  catchSignals(runtime, simulated);
+
+  if (!UTC_OR_UNSET.test(launch.env.TZ ?? '')) {
+    sys.caveat({ notModelled: `TZ=${launch.env.TZ}`, what: 'the local time of Node is UTC' });
+  }
+  return Object.assign(simulated, exitMembers(runtime, simulated));
+}
+
+function accountMembers({ sys, global }: Runtime) {
+  const id = () => (sys.user === 'root' ? 0 : 1_000);
+  return {
     getuid: id,
     geteuid: id,
     getgid: id,
     getegid: id,
     getgroups: () => global.Array.of(id()),
+  };
+}
+
+function fileSystemMembers(runtime: Runtime) {
+  const { sys } = runtime;
+  return {
     umask: () => launchContextOf(sys).umask,
     cwd: () => sys.cwd,
     chdir(path: string) {
@@ -73,6 +115,15 @@ export function createProcess(runtime: Runtime) {
       if (!statSync(path).isDirectory()) throw fileError('ENOTDIR', 'chdir', path);
       sys.cwd = posix.resolve(sys.cwd, path);
     },
+  };
+}
+
+/** Only time is modelled. The other figures are fixed. */
+function resourceMembers(runtime: Runtime) {
+  const { loop, global } = runtime;
+  const startedMs = loop.monotonic();
+
+  return {
     uptime: () => (loop.monotonic() - startedMs) / 1_000,
     hrtime: hrtimeOf(runtime),
     memoryUsage: Object.assign(() => ({ ...MEMORY }), { rss: () => MEMORY.rss }),
@@ -84,139 +135,45 @@ export function createProcess(runtime: Runtime) {
     _getActiveRequests: () => global.Array.of(),
     constrainedMemory: () => 0,
     availableMemory: () => FREE_BYTES,
-    report: refusingStubs(runtime, 'process.report', 'getReport writeReport'),
-    debugPort: 9229,
-    domain: null,
-    _preload_modules: [],
-    // Stacks always have the lines of the source.
-    sourceMapsEnabled: false,
-    setSourceMapsEnabled() {},
-    openStdin: (): unknown => (Reflect.get(own, 'stdin') as NodeJS.ReadableStream).resume(),
-    nextTick(task: Callback, ...values: unknown[]) {
-      checkCallback(task);
-      process.nextTick(task, ...values);
-    },
-    getBuiltinModule: (name: string) => runtime.builtin(name.replace(/^node:/, '')),
-    emitWarning(text: string | Error, kind?: string | { type?: string }) {
-      const name = (typeof kind === 'string' ? kind : kind?.type) ?? 'Warning';
-      const warning = typeof text === 'string' ? Object.assign(new Error(text), { name }) : text;
-      process.nextTick(() => own.emit('warning', warning));
-    },
-    kill: (pid: number, signal?: string | number) => kill(runtime, pid, signal),
-    abort: () => sys.exit(EXIT.aborted),
-  });
-
-  own.on('warning', (warning) => own.stderr.write(`(node:${sys.pid}) ${warning}\n`));
-  defineLazily(own, 'stdin', () => createInputStream(runtime));
-  refuseValues(runtime, own, 'process', 'allowedNodeEnvironmentFlags moduleLoadList');
-  catchSignals(runtime, own);
-
-  if (!/^((Etc\/)?(UTC|GMT))?$/.test(launch.env.TZ ?? '')) {
-    sys.caveat({ notModelled: `TZ=${launch.env.TZ}`, what: 'the local time of Node is UTC' });
-  }
-  return Object.assign(own, endings(runtime, own));
+  };
 }
 
-interface Ending extends EventEmitter {
-  exitCode: number | string | undefined;
-}
-
-function endings({ sys, loop, launch, guest }: Runtime, own: Ending) {
-  let isExiting = false;
-  let isMainPending = false;
-  let capture: Callback | null = null;
-
-  const end = (code: number): never => {
-    loop.flush(true);
-    return sys.exit(code & 0xff);
-  };
-
-  const exit = (code = own.exitCode): never => {
-    // An assignment would throw if the program has frozen `process`.
-    const isStored = Reflect.set(own, 'exitCode', code);
-    if (!isExiting) {
-      isExiting = true;
-      Reflect.set(own, '_exiting', true);
-      own.emit('exit', Number(code ?? 0));
-    }
-    return end(Number((isStored ? own.exitCode : code) ?? 0));
-  };
-
-  const complain = (error: unknown) => {
-    loop.flush(true);
-    sys.stderr.write(`${describe(error)}\n`);
-    const [text = ''] = (types.isNativeError(error) ? `${error}` : inspect(error)).split('\n');
-    sys.observe('crashed', { role: launch.name, error: text, place: topFrameLocation(error) });
-    noteNewerApi(sys, text);
-  };
-
-  const uncaught = (error: unknown, origin: unknown) => {
-    try {
-      own.emit('uncaughtExceptionMonitor', error, origin);
-      if (capture) return void capture(error);
-      if (own.emit('uncaughtException', error, origin) && !isExiting) return;
-    } catch (second) {
-      if (!guest.isAlive) return;
-      complain(second);
-      end(EXIT.handlerThrew);
-    }
-
-    complain(error);
-    exit(EXIT.uncaught);
-  };
-
-  loop.onEvent = (event, value, detail) => {
-    if (event === 'uncaughtException') uncaught(value, detail);
-    if (event === 'unhandledRejection' && !own.emit(event, value, detail)) uncaught(value, event);
-    // Forwards only listener leak warnings. Other warnings vary by Node version and fire only once per thread.
-    const isLeak = event === 'warning' && (value as Error).name === 'MaxListenersExceededWarning';
-    if (isLeak) own.emit(event, value);
-  };
-  loop.onIdle = () => {
-    own.emit('beforeExit', Number(own.exitCode ?? 0));
-    loop.run(() => {
-      if (loop.isIdle) exit(own.exitCode ?? (isMainPending ? EXIT.unsettledAwait : undefined));
-    });
-  };
-
-  const awaitMain = (main: Promise<unknown> | undefined) => {
-    isMainPending = main !== undefined;
-    const failed = (error: unknown) => loop.guarded(() => uncaught(error, 'uncaughtException'));
-    void main?.catch(failed).then(() => {
-      isMainPending = false;
-    });
-  };
+/** Also lets the event loop end the process. */
+function exitMembers(runtime: Runtime, simulated: ExitingProcess) {
+  const ending = new ProcessExit(runtime, simulated);
+  runtime.loop.onEvent = (event, value, detail) => ending.onEvent(event, value, detail);
+  runtime.loop.onIdle = () => ending.onIdle();
 
   return {
-    exit,
-    reallyExit: end,
+    exit: (code = simulated.exitCode) => ending.exit(code),
+    reallyExit: (code: number) => ending.exitAtOnce(code),
     _exiting: false,
-    hasUncaughtExceptionCaptureCallback: () => capture !== null,
+    hasUncaughtExceptionCaptureCallback: () => ending.captureCallback !== null,
     setUncaughtExceptionCaptureCallback(callback: Callback | null) {
-      capture = callback ?? null;
+      ending.captureCallback = callback ?? null;
     },
-    [AWAIT_MAIN]: awaitMain,
+    [AWAIT_MAIN]: (main: Promise<unknown> | undefined) => ending.awaitMain(main),
   };
 }
 
-function describe(error: unknown): string {
-  if (!types.isNativeError(error)) return `Uncaught ${inspect(error)}`;
-  // Strips the brackets that `inspect` puts around an error without stack frames, such as a syntax error.
-  return inspect(error).replace(/^\[(.*)\]( \{.*\})?$/s, '$1$2');
+function toWarning(text: string | Error, kind?: string | { type?: string }): Error {
+  if (typeof text !== 'string') return text;
+  const name = typeof kind === 'string' ? kind : kind?.type;
+  return Object.assign(new Error(text), { name: name ?? 'Warning' });
 }
 
 /** A signal ends the process unless it has a listener. */
-function catchSignals({ sys, loop, guest }: Runtime, own: EventEmitter): void {
+function catchSignals({ sys, loop, guest }: Runtime, simulated: EventEmitter): void {
   // Node resets the signals that it has inherited as ignored.
   changeLaunchContext(sys, { ignoredSignals: [] });
 
   const deliver = (name: keyof typeof SIGNALS) => () =>
-    loop.run(() => own.emit(name, name, SIGNALS[name]));
-  own.on('newListener', (name) => {
+    loop.run(() => simulated.emit(name, name, SIGNALS[name]));
+  simulated.on('newListener', (name) => {
     if (CAUGHT.includes(name)) sys.onSignal(name.slice('SIG'.length), deliver(name));
   });
-  own.on('removeListener', (name) => {
-    const isLast = CAUGHT.includes(name) && own.listenerCount(name) === 0;
+  simulated.on('removeListener', (name) => {
+    const isLast = CAUGHT.includes(name) && simulated.listenerCount(name) === 0;
     if (isLast) guest.offSignal(name.slice('SIG'.length));
   });
   sys.onPause(deliver('SIGCONT'));

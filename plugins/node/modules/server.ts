@@ -32,8 +32,34 @@ class Port {
     return this.server;
   }
 
+  /** @param values the arguments of `server.listen` */
+  listen(values: unknown[]): void {
+    const { runtime, server } = this;
+    if (this.listener) {
+      const message = 'Listen method has been called more than once without closing.';
+      throw errorWithCode('ERR_SERVER_ALREADY_LISTEN', message);
+    }
+
+    const endpoint = endpointOf(runtime, values);
+    const onListening = values.at(-1);
+    if (typeof onListening === 'function') server.once('listening', onListening as Callback);
+    endpoint.signal?.addEventListener('abort', () => this.close(), { once: true });
+
+    const error = this.open(endpoint);
+    process.nextTick(() => {
+      if (error) server.emit('error', error);
+      else if (this.listener) server.emit('listening');
+    });
+  }
+
+  addressInfo(): { address: string; family: string; port: number } | null {
+    const { listener, address } = this;
+    if (!listener) return null;
+    return { address, family: address === '::' ? 'IPv6' : 'IPv4', port: listener.port };
+  }
+
   /** @returns the error, if the port cannot be opened */
-  open({ host, port = 0, backlog = BACKLOG }: Endpoint): Error | undefined {
+  private open({ host, port = 0, backlog = BACKLOG }: Endpoint): Error | undefined {
     const { sys, loop } = this.runtime;
     const address = host ? addressOf(sys, host) : '0.0.0.0';
     if (address === undefined) return lookupError(host!);
@@ -99,21 +125,7 @@ export function serverMembers(runtime: Runtime, beforeClose?: (sockets: Socket[]
       return portOf(this).listener !== undefined;
     },
     listen(this: Server, ...values: unknown[]) {
-      const port = portOf(this);
-      if (port.listener) {
-        const message = 'Listen method has been called more than once without closing.';
-        throw errorWithCode('ERR_SERVER_ALREADY_LISTEN', message);
-      }
-
-      const endpoint = endpointOf(runtime, values);
-      const listener = values.at(-1);
-      if (typeof listener === 'function') this.once('listening', listener as Callback);
-      endpoint.signal?.addEventListener('abort', () => port.close(), { once: true });
-
-      const error = port.open(endpoint);
-      process.nextTick(() =>
-        error ? this.emit('error', error) : port.listener && this.emit('listening'),
-      );
+      portOf(this).listen(values);
       return this;
     },
     close(this: Server, done?: Callback) {
@@ -122,15 +134,13 @@ export function serverMembers(runtime: Runtime, beforeClose?: (sockets: Socket[]
         ? undefined
         : errorWithCode('ERR_SERVER_NOT_RUNNING', 'Server is not running.');
       if (typeof done === 'function') this.once('close', () => done(notRunning));
+
       beforeClose?.(socketsOf(this));
       port.close();
       return this;
     },
     address() {
-      const { listener, address } = portOf(this);
-      return listener
-        ? { address, family: address === '::' ? 'IPv6' : 'IPv4', port: listener.port }
-        : null;
+      return portOf(this).addressInfo();
     },
     getConnections(done: Callback) {
       process.nextTick(done, null, socketsOf(this).length);

@@ -18,33 +18,13 @@ import { asRequested } from './metadata.ts';
 const { O_WRONLY } = FS_CONSTANTS;
 
 export function descriptorCalls(descriptors: Descriptors) {
-  const calls = {
+  return {
     open: (name: Path, flags?: Flags, mode?: Mode): number => descriptors.open(name, flags, mode),
     close: (fd: number): void => descriptors.close(fd),
-    read(fd: number, buffer: Data, ...range: unknown[]): number {
-      const file = descriptors.fileOf(fd, O_WRONLY);
-      const { bytes, position } = rangeOf(buffer, range);
-      const isPlaced = Number(position ?? -1) >= 0;
-      const from = isPlaced ? Number(position) : file.position;
-      const found = file.read(from, bytes.length);
-      bytes.set(found);
-      if (!isPlaced) file.position += found.length;
-      return found.length;
-    },
-    readv(fd: number, parts: Data[], position?: number): number {
-      let total = 0;
-      for (const part of parts) {
-        const from = typeof position === 'number' && position >= 0 ? position + total : null;
-        total += calls.read(fd, part, 0, undefined, from);
-      }
-      return total;
-    },
-    write(fd: number, data: Data, ...rest: unknown[]): number {
-      if (typeof data === 'string')
-        return descriptors.write(fd, bytesOf('data', data, rest[1] as BufferEncoding), rest[0]);
-      const { bytes, position } = rangeOf(data, rest);
-      return descriptors.write(fd, bytes, position);
-    },
+    read: (fd: number, buffer: Data, ...range: unknown[]) => read(descriptors, fd, buffer, range),
+    readv: (fd: number, parts: Data[], position?: number) =>
+      readv(descriptors, fd, parts, position),
+    write: (fd: number, data: Data, ...rest: unknown[]) => write(descriptors, fd, data, rest),
     writev: (fd: number, parts: Data[], position?: number) =>
       descriptors.write(fd, Buffer.concat(parts.map((part) => bytesOf('data', part))), position),
     fsync: (fd: number): void => descriptors.fsync(fd),
@@ -53,7 +33,39 @@ export function descriptorCalls(descriptors: Descriptors) {
       asRequested(descriptors.fileOf(fd).stats(), options),
     ftruncate: (fd: number, size = 0): void => descriptors.truncate(fd, size),
   };
-  return calls;
+}
+
+/** Only a read without a position moves the descriptor's own position. */
+function read(descriptors: Descriptors, fd: number, buffer: Data, range: unknown[]): number {
+  const file = descriptors.fileOf(fd, O_WRONLY);
+  const { bytes, position } = rangeOf(buffer, range);
+  const hasPosition = Number(position ?? -1) >= 0;
+
+  const content = file.read(hasPosition ? Number(position) : file.position, bytes.length);
+  bytes.set(content);
+  if (!hasPosition) file.position += content.length;
+  return content.length;
+}
+
+function readv(descriptors: Descriptors, fd: number, parts: Data[], position?: number): number {
+  const hasPosition = typeof position === 'number' && position >= 0;
+
+  let total = 0;
+  for (const part of parts) {
+    const partPosition = hasPosition ? position + total : null;
+    total += read(descriptors, fd, part, [0, undefined, partPosition]);
+  }
+  return total;
+}
+
+function write(descriptors: Descriptors, fd: number, data: Data, rest: unknown[]): number {
+  if (typeof data === 'string') {
+    const [position, encoding] = rest;
+    return descriptors.write(fd, bytesOf('data', data, encoding as BufferEncoding), position);
+  }
+
+  const { bytes, position } = rangeOf(data, rest);
+  return descriptors.write(fd, bytes, position);
 }
 
 export function wholeFileCalls(descriptors: Descriptors) {

@@ -4,6 +4,7 @@ import { posix } from 'node:path';
 import { errorWithCode } from '../../runtime/errors.ts';
 import { refusal } from '../../runtime/refusal.ts';
 import { type CopyOptions, FS_CONSTANTS, type Path } from '../file-arguments.ts';
+import type { Stats } from '../stats.ts';
 import type { wholeFileCalls } from './contents.ts';
 import type { FileContext } from './context.ts';
 import type { Descriptors } from './descriptors.ts';
@@ -21,12 +22,8 @@ type BasicCalls = ReturnType<typeof wholeFileCalls> &
   ReturnType<typeof statCalls> &
   ReturnType<typeof attributeCalls>;
 
-export function copyCalls(
-  { runtime, disk, paths }: FileContext,
-  descriptors: Descriptors,
-  basic: BasicCalls,
-) {
-  const calls = {
+export function copyCalls(context: FileContext, descriptors: Descriptors, basic: BasicCalls) {
+  return {
     copyFile(from: Path, to: Path, flags = 0, part?: typeof ONLY_OPEN): void {
       const flag = flags & FS_CONSTANTS.COPYFILE_EXCL ? 'wx' : 'w';
       const bytes = basic.readFile(from);
@@ -42,42 +39,76 @@ export function copyCalls(
       );
       if (wanted && found && wanted !== found) basic.chmod(to, wanted);
     },
-    cp(source: Path, target: Path, options: CopyOptions = {}): void {
-      const { recursive, force = true, filter } = options;
-      const [from, to] = [paths.asTyped(source), paths.asTyped(target)];
-      const isWanted = filter ? filter(from, to) : true;
-      if (typeof isWanted === 'object' && isWanted && 'then' in isWanted) {
-        throw refusal(runtime, 'an asynchronous filter of fs.cp');
-      }
-      if (!isWanted) return;
-
-      const stats = (options.dereference ? basic.stat : basic.lstat)(from)!;
-      if (`${paths.resolve(to)}/`.startsWith(`${paths.resolve(from)}/`)) {
-        const message = `Invalid src or dest: cannot copy ${from} to itself, ${to}`;
-        throw errorWithCode('ERR_FS_CP_EINVAL', message);
-      }
-
-      if (stats.isDirectory()) {
-        if (!recursive) throw isDirectoryError('cp', `${from} is a directory (not copied)`, from);
-        basic.mkdir(to, { recursive });
-        for (const name of disk.list(paths.resolve(from)))
-          calls.cp(posix.join(from, name), posix.join(to, name), options);
-      } else if (force || !disk.exists(paths.resolve(to))) {
-        basic.mkdir(posix.dirname(to), { recursive: true });
-        basic.rm(to, { force: true });
-        if (stats.isSymbolicLink())
-          return basic.symlink(
-            posix.resolve(paths.resolve(from), '..', `${basic.readlink(from)}`),
-            to,
-          );
-        basic.writeFile(to, basic.readFile(from), { mode: stats.mode });
-        if (options.preserveTimestamps)
-          runtime.guest.setTimes(paths.resolve(to), stats.mtimeMs, stats.mtimeMs);
-      } else if (options.errorOnExist) {
-        const message = `Target already exists: cp returned EEXIST (${to} already exists) ${to}`;
-        throw errorWithCode('ERR_FS_CP_EEXIST', message);
-      }
-    },
+    cp: (source: Path, target: Path, options: CopyOptions = {}): void =>
+      new TreeCopy(context, basic, options).copy(source, target),
   };
-  return calls;
+}
+
+/** One call of `cp`. */
+class TreeCopy {
+  constructor(
+    private readonly context: FileContext,
+    private readonly basic: BasicCalls,
+    private readonly options: CopyOptions,
+  ) {}
+
+  copy(source: Path, target: Path): void {
+    const { basic, options } = this;
+    const { disk, paths } = this.context;
+    const { force = true } = options;
+    const [from, to] = [paths.asTyped(source), paths.asTyped(target)];
+    if (!this.passesFilter(from, to)) return;
+
+    const stats = (options.dereference ? basic.stat : basic.lstat)(from)!;
+    const isIntoItself = `${paths.resolve(to)}/`.startsWith(`${paths.resolve(from)}/`);
+    if (isIntoItself) {
+      const message = `Invalid src or dest: cannot copy ${from} to itself, ${to}`;
+      throw errorWithCode('ERR_FS_CP_EINVAL', message);
+    }
+
+    if (stats.isDirectory()) this.copyDirectory(from, to);
+    else if (force || !disk.exists(paths.resolve(to))) this.copyFileOrLink(from, to, stats);
+    else if (options.errorOnExist) {
+      const message = `Target already exists: cp returned EEXIST (${to} already exists) ${to}`;
+      throw errorWithCode('ERR_FS_CP_EEXIST', message);
+    }
+  }
+
+  private passesFilter(from: string, to: string): boolean {
+    const { filter } = this.options;
+    if (!filter) return true;
+
+    const result = filter(from, to);
+    const isPromise = typeof result === 'object' && result && 'then' in result;
+    if (isPromise) throw refusal(this.context.runtime, 'an asynchronous filter of fs.cp');
+    return Boolean(result);
+  }
+
+  private copyDirectory(from: string, to: string): void {
+    const { disk, paths } = this.context;
+    const { recursive } = this.options;
+    if (!recursive) throw isDirectoryError('cp', `${from} is a directory (not copied)`, from);
+
+    this.basic.mkdir(to, { recursive });
+    for (const name of disk.list(paths.resolve(from))) {
+      this.copy(posix.join(from, name), posix.join(to, name));
+    }
+  }
+
+  private copyFileOrLink(from: string, to: string, stats: Stats): void {
+    const { basic } = this;
+    const { runtime, paths } = this.context;
+    basic.mkdir(posix.dirname(to), { recursive: true });
+    basic.rm(to, { force: true });
+
+    if (stats.isSymbolicLink()) {
+      basic.symlink(posix.resolve(paths.resolve(from), '..', `${basic.readlink(from)}`), to);
+      return;
+    }
+
+    basic.writeFile(to, basic.readFile(from), { mode: stats.mode });
+    if (this.options.preserveTimestamps) {
+      runtime.guest.setTimes(paths.resolve(to), stats.mtimeMs, stats.mtimeMs);
+    }
+  }
 }

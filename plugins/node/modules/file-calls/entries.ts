@@ -40,34 +40,13 @@ export function entryCalls({ runtime, disk, paths, slow }: FileContext) {
   };
 }
 
-export function directoryCalls(
-  { runtime, disk, paths }: FileContext,
-  { lstat }: ReturnType<typeof statCalls>,
-) {
-  const namesIn = (folder: string, recursive = false): string[] =>
-    disk.list(folder).flatMap((name) => {
-      const path = posix.join(folder, name);
-      const below = recursive && paths.isDirectory(path) ? namesIn(path, true) : [];
-      return [name, ...below.map((child) => `${name}/${child}`)];
-    });
+export function directoryCalls(context: FileContext, { lstat }: ReturnType<typeof statCalls>) {
+  const { runtime, paths } = context;
 
   const calls = {
     mkdir(name: Path, given?: Options | Mode): string | undefined {
-      const path = paths.resolve(name);
       const options = (typeof given === 'object' ? given : { mode: given }) as Options | null;
-      if (paths.isLink(path) && !disk.exists(path)) fail('EEXIST');
-
-      const parents = options?.recursive === true;
-      if (disk.exists(path))
-        return parents && disk.stat(path).kind === 'directory' ? undefined : fail('EEXIST');
-
-      let first = path;
-      while (!disk.exists(posix.dirname(first))) first = posix.dirname(first);
-      if (disk.stat(posix.dirname(first)).kind === 'file') fail('ENOTDIR');
-      disk.change(first).mkdir(path, { parents });
-      for (let made = path; made.length >= first.length; made = posix.dirname(made))
-        setInitialMode(runtime, made, options?.mode);
-      return parents ? first : undefined;
+      return makeDirectory(context, paths.resolve(name), options ?? {});
     },
     mkdtemp(prefix: string): string {
       const path = prefix + Buffer.from(runtime.sys.random('mkdtemp').bytes(3)).toString('hex');
@@ -76,7 +55,7 @@ export function directoryCalls(
     },
     readdir(folder: Path, options?: Options): (string | Buffer | Dirent)[] {
       const { recursive, withFileTypes } = optionsOf(options);
-      const names = namesIn(paths.resolve(folder), recursive);
+      const names = namesIn(context, paths.resolve(folder), recursive);
 
       const entryOf = (name: string) => {
         const path = posix.join(paths.asTyped(folder), name);
@@ -92,6 +71,38 @@ export function directoryCalls(
       new Dir(`${folder}`, calls.readdir(folder, { ...options, withFileTypes: true }) as Dirent[]),
   };
   return calls;
+}
+
+/** @returns with `recursive`, the topmost directory that was created */
+function makeDirectory(
+  { runtime, disk, paths }: FileContext,
+  path: string,
+  { recursive, mode }: Options,
+): string | undefined {
+  const parents = recursive === true;
+  if (paths.isLink(path) && !disk.exists(path)) fail('EEXIST');
+  if (disk.exists(path)) {
+    if (parents && disk.stat(path).kind === 'directory') return undefined;
+    fail('EEXIST');
+  }
+
+  let topmost = path;
+  while (!disk.exists(posix.dirname(topmost))) topmost = posix.dirname(topmost);
+  if (disk.stat(posix.dirname(topmost)).kind === 'file') fail('ENOTDIR');
+
+  disk.change(topmost).mkdir(path, { parents });
+  for (let created = path; created.length >= topmost.length; created = posix.dirname(created)) {
+    setInitialMode(runtime, created, mode);
+  }
+  return parents ? topmost : undefined;
+}
+
+function namesIn(context: FileContext, folder: string, recursive = false): string[] {
+  return context.disk.list(folder).flatMap((name) => {
+    const path = posix.join(folder, name);
+    if (!recursive || !context.paths.isDirectory(path)) return [name];
+    return [name, ...namesIn(context, path, recursive).map((child) => `${name}/${child}`)];
+  });
 }
 
 export function symlinkCalls({ runtime, disk, paths }: FileContext) {

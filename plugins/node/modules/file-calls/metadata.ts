@@ -17,6 +17,7 @@ import type { Descriptors } from './descriptors.ts';
 const { R_OK, W_OK, X_OK } = FS_CONSTANTS;
 const BLOCK_BYTES = 4_096;
 const EXT4_MAGIC = 0xef53;
+const UNCHANGED_ID = -1;
 
 export function statCalls({ runtime, disk, paths }: FileContext) {
   const calls = {
@@ -64,14 +65,8 @@ export function attributeCalls({ runtime, disk, paths }: FileContext, descriptor
     chown(name: Path, uid: number, gid: number): void {
       const path = paths.resolve(name);
       const { owner, group } = disk.stat(path);
-
-      const nameOf = (id: number, current: string) => {
-        if (id === -1 || id === idOf(current)) return current;
-        if (id === USER_ID && runtime.sys.user !== 'root') return runtime.sys.user;
-        return id === 0 ? 'root' : `${id}`;
-      };
-
-      disk.change(path).chown(path, nameOf(uid, owner), nameOf(gid, group));
+      const { user } = runtime.sys;
+      disk.change(path).chown(path, nameOfId(uid, owner, user), nameOfId(gid, group, user));
     },
     fchown: (fd: number, uid: number, gid: number): void =>
       descriptors.fileOf(fd).withPath((path) => calls.chown(path, uid, gid)),
@@ -86,12 +81,21 @@ export function attributeCalls({ runtime, disk, paths }: FileContext, descriptor
     futimes: (fd: number, accessed: Time, modified: Time): void =>
       descriptors.fileOf(fd).withPath((path) => calls.utimes(path, accessed, modified)),
     // Ignores symbolic links, which have no owner or timestamps in the simulation.
-    lchown: (path: Path, uid: number, gid: number): void =>
-      void (paths.isLink(path) || calls.chown(path, uid, gid)),
-    lutimes: (path: Path, accessed: Time, modified: Time): void =>
-      void (paths.isLink(path) || calls.utimes(path, accessed, modified)),
+    lchown(path: Path, uid: number, gid: number): void {
+      if (!paths.isLink(path)) calls.chown(path, uid, gid);
+    },
+    lutimes(path: Path, accessed: Time, modified: Time): void {
+      if (!paths.isLink(path)) calls.utimes(path, accessed, modified);
+    },
   };
   return calls;
+}
+
+/** The owner or group that `chown` sets for a numeric id, since the disk stores names. */
+function nameOfId(id: number, currentName: string, processUser: string): string {
+  if (id === UNCHANGED_ID || id === idOf(currentName)) return currentName;
+  if (id === USER_ID && processUser !== 'root') return processUser;
+  return id === 0 ? 'root' : `${id}`;
 }
 
 export function asRequested(stats: Stats, options?: Options): Stats {
