@@ -1,12 +1,27 @@
 /** `{ datanode: m3, is: dead }`: how the active NameNode sees a DataNode, whatever its process does. */
 
+import type { RoleGroup, Truth } from '../../../core/plugin/index.ts';
 import { type CheckWorld, defineExpectation, t } from '../../../core/plugin/index.ts';
+import type { Text } from '../../../core/plugin/internal.ts';
 import { every, joinTexts, msg, render } from '../../../core/plugin/internal.ts';
 import { candidates, hostsWithRole, overHosts } from '../../zookeeper/api.ts';
 import type { BlockersView, DataNodesView } from '../namenode/namesystem/datanodes-view.ts';
 import { type Asked, askNameNodes, NAMENODE, noActiveNameNode, servingView } from './namenodes.ts';
 
 const TRANSIENT_STATES = ['stale', 'decommissioning', 'entering-maintenance'];
+
+/** What the active NameNode of one nameservice has answered. */
+interface NameNodeAnswer {
+  readonly nameNode: string;
+  readonly statesOf: (host: string) => readonly string[];
+}
+
+/** How one NameNode sees the DataNode on `host`. */
+interface SeenDataNode {
+  readonly nameNode: string;
+  readonly host: string;
+  readonly states: readonly string[];
+}
 
 export const datanode = defineExpectation({
   summary:
@@ -48,50 +63,76 @@ export const datanode = defineExpectation({
   },
   check({ datanode, is }, world, answers, probes = []) {
     const hosts = hostsWithRole(candidates(datanode), 'DataNode', world);
-    const nameservices = world.groupsOf(NAMENODE).map((group) => {
-      const found = servingView<DataNodesView>(group, { probes, answers }, world);
-      return found && { host: found.host, statesOf: statesIn(found.view, hosts, world) };
-    });
+    const asked = { probes, answers };
+    const nameservices = world
+      .groupsOf(NAMENODE)
+      .map((group) => answerOf(group, hosts, asked, world));
     const serving = nameservices.filter((answer) => answer !== undefined);
     if (serving.length === 0) return noActiveNameNode(hosts.join(', '));
 
-    const results = hosts.map((host) => {
-      const truths = nameservices.map((answer) =>
-        answer ? answer.statesOf(host).includes(is) : 'unknown',
-      );
-      return { host, holds: every(truths) };
-    });
-
-    const seen = serving.flatMap(({ host: nameNode, statesOf }) =>
+    const results = hosts.map((host) => ({
+      host,
+      holds: hasStateEverywhere(host, is, nameservices),
+    }));
+    const seen = serving.flatMap(({ nameNode, statesOf }) =>
       hosts.map((host) => ({ nameNode, host, states: statesOf(host) })),
     );
-    const lines = seen.map(
-      ({ nameNode, host, states }) =>
-        msg`[datanode-seen] the NameNode on ${nameNode} sees ${host} as ${states.join(', ')}`,
-    );
-
-    for (const { nameNode, host } of seen) {
-      const blocks = blockersOf(world.addressOf(host), nameNode, { probes, answers });
-      if (blocks > 0)
-        lines.push(
-          msg`[datanode-blockers] blocks of ${host} that lack replicas on other nodes: ${blocks}`,
-        );
-    }
-
-    if (is === 'dead' && seen.some(({ states }) => states.includes('live')))
-      lines.push(
-        msg`[datanode-dead-after] an unresponsive DataNode is declared dead after 2 * dfs.namenode.heartbeat.recheck-interval + 10 * dfs.heartbeat.interval`,
-      );
-
     const isAbsent = is !== 'unlisted' && seen.every(({ states }) => states.includes('unlisted'));
+
     return render({
       ...overHosts({ host: datanode, 'any-host': undefined }, results),
       isTransient: TRANSIENT_STATES.includes(is) && results.some(({ holds }) => holds === true),
-      saw: joinTexts(lines, '\n'),
+      saw: describeSeen(seen, is, asked, world),
       absent: isAbsent ? `no NameNode listed ${hosts.join(', ')}` : undefined,
     });
   },
 });
+
+function answerOf(
+  nameservice: RoleGroup,
+  hosts: readonly string[],
+  asked: Asked,
+  world: CheckWorld,
+): NameNodeAnswer | undefined {
+  const serving = servingView<DataNodesView>(nameservice, asked, world);
+  return serving && { nameNode: serving.host, statesOf: statesIn(serving.view, hosts, world) };
+}
+
+function hasStateEverywhere(
+  host: string,
+  state: string,
+  answers: readonly (NameNodeAnswer | undefined)[],
+): Truth {
+  return every(answers.map((answer) => answer?.statesOf(host).includes(state) ?? 'unknown'));
+}
+
+function describeSeen(
+  seen: readonly SeenDataNode[],
+  expected: string,
+  asked: Asked,
+  world: CheckWorld,
+): Text {
+  const lines = seen.map(
+    ({ nameNode, host, states }) =>
+      msg`[datanode-seen] the NameNode on ${nameNode} sees ${host} as ${states.join(', ')}`,
+  );
+
+  for (const { nameNode, host } of seen) {
+    const blocks = blockersOf(world.addressOf(host), nameNode, asked);
+    if (blocks > 0) {
+      lines.push(
+        msg`[datanode-blockers] blocks of ${host} that lack replicas on other nodes: ${blocks}`,
+      );
+    }
+  }
+
+  if (expected === 'dead' && seen.some(({ states }) => states.includes('live'))) {
+    lines.push(
+      msg`[datanode-dead-after] an unresponsive DataNode is declared dead after 2 * dfs.namenode.heartbeat.recheck-interval + 10 * dfs.heartbeat.interval`,
+    );
+  }
+  return joinTexts(lines, '\n');
+}
 
 function blockersOf(address: string, nameNode: string, { probes, answers }: Asked): number {
   const at = probes.findIndex(

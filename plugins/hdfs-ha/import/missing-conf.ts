@@ -191,37 +191,28 @@ function securedDaemons(host: HostPlan, source: ImportSource): MissingConf[] {
 
 /** Fills in `dfs.namenode.shared.edits.dir`, which client configurations lack because only NameNodes need it. */
 function sharedEdits(host: HostPlan, keys: Keys): MissingConf[] {
-  const all = commaSeparatedItems(keys.get('dfs.nameservices'));
-  const own = commaSeparatedItems(keys.get('dfs.internal.nameservices'));
-  const lacking = (own.length === 0 ? all : own).flatMap((nameservice) => {
-    const ids = commaSeparatedItems(keys.get(`dfs.ha.namenodes.${nameservice}`));
-    const suffixes = ['', `.${nameservice}`, ...ids.map((id) => `.${nameservice}.${id}`)];
-    const isSet = (key: string) => suffixes.some((suffix) => keys.get(key + suffix) !== undefined);
-    return ids.length < 2 || isSet('dfs.namenode.shared.edits.dir') ? [] : [{ nameservice, isSet }];
-  });
+  const lacking = nameservicesWithoutSharedEdits(keys);
   if (lacking.length === 0) return [];
 
   const quorum = quorumOf(host, keys);
-  const nameNodes = namedHosts(host).filter(({ at }) => at.key?.startsWith('dfs.namenode.rpc'));
-  const known = [...quorum, ...nameNodes.map(({ name }) => name)].map(
-    (address) => address.split(':')[0]!,
-  );
-  const journals = [...new Set(known)].slice(0, JOURNALS).map((name) => `${name}:8485`);
-  const site = lacking.flatMap(({ nameservice, isSet }) => [
-    [
-      `dfs.namenode.shared.edits.dir.${nameservice}`,
-      `qjournal://${journals.join(';')}/${nameservice}`,
-    ],
-    ...(isSet('dfs.ha.fencing.methods')
-      ? []
-      : [[`dfs.ha.fencing.methods.${nameservice}`, 'shell(/bin/true)']]),
-    ...(isSet('dfs.ha.automatic-failover.enabled') || quorum.length === 0
-      ? []
-      : [[`dfs.ha.automatic-failover.enabled.${nameservice}`, 'true']]),
-  ]);
+  const hasZooKeeper = quorum.length > 0;
+  const journals = guessJournalNodes(host, quorum).join(';');
 
-  const isQuorumSet = keys.get(ZOOKEEPER_QUORUM_KEYS[0]!) !== undefined || quorum.length === 0;
-  const zookeeper = isQuorumSet ? [] : [[ZOOKEEPER_QUORUM_KEYS[0]!, quorum.join(',')]];
+  const site: Record<string, string> = {};
+  for (const nameservice of lacking) {
+    site[`dfs.namenode.shared.edits.dir.${nameservice}`] = `qjournal://${journals}/${nameservice}`;
+    if (!isSetFor(nameservice, 'dfs.ha.fencing.methods', keys)) {
+      site[`dfs.ha.fencing.methods.${nameservice}`] = 'shell(/bin/true)';
+    }
+    if (!isSetFor(nameservice, 'dfs.ha.automatic-failover.enabled', keys) && hasZooKeeper) {
+      site[`dfs.ha.automatic-failover.enabled.${nameservice}`] = 'true';
+    }
+  }
+
+  if (keys.get('ha.zookeeper.quorum') === undefined && hasZooKeeper) {
+    site['ha.zookeeper.quorum'] = quorum.join(',');
+  }
+
   const statement = assume('shared-edits');
   const guess = {
     roles: ['JournalNode', 'DFSZKFailoverController'],
@@ -230,8 +221,41 @@ function sharedEdits(host: HostPlan, keys: Keys): MissingConf[] {
 
   return assumedConf(
     { ...weighedAsGuess(statement), summary: 'the journal and failover settings', guess },
-    { 'hdfs-site.xml': Object.fromEntries([...site, ...zookeeper]) },
+    { 'hdfs-site.xml': site },
   );
+}
+
+function nameservicesWithoutSharedEdits(keys: Keys): string[] {
+  const nameservices = commaSeparatedItems(keys.get('dfs.nameservices'));
+  const internal = commaSeparatedItems(keys.get('dfs.internal.nameservices'));
+
+  return (internal.length > 0 ? internal : nameservices).filter((nameservice) => {
+    const isHa = listedNameNodes(nameservice, keys).length > 1;
+    return isHa && !isSetFor(nameservice, 'dfs.namenode.shared.edits.dir', keys);
+  });
+}
+
+function listedNameNodes(nameservice: string, keys: Keys): readonly string[] {
+  return commaSeparatedItems(keys.get(`dfs.ha.namenodes.${nameservice}`));
+}
+
+/** Whether the key is set in general, for the nameservice, or for one of its NameNodes. */
+function isSetFor(nameservice: string, key: string, keys: Keys): boolean {
+  const nameNodeKeys = listedNameNodes(nameservice, keys).map(
+    (id) => `${key}.${nameservice}.${id}`,
+  );
+  return [key, `${key}.${nameservice}`, ...nameNodeKeys].some(
+    (name) => keys.get(name) !== undefined,
+  );
+}
+
+/** Places the JournalNodes beside the ZooKeeper servers, and then beside the NameNodes. @returns their addresses */
+function guessJournalNodes(host: HostPlan, quorum: readonly string[]): string[] {
+  const nameNodes = namedHosts(host).filter(({ at }) => at.key?.startsWith('dfs.namenode.rpc'));
+  const addresses = [...quorum, ...nameNodes.map(({ name }) => name)];
+
+  const hostNames = new Set(addresses.map((address) => address.split(':')[0]!));
+  return [...hostNames].slice(0, JOURNALS).map((name) => `${name}:8485`);
 }
 
 function quorumOf({ conf }: HostPlan, keys: Keys): readonly string[] {

@@ -43,35 +43,50 @@ export function hdfsMembers(plan: HostPlan): Member[] {
   if (keys.get('dfs.replication') === undefined && !/:\d+/.test(keys.get('fs.defaultFS') ?? ''))
     return [];
 
-  const services = ownNameserviceIds(keys);
-  return (services.length > 0 ? services : [undefined]).flatMap((service) => {
-    const ids = nameNodeIds(keys, service);
-    return (ids.length > 0 ? ids : [undefined]).flatMap((id) => {
-      const variants = (key: string) =>
-        [[key, service, id], [key, service], [key]].map((parts) => parts.filter(Boolean).join('.'));
-      const get = (key: string) => variants(key).flatMap((name) => keys.get(name) ?? [])[0];
-      const host = nameNodeAddress(keys, service, id)?.host;
-      if (host === undefined) return [];
+  return orUnnamed(ownNameserviceIds(keys)).flatMap((service) =>
+    orUnnamed(nameNodeIds(keys, service)).flatMap((id) => membersOfNameNode(plan, service, id)),
+  );
+}
 
-      const at = webAddress(
-        plan,
-        POLICY,
-        (scheme) => variants(`dfs.namenode.${scheme}-address`),
-        NAME_NODE_PORTS,
-      );
-      const nameNode = { role: 'NameNode', host, at };
-      if (ids.length < 2) return [nameNode, ...secondary(plan)];
+/** Without a list of ids, there is one nameservice or NameNode, which has no id. */
+function orUnnamed(ids: readonly string[]): readonly (string | undefined)[] {
+  return ids.length > 0 ? ids : [undefined];
+}
 
-      const hasController = get('dfs.ha.automatic-failover.enabled') === 'true';
-      const controllers = hasController ? [{ role: 'DFSZKFailoverController', host }] : [];
+/** A NameNode with its SecondaryNameNode, or with its failover controller and JournalNodes. */
+function membersOfNameNode(
+  plan: HostPlan,
+  service: string | undefined,
+  id: string | undefined,
+): Member[] {
+  const keys = writtenKeys(plan);
+  const host = nameNodeAddress(keys, service, id)?.host;
+  if (host === undefined) return [];
 
-      return [
-        nameNode,
-        ...controllers,
-        ...journalNodes(plan, get('dfs.namenode.shared.edits.dir')),
-      ];
-    });
-  });
+  const addressKeys = (scheme: string) =>
+    keyVariants(`dfs.namenode.${scheme}-address`, service, id);
+  const at = webAddress(plan, POLICY, addressKeys, NAME_NODE_PORTS);
+  const nameNode = { role: 'NameNode', host, at };
+
+  const isHa = nameNodeIds(keys, service).length > 1;
+  if (!isHa) return [nameNode, ...secondary(plan)];
+
+  const setting = (key: string) =>
+    keyVariants(key, service, id).flatMap((name) => keys.get(name) ?? [])[0];
+  const hasController = setting('dfs.ha.automatic-failover.enabled') === 'true';
+  const controllers = hasController ? [{ role: 'DFSZKFailoverController', host }] : [];
+  return [
+    nameNode,
+    ...controllers,
+    ...journalNodes(plan, setting('dfs.namenode.shared.edits.dir')),
+  ];
+}
+
+/** The names under which a key applies to a NameNode, the most specific one first. */
+function keyVariants(key: string, service: string | undefined, id: string | undefined): string[] {
+  return [[key, service, id], [key, service], [key]].map((parts) =>
+    parts.filter(Boolean).join('.'),
+  );
 }
 
 function journalNodes(plan: HostPlan, uri = ''): Member[] {

@@ -209,29 +209,32 @@ function webServerOf(host: HostPlan): WebServer {
 /** If both the NameNode and its controller need a restart, one step does both, which saves a failover. */
 function restart(host: HostPlan, due: string, rollout: Rollout): void {
   const { name } = host;
-  const failover = failoverFrom(host, rollout.cluster);
+  const { cluster } = rollout;
+  const failover = failoverFrom(host, cluster);
+  const failsOver = failover.length > 0;
   const roles = [ROLE, CONTROLLER].filter(
-    (role) => role === due || (failover.length > 0 && rollout.isOutdated(name, role)),
+    (role) => role === due || (failsOver && rollout.isOutdated(name, role)),
   );
 
-  const { cluster } = rollout;
   const [peer = host] = peersOf(host, cluster);
-  const awaitsReports = roles.includes(ROLE) && hostsWith('DataNode', cluster).length > 0;
-  rollout.step(
-    `Restart ${roles.join(' and ')} on ${name}`,
-    [
-      ...(awaitsReports ? [countDataNodes(peer, host, cluster)] : []),
-      ...failover,
-      ...(roles.includes(ROLE) ? noteState(host, cluster) : []),
-      ...roles.toReversed().map((role) => rollout.stop(name, role)),
-      ...roles.flatMap((role) => [rollout.start(name, role), ...rollout.checks(name, role)]),
-      ...(awaitsReports ? [dataNodesHaveReported(host, cluster)] : []),
-      ...(roles.includes(ROLE) ? restoreObserver(host, cluster) : []),
-    ],
-    failover.length > 0
-      ? 'If this NameNode is active, it first hands over to a standby.'
-      : undefined,
-  );
+  const restartsNameNode = roles.includes(ROLE);
+  const awaitsReports = restartsNameNode && hostsWith('DataNode', cluster).length > 0;
+
+  const commands = [];
+  if (awaitsReports) commands.push(countDataNodes(peer, host, cluster));
+  commands.push(...failover);
+  if (restartsNameNode) commands.push(...noteState(host, cluster));
+
+  for (const role of roles.toReversed()) commands.push(rollout.stop(name, role));
+  for (const role of roles) commands.push(rollout.start(name, role), ...rollout.checks(name, role));
+
+  if (awaitsReports) commands.push(dataNodesHaveReported(host, cluster));
+  if (restartsNameNode) commands.push(...restoreObserver(host, cluster));
+
+  const explanation = failsOver
+    ? 'If this NameNode is active, it first hands over to a standby.'
+    : undefined;
+  rollout.step(`Restart ${roles.join(' and ')} on ${name}`, commands, explanation);
 }
 
 /** Adds a NameNode. Its ZKFC starts last, so that it cannot become active before all hosts are reconfigured. */

@@ -17,61 +17,55 @@ import { discardSegments, readJournaledEdits, readManifest } from './journal-rea
 import { acceptRecovery, prepareRecovery } from './journal-recovery.ts';
 import { appendBatch, endSegment, startSegment } from './open-segment.ts';
 
-export function journalMethods(
-  of: (ref: JournalRef) => Promise<Journal>,
-  httpPort: number,
-): RpcImplementation<QJournalProtocol> & RpcImplementation<InterQJournalProtocol> {
-  const formatted = async <R>(ref: JournalRef, run: (journal: Journal) => R | Promise<R>) => {
-    const journal = await of(ref);
-    return journal.exclusive(() => {
-      journal.checkFormatted();
-      return run(journal);
-    });
-  };
+type JournalLookup = (ref: JournalRef) => Promise<Journal>;
+type JournalMethods = RpcImplementation<QJournalProtocol> &
+  RpcImplementation<InterQJournalProtocol>;
+type Params<M extends keyof QJournalProtocol> = Parameters<QJournalProtocol[M]>[0];
 
+export function journalMethods(journalOf: JournalLookup, httpPort: number): JournalMethods {
+  return {
+    ...storageMethods(journalOf, httpPort),
+    ...writerMethods(journalOf),
+    ...readerMethods(journalOf, httpPort),
+  };
+}
+
+function storageMethods(journalOf: JournalLookup, httpPort: number) {
+  return {
+    isFormatted: async (ref) => (await journalOf(ref)).storage.isFormatted,
+    format: async (params) => (await journalOf(params)).format(params.nsInfo, params.force),
+    getJournalState: (ref) =>
+      withFormatted(journalOf, ref, ({ epochs }) => {
+        if (epochs.damage) throw epochs.damage;
+        return { lastPromisedEpoch: epochs.promised, httpPort };
+      }),
+    getJournalCTime: (ref) =>
+      withFormatted(journalOf, ref, ({ storage }) => storage.identity!.cTime),
+    async discardSegments(params) {
+      await discardSegments(await journalOf(params), params.startTxId);
+      return null;
+    },
+  } satisfies Partial<JournalMethods>;
+}
+
+function writerMethods(journalOf: JournalLookup) {
+  /** Makes a method that checks the writer's epoch before it runs. */
   const gated =
     <P extends RequestInfo, R>(
       run: (journal: Journal, params: P, client: string) => R | Promise<R>,
     ) =>
     (params: P, { address }: RpcCall) =>
-      formatted(params, async (journal) => {
+      withFormatted(journalOf, params, async (journal) => {
         const isLax = 'records' in params && isMutantOn(journal.host.sys, 'accept-old-epoch');
         await journal.epochs.admit(params, address, isLax);
         return run(journal, params, address);
       });
 
-  const manifest: RpcImplementation<QJournalProtocol>['getEditLogManifest'] = async (params) => {
-    const journal = await of(params);
-    return { ...(await readManifest(journal, params.sinceTxId, params.inProgressOk)), httpPort };
-  };
-
   return {
-    isFormatted: async (ref) => (await of(ref)).storage.isFormatted,
-    format: async (params) => (await of(params)).format(params.nsInfo, params.force),
-    getJournalState: (ref) =>
-      formatted(ref, ({ epochs }) => {
-        if (epochs.damage) throw epochs.damage;
-        return { lastPromisedEpoch: epochs.promised, httpPort };
-      }),
-    getJournalCTime: (ref) => formatted(ref, ({ storage }) => storage.identity!.cTime),
     newEpoch: (params, { address }) =>
-      formatted(params, async (journal) => {
-        const { epochs, host, segments, storage, suffix } = journal;
-        storage.checkConsistentNamespace(params.nsInfo);
-
-        if (params.epoch <= epochs.promised) {
-          throw ioError(
-            `Proposed epoch ${params.epoch} <= last promise ${epochs.promised}${suffix}`,
-          );
-        }
-
-        await epochs.promise(params.epoch, address);
-        if (!isMutantOn(host.sys, 'accept-old-epoch')) journal.setOpen(undefined);
-        const newest = await segments.newest();
-        return newest ? { lastSegmentTxId: newest.firstTxId } : {};
-      }),
+      withFormatted(journalOf, params, (journal) => newEpoch(journal, params, address)),
     async heartbeat(params, { address }) {
-      const journal = await of(params);
+      const journal = await journalOf(params);
       await journal.exclusive(() => journal.epochs.admit(params, address));
       return null;
     },
@@ -95,12 +89,46 @@ export function journalMethods(
       );
       return null;
     }),
+  } satisfies Partial<JournalMethods>;
+}
+
+function readerMethods(journalOf: JournalLookup, httpPort: number) {
+  const manifest = async (params: Params<'getEditLogManifest'>) => {
+    const journal = await journalOf(params);
+    return { ...(await readManifest(journal, params.sinceTxId, params.inProgressOk)), httpPort };
+  };
+
+  return {
     getEditLogManifest: manifest,
     getEditLogManifestFromJournal: manifest,
-    getJournaledEdits: async (params) => readJournaledEdits(await of(params), params),
-    async discardSegments(params) {
-      await discardSegments(await of(params), params.startTxId);
-      return null;
-    },
-  };
+    getJournaledEdits: async (params) => readJournaledEdits(await journalOf(params), params),
+  } satisfies Partial<JournalMethods>;
+}
+
+/** Runs a call in its turn. @throws JavaException if the journal is not formatted */
+async function withFormatted<R>(
+  journalOf: JournalLookup,
+  ref: JournalRef,
+  run: (journal: Journal) => R | Promise<R>,
+) {
+  const journal = await journalOf(ref);
+  return journal.exclusive(() => {
+    journal.checkFormatted();
+    return run(journal);
+  });
+}
+
+/** Promises a new writer to reject all writers with a lower epoch. */
+async function newEpoch(journal: Journal, { nsInfo, epoch }: Params<'newEpoch'>, client: string) {
+  const { epochs, host, segments, storage, suffix } = journal;
+  storage.checkConsistentNamespace(nsInfo);
+  if (epoch <= epochs.promised) {
+    throw ioError(`Proposed epoch ${epoch} <= last promise ${epochs.promised}${suffix}`);
+  }
+
+  await epochs.promise(epoch, client);
+  if (!isMutantOn(host.sys, 'accept-old-epoch')) journal.setOpen(undefined);
+
+  const newest = await segments.newest();
+  return newest ? { lastSegmentTxId: newest.firstTxId } : {};
 }

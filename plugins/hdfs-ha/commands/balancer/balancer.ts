@@ -13,6 +13,7 @@ import {
   runBalancerIteration,
 } from './iteration.ts';
 import { cleanUpOnSignals, iterationPauseMs, withConnectors } from './lifetime.ts';
+import type { NameNodeConnector } from './name-node-connector.ts';
 import { parseParameters, USAGE } from './parameters.ts';
 
 export const balancer = hdfsTool({
@@ -71,12 +72,12 @@ async function serve(run: BalancerRun): Promise<number> {
   }
 }
 
-/** `doBalance`: runs iterations over all nameservices, until no nameservice has blocks to move. */
+/** `doBalance`: prints the parameters, and balances all nameservices. */
 async function balance(run: BalancerRun): Promise<number> {
   const { sys, conf, log, parameters } = run;
   const say = (text: string) => log.info(BALANCER_LOG, text);
   const uris = nameserviceUris(conf);
-  const { blockPools, excluded, included, sources, maxIdleIterations } = parameters;
+  const { excluded, included, sources, maxIdleIterations } = parameters;
   say(`namenodes  = [${uris.join(', ')}]`);
   say(`parameters = ${parameters}`);
 
@@ -88,22 +89,34 @@ async function balance(run: BalancerRun): Promise<number> {
     'Time Stamp               Iteration#  Bytes Already Moved  Bytes Left To Move  Bytes Being Moved  NameNode',
   );
 
-  return withConnectors(run, 'Balancer', uris, maxIdleIterations, async (connectors) => {
-    for (let iteration = 0, isDone = false; !isDone; iteration++) {
-      isDone = true;
-      for (const connector of sys.random('Balancer').shuffle([...connectors])) {
-        if (blockPools.size > 0 && !blockPools.has(connector.poolId)) {
-          say(`Skipping blockpool ${connector.poolId}`);
-        } else {
-          const exit = await runBalancerIteration(run, connector, iteration);
-          if (exit === EXIT.inProgress) isDone = false;
-          else if (exit !== EXIT.success) return exit;
-        }
-        if (isDone) sys.print('The cluster is balanced. Exiting...');
+  return withConnectors(run, 'Balancer', uris, maxIdleIterations, (connectors) =>
+    iterate(run, connectors),
+  );
+}
+
+/** Runs iterations until no nameservice has blocks to move. @returns the exit code */
+async function iterate(
+  run: BalancerRun,
+  connectors: ReadonlySet<NameNodeConnector>,
+): Promise<number> {
+  const { sys, conf, log } = run;
+  const { blockPools } = run.parameters;
+
+  for (let iteration = 0; ; iteration++) {
+    let isDone = true;
+    for (const connector of sys.random('Balancer').shuffle([...connectors])) {
+      const isSkipped = blockPools.size > 0 && !blockPools.has(connector.poolId);
+      if (isSkipped) log.info(BALANCER_LOG, `Skipping blockpool ${connector.poolId}`);
+      else {
+        const exit = await runBalancerIteration(run, connector, iteration);
+        if (exit === EXIT.inProgress) isDone = false;
+        else if (exit !== EXIT.success) return exit;
       }
-      if (!isDone) await sys.sleep(iterationPauseMs(conf));
+
+      if (isDone) sys.print('The cluster is balanced. Exiting...');
     }
 
-    return EXIT.success;
-  });
+    if (isDone) return EXIT.success;
+    await sys.sleep(iterationPauseMs(conf));
+  }
 }

@@ -50,88 +50,119 @@ export function parseParameters(
   args: readonly string[],
 ): BalancerParameters {
   try {
-    return parse(sys, log, args);
+    return new ParameterParser(sys, log, args).parse();
   } catch (error) {
     if (error instanceof JavaException) sys.stderr.write(`${USAGE}\n\n`);
     throw error;
   }
 }
 
-function parse(sys: System, log: Logger, args: readonly string[]): BalancerParameters {
-  const parameters = new BalancerParameters();
-  const say = (text: string) => log.info(BALANCER_LOG, text);
-  const all = `[${args.join(', ')}]`;
-  const words = [...args];
+class ParameterParser {
+  private readonly parameters = new BalancerParameters();
+  private readonly unread: string[];
+  /** All arguments, as error messages show them. */
+  private readonly argsText: string;
 
-  const next = (missing: string): string => {
-    const word = words.shift();
-    if (word === undefined) throw illegalArgument(missing);
-    return word;
-  };
+  constructor(
+    private readonly sys: System,
+    private readonly log: Logger,
+    args: readonly string[],
+  ) {
+    this.unread = [...args];
+    this.argsText = `[${args.join(', ')}]`;
+  }
 
-  const hosts = (type: string): ReadonlySet<string> => {
-    const word = next(`List of ${type} nodes | -f <filename> is missing: args=${all}`);
+  parse(): BalancerParameters {
+    const given = new Set<string>();
+    for (let word = this.unread.shift(); word !== undefined; word = this.unread.shift()) {
+      const option = word.toLowerCase();
+      this.readOption(option);
+      given.add(option);
+    }
+
+    if (given.has('-exclude') && given.has('-include')) {
+      throw illegalArgument('-exclude and -include options cannot be specified together.');
+    }
+    return this.parameters;
+  }
+
+  private readOption(option: string): void {
+    const { sys, parameters } = this;
+
+    switch (option) {
+      case '-threshold':
+        parameters.threshold = thresholdOf(sys, this.takeValue('Threshold'));
+        this.say(`Using a threshold of ${doubleText(parameters.threshold)}`);
+        break;
+      case '-policy':
+        parameters.policy = policyOf(sys, this.takeValue('Policy'));
+        break;
+      case '-exclude':
+        parameters.excluded = this.takeHosts('exclude');
+        break;
+      case '-include':
+        parameters.included = this.takeHosts('include');
+        break;
+      case '-source':
+        parameters.sources = this.takeHosts('source');
+        break;
+      case '-blockpools':
+        parameters.blockPools = listOf(this.takeValue('blockpools'));
+        this.say(
+          `Balancer will run on the following blockpools: [${[...parameters.blockPools].join(', ')}]`,
+        );
+        break;
+      case '-idleiterations':
+        parameters.maxIdleIterations = integerOf(this.takeValue('idleiterations'));
+        this.say(`Using a idleiterations of ${parameters.maxIdleIterations}`);
+        break;
+      case '-runduringupgrade':
+        parameters.runsDuringUpgrade = true;
+        this.say(
+          'Will run the balancer even during an ongoing HDFS upgrade. Most users will not want to run the balancer during an upgrade since it will not affect used space on over-utilized machines.',
+        );
+        break;
+      case '-asservice':
+        parameters.isService = true;
+        this.say('Balancer will run as a long running service');
+        break;
+      default:
+        throw illegalArgument(`args = ${this.argsText}`);
+    }
+  }
+
+  /** Reads a list of hosts, or `-f FILE`. */
+  private takeHosts(type: string): ReadonlySet<string> {
+    const { sys, argsText } = this;
+    const word = this.take(`List of ${type} nodes | -f <filename> is missing: args=${argsText}`);
     if (word.toLowerCase() !== '-f') return listOf(word);
-    const file = next(`File containing ${type} nodes is not specified: args=${all}`);
+
+    const file = this.take(`File containing ${type} nodes is not specified: args=${argsText}`);
     const path = resolvePath(sys.cwd, file);
-    if (sys.disk.exists(path))
-      return new Set(readHostList(sys, { path, format: 'text' }).entries.map(({ name }) => name));
-    throw illegalArgument(`Failed to read ${type} node list from file: ${file}`);
-  };
+    if (!sys.disk.exists(path))
+      throw illegalArgument(`Failed to read ${type} node list from file: ${file}`);
 
-  const options: Readonly<Record<string, () => void>> = {
-    '-threshold': () => {
-      parameters.threshold = thresholdOf(sys, next(`Threshold value is missing: args = ${all}`));
-      say(`Using a threshold of ${doubleText(parameters.threshold)}`);
-    },
-    '-policy': () => {
-      parameters.policy = policyOf(sys, next(`Policy value is missing: args = ${all}`));
-    },
-    '-exclude': () => {
-      parameters.excluded = hosts('exclude');
-    },
-    '-include': () => {
-      parameters.included = hosts('include');
-    },
-    '-source': () => {
-      parameters.sources = hosts('source');
-    },
-    '-blockpools': () => {
-      parameters.blockPools = listOf(next(`blockpools value is missing: args = ${all}`));
-      const pools = [...parameters.blockPools].join(', ');
-      say(`Balancer will run on the following blockpools: [${pools}]`);
-    },
-    '-idleiterations': () => {
-      const word = next(`idleiterations value is missing: args = ${all}`);
-      if (!/^[+-]?\d+$/.test(word)) throw numberFormatException(word);
-      parameters.maxIdleIterations = Number(word);
-      say(`Using a idleiterations of ${parameters.maxIdleIterations}`);
-    },
-    '-runduringupgrade': () => {
-      parameters.runsDuringUpgrade = true;
-      say(
-        'Will run the balancer even during an ongoing HDFS upgrade. Most users will not want to run the balancer during an upgrade since it will not affect used space on over-utilized machines.',
-      );
-    },
-    '-asservice': () => {
-      parameters.isService = true;
-      say('Balancer will run as a long running service');
-    },
-  };
-
-  const given = new Set<string>();
-  for (let word = words.shift(); word !== undefined; word = words.shift()) {
-    const name = word.toLowerCase();
-    const read = Object.hasOwn(options, name) ? options[name] : undefined;
-    if (!read) throw illegalArgument(`args = ${all}`);
-    read();
-    given.add(name);
+    return new Set(readHostList(sys, { path, format: 'text' }).entries.map(({ name }) => name));
   }
 
-  if (given.has('-exclude') && given.has('-include')) {
-    throw illegalArgument('-exclude and -include options cannot be specified together.');
+  private takeValue(name: string): string {
+    return this.take(`${name} value is missing: args = ${this.argsText}`);
   }
-  return parameters;
+
+  private take(messageIfMissing: string): string {
+    const word = this.unread.shift();
+    if (word === undefined) throw illegalArgument(messageIfMissing);
+    return word;
+  }
+
+  private say(text: string): void {
+    this.log.info(BALANCER_LOG, text);
+  }
+}
+
+function integerOf(word: string): number {
+  if (!/^[+-]?\d+$/.test(word)) throw numberFormatException(word);
+  return Number(word);
 }
 
 function thresholdOf(sys: System, word: string): number {

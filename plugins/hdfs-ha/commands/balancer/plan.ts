@@ -67,39 +67,24 @@ export class MovePlan {
     );
 
     for (const node of nodes) {
-      const { type } = node;
-      const average = averages.get(type)!;
-      const own = utilization([node]);
-      if (own >= average && sources.size > 0 && !isDataNodeListed(sources, node.datanode)) {
-        const name = `DDatanode:${xferAddress(node.datanode)}[${type}]`;
-        const level = `utilization=${doubleText(own)} >= average=${doubleText(average)}`;
-        this.say(`${name} has ${level} but it is not specified as a source; skipping it.`);
+      const average = averages.get(node.type)!;
+      const mayBeSource = sources.size === 0 || isDataNodeListed(sources, node.datanode);
+      if (!mayBeSource && utilization([node]) >= average) {
+        this.logSkipped(node, average);
         continue;
       }
 
-      const apart = Math.abs(own - average);
-      const bytesOf = (percent: number) => Math.trunc((percent * node.capacity) / 100);
-      const isSource = own > average;
-      const room = isSource ? maxBytes : Math.min(maxBytes, node.free);
-      const group = new StorageGroup(node.datanode, Math.min(room, bytesOf(apart)), type);
-      this.groups.set(groupKey(node.datanode.uuid, type), group);
-
-      const within = isSource ? 'aboveAvgUtilized' : 'belowAvgUtilized';
-      const beyond = isSource ? 'overUtilized' : 'underUtilized';
-      const level = apart > threshold ? beyond : within;
-      this.rated.push({ group, level, excessBytes: bytesOf(apart - threshold) });
+      const rated = rate(node, average, threshold, maxBytes);
+      this.groups.set(groupKey(node.datanode.uuid, node.type), rated.group);
+      this.rated.push(rated);
     }
 
-    const outliers = Object.entries({
-      'over-utilized': 'overUtilized',
-      underutilized: 'underUtilized',
-    } as const);
-    const totals = outliers.map(([name, level]) => {
-      const those = this.at(level);
-      this.say(`${those.length} ${name}: [${those.map(({ group }) => group).join(', ')}]`);
-      return sum(those.map(({ excessBytes }) => excessBytes));
-    });
-    this.bytesLeftToMove = Math.max(...totals);
+    this.logGroups('over-utilized', 'overUtilized');
+    this.logGroups('underutilized', 'underUtilized');
+    this.bytesLeftToMove = Math.max(
+      this.excessBytesAt('overUtilized'),
+      this.excessBytesAt('underUtilized'),
+    );
   }
 
   /** Pairs sources with targets, and returns the total number of bytes to move. */
@@ -137,6 +122,21 @@ export class MovePlan {
     this.say(`Decided to move ${byteDesc(bytes)} bytes from ${source} to ${target}`);
   }
 
+  private excessBytesAt(level: RatedGroup['level']): number {
+    return sum(this.at(level).map(({ excessBytes }) => excessBytes));
+  }
+
+  private logSkipped(node: Usage, average: number): void {
+    const name = `DDatanode:${xferAddress(node.datanode)}[${node.type}]`;
+    const level = `utilization=${doubleText(utilization([node]))} >= average=${doubleText(average)}`;
+    this.say(`${name} has ${level} but it is not specified as a source; skipping it.`);
+  }
+
+  private logGroups(title: string, level: RatedGroup['level']): void {
+    const groups = this.at(level).map(({ group }) => group);
+    this.say(`${groups.length} ${title}: [${groups.join(', ')}]`);
+  }
+
   private say(text: string): void {
     this.log.info(BALANCER_LOG, text);
   }
@@ -148,6 +148,27 @@ export function isDataNodeListed(
   { hostName, address, xferPort }: DatanodeInfo,
 ): boolean {
   return [hostName, address].some((host) => hosts.has(host) || hosts.has(`${host}:${xferPort}`));
+}
+
+/** `average` and `threshold` are in percent. A node gives or takes what brings it to the average, up to `maxBytes`. */
+function rate(node: Usage, average: number, threshold: number, maxBytes: number): RatedGroup {
+  const deviation = utilization([node]) - average;
+  const distance = Math.abs(deviation);
+  const limitBytes = deviation > 0 ? maxBytes : Math.min(maxBytes, node.free);
+  const bytesOf = (percent: number) => Math.trunc((percent * node.capacity) / 100);
+
+  return {
+    group: new StorageGroup(node.datanode, Math.min(limitBytes, bytesOf(distance)), node.type),
+    level: levelOf(deviation, threshold),
+    excessBytes: bytesOf(distance - threshold),
+  };
+}
+
+function levelOf(deviation: number, threshold: number): RatedGroup['level'] {
+  if (deviation > threshold) return 'overUtilized';
+  if (deviation > 0) return 'aboveAvgUtilized';
+  if (deviation < -threshold) return 'underUtilized';
+  return 'belowAvgUtilized';
 }
 
 function sum(numbers: readonly number[]): number {

@@ -1,5 +1,6 @@
 /** One round of `hdfs mover`: finds replicas on the wrong storage type, and moves one replica per block. */
 
+import type { Random } from '../../../../core/plugin/index.ts';
 import { DEFAULT_RACK, isJava, JAVA } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { xferAddress } from '../../protocols/block-names.ts';
@@ -92,31 +93,54 @@ export class Migration {
       ({ uuid, storageType }) => this.groups.get(groupKey(uuid, storageType)) ?? [],
     );
     const random = this.connector.client.sys.random('Mover');
+
     for (const source of random.shuffle(holders).filter(({ type }) => wrong.includes(type))) {
-      const isFree = ({ datanode }: StorageGroup) =>
-        datanode.uuid === source.datanode.uuid ||
-        holders.every((holder) => holder.datanode.uuid !== datanode.uuid);
-      const targets = random
+      const [target] = random
         .shuffle([...this.groups.values()])
         .filter((group) => wanted.includes(group.type) && group.availableBytes >= block.bytes)
-        .filter((group) => isFree(group) && !this.executor.isDelayed(group));
-
-      const distance = ({ datanode, rack }: StorageGroup) => {
-        if (datanode.uuid === source.datanode.uuid) return 0;
-        return rack === source.rack ? 1 : 2;
-      };
-
-      const [target] = targets.sort((a, b) => distance(a) - distance(b));
+        .filter(
+          (group) => !hasOtherReplica(group, source, holders) && !this.executor.isDelayed(group),
+        )
+        .sort((a, b) => distance(source, a) - distance(source, b));
       if (!target) continue;
 
       target.scheduledBytes += block.bytes;
-      const near = holders.filter(({ rack }) => rack === target.rack);
-      const isLocal = source.datanode.uuid === target.datanode.uuid;
-      const proxy = isLocal || near.length === 0 ? source : random.pick(near);
+      const proxy = chooseProxy(source, target, holders, random);
       this.executor.execute({ block, source, target, proxy });
       return true;
     }
 
     return false;
   }
+}
+
+function isSameNode(a: StorageGroup, b: StorageGroup): boolean {
+  return a.datanode.uuid === b.datanode.uuid;
+}
+
+/** Whether the target's DataNode has a replica besides the one that moves. */
+function hasOtherReplica(
+  target: StorageGroup,
+  source: StorageGroup,
+  holders: readonly StorageGroup[],
+): boolean {
+  return !isSameNode(target, source) && holders.some((holder) => isSameNode(holder, target));
+}
+
+function distance(a: StorageGroup, b: StorageGroup): number {
+  if (isSameNode(a, b)) return 0;
+  return a.rack === b.rack ? 1 : 2;
+}
+
+/** The replica that the target copies: if possible, one on its own node or in its own rack. */
+function chooseProxy(
+  source: StorageGroup,
+  target: StorageGroup,
+  holders: readonly StorageGroup[],
+  random: Random,
+): StorageGroup {
+  if (isSameNode(source, target)) return source;
+
+  const inTargetRack = holders.filter(({ rack }) => rack === target.rack);
+  return inTargetRack.length > 0 ? random.pick(inTargetRack) : source;
 }

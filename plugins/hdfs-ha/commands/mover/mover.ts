@@ -6,6 +6,7 @@ import { nameserviceUris } from '../../nameservices.ts';
 import { dateColumn } from '../balancer/format.ts';
 import { EXIT, exceptionText, isIoException } from '../balancer/iteration.ts';
 import { iterationPauseMs, withConnectors } from '../balancer/lifetime.ts';
+import type { NameNodeConnector } from '../balancer/name-node-connector.ts';
 import { hdfsTool } from '../hdfs-tool.ts';
 import { MOVER_LOG } from './files-below.ts';
 import { Migration } from './migration.ts';
@@ -50,44 +51,54 @@ function timeText(elapsedMs: number): string {
 
 type Paths = ReadonlyMap<string, readonly string[]>;
 
-/** Runs rounds over all nameservices, until all replicas are on the right storage type. */
 function migrate(process: HadoopProcess, paths: Paths): Promise<number> {
-  const { sys, conf, log } = process;
   const shown = [...paths].map(
     ([uri, list]) => `${uri}=${list.length > 0 ? `[${list.join(', ')}]` : null}`,
   );
-  log.info(MOVER_LOG, `namenodes = {${shown.join(', ')}}`);
+  process.log.info(MOVER_LOG, `namenodes = {${shown.join(', ')}}`);
 
-  const retries = conf.read(hdfsKeys['dfs.mover.retry.max.attempts']);
-  let failures = 0;
-  return withConnectors(process, 'Mover', paths.keys(), MAX_IDLE_ITERATIONS, async (connectors) => {
-    while (connectors.size > 0) {
-      for (const connector of sys.random('Mover').shuffle([...connectors])) {
-        const round = new Migration(connector);
-        const own = paths.get(connector.fs.uri) ?? [];
-        await round.run(own.length > 0 ? own : ['/']);
+  const retries = process.conf.read(hdfsKeys['dfs.mover.retry.max.attempts']);
+  return withConnectors(process, 'Mover', paths.keys(), MAX_IDLE_ITERATIONS, (connectors) =>
+    runRounds(process, connectors, paths, retries),
+  );
+}
 
-        const { failed, succeeded } = round.moves;
-        failures = failed > 0 && succeeded === 0 ? failures + 1 : 0;
+/** Runs rounds over all nameservices, until all replicas are on the right storage type. @returns the exit code */
+async function runRounds(
+  { sys, conf }: HadoopProcess,
+  connectors: Set<NameNodeConnector>,
+  paths: Paths,
+  retries: number,
+): Promise<number> {
+  let failedRounds = 0;
 
-        if (failures > retries) {
-          const what = `Failed to move some blocks after ${retries} retries.`;
-          return sys.fail(EXIT.noMoveProgress, `${what} Exiting...`);
-        }
+  while (connectors.size > 0) {
+    for (const connector of sys.random('Mover').shuffle([...connectors])) {
+      const round = new Migration(connector);
+      const namedPaths = paths.get(connector.fs.uri) ?? [];
+      await round.run(namedPaths.length > 0 ? namedPaths : ['/']);
 
-        if (!round.hasRemaining) {
-          sys.print(
-            'Mover Successful: all blocks satisfy the specified storage policy. Exiting...',
-          );
-          await connector.close();
-          connectors.delete(connector);
-        } else if (failed + succeeded === 0) {
-          return sys.fail(EXIT.noMoveBlock, "Some blocks can't be moved. Exiting...");
-        }
+      const { failed, succeeded } = round.moves;
+      const hasOnlyFailures = failed > 0 && succeeded === 0;
+      failedRounds = hasOnlyFailures ? failedRounds + 1 : 0;
+      if (failedRounds > retries) {
+        return sys.fail(
+          EXIT.noMoveProgress,
+          `Failed to move some blocks after ${retries} retries. Exiting...`,
+        );
       }
-      await sys.sleep(iterationPauseMs(conf));
+
+      if (!round.hasRemaining) {
+        sys.print('Mover Successful: all blocks satisfy the specified storage policy. Exiting...');
+        await connector.close();
+        connectors.delete(connector);
+      } else if (failed + succeeded === 0) {
+        return sys.fail(EXIT.noMoveBlock, "Some blocks can't be moved. Exiting...");
+      }
     }
 
-    return EXIT.success;
-  });
+    await sys.sleep(iterationPauseMs(conf));
+  }
+
+  return EXIT.success;
 }

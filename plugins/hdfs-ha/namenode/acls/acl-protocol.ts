@@ -18,21 +18,11 @@ import {
 type Change = (old: readonly AclEntry[]) => readonly AclEntry[];
 
 export function serveAcls(ns: Namesystem) {
-  const change = async (method: string, src: string, call: RpcCall, after: Change) => {
+  const change = async (method: string, src: string, call: RpcCall, transform: Change) => {
     checkEnabled(ns);
-    await ns.mutate(method, `Cannot change the ACL of ${src}`, () => {
-      const inode = ns.dir.existing(src, `Directory/File does not exist ${src}`);
-      checkOwner(ns, call, src);
-
-      const entries = withPath(src, () => {
-        const changed = after(fullAclEntries(inode));
-        if (inode.kind === 'directory' || !changed.some(({ isDefault }) => isDefault))
-          return changed;
-        throw invalidAcl(`only directories may have a default ACL. Path: ${src}`);
-      });
-      setAcl(inode, entries);
-      ns.logEdit({ op: 'OP_SET_ACL', path: src, entries });
-    });
+    await ns.mutate(method, `Cannot change the ACL of ${src}`, () =>
+      changeAcl(ns, call, src, transform),
+    );
     return null;
   };
 
@@ -54,6 +44,23 @@ export function serveAcls(ns: Namesystem) {
       change('removeDefaultAcl', src, call, (old) => old.filter(({ isDefault }) => !isDefault)),
     removeAcl: ({ src }, call) => change('removeAcl', src, call, () => []),
   } satisfies ClientMethods;
+}
+
+function changeAcl(ns: Namesystem, call: RpcCall, src: string, transform: Change): void {
+  const inode = ns.dir.existing(src, `Directory/File does not exist ${src}`);
+  checkOwner(ns, call, src);
+
+  const entries = withPath(src, () => {
+    const changed = transform(fullAclEntries(inode));
+    const hasDefaults = changed.some(({ isDefault }) => isDefault);
+    if (hasDefaults && inode.kind !== 'directory') {
+      throw invalidAcl(`only directories may have a default ACL. Path: ${src}`);
+    }
+    return changed;
+  });
+
+  setAcl(inode, entries);
+  ns.logEdit({ op: 'OP_SET_ACL', path: src, entries });
 }
 
 /** @param entries an empty list removes the ACL and keeps only the permission bits */

@@ -17,32 +17,52 @@ import { pathOf } from '../namesystem/inode.ts';
 /** The query of the request: `locations`, `racks`, … */
 export type FsckOptions = Pick<URLSearchParams, 'has'>;
 
+const LOCATION_OPTIONS = ['locations', 'racks', 'replicadetails', 'upgradedomains'];
+
 /** Formats the line that `fsck -blocks` prints for a block. */
 export function blockLine(
   blocks: BlockManager,
   options: FsckOptions,
-  { block, locations, striped }: LocatedBlock,
+  located: LocatedBlock,
   at: number,
   isUnfinished: boolean,
 ): string {
-  const stored = blocks.ofFile(block.id);
-  // Clients also get the locations of replicas that are not live, such as those on decommissioned nodes.
-  const live = stored ? blocks.count(stored).live : 0;
-  const count = isUnfinished ? `Expected_repl=${locations.length}` : `Live_repl=${live}`;
-  const replicas = locations.length + countAway(blocks, block.id) === 0 ? 'MISSING!' : count;
-  const isDetailed = options.has('replicadetails') && !isUnfinished;
-  const places = isDetailed
-    ? replicaDetails(blocks, block.id, options)
-    : locations.map((node, index) => {
-        const unit = isUnfinished ? undefined : striped?.units[index];
-        return `${unit === undefined ? '' : internal(block.id + unit)}${nameFor(options, node)}`;
-      });
+  const { block } = located;
+  const count = replicaCount(blocks, located, isUnfinished);
+  const places = replicaLocations(blocks, options, located, isUnfinished);
 
-  const isShown = ['locations', 'racks', 'replicadetails', 'upgradedomains'].some((option) =>
-    options.has(option),
-  );
-  const where = isShown && places.length > 0 ? `  [${places.join(', ')}]` : '';
-  return `${at}. ${extendedName(block)} len=${block.bytes} ${replicas}${where}\n`;
+  const where = places.length > 0 ? `  [${places.join(', ')}]` : '';
+  return `${at}. ${extendedName(block)} len=${block.bytes} ${count}${where}\n`;
+}
+
+function replicaCount(
+  blocks: BlockManager,
+  { block, locations }: LocatedBlock,
+  isUnfinished: boolean,
+): string {
+  if (locations.length + countAway(blocks, block.id) === 0) return 'MISSING!';
+  if (isUnfinished) return `Expected_repl=${locations.length}`;
+
+  // Clients also get the locations of replicas that are not live, such as those on decommissioned nodes.
+  const stored = blocks.ofFile(block.id);
+  return `Live_repl=${stored ? blocks.count(stored).live : 0}`;
+}
+
+function replicaLocations(
+  blocks: BlockManager,
+  options: FsckOptions,
+  { block, locations, striped }: LocatedBlock,
+  isUnfinished: boolean,
+): string[] {
+  if (!LOCATION_OPTIONS.some((option) => options.has(option))) return [];
+  if (isUnfinished) return locations.map((node) => nameFor(options, node));
+  if (options.has('replicadetails')) return replicaDetails(blocks, block.id, options);
+
+  return locations.map((node, index) => {
+    const unit = striped?.units[index];
+    const prefix = unit === undefined ? '' : internal(block.id + unit);
+    return prefix + nameFor(options, node);
+  });
 }
 
 /** The good replicas of a block that clients are not told of, because their DataNodes are in maintenance. */

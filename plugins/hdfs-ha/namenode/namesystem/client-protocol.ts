@@ -15,7 +15,7 @@ import { applyOwner } from './file-changes.ts';
 import { append, create, truncate } from './file-operations.ts';
 import { createWriteHandlers } from './file-writing.ts';
 import { recoverLease } from './lease-recovery.ts';
-import type { Namesystem } from './namesystem.ts';
+import type { ClientMethods, ClientParams, Namesystem } from './namesystem.ts';
 import { isPathTooLong, PATH_TOO_LONG_MESSAGE } from './path.ts';
 import { checkAccess, checkNewOwner, checkOwner, checkSuperuser } from './permission-checker.ts';
 import { initialQuota, QUOTA_RESET } from './quotas.ts';
@@ -23,6 +23,25 @@ import { createReadHandlers } from './reads.ts';
 import { createRollingUpgradeHandlers } from './rolling-upgrade.ts';
 
 export function serveClients(ns: Namesystem): RpcImplementation<ClientProtocol> {
+  return {
+    ...createLeaseHandlers(ns),
+    ...createAttributeHandlers(ns),
+    ...createNamespaceHandlers(ns),
+    ...createWriteHandlers(ns),
+    ...createReadHandlers(ns),
+    ...createAdminHandlers(ns),
+    ...createRollingUpgradeHandlers(ns),
+    ...serveSnapshots(ns),
+    ...serveTokens(ns),
+    ...serveAcls(ns),
+    ...serveXAttrs(ns),
+    ...serveErasureCoding(ns),
+    ...serveStoragePolicies(ns),
+  };
+}
+
+/** The calls that take, renew and recover the lease of a file. */
+function createLeaseHandlers(ns: Namesystem) {
   return {
     async create(params, call) {
       checkLength('create', params.src);
@@ -51,7 +70,11 @@ export function serveClients(ns: Namesystem): RpcImplementation<ClientProtocol> 
         return recoverLease(ns, 'RECOVER_LEASE', ns.dir.file(src), claim);
       });
     },
+  } satisfies ClientMethods;
+}
 
+function createAttributeHandlers(ns: Namesystem) {
+  return {
     async setReplication({ src, replication }, call) {
       return ns.mutate('setReplication', `Cannot set replication for ${src}`, () => {
         checkAccess(ns, call, src, { self: 'WRITE' });
@@ -83,22 +106,31 @@ export function serveClients(ns: Namesystem): RpcImplementation<ClientProtocol> 
       });
       return null;
     },
-    async setQuota({ src, names, space }, call) {
-      await ns.mutate('setQuota', `Cannot set quota on ${src}`, () => {
+    async setQuota(params, call) {
+      await ns.mutate('setQuota', `Cannot set quota on ${params.src}`, () => {
         checkSuperuser(ns, call);
-        const directory = ns.dir.directory(src);
-        const old = directory.quota;
-        const quota = {
-          names: names === QUOTA_RESET ? initialQuota(directory).names : (names ?? old.names),
-          space: space ?? old.space,
-        };
-        if (quota.names === old.names && quota.space === old.space) return;
-
-        directory.quota = quota;
-        ns.logEdit({ op: 'OP_SET_QUOTA', path: src, ...quota });
+        setQuota(ns, params);
       });
       return null;
     },
+  } satisfies ClientMethods;
+}
+
+function setQuota(ns: Namesystem, { src, names, space }: ClientParams<'setQuota'>): void {
+  const directory = ns.dir.directory(src);
+  const old = directory.quota;
+  const quota = {
+    names: names === QUOTA_RESET ? initialQuota(directory).names : (names ?? old.names),
+    space: space ?? old.space,
+  };
+  if (quota.names === old.names && quota.space === old.space) return;
+
+  directory.quota = quota;
+  ns.logEdit({ op: 'OP_SET_QUOTA', path: src, ...quota });
+}
+
+function createNamespaceHandlers(ns: Namesystem) {
+  return {
     async rename({ src, dst }, call) {
       checkLength('rename', dst);
       return ns.mutateOnce(call, 'rename', `Cannot rename ${src}`, () =>
@@ -121,17 +153,7 @@ export function serveClients(ns: Namesystem): RpcImplementation<ClientProtocol> 
         mkdirs(ns, call, src, modes, createParent),
       );
     },
-    ...createWriteHandlers(ns),
-    ...createReadHandlers(ns),
-    ...createAdminHandlers(ns),
-    ...createRollingUpgradeHandlers(ns),
-    ...serveSnapshots(ns),
-    ...serveTokens(ns),
-    ...serveAcls(ns),
-    ...serveXAttrs(ns),
-    ...serveErasureCoding(ns),
-    ...serveStoragePolicies(ns),
-  };
+  } satisfies ClientMethods;
 }
 
 function checkLength(method: string, path: string): void {

@@ -1,6 +1,7 @@
 /** The methods of `NameNodeRpcServer` for DataNodes, the same on active and standby. */
 
 import { ioError } from '../../../../core/stdlib/java/index.ts';
+import type { RpcCall } from '../../../hadoop-common/api.ts';
 import {
   DEFAULT_RACK,
   JavaException,
@@ -14,6 +15,7 @@ import type {
   DatanodeProtocol,
   DatanodeRegistration,
   DatanodeStatus,
+  HeartbeatResponse,
   StorageBlockReport,
 } from '../../protocols/datanode-protocol.ts';
 import type { DatanodeDescriptor } from '../blocks/block-info.ts';
@@ -27,108 +29,36 @@ import { commitSynchronization } from './block-synchronization.ts';
 import { HDFS_EXCEPTION } from './exceptions.ts';
 import type { Namesystem } from './namesystem.ts';
 
+type Params<M extends keyof DatanodeProtocol> = Parameters<DatanodeProtocol[M]>[0];
+
 const REGISTER: DatanodeCommand = { action: 'register' };
 
 export function serveDatanodes(ns: Namesystem): RpcImplementation<DatanodeProtocol> {
-  const { blocks, log } = ns;
   return {
     versionRequest: async () => versionInfo(ns),
 
     async registerDatanode({ registration }, call) {
       // Await only if there is a mapping: an extra `await` would change the order of events.
       const rack = ns.context.racks && (await rackOf(ns, ns.context.racks, registration));
-      return ns.locked(() => {
-        checkStorage(ns, registration);
-        blocks.datanodes.checkHostName(registration, call);
-
-        const added = registerInRack(ns, registration, rack);
-        blocks.admin.onRegistered(added.node);
-        for (const old of added.replaced) blocks.removeNode(old);
-        if (added.isFirstOfSecondRack) spreadBlocks(ns, added.node);
-        blocks.safeMode.review();
-        return registration;
-      });
+      return ns.locked(() => register(ns, call, registration, rack));
     },
 
     async sendHeartbeat(request) {
-      const { registration, requestFullBlockReportLease } = request;
-      return ns.locked(() => {
-        const node = blocks.datanodes.registered(registration);
-        const state = ns.context.state();
-        const txid = lastTxId(ns);
-
-        if (node?.disallowed) {
-          blocks.retire(node);
-          throw disallowedDatanode(NOT_INCLUDED, node.registration);
-        }
-        if (!node?.alive) {
-          checkStorage(ns, registration);
-          return { commands: [REGISTER], state, txid, fullBlockReportLeaseId: 0 };
-        }
-
-        recordStatus(ns, node, request);
-        const working = blocks.active && !ns.inSafeMode;
-
-        return {
-          commands: working ? takeCommands(blocks, node, ns.poolId) : [],
-          state,
-          txid,
-          fullBlockReportLeaseId: requestFullBlockReportLease
-            ? blocks.datanodes.leases.request(node, blocks.now)
-            : 0,
-          ...(ns.upgrade.phase && { rollingUpgrade: ns.upgrade.phase }),
-        };
-      });
+      return ns.locked(() => answerHeartbeat(ns, request));
     },
 
-    async blockReport({ registration, poolId, reports, leaseId }) {
-      return ns.locked(() => {
-        const node = blocks.datanodes.registered(registration);
-        if (!node?.alive) {
-          log.warn(
-            'namenode.NameNode',
-            `Datanode ${describeRegistration(registration)} is attempting to report but not register yet.`,
-          );
-          return REGISTER;
-        }
-        if (!blocks.datanodes.leases.holds(node, leaseId, blocks.now)) return null;
-
-        for (const report of reports) reportStorage(ns, node, report);
-        blocks.datanodes.leases.release(node);
-        const settled = [...node.storages.values()].every(({ contentsStale }) => !contentsStale);
-        return blocks.active && settled ? { action: 'finalize', poolId } : null;
-      });
+    async blockReport(report) {
+      return ns.locked(() => processFullReport(ns, report));
     },
 
-    async blockReceivedAndDeleted({ registration, blocks: reports }) {
+    async blockReceivedAndDeleted(report) {
       ns.counts.blockReceivedAndDeleted += 1;
-      await ns.locked(() => {
-        const node = blocks.datanodes.registered(registration);
-        if (!node?.alive) {
-          log.warn(
-            'BlockStateChange',
-            `BLOCK* processIncrementalBlockReport is received from dead or unregistered node ${describeRegistration(registration)}`,
-          );
-          throw ioError('Got incremental block report from unregistered or dead node');
-        }
-
-        for (const report of reports) blocks.reports.incremental(node, report);
-      });
+      await ns.locked(() => processIncrementalReport(ns, report));
       return null;
     },
 
-    async errorReport({ registration, code, message }) {
-      await ns.locked(() => {
-        const node = blocks.datanodes.registered(registration);
-        const name = node?.name ?? 'Unknown DataNode';
-
-        if (code === 'FATAL_DISK_ERROR') {
-          log.warn('namenode.NameNode', `Fatal disk error on ${name}: ${message}`);
-          if (node) blocks.retire(node);
-        } else if (code === 'DISK_ERROR') {
-          log.warn('namenode.NameNode', `Disk error on ${name}: ${message}`);
-        } else log.info('namenode.NameNode', `Error report from ${name}: ${message}`);
-      });
+    async errorReport(report) {
+      await ns.locked(() => processErrorReport(ns, report));
       return null;
     },
 
@@ -159,6 +89,108 @@ export function serveLifelines(ns: Namesystem): RpcImplementation<DatanodeLifeli
       return null;
     },
   };
+}
+
+function register(
+  ns: Namesystem,
+  call: RpcCall,
+  registration: DatanodeRegistration,
+  rack: string | undefined,
+): DatanodeRegistration {
+  const { blocks } = ns;
+  checkStorage(ns, registration);
+  blocks.datanodes.checkHostName(registration, call);
+
+  const added = registerInRack(ns, registration, rack);
+  blocks.admin.onRegistered(added.node);
+  for (const old of added.replaced) blocks.removeNode(old);
+  if (added.isFirstOfSecondRack) spreadBlocks(ns, added.node);
+
+  blocks.safeMode.review();
+  return registration;
+}
+
+function answerHeartbeat(ns: Namesystem, request: Params<'sendHeartbeat'>): HeartbeatResponse {
+  const { blocks } = ns;
+  const { registration, requestFullBlockReportLease } = request;
+  const node = blocks.datanodes.registered(registration);
+  const state = ns.context.state();
+  const txid = lastTxId(ns);
+
+  if (node?.disallowed) {
+    blocks.retire(node);
+    throw disallowedDatanode(NOT_INCLUDED, node.registration);
+  }
+  if (!node?.alive) {
+    checkStorage(ns, registration);
+    return { commands: [REGISTER], state, txid, fullBlockReportLeaseId: 0 };
+  }
+
+  recordStatus(ns, node, request);
+  const givesCommands = blocks.active && !ns.inSafeMode;
+
+  return {
+    commands: givesCommands ? takeCommands(blocks, node, ns.poolId) : [],
+    state,
+    txid,
+    fullBlockReportLeaseId: requestFullBlockReportLease
+      ? blocks.datanodes.leases.request(node, blocks.now)
+      : 0,
+    ...(ns.upgrade.phase && { rollingUpgrade: ns.upgrade.phase }),
+  };
+}
+
+function processFullReport(
+  ns: Namesystem,
+  { registration, poolId, reports, leaseId }: Params<'blockReport'>,
+): DatanodeCommand | null {
+  const { blocks, log } = ns;
+  const node = blocks.datanodes.registered(registration);
+  if (!node?.alive) {
+    log.warn(
+      'namenode.NameNode',
+      `Datanode ${describeRegistration(registration)} is attempting to report but not register yet.`,
+    );
+    return REGISTER;
+  }
+  if (!blocks.datanodes.leases.holds(node, leaseId, blocks.now)) return null;
+
+  for (const report of reports) reportStorage(ns, node, report);
+  blocks.datanodes.leases.release(node);
+
+  const isUpToDate = [...node.storages.values()].every(({ contentsStale }) => !contentsStale);
+  return blocks.active && isUpToDate ? { action: 'finalize', poolId } : null;
+}
+
+function processIncrementalReport(
+  { blocks, log }: Namesystem,
+  { registration, blocks: reports }: Params<'blockReceivedAndDeleted'>,
+): void {
+  const node = blocks.datanodes.registered(registration);
+  if (!node?.alive) {
+    log.warn(
+      'BlockStateChange',
+      `BLOCK* processIncrementalBlockReport is received from dead or unregistered node ${describeRegistration(registration)}`,
+    );
+    throw ioError('Got incremental block report from unregistered or dead node');
+  }
+
+  for (const report of reports) blocks.reports.incremental(node, report);
+}
+
+function processErrorReport(
+  { blocks, log }: Namesystem,
+  { registration, code, message }: Params<'errorReport'>,
+): void {
+  const node = blocks.datanodes.registered(registration);
+  const name = node?.name ?? 'Unknown DataNode';
+
+  if (code === 'FATAL_DISK_ERROR') {
+    log.warn('namenode.NameNode', `Fatal disk error on ${name}: ${message}`);
+    if (node) blocks.retire(node);
+  } else if (code === 'DISK_ERROR') {
+    log.warn('namenode.NameNode', `Disk error on ${name}: ${message}`);
+  } else log.info('namenode.NameNode', `Error report from ${name}: ${message}`);
 }
 
 function recordStatus(

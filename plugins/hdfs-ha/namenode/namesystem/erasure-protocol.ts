@@ -16,7 +16,7 @@ import { withoutXAttr, withXAttrs } from '../xattrs/xattr-protocol.ts';
 import { rpcIds } from './directory-operations.ts';
 import { HDFS_EXCEPTION } from './exceptions.ts';
 import { EC_POLICY_XATTR, ecPolicyId } from './inode.ts';
-import type { ClientMethods, Namesystem } from './namesystem.ts';
+import type { ClientMethods, ClientParams, Namesystem } from './namesystem.ts';
 import { checkAccess, checkSuperuser } from './permission-checker.ts';
 
 const ON_FILE = {
@@ -25,40 +25,6 @@ const ON_FILE = {
 };
 
 export function serveErasureCoding(ns: Namesystem) {
-  const change = (
-    verb: 'set' | 'unset',
-    src: string,
-    call: RpcCall,
-    body: (inode: INode) => void,
-  ) => {
-    const refusal = `Cannot ${verb} erasure coding policy on ${src}`;
-    return ns.mutateOnce(call, `${verb}ErasureCodingPolicy`, refusal, () => {
-      checkAccess(ns, call, src, { self: 'WRITE' });
-      const inode = ns.dir.existing(src, `Path not found: ${src}`);
-      if (inode.kind === 'file') throw ioError(`${ON_FILE[verb]} ${src}`);
-      body(inode);
-      return null;
-    });
-  };
-
-  const toggle = (verb: 'enable' | 'disable', policy: string, call: RpcCall) => {
-    const refusal = `Cannot ${verb} erasure coding policy ${policy}`;
-    const isEnabled = verb === 'enable';
-
-    return ns.mutateOnce(call, `${verb}ErasureCodingPolicy`, refusal, () => {
-      checkSuperuser(ns, call);
-      const { id } = ecPolicyByName(policy);
-      if (ns.ecPolicies.has(id) === isEnabled) return null;
-
-      if (isEnabled) ns.ecPolicies.add(id);
-      else ns.ecPolicies.delete(id);
-
-      const op = isEnabled ? 'OP_ENABLE_ERASURE_CODING_POLICY' : 'OP_DISABLE_ERASURE_CODING_POLICY';
-      ns.logEdit({ op, policy, ...rpcIds(call) });
-      return null;
-    });
-  };
-
   return {
     async getErasureCodingPolicies() {
       ns.checkOperation('READ');
@@ -74,27 +40,17 @@ export function serveErasureCoding(ns: Namesystem) {
         return ecPolicyById(inode.kind === 'file' ? inode.ecPolicy : ecPolicyId(inode)) ?? null;
       });
     },
-    async setErasureCodingPolicy({ src, policy }, call) {
-      return change('set', src, call, (inode) => {
-        const name = policy ?? ecPolicyById(DEFAULT_EC_POLICY)!.name;
-        if (name !== REPLICATION) checkEnabled(ns, name);
-        const value = hexOfText(name);
-        const length = (value.length / 2).toString(16).padStart(8, '0');
-        const xattrs = [{ name: EC_POLICY_XATTR, value: length + value }];
-        inode.xattrs = withXAttrs(inode, xattrs);
-        ns.logEdit({ op: 'OP_SET_XATTR', path: src, xattrs, ...rpcIds(call) });
-      });
+    async setErasureCodingPolicy(params, call) {
+      const refusal = `Cannot set erasure coding policy on ${params.src}`;
+      return ns.mutateOnce(call, 'setErasureCodingPolicy', refusal, () =>
+        setPolicy(ns, call, params),
+      );
     },
     async unsetErasureCodingPolicy({ src }, call) {
-      return change('unset', src, call, (inode) => {
-        const xattr = inode.xattrs?.find(({ name }) => name === EC_POLICY_XATTR);
-        if (!xattr) {
-          const text = `No erasure coding policy explicitly set on ${src}`;
-          throw new JavaException(HDFS_EXCEPTION.noEcPolicySet, text);
-        }
-        inode.xattrs = withoutXAttr(inode, EC_POLICY_XATTR);
-        ns.logEdit({ op: 'OP_REMOVE_XATTR', path: src, xattrs: [xattr], ...rpcIds(call) });
-      });
+      const refusal = `Cannot unset erasure coding policy on ${src}`;
+      return ns.mutateOnce(call, 'unsetErasureCodingPolicy', refusal, () =>
+        unsetPolicy(ns, call, src),
+      );
     },
     async removeErasureCodingPolicy({ policy }, call) {
       return ns.mutate('removeErasureCodingPolicy', `Cannot remove policy ${policy}`, () => {
@@ -103,9 +59,73 @@ export function serveErasureCoding(ns: Namesystem) {
         throw hadoopIllegalArgument(why);
       });
     },
-    enableErasureCodingPolicy: async ({ policy }, call) => toggle('enable', policy, call),
-    disableErasureCodingPolicy: async ({ policy }, call) => toggle('disable', policy, call),
+    enableErasureCodingPolicy: async ({ policy }, call) => toggle(ns, call, 'enable', policy),
+    disableErasureCodingPolicy: async ({ policy }, call) => toggle(ns, call, 'disable', policy),
   } satisfies ClientMethods;
+}
+
+function setPolicy(
+  ns: Namesystem,
+  call: RpcCall,
+  { src, policy }: ClientParams<'setErasureCodingPolicy'>,
+): null {
+  const directory = writableDirectory(ns, call, 'set', src);
+  const name = policy ?? ecPolicyById(DEFAULT_EC_POLICY)!.name;
+  if (name !== REPLICATION) checkEnabled(ns, name);
+
+  const xattrs = [{ name: EC_POLICY_XATTR, value: encodePolicyName(name) }];
+  directory.xattrs = withXAttrs(directory, xattrs);
+  ns.logEdit({ op: 'OP_SET_XATTR', path: src, xattrs, ...rpcIds(call) });
+  return null;
+}
+
+/** In hexadecimal: the length in four bytes, and then the name. */
+function encodePolicyName(name: string): string {
+  const hex = hexOfText(name);
+  return (hex.length / 2).toString(16).padStart(8, '0') + hex;
+}
+
+function unsetPolicy(ns: Namesystem, call: RpcCall, src: string): null {
+  const directory = writableDirectory(ns, call, 'unset', src);
+  const xattr = directory.xattrs?.find(({ name }) => name === EC_POLICY_XATTR);
+  if (!xattr) {
+    const text = `No erasure coding policy explicitly set on ${src}`;
+    throw new JavaException(HDFS_EXCEPTION.noEcPolicySet, text);
+  }
+
+  directory.xattrs = withoutXAttr(directory, EC_POLICY_XATTR);
+  ns.logEdit({ op: 'OP_REMOVE_XATTR', path: src, xattrs: [xattr], ...rpcIds(call) });
+  return null;
+}
+
+function writableDirectory(
+  ns: Namesystem,
+  call: RpcCall,
+  verb: 'set' | 'unset',
+  src: string,
+): INode {
+  checkAccess(ns, call, src, { self: 'WRITE' });
+  const inode = ns.dir.existing(src, `Path not found: ${src}`);
+  if (inode.kind === 'file') throw ioError(`${ON_FILE[verb]} ${src}`);
+  return inode;
+}
+
+function toggle(ns: Namesystem, call: RpcCall, verb: 'enable' | 'disable', policy: string) {
+  const refusal = `Cannot ${verb} erasure coding policy ${policy}`;
+  const isEnabled = verb === 'enable';
+
+  return ns.mutateOnce(call, `${verb}ErasureCodingPolicy`, refusal, () => {
+    checkSuperuser(ns, call);
+    const { id } = ecPolicyByName(policy);
+    if (ns.ecPolicies.has(id) === isEnabled) return null;
+
+    if (isEnabled) ns.ecPolicies.add(id);
+    else ns.ecPolicies.delete(id);
+
+    const op = isEnabled ? 'OP_ENABLE_ERASURE_CODING_POLICY' : 'OP_DISABLE_ERASURE_CODING_POLICY';
+    ns.logEdit({ op, policy, ...rpcIds(call) });
+    return null;
+  });
 }
 
 /** @throws HadoopIllegalArgumentException */

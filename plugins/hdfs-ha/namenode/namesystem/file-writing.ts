@@ -5,7 +5,6 @@ import { JavaException, type RpcCall } from '../../../hadoop-common/api.ts';
 import { ecPolicyById } from '../../erasure/policies.ts';
 import { blockName, xferAddress } from '../../protocols/block-names.ts';
 import type { LocatedBlock } from '../../protocols/blocks.ts';
-import type { ClientProtocol } from '../../protocols/client-protocol.ts';
 import {
   type BlockInfo,
   expectedStorages,
@@ -25,10 +24,8 @@ import { HDFS_EXCEPTION } from './exceptions.ts';
 import { addBlockTo, closeFile, removeLastBlock, updateBlockStamp } from './file-changes.ts';
 import { pipelineBlock } from './file-status.ts';
 import { encodeReplication, lengthOf, pathOf, storagePolicyOf } from './inode.ts';
-import type { ClientMethods, Namesystem } from './namesystem.ts';
+import type { ClientMethods, ClientParams, Namesystem } from './namesystem.ts';
 import { spaceOfBlock, verifyQuota } from './quotas.ts';
-
-type Params<M extends keyof ClientProtocol> = Parameters<ClientProtocol[M]>[0];
 
 export function createWriteHandlers(ns: Namesystem) {
   return {
@@ -37,48 +34,22 @@ export function createWriteHandlers(ns: Namesystem) {
         addBlock(ns, call, params),
       );
     },
-    async abandonBlock({ src, clientName, block, fileId }) {
-      const refusal = `Cannot abandon block ${blockName(block)} for file${src}`;
-      await ns.mutate('abandonBlock', refusal, () => {
-        const file = checkLease(ns, src, clientName, fileId);
-        if (!sameBlock(block, file.blocks.at(-1))) return;
-        removeLastBlock(ns, file);
-        persistBlocks(ns, file);
-      });
+    async abandonBlock(params) {
+      const refusal = `Cannot abandon block ${blockName(params.block)} for file${params.src}`;
+      await ns.mutate('abandonBlock', refusal, () => abandonBlock(ns, params));
       return null;
     },
-    async getAdditionalDatanode({ src, clientName, block, existing, excluded, number }) {
-      const refusal = `Cannot add datanode; src=${src}, blk=${blockName(block)}`;
-      return ns.mutate('getAdditionalDatanode', refusal, () => {
-        checkPool(ns, block);
-        const file = checkLease(ns, src, clientName, 0);
-        const firstIds = existing.map(({ storageIds }) => storageIds[0]!);
-        const known = ns.blocks.datanodes.storagesOf(existing, firstIds);
-        const random = ns.sys.random('BlockPlacementPolicyDefault');
-        const more = chooseTargets(ns.blocks.datanodes, random, {
-          replicas: number,
-          writer: known[0]?.node.registration.address ?? '',
-          excluded: new Set([...existing, ...excluded].map(({ uuid }) => uuid)),
-          chosen: known,
-          blockSize: file.blockSize,
-          policy: storagePolicyOf(file),
-        });
-        return locatedBlock(block, -1, [...known, ...more]);
-      });
+    async getAdditionalDatanode(params) {
+      const refusal = `Cannot add datanode; src=${params.src}, blk=${blockName(params.block)}`;
+      return ns.mutate('getAdditionalDatanode', refusal, () => extendPipeline(ns, params));
     },
     async complete(params) {
       return ns.mutate('complete', `Cannot complete file ${params.src}`, () =>
         complete(ns, params),
       );
     },
-    async fsync({ src, clientName, fileId, lastBlockLength }) {
-      await ns.mutate('fsync', `Cannot fsync file ${src}`, () => {
-        ns.log.info('hdfs.StateChange', `BLOCK* fsync: ${src} for ${clientName}`);
-        const file = checkLease(ns, src, clientName, fileId);
-        const last = file.blocks.at(-1);
-        if (last && lastBlockLength > 0) last.bytes = lastBlockLength;
-        persistBlocks(ns, file);
-      });
+    async fsync(params) {
+      await ns.mutate('fsync', `Cannot fsync file ${params.src}`, () => fsync(ns, params));
       return null;
     },
     async updateBlockForPipeline({ block, clientName }) {
@@ -97,7 +68,7 @@ export function createWriteHandlers(ns: Namesystem) {
   } satisfies ClientMethods;
 }
 
-function addBlock(ns: Namesystem, call: RpcCall, params: Params<'addBlock'>): LocatedBlock {
+function addBlock(ns: Namesystem, call: RpcCall, params: ClientParams<'addBlock'>): LocatedBlock {
   const { src, clientName, previous, fileId } = params;
   checkPool(ns, previous);
 
@@ -146,7 +117,7 @@ function addBlock(ns: Namesystem, call: RpcCall, params: Params<'addBlock'>): Lo
 function retriedBlock(
   ns: Namesystem,
   call: RpcCall,
-  params: Params<'addBlock'>,
+  params: ClientParams<'addBlock'>,
   file: INodeFile,
 ): LocatedBlock {
   const { src, previous } = params;
@@ -180,7 +151,7 @@ function targetsFor(
   ns: Namesystem,
   call: RpcCall,
   file: INodeFile,
-  { src, excluded, favoredNodes = [] }: Params<'addBlock'>,
+  { src, excluded, favoredNodes = [] }: ClientParams<'addBlock'>,
 ): StorageInfo[] {
   const { datanodes } = ns.blocks;
   const policy = ecPolicyById(file.ecPolicy);
@@ -211,8 +182,51 @@ function targetsFor(
   return targets;
 }
 
+function abandonBlock(ns: Namesystem, params: ClientParams<'abandonBlock'>): void {
+  const { src, clientName, block, fileId } = params;
+  const file = checkLease(ns, src, clientName, fileId);
+  if (!sameBlock(block, file.blocks.at(-1))) return;
+
+  removeLastBlock(ns, file);
+  persistBlocks(ns, file);
+}
+
+/** Chooses further DataNodes for a pipeline that has lost some. */
+function extendPipeline(
+  ns: Namesystem,
+  params: ClientParams<'getAdditionalDatanode'>,
+): LocatedBlock {
+  const { src, clientName, block, existing, excluded, number } = params;
+  checkPool(ns, block);
+  const file = checkLease(ns, src, clientName, 0);
+
+  const firstIds = existing.map(({ storageIds }) => storageIds[0]!);
+  const survivors = ns.blocks.datanodes.storagesOf(existing, firstIds);
+  const random = ns.sys.random('BlockPlacementPolicyDefault');
+  const added = chooseTargets(ns.blocks.datanodes, random, {
+    replicas: number,
+    writer: survivors[0]?.node.registration.address ?? '',
+    excluded: new Set([...existing, ...excluded].map(({ uuid }) => uuid)),
+    chosen: survivors,
+    blockSize: file.blockSize,
+    policy: storagePolicyOf(file),
+  });
+
+  return locatedBlock(block, -1, [...survivors, ...added]);
+}
+
+function fsync(ns: Namesystem, params: ClientParams<'fsync'>): void {
+  const { src, clientName, fileId, lastBlockLength } = params;
+  ns.log.info('hdfs.StateChange', `BLOCK* fsync: ${src} for ${clientName}`);
+  const file = checkLease(ns, src, clientName, fileId);
+
+  const last = file.blocks.at(-1);
+  if (last && lastBlockLength > 0) last.bytes = lastBlockLength;
+  persistBlocks(ns, file);
+}
+
 /** Closes a file. Returns false while a committed block has no replica yet, so that the client retries. */
-function complete(ns: Namesystem, params: Params<'complete'>): boolean {
+function complete(ns: Namesystem, params: ClientParams<'complete'>): boolean {
   const { src, clientName, last, fileId } = params;
   checkPool(ns, last);
 
@@ -270,7 +284,11 @@ export function finalizeFile(ns: Namesystem, file: INodeFile): void {
   for (const block of file.blocks) ns.blocks.redundancy.updateNeeded(block);
 }
 
-function updatePipeline(ns: Namesystem, call: RpcCall, params: Params<'updatePipeline'>): void {
+function updatePipeline(
+  ns: Namesystem,
+  call: RpcCall,
+  params: ClientParams<'updatePipeline'>,
+): void {
   const { clientName, oldBlock, newBlock, newNodes, storageIds } = params;
   const log = (text: string) => ns.log.info('namenode.FSNamesystem', text);
   log(

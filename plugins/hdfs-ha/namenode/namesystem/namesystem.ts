@@ -35,6 +35,9 @@ const LAST_RESERVED_STAMP = 1_000;
 
 export type OperationCategory = 'READ' | 'WRITE' | 'JOURNAL';
 
+/** The parameters of a method of `ClientProtocol`. */
+export type ClientParams<M extends keyof ClientProtocol> = Parameters<ClientProtocol[M]>[0];
+
 /** A subset of the `ClientProtocol` handlers. `serveClients` combines the subsets. */
 export type ClientMethods = Partial<RpcImplementation<ClientProtocol>>;
 

@@ -22,22 +22,11 @@ import { checkAccess, checkMode, checkSuperuser } from './permission-checker.ts'
 const RESERVED = '/.reserved';
 
 export function createReadHandlers(ns: Namesystem) {
-  const { settings } = ns;
-  return {
-    async getServerDefaults() {
-      ns.checkOperation('READ');
-      const { blockSize, bytesPerChecksum, writePacketSize, replication, fileBufferSize } =
-        settings;
+  return { ...createPathReadHandlers(ns), ...createStatusHandlers(ns) };
+}
 
-      return {
-        blockSize,
-        bytesPerChecksum,
-        writePacketSize,
-        replication,
-        fileBufferSize,
-        trashInterval: settings.trashMinutes,
-      };
-    },
+function createPathReadHandlers(ns: Namesystem) {
+  return {
     async getFileInfo({ src }, call) {
       return ns.read(call, 'getFileInfo', () => {
         if (`${src}/`.startsWith(`${RESERVED}/`))
@@ -59,9 +48,10 @@ export function createReadHandlers(ns: Namesystem) {
         checkAccess(ns, call, src);
         const isDirectory = ns.dir.lookup(src)?.kind === 'directory';
         if (isDirectory) checkAccess(ns, call, src, { self: 'READ_EXECUTE' });
-        const found = listing(ns, src, startAfter);
-        ns.counts.listed += found?.entries.length ?? 0;
-        return found;
+
+        const page = listing(ns, src, startAfter);
+        ns.counts.listed += page?.entries.length ?? 0;
+        return page;
       });
     },
     async getContentSummary({ src }, call) {
@@ -71,13 +61,32 @@ export function createReadHandlers(ns: Namesystem) {
       });
     },
     async getBlockLocations({ src, offset, length }, call) {
-      const found = await ns.read(call, 'getBlockLocations', () => {
-        const found = locate(ns, call, src, { offset, length });
-        checkLocated(ns, src, found.located);
-        return found;
+      const { file, located } = await ns.read(call, 'getBlockLocations', () => {
+        const result = locate(ns, call, src, { offset, length });
+        checkLocated(ns, src, result.located);
+        return result;
       });
-      await touch(ns, src, found.file);
-      return found.located;
+
+      await touch(ns, src, file);
+      return located;
+    },
+  } satisfies ClientMethods;
+}
+
+/** The calls that ask about the NameNode and its DataNodes. */
+function createStatusHandlers(ns: Namesystem) {
+  const { settings } = ns;
+  return {
+    async getServerDefaults() {
+      ns.checkOperation('READ');
+      return {
+        blockSize: settings.blockSize,
+        bytesPerChecksum: settings.bytesPerChecksum,
+        writePacketSize: settings.writePacketSize,
+        replication: settings.replication,
+        fileBufferSize: settings.fileBufferSize,
+        trashInterval: settings.trashMinutes,
+      };
     },
     async getStats() {
       ns.checkOperation('READ');

@@ -35,38 +35,12 @@ export function createNameNodeParts(
   }
 
   const { sys, log, rpc } = daemon;
-  const storage = new NNStorage(sys, log, { images: node.nameDirs, edits: node.editsDirs });
-  if (node.conf.read(hdfsKeys['dfs.namenode.name.dir.restore'])) storage.setRestoring(true);
-  daemon.atExit(() => storage.unlock());
-  const journalNodes = node.sharedEdits?.match(/[\w.-]+:\d+/g) ?? [];
-
-  const abort: NameNodeCore['abort'] = (why) => {
-    sys.observe('aborted', { why: typeof why === 'string' ? why : why.text }, journalNodes);
-    sys.soon(() => daemon.terminate(1, why));
-    return sys.forever();
-  };
-
-  const onLostJournal = async (why: string): Promise<void> => {
-    if (!isMutantOn(sys, 'ignore-lost-journal')) await abort(why);
-  };
-  const journals = createJournalSets({
-    sys,
-    log,
-    rpc,
-    node,
-    terminate: onLostJournal,
-    namespaceInfo: () => storage.namespaceInfo,
-  });
-
-  const editLog = new FSEditLog(sys, {
-    journals:
-      options.reads === 'local' ? { read: journals.local, write: journals.local } : journals,
-    terminate: onLostJournal,
-    beforeSegment: () => storage.restoreRemovedDirs(),
-    log,
-  });
+  const storage = createStorage(daemon, node);
+  const abort = createAbort(daemon, node);
+  const editLog = createEditLog({ sys, log, rpc, node, abort }, storage, options.reads);
   const image = new FSImage(sys, node.conf, log, storage, editLog);
   const groups = new GroupCache(sys, node.conf);
+
   const namesystem = new Namesystem(sys, readSettings(node.conf), {
     log,
     haEnabled: node.haEnabled,
@@ -88,10 +62,60 @@ export function createNameNodeParts(
 
   const core: NameNodeCore = { sys, log, rpc, node, image, namesystem, abort };
   const context = new HAContext(core);
+  exposeViews(namesystem, context, editLog);
+  return { core, context, namesystem, rpcServers: [], startedMs: sys.clock.wall() };
+}
+
+function createStorage(daemon: DaemonProcess, node: NodeConf): NNStorage {
+  const { sys, log } = daemon;
+  const storage = new NNStorage(sys, log, { images: node.nameDirs, edits: node.editsDirs });
+  if (node.conf.read(hdfsKeys['dfs.namenode.name.dir.restore'])) storage.setRestoring(true);
+
+  daemon.atExit(() => storage.unlock());
+  return storage;
+}
+
+function createAbort(daemon: DaemonProcess, node: NodeConf): NameNodeCore['abort'] {
+  const { sys } = daemon;
+  const journalNodes = node.sharedEdits?.match(/[\w.-]+:\d+/g) ?? [];
+
+  return (why) => {
+    sys.observe('aborted', { why: typeof why === 'string' ? why : why.text }, journalNodes);
+    sys.soon(() => daemon.terminate(1, why));
+    return sys.forever();
+  };
+}
+
+function createEditLog(
+  { sys, log, rpc, node, abort }: Omit<NameNodeCore, 'image' | 'namesystem'>,
+  storage: NNStorage,
+  reads: 'shared' | 'local',
+): FSEditLog {
+  const onLostJournal = async (why: string): Promise<void> => {
+    if (!isMutantOn(sys, 'ignore-lost-journal')) await abort(why);
+  };
+  const journals = createJournalSets({
+    sys,
+    log,
+    rpc,
+    node,
+    terminate: onLostJournal,
+    namespaceInfo: () => storage.namespaceInfo,
+  });
+
+  return new FSEditLog(sys, {
+    journals: reads === 'local' ? { read: journals.local, write: journals.local } : journals,
+    terminate: onLostJournal,
+    beforeSegment: () => storage.restoreRemovedDirs(),
+    log,
+  });
+}
+
+/** Lets checks read the NameNode's state. */
+function exposeViews(namesystem: Namesystem, context: HAContext, editLog: FSEditLog): void {
   const isServing = () => context.state === 'active';
   exposePaths(namesystem, isServing);
   exposeDataNodes(namesystem, isServing);
   exposeWrites(namesystem);
   exposeRedundancy(namesystem, editLog, () => context.readsEdits);
-  return { core, context, namesystem, rpcServers: [], startedMs: sys.clock.wall() };
 }

@@ -5,7 +5,15 @@ import type { SnapshotDiffEntry } from '../../protocols/client-protocol.ts';
 import type { INode, INodeDirectory, INodeFile } from '../blocks/block-info.ts';
 import { childNames, lengthOf, walk } from '../namesystem/inode.ts';
 
-type Type = SnapshotDiffEntry['type'];
+type PathsById = ReadonlyMap<number, { readonly path: string; readonly inode: INode }>;
+
+/** Where each inode is in the two states. An inode that is in both under different paths was renamed. */
+interface States {
+  readonly before: PathsById;
+  readonly after: PathsById;
+}
+
+const REVERSED_TYPES = { '+': '-', '-': '+', M: 'M', R: 'R' } as const;
 
 /** @param isReversed true to report from `after` to `before`, so that additions appear as deletions */
 export function snapshotDiff(
@@ -13,53 +21,67 @@ export function snapshotDiff(
   after: INodeDirectory,
   isReversed: boolean,
 ): SnapshotDiffEntry[] {
-  const from = pathsById(before);
-  const to = pathsById(after);
+  const states = { before: pathsById(before), after: pathsById(after) };
+  const entries = [...treeChanges(before, after, '.', states)];
+  return isReversed ? entries.map(reverse) : entries;
+}
 
-  const entries: SnapshotDiffEntry[] = [];
-  const add = (type: Type, path: string, target?: string) => {
-    if (target === undefined) entries.push({ type, path });
-    else if (isReversed) entries.push({ type, path: target, target: path });
-    else entries.push({ type, path, target });
-  };
+function reverse({ type, path, target }: SnapshotDiffEntry): SnapshotDiffEntry {
+  if (target === undefined) return { type: REVERSED_TYPES[type], path };
+  return { type, path: target, target: path };
+}
 
-  const compare = (old: INodeDirectory, now: INodeDirectory, path: string): void => {
-    const created = childNames(now).filter((name) => !isSame(old, now, name));
-    const deleted = childNames(old).filter((name) => !isSame(old, now, name));
-    const hasOther = created.length + deleted.length > 0 || attributes(old) !== attributes(now);
-    if (hasOther) add('M', path);
+function* treeChanges(
+  old: INodeDirectory,
+  now: INodeDirectory,
+  path: string,
+  states: States,
+): Generator<SnapshotDiffEntry> {
+  yield* directoryChanges(old, now, path, states);
 
-    for (const name of created) {
-      // A renamed entry is reported below, under its old path.
-      if (!from.has(now.children.get(name)!.id)) add(isReversed ? '-' : '+', `${path}/${name}`);
+  for (const name of childNames(old)) {
+    const oldChild = old.children.get(name)!;
+    const newChild = states.after.get(oldChild.id)?.inode;
+    const childPath = `${path}/${name}`;
+
+    if (oldChild.kind === 'directory' && newChild?.kind === 'directory') {
+      yield* treeChanges(oldChild, newChild, childPath, states);
+    } else if (oldChild.kind === 'file' && newChild?.kind === 'file') {
+      if (content(oldChild) !== content(newChild)) yield { type: 'M', path: childPath };
     }
+  }
+}
 
-    for (const name of deleted) {
-      const target = to.get(old.children.get(name)!.id);
-      if (target === undefined) add(isReversed ? '+' : '-', `${path}/${name}`);
-      else add('R', `${path}/${name}`, target.path);
-    }
+/** The changes to one directory's attributes and to its list of entries. */
+function* directoryChanges(
+  old: INodeDirectory,
+  now: INodeDirectory,
+  path: string,
+  states: States,
+): Generator<SnapshotDiffEntry> {
+  const created = childNames(now).filter((name) => !isSame(old, now, name));
+  const deleted = childNames(old).filter((name) => !isSame(old, now, name));
+  const isModified = created.length + deleted.length > 0 || attributes(old) !== attributes(now);
+  if (isModified) yield { type: 'M', path };
 
-    for (const name of childNames(old)) {
-      const child = old.children.get(name)!;
-      const same = to.get(child.id)?.inode;
-      const below = `${path}/${name}`;
-      if (child.kind === 'directory' && same?.kind === 'directory') compare(child, same, below);
-      if (child.kind === 'file' && same?.kind === 'file' && content(child) !== content(same)) {
-        add('M', below);
-      }
-    }
-  };
+  for (const name of created) {
+    // A renamed entry is reported under its old path.
+    const isRenamed = states.before.has(now.children.get(name)!.id);
+    if (!isRenamed) yield { type: '+', path: `${path}/${name}` };
+  }
 
-  compare(before, after, '.');
-  return entries;
+  for (const name of deleted) {
+    const renamed = states.after.get(old.children.get(name)!.id);
+    if (renamed) yield { type: 'R', path: `${path}/${name}`, target: renamed.path };
+    else yield { type: '-', path: `${path}/${name}` };
+  }
 }
 
 function isSame(old: INodeDirectory, now: INodeDirectory, name: string): boolean {
   return old.children.get(name)?.id === now.children.get(name)?.id;
 }
 
-function pathsById(root: INodeDirectory) {
+function pathsById(root: INodeDirectory): PathsById {
   const paths = new Map<number, { readonly path: string; readonly inode: INode }>();
   for (const inode of walk(root)) {
     const above = inode === root ? undefined : paths.get(inode.parent!.id);

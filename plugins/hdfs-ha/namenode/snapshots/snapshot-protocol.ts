@@ -2,12 +2,14 @@
 
 import { formatTime } from '../../../../core/plugin/index.ts';
 import { hadoopIllegalArgument } from '../../../../core/stdlib/java/index.ts';
+import type { RpcCall } from '../../../hadoop-common/api.ts';
 import { JavaException } from '../../../hadoop-common/api.ts';
+import type { SnapshotDiffEntry, SnapshottableDirectory } from '../../protocols/client-protocol.ts';
 import type { INodeDirectory } from '../blocks/block-info.ts';
 import { rpcIds } from '../namesystem/directory-operations.ts';
 import { HDFS_EXCEPTION } from '../namesystem/exceptions.ts';
 import { pathOf } from '../namesystem/inode.ts';
-import type { ClientMethods, Namesystem } from '../namesystem/namesystem.ts';
+import type { ClientMethods, ClientParams, Namesystem } from '../namesystem/namesystem.ts';
 import { DOT_SNAPSHOT, isValidName } from '../namesystem/path.ts';
 import { checkOwner, checkSuperuser } from '../namesystem/permission-checker.ts';
 import { createSnapshot, deleteSnapshot, renameSnapshot } from './snapshot-changes.ts';
@@ -15,128 +17,155 @@ import { snapshotDiff } from './snapshot-diff.ts';
 
 /** `dfs.namenode.snapshot.max.limit` */
 const QUOTA = 65_536;
+/** In a request for a diff, this name stands for the directory as it is now. */
+const CURRENT_STATE = '';
 
 export function serveSnapshots(ns: Namesystem) {
-  const { snapshots } = ns.dir;
   return {
     async allowSnapshot({ src }, call) {
       checkSuperuser(ns, call);
-      await ns.mutate('allowSnapshot', `Cannot allow snapshot for ${src}`, () => {
-        const directory = ns.dir.directory(src);
-        checkNested(ns, directory, src);
-        snapshots.allow(directory);
-        ns.logEdit({ op: 'OP_ALLOW_SNAPSHOT', path: src });
-      });
+      await ns.mutate('allowSnapshot', `Cannot allow snapshot for ${src}`, () => allow(ns, src));
       return null;
     },
     async disallowSnapshot({ src }, call) {
       checkSuperuser(ns, call);
-      await ns.mutate('disallowSnapshot', `Cannot disallow snapshot for ${src}`, () => {
-        const directory = ns.dir.directory(src);
-        if (directory.snapshots && directory.snapshots.children.size > 0) {
-          const advice = 'Please redo the operation after removing all the snapshots.';
-          throw refused(`The directory ${src} has snapshot(s). ${advice}`);
-        }
-        snapshots.disallow(directory);
-        ns.logEdit({ op: 'OP_DISALLOW_SNAPSHOT', path: src });
-      });
+      const refusal = `Cannot disallow snapshot for ${src}`;
+      await ns.mutate('disallowSnapshot', refusal, () => disallow(ns, src));
       return null;
     },
-    async createSnapshot({ src, name }, call) {
-      return ns.mutateOnce(call, 'createSnapshot', `Cannot create snapshot for ${src}`, () => {
-        checkOwner(ns, call, src);
-        const chosen = name || formatTime(ns.wall, 's%Y%m%d-%H%M%S.%3N');
-        if (!isValidName(chosen) || chosen.includes('/')) {
-          const text = `Invalid path name Invalid snapshot name: ${chosen}`;
-          throw new JavaException(HDFS_EXCEPTION.invalidPath, text);
-        }
 
-        checkName(chosen);
-        const directory = snapshottable(ns, src);
-        if (directory.snapshots!.children.has(chosen)) {
-          const text = `there is already a snapshot with the same name "${chosen}".`;
-          throw refused(`Failed to add snapshot: ${text}`);
-        }
-
-        const fields = { path: src, name: chosen, mtime: ns.wall, ...rpcIds(call) };
-        const path = createSnapshot(ns, fields);
-        ns.logEdit({ op: 'OP_CREATE_SNAPSHOT', ...fields });
-        return path;
-      });
+    async createSnapshot(params, call) {
+      const refusal = `Cannot create snapshot for ${params.src}`;
+      return ns.mutateOnce(call, 'createSnapshot', refusal, () => create(ns, call, params));
     },
-    async deleteSnapshot({ src, name }, call) {
-      await ns.mutateOnce(call, 'deleteSnapshot', `Cannot delete snapshot for ${src}`, () => {
-        checkOwner(ns, call, src);
-        if (!snapshottable(ns, src).snapshots!.children.has(name)) {
-          const text = `Cannot delete snapshot ${name} from path ${src}`;
-          throw refused(`${text}: the snapshot does not exist.`);
-        }
-
-        const fields = { path: src, name, mtime: ns.wall, ...rpcIds(call) };
-        deleteSnapshot(ns, fields);
-        ns.logEdit({ op: 'OP_DELETE_SNAPSHOT', ...fields });
-      });
+    async deleteSnapshot(params, call) {
+      const refusal = `Cannot delete snapshot for ${params.src}`;
+      await ns.mutateOnce(call, 'deleteSnapshot', refusal, () => remove(ns, call, params));
       return null;
     },
-    async renameSnapshot({ src, oldName, newName }, call) {
-      await ns.mutateOnce(call, 'renameSnapshot', `Cannot rename snapshot for ${src}`, () => {
-        checkOwner(ns, call, src);
-        checkName(newName);
-
-        const { children } = snapshottable(ns, src).snapshots!;
-        if (!children.has(oldName)) {
-          throw refused(`The snapshot ${oldName} does not exist for directory ${src}`);
-        }
-        if (oldName === newName) return;
-        if (children.has(newName)) {
-          throw refused(`The snapshot ${newName} already exists for directory ${src}`);
-        }
-
-        const fields = { path: src, oldName, newName, mtime: ns.wall, ...rpcIds(call) };
-        renameSnapshot(ns, fields);
-        ns.logEdit({ op: 'OP_RENAME_SNAPSHOT', ...fields });
-      });
+    async renameSnapshot(params, call) {
+      const refusal = `Cannot rename snapshot for ${params.src}`;
+      await ns.mutateOnce(call, 'renameSnapshot', refusal, () => rename(ns, call, params));
       return null;
     },
 
     async getSnapshottableDirListing(_, call) {
-      return ns.read(call, 'getSnapshottableDirListing', () =>
-        [...snapshots.directories]
-          .filter(({ owner }) => owner === call.user || call.user === ns.superuser)
-          .map((directory) => ({
-            path: pathOf(directory),
-            permission: directory.mode,
-            owner: directory.owner,
-            group: directory.group,
-            modificationTime: directory.mtime,
-            snapshots: directory.snapshots!.children.size,
-            quota: QUOTA,
-          }))
-          .sort((a, b) => (a.path < b.path ? -1 : 1)),
-      );
+      return ns.read(call, 'getSnapshottableDirListing', () => listSnapshottable(ns, call.user));
     },
-    async getSnapshotDiffReport({ src, from, to }, call) {
-      return ns.read(call, 'getSnapshotDiffReport', () => {
-        const directory = ns.dir.directory(src);
-        if (!directory.snapshots) {
-          throw refused('Directory is neither snapshottable nor under a snap root!');
-        }
-
-        const names = [...directory.snapshots.children.keys()];
-        const [first, second] = [from, to].map((name) => stateOf(directory, name));
-
-        // `names` is in order of creation, and the current state is the newest.
-        const age = (name: string) => (name === '' ? names.length : names.indexOf(name));
-        if (age(from) > age(to)) return snapshotDiff(second!, first!, true);
-        return snapshotDiff(first!, second!, false);
-      });
+    async getSnapshotDiffReport(params, call) {
+      return ns.read(call, 'getSnapshotDiffReport', () => diffReport(ns, params));
     },
   } satisfies ClientMethods;
 }
 
-/** @param name empty for the current state */
+function allow(ns: Namesystem, src: string): void {
+  const directory = ns.dir.directory(src);
+  checkNested(ns, directory, src);
+
+  ns.dir.snapshots.allow(directory);
+  ns.logEdit({ op: 'OP_ALLOW_SNAPSHOT', path: src });
+}
+
+function disallow(ns: Namesystem, src: string): void {
+  const directory = ns.dir.directory(src);
+  if (directory.snapshots && directory.snapshots.children.size > 0) {
+    const advice = 'Please redo the operation after removing all the snapshots.';
+    throw refused(`The directory ${src} has snapshot(s). ${advice}`);
+  }
+
+  ns.dir.snapshots.disallow(directory);
+  ns.logEdit({ op: 'OP_DISALLOW_SNAPSHOT', path: src });
+}
+
+/** @returns the path of the new snapshot */
+function create(ns: Namesystem, call: RpcCall, params: ClientParams<'createSnapshot'>): string {
+  const { src } = params;
+  checkOwner(ns, call, src);
+
+  const name = params.name || formatTime(ns.wall, 's%Y%m%d-%H%M%S.%3N');
+  if (!isValidName(name) || name.includes('/')) {
+    const text = `Invalid path name Invalid snapshot name: ${name}`;
+    throw new JavaException(HDFS_EXCEPTION.invalidPath, text);
+  }
+  checkName(name);
+
+  if (snapshottable(ns, src).snapshots!.children.has(name)) {
+    const text = `there is already a snapshot with the same name "${name}".`;
+    throw refused(`Failed to add snapshot: ${text}`);
+  }
+
+  const fields = { path: src, name, mtime: ns.wall, ...rpcIds(call) };
+  const path = createSnapshot(ns, fields);
+  ns.logEdit({ op: 'OP_CREATE_SNAPSHOT', ...fields });
+  return path;
+}
+
+function remove(ns: Namesystem, call: RpcCall, params: ClientParams<'deleteSnapshot'>): void {
+  const { src, name } = params;
+  checkOwner(ns, call, src);
+  if (!snapshottable(ns, src).snapshots!.children.has(name)) {
+    throw refused(`Cannot delete snapshot ${name} from path ${src}: the snapshot does not exist.`);
+  }
+
+  const fields = { path: src, name, mtime: ns.wall, ...rpcIds(call) };
+  deleteSnapshot(ns, fields);
+  ns.logEdit({ op: 'OP_DELETE_SNAPSHOT', ...fields });
+}
+
+function rename(ns: Namesystem, call: RpcCall, params: ClientParams<'renameSnapshot'>): void {
+  const { src, oldName, newName } = params;
+  checkOwner(ns, call, src);
+  checkName(newName);
+
+  const { children } = snapshottable(ns, src).snapshots!;
+  if (!children.has(oldName)) {
+    throw refused(`The snapshot ${oldName} does not exist for directory ${src}`);
+  }
+  if (oldName === newName) return;
+  if (children.has(newName)) {
+    throw refused(`The snapshot ${newName} already exists for directory ${src}`);
+  }
+
+  const fields = { path: src, oldName, newName, mtime: ns.wall, ...rpcIds(call) };
+  renameSnapshot(ns, fields);
+  ns.logEdit({ op: 'OP_RENAME_SNAPSHOT', ...fields });
+}
+
+function listSnapshottable(ns: Namesystem, user: string): SnapshottableDirectory[] {
+  return [...ns.dir.snapshots.directories]
+    .filter(({ owner }) => owner === user || user === ns.superuser)
+    .map((directory) => ({
+      path: pathOf(directory),
+      permission: directory.mode,
+      owner: directory.owner,
+      group: directory.group,
+      modificationTime: directory.mtime,
+      snapshots: directory.snapshots!.children.size,
+      quota: QUOTA,
+    }))
+    .sort((a, b) => (a.path < b.path ? -1 : 1));
+}
+
+function diffReport(
+  ns: Namesystem,
+  { src, from, to }: ClientParams<'getSnapshotDiffReport'>,
+): SnapshotDiffEntry[] {
+  const directory = ns.dir.directory(src);
+  if (!directory.snapshots) {
+    throw refused('Directory is neither snapshottable nor under a snap root!');
+  }
+
+  const fromState = stateOf(directory, from);
+  const toState = stateOf(directory, to);
+  const oldestFirst = [...directory.snapshots.children.keys(), CURRENT_STATE];
+  const isReversed = oldestFirst.lastIndexOf(from) > oldestFirst.lastIndexOf(to);
+
+  const [older, newer] = isReversed ? [toState, fromState] : [fromState, toState];
+  return snapshotDiff(older, newer, isReversed);
+}
+
 function stateOf(directory: INodeDirectory, name: string): INodeDirectory {
-  if (name === '') return directory;
+  if (name === CURRENT_STATE) return directory;
   const snapshot = directory.snapshots!.children.get(name);
   if (snapshot?.kind === 'directory') return snapshot;
   throw refused(`Cannot find the snapshot of directory ${pathOf(directory)} with name ${name}`);

@@ -4,69 +4,105 @@ import { illegalArgument } from '../../../../../core/stdlib/java/index.ts';
 import { exceptionOf, globPattern, JAVA } from '../../../../hadoop-common/api.ts';
 import { ecPolicyName } from '../../../erasure/policies.ts';
 import type { FileStatus } from '../../../protocols/client-protocol.ts';
-import type { FsCommand } from '../command.ts';
+import type { FsCommand, FsInvocation } from '../command.ts';
 import { parseOptions } from '../command-format.ts';
 import { binaryPrefix, dateTime, permissionText } from '../format.ts';
 import type { PathData } from '../path-data.ts';
 import { mayAccess } from '../permission.ts';
 
-/** `-ls`. Column widths only grow during a call, except that the EC policy column is sized for each directory. */
+const UNPRINTABLE = /[^\x20-\x7e]/g;
+
 export const ls: FsCommand = {
   min: 0,
   flags: ['C', 'd', 'h', 'q', 'R', 't', 'S', 'r', 'u', 'e'],
   run(call) {
-    const timeOf = (status: FileStatus) =>
-      call.has('u') ? status.accessTime : status.modificationTime;
-    const widths = { replication: 3, owner: 0, group: 0, length: 10, policy: 0 };
-    const policyOf = (status: FileStatus) =>
-      call.has('e')
-        ? ecPolicyName(status).padEnd(widths.policy) + (widths.policy > 0 ? ' ' : '')
-        : '';
-    const columns = (status: FileStatus) =>
-      [
-        `${status.isDirectory ? 'd' : '-'}${permissionText(status.permission)}${status.hasAcl ? '+' : ' '}${`${status.isDirectory ? '-' : status.replication}`.padStart(widths.replication)}`,
-        status.owner.padEnd(widths.owner),
-        status.group.padEnd(widths.group),
-        policyOf(status) +
-          `${call.has('h') ? binaryPrefix(status.length, '', 1) : status.length}`.padStart(
-            widths.length,
-          ),
-        dateTime(timeOf(status)).slice(0, 16),
-      ].join(' ');
-    const weight = ({ status }: PathData) => (call.has('t') ? timeOf(status!) : status!.length);
-    const order = (a: PathData, b: PathData) =>
-      call.has('t') || call.has('S')
-        ? weight(b) - weight(a)
-        : Number(a.path > b.path) - Number(a.path < b.path);
-    const isDeep = call.has('R') && !call.has('d');
-
-    const list = (items: readonly PathData[]): Promise<void> => {
-      const widest = (of: (status: FileStatus) => unknown) =>
-        items.reduce((most, { status }) => Math.max(most, `${of(status!)}`.length), 0);
-      for (const name of ['replication', 'owner', 'group', 'length'] as const) {
-        const width = widest((status) => status[name]);
-        widths[name] = Math.max(widths[name], width);
-      }
-
-      widths.policy = widest(ecPolicyName);
-      const sorted = items.toSorted((a, b) => (call.has('r') ? order(b, a) : order(a, b)));
-
-      return call.visit(sorted, async (item, status) => {
-        const text = call.has('q') ? item.text.replace(/[^\x20-\x7e]/g, '?') : item.text;
-        call.sys.print(call.has('C') ? text : `${columns(status)} ${text}`);
-        if (isDeep && item.isDirectory) await list(await item.children());
-      });
-    };
-    const start = async (item: PathData) => {
-      if (!item.isDirectory || call.has('d')) return list([item]);
-      const children = await item.children();
-      if (children.length > 0 && !isDeep && !call.has('C'))
-        call.sys.print(`Found ${children.length} items`);
-      return list(children);
-    };
-    return call.walk(call.argsOr('.'), start, false);
+    const listing = new Listing(call);
+    return call.walk(call.argsOr('.'), (item) => listing.printArgument(item), false);
   },
 };
+
+/** One call of `-ls`. */
+class Listing {
+  /** Widths only grow during a call, except that the EC policy column is sized for each directory. */
+  private readonly widths = { replication: 3, owner: 0, group: 0, length: 10, policy: 0 };
+  private readonly isRecursive: boolean;
+
+  constructor(private readonly call: FsInvocation) {
+    this.isRecursive = call.has('R') && !call.has('d');
+  }
+
+  async printArgument(item: PathData): Promise<void> {
+    const { call } = this;
+    if (!item.isDirectory || call.has('d')) return this.printItems([item]);
+
+    const children = await item.children();
+    const hasHeader = children.length > 0 && !this.isRecursive && !call.has('C');
+    if (hasHeader) call.sys.print(`Found ${children.length} items`);
+    return this.printItems(children);
+  }
+
+  private printItems(items: readonly PathData[]): Promise<void> {
+    const { call } = this;
+    this.fitWidths(items);
+    const sorted = items.toSorted((a, b) =>
+      call.has('r') ? this.compare(b, a) : this.compare(a, b),
+    );
+
+    return call.visit(sorted, async (item, status) => {
+      const path = call.has('q') ? item.text.replace(UNPRINTABLE, '?') : item.text;
+      call.sys.print(call.has('C') ? path : `${this.formatColumns(status)} ${path}`);
+      if (this.isRecursive && item.isDirectory) await this.printItems(await item.children());
+    });
+  }
+
+  private fitWidths(items: readonly PathData[]): void {
+    const { widths } = this;
+    widths.policy = 0;
+
+    for (const { status } of items) {
+      for (const column of ['replication', 'owner', 'group', 'length'] as const) {
+        widths[column] = Math.max(widths[column], String(status![column]).length);
+      }
+      widths.policy = Math.max(widths.policy, ecPolicyName(status!).length);
+    }
+  }
+
+  private compare(a: PathData, b: PathData): number {
+    if (this.call.has('t')) return this.timeOf(b.status!) - this.timeOf(a.status!);
+    if (this.call.has('S')) return b.status!.length - a.status!.length;
+    return Number(a.path > b.path) - Number(a.path < b.path);
+  }
+
+  private formatColumns(status: FileStatus): string {
+    const { call, widths } = this;
+    const replication = status.isDirectory ? '-' : String(status.replication);
+    const length = call.has('h') ? binaryPrefix(status.length, '', 1) : String(status.length);
+    const timeToTheMinute = dateTime(this.timeOf(status)).slice(0, 16);
+
+    const columns = [
+      formatMode(status) + replication.padStart(widths.replication),
+      status.owner.padEnd(widths.owner),
+      status.group.padEnd(widths.group),
+      this.formatPolicy(status) + length.padStart(widths.length),
+      timeToTheMinute,
+    ];
+    return columns.join(' ');
+  }
+
+  private formatPolicy(status: FileStatus): string {
+    if (!this.call.has('e')) return '';
+    const width = this.widths.policy;
+    return ecPolicyName(status).padEnd(width) + (width > 0 ? ' ' : '');
+  }
+
+  private timeOf(status: FileStatus): number {
+    return this.call.has('u') ? status.accessTime : status.modificationTime;
+  }
+}
+
+function formatMode({ isDirectory, permission, hasAcl }: FileStatus): string {
+  return `${isDirectory ? 'd' : '-'}${permissionText(permission)}${hasAcl ? '+' : ' '}`;
+}
 
 /** Supports the tests `-name` and `-iname` and the actions `-print` and `-print0`, joined with "and". */
 export const find: FsCommand = {

@@ -1,6 +1,7 @@
 /** `-du`, `-df` and `-count`: used and free space, and numbers of files. */
 
 import { ecPolicyName } from '../../../erasure/policies.ts';
+import type { ContentSummary } from '../../../protocols/client-protocol.ts';
 import type { FsCommand, FsInvocation } from '../command.ts';
 import { binaryPrefix, percent } from '../format.ts';
 import { table } from '../table.ts';
@@ -45,34 +46,46 @@ const COUNTS = { DIR_COUNT: 12, FILE_COUNT: 12, CONTENT_SIZE: 18 };
 export const count: FsCommand = {
   flags: ['q', 'h', 'v', 'u', 'x', 'e'],
   run(call) {
-    const shown = {
-      ...((call.has('q') || call.has('u')) && QUOTAS),
-      ...(!call.has('u') && COUNTS),
-    };
+    if (call.has('v')) printCountRow(call, (column) => column, 'ERASURECODING_POLICY', 'PATHNAME');
 
-    const print = (cell: (name: string) => string, policy: string, path: string) => {
-      const cells = Object.entries(shown).map(([name, width]) => cell(name).padStart(width));
-      call.sys.print([...cells, ...(call.has('e') ? [policy] : []), path].join(' '));
-    };
-
-    if (call.has('v')) print((name) => name, 'ERASURECODING_POLICY', 'PATHNAME');
     return call.walk(call.args, async ({ fs, path, text }, status) => {
-      const { quota, spaceQuota, fileCount, directoryCount, spaceConsumed, length } =
-        await fs.contentSummary(path);
-      const cells: Readonly<Record<string, string>> = {
-        QUOTA: quota < 0 ? 'none' : size(call, quota),
-        REM_QUOTA: quota < 0 ? 'inf' : size(call, quota - fileCount - directoryCount),
-        SPACE_QUOTA: spaceQuota < 0 ? 'none' : size(call, spaceQuota),
-        REM_SPACE_QUOTA: spaceQuota < 0 ? 'inf' : size(call, spaceQuota - spaceConsumed),
-        DIR_COUNT: size(call, directoryCount),
-        FILE_COUNT: size(call, fileCount),
-        CONTENT_SIZE: size(call, length),
-      };
+      const cells = countCells(call, await fs.contentSummary(path));
       const prefix = status.ecPolicy || status.isDirectory ? 'EC:' : '';
-      print((name) => cells[name]!, `${prefix}${ecPolicyName(status)}`, text);
+      printCountRow(call, (column) => cells[column]!, prefix + ecPolicyName(status), text);
     });
   },
 };
+
+function printCountRow(
+  call: FsInvocation,
+  cellOf: (column: string) => string,
+  policy: string,
+  path: string,
+): void {
+  const showsQuotas = call.has('q') || call.has('u');
+  const showsCounts = !call.has('u');
+  const widths = { ...(showsQuotas && QUOTAS), ...(showsCounts && COUNTS) };
+
+  const cells = Object.entries(widths).map(([column, width]) => cellOf(column).padStart(width));
+  if (call.has('e')) cells.push(policy);
+  call.sys.print([...cells, path].join(' '));
+}
+
+function countCells(call: FsInvocation, summary: ContentSummary): Record<string, string> {
+  const { quota, spaceQuota, fileCount, directoryCount, spaceConsumed, length } = summary;
+  const hasQuota = quota >= 0;
+  const hasSpaceQuota = spaceQuota >= 0;
+
+  return {
+    QUOTA: hasQuota ? size(call, quota) : 'none',
+    REM_QUOTA: hasQuota ? size(call, quota - fileCount - directoryCount) : 'inf',
+    SPACE_QUOTA: hasSpaceQuota ? size(call, spaceQuota) : 'none',
+    REM_SPACE_QUOTA: hasSpaceQuota ? size(call, spaceQuota - spaceConsumed) : 'inf',
+    DIR_COUNT: size(call, directoryCount),
+    FILE_COUNT: size(call, fileCount),
+    CONTENT_SIZE: size(call, length),
+  };
+}
 
 function size(call: FsInvocation, count: number | bigint): string {
   return call.has('h') ? binaryPrefix(count, '', 1) : String(count);
