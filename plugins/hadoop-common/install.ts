@@ -34,6 +34,10 @@ export HADOOP_HOME=${HADOOP_HOME}
 export PATH=$PATH:$JAVA_HOME/bin:$HADOOP_HOME/bin:$HADOOP_HOME/sbin
 `;
 
+const FOLDER_KEYS = /\.((local|log)-dirs|dirs?)$/;
+const STORAGE_TYPE_AND_SCHEME = /^(\[\w+\])?(file:(\/\/)?)?/;
+const FROM_FIRST_VARIABLE = /\/?[^/]*[$`].*/;
+
 export const FILES: FileTree = {
   'LICENSE.txt': 'Apache License, Version 2.0: http://www.apache.org/licenses/LICENSE-2.0\n',
   'NOTICE.txt': 'Apache Hadoop is a project of The Apache Software Foundation.\n',
@@ -83,40 +87,54 @@ export function defaultConfFiles(
 function serviceFolders(host: HostPlan, installations: readonly string[]): FileTree {
   const namesOnlyRoot = serviceUsersInScripts(host).every((user) => user === 'root');
   if (namesOnlyRoot && !host.hasServiceAccounts) return {};
-  const sites = Object.values(host.conf).flatMap(({ keys }) => Object.entries(keys));
-
-  const foldersOf = (keys: RegExp) =>
-    sites
-      .flatMap(([key, value]) => (keys.test(key) ? readList(value) : []))
-      .map((dir) => dir.replace(/^(\[\w+\])?(file:(\/\/)?)?/, ''));
 
   // A DataNode sets the mode of its folders. So it must own them, and others can create nothing in them.
-  const volumes = foldersOf(/^dfs\.datanode\.data\.dir$/);
+  const volumes = foldersInKeys(host, /^dfs\.datanode\.data\.dir$/);
   const owner = daemonUserOf(host, 'HDFS_DATANODE_USER');
-  const above = foldersOf(/\.((local|log)-dirs|dirs?)$/)
-    .filter((path) => path.startsWith('/'))
-    .flatMap((path) => {
-      const parent = dirname(path);
-      if (parent === '/') return [path];
-      return volumes.includes(parent) ? [parent, path] : [parent];
-    });
 
-  // The daemons of all users keep their default folders here, unless the path has the user's name.
-  const temporary = foldersOf(/^hadoop\.tmp\.dir$/).filter(isPlainPath);
+  const paths = [
+    `${HADOOP_HOME}/logs`,
+    ...foldersInKeys(host, FOLDER_KEYS).flatMap((path) => foldersToPrepare(path, volumes)),
+    // The daemons of all users keep their default folders here, unless the path has the user's name.
+    ...foldersInKeys(host, /^hadoop\.tmp\.dir$/).filter(isPlainPath),
+    ...logAndPidFolders(host),
+  ].map((path) => inSimulatedInstallation(path, installations));
+
   const shared = { directory: true, shared: true } as const;
-  const ofScripts = assignmentsOf(host).flatMap(([name, value]) => {
-    // Cut the path at the first variable, as in `/var/log/hadoop/$USER`: daemons create the rest themselves.
-    const path = value.replace(/^\$\{?HADOOP_HOME\}?/, HADOOP_HOME).replace(/\/?[^/]*[$`].*/, '');
-    return /_(LOG|PID)_DIR$/.test(name) && /^\/./.test(path) ? [path] : [];
-  });
-  const paths = [`${HADOOP_HOME}/logs`, ...above, ...temporary, ...ofScripts].map((path) => {
-    const home = installations.find((folder) => `${path}/`.startsWith(`${folder}/`));
-    return home === undefined ? path : HADOOP_HOME + path.slice(home.length);
-  });
-
   return Object.fromEntries(
     paths.map((path) => [path, volumes.includes(path) ? { ...shared, owner } : shared]),
   );
+}
+
+function foldersInKeys({ conf }: HostPlan, keyPattern: RegExp): string[] {
+  return Object.values(conf)
+    .flatMap(({ keys }) => Object.entries(keys))
+    .filter(([key]) => keyPattern.test(key))
+    .flatMap(([, value]) => readList(value))
+    .map((location) => location.replace(STORAGE_TYPE_AND_SCHEME, ''));
+}
+
+/** A daemon creates a storage folder itself, wherever it can be allowed to write to the parent. */
+function foldersToPrepare(path: string, volumes: readonly string[]): string[] {
+  if (!path.startsWith('/')) return [];
+
+  const parent = dirname(path);
+  if (parent === '/') return [path];
+  return volumes.includes(parent) ? [parent, path] : [parent];
+}
+
+/** Cuts a path such as `/var/log/hadoop/$USER` at its first variable: daemons create the rest themselves. */
+function logAndPidFolders(host: HostPlan): string[] {
+  return assignmentsOf(host)
+    .filter(([name]) => /_(LOG|PID)_DIR$/.test(name))
+    .map(([, value]) => value.replace(/^\$\{?HADOOP_HOME\}?/, HADOOP_HOME))
+    .map((path) => path.replace(FROM_FIRST_VARIABLE, ''))
+    .filter((path) => /^\/./.test(path));
+}
+
+function inSimulatedInstallation(path: string, installations: readonly string[]): string {
+  const home = installations.find((folder) => `${path}/`.startsWith(`${folder}/`));
+  return home === undefined ? path : HADOOP_HOME + path.slice(home.length);
 }
 
 /** Links the installation to the paths that the cluster's scripts use, and creates its service folders. */

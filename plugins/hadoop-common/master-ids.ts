@@ -3,6 +3,7 @@
 import { type HostPlan, isNamed } from '../../core/plugin/index.ts';
 import { fileNamesOf, type RoleFiles } from './conf/hadoop-site.ts';
 import { plannedKeys } from './conf/planned.ts';
+import type { PlannedKeys } from './conf/written-keys.ts';
 
 export interface Master {
   readonly id: string;
@@ -40,9 +41,28 @@ export function assignHosts(
   role: RoleFiles,
 ) {
   const keys = plannedKeys(hosts[0]!, role);
-  const hostIn = (key: string) => keys.get(key)?.split(':')[0]?.trim() ?? '';
-  const addressKeyOf = ({ addressKeys }: Master) =>
-    addressKeys.find((key) => !['', '0.0.0.0'].includes(hostIn(key)));
+  const assigned = matchHosts(masters, hosts, keys, role);
+  const placed = masters.filter((master) => assigned.has(master));
+  const unplaced = masters.filter((master) => !assigned.has(master));
+  const hostOf = new Map(placed.map((master) => [master.id, assigned.get(master)!]));
+
+  const usesAllHosts = assigned.size === new Set(hosts).size;
+  const addressKeys = unplaced.map((master) => addressKeyOf(master, keys));
+  // A master with an address and without a host belongs to another cluster.
+  if (usesAllHosts && !addressKeys.includes(undefined)) return { hostOf };
+
+  const listKeys = [...unplaced, ...masters].flatMap(({ listedIn }) => listedIn);
+  const misfit = [...addressKeys, ...listKeys].find((key) => key && keys.get(key) !== undefined);
+  return { hostOf, misfit };
+}
+
+/** Matches by address first, then by what a host says of itself, and last in order. */
+function matchHosts(
+  masters: readonly Master[],
+  hosts: readonly HostPlan[],
+  keys: PlannedKeys,
+  role: RoleFiles,
+): Map<Master, HostPlan> {
   const free = new Set(hosts);
   const assigned = new Map<Master, HostPlan>();
   const assign = (master: Master, fits: (host: HostPlan) => boolean) => {
@@ -51,22 +71,26 @@ export function assignHosts(
     assigned.set(master, host);
     free.delete(host);
   };
-  for (const master of masters) {
-    const key = addressKeyOf(master);
-    if (key) assign(master, (host) => isNamed(host, hostIn(key)));
-  }
-  const open = masters.filter((master) => !addressKeyOf(master));
-  for (const master of open) assign(master, (host) => claimsToBe(host, master, role));
-  for (const master of open) assign(master, () => true);
 
-  const placed = masters.filter((master) => assigned.has(master));
-  const hostOf = new Map(placed.map((master) => [master.id, assigned.get(master)!]));
-  // A master with an address and without a host belongs to another cluster.
-  if (free.size === 0 && open.every((master) => assigned.has(master))) return { hostOf };
-  const left = masters.filter((master) => !assigned.has(master));
-  const lists = [...left, ...masters].flatMap(({ listedIn }) => listedIn);
-  const suspects = [...left.map(addressKeyOf), ...lists];
-  return { hostOf, misfit: suspects.find((key) => key && keys.get(key) !== undefined) };
+  const withoutAddress: Master[] = [];
+  for (const master of masters) {
+    const key = addressKeyOf(master, keys);
+    if (key) assign(master, (host) => isNamed(host, hostIn(key, keys)));
+    else withoutAddress.push(master);
+  }
+
+  for (const master of withoutAddress) assign(master, (host) => claimsToBe(host, master, role));
+  for (const master of withoutAddress) assign(master, () => true);
+  return assigned;
+}
+
+/** The first key that names the master's host. */
+function addressKeyOf({ addressKeys }: Master, keys: PlannedKeys): string | undefined {
+  return addressKeys.find((key) => !['', '0.0.0.0'].includes(hostIn(key, keys)));
+}
+
+function hostIn(key: string, keys: PlannedKeys): string {
+  return keys.get(key)?.split(':')[0]?.trim() ?? '';
 }
 
 function claimsToBe(host: HostPlan, { ownKeys }: Master, role: RoleFiles): boolean {

@@ -18,6 +18,8 @@ const DEFAULT_REALM = 'LAB';
 const HOST_KEYTAB = '/etc/krb5.keytab';
 /** The initial key version number. It is 2 because `ktadd` rekeys a new principal once. */
 const KVNO = 2;
+/** Captures the prefix that the key shares with those of its principals. */
+const KEYTAB_KEY = /^(.*\.)(?:kerberos\.)?keytab(?:\.file)?$/;
 
 /** The Kerberos files to install on a host. Empty if the cluster has no KDC. */
 export function realmFiles(host: HostPlan, cluster: ClusterPlan): FileTree {
@@ -125,39 +127,57 @@ interface NamedKeytab {
 }
 
 /** The keytabs named by Hadoop keys such as `dfs.namenode.keytab.file`, and by JAAS files. */
-function namedKeytabs({ conf }: HostPlan): NamedKeytab[] {
+function namedKeytabs(host: HostPlan): NamedKeytab[] {
+  return [...keytabsInKeys(host), ...keytabsInJaasFiles(host)].filter(
+    ({ path, principal }) => path.startsWith('/') && principal !== '',
+  );
+}
+
+function keytabsInKeys({ conf }: HostPlan): NamedKeytab[] {
   const files = Object.values(conf);
   const keys = new Map(files.flatMap((file) => Object.entries(file.keys)));
-  const expanded = (value: string) =>
-    value.replace(/\$\{([^}]+)\}/g, (all, name: string) => keys.get(name) ?? all).trim();
-  const named = [...keys].flatMap(([key, path]) => {
-    const owner = /^(.*\.)(?:kerberos\.)?keytab(?:\.file)?$/.exec(key)?.[1];
-    if (owner === undefined) return [];
 
-    const principals = [...keys].filter(
-      ([other]) => other.startsWith(owner) && /\bprincipal$/.test(other),
-    );
-    const file = expanded(path);
+  const keytabs: NamedKeytab[] = [];
+  for (const [key, value] of keys) {
+    const prefix = KEYTAB_KEY.exec(key)?.[1];
+    if (prefix === undefined) continue;
 
-    // Resolves a relative path against the configuration directory, where Cloudera Manager starts daemons.
-    const source = files.findLast(({ keys }) => Object.hasOwn(keys, key))!.path;
-    const full = file.startsWith('/')
-      ? file
-      : `${source.slice(0, source.lastIndexOf('/'))}/${file}`;
-    return principals.map(([, value]) => ({ path: full, principal: expanded(value) }));
-  });
+    const source = files.findLast((file) => Object.hasOwn(file.keys, key))!;
+    const path = resolveBeside(source.path, expandReferences(value, keys));
+    for (const principal of principalsWithPrefix(prefix, keys)) keytabs.push({ path, principal });
+  }
+  return keytabs;
+}
 
-  const modules = files.flatMap(({ text }) =>
-    text.includes('Krb5LoginModule') ? text.split(';') : [],
-  );
-  const option = (module: string, name: string) =>
-    new RegExp(`\\b${name}\\s*=\\s*["']?([^"'\\s]+)`).exec(module)?.[1] ?? '';
-  const inJaas = modules.map((module) => ({
-    path: option(module, 'keyTab'),
-    principal: option(module, 'principal'),
+function principalsWithPrefix(prefix: string, keys: ReadonlyMap<string, string>): string[] {
+  return [...keys]
+    .filter(([key]) => key.startsWith(prefix) && /\bprincipal$/.test(key))
+    .map(([, value]) => expandReferences(value, keys));
+}
+
+function expandReferences(value: string, keys: ReadonlyMap<string, string>): string {
+  return value
+    .replace(/\$\{([^}]+)\}/g, (reference, key: string) => keys.get(key) ?? reference)
+    .trim();
+}
+
+/** Resolves a relative path against the configuration directory, where Cloudera Manager starts daemons. */
+function resolveBeside(confFile: string, path: string): string {
+  if (path.startsWith('/')) return path;
+  return `${confFile.slice(0, confFile.lastIndexOf('/'))}/${path}`;
+}
+
+function keytabsInJaasFiles({ conf }: HostPlan): NamedKeytab[] {
+  const modules = Object.values(conf)
+    .filter(({ text }) => text.includes('Krb5LoginModule'))
+    .flatMap(({ text }) => text.split(';'));
+
+  return modules.map((module) => ({
+    path: jaasOption(module, 'keyTab'),
+    principal: jaasOption(module, 'principal'),
   }));
+}
 
-  return [...named, ...inJaas].filter(
-    ({ path, principal }) => /^\//.test(path) && principal !== '',
-  );
+function jaasOption(module: string, name: string): string {
+  return new RegExp(`\\b${name}\\s*=\\s*["']?([^"'\\s]+)`).exec(module)?.[1] ?? '';
 }

@@ -50,6 +50,7 @@ const ALL_ITS_SERVICES = { verdicts: 'services', roles: [ROLE] } as const;
 const RUNNING_SERVER = '`zk://HOST:2181`, or the `zoo.cfg` of a running server';
 const OWN_HOSTS = 'the files of an ensemble whose servers have a host each';
 const OFFICIAL_NAME = /^(docker\.io\/)?(library\/)?zookeeper([:@]|$)/;
+const OFFICIAL_SINCE_3_5 = /^(docker\.io\/)?(library\/)?zookeeper(:(?!3\.[34]\b).*)?$/;
 
 interface Image {
   /** Key -> the environment variable that sets it, and its default in the image. */
@@ -289,67 +290,88 @@ function imageKeys(container: Container): ImageKey[] {
   const image = imageOf(container);
   if (!image) return [];
 
+  const servers = serverKeys(container, image);
+  const numbersPods = image === KUBERNETES_EXAMPLE && servers.length === 0;
+
+  // Since 3.5, the official image sets the client port only in the server lines.
+  const hasPortInServerLines =
+    servers.length > 0 &&
+    (OFFICIAL_SINCE_3_5.test(container.image) || servers.some(({ value }) => value.includes(';')));
+
+  return [
+    ...plainKeys(container, image).filter(
+      ({ key }) => key !== 'clientPort' || !hasPortInServerLines,
+    ),
+    ...servers,
+    ...numberedKeys(container, image),
+    ...(numbersPods ? podServerKeys(container) : []),
+    ...extraKeys(container),
+  ];
+}
+
+/** Each key of the image comes from a flag, else from its variable, else from its default. */
+function plainKeys(container: Container, image: Image): ImageKey[] {
   const flags = flagsOf(container);
-  const { variables } = container;
-  const keys = Object.entries(image.keys).flatMap(([key, [variable, usual]]): ImageKey[] => {
+
+  return Object.entries(image.keys).flatMap(([key, [variable, defaultValue]]): ImageKey[] => {
     const flag = flags.get(variable ?? '');
     if (flag) return [{ file: FILE, key, value: flag }];
-    const value = variables.get(variable ?? '');
-    if (value && image.switches?.includes(variable!))
-      return [{ file: FILE, key, value: `${/^(1|yes|true)$/i.test(value)}`, variable }];
-    if (value) return [{ file: FILE, key, value, variable }];
-    return usual ? [{ file: FILE, key, value: usual }] : [];
-  });
 
-  const listed = Object.entries(image.lists ?? {}).flatMap(([stem, variable]) => {
-    const values = variables.get(variable)?.match(/[^;]+/g) ?? [];
-    return values.map((value, at) => ({ file: FILE, key: `${stem}.${at + 1}`, value, variable }));
-  });
+    const text = container.variables.get(variable ?? '');
+    if (!text) return defaultValue ? [{ file: FILE, key, value: defaultValue }] : [];
 
-  const lines = serversIn(container, image);
-  const servers = lines.map((line, at) => {
+    const isSwitch = image.switches?.includes(variable!);
+    const value = isSwitch ? String(/^(1|yes|true)$/i.test(text)) : text;
+    return [{ file: FILE, key, value, variable }];
+  });
+}
+
+/** A server's id stands in `server.ID=…` or `…::ID`, or else is its position in the list. */
+function serverKeys(container: Container, image: Image): ImageKey[] {
+  return serversIn(container, image).map((line, at) => {
     const [, id = `${at + 1}`] = /^server\.(\d+)=/.exec(line) ?? /::(\d+)$/.exec(line) ?? [];
     const value = line.replace(/^server\.\d+=|::\d+$/g, '');
     return { file: FILE, key: `server.${id}`, value, variable: image.servers };
   });
+}
 
-  // The script counts the pods of its StatefulSet from 0.
-  const count =
-    image === KUBERNETES_EXAMPLE && servers.length === 0
-      ? Number(flags.get('ZK_SERVERS') ?? variables.get('ZK_REPLICAS'))
-      : 0;
+function numberedKeys({ variables }: Container, { lists = {} }: Image): ImageKey[] {
+  return Object.entries(lists).flatMap(([stem, variable]) => {
+    const values = variables.get(variable)?.match(/[^;]+/g) ?? [];
+    return values.map((value, at) => ({ file: FILE, key: `${stem}.${at + 1}`, value, variable }));
+  });
+}
 
-  const [election = '3888', peer = '2888'] = ['ZK_ELECTION_PORT', 'ZK_SERVER_PORT'].map(
-    (name) => flags.get(name) ?? variables.get(name),
-  );
-  const pods = Array.from({ length: count > 1 ? Math.min(count, MAX_SERVERS) : 0 }, (_, at) => ({
+/** The server lines that `start-zookeeper` writes. It counts the pods of its StatefulSet from 0. */
+function podServerKeys(container: Container): ImageKey[] {
+  const { variables, names } = container;
+  const flags = flagsOf(container);
+  const count = Number(flags.get('ZK_SERVERS') ?? variables.get('ZK_REPLICAS'));
+  const isEnsemble = count > 1;
+  if (!isEnsemble) return [];
+
+  const setting = (name: string) => flags.get(name) ?? variables.get(name);
+  const peerPort = setting('ZK_SERVER_PORT') ?? '2888';
+  const electionPort = setting('ZK_ELECTION_PORT') ?? '3888';
+
+  return Array.from({ length: Math.min(count, MAX_SERVERS) }, (_, at) => ({
     file: FILE,
     key: `server.${at + 1}`,
-    value: `${container.names[0]}-${at}:${peer}:${election}`,
+    value: `${names[0]}-${at}:${peerPort}:${electionPort}`,
   }));
+}
 
-  const extra = [...variables].flatMap(([variable, value]): ImageKey[] => {
+/** `ZOO_CFG_EXTRA` lists `key=value` pairs. Any other `ZOO_CFG_…` sets the key that it names. */
+function extraKeys({ variables }: Container): ImageKey[] {
+  return [...variables].flatMap(([variable, text]): ImageKey[] => {
     const name = /^ZOO_CFG_(.+)/.exec(variable)?.[1];
+    if (!name) return [];
     if (name !== 'EXTRA')
-      return name ? [{ file: FILE, key: name.replaceAll('_', '.'), value, variable }] : [];
-    const pairs = [...value.matchAll(/([^\s=]+)=(\S*)/g)];
-    return pairs.map(([, key = '', own = '']) => ({ file: FILE, key, value: own }));
+      return [{ file: FILE, key: name.replaceAll('_', '.'), value: text, variable }];
+
+    const pairs = [...text.matchAll(/([^\s=]+)=(\S*)/g)];
+    return pairs.map(([, key = '', value = '']) => ({ file: FILE, key, value }));
   });
-
-  // Since 3.5, the official image sets the client port only in the server lines.
-  const isRecent = /^(docker\.io\/)?(library\/)?zookeeper(:(?!3\.[34]\b).*)?$/.test(
-    container.image,
-  );
-  const isInLines =
-    servers.length > 0 && (isRecent || servers.some(({ value }) => value.includes(';')));
-
-  return [
-    ...keys.filter(({ key }) => key !== 'clientPort' || !isInLines),
-    ...servers,
-    ...listed,
-    ...pods,
-    ...extra,
-  ];
 }
 
 /** A list that the real image splits into nonsense stays nonsense. */
@@ -421,39 +443,58 @@ export function missingConf(
 }
 
 /** Gives each server its own host, if several share a machine or all are addressed by published container ports. */
-function onOwnHosts(host: HostPlan, { listed }: ImportSource): MissingConf[] {
-  const { conf } = host;
+function onOwnHosts(host: HostPlan, source: ImportSource): MissingConf[] {
   const lines = serverEntries(host);
   const names = lines.map(([, value]) => value.split(':')[0]!.trim().toLowerCase());
-  const containers = listed.filter(({ shown }) => shown.includes(ROLE));
-  const listedNames = listed.flatMap((server) => server.names).map((name) => name.toLowerCase());
-  const isListed = (name: string) =>
-    listedNames.some((own) => own === name || name.startsWith(`${own}.`));
-  const isPublished =
-    lines.length > 1 && containers.length === lines.length && !names.some(isListed);
+  const containers = source.listed.filter(({ shown }) => shown.includes(ROLE));
 
+  const isPublished =
+    lines.length > 1 && containers.length === lines.length && !listsAnyOf(source, names);
   const isShared = names.some((name) => isSharedMachine(name, names));
   if (!isPublished && !isShared) return [];
-  if (!isPublished && Object.keys(conf).some((name) => name.endsWith('.xml'))) {
-    const statement = assume('one-zookeeper-server');
-    const isAlone = names.every((name) => name === names[0]);
-    const alone = { [FILE]: conf[FILE]!.text.replace(/^\s*server\..*/gm, '') };
-    const affects = { verdicts: isAlone ? 'losses' : 'services', roles: [ROLE] } as const;
-    return [{ ...statement, affects, supply: OWN_HOSTS, conf: isAlone ? alone : {} }];
-  }
+
+  const hasSiteFiles = Object.keys(host.conf).some((name) => name.endsWith('.xml'));
+  if (!isPublished && hasSiteFiles) return [oneServerPerMachine(host, names)];
 
   const hosts = lines.map(([key], at) => {
-    if (!isPublished && !isSharedMachine(names[at]!, names)) return names[at]!;
-    const container = containers.find((other) => key === `server.${idOf(other)}`) ?? containers[at];
-    return container?.names[0] ?? `zookeeper${at + 1}`;
+    const moves = isPublished || isSharedMachine(names[at]!, names);
+    return moves ? hostForServer(key, at, containers) : names[at]!;
   });
-  const own = lines.map(([key, value], at) => [key, value.replace(/^[^:]*/, hosts[at]!)]);
-  const statement = assume('servers-in-order');
+  const movedLines = lines.map(([key, value], at) => [key, value.replace(/^[^:]*/, hosts[at]!)]);
 
-  return (isShared ? sharedMachines(names, hosts) : [stated(statement)]).map((assumption) => ({
+  const assumptions = isShared
+    ? sharedMachines(names, hosts)
+    : [stated(assume('servers-in-order'))];
+  return assumptions.map((assumption) => ({
     ...assumption,
-    conf: { [FILE]: Object.fromEntries(own) },
+    conf: { [FILE]: Object.fromEntries(movedLines) },
   }));
+}
+
+/** @param names in lower case, with or without a domain */
+function listsAnyOf({ listed }: ImportSource, names: readonly string[]): boolean {
+  const listedNames = listed.flatMap((server) => server.names).map((name) => name.toLowerCase());
+  return names.some((name) =>
+    listedNames.some((listedName) => name === listedName || name.startsWith(`${listedName}.`)),
+  );
+}
+
+/** Leaves the servers on their machines. If there is only one machine, its server becomes standalone. */
+function oneServerPerMachine({ conf }: HostPlan, machines: readonly string[]): MissingConf {
+  const statement = assume('one-zookeeper-server');
+  const isOneMachine = new Set(machines).size === 1;
+  if (!isOneMachine)
+    return { ...statement, affects: ALL_ITS_SERVICES, supply: OWN_HOSTS, conf: {} };
+
+  const withoutServerLines = conf[FILE]!.text.replace(/^\s*server\..*/gm, '');
+  const affects = { verdicts: 'losses', roles: [ROLE] } as const;
+  return { ...statement, affects, supply: OWN_HOSTS, conf: { [FILE]: withoutServerLines } };
+}
+
+/** The container with the id of the line `key`, else the one at the line's position, else a new host. */
+function hostForServer(key: string, at: number, containers: ImportSource['listed']): string {
+  const withSameId = containers.find((container) => key === `server.${idOf(container)}`);
+  return (withSameId ?? containers[at])?.names[0] ?? `zookeeper${at + 1}`;
 }
 
 /** Replaces `0.0.0.0` in a server's own `server.N` line with a name from another imported file, or `zookeeperN`. */

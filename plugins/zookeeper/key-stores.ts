@@ -42,25 +42,54 @@ export function keyStores(host: HostPlan): FileTree {
   if (settings.length === 0) return scripts;
 
   const provided = new Map(files.map(({ path, text }) => [path, text]));
-  const isMissing = ({ value }: Setting) => !value.includes('$') && !provided.has(value);
-  const secrets = settings.filter(({ what }) => what === 'passwordPath');
-  const passwords = [
-    ...Object.entries(host.conf['zoo.cfg']?.keys ?? {}).flatMap(([key, value]) =>
-      key.endsWith('Store.password') ? [value.trim()] : [],
-    ),
-    ...settings.flatMap(({ what, value, line }) => (what === 'password' ? [value, line] : [])),
-    ...secrets.map(({ value }) => provided.get(value)?.trim() ?? PASSWORD),
-  ];
+  const missing = settings.filter(({ value }) => !value.includes('$') && !provided.has(value));
+  const passwords = passwordsIn(host, settings, provided);
+  return { ...storeFiles(host, missing, passwords), ...passwordFiles(missing), ...scripts };
+}
 
-  const missing = settings.filter((setting) => setting.what === 'location' && isMissing(setting));
-  const entries = entriesFor(host);
-  const made = [...new Set(missing.map(({ value }) => value))].map((path) => {
-    const kinds = new Set(missing.flatMap(({ value, kind }) => (value === path ? [kind] : [])));
-    const held = [...kinds].flatMap((kind) => entries[kind === 'key' ? 'key' : 'trust']);
-    return [path, write(held, path, passwords)] as const;
-  });
-  const written = secrets.filter(isMissing).map(({ value }) => [value, `${PASSWORD}\n`] as const);
-  return { ...Object.fromEntries([...made, ...written]), ...scripts };
+/** Everything that may be a store's password. @param provided the texts of the cluster file's own files, by path */
+function passwordsIn(
+  { conf }: HostPlan,
+  settings: readonly Setting[],
+  provided: ReadonlyMap<string, string>,
+): string[] {
+  const inZooCfg = Object.entries(conf['zoo.cfg']?.keys ?? {})
+    .filter(([key]) => key.endsWith('Store.password'))
+    .map(([, value]) => value.trim());
+  const inline = settings
+    .filter(({ what }) => what === 'password')
+    .flatMap(({ value, line }) => [value, line]);
+  const inFiles = passwordPaths(settings).map((path) => provided.get(path)?.trim() ?? PASSWORD);
+
+  return [...inZooCfg, ...inline, ...inFiles];
+}
+
+function passwordPaths(settings: readonly Setting[]): string[] {
+  return settings.filter(({ what }) => what === 'passwordPath').map(({ value }) => value);
+}
+
+function passwordFiles(settings: readonly Setting[]): FileTree {
+  return Object.fromEntries(passwordPaths(settings).map((path) => [path, `${PASSWORD}\n`]));
+}
+
+/** One file may be both the key store and the trust store. */
+function storeFiles(
+  host: HostPlan,
+  settings: readonly Setting[],
+  passwords: readonly string[],
+): FileTree {
+  const kindsByPath = new Map<string, Set<string>>();
+  for (const { what, kind, value: path } of settings) {
+    if (what === 'location') kindsByPath.set(path, new Set(kindsByPath.get(path)).add(kind));
+  }
+
+  const { key, trust } = entriesFor(host);
+  const files: Record<string, string> = {};
+  for (const [path, kinds] of kindsByPath) {
+    const entries = [...kinds].flatMap((kind) => (kind === 'key' ? key : trust));
+    files[path] = write(entries, path, passwords);
+  }
+  return files;
 }
 
 function settingsIn(text: string): Setting[] {

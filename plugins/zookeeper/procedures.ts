@@ -1,5 +1,6 @@
 /** How an operator restarts, adds and removes ZooKeeper servers. */
 
+import type { ShellLine } from '../../core/plugin/index.ts';
 import {
   type ClusterPlan,
   type HostPlan,
@@ -102,39 +103,88 @@ function checksBeforeStop(host: HostPlan, cluster: ClusterPlan): ShellCommand[] 
   });
 }
 
-/** Asks with the word `conf` if that is allowed, and else the admin server, which 3.4 does not have. */
+/** A way to ask a running server for its settings. */
+interface SettingsSource {
+  /** The key with the address on which the server answers. */
+  readonly addressKey: string;
+  /** The name of a key in the answer, or undefined if the answer lacks it. */
+  nameOf(key: string): string | undefined;
+  request(address: string): ShellLine;
+}
+
 function readBack(values: readonly SettingEdit[], host: HostPlan, on: HostPlan) {
-  const keys = zooCfgKeys(host);
+  const source = confWord(host) ?? adminServer(host);
+  if (!source) return undefined;
+
+  const expected = values.flatMap(({ file, key = '', after }) => {
+    const name = source.nameOf(key);
+    const value = effectiveValue(host, key, after);
+    return file === FILE && name && Number.isInteger(value) ? { key, name, value } : [];
+  });
+  if (expected.length === 0) return undefined;
+
+  const bound = zooCfgKeys(host)[source.addressKey]?.trim();
+  const isBound = bound !== undefined && bound !== '0.0.0.0';
+  const pairs = expected.map(({ name, value }) => `${name}=${value}`);
+  const run = sh`${source.request(isBound ? bound : host.name)} | zk_has_keys ${pairs}`;
+
+  return {
+    host: (isBound ? host : on).name,
+    run: String(run),
+    keys: expected.map(({ key }) => key),
+  };
+}
+
+/** The four-letter word `conf`, if it is allowed. */
+function confWord(host: HostPlan): SettingsSource | undefined {
+  const whitelist = zooCfgKeys(host)['4lw.commands.whitelist'] ?? '';
+  const isAllowed = /(^|,)\s*(conf|\*)\s*(,|$)/.test(whitelist);
+  if (!isAllowed || serverPorts(host)[0] === 0) return undefined;
+
+  return {
+    addressKey: 'clientPortAddress',
+    nameOf(key) {
+      const needsEnsemble = key.endsWith('Limit');
+      const isPrinted = key in PUBLISHED && !(needsEnsemble && isStandalone(host));
+      return isPrinted ? key : undefined;
+    },
+    request: (address) => sh`zk_conf ${address} ${clientPort(host)}`,
+  };
+}
+
+/** The admin server, which 3.4 does not have. */
+function adminServer(host: HostPlan): SettingsSource | undefined {
   const version = host.release?.versions.zookeeper;
-  const isOld = version !== undefined && compareVersions(version, '3.5') < 0;
-  const words = keys['4lw.commands.whitelist'] ?? '';
-  const hasWord = /(^|,)\s*(conf|\*)\s*(,|$)/.test(words) && serverPorts(host)[0] !== 0;
-  const port = isOld ? undefined : adminPort(host);
-  const tickMs = Number(keys.tickTime ?? 3_000);
-  const usual: Readonly<Record<string, number>> = {
+  if (version !== undefined && compareVersions(version, '3.5') < 0) return undefined;
+
+  const port = adminPort(host);
+  if (!port) return undefined;
+
+  const path = zooCfgKeys(host)['admin.commandURL']?.trim() ?? '/commands';
+  return {
+    addressKey: 'admin.serverAddress',
+    nameOf: (key) => PUBLISHED[key],
+    request: (address) => sh`curl -fsS -m 10 ${`http://${address}:${port}${path}/configuration`}`,
+  };
+}
+
+/** The number that a server uses: the default if the key is unset or negative. */
+function effectiveValue(
+  host: HostPlan,
+  key: string,
+  written: string | undefined,
+): number | undefined {
+  const usesDefault = written === undefined || Number(written) < 0;
+  if (!usesDefault) return Number(written);
+
+  const tickMs = Number(zooCfgKeys(host).tickTime ?? 3_000);
+  const defaults: Readonly<Record<string, number>> = {
     tickTime: tickMs,
     maxClientCnxns: 60,
     minSessionTimeout: 2 * tickMs,
     maxSessionTimeout: 20 * tickMs,
   };
-
-  const own = values.flatMap(({ file, key = '', after }) => {
-    const value = after === undefined || Number(after) < 0 ? usual[key] : Number(after);
-    const isLimit = key.endsWith('Limit') && key in PUBLISHED && !isStandalone(host);
-    const isPublished = PUBLISHED[key] ? hasWord || port : hasWord && isLimit;
-    return file === FILE && isPublished && Number.isInteger(value) ? { key, value } : [];
-  });
-  if (own.length === 0) return undefined;
-
-  const bound = keys[hasWord ? 'clientPortAddress' : 'admin.serverAddress']?.trim();
-  const isBound = bound !== undefined && bound !== '0.0.0.0';
-  const name = isBound ? bound : host.name;
-  const page = hasWord
-    ? sh`zk_conf ${name} ${clientPort(host)}`
-    : sh`curl -fsS -m 10 ${`http://${name}:${port}${keys['admin.commandURL']?.trim() ?? '/commands'}/configuration`}`;
-  const pairs = own.map(({ key, value }) => `${hasWord ? key : PUBLISHED[key]}=${value}`);
-  const run = sh`${page} | zk_has_keys ${pairs}`;
-  return { host: (isBound ? host : on).name, run: String(run), keys: own.map(({ key }) => key) };
+  return defaults[key];
 }
 
 /** Only a user who may write `/zookeeper/config` can run `reconfig`. At first, that is only the super user. */

@@ -3,7 +3,7 @@
 import type { AdvicePlace, HostPlan, NamedHost } from '../../../core/plugin/index.ts';
 import { isLocal } from '../../../core/plugin/internal.ts';
 import { commaSeparatedItems, hostsIn, portIn } from './planned.ts';
-import { writtenKeys } from './written-keys.ts';
+import { type PlannedKeys, writtenKeys } from './written-keys.ts';
 
 export { isLocal };
 
@@ -92,6 +92,10 @@ function withEnsembleNames(
 }
 
 function allNamed(host: HostPlan): PlacedHost[] {
+  return [...hostsInLists(host), ...hostsInKeys(host)].filter(({ name }) => HOST_NAME.test(name));
+}
+
+function hostsInLists(host: HostPlan): PlacedHost[] {
   const named: PlacedHost[] = [];
   for (const file of LISTS) {
     for (const [at, line] of (host.conf[file]?.text ?? '').split('\n').entries()) {
@@ -99,51 +103,70 @@ function allNamed(host: HostPlan): PlacedHost[] {
         named.push({ name, at: { host: host.name, file, line: at + 1 } });
     }
   }
+  return named;
+}
 
+function hostsInKeys(host: HostPlan): PlacedHost[] {
   const values = writtenKeys(host);
   const nameservices = commaSeparatedItems(values.get('dfs.nameservices'));
-  const own = commaSeparatedItems(values.get('dfs.internal.nameservices'));
-  const others =
-    own.length === 0 ? [] : nameservices.filter((nameservice) => !own.includes(nameservice));
-  const isElsewhere = (key: string) => others.some((id) => `${key}.`.includes(`.${id}.`));
+  const internal = commaSeparatedItems(values.get('dfs.internal.nameservices'));
+  const external = internal.length === 0 ? [] : nameservices.filter((id) => !internal.includes(id));
+  const isExternal = (key: string) => external.some((id) => `${key}.`.includes(`.${id}.`));
 
+  const named: PlacedHost[] = [];
   for (const [file, { keys }] of Object.entries(host.conf)) {
     for (const key of Object.keys(keys)) {
-      const isQuorum = ZOOKEEPER_QUORUM_KEYS.includes(key);
-      const found = KEYS.find(([pattern]) => pattern.test(key));
-      if (!(isQuorum || found) || isElsewhere(key)) continue;
-
-      const role = isQuorum ? 'QuorumPeerMain' : found?.[1];
-      const [beside] = SECONDARY_ADDRESSES.flatMap(([further, main]) => {
-        const suffix = further.exec(key)?.[1];
-        return suffix === undefined
-          ? []
-          : main.flatMap((key) => hostOf(values.get(key + suffix) ?? '') || []);
-      }).filter((name) => !isLocal(name) && !nameservices.includes(name));
-
-      for (const address of (values.get(key) ?? '').split(/[,;]/)) {
-        // Skip URIs other than `hdfs:`, such as `viewfs://cluster` and `s3a://bucket`, whose authority is not a host.
-        if (key.startsWith('fs.') && !/^\s*hdfs:/i.test(address)) continue;
-
-        const name = hostOf(address);
-        const usual = key.startsWith('hbase.zookeeper')
-          ? values.get('hbase.zookeeper.property.clientPort')
-          : undefined;
-        const port = portIn(/:\d+/.exec(address)?.[0] ?? usual ?? '');
-        if (nameservices.includes(name)) continue;
-
-        named.push({
-          name,
-          ...(role && { role }),
-          ...(port && { port }),
-          ...(beside && { beside }),
-          at: { host: host.name, file, key },
-        });
+      if (isExternal(key)) continue;
+      for (const namedHost of hostsInKey(key, values, nameservices)) {
+        named.push({ ...namedHost, at: { host: host.name, file, key } });
       }
     }
   }
+  return named;
+}
 
-  return named.filter(({ name }) => HOST_NAME.test(name));
+function hostsInKey(
+  key: string,
+  values: PlannedKeys,
+  nameservices: readonly string[],
+): NamedHost[] {
+  const isQuorum = ZOOKEEPER_QUORUM_KEYS.includes(key);
+  const addressKey = KEYS.find(([pattern]) => pattern.test(key));
+  if (!isQuorum && !addressKey) return [];
+
+  const role = isQuorum ? 'QuorumPeerMain' : addressKey?.[1];
+  const beside = mainHosts(key, values).find(
+    (name) => !isLocal(name) && !nameservices.includes(name),
+  );
+  const addresses = addressesOf(key, values);
+  const defaultPort = key.startsWith('hbase.zookeeper')
+    ? values.get('hbase.zookeeper.property.clientPort')
+    : undefined;
+
+  return addresses.flatMap((address) => {
+    const name = hostOf(address);
+    if (nameservices.includes(name)) return [];
+
+    const port = portIn(/:\d+/.exec(address)?.[0] ?? defaultPort ?? '');
+    return { name, ...(role && { role }), ...(port && { port }), ...(beside && { beside }) };
+  });
+}
+
+/** If `key` is a secondary address of a daemon: the hosts that its main addresses name. */
+function mainHosts(key: string, values: PlannedKeys): string[] {
+  return SECONDARY_ADDRESSES.flatMap(([secondaryKey, mainKeys]) => {
+    const suffix = secondaryKey.exec(key)?.[1];
+    if (suffix === undefined) return [];
+    return mainKeys.flatMap((mainKey) => hostOf(values.get(mainKey + suffix) ?? '') || []);
+  });
+}
+
+function addressesOf(key: string, values: PlannedKeys): string[] {
+  const addresses = (values.get(key) ?? '').split(/[,;]/);
+  if (!key.startsWith('fs.')) return addresses;
+
+  // The authority of other URIs, such as `viewfs://cluster` and `s3a://bucket`, is not a host.
+  return addresses.filter((address) => /^\s*hdfs:/i.test(address));
 }
 
 /** Extracts the host from an address or URI: `m1` from `m1:9000` or `qjournal://m1:8485`. */

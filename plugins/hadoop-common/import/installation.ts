@@ -18,36 +18,55 @@ const VM_OPTION = /-XX:[+-]?\w+(=\w+)?(?=["'\s]|$)/g;
 const UNLOCKED = '-XX:+UnlockDiagnosticVMOptions -XX:+UnlockExperimentalVMOptions';
 
 export function installation({ hosts }: DraftCluster): MissingConf[] {
-  const scripts = ({ conf }: DraftHost) =>
-    Object.values(conf).filter(({ name }) => name.endsWith('-env.sh'));
+  return [...javaInstallations(hosts), ...scriptStandIns(hosts)];
+}
+
+/** Installs Java in each `JAVA_HOME` that the simulated scripts would not accept by its name alone. */
+function javaInstallations(hosts: readonly DraftHost[]): MissingConf[] {
   const homes = hosts
     .flatMap(assignmentsOf)
-    .flatMap(([name, value]) =>
-      name === 'JAVA_HOME' && isPlainPath(value) ? [value.replace(/\/+$/, '')] : [],
-    );
+    .filter(([name, value]) => name === 'JAVA_HOME' && isPlainPath(value))
+    .map(([, path]) => path.replace(/\/+$/, ''));
 
-  const jdks = [...new Set(homes)].filter(
-    (home) => !/java|jdk|jre|jvm/i.test(home.split('/').slice(-2).join()),
-  );
-  const java = jdks.map((home) => ({
+  const unusualHomes = [...new Set(homes)].filter((home) => !looksLikeJdk(home));
+  return unusualHomes.map((home) => ({
     ...stated(assume('java-home', { home })),
     conf: { [`${home}/bin/java`]: `${programHeader('java')}\n` },
   }));
+}
 
-  const missingByFile = new Map<string, MissingConf[]>();
-  const shared = (hosts[0] ? scripts(hosts[0]) : [])
+function looksLikeJdk(path: string): boolean {
+  const lastFolders = path.split('/').slice(-2);
+  return /java|jdk|jre|jvm/i.test(lastFolders.join());
+}
+
+/** A script that is the same on all hosts is replaced once, and any other for its host alone. */
+function scriptStandIns(hosts: readonly DraftHost[]): Set<MissingConf> {
+  const sharedNames = sharedScriptNames(hosts);
+  const cache = new Map<string, MissingConf[]>();
+
+  const standIns = new Set<MissingConf>();
+  for (const host of hosts) {
+    for (const { name, text } of envScripts(host)) {
+      const confs = cache.get(name + text) ?? standIn(name, text);
+      cache.set(name + text, confs);
+
+      const isShared = sharedNames.includes(name);
+      for (const conf of confs) standIns.add(isShared ? conf : { ...conf, host: host.name });
+    }
+  }
+  return standIns;
+}
+
+function sharedScriptNames(hosts: readonly DraftHost[]): string[] {
+  if (!hosts[0]) return [];
+  return envScripts(hosts[0])
     .filter(({ name, text }) => hosts.every(({ conf }) => conf[name]?.text === text))
     .map(({ name }) => name);
-  const standIns = hosts.flatMap((host) =>
-    scripts(host).flatMap(({ name, text }) => {
-      if (!missingByFile.has(name + text)) missingByFile.set(name + text, standIn(name, text));
-      const isShared = shared.includes(name);
-      return missingByFile
-        .get(name + text)!
-        .map((conf) => (isShared ? conf : { ...conf, host: host.name }));
-    }),
-  );
-  return [...java, ...new Set(standIns)];
+}
+
+function envScripts({ conf }: DraftHost) {
+  return Object.values(conf).filter(({ name }) => name.endsWith('-env.sh'));
 }
 
 /** Reduces a script to its variable assignments if it inspects the original host or uses unsupported shell syntax. */

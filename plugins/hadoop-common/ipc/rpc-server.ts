@@ -162,24 +162,25 @@ export class RpcServer {
 
     connection.onData = (bytes) => {
       for (const frame of reader.push(bytes)) {
-        if (caller) this.receive(connection, caller, frame);
-        else {
-          const first = frame.value();
-          if (first === SASL) login.receive(frame);
-          else if (login.isDemanded && !login.client) return login.refuseSimple();
-          else {
-            const clientId = frame.value() as string;
-            const protocol = frame.value() as string;
-            caller = { user: first as string, clientId, protocol, hostName };
-            const isAuthorized = login.authorize(caller.protocol);
-            this.connects[isAuthorized ? 'authorized' : 'unauthorized'] += 1;
-            if (!isAuthorized) return close();
-            // A client may act for another user, as a DataNode does for WebHDFS.
-            if (login.client && frame.value() !== true) caller = { ...caller, ...login.client };
-            this.connections.set(connection, caller.user);
-          }
+        if (caller) {
+          this.receive(connection, caller, frame);
+          continue;
         }
+
+        // Until the caller is known, a frame is a step of the login, or the connection header.
+        const saslOrUser = frame.value();
+        if (saslOrUser === SASL) {
+          login.receive(frame);
+          continue;
+        }
+        if (login.isDemanded && !login.client) return login.refuseSimple();
+
+        caller = readCaller(saslOrUser as string, frame, hostName);
+        if (!this.authorize(login, caller)) return close();
+        caller = withLogin(caller, login, frame);
+        this.connections.set(connection, caller.user);
       }
+
       if (caller || reader.wanted <= MAX_HEADER_BYTES) return;
 
       // A browser or a TLS client has connected to the wrong port.
@@ -188,6 +189,12 @@ export class RpcServer {
     };
     connection.onEnd = close;
     connection.onError = () => this.connections.delete(connection);
+  }
+
+  private authorize(login: SaslRpcServer, { protocol }: Caller): boolean {
+    const isAuthorized = login.authorize(protocol);
+    this.connects[isAuthorized ? 'authorized' : 'unauthorized'] += 1;
+    return isAuthorized;
   }
 
   private receive(connection: Connection, caller: Caller, frame: MessageDecoder): void {
@@ -295,4 +302,18 @@ export class RpcServer {
     this.calls.answered += 1;
     if (connection.state === 'open') connection.write(this.framing.frameOf(callId, ...values));
   }
+}
+
+/** Reads the fields of a connection header that follow the user. */
+function readCaller(user: string, header: MessageDecoder, hostName: string | undefined): Caller {
+  const clientId = header.value() as string;
+  const protocol = header.value() as string;
+  return { user, clientId, protocol, hostName };
+}
+
+/** The caller is who has logged in, unless that client acts for another user, as a DataNode does for WebHDFS. */
+function withLogin(caller: Caller, { client }: SaslRpcServer, header: MessageDecoder): Caller {
+  if (!client) return caller;
+  const isProxy = header.value() === true;
+  return isProxy ? caller : { ...caller, ...client };
 }

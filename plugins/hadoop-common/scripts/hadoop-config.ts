@@ -42,6 +42,7 @@ export interface ScriptEnd {
 const HOMES = ['COMMON', 'HDFS', 'YARN', 'MAPRED'].map((system) => `HADOOP_${system}_HOME`);
 const ENV_WAS_READ = 'HADOOP_ENV_PROCESSED';
 const HELP = ['--help', '-help', '-h', 'help', '--h', '-?'];
+const VALUE_OPTIONS = ['--config', '--daemon', '--hostnames', '--hosts', '--loglevel'];
 
 /** `libexec/<name>-config.sh`. @returns the prepared script, or the early exit */
 export async function hadoopConfig(sys: System, name: string): Promise<HadoopScript | ScriptEnd> {
@@ -118,40 +119,55 @@ export function complain(sys: System, text: string): void {
 function parseArgs(sys: System, given: readonly string[]): ScriptOptions | ScriptEnd {
   const parsed: ScriptOptions = { daemonMode: 'default', args: [] };
 
-  const refuse = (text: string): ScriptEnd => ({
-    code: sys.fail(1, `ERROR: ${text}`),
-    usage: true,
-  });
-
   for (let at = 0; at < given.length; at++) {
     const option = given[at] as string;
     if (HELP.includes(option)) return { code: 0, usage: true };
 
     if (option === '--workers') parsed.isWorkerMode = true;
-    else if (option === '--config') {
-      const folder = given[++at] ?? '';
-      if (folder === '') return refuse('No parameter provided for --config ');
-      if (!isDirectory(sys, folder)) {
-        return refuse(`Cannot find configuration directory "${folder}"`);
-      }
-      parsed.confDir = folder;
-    } else if (option === '--daemon') {
-      const mode = given[++at] ?? '';
-      if (mode !== 'start' && mode !== 'stop' && mode !== 'status') {
-        return refuse('--daemon must be followed by either "start", "stop", or "status".');
-      }
-      parsed.daemonMode = mode;
-    } else if (option === '--hostnames') parsed.hostNames = given[++at] ?? '';
-    else if (option === '--hosts') parsed.hostsFile = given[++at] ?? '';
-    else if (option === '--loglevel') parsed.logLevel = given[++at] ?? '';
     else if (option === '--reexec') parsed.isReexecuted = true;
-    else if (!['--buildpaths', '--debug', NESTED].includes(option)) {
+    else if (VALUE_OPTIONS.includes(option)) {
+      const problem = storeValue(sys, parsed, option, given[++at] ?? '');
+      if (problem) return { code: sys.fail(1, `ERROR: ${problem}`), usage: true };
+    } else if (!['--buildpaths', '--debug', NESTED].includes(option)) {
       parsed.args = given.slice(at);
       break;
     }
   }
 
   return parsed;
+}
+
+/** Applies one of `VALUE_OPTIONS`. Returns the error message, if any. */
+function storeValue(
+  sys: System,
+  parsed: ScriptOptions,
+  option: string,
+  value: string,
+): string | undefined {
+  switch (option) {
+    case '--config':
+      if (value === '') return 'No parameter provided for --config ';
+      if (!isDirectory(sys, value)) return `Cannot find configuration directory "${value}"`;
+      parsed.confDir = value;
+      break;
+    case '--daemon':
+      if (value !== 'start' && value !== 'stop' && value !== 'status') {
+        return '--daemon must be followed by either "start", "stop", or "status".';
+      }
+      parsed.daemonMode = value;
+      break;
+    case '--hostnames':
+      parsed.hostNames = value;
+      break;
+    case '--hosts':
+      parsed.hostsFile = value;
+      break;
+    case '--loglevel':
+      parsed.logLevel = value;
+      break;
+  }
+
+  return undefined;
 }
 
 /** `hadoop_exec_hadoopenv`, and the file of the program itself, such as `yarn-env.sh`. */

@@ -3,11 +3,13 @@
 import type { RpcImplementation } from '../../hadoop-common/api.ts';
 import type { Bytes } from '../protocols/bytes.ts';
 import { hbaseException } from '../protocols/exceptions.ts';
-import type { MasterService } from '../protocols/master-service.ts';
+import type { MasterService, SubmittedProcedure } from '../protocols/master-service.ts';
 import { SYSTEM_NAMESPACE, tableParts } from '../protocols/names.ts';
 import { EXECUTE_PROCEDURES, type ExecuteProcedures } from '../protocols/servers.ts';
+import type { TableDescriptor } from '../protocols/tables.ts';
 import { hasReferences } from '../regionserver/reference.ts';
 import { encodeThrottleSwitch, readThrottleSwitch } from '../zookeeper/znode-contents.ts';
+import type { RegionNode } from './assignment/region-states.ts';
 import { needsWarmUp, noteEarlyMove, warmUp } from './assignment/warm-up.ts';
 import { clusterStatus } from './cluster-status.ts';
 import type { HMaster } from './master.ts';
@@ -20,16 +22,27 @@ import { TABLE_VALUES } from './system-tables.ts';
 import { checkTable } from './table-checks.ts';
 import { announceFlush } from './table-flush.ts';
 
-export function masterService(master: HMaster): RpcImplementation<MasterService> {
-  const { tables, executor, namespaces, switches, assignment, server } = master;
-  const { quotas, snapshots, peers, janitor } = master;
-  const { states } = assignment;
-  const submitted = async (id: Promise<number>) => ({ procId: await id });
-  const submit = (type: string, data: NewProcedure['data']) =>
-    submitted(executor.submit({ type, data }));
+type MasterMethods = Partial<RpcImplementation<MasterService>>;
+type Params<M extends keyof MasterService> = Parameters<MasterService[M]>[0];
 
-  const run = async (procedure: NewProcedure) => executor.result(await executor.submit(procedure));
-  const methods: RpcImplementation<MasterService> = {
+export function masterService(master: HMaster): RpcImplementation<MasterService> {
+  return guarded(master, {
+    ...clusterMethods(master),
+    ...tableMethods(master),
+    ...namespaceMethods(master),
+    ...regionMethods(master),
+    ...housekeepingMethods(master),
+    ...snapshotMethods(master),
+    ...quotaMethods(master),
+    ...replicationMethods(master),
+    ...masterMaintenanceService(master),
+    ...procedureMethods(master),
+  });
+}
+
+function clusterMethods(master: HMaster) {
+  const { server } = master;
+  return {
     isMasterRunning: () => !server.isStopping,
     getClusterStatus: () => clusterStatus(master),
     stopMaster: () => server.stop('Stopped by RpcServer'),
@@ -38,90 +51,140 @@ export function masterService(master: HMaster): RpcImplementation<MasterService>
       await server.zk.delete(server.zk.paths.running);
       void stopAfterServers(master);
     },
+  } satisfies MasterMethods;
+}
 
-    getTableDescriptors: ({ tableNames, namespace, includeSysTables }) =>
+function tableMethods(master: HMaster) {
+  const { tables, namespaces, quotas, server } = master;
+  return {
+    getTableDescriptors: (request) =>
       [...tables.descriptors.values()]
-        .filter(({ tableName }) => {
-          if (tableNames) return tableNames.includes(tableName);
-          const [own] = tableParts(tableName);
-          if (namespace !== undefined) return own === namespace;
-          return includeSysTables || own !== SYSTEM_NAMESPACE;
-        })
+        .filter((descriptor) => isRequested(descriptor, request))
         .sort((a, b) => (a.tableName < b.tableName ? -1 : 1)),
     createTable: ({ descriptor, splitKeys }) => {
       namespaces.find(tableParts(descriptor.tableName)[0]);
       checkTable(server, descriptor);
       tables.requireAbsent(descriptor.tableName);
-      const values = { ...TABLE_VALUES, ...descriptor.values };
       quotas.checkNewTable(descriptor.tableName, splitKeys.length + 1);
-      return submitted(master.create({ ...descriptor, values }, splitKeys));
+
+      return submitted(master.create(withDefaults(descriptor), splitKeys));
     },
     modifyTable: ({ tableName: table, descriptor }) => {
       checkTable(server, descriptor);
-      const values = { ...TABLE_VALUES, ...descriptor.values };
-      return submit('ModifyTableProcedure', { table, descriptor: { ...descriptor, values } });
+      return submit(master, 'ModifyTableProcedure', {
+        table,
+        descriptor: withDefaults(descriptor),
+      });
     },
-    deleteTable: ({ tableName: table }) => submit('DeleteTableProcedure', { table }),
+    deleteTable: ({ tableName: table }) => submit(master, 'DeleteTableProcedure', { table }),
     truncateTable: ({ tableName: table, preserveSplits }) =>
-      submit('TruncateTableProcedure', { table, preserveSplits }),
-    enableTable: ({ tableName: table }) => submit('EnableTableProcedure', { table }),
-    disableTable: ({ tableName: table }) => submit('DisableTableProcedure', { table }),
+      submit(master, 'TruncateTableProcedure', { table, preserveSplits }),
+    enableTable: ({ tableName: table }) => submit(master, 'EnableTableProcedure', { table }),
+    disableTable: ({ tableName: table }) => submit(master, 'DisableTableProcedure', { table }),
+    announceFlush: ({ tableName }) => announceFlush(master, tableName),
+  } satisfies MasterMethods;
+}
 
+function isRequested(
+  { tableName }: TableDescriptor,
+  request: Params<'getTableDescriptors'>,
+): boolean {
+  if (request.tableNames) return request.tableNames.includes(tableName);
+
+  const [namespace] = tableParts(tableName);
+  if (request.namespace !== undefined) return namespace === request.namespace;
+  return request.includeSysTables || namespace !== SYSTEM_NAMESPACE;
+}
+
+function withDefaults(descriptor: TableDescriptor): TableDescriptor {
+  return { ...descriptor, values: { ...TABLE_VALUES, ...descriptor.values } };
+}
+
+function namespaceMethods(master: HMaster) {
+  const { namespaces } = master;
+  return {
     getNamespaceDescriptor: ({ namespaceName }) => namespaces.find(namespaceName),
     listNamespaceDescriptors: () =>
       [...namespaces.all.values()].sort((a, b) => (a.name < b.name ? -1 : 1)),
-    createNamespace: ({ descriptor }) => submit('CreateNamespaceProcedure', { descriptor }),
-    modifyNamespace: ({ descriptor }) => submit('ModifyNamespaceProcedure', { descriptor }),
-    deleteNamespace: ({ namespaceName: name }) => submit('DeleteNamespaceProcedure', { name }),
+    createNamespace: ({ descriptor }) => submit(master, 'CreateNamespaceProcedure', { descriptor }),
+    modifyNamespace: ({ descriptor }) => submit(master, 'ModifyNamespaceProcedure', { descriptor }),
+    deleteNamespace: ({ namespaceName: name }) =>
+      submit(master, 'DeleteNamespaceProcedure', { name }),
+  } satisfies MasterMethods;
+}
 
-    moveRegion: async ({ region, destServerName }) => {
-      const node = states.get(region);
-      if (destServerName !== undefined && destServerName === node.server) return;
-      if (destServerName !== undefined) {
-        noteEarlyMove(master, destServerName);
-        if (needsWarmUp(master, destServerName)) await warmUp(master, node.info, destServerName);
-      }
-      return run(regionTransition(node, 'MOVE', destServerName));
-    },
-    assignRegion: ({ region }) => run(regionTransition(states.get(region), 'ASSIGN')),
-    unassignRegion: ({ region }) => run(regionTransition(states.get(region), 'UNASSIGN')),
-    splitRegion: async ({ regionInfo, splitRow }) => {
-      const { info } = states.get(regionInfo.encodedName);
-      const row = splitRow ?? (await bestSplitRow(master, info.encodedName));
-      const isNew = await hasReferences(
-        master.server.fs,
-        info,
-        master.tables.descriptor(info.tableName),
-      );
-      if (row === undefined || row === info.startKey || info.split || isNew) {
-        throw hbaseException('doNotRetry', `${info.encodedName} NOT splittable`);
-      }
+function regionMethods(master: HMaster) {
+  const { states } = master.assignment;
+  return {
+    moveRegion: (params) => moveRegion(master, params),
+    assignRegion: ({ region }) => run(master, regionTransition(states.get(region), 'ASSIGN')),
+    unassignRegion: ({ region }) => run(master, regionTransition(states.get(region), 'UNASSIGN')),
+    splitRegion: (params) => splitRegion(master, params),
+    mergeTableRegions: (params) => mergeRegions(master, params),
+  } satisfies MasterMethods;
+}
 
-      const data = { table: info.tableName, region: info.encodedName, splitRow: row };
-      return submit('SplitTableRegionProcedure', data);
-    },
-    mergeTableRegions: ({ regions, forcible }) => {
-      const nodes = regions
-        .map((name) => states.get(name))
-        .sort((a, b) => (a.info.startKey < b.info.startKey ? -1 : 1));
-      const areNeighbours = nodes.every((node, at) => {
-        const next = nodes[at + 1];
-        return !next || node.info.endKey === next.info.startKey;
-      });
-      const names = nodes.map(({ info }) => info.encodedName);
+async function moveRegion(
+  master: HMaster,
+  { region, destServerName }: Params<'moveRegion'>,
+): Promise<void> {
+  const node = master.assignment.states.get(region);
+  if (destServerName !== undefined) {
+    if (destServerName === node.server) return;
+    noteEarlyMove(master, destServerName);
+    if (needsWarmUp(master, destServerName)) await warmUp(master, node.info, destServerName);
+  }
 
-      if (!areNeighbours && !forcible) {
-        const which = names.map((name) => `'${name}'`).join(', ');
-        const text = `Unable to merge non-adjacent or non-overlapping regions ${which} when force=false`;
-        throw hbaseException('mergeRegion', text);
-      }
+  return run(master, regionTransition(node, 'MOVE', destServerName));
+}
 
-      const data = { table: nodes[0]?.info.tableName, regions: names, forcible };
-      return submit('MergeTableRegionsProcedure', data);
-    },
+async function splitRegion(
+  master: HMaster,
+  { regionInfo, splitRow }: Params<'splitRegion'>,
+): Promise<SubmittedProcedure> {
+  const { assignment, server, tables } = master;
+  const { info } = assignment.states.get(regionInfo.encodedName);
+  const row = splitRow ?? (await bestSplitRow(master, info.encodedName));
 
-    announceFlush: ({ tableName }) => announceFlush(master, tableName),
+  const refersToParent = await hasReferences(server.fs, info, tables.descriptor(info.tableName));
+  if (row === undefined || row === info.startKey || info.split || refersToParent) {
+    throw hbaseException('doNotRetry', `${info.encodedName} NOT splittable`);
+  }
 
+  const data = { table: info.tableName, region: info.encodedName, splitRow: row };
+  return submit(master, 'SplitTableRegionProcedure', data);
+}
+
+function mergeRegions(
+  master: HMaster,
+  { regions, forcible }: Params<'mergeTableRegions'>,
+): Promise<SubmittedProcedure> {
+  const nodes = regions
+    .map((name) => master.assignment.states.get(name))
+    .sort((a, b) => (a.info.startKey < b.info.startKey ? -1 : 1));
+  const names = nodes.map(({ info }) => info.encodedName);
+
+  if (!forcible && !areAdjacent(nodes)) {
+    const quotedNames = names.map((name) => `'${name}'`).join(', ');
+    const text = `Unable to merge non-adjacent or non-overlapping regions ${quotedNames} when force=false`;
+    throw hbaseException('mergeRegion', text);
+  }
+
+  const data = { table: nodes[0]?.info.tableName, regions: names, forcible };
+  return submit(master, 'MergeTableRegionsProcedure', data);
+}
+
+function areAdjacent(sorted: readonly RegionNode[]): boolean {
+  return sorted.every((node, at) => {
+    const next = sorted[at + 1];
+    return !next || node.info.endKey === next.info.startKey;
+  });
+}
+
+/** Runs or switches the balancer, splits and merges, the normalizer and the catalog janitor. */
+function housekeepingMethods(master: HMaster) {
+  const { switches, janitor } = master;
+  return {
     balance: async ({ force }) => ({ balancerRan: await master.balancer.balance(force) }),
     setBalancerRunning: ({ on }) => switches.set('balancer', on),
     isBalancerEnabled: () => switches.isOn('balancer'),
@@ -138,7 +201,11 @@ export function masterService(master: HMaster): RpcImplementation<MasterService>
     },
     isCatalogJanitorEnabled: () => janitor.isEnabled,
     runCatalogScan: () => janitor.scan(),
+  } satisfies MasterMethods;
+}
 
+function snapshotMethods({ snapshots, switches, server }: HMaster) {
+  return {
     snapshot: async ({ snapshot }) => {
       await snapshots.take(snapshot);
       return { expectedTimeoutMs: server.read('hbase.snapshot.master.timeout.millis') };
@@ -149,19 +216,30 @@ export function masterService(master: HMaster): RpcImplementation<MasterService>
     restoreSnapshot: ({ name, tableName }) => submitted(snapshots.restore(name, tableName)),
     switchSnapshotCleanup: ({ enabled }) => switches.set('snapshot-cleanup', enabled),
     isSnapshotCleanupEnabled: () => switches.isOn('snapshot-cleanup'),
+  } satisfies MasterMethods;
+}
 
+function quotaMethods(master: HMaster) {
+  const { quotas } = master;
+  return {
     setQuota: ({ owner, throttle }) => quotas.set(owner, throttle),
     removeQuota: ({ owner, type }) => quotas.remove(owner, type),
     switchRpcThrottle: ({ enabled }) => quotas.isEnabled && switchThrottle(master, enabled),
+  } satisfies MasterMethods;
+}
 
+function replicationMethods({ peers }: HMaster) {
+  return {
     listReplicationPeers: () => peers.all(),
     getReplicationPeer: ({ id }) => peers.find(id),
     addReplicationPeer: ({ peer }) => peers.add(peer),
     updateReplicationPeer: ({ id, change }) => peers.update(id, change),
     removeReplicationPeer: ({ id }) => peers.remove(id),
+  } satisfies MasterMethods;
+}
 
-    ...masterMaintenanceService(master),
-
+function procedureMethods({ executor }: HMaster) {
+  return {
     getProcedureResult: ({ procId }) => {
       const record = executor.find(procId);
       if (!record) return { state: 'NOT_FOUND' };
@@ -170,8 +248,25 @@ export function masterService(master: HMaster): RpcImplementation<MasterService>
     },
     getProcedures: () => executor.infos(),
     getLocks: () => executor.lockInfos(),
-  };
-  return guarded(master, methods);
+  } satisfies MasterMethods;
+}
+
+/** Starts a procedure, whose result the client then polls. */
+function submit(
+  { executor }: HMaster,
+  type: string,
+  data: NewProcedure['data'],
+): Promise<SubmittedProcedure> {
+  return submitted(executor.submit({ type, data }));
+}
+
+async function submitted(id: Promise<number>): Promise<SubmittedProcedure> {
+  return { procId: await id };
+}
+
+/** Starts a procedure and waits for its end. */
+async function run({ executor }: HMaster, procedure: NewProcedure): Promise<void> {
+  return executor.result(await executor.submit(procedure));
 }
 
 /** Rejects all calls while the master initializes, except status queries and requests to stop. */

@@ -106,38 +106,57 @@ function tableOf(table: Table): HBaseTable {
       return result.cells.length > 0 ? rowOf(result) : undefined;
     },
     async put(row, values) {
-      const cells = Object.entries(values).map(([column, value]) =>
-        cellOf(column, 'Put', typeof value === 'string' ? bytesOfText(value) : bytesOf(value)),
-      );
+      const cells = Object.entries(values).map(([column, value]) => putCell(column, value));
       if (cells.length === 0) throw new JavaException(JAVA.illegalArgument, 'No columns to insert');
       await mutate('PUT', row, cells);
     },
     async delete(row, columns) {
-      const cells = columns?.map((column) =>
-        cellOf(column, column.includes(':') ? 'DeleteColumn' : 'DeleteFamily'),
-      );
+      const cells = columns?.map(deleteMarker);
       if (cells?.length !== 0) await mutate('DELETE', row, cells ?? []);
     },
     async increment(row, column, by = 1) {
-      const { cells } = await mutate('INCREMENT', row, [
-        cellOf(column, 'Put', bytesOfLong(BigInt(by))),
-      ]);
+      const amount = cellOf(column, 'Put', bytesOfLong(BigInt(by)));
+      const { cells } = await mutate('INCREMENT', row, [amount]);
       return Number(longOfBytes(cells[0]!.value));
     },
-    async scan({ start = '', stop = '', prefix = '', limit } = {}) {
-      const first = bytesOfText(prefix);
-      const startRow = [bytesOfText(start), first].sort()[1]!;
-      // 0xff never occurs in UTF-8, so the prefix followed by 0xff sorts after every key with that prefix.
-      const [stopRow = ''] = [bytesOfText(stop), first && `${first}\xff`].filter(Boolean).sort();
-      if (stopRow !== '' && startRow >= stopRow) return [];
-      return (await table.scan(scanRows({ startRow, stopRow }), limit).all()).map(rowOf);
+    async scan(range = {}) {
+      const bounds = scanBounds(range);
+      if (!bounds) return [];
+
+      const results = await table.scan(scanRows(bounds), range.limit).all();
+      return results.map(rowOf);
     },
   };
+}
+
+/** Narrows the range to the keys with its prefix. Undefined if no key is left. An empty `stopRow` is no bound. */
+function scanBounds({
+  start = '',
+  stop = '',
+  prefix = '',
+}: RowRange): { startRow: Bytes; stopRow: Bytes } | undefined {
+  const prefixStart = bytesOfText(prefix);
+  // 0xff never occurs in UTF-8, so the prefix followed by 0xff sorts after every key with that prefix.
+  const prefixStop = prefixStart && `${prefixStart}\xff`;
+
+  const startRow = [bytesOfText(start), prefixStart].sort().at(-1)!;
+  const [stopRow = ''] = [bytesOfText(stop), prefixStop].filter(Boolean).sort();
+
+  const isEmpty = stopRow !== '' && startRow >= stopRow;
+  return isEmpty ? undefined : { startRow, stopRow };
 }
 
 function keyOf(row: string): Bytes {
   if (row === '') throw new JavaException(JAVA.illegalArgument, 'Row length is 0');
   return bytesOfText(row);
+}
+
+function putCell(column: string, value: Uint8Array | string): MutationCell {
+  return cellOf(column, 'Put', typeof value === 'string' ? bytesOfText(value) : bytesOf(value));
+}
+
+function deleteMarker(columnOrFamily: string): MutationCell {
+  return cellOf(columnOrFamily, columnOrFamily.includes(':') ? 'DeleteColumn' : 'DeleteFamily');
 }
 
 function cellOf(column: string, type: CellType, value: Bytes = ''): MutationCell {

@@ -10,6 +10,20 @@ import { firstWhere, type StoredCell } from './row-table.ts';
 
 export type Families = ReadonlyMap<Bytes, ColumnFamilyDescriptor>;
 
+/** The indexes of a column's cells; `end` is exclusive. */
+interface ColumnRange {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** The state of a query that reads one row, column by column. */
+interface RowScan {
+  readonly cells: readonly StoredCell[];
+  readonly query: Query;
+  /** The delete markers read so far. A marker sorts before all values that it covers. */
+  readonly markers: StoredCell[];
+}
+
 type Marker = Exclude<StoredCell['type'], 'Put'>;
 
 /** Whether a marker covers all columns of its family, and whether it also covers older time stamps. */
@@ -27,38 +41,20 @@ export function visibleCells(
   query: Query & { readonly raw?: boolean },
   nowMs: number,
 ): StoredCell[] {
-  const { columns, maxVersions, timeRange: [from, to] = [-Infinity, Infinity] } = query;
-  const isInRange = ({ timestamp }: StoredCell): boolean => from <= timestamp && timestamp < to;
-  const isChosen = (cell: StoredCell): boolean =>
-    columns.length === 0 || columns.some((column) => isIn(column, cell));
-  if (query.raw) return newestVersions(cells.filter(isChosen).filter(isInRange), maxVersions);
+  if (query.raw) {
+    const selected = cells.filter((cell) => isSelected(cell, query));
+    return newestVersions(selected, query.maxVersions);
+  }
 
-  // A marker sorts before all values that it covers, so the older versions of a column need not be read.
-  const markers: StoredCell[] = [];
-  const isDeleted = (cell: StoredCell): boolean => markers.some((marker) => covers(marker, cell));
+  const scan: RowScan = { cells, query, markers: [] };
   const visible: StoredCell[] = [];
-
-  for (const { start, end } of columnRanges(cells)) {
-    const { family: name, qualifier } = cells[start]!;
-    const family = families.get(name);
+  for (const range of columnRanges(cells)) {
+    const family = families.get(cells[range.start]!.family);
     if (!family) continue;
 
     const { VERSIONS = 1, MIN_VERSIONS = 0, TTL = Infinity } = family.values;
-    const count = Math.min(maxVersions, Number(VERSIONS));
-    const hasFamilyMarkers = qualifier === '';
-
-    const versions: StoredCell[] = [];
-    for (let at = start; at < end && (versions.length < count || hasFamilyMarkers); at++) {
-      const cell = cells[at]!;
-      if (cell.type !== 'Put') {
-        // With `KEEP_DELETED_CELLS`, a delete marker applies only if it is older than the end of the time range.
-        if (!keepsDeleted(family) || cell.timestamp < to) markers.push(cell);
-      } else if (isChosen(cell) && isInRange(cell)) {
-        if (!replaces(cells[at - 1], cell) && !isDeleted(cell)) versions.push(cell);
-      }
-    }
-
-    const unexpired = versions.filter(
+    const count = Math.min(query.maxVersions, Number(VERSIONS));
+    const unexpired = readVersions(scan, range, family, count).filter(
       (cell, at) => at < Number(MIN_VERSIONS) || cell.timestamp + Number(TTL) * 1_000 > nowMs,
     );
     for (const cell of unexpired.slice(0, count)) visible.push(cell);
@@ -67,8 +63,52 @@ export function visibleCells(
   return visible;
 }
 
+/** A column's undeleted values, newest first. Stops after `count`, unless markers for other columns may follow. */
+function readVersions(
+  { cells, query, markers }: RowScan,
+  { start, end }: ColumnRange,
+  family: ColumnFamilyDescriptor,
+  count: number,
+): StoredCell[] {
+  const hasFamilyMarkers = cells[start]!.qualifier === '';
+
+  const versions: StoredCell[] = [];
+  for (let at = start; at < end && (versions.length < count || hasFamilyMarkers); at++) {
+    const cell = cells[at]!;
+    if (cell.type !== 'Put') {
+      if (markerApplies(cell, family, query)) markers.push(cell);
+    } else if (
+      isSelected(cell, query) &&
+      !replaces(cells[at - 1], cell) &&
+      !isDeleted(cell, markers)
+    ) {
+      versions.push(cell);
+    }
+  }
+  return versions;
+}
+
+function isSelected(cell: StoredCell, query: Query): boolean {
+  const { columns, timeRange } = query;
+  const isChosen = columns.length === 0 || columns.some((column) => isIn(column, cell));
+  return isChosen && (timeRange?.[0] ?? -Infinity) <= cell.timestamp && isBeforeEnd(cell, query);
+}
+
+function isBeforeEnd({ timestamp }: StoredCell, { timeRange }: Query): boolean {
+  return timestamp < (timeRange?.[1] ?? Infinity);
+}
+
+/** With `KEEP_DELETED_CELLS`, a delete marker applies only if it is older than the end of the time range. */
+function markerApplies(marker: StoredCell, family: ColumnFamilyDescriptor, query: Query): boolean {
+  return !keepsDeleted(family) || isBeforeEnd(marker, query);
+}
+
+function isDeleted(cell: StoredCell, markers: readonly StoredCell[]): boolean {
+  return markers.some((marker) => covers(marker, cell));
+}
+
 /** Where each column begins and ends in sorted `cells`. A row that is often written has thousands of versions. */
-function columnRanges(cells: readonly Cell[]): { start: number; end: number }[] {
+function columnRanges(cells: readonly Cell[]): ColumnRange[] {
   const ranges = [];
   for (let start = 0; start < cells.length; ) {
     const first = cells[start]!;

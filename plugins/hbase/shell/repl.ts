@@ -46,20 +46,28 @@ export class Repl {
         const value = await this.interpreter.run(source, firstLine);
         if (value !== null) this.write(`=> ${inspect(value)}\n`);
       } catch (error) {
-        waitsFor = error instanceof UnfinishedStatement ? error : undefined;
-        if (waitsFor) continue;
+        if (error instanceof UnfinishedStatement) {
+          waitsFor = error;
+          continue;
+        }
         if (error instanceof Exit) return error.code;
-        if (!(error instanceof RubyError)) throw error;
-        error.record(this.sys);
-        if (this.endsOnError) throw error;
-        const [message, ...hints] = error.message.split('\n');
-        const text = [`${error.rubyClass} (${message})`, ...hints].join('\n');
-        this.write(`Traceback (most recent call last):\n${text}\n`);
+        this.reportError(error);
       }
 
       source = '';
       waitsFor = undefined;
     }
+  }
+
+  /** Prints the error of a statement, or throws it again if it ends the shell. */
+  private reportError(error: unknown): void {
+    if (!(error instanceof RubyError)) throw error;
+    error.record(this.sys);
+    if (this.endsOnError) throw error;
+
+    const [message, ...hints] = error.message.split('\n');
+    const text = [`${error.rubyClass} (${message})`, ...hints].join('\n');
+    this.write(`Traceback (most recent call last):\n${text}\n`);
   }
 
   /** `hbase:001:0> `. Inside brackets there is no prompt, unless the line ended with a comma or operator. */

@@ -1,5 +1,6 @@
 /** `{ application: word count, is: RUNNING }`: the state or the final status of the newest application of that name. */
 
+import type { Matcher, Truth, Verdict } from '../../../core/plugin/index.ts';
 import {
   type CheckWorld,
   defineExpectation,
@@ -8,6 +9,7 @@ import {
   type TraceEvent,
   t,
 } from '../../../core/plugin/index.ts';
+import type { Text } from '../../../core/plugin/internal.ts';
 import { msg, render, term } from '../../../core/plugin/internal.ts';
 import { APPLICATION_STATES, FINAL_STATUSES, usualStatus } from '../records/application.ts';
 import { applicationIdText, parseAttemptId } from '../records/ids.ts';
@@ -16,6 +18,18 @@ const CHANGED = 'yarn-ha/application';
 const ACTIVATED = 'yarn-ha/activated';
 const ATTEMPT = 'yarn-ha/attempt';
 const REMOVED = 'yarn-ha/application-removed';
+
+type Expected = Readonly<Record<'is' | 'status' | 'attempts', Matcher | undefined>>;
+
+/** An application as the active ResourceManager knows it. */
+interface KnownApplication {
+  readonly manager: ProcessView;
+  readonly id: string;
+  readonly state: string;
+  readonly finalStatus: string;
+  readonly lastChange: TraceEvent;
+  readonly previousChange: TraceEvent | undefined;
+}
 
 export const application = defineExpectation({
   summary:
@@ -60,70 +74,101 @@ export const application = defineExpectation({
       return render({ holds: 'unknown' as const, saw, absent: 'no ResourceManager was active' });
     }
 
-    const all = world
+    const changes = world
       .eventsOfRun(CHANGED)
       .filter(({ data }) => data.name === wanted || data.application === wanted);
-    const known = knownTo(manager, all, world);
-    const newest = known
-      .map(({ data }) => data.application)
-      .toSorted()
-      .at(-1);
+    const newest = newestApplication(manager, knownTo(manager, changes, world));
+    if (newest) return checkApplication(newest, { is, status, attempts }, world);
 
-    const last = known.findLast(({ data }) => data.application === newest);
-    if (!last && all.length > 0) {
+    if (changes.length > 0) {
       const saw = msg`[application-forgotten] the active ResourceManager on ${manager.host} does not know \`${wanted}\``;
       return render({ holds: false, saw, isSetback: true, evidence: [manager.changed] });
     }
-    if (!last || newest === undefined) {
-      const saw = msg`[no-application] no application \`${wanted}\``;
-      return render({ holds: false, saw, absent: saw });
-    }
 
-    const state = String(last.data.state);
-    const final = String(last.data.status || usualStatus(state));
-    const meansStatus = is !== undefined && describeMatcher(is).includes('SUCCEEDED');
-    const shown = meansStatus && state === 'FINISHED' ? final : state;
-    const attempt = attempts && latestAttempt(String(newest), manager, world);
-    const count = attempt?.number ?? 0;
-    const hasAttempts = !attempts || world.test(attempts, count);
-    const holds =
-      hasAttempts && (!is || world.test(is, shown)) && (!status || world.test(status, final));
-
-    // Who tests only the state of a job that has failed probably means its status.
-    const hidesFailure = is && !status && shown === 'FINISHED' && final !== 'SUCCEEDED';
-    const meant = hidesFailure ? hasAttempts && world.test(is, final) : holds;
-    const sawState =
-      state === 'FINISHED'
-        ? msg`[application-status] ${newest} is ${state} with the status ${final}`
-        : msg`[application-state] ${newest} is ${state}`;
-    const saw = attempts ? msg`[application-attempt] ${sawState}, in attempt ${count}` : sawState;
-    const facts = { application: String(newest), status: final };
-    const doubt =
-      meant === holds ? undefined : ({ meant, code: 'check/job-failed', facts } as const);
-
-    // A job moves on to its next state, and a newer one may take over its name. A further attempt is no such progress.
-    const isRetried =
-      attempts !== undefined &&
-      ((!hasAttempts && count > 1) || awaitsNextAttempt(last, known, manager));
-    const isSetback = final === 'FAILED' || final === 'KILLED' || isRetried;
-    const course = { isTransient: holds, isSetback };
-    const evidence = [!hasAttempts && attempt ? attempt.event : last];
-    return render({ holds, saw, doubt, ...course, evidence });
+    const saw = msg`[no-application] no application \`${wanted}\``;
+    return render({ holds: false, saw, absent: saw });
   },
 });
 
-/** An application whose attempt has failed goes back from RUNNING to ACCEPTED before the next one begins. */
-function awaitsNextAttempt(
-  last: TraceEvent,
-  changes: readonly TraceEvent[],
+function newestApplication(
   manager: ProcessView,
-): boolean {
-  const previous = changes.filter(({ data }) => data.application === last.data.application).at(-2);
-  return (
-    last.data.state === 'ACCEPTED' &&
-    previous?.data.state === 'RUNNING' &&
-    isFrom(manager, previous)
-  );
+  changes: readonly TraceEvent[],
+): KnownApplication | undefined {
+  const id = changes
+    .map(({ data }) => data.application)
+    .toSorted()
+    .at(-1);
+  const history = changes.filter(({ data }) => data.application === id);
+  const lastChange = history.at(-1);
+  if (!lastChange || id === undefined) return undefined;
+
+  const state = String(lastChange.data.state);
+  const finalStatus = String(lastChange.data.status || usualStatus(state));
+  return {
+    manager,
+    id: String(id),
+    state,
+    finalStatus,
+    lastChange,
+    previousChange: history.at(-2),
+  };
+}
+
+function checkApplication(
+  application: KnownApplication,
+  { is, status, attempts }: Expected,
+  world: CheckWorld,
+): Verdict<Truth> {
+  const { manager, id, finalStatus, lastChange } = application;
+  const state = comparedState(application, is);
+  const attempt = attempts && latestAttempt(id, manager, world);
+  const count = attempt?.number ?? 0;
+
+  const hasAttempts = !attempts || world.test(attempts, count);
+  const holds =
+    hasAttempts && (!is || world.test(is, state)) && (!status || world.test(status, finalStatus));
+
+  // Who tests only the state of a job that has failed probably means its status.
+  const hidesFailure = is && !status && state === 'FINISHED' && finalStatus !== 'SUCCEEDED';
+  const meant = hidesFailure ? hasAttempts && world.test(is, finalStatus) : holds;
+  const facts = { application: id, status: finalStatus };
+
+  // A job moves on to its next state, and a newer one may take over its name. A further attempt is no such progress.
+  const isRetried =
+    attempts !== undefined && ((!hasAttempts && count > 1) || awaitsNextAttempt(application));
+
+  return render({
+    holds,
+    saw: describeApplication(application, attempts && count),
+    doubt: meant === holds ? undefined : ({ meant, code: 'check/job-failed', facts } as const),
+    isTransient: holds,
+    isSetback: finalStatus === 'FAILED' || finalStatus === 'KILLED' || isRetried,
+    evidence: [!hasAttempts && attempt ? attempt.event : lastChange],
+  });
+}
+
+/** `is: SUCCEEDED` is compared with the final status, once the application has finished. */
+function comparedState({ state, finalStatus }: KnownApplication, is: Matcher | undefined): string {
+  const meansStatus = is !== undefined && describeMatcher(is).includes('SUCCEEDED');
+  return meansStatus && state === 'FINISHED' ? finalStatus : state;
+}
+
+function describeApplication(
+  { id, state, finalStatus }: KnownApplication,
+  attempt: number | undefined,
+): Text {
+  const description =
+    state === 'FINISHED'
+      ? msg`[application-status] ${id} is ${state} with the status ${finalStatus}`
+      : msg`[application-state] ${id} is ${state}`;
+
+  if (attempt === undefined) return description;
+  return msg`[application-attempt] ${description}, in attempt ${attempt}`;
+}
+
+/** An application whose attempt has failed goes back from RUNNING to ACCEPTED before the next one begins. */
+function awaitsNextAttempt({ state, previousChange }: KnownApplication): boolean {
+  return state === 'ACCEPTED' && previousChange?.data.state === 'RUNNING';
 }
 
 /** Of two active ResourceManagers, the one that took over later has the nodes. Without recovery, epochs are all 0. */

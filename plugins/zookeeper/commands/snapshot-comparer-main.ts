@@ -54,58 +54,26 @@ async function run(sys: System): Promise<number> {
     sys.stdout.write(`usage: ${SYNTAX}\n${optionHelp(OPTIONS)}`);
     return EXIT_INVALID_INVOCATION;
   }
+
   const limit = {
     bytes: parseJavaInt(options.value('b')),
     nodes: parseJavaInt(options.value('n')),
   };
   sys.print('Successfully parsed options!');
+
   const [left, right] = [load(sys, options.value('l')), load(sys, options.value('r'))];
   sys.print(`${summaryOf(left)}\n${summaryOf(right)}`);
-  const paths = [...new Set([...left.keys(), ...right.keys()])].sort();
-  const deepest = paths.reduce((most, path) => Math.max(most, depthOf(path)), 0);
-  const printAnalysis = (title: string, isChosen: (path: string) => boolean) => {
-    sys.print(`Analysis for ${title}`);
-    for (const line of differences(paths.filter(isChosen), { left, right, limit, options }))
-      sys.print(line);
-  };
-  const printDepth = (depth: number) =>
-    printAnalysis(`depth ${depth}`, (path) => depthOf(path) === depth);
-  const thresholds = `Printing analysis for nodes difference larger than ${limit.bytes} bytes or node count difference larger than ${limit.nodes}.`;
-  const range = `Depth must be in range [0, ${deepest}]`;
 
-  if (!options.has('i')) sys.print(thresholds);
-  for (let depth = 0; depth <= deepest; ) {
-    if (!options.has('i')) {
-      printDepth(depth++);
-      continue;
-    }
-
-    sys.print(`Current depth is ${depth}\n${CHOICES}`);
+  const analysis = new Analysis(sys, { left, right, limit, options });
+  if (!options.has('i')) analysis.printAllDepths();
+  while (!analysis.isFinished) {
+    analysis.prompt();
     const typed = await sys.stdin.readLine();
     if (typed === undefined)
       throw new JavaException('java.util.NoSuchElementException', 'No line found');
-
-    sys.print(thresholds);
-    const number = typed === '' ? depth : javaInt(typed);
-    if (number !== undefined && (number < 0 || number > deepest)) {
-      sys.print(range);
-      continue;
-    }
-
-    if (number !== undefined) {
-      printDepth(number);
-      depth = typed === '' ? number + 1 : number;
-    } else if (typed.startsWith('/')) {
-      printAnalysis(`node ${typed}`, (path) => path !== '' && parentOf(path) === typed);
-      if (!paths.includes(typed))
-        sys.print(`Path ${typed} is neither found in left tree nor right tree.`);
-    } else {
-      sys.print(
-        `Input ${typed} is not valid. ${range}. Path must be an absolute path which starts with '/'.`,
-      );
-    }
-    sys.print('');
+    analysis.answer(typed);
   }
+
   sys.print('All layers compared.');
   return 0;
 }
@@ -118,6 +86,98 @@ interface Size {
 
 /** The size of each subtree. The root has the empty path. */
 type Sizes = ReadonlyMap<string, Size>;
+
+interface Comparison {
+  readonly left: Sizes;
+  readonly right: Sizes;
+  /** A node is shown if it differs by more than this. */
+  readonly limit: Size;
+  readonly options: CommandLine;
+}
+
+/** Prints the differences of two trees, until it has passed their greatest depth. */
+class Analysis {
+  private readonly paths: readonly string[];
+  private readonly maxDepth: number;
+  private depth = 0;
+
+  constructor(
+    private readonly sys: System,
+    private readonly comparison: Comparison,
+  ) {
+    this.paths = [...new Set([...comparison.left.keys(), ...comparison.right.keys()])].sort();
+    this.maxDepth = this.paths.reduce((deepest, path) => Math.max(deepest, depthOf(path)), 0);
+  }
+
+  get isFinished(): boolean {
+    return this.depth > this.maxDepth;
+  }
+
+  printAllDepths(): void {
+    this.printThresholds();
+    while (!this.isFinished) this.printDepth(this.depth++);
+  }
+
+  prompt(): void {
+    this.sys.print(`Current depth is ${this.depth}\n${CHOICES}`);
+  }
+
+  answer(typed: string): void {
+    const { sys } = this;
+    const range = `Depth must be in range [0, ${this.maxDepth}]`;
+    this.printThresholds();
+
+    const depth = typed === '' ? this.depth : javaInt(typed);
+    if (depth !== undefined && (depth < 0 || depth > this.maxDepth)) {
+      sys.print(range);
+      return;
+    }
+
+    if (depth !== undefined) {
+      this.printDepth(depth);
+      this.depth = typed === '' ? depth + 1 : depth;
+    } else if (typed.startsWith('/')) {
+      this.printChildren(typed);
+    } else {
+      sys.print(
+        `Input ${typed} is not valid. ${range}. Path must be an absolute path which starts with '/'.`,
+      );
+    }
+    sys.print('');
+  }
+
+  private printThresholds(): void {
+    const { bytes, nodes } = this.comparison.limit;
+    this.sys.print(
+      `Printing analysis for nodes difference larger than ${bytes} bytes or node count difference larger than ${nodes}.`,
+    );
+  }
+
+  private printDepth(depth: number): void {
+    this.printNodes(`depth ${depth}`, (path) => depthOf(path) === depth);
+  }
+
+  private printChildren(parent: string): void {
+    this.printNodes(`node ${parent}`, (path) => path !== '' && parentOf(path) === parent);
+    if (!this.paths.includes(parent)) {
+      this.sys.print(`Path ${parent} is neither found in left tree nor right tree.`);
+    }
+  }
+
+  private printNodes(title: string, isChosen: (path: string) => boolean): void {
+    const { sys, comparison } = this;
+    sys.print(`Analysis for ${title}`);
+
+    const paths = this.paths.filter(isChosen);
+    for (const [at, path] of paths.entries()) {
+      const step = comparison.options.has('d') && describeMergeStep(paths, at, comparison);
+      if (step) sys.print(step);
+
+      const difference = describeDifference(path, comparison);
+      if (difference) sys.print(difference);
+    }
+  }
+}
 
 const depthOf = (path: string): number => path.split('/').length - 1;
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/'));
@@ -149,36 +209,41 @@ function summaryOf(sizes: Sizes): string {
   return `Node count: ${sizes.size}\nTotal size: ${sizes.get('')?.bytes}\nMax depth: ${counts.length}\n${layers.join('')}`;
 }
 
-/** @param paths sorted */
-function* differences(
+/** What `-d` prints: the next path of each tree from `at` on, as long as both have one. @param paths sorted */
+function describeMergeStep(
   paths: readonly string[],
-  { left, right, limit, options }: { left: Sizes; right: Sizes; limit: Size; options: CommandLine },
-): Generator<string> {
-  for (const [at, path] of paths.entries()) {
-    const [before, after] = [left.get(path), right.get(path)];
-    if (options.has('d')) {
-      const [leftNext, rightNext] = [left, right].map((side) =>
-        paths.find((next, i) => i >= at && side.has(next)),
-      );
-      const order = before && after ? 'same' : `${before ? 'left' : 'right'} is less`;
-      if (leftNext !== undefined && rightNext !== undefined)
-        yield `Comparing ${leftNext} to ${rightNext}\n${order}`;
-    }
+  at: number,
+  { left, right }: Comparison,
+): string | undefined {
+  const nextIn = (tree: Sizes) => paths.find((path, index) => index >= at && tree.has(path));
+  const leftNext = nextIn(left);
+  const rightNext = nextIn(right);
+  if (leftNext === undefined || rightNext === undefined) return undefined;
 
-    const change = (key: keyof Size) => (after?.[key] ?? 0) - (before?.[key] ?? 0);
-    const [bytes, nodes] = [change('bytes'), change('nodes')];
-    const isShown = Math.abs(bytes) > limit.bytes || Math.abs(nodes) > limit.nodes;
-    if (!isShown && !options.has('d') && !options.has('i')) continue;
+  const lesserSide = leftNext < rightNext ? 'left' : 'right';
+  const order = leftNext === rightNext ? 'same' : `${lesserSide} is less`;
+  return `Comparing ${leftNext} to ${rightNext}\n${order}`;
+}
 
-    const side = before ? 'left' : 'right';
-    if (before && after) {
-      yield isShown
-        ? `Node ${path} found in both trees. Delta: ${bytes} bytes, ${nodes} descendants`
-        : `Filtered node ${path} of left size ${before.bytes}, right size ${after.bytes}`;
-    } else {
-      yield isShown
-        ? `Node ${path} found only in ${side} tree. Descendant size: ${Math.abs(bytes)}. Descendant count: ${Math.abs(nodes)}`
-        : `Filtered ${side} node ${path} of size ${Math.abs(bytes)}`;
-    }
+function describeDifference(
+  path: string,
+  { left, right, limit, options }: Comparison,
+): string | undefined {
+  const before = left.get(path);
+  const after = right.get(path);
+  const bytes = (after?.bytes ?? 0) - (before?.bytes ?? 0);
+  const nodes = (after?.nodes ?? 0) - (before?.nodes ?? 0);
+
+  const isFiltered = Math.abs(bytes) <= limit.bytes && Math.abs(nodes) <= limit.nodes;
+  if (isFiltered && !options.has('d') && !options.has('i')) return undefined;
+
+  if (before && after) {
+    if (isFiltered)
+      return `Filtered node ${path} of left size ${before.bytes}, right size ${after.bytes}`;
+    return `Node ${path} found in both trees. Delta: ${bytes} bytes, ${nodes} descendants`;
   }
+
+  const side = before ? 'left' : 'right';
+  if (isFiltered) return `Filtered ${side} node ${path} of size ${Math.abs(bytes)}`;
+  return `Node ${path} found only in ${side} tree. Descendant size: ${Math.abs(bytes)}. Descendant count: ${Math.abs(nodes)}`;
 }

@@ -222,30 +222,32 @@ export class ActiveStandbyElector {
     started.add(request);
     const { client } = session;
 
-    const reply = (task: () => Promise<void>) =>
-      session.inTurn(() =>
-        this.inSession(session, () => {
-          if (request === 'look') started.delete('look');
-          return task();
-        }),
-      );
-
-    const found = (finding: Finding) => reply(() => this.act(session, finding));
-    const refused = (error: unknown) => {
+    const onFinding = (finding: Finding): void => {
+      this.queueReply(session, request, () => this.act(session, finding));
+    };
+    const onError = (error: unknown): void => {
       if (!(error instanceof KeeperException)) throw error;
-      if (error.code === Code.nodeExists) found(repeats === 0 ? 'taken' : 'unclear');
-      else reply(() => this.failed(request, error.code, repeats));
+      if (error.code === Code.nodeExists) onFinding(repeats === 0 ? 'taken' : 'unclear');
+      else this.queueReply(session, request, () => this.failed(request, error.code, repeats));
     };
 
     if (request === 'claim') {
       const options = { mode: 'ephemeral', acl: this.settings.acl } as const;
-      client.create(lockPath, this.name ?? null, options).then(() => found('granted'), refused);
+      client.create(lockPath, this.name ?? null, options).then(() => onFinding('granted'), onError);
     } else {
-      client.exists(lockPath, true).then((stat) => {
-        if (!stat) found('absent');
-        else found(stat.ephemeralOwner === client.sessionId ? 'ours' : 'theirs');
-      }, refused);
+      client
+        .exists(lockPath, true)
+        .then((stat) => onFinding(ownership(stat?.ephemeralOwner, session)), onError);
     }
+  }
+
+  private queueReply(session: Session, request: Request, handle: () => Promise<void>): void {
+    session.inTurn(() =>
+      this.inSession(session, () => {
+        if (request === 'look') this.started.delete('look');
+        return handle();
+      }),
+    );
   }
 
   private async failed(request: Request, code: number, repeats: number): Promise<void> {
@@ -396,4 +398,10 @@ export class ActiveStandbyElector {
   private say(text: string): void {
     this.context.log.info(ELECTOR_LOG, text);
   }
+}
+
+/** @param ownerId the session that has created the lock; undefined if there is no lock */
+function ownership(ownerId: bigint | undefined, { client }: Session): Finding {
+  if (ownerId === undefined) return 'absent';
+  return ownerId === client.sessionId ? 'ours' : 'theirs';
 }

@@ -1,7 +1,9 @@
 /** `list_regions`: the regions of a table with their servers and loads. */
 
 import { doubleText } from '../../../../core/stdlib/java/index.ts';
+import type { RegionLocation } from '../../client/region-locations.ts';
 import { toStringBinary } from '../../protocols/bytes.ts';
+import type { RegionLoad } from '../../protocols/cluster-status.ts';
 import { argumentError, tableName } from '../arguments.ts';
 import type { ShellCommand } from '../command.ts';
 import { isHash, isList, rubyToString, type Value } from '../ruby/values.ts';
@@ -16,6 +18,9 @@ const COLUMNS: Readonly<Record<string, number>> = {
   REQ: 5,
   LOCALITY: 10,
 };
+
+/** Cells by column. A missing cell is printed as empty. */
+type Row = Readonly<Record<string, string>>;
 
 export const listRegions: ShellCommand = {
   takes: [1, 3],
@@ -34,8 +39,7 @@ export const listRegions: ShellCommand = {
       throw argumentError(`Table ${name} must be enabled.`);
     }
 
-    const server = rubyToString((isHash(options) ? options.get('SERVER_NAME') : options) ?? null);
-    const threshold = isHash(options) ? Number(options.get('LOCALITY_THRESHOLD') ?? 1) : 1;
+    const { serverPrefix, maxLocality } = parseFilter(options);
     const { liveServers } = await admin.clusterStatus();
     const loads = new Map(
       liveServers.flatMap(({ serverName, regions }) =>
@@ -43,39 +47,62 @@ export const listRegions: ShellCommand = {
       ),
     );
 
-    const rows: Readonly<Record<string, string>>[] = [];
-    for (const { region, serverName } of await admin.regions(name)) {
-      if (!serverName.startsWith(server)) continue;
+    const rows: Row[] = [];
+    for (const location of await admin.regions(name)) {
+      const { region, serverName } = location;
+      if (!serverName.startsWith(serverPrefix)) continue;
 
-      const regionName = toStringBinary(region.regionName);
       const load = loads.get(`${serverName} ${region.regionName}`);
-      if (!load) {
-        const problem = `Can not find all details for region: ${regionName} ,`;
-        shell.console.line(`${problem} it may be disabled or in transition`);
-      } else if (load.dataLocality > threshold) continue;
+      if (load && load.dataLocality > maxLocality) continue;
 
-      rows.push({
-        SERVER_NAME: serverName,
-        REGION_NAME: regionName,
-        START_KEY: toStringBinary(region.startKey),
-        END_KEY: toStringBinary(region.endKey),
-        SIZE: load ? String(load.storefileSizeMb) : '',
-        REQ: load ? String(load.readRequests + load.writeRequests) : '',
-        LOCALITY: load ? doubleText(load.dataLocality) : '',
-      });
+      if (!load) {
+        const problem = `Can not find all details for region: ${toStringBinary(region.regionName)} ,`;
+        shell.console.line(`${problem} it may be disabled or in transition`);
+      }
+      rows.push(regionRow(location, load));
     }
 
-    const widths = columns.map((column) =>
-      Math.max(COLUMNS[column] ?? 0, ...rows.map((row) => (row[column] ?? '').length)),
-    );
-    const line = (cells: readonly string[]): void =>
-      shell.console.line(cells.map((cell, at) => ` ${cell.padStart(widths[at] ?? 0)} |`).join(''));
-    line(columns);
-    line(widths.map((width) => '-'.repeat(width)));
-    for (const row of rows) line(columns.map((column) => row[column] ?? ''));
-    shell.console.line(` ${rows.length} rows`);
+    for (const line of tableLines(columns, rows)) shell.console.line(line);
   },
 };
+
+/** @param options a hash, or the name of a server */
+function parseFilter(options: Value | undefined): { serverPrefix: string; maxLocality: number } {
+  if (!isHash(options)) return { serverPrefix: rubyToString(options ?? null), maxLocality: 1 };
+  return {
+    serverPrefix: rubyToString(options.get('SERVER_NAME') ?? null),
+    maxLocality: Number(options.get('LOCALITY_THRESHOLD') ?? 1),
+  };
+}
+
+function regionRow({ region, serverName }: RegionLocation, load: RegionLoad | undefined): Row {
+  const row = {
+    SERVER_NAME: serverName,
+    REGION_NAME: toStringBinary(region.regionName),
+    START_KEY: toStringBinary(region.startKey),
+    END_KEY: toStringBinary(region.endKey),
+  };
+  if (!load) return row;
+
+  return {
+    ...row,
+    SIZE: String(load.storefileSizeMb),
+    REQ: String(load.readRequests + load.writeRequests),
+    LOCALITY: doubleText(load.dataLocality),
+  };
+}
+
+function tableLines(columns: readonly string[], rows: readonly Row[]): string[] {
+  const body = rows.map((row) => columns.map((column) => row[column] ?? ''));
+  const widths = columns.map((column, at) =>
+    Math.max(COLUMNS[column] ?? 0, ...body.map((cells) => cells[at]!.length)),
+  );
+
+  const rule = widths.map((width) => '-'.repeat(width));
+  const align = (cells: readonly string[]) =>
+    cells.map((cell, at) => ` ${cell.padStart(widths[at]!)} |`).join('');
+  return [align(columns), align(rule), ...body.map(align), ` ${rows.length} rows`];
+}
 
 function columnNamed(value: Value): string {
   const name = rubyToString(value).toUpperCase();

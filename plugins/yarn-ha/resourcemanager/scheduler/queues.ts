@@ -75,55 +75,92 @@ function readQueue(
   above: Inherited,
   before: Queue | undefined,
 ): Queue {
-  const setting = (of: string, key: keyof typeof KEYS) =>
-    conf.get(KEYS[key].replace('root.*', of))?.trim();
   const name = path.slice(path.lastIndexOf('.') + 1);
-  const part = path === 'root' ? 1 : partIn(setting(path, 'capacity'), 0);
-  const maximum = setting(path, 'maximum-capacity');
+  const part = path === 'root' ? 1 : partIn(settingOf(conf, path, 'capacity'), 0);
+  const maximum = settingOf(conf, path, 'maximum-capacity');
   const maximumCapacity = Number(maximum) === -1 ? 1 : partIn(maximum, 1);
-  const written = setting(path, 'state')?.toUpperCase();
+  const capacity = above.capacity * part;
+  const most = above.most * maximumCapacity;
 
-  // An existing queue keeps its state unless the file sets a state for it.
-  const old = before && queueNamed(before, path);
-  const wasStopped = old ? old.state !== 'RUNNING' : above.isStopped;
-  const state = written ?? (wasStopped ? 'STOPPED' : 'RUNNING');
-  const own = {
-    capacity: above.capacity * part,
-    most: above.most * maximumCapacity,
-    isStopped: state === 'STOPPED',
-  };
+  const writtenState = settingOf(conf, path, 'state')?.toUpperCase();
+  const state = writtenState ?? defaultState(path, above, before);
+  const isStopped = state === 'STOPPED';
 
-  const paths = readList(setting(path, 'queues') ?? '').map((child) => `${path}.${child}`);
-  const children = paths.map((child) => readQueue(conf, child, own, before));
-  const sum = children.reduce((total, child) => total + child.part, 0);
-  const isInResources = paths.some((child) => setting(child, 'capacity')?.startsWith('['));
-  const isWhole = part === 0 ? sum === 0 : isInResources || Math.abs(1 - sum) <= TOLERANCE;
-  const problem =
-    ((part < 0 || part > 1) && `Illegal capacity of ${floatText(part * 100)} for queue ${path}`) ||
-    ((maximumCapacity < 0 || maximumCapacity > 1) &&
-      `Illegal value of maximumCapacity ${floatText(maximumCapacity)} used in call to setMaxCapacity for queue ${path}`) ||
-    (Math.fround(own.capacity) > Math.fround(own.most) &&
-      `Illegal queue capacity setting (abs-capacity=${floatText(own.capacity)}) > (abs-maximum-capacity=${floatText(own.most)}) for queue=[${path}],label=[]`) ||
-    (state !== 'RUNNING' &&
-      state !== 'STOPPED' &&
-      `No enum constant org.apache.hadoop.yarn.api.records.QueueState.${state}`) ||
-    (written === 'RUNNING' &&
-      above.isStopped &&
-      `The parent queue:${path.slice(0, -name.length - 1)} cannot be STOPPED as the child queue:${path} is in RUNNING state.`) ||
-    (children.length > 0 &&
-      !isWhole &&
-      `Illegal capacity of ${floatText(sum)} for children of queue ${name}`);
-  if (problem) throw illegalArgument(problem);
-
-  return {
+  const children = readList(settingOf(conf, path, 'queues') ?? '').map((child) =>
+    readQueue(conf, `${path}.${child}`, { capacity, most, isStopped }, before),
+  );
+  const queue: Queue = {
     name,
     path,
-    state: own.isStopped ? 'STOPPED' : 'RUNNING',
+    state: isStopped ? 'STOPPED' : 'RUNNING',
     part,
-    capacity: own.capacity,
+    capacity,
     maximumCapacity,
     children,
   };
+
+  checkCapacities(queue, most);
+  if (writtenState !== undefined) checkState(queue, writtenState, above);
+  checkChildCapacities(conf, queue);
+  return queue;
+}
+
+function settingOf(conf: Configuration, path: string, key: keyof typeof KEYS): string | undefined {
+  return conf.get(KEYS[key].replace('root.*', path))?.trim();
+}
+
+/** If the file sets no state, an existing queue keeps its own, and a new one takes its parent's. */
+function defaultState(path: string, above: Inherited, before: Queue | undefined): Queue['state'] {
+  const old = before && queueNamed(before, path);
+  const isStopped = old ? old.state !== 'RUNNING' : above.isStopped;
+  return isStopped ? 'STOPPED' : 'RUNNING';
+}
+
+/** @param most the largest share of the whole cluster that the queue may use */
+function checkCapacities({ path, part, capacity, maximumCapacity }: Queue, most: number): void {
+  if (part < 0 || part > 1) {
+    throw illegalArgument(`Illegal capacity of ${floatText(part * 100)} for queue ${path}`);
+  }
+
+  if (maximumCapacity < 0 || maximumCapacity > 1) {
+    throw illegalArgument(
+      `Illegal value of maximumCapacity ${floatText(maximumCapacity)} used in call to setMaxCapacity for queue ${path}`,
+    );
+  }
+
+  if (Math.fround(capacity) > Math.fround(most)) {
+    throw illegalArgument(
+      `Illegal queue capacity setting (abs-capacity=${floatText(capacity)}) > (abs-maximum-capacity=${floatText(most)}) for queue=[${path}],label=[]`,
+    );
+  }
+}
+
+function checkState({ name, path }: Queue, state: string, above: Inherited): void {
+  if (state !== 'RUNNING' && state !== 'STOPPED') {
+    throw illegalArgument(
+      `No enum constant org.apache.hadoop.yarn.api.records.QueueState.${state}`,
+    );
+  }
+
+  if (state === 'RUNNING' && above.isStopped) {
+    const parentPath = path.slice(0, -name.length - 1);
+    throw illegalArgument(
+      `The parent queue:${parentPath} cannot be STOPPED as the child queue:${path} is in RUNNING state.`,
+    );
+  }
+}
+
+/** The children's shares must add up to 1, or to 0 if the queue has no capacity. */
+function checkChildCapacities(conf: Configuration, { name, part, children }: Queue): void {
+  if (children.length === 0) return;
+
+  const sum = children.reduce((total, child) => total + child.part, 0);
+  const isInResources = children.some(({ path }) =>
+    settingOf(conf, path, 'capacity')?.startsWith('['),
+  );
+  const addsUp = part === 0 ? sum === 0 : isInResources || Math.abs(1 - sum) <= TOLERANCE;
+  if (!addsUp)
+    throw illegalArgument(`Illegal capacity of ${floatText(sum)} for children of queue ${name}`);
 }
 
 /** Parses a percentage into a fraction. Absolute resources, such as `[memory=4096]`, give the default. */

@@ -31,16 +31,9 @@ export function applicationInfo(
   cluster: Resource,
   now: number,
 ): object {
-  const { applicationId, finishTime, startTime, state, usage, user } = report;
-  const isReady = !UNREADY.includes(state);
-  const hasEnded = finishTime > 0;
-  const live = (value: number) => (hasEnded ? -1 : value);
-  const share = hasEnded ? 0 : (100 * usage.used.memoryMb) / (cluster.memoryMb || 1);
+  const { applicationId, finishTime, startTime, state, user } = report;
+  const endTime = hasEnded(report) ? finishTime : now;
   const address = attempt?.masterNodeHttpAddress;
-  const seconds = [
-    { key: 'memory-mb', value: String(usage.memorySeconds) },
-    { key: 'vcores', value: String(usage.vcoreSeconds) },
-  ];
 
   return {
     id: applicationId,
@@ -50,8 +43,7 @@ export function applicationInfo(
     state,
     finalStatus: report.finalStatus,
     progress: javaFloat(report.progress * 100),
-    trackingUI: !isReady ? 'UNASSIGNED' : hasEnded ? 'History' : 'ApplicationMaster',
-    trackingUrl: isReady ? report.trackingUrl : undefined,
+    ...trackingInfo(report),
     diagnostics: report.diagnostics,
     clusterId: parseApplicationId(applicationId).clusterTimestamp,
     applicationType: report.type,
@@ -60,21 +52,12 @@ export function applicationInfo(
     startedTime: startTime,
     launchTime: report.launchTime,
     finishedTime: finishTime,
-    elapsedTime: (hasEnded ? finishTime : now) - startTime,
+    elapsedTime: endTime - startTime,
     amContainerLogs: address && logsLink(address, attempt?.masterContainerId, user),
     amHostHttpAddress: address,
     amRPCAddress: report.rpcPort > 0 ? `${report.host}:${report.rpcPort}` : undefined,
     masterNodeId: attempt?.masterNodeId ?? '',
-    allocatedMB: live(usage.used.memoryMb),
-    allocatedVCores: live(usage.used.vcores),
-    reservedMB: live(0),
-    reservedVCores: live(0),
-    runningContainers: live(usage.containers),
-    memorySeconds: usage.memorySeconds,
-    vcoreSeconds: usage.vcoreSeconds,
-    queueUsagePercentage: javaFloat(share),
-    clusterUsagePercentage: javaFloat(share),
-    resourceSecondsMap: { entry: repeatedMember(...seconds) },
+    ...usageInfo(report, cluster),
     preemptedResourceMB: 0,
     preemptedResourceVCores: 0,
     numNonAMContainerPreempted: 0,
@@ -88,6 +71,41 @@ export function applicationInfo(
     timeouts: {
       timeout: [{ type: 'LIFETIME', expiryTime: 'UNLIMITED', remainingTimeInSeconds: -1 }],
     },
+  };
+}
+
+function hasEnded({ finishTime }: ApplicationReport): boolean {
+  return finishTime > 0;
+}
+
+function trackingInfo(report: ApplicationReport): object {
+  if (UNREADY.includes(report.state)) return { trackingUI: 'UNASSIGNED', trackingUrl: undefined };
+  return {
+    trackingUI: hasEnded(report) ? 'History' : 'ApplicationMaster',
+    trackingUrl: report.trackingUrl,
+  };
+}
+
+function usageInfo(report: ApplicationReport, cluster: Resource): object {
+  const { used, containers, memorySeconds, vcoreSeconds } = report.usage;
+  const unlessEnded = (value: number) => (hasEnded(report) ? -1 : value);
+  const percentage = hasEnded(report) ? 0 : (100 * used.memoryMb) / (cluster.memoryMb || 1);
+  const seconds = [
+    { key: 'memory-mb', value: String(memorySeconds) },
+    { key: 'vcores', value: String(vcoreSeconds) },
+  ];
+
+  return {
+    allocatedMB: unlessEnded(used.memoryMb),
+    allocatedVCores: unlessEnded(used.vcores),
+    reservedMB: unlessEnded(0),
+    reservedVCores: unlessEnded(0),
+    runningContainers: unlessEnded(containers),
+    memorySeconds,
+    vcoreSeconds,
+    queueUsagePercentage: javaFloat(percentage),
+    clusterUsagePercentage: javaFloat(percentage),
+    resourceSecondsMap: { entry: repeatedMember(...seconds) },
   };
 }
 
