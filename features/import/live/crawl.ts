@@ -8,27 +8,18 @@ import type {
   Ask,
   DaemonAddress,
   DaemonReport,
-  Member,
   NoAnswer,
   Question,
 } from '../../../core/plugin/declarations/published.ts';
-import { HostRegistry, shortName, validHostName } from '../hosts.ts';
+import { HostRegistry, validHostName } from '../hosts.ts';
 import type { PluginCatalog } from '../systems.ts';
 import { formatAddress } from './address.ts';
+import { type FoundDaemon, FoundDaemons, reportOf } from './found-daemons.ts';
 import { findPages, readWebDaemon } from './web-daemon.ts';
 
 const REQUESTS_AT_ONCE = 4;
 /** How many workers of each role are queried. `host-files.ts` gives the others a copy of a queried worker's files. */
 const WORKERS_READ = 3;
-const OWN_HOST = /^(localhost(\.localdomain)?|127\.0\.0\.1|0\.0\.0\.0|::1?)$/i;
-/** The name of the only host of a cluster whose daemons all say `localhost`. */
-const SINGLE_HOST = 'm1';
-
-export interface FoundDaemon extends Omit<Member, 'at' | 'via'> {
-  readonly address?: DaemonAddress | undefined;
-  /** Undefined if it was not asked. */
-  readonly answer?: DaemonReport | NoAnswer;
-}
 
 export interface Survey {
   readonly daemons: readonly FoundDaemon[];
@@ -36,128 +27,99 @@ export interface Survey {
   /** The given addresses, each with the path below which it has its pages. */
   readonly given: readonly DaemonAddress[];
   /** The answers at the given addresses, in their order. */
-  readonly first: readonly (DaemonReport | NoAnswer)[];
-  /** Each question, with its failure if it had no answer. */
-  readonly asked: readonly ({
-    readonly address: DaemonAddress;
-    readonly question: Question;
-  } & Partial<NoAnswer>)[];
+  readonly givenAnswers: readonly (DaemonReport | NoAnswer)[];
+  readonly asked: readonly AskedQuestion[];
 }
 
-export function reportOf({ answer }: Pick<FoundDaemon, 'answer'>): DaemonReport | undefined {
-  return answer && 'role' in answer ? answer : undefined;
+/** A question, with its failure if it had no answer. */
+export interface AskedQuestion extends Partial<NoAnswer> {
+  readonly address: DaemonAddress;
+  readonly question: Question;
 }
+
+type Pass = Omit<Survey, 'given' | 'asked'>;
 
 export async function crawl(
   urls: readonly DaemonAddress[],
   askOnce: Ask,
   systems: PluginCatalog,
 ): Promise<Survey> {
-  const { ask, asked } = remembering(askOnce);
-  const given = await inTurns(urls, (url) => findPages(url, ask));
+  const { ask, asked } = withResponseCache(askOnce);
+  const given = await mapConcurrently(urls, (url) => findPages(url, ask));
   let pass = await visit(given, ask, systems, new HostRegistry());
 
-  // Clients and peers may know a server by different names, which only its response reveals. Responses are cached, so a
-  // second pass does not repeat requests.
-  const renamed = pass.daemons.flatMap((daemon) => {
-    const { host, isListed } = reportOf(daemon) ?? {};
-    const own = pass.hosts.find(daemon.host)!;
-    return host && isListed && pass.hosts.find(host) !== own ? { host, own } : [];
-  });
-  if (renamed.length > 0) {
-    const hosts = new HostRegistry();
-    for (const { host, own } of renamed) {
-      const joined = hosts.add(host);
-      const isBare = own.address && own.name === validHostName(own.address);
-      for (const alias of compact([!isBare && own.name, own.address, ...own.aliases]))
-        hosts.addAlias(joined, alias);
-    }
-    pass = await visit(given, ask, systems, hosts);
-  }
+  // Responses are cached, so a second pass does not repeat requests.
+  const renamed = renamedHosts(pass);
+  if (renamed.all.length > 0) pass = await visit(given, ask, systems, renamed);
 
   return { ...pass, given, asked: await asked() };
 }
 
 /**
+ * Clients and peers may know a server by different names, which only its response reveals. Returns such hosts under
+ * the names that they report, with their earlier names as aliases.
+ */
+function renamedHosts({ daemons, hosts }: Pass): HostRegistry {
+  const renamed = new HostRegistry();
+
+  for (const daemon of daemons) {
+    const { host: reportedName, isListed } = reportOf(daemon) ?? {};
+    const earlier = hosts.find(daemon.host)!;
+    if (!reportedName || !isListed || hosts.find(reportedName) === earlier) continue;
+
+    const host = renamed.add(reportedName);
+    const isNamedAfterAddress = earlier.address && earlier.name === validHostName(earlier.address);
+    const aliases = compact([
+      !isNamedAfterAddress && earlier.name,
+      earlier.address,
+      ...earlier.aliases,
+    ]);
+    for (const alias of aliases) renamed.addAlias(host, alias);
+  }
+
+  return renamed;
+}
+
+/**
  * Makes one breadth-first pass: queries the given addresses, then the members that the responses list, until `toAsk`
- * selects none or the limit on queried daemons is reached. A daemon is identified by its role and host.
+ * selects none or the limit on queried daemons is reached.
  */
 async function visit(
   given: readonly DaemonAddress[],
   ask: Ask,
   systems: PluginCatalog,
   hosts: HostRegistry,
-): Promise<Omit<Survey, 'given' | 'asked'>> {
-  const daemons = new Map<string, FoundDaemon>();
-  // Registers a daemon and returns its id. For a known daemon, only fills in the fields that are still undefined.
-  const note = (daemon: FoundDaemon) => {
-    // If a worker has both a name and an IP address, reuse the host that is so far known only by that address.
-    const known = daemon.ip === undefined ? undefined : hosts.find(validHostName(daemon.ip));
-    const host = hosts.find(daemon.host) ?? known ?? hosts.add(daemon.host);
-    for (const alias of [daemon.host, daemon.ip ?? '']) if (alias) hosts.addAlias(host, alias);
+): Promise<Pass> {
+  const daemons = new FoundDaemons(hosts);
 
-    const id = `${daemon.role} ${host.name}`;
-    const stated = Object.entries(daemons.get(id) ?? {}).filter(([, value]) => value !== undefined);
-    daemons.set(id, { ...daemon, host: host.name, ...Object.fromEntries(stated) });
-    return id;
-  };
-  // Registers the daemon that responded, and the members that it lists. `expected` is the entry that led to the query,
-  // and is undefined for the user's URLs.
-  const record = (address: DaemonAddress, report: DaemonReport, expected?: FoundDaemon) => {
-    const named = [expected?.host, report.host, address.host].find(
-      (name) => name && !OWN_HOST.test(name),
-    );
-    const own = named ?? SINGLE_HOST;
-
-    // A server behind a tunnel or an alias may not say which member it is. Only its member list is used then.
-    const peers = (report.members ?? []).filter(({ role }) => role === report.role);
-    const isPeer = peers.some(({ host }) => shortName(host) === shortName(own));
-    // A URL with a path goes through a gateway, so its host is not the daemon's host either.
-    const isAtOwnHost = !address.path && (peers.length === 0 || (named && isPeer));
-    if (expected || report.host || isAtOwnHost) {
-      const id = note({ role: report.role, host: own });
-      if (!reportOf(daemons.get(id)!))
-        daemons.set(id, { ...daemons.get(id)!, address, answer: report });
-    }
-
-    for (const { at, via, ...member } of report.members ?? []) {
-      const contact = via ?? member.host;
-      const target = at && { ...at, host: OWN_HOST.test(contact) ? address.host : contact };
-      note({ ...member, host: OWN_HOST.test(member.host) ? own : member.host, address: target });
-    }
-  };
-  const read = (address: DaemonAddress, expected?: string) =>
-    address.scheme === 'zk'
-      ? systems.readServer(address, ask)
-      : readWebDaemon(address, ask, systems, expected);
-
-  const first = await inTurns(given, (address) => read(address));
-  for (const [at, answer] of first.entries()) if ('role' in answer) record(given[at]!, answer);
-  for (let count = given.length; ; ) {
-    const next = toAsk([...daemons.values()], systems).slice(
-      0,
-      Math.max(0, SIZE_LIMITS.daemonsAsked.most - count),
-    );
-    if (next.length === 0) break;
-
-    count += next.length;
-    const answers = await inTurns(next, ({ address, role }) => read(address!, role));
-    for (const [at, daemon] of next.entries()) {
-      const found = answers[at]!;
-      const answer =
-        'role' in found && found.role !== daemon.role
-          ? ({ failure: 'other-daemon', detail: `a ${found.role}` } as const)
-          : found;
-      daemons.set(`${daemon.role} ${daemon.host}`, {
-        ...daemons.get(`${daemon.role} ${daemon.host}`)!,
-        answer,
-      });
-      if ('role' in answer) record(daemon.address!, answer, daemon);
-    }
+  const givenAnswers = await mapConcurrently(given, (address) => query(address, ask, systems));
+  for (const [at, answer] of givenAnswers.entries()) {
+    if ('role' in answer) daemons.addReport(given[at]!, answer);
   }
-  const order = ({ host, role }: FoundDaemon) => `${host} ${role}`;
-  const sorted = [...daemons.values()].sort((a, b) => (order(a) < order(b) ? -1 : 1));
-  return { daemons: sorted, hosts, first };
+
+  let queriesLeft = SIZE_LIMITS.daemonsAsked.most - given.length;
+  while (queriesLeft > 0) {
+    const batch = toAsk(daemons.inOrderFound(), systems).slice(0, queriesLeft);
+    if (batch.length === 0) break;
+
+    queriesLeft -= batch.length;
+    const answers = await mapConcurrently(batch, ({ address, role }) =>
+      query(address!, ask, systems, role),
+    );
+    for (const [at, daemon] of batch.entries()) daemons.addAnswer(daemon, answers[at]!);
+  }
+
+  return { daemons: daemons.sortedByHost(), hosts, givenAnswers };
+}
+
+function query(
+  address: DaemonAddress,
+  ask: Ask,
+  systems: PluginCatalog,
+  expectedRole?: string,
+): Promise<DaemonReport | NoAnswer> {
+  if (address.scheme === 'zk') return systems.readServer(address, ask);
+  return readWebDaemon(address, ask, systems, expectedRole);
 }
 
 /** Every master that was not asked yet, and a few workers of each role, from different racks if there are some. */
@@ -175,7 +137,7 @@ function toAsk(daemons: readonly FoundDaemon[], systems: PluginCatalog): FoundDa
 }
 
 /** Wraps `askOnce` with a response cache. `asked` lists all requests, each with its failure, if any. */
-function remembering(askOnce: Ask) {
+function withResponseCache(askOnce: Ask) {
   const requests = new Map<
     string,
     { address: DaemonAddress; question: Question; answer: ReturnType<Ask> }
@@ -201,7 +163,10 @@ function remembering(askOnce: Ask) {
 }
 
 /** Maps the items with limited concurrency, keeping their order. The loops share one iterator as their queue. */
-async function inTurns<T, R>(items: readonly T[], work: (item: T) => Promise<R>): Promise<R[]> {
+async function mapConcurrently<T, R>(
+  items: readonly T[],
+  work: (item: T) => Promise<R>,
+): Promise<R[]> {
   const results: R[] = [];
   const queue = items.entries();
   const drain = async () => {

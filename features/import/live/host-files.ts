@@ -1,43 +1,33 @@
 /**
  * Rebuilds the configuration files of each host from the keys that its daemons publish, without their secrets.
  *
- * A daemon publishes its configuration in memory, which mixes defaults, keys from the user's files ("written"), and
- * keys that it set at run time ("overwritten"). An overwritten key hides the file's value, so that value has to come
- * from another daemon. A `Reader` is one queried daemon, with its view of the files.
+ * A key that a daemon has overwritten (see `reader.ts`) hides the file's value, so that value has to come from another
+ * daemon.
  */
 
 import { basename } from 'node:path';
 import { groupBy, unique, uniqueBy } from '../../../core/base/util/lists.ts';
 import { type Assumption, stated } from '../../../core/plugin/declarations/assumption.ts';
-import type { DaemonReport, PublishedKey } from '../../../core/plugin/declarations/published.ts';
 import { ConfFileRedactor } from '../../../report/redaction/redacted-files.ts';
 import { Secrets } from '../../../report/redaction/secrets.ts';
 import { shortName } from '../hosts.ts';
 import type { ConfFile } from '../reading.ts';
-import { DEFAULTS_FILE, HIDDEN_VALUE, isSetByUser } from '../sources/conf-page.ts';
+import { HIDDEN_VALUE, isSetByUser } from '../sources/conf-page.ts';
 import type { PluginCatalog } from '../systems.ts';
-import { type FoundDaemon, reportOf } from './crawl.ts';
+import { type FoundDaemon, reportOf } from './found-daemons.ts';
+import { lacksValue, type Reader, readerOf, type Setting } from './reader.ts';
 import { assume } from './wordings.ts';
 
 export const CANNOT_PATCH =
   "A running cluster has no local files to patch. Change the property wherever its hosts' configuration is managed.";
 
-interface Setting {
-  readonly file: string;
-  readonly key: string;
-  readonly value: string;
-  /** False if the daemon set the key, so that the file may have another value, or none. */
-  readonly isWritten: boolean;
-}
+type SettingsByHost = ReadonlyMap<string, readonly Setting[]>;
 
-interface Reader {
-  readonly host: string;
+/** A key for which some hosts have another value than their peers. */
+interface Disagreement {
+  readonly key: string;
   readonly role: string;
-  readonly settings: readonly Setting[];
-  /** The files that the daemon has loaded. */
-  readonly files: ReadonlySet<string>;
-  /** The keys that the daemon set itself, or whose variables it has no value for. */
-  readonly overwritten: ReadonlySet<string>;
+  readonly hosts: readonly string[];
 }
 
 export function hostFiles(
@@ -48,99 +38,58 @@ export function hostFiles(
     const report = reportOf(daemon);
     return report ? readerOf(daemon.host, report, systems) : [];
   });
-  const read = new Map(
-    groupBy(readers, ({ host }) => host).map((own) => [own[0]!.host, settingsOf(own, readers)]),
-  );
-
-  const all = new Map(read);
-  const namingOwnHost = new Set(
-    [...read].flatMap(([host, own]) => own.filter((setting) => isOfHost(setting, host, read))),
-  );
-
-  for (const own of groupBy(daemons, ({ host }) => host)) {
-    const { host } = own[0]!;
-    // For a daemon that was not queried, copy the files that its host lacks from a queried daemon of the same role.
-    for (const { role } of own) {
-      const model = readers.find((reader) => reader.role === role);
-      const present = all.get(host) ?? [];
-      const lacking = (model ? read.get(model.host)! : []).filter(
-        ({ file }) => !present.some((other) => other.file === file),
-      );
-      const moved = lacking.map((setting) =>
-        namingOwnHost.has(setting)
-          ? { ...setting, value: renamed(setting.value, model!.host, host) }
-          : setting,
-      );
-      all.set(host, [...present, ...moved]);
-    }
-  }
+  const settings = settingsByHost(daemons, readers);
 
   const assumptions = [
     ...differences(readers, daemons, systems),
     ...hiddenKeys(daemons, systems),
     ...unfilledKeys(daemons, systems),
   ];
-  return { copies: [...filesOf(all, systems), ...scriptsOf(daemons)], assumptions };
+  return { copies: [...filesOf(settings, systems), ...scriptsOf(daemons)], assumptions };
 }
 
-/**
- * Selects the published keys that belong in the rebuilt files. A default is kept only if it differs from the simulated
- * default. Any other key is kept if it is written, assumed or an address, unless a plugin lists it in `runtimeKeys`.
- */
-function readerOf(
-  host: string,
-  { role, keys, version }: DaemonReport,
-  systems: PluginCatalog,
-): Reader {
-  const unfilled = keys.filter((key) => lacksValue(key, systems));
-  const visible = keys.filter((key) => !HIDDEN_VALUE.test(key.value) && !unfilled.includes(key));
-  const fileIn = ({ from }: PublishedKey) => [basename(from)].find((name) => systems.hasKeys(name));
+/** For a daemon that was not queried, copies the files that its host lacks from a queried daemon of the same role. */
+function settingsByHost(
+  daemons: readonly FoundDaemon[],
+  readers: readonly Reader[],
+): SettingsByHost {
+  const queried = settingsOfQueriedHosts(readers);
+  const hostSpecific = hostSpecificSettings(queried);
+  const settings = new Map(queried);
 
-  // A key from an included file belongs to the site file that has such keys.
-  const isWritten = (key: PublishedKey) =>
-    !key.isAssumed &&
-    !DEFAULTS_FILE.test(key.from) &&
-    (fileIn(key) !== undefined || isSetByUser(key.from));
+  for (const { host, role } of daemons) {
+    const present = settings.get(host) ?? [];
+    const peer = readers.find((reader) => reader.role === role);
+    if (!peer) {
+      settings.set(host, present);
+      continue;
+    }
 
-  const set = visible.filter(({ from }) => !DEFAULTS_FILE.test(from));
-  const byProgram = set.filter((key) => !isWritten(key)).map(({ key }) => key);
+    const presentFiles = new Set(present.map(({ file }) => file));
+    const lacking = queried.get(peer.host)!.filter(({ file }) => !presentFiles.has(file));
+    const copied = lacking.map((setting) => {
+      if (!hostSpecific.has(setting)) return setting;
+      return { ...setting, value: renamed(setting.value, peer.host, host) };
+    });
+    settings.set(host, [...present, ...copied]);
+  }
 
-  const values = new Map(set.map(({ key, value }) => [key, value]));
-  const own = systems.hints.flatMap((hints) => hints.runtimeKeys?.(values, byProgram) ?? []);
-  const restored = systems.hints.flatMap(
-    (hints) => hints.keysBeforeStart?.(values, byProgram) ?? [],
-  );
-
-  const isOfUse = (key: PublishedKey) =>
-    DEFAULTS_FILE.test(key.from)
-      ? systems.isOtherDefault(role, version, key)
-      : !own.includes(key.key) && (isWritten(key) || key.isAssumed || systems.isAddress(key.key));
-
-  const settings = [...visible.filter(isOfUse), ...restored].flatMap((key): Setting[] => {
-    const file = fileIn(key) ?? systems.fileOf(key.key);
-    return file
-      ? [
-          {
-            file,
-            key: key.key,
-            value: key.value,
-            isWritten: isWritten(key) || DEFAULTS_FILE.test(key.from),
-          },
-        ]
-      : [];
-  });
-
-  const files = keys.flatMap(
-    (key) =>
-      fileIn(key) ?? (DEFAULTS_FILE.test(key.from) ? key.from.replace('-default', '-site') : []),
-  );
-
-  const overwritten = new Set([...byProgram, ...unfilled.map(({ key }) => key)]);
-  return { host, role, settings, files: new Set(files), overwritten };
+  return settings;
 }
 
-function lacksValue({ key, isUnfilled }: PublishedKey, systems: PluginCatalog): boolean {
-  return isUnfilled === true && systems.needsValue(systems.fileOf(key) ?? '', key);
+function settingsOfQueriedHosts(readers: readonly Reader[]): SettingsByHost {
+  const byHost = groupBy(readers, ({ host }) => host);
+  return new Map(
+    byHost.map((hostReaders) => [hostReaders[0]!.host, settingsOf(hostReaders, readers)]),
+  );
+}
+
+function hostSpecificSettings(queried: SettingsByHost): Set<Setting> {
+  return new Set(
+    [...queried].flatMap(([host, settings]) =>
+      settings.filter((setting) => isHostSpecific(setting, host, queried)),
+    ),
+  );
 }
 
 /**
@@ -178,12 +127,8 @@ function renamed(value: string, from: string, to: string): string {
 /**
  * Whether a setting is host-specific, like `dfs.datanode.hostname`: another host has its own name in the same value.
  */
-function isOfHost(
-  { key, value }: Setting,
-  host: string,
-  read: ReadonlyMap<string, readonly Setting[]>,
-): boolean {
-  return [...read].some(
+function isHostSpecific({ key, value }: Setting, host: string, queried: SettingsByHost): boolean {
+  return [...queried].some(
     ([other, settings]) =>
       other !== host &&
       settings.some(
@@ -198,43 +143,63 @@ function differences(
   daemons: readonly FoundDaemon[],
   systems: PluginCatalog,
 ): Assumption[] {
-  const found = groupBy(readers, ({ role }) => role).flatMap((peers) => {
-    const settings = peers
-      .flatMap((reader) => reader.settings)
-      .filter(({ file, key, isWritten }) => isWritten && systems.isSimulated(file, key));
+  const byRole = groupBy(readers, ({ role }) => role);
+  const disagreements = byRole.flatMap((peers) => disagreementsAmong(peers, systems));
 
-    return uniqueBy(settings, ({ key }) => key).flatMap(({ file, key }) => {
-      const valueOn = (reader: Reader) =>
-        reader.settings.find((setting) => setting.key === key)?.value.trim() ?? '';
-      const showing = peers.filter(
-        ({ files, overwritten }) => files.has(file) && !overwritten.has(key),
-      );
-      const groups = groupBy(showing, valueOn).sort((a, b) => b.length - a.length);
-      const isAlike =
-        groupBy(showing, (reader) => renamed(valueOn(reader), reader.host, '')).length < 2;
-      if (groups.length < 2 || isAlike) return [];
+  const byHosts = groupBy(disagreements, ({ hosts }) => hosts.join());
+  return byHosts.map((group) => describeDisagreements(group, daemons));
+}
 
-      // Report the hosts that differ from the most common value, or all hosts if there is a tie.
-      const odd = groups[0]!.length > groups[1]!.length ? groups.slice(1) : groups;
-      return { key, role: peers[0]!.role, hosts: odd.flat().map(({ host }) => host) };
-    });
-  });
+function disagreementsAmong(peers: readonly Reader[], systems: PluginCatalog): Disagreement[] {
+  const simulated = peers
+    .flatMap((reader) => reader.settings)
+    .filter(({ file, key, isWritten }) => isWritten && systems.isSimulated(file, key));
 
-  return groupBy(found, ({ hosts }) => hosts.join()).map((group) => {
-    const facts = { hosts: group[0]!.hosts, keys: unique(group.map(({ key }) => key)) };
-    const hasUnread = daemons.some(
-      (daemon) =>
-        !daemon.answer && daemon.state !== 'dead' && group.some(({ role }) => role === daemon.role),
-    );
-    if (!hasUnread) return stated(assume('hosts-differ', facts));
+  return uniqueBy(simulated, ({ key }) => key)
+    .map((setting) => ({
+      key: setting.key,
+      role: peers[0]!.role,
+      hosts: deviatingHosts(setting, peers),
+    }))
+    .filter(({ hosts }) => hosts.length > 0);
+}
 
-    const supply = 'the URL of one worker of each kind as well';
-    return {
-      ...assume('workers-may-differ', facts),
-      affects: { verdicts: 'defaults' },
-      supply,
-    };
-  });
+/** The hosts that differ from the most common value, or all hosts if there is a tie. */
+function deviatingHosts({ file, key }: Setting, peers: readonly Reader[]): string[] {
+  const comparable = peers.filter(
+    ({ files, overwritten }) => files.has(file) && !overwritten.has(key),
+  );
+  const valueOn = (reader: Reader) =>
+    reader.settings.find((setting) => setting.key === key)?.value.trim() ?? '';
+
+  const groups = groupBy(comparable, valueOn).sort((a, b) => b.length - a.length);
+  const valuesWithoutHost = new Set(
+    comparable.map((reader) => renamed(valueOn(reader), reader.host, '')),
+  );
+  if (groups.length < 2 || valuesWithoutHost.size < 2) return [];
+
+  const isTie = groups[0]!.length === groups[1]!.length;
+  const deviating = isTie ? groups : groups.slice(1);
+  return deviating.flat().map(({ host }) => host);
+}
+
+/** @param group disagreements that concern the same hosts */
+function describeDisagreements(
+  group: readonly Disagreement[],
+  daemons: readonly FoundDaemon[],
+): Assumption {
+  const facts = { hosts: group[0]!.hosts, keys: unique(group.map(({ key }) => key)) };
+  const roles = group.map(({ role }) => role);
+  const hasUnreadPeer = daemons.some(
+    ({ answer, state, role }) => !answer && state !== 'dead' && roles.includes(role),
+  );
+  if (!hasUnreadPeer) return stated(assume('hosts-differ', facts));
+
+  return {
+    ...assume('workers-may-differ', facts),
+    affects: { verdicts: 'defaults' },
+    supply: 'the URL of one worker of each kind as well',
+  };
 }
 
 function hiddenKeys(daemons: readonly FoundDaemon[], systems: PluginCatalog): Assumption[] {
@@ -272,10 +237,7 @@ function unfilledKeys(daemons: readonly FoundDaemon[], systems: PluginCatalog): 
   ];
 }
 
-function filesOf(
-  settings: ReadonlyMap<string, readonly Setting[]>,
-  systems: PluginCatalog,
-): ConfFile[] {
+function filesOf(settings: SettingsByHost, systems: PluginCatalog): ConfFile[] {
   const files = [...settings].flatMap(([host, own]) =>
     groupBy(
       own.toSorted((a, b) => (a.key < b.key ? -1 : 1)),
