@@ -55,38 +55,52 @@ export function isSettled(assumption: Assumption, { settled }: Corrections): boo
   return settled.some((entry) => settles(entry, assumption));
 }
 
-/** Returns what is still assumed and guessed. */
+/** Returns what is still assumed and guessed. A replaced assumption is dropped, but a settled one stays listed. */
 export function withoutCorrected(
   assumptions: readonly Assumption[],
   guesses: readonly Guess[],
   corrections: Corrections,
 ): { assumed: Assumption[]; guesses: Guess[] } {
-  const placed = placedHosts(corrections);
-  // The guesses that no longer apply, because the user has placed the daemons of all their hosts.
-  const known = guesses.filter(
-    ({ kind, hosts }) => kind !== 'keys' && hosts.every((name) => placed.has(name)),
-  );
-
-  // An assumption that the user's restart settings or placement replace is dropped. A settled one stays listed.
-  const isReplaced = ({ affects, places }: Assumption) =>
-    affects?.verdicts === 'restarts'
-      ? corrections.hasRestarts
-      : affects?.verdicts === 'none' &&
-        known.some(({ kind, roles }) => kind === 'place' && roles.some((role) => role === places));
-
+  const corrected = correctedGuesses(guesses, corrections);
   const kept = assumptions
-    .filter((assumption) => !isReplaced(assumption))
-    .map((one) =>
-      isSettled(one, corrections)
-        ? stated({ ...statementOf(one), why: `${one.why} You have marked this as settled.` })
-        : one,
-    );
-  const unused = corrections.settled
-    .filter((entry) => !assumptions.some((assumption) => settles(entry, assumption)))
-    .map((entry) => outside(describeUnused(entry, assumptions)));
+    .filter((assumption) => !isReplaced(assumption, corrected, corrections))
+    .map((assumption) => markIfSettled(assumption, corrections));
 
   return {
-    assumed: [...kept, ...unused],
-    guesses: guesses.filter((guess) => !known.includes(guess)),
+    assumed: [...kept, ...unusedEntries(assumptions, corrections)],
+    guesses: guesses.filter((guess) => !corrected.includes(guess)),
   };
+}
+
+/** The guesses that no longer apply, because the user has placed the daemons of all their hosts. */
+function correctedGuesses(guesses: readonly Guess[], corrections: Corrections): Guess[] {
+  const placed = placedHosts(corrections);
+  return guesses.filter(
+    ({ kind, hosts }) => kind !== 'keys' && hosts.every((name) => placed.has(name)),
+  );
+}
+
+/** Whether the user's restart settings or placement take the place of an assumption. */
+function isReplaced(
+  { affects, places }: Assumption,
+  corrected: readonly Guess[],
+  corrections: Corrections,
+): boolean {
+  if (affects?.verdicts === 'restarts') return corrections.hasRestarts;
+  if (affects?.verdicts !== 'none' || places === undefined) return false;
+  return corrected.some(({ kind, roles }) => kind === 'place' && roles.includes(places));
+}
+
+function markIfSettled(assumption: Assumption, corrections: Corrections): Assumption {
+  if (!isSettled(assumption, corrections)) return assumption;
+  return stated({
+    ...statementOf(assumption),
+    why: `${assumption.why} You have marked this as settled.`,
+  });
+}
+
+function unusedEntries(assumptions: readonly Assumption[], { settled }: Corrections): Assumption[] {
+  return settled
+    .filter((entry) => !assumptions.some((assumption) => settles(entry, assumption)))
+    .map((entry) => outside(describeUnused(entry, assumptions)));
 }

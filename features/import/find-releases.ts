@@ -1,6 +1,7 @@
 /** Detects a cluster's software versions from container image tags, distribution names and paths. */
 
 import { existsSync, realpathSync } from 'node:fs';
+import { unique } from '../../core/base/util/lists.ts';
 import { toPosixPath } from '../../core/base/util/paths.ts';
 import type { Assumption } from '../../core/plugin/declarations/assumption.ts';
 import type { PluginDefinition } from '../../core/plugin/declarations/define.ts';
@@ -32,11 +33,20 @@ export interface FoundRelease extends Evidence {
   readonly conflicts: readonly Evidence[];
 }
 
+/** The parts of a source that can show a version. */
+interface VersionSources {
+  /** Container images and the names of vendor stacks. */
+  readonly software: readonly string[];
+  readonly files: readonly Required<Place>[];
+  readonly confPaths: readonly Place[];
+}
+
 const VERSION = String.raw`(\d+\.\d+(?:\.\d+)?(?:-hadoop[23]\b)?)`;
 /** Matches a distribution's name and version, as in `HDP-2.6`, `/usr/hdp/3.1.5.0-152` or `CDH-6.3.2`. */
 const DISTRIBUTION = /\b(HDP|CDH|BIGTOP)[-/](\d+\.\d+)(\.\d+)?(?:\.\d+)*/gi;
 const COMMENT = /<!--.*?-->|^\s*#.*?$/gms;
 const PROSE_FILE = /(^|\/)(README|NOTICE|LICENSE|CHANGE)[^/]*$/i;
+const BASE_IMAGE = /^FROM\s+(?:--\S+\s+)?(\S+)/gm;
 /** Matches images of third-party tools, whose tags are not versions of the product. */
 const TOOL_IMAGE = /exporter|operator|navigator|proxy|-ui\b/;
 
@@ -47,50 +57,82 @@ const TOOL_IMAGE = /exporter|operator|navigator|proxy|-ui\b/;
  */
 export function findReleases(
   plugins: readonly PluginDefinition[],
-  { software = [], copies, releases = [] }: SourceContents,
+  reading: SourceContents,
   texts: ReadonlyMap<string, string>,
 ): FoundRelease[] {
-  const files = [...texts]
-    .filter(([name]) => !PROSE_FILE.test(name))
-    .map(([name, text]) => ({ name, text: text.replace(COMMENT, '') }));
-  const inFiles = (find: (place: Required<Place>) => Evidence[]): Evidence[] =>
-    files.flatMap((place) => find(place).map((found) => ({ ...found, file: place.name })));
-
-  // Resolve symlinks, since `/opt/hadoop` often points to a folder that has the version in its name.
-  const directories = [...new Set(copies.flatMap(({ path }) => path ?? []))].map((path) => ({
-    // Keep the path of a file that does not exist yet because a patch would create it.
-    text: toPosixPath(existsSync(path) ? realpathSync(path) : path),
-  }));
+  const sources = {
+    software: reading.software ?? [],
+    files: searchableFiles(texts),
+    confPaths: realConfPaths(reading),
+  };
 
   return declaredProducts(plugins).flatMap((product) => {
-    // Strongest evidence first. Paths in files come last, since data folders keep their names after an upgrade.
-    const kinds = [
-      releases.flatMap(({ role, version }) =>
-        runningProducts(plugins, [role]).includes(product) && VERSION_PATTERN.test(version)
-          ? { version, shownBy: assume('by-daemons') }
-          : [],
-      ),
-      software.flatMap((image) => inImage(product, image)),
-      software.flatMap((stack) =>
-        inDistribution(product, stack, (sign) => assume('by-stack', { sign })),
-      ),
-      inFiles(({ text }) => baseImagesIn(text).flatMap((image) => inImage(product, image))),
-      directories.flatMap((directory) => inPaths(product, directory)),
-      inFiles((file) => inVariables(product, file)),
-      inFiles((file) => inPaths(product, file)),
+    const strongestFirst = [
+      inDaemonReports(product, plugins, reading),
+      ...evidenceByStrength(product, sources),
     ];
-    const plausible = kinds.map((kind) =>
-      kind.filter(({ version }) => isPlausible(product, version)),
-    );
-    const found = plausible.find((kind) => kind.length > 0) ?? [];
-    const [oldest, ...others] = found.toSorted((a, b) => compareVersions(a.version, b.version));
-    if (!oldest) return [];
-
-    const lines = new Map(others.map((other) => [releaseLine(other.version), other]));
-    lines.delete(releaseLine(oldest.version));
-    const version = fullVersion(product, oldest.version);
-    return { ...oldest, version, product, conflicts: [...lines.values()] };
+    return chooseRelease(product, strongestFirst) ?? [];
   });
+}
+
+/** Leaves out prose and comments, which mention versions that are not in use. */
+function searchableFiles(texts: ReadonlyMap<string, string>): Required<Place>[] {
+  return [...texts]
+    .filter(([name]) => !PROSE_FILE.test(name))
+    .map(([name, text]) => ({ name, text: text.replace(COMMENT, '') }));
+}
+
+/** Resolves symlinks, since `/opt/hadoop` often points to a directory that has the version in its name. */
+function realConfPaths({ copies }: SourceContents): Place[] {
+  const paths = unique(copies.flatMap(({ path }) => path ?? []));
+  // Keep the path of a file that does not exist yet because a patch would create it.
+  return paths.map((path) => ({ text: toPosixPath(existsSync(path) ? realpathSync(path) : path) }));
+}
+
+/** Strongest first. Paths in files come last, since data directories keep their names after an upgrade. */
+function evidenceByStrength(
+  product: Product,
+  { software, files, confPaths }: VersionSources,
+): Evidence[][] {
+  return [
+    software.flatMap((image) => inImage(product, image)),
+    software.flatMap((stack) =>
+      inDistribution(product, stack, (sign) => assume('by-stack', { sign })),
+    ),
+    searchFiles(product, files, inBaseImages),
+    confPaths.flatMap((path) => inPaths(product, path)),
+    searchFiles(product, files, inVariables),
+    searchFiles(product, files, inPaths),
+  ];
+}
+
+function searchFiles(
+  product: Product,
+  files: readonly Required<Place>[],
+  search: (product: Product, file: Required<Place>) => Evidence[],
+): Evidence[] {
+  return files.flatMap((file) =>
+    search(product, file).map((evidence) => ({ ...evidence, file: file.name })),
+  );
+}
+
+function chooseRelease(
+  product: Product,
+  strongestFirst: readonly Evidence[][],
+): FoundRelease | undefined {
+  for (const evidence of strongestFirst) {
+    const plausible = evidence.filter(({ version }) => isPlausible(product, version));
+    const [oldest, ...newer] = plausible.sort((a, b) => compareVersions(a.version, b.version));
+    if (!oldest) continue;
+
+    const conflictsByLine = new Map(newer.map((other) => [releaseLine(other.version), other]));
+    conflictsByLine.delete(releaseLine(oldest.version));
+
+    const version = fullVersion(product, oldest.version);
+    return { ...oldest, version, product, conflicts: [...conflictsByLine.values()] };
+  }
+
+  return undefined;
 }
 
 /**
@@ -103,9 +145,7 @@ export function unknownReleases(
   { software = [] }: SourceContents,
   texts: ReadonlyMap<string, string>,
 ): Assumption[] {
-  const files = [...texts].flatMap(([name, text]) =>
-    PROSE_FILE.test(name) ? [] : text.replace(COMMENT, ''),
-  );
+  const files = searchableFiles(texts).map(({ text }) => text);
   const [exact] = [...software, ...files].join('\n').match(DISTRIBUTION) ?? [];
   // The first versions of Cloudera Manager's API give only the major version.
   const sign = exact ?? software.find((name) => /^CDH\d+$/.test(name));
@@ -135,8 +175,21 @@ export function describeRelease({ product, version, shownBy, conflicts }: FoundR
   return assume('oldest-release', { ...facts, others });
 }
 
-function baseImagesIn(text: string): string[] {
-  return [...text.matchAll(/^FROM\s+(?:--\S+\s+)?(\S+)/gm)].map(([, image = '']) => image);
+function inDaemonReports(
+  product: Product,
+  plugins: readonly PluginDefinition[],
+  { releases = [] }: SourceContents,
+): Evidence[] {
+  return releases
+    .filter(
+      ({ role, version }) =>
+        runningProducts(plugins, [role]).includes(product) && VERSION_PATTERN.test(version),
+    )
+    .map(({ version }) => ({ version, shownBy: assume('by-daemons') }));
+}
+
+function inBaseImages(product: Product, { text }: Place): Evidence[] {
+  return [...text.matchAll(BASE_IMAGE)].flatMap(([, image = '']) => inImage(product, image));
 }
 
 /** Accepts versions from the product's `oldest` up to one major version past the last that is `covered`. */

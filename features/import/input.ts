@@ -19,6 +19,14 @@ import { isMistypedUrl, isUrl, withoutCredentials } from './live/address.ts';
 const MAX_FILES = 20_000;
 /** Larger files are not read. The limit is well above the few megabytes of a large cluster's export. */
 const MAX_FILE_BYTES = 20_000_000;
+/** A running cluster has no files. */
+const NO_FILES: DiskListing = {
+  files: [],
+  aliases: [],
+  skipped: [],
+  unreadable: [],
+  isPlain: false,
+};
 
 export class ImportInput {
   /** The folder that the user named, or the parent of the named file. */
@@ -28,9 +36,9 @@ export class ImportInput {
   /** All files below `directory`; those nearer to the top come first. */
   readonly paths: readonly string[];
   /** Symbolic links to directories whose files are listed under another path. Use {@link below} to list them. */
-  readonly aliases: readonly string[];
+  readonly aliases: readonly string[] = [];
   /** The folders whose files are not in `paths`, except those that Quorate has written. */
-  readonly skipped: readonly string[];
+  readonly skipped: readonly string[] = [];
   /** Whether the folder has no links and nothing that was skipped. */
   readonly isPlain: boolean;
   readonly problems: Problem[] = [];
@@ -50,30 +58,23 @@ export class ImportInput {
     readonly edited: ReadonlyMap<string, string> = new Map(),
   ) {
     this.sources = new Sources(DISK_FILES, process.cwd(), edited);
-    const full = resolve(path);
-    // A running cluster has no files.
-    const kind = isUrl(path) ? 'directory' : DISK_FILES.kindOf(full);
-    if (!kind && isMistypedUrl(path))
-      throw new QuorateError('import/bad-url', { url: withoutCredentials(path) });
-    if (!kind) throw new QuorateError('import/no-such-path', { path });
+    this.file = namedFile(path);
+    this.directory = this.file ? dirname(this.file) : resolve(path);
 
-    this.file = kind === 'file' ? full : undefined;
-    this.directory = this.file ? dirname(full) : full;
+    const listing = isUrl(path) ? NO_FILES : this.#list(this.directory);
+    const newFiles = [...edited.keys()].filter((file) => !DISK_FILES.kindOf(file));
+    this.paths = [...listing.files, ...newFiles];
+    this.isPlain = listing.isPlain && newFiles.length === 0;
+    if (this.file) return;
 
-    const { files, aliases, skipped, unreadable, isPlain } = isUrl(path)
-      ? { files: [], aliases: [], skipped: [], unreadable: [], isPlain: false }
-      : this.#list(this.directory);
-    const added = [...edited.keys()].filter((file) => !DISK_FILES.kindOf(file));
-    this.paths = [...files, ...added];
-    this.aliases = this.file ? [] : aliases;
-
-    const closed = unreadable
-      .map((entry) => entry.path)
-      .filter((other) => !this.#brokenLinks.has(other));
-    this.skipped = this.file ? [] : [...skipped, ...closed];
-    this.isPlain = isPlain && added.length === 0;
-    if (this.paths.length > MAX_FILES && !this.file)
+    if (this.paths.length > MAX_FILES)
       throw new QuorateError('import/too-many-files', { path, most: MAX_FILES });
+
+    const unreadableDirectories = listing.unreadable.filter(
+      (entry) => !this.#brokenLinks.has(entry.path),
+    );
+    this.aliases = listing.aliases;
+    this.skipped = [...listing.skipped, ...unreadableDirectories.map((entry) => entry.path)];
   }
 
   /** The files of the folder that the user named. Empty if the user named a file. */
@@ -179,6 +180,21 @@ export class ImportInput {
   nameOf(path: string): string {
     return toPosixPath(relative(this.directory, path));
   }
+}
+
+/**
+ * Returns the absolute path if the user named a file, and undefined for a directory or a URL.
+ * @throws QuorateError import/no-such-path, import/bad-url
+ */
+function namedFile(path: string): string | undefined {
+  if (isUrl(path)) return undefined;
+
+  const kind = DISK_FILES.kindOf(resolve(path));
+  if (!kind && isMistypedUrl(path))
+    throw new QuorateError('import/bad-url', { url: withoutCredentials(path) });
+  if (!kind) throw new QuorateError('import/no-such-path', { path });
+
+  return kind === 'file' ? resolve(path) : undefined;
 }
 
 /** Projects also call them `dockerfile`, `Dockerfile.base` or `base.Dockerfile`. */

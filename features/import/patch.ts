@@ -17,19 +17,33 @@ export function buildSourcePatch(
     change: (path, change) =>
       void texts.set(path, change(texts.get(path) ?? input.text(path) ?? '')),
   };
+
   const rejected = edits.flatMap((edit) => {
-    const { file, key, value } = edit;
-    if (!systems.hasKeys(file)) return [{ edit, why: `\`${file}\` has no properties.` }];
-    const own = reading.copies.filter(({ name }) => name === file).map((copy) => copy.edit);
-    const editors =
-      own.length > 0 ? own : [reading.editNew?.(file) ?? (() => `There is no \`${file}\`.`)];
-    const [why] = editors.flatMap((editor) => editor(files, key, value) ?? []);
+    const why = applyEdit(edit, files, systems, reading);
     return why === undefined ? [] : [{ edit, why }];
   });
 
-  const changed = [...texts].flatMap(([path, after]) => {
-    const before = input.text(path) ?? '';
-    return before === after ? [] : { path, before, after };
-  });
+  const changed = [...texts]
+    .map(([path, after]) => ({ path, before: input.text(path) ?? '', after }))
+    .filter(({ before, after }) => before !== after);
   return { files: changed, rejected };
+}
+
+/** Sets the key in every version of its file. Returns the first reason why one of them cannot be changed. */
+function applyEdit(
+  { file, key, value }: ConfEdit,
+  files: EditedFiles,
+  systems: PluginCatalog,
+  reading: SourceContents,
+): string | undefined {
+  if (!systems.hasKeys(file)) return `\`${file}\` has no properties.`;
+
+  const versions = reading.copies.filter(({ name }) => name === file);
+  if (versions.length === 0) {
+    const setKey = reading.editNew?.(file);
+    return setKey ? setKey(files, key, value) : `There is no \`${file}\`.`;
+  }
+
+  const [reason] = versions.flatMap(({ edit }) => edit(files, key, value) ?? []);
+  return reason;
 }

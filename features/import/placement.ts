@@ -49,23 +49,9 @@ export class RolePlacer {
   ) {
     for (const host of registry.all) this.#roles.set(host, new Map());
     const hinted = plugins.flatMap(({ importing }) => Object.entries(importing?.daemons ?? {}));
-    for (const [role] of hinted) {
-      const read = new Set(this.#implied(role, written));
-      const implied = this.#implied(role, completed);
-
-      const shown = new Set(registry.all.filter(({ machine }) => machine?.roles.includes(role)));
-      const likely = registry.all.filter(({ machine }) => machine?.likely?.includes(role));
-      const open = implied.filter(({ machine }) => machine && !machine.isExact);
-      const inside = [...shown, ...(implied.length > 0 ? open : likely)];
-      // Prefer hosts that the source lists. Use hosts that only the configuration files mention as a fallback.
-      const elsewhere = inside.length > 0 ? [] : implied.filter(({ machine }) => !machine);
-      for (const host of [...inside, ...elsewhere])
-        this.#roles
-          .get(host)!
-          .set(role, !read.has(host) && !shown.has(host) && !standIns.includes(host.name));
-    }
-
+    for (const [role] of hinted) this.#placeByEvidence(role, written, standIns);
     for (const [role, { place }] of hinted) if (place) this.#correct(role, place(this.cluster));
+
     if (source.listsHosts)
       this.#describeUnusualHosts([...written.named.map(({ name }) => name), ...standIns]);
   }
@@ -99,6 +85,23 @@ export class RolePlacer {
       };
     });
     return { hosts, source: this.source };
+  }
+
+  #placeByEvidence(role: string, written: DraftHostFiles, standIns: readonly string[]): void {
+    const read = new Set(this.#implied(role, written));
+    const implied = this.#implied(role, this.completed);
+    const shown = new Set(this.registry.all.filter(({ machine }) => machine?.roles.includes(role)));
+    const likely = this.registry.all.filter(({ machine }) => machine?.likely?.includes(role));
+
+    const impliedAndPossible = implied.filter(({ machine }) => machine && !machine.isExact);
+    const listed = [...shown, ...(implied.length > 0 ? impliedAndPossible : likely)];
+    // Prefer hosts that the source lists. Use hosts that only the configuration files mention as a fallback.
+    const chosen = listed.length > 0 ? listed : implied.filter(({ machine }) => !machine);
+
+    for (const host of chosen) {
+      const isGuessed = !read.has(host) && !shown.has(host) && !standIns.includes(host.name);
+      this.#roles.get(host)!.set(role, isGuessed);
+    }
   }
 
   /** The hosts to which the files assign a role. A rule that would match every host is ignored. */
@@ -144,40 +147,44 @@ export class RolePlacer {
     });
   }
 
+  /** Notes where the source's list of hosts and its configuration files disagree. */
   #describeUnusualHosts(writtenNames: readonly string[]): void {
-    const written = new Set(writtenNames.map((name) => this.registry.find(name)));
-    const isInvented = (host: DiscoveredHost) =>
-      !host.machine && !written.has(host) && !isInTexts(host, this.source);
+    const withoutDaemons = this.registry.all.filter((host) => this.rolesOf(host).size === 0);
 
-    const describe = (
-      assumptionAbout: (hosts: string[], detail: string) => Assumption,
-      matches: (host: DiscoveredHost) => boolean,
-    ) => {
-      const hosts = this.registry.all.filter(matches);
-      const names = hosts.map(({ name }) => name);
-      // Keep invented hosts in `names`. They are hashed into the assumption's id, which users list under `settled`.
-      const invented = hosts.filter(isInvented).map(({ name }) => name);
-      const detail = invented.length > 0 ? ` Quorate made up ${formatList(invented)}.` : '';
-      if (names.length > 0) this.assumptions.push(assumptionAbout(names, detail));
-    };
+    const idle = withoutDaemons.filter(({ machine }) => machine);
+    if (idle.length > 0)
+      this.assumptions.push(outside(assume('idle-hosts', { hosts: namesOf(idle) })));
 
-    const isIdle = (host: DiscoveredHost) => this.rolesOf(host).size === 0;
-    describe(
-      (hosts) => outside(assume('idle-hosts', { hosts })),
-      (host) => host.machine !== undefined && isIdle(host),
-    );
-    describe(
-      (hosts, detail) => weighedAsGuess(assume('hosts-elsewhere', { hosts, detail })),
-      (host) => !host.machine && !isIdle(host),
-    );
+    const elsewhere = this.hosts.filter(({ machine }) => !machine);
+    if (elsewhere.length > 0) {
+      const facts = this.#factsAboutUnlisted(elsewhere, writtenNames);
+      this.assumptions.push(weighedAsGuess(assume('hosts-elsewhere', facts)));
+    }
 
-    describe(
-      (hosts, detail) => ({
-        ...assume('absent-hosts', { hosts, detail }),
-        affects: { verdicts: 'failures', hosts },
+    const absent = withoutDaemons.filter(({ machine }) => !machine);
+    if (absent.length > 0) {
+      const facts = this.#factsAboutUnlisted(absent, writtenNames);
+      this.assumptions.push({
+        ...assume('absent-hosts', facts),
+        affects: { verdicts: 'failures', hosts: facts.hosts },
         supply: 'a copy of `/etc/hosts`, if these are other names of its hosts',
-      }),
-      (host) => !host.machine && isIdle(host),
-    );
+      });
+    }
   }
+
+  #factsAboutUnlisted(
+    unlisted: readonly DiscoveredHost[],
+    writtenNames: readonly string[],
+  ): { hosts: string[]; detail: string } {
+    const written = new Set(writtenNames.map((name) => this.registry.find(name)));
+    const invented = unlisted.filter((host) => !written.has(host) && !isInTexts(host, this.source));
+    const detail = invented.length > 0 ? ` Quorate made up ${formatList(namesOf(invented))}.` : '';
+
+    // Keep invented hosts in `hosts`. They are hashed into the assumption's id, which users list under `settled`.
+    return { hosts: namesOf(unlisted), detail };
+  }
+}
+
+function namesOf(hosts: readonly DiscoveredHost[]): string[] {
+  return hosts.map(({ name }) => name);
 }

@@ -1,6 +1,7 @@
 /** Chooses the plugins whose configuration keys or daemons occur in a source. */
 
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
+import { unique } from '../../core/base/util/lists.ts';
 import type { ImportSource, PluginDefinition } from '../../core/plugin/declarations/define.ts';
 import { type Statement, statementOf } from '../../core/plugin/declarations/statement.ts';
 import { rootPluginOf, withSubPlugins } from '../../core/plugin/loading/reserved.ts';
@@ -21,78 +22,135 @@ export interface PluginChoice {
 export function choosePlugins(
   path: string,
   systems: PluginCatalog,
-  { copies, machines = [] }: SourceContents,
+  reading: SourceContents,
   source: ImportSource,
 ): PluginChoice {
-  const partsOf = (plugin: PluginDefinition) => withSubPlugins(plugin, systems.plugins);
-  const filesOf = (plugin: PluginDefinition) =>
-    partsOf(plugin).flatMap(({ configuration = {} }) => Object.keys(configuration));
-
-  const shown = new Set(machines.flatMap(({ roles }) => roles));
-  const hasDaemon = (plugin: PluginDefinition) =>
-    partsOf(plugin).some(({ roles = {} }) => Object.keys(roles).some((role) => shown.has(role)));
-  const hasFile = (plugin: PluginDefinition) =>
-    copies.some(({ name }) => filesOf(plugin).includes(name) && systems.hasKeys(name));
-  const found = systems.withWorkloads.filter(
-    (definition) => definition.importing && (hasDaemon(definition) || hasFile(definition)),
+  const candidates = systems.withWorkloads.filter(
+    (plugin) =>
+      plugin.importing &&
+      (hasDaemon(plugin, systems, reading) || hasFile(plugin, systems, reading)),
   );
-  const [refusal] = found.flatMap(({ importing }) => importing?.refusal?.(source) ?? []);
+  const [refusal] = candidates.flatMap(({ importing }) => importing?.refusal?.(source) ?? []);
   if (refusal) throw new QuorateError('import/nothing-to-play', { path, why: refusal });
 
-  // One imaginary host with all the files. Of several files with one name, the longest comes last and wins.
-  const sketch = systems.parseUnchecked(copies.toSorted((a, b) => a.text.length - b.text.length));
-  // Trust a complete list of daemons over the files, which may include some for systems that are not run.
-  const isExact =
-    machines.length > 0 && machines.every((machine) => machine.isExact) && source.isManaged;
+  const leftOut = findLeftOut(candidates, systems, reading, source);
+  const chosen = candidates.filter((plugin) => !leftOut.has(plugin));
+  if (chosen.length === 0) throw nothingToSimulate(path, [...leftOut.values()].flat());
 
-  const isBroken = (definition: PluginDefinition) =>
-    copies.some(
-      ({ name, text }) => filesOf(definition).includes(name) && !systems.isReadable(name, text),
-    );
-
-  /** Returns why a plugin is left out. Undefined if it is used, and '' if the reason is not worth reporting. */
-  const whyLeftOut = (definition: PluginDefinition) => {
-    // An unreadable file cannot show that its system is unused, so keep the plugin.
-    if (isBroken(definition)) return undefined;
-    if (isExact && !hasDaemon(definition)) return '';
-    return definition.importing?.leftOut?.({ ...sketch, roles: [...shown] }, source);
-  };
-
-  const reasons = new Map(found.map((definition) => [definition, whyLeftOut(definition)]));
-  const listed = found.filter((definition) => reasons.get(definition) === undefined);
-
-  const statementsOn = (definition: PluginDefinition): Statement[] => {
-    const reason = reasons.get(definition);
-    if (!reason) return [];
-    return [typeof reason === 'string' ? statementOf({ why: reason }) : reason];
-  };
-
-  if (listed.length === 0) {
-    const why =
-      found
-        .flatMap(statementsOn)
-        .map((statement) => statement.why)
-        .join(' ') ||
-      'It contains no daemon that Quorate simulates, and no configuration file for one.';
-    throw new QuorateError('import/nothing-to-play', { path, why });
-  }
-
-  // The plugins are in dependency order, so one backward pass also finds the indirect requirements.
-  const needed = new Set(listed.map(({ name }) => name));
-  for (const { name, requires = {} } of systems.plugins.toReversed()) {
-    if (needed.has(name)) for (const other of Object.keys(requires)) needed.add(other);
-  }
-
-  const loaded = systems.plugins.filter(({ name }) => needed.has(rootPluginOf(name)));
+  const loaded = withDependencies(chosen, systems);
   // Also list a system that has no files in the source, if a listed system stores its data in it.
-  const running = loaded.filter(
-    (definition) => listed.includes(definition) || (definition.workloads && definition.formatted),
+  const listed = loaded.filter(
+    (plugin) => chosen.includes(plugin) || (plugin.workloads && plugin.formatted),
   );
+  for (const plugin of listed) leftOut.delete(plugin);
 
   return {
-    listed: running,
+    listed,
     loaded,
-    files: new Set(loaded.flatMap(filesOf)),
-    assumptions: found.filter((definition) => !running.includes(definition)).flatMap(statementsOn),
+    files: new Set(loaded.flatMap((plugin) => fileNamesOf(plugin, systems))),
+    assumptions: [...leftOut.values()].flat(),
   };
+}
+
+/** Maps each plugin that the source does not use to the reasons that are worth reporting. */
+function findLeftOut(
+  candidates: readonly PluginDefinition[],
+  systems: PluginCatalog,
+  reading: SourceContents,
+  source: ImportSource,
+): Map<PluginDefinition, Statement[]> {
+  const { copies, machines = [] } = reading;
+  // Of several files with one name, the longest comes last and wins.
+  const longestLast = copies.toSorted((a, b) => a.text.length - b.text.length);
+  const hostWithEverything = {
+    ...systems.parseUnchecked(longestLast),
+    roles: startedRoles(reading),
+  };
+  const listsAllDaemons =
+    machines.length > 0 && machines.every(({ isExact }) => isExact) && source.isManaged;
+
+  const leftOut = new Map<PluginDefinition, Statement[]>();
+  for (const plugin of candidates) {
+    // An unreadable file cannot show that its system is unused, so keep the plugin.
+    if (hasUnreadableFile(plugin, systems, reading)) continue;
+
+    // Trust a complete list of daemons over the files, which may include some for systems that are not run.
+    if (listsAllDaemons && !hasDaemon(plugin, systems, reading)) {
+      leftOut.set(plugin, []);
+      continue;
+    }
+
+    const reason = plugin.importing?.leftOut?.(hostWithEverything, source);
+    if (reason !== undefined) leftOut.set(plugin, asStatements(reason));
+  }
+
+  return leftOut;
+}
+
+function asStatements(reason: Statement | string): Statement[] {
+  if (typeof reason !== 'string') return [reason];
+  return reason === '' ? [] : [statementOf({ why: reason })];
+}
+
+function nothingToSimulate(path: string, reasons: readonly Statement[]): QuorateError {
+  const why =
+    reasons.map((reason) => reason.why).join(' ') ||
+    'It contains no daemon that Quorate simulates, and no configuration file for one.';
+  return new QuorateError('import/nothing-to-play', { path, why });
+}
+
+function withDependencies(
+  plugins: readonly PluginDefinition[],
+  systems: PluginCatalog,
+): PluginDefinition[] {
+  const needed = new Set(plugins.map(({ name }) => name));
+
+  // The plugins are in dependency order, so one backward pass also finds the indirect requirements.
+  for (const { name, requires = {} } of systems.plugins.toReversed()) {
+    if (!needed.has(name)) continue;
+    for (const dependency of Object.keys(requires)) needed.add(dependency);
+  }
+
+  return systems.plugins.filter(({ name }) => needed.has(rootPluginOf(name)));
+}
+
+function startedRoles({ machines = [] }: SourceContents): string[] {
+  return unique(machines.flatMap(({ roles }) => roles));
+}
+
+function hasDaemon(
+  plugin: PluginDefinition,
+  systems: PluginCatalog,
+  reading: SourceContents,
+): boolean {
+  const pluginRoles = withSubPlugins(plugin, systems.plugins).flatMap(({ roles = {} }) =>
+    Object.keys(roles),
+  );
+  return startedRoles(reading).some((role) => pluginRoles.includes(role));
+}
+
+function hasFile(
+  plugin: PluginDefinition,
+  systems: PluginCatalog,
+  { copies }: SourceContents,
+): boolean {
+  const fileNames = fileNamesOf(plugin, systems);
+  return copies.some(({ name }) => fileNames.includes(name) && systems.hasKeys(name));
+}
+
+function hasUnreadableFile(
+  plugin: PluginDefinition,
+  systems: PluginCatalog,
+  { copies }: SourceContents,
+): boolean {
+  const fileNames = fileNamesOf(plugin, systems);
+  return copies.some(
+    ({ name, text }) => fileNames.includes(name) && !systems.isReadable(name, text),
+  );
+}
+
+function fileNamesOf(plugin: PluginDefinition, systems: PluginCatalog): string[] {
+  return withSubPlugins(plugin, systems.plugins).flatMap(({ configuration = {} }) =>
+    Object.keys(configuration),
+  );
 }

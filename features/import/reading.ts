@@ -210,6 +210,19 @@ export function withoutSharedFiles(
   );
 }
 
+/** Keeps the last file of each name, at the position of the first. */
+export function lastOfEachName(copies: readonly ConfFile[]): ConfFile[] {
+  return [...new Map(copies.map((copy) => [copy.name, copy])).values()];
+}
+
+/** Whether the source starts a daemon on a host, or the host's name suggests one. */
+export function mayRunDaemon({
+  roles,
+  likely = [],
+}: Pick<SourceHost, 'roles' | 'likely'>): boolean {
+  return roles.length + likely.length > 0;
+}
+
 /** The size limit in characters. Larger files are unlikely to be scripts or host tables, and are skipped. */
 const MAX_TEXT_LENGTH = 1_000_000;
 

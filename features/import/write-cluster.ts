@@ -1,7 +1,7 @@
 /** Writes the daemon placement into the cluster file, using as few YAML keys as possible. */
 
 import type { Assumption } from '../../core/plugin/declarations/assumption.ts';
-import type { HostPlan } from '../../core/plugin/declarations/define.ts';
+import type { HostPlan, MissingConf } from '../../core/plugin/declarations/define.ts';
 import type { Versions } from '../../core/plugin/declarations/releases.ts';
 import { statementOf } from '../../core/plugin/declarations/statement.ts';
 import { qualifiedName, unqualifiedName } from '../../core/plugin/loading/registry.ts';
@@ -77,36 +77,45 @@ function entriesOf(
   { placement, client, remarks, ...sections }: PlacedCluster,
   wordsOf: (host?: DiscoveredHost) => HostEntry['words'],
 ) {
-  const hosts = placement.hosts.map((host): HostEntry => {
-    const guessed = [...placement.rolesOf(host)].flatMap(([role, isGuessed]) =>
-      isGuessed ? role : [],
-    );
-    const aliases = host.aliases.size > 0 ? [...host.aliases] : undefined;
-
-    return {
+  const hosts = placement.hosts.map(
+    (host): HostEntry => ({
       name: host.name,
-      words: { ip: host.address, aliases, rack: host.rack, ...wordsOf(host) },
+      words: { ...networkWordsOf(host), ...wordsOf(host) },
       conf: layers.ofHost(host.name),
-      remark: guessed.length > 0 ? `guessed: ${guessed.join(', ')}` : undefined,
-    };
-  });
+      remark: describeGuessedRoles(placement, host),
+    }),
+  );
   if (!hosts.some(({ name }) => name === client)) {
     hosts.push({ name: client, words: wordsOf(), conf: [], remark: 'has no daemons' });
   }
 
-  const bare = layers.assumed.filter(({ conf }) => Object.keys(conf).length === 0);
-  const without = layers.assumed.flatMap((assumption) =>
-    (assumption.without ?? [])
-      .flatMap((name) => warningCodes(name, choice))
-      .map((warning) => ({ warning, because: `${statementOf(assumption).lead}.` })),
-  );
-
+  const assumedWithoutFiles = layers.assumed.filter(({ conf }) => Object.keys(conf).length === 0);
   return {
     hosts,
     ...sections,
-    remarks: [...remarks, ...bare.map(({ why }) => why)],
-    without,
+    remarks: [...remarks, ...assumedWithoutFiles.map(({ why }) => why)],
+    without: layers.assumed.flatMap((assumption) => silencedWarnings(assumption, choice)),
   };
+}
+
+function networkWordsOf({ address, aliases, rack }: DiscoveredHost): HostEntry['words'] {
+  return { ip: address, aliases: aliases.size > 0 ? [...aliases] : undefined, rack };
+}
+
+function describeGuessedRoles(placement: RolePlacer, host: DiscoveredHost): string | undefined {
+  const guessed = [...placement.rolesOf(host)]
+    .filter(([, isGuessed]) => isGuessed)
+    .map(([role]) => role);
+  return guessed.length > 0 ? `guessed: ${guessed.join(', ')}` : undefined;
+}
+
+function silencedWarnings(
+  assumption: MissingConf,
+  choice: PluginChoice,
+): { warning: string; because: string }[] {
+  return (assumption.without ?? [])
+    .flatMap((name) => warningCodes(name, choice))
+    .map((warning) => ({ warning, because: `${statementOf(assumption).lead}.` }));
 }
 
 /** Expands an advice name to warning codes. A name without a plugin prefix matches in every loaded plugin. */

@@ -10,14 +10,33 @@ import { formatList } from '../../../core/plugin/values/problem.ts';
 import { type ImportInput, isDockerfile } from '../input.ts';
 import { isScriptName, plainScript } from '../placeholders.ts';
 import type { SourceContents, SourceHost } from '../reading.ts';
+import { mayRunDaemon } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
+import { scriptOf } from './container-sandbox.ts';
 import { editedFile } from './edits.ts';
-import { scriptOf } from './run-containers.ts';
 import { assume } from './wordings.ts';
 
 /** `if [ ! -f PATH ]; then`, up to the next `else` or `fi` with the same indentation. */
 const IF_MISSING =
   /^([ \t]*)if \[\[? ! -[ef] "?([^\s"]+)"? \]\]?; *then *\n(?:\1[ \t].*\n|[ \t]*\n)*(?=\1(?:fi|else|elif)\b)/gm;
+const PROGRAM_DIRECTORY = /(^|\/)(s?bin|libexec)\//;
+
+/** What decides whether a script's edit reaches the daemons. */
+interface ScanContext {
+  readonly input: ImportInput;
+  readonly systems: PluginCatalog;
+  readonly daemonHosts: readonly SourceHost[];
+  /** The text of each container's command, with the mounted scripts that it calls. */
+  readonly containerScripts: readonly string[];
+  /** Their texts. */
+  readonly dockerfiles: readonly string[];
+}
+
+interface ScriptEdit {
+  readonly scriptPath: string;
+  /** The name of the configuration file. */
+  readonly file: string;
+}
 
 /**
  * Returns an assumption if a script in the source directory can change the simulated configuration.
@@ -30,62 +49,98 @@ export function scriptsOfDirectory(
   systems: PluginCatalog,
   { machines = [] }: SourceContents,
 ): Assumption[] {
-  const containers = machines.flatMap(({ start }) => start?.containers ?? []);
-  const daemons = machines.filter(({ roles, likely = [] }) => roles.length + likely.length > 0);
+  const daemonHosts = machines.filter(mayRunDaemon);
   // Neither a cluster manager nor a stock image runs the scripts of the folder, unless they are mounted.
   const isStock = ({ kind }: SourceHost) => kind === undefined || systems.isStockImage(kind);
-  if (daemons.length > 0 && daemons.every(isStock)) return [];
+  if (daemonHosts.length > 0 && daemonHosts.every(isStock)) return [];
 
-  const mounted = [...new Set(containers.map(scriptOf))];
-  const isEverywhere = (matches: (path: string, host: SourceHost) => boolean) =>
-    daemons.length > 0 &&
-    daemons.every((host) => mountedPaths(host).some((path) => matches(path, host)));
-  const isMounted = (file: string) => isEverywhere((path) => posix.basename(path) === file);
+  const containers = machines.flatMap(({ start }) => start?.containers ?? []);
+  const containerScripts = unique(containers.map(scriptOf));
+  const buildsImages = daemonHosts.some(({ kind }) => kind?.startsWith('./'));
+  const { scriptPaths, dockerfiles } = findScripts(input, buildsImages);
+  const imageScripts = buildsImages
+    ? scriptsNamedIn([...dockerfiles, ...containerScripts], scriptPaths, input)
+    : [];
 
-  const builds = daemons.some(({ kind }) => kind?.startsWith('./'));
-  const all = (builds ? input.paths : input.directoryFiles).filter((path) =>
-    isScriptName(basename(path)),
-  );
-  const dockerfiles = all.filter(isDockerfile).map((path) => plainScript(input.text(path) ?? ''));
-  const ofImages = builds ? scriptsNamedIn([...dockerfiles, ...mounted], all, input) : [];
-  const paths = input.file ? ofImages : all;
-
-  // Entry points often write a file only if it is missing. Drop such a block if every daemon host mounts the file.
-  const withoutUnused = (script: string) =>
-    script.replace(IF_MISSING, (block, _indent, asked: string) =>
-      isEverywhere((path, host) => path === filledIn(asked, host, dockerfiles)) ? '' : block,
-    );
-
-  const writers = paths.flatMap((path) => {
-    const text = input.text(path) ?? '';
-    const isOfRelease =
-      /(^|\/)(s?bin|libexec)\//.test(input.nameOf(path)) &&
-      text.includes('Apache Software Foundation');
-    if (!text || isOfRelease || mounted.some((script) => script.includes(text))) return [];
-
-    const isReplaced = (file: string, later: readonly string[]) =>
-      isDockerfile(path) &&
-      (isMounted(file) || later.some((command) => copiesFile(command, file, path, input)));
-    const file = editedFile(withoutUnused(text), systems, isReplaced);
-    return file ? { path, script: input.nameOf(path), file } : [];
-  });
-  const [first] = writers;
-  if (!first) return [];
-
-  const scripts = formatList(writers.map(({ script }) => script));
-  const edited = `a copy of the directory without ${scripts} and with the script's changes already applied, or the running cluster's URL`;
   // Scripts beside a file that the user names are not read, except those of the images that it builds.
-  const canNameFile = containers.length > 0 && !writers.some(({ path }) => ofImages.includes(path));
-  const named =
-    'the Compose file or manifest instead of its directory, if the script changes nothing';
-  const supply = canNameFile ? `${named}; otherwise ${edited}` : edited;
+  const scanned = input.file ? imageScripts : scriptPaths;
+  const context = { input, systems, daemonHosts, containerScripts, dockerfiles };
+  const edits = scanned.flatMap((path) => findEdit(path, context) ?? []);
+  if (edits.length === 0) return [];
 
-  return [
-    {
-      ...assume('script-not-run', { script: first.script, file: first.file }),
-      supply,
-    },
-  ];
+  const canNameFile =
+    containers.length > 0 && !edits.some(({ scriptPath }) => imageScripts.includes(scriptPath));
+  return [describeEdits(edits, canNameFile, input)];
+}
+
+function findScripts(
+  input: ImportInput,
+  buildsImages: boolean,
+): { scriptPaths: string[]; dockerfiles: string[] } {
+  const paths = buildsImages ? input.paths : input.directoryFiles;
+  const scriptPaths = paths.filter((path) => isScriptName(basename(path)));
+  const dockerfiles = scriptPaths
+    .filter(isDockerfile)
+    .map((path) => plainScript(input.text(path) ?? ''));
+  return { scriptPaths, dockerfiles };
+}
+
+function findEdit(scriptPath: string, context: ScanContext): ScriptEdit | undefined {
+  const { input, systems, daemonHosts, containerScripts } = context;
+  const text = input.text(scriptPath);
+  if (!text) return undefined;
+
+  const isFromRelease =
+    PROGRAM_DIRECTORY.test(input.nameOf(scriptPath)) && text.includes('Apache Software Foundation');
+  const isRunByContainer = containerScripts.some((script) => script.includes(text));
+  if (isFromRelease || isRunByContainer) return undefined;
+
+  const isReplaced = (file: string, laterCommands: readonly string[]) => {
+    if (!isDockerfile(scriptPath)) return false;
+    if (isMountedEverywhere(daemonHosts, (path) => posix.basename(path) === file)) return true;
+    return laterCommands.some((command) => copiesFile(command, file, scriptPath, input));
+  };
+
+  const file = editedFile(withoutUnusedFallbacks(text, context), systems, isReplaced);
+  return file ? { scriptPath, file } : undefined;
+}
+
+/** Entry points often write a file only if it is missing. Drops such a block if every daemon host mounts the file. */
+function withoutUnusedFallbacks(script: string, { daemonHosts, dockerfiles }: ScanContext): string {
+  return script.replace(IF_MISSING, (block, _indent, testedPath: string) => {
+    const isMounted = isMountedEverywhere(
+      daemonHosts,
+      (path, host) => path === filledIn(testedPath, host, dockerfiles),
+    );
+    return isMounted ? '' : block;
+  });
+}
+
+function isMountedEverywhere(
+  hosts: readonly SourceHost[],
+  matches: (path: string, host: SourceHost) => boolean,
+): boolean {
+  return (
+    hosts.length > 0 &&
+    hosts.every((host) => mountedPaths(host).some((path) => matches(path, host)))
+  );
+}
+
+/** @param canNameFile whether naming the Compose file or manifest would exclude these scripts from the import */
+function describeEdits(
+  edits: readonly ScriptEdit[],
+  canNameFile: boolean,
+  input: ImportInput,
+): Assumption {
+  const scripts = edits.map(({ scriptPath }) => input.nameOf(scriptPath));
+  const editedCopy = `a copy of the directory without ${formatList(scripts)} and with the script's changes already applied, or the running cluster's URL`;
+  const singleFile =
+    'the Compose file or manifest instead of its directory, if the script changes nothing';
+
+  return {
+    ...assume('script-not-run', { script: scripts[0]!, file: edits[0]!.file }),
+    supply: canNameFile ? `${singleFile}; otherwise ${editedCopy}` : editedCopy,
+  };
 }
 
 /** Returns the scripts that the texts name, and those that these name in turn. */

@@ -7,7 +7,7 @@ import type { ImportInput } from '../input.ts';
 import { isScriptName, plainScript } from '../placeholders.ts';
 import type { SourceContents } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
-import { scriptOf } from './run-containers.ts';
+import { scriptOf } from './container-sandbox.ts';
 import { assume } from './wordings.ts';
 
 /** The texts of everything in the source that may start a daemon, without comments. */

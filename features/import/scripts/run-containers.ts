@@ -9,14 +9,9 @@ import { posix } from 'node:path';
 import { plainScript } from '../placeholders.ts';
 import type { ConfFile, StartContext, StartedContainer } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
+import { mountedFiles, sandboxOf, scriptOf, type Volumes } from './container-sandbox.ts';
 import { editedFile } from './edits.ts';
-import {
-  type Obstacle,
-  runInSandbox,
-  SANDBOX_BIN,
-  type Sandbox,
-  type SandboxOutcome,
-} from './sandbox.ts';
+import { type Obstacle, runInSandbox, type Sandbox, type SandboxOutcome } from './sandbox.ts';
 import { assume } from './wordings.ts';
 
 /** The answers of these commands depend on the other hosts, which the sandbox lacks. */
@@ -24,8 +19,7 @@ const ASKS_OTHER_HOSTS =
   /(?<![\w.=-]|service |init\.d\/)(nc|ping|getent|curl|wget|ssh|reconfig|zkCli\.sh)(?=\s)/;
 const SET_BY_SHELL =
   /^(HOSTNAME|HOME|PATH|PWD|IFS|RANDOM|SECONDS|LINENO|OPT(ARG|IND)|BASH\w*|FUNCNAME|PIPESTATUS|REPLY|E?UID|NF)$/;
-/** The entry points of well-known images, which write files from variables and then start the daemon. */
-const ENTRY_POINT = /^\/((docker-)?entrypoint\.sh|etc\/confluent\/docker\/run)$/;
+const MAY_WRITE_FILES = /\b(cp|mv|ln|tee)\b|>/;
 /** Dummy content for a file that the real image may contain. See the second run in `runChecked`. */
 const OF_THE_IMAGE = '# a line of the image\n';
 
@@ -33,20 +27,6 @@ interface WrittenFiles {
   readonly copies: readonly ConfFile[];
   /** Further files that those refer to, by name. */
   readonly texts: ReadonlyMap<string, string>;
-}
-
-/** The command of a container, and the mounted scripts that it calls, also through others. */
-export function scriptOf({ command, mounts }: StartedContainer): string {
-  const parts = [command.join(' ')];
-  const unused = mountedFiles(mounts);
-  // The loop also visits the scripts that it appends, and so follows indirect calls.
-  for (const part of parts) {
-    for (const [path, text] of unused) {
-      const isScript = /\.(sh|bash|py|pl|rb)$/.test(path) || text.startsWith('#!');
-      if (isScript && part.includes(posix.basename(path)) && unused.delete(path)) parts.push(text);
-    }
-  }
-  return parts.join('\n');
 }
 
 /** The first file that the container's script writes, directly or by setting a variable of its image. */
@@ -74,44 +54,56 @@ export async function runContainers(
   { containers, domain }: StartContext,
   systems: PluginCatalog,
 ): Promise<WrittenFiles | Obstacle> {
-  /** What earlier containers left in the pod's volumes: volume -> path in it -> text. */
-  const volumes = new Map<string, Map<string, string>>();
+  const volumes: Volumes = new Map();
   const copies: ConfFile[] = [];
   const texts = new Map<string, string>();
-  const isWriter = (container: StartedContainer) => writtenFile(container, systems) !== undefined;
+
   for (const container of containers) {
-    const { isInit, mounts, roles } = container;
-    const fillsVolume =
-      mounts.some(({ volume }) => volume) && /\b(cp|mv|ln|tee)\b|>/.test(scriptOf(container));
-    const hasFilled = mounts.some(({ volume = '' }) => volumes.has(volume));
-    // A container that writes no configuration matters only if it is an init container that may fill a volume, or a
-    // daemon that mounts such a volume.
-    if (!isWriter(container) && !(isInit ? fillsVolume : hasFilled && roles.length > 0)) continue;
+    const writesConf = writtenFile(container, systems) !== undefined;
+    if (!writesConf && !exchangesFiles(container, volumes)) continue;
 
     const sandbox = sandboxOf(container, volumes, { hostName, domain }, systems);
     // The image's own command cannot be run, but it reads what the init containers have written.
-    const isOfImage = !isInit && !isWriter(container);
-    const outcome = isOfImage ? unchanged(sandbox) : await runChecked(container, sandbox, systems);
+    const onlyReads = !container.isInit && !writesConf;
+    const outcome = onlyReads ? unchanged(sandbox) : await runChecked(container, sandbox, systems);
     if ('obstacle' in outcome) return outcome;
-    if (isInit) {
-      for (const { volume, target } of mounts)
-        if (volume) volumes.set(volume, filesBelow(outcome.files, target));
+
+    if (container.isInit) {
+      saveVolumes(container, outcome, volumes);
       continue;
     }
 
     const written = writtenBy(container, outcome, systems);
     if ('obstacle' in written) return written;
 
-    copies.push(
-      ...container
-        .confFiles(written, outcome.launch!.variables)
-        .map((copy) => ({ ...copy, hosts: [hostName] })),
-    );
-    for (const [path, text] of outcome.files)
-      if (path.includes('.dynamic')) texts.set(posix.basename(path), text);
+    const confFiles = container.confFiles(written, outcome.launch!.variables);
+    copies.push(...confFiles.map((copy) => ({ ...copy, hosts: [hostName] })));
+    for (const [path, text] of dynamicConfFiles(outcome)) texts.set(posix.basename(path), text);
   }
 
   return copies.length > 0 ? { copies, texts } : { obstacle: assume('file-unused') };
+}
+
+/** Whether this is an init container that may fill a volume, or a daemon that mounts such a volume. */
+function exchangesFiles(container: StartedContainer, volumes: Volumes): boolean {
+  const { isInit, mounts, roles } = container;
+  if (isInit)
+    return mounts.some(({ volume }) => volume) && MAY_WRITE_FILES.test(scriptOf(container));
+  return roles.length > 0 && mounts.some(({ volume = '' }) => volumes.has(volume));
+}
+
+function saveVolumes(
+  { mounts }: StartedContainer,
+  { files }: SandboxOutcome,
+  volumes: Volumes,
+): void {
+  for (const { volume, target } of mounts) {
+    if (volume) volumes.set(volume, filesBelow(files, target));
+  }
+}
+
+function dynamicConfFiles({ files }: SandboxOutcome): [path: string, text: string][] {
+  return [...files].filter(([path]) => path.includes('.dynamic'));
 }
 
 function unchanged({ files, variables }: Sandbox): SandboxOutcome {
@@ -178,66 +170,6 @@ function unsetVariable(script: string, variables: ReadonlyMap<string, string>): 
   return used.find((name) => !variables.has(name) && !SET_BY_SHELL.test(name) && !isAssigned(name));
 }
 
-function sandboxOf(
-  container: StartedContainer,
-  volumes: ReadonlyMap<string, ReadonlyMap<string, string>>,
-  names: Pick<Sandbox, 'hostName' | 'domain'>,
-  systems: PluginCatalog,
-): Sandbox {
-  const { command, mounts, image, replacesEntrypoint } = container;
-  const layout = systems.imageLayout(image);
-  const variables = new Map([...Object.entries(layout?.variables ?? {}), ...container.variables]);
-  const generated =
-    layout && !replacesEntrypoint ? container.confFiles([], container.variables) : [];
-  const files = new Map([
-    ...generated.map(({ name, text }) => [posix.join(layout!.confFolder, name), text] as const),
-    ...mountedFiles(mounts),
-    ...mounts.flatMap(({ volume = '', target }) =>
-      [...(volumes.get(volume) ?? [])].map(
-        ([path, text]) => [posix.join(target, path), text] as const,
-      ),
-    ),
-  ]);
-
-  // The absolute paths in the script and the variables. The lookbehind skips URLs and suffixes, as in `${HOME}/x`.
-  const paths =
-    [scriptOf(container), ...variables.values()].join('\n').match(/(?<![\w.:/}$-])\/[\w./-]*\w/g) ??
-    [];
-  const isLauncher = (path: string) =>
-    (systems.launchers.includes(posix.basename(path)) && /bin\//.test(path)) ||
-    ENTRY_POINT.test(path);
-  const shared = mounts.filter(({ volume }) => volume).map(({ target }) => target);
-  const keyed = [...systems.files.keys(), ...systems.otherNames.keys()];
-
-  return {
-    ...names,
-    command,
-    variables,
-    files,
-    // The folders of an image are not known, so those that the script names are taken to exist.
-    directories: [
-      ...shared,
-      ...(layout?.folders ?? []),
-      ...paths
-        .filter((path) => !path.startsWith('/dev/'))
-        .map((path) =>
-          /(conf\w*|data\w*|logs?)$/.test(path) && !path.includes('.') ? path : posix.dirname(path),
-        ),
-    ].filter(
-      (directory) => ![...files.keys()].some((path) => `${directory}/`.startsWith(`${path}/`)),
-    ),
-    launchers: [
-      ...systems.launchers.map((name) => `${SANDBOX_BIN}/${name}`),
-      // The sandbox starts in `/`, which stands for the working directory of the image.
-      ...systems.launchers
-        .filter((name) => scriptOf(container).includes(`bin/${name}`))
-        .map((name) => `/bin/${name}`),
-      ...paths.filter(isLauncher),
-    ],
-    keep: { directories: container.isInit ? shared : [], names: [...keyed, '*.cfg', '*.dynamic*'] },
-  };
-}
-
 /** The configuration files that differ from the mounted ones. A launcher's argument can name one. */
 function writtenBy(
   { mounts }: StartedContainer,
@@ -246,19 +178,19 @@ function writtenBy(
 ): ConfFile[] | Obstacle {
   const mounted = [...mountedFiles(mounts).values()];
   const nameOf = (path: string) => systems.declaredName(posix.basename(path));
-  const copies: ConfFile[] = [];
+  const changedVersionsOf = (name: string) =>
+    [...files]
+      .filter(([path, text]) => nameOf(path) === name && !mounted.includes(text))
+      .map(([, text]) => text);
 
+  const copies: ConfFile[] = [];
   for (const name of systems.files.keys()) {
     const argument = launch?.args.find(
       (path) => files.has(path) && posix.extname(nameOf(path)) === posix.extname(name),
     );
-    const all = [...files].filter(([path]) =>
-      argument ? path === argument : nameOf(path) === name,
-    );
-    const [text, other] = new Set(
-      all.map(([, own]) => own).filter((own) => argument || !mounted.includes(own)),
-    );
-    if (other !== undefined) return { obstacle: assume('writes-several', { name }) };
+    const versions = argument ? [files.get(argument)!] : changedVersionsOf(name);
+    const [text, conflicting] = new Set(versions);
+    if (conflicting !== undefined) return { obstacle: assume('writes-several', { name }) };
 
     if (text !== undefined)
       copies.push({
@@ -269,14 +201,6 @@ function writtenBy(
   }
 
   return copies;
-}
-
-function mountedFiles(mounts: StartedContainer['mounts']): Map<string, string> {
-  return new Map(
-    mounts.flatMap(({ target, texts }) =>
-      [...(texts?.() ?? [])].map(([path, text]) => [posix.join(target, path), text] as const),
-    ),
-  );
 }
 
 function filesBelow(files: ReadonlyMap<string, string>, directory: string): Map<string, string> {

@@ -9,10 +9,11 @@ import { stated } from '../../../core/plugin/declarations/assumption.ts';
 import type { ImportInput } from '../input.ts';
 import type { ConfFile, SourceContents, SourceHost, StartedContainer } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
+import { scriptOf } from './container-sandbox.ts';
 import { scriptsOfDirectory } from './directory-scripts.ts';
 import { withExecutedDaemons } from './exec-commands.ts';
 import { supervisedDaemons } from './project-scripts.ts';
-import { runContainers, scriptOf, writtenFile } from './run-containers.ts';
+import { runContainers, writtenFile } from './run-containers.ts';
 import { assume } from './wordings.ts';
 
 /** The maximum number of hosts whose scripts are run. Each costs one or two simulations. */
