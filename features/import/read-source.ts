@@ -13,12 +13,8 @@ import { readCompose } from './sources/compose.ts';
 import { readConfPage } from './sources/conf-page.ts';
 import { readPlainDirectory } from './sources/directory.ts';
 import { readEnvFiles } from './sources/env-file.ts';
-import {
-  findCustomResourceKind,
-  findHelmCharts,
-  isUnrenderedHelmManifest,
-  readKubernetes,
-} from './sources/kubernetes.ts';
+import { findCustomResourceKind, readKubernetes } from './sources/kubernetes.ts';
+import { findHelmCharts, isUnrenderedHelmManifest } from './sources/kubernetes-manifests.ts';
 import type { PluginCatalog } from './systems.ts';
 
 /** The format readers in the order they are tried. Formats that say more about the hosts come first. */

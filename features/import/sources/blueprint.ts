@@ -1,115 +1,129 @@
 /** Reads an Ambari blueprint, and the cluster template that assigns hosts to its groups. */
 
-import { compact } from '../../../core/base/util/lists.ts';
+import { compact, unique } from '../../../core/base/util/lists.ts';
 import { type Assumption, outside, stated } from '../../../core/plugin/declarations/assumption.ts';
 import { RESTART_POLICY } from '../assumptions.ts';
 import { DocumentNode } from '../document.ts';
 import { hostsOfGroup } from '../hosts.ts';
 import type { ImportInput } from '../input.ts';
-import {
-  type ConfFile,
-  confFileFromKeys,
-  type KeySetter,
-  type LocatedValue,
-  type SourceHost,
-  type SourceReader,
-  withoutSharedFiles,
-} from '../reading.ts';
+import type { KeySetter, SourceHost, SourceReader } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
+import { Configurations, type HostGroup } from './blueprint-files.ts';
 import { assume } from './wordings.ts';
 
-const GROUP = /%HOSTGROUP::([^%]+)%/;
-/** Matches a `{{…}}` placeholder, which Ambari fills in on each host. */
-const TEMPLATE = /\{\{.*\}\}/;
 const STACK_DEFAULTS = assume('stack-defaults');
+const BLUEPRINT_FILE_NAME = /\.(json|bp|blueprint)$|blueprint[^.]*$/i;
+const JSON_WITH_HOST_GROUPS = /^\s*\{.*"host_groups"/s;
 
 export const readBlueprint: SourceReader = (input, systems) => {
-  const documents = (paths: readonly string[]) =>
-    paths
-      .filter((path) => /^\s*\{.*"host_groups"/s.test(input.text(path) ?? ''))
-      .flatMap((path) => DocumentNode.allIn(input, path, true));
+  const candidates = documentsWithHostGroups(input, input.candidates(BLUEPRINT_FILE_NAME));
+  const [blueprint, ...otherBlueprints] = candidates.filter(hasComponents);
+  if (!blueprint) return undefined;
 
-  const hasComponents = (value: DocumentNode) =>
-    value.get('host_groups').items.some((group) => group.get('components').exists);
-  const [plan, ...others] = documents(
-    input.candidates(/\.(json|bp|blueprint)$|blueprint[^.]*$/i),
-  ).filter(hasComponents);
-  if (!plan) return undefined;
-
-  const groups = plan.get('host_groups').items;
-  const [template, ...unused] = templatesOf(
-    plan,
-    documents(input.paths.filter((path) => /\.json$/i.test(path))),
+  const jsonPaths = input.paths.filter((path) => /\.json$/i.test(path));
+  const [template, ...otherTemplates] = templatesOf(
+    blueprint,
+    documentsWithHostGroups(input, jsonPaths),
   );
+  const roots = compact([blueprint, template]);
 
-  const mapped = (group: DocumentNode) =>
-    template?.get('host_groups').items.find((item) => nameOf(item) === nameOf(group));
-  const machines = new Map(
-    groups.map((group) => [
-      nameOf(group),
-      template && !mapped(group) ? [] : machinesOf(group, mapped(group), systems),
-    ]),
-  );
-  const hostsOf = (group: string) => machines.get(group)?.map(({ name }) => name);
-  // The template overrides the blueprint, and a group's settings override the cluster's.
-  const common = [plan, ...(template ? [template] : [])];
-
-  const templated = new Set<string>();
-  const copiesOf = (owners: readonly DocumentNode[], hosts?: readonly string[]) =>
-    filesOf(input, systems, owners, hostsOf, templated).map((copy) => ({ ...copy, hosts }));
-  const shared = copiesOf(common);
-  const own = groups.flatMap((group) => {
-    const owners = [...common, group, ...(mapped(group)?.items ?? [])];
-    return withoutSharedFiles(copiesOf(owners, hostsOf(nameOf(group))), shared);
-  });
-
-  const components = groups.flatMap((group) => group.get('components').items.map(nameOf));
-  const foreign = components.filter(
-    (name) => systems.roleNamed(name).length === 0 && !/CLIENT$/.test(name),
-  );
-  checkFields(input, common);
-
-  const stack = ['stack_name', 'stack_version']
-    .map((key) => plan.get('Blueprints', key).text)
-    .join('-');
+  const groups = hostGroupsOf(blueprint, template, systems);
+  const machines = new Map(groups.map((group) => [group.name, group.machines]));
+  const configurations = new Configurations(input, systems, machines);
+  const copies = configurations.clusterFiles(roots, groups);
+  checkFields(input, roots);
 
   return {
-    source: `the blueprint \`${input.nameOf(plan.file)}\``,
-    documents: compact([plan.file, template?.file]),
-    copies: [...shared, ...own],
+    source: `the blueprint \`${input.nameOf(blueprint.file)}\``,
+    documents: roots.map(({ file }) => file),
+    copies,
     machines: [...machines.values()].flat(),
-    software: [stack],
+    software: [stackOf(blueprint)],
     isManaged: true,
     assumptions: compact<Assumption>([
-      others.length > 0 &&
-        outside(
-          assume('other-blueprints', { files: others.map(({ file }) => input.nameOf(file)) }),
-        ),
-      unused.length > 0 &&
-        outside(
-          assume('other-cluster-templates', {
-            files: unused.map(({ file }) => input.nameOf(file)),
-          }),
-        ),
-      foreign.length > 0 &&
-        outside(assume('other-components', { components: [...new Set(foreign)] })),
-      templated.size > 0 && {
-        ...assume('ambari-templates', { keys: [...templated] }),
+      unusedDocuments('other-blueprints', otherBlueprints, input),
+      unusedDocuments('other-cluster-templates', otherTemplates, input),
+      unsimulatedComponents(blueprint, systems),
+      configurations.templatedKeys.size > 0 && {
+        ...assume('ambari-templates', { keys: [...configurations.templatedKeys] }),
         affects: { verdicts: 'defaults' },
       },
-      ...common.flatMap(remarksOn),
-      isExported(plan)
+      ...roots.flatMap(remarksOn),
+      isExported(blueprint)
         ? stated(STACK_DEFAULTS)
         : { ...STACK_DEFAULTS, affects: { verdicts: 'defaults' } },
     ]),
-    editNew: (name) => (files, key, value) => {
-      const item = { [name.replace(/\.xml$/, '')]: { properties: { [key]: value } } };
-      const list = plan.get('configurations');
-      if (!list.exists) return 'The blueprint has no `configurations`.';
-      return void files.change(plan.file, (text) => list.withItem(text, item));
-    },
+    editNew: (name) => newFileKeySetter(blueprint, name),
   };
 };
+
+function documentsWithHostGroups(input: ImportInput, paths: readonly string[]): DocumentNode[] {
+  return paths
+    .filter((path) => JSON_WITH_HOST_GROUPS.test(input.text(path) ?? ''))
+    .flatMap((path) => DocumentNode.allIn(input, path, true));
+}
+
+function hasComponents(document: DocumentNode): boolean {
+  return document.get('host_groups').items.some((group) => group.get('components').exists);
+}
+
+function hostGroupsOf(
+  blueprint: DocumentNode,
+  template: DocumentNode | undefined,
+  systems: PluginCatalog,
+): HostGroup[] {
+  return blueprint.get('host_groups').items.map((group) => {
+    const name = nameOf(group);
+    const mapped = template?.get('host_groups').items.find((item) => nameOf(item) === name);
+    const isOmittedByTemplate = template && !mapped;
+
+    return {
+      name,
+      entries: [group, ...(mapped?.items ?? [])],
+      machines: isOmittedByTemplate ? [] : machinesOf(group, mapped, systems),
+    };
+  });
+}
+
+/** Such as `HDP-2.6`. */
+function stackOf(blueprint: DocumentNode): string {
+  return ['stack_name', 'stack_version']
+    .map((key) => blueprint.get('Blueprints', key).text)
+    .join('-');
+}
+
+function unusedDocuments(
+  code: 'other-blueprints' | 'other-cluster-templates',
+  documents: readonly DocumentNode[],
+  input: ImportInput,
+): Assumption | undefined {
+  if (documents.length === 0) return undefined;
+  return outside(assume(code, { files: documents.map(({ file }) => input.nameOf(file)) }));
+}
+
+function unsimulatedComponents(
+  blueprint: DocumentNode,
+  systems: PluginCatalog,
+): Assumption | undefined {
+  const components = blueprint
+    .get('host_groups')
+    .items.flatMap((group) => group.get('components').items.map(nameOf))
+    .filter((name) => systems.roleNamed(name).length === 0 && !name.endsWith('CLIENT'));
+  if (components.length === 0) return undefined;
+
+  return outside(assume('other-components', { components: unique(components) }));
+}
+
+function newFileKeySetter(blueprint: DocumentNode, name: string): KeySetter {
+  return (files, key, value) => {
+    const list = blueprint.get('configurations');
+    if (!list.exists) return 'The blueprint has no `configurations`.';
+
+    const item = { [name.replace(/\.xml$/, '')]: { properties: { [key]: value } } };
+    files.change(blueprint.file, (text) => list.withItem(text, item));
+    return undefined;
+  };
+}
 
 /** Rejects the strategy `ALWAYS_APPLY`, under which Ambari overrides the blueprint's values with its own. */
 function checkFields(input: ImportInput, documents: readonly DocumentNode[]): void {
@@ -125,8 +139,8 @@ function checkFields(input: ImportInput, documents: readonly DocumentNode[]): vo
 }
 
 /** Whether Ambari exported the blueprint from a cluster. It then has every key, and the attributes of each file. */
-function isExported(plan: DocumentNode): boolean {
-  const files = plan.get('configurations').items.flatMap(({ entries }) => entries);
+function isExported(blueprint: DocumentNode): boolean {
+  const files = blueprint.get('configurations').items.flatMap(({ entries }) => entries);
   return files.length > 0 && files.every(([, body]) => body.has('properties_attributes'));
 }
 
@@ -154,8 +168,8 @@ function nameOf(value: DocumentNode): string {
 }
 
 /** Finds the cluster templates with the host groups of this blueprint. Those that name it come first. */
-function templatesOf(plan: DocumentNode, documents: readonly DocumentNode[]): DocumentNode[] {
-  const names = plan.get('host_groups').items.map(nameOf);
+function templatesOf(blueprint: DocumentNode, documents: readonly DocumentNode[]): DocumentNode[] {
+  const names = blueprint.get('host_groups').items.map(nameOf);
   const fitting = documents.filter((document) => {
     const groups = document.get('host_groups').items;
     return (
@@ -163,7 +177,7 @@ function templatesOf(plan: DocumentNode, documents: readonly DocumentNode[]): Do
       groups.some((group) => group.get('hosts').exists || group.get('host_count').exists)
     );
   });
-  const name = plan.get('Blueprints', 'blueprint_name').text;
+  const name = blueprint.get('Blueprints', 'blueprint_name').text;
   const naming = fitting.filter((value) => value.get('blueprint').text === name);
   return [...new Set([...naming, ...fitting])];
 }
@@ -185,67 +199,4 @@ function machinesOf(
 
   const size = mapped?.get('host_count').text ?? group.get('cardinality').text;
   return hostsOfGroup(nameOf(group), size, roles);
-}
-
-/**
- * Builds files from the `configurations` of `owners`, where later owners override earlier ones. A key with a `{{…}}`
- * placeholder is dropped, so its default applies. If the key is simulated, it is also added to `templated`.
- */
-function filesOf(
-  input: ImportInput,
-  systems: PluginCatalog,
-  owners: readonly DocumentNode[],
-  hostsOf: (group: string) => readonly string[] | undefined,
-  templated: Set<string>,
-): ConfFile[] {
-  const types = owners
-    .flatMap((owner) => owner.get('configurations').items)
-    .flatMap(({ entries }) => entries);
-
-  return [...systems.files.keys()]
-    .filter((name) => systems.hasKeys(name))
-    .flatMap((name) => {
-      const maps = types
-        .filter(([type]) => type === name || `${type}.xml` === name)
-        .map(([, body]) => (body.get('properties').isMap ? body.get('properties') : body));
-      if (maps.length === 0) return [];
-
-      const keys = new Map<string, LocatedValue>();
-      for (const [key, value] of maps.flatMap(({ entries }) => entries)) {
-        if (value.text === undefined) continue;
-        if (TEMPLATE.test(value.text)) {
-          if (systems.isSimulated(name, key)) templated.add(key);
-          keys.delete(key);
-          continue;
-        }
-
-        const unknown = (group: string) =>
-          input.report('import/unknown-group', { group }, value.at());
-        keys.set(key, {
-          value: withHosts(value.text, (group) => hostsOf(group) ?? unknown(group) ?? []),
-          at: () => value.at(),
-        });
-      }
-
-      const edit: KeySetter = (files, key, value) => {
-        const map = maps.findLast((candidate) => candidate.get(key).exists) ?? maps[0]!;
-        return void files.change(map.file, (text) => map.withEntry(text, [key], value));
-      };
-
-      return [confFileFromKeys(systems, name, keys, edit)];
-    });
-}
-
-/** Replaces each `%HOSTGROUP::…%` by the hosts of that group. In a URL, semicolons separate them. */
-function withHosts(value: string, hostsOf: (group: string) => readonly string[]): string {
-  const separator = /^\w+:\/\/[^,]*$/.test(value) ? ';' : ',';
-  const filled = value.replace(
-    new RegExp(`${GROUP.source}(:\\d+)?`, 'g'),
-    (_all, group: string, port = '') =>
-      hostsOf(group)
-        .map((host) => host + port)
-        .join(separator),
-  );
-  // Remove the empty list items that groups without hosts leave behind.
-  return filled === value ? value : filled.replace(/(?<=^|[,;]|:\/\/)[,;]|[,;](?=$|\/)/g, '');
 }

@@ -10,6 +10,10 @@ import type { ContainerSpec, Variable } from './container.ts';
 import { readEnvFile } from './env-file.ts';
 import { visibleFiles } from './mounts.ts';
 
+const CONF_DIRECTORY = /(conf\w*|etc\/\w+)\/?$/;
+/** One of the parts of `SOURCE:TARGET:MODE`. The first may begin with a Windows drive letter and its colon. */
+const VOLUME_PART = /(?:^[A-Za-z]:(?=[\\/].*:\/))?[^:]+/g;
+
 /** A file that a service names, and that the project does not have. */
 export interface MissingFile {
   readonly field: string;
@@ -112,8 +116,7 @@ export class ComposeContainer {
    * Any other volume yields a bare `target`, which only hides what is below it.
    */
   #volume(volume: ComposeField): Mount {
-    // Split at colons, except the colon after a Windows drive letter.
-    const parts = volume.text?.match(/(?:^[A-Za-z]:(?=[\\/].*:\/))?[^:]+/g) ?? [];
+    const parts = volume.text?.match(VOLUME_PART) ?? [];
     const [source = '', target] = volume.isMap
       ? [volume.get('source').text, volume.get('target').text]
       : parts;
@@ -169,46 +172,54 @@ export class ComposeContainer {
     };
   }
 
-  /** Reads a bind mount. Identifies a file by its target name, else its source name (scripts may rename it). */
+  /** Reads a bind mount. */
   #bound(path: string, target: string, named: ComposeField, field = 'volumes'): Mount {
-    const { systems } = this;
     const { input } = this.model;
     const kind = DISK_FILES.kindOf(path);
-    const isOfProject = !input.isOutside(path) || (kind === 'file' && named.text?.startsWith('..'));
-    if (kind && isOfProject)
-      for (const file of kind === 'file' ? [path] : input.below(path)) input.mounted.add(file);
+    if (kind === 'directory') return this.#boundDirectory(path, target);
 
-    if (kind !== 'directory') {
-      const name = [target, path]
-        .map((file) => systems.declaredName(basename(file)))
-        .find((candidate) => systems.files.has(candidate));
-      if (!kind && (name !== undefined || /(conf\w*|etc\/\w+)\/?$/.test(target)))
-        this.missing.push({ field, path: input.nameOf(path), named });
-      const copies = name === undefined ? [] : readConfFile(input, systems, path, name);
+    const isProjectFile =
+      kind === 'file' && (!input.isOutside(path) || named.text?.startsWith('..'));
+    if (isProjectFile) input.mounted.add(path);
 
-      return {
-        target,
-        files: copies.map((copy) => ({ path: '', copy })),
-        texts: () => this.#texts(path, [path]),
-      };
-    }
+    const name = this.#confFileName(path, target);
+    const isConfiguration = name !== undefined || CONF_DIRECTORY.test(target);
+    if (!kind && isConfiguration) this.missing.push({ field, path: input.nameOf(path), named });
 
-    // Skips mounts of the node's data and system folders.
-    const isOfMachine = dirname(path) === dirname(dirname(path)) || !/conf|etc/.test(target);
-    if (input.isOutside(path) && isOfMachine) return { target };
+    const copies = name === undefined ? [] : readConfFile(input, this.systems, path, name);
+    return {
+      target,
+      files: copies.map((copy) => ({ path: '', copy })),
+      texts: () => this.#texts(path, [path]),
+    };
+  }
 
-    const below = systems.confFilesAmong(input.below(path));
+  /** Identifies a mounted file by its target name, or else by its source name, since scripts may rename it. */
+  #confFileName(source: string, target: string): string | undefined {
+    return [target, source]
+      .map((path) => this.systems.declaredName(basename(path)))
+      .find((name) => this.systems.files.has(name));
+  }
+
+  #boundDirectory(directory: string, target: string): Mount {
+    const { input } = this.model;
+    const isInProject = !input.isOutside(directory);
+    const isAtFileSystemRoot = dirname(directory) === dirname(dirname(directory));
+    const isDataOrSystem = isAtFileSystemRoot || !/conf|etc/.test(target);
+    if (!isInProject && isDataOrSystem) return { target };
+
+    const paths = input.below(directory);
+    if (isInProject) for (const path of paths) input.mounted.add(path);
+
+    const confPaths = this.systems.confFilesAmong(paths);
     // Duplicate file names suggest per-host subfolders that a script picks from, so read only the top level.
-    const isStore = new Set(below.map((other) => basename(other))).size < below.length;
-    const files = below
-      .filter((file) => !isStore || dirname(file) === path)
-      .flatMap((file) =>
-        readConfFile(input, systems, file).map((copy) => ({
-          path: file.slice(path.length + 1).replaceAll(sep, '/'),
-          copy,
-        })),
-      );
-    return { target, files, texts: () => this.#texts(path, input.below(path)) };
+    const hasDuplicates = new Set(confPaths.map((path) => basename(path))).size < confPaths.length;
+    const files = confPaths
+      .filter((path) => !hasDuplicates || dirname(path) === directory)
+      .flatMap((path) => readConfFile(input, this.systems, path))
+      .map((copy) => ({ path: pathInMount(directory, copy.path!), copy }));
+
+    return { target, files, texts: () => this.#texts(directory, paths) };
   }
 
   /** Reads the scripts, templates and configuration files of a mount, which may also have data. */
@@ -220,10 +231,14 @@ export class ComposeContainer {
     return new Map(
       wanted.flatMap((path) => {
         const text = this.model.input.text(path);
-        return text === undefined ? [] : [[path.slice(top.length + 1).replaceAll(sep, '/'), text]];
+        return text === undefined ? [] : [[pathInMount(top, path), text]];
       }),
     );
   }
+}
+
+function pathInMount(source: string, path: string): string {
+  return path.slice(source.length + 1).replaceAll(sep, '/');
 }
 
 /** Returns a list as it is, and splits a text at blanks outside of quotes, as Compose does. */

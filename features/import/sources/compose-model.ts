@@ -126,21 +126,9 @@ export class ComposeModel {
     workingDirectory: string,
   ) {
     const directory = dirname(files[0]!);
-    // Ignores the environment of this process, so that the same files give the same cluster everywhere.
-    const shell: VariableLookup = (name) => (name === 'PWD' ? workingDirectory : undefined);
-    const dotEnvs = [directory, workingDirectory].map((parent) => resolve(parent, '.env'));
-    const outer = this.#withEnvFiles(shell, dotEnvs);
-    const names = files
-      .flatMap((file) => DocumentNode.allIn(input, file, false))
-      .map((value) => new ComposeField(this, [{ value, scope: { directory, lookup: outer } }]))
-      .flatMap((document) => document.get('name').text || []);
+    const outer = this.#environment(directory, workingDirectory);
 
-    const name = outer('COMPOSE_PROJECT_NAME') || (names.at(-1) ?? basename(directory));
-    this.name = name
-      .toLowerCase()
-      .replace(/[^\w-]/g, '')
-      .replace(/^[_-]+/, '');
-
+    this.name = this.#projectName(files, { directory, lookup: outer });
     const lookup: VariableLookup = (key) =>
       key === 'COMPOSE_PROJECT_NAME' ? this.name : outer(key);
     this.profiles = (lookup('COMPOSE_PROFILES') ?? '').split(',').map((text) => text.trim());
@@ -152,6 +140,28 @@ export class ComposeModel {
       const extended = definitions.flatMap((definition) => this.#extended(definition, []));
       this.services.set(service, new ComposeField(this, extended));
     }
+  }
+
+  /** Ignores the environment of this process, so that the same files give the same cluster everywhere. */
+  #environment(directory: string, workingDirectory: string): VariableLookup {
+    const shell: VariableLookup = (name) => (name === 'PWD' ? workingDirectory : undefined);
+    return this.#withEnvFiles(shell, [
+      resolve(directory, '.env'),
+      resolve(workingDirectory, '.env'),
+    ]);
+  }
+
+  #projectName(files: readonly string[], scope: ComposeScope): string {
+    const declaredNames = files
+      .flatMap((file) => DocumentNode.allIn(this.input, file, false))
+      .flatMap((value) => new ComposeField(this, [{ value, scope }]).get('name').text || []);
+
+    const name =
+      scope.lookup('COMPOSE_PROJECT_NAME') || declaredNames.at(-1) || basename(scope.directory);
+    return name
+      .toLowerCase()
+      .replace(/[^\w-]/g, '')
+      .replace(/^[_-]+/, '');
   }
 
   #withEnvFiles(outer: VariableLookup, paths: readonly string[]): VariableLookup {

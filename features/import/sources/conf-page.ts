@@ -2,6 +2,7 @@
 
 import { basename } from 'node:path';
 import { parseXml, XmlElement } from '@rgrove/parse-xml';
+import { getOrCreate } from '../../../core/base/util/maps.ts';
 import { stated } from '../../../core/plugin/declarations/assumption.ts';
 import type { PublishedKey } from '../../../core/plugin/declarations/published.ts';
 import { formatList } from '../../../core/plugin/values/problem.ts';
@@ -9,12 +10,18 @@ import { describeXmlError } from '../../../core/stdlib/formats/syntax-errors.ts'
 import { DocumentNode } from '../document.ts';
 import type { ImportInput } from '../input.ts';
 import { confFileFromKeys, type LocatedValue, type SourceReader } from '../reading.ts';
+import type { PluginCatalog } from '../systems.ts';
 import { readDirectory } from './directory.ts';
 import { assume } from './wordings.ts';
 
 interface PageKey extends LocatedValue {
   readonly key: string;
   readonly from: string;
+}
+
+interface Page {
+  readonly path: string;
+  readonly keys: readonly PageKey[];
 }
 
 const CANDIDATES = /^[^.]*$|conf|\.(xml|json|txt|html?)$/i;
@@ -24,31 +31,10 @@ const CANNOT_PATCH =
   "A `/conf` page is not a file that can be patched. Change the property wherever the hosts' configuration is managed.";
 
 export const readConfPage: SourceReader = (input, systems) => {
-  const pages = input.candidates(CANDIDATES).flatMap((path) => {
-    const keys = systems.files.has(basename(path)) ? [] : keysOf(input, path);
-    return keys.length > 0 ? [{ path, keys }] : [];
-  });
+  const pages = findPages(input, systems);
   if (pages.length === 0) return undefined;
 
-  const files = new Map<string, Map<string, LocatedValue>>();
-  for (const { keys } of pages) {
-    const set = keys.filter(
-      ({ from, value }) => !DEFAULTS_FILE.test(from) && !HIDDEN_VALUE.test(value),
-    );
-    const byProgram = set.filter(({ from }) => !isSetByUser(from)).map(({ key }) => key);
-
-    const values = new Map(set.map(({ key, value }) => [key, value]));
-    // These keys apply only to the daemon that served the page, so they must not be copied to all hosts.
-    const own = systems.hints.flatMap((hints) => hints.runtimeKeys?.(values, byProgram) ?? []);
-    for (const pageKey of set.filter(({ key }) => !own.includes(key))) {
-      const file = pageKey.from.includes('.xml')
-        ? basename(pageKey.from)
-        : systems.fileOf(pageKey.key);
-      if (file && systems.hasKeys(file))
-        files.set(file, (files.get(file) ?? new Map()).set(pageKey.key, pageKey));
-    }
-  }
-
+  const files = keysByFile(pages, systems);
   // Also read files saved next to the `/conf` page, such as `workers`. They take precedence over the page.
   const beside = readDirectory(input, systems, input.directoryFiles);
   const lacking = [...files].filter(([name]) => !beside.copies.some((copy) => copy.name === name));
@@ -66,6 +52,44 @@ export const readConfPage: SourceReader = (input, systems) => {
     editNew: () => () => CANNOT_PATCH,
   };
 };
+
+function findPages(input: ImportInput, systems: PluginCatalog): Page[] {
+  return input
+    .candidates(CANDIDATES)
+    .filter((path) => !systems.files.has(basename(path)))
+    .map((path) => ({ path, keys: keysOf(input, path) }))
+    .filter(({ keys }) => keys.length > 0);
+}
+
+/** A later page overrides an earlier one. */
+function keysByFile(
+  pages: readonly Page[],
+  systems: PluginCatalog,
+): Map<string, Map<string, LocatedValue>> {
+  const files = new Map<string, Map<string, LocatedValue>>();
+
+  for (const pageKey of pages.flatMap((page) => clusterWideKeys(page, systems))) {
+    const { key, from } = pageKey;
+    const file = from.includes('.xml') ? basename(from) : systems.fileOf(key);
+    if (file && systems.hasKeys(file)) getOrCreate(files, file, () => new Map()).set(key, pageKey);
+  }
+
+  return files;
+}
+
+function clusterWideKeys({ keys }: Page, systems: PluginCatalog): PageKey[] {
+  const configured = keys.filter(
+    ({ from, value }) => !DEFAULTS_FILE.test(from) && !HIDDEN_VALUE.test(value),
+  );
+  const values = new Map(configured.map(({ key, value }) => [key, value]));
+  const setByDaemon = configured.filter(({ from }) => !isSetByUser(from)).map(({ key }) => key);
+
+  // These keys apply only to the daemon that served the page, so they must not be copied to all hosts.
+  const runtimeKeys = systems.hints.flatMap(
+    (hints) => hints.runtimeKeys?.(values, setByDaemon) ?? [],
+  );
+  return configured.filter(({ key }) => !runtimeKeys.includes(key));
+}
 
 /** Whether the source of a key is a file or `-D`. The ResourceManager of Hadoop 2.7 loads its files as streams. */
 export function isSetByUser(from: string): boolean {

@@ -1,8 +1,10 @@
 /** Finds the daemons and files of a container. Shared by the Docker Compose and Kubernetes readers. */
 
 import { resolve } from 'node:path';
+import { unique } from '../../../core/base/util/lists.ts';
 import { type Assumption, stated } from '../../../core/plugin/declarations/assumption.ts';
 import type { Container } from '../../../core/plugin/declarations/define.ts';
+import type { ImageKey } from '../../../core/plugin/declarations/importing.ts';
 import type { Span } from '../../../core/plugin/values/source.ts';
 import {
   type ConfFile,
@@ -36,7 +38,7 @@ export interface ContainerSpec {
   /** True if the image's entry point is overridden, so none of its scripts runs before `command`. */
   readonly replacesEntrypoint?: boolean;
   /** The init containers of its pod. */
-  readonly first?: readonly ContainerSpec[];
+  readonly initContainers?: readonly ContainerSpec[];
   readonly mounts?: readonly Mount[];
   /** Commands that run before the main command, and after it has started. */
   readonly before?: readonly string[];
@@ -67,30 +69,44 @@ const ROLE_VARIABLE = /(^|_)(ROLES?|TYPE|MODE|DAEMONS?)$/;
  * - `likely`: otherwise, the roles suggested by its names, its scripts' names, or a variable such as `NODE_TYPE`.
  */
 export function detectContainerDaemons(
-  { names, image, command, after = [], variables }: ContainerSpec,
+  spec: ContainerSpec,
   systems: PluginCatalog,
 ): Pick<SourceHost, 'roles' | 'likely' | 'isExact'> {
-  const text = command.join(' ');
-  const started = startedBy(text, systems);
-  const ofImage = systems.rolesIn(image.replace(/[:@][^/]*$/, '').replace(/.*\//, ''));
-  const own = started.length > 0 ? started : ofImage.length === 1 ? ofImage : [];
-  const roles = [...new Set([...own, ...startedBy(after.join(';'), systems)])];
-  const isScript = /\.sh\b/.test(text);
-  const isExact =
-    own.length > 0 &&
-    !isScript &&
-    ONE_DAEMON.test(image) &&
-    (started.length > 0 || text === '') &&
-    (image.includes('/') || systems.roleNamed(image.replace(/:.*/, '')).length > 0);
+  const { image, command, after = [] } = spec;
+  const commandLine = command.join(' ');
+  const started = startedBy(commandLine, systems);
+  const mainRoles = started.length > 0 ? started : roleInImageName(image, systems);
+  const roles = unique([...mainRoles, ...startedBy(after.join(';'), systems)]);
 
+  const runsScript = /\.sh\b/.test(commandLine);
+  const isCommandKnown = !runsScript && (started.length > 0 || commandLine === '');
+  const isExact = mainRoles.length > 0 && isCommandKnown && isOneDaemonImage(image, systems);
+
+  return { roles, likely: isExact ? [] : suggestedRoles(spec, systems), isExact };
+}
+
+/** Empty unless the name has exactly one role. */
+function roleInImageName(image: string, systems: PluginCatalog): string[] {
+  const withoutTag = image.replace(/[:@][^/]*$/, '');
+  const roles = systems.rolesIn(withoutTag.replace(/.*\//, ''));
+  return roles.length === 1 ? roles : [];
+}
+
+function isOneDaemonImage(image: string, systems: PluginCatalog): boolean {
+  const hasPublisher = image.includes('/');
+  const isNamedAfterRole = systems.roleNamed(image.replace(/:.*/, '')).length > 0;
+  return ONE_DAEMON.test(image) && (hasPublisher || isNamedAfterRole);
+}
+
+function suggestedRoles(
+  { names, command, variables }: ContainerSpec,
+  systems: PluginCatalog,
+): string[] {
   const roleNames = [...variables]
     .filter(([name]) => ROLE_VARIABLE.test(name))
     .map(([, { value }]) => value);
-  const scripts = command.flatMap((word) => word.match(/[\w-]+(?=\.sh\b)/g) ?? []);
-  const likely = isExact
-    ? []
-    : [...names, ...roleNames, ...scripts].flatMap((name) => systems.rolesIn(name));
-  return { roles, likely: [...new Set(likely)], isExact };
+  const scriptNames = command.flatMap((word) => word.match(/[\w-]+(?=\.sh\b)/g) ?? []);
+  return unique([...names, ...roleNames, ...scriptNames].flatMap((name) => systems.rolesIn(name)));
 }
 
 /** Whether the command itself names everything that starts: it runs no script and no background job. */
@@ -175,7 +191,9 @@ export function containerStartContext(
 
     const variables = valuesOf(spec.variables);
     // In a pod, `before` repeats the commands of the init containers, which are listed as containers of their own.
-    const hooks = [spec.first ? [] : (spec.before ?? []), spec.after ?? []].flat().join('\n');
+    const hooks = [spec.initContainers ? [] : (spec.before ?? []), spec.after ?? []]
+      .flat()
+      .join('\n');
 
     return {
       image,
@@ -194,7 +212,7 @@ export function containerStartContext(
     owner: specs[0]?.names[0] ?? '',
     domain,
     containers: [
-      ...(specs[0]?.first ?? []).map((spec) => started(spec, true)),
+      ...(specs[0]?.initContainers ?? []).map((spec) => started(spec, true)),
       ...specs.map((spec) => started(spec, false)),
     ],
     variables: valuesOf(specs.flatMap((spec) => [...spec.variables])),
@@ -221,6 +239,23 @@ function containerOf(
   return { ...spec, roles, variables: valuesOf(spec.variables), mounted };
 }
 
+/** A file that an image writes from the container's variables. */
+interface GeneratedFile {
+  readonly name: string;
+  readonly keys: readonly ImageKey[];
+  /** The mounted or baked file to which the keys are added. */
+  readonly base: ConfFile | undefined;
+}
+
+interface ImageContext {
+  readonly spec: ContainerSpec;
+  /** The plugins' view of `spec`. */
+  readonly container: Container;
+  /** The keys of all generated files. */
+  readonly imageKeys: readonly ImageKey[];
+  readonly systems: PluginCatalog;
+}
+
 /** Returns the mounted files, and those that the image generates from variables. `baked` are built into the image. */
 export function containerFiles(
   spec: ContainerSpec,
@@ -228,45 +263,70 @@ export function containerFiles(
   systems: PluginCatalog,
   baked: readonly ConfFile[] = [],
 ): ConfFile[] {
-  const { variables, mounted } = spec;
-  const present = [...mounted, ...baked];
+  const present = [...spec.mounted, ...baked];
   const container = containerOf(spec, roles, present);
   const [assumption] = systems.hints.flatMap((hints) => hints.imageAssumption?.(container) ?? []);
-  const written = systems.hints
+  const imageKeys = systems.hints
     .flatMap((hints) => hints.imageKeys?.(container) ?? [])
     .filter(({ file }) => systems.files.has(file));
+  const context = { spec, container, imageKeys, systems };
 
-  const files = new Set(written.map(({ file }) => file));
-  const fromVariables = [...files].map((name) => {
-    const own = written.filter(({ file }) => file === name);
-    const below = present.find((copy) => copy.name === name);
-    const keys = new Map<string, LocatedValue>(
-      own.map(({ key, value, variable = '' }) => [key, { ...variables.get(variable), value }]),
-    );
-
-    // Edits a key where its value comes from: a variable that lists pairs, the key's own variable, or the underlying
-    // file. Failing those, adds a variable, if possible next to one that sets another key.
-    const edit: KeySetter = (edited, key, value) => {
-      const last = own.findLast((imageKey) => imageKey.key === key);
-      const known = last?.variable;
-      if (last && !known && editInList(edited, variables, last, value)) return undefined;
-      if (known === undefined && below) return below.edit(edited, key, value);
-
-      const variable =
-        known ??
-        systems.hints.flatMap((hints) => hints.variableFor?.(container, name, key) ?? [])[0];
-      if (variable === undefined)
-        return `The image \`${spec.image}\` has no variable for \`${key}\`. Mount a \`${name}\`.`;
-
-      const others = [...own, ...written].map((imageKey) => imageKey.variable ?? '');
-      const beside = [variable, ...others].flatMap((candidate) => variables.get(candidate) ?? []);
-      return void (beside[0]?.set ?? spec.setVariable)(edited, variable, value);
-    };
-
-    const copy = confFileFromKeys(systems, name, keys, edit, below?.text);
-    return { ...copy, beside: below?.beside, origin: below?.origin, assumption };
+  const generatedNames = unique(imageKeys.map(({ file }) => file));
+  const generated = generatedNames.map((name) => {
+    const keys = imageKeys.filter(({ file }) => file === name);
+    const base = present.find((copy) => copy.name === name);
+    return { ...generateFile({ name, keys, base }, context), assumption };
   });
-  return [...mounted.filter(({ name }) => !files.has(name)), ...fromVariables];
+
+  const unchanged = spec.mounted.filter(({ name }) => !generatedNames.includes(name));
+  return [...unchanged, ...generated];
+}
+
+function generateFile(file: GeneratedFile, context: ImageContext): ConfFile {
+  const { name, keys, base } = file;
+  const { spec, systems } = context;
+  const values = new Map<string, LocatedValue>(
+    keys.map(({ key, value, variable = '' }) => [key, { ...spec.variables.get(variable), value }]),
+  );
+
+  const copy = confFileFromKeys(
+    systems,
+    name,
+    values,
+    generatedKeySetter(file, context),
+    base?.text,
+  );
+  return { ...copy, beside: base?.beside, origin: base?.origin };
+}
+
+/**
+ * Edits a key where its value comes from: a variable that lists pairs, the key's own variable, or the underlying file.
+ * Failing those, adds a variable, if possible next to one that sets another key.
+ */
+function generatedKeySetter(
+  { name, keys, base }: GeneratedFile,
+  { spec, container, imageKeys, systems }: ImageContext,
+): KeySetter {
+  return (files, key, value) => {
+    const current = keys.findLast((imageKey) => imageKey.key === key);
+    if (current && !current.variable && editInList(files, spec.variables, current, value))
+      return undefined;
+    if (current?.variable === undefined && base) return base.edit(files, key, value);
+
+    const variable =
+      current?.variable ??
+      systems.hints.flatMap((hints) => hints.variableFor?.(container, name, key) ?? [])[0];
+    if (variable === undefined)
+      return `The image \`${spec.image}\` has no variable for \`${key}\`. Mount a \`${name}\`.`;
+
+    const neighbours = [...keys, ...imageKeys].map((imageKey) => imageKey.variable ?? '');
+    const [existing] = [variable, ...neighbours].flatMap(
+      (candidate) => spec.variables.get(candidate) ?? [],
+    );
+    const setVariable = existing?.set ?? spec.setVariable;
+    setVariable(files, variable, value);
+    return undefined;
+  };
 }
 
 /** Edits `key=value` in a variable that lists several pairs, such as `ZOO_CFG_EXTRA`. Returns false if not found. */

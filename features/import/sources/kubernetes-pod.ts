@@ -3,6 +3,7 @@
 import { basename, posix } from 'node:path';
 import type { DocumentNode } from '../document.ts';
 import type { ConfFile, Mount } from '../reading.ts';
+import { lastOfEachName } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
 import type { ContainerSpec, Variable } from './container.ts';
 import { visibleFiles } from './mounts.ts';
@@ -16,6 +17,12 @@ export interface ConfigMapEntry {
   readonly value: DocumentNode;
   /** The YAML map that contains the entry. Undefined if the entry is Base64-encoded. */
   readonly data?: DocumentNode;
+}
+
+interface MountedEntry {
+  /** The path below the mount's target. It is '' if the mount is this very file. */
+  readonly path: string;
+  readonly entry: ConfigMapEntry;
 }
 
 /** A ConfigMap or a Secret that a pod needs, and that the manifests lack. */
@@ -112,8 +119,8 @@ export class PodReader {
     this.specs = containers.map((container) => this.#container(container, initSpecs));
   }
 
-  /** Reads a container. `first` are the init containers, which are assumed to copy their files into shared volumes. */
-  #container(container: DocumentNode, first: readonly ContainerSpec[]): ContainerSpec {
+  /** Reads a container. The init containers are assumed to copy their files into shared volumes. */
+  #container(container: DocumentNode, initContainers: readonly ContainerSpec[]): ContainerSpec {
     const variables = this.#variables(container);
     const words = [...container.get('command').texts, ...container.get('args').texts];
     const command = words.map((word) => expanded(word, variables));
@@ -122,7 +129,7 @@ export class PodReader {
       .items.map((mount) => this.#mount(mount, variables));
     const image = container.get('image').text ?? '';
     const visible = visibleFiles(mounts, { image, command, variables });
-    const files = [...first, visible].flatMap(({ mounted }) => mounted);
+    const files = [...initContainers, visible].flatMap(({ mounted }) => mounted);
 
     return {
       names: [nameOf(this.owner), container.get('name').text ?? ''],
@@ -130,11 +137,11 @@ export class PodReader {
       image,
       command,
       replacesEntrypoint: container.get('command').exists,
-      first,
-      before: first.map((spec) => spec.command.join(' ')),
+      initContainers,
+      before: initContainers.map((spec) => spec.command.join(' ')),
       after: [container.get('lifecycle', 'postStart', 'exec', 'command').texts.join(' ')],
       variables,
-      mounted: [...new Map(files.map((copy) => [copy.name, copy])).values()],
+      mounted: lastOfEachName(files),
       setVariable: setterIn(container),
     };
   }
@@ -160,48 +167,50 @@ export class PodReader {
 
   /** Reads a volume mount. A file is named after its ConfigMap key, its item's `path`, or a `subPath` mount's path. */
   #mount(mount: DocumentNode, variables: ReadonlyMap<string, Variable>): Mount {
+    const name = mount.get('name').text;
     const target = mount.get('mountPath').text ?? '';
-    const part =
+    const subPath =
       mount.get('subPath').text ?? expanded(mount.get('subPathExpr').text ?? '', variables);
     const volume = this.#spec
       .get('volumes')
-      .items.find((other) => other.get('name').text === mount.get('name').text);
+      .items.find((candidate) => candidate.get('name').text === name);
+
     const sources = volume ? [volume, ...volume.get('projected', 'sources').items] : [];
-
-    const isConfiguration = /conf|etc/.test(target) && !TIME_ZONE.test(target);
-    const placed = sources.flatMap((source) => {
-      const isSecret = source.has('secret');
-      const reference = source.get(isSecret ? 'secret' : 'configMap');
-      const { items } = reference.get('items');
-      const entries = this.#entries(isSecret ? 'Secret' : 'ConfigMap', reference, isConfiguration);
-
-      return entries.flatMap((entry) => {
-        const item = items.find((other) => other.get('key').text === entry.key);
-        const inVolume = items.length === 0 ? entry.key : item?.get('path').text;
-        // The entry's path below `subPath`. It is '' if `subPath` is this very file, and starts with `..` if the entry
-        // is not mounted.
-        const path = posix.relative(`/${part}`, `/${inVolume}`);
-        return inVolume === undefined || path.startsWith('..') ? [] : { path, entry };
-      });
+    const entries = sources.flatMap((source) => this.#mountedEntries(source, target, subPath));
+    const files = entries.flatMap(({ path, entry }) => {
+      const fileName = basename(posix.join(target, path));
+      return confFileOfEntry(this.systems, fileName, entry).map((copy) => ({ path, copy }));
     });
 
-    const files = placed.flatMap(({ path, entry }) =>
-      confFileOfEntry(this.systems, basename(posix.join(target, path)), entry).map((copy) => ({
-        path,
-        copy,
-      })),
-    );
-    const name = mount.get('name').text;
     // A mount without a matching volume refers to a volume claim template, and so is persistent.
     const isPersistent = !volume || !EPHEMERAL_VOLUMES.some((type) => volume.has(type));
+    const isWritable = isPersistent || volume.has('emptyDir');
 
     return {
       target,
       files,
-      texts: () => new Map(placed.map(({ path, entry }) => [path, entry.text])),
-      volume: isPersistent || volume?.has('emptyDir') ? posix.join(name ?? '', part) : undefined,
+      texts: () => new Map(entries.map(({ path, entry }) => [path, entry.text])),
+      volume: isWritable ? posix.join(name ?? '', subPath) : undefined,
       isPersistent,
     };
+  }
+
+  /** @param source a volume, or one of the sources of a projected volume */
+  #mountedEntries(source: DocumentNode, target: string, subPath: string): MountedEntry[] {
+    const isSecret = source.has('secret');
+    const reference = source.get(isSecret ? 'secret' : 'configMap');
+    const isConfiguration = /conf|etc/.test(target) && !TIME_ZONE.test(target);
+    const entries = this.#entries(isSecret ? 'Secret' : 'ConfigMap', reference, isConfiguration);
+    const { items } = reference.get('items');
+
+    return entries.flatMap((entry) => {
+      const inVolume = pathInVolume(entry.key, items);
+      if (inVolume === undefined) return [];
+
+      const path = posix.relative(`/${subPath}`, `/${inVolume}`);
+      const isOutsideSubPath = path.startsWith('..');
+      return isOutsideSubPath ? [] : { path, entry };
+    });
   }
 
   /** Returns the container's environment variables. `env` overrides `envFrom`. */
@@ -249,6 +258,12 @@ export class PodReader {
     this.usesOwnName ||= OWN_NAME.test(path);
     return OWN_NAME.test(path) ? this.name : undefined;
   }
+}
+
+/** Returns undefined if the volume selects `items`, and the key is not among them. */
+function pathInVolume(key: string, items: readonly DocumentNode[]): string | undefined {
+  if (items.length === 0) return key;
+  return items.find((item) => item.get('key').text === key)?.get('path').text;
 }
 
 /** Expands `$(NAME)` to an earlier variable, and `$$` to `$`. */
