@@ -44,6 +44,8 @@ interface VersionSources {
 const VERSION = String.raw`(\d+\.\d+(?:\.\d+)?(?:-hadoop[23]\b)?)`;
 /** Matches a distribution's name and version, as in `HDP-2.6`, `/usr/hdp/3.1.5.0-152` or `CDH-6.3.2`. */
 const DISTRIBUTION = /\b(HDP|CDH|BIGTOP)[-/](\d+\.\d+)(\.\d+)?(?:\.\d+)*/gi;
+/** The first versions of Cloudera Manager's API give only this. */
+const CDH_MAJOR_VERSION = /^CDH\d+$/;
 const COMMENT = /<!--.*?-->|^\s*#.*?$/gms;
 const PROSE_FILE = /(^|\/)(README|NOTICE|LICENSE|CHANGE)[^/]*$/i;
 const BASE_IMAGE = /^FROM\s+(?:--\S+\s+)?(\S+)/gm;
@@ -147,8 +149,7 @@ export function unknownReleases(
 ): Assumption[] {
   const files = searchableFiles(texts).map(({ text }) => text);
   const [exact] = [...software, ...files].join('\n').match(DISTRIBUTION) ?? [];
-  // The first versions of Cloudera Manager's API give only the major version.
-  const sign = exact ?? software.find((name) => /^CDH\d+$/.test(name));
+  const sign = exact ?? software.find((name) => CDH_MAJOR_VERSION.test(name));
   if (sign === undefined) return [];
 
   return products

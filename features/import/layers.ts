@@ -45,8 +45,8 @@ export class ConfLayers {
       copy.hosts ? systems.keysIn(copy.name, copy.text).length : Number.MAX_SAFE_INTEGER;
 
     const shares = new Map<string, number>();
-    for (const { text, hosts: own = [] } of copies)
-      shares.set(text, (shares.get(text) ?? 0) + own.length);
+    for (const { text, hosts: copyHosts = [] } of copies)
+      shares.set(text, (shares.get(text) ?? 0) + copyHosts.length);
 
     // Choose the shared version, which goes to hosts that lack the file, such as the client host. A version that is
     // tied to no host wins. Next comes the one with the most keys, then the one on the most hosts, then the longest.

@@ -16,7 +16,7 @@ import { servicesOf } from './stand-ins.ts';
 import type { PluginCatalog } from './systems.ts';
 import { assume } from './wordings.ts';
 
-type Found = Pick<ConfFile, 'text' | 'path'>;
+type FileContent = Pick<ConfFile, 'text' | 'path'>;
 
 export class NamedFiles {
   readonly #placed = new Set<string>();
@@ -61,9 +61,9 @@ export class NamedFiles {
       touches: servicesOf([plugin], this.plugins),
     }));
 
-    const ambiguous = [...this.#ambiguous].map(([path, [chosen, ...others]]) => ({
+    const ambiguous = [...this.#ambiguous].map(([path, [chosen, ...rivals]]) => ({
       ...assume('ambiguous-file', { path, chosen: chosen! }),
-      supply: `the directory without ${formatList(others)}, or with a directory for each host`,
+      supply: `the directory without ${formatList(rivals)}, or with a directory for each host`,
     }));
     const unmounted = [...this.#placed].flatMap((path) => this.#unmounted(path) ?? []);
 
@@ -116,7 +116,7 @@ export class NamedFiles {
     const shared = unowned ?? hostFiles[0] ?? (inline === undefined ? undefined : { text: inline });
     if (!shared) return false;
 
-    const copyOf = (file: Found) => ({
+    const copyOf = (file: FileContent) => ({
       ...file,
       name: path,
       edit: () => 'It contains no properties.',
@@ -134,7 +134,7 @@ export class NamedFiles {
   }
 
   /** Prefers the file whose folders end like those of the named path, then one beside the configuration. */
-  #bestFor(named: string, candidates: readonly string[]): Found | undefined {
+  #bestFor(named: string, candidates: readonly string[]): FileContent | undefined {
     const { input, reading } = this;
     const directoryOf = (path: string) => posix.dirname(input.nameOf(path));
     const ranked = candidates.flatMap((path) => {
@@ -156,7 +156,7 @@ export class NamedFiles {
 }
 
 /** The file that a container of the host has mounted at this path, whatever its name is outside. */
-function mountedAt(path: string, { machine }: DiscoveredHost): Found | undefined {
+function mountedAt(path: string, { machine }: DiscoveredHost): FileContent | undefined {
   const text = (machine?.start?.containers ?? [])
     .flatMap(({ mounts }) => mounts)
     .filter((mount) => covers(mount, path))

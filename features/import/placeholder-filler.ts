@@ -39,7 +39,7 @@ export interface Replacement {
 }
 
 /** Facts that apply to all files of a source. */
-export interface Context {
+export interface PlaceholderContext {
   readonly replacements: readonly Replacement[];
   readonly defaults: ReadonlyMap<string, string>;
   /** Whether a `${name}` refers to another configuration key, and so is no placeholder. */
@@ -61,7 +61,7 @@ export class PlaceholderFiller {
   constructor(
     private readonly systems: PluginCatalog,
     readonly copy: ConfFile,
-    private readonly context: Context,
+    private readonly context: PlaceholderContext,
     private readonly isTemplate: boolean,
   ) {
     this.#isXml = systems.files.get(copy.name)?.format === 'hadoop-xml';

@@ -10,7 +10,7 @@ import { stated } from '../../core/plugin/declarations/assumption.ts';
 import { type ImportInput, isDockerfile } from './input.ts';
 import {
   ANY_PLACEHOLDER,
-  type Context,
+  type PlaceholderContext,
   PlaceholderFiller,
   type Replacement,
   withoutComments,
@@ -36,6 +36,9 @@ const SED = /\bs([/|#@,~+])([\w.${}@%<>\\[\]-]{3,}?)\1((?:\\.|(?!\1).)*)\1g?(?=[
 const ASSIGNMENT =
   /^[ \t]*(?:export +|ENV +(?=\w+[= ]))?([A-Z_][A-Z\d_]*)(?:=|(?<=ENV +\w+) +)(.*)/gm;
 const SHELL_FILE = /\.(sh|env)$/;
+/** In double quotes, the shell replaces `$name` before `sed` sees it. */
+const SED_OF_SHELL_VARIABLE = /"s[/|#@,~+]\$/;
+const START_OF_SUBSTITUTION = /(?<=["'; ])s[/|#@,~+]/g;
 const UPPER_CASE_WORD = /\b[A-Z][A-Z\d_]+\b/g;
 
 interface Template {
@@ -84,7 +87,7 @@ function contextOf(
   systems: PluginCatalog,
   { copies, machines = [] }: SourceContents,
   scripts: readonly string[],
-): Context {
+): PlaceholderContext {
   const hostNames = new Set(machines.map(({ name }) => name));
   const namesByText = new Map(copies.map(({ name, text }) => [text, name]));
 
@@ -183,9 +186,8 @@ export function plainScript(text: string): string {
 
 /** Whether each substitution of a `sed` command replaces a placeholder. */
 export function onlyFillsPlaceholders(command: string): boolean {
-  // In double quotes, the shell replaces `$name` before `sed` sees it.
-  if (/"s[/|#@,~+]\$/.test(command)) return false;
-  const substitutionCount = command.match(/(?<=["'; ])s[/|#@,~+]/g)?.length ?? 0;
+  if (SED_OF_SHELL_VARIABLE.test(command)) return false;
+  const substitutionCount = command.match(START_OF_SUBSTITUTION)?.length ?? 0;
   return substitutionCount > 0 && replacementsIn(command).length === substitutionCount;
 }
 

@@ -43,8 +43,8 @@ export function findTopology(
   hosts: readonly HostPlan[],
 ): Topology | undefined {
   for (const host of hosts) {
-    const [found] = plugins.flatMap(({ importing }) => importing?.topology?.(host) ?? []);
-    if (found) return found;
+    const [topology] = plugins.flatMap(({ importing }) => importing?.topology?.(host) ?? []);
+    if (topology) return topology;
   }
   return undefined;
 }

@@ -11,20 +11,20 @@ export function restartPoliciesOf(
   hosts: readonly HostPlan[],
   pods: ReadonlyMap<string, Pod>,
 ): { policies: RestartPolicy[]; assumptions: Assumption[] } {
-  const known: RestartPolicy[] = [];
+  const hostPolicies: RestartPolicy[] = [];
   const doubted: string[] = [];
-  for (const { name, roles: all } of hosts) {
+  for (const { name, roles: hostRoles } of hosts) {
     const { restart, kind, lostFolders } = pods.get(name) ?? {};
-    if (!restart || all.length === 0) continue;
+    if (!restart || hostRoles.length === 0) continue;
 
     // Kubernetes makes a new container, which may lack the data that no persistent volume has.
     const mayLoseData = kind === 'pod' && lostFolders !== undefined;
-    const roles = all.filter((role) => !mayLoseData && restart.roles.includes(role));
+    const roles = hostRoles.filter((role) => !mayLoseData && restart.roles.includes(role));
     const runtime = kind === 'pod' ? 'kubernetes' : 'docker';
-    if (roles.length < all.length) doubted.push(name);
+    if (roles.length < hostRoles.length) doubted.push(name);
 
     if (roles.length > 0)
-      known.push({
+      hostPolicies.push({
         hosts: [name],
         roles,
         runtime,
@@ -33,10 +33,10 @@ export function restartPoliciesOf(
       });
   }
 
-  const policies = groupBy(known, (policy) => JSON.stringify({ ...policy, hosts: [] })).map(
+  const policies = groupBy(hostPolicies, (policy) => JSON.stringify({ ...policy, hosts: [] })).map(
     (alike) => ({ ...alike[0]!, hosts: hostsOf(alike) }),
   );
-  return { policies, assumptions: describe(hostsOf(known), doubted) };
+  return { policies, assumptions: describe(hostsOf(hostPolicies), doubted) };
 }
 
 function hostsOf(policies: readonly RestartPolicy[]): string[] {

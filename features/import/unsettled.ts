@@ -73,9 +73,9 @@ function kindOf({ affects }: Assumption) {
 
 function describe(assumption: Assumption, summary = assumption.summary) {
   const { id, lead, why } = statementOf(assumption);
-  const [name, ...others] = assumedNames(assumption);
+  const [name, ...relatedNames] = assumedNames(assumption);
   const byName =
-    name && `a substitute \`${name}\`${others.length > 0 ? ' and related settings' : ''}`;
+    name && `a substitute \`${name}\`${relatedNames.length > 0 ? ' and related settings' : ''}`;
   return { id, summary: summary ?? byName ?? lead, text: why };
 }
 

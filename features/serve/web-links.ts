@@ -104,8 +104,8 @@ export class LinkRewriter {
 function mayBecomeLink(head: string, body: Buffer): boolean {
   if (!JSON_TYPE.test(head) || LENGTH.exec(head)?.[2] === '0') return false;
   const start = body.toString('latin1', 0, 1_024).replace(/^[\da-f]+\r\n/i, '');
-  const [known, authority] = [start.slice(0, JSON_START.length), start.slice(JSON_START.length)];
-  return JSON_START.startsWith(known) && !/["/?#]/.test(authority);
+  const [prefix, authority] = [start.slice(0, JSON_START.length), start.slice(JSON_START.length)];
+  return JSON_START.startsWith(prefix) && !/["/?#]/.test(authority);
 }
 
 /** Returns the address mapping for responses of `host`. */

@@ -103,7 +103,7 @@ class Experiment {
     const { result, maxRuns = DEFAULT_MAX_RUNS } = this.options;
     const kinds = this.candidatesByKind(await this.control(result.seed));
     const run = (attempts: readonly ExperimentAttempt<Candidate>[]) => this.runAll(attempts);
-    const { confirmed, ...found } = await search({
+    const { confirmed, ...searchResult } = await search({
       kinds,
       partsOf,
       seed: result.seed,
@@ -119,12 +119,12 @@ class Experiment {
       passesWithout: quote(confirmed),
       passesWith: confirmed.filter(isLimit).map(quoteLimit),
       experiment: {
-        ...found,
+        ...searchResult,
         candidates: kinds.flat().filter(isRemovable).length,
-        untried: found.untried.filter(isRemovable).length,
-        unconfirmed: quote(found.unconfirmed),
-        failsDifferently: quote(found.failsDifferently),
-        withoutEvidence: quote(found.withoutEvidence),
+        untried: searchResult.untried.filter(isRemovable).length,
+        unconfirmed: quote(searchResult.unconfirmed),
+        failsDifferently: quote(searchResult.failsDifferently),
+        withoutEvidence: quote(searchResult.withoutEvidence),
         ranOut: kinds
           .flat()
           .filter(isLimit)

@@ -83,8 +83,9 @@ export function formatAddress({ scheme, host, port, path = '' }: DaemonAddress):
 
 /** @throws QuorateError import/bad-connect-to */
 export function parseConnectTo(text: string): ConnectTo {
-  const [all, host = '', port = '', toHost = '', toPort = ''] = CONNECT_TO.exec(text.trim()) ?? [];
-  if (!all || Math.max(Number(port), Number(toPort)) > MAX_PORT)
+  const [matched, host = '', port = '', toHost = '', toPort = ''] =
+    CONNECT_TO.exec(text.trim()) ?? [];
+  if (!matched || Math.max(Number(port), Number(toPort)) > MAX_PORT)
     throw new QuorateError('import/bad-connect-to', { text });
   return { host: withoutBrackets(host), port, toHost: withoutBrackets(toHost), toPort };
 }

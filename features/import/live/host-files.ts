@@ -129,10 +129,10 @@ function renamed(value: string, from: string, to: string): string {
  */
 function isHostSpecific({ key, value }: Setting, host: string, queried: SettingsByHost): boolean {
   return [...queried].some(
-    ([other, settings]) =>
-      other !== host &&
+    ([otherHost, settings]) =>
+      otherHost !== host &&
       settings.some(
-        (setting) => setting.key === key && setting.value === renamed(value, host, other),
+        (setting) => setting.key === key && setting.value === renamed(value, host, otherHost),
       ),
   );
 }
@@ -238,9 +238,9 @@ function unfilledKeys(daemons: readonly FoundDaemon[], systems: PluginCatalog): 
 }
 
 function filesOf(settings: SettingsByHost, systems: PluginCatalog): ConfFile[] {
-  const files = [...settings].flatMap(([host, own]) =>
+  const files = [...settings].flatMap(([host, hostSettings]) =>
     groupBy(
-      own.toSorted((a, b) => (a.key < b.key ? -1 : 1)),
+      hostSettings.toSorted((a, b) => (a.key < b.key ? -1 : 1)),
       ({ file }) => file,
     ).map((group) => ({
       host,

@@ -113,15 +113,15 @@ async function identify(
   for (const candidate of candidates) {
     if (!candidate[1].beans) continue;
 
-    const [first, ...others] = candidate[1].beans;
-    const beans = await readBeans(address, ask, first);
+    const [mainBean, ...furtherBeans] = candidate[1].beans;
+    const beans = await readBeans(address, ask, mainBean);
     if ('failure' in beans) {
       failure = beans;
       break;
     }
     if (beans.length === 0) continue;
 
-    for (const query of [...others, RUNTIME]) {
+    for (const query of [...furtherBeans, RUNTIME]) {
       const more = await readBeans(address, ask, query);
       if ('failure' in more) return more;
       beans.push(...more);

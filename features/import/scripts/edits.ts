@@ -94,8 +94,8 @@ function isEdit(
   if (program === 'envsubst' || (program === 'sed' && onlyFillsPlaceholders(command))) return false;
   if ([...command.matchAll(REDIRECT)].some(([, target = '']) => isConf(target))) return true;
 
-  // A call such as `open(path, 'w')` is in another language.
-  if (/^[\w.]+\(/.test(words[0]!)) return true;
+  const isCallInOtherLanguage = /^[\w.]+\(/.test(words[0]!);
+  if (isCallInOtherLanguage) return true;
   if (!isConf(words.slice(1).join(' ')) || /^\w+=/.test(words[0]!)) return false;
   if (COPIERS.test(program)) {
     const [from = '', to = ''] = words.slice(-2).map((word) => posix.basename(word));

@@ -53,6 +53,8 @@ export interface Obstacle {
 const OWN = '/quorate';
 export const SANDBOX_BIN = `${OWN}/bin`;
 const PATH = `${SANDBOX_BIN}:/usr/local/bin:/usr/bin:/bin`;
+/** A value continues over further lines, up to an empty line or the next `NAME=`. */
+const ENV_OUTPUT_ENTRY = /^([\w.-]+)=(.*(?:\n(?![\w.-]+=|$).*)*)/gm;
 /** Commands that the sandbox ignores, since file ownership and sshd do not affect the configuration. */
 const WITHOUT_EFFECT = ['chown', 'chgrp', 'service', '/etc/init.d/ssh', '/usr/sbin/sshd'];
 /**
@@ -84,8 +86,7 @@ export async function runInSandbox(sandbox: Sandbox): Promise<SandboxOutcome | O
   const [lacks = '', exit, args, variables = ''] = ['lacks', 'exit', 'args', 'variables'].map(
     (name) => files.get(`${OWN}/${name}`),
   );
-  // Parses the output of `env`. A value continues over further lines, up to an empty line or the next `NAME=`.
-  const assignments = [...variables.matchAll(/^([\w.-]+)=(.*(?:\n(?![\w.-]+=|$).*)*)/gm)];
+  const assignments = [...variables.matchAll(ENV_OUTPUT_ENTRY)];
   const caveat = result.caveats?.find(canAffectFiles);
   if (caveat) return { obstacle: describeUnmodelled(caveat) };
 

@@ -73,7 +73,7 @@ export async function withStartScripts(
     ran.push(name);
     documents.push(...start!.containers.flatMap((container) => inputsOf(container, input)));
     copies = [...withoutHost(copies, name, outcome.copies), ...outcome.copies];
-    for (const [other, text] of outcome.texts) texts.set(other, text);
+    for (const [fileName, text] of outcome.texts) texts.set(fileName, text);
   }
 
   if (ran.length > 0) assumptions.push(stated(assume('start-scripts-run', { hosts: ran })));

@@ -16,6 +16,8 @@ const GROUP = /%HOSTGROUP::([^%]+)%/;
 
 /** Matches a `{{…}}` placeholder, which Ambari fills in on each host. */
 const TEMPLATE = /\{\{.*\}\}/;
+/** A group without hosts leaves one behind. */
+const SEPARATOR_OF_EMPTY_ITEM = /(?<=^|[,;]|:\/\/)[,;]|[,;](?=$|\/)/g;
 
 export interface HostGroup {
   readonly name: string;
@@ -117,6 +119,5 @@ function withHosts(value: string, hostsOf: (group: string) => readonly string[])
         .map((host) => host + port)
         .join(separator),
   );
-  // Remove the empty list items that groups without hosts leave behind.
-  return filled === value ? value : filled.replace(/(?<=^|[,;]|:\/\/)[,;]|[,;](?=$|\/)/g, '');
+  return filled === value ? value : filled.replace(SEPARATOR_OF_EMPTY_ITEM, '');
 }

@@ -50,9 +50,9 @@ export class Settings {
   /** Converts a setting to the property of the same name. Drops it as `mismatched` if the value has another type. */
   #asProperty(name: string, setting: Required<Key>): Key[] {
     const { file, key, value, at } = setting;
-    // Such a setting is only a port. The plugins fill in the host of each master.
-    if (key.endsWith('address') && /^\d+$/.test(value))
-      return [{ ...setting, value: `0.0.0.0:${value}` }];
+    const isOnlyPort = key.endsWith('address') && /^\d+$/.test(value);
+    // The plugins fill in the host of each master.
+    if (isOnlyPort) return [{ ...setting, value: `0.0.0.0:${value}` }];
     if (this.systems.accepts(file, key, value, at())) return [setting];
     this.mismatched.add(name);
     return [];

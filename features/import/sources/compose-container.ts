@@ -259,7 +259,7 @@ export function serviceNamed(
   name: string,
 ): [string, ComposeField] | undefined {
   return [...model.services].find(
-    ([own, service]) => own === name || service.get('container_name').text === name,
+    ([serviceName, service]) => serviceName === name || service.get('container_name').text === name,
   );
 }
 

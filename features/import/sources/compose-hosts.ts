@@ -103,10 +103,10 @@ function shareHosts(model: ComposeModel, machines: Map<Service, SourceHost[]>): 
         ? onMachine[0]
         : services.find(({ name }) => name === serviceNamed(model, named)?.[0]);
     const [host] = (owner && machines.get(owner)) ?? [];
-    const [own] = machines.get(service)!;
-    if (!host || !own) continue;
-    const aliases = [own.name, ...(own.aliases ?? [])];
-    machines.set(service, [{ ...own, name: host.name, aliases }]);
+    const [machine] = machines.get(service)!;
+    if (!host || !machine) continue;
+    const aliases = [machine.name, ...(machine.aliases ?? [])];
+    machines.set(service, [{ ...machine, name: host.name, aliases }]);
   }
 }
 

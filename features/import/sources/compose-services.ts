@@ -63,7 +63,9 @@ function namesOf(model: ComposeModel, name: string): string[] {
   const [host, domain, container] = ['hostname', 'domainname', 'container_name'].map(
     (key) => service.get(key).text,
   );
-  const aliases = service.get('networks').entries.flatMap(([, own]) => own.get('aliases').texts);
+  const aliases = service
+    .get('networks')
+    .entries.flatMap(([, network]) => network.get('aliases').texts);
   const linked = [...model.services.values()]
     .flatMap((other) => [...other.get('links').texts, ...other.get('external_links').texts])
     .map((link) => link.split(':'))

@@ -32,7 +32,7 @@ function readNumberedFiles(
   systems: PluginCatalog,
   paths: readonly string[],
 ): SourceContents | undefined {
-  const [found] = systems.hints
+  const [numbered] = systems.hints
     .flatMap(({ numberedFiles = {} }) => Object.entries(numberedFiles))
     .map(([name, pattern]) =>
       paths
@@ -40,9 +40,9 @@ function readNumberedFiles(
         .flatMap((path) => readConfFile(input, systems, path, name)),
     )
     .filter((copies) => copies.length > 0);
-  if (!found) return undefined;
+  if (!numbered) return undefined;
 
-  const { copies, ...notes } = chooseVersions(input, systems, found);
+  const { copies, ...notes } = chooseVersions(input, systems, numbered);
   return {
     source: 'a directory of configuration files',
     ...notes,

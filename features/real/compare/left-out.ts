@@ -44,7 +44,7 @@ export function writtenText({ title, writtenTitle = title }: Titled): string {
   return writtenTitle;
 }
 
-interface Rest {
+interface RemainingSteps {
   readonly steps: Step[];
   /** Whether one of these steps, or a later one, still does or checks something. */
   readonly goesOn: boolean;
@@ -78,7 +78,7 @@ class CheckRemover {
   }
 
   /** Goes backwards, since a step that waits can be left out only if nothing is left after it. */
-  fromSteps(original: readonly Step[], isFollowed: boolean): Rest {
+  fromSteps(original: readonly Step[], isFollowed: boolean): RemainingSteps {
     let goesOn = isFollowed;
     const steps = original.toReversed().map((step) => {
       const remainder = this.fromStep(step, goesOn);
@@ -93,7 +93,7 @@ class CheckRemover {
    * does something (`isFollowed`), which would otherwise start too early. A step that loses all its checks becomes a
    * plain pause.
    */
-  private fromStep(step: Step, isFollowed: boolean): Rest {
+  private fromStep(step: Step, isFollowed: boolean): RemainingSteps {
     if (step.skip !== undefined) return { steps: [step], goesOn: false };
     if (step.verb === 'steps') {
       const { steps, goesOn } = this.fromSteps(step.steps, isFollowed);

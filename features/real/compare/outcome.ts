@@ -282,12 +282,12 @@ export function haveSameResult(outcome: ComparedOutcome, other: ComparedOutcome)
 /** Tells apart failures at the same step. An older outcome without `wrongMeasures` matches any reason. */
 function haveSameReason(
   { failure: one }: ComparedOutcome,
-  { failure: other }: ComparedOutcome,
+  { failure: otherFailure }: ComparedOutcome,
 ): boolean {
-  if (!one?.wrongMeasures || !other?.wrongMeasures) return true;
+  if (!one?.wrongMeasures || !otherFailure?.wrongMeasures) return true;
   return (
-    one.isInvariant === other.isInvariant &&
-    String(one.wrongMeasures) === String(other.wrongMeasures)
+    one.isInvariant === otherFailure.isInvariant &&
+    String(one.wrongMeasures) === String(otherFailure.wrongMeasures)
   );
 }
 

@@ -9,7 +9,11 @@ import {
   parseReport,
   SANDBOX_PATHS,
 } from '../agent/protocol.ts';
-import { type IsolatedNetwork, waitForExitError } from '../machine/isolated-network.ts';
+import {
+  type IsolatedNetwork,
+  SANDBOX_INFO_FD,
+  waitForExitError,
+} from '../machine/isolated-network.ts';
 import type { Mounts } from '../machine/sandbox.ts';
 
 export class AgentConnection {
@@ -32,8 +36,7 @@ export class AgentConnection {
     this.child.stdin!.on('error', () => {});
     this.ended = waitForExitError(this.child).then((why) => why ?? 'its agent ended');
 
-    // Bubblewrap describes the sandbox on this descriptor (`--info-fd 3`).
-    this.pid = text(this.child.stdio[3] as Readable).then((info) => {
+    this.pid = text(this.child.stdio[SANDBOX_INFO_FD] as Readable).then((info) => {
       const [, pid] = /"child-pid": (\d+)/.exec(info) ?? [];
       return pid === undefined ? undefined : Number(pid);
     });

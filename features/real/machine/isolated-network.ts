@@ -15,6 +15,8 @@ import { searchPath } from './programs.ts';
 import { type Mounts, makeRoot, sandboxArguments } from './sandbox.ts';
 
 export const BRIDGE = 'br0';
+/** The descriptor on which Bubblewrap describes a host's sandbox. */
+export const SANDBOX_INFO_FD = 3;
 
 /**
  * The script of the holder process. /dev is read-only, so that root on a host cannot change device
@@ -91,7 +93,14 @@ export class IsolatedNetwork {
     const sandboxArgs = sandboxArguments(this.rootOf(name), name, readable, writable);
     const variables = [...loginEnvironment(name)].flatMap((pair) => ['--setenv', ...pair]);
     const namespaces = `/proc/${this.holder.pid}/ns`;
-    const bwrap = ['bwrap', '--info-fd', '3', ...sandboxArgs, ...variables, ...command];
+    const bwrap = [
+      'bwrap',
+      '--info-fd',
+      `${SANDBOX_INFO_FD}`,
+      ...sandboxArgs,
+      ...variables,
+      ...command,
+    ];
     const stdio: StdioOptions = ['pipe', 'pipe', 'pipe', 'pipe'];
     return this.enter([`--net=${namespaces}/net`, `--mount=${namespaces}/mnt`, ...bwrap], stdio);
   }
