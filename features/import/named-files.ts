@@ -6,7 +6,11 @@ import {
   stated,
   weighedAsGuess,
 } from '../../core/plugin/declarations/assumption.ts';
-import type { ImportSource, PluginDefinition } from '../../core/plugin/declarations/define.ts';
+import type {
+  HostPlan,
+  ImportSource,
+  PluginDefinition,
+} from '../../core/plugin/declarations/define.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
 import type { DraftHostFiles, DraftLoader } from './draft.ts';
 import type { DiscoveredHost, HostRegistry } from './hosts.ts';
@@ -37,20 +41,26 @@ export class NamedFiles {
   async addTo(draft: DraftLoader, source: ImportSource): Promise<DraftHostFiles> {
     const files = await draft.files();
     const hostsWithFiles = draft.layers.hostsWithOwn.flatMap((name) => this.hosts.find(name) ?? []);
-    const before = this.#placed.size;
+    const placedBefore = this.#placed.size;
 
-    for (const plan of [files.anywhere, ...hostsWithFiles.map(files.of)]) {
-      for (const plugin of this.plugins) {
-        for (const { path, isNeeded } of plugin.importing?.namedFiles?.(plan, source) ?? []) {
-          const isThere = Object.values(plan.conf).some((file) => file.path === path);
-          if (isThere || this.#placed.has(path) || this.#missing.has(path)) continue;
-          if (this.#place(path, draft)) this.#placed.add(path);
-          else if (isNeeded) this.#missing.set(path, plugin);
-        }
+    for (const plan of [files.anywhere, ...hostsWithFiles.map(files.of)])
+      this.#addFilesNamedBy(plan, draft, source);
+
+    return this.#placed.size > placedBefore ? this.addTo(draft, source) : files;
+  }
+
+  #addFilesNamedBy(plan: HostPlan, draft: DraftLoader, source: ImportSource): void {
+    const presentPaths = Object.values(plan.conf).map(({ path }) => path);
+
+    for (const plugin of this.plugins) {
+      for (const { path, isNeeded } of plugin.importing?.namedFiles?.(plan, source) ?? []) {
+        if (presentPaths.includes(path) || this.#placed.has(path) || this.#missing.has(path))
+          continue;
+
+        if (this.#place(path, draft)) this.#placed.add(path);
+        else if (isNeeded) this.#missing.set(path, plugin);
       }
     }
-
-    return this.#placed.size > before ? this.addTo(draft, source) : files;
   }
 
   get assumptions(): Assumption[] {

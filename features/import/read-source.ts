@@ -17,17 +17,22 @@ import { findCustomResourceKind, readKubernetes } from './sources/kubernetes.ts'
 import { findHelmCharts, isUnrenderedHelmManifest } from './sources/kubernetes-manifests.ts';
 import type { PluginCatalog } from './systems.ts';
 
-/** The format readers in the order they are tried. Formats that say more about the hosts come first. */
-const SOURCES: readonly SourceReader[] = [
+/** The readers in the order they are tried. Formats that say more about the hosts come first. */
+const DEPLOYMENT_READERS: readonly SourceReader[] = [
   readBlueprint,
   readClouderaExport,
   readCompose,
   readKubernetes,
+];
+const PLAIN_FILE_READERS: readonly SourceReader[] = [
   readClouderaProcesses,
   readConfPage,
   readEnvFiles,
   readPlainDirectory,
 ];
+
+const HELM_ACTION = /\.(Values|Release|Chart)\b|include "/;
+const ARCHIVE = /\.(zip|tar|tgz|gz)$/i;
 
 /**
  * Reads the input with the first format that matches. Returns undefined if the input has problems.
@@ -38,47 +43,56 @@ export function readSource(input: ImportInput, systems: PluginCatalog): SourceCo
     (candidate) => !input.file || input.file.startsWith(candidate + sep),
   );
 
-  for (const source of SOURCES) {
+  for (const read of [...DEPLOYMENT_READERS, ...PLAIN_FILE_READERS]) {
     // Refuse an unrendered Helm chart: its files are templates, even where they look complete.
-    const readsPlainFiles = SOURCES.indexOf(source) > SOURCES.indexOf(readKubernetes);
-    if (chart !== undefined && readsPlainFiles && hasOnlyCharts(input, systems)) break;
-    const reading = source(input, systems);
+    if (chart !== undefined && PLAIN_FILE_READERS.includes(read) && hasOnlyCharts(input, systems))
+      break;
+
+    const reading = read(input, systems);
     if (input.problems.length > 0) return undefined;
     if (reading) return reading;
   }
 
-  // No reader has accepted the input. The rest only chooses the most specific error.
+  throw unreadableSourceError(input, systems, chart);
+}
+
+/** Chooses the most specific error for an input that no reader has accepted. */
+function unreadableSourceError(
+  input: ImportInput,
+  systems: PluginCatalog,
+  chart: string | undefined,
+): QuorateError {
   const manifest = input
     .candidates(/\.ya?ml$/)
     .find((path) => isUnrenderedHelmManifest(input.text(path) ?? ''));
-  const usesHelm = /\.(Values|Release|Chart)\b|include "/.test(input.text(manifest ?? '') ?? '');
+  const usesHelm = HELM_ACTION.test(input.text(manifest ?? '') ?? '');
   if (chart !== undefined || usesHelm) {
     const near = chart === undefined ? '' : input.sources.nameOf(chart);
     const directory = chart === process.cwd() ? '.' : near || '<chart>';
-    throw new QuorateError('import/chart-not-rendered', { path: input.path, chart: directory });
+    return new QuorateError('import/chart-not-rendered', { path: input.path, chart: directory });
   }
 
   const kind = findCustomResourceKind(input, systems);
-  if (kind !== undefined) throw new QuorateError('import/operator', { kind });
+  if (kind !== undefined) return new QuorateError('import/operator', { kind });
 
   const template =
     manifest ??
     input.candidates(/./).find((path) => fileGeneratedFromTemplate(systems, basename(path)));
   if (template !== undefined)
-    throw new QuorateError('import/only-templates', {
+    return new QuorateError('import/only-templates', {
       path: input.path,
       template: input.nameOf(template),
     });
 
-  const [archive] = input.candidates(/./).filter((path) => /\.(zip|tar|tgz|gz)$/i.test(path));
+  const [archive] = input.candidates(/./).filter((path) => ARCHIVE.test(path));
   if (archive !== undefined)
-    throw new QuorateError('import/archive', { path: input.sources.nameOf(archive) });
+    return new QuorateError('import/archive', { path: input.sources.nameOf(archive) });
 
   const files = systems.withWorkloads.flatMap(({ configuration = {} }) =>
     Object.keys(configuration).slice(0, 1),
   );
 
-  throw new QuorateError('command-line/no-conf-files', {
+  return new QuorateError('command-line/no-conf-files', {
     folder: input.path,
     kind: input.file ? 'file' : 'directory',
     files: formatList(files),

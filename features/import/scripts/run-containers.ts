@@ -20,7 +20,7 @@ const ASKS_OTHER_HOSTS =
 const SET_BY_SHELL =
   /^(HOSTNAME|HOME|PATH|PWD|IFS|RANDOM|SECONDS|LINENO|OPT(ARG|IND)|BASH\w*|FUNCNAME|PIPESTATUS|REPLY|E?UID|NF)$/;
 const MAY_WRITE_FILES = /\b(cp|mv|ln|tee)\b|>/;
-/** Dummy content for a file that the real image may contain. See the second run in `runChecked`. */
+/** Dummy content for a file that the real image may contain. See `dependenceOnImageFiles`. */
 const OF_THE_IMAGE = '# a line of the image\n';
 
 interface WrittenFiles {
@@ -117,13 +117,14 @@ async function runChecked(
   systems: PluginCatalog,
 ): Promise<SandboxOutcome | Obstacle> {
   const script = plainScript(scriptOf(container));
-  const isKnown = systems.imageLayout(container.image) !== undefined;
+  const isKnownImage = systems.imageLayout(container.image) !== undefined;
   const [, asking] = ASKS_OTHER_HOSTS.exec(script) ?? [];
   if (editedFile(container.hooks, systems)) return { obstacle: assume('has-hooks') };
   if (asking) return { obstacle: assume('asks-other-hosts', { command: asking }) };
-  if (!isKnown && !container.replacesEntrypoint) return { obstacle: assume('entry-point-first') };
+  if (!isKnownImage && !container.replacesEntrypoint)
+    return { obstacle: assume('entry-point-first') };
 
-  const unset = isKnown ? undefined : unsetVariable(script, sandbox.variables);
+  const unset = isKnownImage ? undefined : unsetVariable(script, sandbox.variables);
   if (unset) {
     const supply = `\`${unset}\` among the variables of the container`;
     return { obstacle: assume('image-may-set', { variable: unset }), supply };
@@ -131,18 +132,27 @@ async function runChecked(
 
   const outcome = await runInSandbox(sandbox);
   if ('obstacle' in outcome) return outcome;
-  if (container.isInit ? outcome.exit !== 0 : !outcome.launch)
-    return {
-      obstacle: container.isInit ? assume('no-success') : assume('starts-no-daemon'),
-    };
+  if (container.isInit && outcome.exit !== 0) return { obstacle: assume('no-success') };
+  if (!container.isInit && !outcome.launch) return { obstacle: assume('starts-no-daemon') };
+  if (isKnownImage) return outcome;
 
-  // The real image may already contain a file that the script created here. A second run shows whether the script would
-  // keep that file's contents.
+  return (await dependenceOnImageFiles(container, sandbox, outcome)) ?? outcome;
+}
+
+/**
+ * The real image may already contain a file that the script created here. A second run shows whether the script would
+ * keep that file's contents.
+ */
+async function dependenceOnImageFiles(
+  container: StartedContainer,
+  sandbox: Sandbox,
+  outcome: SandboxOutcome,
+): Promise<Obstacle | undefined> {
   const isInImage = (path: string) =>
     !sandbox.files.has(path) &&
     !container.mounts.some(({ target }) => path.startsWith(`${target}/`));
-  const created = isKnown ? [] : [...outcome.files.keys()].filter(isInImage);
-  if (created.length === 0) return outcome;
+  const created = [...outcome.files.keys()].filter(isInImage);
+  if (created.length === 0) return undefined;
 
   const files = new Map([
     ...sandbox.files,
@@ -152,7 +162,7 @@ async function runChecked(
   const kept = created.find(
     (path) => 'obstacle' in again || again.files.get(path) !== outcome.files.get(path),
   );
-  if (!kept) return outcome;
+  if (!kept) return undefined;
 
   return {
     obstacle: assume('image-may-have', { path: kept }),

@@ -5,15 +5,17 @@
 
 import { posix } from 'node:path';
 import { compact } from '../../../core/base/util/lists.ts';
-import { stated } from '../../../core/plugin/declarations/assumption.ts';
+import { type Assumption, stated } from '../../../core/plugin/declarations/assumption.ts';
 import type { ImportInput } from '../input.ts';
 import type { ConfFile, SourceContents, SourceHost, StartedContainer } from '../reading.ts';
+import { mayRunDaemon } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
 import { scriptOf } from './container-sandbox.ts';
 import { scriptsOfDirectory } from './directory-scripts.ts';
 import { withExecutedDaemons } from './exec-commands.ts';
 import { supervisedDaemons } from './project-scripts.ts';
 import { runContainers, writtenFile } from './run-containers.ts';
+import type { Obstacle } from './sandbox.ts';
 import { assume } from './wordings.ts';
 
 /** The maximum number of hosts whose scripts are run. Each costs one or two simulations. */
@@ -45,33 +47,24 @@ export async function withStartScripts(
   const stuck = new Set<string>();
   let runs = 0;
   for (const machine of reading.machines ?? []) {
-    const { name, start, roles, likely = [] } = machine;
-    const file = start?.containers.flatMap((container) => writtenFile(container, systems) ?? [])[0];
-    const hostRoles = [...roles, ...likely];
-    if (!file || (hostRoles.length === 0 && !hasFiles(machine, copies) && !PREPARES.test(name)))
-      continue;
-    if (stuck.has(start!.owner)) continue;
+    const { name, start } = machine;
+    if (!start) continue;
 
-    const outcome: Awaited<ReturnType<typeof runContainers>> =
+    const [file] = start.containers.flatMap((container) => writtenFile(container, systems) ?? []);
+    if (!file || !affectsDaemons(machine, copies) || stuck.has(start.owner)) continue;
+
+    const outcome =
       runs++ < MAX_RUNS
-        ? await runContainers(name, start!, systems)
+        ? await runContainers(name, start, systems)
         : { obstacle: assume('too-many-scripts', { limit: MAX_RUNS }) };
     if ('obstacle' in outcome) {
-      stuck.add(start!.owner);
-      assumptions.push({
-        ...assume('start-script-not-run', {
-          owner: start!.owner,
-          file,
-          obstacle: outcome.obstacle,
-        }),
-        ...(hostRoles.length > 0 && { affects: { verdicts: 'services', roles: hostRoles } }),
-        supply: outcome.supply ? `${outcome.supply}; or ${SUPPLY}` : SUPPLY,
-      });
+      stuck.add(start.owner);
+      assumptions.push(scriptNotRun(machine, file, outcome));
       continue;
     }
 
     ran.push(name);
-    documents.push(...start!.containers.flatMap((container) => inputsOf(container, input)));
+    documents.push(...start.containers.flatMap((container) => inputsOf(container, input)));
     copies = [...withoutHost(copies, name, outcome.copies), ...outcome.copies];
     for (const [fileName, text] of outcome.texts) texts.set(fileName, text);
   }
@@ -93,8 +86,23 @@ function inputsOf(container: StartedContainer, input: ImportInput): string[] {
   return [...compact(origins), ...input.readPaths.filter((path) => named.has(input.text(path)))];
 }
 
-function hasFiles({ name }: SourceHost, copies: readonly ConfFile[]): boolean {
-  return copies.some(({ hosts }) => hosts?.includes(name));
+function affectsDaemons(machine: SourceHost, copies: readonly ConfFile[]): boolean {
+  const hasConfFiles = copies.some(({ hosts }) => hosts?.includes(machine.name));
+  return mayRunDaemon(machine) || hasConfFiles || PREPARES.test(machine.name);
+}
+
+/** @param file the first configuration file that the host's script writes */
+function scriptNotRun(
+  { start, roles, likely = [] }: SourceHost,
+  file: string,
+  { obstacle, supply }: Obstacle,
+): Assumption {
+  const hostRoles = [...roles, ...likely];
+  return {
+    ...assume('start-script-not-run', { owner: start!.owner, file, obstacle }),
+    ...(hostRoles.length > 0 && { affects: { verdicts: 'services', roles: hostRoles } }),
+    supply: supply ? `${supply}; or ${SUPPLY}` : SUPPLY,
+  };
 }
 
 /** Takes a host out of the files that `replacements` replace. */

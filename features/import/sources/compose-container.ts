@@ -11,6 +11,7 @@ import { readEnvFile } from './env-file.ts';
 import { visibleFiles } from './mounts.ts';
 
 const CONF_DIRECTORY = /(conf\w*|etc\/\w+)\/?$/;
+const NAME_AND_VALUE = /^([^=]+)(?:=(.*))?$/s;
 /** One of the parts of `SOURCE:TARGET:MODE`. The first may begin with a Windows drive letter and its colon. */
 const VOLUME_PART = /(?:^[A-Za-z]:(?=[\\/].*:\/))?[^:]+/g;
 
@@ -288,19 +289,23 @@ function environmentOf(service: ComposeField): Map<string, Variable | undefined>
       variables.set(name, value === undefined ? undefined : { value, at: () => place.at(), set });
 
     for (const [name, value] of written.entries) {
-      const { text } = definition.get(name);
-      if (value.tag !== '!reset')
-        put(name, value, value.isPlain && text === value.text ? normalizeScalar(text) : text);
+      const text = scalarOf(definition.get(name), value);
+      if (value.tag !== '!reset') put(name, value, text);
       else if (canReset) variables.delete(name);
     }
 
     for (const item of written.isMap ? [] : definition.items) {
-      const [, name, value] = /^([^=]+)(?:=(.*))?$/s.exec(item.text ?? '') ?? [];
+      const [, name, value] = NAME_AND_VALUE.exec(item.text ?? '') ?? [];
       if (name !== undefined) put(name, item.definitions[0]!.value, value);
     }
   }
 
   return variables;
+}
+
+function scalarOf({ text }: ComposeField, written: DocumentNode): string | undefined {
+  const isInterpolated = text !== written.text;
+  return written.isPlain && !isInterpolated ? normalizeScalar(text) : text;
 }
 
 /** Mimics Compose, which parses an unquoted value as YAML and prints it again: `022` becomes 18. */

@@ -19,6 +19,8 @@ export type OnUnsetVariable = (name: string, isRequired: boolean) => void;
 const ENTRY =
   /^[ \t]*(?:export[ \t]+)?([^\s#=:]+)[ \t]*(?:$|[=:][ \t]*("(?:[^"\\]|\\[\s\S])*"|'(?:[^'\\]|\\[\s\S])*'|.*?(?= +#|[ \t]*$)))/gm;
 const RAW_ENTRY = /^[ \t]*([^\s#=]+)(?:=(.*))?$/gm;
+/** Captures the second `$` of `$$`, or the name of `$NAME`, or the name and operator of `${NAME:-`. */
+const START_OF_REFERENCE = /\$(?:(\$)|([A-Za-z_]\w*)|\{([A-Za-z_]\w*)(:?[-?+]|(?=\})))/;
 /** A value that only passes the folder of an installation on. The plugin that reads it says what an empty one means. */
 const PASSES_HOME_ON = /^\w+_HOME=\$\{?\w+_HOME\}?$/;
 /** The escapes within double quotes. `\$` becomes `$$`, which `interpolate` then turns into a literal `$`. */
@@ -26,25 +28,46 @@ const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', $
 
 /** Expands `$NAME`, `${NAME}` and the `:-`, `:?` and `:+` forms, with or without the colon. `$$` yields `$`. */
 export function interpolate(text: string, lookup: VariableLookup, unset: OnUnsetVariable): string {
-  const start = /\$(?:(\$)|([A-Za-z_]\w*)|\{([A-Za-z_]\w*)(:?[-?+]|(?=\})))/.exec(text);
+  const start = START_OF_REFERENCE.exec(text);
   if (!start) return text;
 
-  const [all, dollar, bare, braced, operator = ''] = start;
-  const from = start.index + all.length;
-  const end = braced ? closingBraceAt(text, from) : from;
-  const suffix = interpolate(text.slice(braced ? end + 1 : end), lookup, unset);
-  if (dollar) return `${text.slice(0, start.index)}$${suffix}`;
+  const [opening, dollar, bare, braced, operator = ''] = start;
+  const argumentStart = start.index + opening.length;
+  const argumentEnd = braced ? closingBraceAt(text, argumentStart) : argumentStart;
+  const prefix = text.slice(0, start.index);
+  const suffix = interpolate(text.slice(braced ? argumentEnd + 1 : argumentEnd), lookup, unset);
+  if (dollar) return `${prefix}$${suffix}`;
 
-  const name = (bare ?? braced)!;
-  const assigned = lookup(name);
-  const value = operator.startsWith(':') && assigned === '' ? undefined : assigned;
-  const argument = () => interpolate(text.slice(from, end), lookup, unset);
-  if (value === undefined && !/[-+]/.test(operator)) unset(name, operator.endsWith('?'));
+  const reference = {
+    name: (bare ?? braced)!,
+    operator,
+    argument: text.slice(argumentStart, argumentEnd),
+  };
+  return prefix + expand(reference, lookup, unset) + suffix;
+}
 
-  // `${A-x}` yields `x` if A is unset, and `${A+x}` if it is set. With a colon, an empty value counts as unset.
-  const usesArgument = operator.endsWith(value === undefined ? '-' : '+');
-  const put = usesArgument ? argument() : (value ?? '');
-  return text.slice(0, start.index) + put + suffix;
+/** The parts of `${NAME:-argument}`. `operator` and `argument` may be empty. */
+interface Reference {
+  readonly name: string;
+  readonly operator: string;
+  readonly argument: string;
+}
+
+/** `${A-x}` yields `x` if A is unset, and `${A+x}` if it is set. With a colon, an empty value counts as unset. */
+function expand(
+  { name, operator, argument }: Reference,
+  lookup: VariableLookup,
+  unset: OnUnsetVariable,
+): string {
+  const value = lookup(name);
+  const isSet = value !== undefined && !(operator.startsWith(':') && value === '');
+
+  if (operator.endsWith('+')) return isSet ? interpolate(argument, lookup, unset) : '';
+  if (isSet) return value;
+  if (operator.endsWith('-')) return interpolate(argument, lookup, unset);
+
+  unset(name, operator.endsWith('?'));
+  return '';
 }
 
 function closingBraceAt(text: string, from: number): number {
@@ -110,9 +133,15 @@ function withVariable(text: string, name: string, value: string, isRaw = false):
   const line = [...text.matchAll(isRaw ? RAW_ENTRY : ENTRY)].findLast(
     (entry) => entry[1] === name && entry[2] !== undefined,
   );
-  const end = line ? line.index + line[0].length : 0;
-  if (line) return replaceRange(text, end - line[2]!.length, end, written);
-  return `${text}${text === '' || text.endsWith('\n') ? '' : detectLineEnding(text)}${name}=${written}${detectLineEnding(text)}`;
+  if (line) {
+    const [entry, , oldValue] = line;
+    const end = line.index + entry.length;
+    return replaceRange(text, end - oldValue!.length, end, written);
+  }
+
+  const lineEnding = detectLineEnding(text);
+  const separator = text === '' || text.endsWith('\n') ? '' : lineEnding;
+  return `${text}${separator}${name}=${written}${lineEnding}`;
 }
 
 /** Reads environment files that come without a Compose file, as used by `docker run --env-file`. */

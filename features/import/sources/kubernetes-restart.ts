@@ -25,15 +25,7 @@ export function readPod(
 ): Pod {
   const kind = owner.get('kind').text;
   const spec = kind === 'Pod' ? owner.get('spec') : owner.get('spec', 'template', 'spec');
-  // A Kubernetes Service is used if the files name it, or if they name a pod whose StatefulSet has it as `serviceName`.
-  const isUsed = (service: string) =>
-    words.has(service) || (words.has(name) && service === owner.get('spec', 'serviceName').text);
-  const services = selecting.filter((service) => isUsed(nameOf(service)));
-  const headless = services.filter((service) => service.get('spec', 'clusterIP').text === 'None');
-  const isNamedItself = words.has(name) && !services.some((service) => nameOf(service) === name);
-
-  // If the files reach the pod only through a Service's cluster IP, its peers see no new address when it is replaced.
-  const hasOnlyClusterIp = services.length > 0 && headless.length === 0 && !isNamedItself;
+  const { hasOnlyClusterIp, resolvesWhenReady } = howPodIsReached(name, owner, selecting, words);
   const readiness = readinessOf(name, spec.get('containers').items, specs, systems);
   const statefulSet = {
     name: nameOf(owner),
@@ -52,7 +44,7 @@ export function readPod(
   return {
     kind: 'pod',
     keepsAddress: spec.get('hostNetwork').text === 'true' || hasOnlyClusterIp,
-    resolvesWhenReady: headless.length > 0 && !headless.some(publishesUnready),
+    resolvesWhenReady,
     isEphemeral:
       owner.get('spec', 'volumeClaimTemplates').items.length === 0 &&
       spec.get('volumes').items.every(isEphemeral),
@@ -65,6 +57,26 @@ export function readPod(
     ...(kind === 'StatefulSet' && { statefulSet }),
     ...(readiness && { readiness }),
     ...(policy !== 'Never' && { restart }),
+  };
+}
+
+/** If the files reach a pod only through a Service's cluster IP, its peers see no new address when it is replaced. */
+function howPodIsReached(
+  name: string,
+  owner: DocumentNode,
+  selecting: readonly DocumentNode[],
+  words: ReadonlySet<string>,
+): { hasOnlyClusterIp: boolean; resolvesWhenReady: boolean } {
+  // A Kubernetes Service is used if the files name it, or if they name a pod whose StatefulSet has it as `serviceName`.
+  const isUsed = (service: string) =>
+    words.has(service) || (words.has(name) && service === owner.get('spec', 'serviceName').text);
+  const services = selecting.filter((service) => isUsed(nameOf(service)));
+  const headless = services.filter((service) => service.get('spec', 'clusterIP').text === 'None');
+  const isNamedItself = words.has(name) && !services.some((service) => nameOf(service) === name);
+
+  return {
+    hasOnlyClusterIp: services.length > 0 && headless.length === 0 && !isNamedItself,
+    resolvesWhenReady: headless.length > 0 && !headless.some(publishesUnready),
   };
 }
 
