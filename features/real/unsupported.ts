@@ -2,7 +2,7 @@
 
 import { basename } from 'node:path';
 import { pastLimit } from '../../core/base/errors/limits.ts';
-import { uniqueBy } from '../../core/base/util/lists.ts';
+import { compact, uniqueBy } from '../../core/base/util/lists.ts';
 import type { ClusterPlan } from '../../core/plugin/cluster-plan.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { areBuiltIn } from '../../core/plugin/loading/reserved.ts';
@@ -95,26 +95,27 @@ export class SupportChecker {
   }
 
   ofCluster({ hosts }: ClusterPlan): string[] {
+    const confPaths = hosts.flatMap(({ conf }) => Object.values(conf).map(({ path }) => path));
+
+    return compact([
+      ...this.unsupportedPlugins(hosts).map((name) => `the plugin \`${name}\``),
+      ...confPaths.filter(isReadOnly).map((path) => `the file ${path}, whose folder is read-only`),
+      hosts.some((host) => host.hasServiceAccounts) && '`service-accounts`',
+      hosts.some((host) => host.absentPrograms) && '`absent-programs`',
+      pastLimit('realHosts', hosts.length),
+    ]);
+  }
+
+  /** A built-in plugin needs a real counterpart only if a host has one of its roles. */
+  private unsupportedPlugins(hosts: ClusterPlan['hosts']): string[] {
     const { plugins, roles } = this.registry;
     const placed = hosts.flatMap((host) => host.roles).map((role) => roles.get(role)?.plugin);
-    const paths = hosts.flatMap(({ conf }) => Object.values(conf).map(({ path }) => path));
-    const unknown = plugins
-      .filter(({ name }) => !areBuiltIn([name]) || placed.includes(name))
-      .filter(({ name }) => !this.realPlugins.some(({ plugin }) => plugin === name))
-      .map(({ name }) => `the plugin \`${name}\``);
+    const supported = this.realPlugins.map(({ plugin }) => plugin);
 
-    const misplaced = paths
-      .filter(isReadOnly)
-      .map((path) => `the file ${path}, whose folder is read-only`);
-    const accounts = hosts.some((host) => host.hasServiceAccounts) ? ['`service-accounts`'] : [];
-
-    return [
-      ...unknown,
-      ...misplaced,
-      ...accounts,
-      ...(hosts.some((host) => host.absentPrograms) ? ['`absent-programs`'] : []),
-      pastLimit('realHosts', hosts.length) ?? [],
-    ].flat();
+    return plugins
+      .map(({ name }) => name)
+      .filter((name) => !areBuiltIn([name]) || placed.includes(name))
+      .filter((name) => !supported.includes(name));
   }
 
   ofWorkload(name: string): string[] {

@@ -12,48 +12,63 @@ export function maskedHistory(
   operations: readonly RecordedOperation[],
   knownSecrets: SecretMask,
 ): SavedOperation[] {
-  const mask = new SecretMask(
-    knownSecrets,
-    operations.flatMap(({ input, output }) => [input, output]),
-  );
-  const [texts, numbers] = [new Map<string, string>(), new Map<string, number>()];
-  const inText = (text: string) => getOrCreate(texts, text, () => maskSecrets(mask.inData(text)));
-
-  // Different secrets look the same once masked, so each distinct original gets a suffix: `#1`, `#2` and so on.
-  const inString = (text: string) =>
-    inText(text) === text
-      ? text
-      : `${inText(text)}#${getOrCreate(numbers, text, () => numbers.size + 1)}`;
-
-  const inValue = (value: unknown): unknown => {
-    if (typeof value === 'string') return inString(value);
-    if (typeof value !== 'object' || value === null) return value;
-    if (Array.isArray(value)) return value.map(inValue);
-
-    return Object.fromEntries(
-      Object.entries(value).map(([name, field]) => [
-        INPUT_FIELDS.includes(name) ? name : inString(name),
-        inValue(field),
-      ]),
-    );
-  };
-
-  const inInput = (input: unknown): unknown => {
-    const { op, ...fields } = Object(input);
-    return op === undefined ? inValue(input) : { op, ...(inValue(fields) as object) };
-  };
+  const values = operations.flatMap(({ input, output }) => [input, output]);
+  const mask = new HistoryMask(new SecretMask(knownSecrets, values));
 
   return operations.map(({ client, input, output, startMs, server, isFinal, end, outcome }) => ({
     client,
-    input: inInput(input),
-    output: inValue(output),
+    input: mask.inInput(input),
+    output: mask.inValue(output),
     startMs,
     server,
     isFinal,
     completion: end && {
       outcome: outcome!,
       atMs: end.time / 1_000,
-      error: inText(String(end.data.why ?? '')),
+      error: mask.inText(String(end.data.why ?? '')),
     },
   }));
+}
+
+class HistoryMask {
+  /** Both are keyed by the original text. */
+  readonly #maskedTexts = new Map<string, string>();
+  readonly #suffixes = new Map<string, number>();
+
+  constructor(private readonly secrets: SecretMask) {}
+
+  /** Keeps the name of the operation. */
+  inInput(input: unknown): unknown {
+    const { op, ...fields } = Object(input);
+    if (op === undefined) return this.inValue(input);
+    return { op, ...this.#inFields(fields) };
+  }
+
+  inValue(value: unknown): unknown {
+    if (typeof value === 'string') return this.#maskDistinctly(value);
+    if (typeof value !== 'object' || value === null) return value;
+    if (Array.isArray(value)) return value.map((item) => this.inValue(item));
+    return this.#inFields(value);
+  }
+
+  inText(text: string): string {
+    return getOrCreate(this.#maskedTexts, text, () => maskSecrets(this.secrets.inData(text)));
+  }
+
+  #inFields(fields: object): object {
+    const entries = Object.entries(fields).map(([name, value]) => [
+      INPUT_FIELDS.includes(name) ? name : this.#maskDistinctly(name),
+      this.inValue(value),
+    ]);
+    return Object.fromEntries(entries);
+  }
+
+  /** Different secrets look the same once masked, so each distinct original gets a suffix: `#1`, `#2` and so on. */
+  #maskDistinctly(text: string): string {
+    const masked = this.inText(text);
+    if (masked === text) return text;
+
+    const suffix = getOrCreate(this.#suffixes, text, () => this.#suffixes.size + 1);
+    return `${masked}#${suffix}`;
+  }
 }

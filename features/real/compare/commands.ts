@@ -10,6 +10,8 @@ import { atOtherSpeeds, maskWorkloadNumbers } from './workload-numbers.ts';
 
 const STREAMS = ['stdout', 'stderr'] as const;
 
+type LineReader = (step: ComparedStep) => string[];
+
 /**
  * A step is compared with its twin, the step of the other run that has the same path and also passed or also failed. If
  * their output differs, it is compared again without the numbers that depend on a workload's speed. Finding those takes
@@ -26,29 +28,43 @@ export async function compareCommands(
 
   const differences: OutcomeDifference[] = [];
   for (const step of simulated.steps) {
-    const twinIn = ({ steps }: ComparedOutcome) =>
-      steps.find(({ path, passed }) => path === step.path && passed === step.passed);
-    const other = twinIn(real);
-    if (!other) continue;
-    const diff = (what: 'exit code' | 'output', read: (side: ComparedStep) => string[]) =>
-      diffLines({ step: step.path, what, simulated: read(step), real: read(other) });
+    const twin = twinOf(step, real);
+    if (!twin) continue;
+
+    const diff = (what: 'exit code' | 'output', read: LineReader) =>
+      diffLines({ step: step.path, what, simulated: read(step), real: read(twin) });
     differences.push(...diff('exit code', exitCodesOf));
 
-    // A saved outcome has its secrets masked, so mask both sides in that case. Otherwise, differing secrets are a real
-    // difference.
-    const lacksSecrets = JSON.stringify(other.commands ?? []).includes(SECRET_MASK);
-    const parts = other.commands?.some(({ tail }) => tail)
-      ? [...STREAMS, 'tail' as const]
-      : STREAMS;
-    const linesOf = (side: ComparedStep) =>
-      maskedLines(lacksSecrets ? new SecretMask(scenario).inData(side) : side, parts, mask);
-    if (diff('output', linesOf).length === 0) continue;
-    const twins = (await otherSpeeds()).flatMap((outcome) => twinIn(outcome) ?? []);
-    const samples = [step, ...twins].map(linesOf);
-    differences.push(...diff('output', (side) => maskWorkloadNumbers(linesOf(side), samples)));
+    const outputOf = outputReader(scenario, twin, mask);
+    if (diff('output', outputOf).length === 0) continue;
+
+    const variants = (await otherSpeeds()).flatMap((outcome) => twinOf(step, outcome) ?? []);
+    const samples = [step, ...variants].map(outputOf);
+    differences.push(...diff('output', (side) => maskWorkloadNumbers(outputOf(side), samples)));
   }
 
   return differences;
+}
+
+function twinOf(step: ComparedStep, { steps }: ComparedOutcome): ComparedStep | undefined {
+  return steps.find(({ path, passed }) => path === step.path && passed === step.passed);
+}
+
+/** Returns a function that reduces a step's output to what was recorded of the real step. */
+function outputReader(
+  scenario: ScenarioModel,
+  realStep: ComparedStep,
+  mask: (line: string) => string,
+): LineReader {
+  const { commands = [] } = realStep;
+  const hasTail = commands.some(({ tail }) => tail);
+  const parts = hasTail ? [...STREAMS, 'tail' as const] : STREAMS;
+
+  // A saved outcome has its secrets masked, so mask both sides in that case. Otherwise, differing secrets are a real
+  // difference.
+  const lacksSecrets = JSON.stringify(commands).includes(SECRET_MASK);
+  if (!lacksSecrets) return (step) => maskedLines(step, parts, mask);
+  return (step) => maskedLines(new SecretMask(scenario).inData(step), parts, mask);
 }
 
 function exitCodesOf({ commands = [] }: ComparedStep): string[] {

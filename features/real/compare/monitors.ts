@@ -20,6 +20,13 @@ import { type SeedSampler, toleranceMs } from './seeds.ts';
 import { listUnconfirmed, type UnconfirmedCheck } from './unconfirmed.ts';
 import { differentWait, isNear, SLACK_SHARE } from './waits.ts';
 
+interface Allowance {
+  /** For a slower real run. */
+  readonly extraMs: number;
+  /** A hard limit on the distance from the simulated range. */
+  readonly maxGapMs: number;
+}
+
 /** The runs must have the same result. */
 export async function compareMoments(
   seeds: SeedSampler,
@@ -28,38 +35,57 @@ export async function compareMoments(
 ): Promise<OutcomeDifference[]> {
   if (real.failure?.monitor?.atMs === undefined) return [];
 
-  const common = begunSteps(real)
-    .filter(({ path }) => begunSteps(seeds.first).some((step) => step.path === path))
-    .sort((a, b) => a.startMs - b.startMs);
-  const last = common.at(-1)!;
-  const fault = common.findLast(({ verb }) => verb === 'fault' || verb === 'heal');
-
-  // Compares the times from the start of `origin` to the failure. `extraMs` is the allowance for a slower real run, and
-  // `maxGapMs` is a hard limit on the distance from the simulated range.
-  const compareFrom = async (origin: ComparedStep, extraMs: number, maxGapMs: number) => {
-    const realMs = failedAfterMs(real, origin)!;
-    const sample = await seeds.sample(
-      (outcome) => (haveSameResult(outcome, real) ? failedAfterMs(outcome, origin) : undefined),
-      (all) => isNear(realMs, all, extraMs) && gapMs(realMs, all) <= maxGapMs,
-    );
-    if (!sample || sample.agrees) return [];
-    return [differentWait(origin.path, sample.values, realMs, 'from this step to the failure')];
-  };
+  const simulated = seeds.first;
+  const common = stepsBegunInBoth(real, simulated);
+  const lastStep = common.at(-1)!;
+  const lastFault = common.findLast(({ verb }) => verb === 'fault' || verb === 'heal');
 
   // If one side went on to a later command or heal, that step may be what broke the check there.
-  const actionsOf = (side: ComparedOutcome) =>
-    begunSteps(side).filter(({ verb }) => verb === 'run' || verb === 'heal').length;
-  const hasGoneOn = actionsOf(real) !== actionsOf(seeds.first);
-  const extraMs = slackMs * (last.verb === 'run' ? 1 : SLACK_SHARE);
-  const differences = await compareFrom(last, extraMs, hasGoneOn ? toleranceMs(0) : Infinity);
-  if (differences.length === 0 || !fault) return differences;
+  const hasGoneOn = countCommandsAndHeals(real) !== countCommandsAndHeals(simulated);
+  const differences = await compareFrom(lastStep, seeds, real, {
+    extraMs: slackMs * (lastStep.verb === 'run' ? 1 : SLACK_SHARE),
+    maxGapMs: hasGoneOn ? toleranceMs(0) : Infinity,
+  });
+  if (differences.length === 0 || !lastFault) return differences;
 
   // Measuring from the fault may compensate only for the drift between the runs since then, so cap the tolerance
   // accordingly.
   const sinceFaultMs = (side: ComparedOutcome) =>
-    failedAfterMs(side, fault)! - failedAfterMs(side, last)!;
-  const driftMs = Math.abs(sinceFaultMs(real) - sinceFaultMs(seeds.first));
-  return compareFrom(fault, slackMs * SLACK_SHARE, driftMs + toleranceMs(0));
+    failedAfterMs(side, lastFault)! - failedAfterMs(side, lastStep)!;
+  const driftMs = Math.abs(sinceFaultMs(real) - sinceFaultMs(simulated));
+  return compareFrom(lastFault, seeds, real, {
+    extraMs: slackMs * SLACK_SHARE,
+    maxGapMs: driftMs + toleranceMs(0),
+  });
+}
+
+/** Returns the real run's steps, in the order in which they began. */
+function stepsBegunInBoth(real: ComparedOutcome, simulated: ComparedOutcome): ComparedStep[] {
+  const simulatedPaths = new Set(begunSteps(simulated).map(({ path }) => path));
+  return begunSteps(real)
+    .filter(({ path }) => simulatedPaths.has(path))
+    .sort((a, b) => a.startMs - b.startMs);
+}
+
+function countCommandsAndHeals(outcome: ComparedOutcome): number {
+  return begunSteps(outcome).filter(({ verb }) => verb === 'run' || verb === 'heal').length;
+}
+
+/** Compares the times from the start of `origin` to the failure. */
+async function compareFrom(
+  origin: ComparedStep,
+  seeds: SeedSampler,
+  real: ComparedOutcome,
+  { extraMs, maxGapMs }: Allowance,
+): Promise<OutcomeDifference[]> {
+  const realMs = failedAfterMs(real, origin)!;
+  const sample = await seeds.sample(
+    (outcome) => (haveSameResult(outcome, real) ? failedAfterMs(outcome, origin) : undefined),
+    (simulatedMs) => isNear(realMs, simulatedMs, extraMs) && gapMs(realMs, simulatedMs) <= maxGapMs,
+  );
+  if (!sample || sample.agrees) return [];
+
+  return [differentWait(origin.path, sample.values, realMs, 'from this step to the failure')];
 }
 
 /** How far the real time lies outside the range of the simulated times. Zero or negative if it lies inside. */

@@ -166,56 +166,72 @@ export function outcomeOf(result: ScenarioResult): ComparedOutcome {
     states: stage.at(-1)?.states ?? [],
   };
 
-  let states = start.states;
-  let checksAtEnd = 0;
-  const steps = result.steps
-    .filter((step) => !step.setup && step.skipped === undefined)
-    .map((step) => {
-      const isNew = String(step.states) !== String(states);
-      states = step.states;
-      const path = step.path === 'end' ? `end.${++checksAtEnd}` : step.path;
-      return { ...stepOf(step, zeroMs), path, ...(isNew && { states }) };
-    });
-  const all = [start, ...steps];
-
+  const steps = [start, ...timelineSteps(result, start, zeroMs)];
   const failure = result.failure ?? result.expectedFailure;
-  const said =
-    failure &&
-    [failure.message, ...comparableLines(failure.actual ?? '')].slice(0, MAX_FAILURE_LINES);
-  const failed = all.find(({ passed }) => !passed) ?? all.at(-1)!;
-  const measures = result.workloads.flatMap(({ name, measures }) =>
-    Object.entries(measures).map(([measure, value]) => [
-      `${name}.${measure}`,
-      storedMeasure(value),
-    ]),
-  );
-
-  const ofPlugins = Object.entries(result.measures).map(([name, value]) => [
-    name,
-    storedMeasure(value),
-  ]);
   const errors = errorsSince(result.real?.errors ?? [], start.passed ? zeroMs : 0, zeroMs);
 
   return {
     passed: result.passed,
-    ...(said && {
-      failure: {
-        step: failed.path,
-        said,
-        isLate: hasCode(failure, OUT_OF_TIME),
-        ...(failure.kind === 'invariant' && { isInvariant: true }),
-        wrongMeasures: (failure.violations ?? []).flatMap((it) =>
-          it.kind === 'measure' ? it.measure : [],
-        ),
-        measured: measuredIn(failure),
-        monitor: monitorIn(failure, zeroMs),
-      },
-    }),
-    steps: all,
-    measures: Object.fromEntries([...measures, ...ofPlugins]),
+    ...(failure && { failure: failureOf(failure, steps, zeroMs) }),
+    steps,
+    measures: measuresOf(result),
     ...(errors.length > 0 && { errors }),
     wallTimeMs: Math.round(result.wallTimeMs),
   };
+}
+
+function timelineSteps(
+  result: ScenarioResult,
+  start: ComparedStep,
+  zeroMs: number,
+): ComparedStep[] {
+  const steps: ComparedStep[] = [];
+  let previousStates = start.states;
+  let finalCheckCount = 0;
+
+  for (const step of result.steps) {
+    if (step.setup || step.skipped !== undefined) continue;
+
+    const { states } = step;
+    const haveStatesChanged = String(states) !== String(previousStates);
+    const path = step.path === 'end' ? `end.${++finalCheckCount}` : step.path;
+    steps.push({ ...stepOf(step, zeroMs), path, ...(haveStatesChanged && { states }) });
+    previousStates = states;
+  }
+
+  return steps;
+}
+
+function failureOf(
+  failure: Failure,
+  steps: readonly ComparedStep[],
+  zeroMs: number,
+): ComparedOutcome['failure'] {
+  const failedStep = steps.find(({ passed }) => !passed) ?? steps.at(-1)!;
+  const lines = [failure.message, ...comparableLines(failure.actual ?? '')];
+  const wrongMeasures = (failure.violations ?? []).flatMap((violation) =>
+    violation.kind === 'measure' ? violation.measure : [],
+  );
+
+  return {
+    step: failedStep.path,
+    said: lines.slice(0, MAX_FAILURE_LINES),
+    isLate: hasCode(failure, OUT_OF_TIME),
+    ...(failure.kind === 'invariant' && { isInvariant: true }),
+    wrongMeasures,
+    measured: measuredIn(failure),
+    monitor: monitorIn(failure, zeroMs),
+  };
+}
+
+function measuresOf(result: ScenarioResult): ComparedOutcome['measures'] {
+  const stored: Record<string, string> = {};
+  for (const workload of result.workloads) {
+    for (const [name, value] of Object.entries(workload.measures))
+      stored[`${workload.name}.${name}`] = storedMeasure(value);
+  }
+  for (const [name, value] of Object.entries(result.measures)) stored[name] = storedMeasure(value);
+  return stored;
 }
 
 function hasCode(failure: Failure, codes: readonly string[]): boolean {
@@ -313,7 +329,6 @@ export function statesAfter({ steps }: ComparedOutcome, count = steps.length): r
 function stepOf(step: StepResult, zeroMs: number): ComparedStep {
   const { path, title, verb, passed, commands, restartsDaemon } = step;
   const [startMs, endMs] = [Math.round(step.startMs - zeroMs), Math.round(step.endMs - zeroMs)];
-  const own = commands.length > 0 && { commands: commands.map(commandOf) };
 
   return {
     path,
@@ -323,7 +338,7 @@ function stepOf(step: StepResult, zeroMs: number): ComparedStep {
     startMs,
     endMs,
     ...(restartsDaemon && { restartsDaemon }),
-    ...own,
+    ...(commands.length > 0 && { commands: commands.map(commandOf) }),
   };
 }
 

@@ -39,6 +39,13 @@ export interface UserStores {
   readonly storePassword?: string;
 }
 
+interface TlsServer {
+  readonly host: HostPlan;
+  readonly tls: RoleTls;
+}
+
+type Certificates = Pick<TlsPort, 'identity' | 'ca'>;
+
 /**
  * Returns undefined if no server has a TLS port.
  *
@@ -56,38 +63,65 @@ export function planTlsPorts(
     const tls = role?.tls?.(host);
     return tls?.ports.length ? [{ host, tls }] : [];
   });
-  const [first] = servers;
-  if (!first) return undefined;
+  if (servers.length === 0) return undefined;
 
   const generated = new SessionCertificates();
-  const password = (store: 'keyStore' | 'trustStore') =>
-    user.storePassword ?? first.tls[store].password ?? '';
-  const names = ['localhost', ...servers.map(({ host }) => host.name)].map((name) => `dns:${name}`);
-  const shared = user.keyStore
-    ? readKeyStore(user.keyStore, password('keyStore'))
-    : generated.identity('CN=localhost', [...names, 'ip:127.0.0.1']);
+  const shared = sharedCertificates(servers, user, generated);
+  const ports = servers.flatMap((server) => portsOf(server, certificatesOf(server, user, shared)));
 
-  const trusted = user.trustStore
-    ? readTrustStore(user.trustStore, password('trustStore'))
-    : [generated.ca];
-  const ports = servers.flatMap(({ host, tls }) => {
-    const identity = (user.keyStore ? undefined : configuredIdentity(host, tls)) ?? shared;
-    const configuredCa = user.trustStore ? undefined : pemFile(host, tls.trustStore.path);
-    const ca = configuredCa ? [configuredCa, ...trusted] : trusted;
-    const enabled = VERSIONS.filter((version) => tls.protocols.includes(version));
-    const versions = [enabled[0] ?? 'TLSv1.2', enabled.at(-1) ?? 'TLSv1.2'] as const;
-    const settings = { host: host.name, clientAuth: tls.clientAuth, versions, identity, ca };
-    return tls.ports.map((port) => ({ ...port, ...settings }));
-  });
-
-  const usesGenerated = !user.keyStore && ports.some(({ identity }) => identity === shared);
+  const usesGenerated =
+    !user.keyStore && ports.some(({ identity }) => identity === shared.identity);
   const client = generated.identity('CN=client', []);
   const files = writePrivatePemFiles({
     ...(usesGenerated && { ca: generated.ca }),
     ...(!user.trustStore && { client: client.key + client.cert }),
   });
+
   const tlsOnlyHosts = servers.filter(({ tls }) => tls.isRequired).map(({ host }) => host.name);
   return { ports, tlsOnlyHosts, files };
+}
+
+/** The user's stores, or else generated certificates. */
+function sharedCertificates(
+  servers: readonly TlsServer[],
+  user: UserStores,
+  generated: SessionCertificates,
+): Certificates {
+  const password = (store: 'keyStore' | 'trustStore') =>
+    user.storePassword ?? servers[0]!.tls[store].password ?? '';
+  const alternativeNames = [
+    'dns:localhost',
+    ...servers.map(({ host }) => `dns:${host.name}`),
+    'ip:127.0.0.1',
+  ];
+
+  return {
+    identity: user.keyStore
+      ? readKeyStore(user.keyStore, password('keyStore'))
+      : generated.identity('CN=localhost', alternativeNames),
+    ca: user.trustStore ? readTrustStore(user.trustStore, password('trustStore')) : [generated.ca],
+  };
+}
+
+function certificatesOf(
+  { host, tls }: TlsServer,
+  user: UserStores,
+  shared: Certificates,
+): Certificates {
+  let { identity, ca } = shared;
+  if (!user.keyStore) identity = configuredIdentity(host, tls) ?? identity;
+
+  const configuredCa = pemFile(host, tls.trustStore.path);
+  if (!user.trustStore && configuredCa) ca = [configuredCa, ...ca];
+
+  return { identity, ca };
+}
+
+function portsOf({ host, tls }: TlsServer, certificates: Certificates): TlsPort[] {
+  const enabled = VERSIONS.filter((version) => tls.protocols.includes(version));
+  const versions = [enabled[0] ?? 'TLSv1.2', enabled.at(-1) ?? 'TLSv1.2'] as const;
+  const settings = { host: host.name, clientAuth: tls.clientAuth, versions, ...certificates };
+  return tls.ports.map((port) => ({ ...port, ...settings }));
 }
 
 export function removeGeneratedFiles({ files }: ServedTls): void {
