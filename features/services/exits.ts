@@ -6,13 +6,14 @@
 
 import { msg, type Text } from '../../core/base/errors/message.ts';
 import type { RunHooks } from '../../core/runner/modes/run-mode.ts';
+import type { Step } from '../../core/scenario/model.ts';
 import { isPluginSpan } from '../../core/scenario/plugin-span.ts';
 import { type CommandProgram, commandPrograms } from '../../core/scenario/real-members.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import { CANNOT_RUN } from '../../core/simulator/host/records/gaps.ts';
-import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import type { RecordOf, TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import { isAction } from '../../core/timeline/assertions/step-order.ts';
-import type { FailureReason } from '../../core/timeline/outcome.ts';
+import type { FailureReason, StepScope } from '../../core/timeline/outcome.ts';
 import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
 import { SHORT_WATCH_US } from '../../core/timeline/watch/durations.ts';
 import { mayExpectExits } from './expected-exits.ts';
@@ -76,77 +77,110 @@ export function failOnExitAtStart(
   runner: TimelineRunner,
   exits: MemberExits,
 ): Pick<RunHooks, 'onStepBegin' | 'onStepFailure' | 'afterFinalChecks'> {
-  const { timeline, scenario, view } = runner;
-  const programOf = (role: unknown) =>
-    commandPrograms(scenario.cluster).find(({ name }) => name === role);
-  const adapter = scenario.cluster.programs?.find(({ workload }) => workload)?.workload?.adapter;
-  const mayExit = scenario.silencedNotes?.includes('check/member-exited');
-  const mayBeExpected = mayExpectExits(scenario);
-  /** When the probation of each process ends. */
-  const probationEndsUs = new Map<string, number>();
-  const postponed: { readonly exit: TraceRecord; readonly reason: FailureReason }[] = [];
-  /** The path of the current step if it is a plugin's setup step, and undefined during any other step. */
-  let startingStep: string | undefined;
-  let hasActed = false;
+  const monitor = new StartMonitor(runner, exits);
 
-  function fail(program: CommandProgram, about: TraceRecord, message: Text, hint?: Text): void {
-    const { command, states } = program;
+  runner.timeline.on(EVENT_KIND.state, (record) => monitor.onState(record));
+  runner.timeline.on(EVENT_KIND.exited, (record) => monitor.onExit(record));
+  runner.timeline.on('node/crashed', (record) => monitor.onCrash(record));
+
+  return {
+    onStepBegin: (step, scope) => monitor.onStepBegin(step, scope),
+    onStepFailure: async () => monitor.failIfUnexpected(),
+    afterFinalChecks: () => monitor.awaitProbations(),
+  };
+}
+
+class StartMonitor {
+  /** When the probation of each process ends. */
+  private readonly probationEndsUs = new Map<string, number>();
+  private readonly postponed: { readonly exit: TraceRecord; readonly reason: FailureReason }[] = [];
+  /** The path of the current step if it is a plugin's setup step, and undefined during any other step. */
+  private startingStep: string | undefined;
+  private hasActed = false;
+
+  constructor(
+    private readonly runner: TimelineRunner,
+    private readonly exits: MemberExits,
+  ) {}
+
+  onStepBegin(step: Step, { setup, path }: StepScope): void {
+    this.startingStep = setup && isPluginSpan(step.at) ? path : undefined;
+    this.hasActed ||= this.startingStep === undefined && isAction(step);
+  }
+
+  onState(record: RecordOf<typeof EVENT_KIND.state>): void {
+    const mayExit = this.runner.scenario.silencedNotes?.includes('check/member-exited');
+    if (this.startingStep === undefined || mayExit) return;
+
+    const program = this.programNamed(record.data.role);
+    if (program && !program.states)
+      this.probationEndsUs.set(processOf(record), record.time + PROBATION_US);
+  }
+
+  onExit(record: RecordOf<typeof EVENT_KIND.exited>): void {
+    const { scenario, view } = this.runner;
+    const program = this.programNamed(record.data.program);
+    if (!program || this.startingStep === undefined) return;
+
+    // Skip a workload's adapter, since the workload itself reports the adapter's exit and output.
+    const adapter = scenario.cluster.programs?.find(({ workload }) => workload)?.workload?.adapter;
+    if (program.name === adapter) return;
+
+    const { code } = record.data;
+    const message = msg`[member-exited-at-start] ${program.name} on ${view.hostOf(record.lane)} exited with status ${String(code)} before the timeline began`;
+    const hint = msg`[command-stays-in-foreground] The command must keep running in the foreground.`;
+    this.failOrPostpone(program, record, message, code === 0 ? hint : undefined);
+  }
+
+  onCrash(record: RecordOf<'node/crashed'>): void {
+    const endUs = this.probationEndsUs.get(processOf(record));
+    if (endUs === undefined || this.startingStep !== undefined) return;
+
+    const { role, status } = record.data;
+    // After a step has acted, an exit may be the very reaction that the scenario tests.
+    const isOnProbation = !this.hasActed && record.time <= endUs;
+    if (!isOnProbation && !CANNOT_RUN.includes(Number(status))) return;
+
+    const { view } = this.runner;
+    const message = msg`[member-did-not-start] ${String(role)} on ${view.hostOf(record.lane)} exited with status ${String(status)} instead of starting`;
+    this.failOrPostpone(this.programNamed(role)!, record, message);
+  }
+
+  async awaitProbations(): Promise<void> {
+    const { timeline, failure } = this.runner;
+    const lastEndUs = Math.max(...this.probationEndsUs.values());
+    if (!failure && lastEndUs > timeline.now) await timeline.sleepUntil(lastEndUs);
+
+    this.failIfUnexpected();
+  }
+
+  failIfUnexpected(): void {
+    const unexpected = this.postponed.find(({ exit }) => !this.exits.isExpected(exit));
+    if (unexpected && !this.runner.failure) this.runner.fail(unexpected.reason);
+  }
+
+  private failOrPostpone(
+    { command, states }: CommandProgram,
+    exit: TraceRecord,
+    message: Text,
+    hint?: Text,
+  ): void {
     const reason = {
       kind: 'expectation',
       message,
       at: command.at,
-      step: startingStep,
-      about,
+      step: this.startingStep,
+      about: exit,
       hint,
     };
 
-    const hasRun = !CANNOT_RUN.includes(Number(about.data.status ?? about.data.code));
-    if (mayBeExpected && hasRun && !states) postponed.push({ exit: about, reason });
-    else runner.fail(reason);
+    const hasRun = !CANNOT_RUN.includes(Number(exit.data.status ?? exit.data.code));
+    const mayBeExpected = hasRun && !states && mayExpectExits(this.runner.scenario);
+    if (mayBeExpected) this.postponed.push({ exit, reason });
+    else this.runner.fail(reason);
   }
 
-  function failIfUnexpected(): void {
-    const first = postponed.find(({ exit }) => !exits.isExpected(exit));
-    if (first && !runner.failure) runner.fail(first.reason);
+  private programNamed(name: unknown): CommandProgram | undefined {
+    return commandPrograms(this.runner.scenario.cluster).find((program) => program.name === name);
   }
-
-  timeline.on(EVENT_KIND.state, (record) => {
-    const program = programOf(record.data.role);
-    if (program && !program.states && startingStep !== undefined && !mayExit)
-      probationEndsUs.set(processOf(record), record.time + PROBATION_US);
-  });
-  timeline.on(EVENT_KIND.exited, (record) => {
-    const program = programOf(record.data.program);
-    // Skip a workload's adapter, since the workload itself reports the adapter's exit and output.
-    if (!program || program.name === adapter || startingStep === undefined) return;
-    const { code } = record.data;
-    const message = msg`[member-exited-at-start] ${program.name} on ${view.hostOf(record.lane)} exited with status ${String(code)} before the timeline began`;
-    const hint = msg`[command-stays-in-foreground] The command must keep running in the foreground.`;
-    fail(program, record, message, code === 0 ? hint : undefined);
-  });
-  timeline.on('node/crashed', (record) => {
-    const endUs = probationEndsUs.get(processOf(record));
-    if (endUs === undefined || startingStep !== undefined) return;
-
-    const { role, status } = record.data;
-    // After a step has acted, an exit may be the very reaction that the scenario tests.
-    const isFailedStart =
-      CANNOT_RUN.includes(Number(status)) || (!hasActed && record.time <= endUs);
-    if (!isFailedStart) return;
-
-    const message = msg`[member-did-not-start] ${String(role)} on ${view.hostOf(record.lane)} exited with status ${String(status)} instead of starting`;
-    fail(programOf(role)!, record, message);
-  });
-  return {
-    onStepBegin(step, { setup, path }) {
-      startingStep = setup && isPluginSpan(step.at) ? path : undefined;
-      hasActed ||= startingStep === undefined && isAction(step);
-    },
-    onStepFailure: async () => failIfUnexpected(),
-    async afterFinalChecks() {
-      const lastEndUs = Math.max(...probationEndsUs.values());
-      if (!runner.failure && lastEndUs > timeline.now) await timeline.sleepUntil(lastEndUs);
-      failIfUnexpected();
-    },
-  };
 }
