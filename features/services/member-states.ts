@@ -69,7 +69,7 @@ export class MemberStates {
 
     const { roles } = cluster.hosts.find(({ name }) => name === host)!;
     const roleMembers = [...this.members].filter(
-      ([, one]) => one.host === host && one.role === role,
+      ([, member]) => member.host === host && member.role === role,
     );
     const [exited] = roleMembers.find(([, { exit }]) => exit) ?? [];
     if (exited !== undefined) this.members.delete(exited);

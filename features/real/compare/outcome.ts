@@ -297,13 +297,13 @@ export function haveSameResult(outcome: ComparedOutcome, other: ComparedOutcome)
 
 /** Tells apart failures at the same step. An older outcome without `wrongMeasures` matches any reason. */
 function haveSameReason(
-  { failure: one }: ComparedOutcome,
+  { failure }: ComparedOutcome,
   { failure: otherFailure }: ComparedOutcome,
 ): boolean {
-  if (!one?.wrongMeasures || !otherFailure?.wrongMeasures) return true;
+  if (!failure?.wrongMeasures || !otherFailure?.wrongMeasures) return true;
   return (
-    one.isInvariant === otherFailure.isInvariant &&
-    String(one.wrongMeasures) === String(otherFailure.wrongMeasures)
+    failure.isInvariant === otherFailure.isInvariant &&
+    String(failure.wrongMeasures) === String(otherFailure.wrongMeasures)
   );
 }
 

@@ -18,8 +18,8 @@ export interface TlsIdentity {
   readonly passphrase?: string;
 }
 
-export function secureContextOptions({ pfx, ...pemOptions }: TlsIdentity): SecureContextOptions {
-  return pfx === undefined ? pemOptions : { ...pemOptions, pfx: Buffer.from(pfx, 'base64') };
+export function secureContextOptions({ pfx, ...textOptions }: TlsIdentity): SecureContextOptions {
+  return pfx === undefined ? textOptions : { ...textOptions, pfx: Buffer.from(pfx, 'base64') };
 }
 
 const PEM = /-----BEGIN /;
