@@ -23,6 +23,7 @@ import { LoginStack } from '../../../features/interactive/shell/login-stack.ts';
 import type { TypedStepData } from '../../../features/interactive/shell/plain-step.ts';
 import { TroubleHints } from '../../../features/interactive/shell/trouble-hints.ts';
 import { explainerOf } from '../../../report/diagnosis/explainer-cache.ts';
+import type { Style } from '../../../report/text/style.ts';
 import { styleFor } from '../../../report/text/style.ts';
 import { prepareWidths } from '../../../report/text/width.ts';
 import { callsSince, maskCalls, withEvents } from '../calls.ts';
@@ -70,38 +71,52 @@ export class LocalLab implements Lab {
 
   constructor(
     private readonly base: LabSetup,
-    { earlier, desk, locale, troubles = [] }: LabRequest,
+    request: LabRequest,
     private readonly emit: (news: LabEvent) => void,
   ) {
-    const { scenario, registry, stops, seed } = base;
+    const { hosts } = base.scenario.cluster;
     const style = styleFor(true);
-    const language = languageForLocale(locale);
-    const run = createGradingRunner(base, () => this.isClosed);
-    this.tutor = base.isExercise
-      ? new Tutor({ scenario, registry, seed, language, style, run })
-      : undefined;
 
-    this.positions = new Map(
-      scenario.cluster.hosts.map(({ name }) => [name, new LoginStack(name)]),
-    );
-    this.io = new PageShellIO({
+    this.tutor = base.isExercise ? this.createTutor(request, style) : undefined;
+    this.positions = new Map(hosts.map(({ name }) => [name, new LoginStack(name)]));
+    this.io = this.createIO(request);
+    this.live = this.createShell(request, style);
+    this.live.position = this.positions.get(hosts[0]!.name)!;
+  }
+
+  private createTutor({ locale }: LabRequest, style: Style): Tutor {
+    const { scenario, registry, seed } = this.base;
+    const language = languageForLocale(locale);
+    const run = createGradingRunner(this.base, () => this.isClosed);
+    return new Tutor({ scenario, registry, seed, language, style, run });
+  }
+
+  private createIO({ desk }: LabRequest): PageShellIO {
+    const { emit } = this;
+
+    return new PageShellIO({
       positions: this.positions,
       onTerminalChange: (position) => {
         this.live.position = position;
       },
       show: (host, text) => emit({ kind: 'screen', host, text }),
       // Skips translation for a line that the task quotes, because it is output of the real software.
-      say: (host, line) =>
-        this.tutor?.task().includes(english(line))
-          ? emit({ kind: 'screen', host, text: `${line}\n` })
-          : emit({ kind: 'said', host, line }),
+      say: (host, line) => {
+        const isQuoted = this.tutor?.task().includes(english(line));
+        if (isQuoted) emit({ kind: 'screen', host, text: `${line}\n` });
+        else emit({ kind: 'said', host, line });
+      },
       edit: (file) => emit({ kind: 'edit', file }),
       earlier: desk,
       countSteps: () => this.live.steps.length,
       ready: (prompts) => this.ready(prompts),
     });
+  }
 
-    this.live = new LiveSession({
+  private createShell({ earlier, troubles = [] }: LabRequest, style: Style): LiveSession {
+    const { scenario, registry, stops } = this.base;
+
+    return new LiveSession({
       io: this.io,
       style,
       scenario,
@@ -111,14 +126,13 @@ export class LocalLab implements Lab {
       exercise: this.tutor,
       hints: this.tutor ? undefined : new TroubleHints(() => troubles),
       restoredSteps: earlier as readonly TypedStepData[] | undefined,
-      onSteps: (steps) => emit({ kind: 'typed', steps, desk: this.io.state() }),
+      onSteps: (steps) => this.emit({ kind: 'typed', steps, desk: this.io.state() }),
       greeting: () => this.tutor?.task() ?? [],
       describe: ({ failure }) => (failure ? formatStepFailure(failure, style) : []),
       save: () => {
         throw new QuorateError('shell/not-now', SAVE);
       },
     });
-    this.live.position = this.positions.get(scenario.cluster.hosts[0]!.name)!;
   }
 
   /** Runs until `close` is called. Each undo restarts the run. */

@@ -10,6 +10,7 @@ import { SourceViewerContext } from '../source/source-link.tsx';
 import { classifyCalls, mergeBundles } from './bundles.ts';
 import { CallFilters } from './call-filters.tsx';
 import { Diagram } from './diagram.tsx';
+import type { DiagramEntries } from './entries.ts';
 import {
   collectEntries,
   type DiagramEntry,
@@ -49,98 +50,44 @@ const LEGEND: readonly LegendEntry[] = [
 ];
 
 export function CallsView(props: CallsViewProps) {
-  const { log, events, chart, steps, failure, momentMs, filter, wanted, onFilter, onMoment } =
-    props;
+  const { log, momentMs, filter, onFilter, onPick } = props;
   const sourceViewer = useContext(SourceViewerContext);
-  const [isFolding, setFolding] = useState(true);
-  /** The groups that the user has toggled: expanded while `isFolding` is on, and collapsed while it is off. */
-  const [toggled, setToggled] = useState<readonly Fold[]>([]);
-  const [step, setStep] = useState<StepSpan>();
-  const [selection, setSelection] = useState<DiagramRow>();
-  const middle = useRef(0);
+  const middleRow = useRef(0);
 
-  const all = useMemo(
-    () => classifyCalls(collectEntries(props)),
-    [log, events, chart, steps, failure],
-  );
-  const entries = useMemo(() => filterEntries(all, filter), [all, filter]);
-  const series = useMemo(() => findSeries(mergeBundles(entries)), [entries]);
-  const rows = useMemo(() => {
-    const isOpen = (fold: Fold) => toggled.includes(fold) === isFolding;
-    return layOutDiagram(entries, series, isOpen);
-  }, [series, toggled, isFolding]);
-  const selected = useMemo(() => (selection ? indexOfRow(rows, selection) : -1), [rows, selection]);
-  const chosen = rows[selected];
+  const { unfiltered, entries } = useEntries(props);
+  const { rows, isFolding, setFolding, toggleFold } = useFoldedRows(entries);
+  const { selected, step, isAtStep, select, clear } = useRowSelection(rows, props);
+  const selectedRow = rows[selected];
+  useWantedCall(rows, select, props);
 
-  const select = (row: DiagramRow) => {
-    setSelection(row);
-    setStep(stepOf(row) ?? step);
-    onMoment(row.timeMs);
-    sourceViewer?.mark(row.entry.place);
-  };
   const toggle = (row: DiagramRow, fold: Fold) => {
-    setToggled(
-      toggled.includes(fold) ? toggled.filter((other) => other !== fold) : [...toggled, fold],
-    );
-    const first = 'timeMs' in fold ? fold : entries.calls.find(({ bundle }) => bundle === fold)!;
-    select(row.isFolded ? row : { entry: first, timeMs: first.timeMs, part: 'whole' });
+    toggleFold(fold);
+    select(row.isFolded ? row : firstRowOf(fold, entries));
   };
-  const causesOf = ({ entry }: DiagramRow) => {
-    if (!('on' in entry) || !entry.event) return undefined;
-    const { on, timeMs, event } = entry;
-    return () => props.onPick({ host: on.host, process: on.role, timeMs, event });
-  };
-  const activate = (row: DiagramRow) => {
-    const place = row.entry.place;
-    if (place) sourceViewer?.open(place);
-    causesOf(row)?.();
-  };
-  useLayoutEffect(() => {
-    setStep(props.listedStep);
-    setSelection(undefined);
-  }, [props.listedStep]);
-  useLayoutEffect(() => {
-    if (!wanted) return;
-    const row = findRowOfCall(rows, wanted);
-    // The call may be hidden because it is periodic. Showing those calls changes `filter`, so this effect runs again.
-    if (!row && !filter.withPeriodic) return onFilter({ ...filter, withPeriodic: true });
-    if (row) select(row);
-    props.onWantedShown?.();
-  }, [wanted, filter]);
 
+  const activate = (row: DiagramRow) => {
+    const { place } = row.entry;
+    if (place) sourceViewer?.open(place);
+    causesHandler(row, onPick)?.();
+  };
+
+  const isEveryCallHidden = entries.calls.length === 0 && unfiltered.calls.length > 0;
   return (
     <section class="calls" aria-label={t('Calls')}>
-      <CallFilters entries={all} {...{ filter, onFilter }}>
+      <CallFilters entries={unfiltered} {...{ filter, onFilter }}>
         <label title={t('Show repeats and quorum calls as one row each')}>
           <input
             type="checkbox"
             checked={isFolding}
-            onChange={({ currentTarget }) => {
-              setFolding(currentTarget.checked);
-              setToggled([]);
-            }}
+            onChange={({ currentTarget }) => setFolding(currentTarget.checked)}
           />
           {t('collapse')}
         </label>
-        <small role="status">{describeCount(entries.calls.length, all.calls.length)}</small>
-        <MermaidButton rows={rows} lifelines={entries.lifelines} middle={() => middle.current} />
+        <small role="status">{describeCount(entries.calls.length, unfiltered.calls.length)}</small>
+        <MermaidButton rows={rows} lifelines={entries.lifelines} middle={() => middleRow.current} />
       </CallFilters>
-      {entries.calls.length === 0 && all.calls.length > 0 && (
-        <p class="note">
-          {t(
-            all.calls.every(({ isRoutine }) => isRoutine) && !showsPeriodic(filter)
-              ? 'All calls are periodic, and succeeded.'
-              : 'No calls match the filter.',
-          )}{' '}
-          <button
-            type="button"
-            class="link"
-            onClick={() => onFilter({ ...NO_FILTER, withPeriodic: true })}
-          >
-            {t('Show all calls')}
-          </button>
-        </p>
-      )}
+
+      {isEveryCallHidden && <HiddenCallsNote calls={unfiltered.calls} {...{ filter, onFilter }} />}
       {log.dropped && (
         <p class="note">
           {t('The log dropped {count} calls, most recently at {time} s.', {
@@ -149,29 +96,147 @@ export function CallsView(props: CallsViewProps) {
           })}
         </p>
       )}
+
       <Diagram
-        {...{ entries, rows, selected }}
-        current={chosen?.timeMs === momentMs ? selected : rowIndexAt(rows, momentMs)}
-        step={step && coversTime(step, momentMs) ? step : undefined}
-        isAtStep={!selection && step === props.listedStep && step?.endMs === momentMs}
+        {...{ entries, rows, selected, step, isAtStep }}
+        current={selectedRow?.timeMs === momentMs ? selected : rowIndexAt(rows, momentMs)}
         onSelect={select}
         onToggle={toggle}
         onActivate={activate}
-        onClear={() => setSelection(undefined)}
+        onClear={clear}
         onView={(index) => {
-          middle.current = index;
+          middleRow.current = index;
         }}
       />
-      {chosen && (
+      {selectedRow && (
         <RowDetails
-          row={chosen}
-          onCauses={causesOf(chosen)}
-          onClose={() => setSelection(undefined)}
+          row={selectedRow}
+          onCauses={causesHandler(selectedRow, onPick)}
+          onClose={clear}
         />
       )}
       <Legend entries={LEGEND} />
     </section>
   );
+}
+
+function HiddenCallsNote({
+  calls,
+  filter,
+  onFilter,
+}: Pick<DiagramEntries, 'calls'> & Pick<CallsViewProps, 'filter' | 'onFilter'>) {
+  const areHiddenAsPeriodic = calls.every(({ isRoutine }) => isRoutine) && !showsPeriodic(filter);
+  const showEveryCall = () => onFilter({ ...NO_FILTER, withPeriodic: true });
+
+  return (
+    <p class="note">
+      {t(
+        areHiddenAsPeriodic
+          ? 'All calls are periodic, and succeeded.'
+          : 'No calls match the filter.',
+      )}{' '}
+      <button type="button" class="link" onClick={showEveryCall}>
+        {t('Show all calls')}
+      </button>
+    </p>
+  );
+}
+
+function useEntries(props: CallsViewProps): Record<'unfiltered' | 'entries', DiagramEntries> {
+  const { log, events, chart, steps, failure, filter } = props;
+  const unfiltered = useMemo(
+    () => classifyCalls(collectEntries(props)),
+    [log, events, chart, steps, failure],
+  );
+  const entries = useMemo(() => filterEntries(unfiltered, filter), [unfiltered, filter]);
+  return { unfiltered, entries };
+}
+
+function useFoldedRows(entries: DiagramEntries) {
+  const [isFolding, setIsFolding] = useState(true);
+  /** The groups that the user has toggled: expanded while `isFolding` is on, and collapsed while it is off. */
+  const [toggled, setToggled] = useState<readonly Fold[]>([]);
+
+  const series = useMemo(() => findSeries(mergeBundles(entries)), [entries]);
+  const rows = useMemo(() => {
+    const isOpen = (fold: Fold) => toggled.includes(fold) === isFolding;
+    return layOutDiagram(entries, series, isOpen);
+  }, [series, toggled, isFolding]);
+
+  return {
+    rows,
+    isFolding,
+    setFolding(isOn: boolean) {
+      setIsFolding(isOn);
+      setToggled([]);
+    },
+    toggleFold(fold: Fold) {
+      if (toggled.includes(fold)) setToggled(toggled.filter((candidate) => candidate !== fold));
+      else setToggled([...toggled, fold]);
+    },
+  };
+}
+
+/** The selected row, and the highlighted step: that of the row, or the one that was chosen in the list of steps. */
+function useRowSelection(
+  rows: readonly DiagramRow[],
+  { listedStep, momentMs, onMoment }: CallsViewProps,
+) {
+  const sourceViewer = useContext(SourceViewerContext);
+  const [step, setStep] = useState<StepSpan>();
+  const [selection, setSelection] = useState<DiagramRow>();
+  const selected = useMemo(() => (selection ? indexOfRow(rows, selection) : -1), [rows, selection]);
+
+  useLayoutEffect(() => {
+    setStep(listedStep);
+    setSelection(undefined);
+  }, [listedStep]);
+
+  return {
+    selected,
+    step: step && coversTime(step, momentMs) ? step : undefined,
+    isAtStep: !selection && step === listedStep && step?.endMs === momentMs,
+    select(row: DiagramRow) {
+      setSelection(row);
+      setStep(stepOf(row) ?? step);
+      onMoment(row.timeMs);
+      sourceViewer?.mark(row.entry.place);
+    },
+    clear: () => setSelection(undefined),
+  };
+}
+
+/** Selects the call that another panel asks for. */
+function useWantedCall(
+  rows: readonly DiagramRow[],
+  select: (row: DiagramRow) => void,
+  { wanted, filter, onFilter, onWantedShown }: CallsViewProps,
+): void {
+  useLayoutEffect(() => {
+    if (!wanted) return;
+
+    const row = findRowOfCall(rows, wanted);
+    // The call may be hidden because it is periodic. Showing those calls changes `filter`, so this effect runs again.
+    if (!row && !filter.withPeriodic) return onFilter({ ...filter, withPeriodic: true });
+
+    if (row) select(row);
+    onWantedShown?.();
+  }, [wanted, filter]);
+}
+
+function firstRowOf(fold: Fold, { calls }: DiagramEntries): DiagramRow {
+  const entry = 'timeMs' in fold ? fold : calls.find(({ bundle }) => bundle === fold)!;
+  return { entry, timeMs: entry.timeMs, part: 'whole' };
+}
+
+/** Returns undefined if the row shows no event of the trace. */
+function causesHandler(
+  { entry }: DiagramRow,
+  onPick: CallsViewProps['onPick'],
+): (() => void) | undefined {
+  if (!('on' in entry) || !entry.event) return undefined;
+  const { on, timeMs, event } = entry;
+  return () => onPick({ host: on.host, process: on.role, timeMs, event });
 }
 
 /** Rows are laid out anew after each change, so they are compared by what they show. */

@@ -1,5 +1,6 @@
 /** The scrolling part of a sequence diagram. Only the rows in view exist as elements, so a long run costs no more. */
 
+import type { RefObject } from 'preact';
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../language/language.ts';
 import { useSize } from '../parts/hooks.ts';
@@ -40,38 +41,20 @@ interface DiagramProps {
 const SHARE_ABOVE = 0.7;
 
 export function Diagram(props: DiagramProps) {
-  const { entries, rows, current, selected, step, isAtStep, onSelect, onToggle } = props;
+  const { entries, rows, current, selected, step, onSelect, onToggle } = props;
   const id = useId();
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
-  const [scroll, setScroll] = useState({ top: 0, left: 0 });
-  const readScroll = () =>
-    setScroll({ top: frame.current!.scrollTop, left: frame.current!.scrollLeft });
   const viewPx = Math.max(ROW_PX, size.height - HEAD_PX);
+  const { scroll, readScroll } = useScroll(frame, viewPx, props);
+
   const top = Math.max(0, Math.min(scroll.top, rows.length * ROW_PX - viewPx));
   const first = Math.floor(top / ROW_PX);
   const inView = rows.slice(first, Math.ceil((top + viewPx) / ROW_PX));
+  useLayoutEffect(() => props.onView(first + Math.floor(inView.length / 2)));
 
-  const width = Math.max(MIN_COLUMN_PX, size.width - GUTTER_PX);
   const columns = entries.lifelines;
-  const columnPx = columnWidthPx(columns.length, width);
-  const wholePx = Math.max(width, columns.length * columnPx);
-  const geometry: DiagramGeometry = {
-    xOf: (line) => Math.round((columns.indexOf(line) + 0.5) * columnPx),
-    left: Math.min(scroll.left, wholePx - width),
-    width,
-  };
-
-  useLayoutEffect(() => {
-    const element = frame.current!;
-    const start = step && isAtStep ? rows.findIndex((row) => coversRow(step, row)) : -1;
-    element.scrollTop =
-      start >= 0
-        ? (start - 1) * ROW_PX
-        : scrollTopFor(Math.max(0, current), element.scrollTop, viewPx);
-    readScroll();
-  }, [current, rows, viewPx, step, isAtStep]);
-  useLayoutEffect(() => props.onView(first + (inView.length >> 1)));
+  const { columnPx, wholePx, geometry } = layOutColumns(columns, size.width, scroll.left);
 
   const onKeyDown = (event: KeyboardEvent) => {
     const action = keyAction(event.key, props, Math.floor(viewPx / ROW_PX));
@@ -79,6 +62,7 @@ export function Diagram(props: DiagramProps) {
     event.preventDefault();
     action();
   };
+
   const chosen = rows[selected];
   return (
     <div
@@ -116,6 +100,40 @@ export function Diagram(props: DiagramProps) {
       </div>
     </div>
   );
+}
+
+/** Tracks the frame's scroll position, and keeps the current row or the start of the step in view. */
+function useScroll(
+  frame: RefObject<HTMLElement | null>,
+  viewPx: number,
+  { rows, current, step, isAtStep }: DiagramProps,
+) {
+  const [scroll, setScroll] = useState({ top: 0, left: 0 });
+  const readScroll = () =>
+    setScroll({ top: frame.current!.scrollTop, left: frame.current!.scrollLeft });
+
+  useLayoutEffect(() => {
+    const element = frame.current!;
+    const stepStart = step && isAtStep ? rows.findIndex((row) => coversRow(step, row)) : -1;
+    if (stepStart >= 0) element.scrollTop = (stepStart - 1) * ROW_PX;
+    else element.scrollTop = scrollTopFor(Math.max(0, current), element.scrollTop, viewPx);
+    readScroll();
+  }, [current, rows, viewPx, step, isAtStep]);
+
+  return { scroll, readScroll };
+}
+
+function layOutColumns(columns: DiagramEntries['lifelines'], framePx: number, scrolledPx: number) {
+  const width = Math.max(MIN_COLUMN_PX, framePx - GUTTER_PX);
+  const columnPx = columnWidthPx(columns.length, width);
+  const wholePx = Math.max(width, columns.length * columnPx);
+
+  const geometry: DiagramGeometry = {
+    xOf: (line) => Math.round((columns.indexOf(line) + 0.5) * columnPx),
+    left: Math.min(scrolledPx, wholePx - width),
+    width,
+  };
+  return { columnPx, wholePx, geometry };
 }
 
 /** A row just outside the view is scrolled in. For one further away, the view jumps. */

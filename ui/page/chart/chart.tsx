@@ -1,6 +1,8 @@
 /** The interactive chart of a run: the state of each role over virtual time. */
 
+import type { RefObject } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { unique } from '../../../core/base/util/lists.ts';
 import type { ChartPeriod, RunChart } from '../../../core/result/chart.ts';
 import type { CauseLink } from '../../../core/result/failure-facts.ts';
 import { groupByHistory } from '../../../report/chart/host-groups.ts';
@@ -70,36 +72,19 @@ const LEGEND: readonly LegendEntry[] = [
 export function Chart(props: ChartProps) {
   const { chart, steps, momentMs, chain = [], flags = [], onMoment, onPick } = props;
   const frame = useRef<HTMLDivElement>(null);
-  const canvas = useRef<HTMLCanvasElement>(null);
   const { width, height } = useSize(frame);
-  const isDark = useDarkMode();
   const [top, setTop] = useState(0);
-  // Tracks the selected row by name, because row indexes shift in an interactive run when a role starts.
-  const [currentName, setCurrentName] = useState<string>();
   const names = useHostNames();
-  const [opened, setOpened] = useState<readonly string[]>([]);
-  const groups = useMemo(() => groupByHistory(chart, props.setupEndMs), [chart]);
-  const rows = useMemo(() => layOutRows(chart, groups, opened), [groups, opened]);
-  const toggle = ({ fold, host: { name } }: Row) => {
-    if (fold) setOpened(fold.isOpen ? opened.filter((other) => other !== name) : [...opened, name]);
-  };
+  const { rows, current, select, toggle } = useRows(chart, props.setupEndMs);
   const viewport = useChartView(chart, steps, props.start);
 
   const gutter = Math.round(Math.min(MAX_GUTTER_PX, width * 0.27));
-  const margin =
-    chart.failedAtMs === undefined
-      ? RIGHT_MARGIN
-      : Math.round(Math.min(MAX_FAILURE_MARGIN_PX, width * 0.2));
+  const margin = rightMarginPx(chart, width);
   const plotWidth = Math.max(1, width - gutter - margin);
   const scale = new TimeScale(viewport.folding, viewport.view, plotWidth);
-  const current = rows.find(({ name }) => name === currentName);
-  const setCurrent = (at: number) => setCurrentName(rows[at]?.name);
-  // Load events only for rows in view. Skip a row that stands for several hosts (a fold), since their events differ.
-  const hosts = rows.filter(({ y, fold }) => !fold && y + ROW_HEIGHT > top && y < top + height);
-  const events = useEvents(props.readEvents, [...new Set(hosts.map(({ host }) => host.name))], {
-    fromMs: scale.timeAt(0),
-    toMs: scale.timeAt(scale.width),
-  });
+  const periodInView = { fromMs: scale.timeAt(0), toMs: scale.timeAt(scale.width) };
+  const events = useEvents(props.readEvents, hostsInView(rows, top, height), periodInView);
+
   const scene: ChartScene = {
     chart,
     names,
@@ -116,41 +101,27 @@ export function Chart(props: ChartProps) {
     events,
     current,
   };
-
-  const theme = useMemo(() => frame.current && readTheme(frame.current), [isDark, width > 0]);
-  useLayoutEffect(() => {
-    const element = canvas.current;
-    const context = element?.getContext('2d');
-    if (!element || !context || !theme || width === 0) return;
-
-    const ratio = devicePixelRatio;
-    element.width = Math.round(width * ratio);
-    element.height = Math.round(height * ratio);
-    context.setTransform(ratio, 0, 0, ratio, 0, 0);
-    paintChart(new CanvasPen(context, theme), scene);
-  });
+  const canvas = usePaintedCanvas(frame, width, scene);
 
   useLayoutEffect(() => {
     if (props.scrollTo) viewport.show(props.scrollTo);
   }, [props.scrollTo]);
 
-  // Handles a click. The gutter on the left has the rows' names, and the margin on the right stands for the time of the
-  // failure. The selected time snaps to an event within `REACH_PX`.
-  const choose = (x: number, y: number) => {
-    const failureMs = x > gutter + plotWidth ? chart.failedAtMs : undefined;
-    const timeMs = failureMs ?? Math.max(0, Math.min(chart.endMs, scale.timeAt(x - gutter)));
+  const onClick = (x: number, y: number) => {
     const row = y < HEADER_HEIGHT ? undefined : rowAt(rows, y - HEADER_HEIGHT + top);
-    setCurrentName(row?.name);
-    if (row?.fold && x < gutter) return toggle(row);
+    select(row);
 
+    const isOnName = x < gutter;
+    if (row?.fold && isOnName) return toggle(row);
     if (row) props.onRow?.({ host: row.host.name, role: row.band?.role });
-    const reachMs = scale.timeAt(x - gutter + REACH_PX) - scale.timeAt(x - gutter);
-    const pick = row && eventAt(scene, row, timeMs, reachMs);
-    const isNear = pick && Math.abs(pick.timeMs - timeMs) <= reachMs;
-    onMoment(isNear ? pick.timeMs : timeMs);
-    if (pick) onPick(pick);
+
+    const { timeMs, event } = clickTarget(scene, row, x);
+    onMoment(timeMs);
+    if (event) onPick(event);
   };
-  const gestures = useGestures({ viewport, scale, gutter, onClick: choose });
+
+  const gestures = useGestures({ viewport, scale, gutter, onClick });
+  const setCurrent = (index: number) => select(rows[index]);
   const keys = useChartKeys({ scene, viewport, setCurrent, toggle, onMoment, onPick });
   const readout = names.inText(describeRow(scene, current ?? rows[0]!, momentMs));
 
@@ -185,4 +156,72 @@ export function Chart(props: ChartProps) {
       <Legend entries={LEGEND} />
     </section>
   );
+}
+
+function useRows(chart: RunChart, setupEndMs: number) {
+  // Tracks the selected row by name, because row indexes shift in an interactive run when a role starts.
+  const [currentName, setCurrentName] = useState<string>();
+  const [openFolds, setOpenFolds] = useState<readonly string[]>([]);
+  const groups = useMemo(() => groupByHistory(chart, setupEndMs), [chart]);
+  const rows = useMemo(() => layOutRows(chart, groups, openFolds), [groups, openFolds]);
+
+  return {
+    rows,
+    current: rows.find(({ name }) => name === currentName),
+    select: (row: Row | undefined) => setCurrentName(row?.name),
+    toggle({ fold, host }: Row) {
+      if (!fold) return;
+      if (fold.isOpen) setOpenFolds(openFolds.filter((name) => name !== host.name));
+      else setOpenFolds([...openFolds, host.name]);
+    },
+  };
+}
+
+/** Returns the ref for a canvas, on which it paints the scene after every render. */
+function usePaintedCanvas(frame: RefObject<HTMLElement | null>, width: number, scene: ChartScene) {
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const isDark = useDarkMode();
+  const theme = useMemo(() => frame.current && readTheme(frame.current), [isDark, width > 0]);
+
+  useLayoutEffect(() => {
+    const element = canvas.current;
+    const context = element?.getContext('2d');
+    if (!element || !context || !theme || width === 0) return;
+
+    const ratio = devicePixelRatio;
+    element.width = Math.round(width * ratio);
+    element.height = Math.round(scene.height * ratio);
+    context.setTransform(ratio, 0, 0, ratio, 0, 0);
+    paintChart(new CanvasPen(context, theme), scene);
+  });
+
+  return canvas;
+}
+
+function rightMarginPx({ failedAtMs }: RunChart, width: number): number {
+  if (failedAtMs === undefined) return RIGHT_MARGIN;
+  return Math.round(Math.min(MAX_FAILURE_MARGIN_PX, width * 0.2));
+}
+
+/** Skips a row that stands for several hosts (a fold), since their events differ. */
+function hostsInView(rows: readonly Row[], top: number, height: number): string[] {
+  const visible = rows.filter(({ y, fold }) => !fold && y + ROW_HEIGHT > top && y < top + height);
+  return unique(visible.map(({ host }) => host.name));
+}
+
+/** The margin on the right stands for the time of the failure. The time snaps to an event within `REACH_PX`. */
+function clickTarget(
+  scene: ChartScene,
+  row: Row | undefined,
+  x: number,
+): { timeMs: number; event: SelectedEvent | undefined } {
+  const { chart, scale, gutter } = scene;
+  const pointedMs = scale.timeAt(x - gutter);
+  const failureMs = x > gutter + scale.width ? chart.failedAtMs : undefined;
+  const timeMs = failureMs ?? Math.max(0, Math.min(chart.endMs, pointedMs));
+
+  const reachMs = scale.timeAt(x - gutter + REACH_PX) - pointedMs;
+  const event = row && eventAt(scene, row, timeMs, reachMs);
+  const isNear = event && Math.abs(event.timeMs - timeMs) <= reachMs;
+  return { timeMs: isNear ? event.timeMs : timeMs, event };
 }

@@ -34,40 +34,53 @@ export function useChartView(
    * The visible period in virtual time, so that folding does not change it. Undefined means the whole
    * run. With an infinite end, the view grows with the run.
    */
-  const [seen, setSeen] = useState<ChartPeriod | undefined>(start);
-  const folding = useMemo(
-    () =>
-      isFolded
-        ? foldIdleTime(eventTimes(chart, steps), chart.endMs, chart.endMs * QUIET_SHARE)
-        : identityTimeFolding(chart.endMs),
-    [chart, steps, isFolded],
-  );
+  const [period, setPeriod] = useState<ChartPeriod | undefined>(start);
+  const folding = useMemo(() => foldingOf(chart, steps, isFolded), [chart, steps, isFolded]);
+
   const { times, shown } = folding;
   const end = shown.at(-1)!;
   const toShown = (timeMs: number) => interpolate(times, shown, Math.min(timeMs, chart.endMs));
-  const view = seen ? { from: toShown(seen.fromMs), to: toShown(seen.toMs) } : { from: 0, to: end };
-
-  const set = ({ from, to }: VisibleRange) => {
-    const fromMs = interpolate(shown, times, from);
-    const toMs = to >= end ? Number.POSITIVE_INFINITY : interpolate(shown, times, to);
-    setSeen(from <= 0 && to >= end ? undefined : { fromMs, toMs });
-  };
+  const view = period
+    ? { from: toShown(period.fromMs), to: toShown(period.toMs) }
+    : { from: 0, to: end };
+  const setView = (range: VisibleRange) => setPeriod(periodOf(range, folding));
 
   return {
     folding,
     view: view.to > view.from ? view : { from: 0, to: Math.max(end, 1) },
     isFolded,
     fold: setFolded,
-    fit: () => setSeen(undefined),
-    zoom: (factor, aroundMs) => set(zoomView(view, factor, toShown(aroundMs), end)),
-    pan: (share) => set(panView(view, share * (view.to - view.from), end)),
+    fit: () => setPeriod(undefined),
+    zoom: (factor, aroundMs) => setView(zoomView(view, factor, toShown(aroundMs), end)),
+    pan: (share) => setView(panView(view, share * (view.to - view.from), end)),
     show: ({ fromMs, toMs }) => {
-      const [from, to] = [toShown(fromMs), toShown(toMs)];
-      if (from >= view.from && to <= view.to) return;
-      const length = Math.max(view.to - view.from, (to - from) * 1.2);
-      set(panView({ from: 0, to: Math.min(length, end) }, (from + to - length) / 2, end));
+      const wanted = { from: toShown(fromMs), to: toShown(toMs) };
+      const isInView = wanted.from >= view.from && wanted.to <= view.to;
+      if (!isInView) setView(centredOn(wanted, view, end));
     },
   };
+}
+
+function foldingOf(chart: RunChart, steps: readonly StepBar[], isFolded: boolean): TimeFolding {
+  if (!isFolded) return identityTimeFolding(chart.endMs);
+  return foldIdleTime(eventTimes(chart, steps), chart.endMs, chart.endMs * QUIET_SHARE);
+}
+
+function periodOf(
+  { from, to }: VisibleRange,
+  { times, shown }: TimeFolding,
+): ChartPeriod | undefined {
+  const reachesEnd = to >= shown.at(-1)!;
+  if (from <= 0 && reachesEnd) return undefined;
+
+  const toMs = reachesEnd ? Number.POSITIVE_INFINITY : interpolate(shown, times, to);
+  return { fromMs: interpolate(shown, times, from), toMs };
+}
+
+/** Moves the view to a range, and widens it only if the range would not fit with a margin. */
+function centredOn({ from, to }: VisibleRange, view: VisibleRange, end: number): VisibleRange {
+  const length = Math.max(view.to - view.from, (to - from) * 1.2);
+  return panView({ from: 0, to: Math.min(length, end) }, (from + to - length) / 2, end);
 }
 
 function* eventTimes(chart: RunChart, steps: readonly StepBar[]): Generator<number> {

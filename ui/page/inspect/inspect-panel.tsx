@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import { english, term } from '../../../core/base/errors/message.ts';
-import type { InspectRequest, Lab } from '../../engine/protocol.ts';
+import type { InspectRequest, InspectResult, Lab } from '../../engine/protocol.ts';
 import { t, translate, translateField, translateTerm } from '../language/language.ts';
 import { useLoaded } from '../parts/hooks.ts';
 import { useHostNames } from '../parts/host-names.ts';
@@ -21,10 +21,10 @@ interface InspectPanelProps {
 type InspectKind = InspectRequest['what'];
 
 const PLACES = {
-  znode: { title: 'znodes', ofHost: false },
-  hdfs: { title: 'HDFS', ofHost: false },
-  file: { title: 'files', ofHost: true },
-  log: { title: 'logs', ofHost: true },
+  znode: { title: 'znodes', isPerHost: false },
+  hdfs: { title: 'HDFS', isPerHost: false },
+  file: { title: 'files', isPerHost: true },
+  log: { title: 'logs', isPerHost: true },
 } as const;
 
 export function InspectPanel({ source, hosts, at }: InspectPanelProps) {
@@ -32,13 +32,17 @@ export function InspectPanel({ source, hosts, at }: InspectPanelProps) {
   const [what, setWhat] = useState<InspectKind>('znode');
   const [host, setHost] = useState(hosts[0]!);
   const [path, setPath] = useState('/');
+
   const inspect = async (path: string) => (await source!).inspect({ what, host, path });
-
   const [shown, error] = useLoaded(() => source && inspect(path), [source, what, host, path, at]);
-  const facts = shown && (what === 'znode' ? formatZnodeStat(shown.facts) : shown.facts);
 
-  const { ofHost } = PLACES[what];
-  const key = `${what} ${ofHost ? host : ''}`;
+  const chooseKind = (kind: InspectKind) => {
+    setWhat(kind);
+    setPath('/');
+  };
+
+  const { isPerHost } = PLACES[what];
+  const treeKey = `${what} ${isPerHost ? host : ''}`;
   return (
     <div class="inspect">
       <div class="inspect-choice">
@@ -47,15 +51,12 @@ export function InspectPanel({ source, hosts, at }: InspectPanelProps) {
             key={kind}
             type="button"
             aria-pressed={kind === what}
-            onClick={() => {
-              setWhat(kind);
-              setPath('/');
-            }}
+            onClick={() => chooseKind(kind)}
           >
             {t(PLACES[kind].title)}
           </button>
         ))}
-        {ofHost && (
+        {isPerHost && (
           <select
             aria-label={t('Host')}
             value={host}
@@ -69,23 +70,38 @@ export function InspectPanel({ source, hosts, at }: InspectPanelProps) {
           </select>
         )}
       </div>
-      <Tree key={key} at={source && at} chosen={path} inspect={inspect} onChoose={setPath} />
-      <section class="inspected" aria-live="polite" aria-label={path}>
-        <h3>{path}</h3>
-        {error && <p class="empty">{translateField(error, 'message')}</p>}
-        {!error && !shown && <BusyIndicator title={t('Replaying the run up to this time …')} />}
-        {shown?.text !== undefined && <pre>{shown.text === '' ? t('(empty)') : shown.text}</pre>}
-        {facts && (
-          <dl class="facts">
-            {Object.entries(facts).map(([name, value]) => (
-              <>
-                <dt>{translateTerm(name)}</dt>
-                <dd>{translate(name === 'being written' ? term(english(value)) : value)}</dd>
-              </>
-            ))}
-          </dl>
-        )}
-      </section>
+      <Tree key={treeKey} at={source && at} chosen={path} inspect={inspect} onChoose={setPath} />
+      <InspectedNode {...{ what, path, shown, error }} />
     </div>
+  );
+}
+
+interface InspectedNodeProps {
+  readonly what: InspectKind;
+  readonly path: string;
+  readonly shown: InspectResult | undefined;
+  readonly error: Error | undefined;
+}
+
+function InspectedNode({ what, path, shown, error }: InspectedNodeProps) {
+  const facts = shown && (what === 'znode' ? formatZnodeStat(shown.facts) : shown.facts);
+
+  return (
+    <section class="inspected" aria-live="polite" aria-label={path}>
+      <h3>{path}</h3>
+      {error && <p class="empty">{translateField(error, 'message')}</p>}
+      {!error && !shown && <BusyIndicator title={t('Replaying the run up to this time …')} />}
+      {shown?.text !== undefined && <pre>{shown.text === '' ? t('(empty)') : shown.text}</pre>}
+      {facts && (
+        <dl class="facts">
+          {Object.entries(facts).map(([name, value]) => (
+            <>
+              <dt>{translateTerm(name)}</dt>
+              <dd>{translate(name === 'being written' ? term(english(value)) : value)}</dd>
+            </>
+          ))}
+        </dl>
+      )}
+    </section>
   );
 }

@@ -13,6 +13,10 @@ interface EditDialogProps {
   onClose(text: string | undefined): void;
 }
 
+type SuggestedEdit = NonNullable<LessonLine['edit']>;
+
+const MISSING_FINAL_NEWLINE = /(?<=[^\n])$/;
+
 export function EditDialog({ file, suggested, onDraft, onClose }: EditDialogProps) {
   const { host, name, text, draft } = file;
   const dialog = useRef<HTMLDialogElement>(null);
@@ -23,15 +27,13 @@ export function EditDialog({ file, suggested, onDraft, onClose }: EditDialogProp
   // Normalizes line endings before comparing, because a textarea converts them to LF.
   const isChanged = () => area.current!.value !== text.replace(/\r\n?/g, '\n');
   const save = () => dialog.current!.close('save');
-  const discard = () =>
-    (!isChanged() || confirm(t('Discard your changes?'))) && dialog.current!.close('discard');
+  const discard = () => {
+    if (!isChanged() || confirm(t('Discard your changes?'))) dialog.current!.close('discard');
+  };
 
-  const insert = ({ text: added, isAppended }: NonNullable<LessonLine['edit']>) => {
-    const editor = area.current!;
-    const before = isAppended ? editor.value.replace(/(?<=[^\n])$/, '\n') : '';
-    if (!editor.value.endsWith(added) || !isAppended) editor.value = before + added;
-    editor.scrollTop = isAppended ? editor.scrollHeight : 0;
-    onDraft(editor.value);
+  const acceptSuggestion = (edit: SuggestedEdit) => {
+    applyEdit(area.current!, edit);
+    onDraft(area.current!.value);
   };
 
   const onKeyDown = (event: KeyboardEvent) => {
@@ -66,21 +68,7 @@ export function EditDialog({ file, suggested, onDraft, onClose }: EditDialogProp
         rows={suggested ? 12 : 20}
         onInput={({ currentTarget }) => onDraft(currentTarget.value)}
       />
-      {suggested && (
-        <div class="suggested">
-          <p class="buttons">
-            {t(
-              suggested.isAppended
-                ? 'Add these lines at the end:'
-                : 'The file must contain this text:',
-            )}
-            <button type="button" onClick={() => insert(suggested)}>
-              {t('Write it for me')}
-            </button>
-          </p>
-          <pre>{suggested.text}</pre>
-        </div>
-      )}
+      {suggested && <Suggestion edit={suggested} onAccept={acceptSuggestion} />}
       <p class="buttons">
         <button type="button" class="main" onClick={save}>
           {t('Save')}
@@ -92,4 +80,32 @@ export function EditDialog({ file, suggested, onDraft, onClose }: EditDialogProp
       </p>
     </dialog>
   );
+}
+
+function Suggestion(props: { edit: SuggestedEdit; onAccept(edit: SuggestedEdit): void }) {
+  const { edit, onAccept } = props;
+
+  return (
+    <div class="suggested">
+      <p class="buttons">
+        {t(edit.isAppended ? 'Add these lines at the end:' : 'The file must contain this text:')}
+        <button type="button" onClick={() => onAccept(edit)}>
+          {t('Write it for me')}
+        </button>
+      </p>
+      <pre>{edit.text}</pre>
+    </div>
+  );
+}
+
+function applyEdit(editor: HTMLTextAreaElement, { text, isAppended }: SuggestedEdit): void {
+  if (!isAppended) {
+    editor.value = text;
+    editor.scrollTop = 0;
+    return;
+  }
+
+  const isAlreadyAdded = editor.value.endsWith(text);
+  if (!isAlreadyAdded) editor.value = editor.value.replace(MISSING_FINAL_NEWLINE, '\n') + text;
+  editor.scrollTop = editor.scrollHeight;
 }

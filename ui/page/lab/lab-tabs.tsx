@@ -28,12 +28,8 @@ export function LabTabs({ lab }: { readonly lab: LabState }) {
 }
 
 function tabsOf(lab: LabState, score: string): Record<LabTab, Tab> {
-  const { session, chart, result, earlier, isPast, momentMs, setSelectedMs, sources } = lab;
-  const { workspace, place, info, request } = session.options;
+  const { momentMs, setSelectedMs, sources } = lab;
   const { loaded } = lab.calls;
-  const replayRequest = { ...request, earlier, timeMs: isPast ? momentMs : undefined };
-  const copy = { workspace, place, request: replayRequest };
-  const inspected = { hosts: info.hosts, at: momentMs };
 
   return {
     terminals: { title: t('Terminals'), content: () => <LabTerminals lab={lab} /> },
@@ -41,39 +37,53 @@ function tabsOf(lab: LabState, score: string): Record<LabTab, Tab> {
       title: score === '' ? t('Help') : `${t('Tasks')} ${score}`,
       content: () => <LabSidebar lab={lab} />,
     },
-    cluster: {
-      title: t('Cluster'),
-      content: () => (
-        <div class="stacked">
-          <LabStage lab={lab} />
-          <LabCauses lab={lab} />
-        </div>
-      ),
-    },
-    inspect: {
-      title: t('Inspect'),
-      content: () =>
-        isPast || result ? (
-          <ReplayProvider {...copy}>
-            {(replay) => <InspectPanel source={replay} {...inspected} />}
-          </ReplayProvider>
-        ) : (
-          <InspectPanel source={session.lab} {...inspected} />
-        ),
-    },
-    web: {
-      title: t('Web pages'),
-      content: () =>
-        chart && (
-          <ReplayProvider {...copy}>
-            {(replay) => <WebPanel {...{ replay, chart, momentMs }} sites={info.sites} />}
-          </ReplayProvider>
-        ),
-    },
+    cluster: { title: t('Cluster'), content: () => clusterContent(lab) },
+    inspect: { title: t('Inspect'), content: () => inspectContent(lab) },
+    web: { title: t('Web pages'), content: () => webContent(lab) },
     source: { title: t('Source'), content: () => <Source files={sources} /> },
     console: {
       title: t('Console'),
       content: () => <ConsolePanel {...{ loaded, momentMs }} onMoment={setSelectedMs} />,
     },
   };
+}
+
+function clusterContent(lab: LabState) {
+  return (
+    <div class="stacked">
+      <LabStage lab={lab} />
+      <LabCauses lab={lab} />
+    </div>
+  );
+}
+
+function inspectContent(lab: LabState) {
+  const { session, result, isPast, momentMs } = lab;
+  const inspected = { hosts: session.options.info.hosts, at: momentMs };
+  const isLive = !isPast && !result;
+  if (isLive) return <InspectPanel source={session.lab} {...inspected} />;
+
+  return (
+    <ReplayProvider {...replayProps(lab)}>
+      {(replay) => <InspectPanel source={replay} {...inspected} />}
+    </ReplayProvider>
+  );
+}
+
+function webContent(lab: LabState) {
+  const { session, chart, momentMs } = lab;
+  if (!chart) return undefined;
+
+  return (
+    <ReplayProvider {...replayProps(lab)}>
+      {(replay) => <WebPanel {...{ replay, chart, momentMs }} sites={session.options.info.sites} />}
+    </ReplayProvider>
+  );
+}
+
+/** Describes a second run, which repeats the lab up to the selected time. */
+function replayProps({ session, earlier, isPast, momentMs }: LabState) {
+  const { workspace, place, request } = session.options;
+  const timeMs = isPast ? momentMs : undefined;
+  return { workspace, place, request: { ...request, earlier, timeMs } };
 }

@@ -19,36 +19,26 @@ interface LessonPanelProps {
   onCalls(): void;
 }
 
+type SectionLine = SectionState['lines'][number];
+
+interface LessonPosition {
+  /** The number of finished sections, and so the index of the current one. */
+  readonly done: number;
+  readonly firstOpen: number;
+  readonly nextLine: SectionLine | undefined;
+}
+
+const PARAGRAPH_BREAK = /\n\s*\n/;
+
 export function LessonPanel({ session, onLine, onCalls }: LessonPanelProps) {
   const { workspace, place } = session.options;
   const sections = useStore(session.sections);
   const isReady = useStore(session.isReady);
   const chineseNames = findLessonByFile(useStore(workspace.course), place.file)?.steps ?? {};
-  const done = sections.filter(({ isDone }) => isDone).length;
-  // A finished section stays open until the next one is started, because its output is still on screen.
-  const isBegun = sections[done]?.lines.some(({ isDone }) => isDone) ?? false;
-  const firstOpen = isBegun ? done : Math.max(0, done - 1);
 
-  // The line to suggest: the one after the last typed line, in the first open section that has one. Lines that the
-  // student has skipped are not suggested again.
-  const next = sections
-    .slice(firstOpen, done + 1)
-    .flatMap(({ lines }) => lines.slice(lines.findLastIndex(({ isDone }) => isDone) + 1))[0];
-  const panel = useRef<HTMLElement>(null);
-  useLayoutEffect(() => {
-    const line = panel.current!.querySelector('[aria-current], .standing');
-    // Scroll to the section. Then scroll to the next line, unless that would skip the section's text.
-    line?.closest('details')?.scrollIntoView({ block: 'nearest' });
-    const isFirst = sections.some(({ lines }) => next !== undefined && lines[0] === next);
-    if (!isFirst) line?.scrollIntoView({ block: 'nearest' });
-  }, [next?.host, next?.text, done]);
-
-  const nameOf = (section: SectionState, at: number) => {
-    const { name } = section[language.value];
-    if (name === undefined) return t('Section {number}', { number: at + 1 });
-    const isInCourse = language.value === 'zh' && Object.hasOwn(chineseNames, name);
-    return isInCourse ? chineseNames[name] : name;
-  };
+  const position = lessonPosition(sections);
+  const { done, firstOpen, nextLine } = position;
+  const panel = useScrollToNextLine(sections, position);
 
   return (
     <section class="sections" aria-label={t('Lesson')} ref={panel}>
@@ -65,39 +55,12 @@ export function LessonPanel({ session, onLine, onCalls }: LessonPanelProps) {
         <a href={toFragment({ screen: 'run', ...place })}>{t('Watch it')}</a>
       </p>
       {sections.map((section, at) => (
-        <details key={at} open={at >= firstOpen && at <= done}>
-          <summary class={section.isDone ? 'done' : undefined}>
-            <CheckMark isDone={section.isDone} /> {nameOf(section, at)}
-          </summary>
-          {section[language.value].text.split(/\n\s*\n/).map((paragraph, at) => (
-            <LessonParagraph key={at} text={paragraph} onCalls={onCalls} />
-          ))}
-          <ol class="lines">
-            {section.lines.map((line, at) => (
-              <li key={at} class={line.isDone ? 'typed' : undefined}>
-                <button
-                  type="button"
-                  aria-current={line === next ? 'step' : undefined}
-                  aria-disabled={!isReady || line.isIncomplete === true}
-                  onClick={() => isReady && !line.isIncomplete && onLine(line)}
-                >
-                  <LineText line={line} />
-                  {line.isDone && (
-                    <span role="img" aria-label={t('done')}>
-                      ✓
-                    </span>
-                  )}
-                </button>
-              </li>
-            ))}
-          </ol>
-          {section.tasks.length > 0 && (
-            <details class="help">
-              <summary>{t('When is this section done?')}</summary>
-              <TaskList tasks={section.tasks} />
-            </details>
-          )}
-        </details>
+        <Section
+          key={at}
+          title={sectionTitle(section, at, chineseNames)}
+          isOpen={at >= firstOpen && at <= done}
+          {...{ section, nextLine, isReady, onLine, onCalls }}
+        />
       ))}
       {done > 0 && done === sections.length && (
         <p class="standing solved">
@@ -105,6 +68,114 @@ export function LessonPanel({ session, onLine, onCalls }: LessonPanelProps) {
         </p>
       )}
     </section>
+  );
+}
+
+function lessonPosition(sections: readonly SectionState[]): LessonPosition {
+  const done = sections.filter(({ isDone }) => isDone).length;
+  // A finished section stays open until the next one is started, because its output is still on screen.
+  const isBegun = sections[done]?.lines.some(({ isDone }) => isDone) ?? false;
+  const firstOpen = isBegun ? done : Math.max(0, done - 1);
+
+  const [nextLine] = sections.slice(firstOpen, done + 1).flatMap(remainingLines);
+  return { done, firstOpen, nextLine };
+}
+
+/** Lines that the student has skipped are not suggested again. */
+function remainingLines({ lines }: SectionState): SectionLine[] {
+  const lastTyped = lines.findLastIndex(({ isDone }) => isDone);
+  return lines.slice(lastTyped + 1);
+}
+
+/** Returns the ref for the panel. */
+function useScrollToNextLine(
+  sections: readonly SectionState[],
+  { nextLine, done }: LessonPosition,
+) {
+  const panel = useRef<HTMLElement>(null);
+
+  useLayoutEffect(() => {
+    const line = panel.current!.querySelector('[aria-current], .standing');
+    // Scroll to the section. Then scroll to the next line, unless that would skip the section's text.
+    line?.closest('details')?.scrollIntoView({ block: 'nearest' });
+    const beginsSection = nextLine && sections.some(({ lines }) => lines[0] === nextLine);
+    if (!beginsSection) line?.scrollIntoView({ block: 'nearest' });
+  }, [nextLine?.host, nextLine?.text, done]);
+
+  return panel;
+}
+
+function sectionTitle(
+  section: SectionState,
+  index: number,
+  chineseNames: Readonly<Record<string, string>>,
+): string {
+  const { name } = section[language.value];
+  if (name === undefined) return t('Section {number}', { number: index + 1 });
+
+  const isTranslatedByCourse = language.value === 'zh' && Object.hasOwn(chineseNames, name);
+  return isTranslatedByCourse ? chineseNames[name]! : name;
+}
+
+interface SectionProps extends Pick<LessonPanelProps, 'onLine' | 'onCalls'> {
+  readonly section: SectionState;
+  readonly title: string;
+  readonly isOpen: boolean;
+  readonly nextLine: SectionLine | undefined;
+  readonly isReady: boolean;
+}
+
+function Section({ section, title, isOpen, nextLine, isReady, onLine, onCalls }: SectionProps) {
+  const { isDone, lines, tasks } = section;
+  const paragraphs = section[language.value].text.split(PARAGRAPH_BREAK);
+
+  return (
+    <details open={isOpen}>
+      <summary class={isDone ? 'done' : undefined}>
+        <CheckMark isDone={isDone} /> {title}
+      </summary>
+      {paragraphs.map((paragraph, at) => (
+        <LessonParagraph key={at} text={paragraph} onCalls={onCalls} />
+      ))}
+      <ol class="lines">
+        {lines.map((line, at) => (
+          <Line key={at} isNext={line === nextLine} {...{ line, isReady, onLine }} />
+        ))}
+      </ol>
+      {tasks.length > 0 && (
+        <details class="help">
+          <summary>{t('When is this section done?')}</summary>
+          <TaskList tasks={tasks} />
+        </details>
+      )}
+    </details>
+  );
+}
+
+interface LineProps extends Pick<SectionProps, 'isReady' | 'onLine'> {
+  readonly line: SectionLine;
+  readonly isNext: boolean;
+}
+
+function Line({ line, isNext, isReady, onLine }: LineProps) {
+  const isEnabled = isReady && !line.isIncomplete;
+
+  return (
+    <li class={line.isDone ? 'typed' : undefined}>
+      <button
+        type="button"
+        aria-current={isNext ? 'step' : undefined}
+        aria-disabled={!isEnabled}
+        onClick={() => isEnabled && onLine(line)}
+      >
+        <LineText line={line} />
+        {line.isDone && (
+          <span role="img" aria-label={t('done')}>
+            ✓
+          </span>
+        )}
+      </button>
+    </li>
   );
 }
 

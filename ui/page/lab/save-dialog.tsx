@@ -10,33 +10,21 @@ import { readStored, writeStored } from '../storage.ts';
 import type { LabSession } from './session.ts';
 import { GradeSummary } from './tasks.tsx';
 
+const UNSAFE_IN_FILE_NAME = /[^\p{L}\p{N}_-]+/gu;
+
 export function SaveDialog({ session, onClose }: { session: LabSession; onClose(): void }) {
-  const { workspace, place, info } = session.options;
+  const { workspace, info } = session.options;
   const isAnswer = info.exercise !== undefined;
   const verdict = useStore(session.verdict);
-  const dialog = useRef<HTMLDialogElement>(null);
-  const [name, setName] = useState(() => (isAnswer ? String(readStored('name') ?? '') : 'lab'));
-  const [text, setText] = useState('');
   const [note, setNote] = useState('');
-  const stem = name.trim().replace(/[^\p{L}\p{N}_-]+/gu, '-') || (isAnswer ? 'answer' : 'lab');
-  const file = `${stem}.yaml`;
+  const { name, setName, file, text } = useExportedFile(session, isAnswer, setNote);
 
+  const dialog = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => dialog.current!.showModal(), []);
-  useEffect(() => {
-    if (isAnswer) writeStored('name', name);
-    session.lab
-      .then((lab) => lab.toYaml(name || 'lab'))
-      .then(setText, (error: Error) => setNote(translateField(error, 'message')));
-  }, [name]);
 
-  const copied = async (what: string | Promise<string>) => {
-    await copyToClipboard(await what);
+  const copy = async (content: string | Promise<string>) => {
+    await copyToClipboard(await content);
     setNote(t('Copied'));
-  };
-
-  const link = () => {
-    const path = resolveRelativeTo(place.file, file);
-    return createShareLink(path, { ...workspace.files.value, [path]: text });
   };
 
   return (
@@ -57,20 +45,12 @@ export function SaveDialog({ session, onClose }: { session: LabSession; onClose(
       {/* Hides an answer until it is solved: it names the exercise, which often gives the solution away. */}
       {(!isAnswer || verdict?.solved) && <pre>{text}</pre>}
       <p class="buttons">
-        <a
-          class="button main"
-          download={file}
-          href={
-            text ? `data:application/yaml;charset=utf-8,${encodeURIComponent(text)}` : undefined
-          }
-        >
-          {t('Download {file}', { file })}
-        </a>
-        <button type="button" onClick={() => copied(text)}>
+        <DownloadLink file={file} text={text} />
+        <button type="button" onClick={() => copy(text)}>
           {t('Copy text')}
         </button>
         {!isAnswer && canShare(workspace.embedded) && (
-          <button type="button" onClick={() => copied(link())}>
+          <button type="button" onClick={() => copy(shareLink(session, file, text))}>
             {t('Copy link')}
           </button>
         )}
@@ -81,4 +61,40 @@ export function SaveDialog({ session, onClose }: { session: LabSession; onClose(
       </p>
     </dialog>
   );
+}
+
+/** The name that the user enters, and the file for it. `text` is empty until the engine has answered. */
+function useExportedFile(
+  session: LabSession,
+  isAnswer: boolean,
+  onError: (message: string) => void,
+) {
+  const [name, setName] = useState(() => (isAnswer ? String(readStored('name') ?? '') : 'lab'));
+  const [text, setText] = useState('');
+
+  useEffect(() => {
+    if (isAnswer) writeStored('name', name);
+    session.lab
+      .then((lab) => lab.toYaml(name || 'lab'))
+      .then(setText, (error: Error) => onError(translateField(error, 'message')));
+  }, [name]);
+
+  const defaultStem = isAnswer ? 'answer' : 'lab';
+  const stem = name.trim().replace(UNSAFE_IN_FILE_NAME, '-') || defaultStem;
+  return { name, setName, file: `${stem}.yaml`, text };
+}
+
+function DownloadLink({ file, text }: { file: string; text: string }) {
+  const url = text ? `data:application/yaml;charset=utf-8,${encodeURIComponent(text)}` : undefined;
+  return (
+    <a class="button main" download={file} href={url}>
+      {t('Download {file}', { file })}
+    </a>
+  );
+}
+
+function shareLink(session: LabSession, file: string, text: string): Promise<string> {
+  const { workspace, place } = session.options;
+  const path = resolveRelativeTo(place.file, file);
+  return createShareLink(path, { ...workspace.files.value, [path]: text });
 }

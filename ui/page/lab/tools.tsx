@@ -1,5 +1,6 @@
 /** The toolbar of an interactive session: faults for the selected host or process, wait and undo. */
 
+import type { ComponentChild } from 'preact';
 import { useState } from 'preact/hooks';
 import type { RunChart } from '../../../core/result/chart.ts';
 import { type PageText, t } from '../language/language.ts';
@@ -22,16 +23,14 @@ interface ToolsProps {
 
 export function LabToolbar({ session, chart, target, onTarget }: ToolsProps) {
   const { exercise } = session.options.info;
-  const names = useHostNames();
   const isReady = useStore(session.isReady);
   const steps = useStore(session.steps);
   const result = useStore(session.result);
   const [seconds, setSeconds] = useState(10);
-  const targets = listFaultTargets(chart);
-  // If the selected process has ended, select its host.
-  const at = (role: string | undefined) =>
-    targets.findIndex((candidate) => candidate.host === target.host && candidate.role === role);
-  const chosen = at(target.role) >= 0 ? at(target.role) : at(undefined);
+
+  const allowsFaults = exercise?.allowsFaults ?? true;
+  const isRunning = !isReady && !result;
+  const canUndo = !isRunning && steps.some(({ byHand }) => byHand);
 
   const button = (label: PageText, line: string) => (
     <button
@@ -47,26 +46,8 @@ export function LabToolbar({ session, chart, target, onTarget }: ToolsProps) {
 
   return (
     <div class="tools" role="toolbar" aria-label={t('Lab')}>
-      <output>{isReady || result ? '' : t('running …')}</output>
-      {(exercise?.allowsFaults ?? true) && (
-        <>
-          <select
-            aria-label={t('Target of the buttons')}
-            value={chosen}
-            onChange={({ currentTarget }) => onTarget(targets[currentTarget.selectedIndex]!)}
-          >
-            {targets.map(({ host, role }, at) => (
-              <option key={`${host} ${role}`} value={at}>
-                {role === undefined ? names.of(host) : `${names.of(host)} ${role}`}
-              </option>
-            ))}
-          </select>
-          {availableFaultActions(chart, targets[chosen]!).map(({ label, line }) =>
-            button(label, line),
-          )}
-          {hasLastingFault(chart) && button('Heal', ':heal')}
-        </>
-      )}
+      <output>{isRunning ? t('running …') : ''}</output>
+      {allowsFaults && <FaultTools {...{ chart, target, onTarget, button }} />}
       <span class="group">
         {button('Wait', `:wait ${seconds}s`)}
         <span class="seconds">
@@ -80,13 +61,45 @@ export function LabToolbar({ session, chart, target, onTarget }: ToolsProps) {
           s
         </span>
       </span>
-      <button
-        type="button"
-        disabled={!(isReady || result) || !steps.some(({ byHand }) => byHand)}
-        onClick={() => session.undo()}
-      >
+      <button type="button" disabled={!canUndo} onClick={() => session.undo()}>
         {t('Undo')}
       </button>
     </div>
   );
+}
+
+interface FaultToolsProps extends Omit<ToolsProps, 'session'> {
+  /** Renders a button that types a line. */
+  button(label: PageText, line: string): ComponentChild;
+}
+
+function FaultTools({ chart, target, onTarget, button }: FaultToolsProps) {
+  const names = useHostNames();
+  const targets = listFaultTargets(chart);
+  const chosen = indexOfTarget(targets, target);
+
+  return (
+    <>
+      <select
+        aria-label={t('Target of the buttons')}
+        value={chosen}
+        onChange={({ currentTarget }) => onTarget(targets[currentTarget.selectedIndex]!)}
+      >
+        {targets.map(({ host, role }, at) => (
+          <option key={`${host} ${role}`} value={at}>
+            {role === undefined ? names.of(host) : `${names.of(host)} ${role}`}
+          </option>
+        ))}
+      </select>
+      {availableFaultActions(chart, targets[chosen]!).map(({ label, line }) => button(label, line))}
+      {hasLastingFault(chart) && button('Heal', ':heal')}
+    </>
+  );
+}
+
+/** If the selected process has ended, its host takes its place. */
+function indexOfTarget(targets: readonly FaultTarget[], { host, role }: FaultTarget): number {
+  const index = targets.findIndex((target) => target.host === host && target.role === role);
+  if (index >= 0) return index;
+  return targets.findIndex((target) => target.host === host && target.role === undefined);
 }

@@ -72,19 +72,20 @@ interface DrawingProps extends Pick<LatencyPlotProps, 'series' | 'lost'> {
   readonly height: number;
 }
 
+type LatencyAxis = ReturnType<typeof latencyAxis>;
+
 function Drawing({ series, lost = [], faults, scale, height }: DrawingProps) {
-  const topPx = ROW_PX * Math.max(0, ...faults.map(({ label }) => (label ? label.row + 1 : 0)));
+  const topPx = ROW_PX * countLabelRows(faults);
   const bottomPx = height - MARGIN_PX.bottom;
   const lostPx = bottomPx - ROW_PX / 2;
-  const axis = latencyAxis(series, topPx + 8, bottomPx - 6 - (lost.length > 0 ? ROW_PX : 0));
-  const rows = lost.length > 0 ? [...axis.ticks, { y: lostPx, label: t('lost') }] : axis.ticks;
-  const moveTo = (timeMs: number, y: number) => `M${scale.x(timeMs).toFixed(1)} ${y.toFixed(1)}`;
-  const waits = series
-    .flatMap(({ points }) => points)
-    .map(([startMs, ms]) => {
-      const lengthPx = Math.round(scale.x(startMs + ms) - scale.x(startMs));
-      return lengthPx < MIN_WAIT_PX ? '' : `${moveTo(startMs, axis.y(ms))}h${lengthPx}`;
-    });
+
+  const hasLostRow = lost.length > 0;
+  const axis = latencyAxis(series, topPx + 8, bottomPx - 6 - (hasLostRow ? ROW_PX : 0));
+  const rows = hasLostRow ? [...axis.ticks, { y: lostPx, label: t('lost') }] : axis.ticks;
+
+  const layers = series.toSorted(
+    (a, b) => MARK_ORDER.indexOf(a.outcome) - MARK_ORDER.indexOf(b.outcome),
+  );
   const summary = t('Latencies of up to {max}', { max: axis.max });
 
   return (
@@ -93,44 +94,80 @@ function Drawing({ series, lost = [], faults, scale, height }: DrawingProps) {
         {faults.map((fault, at) => (
           <Fault key={at} {...{ fault, topPx, bottomPx }} />
         ))}
-        {rows.map(({ y, label }) => (
-          <g key={label} class="plot-grid">
-            <path d={`M0 ${y}H${scale.width}`} />
-            <text x={-8} y={y + 4} text-anchor="end">
-              {label}
-            </text>
-          </g>
+        <Grid {...{ rows, scale, bottomPx }} />
+        <path class="plot-wait" d={waitsPath(series, scale, axis)} />
+        {layers.map((layer, at) => (
+          <Marks key={at} series={layer} {...{ scale, axis }} />
         ))}
-        {axisTicks(scale, TICK_ROOM_PX).map(({ x, label }) => (
-          <g key={label} class="plot-grid">
-            <path d={`M${x} ${bottomPx}v4`} />
-            <text x={x} y={bottomPx + ROW_PX} text-anchor="middle">
-              {label}
-            </text>
-          </g>
-        ))}
-        <path class="plot-wait" d={waits.join('')} />
-        {series
-          .toSorted((a, b) => MARK_ORDER.indexOf(a.outcome) - MARK_ORDER.indexOf(b.outcome))
-          .map(({ outcome, isHistoryOnly, points }, at) => (
-            <path
-              key={at}
-              class={`plot-mark is-${outcome}${isHistoryOnly ? ' is-faint' : ''}`}
-              d={points
-                .map(([startMs, ms]) => moveTo(startMs, axis.y(ms)) + MARKS[outcome].shape)
-                .join('')}
-            />
-          ))}
         {lost.map(({ acknowledgedMs }, at) => (
           <path
             key={at}
             class="plot-mark is-lost"
-            d={moveTo(acknowledgedMs, lostPx) + MARKS.lost.shape}
+            d={movePen(scale.x(acknowledgedMs), lostPx) + MARKS.lost.shape}
           />
         ))}
       </g>
     </svg>
   );
+}
+
+function countLabelRows(faults: readonly PlacedFault[]): number {
+  return Math.max(0, ...faults.map(({ label }) => (label ? label.row + 1 : 0)));
+}
+
+function Grid(props: { rows: LatencyAxis['ticks']; scale: TimeScale; bottomPx: number }) {
+  const { rows, scale, bottomPx } = props;
+
+  return (
+    <>
+      {rows.map(({ y, label }) => (
+        <g key={label} class="plot-grid">
+          <path d={`M0 ${y}H${scale.width}`} />
+          <text x={-8} y={y + 4} text-anchor="end">
+            {label}
+          </text>
+        </g>
+      ))}
+      {axisTicks(scale, TICK_ROOM_PX).map(({ x, label }) => (
+        <g key={label} class="plot-grid">
+          <path d={`M${x} ${bottomPx}v4`} />
+          <text x={x} y={bottomPx + ROW_PX} text-anchor="middle">
+            {label}
+          </text>
+        </g>
+      ))}
+    </>
+  );
+}
+
+function Marks(props: { series: OperationSeries; scale: TimeScale; axis: LatencyAxis }) {
+  const { series, scale, axis } = props;
+  const { outcome, isHistoryOnly, points } = series;
+  const marks = points.map(
+    ([startMs, latencyMs]) => movePen(scale.x(startMs), axis.y(latencyMs)) + MARKS[outcome].shape,
+  );
+
+  return (
+    <path class={`plot-mark is-${outcome}${isHistoryOnly ? ' is-faint' : ''}`} d={marks.join('')} />
+  );
+}
+
+function waitsPath(
+  series: readonly OperationSeries[],
+  scale: TimeScale,
+  axis: LatencyAxis,
+): string {
+  let path = '';
+  for (const [startMs, latencyMs] of series.flatMap(({ points }) => points)) {
+    const startPx = scale.x(startMs);
+    const lengthPx = Math.round(scale.x(startMs + latencyMs) - startPx);
+    if (lengthPx >= MIN_WAIT_PX) path += `${movePen(startPx, axis.y(latencyMs))}h${lengthPx}`;
+  }
+  return path;
+}
+
+function movePen(x: number, y: number): string {
+  return `M${x.toFixed(1)} ${y.toFixed(1)}`;
 }
 
 function Fault(props: { fault: PlacedFault; topPx: number; bottomPx: number }) {

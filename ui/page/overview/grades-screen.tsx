@@ -1,6 +1,6 @@
 /** The table of grades. Clicking an answer opens the cluster in the state that the answer left. */
 
-import type { Grades } from '../../../report/web/embedded.ts';
+import type { GradedAnswer, Grades } from '../../../report/web/embedded.ts';
 import { toFragment } from '../address.ts';
 import { language, t, translateField, translateTerm } from '../language/language.ts';
 import { LanguageSwitch } from '../language/language-switch.tsx';
@@ -9,10 +9,10 @@ import { InlineMarkup, Paragraph } from '../parts/inline-markup.tsx';
 import { TableHead } from '../parts/table-head.tsx';
 import type { Workspace } from '../workspace.ts';
 
-/**
- * `grades.table` starts with the columns `answer` and `solved`, and ends with `note` and `review`. Those four are
- * rendered from `answers`, with links and translations, so only the cells between them are copied from the table.
- */
+/** The columns of `grades.table` that are rendered from `answers` instead, with links and translations. */
+const LEADING_COLUMNS = ['answer', 'solved'] as const;
+const TRAILING_COLUMNS = ['note', 'review'] as const;
+
 export function GradesScreen({ workspace, grades }: { workspace: Workspace; grades: Grades }) {
   const { exercise: place, table, totals, answers } = grades;
   const [titles = [], ...rows] = table;
@@ -50,27 +50,8 @@ export function GradesScreen({ workspace, grades }: { workspace: Workspace; grad
             titles={titles.map((text, at) => <InlineMarkup key={at} text={titleOf(text)} />)}
           />
           <tbody>
-            {answers.map(({ name, exercise, seed, steps, solved, review }, answer) => (
-              <tr key={name} class={review ? 'review' : undefined}>
-                <th scope="row">
-                  {!exercise || steps.length === 0 ? (
-                    name
-                  ) : (
-                    <a href={toFragment({ screen: 'lab', ...exercise, seed, answer })}>{name}</a>
-                  )}
-                </th>
-                <td class={solved ? 'solved' : undefined}>
-                  {solved ? `✓ ${t('yes')}` : t(review ? 'to review' : 'no')}
-                </td>
-                {rows[answer]!.slice(2, -2).map((cell, at) => (
-                  <td key={at}>{cell}</td>
-                ))}
-                {(['note', 'review'] as const).map((field) => (
-                  <td key={field}>
-                    <InlineMarkup text={translateField(answers[answer]!, field)} />
-                  </td>
-                ))}
-              </tr>
+            {answers.map((answer, index) => (
+              <AnswerRow key={answer.name} answer={answer} index={index} cells={rows[index]!} />
             ))}
           </tbody>
         </table>
@@ -78,6 +59,39 @@ export function GradesScreen({ workspace, grades }: { workspace: Workspace; grad
       </div>
     </main>
   );
+}
+
+interface AnswerRowProps {
+  readonly answer: GradedAnswer;
+  readonly index: number;
+  readonly cells: Grades['table'][number];
+}
+
+function AnswerRow({ answer, index, cells }: AnswerRowProps) {
+  const { name, exercise, seed, steps, solved, review } = answer;
+  const canOpen = exercise && steps.length > 0;
+  const link = canOpen && toFragment({ screen: 'lab', ...exercise, seed, answer: index });
+  const copiedCells = cells.slice(LEADING_COLUMNS.length, -TRAILING_COLUMNS.length);
+
+  return (
+    <tr class={review ? 'review' : undefined}>
+      <th scope="row">{link ? <a href={link}>{name}</a> : name}</th>
+      <td class={solved ? 'solved' : undefined}>{describeSolved(answer)}</td>
+      {copiedCells.map((cell, at) => (
+        <td key={at}>{cell}</td>
+      ))}
+      {TRAILING_COLUMNS.map((field) => (
+        <td key={field}>
+          <InlineMarkup text={translateField(answer, field)} />
+        </td>
+      ))}
+    </tr>
+  );
+}
+
+function describeSolved({ solved, review }: GradedAnswer): string {
+  if (solved) return `✓ ${t('yes')}`;
+  return t(review ? 'to review' : 'no');
 }
 
 function Totals({ table: [titles = [], ...rows] }: { table: Grades['table'] }) {

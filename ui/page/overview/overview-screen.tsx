@@ -9,6 +9,7 @@ import { useStore } from '../parts/hooks.ts';
 import { Paragraph } from '../parts/inline-markup.tsx';
 import { Progress } from '../parts/progress.tsx';
 import type { Workspace } from '../workspace.ts';
+import type { EntryGroup } from './entries.ts';
 import {
   buildOverviewEntries,
   groupEntries,
@@ -26,53 +27,21 @@ const MAX_EXPANDED_ENTRIES = 40;
 
 export function OverviewScreen({ workspace }: { workspace: Workspace }) {
   const { embedded } = workspace;
-  const runs = useStore(workspace.runs);
-  const files = useStore(workspace.files);
-  const course = useStore(workspace.course);
-  const [opened, setOpened] = useState<LoadResult>();
-  const unread = useStore(workspace.readErrors);
+  const { entries, problems, isLoading, hasCourse } = useEntries(workspace);
   const progress = useStore(workspace.progress);
   const isBusy = useStore(workspace.isRunningAll) || progress !== undefined;
-  const runErrors = useStore(workspace.runErrors);
   const [filter, setFilter] = useState('');
 
-  useEffect(() => {
-    // A report lists only its runs, and so does not need the engine.
-    if (embedded.mode !== 'report') workspace.list().then(setOpened);
-  }, [files]);
-
-  const scenarios = embedded.mode === 'report' ? undefined : opened?.scenarios;
-  const entries = useMemo(
-    () => buildOverviewEntries(scenarios ?? [], runs, course),
-    [scenarios, runs, course, language.value],
-  );
   const groups = groupEntries(entries, filter);
   const shown = groups.flatMap((group) => group.entries);
   const runnable = shown.filter(({ kind }) => kind === 'scenario');
   const isShort = groups.length === 1 || shown.length <= MAX_EXPANDED_ENTRIES;
-  const isLoading = entries.length === 0 && !opened;
+  const showsMeasures = runnable.length <= MAX_EXPANDED_MEASURES;
+  const summary = isLoading || embedded.mode === 'report' ? '' : summarizeEntries(entries);
 
   return (
     <main class="overview">
-      <header class="title">
-        <Brand />
-        {course && (
-          <a class="home" href="#/">
-            <span aria-hidden="true">‹ </span>
-            {t('Course')}
-          </a>
-        )}
-        <h1>{course ? t('All scenarios') : translateField(embedded, 'title')}</h1>
-        <span class="place">
-          {isLoading || embedded.mode === 'report' ? '' : summarizeEntries(entries)}
-        </span>
-        {embedded.links?.map(({ title, href, language }) => (
-          <a key={href} href={href} lang={language}>
-            {title}
-          </a>
-        ))}
-        <LanguageSwitch />
-      </header>
+      <OverviewHeader {...{ embedded, hasCourse, summary }} />
       <p class="about">
         {t(
           'Each scenario runs commands, faults and checks on a simulated cluster. All times are simulated, too.',
@@ -88,9 +57,89 @@ export function OverviewScreen({ workspace }: { workspace: Workspace }) {
         />
         {!isBusy && <RunAllForm workspace={workspace} entries={runnable} />}
       </div>
+
       {(isBusy || isLoading) && <Progress workspace={workspace} />}
-      <Problems problems={opened?.problems ?? []} />
-      {unread.map((sentence) => (
+      <Problems problems={problems} />
+      <WorkspaceErrors workspace={workspace} />
+
+      {groups.map((group) => (
+        <Group
+          key={group.title}
+          group={group}
+          isOpen={group.isExpanded || isShort}
+          showsMeasures={showsMeasures}
+        />
+      ))}
+      <MatrixTables runs={shown.flatMap((entry) => entry.runs)} />
+      {groups.length === 0 && !isLoading && <p class="empty">{t('No results.')}</p>}
+      {!!embedded.omittedRuns && (
+        <p class="empty">
+          {t('{count} more runs are not in this report.', { count: embedded.omittedRuns })}
+        </p>
+      )}
+    </main>
+  );
+}
+
+function useEntries(workspace: Workspace) {
+  const runs = useStore(workspace.runs);
+  const files = useStore(workspace.files);
+  const course = useStore(workspace.course);
+
+  const [loaded, setLoaded] = useState<LoadResult>();
+  useEffect(() => {
+    // A report lists only its runs, and so does not need the engine.
+    if (workspace.embedded.mode !== 'report') workspace.list().then(setLoaded);
+  }, [files]);
+
+  const scenarios = loaded?.scenarios;
+  const entries = useMemo(
+    () => buildOverviewEntries(scenarios ?? [], runs, course),
+    [scenarios, runs, course, language.value],
+  );
+
+  return {
+    entries,
+    problems: loaded?.problems ?? [],
+    isLoading: entries.length === 0 && !loaded,
+    hasCourse: Boolean(course),
+  };
+}
+
+interface OverviewHeaderProps extends Pick<Workspace, 'embedded'> {
+  readonly hasCourse: boolean;
+  readonly summary: string;
+}
+
+function OverviewHeader({ embedded, hasCourse, summary }: OverviewHeaderProps) {
+  return (
+    <header class="title">
+      <Brand />
+      {hasCourse && (
+        <a class="home" href="#/">
+          <span aria-hidden="true">‹ </span>
+          {t('Course')}
+        </a>
+      )}
+      <h1>{hasCourse ? t('All scenarios') : translateField(embedded, 'title')}</h1>
+      <span class="place">{summary}</span>
+      {embedded.links?.map(({ title, href, language }) => (
+        <a key={href} href={href} lang={language}>
+          {title}
+        </a>
+      ))}
+      <LanguageSwitch />
+    </header>
+  );
+}
+
+function WorkspaceErrors({ workspace }: { workspace: Workspace }) {
+  const readErrors = useStore(workspace.readErrors);
+  const runErrors = useStore(workspace.runErrors);
+
+  return (
+    <>
+      {readErrors.map((sentence) => (
         <p key={sentence} class="problem">
           {sentence}
         </p>
@@ -102,32 +151,26 @@ export function OverviewScreen({ workspace }: { workspace: Workspace }) {
           text={`${file}: ${translateField(error, 'message')}`}
         />
       ))}
-      {groups.map(({ title, entries, isExpanded }) => (
-        <details key={title} class="group" open={isExpanded || isShort}>
-          <summary>
-            <h2>
-              {title} <small>{entries.length}</small>
-            </h2>
-          </summary>
-          <ul>
-            {entries.map((entry) => (
-              <EntryRow
-                key={`${entry.file} ${entry.index}`}
-                entry={entry}
-                showsMeasures={runnable.length <= MAX_EXPANDED_MEASURES}
-              />
-            ))}
-          </ul>
-        </details>
-      ))}
-      <MatrixTables runs={shown.flatMap((entry) => entry.runs)} />
-      {groups.length === 0 && !isLoading && <p class="empty">{t('No results.')}</p>}
-      {!!embedded.omittedRuns && (
-        <p class="empty">
-          {t('{count} more runs are not in this report.', { count: embedded.omittedRuns })}
-        </p>
-      )}
-    </main>
+    </>
+  );
+}
+
+function Group(props: { group: EntryGroup; isOpen: boolean; showsMeasures: boolean }) {
+  const { group, isOpen, showsMeasures } = props;
+
+  return (
+    <details class="group" open={isOpen}>
+      <summary>
+        <h2>
+          {group.title} <small>{group.entries.length}</small>
+        </h2>
+      </summary>
+      <ul>
+        {group.entries.map((entry) => (
+          <EntryRow key={`${entry.file} ${entry.index}`} {...{ entry, showsMeasures }} />
+        ))}
+      </ul>
+    </details>
   );
 }
 

@@ -3,6 +3,7 @@
  * a grid, and sets the size as a CSS variable of that grid. A double click resets it.
  */
 
+import type { RefObject } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../language/language.ts';
 import { readStored, writeStored } from '../storage.ts';
@@ -20,52 +21,77 @@ const KEY_PX = 24;
 const [MIN_PERCENT, MAX_PERCENT] = [6, 80];
 
 export function Divider({ name, edge, area }: DividerProps) {
-  const own = useRef<HTMLHRElement>(null);
-  const [percent, setPercent] = useState(() => Number(readStored(`size ${name}`)) || undefined);
-  const [shown, setShown] = useState(0);
-  const side = edge === 'bottom' ? 'height' : 'width';
-  const panel = () => own.current!.previousElementSibling!.getBoundingClientRect();
-  const whole = () => own.current!.parentElement!.getBoundingClientRect()[side];
-  useLayoutEffect(() => {
-    const { style } = own.current!.parentElement!;
-    style.setProperty(`--${name}`, percent ? `${percent}%` : null);
-    setShown(Math.round((100 * panel()[side]) / whole()));
-    return () => void style.removeProperty(`--${name}`);
-  }, [percent]);
-
-  const set = (px: number | undefined) => {
-    const share = px === undefined ? undefined : (100 * px) / whole();
-    const next = share === undefined ? share : Math.min(MAX_PERCENT, Math.max(MIN_PERCENT, share));
-    setPercent(next);
-    writeStored(`size ${name}`, next ?? null);
-  };
+  const handle = useRef<HTMLHRElement>(null);
+  const dimension = edge === 'bottom' ? 'height' : 'width';
+  const { measuredPercent, resize, reset } = usePanelSize(handle, name, dimension);
 
   const onPointerMove = ({ clientX, clientY, pointerId }: PointerEvent) => {
-    if (!own.current!.hasPointerCapture(pointerId)) return;
-    const { left, right, top } = panel();
-    set({ left: right - clientX, right: clientX - left, bottom: clientY - top }[edge]);
+    if (!handle.current!.hasPointerCapture(pointerId)) return;
+
+    const { left, right, top } = panelBounds(handle);
+    const sizeByEdge = { left: right - clientX, right: clientX - left, bottom: clientY - top };
+    resize(sizeByEdge[edge]);
   };
 
   const onKeyDown = (event: KeyboardEvent) => {
-    const by = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 }[event.key];
-    if (by === undefined) return;
+    const direction = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 }[event.key];
+    if (direction === undefined) return;
+
     event.preventDefault();
-    set(panel()[side] + (edge === 'left' ? -by : by) * KEY_PX);
+    const growthPx = (edge === 'left' ? -direction : direction) * KEY_PX;
+    resize(panelBounds(handle)[dimension] + growthPx);
   };
 
   return (
     <hr
-      ref={own}
+      ref={handle}
       class={`divider ${edge}`}
       style={{ gridArea: area }}
       tabIndex={0}
       aria-label={t('Size of the panel')}
       aria-orientation={edge === 'bottom' ? 'horizontal' : 'vertical'}
-      aria-valuenow={shown}
-      onPointerDown={({ pointerId }) => own.current!.setPointerCapture(pointerId)}
+      aria-valuenow={measuredPercent}
+      onPointerDown={({ pointerId }) => handle.current!.setPointerCapture(pointerId)}
       onPointerMove={onPointerMove}
-      onDblClick={() => set(undefined)}
+      onDblClick={reset}
       onKeyDown={onKeyDown}
     />
   );
+}
+
+/** Stores the share of the grid that the user has given the panel, and applies it. */
+function usePanelSize(
+  handle: RefObject<HTMLElement | null>,
+  name: string,
+  dimension: 'width' | 'height',
+) {
+  const storageKey = `size ${name}`;
+  const [chosenPercent, setChosenPercent] = useState(
+    () => Number(readStored(storageKey)) || undefined,
+  );
+  const [measuredPercent, setMeasuredPercent] = useState(0);
+  const percentOfGrid = (px: number) =>
+    (100 * px) / handle.current!.parentElement!.getBoundingClientRect()[dimension];
+
+  useLayoutEffect(() => {
+    const { style } = handle.current!.parentElement!;
+    style.setProperty(`--${name}`, chosenPercent ? `${chosenPercent}%` : null);
+    setMeasuredPercent(Math.round(percentOfGrid(panelBounds(handle)[dimension])));
+    return () => void style.removeProperty(`--${name}`);
+  }, [chosenPercent]);
+
+  const choose = (percent: number | undefined) => {
+    setChosenPercent(percent);
+    writeStored(storageKey, percent ?? null);
+  };
+
+  return {
+    measuredPercent,
+    resize: (px: number) => choose(Math.min(MAX_PERCENT, Math.max(MIN_PERCENT, percentOfGrid(px)))),
+    reset: () => choose(undefined),
+  };
+}
+
+function panelBounds(handle: RefObject<HTMLElement | null>): DOMRect {
+  return handle.current!.previousElementSibling!.getBoundingClientRect();
 }

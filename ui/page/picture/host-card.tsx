@@ -12,17 +12,25 @@ import type { HostScene, RoleScene } from './scene.ts';
 
 export type CardHandlers = Pick<ChartProps, 'onPick' | 'onRow'>;
 
+const NO_HOST = '';
+
 export function HostCard({ hosts, onPick, onRow }: { hosts: readonly HostScene[] } & CardHandlers) {
   const names = useHostNames();
   /** The host of a folded card to which a click on a role refers. */
-  const [chosen, setChosen] = useState('');
+  const [chosen, setChosen] = useState(NO_HOST);
   const { name, isPoweredOff, faults, roles } =
     hosts.find((host) => host.name === chosen) ?? hosts[0]!;
-  const all = hosts.map((host) => host.name);
-  const title = listHosts(all, names);
+
+  const hostNames = hosts.map((host) => host.name);
+  const title = listHosts(hostNames, names);
   const isFolded = hosts.length > 1;
 
-  const choose = ({ role, span }: RoleScene) => {
+  const chooseHost = (host: string) => {
+    setChosen(host);
+    if (host !== NO_HOST) onRow?.({ host, role: undefined });
+  };
+
+  const chooseRole = ({ role, span }: RoleScene) => {
     onRow?.({ host: name, role });
     if (span) onPick({ host: name, process: role, timeMs: span.fromMs, event: span.event });
   };
@@ -32,31 +40,41 @@ export function HostCard({ hosts, onPick, onRow }: { hosts: readonly HostScene[]
       <div class="host-title">
         <h3 title={isFolded ? title : name}>{title}</h3>
         {isPoweredOff && <em>{t('powered off')}</em>}
-        {isFolded && (
-          <select
-            aria-label={t('Host')}
-            value={name === chosen ? chosen : ''}
-            onChange={({ currentTarget: { value } }) => {
-              setChosen(value);
-              if (value !== '') onRow?.({ host: value, role: undefined });
-            }}
-          >
-            <option value="">{t('{count} hosts', { count: hosts.length })}</option>
-            {all.map((host) => (
-              <option key={host} value={host}>
-                {names.of(host)}
-              </option>
-            ))}
-          </select>
-        )}
+        {isFolded && <HostSelect hosts={hostNames} chosen={chosen} onChoose={chooseHost} />}
       </div>
       {faults.map((fault) => (
         <em key={english(fault)}>{names.inText(translate(fault))}</em>
       ))}
       {roles.map((role, at) => (
-        <Role key={at} host={names.of(name)} scene={role} onClick={() => choose(role)} />
+        <Role key={at} host={names.of(name)} scene={role} onClick={() => chooseRole(role)} />
       ))}
     </li>
+  );
+}
+
+interface HostSelectProps {
+  readonly hosts: readonly string[];
+  /** May have left the card since it was chosen. */
+  readonly chosen: string;
+  onChoose(host: string): void;
+}
+
+function HostSelect({ hosts, chosen, onChoose }: HostSelectProps) {
+  const names = useHostNames();
+
+  return (
+    <select
+      aria-label={t('Host')}
+      value={hosts.includes(chosen) ? chosen : NO_HOST}
+      onChange={({ currentTarget }) => onChoose(currentTarget.value)}
+    >
+      <option value={NO_HOST}>{t('{count} hosts', { count: hosts.length })}</option>
+      {hosts.map((host) => (
+        <option key={host} value={host}>
+          {names.of(host)}
+        </option>
+      ))}
+    </select>
   );
 }
 
@@ -71,18 +89,10 @@ function reasonsOf({ span, conditions }: RoleScene): string[] {
 function Role({ host, scene, onClick }: { host: string; scene: RoleScene; onClick(): void }) {
   const names = useHostNames();
   const reasons = reasonsOf(scene).map((reason) => names.inText(reason));
-  const { role, span, locks, isTransient } = scene;
-  const state = span
-    ? describeState({ state: span.state, paused: span.paused })
-    : t(isTransient ? 'running' : 'not running');
+  const { role, locks } = scene;
+  const state = describeRoleState(scene);
+  const look = roleLook(scene, reasons);
 
-  const look = span
-    ? reasons.length > 0
-      ? 'defect'
-      : lookOf(span)
-    : isTransient
-      ? 'follows'
-      : 'gone';
   const held = locks.map(({ lock }) => t('holds the lock {lock}', { lock }));
   const label = [`${host} ${role}: ${state}`, ...reasons, ...held].join(', ');
 
@@ -102,4 +112,14 @@ function Role({ host, scene, onClick }: { host: string; scene: RoleScene; onClic
       ))}
     </button>
   );
+}
+
+function describeRoleState({ span, isTransient }: RoleScene): string {
+  if (!span) return t(isTransient ? 'running' : 'not running');
+  return describeState({ state: span.state, paused: span.paused });
+}
+
+function roleLook({ span, isTransient }: RoleScene, reasons: readonly string[]): string {
+  if (!span) return isTransient ? 'follows' : 'gone';
+  return reasons.length > 0 ? 'defect' : lookOf(span);
 }

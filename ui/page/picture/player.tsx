@@ -3,6 +3,7 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { RunChart } from '../../../core/result/chart.ts';
 import { formatTimestamp } from '../../../report/text/units.ts';
+import type { TimeFolding } from '../chart/folding.ts';
 import { interpolate } from '../chart/folding.ts';
 import { t } from '../language/language.ts';
 import { Icon } from '../parts/icon.tsx';
@@ -22,59 +23,25 @@ const SLIDER_STEPS = 1_000;
 /** Caps the time per frame. A hidden tab gets no frames, and playback should resume where it stopped. */
 const MAX_FRAME_MS = 200;
 
-export function Player({ chart, story, momentMs, fromMs, onMoment }: PlayerProps) {
-  const { times, shown } = useMemo(() => playbackTiming(chart, story), [chart, story]);
-  const [isPlaying, setPlaying] = useState(false);
+export function Player(props: PlayerProps) {
+  const { chart, story, momentMs } = props;
+  const timing = useMemo(() => playbackTiming(chart, story), [chart, story]);
   const [speed, setSpeed] = useState(1);
-  // A ref, because the user can select another time during playback.
-  const now = useRef(momentMs);
-  now.current = momentMs;
-  const button = useRef<HTMLButtonElement>(null);
+  const { isPlaying, toggle, pauseAt } = usePlayback(props, timing, speed);
+  const playButton = usePlayShortcut();
+
+  const { times, shown } = timing;
   const length = shown.at(-1)!;
-  const go = (timeMs: number) => {
-    setPlaying(false);
-    onMoment(timeMs);
-  };
+  const back = () => pauseAt(story.findLast(({ timeMs }) => timeMs < momentMs)?.timeMs ?? 0);
+  const forward = () =>
+    pauseAt(story.find(({ timeMs }) => timeMs > momentMs)?.timeMs ?? chart.endMs);
 
-  useEffect(() => {
-    if (!isPlaying) return;
-
-    let last = performance.now();
-    let frame = requestAnimationFrame(function next() {
-      const passed = Math.min(MAX_FRAME_MS, performance.now() - last);
-      last = performance.now();
-      const at = interpolate(times, shown, now.current) + passed * speed;
-      if (at >= length) return go(chart.endMs);
-      onMoment(interpolate(shown, times, at));
-      frame = requestAnimationFrame(next);
-    });
-    return () => cancelAnimationFrame(frame);
-  }, [isPlaying, speed, times]);
-
-  const toggle = () => {
-    if (!isPlaying && momentMs >= chart.endMs) onMoment(fromMs);
-    setPlaying(!isPlaying);
-  };
-  useEffect(() => {
-    const onKeyDown = (event: KeyboardEvent) => {
-      if (!isPlayKey(event)) return;
-      event.preventDefault();
-      event.stopPropagation();
-      button.current!.click();
-    };
-
-    // Listen in the capture phase, before a terminal consumes the key.
-    addEventListener('keydown', onKeyDown, true);
-    return () => removeEventListener('keydown', onKeyDown, true);
-  }, []);
-  const back = () => go(story.findLast(({ timeMs }) => timeMs < momentMs)?.timeMs ?? 0);
-  const forward = () => go(story.find(({ timeMs }) => timeMs > momentMs)?.timeMs ?? chart.endMs);
   return (
     <div class="player" role="toolbar" aria-label={t('Playback')}>
       <button
         type="button"
         class="main"
-        ref={button}
+        ref={playButton}
         aria-keyshortcuts="P Alt+P"
         title={t('Key: P. In a terminal: Alt-P')}
         onClick={toggle}
@@ -94,7 +61,7 @@ export function Player({ chart, story, momentMs, fromMs, onMoment }: PlayerProps
         aria-label={t('Position')}
         aria-valuetext={`${formatTimestamp(momentMs)} s`}
         onInput={({ currentTarget: { valueAsNumber: notch } }) =>
-          go(interpolate(shown, times, (length * notch) / SLIDER_STEPS))
+          pauseAt(interpolate(shown, times, (length * notch) / SLIDER_STEPS))
         }
       />
       <time title={t('Simulated time')}>{formatTimestamp(momentMs)} s</time>
@@ -111,6 +78,67 @@ export function Player({ chart, story, momentMs, fromMs, onMoment }: PlayerProps
       </select>
     </div>
   );
+}
+
+/** Advances the selected time in each animation frame, while playing. */
+function usePlayback(
+  { chart, momentMs, fromMs, onMoment }: PlayerProps,
+  { times, shown }: TimeFolding,
+  speed: number,
+) {
+  const [isPlaying, setPlaying] = useState(false);
+  // A ref, because the user can select another time during playback.
+  const selectedMs = useRef(momentMs);
+  selectedMs.current = momentMs;
+
+  const pauseAt = (timeMs: number) => {
+    setPlaying(false);
+    onMoment(timeMs);
+  };
+
+  const toggle = () => {
+    if (!isPlaying && momentMs >= chart.endMs) onMoment(fromMs);
+    setPlaying(!isPlaying);
+  };
+
+  useEffect(() => {
+    if (!isPlaying) return;
+
+    let lastFrameMs = performance.now();
+    let frame = requestAnimationFrame(function advance() {
+      const elapsedMs = Math.min(MAX_FRAME_MS, performance.now() - lastFrameMs);
+      lastFrameMs = performance.now();
+
+      const position = interpolate(times, shown, selectedMs.current) + elapsedMs * speed;
+      if (position >= shown.at(-1)!) return pauseAt(chart.endMs);
+
+      onMoment(interpolate(shown, times, position));
+      frame = requestAnimationFrame(advance);
+    });
+    return () => cancelAnimationFrame(frame);
+  }, [isPlaying, speed, times]);
+
+  return { isPlaying, toggle, pauseAt };
+}
+
+/** Returns the ref for the button that the shortcut clicks. */
+function usePlayShortcut() {
+  const button = useRef<HTMLButtonElement>(null);
+
+  useEffect(() => {
+    const onKeyDown = (event: KeyboardEvent) => {
+      if (!isPlayKey(event)) return;
+      event.preventDefault();
+      event.stopPropagation();
+      button.current!.click();
+    };
+
+    // Listen in the capture phase, before a terminal consumes the key.
+    addEventListener('keydown', onKeyDown, true);
+    return () => removeEventListener('keydown', onKeyDown, true);
+  }, []);
+
+  return button;
 }
 
 /** Whether the event is the play shortcut. Checks `code`, since Alt or an input method can change `key`. */

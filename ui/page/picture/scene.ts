@@ -1,11 +1,12 @@
 /** Computes what the cluster diagram shows at a given time: roles, locks, broken links and messages. */
 
 import { english, messageAt, type Text } from '../../../core/base/errors/message.ts';
-import { uniqueBy } from '../../../core/base/util/lists.ts';
+import { unique, uniqueBy } from '../../../core/base/util/lists.ts';
 import type {
   ChartCondition,
   Flight,
   Hold,
+  HostChart,
   LinkChange,
   RunChart,
 } from '../../../core/result/chart.ts';
@@ -31,6 +32,8 @@ export interface RoleScene {
   /** True for a command or a workload, which the diagram shows only while it holds a lock. */
   readonly isTransient: boolean;
 }
+
+type ProcessState = Pick<RoleScene, 'role' | 'span' | 'conditions'>;
 
 /** A link with a fault. Its two hosts are in the order in which they are drawn. */
 export interface BrokenLink {
@@ -61,37 +64,56 @@ export interface MessageInTransit extends Flight {
  */
 export function hostsAt(chart: RunChart, timeMs: number): HostScene[] {
   const { endMs, holds = [] } = chart;
-  const held = holds.filter((hold) => periodContains(hold, timeMs, endMs));
-  const faults = chart.faults.filter(
+  const heldLocks = holds.filter((hold) => periodContains(hold, timeMs, endMs));
+  const activeFaults = chart.faults.filter(
     (fault) => !fault.links && periodContains(fault, timeMs, endMs),
   );
 
   return chart.hosts.map(({ dark, bands, ...located }) => {
-    const { name } = located;
     const isPoweredOff = periodAt(dark, timeMs, endMs) !== undefined;
-    const own = held.filter(({ host }) => host === name);
-    const all = bands.map((band) => ({
-      role: band.role,
-      span: periodAt(shownSpans(band), timeMs, endMs),
-      conditions: conditionsAt(chart, band, timeMs),
-    }));
+    const faults = isPoweredOff ? [] : faultTitles(activeFaults, located.name);
 
-    const roles = [...new Set([...all, ...own].map(({ role }) => role))].flatMap((role) => {
-      const spans = all.flatMap((band) => (band.role === role && band.span ? [band.span] : []));
-      const isTransient = !all.some((band) => band.role === role);
-      const leader = spans.findIndex(({ standing }) => standing === 'leads');
-      const holder = Math.max(0, leader);
+    const locks = heldLocks.filter(({ host }) => host === located.name);
+    const processes = processesAt(chart, bands, timeMs);
+    const roleNames = unique([...processes, ...locks].map(({ role }) => role));
+    const roles = roleNames.flatMap((role) => roleScenes(role, processes, locks));
 
-      return (spans.length > 0 ? spans : [undefined]).map((span, at) => {
-        const locks = at === holder ? own.filter((hold) => hold.role === role) : [];
-        const conditions = (span && all.find((band) => band.span === span)?.conditions) ?? [];
-        return { role, span, conditions, locks, isTransient };
-      });
-    });
-    const active = faults.filter(({ hosts }) => hosts.length === 0 || hosts.includes(name));
-    const titles = isPoweredOff ? [] : active.map((fault) => messageAt(fault, 'title'));
-    return { ...located, isPoweredOff, faults: titles, roles };
+    return { ...located, isPoweredOff, faults, roles };
   });
+}
+
+function faultTitles(faults: RunChart['faults'], host: string): Text[] {
+  return faults
+    .filter(({ hosts }) => hosts.length === 0 || hosts.includes(host))
+    .map((fault) => messageAt(fault, 'title'));
+}
+
+function processesAt(chart: RunChart, bands: HostChart['bands'], timeMs: number): ProcessState[] {
+  return bands.map((band) => ({
+    role: band.role,
+    span: periodAt(shownSpans(band), timeMs, chart.endMs),
+    conditions: conditionsAt(chart, band, timeMs),
+  }));
+}
+
+function roleScenes(
+  role: string,
+  hostProcesses: readonly ProcessState[],
+  hostLocks: readonly Hold[],
+): RoleScene[] {
+  const processes = hostProcesses.filter((process) => process.role === role);
+  const locks = hostLocks.filter((lock) => lock.role === role);
+  const isTransient = processes.length === 0;
+
+  const running = processes.filter(({ span }) => span);
+  if (running.length === 0) return [{ role, span: undefined, conditions: [], locks, isTransient }];
+
+  const holder = running.find(({ span }) => span!.standing === 'leads') ?? running[0];
+  return running.map((process) => ({
+    ...process,
+    locks: process === holder ? locks : [],
+    isTransient,
+  }));
 }
 
 /** Returns a grouping key that is equal for hosts whose cards differ only in the host name. */
@@ -142,28 +164,31 @@ export function brokenLinksAt(
   const changes = changesAt(chart, timeMs);
   if (changes.length === 0) return [];
 
-  return names.flatMap((name, at) =>
-    names.slice(at + 1).flatMap((other) => {
-      const both = changes.filter((link) => joins(link, name, other) || joins(link, other, name));
-      const isCut = both.some((link) => link.isCut);
-      const worst = both.filter((link) => link.isCut === isCut);
-      if (worst.length === 0) return [];
-
-      const there = worst.some((link) => joins(link, name, other));
-      const back = worst.some((link) => joins(link, other, name));
-      const sender = there ? name : other;
-      const isWhole = worst.some(({ ports }) => ports.length === 0);
-      const ports = isWhole ? [] : [...new Set(worst.flatMap((link) => link.ports))];
-
-      return {
-        first: name,
-        second: other,
-        isCut,
-        ports,
-        onlyFrom: there && back ? undefined : sender,
-      };
-    }),
+  return names.flatMap((first, at) =>
+    names.slice(at + 1).flatMap((second) => brokenLinkBetween(first, second, changes) ?? []),
   );
+}
+
+function brokenLinkBetween(
+  first: string,
+  second: string,
+  changes: readonly LinkChange[],
+): BrokenLink | undefined {
+  const goesThere = (change: LinkChange) => joins(change, first, second);
+  const goesBack = (change: LinkChange) => joins(change, second, first);
+  const onLink = changes.filter((change) => goesThere(change) || goesBack(change));
+  if (onLink.length === 0) return undefined;
+
+  const isCut = onLink.some((change) => change.isCut);
+  const worst = onLink.filter((change) => change.isCut === isCut);
+
+  const affectsAllPorts = worst.some(({ ports }) => ports.length === 0);
+  const ports = affectsAllPorts ? [] : unique(worst.flatMap((change) => change.ports));
+
+  const link = { first, second, isCut, ports };
+  if (!worst.some(goesBack)) return { ...link, onlyFrom: first };
+  if (!worst.some(goesThere)) return { ...link, onlyFrom: second };
+  return { ...link, onlyFrom: undefined };
 }
 
 export function messagesAt(chart: RunChart, timeMs: number): MessageInTransit[] {

@@ -18,26 +18,42 @@ interface RecordedTerminalsProps {
 export function RecordedTerminals({ chart, setupEndMs, momentMs }: RecordedTerminalsProps) {
   const names = useHostNames();
   const hosts = chart.hosts.map(({ name }) => name);
-  const all = useMemo(() => recordedTerminals(hosts, chart.screens), [chart]);
-  if (all.length === 0) return <p class="empty">{t('This run has no commands.')}</p>;
+  const terminals = useMemo(() => recordedTerminals(hosts, chart.screens), [chart]);
+  if (terminals.length === 0) return <p class="empty">{t('This run has no commands.')}</p>;
 
   // Once the selected time is past the set-up, hide its output and the terminals that only it used.
-  const fromMs = momentMs >= setupEndMs ? setupEndMs : 0;
-  const used = all.filter(({ screens }) => screens.at(-1)!.timeMs > fromMs);
-  const columns = (used.length > 0 ? used : all).map((recorded) => {
+  const period = { fromMs: momentMs >= setupEndMs ? setupEndMs : 0, toMs: momentMs };
+  const columns = terminalsToShow(terminals, period).map((recorded) => {
     const { host, terminal } = recorded;
     return {
-      key: `${host} ${terminal}`,
+      key: columnKey(recorded),
       title: terminal === 'main' ? names.of(host) : `${names.of(host)} ${terminal}`,
-      content: () => <TerminalSnapshot recorded={recorded} period={{ fromMs, toMs: momentMs }} />,
+      content: () => <TerminalSnapshot recorded={recorded} period={period} />,
     };
   });
 
-  const { screens } = chart;
-  // Bring the terminal with the most recent output into view.
-  const last = screens[binarySearch(screens.length, (at) => screens[at]!.timeMs > momentMs) - 1];
-  const wanted = last && last.timeMs > fromMs ? `${last.host} ${last.terminal}` : undefined;
-  return <TerminalColumns columns={columns} wanted={wanted} />;
+  return <TerminalColumns columns={columns} wanted={columnWithLatestOutput(chart, period)} />;
+}
+
+function terminalsToShow(
+  terminals: readonly RecordedTerminal[],
+  { fromMs }: ChartPeriod,
+): readonly RecordedTerminal[] {
+  const stillUsed = terminals.filter(({ screens }) => screens.at(-1)!.timeMs > fromMs);
+  return stillUsed.length > 0 ? stillUsed : terminals;
+}
+
+function columnWithLatestOutput(
+  { screens }: RunChart,
+  { fromMs, toMs }: ChartPeriod,
+): string | undefined {
+  const shownCount = binarySearch(screens.length, (at) => screens[at]!.timeMs > toMs);
+  const latest = screens[shownCount - 1];
+  return latest && latest.timeMs > fromMs ? columnKey(latest) : undefined;
+}
+
+function columnKey({ host, terminal }: Pick<RecordedTerminal, 'host' | 'terminal'>): string {
+  return `${host} ${terminal}`;
 }
 
 /** What precedes `period` is the set-up. */
