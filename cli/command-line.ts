@@ -50,7 +50,7 @@ function report(error: QuorateError, colour: false | undefined): number {
 }
 
 /** Converts a Commander error to a QuorateError, with a one-sentence message and no `error:` prefix. */
-function usageError(error: CommanderError, program: Command, first = ''): QuorateError {
+function usageError(error: CommanderError, program: Command, firstArgument = ''): QuorateError {
   // After the prefix is removed, the patterns shorten the message for an invalid option value, then the one for an
   // invalid argument, and turn a last line such as "(Did you mean run?)" into a sentence.
   const why = error.message
@@ -61,10 +61,10 @@ function usageError(error: CommanderError, program: Command, first = ''): Quorat
       '`$1` is not a valid $2',
     )
     .replace(/\n\((.*)\)$/s, '. $1');
-  const isCommand = program.commands.some((command) => command.name() === first);
+  const isCommand = program.commands.some((command) => command.name() === firstArgument);
 
   return new QuorateError('command-line/usage', {
     why,
-    help: `quorate ${isCommand ? `${first} ` : ''}--help`,
+    help: `quorate ${isCommand ? `${firstArgument} ` : ''}--help`,
   });
 }

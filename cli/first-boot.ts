@@ -63,7 +63,7 @@ export async function bootOnce(imported: ImportedCluster, page: CommandOutput): 
 export async function loadInMemory(imported: ImportedCluster, scenarioText: string) {
   const texts = new Map([...imported.files, [BOOT_FILE, scenarioText]]);
   const files = await loadProject([BOOT_FILE, CLUSTER_FILE], { cwd: imported.into, texts });
-  const cluster = files.loaded.find((one) => 'origins' in one);
+  const cluster = files.loaded.find((item) => 'origins' in item);
   return { files, scenario: files.scenarios[0], cluster };
 }
 
@@ -98,20 +98,20 @@ function explainFailure(
   const named = standInsNamedIn(log.join('\n'), imported.assumed, imported.assumed).filter(
     ({ touches }) => touches?.length,
   );
-  const ofGuesses = uniqueBy(named, idOf).map(
+  const guessLines = uniqueBy(named, idOf).map(
     ({ why }) => `This assumption may be the cause: ${why}`,
   );
 
   const { causes, warning } = result.failure!;
   const hints = warning
     ? [describeWarning(inSource(warning, imported))]
-    : ofGuesses.slice(0, MAX_HINTS);
-  const ofRun = [
+    : guessLines.slice(0, MAX_HINTS);
+  const failureLines = [
     ...causes.map(({ sentence }) => sentence),
     ...hints,
     ...log.filter((line) => !line.includes(' WARN ')),
   ];
-  const setting = settingNamedIn(ofRun, cluster);
+  const setting = settingNamedIn(failureLines, cluster);
 
   return {
     quotes: [startFailureOf({ result }), ...unique(log).map((line) => `| ${line}`)],

@@ -162,8 +162,8 @@ function projectFiles(cluster: string, words: readonly Replacement[]): Map<strin
   const hosts: Record<string, { roles?: string[] }> = parse(named).hosts;
   const roles = unique(Object.values(hosts).flatMap(({ roles = [] }) => roles));
   files.set(CLUSTER_FILE, files.get(CLUSTER_FILE) + named + formatRestartTimes(roles));
-  const first = templateFiles('first', words).get(`${cluster}.yaml`);
-  files.set('first.yaml', files.get('first.yaml') + first!);
+  const firstScenario = templateFiles('first', words).get(`${cluster}.yaml`);
+  files.set('first.yaml', files.get('first.yaml') + firstScenario!);
   return files;
 }
 
@@ -173,9 +173,9 @@ function pluginFiles(
   template: InitFlags['template'],
   words: readonly Replacement[],
 ): Map<string, string> {
-  const ofRole = templateFiles('plugin', [...words, ...renaming('beacon', name)]);
-  if (template !== 'service') return ofRole;
-  const settings = [...ofRole].filter(([path]) => !/^(src|test|scenarios)\//.test(path));
+  const roleFiles = templateFiles('plugin', [...words, ...renaming('beacon', name)]);
+  if (template !== 'service') return roleFiles;
+  const settings = [...roleFiles].filter(([path]) => !/^(src|test|scenarios)\//.test(path));
   return new Map([
     ...settings,
     ...templateFiles('service', [...words, ...renaming('bulletin', name)]),

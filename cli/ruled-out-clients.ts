@@ -56,11 +56,11 @@ export async function findRuledOutClients(
   if (failed.length === 0 || failed.length === services.length) return undefined;
 
   const { warning } = result.failure;
-  const ofClients = failed.flatMap((service) => logOf({ result }, service, cluster.registry));
+  const clientLogs = failed.flatMap((service) => logOf({ result }, service, cluster.registry));
 
   return new SecretMask(files.sources).inData({
     services: failed.map(({ name }) => name),
-    errors: unique([...ofClients, ...symptomOfWarning(result.failure, cluster)]),
+    errors: unique([...clientLogs, ...symptomOfWarning(result.failure, cluster)]),
     warning: warning && inSource(warning, imported),
   });
 }

@@ -56,8 +56,8 @@ export function writeScaffold(
   try {
     for (const [path, text] of files) {
       const file = join(directory, path);
-      const first = mkdirSync(dirname(file), { recursive: true });
-      if (first !== undefined) created.push(first);
+      const topCreated = mkdirSync(dirname(file), { recursive: true });
+      if (topCreated !== undefined) created.push(topCreated);
       replaceFile(file, text);
       if (!existing.includes(path)) created.push(file);
     }

@@ -16,8 +16,8 @@ export function findExerciseFile(name: string): string {
   const directory = join(packageRoot(), 'clusters');
   const path = name.replace(/\.ya?ml$/, '');
   const files = [join(directory, `${path}.yaml`), join(directory, `troubles/${path}.yaml`)];
-  const found = files.find(existsSync);
-  if (found !== undefined) return relativeToCwd(found);
+  const existingFile = files.find(existsSync);
+  if (existingFile !== undefined) return relativeToCwd(existingFile);
   const names = builtInExercises().map((trouble) => basename(trouble.name));
   const query = basename(path).toLowerCase();
   const suggestion = names.find((candidate) => candidate.includes(query)) ?? nearest(query, names);

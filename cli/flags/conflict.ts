@@ -3,11 +3,11 @@
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 
 export function throwConflict(
-  first: string,
-  second: string,
+  flag: string,
+  rivalFlag: string,
   why: string,
   fix = 'Remove one of them.',
 ): never {
-  const flags = { first: `\`${first}\``, second: `\`${second}\`` };
+  const flags = { first: `\`${flag}\``, second: `\`${rivalFlag}\`` };
   throw new QuorateError('command-line/together', { ...flags, why, cure: fix });
 }

@@ -45,11 +45,11 @@ export function readReporter(
     throwInvalidValue('command-line/two-on-stdout', { names });
   }
 
-  const other =
+  const withSameFile =
     file && before?.find((choice) => choice.file && resolve(choice.file) === resolve(file));
-  if (other && !file.startsWith('/dev/')) {
+  if (withSameFile && !file.startsWith('/dev/')) {
     throwInvalidValue('command-line/together', {
-      first: `\`${other.name}\``,
+      first: `\`${withSameFile.name}\``,
       second: `\`${name}\``,
       why: `both write to ${file}`,
       cure: 'Use a separate file for each reporter.',
@@ -163,7 +163,7 @@ export function readBreakpoint(text: string): number | 'failure' {
 }
 
 function oneOf<T extends string>(text: string, choices: readonly T[], what: string): T {
-  const found = choices.find((choice) => choice === text);
+  const match = choices.find((choice) => choice === text);
   const names = choices.map((choice) => `\`${choice}\``).join(' or ');
-  return found ?? throwBadChoice(text, what, names, didYouMean(text, choices));
+  return match ?? throwBadChoice(text, what, names, didYouMean(text, choices));
 }

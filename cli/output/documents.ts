@@ -42,8 +42,14 @@ export function openDocument(flags: DocumentFlags): (document: ReportDocument) =
 export function maskedDocument(document: ReportDocument, mask: SecretMask): ReportDocument {
   if (mask.secrets.size === 0) return document;
   const replays = async () => {
-    const found = await document.replays();
-    return found && { ...found, files: mask.inReplayedFiles(found.files), isReduced: true };
+    const replayFiles = await document.replays();
+    return (
+      replayFiles && {
+        ...replayFiles,
+        files: mask.inReplayedFiles(replayFiles.files),
+        isReduced: true,
+      }
+    );
   };
   return { ...mask.inData(document), replays };
 }

@@ -40,10 +40,10 @@ export function fileReader(
   mask: SecretMask,
 ): (file: string) => string | undefined {
   const read = mask.reader((file) => sources.get(file) ?? tryRead(file));
-  const known = new Map<string, string | undefined>();
+  const textsByFile = new Map<string, string | undefined>();
   return (file) => {
-    if (!known.has(file)) known.set(file, read(file));
-    return known.get(file);
+    if (!textsByFile.has(file)) textsByFile.set(file, read(file));
+    return textsByFile.get(file);
   };
 }
 

@@ -36,8 +36,8 @@ export interface Selection {
 }
 
 /** Returns errors in the result instead of throwing them. */
-export function selectRuns(found: LoadedFiles, criteria: SelectionCriteria): Selection {
-  const { scenarios, problems } = found;
+export function selectRuns(loaded: LoadedFiles, criteria: SelectionCriteria): Selection {
+  const { scenarios, problems } = loaded;
   const { targets } = criteria;
 
   if (scenarios.length === 0) {
@@ -45,7 +45,7 @@ export function selectRuns(found: LoadedFiles, criteria: SelectionCriteria): Sel
     return { runs: [], problems: [nothingMatched(targets.paths)], errors: [], notes: [] };
   }
 
-  const mask = maskOfFiles(found);
+  const mask = maskOfFiles(loaded);
   const selected = filter(scenarios, criteria, mask);
   if (selected instanceof QuorateError)
     return { runs: [], problems, errors: [toReportedError(selected)], notes: [] };
@@ -145,11 +145,15 @@ function filter(
     return selectionError('command-line/no-such-name', parameters, didYouMean(name.text, names));
   }
 
-  const known = [...new Set(scenarios.flatMap((scenario) => scenario.tags))].sort();
-  const unknown = tags.find(({ word, excluded }) => !excluded && !known.includes(word));
+  const usedTags = [...new Set(scenarios.flatMap((scenario) => scenario.tags))].sort();
+  const unknown = tags.find(({ word, excluded }) => !excluded && !usedTags.includes(word));
   if (unknown) {
-    const parameters = { tag: `\`${unknown.word}\``, tags: formatList(known) };
-    return selectionError('command-line/no-such-tag', parameters, didYouMean(unknown.word, known));
+    const parameters = { tag: `\`${unknown.word}\``, tags: formatList(usedTags) };
+    return selectionError(
+      'command-line/no-such-tag',
+      parameters,
+      didYouMean(unknown.word, usedTags),
+    );
   }
 
   const selected = named.filter((model) => hasTags(model, tags));

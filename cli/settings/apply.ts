@@ -36,12 +36,12 @@ export function applyConfig(command: Command, config: LoadedConfig): AppliedConf
     }
 
     // If this command lacks the option, use another command's parser: the value is then validated, but not applied.
-    const own = optionOf([command], key.option);
-    const option = own ?? optionOf(command.parent?.commands ?? [], key.option);
+    const commandOption = optionOf([command], key.option);
+    const option = commandOption ?? optionOf(command.parent?.commands ?? [], key.option);
     const value =
       option &&
       readValue(option.parseArg as ValueParser | undefined, key.shape, texts, entry, problems);
-    if (value === undefined || !own || isSet(command, key.option)) continue;
+    if (value === undefined || !commandOption || isSet(command, key.option)) continue;
 
     command.setOptionValueWithSource(key.option, value, 'config');
     places.set(key.option, place);
@@ -67,6 +67,6 @@ function isSet(command: Command, name: string): boolean {
 }
 
 function optionOf(commands: readonly Command[], name: string): Option | undefined {
-  const all = commands.flatMap(({ options }) => options);
-  return all.find((option) => option.attributeName() === name);
+  const declaredOptions = commands.flatMap(({ options }) => options);
+  return declaredOptions.find((option) => option.attributeName() === name);
 }

@@ -29,13 +29,13 @@ export class HistorySearch {
 
   /** Consumes the keys that belong to a search, and returns the rest for the line editor. */
   filter(keys: string): string {
-    let rest = '';
+    let unhandled = '';
     for (let at = 0; at < keys.length; at++) {
       const key = keys[at]!;
-      if (this.text === undefined && key !== CTRL_R) rest += key;
-      else if (!this.handleKey(key)) return rest + keys.slice(at);
+      if (this.text === undefined && key !== CTRL_R) unhandled += key;
+      else if (!this.handleKey(key)) return unhandled + keys.slice(at);
     }
-    return rest;
+    return unhandled;
   }
 
   /** Returns false if the key ends the search and must go to the line editor. */

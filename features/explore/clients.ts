@@ -47,10 +47,11 @@ function chooseServices({
   model,
   registry,
 }: LoadedCluster): Record<'tested' | 'idle', TestedService[]> {
-  const all = listServices(registry.plugins, model);
-  const own = all.filter(({ plugin }) => isUsersPlugin(plugin.name));
-  const tested = Object.keys(defaultWorkloads(own, model)).length > 0 ? own : all;
-  return { tested, idle: all.filter((service) => !tested.includes(service)) };
+  const services = listServices(registry.plugins, model);
+  const usersServices = services.filter(({ plugin }) => isUsersPlugin(plugin.name));
+  const tested =
+    Object.keys(defaultWorkloads(usersServices, model)).length > 0 ? usersServices : services;
+  return { tested, idle: services.filter((service) => !tested.includes(service)) };
 }
 
 function idleServicesNote(idle: readonly TestedService[]): Diagnostic {

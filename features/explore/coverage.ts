@@ -112,11 +112,11 @@ export function addCoverage(a: Coverage, b: Coverage): Coverage {
 function addTrees(a: Tree, b: Tree): Tree {
   const sum = { ...a };
   for (const [key, value] of Object.entries(b)) {
-    const known = sum[key];
+    const subtotal = sum[key];
     sum[key] =
       typeof value === 'number'
-        ? value + Number(known ?? 0)
-        : addTrees((known ?? {}) as Tree, value);
+        ? value + Number(subtotal ?? 0)
+        : addTrees((subtotal ?? {}) as Tree, value);
   }
   return sum;
 }

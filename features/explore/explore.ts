@@ -175,8 +175,8 @@ class Explorer {
 
   private summarize(): ExploreResult {
     const { storms, failed, inconclusive } = this;
-    const known = zeros(this.guides.flatMap(({ chains }) => chains.known));
-    const combinations = { ...known, ...this.coverage.combinations };
+    const knownCombinations = zeros(this.guides.flatMap(({ chains }) => chains.known));
+    const combinations = { ...knownCombinations, ...this.coverage.combinations };
     const opening = {
       ...zeros(this.opening.map((storm) => storm.opening)),
       ...this.coverage.opening,
@@ -215,25 +215,27 @@ class Explorer {
   /** The scenarios of a matrix take turns, so that a short search reaches them all. */
   private listOpening(calmTrials: readonly Trial[]): OpeningStorm[] {
     const random = new RandomStream(this.options.seed, 'opening');
-    const all = calmTrials.flatMap(({ storm, coverage }, index) =>
+    const openingStorms = calmTrials.flatMap(({ storm, coverage }, index) =>
       this.guides[index]!.opening({ storm, points: coverage?.points ?? [] }, random).map(
-        (one, turn) => {
+        (openingStorm, turn) => {
           const isMatrix = calmTrials.length > 1;
-          const opening = isMatrix ? OPENING_NAMES.inMatrix(one.opening, index) : one.opening;
-          return { turn, storm: { ...one, opening } };
+          const opening = isMatrix
+            ? OPENING_NAMES.inMatrix(openingStorm.opening, index)
+            : openingStorm.opening;
+          return { turn, storm: { ...openingStorm, opening } };
         },
       ),
     );
-    return all.sort((a, b) => a.turn - b.turn).map(({ storm }) => storm);
+    return openingStorms.sort((a, b) => a.turn - b.turn).map(({ storm }) => storm);
   }
 
   /** The cells of a matrix can select different releases. */
   private substitutedReleases(): Pick<Exploration, 'substitutedReleases'> {
-    const all = this.trials.subjects.flatMap(
+    const substitutions = this.trials.subjects.flatMap(
       ({ registry, cluster }) =>
         collectSubstitutedReleases(registry.plugins, cluster.software).substitutedReleases ?? [],
     );
-    const distinct = uniqueBy(all, ({ product, version }) => `${product} ${version}`);
+    const distinct = uniqueBy(substitutions, ({ product, version }) => `${product} ${version}`);
     return distinct.length > 0 ? { substitutedReleases: distinct } : {};
   }
 
@@ -307,8 +309,9 @@ class Explorer {
     const { storms, failed, coverage } = this;
     this.listener.onStorm({ storms, failed, coverage }, number, trial);
 
-    const rest = this.withoutAcceptedCheck(outcome);
-    if (rest) await this.judge(number, await this.diagnose(await this.trials.run(rest)));
+    const remainingStorm = this.withoutAcceptedCheck(outcome);
+    if (remainingStorm)
+      await this.judge(number, await this.diagnose(await this.trials.run(remainingStorm)));
   }
 
   /**

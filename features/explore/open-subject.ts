@@ -67,20 +67,25 @@ async function observeSubject(
   };
 
   const hasOwn = loaded.model.workloads.length > 0;
-  const first = await runWithoutStorm(!hasOwn);
+  const firstRun = await runWithoutStorm(!hasOwn);
   // With real processes, a second run could pass by chance, and would not show that the clients are the cause.
-  if (first.result.passed || hasOwn || first.subject.isReal || loaded.model.timeline.length === 0)
-    return withOwnService(withPassingChecks(first), first, runner);
+  if (
+    firstRun.result.passed ||
+    hasOwn ||
+    firstRun.subject.isReal ||
+    loaded.model.timeline.length === 0
+  )
+    return withOwnService(withPassingChecks(firstRun), firstRun, runner);
 
-  const second = await runWithoutStorm(false);
+  const withoutClients = await runWithoutStorm(false);
   const note = diagnostic(
     'explore/clients-disabled',
     {},
     'The timeline fails when the default clients are running, so they were disabled. Add `workloads:`.',
   );
 
-  if (!second.result.passed) return withPassingChecks(first);
-  return withOwnService(withPassingChecks(second, note), second, runner);
+  if (!withoutClients.result.passed) return withPassingChecks(firstRun);
+  return withOwnService(withPassingChecks(withoutClients, note), withoutClients, runner);
 }
 
 /** Drops the checks that fail without a fault, since they would fail in every storm. */
@@ -92,7 +97,7 @@ function withPassingChecks(
   const harms = result.workloads.flatMap(({ name, workload, measures }) => {
     const { measures: ownMeasures, countsLosses = true } =
       registry.workloads.get(workload)!.definition;
-    const all = measuresThatMustBeZero(ownMeasures);
+    const harmMeasures = measuresThatMustBeZero(ownMeasures);
 
     if (result.passed && countsLosses && !measures.lost)
       notes.push(
@@ -103,7 +108,7 @@ function withPassingChecks(
         ),
       );
 
-    return all.flatMap((harm) => (harm in measures ? `${name}.${harm}` : []));
+    return harmMeasures.flatMap((harm) => (harm in measures ? `${name}.${harm}` : []));
   });
 
   for (const [name, { definition }] of registry.measures) {

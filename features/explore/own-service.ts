@@ -30,15 +30,15 @@ export async function withOwnService(
   runner: TrialRunner,
 ): Promise<ScenarioUnderTest> {
   const { targets, registry } = subject;
-  const ofUser = targets.roles.filter(({ role }) =>
+  const usersTargets = targets.roles.filter(({ role }) =>
     isUsersPlugin(registry.roles.get(role)!.plugin),
   );
-  const main = ofUser.find(({ leads }) => leads) ?? ofUser[0];
+  const main = usersTargets.find(({ leads }) => leads) ?? usersTargets[0];
   if (!main || !calm.result.passed || !calm.coverage) return subject;
 
   const failover = await runFailover(subject, main, runner);
   const runs = { calm: calm.coverage, failover: failover?.output.coverage };
-  const roles = ofUser.map((target) => {
+  const roles = usersTargets.map((target) => {
     const use = readRoleUse(target.role, runs, registry);
     // Assume disk use if the user asked for disk faults, since these runs may have missed a write, and for real
     // processes, whose writes cannot be observed.
@@ -136,13 +136,17 @@ function unusedSystemNote(system: string): Diagnostic {
  */
 function unusedSystems(
   { registry, targets, workloads }: ScenarioUnderTest,
-  own: readonly OwnRole[],
+  usersRoles: readonly OwnRole[],
   runs: ObservedRuns,
 ): string[] {
   const clients = Object.values(workloads).map(({ workload }) => String(workload));
   const isUsers = (client: string) => isUsersPlugin(registry.workloads.get(client)!.plugin);
   if (clients.length === 0 || !clients.every(isUsers)) return [];
-  const used = systemsReachedFrom([...own.map(({ role }) => role), ...clients], runs, registry);
+  const used = systemsReachedFrom(
+    [...usersRoles.map(({ role }) => role), ...clients],
+    runs,
+    registry,
+  );
   const deployed = unique(targets.roles.map(({ role }) => systemOf(role, registry)!));
   return deployed.filter((system) => !used.includes(system));
 }

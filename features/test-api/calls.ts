@@ -34,8 +34,8 @@ export function queryCalls({ calls, dropped }: CallLog, query: CallQuery): Logge
   return filterCalls(calls, query).filter(({ startMs }) => startMs >= sinceMs);
 }
 
-function expectOneOf(name: string, known: readonly string[], what: string): void {
-  if (known.includes(name)) return;
-  const hint = didYouMean(name, known) ?? `there are ${formatList(known)}`;
+function expectOneOf(name: string, choices: readonly string[], what: string): void {
+  if (choices.includes(name)) return;
+  const hint = didYouMean(name, choices) ?? `there are ${formatList(choices)}`;
   throw new RangeError(`\`${name}\` is not ${what} of calls; ${hint}`);
 }

@@ -31,12 +31,12 @@ export class GivenPlugins {
 
   /** @throws WrongScenario if a plugin or a factory is invalid */
   constructor(private readonly given: readonly GivenPlugin[]) {
-    this.definitions = given.map((one, at) =>
-      typeof one === 'function' ? this.create(one, at) : validated(one, `plugins[${at}]`),
+    this.definitions = given.map((plugin, at) =>
+      typeof plugin === 'function' ? this.create(plugin, at) : validated(plugin, `plugins[${at}]`),
     );
-    this.objects = given.filter((one) => typeof one !== 'function');
+    this.objects = given.filter((plugin) => typeof plugin !== 'function');
     const names = this.definitions.map(({ name }) => name);
-    const name = names.find((one, at) => names.indexOf(one) < at);
+    const name = names.find((name, at) => names.indexOf(name) < at);
     if (name) throw wrongScenario(new QuorateError('plugin/same-name', { name }));
   }
 
@@ -48,8 +48,8 @@ export class GivenPlugins {
     if (this.given.length === 0) return IMPORT_SOURCE;
     const byName = new Map(this.definitions.map((plugin) => [plugin.name, plugin]));
     const reset = () => {
-      const fresh = this.given.map((one, at) =>
-        typeof one === 'function' ? this.create(one, at, this.definitions[at]!.name) : one,
+      const fresh = this.given.map((plugin, at) =>
+        typeof plugin === 'function' ? this.create(plugin, at, this.definitions[at]!.name) : plugin,
       );
       for (const plugin of [...fresh, ...substitutes()]) byName.set(plugin.name, plugin);
     };

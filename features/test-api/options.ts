@@ -14,11 +14,14 @@ export interface SharedOptions {
 }
 
 /**
- * Validates options at run time, for callers without type checking. `known` lists the valid option names.
+ * Validates options at run time, for callers without type checking.
  * @throws RangeError for an unknown option or an invalid value
  */
-export function checkOptions(options: SharedOptions, known: Readonly<Record<string, true>>): void {
-  const names = Object.keys(known);
+export function checkOptions(
+  options: SharedOptions,
+  validOptions: Readonly<Record<string, true>>,
+): void {
+  const names = Object.keys(validOptions);
   const unknown = Object.keys(options).find((name) => !names.includes(name));
   if (unknown !== undefined) {
     const hint = didYouMean(unknown, names) ?? `there are ${formatList(names)}`;

@@ -44,13 +44,13 @@ export class WrongScenario extends Error {
 
 /** Creates an error with all problems, each with its position and an excerpt. */
 export async function invalidScenarioError(
-  found: readonly Problem[],
+  loadProblems: readonly Problem[],
   sources: ReadonlyMap<string, string>,
   subject = 'the scenario',
 ): Promise<WrongScenario> {
   await prepareWidths(...sources.values());
   const mask = new SecretMask(sources);
-  const problems = mask.inData(found);
+  const problems = mask.inData(loadProblems);
   const format = plainFormat(mask.reader((file) => sources.get(file)));
   const lines = formatProblems(problems, format);
   const message = `${subject} is not valid\n\n${lines.join('\n').trimEnd()}\n`;

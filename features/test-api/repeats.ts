@@ -51,16 +51,16 @@ export async function settleVerified(
   report: RunReport,
   plugins: PluginSource,
 ): Promise<RunReport> {
-  let first: { request: ReplayRequest; replayed: RunReport } | undefined;
+  let firstReplay: { request: ReplayRequest; replayed: RunReport } | undefined;
   const settled = await simulations.settle(report, async (request) => {
-    if (!first) await reproduce(simulations, report, plugins);
+    if (!firstReplay) await reproduce(simulations, report, plugins);
     const replayed = finished(await simulations.replay(request, plugins));
-    first ??= { request, replayed };
+    firstReplay ??= { request, replayed };
     return replayed;
   });
 
-  if (!first) return settled;
-  if (!areSame(first.replayed, await simulations.replay(first.request, plugins)))
+  if (!firstReplay) return settled;
+  if (!areSame(firstReplay.replayed, await simulations.replay(firstReplay.request, plugins)))
     throw notRepeatable();
 
   await reproduce(simulations, report, plugins);

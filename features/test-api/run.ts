@@ -212,10 +212,12 @@ export class PlayedRun<P extends readonly GivenPlugin[] = readonly []> {
   #fullName(kind: string): string {
     const { kinds } = this.#data;
     if (kinds.includes(kind)) return kind;
-    const found = kinds.filter((candidate) => candidate.endsWith(`/${kind}`));
-    if (found.length === 1) return found[0]!;
-    if (found.length > 1)
-      throw new RangeError(`the event \`${kind}\` is ambiguous; use ${formatList(found, 'or')}`);
+    const matchingKinds = kinds.filter((candidate) => candidate.endsWith(`/${kind}`));
+    if (matchingKinds.length === 1) return matchingKinds[0]!;
+    if (matchingKinds.length > 1)
+      throw new RangeError(
+        `the event \`${kind}\` is ambiguous; use ${formatList(matchingKinds, 'or')}`,
+      );
     const bare = kinds.map((full) => full.slice(full.indexOf('/') + 1));
     const suggestion = didYouMean(kind, kind.includes('/') ? kinds : bare);
     const hint = suggestion ?? `there are ${formatList(kinds, 'and', 30)}`;

@@ -39,8 +39,8 @@ export async function readSource(
 function withCluster({ name, text }: ServedFile, cluster: unknown, directory: string): ServedFile {
   if (cluster === undefined) return { name, text };
   rejectUnsafeIntegers(cluster, 'cluster');
-  const own = (text ?? readText(resolve(directory, name))).replace(/\n*$/, '\n');
-  return { name, text: `${own}cluster: ${JSON.stringify(cluster)}\n` };
+  const scenarioText = (text ?? readText(resolve(directory, name))).replace(/\n*$/, '\n');
+  return { name, text: `${scenarioText}cluster: ${JSON.stringify(cluster)}\n` };
 }
 
 /** Rejects integers that JavaScript has rounded, such as session ids and zxids. */

@@ -91,10 +91,13 @@ export async function findObjectionsToFiles(
   );
   const objections = [
     ...refusals.map(objectionOf),
-    ...listObjections(changes, subject, unmodelledKeys).map((one) => asConfigured(one, context)),
+    ...listObjections(changes, subject, unmodelledKeys).map((objection) =>
+      asConfigured(objection, context),
+    ),
   ];
   const isDecided = objections.some(
-    (one) => one.weight !== 'note' && reasonFor(one, context.accepted) === undefined,
+    (objection) =>
+      objection.weight !== 'note' && reasonFor(objection, context.accepted) === undefined,
   );
 
   const moved = [...changes.added, ...changes.removed];
@@ -133,20 +136,21 @@ export async function findObjectionsToReport(
   });
 
   // If NEW does not start, it has no settings, and its rows decide.
-  const all = assessment.settings ? changes : [];
+  const keyChanges = assessment.settings ? changes : [];
   const unrecorded =
-    all?.filter((change) => isMissingFromReport(change, old.quorate, files.pods.size > 0)) ?? [];
-  const known = all?.filter((change) => !unrecorded.includes(change));
+    keyChanges?.filter((change) => isMissingFromReport(change, old.quorate, files.pods.size > 0)) ??
+    [];
+  const recorded = keyChanges?.filter((change) => !unrecorded.includes(change));
   const objections = listObjectionsToReport(
     reportedCluster(old),
     { ...reportedCluster(assessment), sources },
-    known,
+    recorded,
     subject,
     roles,
-  ).map((one) => asConfigured(one, context));
+  ).map((objection) => asConfigured(objection, context));
 
   if (unrecorded.length > 0) objections.push(notRecorded(unrecorded));
-  const isSame = (known ?? []).every(({ file }) => isScript(file));
+  const isSame = (recorded ?? []).every(({ file }) => isScript(file));
   if (!isSame || objections.some(({ isGeneral }) => !isGeneral)) return { objections };
 
   const services = assessment.broken.map(({ service }) => service);

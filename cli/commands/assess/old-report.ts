@@ -68,7 +68,7 @@ export function checkComparable(
   const isOtherSessions = !isDeepStrictEqual(new Set(oldSessionsMs), new Set(now.sessionsMs));
 
   // The old report's flags that differ from the current ones. Any difference rules out a comparison.
-  const others = compact([
+  const differingFlags = compact([
     old.seed !== now.seed && `--seed ${old.seed}`,
     old.limitMs !== now.limitMs && `--limit ${formatDuration(old.limitMs * 1_000)}`,
     ...services.map(
@@ -82,8 +82,8 @@ export function checkComparable(
         'no --session'),
     old.only && old.only.text !== now.only?.text && `--only ${old.only.text}`,
   ]);
-  if (others.length > 0) {
-    const why = `it was generated with \`${others.join('` and `')}\``;
+  if (differingFlags.length > 0) {
+    const why = `it was generated with \`${differingFlags.join('` and `')}\``;
     throw new QuorateError('assess/bad-old-report', { path, why });
   }
 

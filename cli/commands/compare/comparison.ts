@@ -193,7 +193,7 @@ async function compareWith(
 ): Promise<ScenarioComparison> {
   const atRealUptime = await compareOutcomes(played, first, real, context.pool);
   const hasStarted = !STAGES_BEFORE_RUNNING.includes(scenario.start) && !failsToStart(real.outcome);
-  const found =
+  const finalComparison =
     atRealUptime.differences.length > 0 && hasStarted
       ? { ...atRealUptime, ...(await compareAtOtherUptimes(played, real, context.pool)) }
       : atRealUptime;
@@ -202,20 +202,24 @@ async function compareWith(
   const { leftOut } = { ...real, ...leftOutOf(part) };
   const unconfirmed = [
     ...(saved ? unconfirmedChecks(saved, scenario, played) : []),
-    ...checksWithUnknownMoment(played, found.simulated, real.outcome),
+    ...checksWithUnknownMoment(played, finalComparison.simulated, real.outcome),
   ];
 
   const weakened = real.hasExactCounts ? [] : weakenedCounts(played, real.outcome);
   const compared = {
     name: scenario.name,
     file: scenario.file,
-    verdict: verdictOf(found.differences, [...(leftOut ?? []), ...unconfirmed, ...weakened]),
+    verdict: verdictOf(finalComparison.differences, [
+      ...(leftOut ?? []),
+      ...unconfirmed,
+      ...weakened,
+    ]),
     leftOut,
     ...(unconfirmed.length > 0 && { unconfirmed }),
     ...(weakened.length > 0 && { weakenedCounts: weakened }),
     formerCluster,
-    differsIn: aspectsOf(found.differences),
-    ...found,
+    differsIn: aspectsOf(finalComparison.differences),
+    ...finalComparison,
     real,
   };
   if (failsToStart(compared.simulated) && failsToStart(real.outcome)) {
@@ -223,7 +227,7 @@ async function compareWith(
     return { ...compared, ...inconclusive(scenario, why) };
   }
 
-  const late = lateOnBusyMachine(compared.differences, real) ?? endedBySlowClients(found);
+  const late = lateOnBusyMachine(compared.differences, real) ?? endedBySlowClients(finalComparison);
   // If the machine was too busy or too slow for a conclusive run, keep any outcome that was saved on an idle machine.
   const isSaved = context.save && !(late && hasOutcomeOfIdleMachine(scenario));
   const savedAs = isSaved ? saveOutcome(scenario, real) : undefined;
@@ -268,31 +272,35 @@ function lateOnBusyMachine(
  */
 async function compareOutcomes(
   scenario: ScenarioModel,
-  first: ScenarioResult,
+  firstResult: ScenarioResult,
   { outcome: real, slackMs }: RealPart,
   pool: RunPool,
 ) {
   const simulate = async (seed: number) => {
-    const plain = seed === scenario.seed ? first : await runOnce(scenario, pool, seed);
+    const plain = seed === scenario.seed ? firstResult : await runOnce(scenario, pool, seed);
     return { seed, ...(await retryWithSlack(scenario, plain, slackMs, pool)) };
   };
 
-  const own = await simulate(scenario.seed);
+  const withScenarioSeed = await simulate(scenario.seed);
   const resultSeeds =
-    haveSameResult(own.outcome, real) || choosesSteps(scenario)
+    haveSameResult(withScenarioSeed.outcome, real) || choosesSteps(scenario)
       ? undefined
-      : await findSeedsWithResult(real, own.seed, async (seed) => (await simulate(seed)).outcome);
+      : await findSeedsWithResult(
+          real,
+          withScenarioSeed.seed,
+          async (seed) => (await simulate(seed)).outcome,
+        );
 
   const [agreeing] = resultSeeds?.agreeing ?? [];
   const { seed, outcome, model, needsSlack } =
-    agreeing === undefined ? own : await simulate(agreeing);
-  const rerun = async (other: number) => outcomeOf(await runOnce(model, pool, other));
+    agreeing === undefined ? withScenarioSeed : await simulate(agreeing);
+  const rerun = async (otherSeed: number) => outcomeOf(await runOnce(model, pool, otherSeed));
   const sides = { simulated: outcome, real, slackMs, rerun, simulate: simulatorOf(pool, slackMs) };
-  const found = await compareRuns({ ...scenario, seed }, sides);
-  const hasNoResult = found.slowClients?.reached !== undefined;
+  const compared = await compareRuns({ ...scenario, seed }, sides);
+  const hasNoResult = compared.slowClients?.reached !== undefined;
 
   return {
-    ...found,
+    ...compared,
     resultSeeds: hasNoResult ? undefined : resultSeeds,
     simulated: outcome,
     needsSlack,
@@ -313,16 +321,16 @@ async function compareAtOtherUptimes(
     if (isBrokenRun(plain)) continue;
 
     const { outcome: simulated, needsSlack } = await retryWithSlack(older, plain, slackMs, pool);
-    const found = await compareRuns(older, {
+    const compared = await compareRuns(older, {
       simulated,
       real,
       slackMs,
       simulate: simulatorOf(pool, slackMs),
     });
-    if (found.differences.length > 0) continue;
+    if (compared.differences.length > 0) continue;
 
     const otherUptimes = { triedMs, agreeingMs: uptimeMs };
-    return { ...found, simulated, needsSlack, resultSeeds: undefined, otherUptimes };
+    return { ...compared, simulated, needsSlack, resultSeeds: undefined, otherUptimes };
   }
 
   return { otherUptimes: { triedMs } };

@@ -200,28 +200,28 @@ function formatErrors(
   ]);
 
   const more = daemons.length - shown.length;
-  const rest =
+  const omissionNote =
     more > 0 ? [style.dim(`     -v shows ${more} more, and --keep-logs keeps all logs`)] : [];
-  return [style.bold('   the last errors of the real daemons'), ...lines, ...rest, ''];
+  return [style.bold('   the last errors of the real daemons'), ...lines, ...omissionNote, ''];
 }
 
-export function formatComparisonTotals(all: readonly ScenarioComparison[]): string[] {
-  if (all.length === 1) return [];
+export function formatComparisonTotals(comparisons: readonly ScenarioComparison[]): string[] {
+  if (comparisons.length === 1) return [];
   const times = (verdict: ScenarioComparison['verdict']) =>
-    all.filter((comparison) => comparison.verdict === verdict).length;
+    comparisons.filter((comparison) => comparison.verdict === verdict).length;
   const total = (ms: (real: NonNullable<ScenarioComparison['real']>) => number) =>
-    all.reduce((sum, { real }) => sum + (real ? ms(real) : 0), 0);
+    comparisons.reduce((sum, { real }) => sum + (real ? ms(real) : 0), 0);
   const faster =
     total(({ outcome }) => outcome.wallTimeMs) / total(({ simulationMs }) => simulationMs);
   const speed = faster > 0 ? `. The simulation was ${Math.round(faster)} times as fast.` : '';
   const partly = times('partly same') > 0 ? `${times('partly same')} partly same, ` : '';
-  const counts = `${times('same')} same, ${partly}${times('differs')} differ${formatAspectCounts(all)}, ${times('cannot be played')} not compared`;
+  const counts = `${times('same')} same, ${partly}${times('differs')} differ${formatAspectCounts(comparisons)}, ${times('cannot be played')} not compared`;
   return ['', ` ${counts}${speed}`];
 }
 
 /** ` (1 in result, 2 only in output)`. Each scenario counts once, under its most serious aspect. */
-function formatAspectCounts(all: readonly ScenarioComparison[]): string {
-  const differing = all.filter(({ verdict }) => verdict === 'differs');
+function formatAspectCounts(comparisons: readonly ScenarioComparison[]): string {
+  const differing = comparisons.filter(({ verdict }) => verdict === 'differs');
   const counts = [...ASPECTS, undefined].flatMap((aspect) => {
     const { length } = differing.filter(({ differsIn }) => differsIn?.[0] === aspect);
     const label = aspect ? describeAspects([aspect]) : 'with a stale outcome';

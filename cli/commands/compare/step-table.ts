@@ -114,8 +114,8 @@ function changesIn(side: ComparedOutcome, step: ComparedStep): string[] {
   const living = step.states.map(daemonOf);
   const gone = before.map(daemonOf).filter((daemon) => !living.includes(daemon));
   const changed = step.states.filter((line) => !before.includes(line));
-  const all = [...gone.map((daemon) => `${daemon} gone`), ...changed];
-  return all.length > 0 ? [all.join(', ')] : [];
+  const changes = [...gone.map((daemon) => `${daemon} gone`), ...changed];
+  return changes.length > 0 ? [changes.join(', ')] : [];
 }
 
 function formatDifference({ what, simulated, real }: OutcomeDifference, style: Style): string[] {

@@ -14,13 +14,15 @@ export async function completionLines(
   words: readonly string[],
 ): Promise<string[]> {
   if (shell !== 'bash') {
-    const found = await completionCandidates(program, words);
-    return found.map(({ value, about }) => (about === '' ? value : `${value}\t${oneLine(about)}`));
+    const completions = await completionCandidates(program, words);
+    return completions.map(({ value, about }) =>
+      about === '' ? value : `${value}\t${oneLine(about)}`,
+    );
   }
   const [text = '', current = ''] = words;
   const line = splitBashLine(text);
-  const found = await completionCandidates(program, line.words.slice(1));
-  return found.map(({ value }) => bashInsertion(value, current, line));
+  const bashCompletions = await completionCandidates(program, line.words.slice(1));
+  return bashCompletions.map(({ value }) => bashInsertion(value, current, line));
 }
 
 function oneLine(text: string): string {

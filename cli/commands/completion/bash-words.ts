@@ -37,8 +37,8 @@ export function bashInsertion(value: string, current: string, { words, quote }: 
   const unquoted = splitBashLine(current).words.at(-1) ?? '';
   // Bash passes a lone `=` or `:` as a separate word.
   const prefix = unquoted === '=' || unquoted === ':' ? '' : unquoted;
-  const rest = value.slice(whole.length - prefix.length);
-  if (quote === "'") return rest;
-  if (quote === '"') return rest.replace(/["$`\\]/g, '\\$&');
-  return rest.replace(/[\s"'$`\\!&|;()<>*?[\]{}#~]/g, '\\$&');
+  const remainder = value.slice(whole.length - prefix.length);
+  if (quote === "'") return remainder;
+  if (quote === '"') return remainder.replace(/["$`\\]/g, '\\$&');
+  return remainder.replace(/[\s"'$`\\!&|;()<>*?[\]{}#~]/g, '\\$&');
 }

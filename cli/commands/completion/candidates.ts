@@ -32,8 +32,11 @@ export async function completionCandidates(
   return withPrefix(current, await argumentsOf(command, line.values.length, current, sources));
 }
 
-function withPrefix(current: string, all: readonly CompletionCandidate[]): CompletionCandidate[] {
-  return all.filter(({ value }) => value.startsWith(current));
+function withPrefix(
+  current: string,
+  candidates: readonly CompletionCandidate[],
+): CompletionCandidate[] {
+  return candidates.filter(({ value }) => value.startsWith(current));
 }
 
 /** Turns each value into `name=value`. */

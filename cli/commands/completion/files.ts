@@ -10,15 +10,15 @@ import type { CompletionCandidate } from './names.ts';
 export function completeFiles(word: string, pattern: RegExp): CompletionCandidate[] {
   const cut = word.lastIndexOf('/') + 1;
   const [directory, prefix] = [word.slice(0, cut), word.slice(cut)];
-  const found: CompletionCandidate[] = [];
+  const candidates: CompletionCandidate[] = [];
   for (const name of listDirectory(directory.replace(/^~(?=\/)/, homedir()) || '.').sort()) {
     if (!name.startsWith(prefix) || name === 'node_modules') continue;
     if (name.startsWith('.') && !prefix.startsWith('.')) continue;
     if (isDirectory(join(directory || '.', name)))
-      found.push({ value: `${directory}${name}/`, about: '' });
-    else if (pattern.test(name)) found.push({ value: directory + name, about: '' });
+      candidates.push({ value: `${directory}${name}/`, about: '' });
+    else if (pattern.test(name)) candidates.push({ value: directory + name, about: '' });
   }
-  return found;
+  return candidates;
 }
 
 function isDirectory(path: string): boolean {

@@ -52,9 +52,9 @@ export class NameCompleter {
 
   async hosts(): Promise<CompletionCandidate[]> {
     const { scenarios, clusters } = await this.loaded();
-    const all = [...clusters, ...scenarios.map(({ cluster }) => cluster)];
+    const models = [...clusters, ...scenarios.map(({ cluster }) => cluster)];
     return distinct(
-      all.flatMap(({ hosts }) =>
+      models.flatMap(({ hosts }) =>
         hosts.map(({ name, roles }) => ({ value: name, about: roles.join(', ') })),
       ),
     );
@@ -65,8 +65,8 @@ export class NameCompleter {
     const { importPlugin } = await import('../../../core/plugin/loading/loader.ts');
     const { BUILT_IN_PLUGINS } = await import('../../../core/plugin/loading/registry.ts');
     const builtIn = await Promise.all(BUILT_IN_PLUGINS.map((name) => importPlugin(name)));
-    const all = [...builtIn, ...[...registries.values()].flatMap(({ plugins }) => plugins)];
-    return distinct(all.map(({ name, summary }) => ({ value: name, about: summary })));
+    const definitions = [...builtIn, ...[...registries.values()].flatMap(({ plugins }) => plugins)];
+    return distinct(definitions.map(({ name, summary }) => ({ value: name, about: summary })));
   }
 
   /** Returns a `file.yaml:42` candidate for each step, with the step as its description. */
@@ -89,6 +89,6 @@ export class NameCompleter {
   }
 }
 
-function distinct(all: readonly CompletionCandidate[]): CompletionCandidate[] {
-  return uniqueBy(all, ({ value }) => value);
+function distinct(candidates: readonly CompletionCandidate[]): CompletionCandidate[] {
+  return uniqueBy(candidates, ({ value }) => value);
 }

@@ -46,11 +46,11 @@ export async function confExportCommand(
 
 /** Returns the file's cluster. Throws if there are several, as when a matrix varies the cluster. */
 function singleCluster(path: string, { clusters, scenarios }: LoadedFiles): ClusterModel {
-  const all = [...new Set([...clusters, ...scenarios.map(({ cluster }) => cluster)])];
-  const [cluster, ...others] = all;
+  const models = [...new Set([...clusters, ...scenarios.map(({ cluster }) => cluster)])];
+  const [cluster, ...others] = models;
   if (cluster && others.length === 0) return cluster;
   if (!cluster) throw new QuorateError('command-line/no-conf', { path });
-  const names = formatList([...new Set(all.map(({ file }) => file))]);
+  const names = formatList([...new Set(models.map(({ file }) => file))]);
   throw new QuorateError('command-line/several-clusters', { path, names });
 }
 

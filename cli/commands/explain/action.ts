@@ -29,11 +29,13 @@ export async function explainCommand(
   const page = new CommandOutput(flags.color);
   await page.problems(loaded);
 
-  const all = loaded.loaded.map((item) =>
+  const explanations = loaded.loaded.map((item) =>
     'cluster' in item ? explainScenario(item) : explainCluster(item),
   );
-  const selected = flags.name ? all.filter(({ name }) => flags.name!.test(name)) : all;
-  const error = selectionError(all, selected, flags);
+  const selected = flags.name
+    ? explanations.filter(({ name }) => flags.name!.test(name))
+    : explanations;
+  const error = selectionError(explanations, selected, flags);
   if (error) page.errors([toReportedError(error)]);
 
   const mask = maskOfFiles(loaded);
@@ -46,13 +48,13 @@ export async function explainCommand(
 }
 
 function selectionError(
-  all: readonly Explanation[],
+  explanations: readonly Explanation[],
   selected: readonly Explanation[],
   { name, host }: ExplainFlags,
 ): QuorateError | undefined {
-  if (all.length === 0) return undefined;
+  if (explanations.length === 0) return undefined;
   if (name && selected.length === 0) {
-    const names = formatList(all.map((explanation) => explanation.name));
+    const names = formatList(explanations.map((explanation) => explanation.name));
     return new QuorateError('command-line/no-such-name', { name: `\`${name.text}\``, names });
   }
 

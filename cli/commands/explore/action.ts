@@ -237,9 +237,9 @@ async function scenariosOf(
   const text =
     cluster &&
     JSON.stringify({ cluster: portablePath(runner.directory, cluster.file), timeline: [] });
-  const all = text ? await runner.read([['(cluster).yaml', text]], cluster.software) : loaded;
+  const files = text ? await runner.read([['(cluster).yaml', text]], cluster.software) : loaded;
 
-  return all.loaded.flatMap((item) =>
+  return files.loaded.flatMap((item) =>
     'cluster' in item ? [{ ...item, model: { ...item.model, file: path } }] : [],
   );
 }

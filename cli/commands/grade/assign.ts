@@ -20,7 +20,7 @@ export function matchExercise(
   );
   // Prefer the longer of two matching names, such as `hdfs-quota` over `quota`.
   const [best, second] = matching.filter(
-    (exercise) => !matching.some((other) => isPartOf(nameOf(exercise), nameOf(other))),
+    (exercise) => !matching.some((rival) => isPartOf(nameOf(exercise), nameOf(rival))),
   );
   return second ? undefined : best;
 }
@@ -29,13 +29,13 @@ export function matchExercise(
 export function studentNameFromPath(path: string, exercise: string | undefined): string {
   // Strip the extension, and the counter that browsers add to a repeated download, as in `anna (1).yaml`.
   const stem = path.replace(/( ?\(\d+\))?\.(ya?ml|txt|sh|log|md)$/i, '');
-  const rest = exercise === undefined ? stem : stem.replace(asWord(exercise), '');
-  const parts = rest.split('/').map((part) => part.replace(/^[\s._-]+|[\s._-]+$/g, ''));
+  const withoutExercise = exercise === undefined ? stem : stem.replace(asWord(exercise), '');
+  const parts = withoutExercise.split('/').map((part) => part.replace(/^[\s._-]+|[\s._-]+$/g, ''));
   return parts.find((part) => part !== '') ?? stem;
 }
 
-function isPartOf(name: string, other: string): boolean {
-  return name !== other && other.includes(name);
+function isPartOf(name: string, longerName: string): boolean {
+  return name !== longerName && longerName.includes(name);
 }
 
 function asWord(name: string): RegExp {

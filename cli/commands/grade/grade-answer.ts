@@ -108,8 +108,8 @@ function ungraded(name: string, exercise: LoadedExercise | undefined, note: Text
 }
 
 export function exerciseLocation({ scenario, loaded }: LoadedExercise): ScenarioLocation {
-  const ofFile = loaded.scenarios.filter(({ file }) => file === scenario.file);
-  return { file: scenario.file, index: ofFile.indexOf(scenario) };
+  const siblings = loaded.scenarios.filter(({ file }) => file === scenario.file);
+  return { file: scenario.file, index: siblings.indexOf(scenario) };
 }
 
 /** @throws QuorateError exercise/bad-answer */
@@ -299,8 +299,8 @@ function brokenGoalNotes(scenario: ScenarioModel, hold: readonly boolean[]): Tex
 function rejectedLineNotes({ rejectedLines }: LiveSession): Text[] {
   const [first, ...more] = rejectedLines;
   if (!first) return [];
-  const others = more.length > 0 ? msg`[more-lines]  and ${more.length} more` : '';
-  return [msg`[left-out] left out ${quoted(first.line ?? '')}${others}: ${first.why}`];
+  const moreLines = more.length > 0 ? msg`[more-lines]  and ${more.length} more` : '';
+  return [msg`[left-out] left out ${quoted(first.line ?? '')}${moreLines}: ${first.why}`];
 }
 
 /** Warns if a program that was never stopped, such as `tail -f`, consumed the remaining lines as its input. */

@@ -74,10 +74,10 @@ export function studentTotals(
   answers: readonly GradedAnswer[],
 ): Total[] {
   const possible = sum(exercises.map(({ scenario }) => maxPoints(scenario)));
-  return groupBy(answers, studentIn).map((own) => {
-    const byExercise = groupBy(own, ({ exercise }) => exercise?.file ?? '');
+  return groupBy(answers, studentIn).map((studentAnswers) => {
+    const byExercise = groupBy(studentAnswers, ({ exercise }) => exercise?.file ?? '');
     const best = byExercise.map((tries) => Math.max(0, ...tries.map(({ points }) => sum(points))));
-    return { student: studentIn(own[0]!), points: sum(best), possible };
+    return { student: studentIn(studentAnswers[0]!), points: sum(best), possible };
   });
 }
 

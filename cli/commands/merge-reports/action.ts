@@ -19,9 +19,9 @@ type Sweep = readonly ScenarioReport[];
 
 /** Returns the exit code. @throws QuorateError command-line/bad-report, command-line/other-sweep */
 export async function mergeCommand(paths: string[], flags: DocumentFlags): Promise<number> {
-  const all = readReports(paths);
-  const reports = all.filter((report) => 'scenarios' in report);
-  if (reports.length < all.length) return mergeExplorations(all, flags);
+  const reportFiles = readReports(paths);
+  const reports = reportFiles.filter((report) => 'scenarios' in report);
+  if (reports.length < reportFiles.length) return mergeExplorations(reportFiles, flags);
 
   const sweeps = groupIntoSweeps(reports);
   const problems = unique(reports.flatMap((report) => report.problems));

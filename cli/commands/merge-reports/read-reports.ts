@@ -50,11 +50,11 @@ class InvalidReport extends Error {}
 function filesOf(path: string): readonly string[] {
   if (!statSync(path).isDirectory()) return [path];
   const { files, unreadable } = listFilesBelow(path);
-  const all = [...files, ...unreadable.map((entry) => entry.path)];
+  const listedPaths = [...files, ...unreadable.map((entry) => entry.path)];
   // A folder that cannot be listed may hold the report that failed, so it is an error too.
   const closed = unreadable.find((entry) => existsSync(entry.path));
   if (closed) throw new InvalidReport(`\`${closed.path}\`: ${closed.why}`);
-  const reports = all.filter((file) => file.endsWith('.json')).sort();
+  const reports = listedPaths.filter((file) => file.endsWith('.json')).sort();
   if (reports.length === 0) throw new InvalidReport('the folder has no `.json` files');
   return reports;
 }

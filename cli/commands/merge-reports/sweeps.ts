@@ -44,31 +44,31 @@ export function groupIntoSweeps(
 
 /** @throws QuorateError command-line/other-sweep, for each report that differs from the first */
 export function checkSameSweep<F extends ReportFile, O extends ReportFile>(
-  first: F,
-  others: readonly O[],
+  reference: F,
+  reports: readonly O[],
   differenceOf: (first: F, other: O) => string | undefined,
 ): void {
-  const errors = others.flatMap((other) => {
-    const why = differenceOf(first, other);
-    return why ? mismatchError(first, other, why) : [];
+  const errors = reports.flatMap((report) => {
+    const why = differenceOf(reference, report);
+    return why ? mismatchError(reference, report, why) : [];
   });
   throwAll(errors);
 }
 
 /** The seeds of a scenario are judged together, so they must have run the same code, with or without `--shard`. */
 function checkSameInputs(reports: readonly RunReportFile[]): void {
-  const all = reports.flatMap((report) =>
+  const fingerprints = reports.flatMap((report) =>
     Object.entries(report.fingerprints ?? {}).map(([scenario, hash]) => ({
       report,
       scenario,
       hash,
     })),
   );
-  const errors = groupBy(all, ({ scenario }) => scenario).flatMap((group) => {
+  const errors = groupBy(fingerprints, ({ scenario }) => scenario).flatMap((group) => {
     const { report, scenario, hash } = group[0]!;
-    const other = group.find((entry) => entry.hash !== hash);
+    const mismatch = group.find((entry) => entry.hash !== hash);
     const why = `they ran \`${scenario}\` with different files, parameters or code`;
-    return other ? mismatchError(report, other.report, why) : [];
+    return mismatch ? mismatchError(report, mismatch.report, why) : [];
   });
   throwAll(errors);
 }
@@ -104,11 +104,15 @@ function difference(a: RunReportFile, b: RunReportFile): string | undefined {
  * In such a split, the shard with the lower index (`early`) has as many runs as the other, or one more. Their runs
  * interleave as `early[0]`, `late[0]`, `early[1]`, and a scenario's seeds must not decrease in that order.
  */
-function isRoundRobin(report: RunReportFile, other: RunReportFile): boolean {
-  if (report.shard!.index > other.shard!.index) return isRoundRobin(other, report);
-  const [early = [], late = []] = [report, other].map((it) => [...it.scenarios, ...it.notRun]);
+function isRoundRobin(report: RunReportFile, laterReport: RunReportFile): boolean {
+  if (report.shard!.index > laterReport.shard!.index) return isRoundRobin(laterReport, report);
+  const [early = [], late = []] = [report, laterReport].map((shardReport) => [
+    ...shardReport.scenarios,
+    ...shardReport.notRun,
+  ]);
   const surplus = early.length - late.length;
-  if (!report.interrupted && !other.interrupted && surplus !== 0 && surplus !== 1) return false;
+  if (!report.interrupted && !laterReport.interrupted && surplus !== 0 && surplus !== 1)
+    return false;
   const rises = (a: ScenarioRef, b: ScenarioRef | undefined) =>
     !b || keyOf(a) !== keyOf(b) || a.seed <= b.seed;
   return late.every(

@@ -38,13 +38,13 @@ export async function pluginsCommand(
   // Skip loading the folder, which takes seconds, if only built-in plugins are requested.
   const areBuiltIn = names.length > 0 && names.every((name) => BUILT_IN_PLUGINS.includes(name));
   const loaded = areBuiltIn && paths.length === 0 ? undefined : await loadProject(paths);
-  const known = await knownPlugins(loaded?.registries ?? new Map());
+  const available = await knownPlugins(loaded?.registries ?? new Map());
   const page = new CommandOutput(flags.color);
 
   // Report problems only for explicit paths, not for files that happen to be in the current folder.
   const problems = (paths.length > 0 && loaded?.problems) || [];
   await page.problems({ problems, sources: loaded?.sources ?? new Map() });
-  const shown = names.length === 0 ? known : names.map((name) => findPlugin(name, known));
+  const shown = names.length === 0 ? available : names.map((name) => findPlugin(name, available));
 
   if (flags.json) page.json(shown.map(toJson));
   else if (names.length > 0) page.print(shown.flatMap((plugin) => detailLines(plugin, page)));
@@ -54,9 +54,9 @@ export async function pluginsCommand(
 
 /** Returns the built-in plugins, then those that the clusters load, without duplicates. */
 async function knownPlugins(registries: LoadedFiles['registries']): Promise<KnownPlugin[]> {
-  const known = new Map<string, KnownPlugin>();
+  const pluginsByName = new Map<string, KnownPlugin>();
   for (const name of BUILT_IN_PLUGINS) {
-    known.set(name, { plugin: await importPlugin(name), from: 'built in' });
+    pluginsByName.set(name, { plugin: await importPlugin(name), from: 'built in' });
   }
 
   for (const [cluster, { plugins }] of registries) {
@@ -64,17 +64,18 @@ async function knownPlugins(registries: LoadedFiles['registries']): Promise<Know
     const specifiers = ['linux', ...cluster.plugins];
     for (const [at, plugin] of plugins.entries()) {
       const from = specifiers[at] ?? '';
-      if (!known.has(plugin.name)) known.set(plugin.name, { plugin, from: relativeToCwd(from) });
+      if (!pluginsByName.has(plugin.name))
+        pluginsByName.set(plugin.name, { plugin, from: relativeToCwd(from) });
     }
   }
 
-  return [...known.values()];
+  return [...pluginsByName.values()];
 }
 
-function findPlugin(name: string, known: readonly KnownPlugin[]): KnownPlugin {
-  const found = known.find(({ plugin }) => plugin.name === name);
-  if (found) return found;
-  const names = known.map(({ plugin }) => plugin.name);
+function findPlugin(name: string, available: readonly KnownPlugin[]): KnownPlugin {
+  const match = available.find(({ plugin }) => plugin.name === name);
+  if (match) return match;
+  const names = available.map(({ plugin }) => plugin.name);
   const hint = didYouMean(name, names)?.toString().replace(/^d/, 'D');
   throw new QuorateError('command-line/no-such-plugin', { name, names: formatList(names) }, hint);
 }
@@ -84,9 +85,9 @@ function heading({ plugin, from }: KnownPlugin, { style }: CommandOutput): strin
   return `${style.bold(name)} ${version}   ${style.dim(from)}`;
 }
 
-function summaryLines(known: KnownPlugin, page: CommandOutput): string[] {
+function summaryLines(entry: KnownPlugin, page: CommandOutput): string[] {
   const { style } = page;
-  const rows = listDefinitions(known.plugin).flatMap(({ kind, pieces }) => {
+  const rows = listDefinitions(entry.plugin).flatMap(({ kind, pieces }) => {
     const names = pieces.map(({ name, facts }) =>
       facts.states === undefined ? name : `${name} (${facts.states})`,
     );
@@ -94,12 +95,12 @@ function summaryLines(known: KnownPlugin, page: CommandOutput): string[] {
     const lines = packLines(items, ' ', (process.stdout.columns || COLUMNS) - MARGIN);
     return lines.map((line, at) => [`  ${style.dim(at === 0 ? kind : '')}`, line]);
   });
-  return [heading(known, page), `  ${known.plugin.summary}`, ...formatTable(rows), ''];
+  return [heading(entry, page), `  ${entry.plugin.summary}`, ...formatTable(rows), ''];
 }
 
-function detailLines(known: KnownPlugin, page: CommandOutput): string[] {
-  const parts = listDefinitions(known.plugin).flatMap((part) => partInDetail(part, page));
-  return [heading(known, page), known.plugin.summary, ...parts, ''];
+function detailLines(entry: KnownPlugin, page: CommandOutput): string[] {
+  const parts = listDefinitions(entry.plugin).flatMap((part) => partInDetail(part, page));
+  return [heading(entry, page), entry.plugin.summary, ...parts, ''];
 }
 
 function partInDetail({ kind, pieces }: DefinitionGroup, { style }: CommandOutput): string[] {

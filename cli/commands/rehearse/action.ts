@@ -81,15 +81,15 @@ async function readNewSource(
 }
 
 export async function rehearseCommand(
-  first: string,
-  others: readonly string[],
+  oldPath: string,
+  morePaths: readonly string[],
   flags: RehearseFlags,
   command: Command,
 ): Promise<number> {
   const page = new CommandOutput(flags.color);
-  const [oldPaths, newPaths] = splitSources([first, ...others]);
+  const [oldPaths, newPaths] = splitSources([oldPath, ...morePaths]);
   const old = await readSourceArgument(oldPaths, flags, newPaths[0]);
-  const next = await readNewSource(newPaths, first, old, flags);
+  const next = await readNewSource(newPaths, oldPath, old, flags);
   if ('problems' in old || (next && 'problems' in next))
     return page.rejectFiles(combineProblems(compact([old, next])), { hidesValues: true });
 

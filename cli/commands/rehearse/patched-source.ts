@@ -109,7 +109,7 @@ function findSources(name: string, directory: string, sources: readonly string[]
   const matches = possiblePaths(name, directory).map((path) =>
     sources.filter((source) => followLinks(source) === path),
   );
-  return matches.find((found) => found.length > 0) ?? [];
+  return matches.find((matchingSources) => matchingSources.length > 0) ?? [];
 }
 
 /** Returns the first possible path that is inside OLD's directory and whose parent exists, or else an empty list. */

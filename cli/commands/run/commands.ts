@@ -17,11 +17,11 @@ const UNSUPPORTED = ['why', 'whyRuns', 'verifyDeterminism', 'break', 'pause'] as
 /** Removes the runs that may not start their real processes from the selection, and reports them as problems. */
 export function checkCommands(selection: Selection, flags: RunFlags): Selection {
   const refusals = selection.runs.map((run) => refusalOf(run, flags));
-  const found = refusals.filter((refusal) => refusal !== undefined);
+  const problems = refusals.filter((refusal) => refusal !== undefined);
   return {
     ...selection,
     runs: selection.runs.filter((_, at) => refusals[at] === undefined),
-    problems: [...selection.problems, ...uniqueBy(found, (refusal) => JSON.stringify(refusal))],
+    problems: [...selection.problems, ...uniqueBy(problems, (refusal) => JSON.stringify(refusal))],
   };
 }
 
@@ -41,7 +41,8 @@ function refusalOf({ scenario }: PlannedRun, flags: RunFlags): Problem | undefin
   if (!program || scenario.skip !== undefined) return undefined;
   const { name, command } = program;
   const flag = UNSUPPORTED.find((key) => flags[key]);
-  const other = flags.executor === 'real' ? '--executor real' : flag && toFlagName(flag);
-  if (other) return problem('services/unsupported', { name, what: `\`${other}\`` }, command.at);
+  const conflictingFlag = flags.executor === 'real' ? '--executor real' : flag && toFlagName(flag);
+  if (conflictingFlag)
+    return problem('services/unsupported', { name, what: `\`${conflictingFlag}\`` }, command.at);
   return mayRunCommands(flags) ? undefined : problem('services/not-allowed', { name }, command.at);
 }

@@ -55,29 +55,29 @@ function variants(scenario: ScenarioModel, seed: number): Variant[] {
   ];
 }
 
-/** Stops at the first variant that differs from `first`. A trace hash of '' means that a run produced no trace. */
+/** Stops at the first variant that differs from `firstResult`. */
 export async function verifyDeterminism(
   run: PlannedRun,
-  first: ScenarioResult,
+  firstResult: ScenarioResult,
   pool: RunPool,
 ): Promise<ScenarioReport> {
-  if (first.traceHash === '' || first.interrupted) return first;
+  if (firstResult.traceHash === '' || firstResult.interrupted) return firstResult;
 
-  const { traceHash } = first;
+  const { traceHash } = firstResult;
   const hashes = [{ name: 'threads', traceHash }];
   for (const variant of variants(run.scenario, run.seed)) {
     const { result: other } = await runVariant(run, variant.execution, pool, false);
-    if (other.interrupted) return conclude(first, { interrupted: true });
+    if (other.interrupted) return conclude(firstResult, { interrupted: true });
     // If the run crashed, report its error, which is more useful than a trace mismatch.
-    if (other.traceHash === '') return conclude(first, { failure: other.failure });
+    if (other.traceHash === '') return conclude(firstResult, { failure: other.failure });
     hashes.push({ name: variant.name, traceHash: other.traceHash });
     if (other.traceHash === traceHash) continue;
     const determinism: DeterminismReport = { variants: hashes, same: false };
     const detail = await firstDifference(run, variant, pool);
-    return nondeterminismReport(first, determinism, variant.name, detail);
+    return nondeterminismReport(firstResult, determinism, variant.name, detail);
   }
 
-  return { ...first, determinism: { variants: hashes, same: true } };
+  return { ...firstResult, determinism: { variants: hashes, same: true } };
 }
 
 interface VariantRun {
@@ -99,24 +99,24 @@ function runVariant(
 }
 
 function nondeterminismReport(
-  first: ScenarioResult,
+  firstResult: ScenarioResult,
   determinism: DeterminismReport,
   name: string,
   detail: string,
 ): ScenarioReport {
-  const parameters = { seed: first.seed, first: '`threads`', second: `\`${name}\`` };
+  const parameters = { seed: firstResult.seed, first: '`threads`', second: `\`${name}\`` };
   const error = new QuorateError('executor/not-deterministic', parameters, detail);
   const { code, message, hint: cure } = error;
-  const at = { file: first.file, line: first.line, column: 1, length: 1 };
+  const at = { file: firstResult.file, line: firstResult.line, column: 1, length: 1 };
   const failure: Failure = {
     ...blankFailure({ kind: code, by: code, message, at }),
-    expected: `trace ${first.traceHash}`,
+    expected: `trace ${firstResult.traceHash}`,
     actual: `trace ${determinism.variants.at(-1)!.traceHash}`,
     exit: 3,
     cure,
     detail,
   };
-  return { ...conclude(first, { failure }), determinism };
+  return { ...conclude(firstResult, { failure }), determinism };
 }
 
 async function firstDifference(

@@ -80,11 +80,11 @@ export async function loadRuns(
   options: LoadOptions = {},
 ): Promise<LoadedRuns> {
   const { loadProject } = await import('../../../features/import/load-project.ts');
-  const load = (own: RunArguments) =>
-    loadProject(own.targets.paths, { ...loadOptionsOf(own), ...options });
+  const load = (runArguments: RunArguments) =>
+    loadProject(runArguments.targets.paths, { ...loadOptionsOf(runArguments), ...options });
   const loaded = await load(given);
-  const all = { given, loaded, selection: selectAll(loaded, given) };
-  return given.flags.lastFailed ? repeatFailed(all, load) : all;
+  const invocation = { given, loaded, selection: selectAll(loaded, given) };
+  return given.flags.lastFailed ? repeatFailed(invocation, load) : invocation;
 }
 
 function loadOptionsOf(given: RunArguments): LoadOptions {

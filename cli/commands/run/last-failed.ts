@@ -72,10 +72,10 @@ export class LastFailedStore {
         stored.set(scenario, optionsToStore(options, scenario, context.mask));
 
     const failed = new Map(before.map((entry) => [keyOf(entry), entry]));
-    const ofSweeps = reports.flatMap(({ failureOfSeeds }, at) =>
+    const failedSweeps = reports.flatMap(({ failureOfSeeds }, at) =>
       failureOfSeeds ? runs[at]!.scenario : [],
     );
-    const ofFiles = reports.flatMap(({ failure, file }) =>
+    const failedFiles = reports.flatMap(({ failure, file }) =>
       isAboutAllRuns(failure?.by) ? file : [],
     );
 
@@ -83,17 +83,17 @@ export class LastFailedStore {
       const run = runs[at]!;
       const { file, name } = run.scenario;
       const isSweep = [runs[at - 1], runs[at + 1]].some(
-        (other) => other?.scenario === run.scenario,
+        (planned) => planned?.scenario === run.scenario,
       );
       const options = { ...stored.get(run.scenario), strictLevel, verifyDeterminism };
       const entry = { file: this.nameOf(file), name, seed, options };
-      const known = run.repeats ?? failed.get(keyOf(entry));
-      if (known && isLessStrict(options, known.options)) continue;
+      const earlierFailure = run.repeats ?? failed.get(keyOf(entry));
+      if (earlierFailure && isLessStrict(options, earlierFailure.options)) continue;
       // None of these shows that the scenario passes: an interrupted run, a truncated one, and one seed of a sweep.
-      if (interrupted || (passed && run.cut) || (known?.isOfSweep && !isSweep)) continue;
+      if (interrupted || (passed && run.cut) || (earlierFailure?.isOfSweep && !isSweep)) continue;
 
-      const isOfAll = ofSweeps.includes(run.scenario) || ofFiles.includes(file);
-      failed.delete(keyOf(known ?? entry));
+      const isOfAll = failedSweeps.includes(run.scenario) || failedFiles.includes(file);
+      failed.delete(keyOf(earlierFailure ?? entry));
       if (!passed || isOfAll)
         failed.set(keyOf(entry), { ...entry, ...(isOfAll && isSweep && { isOfSweep: true }) });
     }

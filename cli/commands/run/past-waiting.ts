@@ -41,7 +41,9 @@ function mayRestart(
   { timeline }: ScenarioModel,
   results: readonly StepResult[],
 ): boolean {
-  const broken = daemons?.broken.find((one) => one.host === host && one.role === role);
+  const broken = daemons?.broken.find(
+    (brokenDaemon) => brokenDaemon.host === host && brokenDaemon.role === role,
+  );
   // A daemon that has never run is missing from `broken`. Assume that it may still start if a fault was healed.
   if (!broken) return results.some(({ verb, setup }) => verb === 'heal' && !setup);
   if (broken.nextStart === 'at-boot') return allSteps(timeline).some(mayBootHost);
@@ -65,7 +67,12 @@ function needsGoneDaemon(
   failed: StepResult | undefined,
   staysDown: (daemon: Daemon) => boolean,
 ): boolean {
-  if (violations.some((one) => one.kind === 'daemon' && one.state === 'gone' && staysDown(one)))
+  if (
+    violations.some(
+      (violation) =>
+        violation.kind === 'daemon' && violation.state === 'gone' && staysDown(violation),
+    )
+  )
     return true;
 
   const gone = daemons?.broken

@@ -54,7 +54,7 @@ function watchList(
   config?: AppliedConfig,
 ): WatchList {
   const imported = loaded.flatMap(
-    (one) => ('cluster' in one ? one.cluster : one).imported?.usedPaths ?? [],
+    (item) => ('cluster' in item ? item.cluster : item).imported?.usedPaths ?? [],
   );
   const code = [...registries.keys()].flatMap(codeFilesOf);
   const files = [...sources.keys(), ...imported, ...(config ? [config.file] : [])].map((file) =>

@@ -19,13 +19,15 @@ interface Output extends Pick<NodeJS.WriteStream, 'isTTY' | 'columns'> {
   write(text: string, ...rest: never[]): unknown;
 }
 
-/** Returns undefined in CI or without a capable terminal. `others` are streams that may share the screen. */
+/** Returns undefined in CI or without a capable terminal. `sharedOutputs` may write to the same screen. */
 export function openProgress(
   terminal: Output = process.stderr,
   { CI, TERM }: NodeJS.ProcessEnv = process.env,
-  others: readonly Output[] = [process.stdout],
+  sharedOutputs: readonly Output[] = [process.stdout],
 ): ProgressLine | undefined {
-  return terminal.isTTY && !CI && TERM !== 'dumb' ? new ProgressLine(terminal, others) : undefined;
+  return terminal.isTTY && !CI && TERM !== 'dumb'
+    ? new ProgressLine(terminal, sharedOutputs)
+    : undefined;
 }
 
 export class ProgressLine {
@@ -41,10 +43,10 @@ export class ProgressLine {
 
   constructor(
     private readonly terminal: Output,
-    others: readonly Output[],
+    sharedOutputs: readonly Output[],
   ) {
     this.draw = terminal.write.bind(terminal);
-    this.restorers = [terminal, ...others].map((output) => this.giveWayTo(output));
+    this.restorers = [terminal, ...sharedOutputs].map((output) => this.giveWayTo(output));
   }
 
   async expect(runs: readonly PlannedRun[]): Promise<void> {

@@ -16,8 +16,8 @@ export async function prepareRealSelection(
   selection: Selection,
   flags: RealFlags,
 ): Promise<{ readonly selection: Selection; readonly real?: CustomRunner }> {
-  const all = new Set(selection.runs.map(({ scenario }) => scenario));
-  const scenarios = [...all].filter(({ skip }) => skip === undefined);
+  const selectedScenarios = new Set(selection.runs.map(({ scenario }) => scenario));
+  const scenarios = [...selectedScenarios].filter(({ skip }) => skip === undefined);
   const refusals = (await Promise.all(scenarios.map(findUnsupported))).flat();
   const distinct = uniqueBy(refusals, (refusal) => JSON.stringify(refusal));
   const refused = distinct.map(({ what, at }) => problem('real/cannot-play', { what }, at));

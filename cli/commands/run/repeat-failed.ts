@@ -40,13 +40,14 @@ export async function repeatFailed(typed: LoadedRuns, load: Load): Promise<Loade
   }
 
   const { selection } = latest;
-  const countOf = (some: readonly PlannedRun[]) =>
-    unique(some.map(({ scenario, cut }) => [scenario.file, scenario.name, cut?.line].join('\n')))
-      .length;
-  const all = pluralize(countOf([...selection.runs, ...runs]), 'scenario');
-  const note = `${countOf(runs)} of ${all} failed last time; running only those`;
+  const countOf = (plannedRuns: readonly PlannedRun[]) =>
+    unique(
+      plannedRuns.map(({ scenario, cut }) => [scenario.file, scenario.name, cut?.line].join('\n')),
+    ).length;
+  const total = pluralize(countOf([...selection.runs, ...runs]), 'scenario');
+  const note = `${countOf(runs)} of ${total} failed last time; running only those`;
   const repeated = groups.flatMap(({ failed, runs }) =>
-    failed.filter((one) => runs.some((run) => store.matches(one, run))),
+    failed.filter((entry) => runs.some((run) => store.matches(entry, run))),
   );
   const missing = missingOptions(repeated, typed.given);
 
@@ -78,18 +79,24 @@ async function loadGroups(
     // A parameter that the file no longer declares would be an error.
     const declared = loaded.params.filter(({ file }) => store.nameOf(file) === failed.file);
     const param = Object.entries(failed.options?.param ?? {}).filter(([name]) =>
-      declared.some((one) => one.name === name),
+      declared.some((parameter) => parameter.name === name),
     );
     return overriddenBy(given.typed, { ...failed.options, param: Object.fromEntries(param) });
   };
 
   const stored = store.read().filter(({ file }) => files.has(file));
   const groups: FailureGroup[] = [];
-  for (const failed of groupBy(stored, (one) => identityOf(optionsOf(one)))) {
+  for (const failed of groupBy(stored, (entry) => identityOf(optionsOf(entry)))) {
     const options = optionsOf(failed[0]!);
-    const own = withStrictestChecks(withOptions(given, options), failed);
-    const ownFiles = identityOf(options) === identityOf(given.typed) ? loaded : await load(own);
-    const group = { given: own, loaded: ownFiles, selection: selectAll(ownFiles, own), failed };
+    const groupArguments = withStrictestChecks(withOptions(given, options), failed);
+    const ownFiles =
+      identityOf(options) === identityOf(given.typed) ? loaded : await load(groupArguments);
+    const group = {
+      given: groupArguments,
+      loaded: ownFiles,
+      selection: selectAll(ownFiles, groupArguments),
+      failed,
+    };
     groups.push({ ...group, runs: runsOf(group, store, given.typed) });
   }
   return groups;
@@ -106,19 +113,19 @@ function runsOf(
 ): RepeatedRun[] {
   const isOverridden = identityOf(typed) !== identityOf({});
   return selection.runs.flatMap((run) => {
-    const own = failed.filter((one) => store.matches(one, run));
+    const matchingEntries = failed.filter((entry) => store.matches(entry, run));
     const repeated = { ...run, options: given.typed };
-    if (given.settings.seeds) return own.length > 0 ? [repeated] : [];
+    if (given.settings.seeds) return matchingEntries.length > 0 ? [repeated] : [];
 
-    const sweep = own.some(({ isOfSweep }) => isOfSweep)
-      ? unique(own.map(({ seed }) => seed))
+    const sweep = matchingEntries.some(({ isOfSweep }) => isOfSweep)
+      ? unique(matchingEntries.map(({ seed }) => seed))
       : undefined;
 
-    return uniqueBy(own, ({ seed }) => String(seed)).map((one) => ({
+    return uniqueBy(matchingEntries, ({ seed }) => String(seed)).map((entry) => ({
       ...repeated,
-      seed: one.seed,
+      seed: entry.seed,
       sweep,
-      ...(!isOverridden && { repeats: one }),
+      ...(!isOverridden && { repeats: entry }),
     }));
   });
 }
@@ -179,10 +186,12 @@ function missingOptions(
  */
 function problemsOf(groups: readonly FailureGroup[], latest: FailureGroup, store: LastFailedStore) {
   const hasFile = ({ failed }: FailureGroup, file: string) =>
-    failed.some((one) => one.file === store.nameOf(file));
+    failed.some((entry) => entry.file === store.nameOf(file));
   const problems = groups.flatMap((group) =>
     group.selection.problems.filter(({ at: { file } }) =>
-      groups.some((other) => hasFile(other, file)) ? hasFile(group, file) : group === latest,
+      groups.some((candidate) => hasFile(candidate, file))
+        ? hasFile(group, file)
+        : group === latest,
     ),
   );
   return uniqueBy(problems, ({ at, message }) => JSON.stringify([at, message]));

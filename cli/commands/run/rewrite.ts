@@ -61,8 +61,8 @@ export class TranscriptUpdates {
 
   private addsSecret({ file, after }: Rewrite, secrets: readonly string[]): boolean {
     const text = this.loaded.sources.get(file) ?? '';
-    const others = secrets.filter((secret) => !text.includes(secret));
-    const mask = SecretMask.of(others.map((secret) => [secret, secret]));
+    const secretsNotInFile = secrets.filter((secret) => !text.includes(secret));
+    const mask = SecretMask.of(secretsNotInFile.map((secret) => [secret, secret]));
     return after.some((line) => mask.inData(line) !== line);
   }
 }
@@ -78,10 +78,13 @@ function failureOf({ file, line, indent }: Rewrite, { virtualTimeMs }: ScenarioR
 }
 
 /** Returns a line for each file, which says whether it was updated. */
-function rewriteFiles(all: readonly Rewrite[], { problems, sources }: LoadedFiles): string {
+function rewriteFiles(
+  pendingRewrites: readonly Rewrite[],
+  { problems, sources }: LoadedFiles,
+): string {
   let updated = '';
   let refused = '';
-  for (const rewrites of groupBy(all, ({ file }) => file)) {
+  for (const rewrites of groupBy(pendingRewrites, ({ file }) => file)) {
     const { file } = rewrites[0]!;
     const hasProblems = problems.some(({ at }) => at.file === file);
     const lines = hasProblems ? 'it contains errors' : rewriteFile(file, rewrites, sources);
@@ -100,8 +103,8 @@ function rewriteFile(
 ): readonly number[] | string {
   const places = new Map<number, Rewrite>();
   for (const rewrite of rewrites) {
-    const known = places.get(rewrite.line);
-    if (known && known.after.join('\n') !== rewrite.after.join('\n')) {
+    const earlier = places.get(rewrite.line);
+    if (earlier && earlier.after.join('\n') !== rewrite.after.join('\n')) {
       return `two runs printed different output at line ${rewrite.line}`;
     }
     places.set(rewrite.line, rewrite);

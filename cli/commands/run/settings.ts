@@ -118,9 +118,9 @@ function checkConflicts(flags: RunFlags, command: Command): void {
   const typed = (flag: keyof RunFlags) => command.getOptionValueSource(flag) === 'cli';
   const { seeds = [], jobs = 1, trace, update, verifyDeterminism } = flags;
 
-  const rejectAny = (first: string, others: readonly (keyof RunFlags)[], why: string) => {
-    const other = others.find((flag) => flags[flag]);
-    if (other) throwConflict(first, toFlagName(other), why);
+  const rejectAny = (givenFlag: string, incompatible: readonly (keyof RunFlags)[], why: string) => {
+    const conflicting = incompatible.find((flag) => flags[flag]);
+    if (conflicting) throwConflict(givenFlag, toFlagName(conflicting), why);
   };
 
   const interactive = flags.break !== undefined ? '--break' : flags.pause && '--pause';

@@ -25,21 +25,21 @@ interface SchemaFlags extends SharedFlags {
   readonly out?: string;
 }
 
-/** Returns the exit code. `first` is the kind of schema to print or, with `--out`, the first path argument. */
+/** Returns the exit code. `firstArgument` is the kind of schema to print or, with `--out`, the first path argument. */
 export async function schemaCommand(
-  first: string | undefined,
-  others: readonly string[],
+  firstArgument: string | undefined,
+  morePaths: readonly string[],
   flags: SchemaFlags,
 ): Promise<number> {
   const { out } = flags;
-  const kind = SCHEMA_KINDS.find((schemaKind) => schemaKind === first);
-  const isPath = first !== undefined && kind === undefined && existsSync(first);
+  const kind = SCHEMA_KINDS.find((schemaKind) => schemaKind === firstArgument);
+  const isPath = firstArgument !== undefined && kind === undefined && existsSync(firstArgument);
   // The kind may be omitted only with `--out`. A first argument that is not a kind must then be an existing path.
-  if (kind === undefined && (out === undefined || (first !== undefined && !isPath))) {
-    throw noKind(isPath ? undefined : first);
+  if (kind === undefined && (out === undefined || (firstArgument !== undefined && !isPath))) {
+    throw noKind(isPath ? undefined : firstArgument);
   }
 
-  const registry = await loadRegistry(isPath ? [first, ...others] : others, flags);
+  const registry = await loadRegistry(isPath ? [firstArgument, ...morePaths] : morePaths, flags);
   if (!registry) return USAGE_EXIT;
   if (out === undefined) {
     process.stdout.write(text(kind ?? 'scenario', registry));
@@ -85,8 +85,8 @@ async function loadRegistry(
   const nearest = findUpwards(['cluster.yaml', 'cluster.yml']);
   const named = paths.length > 0 ? paths : nearest === undefined ? [] : [nearest];
   const loaded = await loadProject(named);
-  const all = [...loaded.registries.values()].flatMap((registry) => registry.plugins);
-  const plugins = new Map(all.map((plugin) => [plugin.name, plugin]));
+  const loadedPlugins = [...loaded.registries.values()].flatMap((registry) => registry.plugins);
+  const plugins = new Map(loadedPlugins.map((plugin) => [plugin.name, plugin]));
   if (plugins.size > 0) return makeRegistry([...plugins.values()]);
   if (named.length === 0) return makeRegistry(await loadPlugins(BUILT_IN_PLUGINS, process.cwd()));
   await new CommandOutput(flags.color).problems(loaded);

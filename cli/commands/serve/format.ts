@@ -45,7 +45,7 @@ export function formatReadyJson(info: ServeInfo): string {
     hosts: addressesByHost(clients),
     ...(secure.length > 0 && { secure: connectString(secure) }),
     ...(ofHosts.length > 0 && { clients: connectStringsByHost(endpoints, 'clients') }),
-    ...(ofHosts.some((one) => one.secure.length > 0) && {
+    ...(ofHosts.some((hostEndpoints) => hostEndpoints.secure.length > 0) && {
       secureClients: connectStringsByHost(endpoints, 'secure'),
     }),
     ...(certificates && { certificates }),

@@ -24,14 +24,14 @@ export async function troublesCommand(
 ): Promise<number> {
   const page = new CommandOutput(flags.color);
   const printResults = (
-    found: readonly (FoundTrouble | TroubleAnswer)[],
+    results: readonly (FoundTrouble | TroubleAnswer)[],
     report: readonly string[],
     nothing: string,
   ) => {
-    if (flags.json) page.json(found);
-    else if (found.length > 0) page.print(report);
+    if (flags.json) page.json(results);
+    else if (results.length > 0) page.print(report);
     else page.print([...report, `${nothing} \`quorate troubles\` lists all.`]);
-    return found.length > 0 ? 0 : NOTHING_FOUND;
+    return results.length > 0 ? 0 : NOTHING_FOUND;
   };
   const shown = new Set<string>();
   const logs = openLogs(words);
@@ -42,8 +42,8 @@ export async function troublesCommand(
   } = masked(await scanLogs(logs, logs.length > 0 ? allTroubles() : []));
   // Ignore an empty stdin, which scripts and CI often redirect by default.
   if (logs.length > 0 && (lines > 0 || words.length > 0)) {
-    const report = inLogs.flatMap((found, at) =>
-      formatLogMatch(found, inLogs[at - 1], page, shown),
+    const report = inLogs.flatMap((match, at) =>
+      formatLogMatch(match, inLogs[at - 1], page, shown),
     );
     report.push(...unknown.flatMap((error) => formatUnknown(error, page)));
     return printResults(
@@ -55,14 +55,14 @@ export async function troublesCommand(
 
   const text = words.join(' ').trim();
   if (text === '') {
-    const all = troublesWithExercises();
-    if (flags.json) page.json(all);
-    else page.print(all.map(({ name, message }) => `${name}\n  ${message.split('\n')[0]}`));
+    const troubles = troublesWithExercises();
+    if (flags.json) page.json(troubles);
+    else page.print(troubles.map(({ name, message }) => `${name}\n  ${message.split('\n')[0]}`));
     return 0;
   }
-  const found = searchTroubles(text);
-  const report = found.flatMap((answer) => formatSearchResult(answer, page, shown));
-  return printResults(found, report, 'No known error message matches.');
+  const answers = searchTroubles(text);
+  const report = answers.flatMap((answer) => formatSearchResult(answer, page, shown));
+  return printResults(answers, report, 'No known error message matches.');
 }
 
 /**
@@ -81,23 +81,23 @@ function masked(scan: Scan): Scan {
 
 /** Formats a match. Omits the heading if the previous match was for the same log line. */
 function formatLogMatch(
-  found: FoundTrouble,
+  match: FoundTrouble,
   previous: FoundTrouble | undefined,
   page: CommandOutput,
   shown: Set<string>,
 ): string[] {
-  const { log, line } = found.first;
-  const explanation = explain(found, page, shown);
+  const { log, line } = match.first;
+  const explanation = explain(match, page, shown);
   if (previous?.first.log === log && previous.first.line === line) return explanation;
-  return [...heading(found.first, page, pluralize(found.count, 'time')), ...explanation];
+  return [...heading(match.first, page, pluralize(match.count, 'time')), ...explanation];
 }
 
 function formatUnknown(error: LogOccurrence, page: CommandOutput): string[] {
   return [...heading(error, page), `  ${UNKNOWN}`, ''];
 }
 
-function heading(first: LogOccurrence, page: CommandOutput, times?: string): string[] {
-  const { log, line, time, text } = first;
+function heading(occurrence: LogOccurrence, page: CommandOutput, times?: string): string[] {
+  const { log, line, time, text } = occurrence;
   const place = [log === '-' ? `line ${line}` : `${log}:${line}`, time, times];
   return [page.style.dim(place.filter(Boolean).join('   ')), page.style.bold(quoted(text))];
 }
@@ -142,11 +142,15 @@ function explain(answer: TroubleAnswer, page: CommandOutput, shown: Set<string>)
   ];
 }
 
-function formatCause(cause: TroubleCause, number: number, ofExercise: readonly string[]): string[] {
+function formatCause(
+  cause: TroubleCause,
+  number: number,
+  exerciseLines: readonly string[],
+): string[] {
   const { reason, check, sign, seen, cure, hasExercise } = cause;
   const evidence = seen ? [`seen   ${quoted(seen)}`] : [`check  ${check}`, `if     ${sign}`];
   const details = [...evidence, `fix    ${cure}`];
-  const below = hasExercise ? [...details, ...ofExercise] : details;
+  const below = hasExercise ? [...details, ...exerciseLines] : details;
   return [`${number}. ${reason}`, ...below.map((line) => `   ${line}`)];
 }
 

@@ -43,7 +43,7 @@ export function troublesWithExercises(): readonly Trouble[] {
  * Otherwise there is no translation, so the Chinese texts (`zh`) repeat the English ones.
  */
 function troublesIn(table: string, exercises: readonly Trouble[]): Trouble[] {
-  const known = readTable<Omit<TroubleCause, 'id'>>('causes');
+  const causeTable = readTable<Omit<TroubleCause, 'id'>>('causes');
   const file = relativeToCwd(pathOf(table));
 
   return Object.entries(readTable<Row>(table)).map(
@@ -51,20 +51,24 @@ function troublesIn(table: string, exercises: readonly Trouble[]): Trouble[] {
       const exercise = exercises.find(({ name }) => name === `troubles/${id}`);
       const causes = ids?.map((cause) => ({
         id: cause,
-        ...known[cause]!,
+        ...causeTable[cause]!,
         hasExercise: cause === exerciseShows,
       }));
-      const own = { ...row, ...(causes && { causes, cure: causes.map(asAdvice).join('\n') }) };
-      if (exercise) return { ...exercise, ...own, ...(causes && asOneOfSeveral(exercise)) };
+      const rowWithCauses = {
+        ...row,
+        ...(causes && { causes, cure: causes.map(asAdvice).join('\n') }),
+      };
+      if (exercise)
+        return { ...exercise, ...rowWithCauses, ...(causes && asOneOfSeveral(exercise)) };
 
-      const texts = { reason: own.reason ?? '', cure: own.cure ?? '' };
+      const texts = { reason: rowWithCauses.reason ?? '', cure: rowWithCauses.cure ?? '' };
       const title = row.message.split('\n')[0]!;
 
       return {
         name: `${table}/${id}`,
         file,
         title,
-        ...own,
+        ...rowWithCauses,
         ...texts,
         zh: texts,
         hasExercise: false,

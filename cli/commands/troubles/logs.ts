@@ -35,7 +35,7 @@ function isRedirected(): boolean {
 /** @throws QuorateError */
 async function* linesOf(path: string): AsyncGenerator<string> {
   let decoder: InstanceType<typeof TextDecoder> | undefined;
-  let rest = '';
+  let partialLine = '';
   try {
     const file = path === '-' ? process.stdin : createReadStream(path);
     const input = path.endsWith('.gz') ? pipeline(file, createGunzip(), () => {}) : file;
@@ -43,9 +43,9 @@ async function* linesOf(path: string): AsyncGenerator<string> {
       const bytes = Buffer.from(chunk);
       decoder ??= new TextDecoder(markedEncoding(bytes));
       const lines = decoder.decode(bytes, { stream: true }).split('\n');
-      lines[0] = rest + lines[0];
+      lines[0] = partialLine + lines[0];
       // A file without line ends must not fill the memory.
-      rest = (lines.pop() as string).slice(0, MAX_LINE_LENGTH);
+      partialLine = (lines.pop() as string).slice(0, MAX_LINE_LENGTH);
       yield* lines;
     }
   } catch (error) {
@@ -53,5 +53,5 @@ async function* linesOf(path: string): AsyncGenerator<string> {
     const why = code === 'ENOENT' ? 'there is no such file' : message;
     throw new QuorateError('input/unreadable', { path, why });
   }
-  if (rest !== '') yield rest;
+  if (partialLine !== '') yield partialLine;
 }

@@ -49,7 +49,7 @@ export async function scanLogs(logs: readonly Log[], troubles: readonly Trouble[
   const matcher = new TroubleMatcher(troubles);
   const signs = new Signs(troubles, matcher);
 
-  const found = new Map<string, FoundTrouble>();
+  const troublesByKey = new Map<string, FoundTrouble>();
   const unknown = new Map<string, LogOccurrence>();
   const recordUnknown = (log: string, entry: LogEntry) => {
     if (unknown.size === MAX_UNKNOWN || ROUTINE.test(entry.lines[0]?.text ?? '')) return;
@@ -67,17 +67,17 @@ export async function scanLogs(logs: readonly Log[], troubles: readonly Trouble[
     for (const match of matches) {
       const { trouble, line, isCandidate, unknownError = '' } = match;
       const key = `${trouble.name} ${kindOf(unknownError)}`;
-      const known = found.get(key);
+      const earlier = troublesByKey.get(key);
       // Skip an ambiguous match if the same trouble already has a confirmed match.
-      if (isCandidate && known?.isCandidate === false) continue;
+      if (isCandidate && earlier?.isCandidate === false) continue;
 
       const here = { log, line: line.number, time: line.time, text: line.text.trim() };
       // Only equally certain matches are counted together, so the first confirmed match restarts the count. The
       // occurrence with the earliest timestamp is kept, even if it is in a later log.
-      const same = known?.isCandidate === isCandidate ? known : undefined;
+      const same = earlier?.isCandidate === isCandidate ? earlier : undefined;
       const isEarlier = here.time !== undefined && here.time < (same?.first.time ?? '');
       const earliest = same && !isEarlier ? same : { ...answerTo(match), first: here };
-      found.set(key, { ...earliest, count: (same?.count ?? 0) + 1 });
+      troublesByKey.set(key, { ...earliest, count: (same?.count ?? 0) + 1 });
     }
   };
 
@@ -93,10 +93,11 @@ export async function scanLogs(logs: readonly Log[], troubles: readonly Trouble[
     lineCount += reader.lineCount;
   }
 
-  const all = signs.addToAll([...found.values()]);
+  const withSigns = signs.addToAll([...troublesByKey.values()]);
   const timeOf = ({ first }: FoundTrouble) => Date.parse(`${first.time?.replace(' ', 'T')}Z`);
-  if (all.every(({ first }) => first.time !== undefined)) all.sort((a, b) => timeOf(a) - timeOf(b));
-  return { found: all, unknown: [...unknown.values()], lines: lineCount };
+  if (withSigns.every(({ first }) => first.time !== undefined))
+    withSigns.sort((a, b) => timeOf(a) - timeOf(b));
+  return { found: withSigns, unknown: [...unknown.values()], lines: lineCount };
 }
 
 /** Errors of one class count as one, so that memory stays bounded whatever their messages are. */

@@ -27,8 +27,10 @@ export class Signs {
     troubles: readonly Trouble[],
     private readonly matcher: TroubleMatcher,
   ) {
-    const all = troubles.flatMap(({ causes = [] }) => causes.filter(({ logged }) => logged));
-    const causes = uniqueBy(all, ({ id }) => id);
+    const loggedCauses = troubles.flatMap(({ causes = [] }) =>
+      causes.filter(({ logged }) => logged),
+    );
+    const causes = uniqueBy(loggedCauses, ({ id }) => id);
     this.patterns = causes.map(({ logged = '' }) => logged);
     this.answers = causes.map(causeAsTrouble);
     this.index = new PatternIndex(this.patterns.map((pattern) => new RegExp(pattern)));
@@ -41,13 +43,13 @@ export class Signs {
   }
 
   /** Adds a match for each line that is evidence of a cause, but matches no known error message. */
-  complete(lines: readonly LogLine[], known: readonly TroubleMatch[]): TroubleMatch[] {
+  complete(lines: readonly LogLine[], messageMatches: readonly TroubleMatch[]): TroubleMatch[] {
     const decisive = lines.flatMap((line) => {
-      const found = this.index.matching(line.text);
-      if (found.length === 0 || this.matcher.inText(line.text).length > 0) return [];
+      const signIndexes = this.index.matching(line.text);
+      if (signIndexes.length === 0 || this.matcher.inText(line.text).length > 0) return [];
 
       const message = line.text.trim();
-      return found.map((at) => ({
+      return signIndexes.map((at) => ({
         trouble: { ...this.answers[at]!, message },
         line,
         isCandidate: false,
@@ -55,7 +57,7 @@ export class Signs {
     });
 
     // An inner error that is itself a sign is explained by its cause, so it no longer counts as unknown.
-    const updated = known.map((match) => {
+    const updated = messageMatches.map((match) => {
       const { unknownError = '', ...explained } = match;
       return this.index.matching(unknownError).length > 0 ? explained : match;
     });

@@ -40,11 +40,12 @@ export async function uiCommand(target: string, flags: UiFlags): Promise<number>
   const page = new CommandOutput(flags.color);
   const directory = new PageDirectory(target);
   const project = await loadProjectSettings(flags.config ?? true);
-  const found = await directory.read(project.settings);
-  const cannotShow = Object.keys(found.files).length === 0 || flags.export !== undefined;
-  if (found.loaded.problems.length > 0 && cannotShow) return page.rejectFiles(found.loaded);
-  if (flags.export !== undefined) return exportSite(flags.export, directory, found, page, flags);
-  return serve(directory, found, project, page, flags);
+  const pageFiles = await directory.read(project.settings);
+  const cannotShow = Object.keys(pageFiles.files).length === 0 || flags.export !== undefined;
+  if (pageFiles.loaded.problems.length > 0 && cannotShow) return page.rejectFiles(pageFiles.loaded);
+  if (flags.export !== undefined)
+    return exportSite(flags.export, directory, pageFiles, page, flags);
+  return serve(directory, pageFiles, project, page, flags);
 }
 
 async function exportSite(
@@ -68,53 +69,58 @@ async function exportSite(
     for (const [name, text] of removeSolutions({ ...original.loaded, sources: texts }))
       texts.set(name, text);
 
-  const found = homework ? await directory.read(original.settings, texts) : original;
-  if (found.loaded.problems.length > 0) return page.rejectFiles(found.loaded);
+  const exported = homework ? await directory.read(original.settings, texts) : original;
+  if (exported.loaded.problems.length > 0) return page.rejectFiles(exported.loaded);
 
-  const files = Object.fromEntries([...texts].filter(([name]) => Object.hasOwn(found.files, name)));
+  const files = Object.fromEntries(
+    [...texts].filter(([name]) => Object.hasOwn(exported.files, name)),
+  );
   const options = { mode: 'site', isHomework: homework, isReduced: reduced.isChanged } as const;
-  const scenarios = found.loaded.scenarios.map((scenario) => ({
+  const scenarios = exported.loaded.scenarios.map((scenario) => ({
     ...scenario,
     name: mask.inTitle(scenario.name, Object.values(scenario.cell)),
   }));
 
-  const shown = { ...found, files, loaded: { ...found.loaded, scenarios } };
+  const shown = { ...exported, files, loaded: { ...exported.loaded, scenarios } };
   writeOutput(file, await buildWebPage({ ...buildPlaygroundPage(shown, options), mask }));
   if (keepsPasswords)
     page.print([formatNote('the page keeps the passwords that exercises use', page.style)]);
-  page.print([...notes(found, page), `wrote ${file}: ${pluralize(scenarios.length, 'scenario')}`]);
+  page.print([
+    ...notes(exported, page),
+    `wrote ${file}: ${pluralize(scenarios.length, 'scenario')}`,
+  ]);
   return 0;
 }
 
 /** Answers are graded with the original files, so students need the passwords that an exercise uses. */
 function maskOfSite({ loaded: { sources, scenarios, clusters } }: PageFiles) {
-  const all = new SecretMask(sources, scenarios, clusters);
+  const fullMask = new SecretMask(sources, scenarios, clusters);
   const exercises = scenarios.flatMap(
     ({ exercise, file }) => (exercise && sources.get(file)) || [],
   );
   const used = new Set(
-    [...all.spellings]
+    [...fullMask.spellings]
       .filter(([spelling]) => exercises.some((text) => text.includes(spelling)))
       .map(([, secret]) => secret),
   );
-  const others = [...all.spellings].filter(([, secret]) => !used.has(secret));
+  const unusedSpellings = [...fullMask.spellings].filter(([, secret]) => !used.has(secret));
   const keepsPasswords = used.size > 0;
-  return { mask: keepsPasswords ? SecretMask.of(others) : all, keepsPasswords };
+  return { mask: keepsPasswords ? SecretMask.of(unusedSpellings) : fullMask, keepsPasswords };
 }
 
 async function serve(
   directory: PageDirectory,
-  first: PageFiles,
+  initialFiles: PageFiles,
   firstProject: ProjectSettings,
   page: CommandOutput,
   { port = 0, open, config = true }: UiFlags,
 ): Promise<number> {
-  let found = first;
+  let currentFiles = initialFiles;
   let project = firstProject;
   const server = new PageServer((changes) =>
     buildWebPage({
-      ...buildPlaygroundPage(found, { mode: 'ui', live: { changes } }),
-      mask: maskOfSite(found).mask,
+      ...buildPlaygroundPage(currentFiles, { mode: 'ui', live: { changes } }),
+      mask: maskOfSite(currentFiles).mask,
     }),
   );
   const link = await server.open(port);
@@ -129,9 +135,9 @@ async function serve(
       errors.push(`${error.message}; the earlier settings still apply`);
     }
 
-    found = await directory.read(project.settings);
+    currentFiles = await directory.read(project.settings);
     follow();
-    const { files, settings, course, problems } = found;
+    const { files, settings, course, problems } = currentFiles;
     server.broadcast({ files, settings, course, problems: [...errors, ...problems] });
   };
 
@@ -141,7 +147,7 @@ async function serve(
 
   const follow = () =>
     monitored.setFiles({
-      files: compact([...found.loaded.sources.keys(), project.file]).map((file) =>
+      files: compact([...currentFiles.loaded.sources.keys(), project.file]).map((file) =>
         resolve(directory.directory, file),
       ),
       code: [],
@@ -151,7 +157,7 @@ async function serve(
   follow();
   await monitored.ready();
   page.print([
-    ...notes(found, page),
+    ...notes(currentFiles, page),
     page.style.bold(link),
     page.style.dim('Open this link in a browser. Changed files are loaded again. Ctrl-C ends it.'),
   ]);

@@ -51,8 +51,8 @@ export class PageDirectory {
   /** `texts` overrides the contents of files, by name. */
   async read(settings = NO_SETTINGS, texts?: ReadonlyMap<string, string>): Promise<PageFiles> {
     const options = { ...loadSettingsOf(settings), cwd: this.directory, texts };
-    const found = await loadCourse([resolve(this.target)], options);
-    const { loaded, course, courseFiles } = found;
+    const loadedCourse = await loadCourse([resolve(this.target)], options);
+    const { loaded, course, courseFiles } = loadedCourse;
 
     const files: Record<string, string> = {};
     const problems: string[] = [];

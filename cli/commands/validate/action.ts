@@ -51,11 +51,11 @@ export async function validateCommand(
  * location are duplicates. Across files, the message must match too.
  */
 function notesOf(scenarios: readonly ScenarioModel[]): Problem[] {
-  const all = groupBy(scenarios, ({ file }) => file).flatMap((cells) => {
-    const ofCells = cells.flatMap(({ notes = [], silencedNotes = [] }) =>
+  const problems = groupBy(scenarios, ({ file }) => file).flatMap((cells) => {
+    const cellProblems = cells.flatMap(({ notes = [], silencedNotes = [] }) =>
       notes.map(noteToProblem).filter(({ code }) => !silencedNotes.includes(code)),
     );
-    return uniqueBy(ofCells, ({ code, at }) => JSON.stringify([code, at]));
+    return uniqueBy(cellProblems, ({ code, at }) => JSON.stringify([code, at]));
   });
-  return uniqueBy(all, ({ code, at, message }) => JSON.stringify([code, at, message]));
+  return uniqueBy(problems, ({ code, at, message }) => JSON.stringify([code, at, message]));
 }

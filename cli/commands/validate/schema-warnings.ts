@@ -117,9 +117,9 @@ function filesOf({ loaded, courseFiles }: LoadedCourse, configFile: string | und
     if (!files.has(file)) files.set(file, { kind, registry, text: loaded.sources.get(file) });
   };
 
-  for (const one of loaded.loaded) {
-    const { model, registry } = 'cluster' in one ? one.cluster : one;
-    if ('cluster' in one) add(one.model.file, 'scenario', registry);
+  for (const item of loaded.loaded) {
+    const { model, registry } = 'cluster' in item ? item.cluster : item;
+    if ('cluster' in item) add(item.model.file, 'scenario', registry);
     // No editor opens a built-in cluster.
     if (!isClusterName(model.file)) add(model.file, 'cluster', registry);
   }

@@ -147,8 +147,8 @@ export class Chains {
     const routes = getOrCreate(this.routes, site, () => new Map<string, Route>());
     const { host, kind, previous, situation } = route.point;
     const context = [host, kind, previous, situation, route.depth, route.lastFault].join('|');
-    const known = routes.get(context);
-    if (known && this.failoversUntil(route) > this.failoversUntil(known)) return;
+    const keptRoute = routes.get(context);
+    if (keptRoute && this.failoversUntil(route) > this.failoversUntil(keptRoute)) return;
     routes.set(context, route);
     const alike = [...routes].filter(([, { depth }]) => depth === route.depth);
     if (alike.length > MAX_ROUTES) routes.delete(alike[0]![0]);

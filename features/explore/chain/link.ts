@@ -85,8 +85,8 @@ export class Link {
 
   /** Partitions `host` from the hosts in `from`, or from all hosts if `from` lists no other. */
   cut(host: string, from: readonly string[]): StormAction {
-    const others = from.filter((other) => other !== host);
-    const between = [host, others.length > 0 ? oneOrList(others) : 'rest'];
+    const farSide = from.filter((name) => name !== host);
+    const between = [host, farSide.length > 0 ? oneOrList(farSide) : 'rest'];
     return faultAction('partition', { between }, [host]);
   }
 

@@ -117,8 +117,8 @@ const OF_DAEMON: readonly PointFault[] = [
     add(link) {
       const { host, peer } = link.point;
       const onlyPeers = peer !== undefined && link.chance(50);
-      const others = hostsWithRole(link.subject, (role) => !onlyPeers || role === peer.role);
-      link.strike(link.cut(host, others));
+      const farSide = hostsWithRole(link.subject, (role) => !onlyPeers || role === peer.role);
+      link.strike(link.cut(host, farSide));
       outlast(link, 80);
     },
   },
@@ -179,8 +179,8 @@ const OF_OTHERS: readonly PointFault[] = [
       const daemons = hostsWithRole(link.subject, () => true);
       const kill = link.ofProcess('kill', peer);
       const pause = link.ofProcess('pause', peer);
-      const ofHost = [link.cut(peer.host, daemons), link.powerOff([peer.host])];
-      link.strikeWithAny([kill, kill, pause, ...ofHost]);
+      const hostFaults = [link.cut(peer.host, daemons), link.powerOff([peer.host])];
+      link.strikeWithAny([kill, kill, pause, ...hostFaults]);
       outlast(link, 40);
     },
   },
@@ -191,7 +191,7 @@ const OF_OTHERS: readonly PointFault[] = [
     add(link) {
       const { role } = link.point.peer!;
       const system = (name: string) => systemOf(name, link.subject.registry);
-      const hosts = hostsWithRole(link.subject, (other) => system(other) === system(role));
+      const hosts = hostsWithRole(link.subject, (candidate) => system(candidate) === system(role));
       const off = link.powerOff(hosts);
       link.strikeWithAny([off, off, link.ofRole('kill', role), link.ofRole('pause', role)]);
       link.wait(0.1, 1.5);

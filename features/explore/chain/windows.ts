@@ -17,9 +17,11 @@ import type { ScenarioUnderTest } from '../subject.ts';
 export function pointsRequestOf(storm: Storm, subject: ScenarioUnderTest): PointsRequest {
   const { actions } = storm;
   const { timeline } = stormToScenario(storm, subject);
-  const first = actions.findLastIndex(isUserAction) + 1;
+  const firstGenerated = actions.findLastIndex(isUserAction) + 1;
   const isIdle = (at: number) =>
-    at >= first && !actions[at]?.link && Boolean(timeline[at]?.wait ?? timeline[at]?.expect);
+    at >= firstGenerated &&
+    !actions[at]?.link &&
+    Boolean(timeline[at]?.wait ?? timeline[at]?.expect);
   const isHealed = timeline[actions.length]?.heal === HEAL_EVERYTHING_ACTION.step.heal;
 
   // Stop at a triggered fault that no step waits for, since a later chain could mistake its firing for that of its own

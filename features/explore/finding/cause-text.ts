@@ -29,7 +29,10 @@ export function textForCauses(failure: Failure): string[] {
     ['last saw', [...(actual?.split('\n') ?? []), ...more]],
     [
       'fails too',
-      otherFailures.map((other) => `${other.title}; last saw ${other.actual ?? other.message}`),
+      otherFailures.map(
+        (otherFailure) =>
+          `${otherFailure.title}; last saw ${otherFailure.actual ?? otherFailure.message}`,
+      ),
     ],
     ['history', history ? formatHistory(history) : []],
     ['evidence', events(check.evidence)],

@@ -80,13 +80,13 @@ export class FindingCollector {
 
   /** Adds a failed storm to its group. Returns the group only if it is new. */
   async add(diagnosis: StormDiagnosis, number: number): Promise<FindingGroup | undefined> {
-    const known = this.groupOf(diagnosis);
-    if (known) return void countStorm(known, diagnosis);
-    const others: Trial[] = [];
-    const group = await this.addNew(diagnosis, number, (trial) => others.push(trial));
-    for (const trial of others) {
-      const other = { trial, cause: undefined };
-      if (!this.groupOf(other)) await this.add(other, number);
+    const existingGroup = this.groupOf(diagnosis);
+    if (existingGroup) return void countStorm(existingGroup, diagnosis);
+    const otherFailures: Trial[] = [];
+    const group = await this.addNew(diagnosis, number, (trial) => otherFailures.push(trial));
+    for (const trial of otherFailures) {
+      const otherDiagnosis = { trial, cause: undefined };
+      if (!this.groupOf(otherDiagnosis)) await this.add(otherDiagnosis, number);
     }
     return group;
   }
@@ -181,7 +181,7 @@ export class FindingCollector {
   /** Builds a finding without saving it. */
   private findingOf(
     { trial, cause }: StormDiagnosis,
-    first: number,
+    firstStorm: number,
     { isMinimal = false, reproduction }: Reduction = {},
   ): StormFinding {
     const { storm, result } = trial;
@@ -195,7 +195,15 @@ export class FindingCollector {
 
     const cure = cause ? [cause.fix, cause.cost ?? []].flat().join(' ') : result.failure!.cure;
     const spares = rolesWithSpares(trial, subject);
-    const header = { title, first, isMinimal, reproduction, spares, why: cause?.why, cure };
+    const header = {
+      title,
+      first: firstStorm,
+      isMinimal,
+      reproduction,
+      spares,
+      why: cause?.why,
+      cure,
+    };
     const keys = cause?.set && fixAsConfLayer(cause);
 
     return {

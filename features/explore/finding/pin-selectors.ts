@@ -7,10 +7,12 @@ const RANDOM_SELECTOR = /^\s*(?:any|(?:majority|minority|\d+) of)\s+/;
 
 export function pinRandomSelectors(storm: Storm, { choices }: RunCoverage): Storm {
   const actions = storm.actions.map((action, at): StormAction => {
-    const own = choices.filter(
+    const randomChoices = choices.filter(
       ({ step, selector }) => step === `${at + 1}` && RANDOM_SELECTOR.test(selector),
     );
-    return own.length > 0 ? { ...action, step: withHosts(action.step, own) } : action;
+    return randomChoices.length > 0
+      ? { ...action, step: withHosts(action.step, randomChoices) }
+      : action;
   });
   return { ...storm, actions };
 }

@@ -211,15 +211,15 @@ class Shrinker {
     }
     ranges.pop();
 
-    const drop = async (some: readonly StormAction[][]): Promise<void> => {
-      const gone = new Set(some.flat());
+    const drop = async (batch: readonly StormAction[][]): Promise<void> => {
+      const gone = new Set(batch.flat());
       const before = this.storm;
       await this.tryChange(withoutActions(before, (action) => gone.has(action)));
-      if (this.storm === before) await dropHalves(some);
+      if (this.storm === before) await dropHalves(batch);
     };
 
-    const dropHalves = async (some: readonly StormAction[][]): Promise<void> => {
-      for (const part of halves(some)) await drop(part);
+    const dropHalves = async (batch: readonly StormAction[][]): Promise<void> => {
+      for (const part of halves(batch)) await drop(part);
     };
     await dropHalves(ranges);
   }
@@ -268,8 +268,9 @@ class Shrinker {
     for (const key of OPTIONAL_KEYS) await replace(withoutKey(current(), key));
 
     for (const host of [current().step.host].flat()) {
-      const others = [current().step.host].flat().filter((other) => other !== host);
-      if (others.length > 0) await change({ host: others.length === 1 ? others[0] : others });
+      const remainingHosts = [current().step.host].flat().filter((name) => name !== host);
+      if (remainingHosts.length > 0)
+        await change({ host: remainingHosts.length === 1 ? remainingHosts[0] : remainingHosts });
     }
 
     const { process } = current().step;
@@ -307,12 +308,13 @@ class Shrinker {
    * failing after its bug is fixed.
    */
   private async failsWithoutFaults(storm: Storm): Promise<boolean> {
-    const own = ({ actions }: Storm) => actions.filter(({ isOwn, kind }) => isOwn && !kind).length;
+    const countUserSteps = ({ actions }: Storm) =>
+      actions.filter(({ isOwn, kind }) => isOwn && !kind).length;
     const { idle, skipsWaits } = this.storm;
-    const lacksStep = own(storm) < own(this.storm);
+    const lacksStep = countUserSteps(storm) < countUserSteps(this.storm);
     if (!lacksStep && storm.idle === idle && storm.skipsWaits === skipsWaits) return false;
-    const calmSymptom = async (one: Storm) =>
-      (await this.attempt(withoutActions(one, isFault)))?.symptom;
+    const calmSymptom = async (candidate: Storm) =>
+      (await this.attempt(withoutActions(candidate, isFault)))?.symptom;
     const symptom = await calmSymptom(storm);
     if (!symptom) return this.isInterrupted;
     return (lacksStep && isSameSymptom(symptom, this.symptom)) || !(await calmSymptom(this.storm));

@@ -21,8 +21,8 @@ export function startLoadMeter(): () => number {
 }
 
 function meanIdleMs(): number {
-  const all = cpus();
-  return all.reduce((sum, { times }) => sum + times.idle, 0) / all.length;
+  const processors = cpus();
+  return processors.reduce((sum, { times }) => sum + times.idle, 0) / processors.length;
 }
 
 function stalledMs(): number {

@@ -194,14 +194,16 @@ function verdictOf(exploration: Exploration): string {
   const open = findings.filter(({ accepted }) => accepted === undefined);
   const accepted = findings.length - open.length;
   const fixed = open.filter(({ isCured }) => isCured).length;
-  const found = `${open.length > 0 ? pluralize(open.length, 'finding') : 'no findings'} in ${pluralize(storms, 'storm')}`;
+  const findingCount = `${open.length > 0 ? pluralize(open.length, 'finding') : 'no findings'} in ${pluralize(storms, 'storm')}`;
   const harm = exploration.otherHarms?.find(({ fails }) => fails);
   const clauses = [
     harm && describeOtherHarm(harm),
     interrupted && `stopped after ${humanDuration(wallTimeMs)}`,
     describeInconclusive(exploration),
     untested?.replace(/\.$/, ''),
-    fixed > 0 ? `${found}, ${open.length > 1 ? `${fixed} ` : ''}with a tested fix` : found,
+    fixed > 0
+      ? `${findingCount}, ${open.length > 1 ? `${fixed} ` : ''}with a tested fix`
+      : findingCount,
     accepted > 0 && `${pluralize(accepted, 'cause')} accepted`,
   ];
   return clauses.filter(Boolean).join('; ');

@@ -27,7 +27,9 @@ export function mayInject(
   { kinds, targets }: ScenarioUnderTest,
 ): boolean {
   const mayBeHit = ({ hosts, role }: Victim) => {
-    const allowed = role ? targets.roles.find((one) => one.role === role)?.hosts : targets.hosts;
+    const allowed = role
+      ? targets.roles.find((target) => target.role === role)?.hosts
+      : targets.hosts;
     return hosts.every((host) => allowed?.includes(host));
   };
   return kinds.includes(kind!) && victims.every(mayBeHit);
@@ -83,18 +85,19 @@ function isSpared(selector: Selector, victims: readonly Victim[], cluster: Clust
   if (selector.kind !== 'role') return true;
 
   const { role, quantifier } = selector;
-  const all = cluster.hosts.flatMap(({ name, roles }) => (roles.includes(role) ? name : []));
+  const roleHosts = cluster.hosts.flatMap(({ name, roles }) => (roles.includes(role) ? name : []));
   const relevant = victims.filter(
-    (victim) => (victim.role ?? role) === role && victim.hosts.some((host) => all.includes(host)),
+    (victim) =>
+      (victim.role ?? role) === role && victim.hosts.some((host) => roleHosts.includes(host)),
   );
-  const named = all.filter((host) =>
+  const named = roleHosts.filter((host) =>
     relevant.some((victim) => !victim.hitsOne && victim.hosts.includes(host)),
   );
   const down = Math.min(
-    all.length,
+    roleHosts.length,
     named.length + relevant.filter(({ hitsOne }) => hitsOne).length,
   );
-  return down === 0 || all.length - down >= minCountOf(quantifier, all.length);
+  return down === 0 || roleHosts.length - down >= minCountOf(quantifier, roleHosts.length);
 }
 
 function minCountOf(quantifier: Quantifier, of: number): number {

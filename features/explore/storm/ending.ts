@@ -39,7 +39,9 @@ export function withEnding(
   if (!own) return { ...storm, paced: {} };
 
   const { pace, roles } = own;
-  const losses = survivable.filter(({ victims }) => roles.some((one) => mayHit(victims![0]!, one)));
+  const losses = survivable.filter(({ victims }) =>
+    roles.some((target) => mayHit(victims![0]!, target)),
+  );
   const loss = onlyLoss(storm.actions, losses);
   // A pause keeps its length, so that what the daemon knows can go stale.
   const wait = loss?.kind === 'pause' ? storm.actions.at(-1)! : untilFailover(pace);
@@ -68,8 +70,13 @@ export function withEndingAfter(
   const [fault, wait] = storm.actions.slice(-2) as [StormAction, StormAction];
   const untilFault = { ...storm, actions: storm.actions.slice(0, -1) };
   const isShort = subject.nemesis.within < SHORT_LIMIT_MICROS;
-  const first = withCheckDuring(isShort ? loss : undefined, fault, untilFault, subject);
-  const actions = withCheckDuring(loss, wait, { ...storm, actions: [...first, wait] }, subject);
+  const beforeWait = withCheckDuring(isShort ? loss : undefined, fault, untilFault, subject);
+  const actions = withCheckDuring(
+    loss,
+    wait,
+    { ...storm, actions: [...beforeWait, wait] },
+    subject,
+  );
   const { answerMs, failoverMs } = paceOf(subject);
   if (answerMs === undefined) return { ...storm, actions, paced: {} };
 

@@ -74,8 +74,8 @@ export class FaultGenerator {
     /** Changes each fault to suit the cluster. Returns undefined for one that cannot. */
     private readonly adapt: (fault: StormAction) => StormAction | undefined = (fault) => fault,
   ) {
-    const all = new Set([...registry.faults.keys(), ...commands.map(({ kind }) => kind)]);
-    this.kinds = [...all].filter(
+    const declaredKinds = new Set([...registry.faults.keys(), ...commands.map(({ kind }) => kind)]);
+    this.kinds = [...declaredKinds].filter(
       (kind) => isAllowed(kind, rules) && this.fault(kind, new RandomStream(0, kind)),
     );
   }
@@ -94,7 +94,7 @@ export class FaultGenerator {
   get usersKinds(): string[] {
     return this.kinds.filter((kind) => {
       const source =
-        this.registry.faults.get(kind) ?? this.commands.find((one) => one.kind === kind);
+        this.registry.faults.get(kind) ?? this.commands.find((command) => command.kind === kind);
       return !areBuiltIn([source!.plugin]);
     });
   }
@@ -166,9 +166,9 @@ export class FaultGenerator {
 
   /** Draws a restart. Half of the time some roles stay down, so that daemons start without their dependencies. */
   restart(random: RandomStream): StormAction {
-    const all = this.targets.roles.map(({ role }) => role);
-    const roles = all.filter(() => random.int(0, 1));
-    const isPart = roles.length > 0 && roles.length < all.length && random.int(0, 1);
+    const targetRoles = this.targets.roles.map(({ role }) => role);
+    const roles = targetRoles.filter(() => random.int(0, 1));
+    const isPart = roles.length > 0 && roles.length < targetRoles.length && random.int(0, 1);
     return isPart ? { step: { ...RESTART_DAEMONS_ACTION.step, roles } } : RESTART_DAEMONS_ACTION;
   }
 
@@ -188,8 +188,9 @@ export class FaultGenerator {
     const roles = this.rolesOf(command.plugin);
     const near = losses.filter(({ victims }) => roles.includes(victims![0]!.role ?? ''));
     // Hit only leaders during an undoable command such as a decommission, which may already remove the spare worker.
-    const ofLeaders = near.filter(hitsLeader);
-    const pool = command.undo || (ofLeaders.length > 0 && random.int(0, 2) > 0) ? ofLeaders : near;
+    const leaderLosses = near.filter(hitsLeader);
+    const pool =
+      command.undo || (leaderLosses.length > 0 && random.int(0, 2) > 0) ? leaderLosses : near;
     if (pool.length === 0) return undefined;
 
     const loss = random.pick(pool);

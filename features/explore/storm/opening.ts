@@ -59,8 +59,8 @@ export function listOpening(context: OpeningContext): OpeningStorm[] {
       singleFault(fault, context),
     ),
   );
-  const all = [...singles, ...rounds(context), ...outagesAtEvents(context)];
-  const allowed = all.filter((storm) => obeysRules(storm, subject));
+  const candidates = [...singles, ...rounds(context), ...outagesAtEvents(context)];
+  const allowed = candidates.filter((storm) => obeysRules(storm, subject));
   return uniqueBy(allowed, ({ opening }) => opening);
 }
 

@@ -64,8 +64,8 @@ export function failoverActions(
   { role, leads }: TargetRole,
   losses: readonly StormAction[],
 ): StormAction[] {
-  const own = losses.filter(({ victims }) => victims![0]!.role === role);
-  const loss = own.find(({ kind }) => kind === 'pause') ?? own[0];
+  const roleLosses = losses.filter(({ victims }) => victims![0]!.role === role);
+  const loss = roleLosses.find(({ kind }) => kind === 'pause') ?? roleLosses[0];
   if (!loss) return [];
   return hitsLeader(loss)
     ? [loss, { step: untilState({ role, state: leads }, MAX_ELECTION_MS) }]
@@ -86,7 +86,9 @@ export function readPace(
   failover: PacedRun | undefined,
 ): Pace {
   const moments = failover?.coverage?.moments.filter(({ step }) => step === failover.step) ?? [];
-  const elected = moments.find((one) => one.role === role && one.state && one.state === leads);
+  const elected = moments.find(
+    (moment) => moment.role === role && moment.state && moment.state === leads,
+  );
   const outageMs = failover && longestMs(failover.result, 'longest-outage');
   const endedMs = outageMs !== undefined && outageMs < MAX_OUTAGE_MS ? outageMs : undefined;
 

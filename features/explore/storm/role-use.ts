@@ -34,10 +34,12 @@ export function systemOf(role: string, { roles }: Registry): string | undefined 
 }
 
 export function readRoleUse(role: string, runs: ObservedRuns, registry: Registry): RoleUse {
-  const own = footprintsOf(runs).filter(({ program }) => program === role);
+  const roleFootprints = footprintsOf(runs).filter(({ program }) => program === role);
   return {
-    usesDisk: own.some(({ changesDisk }) => changesDisk),
-    ports: unique(own.flatMap(({ listensOn, connectsTo }) => [...listensOn, ...connectsTo])),
+    usesDisk: roleFootprints.some(({ changesDisk }) => changesDisk),
+    ports: unique(
+      roleFootprints.flatMap(({ listensOn, connectsTo }) => [...listensOn, ...connectsTo]),
+    ),
     systems: systemsReachedFrom([role], runs, registry),
   };
 }
@@ -69,9 +71,11 @@ function footprintsOf({ calm, failover }: ObservedRuns): Footprint[] {
 
 /** Returns the roles to which a program connects. */
 function peersOf(caller: string, runs: ObservedRuns, { roles }: Registry): string[] {
-  const all = footprintsOf(runs);
-  const called = all.flatMap(({ program, connectsTo }) => (program === caller ? connectsTo : []));
-  return all.flatMap(({ program, listensOn }) =>
+  const footprints = footprintsOf(runs);
+  const called = footprints.flatMap(({ program, connectsTo }) =>
+    program === caller ? connectsTo : [],
+  );
+  return footprints.flatMap(({ program, listensOn }) =>
     roles.has(program) && listensOn.some((port) => called.includes(port)) ? program : [],
   );
 }

@@ -74,8 +74,8 @@ export class Round {
   /** The hosts of the systems that the role depends on. `withOwn` includes the role's own system. */
   storageHosts({ withOwn }: { readonly withOwn: boolean }): string[] {
     const { registry } = this.subject;
-    const own = systemOf(this.target.role, registry);
-    const systems = this.use.systems.filter((system) => withOwn || system !== own);
+    const targetSystem = systemOf(this.target.role, registry);
+    const systems = this.use.systems.filter((system) => withOwn || system !== targetSystem);
     return hostsWithRole(this.subject, (role) => systems.includes(systemOf(role, registry)!));
   }
 
@@ -153,9 +153,9 @@ export class Round {
     this.actions.push(HEAL_EVERYTHING_ACTION);
   }
 
-  private partition(target: PreferredTarget, others: readonly string[]): void {
-    if (others.length > 0)
-      this.inject('partition', target, (random) => ({ between: [random.host(), others] }));
+  private partition(target: PreferredTarget, farSide: readonly string[]): void {
+    if (farSide.length > 0)
+      this.inject('partition', target, (random) => ({ between: [random.host(), farSide] }));
   }
 
   private hostsWith({ daemons }: { readonly daemons: boolean }): string[] {

@@ -141,9 +141,9 @@ export class StormGenerator {
       const point = this.points.get(name) ?? { tried: 0, isState, reachedBy: new Map() };
       this.points.set(name, point);
 
-      const known = point.reachedBy.get(action?.kind)?.moment;
-      if (!known) newFeatures++;
-      if (!known || stepOf(moment) <= stepOf(known))
+      const earliest = point.reachedBy.get(action?.kind)?.moment;
+      if (!earliest) newFeatures++;
+      if (!earliest || stepOf(moment) <= stepOf(earliest))
         point.reachedBy.set(action?.kind, { storm, moment });
     }
     if (newFeatures > 0 && this.corpus.push(storm) > MAX_CORPUS) this.corpus.shift();
@@ -241,8 +241,8 @@ export class StormGenerator {
     const count = Math.min(draw(), draw());
     for (let at = 0; at < count; at++)
       actions.push(...generator.next(kinds, actions.at(-1), random));
-    const all = [...baseStorm.actions, ...actions, generator.gap(random, true)];
-    return { ...this.withUptime(baseStorm), actions: all, ...this.drawLasting(random) };
+    const stormActions = [...baseStorm.actions, ...actions, generator.gap(random, true)];
+    return { ...this.withUptime(baseStorm), actions: stormActions, ...this.drawLasting(random) };
   }
 
   /** Derived storms inherit the uptime. */

@@ -89,13 +89,13 @@ export class StormRandom implements FaultRandom {
     if (together) return this.recordVictims(together);
     if (host !== undefined && hosts.includes(host)) return this.recordVictims([host]);
 
-    const ofRole = roles.find((targetRole) => targetRole.role === role)?.hosts ?? [];
-    const counted = this.countedHosts(ofRole.filter((name) => hosts.includes(name)));
+    const roleHosts = roles.find((targetRole) => targetRole.role === role)?.hosts ?? [];
+    const counted = this.countedHosts(roleHosts.filter((name) => hosts.includes(name)));
     if (counted) {
       const named = this.recordVictims(counted);
       // Prefer `each`, which skips powered-off hosts. With a host list, one such host would make the whole fault be
       // skipped.
-      return counted.length === ofRole.length ? `each ${role}` : named;
+      return counted.length === roleHosts.length ? `each ${role}` : named;
     }
 
     const selectable = roles.filter((targetRole) =>

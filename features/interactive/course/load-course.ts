@@ -126,8 +126,8 @@ function resolveLessonFile(
   const home = sources.directoryOf(at.file);
   const searchDirectory = DISK_FILES.kindOf(dirname(path)) === 'directory' ? dirname(path) : home;
   const { files } = DISK_FILES.listRecursively(searchDirectory);
-  const others = files.filter((file) => /\.ya?ml$/.test(file));
-  const names = others.map((file) => toPosixPath(relative(home, file)));
+  const yamlFiles = files.filter((file) => /\.ya?ml$/.test(file));
+  const names = yamlFiles.map((file) => toPosixPath(relative(home, file)));
   return report(reporter, 'course/no-such-lesson', { path: text }, at, didYouMean(text, names));
 }
 
@@ -143,11 +143,11 @@ function buildLesson(
   if (!model) return undefined;
 
   const { exercise, timeline = [] } = scenario ?? {};
-  const known = allSteps(timeline).flatMap(({ name }) => name ?? []);
+  const stepNames = allSteps(timeline).flatMap(({ name }) => name ?? []);
   for (const { key, keyAt } of written.steps) {
-    if (known.includes(key)) continue;
+    if (stepNames.includes(key)) continue;
     const parameters = { name: key, file: model.file };
-    report(reporter, 'course/no-such-step', parameters, keyAt, didYouMean(key, known));
+    report(reporter, 'course/no-such-step', parameters, keyAt, didYouMean(key, stepNames));
   }
 
   const sections = lessonSections(timeline);

@@ -20,7 +20,7 @@ const ENGLISH = {
     `${goal}: no longer true, so there are no points. :undo reverts a step.`,
   solved: (took: string, steps: number, hints: number) =>
     `Solved in ${took}. Commands: ${steps}. Hints: ${hints}.`,
-  points: (reached: number, all: number) => `Points: ${reached} of ${all}.`,
+  points: (reached: number, possible: number) => `Points: ${reached} of ${possible}.`,
   saved: (path: string, steps: number) => `Your answer is in ${path}. Commands: ${steps}.`,
 };
 
@@ -44,7 +44,7 @@ export const EXERCISE_MESSAGES: Readonly<Record<Language, ExerciseMessages>> = {
     goal: (number) => `目标 ${number}`,
     goalBroken: (goal) => `${goal}：已不成立，因此不得分。:undo 可以撤销一步。`,
     solved: (took, steps, hints) => `完成！用时 ${took}，命令 ${steps} 条，提示 ${hints} 条。`,
-    points: (reached, all) => `得分：${reached} / ${all}。`,
+    points: (reached, possible) => `得分：${reached} / ${possible}。`,
     saved: (path, steps) => `答案已保存到 ${path}，命令 ${steps} 条。`,
   },
 };

@@ -112,8 +112,8 @@ export class Tutor {
         : `${style.red('○')} ${name}`;
     });
 
-    const all = sum(scenario.eventually.map((goal) => goal.points));
-    const end = this.texts.points(sum(points), all);
+    const possible = sum(scenario.eventually.map((goal) => goal.points));
+    const end = this.texts.points(sum(points), possible);
     return [...goals, ...(problem === undefined ? [] : [style.red(problem)]), style.dim(end)];
   }
 }
@@ -137,8 +137,9 @@ function outputExcerpt({ output }: CommandResult, message: string | undefined): 
   );
   const [first = '', ...lines] = stripControlChars(text.join('')).trimEnd().split('\n');
   if (lines.length <= MAX_LINES) return [first, ...lines];
-  const found = message === undefined ? -1 : lines.findIndex((line) => line.includes(message));
-  const end = found < 0 ? lines.length : Math.max(MAX_LINES, found + MAX_LINES / 2);
+  const messageIndex =
+    message === undefined ? -1 : lines.findIndex((line) => line.includes(message));
+  const end = messageIndex < 0 ? lines.length : Math.max(MAX_LINES, messageIndex + MAX_LINES / 2);
   const shown = lines.slice(0, end).slice(-MAX_LINES);
   return [first, ...(end > MAX_LINES ? ['…'] : []), ...shown, ...(end < lines.length ? ['…'] : [])];
 }

@@ -25,12 +25,12 @@ export const CALLS_COMMAND: ColonCommand = {
   name: 'calls',
   usage: ':calls [m2] [failed] [20]',
   about: msg`[show-last-calls] Show the last calls, optionally of a host, role, method, /path or outcome`,
-  read(rest, context) {
-    const words = rest === '' ? [] : rest.split(/\s+/);
+  read(argument, context) {
+    const words = argument === '' ? [] : argument.split(/\s+/);
     const digits = words.find((word) => /^\d+$/.test(word));
 
     let filter: CallFilter = {};
-    for (const word of words.filter((other) => other !== digits)) {
+    for (const word of words.filter((candidate) => candidate !== digits)) {
       const part = filterOf(word, context);
       if (Object.keys(part).some((field) => field in filter))
         throwUsage(
@@ -55,7 +55,7 @@ function filterOf(word: string, { hosts, words }: ColonContext): CallFilter {
   const [, field, value = ''] = /^(from|to|host|role|method|path)=(.+)$/.exec(word) ?? [];
   if (field) return { [field]: findHostByName(value, hosts) ?? value };
   const host = findHostByName(word, hosts);
-  const outcome = CALL_OUTCOMES.find((known) => known === word);
+  const outcome = CALL_OUTCOMES.find((name) => name === word);
   if (host !== undefined) return { host };
   if (outcome) return { outcome };
   if (word === 'failed') return { failed: true };
@@ -77,8 +77,8 @@ export function formatRecentCalls(
 
   if (methods.length === 0) notes.push(msg`[no-calls-yet] there have been no calls`);
   else if (folds.length === 0) {
-    const known = formatList(methods, 'and', MAX_LISTED_METHODS);
-    notes.push(msg`[no-call-matches] no call matches; the methods so far are ${known}`);
+    const methodList = formatList(methods, 'and', MAX_LISTED_METHODS);
+    notes.push(msg`[no-call-matches] no call matches; the methods so far are ${methodList}`);
   }
 
   const digits = Math.max(...folds.map(({ last }) => formatTimestamp(last.startMs).length));

@@ -46,7 +46,7 @@ export interface ColonCommand {
   /** The error message to show if the command is typed without arguments. */
   readonly needs?: Text;
   /** @throws QuorateError, InputError */
-  read(rest: string, context: ColonContext): ShellAction;
+  read(argument: string, context: ColonContext): ShellAction;
 }
 
 export function throwUsage({ name, usage }: ColonCommand, why: Text): never {

@@ -53,9 +53,9 @@ function simple(
     usage: `:${name}`,
     about,
     inFile,
-    read(rest) {
-      if (rest !== '')
-        throwUsage(this, msg`[takes-no-arguments] takes no arguments, but got \`${rest}\``);
+    read(argument) {
+      if (argument !== '')
+        throwUsage(this, msg`[takes-no-arguments] takes no arguments, but got \`${argument}\``);
       const isRequest = name === 'roles' || name === 'next' || name === 'continue';
       return isRequest ? { kind: 'request', request: { kind: name } } : { kind: name };
     },
@@ -86,8 +86,8 @@ export const COLON_COMMANDS: readonly ColonCommand[] = [
     usage: ':wait 5s',
     about: msg`[wait-time-end] Wait for a time, the end of a step or fault (\`:wait cut\`), or an event (\`:wait zookeeper/elected\`)`,
     needs: msg`[needs-wait-target] needs a duration, a name or an event`,
-    read(rest) {
-      const { rest: what, modifiers } = takeModifiers(rest, ['within', 'since']);
+    read(argument) {
+      const { rest: what, modifiers } = takeModifiers(argument, ['within', 'since']);
       const isEvent = /^\{|^event:|^[\w-]+\/[\w-]+(,|$)/.test(what);
       if (!isEvent) return { kind: 'step', step: { wait: what, ...modifiers } };
       const event = readPlainMap(/^\{|^event:/.test(what) ? what : `event: ${what}`);
@@ -100,8 +100,8 @@ export const COLON_COMMANDS: readonly ColonCommand[] = [
     usage: ':expect { znode: /a, is: x }',
     about: msg`[check-scenario-optionally] A check as in a scenario, optionally followed by \`within 5s\` or \`for 10s\``,
     needs: msg`[needs-check] needs a check`,
-    read(rest) {
-      const { rest: check, modifiers } = takeModifiers(rest, ['within', 'for', 'since']);
+    read(argument) {
+      const { rest: check, modifiers } = takeModifiers(argument, ['within', 'for', 'since']);
       if (check.startsWith('['))
         return { kind: 'step', step: { expect: parsePlainYaml(check), ...modifiers } };
       const { within, for: throughout, ...fields } = readPlainMap(check);
@@ -114,31 +114,32 @@ export const COLON_COMMANDS: readonly ColonCommand[] = [
     usage: ':let old: leader QuorumPeerMain',
     about: msg`[define-name-hosts] Define a name for hosts or for a string`,
     needs: msg`[needs-name-value] needs a name and a value`,
-    read: (rest) => ({ kind: 'step', step: { let: readPlainMap(rest) } }),
+    read: (argument) => ({ kind: 'step', step: { let: readPlainMap(argument) } }),
   },
   {
     name: 'step',
     usage: ':step { write: /etc/motd, … }',
     about: msg`[any-step-written] Any step, written as in a scenario`,
     needs: msg`[needs-step] needs a step`,
-    read: (rest) => ({ kind: 'step', step: readPlainMap(rest) }),
+    read: (argument) => ({ kind: 'step', step: readPlainMap(argument) }),
   },
   simple('roles', msg`[help-roles] Show the daemons of each host and their states`),
   {
     name: 'why',
     usage: ':why [m2]',
     about: msg`[show-causes-last] Show the causes of the last change`,
-    read: (rest, context) => ({
+    read: (argument, context) => ({
       kind: 'request',
-      request: rest === '' ? { kind: 'why' } : { kind: 'why', host: resolveHost(rest, context) },
+      request:
+        argument === '' ? { kind: 'why' } : { kind: 'why', host: resolveHost(argument, context) },
     }),
   },
   {
     name: 'trace',
     usage: ':trace [m2] [20]',
     about: msg`[show-last-events] Show the last events of all hosts or of one host`,
-    read(rest, context) {
-      const words = rest === '' ? [] : rest.split(/\s+/);
+    read(argument, context) {
+      const words = argument === '' ? [] : argument.split(/\s+/);
       const digits = words.find((word) => /^\d+$/.test(word));
       const [name, more] = words.filter((word) => word !== digits);
       if (more !== undefined) throwUsage(this, msg`[takes-host-number] takes a host and a number`);
@@ -197,22 +198,22 @@ export function parseInput(
  * @throws QuorateError, InputError
  */
 export function parseColonCommand(line: string, context: ColonContext): ShellAction {
-  const [, word = '', rest = ''] = /^:\s*(\S*)\s*(.*)$/s.exec(line.trim()) ?? [];
-  if (context.hosts.includes(word) && rest === '') return { kind: 'host', host: word };
+  const [, word = '', argument = ''] = /^:\s*(\S*)\s*(.*)$/s.exec(line.trim()) ?? [];
+  if (context.hosts.includes(word) && argument === '') return { kind: 'host', host: word };
 
-  const known = COLON_COMMANDS.filter(({ inFile }) => !inFile || context.inFile);
-  const command = known.find(({ name }) => name === word);
-  if (command?.needs && rest === '') throwUsage(command, command.needs);
-  if (command) return command.read(rest.trim(), context);
+  const available = COLON_COMMANDS.filter(({ inFile }) => !inFile || context.inFile);
+  const command = available.find(({ name }) => name === word);
+  if (command?.needs && argument === '') throwUsage(command, command.needs);
+  if (command) return command.read(argument.trim(), context);
 
   const host = findHostByName(word, context.hosts);
-  if (host !== undefined && rest === '') return { kind: 'host', host };
+  if (host !== undefined && argument === '') return { kind: 'host', host };
   if (COLON_COMMANDS.some(({ name }) => name === word)) {
     if (context.isExercise) throw new QuorateError('exercise/not-allowed', { word: `:${word}` });
     throw commandUnavailableError(word, msg`[no-file-running] no scenario file is running`);
   }
 
-  const suggestion = nearest(word, [...known.map(({ name }) => name), ...context.hosts]);
+  const suggestion = nearest(word, [...available.map(({ name }) => name), ...context.hosts]);
   const hint = suggestion && msg`[shell-did-you-mean] did you mean \`:${suggestion}\`?`;
   throw unknownWordError('shell/unknown-command', { word }, hint);
 }

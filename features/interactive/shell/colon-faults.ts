@@ -23,8 +23,8 @@ function processFault(name: string, about: Text): ColonCommand {
     name,
     usage: `:${name} [m1] QuorumPeerMain`,
     about,
-    read(rest, context) {
-      const { rest: words, modifiers } = takeModifiers(rest, ['for']);
+    read(argument, context) {
+      const { rest: words, modifiers } = takeModifiers(argument, ['for']);
       const [first = '', ...others] = words.split(/\s+/);
       if (first === '')
         throwUsage(this, msg`[needs-process-jps] needs a process, as \`jps\` prints it`);
@@ -51,8 +51,8 @@ export const FAULT_COMMANDS: readonly ColonCommand[] = [
     name: 'power-off',
     usage: ':power-off m1 [for 30s]',
     about: msg`[power-off-host] Power off a host`,
-    read(rest, context) {
-      const { rest: host, modifiers } = takeModifiers(rest, ['for']);
+    read(argument, context) {
+      const { rest: host, modifiers } = takeModifiers(argument, ['for']);
       if (host === '') throwUsage(this, msg`[needs-host] needs a host`);
       return fault({ fault: 'power-off', host: parseHostList(host), ...modifiers }, context);
     },
@@ -75,8 +75,8 @@ export const FAULT_COMMANDS: readonly ColonCommand[] = [
     name: 'cut',
     usage: ':cut m1 from rest [for 30s]',
     about: msg`[cut-network-between] Cut the network between hosts`,
-    read(rest, context) {
-      const { rest: hosts, modifiers } = takeModifiers(rest, ['for']);
+    read(argument, context) {
+      const { rest: hosts, modifiers } = takeModifiers(argument, ['for']);
       const groups = hosts.split(/\s+from\s+/);
       if (groups.length < 2 || groups.includes(''))
         throwUsage(this, msg`[needs-two-sides] needs two sides`);
@@ -90,15 +90,15 @@ export const FAULT_COMMANDS: readonly ColonCommand[] = [
     name: 'heal',
     usage: ':heal [all | name]',
     about: msg`[end-fault-name] End a fault by its name, or all; \`everything\` also starts the daemons`,
-    read(rest, { place }) {
-      const name = rest === '' ? 'all' : rest;
+    read(argument, { place }) {
+      const name = argument === '' ? 'all' : argument;
       if (name === 'daemons' || name === 'everything')
         return { kind: 'step', step: { heal: name } };
       if (place.lasting.length === 0)
         throw commandUnavailableError('heal', msg`[no-active-fault] no fault is active`);
-      const all = ['all', ...place.lasting];
-      if (all.includes(name)) return { kind: 'step', step: { heal: name } };
-      const hint = didYouMean(name, all) ?? msg`[there-are] there are ${formatList(all)}`;
+      const healable = ['all', ...place.lasting];
+      if (healable.includes(name)) return { kind: 'step', step: { heal: name } };
+      const hint = didYouMean(name, healable) ?? msg`[there-are] there are ${formatList(healable)}`;
       throw unknownWordError('language/unknown-handle', { name }, hint);
     },
   },
@@ -106,11 +106,12 @@ export const FAULT_COMMANDS: readonly ColonCommand[] = [
     name: 'fault',
     usage: ':fault disk, host: m1, is: full',
     about: msg`[any-fault-options] Any fault, with options as in a scenario`,
-    read(rest, context) {
+    read(argument, context) {
       const faults = Object.keys(context.words.faults);
-      if (rest === '')
+      if (argument === '')
         throwUsage(this, msg`[needs-fault] needs a fault: ${formatList(faults, 'or')}`);
-      const [, name = rest, options = ''] = /^(\S+?)(?:\s*,\s*|\s+)(\S.*)$/s.exec(rest) ?? [];
+      const [, name = argument, options = ''] =
+        /^(\S+?)(?:\s*,\s*|\s+)(\S.*)$/s.exec(argument) ?? [];
       const map = readPlainMap(`fault: ${name}${options === '' ? '' : `, ${options}`}`);
       return fault(map, context);
     },

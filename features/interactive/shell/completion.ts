@@ -10,8 +10,8 @@ const HOST_COMMANDS = ['host', 'power-off', 'power-on', 'cut', 'why', 'trace'];
 /** Returns the candidates for the last word of a line that starts with a colon. */
 export function colonCandidates(line: string, context: ColonContext): readonly string[] {
   const isFirst = !/\s/.test(line);
-  const all = isFirst ? firstWords(context) : argumentCandidates(line.slice(1), context);
-  return all.map((word) => `${word} `);
+  const candidates = isFirst ? firstWords(context) : argumentCandidates(line.slice(1), context);
+  return candidates.map((word) => `${word} `);
 }
 
 function firstWords({ hosts, inFile }: ColonContext): string[] {

@@ -36,10 +36,10 @@ export class FileSteps {
     this.lines = text.split('\n');
     const { root } = readYaml(scenario.file, text);
     const timeline = root?.kind === 'map' && root.entries.find(({ key }) => key === 'timeline');
-    const found = timeline ? [...stepsIn(timeline.value)] : [];
+    const stepNodes = timeline ? [...stepsIn(timeline.value)] : [];
     const { last } = scenario.timelineLines;
-    this.steps = found.map(({ verb, from }, at) => {
-      const to = Math.max(from, (found[at + 1]?.from ?? last + 1) - 1);
+    this.steps = stepNodes.map(({ verb, from }, at) => {
+      const to = Math.max(from, (stepNodes[at + 1]?.from ?? last + 1) - 1);
       return { verb, from, to: this.trimmed(from, to) };
     });
   }
@@ -49,8 +49,8 @@ export class FileSteps {
     const { file, timelineLines } = this.scenario;
     const step = this.steps.findLast(({ from }) => from <= line);
     if (!step || line > timelineLines.last) {
-      const first = this.steps.map(({ from }) => from).slice(0, 12);
-      const lines = first.join(', ') + (this.steps.length > first.length ? ', …' : '');
+      const listedLines = this.steps.map(({ from }) => from).slice(0, 12);
+      const lines = listedLines.join(', ') + (this.steps.length > listedLines.length ? ', …' : '');
       throw new QuorateError('shell/no-step', { file, line, lines });
     }
     return step.verb.keyAt;
@@ -58,10 +58,10 @@ export class FileSteps {
 
   describe({ step, timeMs }: PauseState, style: Style): string[] {
     if (!step) return [];
-    const known = this.steps.find(({ verb }) => verb.keyAt.line === step.line);
+    const fileStep = this.steps.find(({ verb }) => verb.keyAt.line === step.line);
     const place = style.dim(`${step.file}:${step.line}   at ${(timeMs / 1_000).toFixed(3)} s`);
-    if (!known) return ['', `${style.bold(step.title)}   ${place}`];
-    const { from, to } = known;
+    if (!fileStep) return ['', `${style.bold(step.title)}   ${place}`];
+    const { from, to } = fileStep;
     const shown = this.lines.slice(from - 1, Math.min(to, from + MAX_LINES - 1));
     const width = String(to).length;
     const text = shown.map((line, at) => {
@@ -78,10 +78,10 @@ export class FileSteps {
     for (const { step, before } of lastFirst) {
       const isLast = before === AFTER_LAST_STEP;
       // A step that goes at the end takes its indentation from the file's first step, which is never nested.
-      const known = this.steps.find(({ verb }) => isLast || verb.keyAt.line === before);
-      const first = (known?.from ?? 0) - 1;
-      const [, indent] = /^(\s*)- /.exec(lines[first] ?? '') ?? [];
-      const at = isLast ? Math.max(...this.steps.map(({ to }) => to)) : first;
+      const anchor = this.steps.find(({ verb }) => isLast || verb.keyAt.line === before);
+      const anchorIndex = (anchor?.from ?? 0) - 1;
+      const [, indent] = /^(\s*)- /.exec(lines[anchorIndex] ?? '') ?? [];
+      const at = isLast ? Math.max(...this.steps.map(({ to }) => to)) : anchorIndex;
 
       if (indent === undefined) {
         const why = msg`[cannot-insert-steps] typed steps can only be inserted before a step that starts its own line`;

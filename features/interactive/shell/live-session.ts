@@ -173,8 +173,8 @@ export class LiveSession implements InteractiveClient {
 
   /** Prints an input error. In a non-interactive session other than an exercise, also ends the session. */
   reportError(error: unknown): void {
-    const known = error instanceof InputError || error instanceof QuorateError;
-    if (!known) throw error;
+    const isExpected = error instanceof InputError || error instanceof QuorateError;
+    if (!isExpected) throw error;
     this.io.print(...formatInputError(error, this.options.style));
     this.rejectedLines.push({
       line: this.io.history.at(-1),

@@ -22,8 +22,8 @@ export function locationInTerminal(
   { host }: ShellLocation,
   { terminals }: PauseState,
 ): ShellLocation {
-  const known = terminals.find((terminal) => terminal.name === name);
-  return { host: known?.host ?? host, terminal: name, forProgram: false };
+  const terminalState = terminals.find((terminal) => terminal.name === name);
+  return { host: terminalState?.host ?? host, terminal: name, forProgram: false };
 }
 
 export function findTerminalState(
@@ -46,9 +46,9 @@ export function isProgramReadingInput(seat: ShellLocation, place: PauseState): b
 
 export function currentPrompt(seat: ShellLocation, place: PauseState): string {
   const { host, terminal } = seat;
-  const known =
+  const reportedPrompt =
     terminal === undefined ? place.prompts[host] : findTerminalState(seat, place)?.prompt;
-  return known || `root@${host}:~# `;
+  return reportedPrompt || `root@${host}:~# `;
 }
 
 /** Converts a line typed at this location to a step. @throws QuorateError shell/no-power */
@@ -56,9 +56,9 @@ export function lineToStep(line: string, seat: ShellLocation, place: PauseState)
   const { host, terminal } = seat;
   if (place.dark.includes(host)) throw new QuorateError('shell/no-power', { host });
   if (terminal === undefined) return { host, run: line };
-  const known = findTerminalState(seat, place);
-  if (!known) return { host, terminal, run: line };
-  return known.program === undefined ? { terminal, run: line } : { terminal, type: line };
+  const terminalState = findTerminalState(seat, place);
+  if (!terminalState) return { host, terminal, run: line };
+  return terminalState.program === undefined ? { terminal, run: line } : { terminal, type: line };
 }
 
 /** Moves a command that waits for keyboard input to a separate terminal. */
@@ -80,10 +80,10 @@ export function moveToOwnTerminal(step: TypedStepData, place: PauseState): Typed
 export function unusedName(
   word: string,
   { names, terminals }: PauseState,
-  others: Iterable<string>,
+  reservedNames: Iterable<string>,
 ): string {
   const bound = [...names.map(([name]) => name), ...terminals.map(({ name }) => name)];
-  const taken = new Set([...SELECTOR_KEYWORDS, ...bound, ...others]);
+  const taken = new Set([...SELECTOR_KEYWORDS, ...bound, ...reservedNames]);
   let name = word;
   for (let number = 2; taken.has(name); number++) name = `${word}-${number}`;
   return name;

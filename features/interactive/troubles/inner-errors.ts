@@ -23,11 +23,11 @@ const SUPPRESSED = /^\s*Suppressed: /;
 /** Returns the last exception of a chain, or the error of each peer. Empty if the entry has no exception. */
 export function innermostErrors(entry: readonly LogLine[]): InnerError[] {
   const list = entry.findIndex(({ text }) => QUORUM_ERROR_HEADER.test(text));
-  const ofPeers = (list < 0 ? [] : entry.slice(list + 1)).flatMap((line): InnerError[] => {
+  const peerErrors = (list < 0 ? [] : entry.slice(list + 1)).flatMap((line): InnerError[] => {
     const column = ERROR_OF_PEER.exec(line.text)?.[0].length;
     return column === undefined ? [] : [{ lines: [line], column }];
   });
-  return ofPeers.length > 0 ? ofPeers : lastException(withoutSuppressed(entry));
+  return peerErrors.length > 0 ? peerErrors : lastException(withoutSuppressed(entry));
 }
 
 /** The exception, with the first line of its message. */

@@ -83,7 +83,9 @@ export class RecordedCommands {
       if (!OUTPUTS.includes(key)) return member.bind(sys);
 
       return (...args: unknown[]) => {
-        outputs.push((other) => Reflect.apply(other[key] as typeof member, other, args));
+        outputs.push((replaySystem) =>
+          Reflect.apply(replaySystem[key] as typeof member, replaySystem, args),
+        );
         return Reflect.apply(member, sys, args);
       };
     };

@@ -88,9 +88,9 @@ class BareRun {
     const copy = (giveUp: () => never) =>
       this.snapshot.copy(usage, this.commands.isComplete ? giveUp : undefined);
     const rehearsal = await this.attempt(this.askClients, copy);
-    const first = await this.withOriginals(rehearsal?.clientFindings);
-    if (areSame(first, rehearsal)) {
-      if (!mustBeExact || (!usage.hasGuessed && this.snapshot.isExact(usage))) return first;
+    const firstReport = await this.withOriginals(rehearsal?.clientFindings);
+    if (areSame(firstReport, rehearsal)) {
+      if (!mustBeExact || (!usage.hasGuessed && this.snapshot.isExact(usage))) return firstReport;
     } else if (rehearsal) {
       // The copy's run may have consumed state that the originals should have seen, such as the lines of a file.
       await reproduce(
@@ -99,16 +99,16 @@ class BareRun {
         this.given.source(() => this.snapshot.copy()),
       );
     }
-    if (!first.clientFindings) return first;
+    if (!firstReport.clientFindings) return firstReport;
 
     const asked = await this.withStandIn(async (plugins) => {
-      await reproduce(this.simulations, first, plugins);
+      await reproduce(this.simulations, firstReport, plugins);
       const report = await this.askClients(plugins);
       await reproduce(this.simulations, report, plugins);
       return report;
     }, mustBeExact);
     // Only the originals' call log is sure to have their console output.
-    return areSame(first, asked) ? { ...first, result: asked.result } : asked;
+    return areSame(firstReport, asked) ? { ...firstReport, result: asked.result } : asked;
   }
 
   /** Runs the task on the first stand-in that works, in the order that the file's header gives. */

@@ -38,10 +38,10 @@ export class AffectedRuns {
   }[];
 
   constructor(
-    private readonly all: Selection,
+    private readonly fullSelection: Selection,
     private readonly state: WatchState,
   ) {
-    this.files = groupBy(all.runs, ({ scenario }) => scenario.file).map((runs) => ({
+    this.files = groupBy(fullSelection.runs, ({ scenario }) => scenario.file).map((runs) => ({
       name: runs[0]!.scenario.file,
       runs,
       fingerprint: fingerprintOf(runs, state),
@@ -49,9 +49,9 @@ export class AffectedRuns {
   }
 
   get selection(): Selection {
-    const { all, files, state } = this;
+    const { fullSelection, files, state } = this;
     const same = files.filter(({ fingerprint }) => fingerprint in state.verdicts);
-    if (same.length === 0) return all;
+    if (same.length === 0) return fullSelection;
     const failing = same
       .filter(({ fingerprint }) => !state.verdicts[fingerprint])
       .map(({ name }) => name);
@@ -59,17 +59,17 @@ export class AffectedRuns {
     const note =
       failing.length > 0 ? `${affected}; still failing: ${failing.join(', ')}` : affected;
     const runs = files.filter((file) => !same.includes(file)).flatMap((file) => file.runs);
-    return { ...all, runs, notes: [...all.notes, note] };
+    return { ...fullSelection, runs, notes: [...fullSelection.notes, note] };
   }
 
   /** A file that was interrupted or not reached gets no verdict, and so runs in the next round. */
   verdictsAfter(reports: readonly ScenarioReport[]): Verdicts {
     const verdicts: Record<string, boolean> = {};
     for (const { name, runs, fingerprint } of this.files) {
-      const own = reports.filter(({ file, interrupted }) => file === name && !interrupted);
+      const fileReports = reports.filter(({ file, interrupted }) => file === name && !interrupted);
       const verdict =
-        own.length === runs.length
-          ? own.every(({ passed }) => passed)
+        fileReports.length === runs.length
+          ? fileReports.every(({ passed }) => passed)
           : this.state.verdicts[fingerprint];
       if (verdict !== undefined) verdicts[fingerprint] = verdict;
     }

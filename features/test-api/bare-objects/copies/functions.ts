@@ -72,7 +72,7 @@ export class FunctionRecipes {
     // holds it.
     const capturesThis = ARROW_HEAD.test(source) && hasCode(source, /\bthis\b/g);
     const holder = capturesThis
-      ? [...holders].find((one) => isFieldOf(one, source, inspector))
+      ? [...holders].find((holder) => isFieldOf(holder, source, inspector))
       : undefined;
     const lacksThis = capturesThis && !holder;
     // A copy belongs to no file, so it could not resolve the remaining imports.
@@ -111,16 +111,16 @@ export class FunctionRecipes {
    * scopes are called twins, and a copy can treat them as separate or as one.
    */
   private identify({ name, variables }: Scope, position: string | undefined): Variables {
-    const known = getOrCreate(this.scopesByName, name, (): KnownScope[] => []);
-    const equal = known.filter((other) => haveSameValues(other.variables, variables));
-    let scope = equal.find((other) => !(position && other.positions.has(position)));
+    const namesakes = getOrCreate(this.scopesByName, name, (): KnownScope[] => []);
+    const equal = namesakes.filter((candidate) => haveSameValues(candidate.variables, variables));
+    let scope = equal.find((candidate) => !(position && candidate.positions.has(position)));
     if (!scope) {
       scope = { variables, positions: new Set() };
-      known.push(scope);
-      for (const one of [...equal, scope])
+      namesakes.push(scope);
+      for (const equalScope of [...equal, scope])
         this.recipes.set(
-          one.variables,
-          variablesRecipe({ name, variables: one.variables }, equal[0]?.variables),
+          equalScope.variables,
+          variablesRecipe({ name, variables: equalScope.variables }, equal[0]?.variables),
         );
     }
 
@@ -178,7 +178,7 @@ export function globalsRecipe(): Recipe {
   return {
     ...variablesRecipe(assignedGlobals()),
     fill(copy) {
-      for (const key of keys.filter((one) => !(one in copy))) {
+      for (const key of keys.filter((name) => !(name in copy))) {
         Object.defineProperty(copy, key, {
           get: () => Reflect.get(globalThis, key),
           set: (value) => Reflect.set(globalThis, key, value),

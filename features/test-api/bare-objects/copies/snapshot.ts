@@ -134,10 +134,10 @@ export class Snapshot<T extends object> {
    */
   private add(root: object): void {
     // The loop also visits the entries that it adds.
-    const found = new Map<object, object>([[root, root]]);
+    const holderByValue = new Map<object, object>([[root, root]]);
     const pinned: unknown[] = [];
     withInspector((inspector) => {
-      for (const [value, holder] of found) {
+      for (const [value, holder] of holderByValue) {
         if (this.recipes.has(value)) continue;
         this.holders.set(value, holder);
         if (isIterator(value, inspector))
@@ -147,7 +147,8 @@ export class Snapshot<T extends object> {
         this.recipes.set(value, recipe);
         pinned.push(...(recipe.pinned ?? []));
         for (const part of recipe.parts.filter(isObject))
-          if (found.size < MAX_OBJECTS && !found.has(part)) found.set(part, value);
+          if (holderByValue.size < MAX_OBJECTS && !holderByValue.has(part))
+            holderByValue.set(part, value);
       }
     });
     for (const value of this.reachOf(pinned)) this.shared.add(value);
