@@ -12,6 +12,13 @@ import { styleForStream } from '../report/text/style.ts';
 import { asQuorateError, toReportedError } from './output/errors.ts';
 import { makeProgram } from './program.ts';
 
+const COMMANDER_MESSAGE = {
+  prefix: /^error: /,
+  invalidOptionValue: /^option '(--?\w[\w-]*)[^']*' argument .*? is invalid\. /s,
+  invalidArgument: /^command-argument value '(.*)' is invalid for argument '(\w+)'/s,
+  suggestionLine: /\n\((.*)\)$/s,
+};
+
 /** Runs `quorate` with these arguments. Returns the exit code and does not end the process. */
 export async function main(argv: readonly string[]): Promise<number> {
   let exitCode = 0;
@@ -51,16 +58,11 @@ function report(error: QuorateError, colour: false | undefined): number {
 
 /** Converts a Commander error to a QuorateError, with a one-sentence message and no `error:` prefix. */
 function usageError(error: CommanderError, program: Command, firstArgument = ''): QuorateError {
-  // After the prefix is removed, the patterns shorten the message for an invalid option value, then the one for an
-  // invalid argument, and turn a last line such as "(Did you mean run?)" into a sentence.
   const why = error.message
-    .replace(/^error: /, '')
-    .replace(/^option '(--?\w[\w-]*)[^']*' argument .*? is invalid\. /s, '`$1`: ')
-    .replace(
-      /^command-argument value '(.*)' is invalid for argument '(\w+)'/s,
-      '`$1` is not a valid $2',
-    )
-    .replace(/\n\((.*)\)$/s, '. $1');
+    .replace(COMMANDER_MESSAGE.prefix, '')
+    .replace(COMMANDER_MESSAGE.invalidOptionValue, '`$1`: ')
+    .replace(COMMANDER_MESSAGE.invalidArgument, '`$1` is not a valid $2')
+    .replace(COMMANDER_MESSAGE.suggestionLine, '. $1');
   const isCommand = program.commands.some((command) => command.name() === firstArgument);
 
   return new QuorateError('command-line/usage', {

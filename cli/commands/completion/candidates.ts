@@ -6,6 +6,8 @@ import { readRunExecutor } from '../../flags/values.ts';
 import { completeFiles } from './files.ts';
 import { type CompletionCandidate, NameCompleter } from './names.ts';
 
+const NO_FILE_NAME = /(?!)/;
+
 /** Returns the completions of the last of `words`, which may be empty. `words` are the arguments after `quorate`. */
 export async function completionCandidates(
   program: Command,
@@ -118,8 +120,7 @@ async function valuesOf(
 
   const [, placeholder = ''] = /<(.*)>/.exec(option.flags) ?? [];
   if (placeholder === 'host') return names.hosts();
-  // `(?!)` matches no file name, which leaves only directories.
-  if (placeholder === 'directory') return completeFiles(current, /(?!)/);
+  if (placeholder === 'directory') return completeFiles(current, NO_FILE_NAME);
   return placeholder === 'file' ? completeFiles(current, /./) : [];
 }
 

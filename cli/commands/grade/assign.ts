@@ -3,6 +3,9 @@
 import { exerciseName } from '../../../features/interactive/exercise/answer.ts';
 import type { LoadedExercise } from '../../exercises/open-exercise.ts';
 
+/** Browsers add a counter to a repeated download, as in `anna (1).yaml`. */
+const COUNTER_AND_EXTENSION = /( ?\(\d+\))?\.(ya?ml|txt|sh|log|md)$/i;
+
 /**
  * Matches by `savedFor`, the exercise named in an answer file, or else by the answer's path.
  * Returns undefined if no exercise matches, or several do.
@@ -27,8 +30,7 @@ export function matchExercise(
 
 /** Derives the student's name: removes the extension and exercise name, then takes the first non-empty segment. */
 export function studentNameFromPath(path: string, exercise: string | undefined): string {
-  // Strip the extension, and the counter that browsers add to a repeated download, as in `anna (1).yaml`.
-  const stem = path.replace(/( ?\(\d+\))?\.(ya?ml|txt|sh|log|md)$/i, '');
+  const stem = path.replace(COUNTER_AND_EXTENSION, '');
   const withoutExercise = exercise === undefined ? stem : stem.replace(asWord(exercise), '');
   const parts = withoutExercise.split('/').map((part) => part.replace(/^[\s._-]+|[\s._-]+$/g, ''));
   return parts.find((part) => part !== '') ?? stem;

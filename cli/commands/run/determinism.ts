@@ -25,6 +25,9 @@ import type { DeterminismReport, ScenarioReport } from '../../../report/reporter
 import type { JsonReport } from '../../../report/reporters/json.ts';
 import type { TraceLine } from '../../../report/trace-lines.ts';
 
+/** The trace hash of a run that produced no trace. */
+const NO_TRACE = '';
+
 type Execution = Pick<RunRequest['options'], 'executor' | 'perThread' | 'windows'>;
 
 interface Variant {
@@ -61,7 +64,7 @@ export async function verifyDeterminism(
   firstResult: ScenarioResult,
   pool: RunPool,
 ): Promise<ScenarioReport> {
-  if (firstResult.traceHash === '' || firstResult.interrupted) return firstResult;
+  if (firstResult.traceHash === NO_TRACE || firstResult.interrupted) return firstResult;
 
   const { traceHash } = firstResult;
   const hashes = [{ name: 'threads', traceHash }];
@@ -69,7 +72,7 @@ export async function verifyDeterminism(
     const { result: other } = await runVariant(run, variant.execution, pool, false);
     if (other.interrupted) return conclude(firstResult, { interrupted: true });
     // If the run crashed, report its error, which is more useful than a trace mismatch.
-    if (other.traceHash === '') return conclude(firstResult, { failure: other.failure });
+    if (other.traceHash === NO_TRACE) return conclude(firstResult, { failure: other.failure });
     hashes.push({ name: variant.name, traceHash: other.traceHash });
     if (other.traceHash === traceHash) continue;
     const determinism: DeterminismReport = { variants: hashes, same: false };

@@ -5,6 +5,8 @@ import { decodeText } from '../../../core/base/input/decode.ts';
 import type { Registry } from '../../../core/plugin/loading/registry.ts';
 import { type Answer, readAnswer, throwBadAnswer } from './answer.ts';
 
+const LOGOUT_COMMAND = /^\s*(exit|logout)\s*$/;
+
 export interface Submission {
   readonly lines: readonly string[];
   readonly saved: Answer | undefined;
@@ -64,8 +66,8 @@ function commandsInLog(lines: readonly string[], otherPrompt: RegExp): string[] 
 
     const host = debian ?? redHat;
     if (host === undefined) return [command];
-    // Drop `exit` and `logout`, since each prompt already names the current host.
-    return /^\s*(exit|logout)\s*$/.test(command) ? [] : [`:host ${host}`, command];
+    // Each prompt already names the current host.
+    return LOGOUT_COMMAND.test(command) ? [] : [`:host ${host}`, command];
   });
 }
 

@@ -5,6 +5,9 @@ import { SELECTOR_KEYWORDS } from '../../../core/plugin/matchers/selector.ts';
 import type { PauseState, TerminalState } from '../../../core/runner/modes/interactive-client.ts';
 import type { TypedStepData } from './plain-step.ts';
 
+/** `/etc` in `root@m1:/etc# `. */
+const DIRECTORY_IN_PROMPT = /:(\/[^\s#$]*)[#$] $/;
+
 export interface ShellLocation {
   readonly host: string;
   /** The terminal's name. Undefined for the host's default terminal. */
@@ -71,8 +74,7 @@ export function moveToOwnTerminal(step: TypedStepData, place: PauseState): Typed
     .replace(/[^\w-]/g, '');
   const word = /^[A-Za-z]/.test(base) ? base : 'program';
   const terminal = unusedName(word, place, ['main']);
-  // Keep the working directory, which is read from the prompt: `/etc` in `root@m1:/etc# `.
-  const dir = /:(\/[^\s#$]*)[#$] $/.exec(place.prompts[String(host)] ?? '')?.[1];
+  const dir = DIRECTORY_IN_PROMPT.exec(place.prompts[String(host)] ?? '')?.[1];
   return { host: host!, terminal, ...(dir !== undefined && { dir }), run: run!, ...more };
 }
 
