@@ -7,7 +7,7 @@ import { programsOf } from '../core/result/caveats.ts';
 import type { Failure } from '../core/result/failure.ts';
 import { IDLE, isLocated, type LocatedNote } from '../core/result/note.ts';
 import { readNotes } from '../core/result/released-notes.ts';
-import type { CaveatResult } from '../core/result/result.ts';
+import type { CaveatResult, WorkloadResult } from '../core/result/result.ts';
 import { LOST_WRITES } from '../core/scenario/fails.ts';
 import { failingLevel } from '../core/scenario/strict-levels.ts';
 import { describeSeed } from '../core/scenario/uptime.ts';
@@ -117,69 +117,97 @@ export const MAX_LISTED = 3;
 
 /** Returns the notes to print with a run. `isWhole` also names idle and disabled invariants, and capped defaults. */
 export function runNotes(scenario: ScenarioReport, isWhole = true): NoteLine[] {
-  const { workloads, without, cut } = scenario;
-  const expectedFailure = scenario.expectedFailure ?? scenario.brokeAsTold;
-  const notes: NoteLine[] = locatedNoteLines(scenario);
-  const addNote = (text: string) => void notes.push({ text, at: undefined });
+  const texts = [
+    ...(isWhole ? idleInvariantNotes(scenario) : []),
+    ...fidelityNotes(scenario, isWhole),
+    ...invocationNotes(scenario),
+    ...disabledInvariantNotes(scenario, isWhole),
+    ...scenario.workloads.flatMap(workloadNotes),
+    ...expectedFailureNotes(scenario),
+  ];
+  return [...locatedNoteLines(scenario), ...texts.map((text) => ({ text, at: undefined }))];
+}
 
-  const idle = readNotes(scenario)
+function idleInvariantNotes(scenario: ScenarioReport): string[] {
+  const names = readNotes(scenario)
     .filter((note) => !isLocated(note))
     .map(({ subject }) => subject);
-  if (isWhole && idle.length > 0) {
-    addNote(`${pluralize(idle.length, 'invariant')} had nothing to check: ${idle.join(', ')}`);
-  }
+  if (names.length === 0) return [];
+  return [`${pluralize(names.length, 'invariant')} had nothing to check: ${names.join(', ')}`];
+}
 
-  for (const caveat of scenario.caveats ?? [])
-    if (!isStopOrder(caveat)) addNote(formatCaveat(caveat));
-  for (const line of formatAssumptions([scenario], isWhole)) addNote(line);
-  for (const capped of scenario.capped ?? [])
-    if (isWhole || !capped.isDefault) addNote(english(describeCapped(capped)));
-  for (const sync of scenario.decisiveSyncs ?? []) addNote(english(describeDecisiveSync(sync)));
+/** Where a real cluster may behave differently. */
+function fidelityNotes(scenario: ScenarioReport, isWhole: boolean): string[] {
+  const caveats = (scenario.caveats ?? []).filter((caveat) => !isStopOrder(caveat));
+  const cappedTimes = (scenario.capped ?? []).filter(({ isDefault }) => isWhole || !isDefault);
+  const syncs = scenario.decisiveSyncs ?? [];
 
-  if (scenario.real) {
-    const slack = `time limits are extended by ${humanDuration(scenario.real.slackMs)}`;
-    addNote(
+  return [
+    ...caveats.map(formatCaveat),
+    ...formatAssumptions([scenario], isWhole),
+    ...cappedTimes.map((capped) => english(describeCapped(capped))),
+    ...syncs.map((sync) => english(describeDecisiveSync(sync))),
+  ];
+}
+
+/** How this run differs from a simulation of the whole file. */
+function invocationNotes({ real, cut, steps }: ScenarioReport): string[] {
+  const notes: string[] = [];
+
+  if (real) {
+    const slack = `time limits are extended by ${humanDuration(real.slackMs)}`;
+    notes.push(
       `real runs do not check invariants or trace causes; a power-off loses no unsynced data; ${slack}`,
     );
   }
 
   if (cut) {
-    const left = `skipped ${pluralize(cut.notPlayed, 'step')} after it and the final checks`;
-    addNote(`ran up to line ${cut.line}; ${left}`);
+    const skipped = `skipped ${pluralize(cut.notPlayed, 'step')} after it and the final checks`;
+    notes.push(`ran up to line ${cut.line}; ${skipped}`);
   }
 
-  const byHand = scenario.steps.filter((step) => step.byHand).length;
-  if (byHand > 0) {
-    addNote(
-      `includes ${pluralize(byHand, 'step')} entered interactively, so it differs from the file`,
+  const typedSteps = steps.filter((step) => step.byHand).length;
+  if (typedSteps > 0) {
+    notes.push(
+      `includes ${pluralize(typedSteps, 'step')} entered interactively, so it differs from the file`,
     );
   }
 
-  for (const same of groupBy(without, ({ because }) => because)) {
-    const names = same.map(({ invariant }) => invariant);
-    const isListed = isWhole || names.length <= MAX_LISTED;
-    const what = isListed ? names.join(', ') : `${names.length} invariants`;
-    addNote(`without ${what}: ${same[0]!.because}`);
-  }
-
-  for (const { name, early, gapHides } of workloads) {
-    if (gapHides)
-      addNote(`${name}.longest-gap does not show that ${gapHides}; check ${name}.longest-outage`);
-    for (const same of groupBy(early, ({ how }) => how)) {
-      const { how, atMs } = same[0]!;
-      const hosts = same.map(({ host }) => host).join(', ');
-      addNote(
-        `workload \`${name}\` ended early on ${hosts} at ${formatTimestamp(atMs)} s (${how})`,
-      );
-    }
-  }
-
-  if (expectedFailure) {
-    const { by, message, atMs } = expectedFailure;
-    const reason = isOfPluginInvariant(expectedFailure) ? message : `${by}: ${message}`;
-    addNote(`failed as expected: ${reason}   at ${formatTimestamp(atMs)} s`);
-  }
   return notes;
+}
+
+function disabledInvariantNotes({ without }: ScenarioReport, isWhole: boolean): string[] {
+  return groupBy(without, ({ because }) => because).map((group) => {
+    const names = group.map(({ invariant }) => invariant);
+    const isListed = isWhole || names.length <= MAX_LISTED;
+    const invariants = isListed ? names.join(', ') : `${names.length} invariants`;
+    return `without ${invariants}: ${group[0]!.because}`;
+  });
+}
+
+function workloadNotes({ name, early, gapHides }: WorkloadResult): string[] {
+  const notes: string[] = [];
+  if (gapHides)
+    notes.push(`${name}.longest-gap does not show that ${gapHides}; check ${name}.longest-outage`);
+
+  for (const endings of groupBy(early, ({ how }) => how)) {
+    const { how, atMs } = endings[0]!;
+    const hosts = endings.map(({ host }) => host).join(', ');
+    notes.push(
+      `workload \`${name}\` ended early on ${hosts} at ${formatTimestamp(atMs)} s (${how})`,
+    );
+  }
+
+  return notes;
+}
+
+function expectedFailureNotes(scenario: ScenarioReport): string[] {
+  const failure = scenario.expectedFailure ?? scenario.brokeAsTold;
+  if (!failure) return [];
+
+  const { by, message, atMs } = failure;
+  const reason = isOfPluginInvariant(failure) ? message : `${by}: ${message}`;
+  return [`failed as expected: ${reason}   at ${formatTimestamp(atMs)} s`];
 }
 
 /** The text of a note with its place, for a report that has no other way to show the line. */

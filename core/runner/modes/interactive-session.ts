@@ -117,34 +117,50 @@ export class InteractiveSession {
     const arrivedAt = timeline.now;
     for (;;) {
       // Never resume if a monitor or invariant has already ended the run at this event.
-      if (timeline.endedAt !== undefined) return new Promise(() => {});
+      if (timeline.endedAt !== undefined) return neverSettles();
 
       const seen = { ...this.inspector.place(scope.names), values: this.namesIn(scope).values() };
       const state = { ...seen, why, step: step && refOf(step, scope), failure };
       const request = await timeline.lane.hold(this.client.ask(state));
-      if (request.kind === 'continue') return;
-      if (request.kind === 'next') {
-        this.stepwise = true;
-        return;
-      }
-      // The run is stopped before the next look-ahead window, so return a promise that never settles.
-      if (request.kind === 'leave') return new Promise(() => {});
 
-      if (request.kind === 'step')
-        await this.runTyped(request.step, { ...scope, path: nextPath() });
-      else if (request.kind === 'goals') await this.checkGoals(step, arrivedAt);
-      else if (request.kind === 'look') {
-        this.client.notify({ kind: 'seen', answer: await this.read(request.host, request.probe) });
-      } else if (request.kind === 'calls') {
-        const calls = recentCalls(await this.readCalls(), request.filter, request.count);
-        this.client.notify({ kind: 'calls', ...calls });
-      } else if (request.kind === 'bind') {
-        this.client.notify({ kind: 'tasks', hold: [await this.bind(request.bindings, scope)] });
-      } else if (request.kind === 'tasks') {
-        const hold: boolean[] = [];
-        for (const check of request.checks) hold.push(await this.holds(check, scope));
-        this.client.notify({ kind: 'tasks', hold });
-      } else this.client.notify(this.inspect(request));
+      switch (request.kind) {
+        case 'continue':
+          return;
+        case 'next':
+          this.stepwise = true;
+          return;
+        case 'leave':
+          // The run is stopped before the next look-ahead window.
+          return neverSettles();
+        case 'step':
+          await this.runTyped(request.step, { ...scope, path: nextPath() });
+          break;
+        case 'goals':
+          await this.checkGoals(step, arrivedAt);
+          break;
+        case 'look':
+          this.client.notify({
+            kind: 'seen',
+            answer: await this.read(request.host, request.probe),
+          });
+          break;
+        case 'calls': {
+          const calls = recentCalls(await this.readCalls(), request.filter, request.count);
+          this.client.notify({ kind: 'calls', ...calls });
+          break;
+        }
+        case 'bind':
+          this.client.notify({ kind: 'tasks', hold: [await this.bind(request.bindings, scope)] });
+          break;
+        case 'tasks': {
+          const hold: boolean[] = [];
+          for (const check of request.checks) hold.push(await this.holds(check, scope));
+          this.client.notify({ kind: 'tasks', hold });
+          break;
+        }
+        default:
+          this.client.notify(this.inspect(request));
+      }
     }
   }
 
@@ -251,6 +267,10 @@ export class InteractiveSession {
     if (request.kind === 'why') return { kind: 'why', links: inspector.why(request.host) };
     return { kind: 'trace', links: inspector.lastEvents(request.host, request.count) };
   }
+}
+
+function neverSettles(): Promise<never> {
+  return new Promise(() => {});
 }
 
 async function passes(check: () => Promise<void>): Promise<boolean> {
