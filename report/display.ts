@@ -26,7 +26,10 @@ export function forDisplay(scenario: ScenarioReport, hosts: readonly string[]): 
     ...scenario,
     steps: steps.map((step) => shownStep(step, names)),
     failure: failure && shownFailure(failure, names, Boolean(failed?.commands.length)),
-    caveats: caveats?.map((caveat) => mapCaveatHosts(caveat, (all) => all.map(names.of))) ?? [],
+    caveats:
+      caveats?.map((caveat) =>
+        mapCaveatHosts(caveat, (caveatHosts) => caveatHosts.map(names.of)),
+      ) ?? [],
     workloads: workloads.map((workload) => ({
       ...workload,
       hosts: workload.hosts.map(names.of),

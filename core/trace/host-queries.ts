@@ -13,8 +13,8 @@ export async function lastWarnings(
   lanes: readonly number[],
   end: number,
 ) {
-  const all = await readLogs(coordinator, lanes, { kind: 'all-complaints' });
-  return all.flatMap(([time, text]) => (time < end ? text : []));
+  const warnings = await readLogs(coordinator, lanes, { kind: 'all-complaints' });
+  return warnings.flatMap(([time, text]) => (time < end ? text : []));
 }
 
 /** The distinct ERROR and FATAL entries of the logs on these lanes. */

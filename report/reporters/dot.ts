@@ -85,12 +85,12 @@ class DotReporter extends TextReporter {
 
   /** Prints each caveat once, with the first scenario that has it. */
   private printCaveats(scenarios: readonly ScenarioReport[]): void {
-    const all = scenarios.flatMap((scenario) =>
+    const occurrences = scenarios.flatMap((scenario) =>
       (scenario.caveats ?? [])
         .filter((caveat) => !this.info?.isNotedFor?.(caveat, scenario) && !isStopOrder(caveat))
         .map((caveat) => ({ scenario, caveat })),
     );
-    for (const { scenario, caveat } of uniqueBy(all, (entry) => entry.caveat.name))
+    for (const { scenario, caveat } of uniqueBy(occurrences, (entry) => entry.caveat.name))
       this.print([formatNote(`${testCaseName(scenario)}: ${formatCaveat(caveat)}`, this.style)]);
   }
 }

@@ -184,10 +184,10 @@ class PrettyReporter extends TextReporter {
     const { scenarios, interrupted, problems } = summary;
     const { verbose } = this.options;
     const tables = matrixTables(scenarios, verbose);
-    const others = scenarios.filter(
+    const seedTableRuns = scenarios.filter(
       (run) => verbose || tables.every(({ file }) => file !== run.file),
     );
-    if (this.info?.seeds) this.print(formatSeedTable(others, this.style));
+    if (this.info?.seeds) this.print(formatSeedTable(seedTableRuns, this.style));
     for (const table of tables)
       this.print(formatMatrixTable(table, this.style, this.options.columns));
     const isOne = this.isAlone && scenarios.length === 1;

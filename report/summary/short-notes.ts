@@ -20,7 +20,10 @@ export function shortNotes(
   const unnoted = caveats.filter((caveat) => !isNoted(caveat, scenario) && !isStopOrder(caveat));
   return [
     ...groupBy(placed, kindOfNote).map(sharedLine),
-    ...groupBy(unnoted, kindOfCaveat).map((same) => ({ text: textOfCaveats(same), at: undefined })),
+    ...groupBy(unnoted, kindOfCaveat).map((group) => ({
+      text: textOfCaveats(group),
+      at: undefined,
+    })),
     ...runNotes({ ...withNotes(scenario, []), caveats: [], assumptions: [] }, false),
   ];
 }
@@ -48,13 +51,13 @@ function kindOfCaveat(caveat: CaveatResult): string {
   return consequenceOf(caveat)?.code ?? `${caveat.kind} ${caveat.name}`;
 }
 
-function textOfCaveats(same: readonly CaveatResult[]): string {
-  const first = same[0]!;
-  if (same.length === 1)
+function textOfCaveats(caveats: readonly CaveatResult[]): string {
+  const first = caveats[0]!;
+  if (caveats.length === 1)
     return formatCaveat(mapCaveatHosts(first, (hosts) => [formatHosts(hosts.toSorted())]));
-  const more = same.length > MAX_LISTED ? ` and ${same.length - MAX_LISTED} more` : '';
-  const names = same.slice(0, MAX_LISTED).map(({ name }) => name);
-  const [consequence, ...others] = unique(same.map((caveat) => consequenceOf(caveat)?.english));
+  const more = caveats.length > MAX_LISTED ? ` and ${caveats.length - MAX_LISTED} more` : '';
+  const names = caveats.slice(0, MAX_LISTED).map(({ name }) => name);
+  const [consequence, ...others] = unique(caveats.map((caveat) => consequenceOf(caveat)?.english));
   const example = others.length > 0 ? `. For ${first.name},` : ':';
   const extent =
     kindOfCaveat(first) === IGNORED_BY_SOME ? 'modelled, with exceptions' : 'not modelled';

@@ -26,7 +26,7 @@ const OUTCOMES: Record<CheckWatch['outcome'], string> = {
 
 /** The rounds of a loop that have the same outcome share a line. */
 export function describeWatches(watches: readonly CheckWatch[]): NoteLine[] {
-  return groupBy(watches, (one) => JSON.stringify(one)).map((rounds) => {
+  return groupBy(watches, (watch) => JSON.stringify(watch)).map((rounds) => {
     const { check, at, watch, outcome } = rounds[0]!;
     const times = rounds.length > 1 ? ` (${rounds.length} times)` : '';
     return { text: `${check}: ${WATCHES[watch]}; ${OUTCOMES[outcome]}${times}`, at };

@@ -47,20 +47,27 @@ export function collectCaveats(
  * Merges the annotations of one caveat from all hosts. `recordCaveat` writes their words: the kind, name, English text
  * and program, then `CERTAIN_BUG` if it applies, and the translatable message.
  */
-function merge(same: readonly Annotation[], lanes: readonly string[]): CaveatResult {
-  const { time, words } = same[0]!;
+function merge(occurrences: readonly Annotation[], lanes: readonly string[]): CaveatResult {
+  const { time, words } = occurrences[0]!;
   const [kind, name, text, program] = words as [CaveatResult['kind'], string, string, string];
   const hostsOf = (reports: readonly Annotation[]) => reports.map(({ lane }) => lanes[lane]!);
   const programOf = (report: Annotation) => report.words[3]!;
-  const programs = groupBy(same, programOf).map((reports) => ({
+  const programs = groupBy(occurrences, programOf).map((reports) => ({
     program: programOf(reports[0]!),
     hosts: hostsOf(reports),
   }));
   const message = withExtent(messageFromNotes(words, text));
 
   return {
-    ...render({ kind, name, text: message, program, atMs: time / 1_000, hosts: hostsOf(same) }),
-    ...(same.some((report) => report.words[4] === CERTAIN_BUG) && { isCertain: true }),
+    ...render({
+      kind,
+      name,
+      text: message,
+      program,
+      atMs: time / 1_000,
+      hosts: hostsOf(occurrences),
+    }),
+    ...(occurrences.some((report) => report.words[4] === CERTAIN_BUG) && { isCertain: true }),
     ...(programs.length > 1 && { programs }),
   };
 }

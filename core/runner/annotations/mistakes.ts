@@ -57,7 +57,7 @@ function toNotes(
     .filter(({ code }) => !scenario.silencedNotes?.includes(code))
     .filter(({ facts }) => !isDeclaredAbsent(scenario.cluster, facts.notFound ?? ''))
     .map((mistake) => noteFromMistake(mistake, stepAt?.(mistake.step ?? '') ?? scenario));
-  return groupBy(notes, textOf).map((same) => same.reduce(moreSevere));
+  return groupBy(notes, textOf).map((duplicates) => duplicates.reduce(moreSevere));
 }
 
 function noteFromMistake(mistake: ProgramMistake, { at }: Step | ScenarioModel): Note {

@@ -134,7 +134,7 @@ export class ClientProbe {
     this.systems.get(system)!.outcomes.push({ holds, why });
     this.start(system);
     const isSettled = ({ outcomes }: Attempts) =>
-      outcomes.length === this.hosts.length || outcomes.some((one) => one.holds === true);
+      outcomes.length === this.hosts.length || outcomes.some((attempt) => attempt.holds === true);
     if ([...this.systems.values()].every(isSettled)) this.finish();
   }
 

@@ -146,8 +146,8 @@ async function simulateLive(
 
 function notesWithoutClients(scenario: ScenarioModel, claims: readonly ServingClaim[]): Note[] {
   const why = msg`[run-not-replayable] this run cannot be replayed, so only the servers were checked`;
-  const first = claims.find(({ servers }) => servers === true);
-  const notes = notesOn(scenario, first ? [{ check: first.check, why }] : []);
+  const firstClaim = claims.find(({ servers }) => servers === true);
+  const notes = notesOn(scenario, firstClaim ? [{ check: firstClaim.check, why }] : []);
   return notes.map((note) => ({ ...note, isMinor: true }));
 }
 
@@ -157,8 +157,8 @@ async function tryEachServerFirst(
 ): Promise<ClientOutcome> {
   const { servers = 0, ...outcome } = await probe();
   for (let server = 0; server < Math.min(servers, MAX_FIRST_SERVERS); server++) {
-    const other = await probe(server);
-    if (other.holds === true) return other;
+    const nextOutcome = await probe(server);
+    if (nextOutcome.holds === true) return nextOutcome;
   }
   return outcome;
 }

@@ -72,8 +72,8 @@ function findUnvariedRestarts(
     const given = cluster.restartTimes?.[role] ?? cluster.startup[role];
     // A fixed time does not count in a matrix, whose cells may each set a different one.
     if (given) return given.minMs === given.maxMs && Object.keys(cell).length === 0;
-    const own = registry.roles.get(role)?.definition.startup;
-    return !own || own.maxMs - own.minMs < MIN_STARTUP_SPREAD_MS;
+    const declared = registry.roles.get(role)?.definition.startup;
+    return !declared || declared.maxMs - declared.minMs < MIN_STARTUP_SPREAD_MS;
   });
 }
 
@@ -83,6 +83,6 @@ function collectAssumptions({ cluster }: ScenarioModel): Pick<ScenarioResult, 'a
     .map(statementOf)
     .map(({ id, lead, why }) => ({ id, summary: lead, text: why }));
   const { remarks = [], assumptions = [] } = cluster.unsettled ?? {};
-  const all = [...remarks, ...assumptions, ...listed];
-  return all.length > 0 ? { assumptions: uniqueBy(all, ({ id }) => id) } : {};
+  const combined = [...remarks, ...assumptions, ...listed];
+  return combined.length > 0 ? { assumptions: uniqueBy(combined, ({ id }) => id) } : {};
 }

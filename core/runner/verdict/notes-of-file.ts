@@ -16,16 +16,16 @@ export class NotesOfFile {
     if (isLastOfFile) this.runs = [];
     if (isLastOfFile && runs.length === 1) return result;
 
-    const own = readNotes(result).filter(({ code }) => !isAboutAllRuns(code));
+    const runNotes = readNotes(result).filter(({ code }) => !isAboutAllRuns(code));
     // Report the file-wide notes only if all runs were complete, since a run that ended early might have refuted them.
-    if (!isLastOfFile || runs.some(endedEarly)) return withNotes(result, own);
+    if (!isLastOfFile || runs.some(endedEarly)) return withNotes(result, runNotes);
 
     const exercised = new Set(runs.flatMap((run) => run.exercised ?? []));
     const empty = runs
       .flatMap(readNotes)
       .filter((note) => isAboutAllRuns(note.code) && !exercised.has(noteKey(note)));
-    const kept = groupBy(empty, noteKey).map((same) => same.reduce(moreSevere));
-    return withNotes(result, [...own, ...kept]);
+    const kept = groupBy(empty, noteKey).map((duplicates) => duplicates.reduce(moreSevere));
+    return withNotes(result, [...runNotes, ...kept]);
   }
 }
 

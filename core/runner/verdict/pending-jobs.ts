@@ -22,11 +22,11 @@ export async function withPendingJobsVerified(
     return result;
 
   const { passed, failure } = await replay({ until: 'end', next: 'await-jobs' });
-  const others = notes.filter((note) => !jobs.includes(note));
-  if (!failure) return passed ? withNotes(result, others) : result;
+  const otherNotes = notes.filter((note) => !jobs.includes(note));
+  if (!failure) return passed ? withNotes(result, otherNotes) : result;
 
   const blamed = noteKey({ code: JOB_RUNNING, at: failure.at });
   const { subject, at } = jobs.find((job) => noteKey(job) === blamed) ?? jobs.at(-1)!;
   const harm = messageAt(failure, 'message');
-  return withNotes(result, [...others, createNote(subject, HARM_PENDING, { harm }, at!)]);
+  return withNotes(result, [...otherNotes, createNote(subject, HARM_PENDING, { harm }, at!)]);
 }

@@ -217,9 +217,9 @@ export class SuiteJudge {
 
   private applySweep(report: ScenarioReport, { seeds, isLastSeed }: RunPlace): ScenarioReport {
     this.sweep ??= new SweepChecker(seeds);
-    const ofSweep = this.sweep.check(report, isLastSeed);
+    const sweepVerdict = this.sweep.check(report, isLastSeed);
     if (isLastSeed) this.sweep = undefined;
-    if (ofSweep) return conclude({ ...report, ...ofSweep });
+    if (sweepVerdict) return conclude({ ...report, ...sweepVerdict });
     const isOfSeeds = seeds.length > 1 && isAboutAllRuns(report.failure?.by);
     return isOfSeeds ? { ...report, failureOfSeeds: seeds.length } : report;
   }
