@@ -19,6 +19,7 @@ export { every, some } from '../base/util/truth.ts';
 export { EXAMINER_TERMINAL, MAIN_TERMINAL } from '../simulator/host/control/control.ts';
 export { immutable } from '../simulator/host/control/view-answers.ts';
 export { OPTIONAL_FILE_MARK, parseProgramHeader } from '../simulator/host/disk/image.ts';
+export { eventWriter } from '../simulator/host/event-writer.ts';
 export { hasMutant } from '../simulator/host/mutant-hooks.ts';
 export { DNS_CACHE_PROPERTIES } from '../simulator/host/network/java-dns-cache.ts';
 export { blocksNewConnections, isHeavyLoss } from '../simulator/host/network/links.ts';
@@ -63,6 +64,7 @@ export { KNOWN_BUGS } from '../zookeeper/known-bugs.ts';
 export { propertyInt } from '../zookeeper/protocol/jute-limits.ts';
 export { publishedMembership } from '../zookeeper/quorum/published-membership.ts';
 export { countVotes } from '../zookeeper/quorum/vote-count.ts';
+export type { ZooKeeperEvents } from '../zookeeper/trace.ts';
 export { isNotedProperty } from '../zookeeper/unmodelled-properties.ts';
 export { BEHAVIOURS } from '../zookeeper/version.ts';
 export { hoursOfInterval } from '../zookeeper/zoo-cfg/key-reader.ts';
@@ -76,6 +78,13 @@ export {
 export { findNamed, hostPlan, isNamed, namesOf } from './cluster-plan.ts';
 export { type Assumption, equivalent, stated, weighedAsGuess } from './declarations/assumption.ts';
 export type { KeyInRelease } from './declarations/configuration-file.ts';
+export {
+  type EventTable,
+  type EventWithFields,
+  eventReaders,
+  type InvariantHandlers,
+  type WithShortNames,
+} from './declarations/event-table.ts';
 export { recordLack } from './declarations/lacks.ts';
 export type * from './declarations/published.ts';
 export {
@@ -88,6 +97,7 @@ export {
 } from './declarations/releases.ts';
 export type { Membership, Quorum, QuorumWorld } from './declarations/role.ts';
 export { defineStatements, type Statement } from './declarations/statement.ts';
+export type { Events } from './declarations/typed.ts';
 export { NO_REPLICAS, NO_WRITES } from './declarations/writes.ts';
 export * from './descriptors.ts';
 export {

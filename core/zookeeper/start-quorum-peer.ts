@@ -17,6 +17,7 @@ import { argumentError, servingError, startupError } from './start-checks.ts';
 import { Database } from './storage/database.ts';
 import { StorageError } from './storage/files.ts';
 import { schedulePurges } from './storage/purge-task.ts';
+import { traceOf } from './trace.ts';
 import type { QuorumConfig } from './zoo-cfg/quorum-config.ts';
 
 /** Starts the configured server. @returns a promise that never settles, which a daemon's `main` can return */
@@ -83,7 +84,7 @@ function serveStandalone(sys: System, config: QuorumConfig, logger: Logger): voi
 
   const replayed = db.load();
   const history = { zxid: db.lastZxid, tree: db.tree.digest };
-  sys.observe('zookeeper/recovered', { server: 0, ...history, epoch: 0, replayed });
+  traceOf(sys).observe('zookeeper/recovered', { server: 0, ...history, epoch: 0, replayed });
   exposeViews(sys, db, clients);
 
   const serve = (error?: SystemError): void => {
@@ -105,7 +106,7 @@ function serveStandalone(sys: System, config: QuorumConfig, logger: Logger): voi
     });
     sys.publish({ members: [] });
     sys.state('standalone');
-    sys.observe('zookeeper/serving', { mode: 'standalone', epoch: 0, ...history });
+    traceOf(sys).observe('zookeeper/serving', { mode: 'standalone', epoch: 0, ...history });
   };
 
   try {

@@ -1,6 +1,6 @@
 /** Trace events of masters and RegionServers. */
 
-import { type EventDefinition, t } from '../../core/plugin/index.ts';
+import { t } from '../../core/plugin/index.ts';
 import { serverAddress } from './protocols/names.ts';
 
 const server = t.text({ about: 'the server: `host,port,start code`' });
@@ -11,7 +11,7 @@ const snapshot = t.text({ about: 'the snapshot' });
 const seq = t.int({ about: 'the sequence ID of the last edit' });
 const state = t.text({ about: 'the new state' });
 
-export const events: Readonly<Record<string, EventDefinition>> = {
+export const events = {
   'listener-called': t.event(
     {
       listener: t.text({ about: 'the class of the listener' }),

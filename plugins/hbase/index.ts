@@ -1,7 +1,7 @@
 /** `hbase`: masters, RegionServers, the shell and scripts of HBase on ZooKeeper and HDFS. */
 
 import { definePlugin } from '../../core/plugin/index.ts';
-import { rejectUnmodelledOptions, withQueries } from '../../core/plugin/internal.ts';
+import { type Events, rejectUnmodelledOptions, withQueries } from '../../core/plugin/internal.ts';
 import { absentScriptCommands } from '../hadoop-common/api.ts';
 import { ABSENT_OPTIONS, ABSENT_SCRIPTS } from './absent.ts';
 import { advice } from './advice.ts';
@@ -62,7 +62,8 @@ export default definePlugin({
   missingConf,
   importing,
   advice,
-  events,
+  // Widened, because the checks and faults are declared with the untyped world.
+  events: events as Events,
   roles: rejectUnmodelledOptions(ABSENT_OPTIONS, { HMaster: master, HRegionServer: regionServer }),
   commands: withQueries(QUERIES, commands),
   faults: { 'hbase/behaviour': behaviour, 'hbase/slow-listener': slowListener },

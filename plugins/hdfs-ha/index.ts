@@ -1,7 +1,7 @@
 /** `hdfs-ha`: NameNodes, DataNodes, failover controllers and their commands. */
 
 import { definePlugin } from '../../core/plugin/index.ts';
-import { rejectUnmodelledOptions, withQueries } from '../../core/plugin/internal.ts';
+import { type Events, rejectUnmodelledOptions, withQueries } from '../../core/plugin/internal.ts';
 import {
   behaviourFault,
   hadoopArchive,
@@ -108,7 +108,8 @@ export default definePlugin({
   missingConf,
   importing: hdfsImportHints,
   advice,
-  events: { ...namesystemEvents, ...nameNodeEvents, ...dataNodeEvents },
+  // Widened, because the checks and faults are declared with the untyped world.
+  events: { ...namesystemEvents, ...nameNodeEvents, ...dataNodeEvents } as Events,
   roles: rejectUnmodelledOptions(ABSENT_OPTIONS, {
     NameNode: nameNode,
     DataNode: dataNode,

@@ -19,3 +19,4 @@ export { checkDownload, transferOptions } from './server/journal-files.ts';
 export { isNameNodePrincipal } from './server/namenode-principals.ts';
 export { writeAtomically } from './server/persistent-long-file.ts';
 export * from './storage-files.ts';
+export type { JournalEvents } from './trace.ts';

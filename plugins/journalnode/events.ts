@@ -1,6 +1,6 @@
 /** Trace events of JournalNodes and their writers. The digests of adjacent txid ranges can be summed. */
 
-import { type EventDefinition, t } from '../../core/plugin/index.ts';
+import { t } from '../../core/plugin/index.ts';
 
 const journal = t.text({ about: 'the journal, by its ID' });
 const namespaceId = t.int({ about: 'the namespace it is for' });
@@ -13,7 +13,7 @@ const last = t.int({ about: 'the last transaction' });
 const digest = t.int({ about: 'a digest of the edits' });
 const promised = t.int({ about: 'the epoch that the JournalNode has promised' });
 
-export const events: Readonly<Record<string, EventDefinition>> = {
+export const events = {
   formatted: t.event(
     {
       journal,

@@ -1,6 +1,6 @@
 /** Trace events of the operating system, for reports and checks. */
 
-import { type EventDefinition, t } from '../../core/plugin/index.ts';
+import { t } from '../../core/plugin/index.ts';
 
 const program = t.text({ about: 'the name of the program', among: 'programs' });
 const terminal = t.text({ about: 'the name of the terminal' });
@@ -8,7 +8,7 @@ const workload = t.text({ about: 'the name of the workload in the scenario' });
 const line = t.int({ about: 'the number of the typed line' });
 const operation = t.int({ about: 'the number of the operation' });
 
-export const events: Readonly<Record<string, EventDefinition>> = {
+export const events = {
   'host/booted': t.event({}, () => 'is powered on'),
   'host/powered-off': t.event({}, () => 'loses power', { importance: 'high' }),
   'process/started': t.event(

@@ -3,6 +3,7 @@
 import { attachStandIn, type ProgramPlan } from '../../core/plugin/guest.ts';
 import type { System } from '../../core/plugin/index.ts';
 import { answerReader, lineReader } from './states.ts';
+import { traceOf } from './trace.ts';
 
 /** A stack trace often follows the line that explains a crash. */
 export const MAX_LINES_AFTER_ERROR = 30;
@@ -39,11 +40,11 @@ function reportExit(
   lastLines: readonly string[],
   first: string | undefined,
 ): void {
-  sys.observe('quit', { role, status });
+  traceOf(sys).observe('quit', { role, status });
   if (status === 0) return;
 
   const error = lastErrorLine(lastLines) ?? lastLines.at(-1) ?? '';
-  sys.observe('crashed', {
+  traceOf(sys).observe('crashed', {
     role,
     error,
     place: '',

@@ -4,7 +4,8 @@
  */
 
 import type { ProgramPlan } from '../../core/plugin/guest.ts';
-import { defineInvariant, type TraceEvent } from '../../core/plugin/index.ts';
+import type { TraceEvent } from '../../core/plugin/index.ts';
+import { defineInvariant, type EventOf } from './trace.ts';
 
 /** What is known about one state under `exclusive`. */
 interface ExclusiveState {
@@ -15,9 +16,9 @@ interface ExclusiveState {
   /** The processes allowed to act as leader: no other process has acted since they announced the leading state. */
   readonly entitled: Map<string, 'entered' | 'repeated'>;
   hasRun?: boolean;
-  last?: TraceEvent;
+  last?: EventOf<'acted'>;
   /** The first action that only a repeated line allowed. That line may or may not stand for a new election. */
-  doubtful?: TraceEvent;
+  doubtful?: EventOf<'acted'>;
 }
 
 export function exclusiveOf(programs: readonly ProgramPlan[]) {
@@ -56,7 +57,11 @@ function onState(tracked: ExclusiveState, event: TraceEvent): void {
   holders.add(process);
 }
 
-function onAction(tracked: ExclusiveState, event: TraceEvent, fail: (why: string) => void): void {
+function onAction(
+  tracked: ExclusiveState,
+  event: EventOf<'acted'>,
+  fail: (why: string) => void,
+): void {
   const { role, state, entitled, last } = tracked;
   const process = processOf(event);
   if (last && !entitled.has(process)) {

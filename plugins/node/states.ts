@@ -8,6 +8,7 @@ import {
   UNKNOWN_STATE,
 } from '../../core/plugin/guest.ts';
 import type { System } from '../../core/plugin/index.ts';
+import { traceOf } from './trace.ts';
 
 const MAX_QUOTED_LENGTH = 200;
 
@@ -23,12 +24,12 @@ export function lineReader(
   return (text) => {
     const state = stateOf(text, states);
     const action = stateOf(text, exclusive);
-    sys.observe('printed', { role, text });
+    traceOf(sys).observe('printed', { role, text });
     // An action alone must not count as entering the state again.
     if (state !== undefined && (state !== current || state !== action)) sys.state(state);
     if (state !== undefined) onState?.();
     current = state ?? current;
-    if (action !== undefined) sys.observe('acted', { role, state: action, text });
+    if (action !== undefined) traceOf(sys).observe('acted', { role, state: action, text });
   };
 }
 
@@ -43,7 +44,7 @@ export function answerReader(
     const state = (outcome === 'answered' && stateOf(text, states)) || UNKNOWN_STATE;
     if (state === current && state !== UNKNOWN_STATE) return;
     const decisive = text.split('\n').find((line) => stateOf(line, states) === state) ?? text;
-    sys.observe('polled', { role, outcome, text: quote(decisive) });
+    traceOf(sys).observe('polled', { role, outcome, text: quote(decisive) });
     if (state !== current) sys.state(state);
     if (state !== UNKNOWN_STATE) onState();
     current = state;

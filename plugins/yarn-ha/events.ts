@@ -1,12 +1,15 @@
 /** Trace events of YARN. */
 
-import { type EventDefinition, t } from '../../core/plugin/index.ts';
+import { type EventDefinition, type Type, t } from '../../core/plugin/index.ts';
+
+/** Scenarios match these fields as longs, but they are emitted as numbers. */
+const amount: (spec: { about: string }) => Type<number | bigint> = t.long;
 
 const state = t.text({ about: 'the new state' });
 const container = t.text({ about: 'the container ID' });
 const attempt = t.text({ about: 'the attempt ID' });
 const node = t.text({ about: 'the node ID' });
-const memory = t.long({ about: 'its memory, in MB' });
+const memory = amount({ about: 'its memory, in MB' });
 const epoch = t.int({ about: 'the epoch of the writer' });
 
 export const events = {
@@ -17,7 +20,7 @@ export const events = {
       state,
       status: t.text({
         about: 'the final status, if it is `FINISHED` without success',
-        optional: true as boolean,
+        optional: true,
       }),
     },
     (event) => `${event.application} (${event.name}) is ${event.state}`,
@@ -41,7 +44,7 @@ export const events = {
     importance: 'high',
   }),
   'container-allocated': t.event(
-    { container, node, memory, capacity: t.long({ about: 'memory of the node, in MB' }) },
+    { container, node, memory, capacity: amount({ about: 'memory of the node, in MB' }) },
     (event) => `assigned ${event.container} to ${event.node}`,
     { importance: 'low' },
   ),
@@ -79,7 +82,7 @@ export const events = {
   ),
   'lock-held': t.event({}, () => 'holds the election lock', { importance: 'low' }),
   'contact-lost': t.event(
-    { limitMs: t.long({ about: 'how long it may stay active without ZooKeeper' }) },
+    { limitMs: amount({ about: 'how long it may stay active without ZooKeeper' }) },
     () => 'has lost its connection to ZooKeeper',
     { importance: 'high' },
   ),

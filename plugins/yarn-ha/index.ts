@@ -1,7 +1,7 @@
 /** `yarn-ha`: ResourceManagers, NodeManagers and their commands. */
 
 import { definePlugin } from '../../core/plugin/index.ts';
-import { rejectUnmodelledOptions, withQueries } from '../../core/plugin/internal.ts';
+import { type Events, rejectUnmodelledOptions, withQueries } from '../../core/plugin/internal.ts';
 import { hadoopArchive, siteFile, textFile, underHadoopHome } from '../hadoop-common/api.ts';
 import { ABSENT_OPTIONS } from './absent.ts';
 import { advice } from './advice/index.ts';
@@ -70,7 +70,8 @@ export default definePlugin({
   missingConf,
   importing,
   advice,
-  events,
+  // Widened, because the checks and faults are declared with the untyped world.
+  events: events as Events,
   roles: rejectUnmodelledOptions(ABSENT_OPTIONS, {
     ResourceManager: resourceManager,
     NodeManager: nodeManager,

@@ -12,6 +12,7 @@ import { Code, errorCodeName } from '../protocol/codes.ts';
 import { JuteError, JuteReader } from '../protocol/jute.ts';
 import { KeeperState, Op, Xid } from '../protocol/opcodes.ts';
 import { ConnectRequest, ConnectResponse, ReplyHeader, WatcherEvent } from '../protocol/records.ts';
+import { traceOf } from '../trace.ts';
 import { BEHAVIOURS } from '../version.ts';
 import { describeCall } from './calls.ts';
 import { ClientLog } from './client-log.ts';
@@ -232,7 +233,7 @@ export class ClientCnxn {
 
     // Trace only a new session, not one that moved to another server.
     if (this.session.accept(response)) {
-      this.#sys.observe('zookeeper/session-held', held);
+      traceOf(this.#sys).observe('zookeeper/session-held', held);
       this.#reportSession('opened');
     }
     this.#reportCappedTimeout();

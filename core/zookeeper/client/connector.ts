@@ -8,6 +8,7 @@ import { javaAddress, javaError } from '../server/logger.ts';
 import { connectSecurely } from '../tls/connect.ts';
 import { TlsError } from '../tls/tls-error.ts';
 import { TlsSettings } from '../tls/tls-settings.ts';
+import { traceOf } from '../trace.ts';
 import { noteUnmodelledProperties } from '../unmodelled-properties.ts';
 import type { ClientLogger } from './client-log.ts';
 import type { ServerAddress } from './host-list.ts';
@@ -69,7 +70,7 @@ export class Connector {
 
   #failed(error: TlsError): void {
     const { exception, subject, why } = error;
-    this.sys.observe('zookeeper/tls-failed', { why }, [subject]);
+    traceOf(this.sys).observe('zookeeper/tls-failed', { why }, [subject]);
     const [host = '', port] = subject.split(':');
     const server = javaAddress(this.sys, host, Number(port));
     if (error.isSetup) {

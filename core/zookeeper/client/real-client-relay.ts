@@ -8,6 +8,7 @@ import { JuteError, JuteReader, JuteWriter, NO_BYTES } from '../protocol/jute.ts
 import { EVENT_NAMES, Op, Xid } from '../protocol/opcodes.ts';
 import { ConnectRequest, ConnectResponse, ReplyHeader, WatcherEvent } from '../protocol/records.ts';
 import { HANDSHAKE } from '../tls/messages.ts';
+import { traceOf } from '../trace.ts';
 import { describeReceivedCall } from './calls.ts';
 
 /** Larger than any frame that a server accepts, and smaller than any four-letter command. */
@@ -122,7 +123,8 @@ export class RealClientRelay implements ClientRelay {
     if (timeoutMs <= 0)
       return this.handshake?.attempt.end('error', errorCodeName(Code.sessionExpired));
     this.handshake?.attempt.end('answered');
-    if (this.handshake?.isNew) this.sys.observe('zookeeper/session-held', { session, timeoutMs });
+    if (this.handshake?.isNew)
+      traceOf(this.sys).observe('zookeeper/session-held', { session, timeoutMs });
   }
 
   private endCall(input: JuteReader): void {

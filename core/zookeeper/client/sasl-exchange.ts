@@ -11,6 +11,7 @@ import { SaslToken } from '../protocol/requests.ts';
 import { clientLogin, type SaslClient } from '../sasl/client-login.ts';
 import { JaasError } from '../sasl/jaas.ts';
 import { LoginError } from '../sasl/login.ts';
+import { traceOf } from '../trace.ts';
 import type { EventThread } from './event-thread.ts';
 import { sessionEvent } from './events.ts';
 import type { ClientOptions } from './options.ts';
@@ -49,7 +50,7 @@ export class SaslExchange {
       if (this.#isForbidden) this.#logger?.warn('SecurityUtils', digestRefusal('Client'));
     } catch (error) {
       if (!(error instanceof LoginError || error instanceof JaasError)) throw error;
-      this.sys.observe('zookeeper/login-failed', { why: error.message });
+      traceOf(this.sys).observe('zookeeper/login-failed', { why: error.message });
       this.events.queueEvent(sessionEvent(KeeperState.authFailed));
     }
   }
@@ -69,7 +70,9 @@ export class SaslExchange {
 
     if (!client || err !== Code.ok) {
       this.isRunning = false;
-      this.sys.observe('zookeeper/login-failed', { why: `the server refuses ${client?.user}` });
+      traceOf(this.sys).observe('zookeeper/login-failed', {
+        why: `the server refuses ${client?.user}`,
+      });
       return this.handlers.refused();
     }
 
@@ -78,7 +81,7 @@ export class SaslExchange {
     if (!client.isComplete) return;
 
     this.isRunning = false;
-    this.sys.observe('zookeeper/logged-in', { id: client.user });
+    traceOf(this.sys).observe('zookeeper/logged-in', { id: client.user });
     this.events.queueEvent(sessionEvent(KeeperState.saslAuthenticated));
     this.handlers.accepted();
   }
@@ -98,7 +101,7 @@ export class SaslExchange {
       'SASL authentication with Zookeeper Quorum member failed.',
       cause,
     );
-    this.sys.observe('zookeeper/login-failed', { why: digestRefusal('Client') });
+    traceOf(this.sys).observe('zookeeper/login-failed', { why: digestRefusal('Client') });
     this.handlers.refused();
   }
 

@@ -14,6 +14,7 @@ import { type QuorumVerifier, verifierFromText } from '../quorum-verifier.ts';
 import type { Request } from '../server/request.ts';
 import { SizeStats } from '../server/server-stats.ts';
 import type { TxnLogEntry } from '../storage/txn-log.ts';
+import { traceOf } from '../trace.ts';
 import { shortDigest } from '../tree/checksum.ts';
 import type { ServerSpec } from '../zoo-cfg/quorum-config.ts';
 import { type AckSet, hasAllQuorums, nextLeader } from './ack-set.ts';
@@ -264,8 +265,8 @@ export class Broadcast implements Proposer {
     }
   }
 
-  private observe(kind: string, entry: TxnLogEntry): void {
+  private observe(kind: 'zookeeper/proposed' | 'zookeeper/committed', entry: TxnLogEntry): void {
     const digest = shortDigest(entry.bytes);
-    this.parts.sys.observe(kind, { epoch: this.host.epoch, zxid: entry.zxid, digest });
+    traceOf(this.parts.sys).observe(kind, { epoch: this.host.epoch, zxid: entry.zxid, digest });
   }
 }

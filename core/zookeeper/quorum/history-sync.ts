@@ -9,6 +9,7 @@ import {
   type QuorumPacketReader,
 } from '../protocol/quorum-packet.ts';
 import type { Snapshot } from '../storage/snapshot.ts';
+import { traceOf } from '../trace.ts';
 import type { BlockingDiskStep, PeerContext } from './role.ts';
 import { receiveSnapshot } from './snapshot-receiver.ts';
 
@@ -50,7 +51,7 @@ export class HistorySync {
     this.parts.writeConfigNode();
     this.parts.logger.info('Learner', `Getting a ${method} from the leader 0x${zxid.toString(16)}`);
     const { sys } = this.parts;
-    sys.observe('zookeeper/synced', { method, zxid });
+    traceOf(sys).observe('zookeeper/synced', { method, zxid });
     noteBug(sys, KNOWN_BUGS.holeAfterSync);
   }
 
@@ -72,7 +73,7 @@ export class HistorySync {
         }
         db.tree.lastProcessedZxid = zxid;
         this.begin('TRUNC', zxid);
-        sys.observe('zookeeper/truncated', { zxid, tree: db.tree.digest });
+        traceOf(sys).observe('zookeeper/truncated', { zxid, tree: db.tree.digest });
       },
     );
   }
@@ -85,7 +86,7 @@ export class HistorySync {
       () => {
         db.install(snapshot, zxid);
         this.begin('SNAP', zxid);
-        sys.observe('zookeeper/snapshot-installed', { zxid, tree: db.tree.digest });
+        traceOf(sys).observe('zookeeper/snapshot-installed', { zxid, tree: db.tree.digest });
         this.steps.blockingSnapshot(() => db.log.removeAll());
       },
     );

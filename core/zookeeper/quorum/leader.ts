@@ -14,6 +14,7 @@ import { LogWriter } from '../server/log-writer.ts';
 import { bindError, javaAddress } from '../server/logger.ts';
 import type { Request } from '../server/request.ts';
 import type { TxnLogEntry } from '../storage/txn-log.ts';
+import { traceOf } from '../trace.ts';
 import type { ServerSpec } from '../zoo-cfg/quorum-config.ts';
 import { hasAllQuorums, nextLeader } from './ack-set.ts';
 import { Broadcast, type BroadcastLeader } from './broadcast.ts';
@@ -175,8 +176,8 @@ export class QuorumLeader extends Role implements BroadcastLeader, LearnerMaster
     if (config.reconfigEnabled) {
       for (const verifier of membership.verifiers) traceMembership(sys, sid, verifier);
     }
-    sys.observe('zookeeper/epoch-accepted', { epoch: this.epoch });
-    sys.observe('zookeeper/leading', { epoch: this.epoch });
+    traceOf(sys).observe('zookeeper/epoch-accepted', { epoch: this.epoch });
+    traceOf(sys).observe('zookeeper/leading', { epoch: this.epoch });
     this.phase = 'ack-epoch';
     this.waitFor(WAITS.epoch, EPOCH_ACK_TIMEOUT);
     this.resumeWaiting((handler) => handler.proposeEpoch(this.epoch));
@@ -269,7 +270,7 @@ export class QuorumLeader extends Role implements BroadcastLeader, LearnerMaster
     const start = mutant(sys, 'reuse-zxid') ? db.lastZxid - 1n : firstZxid;
     const history = { zxid: db.lastZxid, tree: db.tree.digest };
     const quorum = (config.reconfigEnabled ? membership.lastSeen : membership.current).minimum;
-    sys.observe('zookeeper/established', { epoch: this.epoch, quorum, ...history });
+    traceOf(sys).observe('zookeeper/established', { epoch: this.epoch, quorum, ...history });
 
     const designated = config.reconfigEnabled ? this.commitMembership() : sid;
     if (this.epochZxid > db.lastZxid) db.tree.lastProcessedZxid = this.epochZxid;
@@ -286,7 +287,7 @@ export class QuorumLeader extends Role implements BroadcastLeader, LearnerMaster
     if (config.leaderServes) clients.server = this.server;
     this.parts.voteEpochChanged(this.epoch);
     sys.state('leader', this.epoch);
-    sys.observe('zookeeper/serving', { mode: 'leader', epoch: this.epoch, ...history });
+    traceOf(sys).observe('zookeeper/serving', { mode: 'leader', epoch: this.epoch, ...history });
     this.resumeWaiting((handler) => handler.upToDate());
     this.ticker.start();
   }

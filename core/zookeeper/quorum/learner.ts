@@ -42,6 +42,7 @@ import { int } from '../protocol/record.ts';
 import { readEntryZxid, readTxnEntry } from '../protocol/txn.ts';
 import { javaError } from '../server/logger.ts';
 import type { TxnLogEntry } from '../storage/txn-log.ts';
+import { traceOf } from '../trace.ts';
 import { ConfigError } from '../zoo-cfg/config-error.ts';
 import { syncing } from './conditions.ts';
 import { HistorySync } from './history-sync.ts';
@@ -108,7 +109,7 @@ export class Learner extends Role {
     const { sys, logger } = this.parts;
     logger.info('QuorumPeer', this.isObserver ? 'OBSERVING' : 'FOLLOWING');
     const kind = this.isObserver ? 'zookeeper/observing' : 'zookeeper/following';
-    sys.observe(kind, { leader: this.master.sid });
+    traceOf(sys).observe(kind, { leader: this.master.sid });
     this.link.start();
   }
 
@@ -215,7 +216,7 @@ export class Learner extends Role {
     this.blocking(
       (done) => epochs.setAccepted(epoch, done),
       () => {
-        sys.observe('zookeeper/epoch-accepted', { epoch });
+        traceOf(sys).observe('zookeeper/epoch-accepted', { epoch });
         this.ackEpoch(epochs.current);
       },
     );
@@ -310,7 +311,7 @@ export class Learner extends Role {
     clients.server = server;
     sys.state(mode, this.epoch);
     const history = { zxid: db.lastZxid, tree: db.tree.digest };
-    sys.observe('zookeeper/serving', { mode, epoch: this.epoch, ...history });
+    traceOf(sys).observe('zookeeper/serving', { mode, epoch: this.epoch, ...history });
   }
 
   /** Acts as observer master if `observerMasterPort` is set. Stops following if that port is in use. */

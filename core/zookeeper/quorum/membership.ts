@@ -4,6 +4,7 @@ import type { Published } from '../../simulator/host/published.ts';
 import type { System } from '../../simulator/host/system.ts';
 import { assert } from '../../simulator/kernel/assert.ts';
 import { type QuorumVerifier, quorumVerifier } from '../quorum-verifier.ts';
+import { traceOf } from '../trace.ts';
 import type { QuorumConfig, ServerSpec } from '../zoo-cfg/quorum-config.ts';
 import type { ConfigFiles } from './config-files.ts';
 import { publishedMembership } from './published-membership.ts';
@@ -16,7 +17,7 @@ export type MembershipConfig = Pick<
 /** Emits a trace event for a membership that this server uses. */
 export function traceMembership(sys: System, server: number, verifier: QuorumVerifier): void {
   const { version, text } = verifier;
-  sys.observe('zookeeper/membership', { version, server, members: text });
+  traceOf(sys).observe('zookeeper/membership', { version, server, members: text });
 }
 
 export class QuorumMembership {

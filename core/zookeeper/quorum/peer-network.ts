@@ -13,6 +13,7 @@ import type { Logger } from '../server/logger.ts';
 import { connectSecurely } from '../tls/connect.ts';
 import { SecureConnection } from '../tls/secure-connection.ts';
 import { TlsSettings } from '../tls/tls-settings.ts';
+import { traceOf } from '../trace.ts';
 import { type QuorumConfig, ticksToMs } from '../zoo-cfg/quorum-config.ts';
 
 export interface PeerNetwork extends Pick<Network, 'connect' | 'listen'> {
@@ -49,7 +50,7 @@ export function peerNetwork(sys: System, config: QuorumConfig, logger: Logger): 
     if (!isLoginRefused) return true;
     const why = digestRefusal('QuorumLearner');
     logger.warn('SecurityUtils', why);
-    sys.observe('zookeeper/login-failed', { why });
+    traceOf(sys).observe('zookeeper/login-failed', { why });
     connection.close();
     return false;
   };
@@ -101,7 +102,7 @@ function tlsNetwork(
       const readMs = ticksToMs(config, config.syncLimit);
       secured.limitHandshake(sys, (options?.timeoutMs ?? 0) + readMs, TIMED_OUT, HANDSHAKE);
       secured.onFailure = ({ why, subject }) => {
-        sys.observe('zookeeper/tls-failed', { why }, [subject]);
+        traceOf(sys).observe('zookeeper/tls-failed', { why }, [subject]);
       };
       return secured;
     },

@@ -18,6 +18,7 @@ import { Database } from '../storage/database.ts';
 import { Epochs } from '../storage/epochs.ts';
 import { StorageError } from '../storage/files.ts';
 import { schedulePurges } from '../storage/purge-task.ts';
+import { traceOf } from '../trace.ts';
 import type { QuorumConfig } from '../zoo-cfg/quorum-config.ts';
 import { looking, READ_ONLY, retrying, WAITING_FOR_DISK } from './conditions.ts';
 import { ConfigFiles } from './config-files.ts';
@@ -203,7 +204,7 @@ export class QuorumPeer {
     this.reconfiguration.hasPendingRoleChange = false;
     this.logger.info('QuorumPeer', 'LOOKING');
     this.logger.info('FastLeaderElection', `New election. ${this.election?.describeVote() ?? ''}`);
-    this.sys.observe('zookeeper/looking');
+    traceOf(this.sys).observe('zookeeper/looking');
     if (this.config.readOnlyMode) this.readOnly.schedule();
     this.election?.lookForLeader((vote) => this.elected(vote));
   }
@@ -211,7 +212,7 @@ export class QuorumPeer {
   private elected({ leader, electionEpoch }: ElectionVote): void {
     this.leaderId = leader;
     this.readOnly.end();
-    this.sys.observe('zookeeper/elected', { leader, round: Number(electionEpoch) });
+    traceOf(this.sys).observe('zookeeper/elected', { leader, round: Number(electionEpoch) });
     this.startRole(leader);
   }
 
@@ -334,7 +335,7 @@ export class QuorumPeer {
   private observeHistory(replayed: number): void {
     const history = { zxid: this.db.lastZxid, tree: this.db.tree.digest };
     const server = { server: this.sid, epoch: this.epochs.current };
-    this.sys.observe('zookeeper/recovered', { ...server, ...history, replayed });
+    traceOf(this.sys).observe('zookeeper/recovered', { ...server, ...history, replayed });
   }
 
   private exitOnDiskError<T>(work: () => T): T {

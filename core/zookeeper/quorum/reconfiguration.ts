@@ -12,6 +12,7 @@ import { SystemError } from '../../simulator/host/system.ts';
 import type { LeaderElection } from '../election/election.ts';
 import { type QuorumVerifier, sameMembers, verifierFromText } from '../quorum-verifier.ts';
 import type { ClientPort } from '../server/client-port.ts';
+import { traceOf } from '../trace.ts';
 import { ConfigError } from '../zoo-cfg/config-error.ts';
 import { isSameVoter } from './ack-set.ts';
 import type { DesignatedLeader, PeerContext } from './role.ts';
@@ -90,8 +91,8 @@ export class Reconfiguration {
     sys.publish(membership.published);
     const { version, voters, minimum: quorum } = next;
     const [before, after] = [hostsOf(current), hostsOf(next)];
-    if (before !== after) sys.observe('zookeeper/hosts-changed', { before, after });
-    sys.observe('zookeeper/reconfigured', { version, voters: voters.join(','), quorum });
+    if (before !== after) traceOf(sys).observe('zookeeper/hosts-changed', { before, after });
+    traceOf(sys).observe('zookeeper/reconfigured', { version, voters: voters.join(','), quorum });
     restartElection?.();
 
     const self = next.member(membership.sid);

@@ -10,6 +10,7 @@ import type { ConnectedClients } from '../server/connected-clients.ts';
 import type { LogWriter } from '../server/log-writer.ts';
 import type { ServerContext } from '../server/server-context.ts';
 import type { Epochs } from '../storage/epochs.ts';
+import { traceOf } from '../trace.ts';
 import { ticksToMs } from '../zoo-cfg/quorum-config.ts';
 import type { QuorumMembership } from './membership.ts';
 import type { PeerNetwork } from './peer-network.ts';
@@ -106,7 +107,7 @@ export abstract class Role {
     this.stopped = true;
     this.stopReason = why;
     const { sys, clients } = this.parts;
-    sys.observe('zookeeper/stepped-down', { why });
+    traceOf(sys).observe('zookeeper/stepped-down', { why });
     sys.state('looking');
     clients.server = undefined;
     clients.closeAll();

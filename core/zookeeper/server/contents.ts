@@ -8,6 +8,7 @@ import { decodeUtf8 } from '../protocol/jute.ts';
 import { Op } from '../protocol/opcodes.ts';
 import { type Acl, OPEN_ACL } from '../protocol/records.ts';
 import type { CreateTxn, Txn } from '../protocol/txn.ts';
+import { traceOf } from '../trace.ts';
 import { crc32 } from '../tree/checksum.ts';
 import type { Request } from './request.ts';
 
@@ -66,7 +67,14 @@ export function traceContents(sys: System, { header, txn }: Request, enforcesQuo
   const { zxid, clientId, cxid, time } = header;
   const changes = JSON.stringify(changesOf(txn));
   const quotas = enforcesQuota ? 1 : 0;
-  sys.observe('zookeeper/contents', { zxid, session: clientId, cxid, time, quotas, changes });
+  traceOf(sys).observe('zookeeper/contents', {
+    zxid,
+    session: clientId,
+    cxid,
+    time,
+    quotas,
+    changes,
+  });
 }
 
 function changesOf(txn: Txn): Change[] {

@@ -11,6 +11,7 @@ import { KNOWN_BUGS, noteBug } from '../known-bugs.ts';
 import { mutant } from '../mutants.ts';
 import type { Database } from '../storage/database.ts';
 import type { TxnLogEntry } from '../storage/txn-log.ts';
+import { traceOf } from '../trace.ts';
 import type { QuorumConfig } from '../zoo-cfg/quorum-config.ts';
 import { stalledLog } from './conditions.ts';
 import { javaError, type Logger } from './logger.ts';
@@ -167,7 +168,7 @@ export class LogWriter {
       this.db.log.roll();
     }
     if (!this.stopped) {
-      this.sys.observe('zookeeper/logged', { zxid: entries.at(-1)?.zxid ?? 0n });
+      traceOf(this.sys).observe('zookeeper/logged', { zxid: entries.at(-1)?.zxid ?? 0n });
       for (const entry of entries) this.logged(entry);
     }
 

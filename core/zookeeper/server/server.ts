@@ -13,6 +13,7 @@ import { mutant } from '../mutants.ts';
 import { Code } from '../protocol/codes.ts';
 import { CONS_OP_ABBREVIATIONS, OP_NAMES, Op } from '../protocol/opcodes.ts';
 import type { Database } from '../storage/database.ts';
+import { traceOf } from '../trace.ts';
 import { shortDigest } from '../tree/checksum.ts';
 import type { TxnResult } from '../tree/data-tree.ts';
 import type { QuorumConfig } from '../zoo-cfg/quorum-config.ts';
@@ -148,7 +149,10 @@ export abstract class ZooKeeperServer {
     if (valid) {
       this.clients.register(connection);
       const kind = created ? 'zookeeper/session-opened' : 'zookeeper/session-moved';
-      this.sys.observe(kind, { session: connection.session, timeoutMs: connection.timeoutMs });
+      traceOf(this.sys).observe(kind, {
+        session: connection.session,
+        timeoutMs: connection.timeoutMs,
+      });
     }
     connection.established(valid);
   }
@@ -241,7 +245,7 @@ export abstract class ZooKeeperServer {
     const text = `Expiring session ${hexId(session)}, timeout of ${timeoutMs}ms exceeded`;
     this.logger.info('ZooKeeperServer', text);
     this.metrics.stale_sessions_expired.add();
-    this.sys.observe('zookeeper/session-expired', { session, timeoutMs });
+    traceOf(this.sys).observe('zookeeper/session-expired', { session, timeoutMs });
     if (mutant(this.sys, 'expire-without-closing')) return this.sessions.closed(session);
     this.countArrival();
     this.start(new Request(session, 0, Op.closeSession));
@@ -249,7 +253,7 @@ export abstract class ZooKeeperServer {
 
   private closeLocal(session: bigint): void {
     this.sessions.closed(session);
-    this.sys.observe('zookeeper/session-closed', { session, ephemerals: 0 });
+    traceOf(this.sys).observe('zookeeper/session-closed', { session, ephemerals: 0 });
   }
 
   private apply(request: Request): TxnResult | undefined {
@@ -260,7 +264,7 @@ export abstract class ZooKeeperServer {
     if (txn.type === Op.createSession) this.sessions.track(header.clientId, txn.timeoutMs);
     else if (txn.type === Op.closeSession) this.sessions.closed(header.clientId);
     this.applied(request);
-    this.sys.observe('zookeeper/delivered', {
+    traceOf(this.sys).observe('zookeeper/delivered', {
       zxid: header.zxid,
       digest: shortDigest(entry.bytes),
       tree: this.db.tree.digest,
@@ -269,7 +273,7 @@ export abstract class ZooKeeperServer {
     if (txn.type === Op.closeSession && !this.isLearner) {
       const data = { session: header.clientId, ephemerals: txn.paths.length };
       const notes = txn.paths.map((path) => EPHEMERAL_PREFIX + path);
-      this.sys.observe('zookeeper/session-closed', data, notes);
+      traceOf(this.sys).observe('zookeeper/session-closed', data, notes);
     }
     return result;
   }

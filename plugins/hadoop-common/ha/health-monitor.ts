@@ -7,6 +7,7 @@
 import { JAVA, type JavaException } from '../../../core/stdlib/java/index.ts';
 import { exceptionOf } from '../async-helpers.ts';
 import { commonKeys } from '../keys.ts';
+import { traceOf } from '../trace.ts';
 import { haCallTimeout } from './call-limits.ts';
 import type { HAContext } from './ha-context.ts';
 import type { HAServiceState } from './ha-service-protocol.ts';
@@ -76,7 +77,7 @@ export function monitorHealth(
         if (!isOn || item !== 'health' || health === known) continue;
         known = health;
         log.info(LOGGER, `Entering state ${health}`);
-        sys.observe('hadoop-common/health', { target: String(target), state: health });
+        traceOf(sys).observe('hadoop-common/health', { target: String(target), state: health });
         await listener.health(health);
       }
       await sys.sleep(conf.read(pause));

@@ -1,7 +1,8 @@
 /** A node becomes active only after the node in the breadcrumb znode has stepped down or was fenced. */
 
-import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
+import type { TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { defineInvariant } from '../trace.ts';
 
 interface Takeover {
   readonly found: string;
@@ -18,7 +19,7 @@ export const fencedBeforeTakingOver = defineInvariant({
   start: (): State => new Map(),
   on: {
     'breadcrumb-found': (state, event) => {
-      const found = event.data.data as string;
+      const found = event.data.data;
       state.set(controllerOf(event), {
         found,
         isFenced: found === '' || event.data.fences === false,

@@ -1,7 +1,8 @@
 /** An elector or service is active only while its current session holds the lock. */
 
-import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
+import type { TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { defineInvariant } from '../trace.ts';
 
 /** The processes that hold a lock. */
 type Holders = Set<string>;
@@ -15,7 +16,7 @@ export const lockOfOwnSession = defineInvariant({
     'lock-won': (holders, event, fail) => {
       holders.add(processOf(event));
       if (!event.data.stale) return;
-      const session = BigInt.asUintN(64, event.data.session as bigint).toString(16);
+      const session = BigInt.asUintN(64, event.data.session).toString(16);
       fail(
         msg`[believes-lock-session] ${event.host} believes in a lock of session 0x${session}, which it has given up`,
       );

@@ -5,6 +5,7 @@ import { connect, Lost, OPEN_ACL } from '../../../core/plugin/zookeeper.ts';
 import { ioError } from '../../../core/stdlib/java/index.ts';
 import { HadoopProcess } from '../daemon/hadoop-process.ts';
 import { ActiveStandbyElector } from '../ha/elector/active-standby-elector.ts';
+import { traceOf } from '../trace.ts';
 
 export interface ElectionOptions {
   /** The ZooKeeper servers: `m1:2181,m2:2181,m3:2181`. */
@@ -98,8 +99,8 @@ async function fenced(
   target: string,
   fence: NonNullable<ElectionOptions['fence']>,
 ): Promise<void> {
-  const observe = (outcome: string) =>
-    sys.observe('hadoop-common/fencing', { target, method: 'fence', outcome });
+  const observe = (outcome: 'failed' | 'fenced') =>
+    traceOf(sys).observe('hadoop-common/fencing', { target, method: 'fence', outcome });
   try {
     await fence(target);
   } catch (error) {

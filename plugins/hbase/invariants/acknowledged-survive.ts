@@ -1,6 +1,6 @@
 /** Invariant: a region opens with all acknowledged edits, so its previous server's WALs must have been split. */
 
-import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
+import type { TraceEvent } from '../../../core/plugin/index.ts';
 import { msg, type Text } from '../../../core/plugin/internal.ts';
 import {
   coversFile,
@@ -11,6 +11,7 @@ import {
 } from '../../zookeeper/api.ts';
 import { fileName, SPLITTING_SUFFIX } from '../fs/layout.ts';
 import { OpenRegions } from '../measures/open-regions.ts';
+import { defineInvariant, type EventOf } from '../trace.ts';
 import { UserRegions } from './user-regions.ts';
 
 /** The sequence id with which a region without edits opens. */
@@ -91,28 +92,28 @@ export const acknowledgedSurvive = defineInvariant({
   },
   on: {
     'edit-acknowledged': ({ last, deletions }, { data }) => {
-      const region = String(data.region);
+      const { region } = data;
       const { flushedSeq = 0, unflushed = [] } = last.get(region) ?? {};
-      unflushed.push({ seq: Number(data.seq), log: String(data.log) });
+      unflushed.push({ seq: data.seq, log: data.log });
       last.set(region, { flushedSeq, unflushed, deletionsBefore: deletions.length });
     },
     flushed: ({ last }, { data }) => {
-      const edits = last.get(String(data.region));
+      const edits = last.get(data.region);
       if (!edits) return;
-      const isFlushed = ({ seq }: Edit) => seq <= Number(data.seq);
+      const isFlushed = ({ seq }: Edit) => seq <= data.seq;
       edits.flushedSeq = highestSeq(edits.unflushed.filter(isFlushed), edits.flushedSeq);
       edits.unflushed = edits.unflushed.filter((edit) => !isFlushed(edit));
     },
     'log-skipped': (state, { data }) => {
-      const path = String(data.path);
+      const { path } = data;
       if (data.why === 'corrupt' && wasReplaced(state, path)) state.abandoned.add(fileName(path));
       else state.skippedLog = path;
     },
     'replay-gap': (state, event, fail) => {
       const { region, first, last } = event.data;
-      const isLost = ({ seq }: Edit) => seq >= Number(first) && seq <= Number(last);
+      const isLost = ({ seq }: Edit) => seq >= first && seq <= last;
       excuseAbandoned(state, event, isLost);
-      const seq = state.last.get(String(region))?.unflushed.find(isLost)?.seq;
+      const seq = state.last.get(region)?.unflushed.find(isLost)?.seq;
       if (seq === undefined) return;
       fail(
         msg`[region-opens-without] region ${region} opens without edit ${seq}, which was acknowledged`,
@@ -120,7 +121,7 @@ export const acknowledgedSurvive = defineInvariant({
       );
     },
     'snapshot-restored': ({ last }, { data }) => {
-      for (const region of data.regions as string[]) last.delete(region);
+      for (const region of data.regions) last.delete(region);
     },
     'region-opened': (state, event, fail) => {
       const { region, table, root } = event.data;
@@ -135,16 +136,16 @@ export const acknowledgedSurvive = defineInvariant({
       // This is only a note, since starting afresh beside the old data is a common repair.
       if (left)
         state.leftBehind = msg`[starts-without-table] HBase started afresh in ${root}, without table ${left.table}, whose data was in ${left.folder}`;
-      if (root !== undefined) state.roots.set(String(region), String(root));
-      if (!String(table).startsWith('hbase:')) state.usedRoots.add(lastRootOf(state, event));
+      if (root !== undefined) state.roots.set(region, root);
+      if (!table.startsWith('hbase:')) state.usedRoots.add(lastRootOf(state, event));
     },
   },
 });
 
 /** The sequence id of the last acknowledged edit, if the region opens without it and nothing excuses that. */
-function missingEdit(state: State, event: TraceEvent): number | undefined {
+function missingEdit(state: State, event: EventOf<'region-opened'>): number | undefined {
   const { last } = state;
-  const [region, openedSeq] = [String(event.data.region), Number(event.data.seq)];
+  const { region, seq: openedSeq } = event.data;
   if (state.restoring.delete(region))
     last.set(region, {
       flushedSeq: openedSeq - 1,
@@ -163,11 +164,11 @@ function missingEdit(state: State, event: TraceEvent): number | undefined {
 }
 
 /** Whether the old root directory was wiped, or was left before it had a user's table. */
-function startsAnew(state: State, event: TraceEvent): boolean {
+function startsAnew(state: State, event: EventOf<'region-opened'>): boolean {
   const old = lastRootOf(state, event);
   const { table, seq, root = old } = event.data;
   // Only hbase:meta has the same name in a new cluster.
-  if (table !== 'hbase:meta' || Number(seq) > FIRST_SEQUENCE_ID) return false;
+  if (table !== 'hbase:meta' || seq > FIRST_SEQUENCE_ID) return false;
   if (root !== old && !state.usedRoots.has(old)) return true;
   return deletionsSinceEdit(state, event).some((deletion) =>
     coversFile(deletion, `${old}/hbase.id`),
@@ -189,10 +190,10 @@ function highestSeq(edits: readonly Edit[], atLeast: number): number {
 /** Counts and forgets the edits that the event's region has lost with an abandoned WAL. */
 function excuseAbandoned(
   state: State,
-  { data }: TraceEvent,
+  { data }: EventOf<'region-opened' | 'replay-gap'>,
   isLost: (edit: Edit) => boolean,
 ): void {
-  const edits = state.last.get(String(data.region));
+  const edits = state.last.get(data.region);
   if (!edits) return;
   const kept = edits.unflushed.filter((edit) => !(isLost(edit) && state.abandoned.has(edit.log)));
   state.excusedEdits += edits.unflushed.length - kept.length;
@@ -200,24 +201,27 @@ function excuseAbandoned(
 }
 
 /** The deletions in HBase's folder since the last acknowledged edit of the event's region. */
-function deletionsSinceEdit(state: State, event: TraceEvent): Deletion[] {
+function deletionsSinceEdit(
+  state: State,
+  event: EventOf<'region-opened' | 'replay-gap'>,
+): Deletion[] {
   const { last, deletions } = state;
-  const since = deletions.slice(last.get(String(event.data.region))?.deletionsBefore);
+  const since = deletions.slice(last.get(event.data.region)?.deletionsBefore);
   return since.filter((deletion) => touchesFolder(deletion, lastRootOf(state, event)));
 }
 
-function lossHint(state: State, event: TraceEvent) {
+function lossHint(state: State, event: EventOf<'region-opened' | 'replay-gap'>) {
   const { skippedLog } = state;
   if (skippedLog !== undefined)
     return msg`[skipped-log-loses] hbase.hlog.split.skip.errors has skipped ${skippedLog}. If you accept the loss, switch hbase/acknowledged-survive off with "without"`;
   const old = lastRootOf(state, event);
-  const { root = old } = event.data;
+  const root = 'root' in event.data ? event.data.root : old;
   if (root !== old)
     return msg`[root-dir-changed] hbase.rootdir has changed from ${old} to ${root}. Move the data too, or add the step "accept-loss: HRegionServer"`;
   const [deletion] = deletionsSinceEdit(state, event);
   return deletion && partialDeletionHint(deletion, 'hbase/acknowledged-survive');
 }
 
-function lastRootOf({ roots }: State, { data }: TraceEvent): string {
-  return roots.get(String(data.region)) ?? '/hbase';
+function lastRootOf({ roots }: State, { data }: EventOf<'region-opened' | 'replay-gap'>): string {
+  return roots.get(data.region) ?? '/hbase';
 }

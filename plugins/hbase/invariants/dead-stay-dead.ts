@@ -1,7 +1,7 @@
 /** Invariant: once a master has started crash recovery for a RegionServer, it never accepts that server again. */
 
-import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { defineInvariant } from '../trace.ts';
 
 export const deadStayDead = defineInvariant({
   summary: 'the master rejects reports from a server that it has declared dead',

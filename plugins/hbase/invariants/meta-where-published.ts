@@ -1,7 +1,7 @@
 /** Invariant: the `hbase:meta` location published in ZooKeeper is the server on which the master opened it. */
 
-import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { defineInvariant } from '../trace.ts';
 
 export const metaWherePublished = defineInvariant({
   summary: 'ZooKeeper points to the server where hbase:meta is open',
@@ -9,7 +9,7 @@ export const metaWherePublished = defineInvariant({
   start: () => new Map<string, string>(),
   on: {
     'region-state': (servers, { host, pid, data }) => {
-      if (data.table === 'hbase:meta') servers.set(`${host} ${pid}`, String(data.server));
+      if (data.table === 'hbase:meta') servers.set(`${host} ${pid}`, data.server);
     },
     'meta-published': (servers, { host, pid, data }, fail) => {
       const server = servers.get(`${host} ${pid}`);

@@ -1,7 +1,7 @@
 /** The regions of a table cover each key exactly once, also after a split or a merge. */
 
-import { defineInvariant } from '../../../core/plugin/index.ts';
 import { english, joinTexts, msg, type Text } from '../../../core/plugin/internal.ts';
+import { defineInvariant } from '../trace.ts';
 
 export const oneRegionPerKey = defineInvariant({
   summary: 'after a split or merge, each key belongs to exactly one region',
@@ -9,7 +9,7 @@ export const oneRegionPerKey = defineInvariant({
   start: () => new Set<string>(),
   on: {
     'regions-replaced': (replaced, { data }, fail) => {
-      for (const region of data.parents as string[]) replaced.add(region);
+      for (const region of data.parents) replaced.add(region);
       const [before, after] = [data.old, data.new].map((keys) => covered(keys as string[]));
       if (english(before!) === english(after!)) return;
       fail(
@@ -17,10 +17,10 @@ export const oneRegionPerKey = defineInvariant({
       );
     },
     'snapshot-restored': (replaced, { data }) => {
-      for (const region of data.regions as string[]) replaced.delete(region);
+      for (const region of data.regions) replaced.delete(region);
     },
     'region-opened': (replaced, { data }, fail) => {
-      if (!replaced.has(String(data.region))) return;
+      if (!replaced.has(data.region)) return;
       fail(
         msg`[region-opens-again] region ${data.region} of ${data.table} opens again, and others have its keys`,
       );

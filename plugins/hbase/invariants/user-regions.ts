@@ -4,6 +4,7 @@ import type { TraceEvent } from '../../../core/plugin/index.ts';
 import { coversFile, type Deletion } from '../../zookeeper/api.ts';
 import { layoutBelow } from '../fs/layout.ts';
 import { OpenRegions } from '../measures/open-regions.ts';
+import type { EventOf } from '../trace.ts';
 
 interface UserRegion {
   readonly table: string;
@@ -17,11 +18,14 @@ export class UserRegions {
 
   /** Takes the events of `OpenRegions.kinds`. */
   follow(event: TraceEvent): void {
-    const { kind, data } = event;
-    OpenRegions.on[kind]?.(this.open, event);
-    if (kind !== 'hbase/region-opened' || data.root === undefined) return;
-    const [region, table] = [String(data.region), String(data.table)];
-    const folder = `${layoutBelow(String(data.root)).table(table)}/${region}`;
+    OpenRegions.on[event.kind]?.(this.open, event);
+    if (event.kind === 'hbase/region-opened') this.opened(event as EventOf<'region-opened'>);
+  }
+
+  private opened({ data }: EventOf<'region-opened'>): void {
+    if (data.root === undefined) return;
+    const { region, table } = data;
+    const folder = `${layoutBelow(data.root).table(table)}/${region}`;
     if (!table.startsWith('hbase:')) this.wanted.set(region, { table, folder });
   }
 

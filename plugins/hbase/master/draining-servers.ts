@@ -4,6 +4,7 @@ import { JavaException } from '../../hadoop-common/api.ts';
 import type { ServerName } from '../protocols/regions.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
 import { javaError } from '../server/remote-error.ts';
+import { traceOf } from '../trace.ts';
 import type { ZKListener } from '../zookeeper/zk-watcher.ts';
 
 const LOG = 'master.DrainingServerTracker';
@@ -68,13 +69,15 @@ export class DrainingServers implements ZKListener {
     if (this.marked.has(name)) return;
     this.marked.add(name);
     this.server.log.info(LOG, `Draining RS node created, adding to list [${name}]`);
-    if (this.isOnline(name)) this.server.sys.observe('server-decommissioned', { server: name });
+    if (this.isOnline(name))
+      traceOf(this.server.sys).observe('server-decommissioned', { server: name });
   }
 
   private unmark(name: ServerName): void {
     if (!this.marked.delete(name)) return;
     this.server.log.info(LOG, `Draining RS node deleted, removing from list [${name}]`);
-    if (this.isOnline(name)) this.server.sys.observe('server-recommissioned', { server: name });
+    if (this.isOnline(name))
+      traceOf(this.server.sys).observe('server-recommissioned', { server: name });
   }
 
   private pathOf(name: ServerName): string {

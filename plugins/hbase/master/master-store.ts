@@ -9,6 +9,7 @@ import { urlEncoded } from '../fs/layout.ts';
 import type { RegionState, ServerName } from '../protocols/regions.ts';
 import { parseLine } from '../regionserver/store-file.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
+import { traceOf } from '../trace.ts';
 import type { ProcedureRecord } from './procedure-record.ts';
 
 const DEAD = '-dead';
@@ -70,7 +71,7 @@ export class MasterStore {
       'procedure2.ProcedureExecutor',
       `Loaded RegionProcedureStore, ${this.procedures.size} procedures`,
     );
-    sys.observe('store-opened', { master: serverName, procedures: this.procedures.size });
+    traceOf(sys).observe('store-opened', { master: serverName, procedures: this.procedures.size });
 
     const periodMs = this.server.read('hbase.master.store.region.walroll.period.ms');
     void this.server.every(periodMs, () => this.roll());
@@ -88,7 +89,7 @@ export class MasterStore {
     const { sys, serverName: master } = this.server;
     const entry = this.entries + 1;
     return this.append({ procedures }).then(() => {
-      sys.observe('procedures-stored', { master, entry });
+      traceOf(sys).observe('procedures-stored', { master, entry });
     });
   }
 
@@ -154,7 +155,7 @@ export class MasterStore {
       }
       entries += lines.length;
     }
-    sys.observe('store-taken-over', { from: name.replace(DEAD, ''), entries });
+    traceOf(sys).observe('store-taken-over', { from: name.replace(DEAD, ''), entries });
   }
 
   private apply(entry: Entry): void {

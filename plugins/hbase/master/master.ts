@@ -20,6 +20,7 @@ import type { ServerName } from '../protocols/regions.ts';
 import type { TableDescriptor } from '../protocols/tables.ts';
 import { HBaseServer } from '../server/hbase-server.ts';
 import { javaError, remoteError } from '../server/remote-error.ts';
+import { traceOf } from '../trace.ts';
 import { BARRIERS, ensureBarrier } from '../zookeeper/barrier-folders.ts';
 import { requireClusterId } from '../zookeeper/cluster-id.ts';
 import { quorumOf } from '../zookeeper/zk-watcher.ts';
@@ -154,7 +155,7 @@ export class HMaster {
     const { server, executor, store, assignment, servers } = this;
     const { sys, zk, log, serverName } = server;
     const startedMs = sys.clock.monotonic();
-    sys.observe('master-elected', { master: serverName });
+    traceOf(sys).observe('master-elected', { master: serverName });
     this.times = { active: sys.clock.wall(), initialized: 0 };
     checkNumbers(server, { keys: /^hbase\.(master|balancer|assignment|procedure|snapshot)\./ });
     this.clusterId = await createLayout(server);
@@ -198,7 +199,7 @@ export class HMaster {
     const seconds = ((sys.clock.monotonic() - startedMs) / 1_000).toFixed(3);
     log.info(MASTER_LOG, `Master has completed initialization ${seconds}sec`);
     sys.state('active', store.lastId);
-    sys.observe('master-active', { master: serverName });
+    traceOf(sys).observe('master-active', { master: serverName });
     void server.every(server.read('hbase.balancer.period'), () => this.balancer.balance());
     this.janitor.run();
   }

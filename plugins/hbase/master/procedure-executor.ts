@@ -32,6 +32,7 @@ import type { RemoteError } from '../protocols/client-service.ts';
 import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
 import type { LockInfo, ProcedureInfo } from '../protocols/master-service.ts';
 import type { RegionInfo } from '../protocols/regions.ts';
+import { traceOf } from '../trace.ts';
 import type { MasterContext } from './context.ts';
 import type { MasterStore } from './master-store.ts';
 import type { ProcedureType, StepOutcome } from './procedure.ts';
@@ -179,7 +180,7 @@ export class ProcedureExecutor {
     const seconds = `in ${((sys.clock.wall() - record.submittedMs) / 1_000).toFixed(4)} sec`;
     const text = `Finished pid=${id}, state=${status}; ${type} ${seconds}`;
     log.info('procedure2.ProcedureExecutor', text);
-    sys.observe('procedure-finished', { procedure: type, id, status });
+    traceOf(sys).observe('procedure-finished', { procedure: type, id, status });
     for (const listener of this.listeners.get(id) ?? []) listener();
     this.listeners.delete(id);
     if (parent === undefined) sys.timer(KEPT_MS, () => void this.store.remove([id]));

@@ -9,6 +9,7 @@ import type { ServerName } from '../protocols/regions.ts';
 import { EXECUTE_PROCEDURES, type ExecuteProcedures, YOU_ARE_DEAD } from '../protocols/servers.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
 import { ignoreJava } from '../server/remote-error.ts';
+import { traceOf } from '../trace.ts';
 import { DrainingServers } from './draining-servers.ts';
 import type { MasterStore } from './master-store.ts';
 
@@ -171,7 +172,7 @@ export class ServerManager {
     this.byAddress.set(`${host}:${port}`, server);
     this.setLoad(server, emptyLoad(server));
     this.heardMs.set(server, sys.clock.monotonic());
-    sys.observe('server-registered', { server });
+    traceOf(sys).observe('server-registered', { server });
     if (!this.store.servers.has(server)) void this.store.update({ started: [server] });
   }
 
@@ -183,7 +184,7 @@ export class ServerManager {
     if (load) this.setLoad(server, load);
     this.reported.add(server);
     this.heardMs.set(server, this.server.sys.clock.monotonic());
-    this.server.sys.observe('report-accepted', { server });
+    traceOf(this.server.sys).observe('report-accepted', { server });
   }
 
   checkAlive(server: ServerName, what: string): void {
@@ -202,7 +203,7 @@ export class ServerManager {
     // Add the server to the dead list only if this master saw it online. Recover it in either case.
     if (this.isOnline(server)) this.dead = [...this.dead, server];
     this.recovering(server);
-    sys.observe('server-expired', { server });
+    traceOf(sys).observe('server-expired', { server });
     void this.draining.expired(server);
     this.crashed(server);
   }

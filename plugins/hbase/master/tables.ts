@@ -8,6 +8,7 @@ import { META_TABLE, tableParts } from '../protocols/names.ts';
 import type { RegionInfo, TableName } from '../protocols/regions.ts';
 import type { TableDescriptor, TableState } from '../protocols/tables.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
+import { traceOf } from '../trace.ts';
 import type { RegionTable } from './region-table.ts';
 
 export class Tables {
@@ -70,7 +71,7 @@ export class Tables {
     if (table !== META_TABLE)
       await this.meta.put(table, { 'table:state': tableStateMessage(state) });
     await this.mirror(table, state);
-    sys.observe('table-state', { table, state });
+    traceOf(sys).observe('table-state', { table, state });
   }
 
   async mirror(table: TableName, state: TableState): Promise<void> {

@@ -1,4 +1,7 @@
-/** Tracks from RegionServer trace events which regions are open, and how long each region was unavailable. */
+/**
+ * Tracks from RegionServer trace events which regions are open, and how long each region was unavailable.
+ * The fields are converted because they may come from real logs, where a table called `2024` is read as a number.
+ */
 
 import type { CheckWorld, MeasureValue, TraceEvent } from '../../../core/plugin/index.ts';
 import { ROUTINE_MOVE_MS } from '../routine-move.ts';

@@ -26,6 +26,7 @@ import {
 import { HBaseServer } from '../server/hbase-server.ts';
 import { startInfoServer } from '../server/info-server.ts';
 import { javaError } from '../server/remote-error.ts';
+import { traceOf } from '../trace.ts';
 import { BarrierWatches } from '../zookeeper/barrier-folders.ts';
 import { requireClusterId } from '../zookeeper/cluster-id.ts';
 import { NodeTracker } from '../zookeeper/node-tracker.ts';
@@ -163,7 +164,7 @@ export class HRegionServer {
   private async joinCluster(): Promise<void> {
     this.replication.ownId = await requireClusterId(this.server);
     const { sys, port } = this.server;
-    sys.observe('cluster-joined', { cluster: this.replication.ownId, port });
+    traceOf(sys).observe('cluster-joined', { cluster: this.replication.ownId, port });
     await this.barriers.start();
   }
 

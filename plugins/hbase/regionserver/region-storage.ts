@@ -6,6 +6,7 @@ import type { HBaseFileSystem } from '../fs/hbase-file-system.ts';
 import { isReference } from '../fs/store-file-link.ts';
 import { textOfBytes } from '../protocols/bytes.ts';
 import { containsRow } from '../protocols/names.ts';
+import { traceOf } from '../trace.ts';
 import { readReference } from './reference.ts';
 import type { Region } from './region.ts';
 import {
@@ -159,11 +160,16 @@ export class RegionStorage {
     const region = this.region.key;
     let next = storedSeq + 1;
     for (const seq of replayed.toSorted((a, b) => a - b)) {
-      if (seq > next) this.sys.observe('replay-gap', { region, first: next, last: seq - 1 });
+      if (seq > next)
+        traceOf(this.sys).observe('replay-gap', { region, first: next, last: seq - 1 });
       next = Math.max(next, seq + 1);
     }
     // The flush after the replay uses up these ids, so the id at the opening would hide their loss.
-    this.sys.observe('replay-gap', { region, first: next, last: next + FLUSH_MARKERS - 1 });
+    traceOf(this.sys).observe('replay-gap', {
+      region,
+      first: next,
+      last: next + FLUSH_MARKERS - 1,
+    });
   }
 
   private async lastSequenceId(): Promise<number> {
@@ -218,7 +224,7 @@ export class RegionStorage {
       'regionserver.HRegion',
       `Finished flush of ${info.encodedName} at sequenceid=${maxSeq}`,
     );
-    sys.observe('flushed', { region: region.key, seq: maxSeq });
+    traceOf(sys).observe('flushed', { region: region.key, seq: maxSeq });
     await mark?.('COMMIT_FLUSH');
     return true;
   }

@@ -10,6 +10,7 @@ import type { RegionInfo } from '../protocols/regions.ts';
 import { RowFilter } from '../protocols/row-filter.ts';
 import { tableText } from '../protocols/table-text.ts';
 import type { TableDescriptor } from '../protocols/tables.ts';
+import { traceOf } from '../trace.ts';
 import { compareCells, RowTable, type StoredCell } from './row-table.ts';
 import type { Compaction, RowCells, WalEntry } from './store-file.ts';
 import { type Families, newestVersions, visibleCells } from './visible-cells.ts';
@@ -194,7 +195,11 @@ export class Region {
     this.appliedSeq = Math.max(this.appliedSeq, seq);
     // An edit that skips the WAL may be lost, so the invariants must not count it.
     if (isLogged)
-      this.sys.observe('edit-acknowledged', { region: this.key, seq, log: fileName(path || '') });
+      traceOf(this.sys).observe('edit-acknowledged', {
+        region: this.key,
+        seq,
+        log: fileName(path || ''),
+      });
   }
 
   private cellsOf({ kind, row, cells }: Mutation): StoredCell[] {

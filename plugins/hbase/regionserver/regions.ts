@@ -13,6 +13,7 @@ import type { TableDescriptor } from '../protocols/tables.ts';
 import { ROUTINE_MOVE_MS } from '../routine-move.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
 import { Workers } from '../server/workers.ts';
+import { traceOf } from '../trace.ts';
 import type { WalManager } from './logs.ts';
 import { createTableSchema, Region, type TableSchema } from './region.ts';
 import { RegionStorage } from './region-storage.ts';
@@ -185,7 +186,13 @@ export class Regions {
 
     // Emits the event only once: after a failover, the new master may repeat the open request.
     if (!present)
-      sys.observe('region-opened', { region, table, server, seq: openSeqNum, root: fs.root });
+      traceOf(sys).observe('region-opened', {
+        region,
+        table,
+        server,
+        seq: openSeqNum,
+        root: fs.root,
+      });
     await this.report({ encodedName, code: 'OPENED', procId, openSeqNum });
     log.info('handler.AssignRegionHandler', `Opened ${regionName}`);
   }
@@ -240,7 +247,7 @@ export class Regions {
         atMs: sys.clock.monotonic(),
       });
 
-    sys.observe('region-closed', {
+    traceOf(sys).observe('region-closed', {
       region: region.key,
       server: serverName,
       ...(isMoved && { moved: true }),
@@ -262,7 +269,7 @@ export class Regions {
     const { sys, serverName: server } = this.server;
     for (const { region } of this.all()) {
       region.isClosing = true;
-      sys.observe('region-closed', { region: region.key, server });
+      traceOf(sys).observe('region-closed', { region: region.key, server });
     }
     this.byName.clear();
   }

@@ -13,6 +13,7 @@ import type { Mutation } from '../protocols/cells.ts';
 import type { ReplicationLoad } from '../protocols/cluster-status.ts';
 import { isForPeer, type ReplicationPeer } from '../protocols/replication.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
+import { traceOf } from '../trace.ts';
 import { REPLICATION_EXCEPTION, ReplicationNodes } from '../zookeeper/replication-nodes.ts';
 import type { WalEntry } from './store-file.ts';
 
@@ -148,7 +149,7 @@ export class ReplicationSource {
     this.editsSent += some.length;
     this.sentAt = sys.clock.wall();
     await this.onNodes(() => this.savePosition(log, (this.positions.get(log) ?? 0) + some.length));
-    sys.observe('edits-replicated', { peer: this.peer.id, edits: some.length });
+    traceOf(sys).observe('edits-replicated', { peer: this.peer.id, edits: some.length });
   }
 
   /** Stores the position in the given WAL, and deletes the znodes of older WALs. */

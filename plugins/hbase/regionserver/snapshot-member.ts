@@ -9,6 +9,7 @@ import { bytesOfText, textOfBytes } from '../protocols/bytes.ts';
 import { readSnapshot, type SnapshotDescription } from '../protocols/snapshots.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
 import { inParallel } from '../server/workers.ts';
+import { traceOf } from '../trace.ts';
 import { ProcedureNodes } from '../zookeeper/procedure-nodes.ts';
 import type { OnlineRegion, Regions } from './regions.ts';
 
@@ -36,7 +37,7 @@ export class SnapshotMember {
       .filter(({ region }) => region.info.tableName === snapshot.table);
     if (!(await nodes.join(nodes.acquired, serverName))) return;
 
-    sys.observe('snapshot-joined', { snapshot: name, server: serverName });
+    traceOf(sys).observe('snapshot-joined', { snapshot: name, server: serverName });
     if (!(await this.isReached(nodes))) return;
 
     log.info(LOG, `Received created event:${nodes.reached}`);

@@ -14,6 +14,7 @@ import type { SplitWal } from '../protocols/servers.ts';
 import type { HBaseServer } from '../server/hbase-server.ts';
 import { remoteError } from '../server/remote-error.ts';
 import { Workers } from '../server/workers.ts';
+import { traceOf } from '../trace.ts';
 import { readEdits, readWal, type WalContents, type WalEntry } from './store-file.ts';
 
 const LOG = 'wal.WALSplitter';
@@ -83,7 +84,7 @@ export class WalSplitter {
     const processed = all.length + markers;
     const what = `Processed ${processed} edits across ${regions.size} Regions; skipped=${processed - edits}`;
     log.info(LOG, `${what}; WAL=${fs.qualify(path)}, corrupted=${damage !== undefined}`);
-    sys.observe('log-split', { path, edits, regions: regions.size });
+    traceOf(sys).observe('log-split', { path, edits, regions: regions.size });
     return damage ? 'corrupt' : 'done';
   }
 
@@ -112,7 +113,7 @@ export class WalSplitter {
     const { fs, log, sys } = this.server;
     if (!this.server.read('hbase.hlog.split.skip.errors')) throw damage;
     log.warn(LOG, `Could not parse, corrupt WAL=${fs.qualify(path)}`, damage);
-    sys.observe('log-skipped', { path, why });
+    traceOf(sys).observe('log-skipped', { path, why });
   }
 
   /**

@@ -17,6 +17,7 @@ import { HBASE_VERSION } from '../conf/places.ts';
 import { HBaseFileSystem } from '../fs/hbase-file-system.ts';
 import { META_TABLE, serverAddress } from '../protocols/names.ts';
 import type { RegionInfo, ServerName } from '../protocols/regions.ts';
+import { traceOf } from '../trace.ts';
 import { ZKWatcher } from '../zookeeper/zk-watcher.ts';
 import { publishServerConditions } from './conditions.ts';
 import { checkHeapShares } from './heap-shares.ts';
@@ -146,7 +147,7 @@ export class HBaseServer {
     this.isAborted = true;
     const text = `***** ABORTING ${this.kind.title} ${this.serverName}: ${why} *****`;
     this.log.error(this.kind.logger, text, error);
-    this.sys.observe('aborted', { server: this.serverName, why });
+    traceOf(this.sys).observe('aborted', { server: this.serverName, why });
   }
 
   /** Writes the znode's path (for a master, its server name) to `HBASE_ZNODE_FILE`, for clean-up after a crash. */

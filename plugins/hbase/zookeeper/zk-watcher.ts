@@ -17,6 +17,7 @@ import { type HadoopProcess, toJavaException, zooKeeperLoggerOf } from '../../ha
 import { hbaseKeys } from '../conf/keys.ts';
 import { type Bytes, bytesOf, rawBytes } from '../protocols/bytes.ts';
 import { znodeContent, znodeData } from '../protocols/messages.ts';
+import { traceOf } from '../trace.ts';
 import { clientProperties } from './client-properties.ts';
 import { type ZNodePaths, znodePathsBelow } from './znode-paths.ts';
 
@@ -198,7 +199,7 @@ export class ZKWatcher {
 
   private wrote(path: string): void {
     if (this.options.takesAnyPath) return;
-    this.options.sys.observe('znode-written', { path, parent: this.paths.base });
+    traceOf(this.options.sys).observe('znode-written', { path, parent: this.paths.base });
   }
 
   dataOf(content: Bytes): Uint8Array {
@@ -219,7 +220,7 @@ export class ZKWatcher {
     const path = event.path ?? '';
     for (const listener of this.listeners) {
       if (!listener[method]) continue;
-      sys.observe('listener-called', { listener: listener.name, method, path });
+      traceOf(sys).observe('listener-called', { listener: listener.name, method, path });
       if (sys.hook('slow-listener')) await sys.sleep(SLOW_LISTENER_MS);
       await listener[method](path);
     }

@@ -12,6 +12,7 @@ import { exceptionOf, type HAServiceState, VERSION, withLock } from '../../hadoo
 import type { NamespaceInfo } from '../../journalnode/api.ts';
 import { isMutantOn } from '../mutants.ts';
 import type { DatanodeCommand, DatanodeRegistration } from '../protocols/datanode-protocol.ts';
+import { traceOf } from '../trace.ts';
 import { DATANODE_LAYOUT_VERSION } from './data-storage.ts';
 import type { DataNode, NameNodeAddresses, NameNodeCall } from './datanode.ts';
 import { DATANODE_LOG } from './log.ts';
@@ -141,7 +142,13 @@ export class BlockPool implements LinkedPool {
     const txid = this.activeTxId;
     const accepted = link === this.active || isMutantOn(sys, 'obey-standby');
     const pool = this.info!.blockPoolId;
-    sys.observe('command-executed', { pool, from: link.address.host, action, txid, accepted });
+    traceOf(sys).observe('command-executed', {
+      pool,
+      from: link.address.host,
+      action,
+      txid,
+      accepted,
+    });
     if (accepted) return this.execute(this, link, order);
     const text = `Got a command from standby NN ${link.addressText} - ignoring command: ${NUMBERS[action]}`;
     log.warn(DATANODE_LOG, text);
@@ -166,7 +173,12 @@ export class BlockPool implements LinkedPool {
     outcome: string,
     pool = this.info!.blockPoolId,
   ): void {
-    this.datanode.sys.observe('active-claim', { pool, nn: link.address.host, txid, outcome });
+    traceOf(this.datanode.sys).observe('active-claim', {
+      pool,
+      nn: link.address.host,
+      txid,
+      outcome,
+    });
   }
 
   private say(text: string): void {

@@ -1,12 +1,12 @@
 /** Trace events of DataNodes: replica changes and the accepted active NameNode. */
 
-import { type EventDefinition, t } from '../../../core/plugin/index.ts';
+import { t } from '../../../core/plugin/index.ts';
 import { blockName } from '../protocols/block-names.ts';
 
 const pool = t.text({ about: 'the block pool' });
 const txid = t.int({ about: 'the transaction at which it claimed to be active' });
 
-export const dataNodeEvents: Readonly<Record<string, EventDefinition>> = {
+export const dataNodeEvents = {
   replica: t.event(
     {
       pool,
@@ -17,7 +17,7 @@ export const dataNodeEvents: Readonly<Record<string, EventDefinition>> = {
       digest: t.text({ about: 'CRC32C of the contents of a finalized one, else empty' }),
     },
     (data) =>
-      `has ${blockName({ id: Number(data.block), stamp: Number(data.stamp) })} as ${data.state}, ${data.bytes} ${data.bytes === 1 ? 'byte' : 'bytes'}`,
+      `has ${blockName({ id: data.block, stamp: data.stamp })} as ${data.state}, ${data.bytes} ${data.bytes === 1 ? 'byte' : 'bytes'}`,
     { importance: 'low' },
   ),
   'active-claim': t.event(

@@ -7,6 +7,7 @@ import { blockName, extendedName } from '../protocols/block-names.ts';
 import type { Block, ExtendedBlock, StorageReport } from '../protocols/blocks.ts';
 import type { StorageBlockReport } from '../protocols/datanode-protocol.ts';
 import type { StorageType } from '../protocols/storage-policy.ts';
+import { traceOf } from '../trace.ts';
 import type { Volume } from './data-storage.ts';
 import {
   DISK_OUT_OF_SPACE,
@@ -225,7 +226,7 @@ export class FsDataset {
     const { poolId: pool, id: block, stamp, bytesOnDisk: bytes } = replica;
     const digest =
       state === 'FINALIZED' ? this.checksums.of(this.files.read(replica)).toString(16) : '';
-    this.sys.observe('replica', { pool, block, stamp, bytes, state, digest });
+    traceOf(this.sys).observe('replica', { pool, block, stamp, bytes, state, digest });
   }
 
   /** Finalizes a replica. The caller holds the lock. */

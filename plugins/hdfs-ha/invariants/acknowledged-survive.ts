@@ -1,9 +1,9 @@
 /** Changes acknowledged to a client are in the namespace of every later active NameNode. */
 
-import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 import { onDeletion } from '../../zookeeper/api.ts';
-import { Namespaces, numberOf, TRACK_NAMENODES } from './namespaces.ts';
+import { defineInvariant } from '../trace.ts';
+import { Namespaces, TRACK_NAMENODES } from './namespaces.ts';
 
 interface LastAcknowledgement {
   txid: number;
@@ -28,14 +28,14 @@ export const acknowledgedSurvive = defineInvariant({
     ...TRACK_NAMENODES,
     'mutation-acknowledged': (namespaces, event) => {
       const last = namespaces.ofNameNode(event);
-      const txid = numberOf(event, 'txid');
+      const { txid } = event.data;
       if (!last || txid <= last.txid) return;
       last.txid = txid;
       last.by = event.host;
     },
     'became-active': (namespaces, event, fail) => {
       const last = namespaces.ofNameNode(event);
-      const txid = numberOf(event, 'txid');
+      const { txid } = event.data;
 
       if (last?.isLossAccepted) {
         last.isLossAccepted = false;

@@ -3,9 +3,9 @@
  * (according to the writer's acknowledgements or to the JournalNodes' edit logs).
  */
 
-import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import { Namespaces, numberOf, TRACK_NAMENODES, TRACK_REPLAYS } from './namespaces.ts';
+import { defineInvariant, type EventWith } from '../trace.ts';
+import { Namespaces, TRACK_NAMENODES, TRACK_REPLAYS } from './namespaces.ts';
 
 interface DurableEdits {
   /** The last transaction known to be durable. */
@@ -19,13 +19,19 @@ function lastTxIdOnMajority({ logs }: DurableEdits): number {
   return ends[Math.floor(ends.length / 2)] ?? 0;
 }
 
-function recordDurable(namespaces: Namespaces<DurableEdits>, event: TraceEvent): void {
+function recordDurable(
+  namespaces: Namespaces<DurableEdits>,
+  event: EventWith<'journal' | 'last'>,
+): void {
   const durable = namespaces.ofJournal(event);
-  if (durable) durable.last = Math.max(durable.last, numberOf(event, 'last'));
+  if (durable) durable.last = Math.max(durable.last, event.data.last);
 }
 
-function recordLogged(namespaces: Namespaces<DurableEdits>, event: TraceEvent): void {
-  namespaces.ofJournal(event)?.logs.set(event.hostIndex, numberOf(event, 'last'));
+function recordLogged(
+  namespaces: Namespaces<DurableEdits>,
+  event: EventWith<'journal' | 'last'>,
+): void {
+  namespaces.ofJournal(event)?.logs.set(event.hostIndex, event.data.last);
 }
 
 export const appliedDurable = defineInvariant({
@@ -52,7 +58,7 @@ export const appliedDurable = defineInvariant({
       // Skips a NameNode without JournalNodes, which reads its local edit log.
       if (!durable || durable.logs.size === 0) return;
       const end = Math.max(durable.last, lastTxIdOnMajority(durable));
-      const last = numberOf(event, 'last');
+      const { last } = event.data;
       if (last > end)
         fail(
           msg`[applied-edits-up] ${event.host} has applied edits up to ${last}, and ${end} is durable`,

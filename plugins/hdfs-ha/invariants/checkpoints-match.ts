@@ -1,18 +1,17 @@
 /** A checkpoint must match the NameNode's namespace. It replaces the edits, so a wrong checkpoint loses changes. */
 
-import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import { numberOf } from './namespaces.ts';
+import { defineInvariant, type EventWith } from '../trace.ts';
 
 /** Namespace and transaction id -> the trace event with the NameNode's namespace digest at that point. */
-type Listings = Map<string, TraceEvent>;
+type Listings = Map<string, EventWith<'digest'>>;
 
 export const checkpointsMatch = defineInvariant({
   summary: 'a checkpoint contains exactly the files that the NameNode had at that transaction',
   start: (): Listings => new Map(),
   on: {
     'files-listed': (listings, event, fail) => {
-      const txid = numberOf(event, 'txid');
+      const { txid } = event.data;
       const key = `${event.data.namespaceId} ${txid}`;
       if (event.process === 'NameNode') listings.set(key, event);
       const original = listings.get(key);

@@ -1,8 +1,7 @@
 /** No DataNode deletes the last finalized, up-to-date replica of a block that belongs to a file. */
 
-import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import { numberOf } from './namespaces.ts';
+import { defineInvariant } from '../trace.ts';
 
 interface Replicas {
   stamp: number;
@@ -33,7 +32,7 @@ export const lastReplicaKept = defineInvariant({
   },
   background: {
     'storage-ids': ({ pools }, { host, process, data }) => {
-      if (process === 'NameNode') pools.set(host, String(data.poolId));
+      if (process === 'NameNode') pools.set(host, data.poolId);
     },
   },
   on: {
@@ -45,7 +44,7 @@ export const lastReplicaKept = defineInvariant({
     replica: ({ blocks, removed }, event, fail) => {
       const { data, host, hostIndex } = event;
       const key = `${data.pool} ${data.block}`;
-      const stamp = numberOf(event, 'stamp');
+      const { stamp } = event.data;
       const known = blocks.get(key);
 
       if (data.state === 'FINALIZED') {

@@ -2,10 +2,9 @@
 
 import type { TraceEvent } from '../../../core/plugin/index.ts';
 import type { Text } from '../../../core/plugin/internal.ts';
+import type { EventWith } from '../trace.ts';
 
 export type Fail = (why: Text) => void;
-
-export const numberOf = (event: TraceEvent, field: string): number => event.data[field] as number;
 
 export class Namespaces<S> {
   private readonly states = new Map<number, S>();
@@ -15,21 +14,21 @@ export class Namespaces<S> {
 
   constructor(private readonly fresh: () => S) {}
 
-  recordNameNode(event: TraceEvent): void {
+  recordNameNode(event: EventWith<'namespaceId'>): void {
     if (event.process !== 'NameNode') return;
-    this.ofNameNodes.set(event.host, numberOf(event, 'namespaceId'));
+    this.ofNameNodes.set(event.host, event.data.namespaceId);
   }
 
-  recordJournal(event: TraceEvent): void {
-    this.ofJournals.set(event.data.journal as string, numberOf(event, 'namespaceId'));
+  recordJournal(event: EventWith<'journal' | 'namespaceId'>): void {
+    this.ofJournals.set(event.data.journal, event.data.namespaceId);
   }
 
   ofNameNode(event: Pick<TraceEvent, 'host'>): S | undefined {
     return this.state(this.ofNameNodes.get(event.host));
   }
 
-  ofJournal(event: TraceEvent): S | undefined {
-    return this.state(this.ofJournals.get(event.data.journal as string));
+  ofJournal(event: EventWith<'journal'>): S | undefined {
+    return this.state(this.ofJournals.get(event.data.journal));
   }
 
   /** Gives the namespaces of the NameNodes on these hosts a new state. */
@@ -47,7 +46,7 @@ export class Namespaces<S> {
 }
 
 export const TRACK_NAMENODES = {
-  'storage-ids': (namespaces: Namespaces<unknown>, event: TraceEvent) =>
+  'storage-ids': (namespaces: Namespaces<unknown>, event: EventWith<'namespaceId'>) =>
     namespaces.recordNameNode(event),
 };
 

@@ -1,8 +1,7 @@
 /** Of two NameNodes that claim to be active, a DataNode obeys the one with the higher transaction id. */
 
-import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import { numberOf } from './namespaces.ts';
+import { defineInvariant, type EventWith } from '../trace.ts';
 
 interface AcceptedClaim {
   /** Host of the NameNode accepted as active. */
@@ -14,7 +13,7 @@ interface AcceptedClaim {
 /** By DataNode process and block pool. */
 type State = Map<string, AcceptedClaim>;
 
-function claimOf(state: State, { hostIndex, pid, data }: TraceEvent): AcceptedClaim {
+function claimOf(state: State, { hostIndex, pid, data }: EventWith<'pool'>): AcceptedClaim {
   const key = `${hostIndex} ${pid} ${data.pool}`;
   const known = state.get(key) ?? { active: undefined, txid: -1 };
   state.set(key, known);
@@ -29,7 +28,7 @@ export const newestClaimObeyed = defineInvariant({
   on: {
     'active-claim': (state, event, fail) => {
       const { host, data } = event;
-      const nn = data.nn as string;
+      const { nn } = data;
       const own = claimOf(state, event);
       if (data.outcome === 'refused') return;
       if (data.outcome === 'relinquished') {
@@ -37,7 +36,7 @@ export const newestClaimObeyed = defineInvariant({
         return;
       }
 
-      const txid = numberOf(event, 'txid');
+      const { txid } = event.data;
       if (txid < own.txid) {
         fail(
           msg`[believes-claim-after] ${host} believes the claim of ${nn} at ${txid}, after one at ${own.txid}`,
@@ -50,7 +49,7 @@ export const newestClaimObeyed = defineInvariant({
     'command-executed': (state, event, fail) => {
       const { host, data } = event;
       const own = claimOf(state, event);
-      own.txid = Math.max(own.txid, numberOf(event, 'txid'));
+      own.txid = Math.max(own.txid, event.data.txid);
       if (data.accepted !== true || own.active === data.from) return;
       const active = own.active === undefined ? 'nobody' : own.active;
       fail(

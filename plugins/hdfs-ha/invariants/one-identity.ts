@@ -1,8 +1,8 @@
 /** All storages of a namespace have the same namespace, cluster and block pool ids. */
 
-import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import { type Fail, numberOf } from './namespaces.ts';
+import { defineInvariant, type EventWith } from '../trace.ts';
+import type { Fail } from './namespaces.ts';
 
 interface Identity {
   readonly clusterId: string;
@@ -14,10 +14,15 @@ interface Identity {
 /** By namespace. */
 type State = Map<number, Identity>;
 
-function compare(state: State, event: TraceEvent, poolId: string | undefined, fail: Fail): void {
+function compare(
+  state: State,
+  event: EventWith<'clusterId' | 'namespaceId'>,
+  poolId: string | undefined,
+  fail: Fail,
+): void {
   const { host, data } = event;
-  const id = numberOf(event, 'namespaceId');
-  const clusterId = data.clusterId as string;
+  const id = event.data.namespaceId;
+  const { clusterId } = data;
   const known = state.get(id);
   if (!known) return void state.set(id, { clusterId, poolId, host });
 
@@ -41,7 +46,7 @@ export const oneIdentity = defineInvariant({
     'all storage directories in a namespace have the same namespace ID, cluster ID and block pool ID',
   start: (): State => new Map(),
   on: {
-    'storage-ids': (state, event, fail) => compare(state, event, event.data.poolId as string, fail),
+    'storage-ids': (state, event, fail) => compare(state, event, event.data.poolId, fail),
     'journalnode/formatted': (state, event, fail) => compare(state, event, undefined, fail),
   },
 });

@@ -1,8 +1,7 @@
 /** An observer answers a client only when it has the changes that were acknowledged to that client before the read. */
 
-import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import { numberOf } from './namespaces.ts';
+import { defineInvariant } from '../trace.ts';
 
 export const readsOwnWrites = defineInvariant({
   summary: 'a client that reads from an observer sees its own writes',
@@ -10,7 +9,7 @@ export const readsOwnWrites = defineInvariant({
   on: {
     'observer-read': (_, event, fail) => {
       const { host, data } = event;
-      if (numberOf(event, 'txid') >= numberOf(event, 'written')) return;
+      if (event.data.txid >= event.data.written) return;
       fail(
         msg`[observer-behind-client] ${host} answers ${data.method} as of transaction ${data.txid}, but the client at ${data.client} has written up to ${data.written}`,
       );

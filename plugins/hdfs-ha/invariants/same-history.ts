@@ -3,9 +3,9 @@
  * is stored for every prefix of the edits, so the edits between two prefixes can be compared.
  */
 
-import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import { type Fail, Namespaces, numberOf, TRACK_NAMENODES, TRACK_REPLAYS } from './namespaces.ts';
+import { defineInvariant, type EventWith } from '../trace.ts';
+import { type Fail, Namespaces, TRACK_NAMENODES, TRACK_REPLAYS } from './namespaces.ts';
 
 const MODULUS = 2 ** 32;
 
@@ -17,22 +17,26 @@ interface Prefix {
 /** Prefixes of the edit log, by their last transaction id. */
 type Prefixes = Map<number, Prefix>;
 
-function extend(namespaces: Namespaces<Prefixes>, event: TraceEvent, fail: Fail): void {
+function extend(
+  namespaces: Namespaces<Prefixes>,
+  event: EventWith<'first' | 'last' | 'digest'>,
+  fail: Fail,
+): void {
   const prefixes = namespaces.ofNameNode(event);
   if (!prefixes) return;
 
   // After a restore, the history begins with the restored image.
-  if (prefixes.size === 0) prefixes.set(numberOf(event, 'first') - 1, { digest: 0, host: '' });
-  const before = prefixes.get(numberOf(event, 'first') - 1);
+  if (prefixes.size === 0) prefixes.set(event.data.first - 1, { digest: 0, host: '' });
+  const before = prefixes.get(event.data.first - 1);
   // Skips a NameNode that started from an image whose edits are not in the trace.
   if (!before) return;
 
-  const digest = (before.digest + numberOf(event, 'digest')) % MODULUS;
-  const last = numberOf(event, 'last');
+  const digest = (before.digest + event.data.digest) % MODULUS;
+  const { last } = event.data;
   const known = prefixes.get(last);
   if (!known) prefixes.set(last, { digest, host: event.host });
   else if (known.digest !== digest) {
-    const range = msg`[range] ${numberOf(event, 'first')} to ${last}`;
+    const range = msg`[range] ${event.data.first} to ${last}`;
     fail(msg`[edits-not-those] the edits ${range} on ${event.host} are not those on ${known.host}`);
   }
 }

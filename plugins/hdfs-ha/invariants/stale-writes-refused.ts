@@ -3,9 +3,9 @@
  * still answer reads, which the measure `stale-reads` counts.
  */
 
-import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
-import { Namespaces, numberOf, TRACK_NAMENODES } from './namespaces.ts';
+import { defineInvariant } from '../trace.ts';
+import { Namespaces, TRACK_NAMENODES } from './namespaces.ts';
 
 interface Activation {
   /** Host and epoch of the newest active NameNode, and its first transaction. */
@@ -28,15 +28,15 @@ export const staleWritesRefused = defineInvariant({
     'became-active': (namespaces, event) => {
       const newest = namespaces.ofNameNode(event);
       if (!newest) return;
-      const epoch = numberOf(event, 'epoch');
+      const { epoch } = event.data;
       newest.epochs.set(event.host, epoch);
       if (epoch < newest.epoch) return;
-      Object.assign(newest, { host: event.host, epoch, txid: numberOf(event, 'txid') });
+      Object.assign(newest, { host: event.host, epoch, txid: event.data.txid });
     },
     'mutation-acknowledged': (namespaces, event, fail) => {
       const newest = namespaces.ofNameNode(event);
       if (!newest || (newest.epochs.get(event.host) ?? 0) >= newest.epoch) return;
-      const txid = numberOf(event, 'txid');
+      const { txid } = event.data;
       if (txid < newest.txid) return;
       fail(
         msg`[acknowledges-writes-from] ${event.host} acknowledges ${txid}, and ${newest.host} writes from ${newest.txid} on`,

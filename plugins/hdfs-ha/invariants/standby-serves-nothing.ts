@@ -1,7 +1,7 @@
 /** Only active NameNodes answer clients, except for observers and with `dfs.ha.allow.stale.reads`. */
 
-import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { defineInvariant } from '../trace.ts';
 
 export const standbyServesNothing = defineInvariant({
   summary: 'a standby NameNode rejects all client calls',

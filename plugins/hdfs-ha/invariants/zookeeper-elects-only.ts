@@ -1,7 +1,7 @@
 /** HDFS uses ZooKeeper only for the election, so only its failover controllers have sessions. */
 
-import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { defineInvariant } from '../trace.ts';
 
 const OTHERS: readonly string[] = ['NameNode', 'DataNode', 'JournalNode'];
 

@@ -1,7 +1,8 @@
 /** `hdfs-ha.stale-reads`: reads answered by a NameNode that was not active, or had already been deposed. */
 
-import { defineMeasure, type Period, type TraceEvent } from '../../../core/plugin/index.ts';
-import { Namespaces, numberOf } from '../invariants/namespaces.ts';
+import type { Period, TraceEvent } from '../../../core/plugin/index.ts';
+import { Namespaces } from '../invariants/namespaces.ts';
+import { defineMeasure } from '../trace.ts';
 
 interface Actives {
   newest: number;
@@ -26,7 +27,7 @@ export const staleReads = defineMeasure<StaleReads>({
     'became-active': ({ namespaces }, event) => {
       const actives = namespaces.ofNameNode(event);
       if (!actives) return;
-      const epoch = numberOf(event, 'epoch');
+      const { epoch } = event.data;
       actives.epochs.set(event.host, epoch);
       actives.newest = Math.max(actives.newest, epoch);
     },

@@ -1,11 +1,11 @@
 /** Trace events of the namesystem. The digest of a mutation is the concatenation of its edits' digests. */
 
-import { type EventDefinition, t } from '../../../core/plugin/index.ts';
+import { t } from '../../../core/plugin/index.ts';
 
 const method = t.text({ about: 'the method of the protocol' });
 const state = t.text({ about: 'the state of the NameNode' });
 
-export const namesystemEvents: Readonly<Record<string, EventDefinition>> = {
+export const namesystemEvents = {
   'mutation-acknowledged': t.event(
     {
       method,

@@ -1,12 +1,12 @@
 /** Trace events of NameNodes: state changes, edits and images. */
 
-import { type EventDefinition, t } from '../../../core/plugin/index.ts';
+import { t } from '../../../core/plugin/index.ts';
 
 const nn = t.text({ about: 'the ID of the NameNode' });
 const txid = t.int({ about: 'the transaction' });
 const digest = t.text({ about: 'a digest of the contents' });
 
-export const nameNodeEvents: Readonly<Record<string, EventDefinition>> = {
+export const nameNodeEvents = {
   'became-active': t.event(
     { nn, txid, epoch: t.int({ about: 'its epoch as a writer of the journals' }) },
     (data) => `NameNode ${data.nn} is active, writing from transaction ${data.txid}`,

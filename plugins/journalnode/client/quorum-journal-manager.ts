@@ -27,6 +27,7 @@ import type {
 import { journalKeys } from '../keys.ts';
 import { isMutantOn } from '../mutants.ts';
 import type { NamespaceInfo, QJournalProtocol } from '../protocol.ts';
+import { traceOf } from '../trace.ts';
 import { publishJournalConditions } from './conditions.ts';
 import { selectInputStreams } from './journal-input-streams.ts';
 import { JournalLink, type JournalWriter, QJM_LOGGER } from './journal-link.ts';
@@ -122,7 +123,11 @@ export class QuorumJournalManager implements JournalManager {
 
     writer.epoch = epoch;
     const { namespaceId } = writer.nsInfo;
-    sys.observe('journalnode/writer-epoch', { journal: ref.journalId, epoch, namespaceId });
+    traceOf(sys).observe('journalnode/writer-epoch', {
+      journal: ref.journalId,
+      epoch,
+      namespaceId,
+    });
     log.info(QJM_LOGGER, `Successfully started new epoch ${epoch}`);
 
     const lastSegments = promises.flatMap(([, reply]) => reply.lastSegmentTxId ?? []);
@@ -188,7 +193,7 @@ export class QuorumJournalManager implements JournalManager {
     const records = encodeRecords(edits);
     const digest = digestOfEncoded(records);
     const facts = { journal: ref.journalId, epoch, segment, first, last, digest };
-    sys.observe('journalnode/edits-sent', facts);
+    traceOf(sys).observe('journalnode/edits-sent', facts);
 
     const batch = { segmentTxId: segment, firstTxnId: first, numTxns: edits.length, records };
     await this.quorum.ofMajority(
@@ -202,7 +207,7 @@ export class QuorumJournalManager implements JournalManager {
     writer.committedTxId = Math.max(writer.committedTxId, last);
     for (const link of this.links)
       link.progress.commit(writer.committedTxId, sys.clock.monotonic());
-    sys.observe('journalnode/edits-durable', facts);
+    traceOf(sys).observe('journalnode/edits-durable', facts);
   }
 
   private withAll<R>(

@@ -1,9 +1,9 @@
 /** Durable edits survive: edits on a majority are unchanged in the finalized segment. */
 
-import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { defineInvariant, type EventWith } from '../trace.ts';
 import { type JournalStates, mapPerNamespace, TRACK_WRITERS } from './journal-states.ts';
-import { describeTxRange, type Fail, numberField } from './journals.ts';
+import { describeTxRange, type Fail } from './journals.ts';
 
 const MODULUS = 2 ** 32;
 
@@ -24,7 +24,7 @@ interface Segment {
 /** By journal and first transaction. */
 type State = JournalStates<Map<number, Segment>>;
 
-function segmentOf(state: State, event: TraceEvent, first: number): Segment {
+function segmentOf(state: State, event: EventWith<'journal'>, first: number): Segment {
   const segments = state.of(event);
   const known = segments.get(first) ?? { durable: first - 1, digest: 0, batches: new Map() };
   segments.set(first, known);
@@ -62,13 +62,13 @@ function checkFinalized(segment: Segment, first: number, fail: Fail): void {
   }
 }
 
-const batchOf = (event: TraceEvent): Batch => ({
-  last: numberField(event, 'last'),
-  digest: numberField(event, 'digest'),
+const batchOf = (event: EventWith<'first' | 'last' | 'digest'>): Batch => ({
+  last: event.data.last,
+  digest: event.data.digest,
 });
 
-function finalize(state: State, event: TraceEvent, fail: Fail): void {
-  const first = numberField(event, 'first');
+function finalize(state: State, event: EventWith<'first' | 'last' | 'digest'>, fail: Fail): void {
+  const { first } = event.data;
   const segment = segmentOf(state, event, first);
   segment.finalized = { ...batchOf(event), host: event.host };
   checkFinalized(segment, first, fail);
@@ -82,8 +82,8 @@ export const durableSurvive = defineInvariant({
   on: {
     formatted: (state, event) => state.reset(event),
     'edits-sent': (state, event) => {
-      const { batches, durable } = segmentOf(state, event, numberField(event, 'segment'));
-      const first = numberField(event, 'first');
+      const { batches, durable } = segmentOf(state, event, event.data.segment);
+      const { first } = event.data;
       if (first <= durable) return;
       const batch = batchOf(event);
       const known = batches.get(first) ?? [];
@@ -91,16 +91,16 @@ export const durableSurvive = defineInvariant({
       batches.set(first, [...known, batch]);
     },
     'edits-durable': (state, event, fail) => {
-      const begin = numberField(event, 'segment');
+      const begin = event.data.segment;
       const segment = segmentOf(state, event, begin);
-      if (numberField(event, 'first') !== segment.durable + 1) {
+      if (event.data.first !== segment.durable + 1) {
         fail(
           msg`[edits-durable-after] edits ${describeTxRange(event)} are durable after those up to ${segment.durable}`,
         );
       }
 
-      segment.durable = numberField(event, 'last');
-      segment.digest = (segment.digest + numberField(event, 'digest')) % MODULUS;
+      segment.durable = event.data.last;
+      segment.digest = (segment.digest + event.data.digest) % MODULUS;
 
       for (const first of [...segment.batches.keys()]) {
         if (first <= segment.durable) segment.batches.delete(first);

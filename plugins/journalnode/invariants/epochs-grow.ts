@@ -1,10 +1,11 @@
 /** Invariant: epochs never decrease, and the writer's epoch never exceeds the promised epoch. */
 
-import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
+import type { TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 import { type Deletion, onDeletion, resolvePath } from '../../linux/api.ts';
+import { defineInvariant, type EventWith } from '../trace.ts';
 import { JournalStates } from './journal-states.ts';
-import { type Fail, journalCopyKey, numberField } from './journals.ts';
+import { type Fail, journalCopyKey } from './journals.ts';
 
 interface Epochs {
   readonly host: string;
@@ -22,7 +23,12 @@ function noEpochs(event: TraceEvent): Epochs {
   return { host: event.host, directory: String(event.data.directory), promised: 0, writer: 0 };
 }
 
-function checkWriterEpoch(epochs: Epochs, writer: number, event: TraceEvent, fail: Fail): void {
+function checkWriterEpoch(
+  epochs: Epochs,
+  writer: number,
+  event: EventWith<'journal'>,
+  fail: Fail,
+): void {
   if (writer < epochs.writer) {
     fail(
       msg`[last-writer-epoch] the last writer on ${event.host} is of epoch ${writer}, after one of ${epochs.writer}`,
@@ -64,18 +70,18 @@ export const epochsGrow = defineInvariant({
       state.select(event);
       if (state.of(event).mayBeWiped) state.reset(event);
       const epochs = state.of(event);
-      const promised = numberField(event, 'promised');
+      const { promised } = event.data;
       if (promised < epochs.promised) {
         fail(
           msg`[starts-promise-after] ${event.host} starts with promise ${promised}, after it has promised ${epochs.promised}`,
         );
       }
       epochs.promised = promised;
-      checkWriterEpoch(epochs, numberField(event, 'writer'), event, fail);
+      checkWriterEpoch(epochs, event.data.writer, event, fail);
     },
     'epoch-promised': (state, event, fail) => {
       const epochs = state.of(event);
-      const epoch = numberField(event, 'epoch');
+      const { epoch } = event.data;
       if (epoch <= epochs.promised) {
         fail(
           msg`[promises-epoch-after] ${event.host} promises epoch ${epoch}, after it has promised ${epochs.promised}`,
@@ -84,11 +90,11 @@ export const epochsGrow = defineInvariant({
       epochs.promised = epoch;
     },
     'segment-started': (state, event, fail) => {
-      checkWriterEpoch(state.of(event), numberField(event, 'epoch'), event, fail);
+      checkWriterEpoch(state.of(event), event.data.epoch, event, fail);
     },
     'recovery-accepted': (state, event, fail) => {
       const { promised } = state.of(event);
-      const epoch = numberField(event, 'epoch');
+      const { epoch } = event.data;
       if (epoch > promised) {
         fail(
           msg`[accepts-recovery-epoch] ${event.host} accepts a recovery of epoch ${epoch}, and has promised only ${promised}`,

@@ -1,9 +1,9 @@
 /** Invariant: finalized segments with the same first txid are equal, and different segments do not overlap. */
 
-import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { defineInvariant, type EventWith } from '../trace.ts';
 import { type JournalStates, mapPerNamespace, TRACK_WRITERS } from './journal-states.ts';
-import { describeTxRange, type Fail, numberField } from './journals.ts';
+import { describeTxRange, type Fail } from './journals.ts';
 
 interface Segment {
   readonly first: number;
@@ -15,12 +15,12 @@ interface Segment {
 /** By journal and first transaction. */
 type State = JournalStates<Map<number, Segment>>;
 
-function finalize(state: State, event: TraceEvent, fail: Fail): void {
+function finalize(state: State, event: EventWith<'first' | 'last' | 'digest'>, fail: Fail): void {
   const segments = state.of(event);
   const mine: Segment = {
-    first: numberField(event, 'first'),
-    last: numberField(event, 'last'),
-    digest: numberField(event, 'digest'),
+    first: event.data.first,
+    last: event.data.last,
+    digest: event.data.digest,
     host: event.host,
   };
   const same = segments.get(mine.first);

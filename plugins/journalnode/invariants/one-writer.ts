@@ -1,9 +1,9 @@
 /** One writer per epoch, and a JournalNode accepts nothing below its promised epoch. */
 
-import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { defineInvariant, type EventWith } from '../trace.ts';
 import { JournalStates, mapPerNamespace } from './journal-states.ts';
-import { type Fail, journalCopyKey, numberField } from './journals.ts';
+import { type Fail, journalCopyKey } from './journals.ts';
 
 interface Writers {
   /** Epoch -> host of the writer. */
@@ -12,9 +12,9 @@ interface Writers {
   readonly promises: JournalStates<{ epoch: number }>;
 }
 
-function checkPromisedEpoch(state: Writers, event: TraceEvent, fail: Fail): void {
+function checkPromisedEpoch(state: Writers, event: EventWith<'epoch'>, fail: Fail): void {
   const promised = state.promises.of(event).epoch;
-  const epoch = numberField(event, 'epoch');
+  const { epoch } = event.data;
   if (epoch < promised) {
     fail(
       msg`[listens-epoch-although] ${event.host} listens to epoch ${epoch} although it has promised ${promised}`,
@@ -36,7 +36,7 @@ export const oneWriter = defineInvariant({
   background: { 'journal-opened': ({ promises }, event) => promises.select(event) },
   on: {
     'writer-epoch': ({ writers }, event, fail) => {
-      const epoch = numberField(event, 'epoch');
+      const { epoch } = event.data;
       const other = writers.of(event).get(epoch);
       if (other !== undefined)
         fail(
@@ -51,7 +51,7 @@ export const oneWriter = defineInvariant({
     },
     'epoch-promised': ({ promises }, event) => {
       const promise = promises.of(event);
-      promise.epoch = Math.max(promise.epoch, numberField(event, 'epoch'));
+      promise.epoch = Math.max(promise.epoch, event.data.epoch);
     },
     'edit-accepted': checkPromisedEpoch,
     'segment-started': checkPromisedEpoch,

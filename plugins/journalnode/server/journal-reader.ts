@@ -9,6 +9,7 @@ import { digestOf } from '../edits/edits-digest.ts';
 import { scanSegment } from '../edits/segment-scan.ts';
 import { isMutantOn } from '../mutants.ts';
 import type { EditLogManifest, QJournalProtocol, RemoteEditLog } from '../protocol.ts';
+import { traceOf } from '../trace.ts';
 import type { Journal } from './journal.ts';
 import { QJOURNAL_EXCEPTIONS } from './journal-exceptions.ts';
 import { LOGGER } from './loggers.ts';
@@ -102,7 +103,13 @@ export function adoptSegment(
     await host.sys.disk.rename(path, target);
 
     const namespaceId = journal.storage.identity?.namespaceId ?? 0;
-    host.sys.observe('segment-synced', { journal: journal.id, first, last, digest, namespaceId });
+    traceOf(host.sys).observe('segment-synced', {
+      journal: journal.id,
+      first,
+      last,
+      digest,
+      namespaceId,
+    });
     return true;
   });
 }

@@ -12,6 +12,7 @@ import { digestOf } from '../edits/edits-digest.ts';
 import { scanSegment } from '../edits/segment-scan.ts';
 import { isMutantOn } from '../mutants.ts';
 import type { PrepareRecoveryResponse, SegmentState } from '../protocol.ts';
+import { traceOf } from '../trace.ts';
 import type { Journal } from './journal.ts';
 import { assertionError } from './journal-exceptions.ts';
 import { LOGGER } from './loggers.ts';
@@ -89,7 +90,7 @@ export async function acceptRecovery(journal: Journal, vote: Vote, url: string):
   for (const step of order) await step();
   journal.say(`Accepted recovery for segment ${first}: ${formatRecoveryState(vote)}`);
   const digest = digestOf(scanSegment(sys.disk.read(place)).records);
-  sys.observe('recovery-accepted', { journal: id, epoch, first, last, digest });
+  traceOf(sys).observe('recovery-accepted', { journal: id, epoch, first, last, digest });
 }
 
 /** @throws JavaException if the proposed segment is empty, or a vote from a later epoch is already stored */

@@ -4,6 +4,7 @@ import type { Lock } from '../../../core/plugin/index.ts';
 import { JavaException, withJavaIo, withLock } from '../../hadoop-common/api.ts';
 import type { SegmentWriter } from '../edits/segment-writer.ts';
 import type { NamespaceInfo } from '../protocol.ts';
+import { traceOf } from '../trace.ts';
 import type { JNStorage } from './jn-storage.ts';
 import type { JournalContext, JournalHost } from './journal-context.ts';
 import { QJOURNAL_EXCEPTIONS } from './journal-exceptions.ts';
@@ -60,7 +61,7 @@ export class Journal implements JournalContext {
       const { identity, root } = this.storage;
       if (!identity || this.epochs.anyDamage) return;
 
-      this.host.sys.observe('journal-opened', {
+      traceOf(this.host.sys).observe('journal-opened', {
         journal: this.id,
         promised: this.epochs.promised,
         writer: this.epochs.lastWriter,
@@ -88,7 +89,7 @@ export class Journal implements JournalContext {
       this.reload();
 
       const { namespaceId, clusterId } = nsInfo;
-      sys.observe('formatted', {
+      traceOf(sys).observe('formatted', {
         journal: this.id,
         namespaceId,
         clusterId,

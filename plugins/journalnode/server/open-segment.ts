@@ -9,6 +9,7 @@ import { describeEditLog, findEditLog } from '../edits/edit-log-file.ts';
 import { digestOfEncoded } from '../edits/edits-digest.ts';
 import { isMutantOn } from '../mutants.ts';
 import type { QJournalProtocol } from '../protocol.ts';
+import { traceOf } from '../trace.ts';
 import type { Journal, OpenSegment } from './journal.ts';
 import { outOfSync } from './journal-exceptions.ts';
 
@@ -33,7 +34,11 @@ export async function startSegment(
   segments.forgetVote(first);
 
   const file = await segments.create(first, layoutVersion);
-  journal.host.sys.observe('segment-started', { journal: journal.id, epoch, segment: first });
+  traceOf(journal.host.sys).observe('segment-started', {
+    journal: journal.id,
+    epoch,
+    segment: first,
+  });
   journal.setOpen({ file, layoutVersion, first, last: first - 1, digest: 0 });
   return null;
 }
@@ -75,7 +80,15 @@ export async function appendBatch(
   counts.laggingBatches += Number(isOld);
   counts.bytes += records.length;
   counts.txns += numTxns;
-  host.sys.observe('edit-accepted', { journal: id, epoch, from, segment, first, last, digest });
+  traceOf(host.sys).observe('edit-accepted', {
+    journal: id,
+    epoch,
+    from,
+    segment,
+    first,
+    last,
+    digest,
+  });
   return null;
 }
 

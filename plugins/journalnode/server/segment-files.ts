@@ -14,6 +14,7 @@ import { digestOf } from '../edits/edits-digest.ts';
 import { INVALID_TXID } from '../edits/segment-name.ts';
 import { SegmentWriter } from '../edits/segment-writer.ts';
 import type { SegmentState } from '../protocol.ts';
+import { traceOf } from '../trace.ts';
 import type { JournalContext } from './journal-context.ts';
 import { outOfSync } from './journal-exceptions.ts';
 import { LOGGER } from './loggers.ts';
@@ -125,7 +126,7 @@ export class SegmentFiles {
     }
 
     const facts = { journal: id, first: firstTxId, last: endTxId, digest: written };
-    host.sys.observe('segment-finalized', facts);
+    traceOf(host.sys).observe('segment-finalized', facts);
   }
 
   forgetVote(segmentTxId: number): void {

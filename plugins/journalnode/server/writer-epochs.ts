@@ -5,6 +5,7 @@ import type { JavaException } from '../../hadoop-common/api.ts';
 import { INVALID_TXID } from '../edits/segment-name.ts';
 import { isMutantOn } from '../mutants.ts';
 import type { RequestInfo } from '../protocol.ts';
+import { traceOf } from '../trace.ts';
 import type { JournalContext } from './journal-context.ts';
 import { outOfSync } from './journal-exceptions.ts';
 import { BestEffortLongFile, PersistentLongFile } from './persistent-long-file.ts';
@@ -62,7 +63,7 @@ export class WriterEpochs {
     );
     if (isMutantOn(host.sys, 'forget-promise')) this.promisedFile.setInMemory(epoch);
     else await this.promisedFile.set(epoch);
-    host.sys.observe('epoch-promised', { journal: id, epoch, from: client });
+    traceOf(host.sys).observe('epoch-promised', { journal: id, epoch, from: client });
     host.changed();
   }
 
@@ -89,7 +90,7 @@ export class WriterEpochs {
     if (epoch > promised) await this.promise(epoch, from);
     else if (epoch < promised) {
       if (isLax) return;
-      host.sys.observe('writer-rejected', { journal: id, epoch, promised, from });
+      traceOf(host.sys).observe('writer-rejected', { journal: id, epoch, promised, from });
       throw ioError(
         `IPC's epoch ${epoch} is less than the last promised epoch ${promised}${suffix}`,
       );

@@ -1,6 +1,7 @@
 /** Stands in for a fencing agent, such as one for IPMI, which reaches a host's power supply outside the network. */
 
 import { type Command, command } from '../lib/command.ts';
+import { traceOf } from '../trace.ts';
 
 /** Quorate's own estimate of the time that an agent takes to switch a host off and confirm it. */
 const SWITCH_MS = 5_000;
@@ -17,7 +18,7 @@ export const cutPower: Command = command({
     const [host = ''] = operands;
     const address = sys.net.resolve(host);
     await sys.sleep(SWITCH_MS - CONFIRM_MS);
-    sys.observe('power-cut-asked', { address });
+    traceOf(sys).observe('power-cut-asked', { address });
     await sys.sleep(CONFIRM_MS);
     return 0;
   },

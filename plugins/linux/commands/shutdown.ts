@@ -3,6 +3,7 @@
 import { formatTime, type System } from '../../../core/plugin/index.ts';
 import { type Command, command } from '../lib/command.ts';
 import { BareError } from '../lib/errors.ts';
+import { traceOf } from '../trace.ts';
 
 type PowerAction = 'reboot' | 'poweroff' | 'halt';
 
@@ -22,7 +23,11 @@ export function isPowerAction(word: string): word is PowerAction {
 /** @throws BareError for any user but root */
 export function askForShutdown(sys: System, action: PowerAction, ms = 0, force = false): void {
   if (sys.user !== 'root') throw new BareError(`Call to ${METHODS[action]} failed: Access denied`);
-  sys.observe('shutdown-asked', { action: action === 'halt' ? 'poweroff' : action, ms, force });
+  traceOf(sys).observe('shutdown-asked', {
+    action: action === 'halt' ? 'poweroff' : action,
+    ms,
+    force,
+  });
 }
 
 function powerCommand(name: PowerAction, summary: string): Command {
@@ -63,7 +68,7 @@ export const shutdown = command({
   main(sys, options) {
     if (options.has('c')) {
       if (sys.user === 'root')
-        sys.observe('shutdown-asked', { action: 'cancel', ms: 0, force: false });
+        traceOf(sys).observe('shutdown-asked', { action: 'cancel', ms: 0, force: false });
       return;
     }
 

@@ -13,6 +13,7 @@ import {
   startUnit,
   stopUnit,
 } from '../lib/service-unit.ts';
+import { traceOf } from '../trace.ts';
 import { askForShutdown, isPowerAction } from './shutdown.ts';
 
 const SSHD = /^(ssh|sshd)(\.service)?$/;
@@ -194,7 +195,8 @@ async function controlUnit(sys: System, action: string, unit: ServiceUnit): Prom
   }
 
   // Notify the timeline, which restarts daemons and starts them at boot.
-  if (unit.enabledBy !== undefined) sys.observe('unit-controlled', { role: unit.program, action });
+  if (unit.enabledBy !== undefined)
+    traceOf(sys).observe('unit-controlled', { role: unit.program, action });
   if (changesBoot) return setEnabled(sys, unit, action === 'enable');
 
   if (action !== 'start') await stopUnit(sys, unit);

@@ -5,6 +5,7 @@ import { inspect, types } from 'node:util';
 import { topFrameLocation } from '../runtime/errors.ts';
 import { noteNewerApi } from '../runtime/newer-apis.ts';
 import type { Callback, Runtime } from '../runtime/runtime.ts';
+import { traceOf } from '../trace.ts';
 
 export const EXIT = { uncaught: 1, handlerThrew: 7, unsettledAwait: 13, aborted: 134 };
 
@@ -110,7 +111,11 @@ export class ProcessExit {
     sys.stderr.write(`${describe(error)}\n`);
 
     const [text = ''] = (types.isNativeError(error) ? `${error}` : inspect(error)).split('\n');
-    sys.observe('crashed', { role: launch.name, error: text, place: topFrameLocation(error) });
+    traceOf(sys).observe('crashed', {
+      role: launch.name,
+      error: text,
+      place: topFrameLocation(error),
+    });
     noteNewerApi(sys, text);
   }
 }

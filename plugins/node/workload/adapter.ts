@@ -4,8 +4,9 @@
  */
 
 import { hasEnteredState, type ProgramPlan } from '../../../core/plugin/guest.ts';
-import { defineInvariant, type System, type TraceEvent } from '../../../core/plugin/index.ts';
+import type { System } from '../../../core/plugin/index.ts';
 import { lastErrorLine, MAX_LINES_AFTER_ERROR } from '../command.ts';
+import { defineInvariant, type EventWith, traceOf } from '../trace.ts';
 
 const READY_WITHIN_US = 60_000_000;
 const POLL_MS = 20;
@@ -31,7 +32,7 @@ export function requireAdapter(sys: System, adapter: ProgramPlan): void {
 }
 
 function giveUp(sys: System, { name: role }: ProgramPlan, why: string): never {
-  sys.observe('adapter-failed', { role, why });
+  traceOf(sys).observe('adapter-failed', { role, why });
   return sys.exit(1);
 }
 
@@ -46,7 +47,7 @@ function titleOf({ name }: ProgramPlan): string {
 
 /** Its state is the adapter's last output, by host. */
 export function adapterInvariant({ name }: ProgramPlan) {
-  const keep = (output: Map<string, string[]>, { host, data }: TraceEvent, line: string) => {
+  const keep = (output: Map<string, string[]>, { host, data }: EventWith<'role'>, line: string) => {
     if (data.role !== name || line.trim() === '') return;
     output.set(host, [...(output.get(host) ?? []), line.trim()].slice(-MAX_LINES_AFTER_ERROR));
   };
@@ -55,9 +56,9 @@ export function adapterInvariant({ name }: ProgramPlan) {
     summary: 'The adapter runs for as long as a workload needs it',
     start: () => new Map(),
     on: {
-      printed: (output, event) => keep(output, event, String(event.data.text)),
+      printed: (output, event) => keep(output, event, event.data.text),
       // A long stack trace would otherwise push out the error itself.
-      crashed: (output, event) => keep(output, event, String(event.data.error)),
+      crashed: (output, event) => keep(output, event, event.data.error),
       'adapter-failed'(output, { host, data }, fail) {
         const lines = output.get(host);
         const last = lines ? `Its last output: ${quote(lines)}` : 'It printed nothing';

@@ -1,7 +1,7 @@
 /** Invariants of the recipes, which hold under any fault. */
 
-import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { defineInvariant } from '../trace.ts';
 import { defineWorkOrderInvariant } from './work-in-order.ts';
 
 /** Reader process -> the zxid of the newest configuration that it has read. */
@@ -37,7 +37,7 @@ export const invariants = {
     start: () => new Map<string, string>(),
     on: {
       named(owners, { host, data }, fail) {
-        const name = data.name as string;
+        const { name } = data;
         const owner = owners.get(name);
         if (owner !== undefined)
           fail(msg`[gets-name] ${host} gets the name ${name}, which ${owner} has`);
@@ -52,7 +52,7 @@ export const invariants = {
     on: {
       'config-read'(newest, { host, pid, data }, fail) {
         const reader = `${host}-${pid}`;
-        const zxid = data.zxid as bigint;
+        const { zxid } = data;
         if (zxid < (newest.get(reader) ?? 0n))
           fail(msg`[returns-older-configuration] ${reader} returns to an older configuration`);
         newest.set(reader, zxid);
@@ -66,7 +66,7 @@ export const invariants = {
     on: {
       heard(last, { host, pid, data }, fail) {
         const listener = `${host}-${pid}`;
-        const message = data.message as number;
+        const { message } = data;
         const before = last.get(listener) ?? -1;
         if (message !== before + 1)
           fail(msg`[hears-message-after] ${listener} hears message ${message} after ${before}`);
@@ -80,10 +80,10 @@ export const invariants = {
     start: () => new Set<bigint>(),
     on: {
       'zookeeper/session-closed'(closed, { data }) {
-        closed.add(data.session as bigint);
+        closed.add(data.session);
       },
       'member-missed'(closed, { host, data: { member, session } }, fail) {
-        if (!closed.has(session as bigint))
+        if (!closed.has(session))
           fail(msg`[misses-whose-session] ${host} misses ${member}, whose session lives`);
       },
     },
@@ -96,9 +96,9 @@ export const invariants = {
       'progress-seen'(seen, { host, pid, data: { member, session, percent } }, fail) {
         const key = `${host}-${pid} ${member} ${session}`;
         const before = seen.get(key) ?? 0;
-        if ((percent as number) < before)
+        if (percent < before)
           fail(msg`[falls-from] ${member} falls from ${before} to ${percent} %`);
-        seen.set(key, percent as number);
+        seen.set(key, percent);
       },
     },
   }),

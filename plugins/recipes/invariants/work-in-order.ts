@@ -4,29 +4,32 @@
  * the lock. Work is ordered by its sequence number, not by time, because a paused process also reports late.
  */
 
-import { defineInvariant } from '../../../core/plugin/index.ts';
-import { msg } from '../../../core/plugin/internal.ts';
+import { msg, type Text } from '../../../core/plugin/internal.ts';
+import { defineInvariant, type EventOf } from '../trace.ts';
 
-/** Defines the invariant for the trace event named `event`, which must have `number` and `token` fields. */
-export function defineWorkOrderInvariant(summary: string, event: string) {
-  return defineInvariant({
-    summary,
-    start: (): (bigint | undefined)[] => [],
-    on: {
-      [event](tokens, { host, data }, fail) {
-        const number = data.number as number;
-        const token = data.token as bigint;
-        const earlier = tokens.slice(0, number).findLast((candidate) => candidate !== undefined);
-        const later = tokens.slice(number + 1).find((candidate) => candidate !== undefined);
+type WorkKind = 'master-worked' | 'lock-used' | 'shared-written';
 
-        if (tokens[number] !== undefined)
-          fail(msg`[does-piece-second] ${host} does piece ${number} a second time`);
-        if (earlier !== undefined && earlier > token)
-          fail(msg`[works-after-later] ${host} works after a later holder`);
-        if (later !== undefined && later < token)
-          fail(msg`[older-holder-works] an older holder works after ${host}`);
-        tokens[number] = token;
-      },
-    },
-  });
+/** The fencing token of each piece of work, by its number. */
+type Tokens = (bigint | undefined)[];
+
+export function defineWorkOrderInvariant(summary: string, kind: WorkKind) {
+  return defineInvariant({ summary, start: (): Tokens => [], on: { [kind]: checkOrder } });
+}
+
+function checkOrder(
+  tokens: Tokens,
+  { host, data }: EventOf<WorkKind>,
+  fail: (why: Text) => void,
+): void {
+  const { number, token } = data;
+  const earlier = tokens.slice(0, number).findLast((candidate) => candidate !== undefined);
+  const later = tokens.slice(number + 1).find((candidate) => candidate !== undefined);
+
+  if (tokens[number] !== undefined)
+    fail(msg`[does-piece-second] ${host} does piece ${number} a second time`);
+  if (earlier !== undefined && earlier > token)
+    fail(msg`[works-after-later] ${host} works after a later holder`);
+  if (later !== undefined && later < token)
+    fail(msg`[older-holder-works] an older holder works after ${host}`);
+  tokens[number] = token;
 }

@@ -3,7 +3,8 @@
  * clients for the naive lock, but not for the queue.
  */
 
-import { defineMeasure, type TraceEvent } from '../../../core/plugin/index.ts';
+import type { TraceEvent } from '../../../core/plugin/index.ts';
+import { defineMeasure } from '../trace.ts';
 
 interface Seen {
   /** Times in microseconds, in order. */

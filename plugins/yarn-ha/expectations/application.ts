@@ -13,6 +13,7 @@ import type { Text } from '../../../core/plugin/internal.ts';
 import { msg, render, term } from '../../../core/plugin/internal.ts';
 import { APPLICATION_STATES, FINAL_STATUSES, usualStatus } from '../records/application.ts';
 import { applicationIdText, parseAttemptId } from '../records/ids.ts';
+import { type EventOf, traceIn } from '../trace.ts';
 
 const CHANGED = 'yarn-ha/application';
 const ACTIVATED = 'yarn-ha/activated';
@@ -64,7 +65,9 @@ export const application = defineExpectation({
       ? undefined
       : msg`[needs-is-or-status] it needs \`is\`, \`status\` or \`attempts\``,
   namedSubject({ application: name }, world) {
-    const names = world.eventsOfRun(CHANGED).flatMap(({ data }) => [data.name, data.application]);
+    const names = traceIn(world)
+      .eventsOfRun(CHANGED)
+      .flatMap(({ data }) => [data.name, data.application]);
     return { kind: term('application'), name, known: [...new Set(names.map(String))] };
   },
   check({ application: wanted, is, status, attempts }, world) {
@@ -74,7 +77,7 @@ export const application = defineExpectation({
       return render({ holds: 'unknown' as const, saw, absent: 'no ResourceManager was active' });
     }
 
-    const changes = world
+    const changes = traceIn(world)
       .eventsOfRun(CHANGED)
       .filter(({ data }) => data.name === wanted || data.application === wanted);
     const newest = newestApplication(manager, knownTo(manager, changes, world));
@@ -92,7 +95,7 @@ export const application = defineExpectation({
 
 function newestApplication(
   manager: ProcessView,
-  changes: readonly TraceEvent[],
+  changes: readonly EventOf<'application'>[],
 ): KnownApplication | undefined {
   const id = changes
     .map(({ data }) => data.application)
@@ -102,8 +105,8 @@ function newestApplication(
   const lastChange = history.at(-1);
   if (!lastChange || id === undefined) return undefined;
 
-  const state = String(lastChange.data.state);
-  const finalStatus = String(lastChange.data.status || usualStatus(state));
+  const { state } = lastChange.data;
+  const finalStatus = lastChange.data.status || usualStatus(state);
   return {
     manager,
     id: String(id),
@@ -186,13 +189,13 @@ function servingManager(world: CheckWorld): ProcessView | undefined {
 /** Keeps the changes of those applications that this process has recovered or accepted since it last became active. */
 function knownTo(
   manager: ProcessView,
-  changes: readonly TraceEvent[],
+  changes: readonly EventOf<'application'>[],
   world: CheckWorld,
-): TraceEvent[] {
+): EventOf<'application'>[] {
   const activation = lastActivation(manager, world);
   const recovered = (activation?.data.applications ?? []) as readonly unknown[];
   const isRecent = ({ sequence }: TraceEvent) => !activation || sequence > activation.sequence;
-  const removed = world
+  const removed = traceIn(world)
     .eventsOfRun(REMOVED)
     .filter((event) => isFrom(manager, event) && isRecent(event))
     .map(({ data }) => data.application);
@@ -208,17 +211,21 @@ function latestAttempt(
   manager: ProcessView,
   world: CheckWorld,
 ): { number: number; event: TraceEvent } | undefined {
-  const all = world.eventsOfRun(ATTEMPT).flatMap((event) => {
-    const id = parseAttemptId(String(event.data.attempt));
-    return applicationIdText(id) === applicationId ? { number: id.attempt, event } : [];
-  });
+  const all = traceIn(world)
+    .eventsOfRun(ATTEMPT)
+    .flatMap((event) => {
+      const id = parseAttemptId(event.data.attempt);
+      return applicationIdText(id) === applicationId ? { number: id.attempt, event } : [];
+    });
   const activeSince = lastActivation(manager, world)?.time ?? 0;
   const own = all.filter(({ event }) => isFrom(manager, event) && event.time >= activeSince);
   return (own.length > 0 ? own : all).toSorted((a, b) => b.number - a.number)[0];
 }
 
 function lastActivation(manager: ProcessView, world: CheckWorld): TraceEvent | undefined {
-  return world.eventsOfRun(ACTIVATED).findLast((event) => isFrom(manager, event));
+  return traceIn(world)
+    .eventsOfRun(ACTIVATED)
+    .findLast((event) => isFrom(manager, event));
 }
 
 function isFrom({ host, pid, startedAt }: ProcessView, event: TraceEvent): boolean {

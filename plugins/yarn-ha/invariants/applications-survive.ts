@@ -1,7 +1,7 @@
 /** An accepted application is known to the next active ResourceManager, and ends only once. */
 
-import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { defineInvariant } from '../trace.ts';
 import { StoreDeletions, TRACK_DELETIONS } from './store-deletions.ts';
 
 const ENDS: readonly unknown[] = ['FINISHED', 'FAILED', 'KILLED'];
@@ -19,7 +19,7 @@ export const applicationsSurvive = defineInvariant<Applications>({
   background: TRACK_DELETIONS,
   on: {
     application({ known }, { host, data }, fail) {
-      const id = String(data.application);
+      const id = data.application;
       const isEnd = ENDS.includes(data.state);
       if (known.get(id) && !isEnd)
         fail(msg`[runs-again-had] ${host} runs ${id} again, which had ended`);
@@ -28,7 +28,7 @@ export const applicationsSurvive = defineInvariant<Applications>({
     activated({ known, deletions }, event, fail) {
       const { host, data } = event;
       const { wasDeleted } = deletions.take(event);
-      const stored = data.applications as readonly string[];
+      const stored = data.applications;
       for (const [id, hasEnded] of known) {
         if (!data.recovers || (wasDeleted(id) && !stored.includes(id))) known.delete(id);
         else if (!hasEnded && !stored.includes(id))

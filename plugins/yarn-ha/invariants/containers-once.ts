@@ -1,8 +1,8 @@
 /** No container id is allocated twice, not even by different ResourceManagers. */
 
-import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
 import { attemptIdText, parseContainerId } from '../records/ids.ts';
+import { defineInvariant } from '../trace.ts';
 
 export const containersOnce = defineInvariant({
   summary: 'no container ID is issued twice',
@@ -18,7 +18,7 @@ export const containersOnce = defineInvariant({
   },
   on: {
     'container-allocated'({ byAttempt }, { host, data }, fail) {
-      const attempt = attemptIdText(parseContainerId(String(data.container)));
+      const attempt = attemptIdText(parseContainerId(data.container));
       const allocated = byAttempt.get(attempt) ?? new Set();
       if (allocated.has(data.container))
         fail(msg`[gave-out-second] ${host} gave out ${data.container} a second time`);

@@ -1,7 +1,7 @@
 /** Containers keep running during a failover of the ResourceManager. */
 
-import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { defineInvariant } from '../trace.ts';
 
 export const containersRunOn = defineInvariant({
   summary: 'containers keep running while another ResourceManager takes over',

@@ -1,7 +1,7 @@
 /** After another ResourceManager has become active, the old one changes nothing in the state store. */
 
-import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { defineInvariant } from '../trace.ts';
 import { StoreDeletions, TRACK_DELETIONS } from './store-deletions.ts';
 
 interface Writers {
@@ -41,14 +41,14 @@ export const oneWriter = defineInvariant<Writers>({
       const { host, data } = event;
       if (writers.deletions.take(event).isNewStore) writers.newest = -1;
       writers.hasStore.set(host, Boolean(data.recovers));
-      if (data.recovers) writers.newest = Math.max(writers.newest, Number(data.epoch));
+      if (data.recovers) writers.newest = Math.max(writers.newest, data.epoch);
     },
     'write-begun'(writers, { host }) {
       writers.begun.set(host, writers.newest);
     },
     'write-done'(writers, { host, data }, fail) {
       const newest = writers.begun.get(host) ?? -1;
-      if (newest > Number(data.epoch) && writers.hasStore.get(host) !== false) {
+      if (newest > data.epoch && writers.hasStore.get(host) !== false) {
         fail(
           msg`[wrote-epoch-after] ${host} wrote in epoch ${data.epoch}, after another one had begun epoch ${newest}`,
         );

@@ -1,7 +1,8 @@
 /** A ResourceManager that has lost contact with ZooKeeper stays active for one session time-out at most. */
 
-import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
+import type { TraceEvent } from '../../../core/plugin/index.ts';
 import { msg, type Text } from '../../../core/plugin/internal.ts';
+import { defineInvariant } from '../trace.ts';
 
 /** Allowance for the latency of timers and messages. */
 const GRACE_US = 1_000_000;

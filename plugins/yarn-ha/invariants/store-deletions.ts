@@ -1,9 +1,10 @@
 /** The commands that have deleted the state store, or a part of it, since a ResourceManager last became active. */
 
-import type { ClusterPlan, TraceEvent } from '../../../core/plugin/index.ts';
+import type { ClusterPlan } from '../../../core/plugin/index.ts';
 import { hostsRunning, plannedKeys } from '../../hadoop-common/api.ts';
 import { coversFile, type Deletion, emptiesServer, onDeletion } from '../../zookeeper/api.ts';
 import { RESOURCEMANAGER_FILES, yarnKeys } from '../keys/index.ts';
+import type { EventOf } from '../trace.ts';
 
 const STORE_CLASS = yarnKeys['yarn.resourcemanager.store.class'];
 const STORE_URI = yarnKeys['yarn.resourcemanager.fs.state-store.uri'];
@@ -18,12 +19,11 @@ export class StoreDeletions {
   }
 
   /** Forgets the commands so far, and tells what they account for in this `activated` event. */
-  take({ data }: TraceEvent) {
+  take({ data }: EventOf<'activated'>) {
     const { deletions } = this;
     this.deletions = [];
     const isGone = (entry: string) => deletions.some((deletion) => this.covers(deletion, entry));
-    const isNewStore =
-      Number(data.epoch) === 0 && (isGone('EpochNode') || deletions.some(emptiesServer));
+    const isNewStore = data.epoch === 0 && (isGone('EpochNode') || deletions.some(emptiesServer));
     const wasDeleted = (application: string) =>
       isNewStore || isGone('RMAppRoot') || isGone(`RMAppRoot/${application}`);
     return { isNewStore, wasDeleted };

@@ -1,7 +1,7 @@
 /** The containers of a node fit into its memory, also after a failover. */
 
-import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { defineInvariant, type EventOf } from '../trace.ts';
 
 /** Node -> container -> its memory. */
 type Nodes = Map<unknown, Map<unknown, number>>;
@@ -25,7 +25,10 @@ export const withinCapacity = defineInvariant({
   },
 });
 
-function add(nodes: Nodes, { data: { container, node, memory } }: TraceEvent) {
+function add(
+  nodes: Nodes,
+  { data: { container, node, memory } }: EventOf<'container-allocated' | 'container-recovered'>,
+) {
   const own = nodes.get(node) ?? new Map<unknown, number>();
   nodes.set(node, own.set(container, Number(memory)));
   return own;

@@ -1,6 +1,7 @@
 /** `yarn-ha.job-duration`: how long the slowest application took, from its submission to its end. */
 
-import { defineMeasure, type Period } from '../../../core/plugin/index.ts';
+import type { Period } from '../../../core/plugin/index.ts';
+import { defineMeasure } from '../trace.ts';
 
 interface Jobs {
   /** Application id -> its submission time, in microseconds. */
@@ -16,7 +17,7 @@ export const jobDuration = defineMeasure<Jobs>({
   start: () => ({ running: new Map(), ended: [] }),
   on: {
     application({ running, ended }, { time, data }) {
-      const id = data.application as string;
+      const id = data.application;
       const from = running.get(id);
       if (data.state === 'NEW_SAVING') running.set(id, time);
       else if (from !== undefined && ENDS.includes(data.state)) {

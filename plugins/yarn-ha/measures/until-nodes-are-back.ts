@@ -1,6 +1,7 @@
 /** `yarn-ha.until-nodes-are-back`: how long after a failover the last node has registered again. */
 
-import { defineMeasure, type Period } from '../../../core/plugin/index.ts';
+import type { Period } from '../../../core/plugin/index.ts';
+import { defineMeasure } from '../trace.ts';
 
 interface Nodes {
   /** When the current ResourceManager became active, in microseconds. */

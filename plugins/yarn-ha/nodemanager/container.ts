@@ -8,6 +8,7 @@ import { Lifecycle, type StateOf, transitionTable } from '../lifecycle.ts';
 import type { LaunchContext } from '../records/application.ts';
 import { type Container, EXIT, type RegisteredContainer } from '../records/container.ts';
 import { applicationIdText, parseContainerId } from '../records/ids.ts';
+import { traceOf } from '../trace.ts';
 import { classPathAdvice } from './class-path-advice.ts';
 import { CONTAINER_EXECUTOR, JAVA_COMMAND } from './container-executor.ts';
 import type { DiskHealth } from './disk-health.ts';
@@ -206,7 +207,7 @@ export class NodeContainer {
     const begin = () => {
       this.move('KILLING');
       const container = this.container.containerId;
-      this.process.sys.observe('yarn-ha/container-stopped', { container, why });
+      traceOf(this.process.sys).observe('yarn-ha/container-stopped', { container, why });
     };
 
     this.life.on('KILL', {

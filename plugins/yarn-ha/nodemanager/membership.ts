@@ -1,13 +1,13 @@
 /** A decommissioned NodeManager ends by itself, and is out until a ResourceManager accepts a new one from its host. */
 
-import type { Membership } from '../../../core/plugin/internal.ts';
+import { defineMembership } from '../trace.ts';
 
 const IS_MEMBER: Readonly<Record<string, boolean>> = { DECOMMISSIONED: false, RUNNING: true };
 
-export const membership: Membership = {
+export const membership = defineMembership({
   returnsByStart: true,
   on: {
-    'yarn-ha/node': ({ data }) => IS_MEMBER[String(data.state)],
+    'yarn-ha/node': ({ data }) => IS_MEMBER[data.state],
   },
-  hostOf: { 'yarn-ha/node': ({ data }) => String(data.node).split(':')[0]! },
-};
+  hostOf: { 'yarn-ha/node': ({ data }) => data.node.split(':')[0]! },
+});

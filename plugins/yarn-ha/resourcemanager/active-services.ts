@@ -21,6 +21,7 @@ import { APPLICATION_MASTER_PROTOCOL } from '../protocols/application-master-pro
 import { RESOURCE_TRACKER } from '../protocols/resource-tracker.ts';
 import { type ContainerStatus, EXIT } from '../records/container.ts';
 import { applicationIdText, parseAttemptId } from '../records/ids.ts';
+import { traceOf } from '../trace.ts';
 import { Application } from './application.ts';
 import { ApplicationMasterService } from './application-master-service.ts';
 import { applicationSummary } from './application-summary.ts';
@@ -167,7 +168,11 @@ export class ActiveServices {
     } else this.readyAt = sys.clock.monotonic();
 
     const applications = [...this.applications.keys()];
-    sys.observe('yarn-ha/activated', { epoch: this.context.epoch, recovers, applications });
+    traceOf(sys).observe('yarn-ha/activated', {
+      epoch: this.context.epoch,
+      recovers,
+      applications,
+    });
     await sys.sleep(sys.random('RMActiveServices').int(STARTUP.minMs, STARTUP.maxMs));
     this.serve('yarn.resourcemanager.resource-tracker.address', RESOURCE_TRACKER, this.tracker);
 
@@ -204,7 +209,7 @@ export class ActiveServices {
     const text = `Application should be expired, max number of completed apps kept in memory met: maxCompletedAppsInMemory = ${most}, removing app ${oldest} from memory: `;
     log.info('resourcemanager.RMAppManager', text);
     this.applications.delete(oldest);
-    this.process.sys.observe('yarn-ha/application-removed', { application: oldest });
+    traceOf(this.process.sys).observe('yarn-ha/application-removed', { application: oldest });
   }
 
   private serve(key: AddressKey, protocol: string, service: object): void {

@@ -8,6 +8,7 @@ import { isMutantOn } from '../mutants.ts';
 import { yarnException } from '../protocols/exceptions.ts';
 import type { ApplicationReport, ApplicationState, Submission } from '../records/application.ts';
 import { parseAttemptId } from '../records/ids.ts';
+import { traceOf } from '../trace.ts';
 import { timeText } from '../web/times.ts';
 import { Attempt, type AttemptOwner } from './attempt.ts';
 import type { RecoveredApplication } from './recovery/state-store.ts';
@@ -385,7 +386,7 @@ export class Application implements AttemptOwner {
     const { applicationId: application, shown } = this;
     const { finalStatus: status } = this;
     const unusual = shown === 'FINISHED' && status !== 'SUCCEEDED' && { status };
-    sys.observe('yarn-ha/application', {
+    traceOf(sys).observe('yarn-ha/application', {
       application,
       name: this.submission.name,
       state: shown,

@@ -6,6 +6,7 @@ import { Lifecycle, transitionTable } from '../lifecycle.ts';
 import type { AttemptReport, FinalStatus, Submission } from '../records/application.ts';
 import { type Container, type ContainerStatus, EXIT } from '../records/container.ts';
 import { attemptIdText, parseApplicationId } from '../records/ids.ts';
+import { traceOf } from '../trace.ts';
 import { launchMaster } from './master-launcher.ts';
 import type { StoredAttempt } from './recovery/stored-records.ts';
 import type { RMContext } from './rm-context.ts';
@@ -100,7 +101,11 @@ export class Attempt {
   start(): void {
     const { process, scheduler } = this.context;
     const { failures, mostAttempts: most } = this.application;
-    process.sys.observe('yarn-ha/attempt-begun', { attempt: this.attemptId, failures, most });
+    traceOf(process.sys).observe('yarn-ha/attempt-begun', {
+      attempt: this.attemptId,
+      failures,
+      most,
+    });
     this.move('SUBMITTED', 'START');
     this.scheduled.needsMaster = true;
     this.scheduled.ask([
@@ -332,6 +337,6 @@ export class Attempt {
     const text = `${this.attemptId} State change from ${this.state} to ${to} on event = ${event}`;
     log.info(LOGGER, text);
     this.life.state = to;
-    sys.observe('yarn-ha/attempt', { attempt: this.attemptId, state: to });
+    traceOf(sys).observe('yarn-ha/attempt', { attempt: this.attemptId, state: to });
   }
 }

@@ -13,6 +13,7 @@ import {
 } from '../../hadoop-common/api.ts';
 import { hasYarnBug } from '../history/bugs.ts';
 import { yarnKeys } from '../keys/index.ts';
+import { traceOf } from '../trace.ts';
 import { activeRMInfo, electionSettings } from './election-settings.ts';
 
 const LOGGER = 'resourcemanager.ActiveStandbyElectorBasedElectorService';
@@ -38,7 +39,7 @@ export class EmbeddedElector {
     this.elector = new ActiveStandbyElector(process, electionSettings(process.conf), {
       becomeActive: async () => {
         this.stepDown?.cancel();
-        process.sys.observe('yarn-ha/lock-held', {});
+        traceOf(process.sys).observe('yarn-ha/lock-held');
 
         try {
           await service.transitionToActive();
@@ -92,7 +93,7 @@ export class EmbeddedElector {
       `Lost contact with Zookeeper. Transitioning to standby in ${timeoutMs} ms if connection is not reestablished.`,
     );
     this.stepDown?.cancel();
-    sys.observe('yarn-ha/contact-lost', { limitMs: timeoutMs });
+    traceOf(sys).observe('yarn-ha/contact-lost', { limitMs: timeoutMs });
     if (hasYarnBug(sys, 'YARN-5677')) return;
 
     const origin = {

@@ -4,6 +4,7 @@ import { immutable } from '../../../core/plugin/internal.ts';
 import { type DaemonProcess, DEFAULT_RACK } from '../../hadoop-common/api.ts';
 import type { NodeReport, NodeState } from '../records/node.ts';
 import { NO_RESOURCES, type Resource } from '../records/resource.ts';
+import { traceOf } from '../trace.ts';
 import type { Scheduler } from './scheduler/scheduler.ts';
 
 const LOGGER = 'rmnode.RMNodeImpl';
@@ -124,7 +125,7 @@ export class Nodes {
     log.info(LOGGER, `${node.nodeId} Node Transitioned from ${node.state} to ${to}`);
     node.state = to;
     this.running = undefined;
-    sys.observe('yarn-ha/node', { node: node.nodeId, state: to });
+    traceOf(sys).observe('yarn-ha/node', { node: node.nodeId, state: to });
     this.reportLiveness(node, isNodeLive(node));
   }
 

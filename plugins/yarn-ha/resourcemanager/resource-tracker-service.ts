@@ -6,6 +6,7 @@ import type { Heartbeat, ResourceTracker } from '../protocols/resource-tracker.t
 import { type ContainerStatus, EXIT, type RegisteredContainer } from '../records/container.ts';
 import { applicationIdText, attemptIdText, parseContainerId } from '../records/ids.ts';
 import { resourceText } from '../records/resource.ts';
+import { traceOf } from '../trace.ts';
 import { Decommissioning } from './decommissioning.ts';
 import type { HostLists } from './host-lists.ts';
 import type { LivenessMonitor } from './liveness-monitor.ts';
@@ -139,7 +140,7 @@ export class ResourceTrackerService implements Protocol {
 
     if (status.state === 'RUNNING') {
       const found = { container: containerId, node: node.nodeId, memory: resource.memoryMb };
-      process.sys.observe('yarn-ha/container-recovered', found);
+      traceOf(process.sys).observe('yarn-ha/container-recovered', found);
     }
     if (isMutantOn(process.sys, 'ignore-recovered')) return;
 

@@ -1,13 +1,9 @@
 /** `owner: alice`: checks which client owns an ephemeral node, by the clients' sessions. */
 
-import {
-  type CheckWorld,
-  describeSelector,
-  type Holder,
-  type TraceEvent,
-} from '../../../core/plugin/index.ts';
+import { type CheckWorld, describeSelector, type Holder } from '../../../core/plugin/index.ts';
 import { matcherToMessage, msg, type Text } from '../../../core/plugin/internal.ts';
 import { hexId } from '../../../core/plugin/zookeeper.ts';
+import { type EventOf, traceIn } from '../trace.ts';
 
 export const SESSION_HELD = 'zookeeper/session-held';
 
@@ -27,7 +23,7 @@ export function describeOwnerMismatch(
   if (held.some(({ data }) => data.session === owner)) return undefined;
 
   const who = wanted.kind === 'terminal' ? wanted.name : describeSelector(wanted.selector);
-  const ids = held.map(({ data }) => hexId(data.session as bigint)).join(', ');
+  const ids = held.map(({ data }) => hexId(data.session)).join(', ');
   const theirs =
     ids === '' ? msg`[holds-no-session] ${who} holds no session` : msg`[holds] ${who} holds ${ids}`;
   return msg`[owner] owner is ${shown}${holderOf(owner, world)} (${theirs})`;
@@ -43,8 +39,11 @@ export function resolveOwnerSelector(wanted: Holder | undefined, world: CheckWor
 }
 
 /** The newest session of the terminal, or of each process. */
-function heldBy(wanted: Exclude<Holder, { kind: 'id' }>, world: CheckWorld): TraceEvent[] {
-  const all = world.eventsOfRun(SESSION_HELD);
+function heldBy(
+  wanted: Exclude<Holder, { kind: 'id' }>,
+  world: CheckWorld,
+): EventOf<'session-held'>[] {
+  const all = traceIn(world).eventsOfRun(SESSION_HELD);
   if (wanted.kind === 'terminal') {
     const newest = all.findLast(({ terminal }) => terminal === wanted.name);
     return newest ? [newest] : [];
@@ -67,7 +66,9 @@ function processesOf(
 
 function holderOf(session: bigint, world: CheckWorld): Text {
   if (session === 0n) return msg`[so-no-ephemeral] , so it is not ephemeral`;
-  const holder = world.eventsOfRun(SESSION_HELD).find(({ data }) => data.session === session);
+  const holder = traceIn(world)
+    .eventsOfRun(SESSION_HELD)
+    .find(({ data }) => data.session === session);
   if (!holder) return '';
   return msg`[which-holds] , which ${holder.terminal ?? msg`[process] ${holder.process} on ${holder.host}`} holds`;
 }

@@ -12,6 +12,7 @@ import {
 } from '../../../core/plugin/index.ts';
 import { msg, type Text } from '../../../core/plugin/internal.ts';
 import { mayShareEnsemble } from '../ensembles.ts';
+import { traceIn } from '../trace.ts';
 
 const OPENED = 'zookeeper/session-opened';
 const HELD = 'zookeeper/session-held';
@@ -67,7 +68,9 @@ export const expireSession = defineFault({
 
 /** The leader of the ensemble that has opened the session. */
 function leaderOfSession(world: FaultWorld, id: bigint): ProcessView | undefined {
-  const opened = world.events(OPENED).findLast(({ data }) => data.session === id);
+  const opened = traceIn(world)
+    .events(OPENED)
+    .findLast(({ data }) => data.session === id);
   return findLeaders(world).find(
     ({ host }) => !opened || mayShareEnsemble(host, opened.host, world.cluster),
   );
@@ -94,10 +97,10 @@ function findSessions(
     : hosts && world.processes().filter((view) => hosts.includes(view.host));
   if (!holders) return named === undefined ? [] : [named];
 
-  const held = world
+  const held = traceIn(world)
     .events(HELD)
     .filter((event) => holders.some((view) => view.host === event.host && view.pid === event.pid))
-    .map(({ data }) => data.session as bigint);
+    .map(({ data }) => data.session);
 
   return [...new Set(held)].filter(
     (id) => !isOver(world, id) && (session === undefined || id === named),
@@ -106,7 +109,9 @@ function findSessions(
 
 /** The session with this id, or the newest open one. */
 function findSession(world: FaultWorld, session: string | undefined): bigint | undefined {
-  const opened = world.events(OPENED).map(({ data }) => data.session as bigint);
+  const opened = traceIn(world)
+    .events(OPENED)
+    .map(({ data }) => data.session);
   if (session === undefined) return opened.findLast((id) => !isOver(world, id));
   const wanted = idOf(session);
   return opened.find((id) => BigInt.asUintN(64, id) === wanted);
@@ -125,5 +130,9 @@ function describeMissingSession(session: string | undefined): Text {
 }
 
 function isOver(world: FaultWorld, id: bigint): boolean {
-  return ENDINGS.some((kind) => world.events(kind).some(({ data }) => data.session === id));
+  return ENDINGS.some((kind) =>
+    traceIn(world)
+      .events(kind)
+      .some(({ data }) => data.session === id),
+  );
 }

@@ -3,8 +3,8 @@
  * delivers a. So every served or established history is a prefix of the longest one, or extends it.
  */
 
-import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { defineInvariant, type EventWith } from '../trace.ts';
 import { type Fail, hex, ServerHistories, zxidOf } from './history.ts';
 
 interface LongestHistory {
@@ -13,7 +13,7 @@ interface LongestHistory {
   end: number;
 }
 
-function checkAndExtend(longest: LongestHistory, event: TraceEvent, fail: Fail): void {
+function checkAndExtend(longest: LongestHistory, event: EventWith<'zxid'>, fail: Fail): void {
   const { servers, end } = longest;
   if (servers.isAlone(event)) return;
   const zxid = zxidOf(event);

@@ -1,7 +1,7 @@
 /** Each reply matches the committed history at the zxid of its header. */
 
-import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg, type Text } from '../../../core/plugin/internal.ts';
+import { defineInvariant } from '../trace.ts';
 import type { TracedReply, TracedRequest } from '../workloads/wire/operations.ts';
 import { isWrite, messageKeyOf, parseReply } from './client-events.ts';
 import { type Fail, hex, zxidOf } from './history.ts';
@@ -135,7 +135,7 @@ export const answers = defineInvariant({
       const asked = state.waiting.get(key);
       state.waiting.delete(key);
       if (asked === undefined || state.reference.isTreeUnknown) return;
-      const err = event.data.err as number;
+      const { err } = event.data;
       const identities = state.reference.identitiesOf(event);
       const reply: Reply = { zxid: zxidOf(event), err, body: parseReply(event), identities };
       if (READS.has(asked.op)) checkRead(state, asked, reply, fail);

@@ -1,7 +1,7 @@
 /** Reads requests and replies from the trace events of client connections. */
 
-import type { TraceEvent } from '../../../core/plugin/index.ts';
 import { hex } from '../platform.ts';
+import type { EventOf, EventWith } from '../trace.ts';
 import type { TracedReply, TracedRequest } from '../workloads/wire/operations.ts';
 
 const WRITES: ReadonlySet<string> = new Set([
@@ -11,22 +11,22 @@ const WRITES: ReadonlySet<string> = new Set([
 
 export const isWrite = ({ op }: TracedRequest): boolean => WRITES.has(op);
 
-export const parseRequest = (event: TraceEvent): TracedRequest =>
-  JSON.parse(event.data.operation as string) as TracedRequest;
+export const parseRequest = (event: EventOf<'client-asked'>): TracedRequest =>
+  JSON.parse(event.data.operation) as TracedRequest;
 
-export const parseReply = (event: TraceEvent): TracedReply =>
-  JSON.parse(event.data.answer as string) as TracedReply;
+export const parseReply = (event: EventOf<'client-answered'>): TracedReply =>
+  JSON.parse(event.data.answer) as TracedReply;
 
-export const connectionOf = (event: TraceEvent): string =>
+export const connectionOf = (event: EventWith<'connection'>): string =>
   `${event.hostIndex}:${event.pid}:${event.data.connection}`;
 
-export const sessionOf = (event: TraceEvent): string => hex(event.data.session as bigint);
+export const sessionOf = (event: EventWith<'session'>): string => hex(event.data.session);
 
 export const requestKey = (session: string, cxid: number): string => `${session}:${cxid}`;
 
-export const requestKeyOf = (event: TraceEvent): string =>
-  requestKey(sessionOf(event), event.data.cxid as number);
+export const requestKeyOf = (event: EventWith<'session' | 'cxid'>): string =>
+  requestKey(sessionOf(event), event.data.cxid);
 
 /** A key that is equal for a request and its reply on one connection. */
-export const messageKeyOf = (event: TraceEvent): string =>
+export const messageKeyOf = (event: EventOf<'client-asked' | 'client-answered'>): string =>
   `${connectionOf(event)} ${requestKeyOf(event)}`;

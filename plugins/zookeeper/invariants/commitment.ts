@@ -3,8 +3,8 @@
  * with. A follower or observer serves clients only in an epoch whose leader is established.
  */
 
-import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { defineInvariant, type EventWith } from '../trace.ts';
 import { epochOf, type Fail, hex, ServerHistories, zxidOf } from './history.ts';
 
 interface Commitments {
@@ -13,7 +13,11 @@ interface Commitments {
   readonly committed: Map<number, number>;
 }
 
-function checkCommitted({ servers, committed }: Commitments, event: TraceEvent, fail: Fail): void {
+function checkCommitted(
+  { servers, committed }: Commitments,
+  event: EventWith<'zxid'>,
+  fail: Fail,
+): void {
   if (servers.isAlone(event)) return;
   const { histories } = servers;
   const zxid = histories.last(zxidOf(event));
@@ -39,7 +43,7 @@ export const commitment = defineInvariant({
       const { mode, epoch } = event.data;
       state.servers.recordMode(event);
       const isLearner = mode === 'follower' || mode === 'observer';
-      if (isLearner && !state.servers.histories.isEstablished(epoch as number)) {
+      if (isLearner && !state.servers.histories.isEstablished(epoch)) {
         fail(
           msg`[serves-epoch-not] ${event.host} serves in epoch ${epoch}, which is not established`,
         );

@@ -1,7 +1,7 @@
 /** Durability: every later leader has all committed transactions, under the same zxids. */
 
-import type { TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import type { EventOf, EventWith } from '../trace.ts';
 import { type Fail, hex, zxidOf } from './history.ts';
 import { defineWithLedger, type Ledger, type LedgerFactory } from './ledger.ts';
 import { SurvivalCheck } from './survival.ts';
@@ -15,7 +15,7 @@ interface Committed {
 }
 
 /** A standalone server has no epochs, so a loss shows only in the zxid with which it starts to serve. */
-function checkStandalone({ standalone }: Committed, event: TraceEvent, fail: Fail): void {
+function checkStandalone({ standalone }: Committed, event: EventOf<'serving'>, fail: Fail): void {
   const required = standalone?.get(event.host);
   if (required === undefined || event.data.mode !== 'standalone') return;
   const zxid = zxidOf(event);
@@ -26,7 +26,11 @@ function checkStandalone({ standalone }: Committed, event: TraceEvent, fail: Fai
     );
 }
 
-function checkSameContents({ digests }: Committed, event: TraceEvent, fail: Fail): void {
+function checkSameContents(
+  { digests }: Committed,
+  event: EventWith<'zxid' | 'digest'>,
+  fail: Fail,
+): void {
   const zxid = zxidOf(event);
   const committed = digests.get(zxid);
   if (digests.isDropped(zxid)) {
@@ -59,7 +63,7 @@ export const durability = defineWithLedger({
     },
     committed: (state, event, fail) => {
       checkSameContents(state, event, fail);
-      state.digests.set(zxidOf(event), event.data.digest as string);
+      state.digests.set(zxidOf(event), event.data.digest);
       state.survival.requireSurvival(zxidOf(event), fail);
     },
     proposed: checkSameContents,

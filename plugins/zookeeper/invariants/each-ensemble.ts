@@ -3,6 +3,7 @@
 import type { ClusterPlan, InvariantDefinition, TraceEvent } from '../../../core/plugin/index.ts';
 import { onDeletion } from '../../linux/api.ts';
 import { ensembleOf } from '../ensembles.ts';
+import { defineInvariant, type EventOf, type Handlers } from '../trace.ts';
 import { serverHosts } from '../zoo-cfg.ts';
 import { EnsembleState, type FailWithHint, type Handler } from './ensemble-state.ts';
 import { ServerProcesses } from './server-processes.ts';
@@ -35,14 +36,14 @@ class Ensembles {
     return [this.ofSessions.get(session) ?? this.ofServer(event)];
   }
 
-  recordStart(event: TraceEvent, fail: FailWithHint): void {
+  recordStart(event: EventOf<'recovered'>, fail: FailWithHint): void {
     const ensemble = this.ofServer(event);
     // The older process still has the server's data in memory, whatever this one has found on disk.
     if (this.processes.isDuplicate(event)) ensemble.ids.recordId(event);
     else ensemble.recordStart(event, fail);
   }
 
-  recordSession(event: TraceEvent): void {
+  recordSession(event: EventOf<'session-opened'>): void {
     if (this.all.length > 1) this.ofSessions.set(event.data.session, this.ofServer(event));
   }
 }
@@ -53,7 +54,7 @@ const DELETIONS = onDeletion((ensembles: Ensembles, deletion) =>
   ensembles.ofServer(deletion).recordDeletion(deletion),
 );
 
-const BACKGROUND: Readonly<Record<string, Route>> = {
+const BACKGROUND: Handlers<Ensembles> = {
   ...DELETIONS,
   'process/exited': (ensembles, event) => {
     ensembles.processes.recordExit(event);
@@ -97,7 +98,7 @@ export function forEachEnsemble(invariant: InvariantDefinition): InvariantDefini
     routes.recovered?.(ensembles, start, fail);
   };
 
-  return {
+  return defineInvariant<Ensembles>({
     summary: invariant.summary,
     start: (cluster) => new Ensembles(() => invariant.start(), cluster),
     afterLoss(ensembles, hosts) {
@@ -106,5 +107,5 @@ export function forEachEnsemble(invariant: InvariantDefinition): InvariantDefini
     },
     background: { ...BACKGROUND, looking: admit, serving: admit },
     on: routes,
-  };
+  });
 }

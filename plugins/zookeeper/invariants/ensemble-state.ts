@@ -7,6 +7,7 @@ import type { TraceEvent } from '../../../core/plugin/index.ts';
 import { msg, type Text } from '../../../core/plugin/internal.ts';
 import type { Deletion } from '../../linux/api.ts';
 import { emptiesServer, touchesServer } from '../deletions.ts';
+import type { EventOf } from '../trace.ts';
 import { type Fail, ServerIds, zxidOf } from './history.ts';
 
 export type FailWithHint = (why: Text, hint?: Text) => void;
@@ -59,7 +60,7 @@ export class EnsembleState {
   }
 
   /** @param event the first `recovered` of a process */
-  recordStart(event: TraceEvent, fail: FailWithHint): void {
+  recordStart(event: EventOf<'recovered'>, fail: FailWithHint): void {
     this.ids.recordId(event);
     const server = this.ids.keyOf(event);
     const isEmpty = zxidOf(event) === 0 && event.data.epoch === 0;
@@ -83,13 +84,13 @@ export class EnsembleState {
     if (this.fresh && !this.fresh.emptied.has(this.ids.keyOf(event))) this.keepOldState(fail);
   }
 
-  recordLeader(event: TraceEvent): void {
+  recordLeader(event: EventOf<'established'>): void {
     this.recordEpochWritten(event);
     if (this.fresh) this.fresh.hasLeader = true;
   }
 
   /** Transactions that arrive before the empty servers have a leader of their own are old ones. */
-  recordSync(event: TraceEvent, fail: FailWithHint): void {
+  recordSync(event: EventOf<'synced'>, fail: FailWithHint): void {
     this.recordEpochWritten(event);
     if (zxidOf(event) > 0) this.blank.delete(event.host);
     if (this.fresh && !this.fresh.hasLeader && zxidOf(event) > 0) this.keepOldState(fail);

@@ -1,7 +1,7 @@
 /** Global primary order: an earlier primary's transactions are delivered before a later one's. */
 
-import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { defineInvariant } from '../trace.ts';
 import { epochOf, hex, ServerHistories, TRACK_SERVERS, zxidOf } from './history.ts';
 
 export const globalPrimaryOrder = defineInvariant({

@@ -9,6 +9,7 @@
 
 import type { TraceEvent } from '../../../core/plugin/index.ts';
 import type { Text } from '../../../core/plugin/internal.ts';
+import type { EventOf, EventWith, Handlers } from '../trace.ts';
 
 export type Fail = (why: Text) => void;
 
@@ -21,8 +22,8 @@ const MAX_HOSTS = 2 ** 15;
 /** Every invariant asks for the zxid of the same event, and converting a `bigint` is slow. */
 let converted = { zxid: 0n, number: 0 };
 
-export function zxidOf(event: TraceEvent): number {
-  const zxid = event.data.zxid as bigint;
+export function zxidOf(event: EventWith<'zxid'>): number {
+  const { zxid } = event.data;
   if (zxid !== converted.zxid) converted = { zxid, number: Number(zxid) };
   return converted.number;
 }
@@ -40,8 +41,8 @@ export class ServerIds {
   private readonly ids = new Map<number, number>();
 
   /** Stores the server id of a process, from `recovered` or `membership`. */
-  recordId(event: TraceEvent): void {
-    this.ids.set(processKey(event), event.data.server as number);
+  recordId(event: EventWith<'server'>): void {
+    this.ids.set(processKey(event), event.data.server);
   }
 
   idOf(event: TraceEvent): number {
@@ -58,8 +59,8 @@ export class ServerIds {
 export class EpochHistories {
   private readonly begun = new Map<number, number>();
 
-  establish(event: TraceEvent): void {
-    this.begun.set(event.data.epoch as number, zxidOf(event));
+  establish(event: EventOf<'established'>): void {
+    this.begun.set(event.data.epoch, zxidOf(event));
   }
 
   /** The zxid of a history's last transaction. A zxid with counter 0 resolves to its epoch's initial history. */
@@ -112,20 +113,20 @@ export class ServerHistories {
   }
 
   /** Moves the end of the server's history to the event's zxid. @returns the previous end, if known */
-  moveEnd(event: TraceEvent): number | undefined {
+  moveEnd(event: EventWith<'zxid'>): number | undefined {
     const end = this.ends.get(processKey(event));
     this.ends.set(processKey(event), zxidOf(event));
     return end === undefined ? undefined : this.histories.last(end);
   }
 
-  recordMode(event: TraceEvent): void {
+  recordMode(event: EventOf<'serving'>): void {
     if (event.data.mode === 'standalone') this.alone.add(processKey(event));
   }
 }
 
-type Handler = (state: { readonly servers: ServerHistories }, event: TraceEvent) => void;
+type WithHistories = { readonly servers: ServerHistories };
 
-const moveEnd: Handler = ({ servers }, event) => servers.moveEnd(event);
+const moveEnd = ({ servers }: WithHistories, event: EventWith<'zxid'>) => servers.moveEnd(event);
 
 /**
  * Event handlers that update {@link ServerHistories}, except `delivered`. `recovered` may name an
@@ -140,4 +141,4 @@ export const TRACK_SERVERS = {
     servers.moveEnd(event);
   },
   serving: ({ servers }, event) => servers.recordMode(event),
-} satisfies Record<string, Handler>;
+} satisfies Handlers<WithHistories>;

@@ -23,7 +23,7 @@ export const integrity = defineWithLedger({
           msg`[proposed-leader-epoch] ${host} proposed ${hex(zxid)} as leader of epoch ${data.epoch}`,
         );
       }
-      digests.set(zxid, data.digest as string);
+      digests.set(zxid, data.digest);
     },
     delivered: ({ servers, digests }, event, fail) => {
       const { host } = event;
@@ -39,7 +39,7 @@ export const integrity = defineWithLedger({
         if (servers.histories.isEstablished(epochOf(zxid))) {
           fail(msg`[applied-nobody-proposed] ${host} applied ${hex(zxid)}, which nobody proposed`);
         }
-        digests.set(zxid, event.data.digest as string);
+        digests.set(zxid, event.data.digest);
       } else if (digest !== event.data.digest) {
         fail(
           msg`[applied-other-contents] ${host} applied ${hex(zxid)} with other contents than were proposed`,

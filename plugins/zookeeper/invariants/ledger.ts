@@ -5,6 +5,7 @@
  */
 
 import type { InvariantDefinition, TraceEvent } from '../../../core/plugin/index.ts';
+import type { EventOf, EventWith, Handlers } from '../trace.ts';
 import { type Fail, ServerIds, zxidOf } from './history.ts';
 
 /** Number of transactions that are stored and dropped together. */
@@ -81,7 +82,7 @@ class Progress {
   }
 
   /** Records where a restarted server's log ends. The tail of the log may still be truncated later. */
-  recordRestart(event: TraceEvent, zxid: number): void {
+  recordRestart(event: EventOf<'recovered'>, zxid: number): void {
     this.servers.recordId(event);
     this.setLogged(event, zxid);
     const applied = this.applied.get(this.servers.keyOf(event));
@@ -89,7 +90,8 @@ class Progress {
   }
 }
 
-const isApplied: Handler<Progress> = (progress, event) => progress.setApplied(event, zxidOf(event));
+const isApplied = (progress: Progress, event: EventWith<'zxid'>) =>
+  progress.setApplied(event, zxidOf(event));
 
 const PROGRESS: Handlers<Progress> = {
   recovered: (progress, event) => progress.recordRestart(event, zxidOf(event)),
@@ -101,7 +103,8 @@ const PROGRESS: Handlers<Progress> = {
 };
 
 type Handler<S> = (state: S, event: TraceEvent, fail: Fail) => void;
-type Handlers<S> = Readonly<Record<string, Handler<S>>>;
+/** Handlers as the runtime calls them, by a kind that is known only then. */
+type HandlersByKind<S> = Readonly<Record<string, Handler<S> | undefined>>;
 
 /** Creates a ledger that drops the transactions that all servers have. */
 export type LedgerFactory = <T>() => Ledger<T>;
@@ -123,7 +126,8 @@ export function defineWithLedger<S>(invariant: {
   const kinds = [...new Set([...Object.keys(PROGRESS), ...Object.keys(on)])];
 
   const handler = (kind: string): Handler<StateWithProgress<S>> => {
-    const [first, then] = [PROGRESS[kind], on[kind]];
+    const first = (PROGRESS as HandlersByKind<Progress>)[kind];
+    const then = (on as HandlersByKind<S>)[kind];
     return ({ progress, own }, event, fail) => {
       first?.(progress, event, fail);
       then?.(own, event, fail);

@@ -4,8 +4,8 @@
  * replying leader had acknowledged before.
  */
 
-import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { defineInvariant, type EventOf } from '../trace.ts';
 import type { TracedRequest } from '../workloads/wire/operations.ts';
 import { isWrite, messageKeyOf, requestKey, requestKeyOf, sessionOf } from './client-events.ts';
 import { epochOf, type Fail, hex, zxidOf } from './history.ts';
@@ -23,7 +23,12 @@ interface Writes {
   acknowledged: number;
 }
 
-function acknowledge(state: Writes, event: TraceEvent, { after }: Waiting, fail: Fail): void {
+function acknowledge(
+  state: Writes,
+  event: EventOf<'client-answered'>,
+  { after }: Waiting,
+  fail: Fail,
+): void {
   const zxid = zxidOf(event);
   if (zxid <= after) {
     fail(

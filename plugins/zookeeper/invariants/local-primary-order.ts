@@ -22,7 +22,7 @@ export const localPrimaryOrder = defineWithLedger({
     ...TRACK_SERVERS,
     proposed: ({ latest, previous, firstCounters }, event) => {
       const zxid = zxidOf(event);
-      const epoch = event.data.epoch as number;
+      const { epoch } = event.data;
       if (!latest.has(epoch)) firstCounters.set(epoch, counterOf(zxid));
       previous.set(zxid, latest.get(epoch));
       latest.set(epoch, zxid);

@@ -5,8 +5,8 @@
  * uncommitted. A joining server uses it from UPTODATE on, and passes it on in elections.
  */
 
-import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { defineInvariant } from '../trace.ts';
 import { type Fail, hex, processKey, zxidOf } from './history.ts';
 import { MembershipHistory } from './memberships.ts';
 
@@ -46,18 +46,18 @@ export const membership = defineInvariant({
     membership: ({ memberships, inForce, started }, event) => {
       memberships.recordMembership(event);
       // Trusts the membership that a server reads from its own files at startup to have been in force.
-      if (!started.has(processKey(event))) inForce.add(Number(event.data.version as bigint));
+      if (!started.has(processKey(event))) inForce.add(Number(event.data.version));
       started.add(processKey(event));
     },
     recovered: ({ memberships }, event) => memberships.recovered(event),
     'epoch-accepted': ({ memberships, promised }, event) => {
-      const epoch = event.data.epoch as number;
+      const { epoch } = event.data;
       const servers = promised.get(epoch) ?? new Set<number>();
       promised.set(epoch, servers.add(memberships.servers.idOf(event)));
     },
     established: (state, event, fail) => {
       const { memberships, promised, inForce } = state;
-      const epoch = event.data.epoch as number;
+      const { epoch } = event.data;
       const servers = promised.get(epoch) ?? new Set<number>();
       for (const members of memberships.established(event)) {
         if (members.isQuorum(servers)) continue;
@@ -90,7 +90,7 @@ export const membership = defineInvariant({
       joining.delete(processKey(event));
     },
     reconfigured: ({ memberships, inForce, joining, early }, event, fail) => {
-      const version = Number(event.data.version as bigint);
+      const version = Number(event.data.version);
       if (inForce.has(version) || early.has(version)) return;
       if (joining.has(processKey(event)) && memberships.createsMembership(version)) {
         early.add(version);

@@ -4,7 +4,7 @@
  * the groups.
  */
 
-import type { TraceEvent } from '../../../core/plugin/index.ts';
+import type { EventOf } from '../trace.ts';
 import { epochOf, ServerIds } from './history.ts';
 
 export class Members {
@@ -57,10 +57,10 @@ export class MembershipHistory {
   private readonly reported = new Map<number, number[]>();
   private readonly epochs = new Map<number, EpochMemberships>();
 
-  recordMembership(event: TraceEvent): void {
+  recordMembership(event: EventOf<'membership'>): void {
     const { data } = event;
-    const version = Number(data.version as bigint);
-    this.known.set(version, new Members(data.members as string));
+    const version = Number(data.version);
+    this.known.set(version, new Members(data.members));
     const epoch = this.epochs.get(epochOf(version));
     const isProposed = epoch !== undefined && version > epoch.begun;
     if (isProposed && !epoch.proposed.includes(version)) epoch.proposed.push(version);
@@ -70,16 +70,16 @@ export class MembershipHistory {
   }
 
   /** Clears a server's reported memberships at startup, and when it stops leading or following. */
-  recovered(event: TraceEvent): void {
+  recovered(event: EventOf<'recovered'>): void {
     this.servers.recordId(event);
     this.reported.delete(this.servers.keyOf(event));
   }
 
   /** Records a newly established leader. @returns the memberships whose quorums it needed, or none if unknown */
-  established(event: TraceEvent): readonly Members[] {
+  established(event: EventOf<'established'>): readonly Members[] {
     const versions = [...new Set(this.reported.get(this.servers.keyOf(event)) ?? [])];
     if (versions.length === 0) return [];
-    this.epochs.set(event.data.epoch as number, { begun: Math.max(...versions), proposed: [] });
+    this.epochs.set(event.data.epoch, { begun: Math.max(...versions), proposed: [] });
     return versions.map((version) => this.known.get(version) as Members);
   }
 

@@ -3,8 +3,8 @@
  * must therefore have the same tree, however they obtained it.
  */
 
-import type { TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import type { EventWith } from '../trace.ts';
 import { epochOf, type Fail, hex, ServerHistories, zxidOf } from './history.ts';
 import { defineWithLedger, type Ledger, type LedgerFactory } from './ledger.ts';
 
@@ -14,12 +14,12 @@ interface Trees {
   readonly servers: ServerHistories;
 }
 
-function compare({ seen, servers }: Trees, event: TraceEvent, fail: Fail): void {
+function compare({ seen, servers }: Trees, event: EventWith<'zxid' | 'tree'>, fail: Fail): void {
   const zxid = zxidOf(event);
   // Skips epoch 0, which is the empty tree or the history of a standalone server.
   if (epochOf(zxid) === 0 || servers.isAlone(event)) return;
   const { host } = event;
-  const tree = event.data.tree as number;
+  const { tree } = event.data;
   const first = seen.get(zxid);
   if (first === undefined) seen.set(zxid, { tree, host });
   else if (first.tree !== tree) {

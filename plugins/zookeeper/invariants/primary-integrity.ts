@@ -3,7 +3,7 @@
  * epochs.
  */
 
-import { defineInvariant } from '../../../core/plugin/index.ts';
+import { defineInvariant } from '../trace.ts';
 import { ServerHistories, zxidOf } from './history.ts';
 import { SurvivalCheck } from './survival.ts';
 

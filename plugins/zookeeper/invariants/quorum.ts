@@ -3,8 +3,8 @@
  * of both the old and the new membership. If no membership is known, `established` gives the quorum size.
  */
 
-import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { defineInvariant, type EventWith } from '../trace.ts';
 import { epochOf, type Fail, hex, processKey, zxidOf } from './history.ts';
 import { MembershipHistory } from './memberships.ts';
 
@@ -29,7 +29,7 @@ function holders({ logged }: Logs, zxid: number): number[] {
   return logs.filter(({ end }) => end >= zxid).map(({ server }) => server);
 }
 
-function checkQuorum(logs: Logs, event: TraceEvent, fail: Fail): void {
+function checkQuorum(logs: Logs, event: EventWith<'zxid' | 'epoch'>, fail: Fail): void {
   const zxid = zxidOf(event);
   const { memberships, quorums } = logs;
   const holding = holders(logs, zxid);
@@ -37,7 +37,7 @@ function checkQuorum(logs: Logs, event: TraceEvent, fail: Fail): void {
 
   const needed = memberships.needed(zxid);
   if (needed.length === 0) {
-    const count = quorums.get(event.data.epoch as number) ?? 1;
+    const count = quorums.get(event.data.epoch) ?? 1;
     if (holding.length < count) {
       fail(
         msg`[disk-voters-needed] ${what()} when only ${holding.length} of the ${count} required voters had it on disk`,
@@ -76,10 +76,10 @@ export const quorum = defineInvariant({
     membership: ({ memberships }, event) => memberships.recordMembership(event),
     recovered: ({ memberships }, event) => memberships.recovered(event),
     established: ({ memberships, quorums }, event) => {
-      quorums.set(event.data.epoch as number, event.data.quorum as number);
+      quorums.set(event.data.epoch, event.data.quorum);
       memberships.established(event);
     },
-    logged: ({ memberships: { servers }, logged, observers }, event: TraceEvent) => {
+    logged: ({ memberships: { servers }, logged, observers }, event) => {
       if (observers.has(processKey(event))) return;
       const zxid = zxidOf(event);
       const voters = logged.get(epochOf(zxid)) ?? new Map<number, Log>();

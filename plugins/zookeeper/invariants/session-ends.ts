@@ -4,8 +4,8 @@
  * session afterwards.
  */
 
-import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg, type Text } from '../../../core/plugin/internal.ts';
+import { defineInvariant, type EventOf } from '../trace.ts';
 import { sessionOf } from './client-events.ts';
 import { type Fail, hex, processKey } from './history.ts';
 import { ReferenceModel, type TracedTransaction } from './reference/reference.ts';
@@ -26,7 +26,7 @@ class SessionEnds {
   /** Errors found while transactions were applied. */
   private readonly violations: Text[] = [];
 
-  expired(event: TraceEvent, fail: Fail): void {
+  expired(event: EventOf<'session-expired'>, fail: Fail): void {
     const session = sessionOf(event);
     if (!this.opened.has(session)) return;
     this.due.add(session);
@@ -37,11 +37,11 @@ class SessionEnds {
     }
   }
 
-  recordContents(event: TraceEvent, fail: Fail): void {
+  recordContents(event: EventOf<'contents'>, fail: Fail): void {
     this.reference.recordContents(event);
     const session = this.expiring.get(processKey(event));
     this.expiring.delete(processKey(event));
-    const isEnd = (event.data.changes as string).startsWith('[{"closeSession"');
+    const isEnd = event.data.changes.startsWith('[{"closeSession"');
     if (session === undefined || (isEnd && session === sessionOf(event))) return;
     fail(msg`[expired-does-not] ${event.host} expired 0x${session}, and does not end it`);
   }
@@ -106,7 +106,7 @@ export const sessionEnds = defineInvariant({
       ends.report(fail);
     },
     serving: ({ modes }, event) => {
-      modes.set(processKey(event), event.data.mode as string);
+      modes.set(processKey(event), event.data.mode);
     },
     'client-connected': ({ held }, event) => {
       held.add(sessionOf(event));

@@ -3,8 +3,8 @@
  * replies in request order.
  */
 
-import { defineInvariant } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { defineInvariant } from '../trace.ts';
 import { connectionOf, sessionOf } from './client-events.ts';
 import { type Fail, hex, zxidOf } from './history.ts';
 
@@ -36,7 +36,7 @@ export const sessionOrder = defineInvariant({
     'client-asked': ({ waiting }, event) => {
       const connection = connectionOf(event);
       const numbers = waiting.get(connection) ?? [];
-      numbers.push(event.data.cxid as number);
+      numbers.push(event.data.cxid);
       waiting.set(connection, numbers);
     },
     'client-answered': (state, event, fail) => {

@@ -3,8 +3,8 @@
  * leader of a later epoch begins with, even if that leader was established first.
  */
 
-import type { TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import type { EventOf } from '../trace.ts';
 import { EpochHistories, epochOf, type Fail, hex } from './history.ts';
 
 export class SurvivalCheck {
@@ -13,9 +13,9 @@ export class SurvivalCheck {
   private readonly required = new Map<number, number>();
   private highestEpoch = 0;
 
-  established(event: TraceEvent, fail: Fail): void {
+  established(event: EventOf<'established'>, fail: Fail): void {
     this.histories.establish(event);
-    const epoch = event.data.epoch as number;
+    const { epoch } = event.data;
     this.highestEpoch = Math.max(this.highestEpoch, epoch);
     for (const [of, zxid] of this.required) if (of < epoch) this.checkSurvived(epoch, zxid, fail);
   }

@@ -4,8 +4,8 @@
  * it missed.
  */
 
-import { defineInvariant, type TraceEvent } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { defineInvariant, type EventOf } from '../trace.ts';
 import type { TracedRequest } from '../workloads/wire/operations.ts';
 import { connectionOf, messageKeyOf } from './client-events.ts';
 import { HeldWatches } from './held-watches.ts';
@@ -90,12 +90,12 @@ function checkSetWatches(
   for (const path of asked.persistentRecursiveWatches ?? []) addPersistent(held, path, 'recursive');
 }
 
-function checkNotification(state: WatchState, event: TraceEvent, fail: Fail): void {
+function checkNotification(state: WatchState, event: EventOf<'client-notified'>, fail: Fail): void {
   const { reference, connections } = state;
   const connection = connections.get(connectionOf(event));
   if (connection === undefined || reference.isTreeUnknown) return;
 
-  const received = `${EVENT_TYPES[event.data.event as number]} ${event.data.path}`;
+  const received = `${EVENT_TYPES[event.data.event]} ${event.data.path}`;
   if (connection.catchingUp !== undefined) {
     connection.catchingUp.push(received);
     return;
@@ -110,7 +110,7 @@ function checkNotification(state: WatchState, event: TraceEvent, fail: Fail): vo
     fail(msg`[event-comes-where] an event [${received}] comes where [${due}] was due`);
 }
 
-function checkReply(state: WatchState, event: TraceEvent, fail: Fail): void {
+function checkReply(state: WatchState, event: EventOf<'client-answered'>, fail: Fail): void {
   const { reference, connections, waiting } = state;
   const key = messageKeyOf(event);
   const asked = waiting.get(key);
@@ -122,7 +122,7 @@ function checkReply(state: WatchState, event: TraceEvent, fail: Fail): void {
   if (missed.length > 0)
     fail(msg`[answer-comes-before] an answer at ${hex(zxid)} comes before the events [${missed}]`);
   if (asked?.op.startsWith('setWatches')) checkSetWatches(state, connection, asked, zxid, fail);
-  if (asked !== undefined) register(connection, asked, event.data.err as number, fail);
+  if (asked !== undefined) register(connection, asked, event.data.err, fail);
 }
 
 export const watches = defineInvariant({

@@ -81,7 +81,7 @@ describe('the ledger', () => {
         ledger = open<number>();
         return ledger;
       },
-      on: { proposed: (own, { data }) => own.set(Number(data.zxid), data.tree as number) },
+      on: { proposed: (own, { data }) => own.set(Number(data.zxid), Number(data.zxid) - 2 ** 32) },
     });
     broken({ noting }, happenings);
     return (counter) => ledger?.get(2 ** 32 + counter);

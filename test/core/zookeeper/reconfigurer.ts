@@ -14,6 +14,7 @@ import {
 } from '../../../core/zookeeper/client/index.ts';
 import { digestId } from '../../../core/zookeeper/tree/acl.ts';
 import { MembershipHistory } from '../../../plugins/zookeeper/invariants/memberships.ts';
+import type { EventOf } from '../../../plugins/zookeeper/trace.ts';
 import { type Ensemble, eventOf } from './ensemble.ts';
 import { Dice, type Written } from './nemesis.ts';
 
@@ -161,10 +162,12 @@ function newest(e: Ensemble): Ruling {
   let version = 0;
   for (const record of e.stage.seen) {
     const event = eventOf(record);
-    if (event.kind === 'zookeeper/membership') memberships.recordMembership(event);
-    else if (event.kind === 'zookeeper/recovered') memberships.recovered(event);
+    if (event.kind === 'zookeeper/membership')
+      memberships.recordMembership(event as EventOf<'membership'>);
+    else if (event.kind === 'zookeeper/recovered')
+      memberships.recovered(event as EventOf<'recovered'>);
     else if (event.kind === 'zookeeper/established') {
-      memberships.established(event);
+      memberships.established(event as EventOf<'established'>);
       version = Math.max(version, memberships.initialVersion(event.data.epoch as number) ?? 0);
     } else if (event.kind === 'zookeeper/committed') {
       const zxid = Number(event.data.zxid as bigint);

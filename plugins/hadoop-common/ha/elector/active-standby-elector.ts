@@ -35,6 +35,7 @@ import {
 } from '../../../../core/plugin/zookeeper.ts';
 import { withLock } from '../../async-helpers.ts';
 import { commonKeys } from '../../keys.ts';
+import { traceOf } from '../../trace.ts';
 import type { HAContext } from '../ha-context.ts';
 import { haMutant } from '../mutants.ts';
 import { type Crumb, inheritBreadcrumb, removeBreadcrumb } from './breadcrumb.ts';
@@ -302,7 +303,7 @@ export class ActiveStandbyElector {
       this.started.add('lead');
       const won = { path: this.lockPath, session: winner.client.sessionId };
       const stale = winner !== this.session && { stale: true };
-      context.sys.observe('hadoop-common/lock-won', { ...won, ...stale });
+      traceOf(context.sys).observe('hadoop-common/lock-won', { ...won, ...stale });
       context.sys.show({ takes: won.path, session: won.session });
     }
     if (this.notified === 'lead') return true;
@@ -337,7 +338,7 @@ export class ActiveStandbyElector {
 
   private lose(why: string): void {
     if (!this.started.delete('lead')) return;
-    this.context.sys.observe('hadoop-common/lock-lost', { path: this.lockPath, why });
+    traceOf(this.context.sys).observe('hadoop-common/lock-lost', { path: this.lockPath, why });
   }
 
   private async claim(): Promise<void> {

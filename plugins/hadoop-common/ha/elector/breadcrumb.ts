@@ -6,6 +6,7 @@
 import { type Acl, is } from '../../../../core/plugin/zookeeper.ts';
 import { illegalState, type JavaException } from '../../../../core/stdlib/java/index.ts';
 import { hex } from '../../bytes-text.ts';
+import { traceOf } from '../../trace.ts';
 import type { HAContext } from '../ha-context.ts';
 import { haMutant } from '../mutants.ts';
 import { isException, toJavaException } from './keeper-errors.ts';
@@ -37,7 +38,7 @@ export async function inheritBreadcrumb(
   const name = old?.data ?? NOTHING;
   say(old ? `Old node exists: ${hex(name)}` : 'No old node to fence');
   const found = { path, data: hex(name), ...(!fence && { fences: false }) };
-  sys.observe('hadoop-common/breadcrumb-found', found);
+  traceOf(sys).observe('hadoop-common/breadcrumb-found', found);
 
   const stopOld = async () => {
     if (!old) return;
@@ -51,7 +52,7 @@ export async function inheritBreadcrumb(
     await session.insist<unknown>((client) =>
       old ? client.setData(path, data, old.stat.version) : client.create(path, data, { acl }),
     );
-    sys.observe('hadoop-common/breadcrumb-written', { path, data: hex(own ?? NOTHING) });
+    traceOf(sys).observe('hadoop-common/breadcrumb-written', { path, data: hex(own ?? NOTHING) });
   };
   const steps = haMutant(sys, 'breadcrumb-before-fencing') ? [sign, stopOld] : [stopOld, sign];
   for (const step of steps) await step();

@@ -7,6 +7,7 @@
 import { msg } from '../../../../core/plugin/internal.ts';
 import { JavaException } from '../../../../core/stdlib/java/index.ts';
 import { resultOrException } from '../../async-helpers.ts';
+import { traceOf } from '../../trace.ts';
 import type { HAContext } from '../ha-context.ts';
 import type { Fencer } from '../ha-service-target.ts';
 import { badFencingConfiguration, type FenceMethod } from './fence-method.ts';
@@ -44,7 +45,11 @@ export function fencerFor(context: HAContext, text: string): Fencer {
         } else if (!result) log.warn(LOGGER, `Fencing method ${label} was unsuccessful.`);
 
         const outcome = result === true ? 'fenced' : 'failed';
-        sys.observe('hadoop-common/fencing', { target: String(old), method: label, outcome });
+        traceOf(sys).observe('hadoop-common/fencing', {
+          target: String(old),
+          method: label,
+          outcome,
+        });
         if (result !== true) continue;
 
         log.info(LOGGER, `====== Fencing successful by method ${label} ======`);

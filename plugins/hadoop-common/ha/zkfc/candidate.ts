@@ -12,6 +12,7 @@ import { KeeperException } from '../../../../core/plugin/zookeeper.ts';
 import { ioError, JAVA, JavaException } from '../../../../core/stdlib/java/index.ts';
 import { exceptionOf, withLock } from '../../async-helpers.ts';
 import type { RpcCall } from '../../ipc/types.ts';
+import { traceOf } from '../../trace.ts';
 import { haCallTimeout } from '../call-limits.ts';
 import { ActiveStandbyElector } from '../elector/active-standby-elector.ts';
 import type { ElectorSettings } from '../elector/session.ts';
@@ -219,18 +220,22 @@ export class Candidate implements HealthListener {
   private async transition(state: 'active' | 'standby', failure: string) {
     const { log, sys } = this.context;
     const target = String(this.target);
-    sys.observe('hadoop-common/transition-asked', { target, state });
+    traceOf(sys).observe('hadoop-common/transition-asked', { target, state });
     sys.show({ to: this.target.address.host, text: msg`[become] become ${state}` });
 
     const error = await this.order(state);
     if (error) {
       log.error(ZKFC_LOG, failure, error);
-      sys.observe('hadoop-common/transition-failed', { target, state, why: error.message });
+      traceOf(sys).observe('hadoop-common/transition-failed', {
+        target,
+        state,
+        why: error.message,
+      });
     } else this.say(`Successfully transitioned ${target} to ${state} state`);
     if (!error || state === 'standby') {
       this.expectedState = state;
       sys.state(state);
-      sys.observe(
+      traceOf(sys).observe(
         state === 'active' ? 'hadoop-common/became-active' : 'hadoop-common/became-standby',
         { target },
       );
@@ -258,7 +263,7 @@ export class Candidate implements HealthListener {
 
       const obeys = await askToStepDown(context, old, BY_CONTROLLER.source);
       const outcome = obeys ? 'fenced' : 'failed';
-      context.sys.observe('hadoop-common/fencing', {
+      traceOf(context.sys).observe('hadoop-common/fencing', {
         target: String(old),
         method: 'graceful',
         outcome,

@@ -13,6 +13,7 @@ import { META_REGION, META_TABLE, serverAddress } from '../../protocols/names.ts
 import type { RegionInfo, RegionState, ServerName } from '../../protocols/regions.ts';
 import type { RegionTransition } from '../../protocols/servers.ts';
 import type { HBaseServer } from '../../server/hbase-server.ts';
+import { traceOf } from '../../trace.ts';
 import type { MasterStore } from '../master-store.ts';
 import { type Columns, RegionTable } from '../region-table.ts';
 import type { ServerManager } from '../server-manager.ts';
@@ -89,7 +90,12 @@ export class AssignmentManager {
 
     const { info } = node;
     const region = this.server.regionKey(info);
-    sys.observe('region-state', { region, table: info.tableName, state, server: server ?? '' });
+    traceOf(sys).observe('region-state', {
+      region,
+      table: info.tableName,
+      state,
+      server: server ?? '',
+    });
     if (info.tableName === META_TABLE) return this.changeMeta(node);
 
     await this.meta.put(info.regionName, columnsOf(node, this.contentOf(info)));
@@ -118,7 +124,7 @@ export class AssignmentManager {
     const text = `Setting hbase:meta replicaId=0 location in ZooKeeper as ${shown}, state=${state}`;
     log.info('zookeeper.MetaTableLocator', text);
     await zk.set(zk.paths.metaServer, metaLocationContent(shown, state));
-    sys.observe('meta-published', { server: shown, state });
+    traceOf(sys).observe('meta-published', { server: shown, state });
   }
 
   /** Handles a RegionServer's report that it has opened or closed a region. */

@@ -29,6 +29,7 @@ import { JAVA, JavaException } from '../../../hadoop-common/api.ts';
 import { isMetaWal, SPLITTING_SUFFIX } from '../../fs/layout.ts';
 import { hasHBaseBug } from '../../history/bugs.ts';
 import type { ServerName } from '../../protocols/regions.ts';
+import { traceOf } from '../../trace.ts';
 import type { RegionNode } from '../assignment/region-states.ts';
 import type { MasterContext } from '../context.ts';
 import { procedureType, type StepOutcome } from '../procedure.ts';
@@ -98,7 +99,7 @@ export const serverCrash = procedureType<Crash>({
     SERVER_CRASH_CLAIM_REPLICATION_QUEUES: (master, { server }) => master.peers.claimQueues(server),
     SERVER_CRASH_FINISH(master, { server }) {
       master.server.log.info(LOG, `removed crashed server ${server} after splitting done`);
-      master.server.sys.observe('server-recovered', { server });
+      traceOf(master.server.sys).observe('server-recovered', { server });
     },
   },
 });
@@ -135,7 +136,7 @@ async function splitLogs(
   const folder = fs.layout.walFolder(server);
   const isFencing = !sys.hook('mutant:skip-fence');
   if (isFencing && (await renameFolder(master, folder))) {
-    sys.observe('server-fenced', { server });
+    traceOf(sys).observe('server-fenced', { server });
   }
 
   const splitting = isFencing ? folder + SPLITTING_SUFFIX : folder;

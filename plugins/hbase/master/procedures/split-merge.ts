@@ -7,6 +7,7 @@ import { regionInfoContent } from '../../protocols/messages.ts';
 import { regionInfo } from '../../protocols/names.ts';
 import type { RegionInfo, TableName } from '../../protocols/regions.ts';
 import { hasReferences, writeReferences } from '../../regionserver/reference.ts';
+import { traceOf } from '../../trace.ts';
 import type { RegionNode } from '../assignment/region-states.ts';
 import type { MasterContext } from '../context.ts';
 import { procedureType, type StepOutcome } from '../procedure.ts';
@@ -201,7 +202,7 @@ function observeReplaced(
   children: readonly RegionInfo[],
 ): void {
   const range = ({ startKey, endKey }: RegionInfo) => [startKey, endKey];
-  server.sys.observe('regions-replaced', {
+  traceOf(server.sys).observe('regions-replaced', {
     table: parents[0]?.tableName ?? '',
     parents: parents.map(({ encodedName }) => encodedName),
     old: parents.flatMap(range),

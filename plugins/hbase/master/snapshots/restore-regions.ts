@@ -9,6 +9,7 @@ import { createLink, linkName } from '../../fs/store-file-link.ts';
 import { regionInfo } from '../../protocols/names.ts';
 import type { RegionInfo, TableName } from '../../protocols/regions.ts';
 import type { TableDescriptor } from '../../protocols/tables.ts';
+import { traceOf } from '../../trace.ts';
 import type { MasterContext } from '../context.ts';
 
 const LOG = 'snapshot.RestoreSnapshotHelper';
@@ -48,7 +49,7 @@ export async function restoreRegions(
 
   const regions = targets.map(({ encodedName }) => encodedName);
   for (const region of regions) master.servers.restored.add(region);
-  sys.observe('snapshot-restored', { snapshot: name, table, regions });
+  traceOf(sys).observe('snapshot-restored', { snapshot: name, table, regions });
   log.info(LOG, `finishing restore table regions using snapshot=name: "${name}"`);
 }
 

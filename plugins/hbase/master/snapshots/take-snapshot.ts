@@ -11,6 +11,7 @@ import type { RegionInfo } from '../../protocols/regions.ts';
 import { type SnapshotDescription, snapshotText } from '../../protocols/snapshots.ts';
 import type { TableDescriptor } from '../../protocols/tables.ts';
 import { ignoreJava } from '../../server/remote-error.ts';
+import { traceOf } from '../../trace.ts';
 import type { MasterContext } from '../context.ts';
 import { Coordinator } from './coordinator.ts';
 
@@ -52,13 +53,13 @@ export class TakeSnapshot {
       this.verify(regions, added);
       await files.finish(name, { descriptor, regions: added });
       log.info(LOG, `Snapshot ${name} of table ${table} completed`);
-      sys.observe('snapshot-taken', { snapshot: name, table, regions: added.length });
+      traceOf(sys).observe('snapshot-taken', { snapshot: name, table, regions: added.length });
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
       const why = `Failed taking snapshot ${snapshotText(snapshot)} due to exception:${error.message}`;
       log.error(LOG, why, error);
       this.error = error;
-      sys.observe('snapshot-failed', { snapshot: name, table, why: error.message });
+      traceOf(sys).observe('snapshot-failed', { snapshot: name, table, why: error.message });
       await fs.delete(files.working(name)).catch(ignoreJava);
     }
     this.isDone = true;

@@ -3,6 +3,7 @@
 import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { blockName } from '../../protocols/block-names.ts';
 import type { Block, StorageReport } from '../../protocols/blocks.ts';
+import { traceOf } from '../../trace.ts';
 import { StartupSafeMode } from '../safemode/startup-safe-mode.ts';
 import type { DatanodeDescriptor, StorageInfo } from './block-info.ts';
 import { type BlockInfo, isComplete, isCompleteOrCommitted } from './block-info.ts';
@@ -251,7 +252,7 @@ export class BlockManager extends BlocksMap implements BlockManagerContext {
         'BlockStateChange',
         `BLOCK NameSystem.addToCorruptReplicasMap: ${blockName(replica)} added as corrupt on ${storage.node.name} by ${by}  because ${why}`,
       );
-      this.host.sys.observe('replica-corrupt', {
+      traceOf(this.host.sys).observe('replica-corrupt', {
         block: block.id,
         stamp: block.stamp,
         datanode: storage.node.registration.hostName,

@@ -4,6 +4,7 @@
  */
 
 import { ADMIN_STATES } from '../../protocols/blocks.ts';
+import { traceOf } from '../../trace.ts';
 import type { BlockInfo, DatanodeDescriptor } from './block-info.ts';
 import type { BlockManagerContext } from './block-manager-context.ts';
 import type { Redundancy } from './redundancy.ts';
@@ -184,7 +185,10 @@ export class DatanodeAdmin {
     node.adminState = state;
     this.blockers.delete(node);
     if (node.isMaintained || endsMaintenance)
-      this.blocks.host.sys.observe('maintenance', { node: node.registration.hostName, state });
+      traceOf(this.blocks.host.sys).observe('maintenance', {
+        node: node.registration.hostName,
+        state,
+      });
     if (state === 'Decommissioned') this.unannounced.add(node);
     else this.unannounced.delete(node);
     this.announce();
@@ -193,7 +197,7 @@ export class DatanodeAdmin {
   private announce(): void {
     if (!this.blocks.active) return;
     for (const { registration } of this.unannounced)
-      this.blocks.host.sys.observe('decommissioned', { node: registration.hostName });
+      traceOf(this.blocks.host.sys).observe('decommissioned', { node: registration.hostName });
     this.unannounced.clear();
   }
 }

@@ -14,6 +14,7 @@ import {
   readHostList,
 } from '../../../hadoop-common/api.ts';
 import type { DatanodeId } from '../../protocols/blocks.ts';
+import { traceOf } from '../../trace.ts';
 import type { NamesystemLog } from '../namesystem/context.ts';
 import type { NamesystemSettings } from '../namesystem/settings.ts';
 import { MISTAKE, mistakesIn } from './host-list-mistakes.ts';
@@ -67,7 +68,7 @@ export class HostLists {
     if (excludeFile.path === '') return;
 
     const nodes = this.excluded.map(({ name }) => name).join(',');
-    this.sys.observe('exclusions-read', { nodes });
+    traceOf(this.sys).observe('exclusions-read', { nodes });
   }
 
   allows(node: DatanodeId): boolean {

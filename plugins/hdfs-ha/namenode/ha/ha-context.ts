@@ -7,6 +7,7 @@ import type { Lock } from '../../../../core/plugin/index.ts';
 import { type HAServiceState, ioException, withLock } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { isMutantOn } from '../../mutants.ts';
+import { traceOf } from '../../trace.ts';
 import { startActiveWork } from '../namesystem/active-work.ts';
 import { ActiveMonitors } from '../server/active-monitors.ts';
 import type { NameNodeCore } from '../server/core.ts';
@@ -129,11 +130,11 @@ export class HAContext {
       await this.startActiveServices();
       const { epoch, segment } = image.editLog;
       sys.state('active', epoch);
-      sys.observe('became-active', { nn, epoch, txid: segment.first });
+      traceOf(sys).observe('became-active', { nn, epoch, txid: segment.first });
     } else {
       this.startStandbyServices();
       sys.state(next);
-      sys.observe('became-standby', { nn, state: next, txid: namesystem.lastAppliedTxId });
+      traceOf(sys).observe('became-standby', { nn, state: next, txid: namesystem.lastAppliedTxId });
     }
   }
 

@@ -14,6 +14,7 @@ import {
   type RequestState,
   type ResponseState,
 } from '../../protocols/state-ids.ts';
+import { traceOf } from '../../trace.ts';
 import type { NameNodeCore } from '../server/core.ts';
 
 interface HeldRead {
@@ -53,7 +54,12 @@ export class StateIdContext implements ServerAlignment {
     const isAnswer = !error || !(isFromStandby(error) || error.javaClass === JAVA.retriable);
     if (isAnswer && isCoordinated(call) && namesystem.context.state() === 'observer') {
       const { writtenTxId: written } = call.state as RequestState;
-      sys.observe('observer-read', { method: call.method, client: call.address, txid, written });
+      traceOf(sys).observe('observer-read', {
+        method: call.method,
+        client: call.address,
+        txid,
+        written,
+      });
     }
     return { txid, isStateId: namesystem.settings.hasStateIds };
   }

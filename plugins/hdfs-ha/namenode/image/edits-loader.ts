@@ -9,6 +9,7 @@ import {
   encodedLength,
   HEADER_LENGTH,
 } from '../../../journalnode/api.ts';
+import { traceOf } from '../../trace.ts';
 import type { Namesystem } from '../namesystem/namesystem.ts';
 import { replayOp } from '../namesystem/replay.ts';
 import { decodeOp } from '../ops/edit-op.ts';
@@ -57,7 +58,7 @@ export async function loadEdits(
       const last = namesystem.lastAppliedTxId;
       const digest = digestOf(fresh);
       const { namespaceId } = namesystem.context.namespaceInfo();
-      sys.observe('edits-applied', { first: expected, last, digest, namespaceId });
+      traceOf(sys).observe('edits-applied', { first: expected, last, digest, namespaceId });
     }
 
     if (!stream.isInProgress && namesystem.lastAppliedTxId < stream.lastTxId)

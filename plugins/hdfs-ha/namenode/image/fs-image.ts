@@ -10,6 +10,7 @@ import {
 } from '../../../hadoop-common/api.ts';
 import { type NamespaceInfo, paddedTxId, writeAtomically } from '../../../journalnode/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
+import { traceOf } from '../../trace.ts';
 import type { FSEditLog } from '../edit-log/fs-edit-log.ts';
 import { readImage, writeImage } from '../namesystem/fs-image.ts';
 import type { Namesystem } from '../namesystem/namesystem.ts';
@@ -137,7 +138,7 @@ export class FSImage {
       this.log.info(PROTOBUF, text);
     });
     await this.acceptCheckpoint(txid, digest, kind);
-    this.sys.observe('checkpoint', { txid, digest, from: this.sys.host.name });
+    traceOf(this.sys).observe('checkpoint', { txid, digest, from: this.sys.host.name });
   }
 
   /** Promotes a checkpoint, already stored in every image directory, to be the newest image. */

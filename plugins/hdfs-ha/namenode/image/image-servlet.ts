@@ -18,6 +18,7 @@ import { finalizedName, isNameNodePrincipal, paddedTxId } from '../../../journal
 import { isAdministrator } from '../../administrators.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { isMutantOn } from '../../mutants.ts';
+import { traceOf } from '../../trace.ts';
 import { type ImageKind, NNStorage } from '../storage/nn-storage.ts';
 import { storageInfoParameter } from '../storage/storage-info.ts';
 import type { FSImage } from './fs-image.ts';
@@ -131,7 +132,7 @@ export class ImageServlet {
         'namenode.TransferFsImage',
         `Downloaded file fsimage.ckpt_${paddedTxId(txid)} size ${body.length} bytes.`,
       );
-      this.sys.observe('checkpoint', { txid, digest, from: address });
+      traceOf(this.sys).observe('checkpoint', { txid, digest, from: address });
       return { status: 200 };
     } finally {
       this.uploads.delete(txid);

@@ -3,6 +3,7 @@
 import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { blockName } from '../../protocols/block-names.ts';
 import type { Block } from '../../protocols/blocks.ts';
+import { traceOf } from '../../trace.ts';
 import type { INode, INodeFile } from '../blocks/block-info.ts';
 import { type BlockInfo, isComplete, type UnderConstruction } from '../blocks/block-info.ts';
 import { newBlock, setExpectedLocations } from '../blocks/new-block.ts';
@@ -72,7 +73,8 @@ export function removeLastBlock(ns: Namesystem, file: INodeFile): void {
 export function removeBlock(ns: Namesystem, block: BlockInfo): void {
   if (ns.dir.snapshots.takeOver(block)) return;
   const pool = ns.poolId;
-  for (const { id } of storedBlocksOf(block)) ns.sys.observe('block-removed', { pool, block: id });
+  for (const { id } of storedBlocksOf(block))
+    traceOf(ns.sys).observe('block-removed', { pool, block: id });
   ns.blocks.remove(block);
 }
 

@@ -14,6 +14,7 @@ import { DEFAULT_EC_POLICY } from '../../erasure/policies.ts';
 import { isMutantOn } from '../../mutants.ts';
 import { FIRST_GROUP_ID } from '../../protocols/block-names.ts';
 import type { ClientProtocol } from '../../protocols/client-protocol.ts';
+import { traceOf } from '../../trace.ts';
 import { BlockManager } from '../blocks/block-manager.ts';
 import { type EditOp, recordDigest } from '../ops/edit-op.ts';
 import { NamesystemSafeMode } from '../safemode/namesystem-safe-mode.ts';
@@ -208,7 +209,12 @@ export class Namesystem {
       const state = this.context.state();
       const allowed = state === 'active' || this.servesReadsIn(state);
       const aligned = state === 'observer' && this.settings.hasStateIds && call.state !== undefined;
-      this.sys.observe('read-served', { method, state, allowed, ...(aligned && { aligned }) });
+      traceOf(this.sys).observe('read-served', {
+        method,
+        state,
+        allowed,
+        ...(aligned && { aligned }),
+      });
       return answer;
     });
   }
@@ -233,7 +239,12 @@ export class Namesystem {
     if (done.logged.length > 0) {
       const digest = done.logged.join('');
       const state = this.context.state();
-      this.sys.observe('mutation-acknowledged', { method, state, txid: done.last, digest });
+      traceOf(this.sys).observe('mutation-acknowledged', {
+        method,
+        state,
+        txid: done.last,
+        digest,
+      });
     }
     return done.value;
   }

@@ -3,6 +3,7 @@
 import type { Condition, System } from '../../../../core/plugin/index.ts';
 import { msg } from '../../../../core/plugin/internal.ts';
 import { JAVA, JavaException, releaseName } from '../../../hadoop-common/api.ts';
+import { traceOf } from '../../trace.ts';
 import type { NamesystemLog } from '../namesystem/context.ts';
 import { HDFS_EXCEPTION } from '../namesystem/exceptions.ts';
 import type { StartupSafeMode } from './startup-safe-mode.ts';
@@ -62,7 +63,7 @@ export class NamesystemSafeMode {
     if (resourcesLow) this.resourcesLow = true;
     else this.manual = true;
     this.log.info('hdfs.StateChange', `STATE* Safe mode is ON.\n${this.tip}`);
-    if (!before) this.sys.observe('safe-mode', { on: true });
+    if (!before) traceOf(this.sys).observe('safe-mode', { on: true });
     this.publishDefect();
   }
 
@@ -81,7 +82,7 @@ export class NamesystemSafeMode {
     this.manual = false;
     this.resourcesLow = false;
     this.publishDefect();
-    if (!startup) this.sys.observe('safe-mode', { on: false });
+    if (!startup) traceOf(this.sys).observe('safe-mode', { on: false });
   }
 
   /** Clears low-resource safe mode. Resources are checked again when this NameNode next becomes active. */
@@ -90,7 +91,7 @@ export class NamesystemSafeMode {
     this.hasForgotten ||= this.resourcesLow;
     this.resourcesLow = false;
     this.publishDefect();
-    if (before && !this.on) this.sys.observe('safe-mode', { on: false });
+    if (before && !this.on) traceOf(this.sys).observe('safe-mode', { on: false });
   }
 
   /** The other safe modes are a phase of the start or an operator's wish, but this one is a failure. */

@@ -11,6 +11,7 @@
 import type { Condition } from '../../../../core/plugin/index.ts';
 import { msg } from '../../../../core/plugin/internal.ts';
 import { briefDuration } from '../../../hadoop-common/api.ts';
+import { traceOf } from '../../trace.ts';
 import type { BlockManagerHost } from '../blocks/block-manager-context.ts';
 
 const LOGGER = 'blockmanagement.BlockManagerSafeMode';
@@ -54,7 +55,7 @@ export class StartupSafeMode {
       return this.end();
     }
     this.announce('ON.');
-    this.host.sys.observe('safe-mode', { on: true });
+    traceOf(this.host.sys).observe('safe-mode', { on: true });
   }
 
   /** Adds to the number of blocks with enough replicas, and to the number of complete blocks. */
@@ -109,7 +110,7 @@ export class StartupSafeMode {
       `UnderReplicatedBlocks has ${lowBlocks} blocks`,
     ];
     for (const line of lines) log.info('hdfs.StateChange', `STATE* ${line}`);
-    if (wasOn) sys.observe('safe-mode', { on: false });
+    if (wasOn) traceOf(sys).observe('safe-mode', { on: false });
   }
 
   /** For `forceExit`: gives up the blocks that are newer than the namespace. */

@@ -4,6 +4,7 @@ import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { type DaemonProcess, RackMapping } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { isMutantOn } from '../../mutants.ts';
+import { traceOf } from '../../trace.ts';
 import { FSEditLog } from '../edit-log/fs-edit-log.ts';
 import { createJournalSets } from '../edit-log/journals.ts';
 import { HAContext } from '../ha/ha-context.ts';
@@ -80,7 +81,11 @@ function createAbort(daemon: DaemonProcess, node: NodeConf): NameNodeCore['abort
   const journalNodes = node.sharedEdits?.match(/[\w.-]+:\d+/g) ?? [];
 
   return (why) => {
-    sys.observe('aborted', { why: typeof why === 'string' ? why : why.text }, journalNodes);
+    traceOf(sys).observe(
+      'aborted',
+      { why: typeof why === 'string' ? why : why.text },
+      journalNodes,
+    );
     sys.soon(() => daemon.terminate(1, why));
     return sys.forever();
   };

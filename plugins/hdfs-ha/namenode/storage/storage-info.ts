@@ -4,6 +4,7 @@ import type { System } from '../../../../core/plugin/index.ts';
 import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { JavaException, randomUuid } from '../../../hadoop-common/api.ts';
 import { LAYOUT_VERSION, type NamespaceInfo, type Properties } from '../../../journalnode/api.ts';
+import { traceOf } from '../../trace.ts';
 
 /** `StorageInfo.toColonSeparatedString`: identifies a storage in image requests. */
 export function storageInfoParameter(info: NamespaceInfo): string {
@@ -30,7 +31,7 @@ export function newClusterId(sys: System): string {
 
 export function observeStorageIds(sys: System, info: NamespaceInfo): void {
   const { namespaceId, clusterId, blockPoolId: poolId } = info;
-  sys.observe('storage-ids', { namespaceId, clusterId, poolId });
+  traceOf(sys).observe('storage-ids', { namespaceId, clusterId, poolId });
 }
 
 /** Parses the values of a `VERSION` file; undefined if one is missing. */

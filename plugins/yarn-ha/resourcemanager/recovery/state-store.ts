@@ -8,6 +8,7 @@ import { isHaEnabled } from '../../client/rm-addresses.ts';
 import { isMutantOn } from '../../mutants.ts';
 import { EpochSchema, VersionSchema } from '../../proto/recovery_pb.ts';
 import { applicationIdText, parseAttemptId } from '../../records/ids.ts';
+import { traceOf } from '../../trace.ts';
 import { decodeApplication, encodeApplication } from './application-message.ts';
 import { decodeAttempt, encodeAttempt, type TokenSecrets } from './attempt-message.ts';
 import { NULL_POINTER, parseRecord } from './message-parts.ts';
@@ -162,10 +163,10 @@ export class RMStateStore {
   private async write(what: string, task: () => Promise<void>): Promise<boolean> {
     const { conf, log, sys } = this.process;
     try {
-      sys.observe('yarn-ha/write-begun', { epoch: this.epoch });
+      traceOf(sys).observe('yarn-ha/write-begun', { epoch: this.epoch });
       this.writingSinceMs = sys.clock.monotonic();
       await task();
-      sys.observe('yarn-ha/write-done', { epoch: this.epoch });
+      traceOf(sys).observe('yarn-ha/write-done', { epoch: this.epoch });
       return true;
     } catch (error) {
       if (!(error instanceof KeeperException || error instanceof JavaException)) throw error;

@@ -7,6 +7,7 @@ import type { System } from '../../../../core/plugin/index.ts';
 import type { Logger } from '../../../hadoop-common/api.ts';
 import { type Container, type ContainerStatus, EXIT } from '../../records/container.ts';
 import { type Resource, resourceText, sumResources } from '../../records/resource.ts';
+import { traceOf } from '../../trace.ts';
 import { ContainerSizes, type SizeLimits } from './container-sizes.ts';
 import { QueueCounts } from './queue-counts.ts';
 import { leavesOf, type Queue, withDraining } from './queues.ts';
@@ -252,7 +253,7 @@ export class Scheduler {
       'fica.FiCaSchedulerNode',
       `Assigned container ${containerId} of capacity ${resourceText(resource)} on host ${node.nodeId}, which has ${node.containers.size} containers, ${resourceText(node.used)} used and ${resourceText(node.available)} available after allocation`,
     );
-    sys.observe('yarn-ha/container-allocated', {
+    traceOf(sys).observe('yarn-ha/container-allocated', {
       container: containerId,
       node: node.nodeId,
       memory: resource.memoryMb,
@@ -290,7 +291,7 @@ export class Scheduler {
     const { sys } = this.context;
     attempt?.account(live, sys.clock.wall());
     if (attempt) this.counts.add(attempt.queue, 'containersReleased');
-    sys.observe('yarn-ha/container-completed', { container: containerId, exitStatus });
+    traceOf(sys).observe('yarn-ha/container-completed', { container: containerId, exitStatus });
   }
 
   /** Queues a container's completion for the next `allocate` response to its ApplicationMaster. */

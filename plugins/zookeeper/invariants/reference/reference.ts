@@ -3,8 +3,8 @@
  * the client's request. Without these events the tree is unknown, and nothing is checked.
  */
 
-import type { TraceEvent } from '../../../../core/plugin/index.ts';
 import type { Change } from '../../../../core/plugin/zookeeper.ts';
+import type { EventOf, EventWith, Handlers } from '../../trace.ts';
 import type { TracedRequest } from '../../workloads/wire/operations.ts';
 import {
   connectionOf,
@@ -58,7 +58,7 @@ export class ReferenceModel {
   /** `beforeApply` is called with each committed transaction. */
   constructor(private readonly beforeApply: (contents: TracedTransaction) => void = () => {}) {}
 
-  recordIdentity(event: TraceEvent): void {
+  recordIdentity(event: EventOf<'client-identified'>): void {
     const known = this.identitiesOf(event);
     const identity = `${event.data.scheme}:${event.data.id}`;
     if (!known.includes(identity)) {
@@ -66,29 +66,29 @@ export class ReferenceModel {
     }
   }
 
-  identitiesOf(event: TraceEvent): readonly string[] {
+  identitiesOf(event: EventWith<'connection'>): readonly string[] {
     return this.identities.get(connectionOf(event)) ?? [];
   }
 
   /** Stores the request of a `client-asked` event if it is a write. @returns the request */
-  recordRequest(event: TraceEvent): TracedRequest {
+  recordRequest(event: EventOf<'client-asked'>): TracedRequest {
     const asked = parseRequest(event);
     const identities = this.identitiesOf(event);
     if (isWrite(asked)) this.requests.set(requestKeyOf(event), { asked, identities });
     return asked;
   }
 
-  recordContents(event: TraceEvent): void {
+  recordContents(event: EventOf<'contents'>): void {
     const { time, cxid, changes, quotas } = event.data;
     const zxid = zxidOf(event);
     this.pending.set(zxid, {
       zxid,
-      time: time as number,
+      time: time,
       session: sessionOf(event),
-      cxid: cxid as number,
+      cxid: cxid,
       applied: this.appliedAt.get(processKey(event)) ?? 0,
       enforcesQuotas: quotas === 1,
-      changes: JSON.parse(changes as string) as Change[],
+      changes: JSON.parse(changes) as Change[],
     });
   }
 
@@ -103,11 +103,11 @@ export class ReferenceModel {
   }
 
   /** Handles a newly established leader, whose whole history now counts as committed. */
-  established(event: TraceEvent, fail: Fail = IGNORE_FAILURE): void {
+  established(event: EventOf<'established'>, fail: Fail = IGNORE_FAILURE): void {
     this.histories.establish(event);
     this.appliedAt.set(processKey(event), zxidOf(event));
     if (this.isTreeUnknown) return;
-    const begun = (event.data.epoch as number) * EPOCH;
+    const begun = event.data.epoch * EPOCH;
     const inHistory = [...this.pending.keys()].filter((zxid) =>
       this.histories.contains(begun, zxid),
     );
@@ -117,13 +117,13 @@ export class ReferenceModel {
     for (const zxid of this.pending.keys()) if (zxid < begun) this.pending.delete(zxid);
   }
 
-  delivered(event: TraceEvent, fail: Fail = IGNORE_FAILURE): void {
+  delivered(event: EventOf<'delivered'>, fail: Fail = IGNORE_FAILURE): void {
     this.commitUpTo(event, fail);
     this.appliedAt.set(processKey(event), zxidOf(event));
   }
 
   /** Marks the event's transaction and all earlier transactions as committed. */
-  commitUpTo(event: TraceEvent, fail: Fail = IGNORE_FAILURE): void {
+  commitUpTo(event: EventWith<'zxid'>, fail: Fail = IGNORE_FAILURE): void {
     const zxid = zxidOf(event);
     if (this.isTreeUnknown || zxid <= this.applied) return;
     if (!this.pending.has(zxid)) this.isTreeUnknown = true;
@@ -193,8 +193,6 @@ export class ReferenceModel {
   }
 }
 
-type Handler = (state: { readonly reference: ReferenceModel }, event: TraceEvent) => void;
-
 /** Event handlers that update a {@link ReferenceModel}. Each invariant handles `client-asked` itself. */
 export const TRACK_REFERENCE = {
   'client-identified': ({ reference }, event) => reference.recordIdentity(event),
@@ -202,4 +200,4 @@ export const TRACK_REFERENCE = {
   established: ({ reference }, event) => reference.established(event),
   committed: ({ reference }, event) => reference.commitUpTo(event),
   delivered: ({ reference }, event) => reference.delivered(event),
-} satisfies Record<string, Handler>;
+} satisfies Handlers<{ readonly reference: ReferenceModel }>;

@@ -15,6 +15,7 @@ import {
   ReplyHeader,
   Xid,
 } from '../../../../core/plugin/zookeeper.ts';
+import { traceOf } from '../../trace.ts';
 import { readAnswer, readOperation, type TracedRequest } from './operations.ts';
 
 interface Pending {
@@ -52,14 +53,19 @@ export class ClientWire {
     const asked = readOperation(type, input);
     if (cxid !== Xid.ping) this.pending.push({ cxid, asked });
     const operation = JSON.stringify(asked);
-    if (asked.op !== 'ping') this.trace('client-asked', { cxid, operation });
+    if (asked.op !== 'ping')
+      traceOf(this.sys).observe('zookeeper/client-asked', { ...this.origin, cxid, operation });
   }
 
   /** Traces an auth packet, recording the digest id instead of the password. */
   private identify({ scheme, auth }: AuthPacket): void {
     if (scheme !== 'digest' || auth === null) return;
     const id = digestId(auth, 'sha1');
-    this.sys.observe('zookeeper/client-identified', { connection: this.connection, scheme, id });
+    traceOf(this.sys).observe('zookeeper/client-identified', {
+      connection: this.connection,
+      scheme,
+      id,
+    });
   }
 
   private reply(bytes: Uint8Array): void {
@@ -70,11 +76,21 @@ export class ClientWire {
     if (xid === Xid.notification) {
       const event = input.int();
       input.int();
-      return this.trace('client-notified', { event, path: input.text() });
+      return traceOf(this.sys).observe('zookeeper/client-notified', {
+        ...this.origin,
+        event,
+        path: input.text(),
+      });
     }
     const asked = xid === Xid.ping ? undefined : this.takeAsked(xid);
     const answer = asked === undefined || err !== 0 ? {} : readAnswer(asked, input);
-    this.trace('client-answered', { cxid: xid, zxid, err, answer: JSON.stringify(answer) });
+    traceOf(this.sys).observe('zookeeper/client-answered', {
+      ...this.origin,
+      cxid: xid,
+      zxid,
+      err,
+      answer: JSON.stringify(answer),
+    });
   }
 
   /** Removes and returns the pending request with this xid. The order of replies is left to the invariants. */
@@ -87,11 +103,13 @@ export class ClientWire {
     this.isOpen = true;
     if (response.timeoutMs <= 0) return;
     this.session = response.sessionId;
-    this.trace('client-connected', { seen: this.seen ?? 0n });
+    traceOf(this.sys).observe('zookeeper/client-connected', {
+      ...this.origin,
+      seen: this.seen ?? 0n,
+    });
   }
 
-  private trace(kind: string, data: Readonly<Record<string, bigint | number | string>>): void {
-    const { connection, session } = this;
-    this.sys.observe(`zookeeper/${kind}`, { connection, session, ...data });
+  private get origin(): { connection: number; session: bigint } {
+    return { connection: this.connection, session: this.session };
   }
 }

@@ -1,0 +1,23 @@
+import {
+  type EventTable,
+  type EventWithFields,
+  eventReaders,
+  eventWriter,
+  type WithShortNames,
+  type ZooKeeperEvents,
+} from '../../core/plugin/internal.ts';
+import type { JournalEvents } from '../journalnode/api.ts';
+import type { dataNodeEvents } from './datanode/events.ts';
+import type { namesystemEvents } from './namenode/events.ts';
+import type { nameNodeEvents } from './namenode/process-events.ts';
+
+type HdfsEvents = EventTable<
+  'hdfs-ha',
+  typeof namesystemEvents & typeof nameNodeEvents & typeof dataNodeEvents
+>;
+type Table = WithShortNames<HdfsEvents> & ZooKeeperEvents & JournalEvents;
+
+export type EventWith<Field extends string> = EventWithFields<Table, Field>;
+
+export const traceOf = eventWriter<WithShortNames<HdfsEvents>>;
+export const { defineInvariant, defineMeasure, defineMembership } = eventReaders<Table>();
