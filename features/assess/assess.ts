@@ -196,11 +196,11 @@ async function runWithoutFault(setup: Setup, progress: AssessProgress): Promise<
   // Start the baseline first: it collects the secrets in the files, which the description must hide.
   const finding = findBaseline(setup.context, setup.draft, setup.baselineOptions);
   const detected = describeCluster(setup);
-  const [found] = await Promise.all([
+  const [baselineResult] = await Promise.all([
     finding.catch(unlessInterrupted),
     progress.onClusterDetected(detected),
   ]);
-  return { baseline: undefined, broken: [], files: new Map(), ...found, detected };
+  return { baseline: undefined, broken: [], files: new Map(), ...baselineResult, detected };
 }
 
 function describeCluster(setup: Setup): FaultFreeResult['detected'] {
@@ -226,7 +226,7 @@ async function runFailures(
   const working = layout.registry.plugins.filter(
     (plugin) => !broken.some(({ service }) => service === serviceNameOf(plugin)),
   );
-  const all = baseline
+  const candidates = baseline
     ? singleFailures({
         ...layout,
         leaders: await baseline.leaders(options.seed),
@@ -235,11 +235,11 @@ async function runFailures(
     : [];
 
   // If only rows of a broken service are selected, the report says why it is broken.
-  const failures = selectFailures(all, options.only, broken.length > 0);
+  const failures = selectFailures(candidates, options.only, broken.length > 0);
   const trials = baseline
     ? await runRows(createTrials(failures, baseline), baseline, setup, progress)
     : [];
-  return { failures, skipped: all.length - failures.length, trials };
+  return { failures, skipped: candidates.length - failures.length, trials };
 }
 
 function risksOf(row: Row, { possible, acceptedRisks }: Setup): AcceptedRisk[] {
@@ -300,10 +300,10 @@ function inOrderOfHarm(
   trials: readonly RowTrial[],
   { causes = [], rows }: FailureTable,
 ): RowTrial[] {
-  const open = rows.filter(({ holds, accepted }) => !holds && accepted === undefined);
+  const failingRows = rows.filter(({ holds, accepted }) => !holds && accepted === undefined);
   const names = new Set([
     ...causes.flatMap((cause) => cause.rows),
-    ...open.map(({ name }) => name),
+    ...failingRows.map(({ name }) => name),
   ]);
   return [...names].flatMap((name) => trials.filter(({ failure }) => failure.name === name));
 }
@@ -358,7 +358,7 @@ function conclude(setup: Setup, measurements: Measurements): Assessment {
   );
 
   const interrupted = options.isInterrupted();
-  const found = {
+  const findings = {
     ...detected,
     assumed: identifyAssumptions(target.assumed, draft.secrets),
     services,
@@ -367,7 +367,7 @@ function conclude(setup: Setup, measurements: Measurements): Assessment {
     ...(unknownWithoutFault && { unknownWithoutFault }),
     rows,
   };
-  const claims = claimsOf({ ...found, interrupted });
+  const claims = claimsOf({ ...findings, interrupted });
   const { status, otherHarms } =
     baseline?.variant.verdict(claims) ?? decideVerdict(context.record, claims);
 
@@ -380,7 +380,7 @@ function conclude(setup: Setup, measurements: Measurements): Assessment {
     passed: status === 'pass',
     interrupted,
     ...reportedOptions(options),
-    ...found,
+    ...findings,
     ...(causes && {
       causes: withConfirmations(causes, [
         ...changes,
@@ -442,21 +442,21 @@ function worstFirst(rows: readonly Row[]): Row[] {
 
 /** @throws QuorateError assess/no-such-failure */
 function selectFailures(
-  all: readonly SingleFailure[],
+  failures: readonly SingleFailure[],
   only: AssessOptions['only'],
   mayBeEmpty = false,
 ): SingleFailure[] {
-  if (!only || all.length === 0) return [...all];
+  if (!only || failures.length === 0) return [...failures];
 
   // Match equivalent hosts only if no row name matches, so that a short filter selects no unexpected rows.
-  const named = all.filter(({ name }) => only.test(name));
+  const named = failures.filter(({ name }) => only.test(name));
   const selected =
     named.length > 0
       ? named
-      : all.filter(({ otherNames }) => otherNames?.some((name) => only.test(name)));
+      : failures.filter(({ otherNames }) => otherNames?.some((name) => only.test(name)));
   if (selected.length > 0 || mayBeEmpty) return selected;
 
-  const names = formatList(all.map(({ name }) => name));
+  const names = formatList(failures.map(({ name }) => name));
   throw new QuorateError('assess/no-such-failure', { text: only.text, names });
 }
 
@@ -475,16 +475,16 @@ async function runRows(
   // Applies `decides` to each undecided trial, and reports the rows in order. A job yields true if its row is decided,
   // false if it needs more runs, and undefined if it was interrupted.
   const decideWith = async (decides: (trial: RowTrial) => Promise<boolean>) => {
-    const open = trials.filter((trial) => !done.has(trial));
+    const undecided = trials.filter((trial) => !done.has(trial));
     const inFlight = new OrderedScheduler({
-      count: open.length,
+      count: undecided.length,
       // Queue one more job than there are threads, so that no thread idles while a scenario loads.
       jobs: options.jobs + 1,
-      begin: (at) => decides(open[at]!).catch(unlessInterrupted),
+      begin: (at) => decides(undecided[at]!).catch(unlessInterrupted),
       isLast: (isDecided) => isDecided === undefined,
     });
 
-    for (const [at, trial] of open.entries())
+    for (const [at, trial] of undecided.entries())
       if (await inFlight.take(at)?.report)
         progress.onRow(trial.reportedRow, done.add(trial).size, trials.length);
   };
@@ -507,10 +507,10 @@ async function runRows(
 
   const decided = trials.filter((trial) => done.has(trial));
   // Only a failure is final. A pass, an unknown result and an accepted risk need all of their runs.
-  const open = decided.filter(
+  const needingAllRuns = decided.filter(
     ({ row }) => truthOfOutcome(row) !== false || risksOf(row, setup).length > 0,
   );
-  await Promise.all(open.map((trial) => trial.finish().catch(unlessInterrupted)));
+  await Promise.all(needingAllRuns.map((trial) => trial.finish().catch(unlessInterrupted)));
   return decided;
 }
 

@@ -8,16 +8,16 @@ import { keyCatalogue } from '../../core/plugin/keys/key-catalogue.ts';
 import { didYouMean } from '../../core/plugin/values/names.ts';
 import { OTHER_WORDS_NAME } from '../trials/identifiers.ts';
 import { ignoredKeys } from '../trials/user-keys.ts';
+import { listCorrectionChanges } from './corrections.ts';
+import { listOtherDifferences } from './differences.ts';
+import { judgeSetting, worstJudgement } from './judge-settings.ts';
 import {
   type ChangedSetting,
   type Changes,
   type ConfigDifference,
   type DifferenceJudgement,
   reasonFor,
-} from './account.ts';
-import { listCorrectionChanges } from './corrections.ts';
-import { listOtherDifferences } from './differences.ts';
-import { judgeSetting, worstJudgement } from './judge-settings.ts';
+} from './judgement.ts';
 import type { Roles } from './roles.ts';
 import { changesBetween } from './settings.ts';
 import { daemonChanges, hostNamed, type RolloutClusters } from './subject.ts';

@@ -19,13 +19,13 @@ export function checksum(text: string): string {
 /** @param owners includes owners without values, so that losing the last value does not look like a removal */
 export function checksumsOf(values: readonly OwnedValue[], owners: readonly string[]): Checksums {
   if (values.length === 0) return {};
-  const all = new Map<string, ByName>(owners.map((owner) => [owner, {}]));
+  const byOwner = new Map<string, ByName>(owners.map((owner) => [owner, {}]));
   for (const group of groupBy(values, ({ owner, name }) => JSON.stringify([owner, name]))) {
     const { owner, name } = group[0]!;
     const texts = unique(group.map(({ value }) => value)).sort();
-    all.set(owner, { ...all.get(owner), [name]: checksum(texts.join('\n')) });
+    byOwner.set(owner, { ...byOwner.get(owner), [name]: checksum(texts.join('\n')) });
   }
-  return Object.fromEntries(all);
+  return Object.fromEntries(byOwner);
 }
 
 export function listChangedNames(old: Checksums, next: Checksums): string[] {
@@ -34,10 +34,10 @@ export function listChangedNames(old: Checksums, next: Checksums): string[] {
 
 /** An owner that was added, removed or renamed is compared with the most similar one of the other side. */
 function changesOfOwners(side: Checksums, other: Checksums): string[] {
-  return Object.entries(side).flatMap(([owner, own]) => {
+  return Object.entries(side).flatMap(([owner, ownerChecksums]) => {
     // `{}` stands for no counterpart, in which case all of the owner's names count as changed.
     const peers = Object.hasOwn(other, owner) ? [other[owner]!] : [...Object.values(other), {}];
-    const changes = peers.map((peer) => differingNames(own, peer));
+    const changes = peers.map((peer) => differingNames(ownerChecksums, peer));
     return changes.reduce((fewest, names) => (names.length < fewest.length ? names : fewest));
   });
 }

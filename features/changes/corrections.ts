@@ -12,7 +12,7 @@ import type { ClusterModel } from '../../core/scenario/cluster-model.ts';
 import { isImportedFile } from '../../core/scenario/source.ts';
 import { assumedNames } from '../import/index.ts';
 import type { UserCluster } from '../trials/target.ts';
-import { type ConfigDifference, changeOf } from './account.ts';
+import { type ConfigDifference, changeOf } from './judgement.ts';
 
 /** Keys, daemons and releases are compared on the hosts. The other fields change no run. */
 const COMPARED_ELSEWHERE =
@@ -35,30 +35,36 @@ export function listCorrectionChanges(
 function changedCorrections(old: UserCluster, next: UserCluster): ConfigDifference[] {
   if (!old.project || !next.project) return [];
 
-  const [was, is] = [correctionsOf(old), correctionsOf(next)];
+  const [oldCorrections, newCorrections] = [correctionsOf(old), correctionsOf(next)];
   const stays = (host: string) =>
     [old, next].every(({ hosts }) => hosts.some(({ name }) => name === host));
 
-  return unique([...was.keys(), ...is.keys()]).flatMap((path): ConfigDifference[] => {
-    const [section, host = ''] = path.split(' ');
-    if (was.get(path) === is.get(path) || (section === 'hosts' && !stays(host))) return [];
+  return unique([...oldCorrections.keys(), ...newCorrections.keys()]).flatMap(
+    (path): ConfigDifference[] => {
+      const [section, host = ''] = path.split(' ');
+      if (
+        oldCorrections.get(path) === newCorrections.get(path) ||
+        (section === 'hosts' && !stays(host))
+      )
+        return [];
 
-    const change = changeOf(was.get(path), is.get(path));
-    const account = {
-      is: 'unknown',
-      why: 'each side is simulated with its own value, but the transition between them is not',
-      // A new correction only documents what was already true. The rows of `assess` cover other changes, except to
-      // addresses.
-      isRisk: change === 'changed' && section === 'hosts' && path.endsWith(' ip'),
-    } as const;
-    const name = path.replaceAll(' ', '.');
-    return [{ kind: 'field', name, places: [next.project!], change, account }];
-  });
+      const change = changeOf(oldCorrections.get(path), newCorrections.get(path));
+      const judgement = {
+        is: 'unknown',
+        why: 'each side is simulated with its own value, but the transition between them is not',
+        // A new correction only documents what was already true. The rows of `assess` cover other changes, except to
+        // addresses.
+        isRisk: change === 'changed' && section === 'hosts' && path.endsWith(' ip'),
+      } as const;
+      const name = path.replaceAll(' ', '.');
+      return [{ kind: 'field', name, places: [next.project!], change, account: judgement }];
+    },
+  );
 }
 
 function risk(name: string, place: string, why: string): ConfigDifference {
-  const account = { is: 'unknown', isRisk: true, why } as const;
-  return { kind: 'field', name, places: [place], change: 'changed', account };
+  const judgement = { is: 'unknown', isRisk: true, why } as const;
+  return { kind: 'field', name, places: [place], change: 'changed', account: judgement };
 }
 
 /** Lists source changes that are not simulated, because a correction overrides the new value. */
@@ -73,18 +79,18 @@ function hiddenChanges(old: UserCluster, next: UserCluster): ConfigDifference[] 
   const sides = [before, uncorrected].map(
     ({ hosts }) => new Map(hosts.map((host) => [host.name, host])),
   );
-  const ofHosts = cluster.model.hosts.flatMap((host) => {
-    const [was, is] = sides.map((hosts) => hosts.get(host.name));
-    const daemons = hidden(daemonsOf(was), daemonsOf(is), daemonsOf(host));
+  const hostDifferences = cluster.model.hosts.flatMap((host) => {
+    const [oldHost, newHost] = sides.map((hosts) => hosts.get(host.name));
+    const daemons = hidden(daemonsOf(oldHost), daemonsOf(newHost), daemonsOf(host));
     // For an added or removed host, compare only its daemons, since its files are added or removed with it.
-    return was && is
-      ? [...daemons, ...hidden(settingsOf(was), settingsOf(is), settingsOf(host))]
+    return oldHost && newHost
+      ? [...daemons, ...hidden(settingsOf(oldHost), settingsOf(newHost), settingsOf(host))]
       : daemons;
   });
 
   const names = [
     ...hidden(releases(before), releases(uncorrected), releases(cluster.model)),
-    ...ofHosts,
+    ...hostDifferences,
   ];
   return unique(names).map((name) => risk(name, project, why));
 }
@@ -92,10 +98,10 @@ function hiddenChanges(old: UserCluster, next: UserCluster): ConfigDifference[] 
 /** Values by an id whose first line is the name of the difference. */
 type Facts = ReadonlyMap<string, string | undefined>;
 
-/** Names the facts that differ between the sources of OLD (`was`) and NEW (`is`), but whose new value is overridden. */
-function hidden(was: Facts, is: Facts, simulated: Facts): string[] {
-  return [...was.keys(), ...is.keys()]
-    .filter((id) => was.get(id) !== is.get(id) && is.get(id) !== simulated.get(id))
+/** Names the facts that differ between the sources of OLD and NEW, but whose new value is overridden. */
+function hidden(oldFacts: Facts, newFacts: Facts, simulated: Facts): string[] {
+  return [...oldFacts.keys(), ...newFacts.keys()]
+    .filter((id) => oldFacts.get(id) !== newFacts.get(id) && newFacts.get(id) !== simulated.get(id))
     .map((id) => id.split('\n')[0]!);
 }
 
@@ -118,10 +124,10 @@ function settingsOf({ conf }: HostPlan): Facts {
 function newGuesses(old: UserCluster, next: UserCluster): ConfigDifference[] {
   const guessesOf = ({ assumed }: UserCluster) =>
     assumed.filter(({ affects }) => affects?.verdicts === 'none' && affects.because === 'guess');
-  const known = new Set(guessesOf(old).flatMap(assumedNames));
+  const oldNames = new Set(guessesOf(old).flatMap(assumedNames));
   const why = 'the new files lack it, so the simulation guesses it, and real daemons may not start';
   const risks = guessesOf(next).flatMap((guess) => {
-    const name = assumedNames(guess).find((own) => !known.has(own));
+    const name = assumedNames(guess).find((assumedName) => !oldNames.has(assumedName));
     return name === undefined ? [] : risk(name, next.path, why);
   });
   return uniqueBy(risks, ({ name }) => name);

@@ -14,11 +14,11 @@ export function listDaemons(
   );
 }
 
-/** Returns the daemons in `all` that are not in `others`. */
+/** Returns the daemons that are not in `others`. */
 export function subtractDaemons<T extends TrialDaemon>(
-  all: readonly T[],
+  daemons: readonly T[],
   others: readonly TrialDaemon[],
 ): T[] {
   const ids = new Set(others.map(daemonId));
-  return all.filter((daemon) => !ids.has(daemonId(daemon)));
+  return daemons.filter((daemon) => !ids.has(daemonId(daemon)));
 }

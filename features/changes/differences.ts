@@ -1,7 +1,7 @@
 /**
  * Judges the differences between the user's files, other than keys and whole files of the simulated hosts.
  *
- * To "judge" a difference between OLD and NEW is to give it an `account`: a `DifferenceJudgement`, such as simulated,
+ * To "judge" a difference between OLD and NEW is to give it a `DifferenceJudgement`, such as simulated,
  * harmless or unknown. "Scope" has two senses here. `DaemonScope` holds the objects and files that belong to the
  * daemons, and a change outside it is "apart". `outOfScope` marks a kind of change that Quorate does not evaluate,
  * which is a risk unless the change is apart.
@@ -15,6 +15,12 @@ import { compact, groupBy, unique } from '../../core/base/util/lists.ts';
 import type { Logging } from '../../core/plugin/declarations/procedure.ts';
 import { hasRange } from '../../core/plugin/values/host-range.ts';
 import type { UserCluster } from '../trials/target.ts';
+import { amountOf, judgeHarmlessField, MEMORY_LIMIT } from './harmless-fields.ts';
+import { isRangeFieldCovered } from './host-fields.ts';
+import { judgeHostsFile } from './hosts-file.ts';
+import { isDnsProperty, type OptionContext } from './java-options.ts';
+import { judgeLaunchChange, judgeVariable } from './judge-launches.ts';
+import { isRiskyKeyChange, judgeValues, worstJudgement } from './judge-settings.ts';
 import {
   type ChangedSetting,
   type ConfigDifference,
@@ -22,13 +28,7 @@ import {
   type DifferenceJudgement,
   outOfScope,
   type PlacedDifference,
-} from './account.ts';
-import { amountOf, judgeHarmlessField, MEMORY_LIMIT } from './harmless-fields.ts';
-import { isRangeFieldCovered } from './host-fields.ts';
-import { judgeHostsFile } from './hosts-file.ts';
-import { isDnsProperty, type OptionContext } from './java-options.ts';
-import { judgeLaunchChange, judgeVariable } from './judge-launches.ts';
-import { isRiskyKeyChange, judgeValues, worstJudgement } from './judge-settings.ts';
+} from './judgement.ts';
 import type { LaunchChange } from './launch-changes.ts';
 import { isLogFile, judgeLogFile } from './log-settings.ts';
 import type { Roles } from './roles.ts';
@@ -61,7 +61,7 @@ const MAY_STAY_DOWN = outOfScope(
   'a container that exits may then stay down',
   'check what else would restart it',
 );
-const OF_ROLLOUT: DifferenceJudgement = {
+const AFFECTS_ROLLOUT: DifferenceJudgement = {
   is: 'simulated',
   isRisk: true,
   isOutOfScope: true,
@@ -87,8 +87,8 @@ export function listOtherDifferences(
   const judge = new DifferenceJudge(subject, roles, settings);
   const { values: changed, launches } = subject.sourceChanges;
   const findings = [
-    ...launches.flatMap((change) => judge.ofLaunch(change)),
-    ...changed.flatMap((value) => judge.ofValue(value)),
+    ...launches.flatMap((change) => judge.judgeLaunch(change)),
+    ...changed.flatMap((value) => judge.judgeValue(value)),
   ];
   const groupingKey = ({ kind, name, change, values }: PlacedDifference) =>
     JSON.stringify([kind, name, change, values]);
@@ -96,11 +96,11 @@ export function listOtherDifferences(
   return groupBy(findings, groupingKey).map((group) => {
     const { place: _, paths: __, ...first } = group[0]!;
     const places = unique(group.flatMap(({ place }) => place || []));
-    const account = worstJudgement(group.map((finding) => finding.account));
+    const judgement = worstJudgement(group.map((finding) => finding.account));
     const paths = unique(
-      group.flatMap((own) => (own.account.is === account.is && own.paths) || []),
+      group.flatMap((finding) => (finding.account.is === judgement.is && finding.paths) || []),
     );
-    return { ...first, places, ...(paths.length > 0 && { paths }), account };
+    return { ...first, places, ...(paths.length > 0 && { paths }), account: judgement };
   });
 }
 
@@ -121,7 +121,7 @@ class DifferenceJudge {
     this.moved = [...added, ...removed].map(({ host }) => host);
   }
 
-  ofLaunch(change: LaunchChange): PlacedDifference[] {
+  judgeLaunch(change: LaunchChange): PlacedDifference[] {
     const owners = change.daemons?.hosts.map((host) => this.subject.pods.get(host)?.workload.name);
     const findings = judgeLaunchChange(change, {
       logging: this.logging,
@@ -138,7 +138,7 @@ class DifferenceJudge {
     );
   }
 
-  ofValue(value: ValueChange): PlacedDifference[] {
+  judgeValue(value: ValueChange): PlacedDifference[] {
     if (this.isReportedElsewhere(value)) return [];
     const isApart = !this.concernsDaemons(value);
     return this.findingsOf(value).map((finding) => {
@@ -154,8 +154,10 @@ class DifferenceJudge {
     const { kind, path, before = '', after = '' } = change;
     if (this.scope.has(change)) return true;
     const lost = before.split(/[\s,;]+/).filter((word) => !after.split(/[\s,;]+/).includes(word));
-    const isOfClient = kind === 'variable' && this.sidesWith(path) === 2;
-    return isOfClient && this.scope.isNamedBy([{ ...change, path: [], value: lost.join(' ') }]);
+    const isClientVariable = kind === 'variable' && this.sidesWith(path) === 2;
+    return (
+      isClientVariable && this.scope.isNamedBy([{ ...change, path: [], value: lost.join(' ') }])
+    );
   }
 
   /** Returns the path by which `--accept` can name this change. An added or removed object is named as a whole. */
@@ -174,13 +176,20 @@ class DifferenceJudge {
   }
 
   private findingsOf(value: ValueChange): PlacedDifference[] {
-    const account = this.judge(value);
-    if (!account) return this.findingsOfVariable(value);
+    const judgement = this.judge(value);
+    if (!judgement) return this.findingsOfVariable(value);
 
     const { kind, name, before, after } = value;
     const values = this.publicValuesOf(value);
     return [
-      { kind, name, place: describePlace(value), change: changeOf(before, after), values, account },
+      {
+        kind,
+        name,
+        place: describePlace(value),
+        change: changeOf(before, after),
+        values,
+        account: judgement,
+      },
     ];
   }
 
@@ -277,17 +286,17 @@ class DifferenceJudge {
     if (RESTART_POLICY.test(fields)) return judgeRestartPolicy(before, after);
     if (DEPLOY_POLICY.test(fields)) return judgeDeployPolicy(value, this.subject);
 
-    const ofField = kind === 'field' ? this.judgeField(value) : undefined;
-    if (ofField) return ofField;
+    const fieldJudgement = kind === 'field' ? this.judgeField(value) : undefined;
+    if (fieldJudgement) return fieldJudgement;
 
-    const ofScript = judgeStartCommand(value, this.subject);
-    if (ofScript) return ofScript;
+    const commandJudgement = judgeStartCommand(value, this.subject);
+    if (commandJudgement) return commandJudgement;
 
     const key = this.keySetBy(name) ?? this.keyListedIn(value);
     if (key !== undefined) return { is: 'simulated', why: `it sets \`${key}\`` };
 
-    const isOfHost = this.subject.old.isClusterFile && path[0] === 'hosts';
-    if (this.moved.length > 0 && !isOfHost && MEMBERS.test(kind === 'field' ? fields : name))
+    const isHostField = this.subject.old.isClusterFile && path[0] === 'hosts';
+    if (this.moved.length > 0 && !isHostField && MEMBERS.test(kind === 'field' ? fields : name))
       return { is: 'simulated', why: 'it says where daemons run' };
     if (kind === 'field') return outOfScope();
 
@@ -303,15 +312,15 @@ class DifferenceJudge {
       return judgeHostsFile(value, old.cluster.model, next.cluster.model) ?? OTHER_NAMES;
     if (!isLogFile(name))
       return outOfScope('the simulation does not read it, but real daemons may');
-    const account = judgeLogFile(name, before, after, this.logging);
-    return account.is === 'unknown' ? outOfScope(account.why, account.check) : account;
+    const judgement = judgeLogFile(name, before, after, this.logging);
+    return judgement.is === 'unknown' ? outOfScope(judgement.why, judgement.check) : judgement;
   }
 
   private judgeField(value: ValueChange): DifferenceJudgement | undefined {
     const { name, path } = value;
     const harmless = judgeHarmlessField(value, this.subject.sourceChanges);
     if (harmless) return harmless;
-    if (ROLLOUT_FIELD.test(path.join(' '))) return OF_ROLLOUT;
+    if (ROLLOUT_FIELD.test(path.join(' '))) return AFFECTS_ROLLOUT;
     if (ADDRESS.test(path.join(' '))) return OTHER_ADDRESS;
     if (path[2] === 'depends_on' && !this.scope.isMember(value))
       return { is: 'harmless', why: 'the runbook replaces each container by itself' };
@@ -324,15 +333,19 @@ class DifferenceJudge {
     if (repositoryOf(before) !== repositoryOf(after)) return OTHER_IMAGE;
     if (this.scope.has(value)) {
       // An upgrade is already reported as a risk under its product's name, so the user need not accept the image too.
-      const [was = {}, is = {}] = [old, next].map(({ cluster }) => cluster.model.software);
-      const isUpgrade = listUpgrades(was, is).some(
-        ({ name }) => is[name] && after.includes(is[name]),
+      const [oldVersions = {}, newVersions = {}] = [old, next].map(
+        ({ cluster }) => cluster.model.software,
+      );
+      const isUpgrade = listUpgrades(oldVersions, newVersions).some(
+        ({ name }) => newVersions[name] && after.includes(newVersions[name]),
       );
       return isUpgrade ? { ...OTHER_IMAGE, isRisk: false, isOutOfScope: false } : OTHER_IMAGE;
     }
 
-    const own = sourceChanges.next.filter((other) => ownerOf(other.path) === owner);
-    return path[0] === 'services' && this.scope.isNamedBy(own) ? IMAGE_OF_CLIENT : OTHER_IMAGE;
+    const ownerValues = sourceChanges.next.filter((other) => ownerOf(other.path) === owner);
+    return path[0] === 'services' && this.scope.isNamedBy(ownerValues)
+      ? IMAGE_OF_CLIENT
+      : OTHER_IMAGE;
   }
 
   /** Whether an added or removed variable only repeats its image's default. */
@@ -341,7 +354,7 @@ class DifferenceJudge {
     const hasKey = ({ cluster }: UserCluster) =>
       cluster.model.hosts
         .flatMap(({ conf }) => Object.values(conf).flatMap(({ keys }) => Object.entries(keys)))
-        .some(([key, own]) => own === (before ?? after) && namesKey(name, key));
+        .some(([key, value]) => value === (before ?? after) && namesKey(name, key));
     return changeOf(before, after) !== 'changed' && hasKey(old) && hasKey(next);
   }
 
@@ -351,9 +364,9 @@ class DifferenceJudge {
 
   /** The first key of a value such as `a=1 b=2`, if each of its changed words sets a changed key. */
   private keyListedIn({ before = '', after = '' }: ValueChange): string | undefined {
-    const [was, is] = [before.split(/\s+/), after.split(/\s+/)];
-    const words = [...was, ...is].filter(
-      (word) => word && was.includes(word) !== is.includes(word),
+    const [oldWords, newWords] = [before.split(/\s+/), after.split(/\s+/)];
+    const words = [...oldWords, ...newWords].filter(
+      (word) => word && oldWords.includes(word) !== newWords.includes(word),
     );
     const keys = words.map(
       (word) => this.settings.find(({ key }) => word.startsWith(`${key}=`))?.key,
@@ -376,10 +389,10 @@ class DifferenceJudge {
     if (!setting) return undefined;
 
     const { hosts } = this.subject.old.cluster.model;
-    const host = hosts.find((own) => daemons?.hosts.includes(own.name)) ?? hosts[0]!;
-    const account = judgeValues({ ...setting, before, after }, host, this.roles);
-    if (isRiskyKeyChange(account)) return { ...account, isRisk: true };
-    return isSimulated || account.is !== 'simulated' ? account : undefined;
+    const host = hosts.find((candidate) => daemons?.hosts.includes(candidate.name)) ?? hosts[0]!;
+    const judgement = judgeValues({ ...setting, before, after }, host, this.roles);
+    if (isRiskyKeyChange(judgement)) return { ...judgement, isRisk: true };
+    return isSimulated || judgement.is !== 'simulated' ? judgement : undefined;
   }
 
   /** Uses NEW's image to infer the Java release of both sides, since a changed image is reported separately. */
@@ -424,8 +437,8 @@ function describePlace({ kind, name, file, path, owner }: ValueChange): string {
 
 /** Clears the flags that make a difference a risk, so that `assess --against` at most mentions an unknown one. */
 function asNote(finding: PlacedDifference): PlacedDifference {
-  const { isOutOfScope: _, isRisk: __, ...account } = finding.account;
-  return { ...finding, account };
+  const { isOutOfScope: _, isRisk: __, ...judgement } = finding.account;
+  return { ...finding, account: judgement };
 }
 
 function judgeRestartPolicy(before = 'no', after = 'no'): DifferenceJudgement {
@@ -445,9 +458,11 @@ function judgeDeployPolicy(
   { name, owner }: ValueChange,
   { old, next = old }: RolloutClusters,
 ): DifferenceJudgement {
-  const [was, is] = [restartPolicyOf(old, owner), restartPolicyOf(next, owner)];
+  const [oldPolicy, newPolicy] = [restartPolicyOf(old, owner), restartPolicyOf(next, owner)];
   const isTime = name === 'delay' || name === 'window';
-  return isTime || !was || !is ? outOfScope() : judgeRestartPolicy(was, is);
+  return isTime || !oldPolicy || !newPolicy
+    ? outOfScope()
+    : judgeRestartPolicy(oldPolicy, newPolicy);
 }
 
 /**

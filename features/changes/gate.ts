@@ -1,7 +1,7 @@
 /**
  * Says which differences keep `assess --against` from passing, whatever its runs show.
  *
- * Each difference arrives with a judgement (`account`), which is "weighed" into at most one objection. OLD, the cluster
+ * Each difference arrives with a judgement, which is "weighed" into at most one objection. OLD, the cluster
  * before the change, is given either as files (`listObjections`) or as a stored report (`listObjectionsToReport`).
  */
 
@@ -15,6 +15,9 @@ import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { compareVersions } from '../../core/simulator/host/release.ts';
 import { joinNames } from '../../report/document/wording.ts';
 import { BROKEN_WITHOUT_FAULT, type ImportedHost, openAssumption } from '../import/index.ts';
+import { listChangedNames } from './checksums.ts';
+import { IMAGE_OF_CLIENT, listOtherDifferences } from './differences.ts';
+import { isRiskyKeyChange, judgeValues } from './judge-settings.ts';
 import {
   type ChangedSetting,
   type Changes,
@@ -22,10 +25,7 @@ import {
   type DifferenceJudgement,
   outOfScope,
   type Refusal,
-} from './account.ts';
-import { listChangedNames } from './checksums.ts';
-import { IMAGE_OF_CLIENT, listOtherDifferences } from './differences.ts';
-import { isRiskyKeyChange, judgeValues } from './judge-settings.ts';
+} from './judgement.ts';
 import { compareLaunches } from './launch-changes.ts';
 import { refusalsOfRoles, refusalsOfSetting } from './refusals.ts';
 import { describeRenamedHosts, type RenamedHost } from './renamed-hosts.ts';
@@ -121,7 +121,7 @@ function objectionsToTolerance(
   changes: readonly SettingChange[],
   registry: Registry,
 ): Objection[] {
-  const ofRoles = listLowerTolerances(old, next, registry).map(
+  const roleObjections = listLowerTolerances(old, next, registry).map(
     (lower): Objection => ({
       name: lower.role,
       weight: 'risk',
@@ -132,7 +132,10 @@ function objectionsToTolerance(
   const why =
     'it no longer lists a daemon that is still running, so fewer failures can be tolerated';
   const lists = changes.filter((change) => dropsRunningMaster(change, old, next, registry));
-  return [...ofRoles, ...lists.map(({ key }): Objection => ({ name: key!, weight: 'risk', why }))];
+  return [
+    ...roleObjections,
+    ...lists.map(({ key }): Objection => ({ name: key!, weight: 'risk', why })),
+  ];
 }
 
 /** The cluster of a report: its hosts and daemons, with the files of NEW and the old values of the changed keys. */
@@ -171,9 +174,11 @@ export function isClearOfAssumptions(
   assumed: readonly Assumption[],
   allRoles: readonly string[],
 ): boolean {
-  const isHarmless = [...settings, ...others].every(({ account }) => account.is === 'harmless');
+  const isHarmless = [...settings, ...others].every(
+    ({ account: judgement }) => judgement.is === 'harmless',
+  );
   if (!isHarmless || added.length + removed.length > 0) return false;
-  const hit = others.every(({ account }) => account === IMAGE_OF_CLIENT)
+  const hit = others.every(({ account: judgement }) => judgement === IMAGE_OF_CLIENT)
     ? settings.flatMap(({ restart, refresh }) => [...restart, ...refresh])
     : allRoles;
   // As for a narrow pass, assumptions about defaults count, since a key's real old value may have been different.
@@ -195,9 +200,11 @@ export function listUntouched(
   if (added.length + removed.length > 0) return { failures: false, services: [] };
 
   const effective = settings.filter(
-    ({ file, account }) => account.is !== 'harmless' && !isScript(file),
+    ({ file, account: judgement }) => judgement.is !== 'harmless' && !isScript(file),
   );
-  const isOnlyKeys = others.every(({ account }) => ['harmless', 'simulated'].includes(account.is));
+  const isOnlyKeys = others.every(({ account: judgement }) =>
+    ['harmless', 'simulated'].includes(judgement.is),
+  );
   const owners = effective.map(({ file }) => configurationFiles.get(file)?.plugin);
   // A change touches the plugin that owns its file, and all plugins that require that one. A file without an owner
   // touches every plugin.
@@ -219,8 +226,8 @@ export function needsRollout(
   accepted: Readonly<Record<string, string>>,
 ): boolean {
   return settings.some(
-    ({ key, file, account, restart, refresh }) =>
-      account.is === 'simulated' &&
+    ({ key, file, account: judgement, restart, refresh }) =>
+      judgement.is === 'simulated' &&
       restart.length + refresh.length > 0 &&
       !Object.hasOwn(accepted, key ?? file),
   );
@@ -259,20 +266,20 @@ export function listObjectionsToReport(
   ];
 
   const unmodelledKeys = [...old.unmodelledKeys, ...next.unmodelledKeys];
-  const ofKeys = changes
+  const keyObjections = changes
     .filter(({ file }) => !isScript(file))
     .flatMap((change) => {
       const host = subject.cluster.model.hosts.find(({ conf }) => conf[change.file]);
       if (!host) return [];
-      const account = judgeValues(change, withOldKeys(host, changes), roles, host);
-      return weighSetting(change, account, unmodelledKeys);
+      const judgement = judgeValues(change, withOldKeys(host, changes), roles, host);
+      return weighSetting(change, judgement, unmodelledKeys);
     });
 
   const { model, registry } = subject.old.cluster;
   const objections = [
     ...refusals.map(objectionOf),
     ...objectionsToTolerance(clusterOfReport(old, changes, model), model, changes, registry),
-    ...ofKeys,
+    ...keyObjections,
     ...unseenSecrets(listSecretNames(subject.old, next.sources)),
   ];
 
@@ -309,8 +316,8 @@ export function notRecorded(changes: readonly SettingChange[]): Objection {
 
 /** Whether a script's code has changed. Ignores the placeholders of secrets, since each report numbers them anew. */
 function isEditedScript({ file, before = '', after = '' }: SettingChange): boolean {
-  const [was, is] = [before, after].map((text) => text.replace(/hidden-\d+/g, ''));
-  return isScript(file) && normalizedScript(was!) !== normalizedScript(is!);
+  const [oldText, newText] = [before, after].map((text) => text.replace(/hidden-\d+/g, ''));
+  return isScript(file) && normalizedScript(oldText!) !== normalizedScript(newText!);
 }
 
 function unseenSecrets([first]: readonly string[]): Objection[] {
@@ -341,21 +348,23 @@ function objectionsToSources(
   const changed = listChangedNames(old.checksums, next.checksums);
 
   return [
-    ...differences.flatMap(({ name, account }) => weigh(name, account, account.isRisk === true)),
+    ...differences.flatMap(({ name, account: judgement }) =>
+      weigh(name, judgement, judgement.isRisk === true),
+    ),
     ...changed.map(notKept),
   ];
 }
 
 function weighSetting(
   { key, file }: SettingChange,
-  account: DifferenceJudgement,
+  judgement: DifferenceJudgement,
   unmodelledKeys: readonly string[],
 ): Objection[] {
   const name = key ?? file;
   const isUnmodelled = unmodelledKeys.includes(name);
-  if (isUnmodelled && account.is === 'simulated')
+  if (isUnmodelled && judgement.is === 'simulated')
     return [{ name, weight: 'risk', why: 'its effect is not simulated' }];
-  return weigh(name, account, isUnmodelled || isRiskyKeyChange(account));
+  return weigh(name, judgement, isUnmodelled || isRiskyKeyChange(judgement));
 }
 
 /**
@@ -363,10 +372,10 @@ function weighSetting(
  * first two rules must come first, since they also catch judgements that are `harmless` or `simulated`, such as that of
  * a changed probe, which only `rehearse` simulates.
  */
-function weigh(name: string, account: DifferenceJudgement, isRisk: boolean): Objection[] {
-  const { is, why } = account;
-  if (account === IMAGE_OF_CLIENT) return [{ name, weight: 'note', why }];
-  if (account.isOutOfScope && isRisk) return [{ name, weight: 'risk', isOutOfScope: true, why }];
+function weigh(name: string, judgement: DifferenceJudgement, isRisk: boolean): Objection[] {
+  const { is, why } = judgement;
+  if (judgement === IMAGE_OF_CLIENT) return [{ name, weight: 'note', why }];
+  if (judgement.isOutOfScope && isRisk) return [{ name, weight: 'risk', isOutOfScope: true, why }];
   if (is === 'simulated' || is === 'harmless') return [];
   if (is === 'fatal') return [{ name, weight: 'fatal', why }];
   return [{ name, weight: isRisk || is === 'must-agree' ? 'risk' : 'note', why }];

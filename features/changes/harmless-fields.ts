@@ -2,7 +2,7 @@
 
 import { MAX_FACTOR } from '../../core/plugin/keys/amounts.ts';
 import { parseDuration } from '../../core/plugin/values/duration.ts';
-import type { DifferenceJudgement } from './account.ts';
+import type { DifferenceJudgement } from './judgement.ts';
 import { dockerBytes, kubernetesBytes } from './sizes.ts';
 import type { SourceChanges, ValueChange } from './source-changes.ts';
 import { isManifestPath, type SourceValue } from './source-values.ts';
@@ -14,7 +14,7 @@ interface Growth {
   readonly unset: number;
   /** A value may grow to `MAX_FACTOR` times this or the old one, whichever is larger. */
   readonly small: number;
-  readonly account: DifferenceJudgement;
+  readonly judgement: DifferenceJudgement;
 }
 
 const GIB = 2 ** 30;
@@ -36,21 +36,21 @@ const UNUSED: DifferenceJudgement = { is: 'harmless', why: 'nothing in the files
 
 export const MEMORY_LIMIT = /(limits memory|mem_limit)$/;
 const GROWTHS: readonly Growth[] = [
-  { fields: MEMORY_LIMIT, unset: NO_LIMIT, small: 2 * GIB, account: MORE },
-  { fields: /( limits cpus?|^services \S+ cpus)$/, unset: NO_LIMIT, small: 1, account: MORE },
+  { fields: MEMORY_LIMIT, unset: NO_LIMIT, small: 2 * GIB, judgement: MORE },
+  { fields: /( limits cpus?|^services \S+ cpus)$/, unset: NO_LIMIT, small: 1, judgement: MORE },
   {
     fields: /((requests|reservations) memory|mem_reservation)$/,
     unset: 0,
     small: 2 * GIB,
-    account: MORE,
+    judgement: MORE,
   },
-  { fields: / (requests|reservations) cpus?$/, unset: 0, small: 1, account: MORE },
-  { fields: / ulimits nofile( soft| hard)?$/, unset: 65_535, small: 2 ** 18, account: MORE },
-  { fields: / terminationGracePeriodSeconds$/, unset: 30, small: 150, account: MORE_TIME },
-  { fields: / stop_grace_period$/, unset: 10, small: 150, account: MORE_TIME },
-  { fields: /(Probe initialDelay| minReady)Seconds$/, unset: 0, small: 30, account: MORE_TIME },
-  { fields: /Probe timeoutSeconds$/, unset: 1, small: 5, account: MORE_TIME },
-  { fields: /Probe failureThreshold$/, unset: 3, small: 5, account: MORE_TIME },
+  { fields: / (requests|reservations) cpus?$/, unset: 0, small: 1, judgement: MORE },
+  { fields: / ulimits nofile( soft| hard)?$/, unset: 65_535, small: 2 ** 18, judgement: MORE },
+  { fields: / terminationGracePeriodSeconds$/, unset: 30, small: 150, judgement: MORE_TIME },
+  { fields: / stop_grace_period$/, unset: 10, small: 150, judgement: MORE_TIME },
+  { fields: /(Probe initialDelay| minReady)Seconds$/, unset: 0, small: 30, judgement: MORE_TIME },
+  { fields: /Probe timeoutSeconds$/, unset: 1, small: 5, judgement: MORE_TIME },
+  { fields: /Probe failureThreshold$/, unset: 3, small: 5, judgement: MORE_TIME },
 ];
 /** Maps a field to the field that is its upper bound. */
 const UPPER_FIELDS = new Map([
@@ -107,7 +107,7 @@ export function judgeHarmlessField(
   if (isInServiceField(path, 'healthcheck')) return next.some(actsOnHealth) ? undefined : UNUSED;
 
   const growth = GROWTHS.find((candidate) => candidate.fields.test(fields));
-  return growth && isModestGrowth(change, growth, next) ? growth.account : undefined;
+  return growth && isModestGrowth(change, growth, next) ? growth.judgement : undefined;
 }
 
 function isInServiceField([section, _service, field]: readonly string[], name: string): boolean {
@@ -149,15 +149,15 @@ function isModestGrowth(
   { unset, small }: Growth,
   next: readonly SourceValue[],
 ): boolean {
-  const was = before === undefined ? unset : amountOf(path, before);
-  const is = after === undefined ? unset : amountOf(path, after);
+  const oldAmount = before === undefined ? unset : amountOf(path, before);
+  const newAmount = after === undefined ? unset : amountOf(path, after);
   const upperPath = path.map((field) => UPPER_FIELDS.get(field) ?? field).join();
   const upper = next.find((value) => value.path.join() === upperPath);
   const most = Math.min(
-    MAX_FACTOR * Math.max(was, small),
+    MAX_FACTOR * Math.max(oldAmount, small),
     upper && upper.value !== '-1' ? amountOf(path, upper.value) : NO_LIMIT,
   );
-  return is >= was && is <= most;
+  return newAmount >= oldAmount && newAmount <= most;
 }
 
 /** Whether the value is a part of a selector, or of a reference to a field, that has this label. */

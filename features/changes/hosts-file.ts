@@ -1,7 +1,7 @@
 /** Judges a change to the user's copy of `/etc/hosts`. */
 
 import { type ClusterPlan, isNamed } from '../../core/plugin/cluster-plan.ts';
-import type { DifferenceJudgement } from './account.ts';
+import type { DifferenceJudgement } from './judgement.ts';
 import type { ValueChange } from './source-changes.ts';
 
 const NEW_HOSTS: DifferenceJudgement = {
@@ -17,12 +17,15 @@ export function judgeHostsFile(
   next: ClusterPlan,
 ): DifferenceJudgement | undefined {
   const newHosts = next.hosts.filter(({ name }) => !old.hosts.some((host) => isNamed(host, name)));
-  const [was, is] = [entriesOf(before), entriesOf(after)];
-  const taken = new Set(was.flat());
+  const [oldEntries, newEntries] = [entriesOf(before), entriesOf(after)];
+  const taken = new Set(oldEntries.flat());
   const isOfNewHost = (entry: readonly string[]) =>
     newHosts.some((host) => entry.every((word) => isNamed(host, word) && !taken.has(word)));
-  const rest = is.filter((entry) => !isOfNewHost(entry));
-  return rest.length < is.length && rest.join('\n') === was.join('\n') ? NEW_HOSTS : undefined;
+  const remainingEntries = newEntries.filter((entry) => !isOfNewHost(entry));
+  return remainingEntries.length < newEntries.length &&
+    remainingEntries.join('\n') === oldEntries.join('\n')
+    ? NEW_HOSTS
+    : undefined;
 }
 
 /** Each entry is an address followed by its names. */

@@ -12,8 +12,8 @@ import { TRY_UNDER_LOAD } from '../../core/plugin/keys/change-rules.ts';
 import { DNS_CACHE_PROPERTIES } from '../../core/simulator/host/network/java-dns-cache.ts';
 import { isJavaProperty, type JavaDoubt, logDirectoryOf } from '../../core/stdlib/java/index.ts';
 import { OTHER_WORDS_NAME } from '../trials/identifiers.ts';
-import type { ConfigDifference, DifferenceJudgement } from './account.ts';
 import { compareStarts, type JavaOfSide } from './java-starts.ts';
+import type { ConfigDifference, DifferenceJudgement } from './judgement.ts';
 import { judgeLogSetting } from './log-settings.ts';
 import type { Variables } from './scripts.ts';
 import { javaBytes } from './sizes.ts';
@@ -45,7 +45,8 @@ const LIMITED_BY_DEFAULT = ['-Xss', '-XX:MaxDirectMemorySize'];
 const GC_LOGGING =
   /^-(Xlog|verbose:gc|XX:[+-]?(Print(GC|Tenuring|HeapAtGC|AdaptiveSize)|\w*GCLogFile))/;
 const TRY_JAVA = 'run `java` with these options and `-version`';
-const OF_HEAP = "compare it with the heap in use after a full GC, and with the hosts' free memory";
+const CHECK_HEAP_USE =
+  "compare it with the heap in use after a full GC, and with the hosts' free memory";
 
 export interface OptionContext {
   /** True if these are the options of a single variable, so that other variables may add more. */
@@ -111,11 +112,11 @@ export function compareJavaOptions(
 
   return unique([...changed, ...uncertain.keys(), ...culprits]).map((name) => {
     const option = { name, before: oldOptions.get(name), after: newOptions.get(name) };
-    const account: DifferenceJudgement =
+    const judgement: DifferenceJudgement =
       refusal && blamed.includes(name)
         ? { is: 'fatal', why: `Java does not start: ${refusal}` }
         : (judgeOption(option, lists, context) ?? OTHER_OPTION);
-    return { ...option, values: publicSizes(option), account };
+    return { ...option, values: publicSizes(option), account: judgement };
   });
 }
 
@@ -134,7 +135,7 @@ function judgeOption(
   if (name === OTHER_WORDS_NAME) return OTHER_WORDS;
   if (uncertain.has(name)) return uncertain.get(name);
 
-  if (name === '-Xms') return judgeFirstHeap(after, maxHeap, context);
+  if (name === '-Xms') return judgeInitialHeap(after, maxHeap, context);
   if (YOUNG.test(name)) return judgeYoung(javaBytes(after), javaBytes(before), javaBytes(maxHeap));
   if (mayLowerMemoryLimit(option)) return LOW_LIMIT;
 
@@ -183,7 +184,7 @@ function nameOf(word: string): string {
 }
 
 /** Judges the initial heap size (`-Xms`) against `limit` (`-Xmx`). Undefined leaves it to the default judgement. */
-function judgeFirstHeap(
+function judgeInitialHeap(
   size = '0',
   limit: string | undefined,
   { isPartial }: OptionContext,
@@ -249,7 +250,7 @@ const UNKNOWN_HEAP: DifferenceJudgement = {
   is: 'unknown',
   isRisk: true,
   why: 'memory is not simulated, so it is unknown whether this heap suits your data and hosts',
-  check: OF_HEAP,
+  check: CHECK_HEAP_USE,
 };
 const UNREAD_PROPERTY: DifferenceJudgement = {
   is: 'unknown',
@@ -263,7 +264,7 @@ function judgeYoung(bytes: number, oldBytes: number, heap: number): DifferenceJu
     return { is: 'harmless', why: 'the young generation takes at most a third of the heap' };
   const why =
     'a young generation can cause long pauses if it is tiny, exceeds a third of the heap, or the heap size is unknown';
-  return { is: 'unknown', why, check: OF_HEAP, isRisk: bytes >= heap };
+  return { is: 'unknown', why, check: CHECK_HEAP_USE, isRisk: bytes >= heap };
 }
 
 /** Returns undefined unless every added or removed option with this name is for GC logging. */
@@ -279,11 +280,14 @@ function judgeLogging(
   );
   if (!changed.every((word) => GC_LOGGING.test(word))) return undefined;
 
-  const ofCommands = logging
+  const optionsOfCommands = logging
     .flatMap(({ commandOptions = [] }) => commandOptions)
-    .flatMap((own) => wordsOf(variables[own] ?? ''))
+    .flatMap((variable) => wordsOf(variables[variable] ?? ''))
     .filter((word) => next.includes(word));
-  if (!ofCommands.some((word) => GC_LOGGING.test(word)) || ofCommands.some(logDirectoryOf))
+  if (
+    !optionsOfCommands.some((word) => GC_LOGGING.test(word)) ||
+    optionsOfCommands.some(logDirectoryOf)
+  )
     return { is: 'harmless', why: 'it changes only GC logging' };
 
   const why =
@@ -303,10 +307,10 @@ export function judgeHeap(
   bareUnit = '',
 ): DifferenceJudgement {
   const hasUnit = (size = '') => /\D$/.test(size);
-  const [was, is] = [before, after].map((size = '') =>
+  const [oldBytes, newBytes] = [before, after].map((size = '') =>
     javaBytes(hasUnit(size) ? size : size + bareUnit),
   ) as [number, number];
-  if (is > HEAP_SHARE * limitBytes)
+  if (newBytes > HEAP_SHARE * limitBytes)
     return {
       is: 'unknown',
       isRisk: true,
@@ -316,10 +320,10 @@ export function judgeHeap(
 
   // A script that appends the unit to a bare number breaks if the value has one.
   const isSameForm = bareUnit === '' || hasUnit(before) === hasUnit(after);
-  if (is >= was && is <= MAX_FACTOR * was && isSameForm)
+  if (newBytes >= oldBytes && newBytes <= MAX_FACTOR * oldBytes && isSameForm)
     return { is: 'harmless', why: 'the heap only grows; check that the hosts have the memory' };
 
-  const isTuning = is >= was && is <= MAX_TUNING_FACTOR * was && isSameForm;
+  const isTuning = newBytes >= oldBytes && newBytes <= MAX_TUNING_FACTOR * oldBytes && isSameForm;
   return { ...UNKNOWN_HEAP, isRisk: !isTuning };
 }
 

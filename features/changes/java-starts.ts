@@ -81,8 +81,8 @@ function likelyVersion({ named, place = '' }: JavaOfSide): string | undefined {
 
 /** The directories of the daemons' logs, as values and as variables. */
 function logDirectories(variables: Variables): string[] {
-  const own = Object.entries(variables).filter(([name]) => name.endsWith('_LOG_DIR'));
-  return ['/tmp', ...own.flatMap(([name, value]) => [value, `$${name}`])];
+  const logVariables = Object.entries(variables).filter(([name]) => name.endsWith('_LOG_DIR'));
+  return ['/tmp', ...logVariables.flatMap(([name, value]) => [value, `$${name}`])];
 }
 
 /** Drops the heap options if one has an unexpanded variable or command, which would look like an invalid size. */

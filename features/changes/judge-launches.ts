@@ -1,12 +1,6 @@
 /** Judges the changed options and variables of daemons, scripts and containers. */
 
 import {
-  changeOf,
-  type DifferenceJudgement,
-  outOfScope,
-  type PlacedDifference,
-} from './account.ts';
-import {
   compareJavaOptions,
   hasJavaOptions,
   isHeapVariable,
@@ -14,6 +8,12 @@ import {
   type OptionContext,
 } from './java-options.ts';
 import { worstJudgement } from './judge-settings.ts';
+import {
+  changeOf,
+  type DifferenceJudgement,
+  outOfScope,
+  type PlacedDifference,
+} from './judgement.ts';
 import type { LaunchChange } from './launch-changes.ts';
 import { judgeLogSetting } from './log-settings.ts';
 import { inherited } from './scripts.ts';
@@ -61,9 +61,9 @@ export function judgeLaunchChange(
       : judgeVariable(change, place, context);
 
   return findings.map((finding) => {
-    const account =
+    const judgement =
       kind === 'overridden' ? worstJudgement([finding.account, OVERRIDDEN]) : finding.account;
-    return { ...finding, account: variant.isForced ? inSomeBranch(account) : account };
+    return { ...finding, account: variant.isForced ? inSomeBranch(judgement) : judgement };
   });
 }
 
@@ -79,10 +79,10 @@ export function judgeVariable(
     : [];
   if (options.length > 0) return options;
 
-  const account = isHeapVariable(name)
+  const judgement = isHeapVariable(name)
     ? judgeHeap(before, after, context.limitBytes, 'm')
     : judgeOtherVariable(change, context);
-  return [{ kind: 'variable', name, place, change: changeOf(before, after), account }];
+  return [{ kind: 'variable', name, place, change: changeOf(before, after), account: judgement }];
 }
 
 function judgeOtherVariable(
@@ -90,8 +90,8 @@ function judgeOtherVariable(
   { logging }: OptionContext,
 ): DifferenceJudgement {
   if (name === 'PATH' && after?.includes(inherited(name))) return LONGER_PATH;
-  const ofLog = judgeLogSetting(name, before, after, logging);
-  return ofLog?.is === 'harmless' ? ofLog : outOfScope(ofLog?.why);
+  const logJudgement = judgeLogSetting(name, before, after, logging);
+  return logJudgement?.is === 'harmless' ? logJudgement : outOfScope(logJudgement?.why);
 }
 
 /** Judges a JVM's full option list. If a variable gives the heap, a changed `-Xmx` is reported under its name. */
@@ -114,29 +114,31 @@ function optionFindings(
   place: string,
   context: OptionContext,
 ): PlacedDifference[] {
-  // `own` is the placeholder for the value that the variable inherits. NEW keeps that value if it includes the
+  // The placeholder stands for the value that the variable inherits. NEW keeps that value if it includes the
   // placeholder or assigns nothing. The placeholder is then no difference, so it is removed from both sides.
-  const own = inherited(name);
-  const isKept = after.includes(own) || (after === '' && before !== own);
-  const [was = '', is = ''] = [before, after].map((text) =>
-    isKept ? text.replaceAll(own, '') : text,
+  const placeholder = inherited(name);
+  const isKept = after.includes(placeholder) || (after === '' && before !== placeholder);
+  const [oldOptions = '', newOptions = ''] = [before, after].map((text) =>
+    isKept ? text.replaceAll(placeholder, '') : text,
   );
 
-  return compareJavaOptions(was, is, context).map(({ before: from, after: to, ...option }) => ({
-    ...option,
-    kind: 'option',
-    place,
-    change: changeOf(from, to),
-  }));
+  return compareJavaOptions(oldOptions, newOptions, context).map(
+    ({ before: from, after: to, ...option }) => ({
+      ...option,
+      kind: 'option',
+      place,
+      change: changeOf(from, to),
+    }),
+  );
 }
 
 /** Downgrades `fatal` to a risk, since a real host may never take this branch of the script. */
-function inSomeBranch(account: DifferenceJudgement): DifferenceJudgement {
-  if (account.is !== 'fatal') return account;
+function inSomeBranch(judgement: DifferenceJudgement): DifferenceJudgement {
+  if (judgement.is !== 'fatal') return judgement;
   return {
     is: 'unknown',
     isRisk: true,
-    why: `in one branch of the scripts, ${account.why}`,
+    why: `in one branch of the scripts, ${judgement.why}`,
     check: 'check which branch your hosts take',
   };
 }

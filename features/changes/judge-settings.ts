@@ -9,7 +9,7 @@ import { keyCatalogue } from '../../core/plugin/keys/key-catalogue.ts';
 import { BUILT_IN_PLUGINS } from '../../core/plugin/loading/reserved.ts';
 import { JAVA_PRODUCT } from '../../core/stdlib/java/index.ts';
 import { isSecretName } from '../../report/redaction/secrets.ts';
-import type { DifferenceJudgement } from './account.ts';
+import type { DifferenceJudgement } from './judgement.ts';
 import { withOldNames } from './renamed-hosts.ts';
 import type { Roles } from './roles.ts';
 import { normalizedScript } from './script-outline.ts';
@@ -59,9 +59,9 @@ const SEVERITY: readonly DifferenceJudgement['is'][] = [
 ];
 
 /** Whether an unknown change is a risk. It is not if the key is merely unread by the simulation, or is only tuned. */
-export function isRiskyKeyChange(account: DifferenceJudgement): boolean {
-  const isUnread = [UNKNOWN.part, UNKNOWN.unread, UNKNOWN.missing].includes(account);
-  return account.is === 'unknown' && !isUnread && !account.isTuning;
+export function isRiskyKeyChange(judgement: DifferenceJudgement): boolean {
+  const isUnread = [UNKNOWN.part, UNKNOWN.unread, UNKNOWN.missing].includes(judgement);
+  return judgement.is === 'unknown' && !isUnread && !judgement.isTuning;
 }
 
 /** Returns the judgement that comes last in `SEVERITY`. `isRisk` only breaks ties. The list must not be empty. */
@@ -83,20 +83,23 @@ export function judgeSetting(
   if (isScript(name) && isSplit())
     return { is: 'simulated', why: 'its parts are evaluated individually' };
 
-  const [was, is] = [old, next].map(({ cluster }) =>
+  const [oldHost, newHost] = [old, next].map(({ cluster }) =>
     hostNamed(withOldNames(cluster.model.hosts, renamed), host.name),
   );
-  const own = was &&
-    is && { before: settingValue(was.conf, change), after: settingValue(is.conf, change) };
-  if (own && isScript(name) && isSameScript(own.before, own.after))
+  const userValues = oldHost &&
+    newHost && {
+      before: settingValue(oldHost.conf, change),
+      after: settingValue(newHost.conf, change),
+    };
+  if (userValues && isScript(name) && isSameScript(userValues.before, userValues.after))
     return { is: 'harmless', why: 'only its comments or its layout change' };
-  return judgeValues({ ...change, ...own }, was ?? host, roles, was && is);
+  return judgeValues({ ...change, ...userValues }, oldHost ?? host, roles, oldHost && newHost);
 }
 
 function isSameScript(before: string | undefined, after: string | undefined): boolean {
   if (before === undefined || after === undefined) return false;
-  const [was, is] = [before, after].map((text) => /^#![^\n]*/.exec(text)?.[0]);
-  return was === is && normalizedScript(before) === normalizedScript(after);
+  const [oldShebang, newShebang] = [before, after].map((text) => /^#![^\n]*/.exec(text)?.[0]);
+  return oldShebang === newShebang && normalizedScript(before) === normalizedScript(after);
 }
 
 /**
@@ -159,12 +162,16 @@ export function judgeValues(
  */
 function judgeText(key: string, before = '', after = ''): DifferenceJudgement | undefined {
   if (isSecretName(key) || /digest$/i.test(key)) return UNKNOWN.secret;
-  const known: readonly string[] = before.match(CLASS_NAME) ?? [];
-  if (after.match(CLASS_NAME)?.some((name) => !known.includes(name))) return UNKNOWN.class;
+  const oldClasses: readonly string[] = before.match(CLASS_NAME) ?? [];
+  if (after.match(CLASS_NAME)?.some((name) => !oldClasses.includes(name))) return UNKNOWN.class;
   if (!ADDRESS_KEY.test(key)) return undefined;
   // Nothing can depend on the old port if it was unset or 0 (ephemeral).
-  const [was, is] = [before, after].map((value) => Number(/(?:^|:)(\d+)$/.exec(value.trim())?.[1]));
+  const [oldPort, newPort] = [before, after].map((value) =>
+    Number(/(?:^|:)(\d+)$/.exec(value.trim())?.[1]),
+  );
   // An address is removed along with its daemon, but removing a bare port number closes that port.
   const isClosed = after.trim() === '' && !before.includes(':');
-  return was && (isClosed || is === 0 || (is && was !== is)) ? UNKNOWN.port : READ;
+  return oldPort && (isClosed || newPort === 0 || (newPort && oldPort !== newPort))
+    ? UNKNOWN.port
+    : READ;
 }

@@ -51,10 +51,10 @@ interface Pair extends LaunchedDaemons {
 }
 
 /** Variables such as `JAVA_HOME` and `CLASSPATH`. They take effect without an `export`, so only their values matter. */
-const OF_SYSTEM = /^JAVA|PATH$/;
+const SYSTEM_VARIABLE = /^JAVA|PATH$/;
 
 /**
- * Lists the changes to all launches. A variable that supplies Java options (`ofJava`) is normally compared only as part
+ * Lists the changes to all launches. A variable that supplies Java options is normally compared only as part
  * of the JVM's full option list, so moving an option between such variables need not be a change. It is listed by
  * itself if its options reach no daemon (`overridden`), or if NEW drops its inherited value.
  */
@@ -64,7 +64,7 @@ export function compareLaunches(
   cluster: LoadedCluster,
 ): LaunchChange[] {
   const pairs = next.flatMap((daemons) => pairsOf(daemons, old, cluster));
-  const ofJava = new Set(pairs.flatMap(({ launch }) => javaVariablesOf(launch)));
+  const javaVariables = new Set(pairs.flatMap(({ launch }) => javaVariablesOf(launch)));
   const counted = new Set(pairs.flatMap(countedVariables));
   const changes: LaunchChange[] = [];
 
@@ -72,7 +72,7 @@ export function compareLaunches(
     changes.push(...optionChanges(pair));
     for (const change of compareEffects(pair.old, pair.next, pair.launch.ownVariables)) {
       const { name, before = '', after } = change;
-      if (!ofJava.has(name))
+      if (!javaVariables.has(name))
         changes.push({
           ...change,
           daemons: pair.launch.otherVariables?.test(name) ? undefined : pair,
@@ -116,7 +116,7 @@ export function compareEffects(
   for (const variant of variantsOf(old, next)) {
     for (const name of Object.keys({ ...variant.old, ...variant.next })) {
       const [before, after] = [variant.old[name], variant.next[name]];
-      const isRead = OF_SYSTEM.test(name) || ownVariables?.test(name);
+      const isRead = SYSTEM_VARIABLE.test(name) || ownVariables?.test(name);
       const isHelper =
         (before === undefined || old.helpers.includes(name)) &&
         (after === undefined || next.helpers.includes(name));
@@ -162,11 +162,11 @@ function pairsOf(
  * script. Empty if the shell cannot run one side.
  */
 function variantsOf({ variants: old }: ScriptEffect, { variants: next }: ScriptEffect): Variant[] {
-  const [was, is] = [old[AS_WRITTEN], next[AS_WRITTEN]];
-  if (!was || !is) return [];
+  const [oldAsWritten, newAsWritten] = [old[AS_WRITTEN], next[AS_WRITTEN]];
+  if (!oldAsWritten || !newAsWritten) return [];
   return Object.keys({ ...old, ...next }).map((id) => ({
-    old: old[id] ?? was,
-    next: next[id] ?? is,
+    old: old[id] ?? oldAsWritten,
+    next: next[id] ?? newAsWritten,
     isForced: id !== AS_WRITTEN,
   }));
 }
@@ -174,14 +174,17 @@ function variantsOf({ variants: old }: ScriptEffect, { variants: next }: ScriptE
 function optionChanges(pair: Pair): LaunchChange[] {
   const { launch } = pair;
   return variantsOf(pair.old, pair.next).flatMap((variant) => {
-    const [was, is] = [optionsOf(launch, variant.old), optionsOf(launch, variant.next)];
-    const [before, after] = [was.words.join(' '), is.words.join(' ')];
+    const [oldOptions, newOptions] = [
+      optionsOf(launch, variant.old),
+      optionsOf(launch, variant.next),
+    ];
+    const [before, after] = [oldOptions.words.join(' '), newOptions.words.join(' ')];
     if (before === after && variant.old.JAVA_HOME === variant.next.JAVA_HOME) return [];
 
-    const hasHeapOption = [was, is].some(
+    const hasHeapOption = [oldOptions, newOptions].some(
       ({ heapVariable, words }) => !heapVariable && words.some((word) => word.startsWith('-Xmx')),
     );
-    const name = hasHeapOption ? '' : (is.heapVariable ?? was.heapVariable ?? '');
+    const name = hasHeapOption ? '' : (newOptions.heapVariable ?? oldOptions.heapVariable ?? '');
 
     return {
       kind: 'options',
@@ -233,9 +236,11 @@ export function needsRestart(
   script: string,
   { role, hosts: [host = ''], launch }: LaunchedDaemons,
 ): boolean {
-  const ofScript = changes.filter(({ scripts }) => scripts.includes(script));
+  const scriptChanges = changes.filter(({ scripts }) => scripts.includes(script));
   // A script that the daemon does not run itself can still give it a class path.
   if (!launch.scripts.includes(script))
-    return ofScript.some(({ kind, daemons }) => daemons && kind !== 'options');
-  return ofScript.some(({ daemons }) => daemons?.role === role && daemons.hosts.includes(host));
+    return scriptChanges.some(({ kind, daemons }) => daemons && kind !== 'options');
+  return scriptChanges.some(
+    ({ daemons }) => daemons?.role === role && daemons.hosts.includes(host),
+  );
 }

@@ -87,11 +87,11 @@ function containerVariables(
   launch: JavaLaunch,
 ): Variables {
   const names = javaVariablesOf(launch);
-  const own = values.filter(
+  const containerVariables = values.filter(
     ({ kind, name, path }) =>
       kind === 'variable' && names.includes(name) && ownerOf(path) === owner,
   );
-  return Object.fromEntries(own.map(({ name, value }) => [name, value]));
+  return Object.fromEntries(containerVariables.map(({ name, value }) => [name, value]));
 }
 
 class UserScripts {
@@ -115,8 +115,8 @@ class UserScripts {
   onHost(name: string, { conf }: HostPlan): string {
     const file = conf[name];
     if (!file) return '';
-    const own = this.named(name) ?? '';
-    const text = file.text.includes(own) ? file.text : own;
+    const userText = this.named(name) ?? '';
+    const text = file.text.includes(userText) ? file.text : userText;
     this.used.add(text);
     return text;
   }

@@ -4,7 +4,7 @@ import { unique } from '../../core/base/util/lists.ts';
 import type { Logging } from '../../core/plugin/declarations/procedure.ts';
 import { MAX_FACTOR } from '../../core/plugin/keys/amounts.ts';
 import { lastOfEach, readProperties } from '../../core/stdlib/formats/properties.ts';
-import type { DifferenceJudgement } from './account.ts';
+import type { DifferenceJudgement } from './judgement.ts';
 import { dockerBytes } from './sizes.ts';
 
 /** From the most to the least verbose. A level's rank is its index. */
@@ -104,15 +104,15 @@ export function judgeLogFile(
   after = '',
   logging: readonly Logging[] = [],
 ): DifferenceJudgement {
-  const [was, is] = [before, after].map(
+  const [oldSettings, newSettings] = [before, after].map(
     name.endsWith('.xml') ? logbackSettings : log4jSettings,
   ) as [Settings, Settings];
-  const judgements = unique([...was.keys(), ...is.keys()]).flatMap((key) => {
-    const [from, to] = [was.get(key), is.get(key)];
+  const judgements = unique([...oldSettings.keys(), ...newSettings.keys()]).flatMap((key) => {
+    const [from, to] = [oldSettings.get(key), newSettings.get(key)];
     // Log4j 2 gives each logger an id, and names it in a key of its own.
     const isName = /^logger\.[^.]+\.name$/.test(key) && (from === undefined || to === undefined);
     if (from === to || isName) return [];
-    const logger = is.get(key.replace(/\.level$/, '.name'));
+    const logger = newSettings.get(key.replace(/\.level$/, '.name'));
     return judgeLogSetting(key, from, to, logging, key.endsWith('.level') ? logger : key) ?? OTHER;
   });
   // Adding or removing the whole file is never harmless.
@@ -135,7 +135,7 @@ function logbackSettings(text: string): Settings {
     return rest;
   };
 
-  const rest = text
+  const otherText = text
     .replace(/<!--.*?-->/gs, '')
     .replace(/<logger\s+name="([^"]+)"\s+level="(\w+)"\s*\/>/g, (_, name, level) =>
       keep(`log4j.logger.${name}`, level),
@@ -144,5 +144,5 @@ function logbackSettings(text: string): Settings {
     .replace(/<property\s+name="([^"]+)"\s+value="([^"]*)"\s*\/>/g, (_, name, value) =>
       keep(name, value),
     );
-  return settings.set('', rest.replace(/\s+/g, ' ').trim());
+  return settings.set('', otherText.replace(/\s+/g, ' ').trim());
 }

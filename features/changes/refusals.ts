@@ -3,8 +3,8 @@
 import { posix } from 'node:path';
 import { uniqueBy } from '../../core/base/util/lists.ts';
 import type { Setting, SettingChange } from '../../core/plugin/declarations/procedure.ts';
-import type { Refusal } from './account.ts';
 import { changesOnHosts } from './changes.ts';
+import type { Refusal } from './judgement.ts';
 import type { Roles } from './roles.ts';
 import { hostNamed, type RolloutClusters } from './subject.ts';
 

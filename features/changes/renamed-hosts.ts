@@ -12,8 +12,8 @@ export function listRenamedHosts(
   oldHosts: readonly HostPlan[],
   nextHosts: readonly HostPlan[],
 ): RenamedHost[] {
-  const only = (own: readonly HostPlan[], others: readonly HostPlan[]) =>
-    own.map(({ name }) => name).filter((name) => !others.some((other) => other.name === name));
+  const only = (hosts: readonly HostPlan[], others: readonly HostPlan[]) =>
+    hosts.map(({ name }) => name).filter((name) => !others.some((other) => other.name === name));
   const isShortFor = (short: string, full: string) => full.split('.')[0] === short;
   const added = only(nextHosts, oldHosts);
   const pairs = only(oldHosts, nextHosts).flatMap((old) =>

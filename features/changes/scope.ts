@@ -44,16 +44,16 @@ export class DaemonScope {
       ({ workload: { kind, name } }) => `${kind === 'service' ? 'services.' : `${kind}/`}${name}`,
     );
 
-    let rest = groupBy([...old, ...next], unitOf);
+    let outside = groupBy([...old, ...next], unitOf);
     // Iterate to a fixed point, since an object in scope can refer to others, as a volume refers to a claim.
     for (let count = -1; count < this.units.size; ) {
       count = this.units.size;
       const words = wordsOf(this.inside);
-      for (const own of rest.filter((values) => this.belongs(values, words))) {
-        this.units.add(unitOf(own[0]!));
-        this.inside.push(...own);
+      for (const unitValues of outside.filter((values) => this.belongs(values, words))) {
+        this.units.add(unitOf(unitValues[0]!));
+        this.inside.push(...unitValues);
       }
-      rest = rest.filter(([first]) => !this.has(first!));
+      outside = outside.filter(([first]) => !this.has(first!));
     }
   }
 
@@ -72,29 +72,36 @@ export class DaemonScope {
   }
 
   /**
-   * Whether the unit with the values `own` belongs to the daemons. Apart from monitoring objects, any object that the
+   * Whether the unit with these values belongs to the daemons. Apart from monitoring objects, any object that the
    * scope mentions by name does. Otherwise, another container belongs if it runs the same software, or shares a
    * resource or a selector with the daemons. A Kubernetes kind that `KINDS` does not list always belongs.
    * @param words the words in the values that are already known to belong to the daemons
    */
-  private belongs(own: Values, words: ReadonlySet<string>): boolean {
-    const first = own[0]!;
-    const object = objectOf(first.path);
-    if (this.isMember(first) || this.isOnHosts(own)) return true;
-    if (object === undefined) return this.isFileOfDaemons(first, words);
+  private belongs(unitValues: Values, words: ReadonlySet<string>): boolean {
+    const firstValue = unitValues[0]!;
+    const object = objectOf(firstValue.path);
+    if (this.isMember(firstValue) || this.isOnHosts(unitValues)) return true;
+    if (object === undefined) return this.isFileOfDaemons(firstValue, words);
     if (KINDS.monitoring.test(object)) return false;
-    if (isNamed(namesOf(own), words) || object === 'networks.default') return true;
-    if (first.path[0] === 'services') return this.runsProduct(own) || this.shares(own);
-    if (KINDS.selecting.test(object)) return this.selectsDaemons(own);
+    if (isNamed(namesOf(unitValues), words) || object === 'networks.default') return true;
+    if (firstValue.path[0] === 'services')
+      return this.runsProduct(unitValues) || this.shares(unitValues);
+    if (KINDS.selecting.test(object)) return this.selectsDaemons(unitValues);
     if (KINDS.workload.test(object))
-      return this.runsProduct(own) || this.shares(own) || this.isSelectedWithDaemons(own);
-    return isManifestPath(first.path) && (!KINDS.passive.test(object) || this.isClaim(object));
+      return (
+        this.runsProduct(unitValues) ||
+        this.shares(unitValues) ||
+        this.isSelectedWithDaemons(unitValues)
+      );
+    return isManifestPath(firstValue.path) && (!KINDS.passive.test(object) || this.isClaim(object));
   }
 
-  private isOnHosts(own: Values): boolean {
+  private isOnHosts(unitValues: Values): boolean {
     const { old, next = old } = this.subject;
     const hosts = [...old.cluster.model.hosts, ...next.cluster.model.hosts];
-    return own.some(({ conf }) => conf !== undefined && hosts.some((host) => host.conf[conf]));
+    return unitValues.some(
+      ({ conf }) => conf !== undefined && hosts.some((host) => host.conf[conf]),
+    );
   }
 
   private isFileOfDaemons({ file, conf }: Place, words: ReadonlySet<string>): boolean {
@@ -111,8 +118,10 @@ export class DaemonScope {
   }
 
   /** An image of the cluster's own software may run a daemon that is not simulated, or an administrator's job. */
-  private runsProduct(own: Values): boolean {
-    const images = own.filter(({ name, value }) => name === 'image' && !TOOL_IMAGE.test(value));
+  private runsProduct(unitValues: Values): boolean {
+    const images = unitValues.filter(
+      ({ name, value }) => name === 'image' && !TOOL_IMAGE.test(value),
+    );
     return this.subject.old.cluster.registry.plugins.some(
       ({ releases }) =>
         releases && images.some(({ value }) => value.includes(releases.product.name)),
@@ -120,13 +129,13 @@ export class DaemonScope {
   }
 
   /** Whether a container has one of `SHARING_FIELDS`, or a claim, mount or published port that overlaps the scope's. */
-  private shares(own: Values): boolean {
+  private shares(unitValues: Values): boolean {
     const theirs = resourcesOf(this.inside);
     return (
-      own.some(({ path }) => SHARING_FIELDS.includes(path[2] ?? '')) ||
-      own.some(({ name, value }) => name === 'claimName' && this.isClaim(value)) ||
-      resourcesOf(own).some((one) =>
-        theirs.some((other) => one.startsWith(other) || other.startsWith(one)),
+      unitValues.some(({ path }) => SHARING_FIELDS.includes(path[2] ?? '')) ||
+      unitValues.some(({ name, value }) => name === 'claimName' && this.isClaim(value)) ||
+      resourcesOf(unitValues).some((resource) =>
+        theirs.some((other) => resource.startsWith(other) || other.startsWith(resource)),
       )
     );
   }
@@ -136,10 +145,10 @@ export class DaemonScope {
     return this.members.some((member) => name.includes(`-${member.split('/')[1]}-`));
   }
 
-  private selectsDaemons(own: Values): boolean {
+  private selectsDaemons(unitValues: Values): boolean {
     const members = this.inside.filter((value) => this.isMember(value));
     const { old, next } = this.subject.sourceChanges;
-    const sides = [old, next].map((side) => own.filter((value) => side.includes(value)));
+    const sides = [old, next].map((side) => unitValues.filter((value) => side.includes(value)));
     return sides.some((side) => side.length > 0 && selects(side, members));
   }
 
@@ -147,9 +156,9 @@ export class DaemonScope {
    * Whether a selector for the daemons also matches this pod, which then gets some of their requests or counts as one
    * of them.
    */
-  private isSelectedWithDaemons(own: Values): boolean {
+  private isSelectedWithDaemons(unitValues: Values): boolean {
     const selectors = this.inside.filter(({ path }) => KINDS.selecting.test(path[0] ?? ''));
-    return groupBy(selectors, unitOf).some((object) => selects(object, own));
+    return groupBy(selectors, unitOf).some((object) => selects(object, unitValues));
   }
 }
 
@@ -179,13 +188,13 @@ function isNamed(names: readonly string[], words: ReadonlySet<string>): boolean 
 }
 
 /** Whether the value names the file or a directory above it, as a mount or as the context of a build. */
-function mountsFile({ name, value, file: own }: SourceValue, file: string): boolean {
+function mountsFile({ name, value, file: declaringFile }: SourceValue, file: string): boolean {
   if (!PATH_FIELDS.test(name) && !/^\d+$/.test(name)) return false;
   return value.split(' ').some((mount) => {
     const source = mount.split(':')[0]!.replace('$PWD', '.');
     // `/in/` is an arbitrary root, which keeps the working directory out of the comparison.
     const from = posix.relative(
-      posix.resolve('/in/', posix.dirname(own), source),
+      posix.resolve('/in/', posix.dirname(declaringFile), source),
       posix.resolve('/in/', file),
     );
     return source !== '' && !from.startsWith('..');

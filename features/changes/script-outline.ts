@@ -80,8 +80,10 @@ function piecesOf(text: string): Piece[] {
   }
 
   // A quote that is not closed reaches to the end.
-  const rest = tokens.map(({ raw }) => raw).join('');
-  return rest.trim() ? [...pieces, { kind: 'command', tokens, words: [rest] }] : pieces;
+  const unterminated = tokens.map(({ raw }) => raw).join('');
+  return unterminated.trim()
+    ? [...pieces, { kind: 'command', tokens, words: [unterminated] }]
+    : pieces;
 }
 
 function kindOf(words: readonly string[]): Piece['kind'] {

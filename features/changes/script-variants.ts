@@ -159,8 +159,10 @@ export class ScriptVariants {
   }
 
   private isNumber(name: string): boolean {
-    const own = this.assignments.filter((word) => assignedName(word) === name);
-    return own.length > 0 && own.every((word) => /^\w+="?\d+"?$/.test(word));
+    const assignmentsToName = this.assignments.filter((word) => assignedName(word) === name);
+    return (
+      assignmentsToName.length > 0 && assignmentsToName.every((word) => /^\w+="?\d+"?$/.test(word))
+    );
   }
 }
 

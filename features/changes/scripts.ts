@@ -51,18 +51,18 @@ export async function runScripts(
   const outlines = Object.entries(run.scripts).map(
     ([name, text]) => [name, outlineScript(text, read)] as const,
   );
-  const all = new ScriptVariants(outlines.flatMap(([, statements]) => statements));
-  const variants = await runVariants(all, run, runner);
+  const scriptVariants = new ScriptVariants(outlines.flatMap(([, statements]) => statements));
+  const variants = await runVariants(scriptVariants, run, runner);
   const commands = outlines.map(([name, statements]) => [
     name,
-    variants ? all.commandsOf(statements) : wholeText(statements),
+    variants ? scriptVariants.commandsOf(statements) : wholeText(statements),
   ]);
 
   return {
     variants: variants ?? {},
     commands: Object.fromEntries(commands),
-    exported: all.exportedNames(),
-    helpers: all.helperNames(),
+    exported: scriptVariants.exportedNames(),
+    helpers: scriptVariants.helperNames(),
   };
 }
 
@@ -76,12 +76,12 @@ function wholeText(statements: readonly Statement[]): string {
 
 /** Undefined unless each variant reaches its end. */
 async function runVariants(
-  all: ScriptVariants,
+  scriptVariants: ScriptVariants,
   run: ScriptRun,
   runner: TrialRunner,
 ): Promise<ScriptEffect['variants'] | undefined> {
   const { environment = {}, optionVariables = [] } = run;
-  const texts = all.texts();
+  const texts = scriptVariants.texts();
   const written = texts.get(AS_WRITTEN) ?? '';
   if (written.replaceAll('\n', '') === '') return { [AS_WRITTEN]: environment };
 
@@ -90,8 +90,12 @@ async function runVariants(
   if (written.includes('\r') || TEMPLATE_LOGIC.test(written) || distinct.length > MAX_VARIANTS)
     return undefined;
 
-  const names = unique([...all.assignedNames(), ...optionVariables, ...Object.keys(environment)]);
-  const outputs = await runEach(distinct, callerOf(all, run, names), runner);
+  const names = unique([
+    ...scriptVariants.assignedNames(),
+    ...optionVariables,
+    ...Object.keys(environment),
+  ]);
+  const outputs = await runEach(distinct, callerOf(scriptVariants, run, names), runner);
 
   const variants: Record<string, Variables> = {};
   for (const [id, text] of texts) {
@@ -109,12 +113,12 @@ async function runVariants(
 
 /** A script that sources /tmp/script, and prints `=` and the value for each of `names` that is then set. */
 function callerOf(
-  all: ScriptVariants,
+  scriptVariants: ScriptVariants,
   { functions = '', environment, optionVariables = [] }: ScriptRun,
   names: readonly string[],
 ): string {
   const placeholders = Object.fromEntries(
-    all.inheritedNames().map((name) => [name, inherited(name)]),
+    scriptVariants.inheritedNames().map((name) => [name, inherited(name)]),
   );
   const marks = optionVariables.map((name) => `${name}+=' ${SOURCED}';`);
   const lines = [

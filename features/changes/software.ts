@@ -5,12 +5,12 @@
 import type { Versions } from '../../core/plugin/declarations/releases.ts';
 import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
 import { JAVA_PRODUCT } from '../../core/stdlib/java/index.ts';
-import type { Refusal } from './account.ts';
+import type { Refusal } from './judgement.ts';
 
 export function listSoftwareChanges(from: LoadedCluster, to: LoadedCluster): Refusal[] {
-  const known = new Set(from.registry.plugins.map(({ name }) => name));
+  const oldPlugins = new Set(from.registry.plugins.map(({ name }) => name));
   const systems = to.registry.plugins
-    .filter(({ name, service }) => service && !known.has(name))
+    .filter(({ name, service }) => service && !oldPlugins.has(name))
     .map(({ name }) => ({
       name,
       what: `the new plugin ${name}`,
@@ -31,13 +31,17 @@ export function listSoftwareChanges(from: LoadedCluster, to: LoadedCluster): Ref
   return [...listUpgrades(from.model.software, to.model.software), ...systems, ...programs];
 }
 
-export function listUpgrades(was: Versions = {}, is: Versions = {}): Refusal[] {
+export function listUpgrades(oldVersions: Versions = {}, newVersions: Versions = {}): Refusal[] {
   // Java has no assumed release, so naming one for the first time documents it rather than changing it.
-  return Object.keys({ ...was, ...is })
-    .filter((product) => was[product] !== is[product] && (product !== JAVA_PRODUCT || was[product]))
+  return Object.keys({ ...oldVersions, ...newVersions })
+    .filter(
+      (product) =>
+        oldVersions[product] !== newVersions[product] &&
+        (product !== JAVA_PRODUCT || oldVersions[product]),
+    )
     .map((product) => ({
       name: product,
-      what: `the change of ${product} from ${was[product] ?? 'the assumed release'} to ${is[product] ?? 'the assumed release'}`,
+      what: `the change of ${product} from ${oldVersions[product] ?? 'the assumed release'} to ${newVersions[product] ?? 'the assumed release'}`,
       why: 'upgrades and their stored formats are not simulated',
     }));
 }

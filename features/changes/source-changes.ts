@@ -59,7 +59,7 @@ export interface SourceChanges {
 const NOT_CONFIGURATION =
   /(^|\/)(README|LICENSE|NOTICE|CHANGELOG|\.git|\.DS_Store)[^/]*$|(\.(md|rst|log|out|bak|orig|rej|swp|example|cmd)|~|\.before-\w+-\d+)$/i;
 /** The files that `quorate init` creates. They end up inside the source if that is the repository root. */
-const OF_PROJECT =
+const PROJECT_FILE =
   /^(\.github\/|\.yamllint$|package(-lock)?\.json$|quorate\.config\.|ignored-keys\.txt$|(any-host|reboot-masters(-all-clients)?)\.yaml$)/;
 /** Matches server-managed Kubernetes fields, and Compose `x-` extensions, which matter only where they are used. */
 const BOOKKEEPING =
@@ -146,24 +146,30 @@ function pathOfFile(fileId: string | undefined, { fileIds }: Side): string | und
   return [...fileIds.keys()].find((path) => fileIds.get(path) === fileId);
 }
 
-function commandsAt(path: readonly string[], was: Side, is: Side): ValueChange['commands'] {
-  const [before, after] = [was, is].map(({ values }) => {
-    const found = [...values.values()].filter((own) => own.argv && own.path.join() === path.join());
-    return found.length === 1 ? found[0]!.argv : undefined;
+function commandsAt(
+  path: readonly string[],
+  oldSide: Side,
+  newSide: Side,
+): ValueChange['commands'] {
+  const [before, after] = [oldSide, newSide].map(({ values }) => {
+    const commands = [...values.values()].filter(
+      (value) => value.argv && value.path.join() === path.join(),
+    );
+    return commands.length === 1 ? commands[0]!.argv : undefined;
   });
   return before && after && { before, after };
 }
 
 /** Compares the launches of all daemons. A changed script that no daemon is known to run is compared by itself. */
 async function compareScripts(
-  was: Side,
-  is: Side,
+  oldSide: Side,
+  newSide: Side,
   changes: readonly IdentifiedChange[],
   runner: TrialRunner,
 ) {
-  const old = await readLaunches(was.user, [...was.values.values()], runner);
-  const next = await readLaunches(is.user, [...is.values.values()], runner);
-  const launches = compareLaunches(old.daemons, next.daemons, is.user.cluster);
+  const old = await readLaunches(oldSide.user, [...oldSide.values.values()], runner);
+  const next = await readLaunches(newSide.user, [...newSide.values.values()], runner);
+  const launches = compareLaunches(old.daemons, next.daemons, newSide.user.cluster);
 
   const launchScripts = new Set(next.daemons.flatMap(({ commands }) => Object.keys(commands)));
   for (const { id, name, script, before, after } of changes) {
@@ -171,7 +177,7 @@ async function compareScripts(
     if (script === undefined || isLaunched) continue;
     const run = ({ values }: Side) =>
       runScripts({ scripts: { [name]: values.get(id)?.script ?? '' } }, runner);
-    launches.push(...compareEffects(await run(was), await run(is)));
+    launches.push(...compareEffects(await run(oldSide), await run(newSide)));
     launchScripts.delete(name);
   }
 
@@ -200,7 +206,9 @@ interface Side {
 function readSide(user: UserCluster): Side {
   const { path: source, cluster, sourceTexts, isClusterFile } = user;
   const texts = new Map(
-    [...sourceTexts()].filter(([name]) => !NOT_CONFIGURATION.test(name) && !OF_PROJECT.test(name)),
+    [...sourceTexts()].filter(
+      ([name]) => !NOT_CONFIGURATION.test(name) && !PROJECT_FILE.test(name),
+    ),
   );
   const named = posix.basename(toPosixPath(source));
 
@@ -215,12 +223,14 @@ function readSide(user: UserCluster): Side {
     }
   }
 
-  const all = new SourceSplitter(texts, cluster.registry).values();
-  const layers = isClusterFile ? layersOf(named, dirname(source), all) : [];
+  const allValues = new SourceSplitter(texts, cluster.registry).values();
+  const layers = isClusterFile ? layersOf(named, dirname(source), allValues) : [];
   for (const [at, name] of layers.entries()) fileIds.set(name, '+'.repeat(at));
 
-  const values = all
-    .filter((value) => !BOOKKEEPING.test(value.path.join(' ')) && !isReplaced(value, layers, all))
+  const values = allValues
+    .filter(
+      (value) => !BOOKKEEPING.test(value.path.join(' ')) && !isReplaced(value, layers, allValues),
+    )
     .map((value) => {
       const { file, path, kind, name, conf } = value;
       const isInAnyFile = isManifestPath(path) || (conf !== undefined && layers.includes(file));

@@ -78,7 +78,7 @@ export function listSecretNames({ cluster }: UserCluster, { launches }: SourceRe
   const files = unique(cluster.model.hosts.flatMap(({ conf }) => Object.values(conf)));
   const keys = files.flatMap((file) => Object.entries(file.keys));
   const variables = launches.flatMap(({ variants }) => Object.values(variants));
-  const options = wordsOf(variables.flatMap((own) => Object.values(own)).join(' '));
+  const options = wordsOf(variables.flatMap((variant) => Object.values(variant)).join(' '));
   const secrets = [...keys, ...options.map((option) => option.split('='))].filter(
     ([name = '', value = '']) =>
       (isSecretName(name) || /digest$/i.test(name) || value.includes('digest:')) &&
@@ -95,21 +95,21 @@ function ownerOrFile({ path, file }: SourceValue): string {
 /** The keys that the simulation does not read, but that have a rule or bear on recovery. */
 function riskyKeys({ cluster }: UserCluster): OwnedValue[] {
   const catalogue = keyCatalogue(cluster.registry);
-  const ofRecovery = ignoredKeys(cluster).ofRecovery.map(({ key }) => key);
+  const recoveryKeys = ignoredKeys(cluster).ofRecovery.map(({ key }) => key);
   const { hosts } = cluster.model;
 
-  const found: OwnedValue[] = [];
+  const riskyEntries: OwnedValue[] = [];
   for (const file of unique(hosts.flatMap(({ conf }) => Object.values(conf)))) {
     const owners = hosts.filter(({ conf }) => Object.values(conf).includes(file));
     for (const [key, written] of Object.entries(file.keys)) {
       const { isSimulated, onChange } = catalogue.about({ file: file.name, key });
-      if (!ofRecovery.includes(key) && (isSimulated || !onChange)) continue;
+      if (!recoveryKeys.includes(key) && (isSimulated || !onChange)) continue;
       const value = publicValue(key, written);
-      found.push(...owners.map((host) => ({ owner: host.name, name: key, value })));
+      riskyEntries.push(...owners.map((host) => ({ owner: host.name, name: key, value })));
     }
   }
 
-  return found;
+  return riskyEntries;
 }
 
 /** Mounts and the like, and the scripts and Java options that are in no daemon's launch. */
@@ -180,7 +180,7 @@ function commandLine(
 ): string {
   const field = isManifestPath(path) ? 'command' : 'entrypoint';
   const place = path.with(-1, field).join();
-  const entry = name !== field && values.find((own) => own.argv && own.path.join() === place);
+  const entry = name !== field && values.find((value) => value.argv && value.path.join() === place);
   const quoted = argv.map(singleQuoted).join(' ');
   if (entry) return `${commandLine(entry, values)} ${quoted}`;
   return argv.length === 1 ? argv.join() : quoted;

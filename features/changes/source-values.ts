@@ -87,10 +87,10 @@ export class SourceSplitter {
   }
 
   values(): SourceValue[] {
-    const all = [...this.texts].flatMap(([file, text]) =>
-      this.ofFile(posix.basename(file), text, { file, path: [] }),
+    const values = [...this.texts].flatMap(([file, text]) =>
+      this.splitFile(posix.basename(file), text, { file, path: [] }),
     );
-    return all.filter(({ file, name }) => file !== DOT_ENV || !this.filledIn.has(name));
+    return values.filter(({ file, name }) => file !== DOT_ENV || !this.filledIn.has(name));
   }
 
   /**
@@ -98,7 +98,7 @@ export class SourceSplitter {
    * script stays one value of the kind `file`. So does a file of any other format, and YAML or JSON that is embedded in
    * another file (`place.path` is then not empty).
    */
-  private ofFile(fileName: string, text: string, place: Place): SourceValue[] {
+  private splitFile(fileName: string, text: string, place: Place): SourceValue[] {
     const conf = this.canonicalName(fileName);
     const declared = this.registry.configurationFiles.get(conf)?.definition;
     const confPlace = { ...place, conf };
@@ -115,7 +115,7 @@ export class SourceSplitter {
     const isStructured = YAML_FILE.test(conf) || JSON_START.test(text);
     const documents = isStructured && !isEmbedded && parseDocuments(text);
     if (!documents) return wholeFileValues(text, confPlace);
-    return documents.flatMap((document) => this.ofDocument(document, place.file));
+    return documents.flatMap((document) => this.splitDocument(document, place.file));
   }
 
   private canonicalName(fileName: string): string {
@@ -143,7 +143,7 @@ export class SourceSplitter {
     return [...pairValues('key', keys, place), ...pairValues('field', finals, place)];
   }
 
-  private ofDocument(document: unknown, file: string): SourceValue[] {
+  private splitDocument(document: unknown, file: string): SourceValue[] {
     // The page `/conf` of a daemon, saved as JSON.
     if (isRecord(document) && Array.isArray(document.properties))
       return document.properties.filter(isRecord).map(({ key, value }) => ({
@@ -153,11 +153,12 @@ export class SourceSplitter {
         file,
         path: [],
       }));
-    if (isFirstComposeFormat(document)) return this.ofNode(document, { file, path: ['services'] });
+    if (isFirstComposeFormat(document))
+      return this.splitNode(document, { file, path: ['services'] });
     if (!isRecord(document) || typeof document.kind !== 'string')
-      return this.ofNode(document, { file, path: [] });
+      return this.splitNode(document, { file, path: [] });
     if (Array.isArray(document.items))
-      return document.items.flatMap((item) => this.ofDocument(item, file));
+      return document.items.flatMap((item) => this.splitDocument(item, file));
 
     const { kind, metadata, data } = document;
     const path = [`${kind}/${isRecord(metadata) ? metadata.name : ''}`];
@@ -169,7 +170,7 @@ export class SourceSplitter {
           ])
         : undefined;
 
-    return this.ofNode(
+    return this.splitNode(
       { ...document, ...(decoded && { data: Object.fromEntries(decoded) }) },
       { file, path },
     );
@@ -182,10 +183,10 @@ export class SourceSplitter {
    * - Any other entry of a ConfigMap or a Secret is a `variable`, as is an entry of a container's environment.
    * - A container's command gives a `flag` for each `--a=b` or `-Da=b`, and one `field` for the rest.
    */
-  private ofNode(node: unknown, { file, path }: Place): SourceValue[] {
+  private splitNode(node: unknown, { file, path }: Place): SourceValue[] {
     const [parent = '', name = ''] = [path.at(-2), path.at(-1)];
     const below = (key: string, child: unknown) =>
-      this.ofNode(child, { file, path: [...path, key] });
+      this.splitNode(child, { file, path: [...path, key] });
 
     // An empty selector or rule selects everything.
     if (isRecord(node) && Object.keys(node).length === 0 && /Selector$|^\d+$/.test(name))
@@ -206,7 +207,7 @@ export class SourceSplitter {
     const value = texts.join(' ');
     const isEntry = isManifestPath(path) && /^(data|stringData)$/.test(parent) && path.length === 3;
     if ((isEntry || parent === 'conf') && name.includes('.') && value.includes('\n'))
-      return this.ofFile(name, value, { file, path });
+      return this.splitFile(name, value, { file, path });
     if (isEntry || parent === 'environment' || parent === 'env')
       return [{ kind: 'variable', name, value, file, path }];
     if (!COMMAND_FIELDS.includes(name) || path.some((key) => key.endsWith('Probe')))

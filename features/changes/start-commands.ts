@@ -2,7 +2,7 @@
 
 import { posix } from 'node:path';
 import type { UserCluster } from '../trials/target.ts';
-import type { DifferenceJudgement } from './account.ts';
+import type { DifferenceJudgement } from './judgement.ts';
 import {
   CLOSES,
   definesFunction,

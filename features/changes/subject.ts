@@ -175,10 +175,10 @@ function rolesAfter(host: HostPlan, wanted: HostPlan, old: UserCluster, next = o
       daemons.some((daemon) => daemon.role === role && daemon.isGuessed) ? name : [],
     );
   return [...new Set([...wanted.roles, ...host.roles])].filter((role) => {
-    const [was, is] = [guessedHosts(old, role), guessedHosts(next, role)];
+    const [oldGuesses, newGuesses] = [guessedHosts(old, role), guessedHosts(next, role)];
     const isWanted = wanted.roles.includes(role);
-    if (!masters.has(role) || was.length !== is.length) return isWanted;
-    return was.includes(host.name) || (isWanted && !is.includes(host.name));
+    if (!masters.has(role) || oldGuesses.length !== newGuesses.length) return isWanted;
+    return oldGuesses.includes(host.name) || (isWanted && !newGuesses.includes(host.name));
   });
 }
 
@@ -203,10 +203,10 @@ function withClients(old: readonly HostPlan[], next: readonly HostPlan[]) {
   const { client, everyHost } = ensureClientHost(old.filter((host) => !isSpare(host)));
   const before = [...everyHost, ...old.filter(isSpare)];
   if (hostNamed(next, client)) return { client, before, after: next };
-  const ofNext = ensureClientHost(next);
-  const { conf } = hostNamed(ofNext.everyHost, ofNext.client)!;
-  const own = { ...hostNamed(before, client)!, conf, roles: [] };
-  return { client, before, after: withFreeAddresses([...next, own]) };
+  const nextWithClient = ensureClientHost(next);
+  const { conf } = hostNamed(nextWithClient.everyHost, nextWithClient.client)!;
+  const clientHost = { ...hostNamed(before, client)!, conf, roles: [] };
+  return { client, before, after: withFreeAddresses([...next, clientHost]) };
 }
 
 /** Reassigns duplicate addresses, which occur because the two clusters number their hosts separately. */

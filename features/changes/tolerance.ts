@@ -95,13 +95,13 @@ export function dropsRunningMaster(
 ): boolean {
   if (key === undefined) return false;
 
-  const [was, is] = [hostsIn(before, old), hostsIn(after, next)];
-  if (is.length === 0 || is.length >= was.length) return false;
+  const [oldHosts, newHosts] = [hostsIn(before, old), hostsIn(after, next)];
+  if (newHosts.length === 0 || newHosts.length >= oldHosts.length) return false;
 
   const listed = [...masterRoleQuorums(plugins).keys()].filter((role) =>
-    was.every(({ roles }) => roles.includes(role)),
+    oldHosts.every(({ roles }) => roles.includes(role)),
   );
-  const stays = (role: string) => was.every((host) => hasHost(hostsOf(role, next), host));
+  const stays = (role: string) => oldHosts.every((host) => hasHost(hostsOf(role, next), host));
   return listed.length > 0 && listed.every(stays);
 }
 
@@ -116,11 +116,13 @@ function hostsIn(list: string, { hosts }: ClusterPlan): HostPlan[] {
  * 4. Voters without a group form a single group.
  */
 function failuresToEndQuorum(votes: readonly Vote[]): number {
-  const ofGroups = groupBy(votes, ({ group = '' }) => group).map((members) => {
+  const failuresPerGroup = groupBy(votes, ({ group = '' }) => group).map((members) => {
     const weights = members.map(({ weight }) => weight).sort((a, b) => b - a);
     return weights.findIndex((_, at) => 2 * sum(weights.slice(0, at + 1)) >= sum(weights)) + 1;
   });
-  return sum(ofGroups.sort((a, b) => a - b).slice(0, Math.ceil(ofGroups.length / 2)));
+  return sum(
+    failuresPerGroup.sort((a, b) => a - b).slice(0, Math.ceil(failuresPerGroup.length / 2)),
+  );
 }
 
 /** The hosts of each ensemble or nameservice. */

@@ -4,8 +4,8 @@ import { compact, unique, uniqueBy } from '../../core/base/util/lists.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
 import { capitalized, joinNames } from '../../report/document/wording.ts';
 import { humanDuration } from '../../report/text/units.ts';
-import { labelsOf } from '../changes/account.ts';
 import { listJudgements } from '../changes/changes.ts';
+import { labelsOf } from '../changes/judgement.ts';
 import { describeRenamedHosts } from '../changes/renamed-hosts.ts';
 import { changesBetween } from '../changes/settings.ts';
 import { daemonChanges, hostNamed } from '../changes/subject.ts';
@@ -52,7 +52,7 @@ export function listRehearsalAssumptions(
     (role) => !roles.procedureOf(role),
   );
   const changing = new Set(
-    Object.values(daemonChanges(subject)).flatMap((all) => all.map(({ host }) => host)),
+    Object.values(daemonChanges(subject)).flatMap((daemons) => daemons.map(({ host }) => host)),
   );
   const isGenerated = plan.path === undefined;
   const renamed = describeRenamedHosts(subject.renamed);
@@ -92,11 +92,11 @@ export function listRehearsalWarnings(
 
   return [
     ...listImportantWarnings(nextDraft, variant.draft),
-    ...lower.map((one) =>
+    ...lower.map((tolerance) =>
       diagnostic(
         'rehearse/lower-tolerance',
-        { ...one },
-        `${capitalized(describeLowerTolerance(one))}.`,
+        { ...tolerance },
+        `${capitalized(describeLowerTolerance(tolerance))}.`,
       ),
     ),
     ...lostWork(plan),
@@ -107,10 +107,10 @@ export function listRehearsalWarnings(
 }
 
 function lostWork({ steps }: Plan): Diagnostic[] {
-  const all = steps.flatMap(({ role = '', losses = [] }) =>
+  const warnings = steps.flatMap(({ role = '', losses = [] }) =>
     losses.map((text) => diagnostic('rehearse/lost-work', { role }, text)),
   );
-  return uniqueBy(all, ({ text }) => text);
+  return uniqueBy(warnings, ({ text }) => text);
 }
 
 function daemonFacts(daemons: readonly TrialDaemon[]): Diagnostic['facts'] {
@@ -150,12 +150,12 @@ function leftOutdated(
   );
   const outdated = subtractDaemons(listDaemons(subject.target.hosts), restarted).filter(
     ({ host, role }) => {
-      const was = hostNamed(subject.cluster.model.hosts, host)!;
-      const is = hostNamed(subject.target.hosts, host)!;
-      return changesBetween(was.conf, is.conf, roles.registry).some(
+      const oldHost = hostNamed(subject.cluster.model.hosts, host)!;
+      const newHost = hostNamed(subject.target.hosts, host)!;
+      return changesBetween(oldHost.conf, newHost.conf, roles.registry).some(
         (change) =>
-          roles.reads(role, change, is) &&
-          !roles.procedureOf(role)?.refreshedWith?.(change, is, subject.target),
+          roles.reads(role, change, newHost) &&
+          !roles.procedureOf(role)?.refreshedWith?.(change, newHost, subject.target),
       );
     },
   );
@@ -177,14 +177,14 @@ export function describeAssumedPart(
   const outages = (result?.workloads ?? []).map(
     ({ measures }) => measures['longest-outage']?.value ?? 0,
   );
-  const open = openAssumption([...old.assumed, ...(next?.assumed ?? [])], {
+  const assumption = openAssumption([...old.assumed, ...(next?.assumed ?? [])], {
     ...BROKEN_WITHOUT_FAULT,
     hit,
     holds,
     // The outages are in microseconds.
     shareOfLimit: Math.max(0, ...outages) / 1_000 / limitMs,
   });
-  return open && variant.draft.secrets.inMessage(describeOpenAssumption(open));
+  return assumption && variant.draft.secrets.inMessage(describeOpenAssumption(assumption));
 }
 
 interface Evidence {

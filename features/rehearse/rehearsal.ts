@@ -7,7 +7,7 @@ import type {
   Changes,
   ConfigDifference,
   DifferenceJudgement,
-} from '../changes/account.ts';
+} from '../changes/judgement.ts';
 import type { IdentifiedAssumption } from '../import/index.ts';
 import type { Diagnostic } from '../trials/diagnostic.ts';
 import type { Harm } from '../trials/harm.ts';

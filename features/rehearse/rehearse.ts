@@ -159,8 +159,14 @@ export async function rehearse(
 
   const claims: ReportClaim[] = [];
   try {
-    for await (const { claim, ...found } of findings(context, plan, rehearsal, options, progress)) {
-      rehearsal = { ...rehearsal, ...found };
+    for await (const { claim, ...fields } of findings(
+      context,
+      plan,
+      rehearsal,
+      options,
+      progress,
+    )) {
+      rehearsal = { ...rehearsal, ...fields };
       if (claim) claims.push(claim);
     }
   } catch (error) {

@@ -7,8 +7,9 @@ export function ensureClientHost(hosts: readonly HostPlan[]): {
   client: string;
   everyHost: readonly HostPlan[];
 } {
-  const own = hosts.length === 1 ? hosts[0] : hosts.findLast(({ roles }) => roles.length === 0);
-  if (own) return { client: own.name, everyHost: hosts };
+  const existingClient =
+    hosts.length === 1 ? hosts[0] : hosts.findLast(({ roles }) => roles.length === 0);
+  if (existingClient) return { client: existingClient.name, everyHost: hosts };
   const fullest = hosts.reduce((most, host) =>
     Object.keys(host.conf).length > Object.keys(most.conf).length ? host : most,
   );

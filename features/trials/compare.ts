@@ -75,10 +75,10 @@ export function compareMeasurements(
   const differences: TrialDifference[] = [
     ...[...services].flatMap((service) => outageDifference(service, old, now)),
     ...findingsBeyond(now, old).map(
-      (it) => ({ ...it, trend: 'worse', isAcceptable: false }) as const,
+      (finding) => ({ ...finding, trend: 'worse', isAcceptable: false }) as const,
     ),
     ...findingsBeyond(old, now).map(
-      (it) => ({ ...it, trend: 'better', isAcceptable: true }) as const,
+      (finding) => ({ ...finding, trend: 'better', isAcceptable: true }) as const,
     ),
   ];
 
@@ -89,21 +89,25 @@ export function compareMeasurements(
 
   const trends = ['worse', 'unknown', 'better'] as const;
   return {
-    trend: trends.find((trend) => differences.some((it) => it.trend === trend)) ?? 'same',
+    trend:
+      trends.find((trend) => differences.some((difference) => difference.trend === trend)) ??
+      'same',
     isAcceptable: every(differences.map(({ isAcceptable }) => isAcceptable)),
     differences,
   };
 }
 
-/** Returns the harms and problems of `one` that are absent or smaller in `other`. */
+/** Returns the harms and problems of `measurement` that are absent or smaller in `other`. */
 function findingsBeyond(
-  one: FailureMeasurement,
+  measurement: FailureMeasurement,
   other: FailureMeasurement,
 ): Pick<TrialDifference, 'kind' | 'of'>[] {
-  const harms = one.harms.filter((harm) => !isCoveredBy(harm, other.harms));
+  const harms = measurement.harms.filter((harm) => !isCoveredBy(harm, other.harms));
   // Ignore the problems of an aborted run, since they only describe the abort.
-  const known = other.isUnfinished ? [] : other.problems;
-  const problems = one.isUnfinished ? [] : one.problems.filter((name) => !known.includes(name));
+  const otherProblems = other.isUnfinished ? [] : other.problems;
+  const problems = measurement.isUnfinished
+    ? []
+    : measurement.problems.filter((name) => !otherProblems.includes(name));
   return [
     ...harms.map((harm) => ({ kind: 'harm', of: harmId(harm) }) as const),
     ...problems.map((of) => ({ kind: 'problem', of }) as const),
@@ -118,18 +122,19 @@ function outageDifference(
   const [before, after] = [old, now].map(({ outages }) =>
     outages.find((outage) => outage.service === service),
   );
-  const found = (trend: TrialDifference['trend'], isAcceptable: Truth): TrialDifference[] => [
+  const difference = (trend: TrialDifference['trend'], isAcceptable: Truth): TrialDifference[] => [
     { kind: 'outage', of: service, trend, isAcceptable },
   ];
-  if (!after) return now.isUnfinished ? found('unknown', 'unknown') : found('worse', false);
-  if (!isKnown(after)) return found('unknown', 'unknown');
+  if (!after)
+    return now.isUnfinished ? difference('unknown', 'unknown') : difference('worse', false);
+  if (!isKnown(after)) return difference('unknown', 'unknown');
 
   const holds = !isOverLimit(after);
-  if (!before) return holds ? [] : found('worse', false);
-  if (!isKnown(before) || old.isUnfinished) return found('unknown', holds || 'unknown');
-  if (isClearlyLonger(after, before)) return found('worse', holds);
-  if (!holds && mayEndLater(after, before)) return found('unknown', 'unknown');
-  return isClearlyLonger(before, after) ? found('better', true) : [];
+  if (!before) return holds ? [] : difference('worse', false);
+  if (!isKnown(before) || old.isUnfinished) return difference('unknown', holds || 'unknown');
+  if (isClearlyLonger(after, before)) return difference('worse', holds);
+  if (!holds && mayEndLater(after, before)) return difference('unknown', 'unknown');
+  return isClearlyLonger(before, after) ? difference('better', true) : [];
 }
 
 type KnownOutage = MeasuredOutage & { readonly ms: number };
@@ -142,15 +147,15 @@ function isOverLimit({ ms, limitMs }: KnownOutage): boolean {
   return ms > limitMs;
 }
 
-/** Whether both outages were still ongoing at the end, and `one` was waiting for a longer timeout. */
-function mayEndLater(one: KnownOutage, other: KnownOutage): boolean {
+/** Whether both outages were still ongoing at the end, and `outage` was waiting for a longer timeout. */
+function mayEndLater(outage: KnownOutage, other: KnownOutage): boolean {
   const isLonger = ([key, ms]: [string, number]) => ms > (other.timeoutsMs?.[key] ?? Infinity);
-  return one.isOpen && other.isOpen && Object.entries(one.timeoutsMs ?? {}).some(isLonger);
+  return outage.isOpen && other.isOpen && Object.entries(outage.timeoutsMs ?? {}).some(isLonger);
 }
 
-function isClearlyLonger(one: KnownOutage, other: KnownOutage): boolean {
-  if (isOverLimit(one) !== isOverLimit(other)) return isOverLimit(one);
-  if (isOverLimit(one) && (one.isOpen || other.isOpen)) return !other.isOpen;
+function isClearlyLonger(outage: KnownOutage, other: KnownOutage): boolean {
+  if (isOverLimit(outage) !== isOverLimit(other)) return isOverLimit(outage);
+  if (isOverLimit(outage) && (outage.isOpen || other.isOpen)) return !other.isOpen;
   const spreadMs = Math.max(NOISE.share * other.ms, other.ms - (other.minMs ?? other.ms));
-  return one.ms > other.ms + spreadMs + NOISE.ms;
+  return outage.ms > other.ms + spreadMs + NOISE.ms;
 }

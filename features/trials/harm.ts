@@ -59,19 +59,22 @@ export function findHarms(
   result: ScenarioResult,
   registry: Pick<Registry, 'workloads' | 'measures'>,
 ): Harm[] {
-  const ofWorkloads = result.workloads.flatMap(({ name, workload, measures }) => {
-    const own = registry.workloads.get(workload)?.definition.measures;
-    const specs: Readonly<Record<string, MeasureSpec>> = { ...STANDARD_MEASURES, ...own };
-    return measuresThatMustBeZero(own).flatMap((measure) =>
+  const workloadLosses = result.workloads.flatMap(({ name, workload, measures }) => {
+    const declaredMeasures = registry.workloads.get(workload)?.definition.measures;
+    const specs: Readonly<Record<string, MeasureSpec>> = {
+      ...STANDARD_MEASURES,
+      ...declaredMeasures,
+    };
+    return measuresThatMustBeZero(declaredMeasures).flatMap((measure) =>
       lossOf(`${name}.${measure}`, specs[measure]!.about, measures[measure]?.value),
     );
   });
 
-  const ofPlugins = [...registry.measures].flatMap(([name, { definition }]) =>
+  const pluginLosses = [...registry.measures].flatMap(([name, { definition }]) =>
     definition.isHarm ? lossOf(name, definition.about, result.measures[name]?.value) : [],
   );
   const exits = (result.aborts ?? []).flatMap((abort) => harmOfAbort(abort, result));
-  return largestHarms([...harmOfFailure(result), ...ofWorkloads, ...ofPlugins, ...exits]);
+  return largestHarms([...harmOfFailure(result), ...workloadLosses, ...pluginLosses, ...exits]);
 }
 
 /** Returns the abort that ended the run, because a `never` forbids it. */

@@ -32,32 +32,34 @@ export class HostEquivalence {
     private readonly plugins: readonly PluginDefinition[],
     private readonly restartPolicies: readonly RestartPolicy[] = [],
   ) {
-    const known = new Set(hosts.flatMap(lowerCaseNames));
+    const hostNames = new Set(hosts.flatMap(lowerCaseNames));
     this.settings = new Map(hosts.map((host) => [host, settingsOf(host)]));
 
-    const all = [...this.settings.values()];
-    const names = new Set(all.flatMap((settings) => [...settings.keys()]));
+    const settingsPerHost = [...this.settings.values()];
+    const names = new Set(settingsPerHost.flatMap((settings) => [...settings.keys()]));
     this.varying = [...names].filter((name) =>
-      all.some((other) => other.get(name) !== all[0]!.get(name)),
+      settingsPerHost.some((other) => other.get(name) !== settingsPerHost[0]!.get(name)),
     );
 
     for (const name of names) {
       // Files without keys, such as `workers`, are already reflected in the roles.
       if (!name.includes(' ') || this.varying.includes(name)) continue;
-      const value = all[0]!.get(name)?.toLowerCase() ?? '';
-      const named = [...new Set(value.match(/[\w.-]+/g))].filter((word) => known.has(word));
+      const value = settingsPerHost[0]!.get(name)?.toLowerCase() ?? '';
+      const named = [...new Set(value.match(/[\w.-]+/g))].filter((word) => hostNames.has(word));
       for (const word of named) getOrCreate(this.mentions, word, () => []).push(named.length);
     }
   }
 
   /** A signature that is equal for hosts whose files differ at most in the host's own name. */
   ofFiles(host: HostPlan, counts = (_file: string) => true): string {
-    const own = [...namesOf(host), host.address];
+    const namesAndAddress = [...namesOf(host), host.address];
     const settings = this.settings.get(host)!;
     const values = this.varying
       .filter((name) => counts(name.split(' ')[0]!))
       .map((name) =>
-        settings.get(name)?.replace(/[\w.-]+/g, (word) => (own.includes(word) ? '' : word)),
+        settings
+          .get(name)
+          ?.replace(/[\w.-]+/g, (word) => (namesAndAddress.includes(word) ? '' : word)),
       );
     return JSON.stringify(values);
   }

@@ -15,6 +15,6 @@ export function highestLimitOf(
   limits: OutageLimits,
   services: readonly { readonly name: string }[],
 ): number {
-  const all = services.map(({ name }) => limitOf(limits, name));
-  return all.length > 0 ? Math.max(...all) : limits.limitMs;
+  const limitsMs = services.map(({ name }) => limitOf(limits, name));
+  return limitsMs.length > 0 ? Math.max(...limitsMs) : limits.limitMs;
 }

@@ -57,10 +57,10 @@ export function withOwnProject(path: string): ClusterPaths {
 
 /** Resolves the path of OLD or NEW. A side without corrections of its own uses the other side's cluster file. */
 export function besideProject(path: string, otherSide: string): ClusterPaths {
-  const own = withOwnProject(path);
+  const resolved = withOwnProject(path);
   const project = withOwnProject(otherSide).path;
   const source = sourceOf(project);
-  if (source === undefined || isUrl(path) || isOurs(own.path)) return own;
+  if (source === undefined || isUrl(path) || isOurs(resolved.path)) return resolved;
   // An older checkout may predate the cluster file. Look for its source at the same relative path.
   const isMissingFile = basename(path) === basename(project) && !existsSync(path);
   const directory = isMissingFile ? dirname(path) : path;

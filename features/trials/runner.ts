@@ -84,10 +84,10 @@ export class TrialRunner {
     const texts = new Map(files.map(([name, text]) => [join(this.directory, name), text]));
     const [first = ''] = texts.keys();
     const { plugins } = this.pool;
-    const all = await loadProject([first], { cwd, texts, known, software, plugins });
-    for (const item of all.loaded)
+    const project = await loadProject([first], { cwd, texts, known, software, plugins });
+    for (const item of project.loaded)
       if ('cluster' in item) this.registries.set(item.model, item.cluster.registry);
-    return all;
+    return project;
   }
 
   /**

@@ -121,8 +121,8 @@ function isEmptyExpect(step: unknown): boolean {
 }
 
 function takenNames({ cluster, registry, services }: TrialClients): string[] {
-  const ofCluster = cluster && registry ? namesOfCluster(cluster, registry.plugins) : [];
-  return [...ofCluster, ...services.map(({ handle }) => handle)];
+  const clusterNames = cluster && registry ? namesOfCluster(cluster, registry.plugins) : [];
+  return [...clusterNames, ...services.map(({ handle }) => handle)];
 }
 
 export function faultFreeScenario(clients: TrialClients): ScenarioText {

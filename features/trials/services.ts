@@ -51,7 +51,8 @@ export function listServices(
     const { host: _, ...workload } = entry;
     const [owner, kind = ''] = String(workload.workload).split('/');
     const owners = plugins.filter(({ name }) => rootPluginOf(name) === owner);
-    const own = owners.flatMap((definition) => definition.workloads?.[kind] ?? [])[0]?.measures;
+    const declaredMeasures = owners.flatMap((definition) => definition.workloads?.[kind] ?? [])[0]
+      ?.measures;
     const handle = taken.includes(kind) ? unusedName(`${plugin.name}-${kind}`, taken) : kind;
     taken.push(handle);
 
@@ -60,14 +61,14 @@ export function listServices(
       plugin,
       handle,
       workload,
-      harms: measuresThatMustBeZero(own),
+      harms: measuresThatMustBeZero(declaredMeasures),
     };
   });
 }
 
-/** Returns the names of the measures that must be 0, among the standard measures and the workload's `own` ones. */
-export function measuresThatMustBeZero(own: WorkloadDefinition['measures']): string[] {
-  const measures = Object.entries({ ...STANDARD_MEASURES, ...own });
+/** Returns the names of the measures that must be 0, among the standard measures and the workload's declared ones. */
+export function measuresThatMustBeZero(declaredMeasures: WorkloadDefinition['measures']): string[] {
+  const measures = Object.entries({ ...STANDARD_MEASURES, ...declaredMeasures });
   return measures.flatMap(([name, spec]) => ('isHarm' in spec && spec.isHarm ? name : []));
 }
 

@@ -93,13 +93,13 @@ export function readSessions(
 
 /** Merges the results of several runs into one for each timeout. */
 export function worstSessions(results: readonly SessionResult[]): SessionResult[] {
-  return groupBy(results, ({ requestedMs }) => `${requestedMs}`).map((all) => {
-    const granted = all.flatMap(({ grantedMs }) => grantedMs ?? []);
+  return groupBy(results, ({ requestedMs }) => `${requestedMs}`).map((sameTimeout) => {
+    const granted = sameTimeout.flatMap(({ grantedMs }) => grantedMs ?? []);
     return {
-      requestedMs: all[0]!.requestedMs,
+      requestedMs: sameTimeout[0]!.requestedMs,
       grantedMs: granted.length > 0 ? Math.min(...granted) : undefined,
-      disconnectedMs: Math.max(...all.map(({ disconnectedMs }) => disconnectedMs)),
-      expired: some(all.map(({ expired }) => expired)),
+      disconnectedMs: Math.max(...sameTimeout.map(({ disconnectedMs }) => disconnectedMs)),
+      expired: some(sameTimeout.map(({ expired }) => expired)),
     };
   });
 }
@@ -117,9 +117,9 @@ interface SessionsOfRun {
 
 /** A table with a column for each timeout. */
 export function sessionsSection(runs: readonly SessionsOfRun[]): Section[] {
-  const all = worstSessions(runs.flatMap(({ sessions = [] }) => sessions));
-  if (all.length === 0) return [];
-  const head = all.map(
+  const worstPerTimeout = worstSessions(runs.flatMap(({ sessions = [] }) => sessions));
+  if (worstPerTimeout.length === 0) return [];
+  const head = worstPerTimeout.map(
     ({ requestedMs, grantedMs }) =>
       `${roundDuration(requestedMs)}, granted ${grantedMs === undefined ? 'nothing' : roundDuration(grantedMs)}`,
   );

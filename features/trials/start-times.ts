@@ -19,7 +19,7 @@ export function resolveStartTimes(
 ): StartTimes {
   const roles = [...new Set(hosts.flatMap((host) => host.roles))];
   const named = Object.entries(given).map(([name, ms]) => {
-    const role = roles.find((known) => known.toLowerCase() === name.toLowerCase());
+    const role = roles.find((candidate) => candidate.toLowerCase() === name.toLowerCase());
     if (role !== undefined) return [role, ms];
     throw new QuorateError('assess/no-such-role', { name, roles: formatList(roles) });
   });

@@ -64,7 +64,7 @@ export function starterScenarios(
     note: `${why}\n${RESTORE_CLIENTS}`,
   });
 
-  const all = rebootScenario(imported, {
+  const withAllClients = rebootScenario(imported, {
     services,
     scope: `, with ${clients}`,
     skip: `${why} ${RESTORE_CLIENTS}`,
@@ -72,7 +72,7 @@ export function starterScenarios(
 
   return new Map([
     [STARTER_SCENARIO_FILE, working],
-    [ALL_CLIENTS_FILE, all],
+    [ALL_CLIENTS_FILE, withAllClients],
   ]);
 }
 
@@ -138,17 +138,17 @@ function recoveryStep(plugins: ImportedCluster['plugins'], plan: ImportedCluster
       (host) => host.roles.includes(role) && voteOf(host, role, plugins).weight > 0,
     );
 
-  const ofPairs = [...masterRoleQuorums(plugins)]
+  const twoVoterWarnings = [...masterRoleQuorums(plugins)]
     .filter(([role, needed]) => needed === 'majority' && votersOf(role).length === 2)
     .map(
       ([role]) =>
         `${role} has only two voters, so it loses its quorum while one is down. Add a third, then expect \`redundant\` here.`,
     );
-  const note = compact([manualFailoverNote(plugins, plan), ...ofPairs]).join(' ');
+  const note = compact([manualFailoverNote(plugins, plan), ...twoVoterWarnings]).join(' ');
 
   return {
     ...(note && { note }),
-    expect: { cluster: ofPairs.length > 0 ? 'whole' : 'redundant' },
+    expect: { cluster: twoVoterWarnings.length > 0 ? 'whole' : 'redundant' },
     within: RECOVERY_LIMIT,
   };
 }

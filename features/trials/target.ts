@@ -101,10 +101,10 @@ export async function readUserCluster(
   const source = packaged ? toPosixPath(relative('.', packaged)) : path;
   const read = await readSource(source, software, options).catch(async (error: unknown) => {
     // Imports skip the files of a copied cluster, so such a project looks empty. Fall back to its cluster file.
-    const own = join(path, CLUSTER_FILE);
+    const clusterFile = join(path, CLUSTER_FILE);
     const isEmpty = error instanceof QuorateError && error.code === 'command-line/no-conf-files';
-    if (!isEmpty || !existsSync(own)) throw error;
-    return { ...(await readSource(own, software, options)), isFallback: true };
+    if (!isEmpty || !existsSync(clusterFile)) throw error;
+    return { ...(await readSource(clusterFile, software, options)), isFallback: true };
   });
   if ('problems' in read) return read;
 
@@ -139,8 +139,8 @@ async function readSource(
   };
 
   const read = options.project || isOurs(path) ? readClusterFile : readPlainSource;
-  const found = await read(path, software, options);
-  return 'problems' in found ? found : { ...found, reread };
+  const result = await read(path, software, options);
+  return 'problems' in result ? result : { ...result, reread };
 }
 
 type ReadResult = Promise<Omit<UserCluster, 'reread'> | ImportProblems>;
@@ -156,11 +156,11 @@ async function readPlainSource(
 
   const texts = new Map([...(options.edited ?? []), ...imported.files]);
   const loaded = await loadScenarios([CLUSTER_FILE], { cwd: imported.into, texts, software });
-  const found = firstValidCluster(loaded);
-  if (!found) return loaded;
+  const validCluster = firstValidCluster(loaded);
+  if (!validCluster) return loaded;
 
-  const warnings = found.warnings.filter(({ at }) => !imported.isAtStandIn(at));
-  return { ...imported, cluster: { ...found, warnings, imported } };
+  const warnings = validCluster.warnings.filter(({ at }) => !imported.isAtStandIn(at));
+  return { ...imported, cluster: { ...validCluster, warnings, imported } };
 }
 
 /**
@@ -176,10 +176,13 @@ async function readClusterFile(
   let imported: ImportedCluster | undefined;
   const importSource: SourceImporter = async ({ path: named, into, corrections }) => {
     const source = project ? path : displayPath('.', named);
-    const found = await importCluster(source, { ...options, into, corrections });
-    if ('problems' in found) return found;
-    imported = found;
-    return { ...sourceForLoader(found, resolve()), isOtherVersion: resolve(source) !== named };
+    const importResult = await importCluster(source, { ...options, into, corrections });
+    if ('problems' in importResult) return importResult;
+    imported = importResult;
+    return {
+      ...sourceForLoader(importResult, resolve()),
+      isOtherVersion: resolve(source) !== named,
+    };
   };
 
   const loaded = await loadScenarios([project ?? path], { software, texts: edited, importSource });
@@ -200,12 +203,16 @@ function withCorrections(
   const asImported = new Map(imported.hosts.map((host) => [host.name, host]));
   const hosts = hostsOf(cluster, new Map()).map((host) => {
     const { isGuessed = false, daemons = [] } = asImported.get(host.name) ?? {};
-    const own = host.daemons.map((one) => daemons.find(({ role }) => role === one.role) ?? one);
-    return { ...host, isGuessed, daemons: own };
+    const hostDaemons = host.daemons.map(
+      (daemon) => daemons.find(({ role }) => role === daemon.role) ?? daemon,
+    );
+    return { ...host, isGuessed, daemons: hostDaemons };
   });
 
-  const known = new Set(imported.assumed.map(idOf));
-  const added = (cluster.model.assumed ?? []).filter((one) => !known.has(idOf(one)));
+  const importedIds = new Set(imported.assumed.map(idOf));
+  const added = (cluster.model.assumed ?? []).filter(
+    (assumption) => !importedIds.has(idOf(assumption)),
+  );
   // A guess is settled once the user's files set all of its keys.
   const isOpen = ({ keys }: Guess) =>
     keys.length === 0 || keys.some(({ file, key }) => !placeOfKey(file, key, cluster));
@@ -239,8 +246,8 @@ async function describeClusterFile(
   cluster: LoadedCluster,
   sources: LoadedFiles['sources'],
 ): ReadResult {
-  const { racks, assumptions: ofRacks } = await racksOf(cluster);
-  const assumed = [...(cluster.model.assumed ?? []), ...ofRacks];
+  const { racks, assumptions: rackAssumptions } = await racksOf(cluster);
+  const assumed = [...(cluster.model.assumed ?? []), ...rackAssumptions];
 
   const sourceTexts = () =>
     new Map(

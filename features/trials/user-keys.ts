@@ -41,16 +41,16 @@ export interface IgnoredKeys {
 
 /** Lists the ignored keys that may affect recovery (`ofRecovery`), and only counts the others (`harmless`). */
 export function ignoredKeys(cluster: LoadedCluster): IgnoredKeys {
-  const ofRecovery = new Map<string, IgnoredKeys['ofRecovery'][number]>();
+  const recoveryKeys = new Map<string, IgnoredKeys['ofRecovery'][number]>();
   const harmless = new Set<string>();
   for (const warning of cluster.warnings) {
     const { code, recoveryKey: key, at: loadedAt } = warning;
     const at = userPlace(loadedAt, cluster);
     if (!at) continue;
-    if (key !== undefined) ofRecovery.set(key, { key, file: at.file, line: at.line });
+    if (key !== undefined) recoveryKeys.set(key, { key, file: at.file, line: at.line });
     else if (WITHOUT_EFFECT.includes(code)) harmless.add(diagnosticId(diagnosticOf(warning)));
   }
-  return { ofRecovery: [...ofRecovery.values()], harmless: harmless.size };
+  return { ofRecovery: [...recoveryKeys.values()], harmless: harmless.size };
 }
 
 /** Lists the warnings that matter in production, omitting those that the `earlier` draft already had. */
@@ -59,9 +59,9 @@ export function listImportantWarnings(
   earlier?: ClusterDraft,
 ): Diagnostic[] {
   const idOf = (warning: Problem) => diagnosticId(diagnosticOf(warning));
-  const known = new Set(earlier?.original.warnings.filter(isImportant).map(idOf));
+  const earlierIds = new Set(earlier?.original.warnings.filter(isImportant).map(idOf));
   const fresh = original.warnings.filter(
-    (warning) => isImportant(warning) && !known.has(idOf(warning)),
+    (warning) => isImportant(warning) && !earlierIds.has(idOf(warning)),
   );
 
   // The loader repeats a warning for each per-host file.
@@ -129,7 +129,7 @@ export function configuredValue(
 export function findKeysInLog(log: readonly string[], { original }: ClusterDraft): string[] {
   const text = log.join('\n');
   const words = new Set(text.match(/[\w.-]*\w/g));
-  const found = new Map<string, string>();
+  const mentions = new Map<string, string>();
   for (const { name: host, conf } of original.model.hosts) {
     for (const { name, keys } of Object.values(conf)) {
       for (const [key, value] of Object.entries(keys)) {
@@ -138,18 +138,18 @@ export function findKeysInLog(log: readonly string[], { original }: ClusterDraft
           words.has(key) ||
           (/[./]\w*[a-z]/.test(value) && value.length > 8 && text.includes(value.trim()));
         if (isNamed && origin?.kind === 'written')
-          found.set(key, `${placeOf(origin.at, original)}: \`${key}\``);
+          mentions.set(key, `${placeOf(origin.at, original)}: \`${key}\``);
       }
     }
   }
 
   for (const [name, { definition }] of original.registry.configurationFiles) {
     const unset = Object.keys(definition.keys).filter(
-      (key) => key.includes('.') && words.has(key) && !found.has(key),
+      (key) => key.includes('.') && words.has(key) && !mentions.has(key),
     );
-    for (const key of unset) found.set(key, `\`${key}\` is not set in ${name}`);
+    for (const key of unset) mentions.set(key, `\`${key}\` is not set in ${name}`);
   }
-  return [...found.values()];
+  return [...mentions.values()];
 }
 
 /**
@@ -169,8 +169,8 @@ export function warningsInLog(
     !original.imported?.isComposed(warning.at) &&
     namesInAdvice(warning).some((name) => words.has(name));
 
-  const sentences = (some: readonly Problem[]) =>
-    uniqueBy(some, sentenceOf).map(
+  const sentences = (problems: readonly Problem[]) =>
+    uniqueBy(problems, sentenceOf).map(
       (warning) => `${placeOf(warning.at, original)}: ${secrets.inMessage(sentenceOf(warning))}`,
     );
 

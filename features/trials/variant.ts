@@ -99,7 +99,7 @@ export class ClusterVariant {
     const loaded = await this.load(this.fileFor(name), text);
     const scenario = loaded.scenarios[0]!;
     const maxRuns = MAX_EXPERIMENT_RUNS;
-    const found = await runExperiment({
+    const experiment = await runExperiment({
       scenario,
       result,
       loaded,
@@ -108,8 +108,8 @@ export class ClusterVariant {
       maxRuns,
       keepsLimits: true,
     });
-    if (found?.experiment.end === 'interrupted') throw new Interrupted();
-    return found?.passesWithout ?? [];
+    if (experiment?.experiment.end === 'interrupted') throw new Interrupted();
+    return experiment?.passesWithout ?? [];
   }
 
   /** Adds the scenario to `files`, and returns its path. */

@@ -285,8 +285,8 @@ function standInFor(
   const named = standInsOf(standInsNamedIn(error, assumed, imported?.assumed), touched);
   // A known rule would blame the user's files, so consider all of the service's substitutions, not just those in the
   // error.
-  const own = named ?? (hasRule ? standInsOf(assumed, touched) : undefined);
-  if (own) return { ...own, why: secrets.inMessage(own.why) };
+  const substitution = named ?? (hasRule ? standInsOf(assumed, touched) : undefined);
+  if (substitution) return { ...substitution, why: secrets.inMessage(substitution.why) };
   return needed.find(({ standIn }) => standIn)?.standIn;
 }
 

@@ -8,7 +8,6 @@
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import type { Assessment } from '../../../features/assess/assessment.ts';
 import { type JudgedChange, keyDifferences } from '../../../features/assess/comparison/against.ts';
-import { reasonFor } from '../../../features/changes/account.ts';
 import { listRolloutChanges } from '../../../features/changes/changes.ts';
 import {
   isClearOfAssumptions,
@@ -22,6 +21,7 @@ import {
   objectionOf,
   type ReportedCluster,
 } from '../../../features/changes/gate.ts';
+import { reasonFor } from '../../../features/changes/judgement.ts';
 import { listRefusals } from '../../../features/changes/refusals.ts';
 import { listSoftwareChanges } from '../../../features/changes/software.ts';
 import type { SourceRecord } from '../../../features/changes/source-record.ts';

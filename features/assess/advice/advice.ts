@@ -83,12 +83,12 @@ export class Adviser {
   /** Tests remedies on single runs, and confirms them together on all failing rows. @throws Interrupted */
   async findRemedies(): Promise<void> {
     const { search, rows } = this;
-    let open = rows;
-    for (let count = 1; count <= MAX_CONFIRMATIONS && open.length > 0; count++) {
+    let unfixedRows = rows;
+    for (let count = 1; count <= MAX_CONFIRMATIONS && unfixedRows.length > 0; count++) {
       // Nobody knows how many rounds follow, so this phase has no estimate.
       this.options.onPhase('searching for fixes');
       const confirmedCount = search.structuralChanges.length;
-      const plan = await search.extend(open);
+      const plan = await search.extend(unfixedRows);
       const isStructural = search.structuralChanges.length > 0;
       if (plan.length === 0 && !isStructural) return;
 
@@ -113,7 +113,7 @@ export class Adviser {
 
       for (const row of rows)
         row.replaceRuns(solution.after.get(row.trial.failure.name)!.relevantSamples);
-      open = rows.filter((row) => search.hasRemedyFor(row));
+      unfixedRows = rows.filter((row) => search.hasRemedyFor(row));
     }
   }
 

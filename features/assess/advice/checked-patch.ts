@@ -56,9 +56,9 @@ async function rejectionOfLast(
 
   for (const { file, key, value } of edits) {
     const hosts = patched.model.hosts.filter(({ conf }) => conf[file]);
-    const other = hosts.find(({ conf }) => conf[file]!.keys[key]?.trim() !== value);
-    if (other || hosts.length === 0)
-      return `Another setting would override it. ${whereToSet(target.cluster, edit, other?.name)}`;
+    const differingHost = hosts.find(({ conf }) => conf[file]!.keys[key]?.trim() !== value);
+    if (differingHost || hosts.length === 0)
+      return `Another setting would override it. ${whereToSet(target.cluster, edit, differingHost?.name)}`;
   }
 
   if (files.flatMap(replacedLines).every(mayQuote)) return undefined;

@@ -88,8 +88,8 @@ export class FailingRow {
     this.matches.push(
       ...samples.flatMap((sample) => (sample.isCutShort ? [] : this.matchesIn(sample))),
     );
-    const open = [...this.latest.values()].flatMap((sample) => this.matchesIn(sample));
-    this.openMatches = groupBy(open, ({ at }) => String(at));
+    const unresolved = [...this.latest.values()].flatMap((sample) => this.matchesIn(sample));
+    this.openMatches = groupBy(unresolved, ({ at }) => String(at));
   }
 
   /** Forgets the earlier runs, which were on another cluster or of a similar row. */

@@ -45,7 +45,7 @@ export function raisedTo(edit: PlannedKeyChange, capMs: number): PlannedKeyChang
   const cap = floor.unit === 'ms' ? capMs : capMs / ATTEMPT_MS;
   if (floor.present <= cap) return undefined;
   const round = ROUND_VALUES.map((value) => (floor.unit === 'ms' ? value * 1_000 : value));
-  const value = String(Math.max(Number(lowest), ...round.filter((it) => it <= cap)));
+  const value = String(Math.max(Number(lowest), ...round.filter((candidate) => candidate <= cap)));
   return { ...edit, keys: edit.keys.map((key) => ({ ...key, value })) };
 }
 
@@ -62,8 +62,11 @@ export function changesToJustify(plan: KeyChangePlan): KeyChangePlan {
 
 /** Adds a change, unless the plan has that key already with a value that is as low. */
 export function withChange(plan: KeyChangePlan, edit: PlannedKeyChange): KeyChangePlan {
-  const known = plan.find(({ keys }) => keys[0]!.key === edit.keys[0]!.key);
-  if (!known) return [...plan, edit];
-  const isLower = lowersLimit(edit) && Number(edit.keys[0]!.value) < Number(known.keys[0]!.value);
-  return isLower ? plan.map((it) => (it === known ? { ...known, keys: edit.keys } : it)) : plan;
+  const existing = plan.find(({ keys }) => keys[0]!.key === edit.keys[0]!.key);
+  if (!existing) return [...plan, edit];
+  const isLower =
+    lowersLimit(edit) && Number(edit.keys[0]!.value) < Number(existing.keys[0]!.value);
+  return isLower
+    ? plan.map((entry) => (entry === existing ? { ...existing, keys: edit.keys } : entry))
+    : plan;
 }

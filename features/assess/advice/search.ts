@@ -91,12 +91,12 @@ export class RemedySearch {
       for (const group of groups) await this.fixStructure(group, groups);
       await Promise.all(groups.map((group) => this.completeRuns(group)));
       if (groups.some(([row]) => this.untriedStructure(row))) continue;
-      const open = groups.filter(([row]) => this.stepsFor(row).length > 0);
-      if (open.length === 0) break;
+      const improvable = groups.filter(([row]) => this.stepsFor(row).length > 0);
+      if (improvable.length === 0) break;
       this.tried = this.inOrder(
-        open.flatMap(([row]) => this.stepsFor(row)).reduce(withChange, this.tried),
+        improvable.flatMap(([row]) => this.stepsFor(row)).reduce(withChange, this.tried),
       );
-      await Promise.all(open.map((group) => this.probe(group, group[0].openAttempts)));
+      await Promise.all(improvable.map((group) => this.probe(group, group[0].openAttempts)));
     }
 
     return this.withoutNeedless(
@@ -118,7 +118,7 @@ export class RemedySearch {
   }
 
   /** Tests each structural fix that the row asks for on one run, and keeps it if its cause is then gone. */
-  private async fixStructure(group: RowGroup, all: readonly RowGroup[]): Promise<void> {
+  private async fixStructure(group: RowGroup, allGroups: readonly RowGroup[]): Promise<void> {
     const [row] = group;
     for (let match = this.untriedStructure(row); match; match = this.untriedStructure(row)) {
       const { mode, attempt } = match;
@@ -131,10 +131,12 @@ export class RemedySearch {
       );
       const left = row.matchesIn(sample, changed.modes).map((other) => other.mode.id);
       // The mode may still match only because the fix uncovered a new cause that logs the same line.
-      const isReplaced = left.some((id) => !this.baseline.modes.some((known) => known.id === id));
+      const isReplaced = left.some(
+        (id) => !this.baseline.modes.some((baselineMode) => baselineMode.id === id),
+      );
       if (isHarmful(sample, row) || (left.includes(mode.id) && !isReplaced)) continue;
 
-      const needing = all
+      const needing = allGroups
         .flat()
         .filter(({ openMatches }) => openMatches.flat().some((other) => other.mode.id === mode.id));
       const { id, why, fix, saferFix = fix, structuralFix } = mode;
@@ -153,7 +155,7 @@ export class RemedySearch {
       this.options.onFixTested(saferFix, firstTest.row, firstTest.cells);
       this.baseline = changed;
       this.clusters.clear();
-      for (const other of needing) this.outdated.add(other);
+      for (const affectedGroup of needing) this.outdated.add(affectedGroup);
       for (const member of group) member.replaceRuns([sample]);
     }
   }

@@ -25,7 +25,8 @@ export async function baselineWithStructuralFix(
   const { registry, cluster } = changed.config;
   const adviceOf = ({ id, set }: ResolvedFailureMode) => JSON.stringify([id, set]);
   const modes = listFailureModes(registry, cluster).map(
-    (mode) => baseline.modes.find((known) => adviceOf(known) === adviceOf(mode)) ?? mode,
+    (mode) =>
+      baseline.modes.find((baselineMode) => adviceOf(baselineMode) === adviceOf(mode)) ?? mode,
   );
   return { ...changed, modes };
 }

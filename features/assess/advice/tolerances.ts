@@ -125,8 +125,8 @@ async function tolerance(
     return isUnharmed(run, role, config, only);
   };
 
-  const first = values.findLastIndex((value) => value <= guess);
-  let at = await findLastPassingIndex(values.length, first, (index) => survives(index, 0));
+  const guessIndex = values.findLastIndex((value) => value <= guess);
+  let at = await findLastPassingIndex(values.length, guessIndex, (index) => survives(index, 0));
   for (let number = 1; number < FAULT_TIMES; number++)
     while (at >= 0 && !(await survives(at, number))) at--;
   if (!wasInjected) return undefined;
@@ -136,9 +136,9 @@ async function tolerance(
 /** Narrows the trial to the services that depend on the role. For a worker role, that is only its own service. */
 function configForRole(role: string, config: TrialConfig): TrialConfig {
   const { registry, services } = config;
-  const own = services.filter(({ plugin }) => plugin.service?.workers?.includes(role));
-  const isWorker = own.length > 0 && !masterRoleQuorums(registry.plugins).has(role);
-  return isWorker ? { ...config, services: own } : withAffectedServices(role, config);
+  const servicesOfRole = services.filter(({ plugin }) => plugin.service?.workers?.includes(role));
+  const isWorker = servicesOfRole.length > 0 && !masterRoleQuorums(registry.plugins).has(role);
+  return isWorker ? { ...config, services: servicesOfRole } : withAffectedServices(role, config);
 }
 
 /** Whether the run had no harm, no failover and no lost work. */

@@ -9,8 +9,8 @@ import { compact, unique, uniqueBy } from '../../../core/base/util/lists.ts';
 import { every, type Truth } from '../../../core/base/util/truth.ts';
 import type { Status } from '../../../report/document/document.ts';
 import { capitalized } from '../../../report/document/wording.ts';
-import { labelsOf, reasonFor } from '../../changes/account.ts';
 import type { Objection, Untouched } from '../../changes/gate.ts';
+import { labelsOf, reasonFor } from '../../changes/judgement.ts';
 import { isReleasedText } from '../../import/index.ts';
 import { compareMeasurements, type FailureMeasurement } from '../../trials/compare.ts';
 import { type Diagnostic, diagnosticId } from '../../trials/diagnostic.ts';
@@ -173,9 +173,9 @@ function describeObjections(
   };
 
   // Report a new Compose or Kubernetes object once, not once per field.
-  const open = objections.filter((one) => reasonFor(one, accepted) === undefined);
-  const lines = uniqueBy([...open, ...objections], (one) =>
-    one.isOutOfScope ? labelsOf(one).shown : JSON.stringify(one),
+  const unaccepted = objections.filter((objection) => reasonFor(objection, accepted) === undefined);
+  const lines = uniqueBy([...unaccepted, ...objections], (objection) =>
+    objection.isOutOfScope ? labelsOf(objection).shown : JSON.stringify(objection),
   );
 
   for (const objection of lines) {
@@ -183,7 +183,7 @@ function describeObjections(
     texts[kind].push(text);
   }
 
-  if (open.some(({ isOutOfScope, weight }) => isOutOfScope && weight === 'risk'))
+  if (unaccepted.some(({ isOutOfScope, weight }) => isOutOfScope && weight === 'risk'))
     texts.notes.push(
       'Only properties, Java options and hosts are evaluated. If you review other changes yourself, set `outOfScope: note` in `quorate.config.yaml`.',
     );
@@ -217,21 +217,21 @@ function describeObjection(
 
 /** Describes what was not measured. A gap is only a note if OLD has it too and the change cannot affect it. */
 function describeGaps(old: Assessment, now: Assessment, untouched: Untouched | undefined) {
-  const ofFailures = missingFailures(now.account).map(({ kind, what, why }) => ({
+  const failureGaps = missingFailures(now.account).map(({ kind, what, why }) => ({
     text: `${what} was not tested, although the files call for it: ${why}`,
     // A report of an early version does not say what it left out.
     isShared: !old.account || missingFailures(old.account).some((other) => other.kind === kind),
     isUntouched: untouched?.failures,
   }));
 
-  const ofServices = now.broken
+  const serviceGaps = now.broken
     .filter(({ service }) => isBroken(service, old))
     .map(({ service }) => ({
       text: `${service} does not work before or after the change, so it was not compared`,
       isShared: true,
       isUntouched: untouched?.services.includes(service),
     }));
-  const gaps = [...ofFailures, ...ofServices];
+  const gaps = [...failureGaps, ...serviceGaps];
   const harmless = gaps.filter(({ isShared, isUntouched }) => isShared && isUntouched);
 
   return {
@@ -246,8 +246,8 @@ function newDiagnostics(old: Assessment, now: Assessment): Diagnostic[] {
     ...codedWarnings,
     ...(withoutFault?.codedNotes ?? []),
   ];
-  const known = new Set(diagnosticsOf(old).map(diagnosticId));
-  return diagnosticsOf(now).filter((one) => !known.has(diagnosticId(one)));
+  const oldIds = new Set(diagnosticsOf(old).map(diagnosticId));
+  return diagnosticsOf(now).filter((diagnostic) => !oldIds.has(diagnosticId(diagnostic)));
 }
 
 function serviceProblems(old: Assessment, now: Assessment): string[] {
@@ -291,7 +291,7 @@ function compareRows(
   old: Assessment,
   now: Assessment,
 ): RowDifference[] {
-  const found = (change: RowDifference['change'], holds: Truth): RowDifference[] => [
+  const difference = (change: RowDifference['change'], holds: Truth): RowDifference[] => [
     {
       name: after.name,
       change,
@@ -302,16 +302,16 @@ function compareRows(
   ];
 
   const truth = !after.isUnfinished ? truthOfOutcome(after) : 'unknown';
-  if (!before) return found('new', truth);
+  if (!before) return difference('new', truth);
 
   const { trend, isAcceptable } = compareMeasurements(
     measurementOf(before, old),
     measurementOf(after, now),
   );
   if (trend === 'same') return [];
-  if (trend === 'worse' && failsOnlyInRepaired(after, old)) return found('new', 'unknown');
-  if (trend === 'worse') return found(trend, every([isAcceptable, truth]));
-  return found(trend === 'unknown' && isAcceptable === true ? 'known' : trend, isAcceptable);
+  if (trend === 'worse' && failsOnlyInRepaired(after, old)) return difference('new', 'unknown');
+  if (trend === 'worse') return difference(trend, every([isAcceptable, truth]));
+  return difference(trend === 'unknown' && isAcceptable === true ? 'known' : trend, isAcceptable);
 }
 
 /** Whether a row is unknown for the same reasons on both sides, and its measurements do not differ. */
@@ -360,7 +360,7 @@ function isCoveredByAcceptedRisk(before: Row | undefined, after: Row): boolean {
 }
 
 function problemId({ phase, kind, of }: RowProblem, assessment: Assessment): string {
-  return `${phase} ${kind} ${withoutPlaces(of, assessment).rest}`;
+  return `${phase} ${kind} ${withoutPlaces(of, assessment).template}`;
 }
 
 function measurementOf(row: Row, assessment: Assessment): FailureMeasurement {

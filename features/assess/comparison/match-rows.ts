@@ -99,14 +99,14 @@ function pairsOfNewRow(after: Identity, matches: readonly Match[]): RowPair[] {
 
 /** Replaces the names of hosts, racks and sites by `?`, and returns those that it found. */
 export function withoutPlaces(text: string, { hosts }: Pick<Side, 'hosts'>) {
-  const known = new Set(hosts.flatMap(placesOf));
+  const placeNames = new Set(hosts.flatMap(placesOf));
   const places: string[] = [];
-  const rest = text.replace(/[^\s,()]+/g, (word) => {
-    if (!known.has(word)) return word;
+  const template = text.replace(/[^\s,()]+/g, (word) => {
+    if (!placeNames.has(word)) return word;
     places.push(word);
     return ANY_PLACE;
   });
-  return { rest, places };
+  return { template, places };
 }
 
 function placesOf({ name, rack = name, site = name }: Side['hosts'][number]): string[] {
@@ -114,8 +114,8 @@ function placesOf({ name, rack = name, site = name }: Side['hosts'][number]): st
 }
 
 function identify(row: Row, side: Side): Identity {
-  const { rest, places } = withoutPlaces(row.name, side);
-  const failure = rowKind(rest);
+  const { template, places } = withoutPlaces(row.name, side);
+  const failure = rowKind(template);
   const hit = side.hosts.filter((host) => placesOf(host).some((place) => places.includes(place)));
   const roles = failure.includes(ANY_PLACE)
     ? hit.flatMap(({ daemons }) => daemons.map(({ role }) => role))

@@ -34,14 +34,14 @@ export function withCurrentPlaceholders<R extends Report>(
 }
 
 function isEquivalent(before: string, after: string): boolean {
-  const [was = [], is = []] = [before, after].map((text) =>
+  const [oldWords = [], newWords = []] = [before, after].map((text) =>
     text.replace(LONG_FLAG, '-XX:?=').split(/\s/),
   );
   const isSameWord = (word: string, at: number) =>
-    [is[at]!, is[at]!.replace(ONCE_HIDDEN_VALUE, 'hidden-0')]
+    [newWords[at]!, newWords[at]!.replace(ONCE_HIDDEN_VALUE, 'hidden-0')]
       .map(unnumbered)
       .includes(unnumbered(word));
-  return was.length === is.length && was.every(isSameWord);
+  return oldWords.length === newWords.length && oldWords.every(isSameWord);
 }
 
 function unnumbered(text: string): string {

@@ -64,7 +64,9 @@ export function withCodes<R extends Assessment>(report: R, now: Assessment): R {
 
 function recognize(texts: readonly string[], candidates: readonly Diagnostic[] = []): Diagnostic[] {
   return texts.flatMap((text) =>
-    candidates.filter((one) => isWordingOf(one, text)).map((one) => ({ ...one, text })),
+    candidates
+      .filter((candidate) => isWordingOf(candidate, text))
+      .map((candidate) => ({ ...candidate, text })),
   );
 }
 
@@ -116,7 +118,8 @@ function factsOfProblem(text: string, { harms = [] }: Row): ProblemFacts {
   // Ignore the text after the colon, which varies by run: an invariant's details, or the amount lost.
   const startOf = (sentence: string) => sentence.split(': ')[0];
   const harm = harms.find(
-    (one) => one.kind !== 'crash' && startOf(one.counts ?? one.text) === startOf(text),
+    (candidate) =>
+      candidate.kind !== 'crash' && startOf(candidate.counts ?? candidate.text) === startOf(text),
   );
   if (harm) return { kind: harm.kind, of: harm.of };
   for (const { pattern, kind, of } of PROBLEMS) {

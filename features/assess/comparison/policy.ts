@@ -39,11 +39,13 @@ export function resolveLimits(
     return { service: requireName(service, services, from, 'assess/no-such-service'), ...limit };
   });
   const latest = uniqueBy(named.toReversed(), ({ service }) => service ?? '').toReversed();
-  const own = latest.flatMap(({ service, limitMs }) => (service ? [[service, limitMs]] : []));
+  const serviceLimits = latest.flatMap(({ service, limitMs }) =>
+    service ? [[service, limitMs]] : [],
+  );
 
   return {
     limitMs: latest.find(({ service }) => !service)?.limitMs ?? DEFAULT_OUTAGE_LIMIT_MS,
-    ...(own.length > 0 && { serviceLimitsMs: Object.fromEntries(own) }),
+    ...(serviceLimits.length > 0 && { serviceLimitsMs: Object.fromEntries(serviceLimits) }),
     limitReasons: latest.filter(({ reason }) => reason),
   };
 }
@@ -151,7 +153,7 @@ function requireName(
   from: string,
   code: 'assess/no-such-service' | 'assess/no-such-risk',
 ): string {
-  const found = names.find((known) => known.toLowerCase() === name.trim().toLowerCase());
-  if (found !== undefined) return found;
+  const match = names.find((candidate) => candidate.toLowerCase() === name.trim().toLowerCase());
+  if (match !== undefined) return match;
   throw new QuorateError(code, { name, from, names: formatList(names) }, didYouMean(name, names));
 }

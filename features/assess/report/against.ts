@@ -154,14 +154,14 @@ function verdictOf(
     (group) =>
       `${pluralize(group.length, 'row')} ${group.length === 1 ? 'is' : 'are'} ${CHANGES[group[0]!.change]}`,
   );
-  const open =
+  const undecidedClause =
     undecided.length > 0 && `${pluralize(undecided.length, 'row')} unknown both before and after`;
 
   // Abbreviate, since the report lists all unknowns above the verdict.
-  const first =
+  const shownDoubts =
     doubts.length > MAX_UNKNOWNS ? [doubts[0], `${doubts.length - 1} more unknowns`] : doubts;
-  const found = compact([...problems, ...first, ...counts, open]).join('; ');
-  const summary = found || describeNoDifference(keys?.length ?? 0, notes);
+  const findings = compact([...problems, ...shownDoubts, ...counts, undecidedClause]).join('; ');
+  const summary = findings || describeNoDifference(keys?.length ?? 0, notes);
   return compact([summary, describeAcceptedRows(now.rows)]).join('; ');
 }
 
@@ -222,7 +222,7 @@ function rowFields({ name, change, isAcceptable, before, after }: RowDifference)
 }
 
 function figureOf(row: Row | undefined, service: string): string | undefined {
-  const cell = row?.cells.find((it) => it.service === service);
+  const cell = row?.cells.find((candidate) => candidate.service === service);
   return (
     cell &&
     `${formatCellOutage(cell)}${hasLoss(cell) ? ` (${describeLosses(cell, row!).join(', ')})` : ''}`

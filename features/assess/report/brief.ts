@@ -71,7 +71,7 @@ function rowsSection(assessment: Assessment): Section[] {
   const { rows, notRun, broken, services } = assessment;
   const table = briefFailureTable(assessment);
   const passing = rows.filter((row) => row.holds && !isBrokenByFixes(row)).length;
-  const others = pluralize(passing, table.rows.length > 0 ? 'other failure' : 'failure');
+  const passingFailures = pluralize(passing, table.rows.length > 0 ? 'other failure' : 'failure');
   const survivors = notRun?.length || broken.length > 0 ? joinNames(services) : '✓ The cluster';
   const hasStructural = rows.some(({ afterAll }) => afterAll);
 
@@ -80,7 +80,7 @@ function rowsSection(assessment: Assessment): Section[] {
     compact<Block>([
       table.rows.length > 0 && table,
       passing > 0 && {
-        text: `${survivors} survived ${others}; \`-v\` shows all rows`,
+        text: `${survivors} survived ${passingFailures}; \`-v\` shows all rows`,
       },
     ]),
   );

@@ -96,8 +96,9 @@ function describeEdits(changes: readonly AdvisedChange[], { isBrief }: ExplainOp
 
 /** The first property is the unsafe one. The full report lists the others. */
 function describeUnsafeChange({ set }: AdviceDecision): string {
-  const others = set.length > 1 ? `, with ${pluralize(set.length - 1, 'other setting')}` : '';
-  return `${describeValues(set.slice(0, 1))} also helps${others} (not in the patch)`;
+  const otherSettings =
+    set.length > 1 ? `, with ${pluralize(set.length - 1, 'other setting')}` : '';
+  return `${describeValues(set.slice(0, 1))} also helps${otherSettings} (not in the patch)`;
 }
 
 function describeOutages(rows: readonly Row[], hasTestedFix: boolean, limitMs: number): string {
@@ -120,8 +121,8 @@ function headingOf({ why, isSuspected }: FailureCause): string {
 
 function whenLine({ rows }: FailureCause, { isBrief }: ExplainOptions): Line {
   const shown = isBrief ? rows.slice(0, MAX_NAMED_ROWS) : rows;
-  const rest = rows.length - shown.length;
-  return ['When', `${shown.join(', ')}${rest > 0 ? `, and ${rest} more` : ''}`];
+  const omittedCount = rows.length - shown.length;
+  return ['When', `${shown.join(', ')}${omittedCount > 0 ? `, and ${omittedCount} more` : ''}`];
 }
 
 function rowsOf(cause: FailureCause, table: FailureTable): Row[] {

@@ -345,9 +345,9 @@ function decisionsSection({ decisions = [], rows, limitMs }: Assessment): Sectio
 }
 
 function readersOf({ set }: AdvisedChange): string {
-  const all = new Set(set.flatMap(({ readers }) => readers ?? []));
-  const [only] = all;
-  return only ? READERS[all.size > 1 ? 'both' : only] : '';
+  const readerKinds = new Set(set.flatMap(({ readers }) => readers ?? []));
+  const [only] = readerKinds;
+  return only ? READERS[readerKinds.size > 1 ? 'both' : only] : '';
 }
 
 function restartsOf(changes: readonly AdvisedChange[]): string {
@@ -371,7 +371,9 @@ function pausesOf(changes: readonly AdvisedChange[]): string {
 function marginsSection({ margins = [] }: Assessment): Section[] {
   const rows = margins.map(({ role, pause, fsync, packetLoss }) => [
     { text: role },
-    ...[pause, fsync, packetLoss].map((found) => ({ text: found ? toleranceText(found) : '' })),
+    ...[pause, fsync, packetLoss].map((tolerance) => ({
+      text: tolerance ? toleranceText(tolerance) : '',
+    })),
   ]);
   const head = ['', 'longest pause', 'slowest fsync', 'packet loss'];
   const text =

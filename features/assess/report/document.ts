@@ -177,14 +177,16 @@ function explainSimilarOutages(rows: readonly Row[], options: ExplainOptions): P
 function checksOf(assessment: Assessment, options: ExplainOptions): DocumentCheck[] {
   const { broken, withoutFault, rows, interrupted } = assessment;
 
-  const ofRow = (row: Row): DocumentCheck => {
+  const rowCheck = (row: Row): DocumentCheck => {
     if (row.holds) return { name: row.name };
     if (row.accepted !== undefined) return { name: row.name, skipped: describeAcceptance(row) };
     const panels = groupByCause([row]).map((group) => explainCells(group, options));
     const outages = panels.map(({ heading, figure }) => `${heading}: ${figure!.text}`);
     const message = [...outages, ...row.problems].join('; ') || row.name;
-    const rest = list(compact([...row.problems, ...notesOf(row), describeFixes(row, assessment)]));
-    return { name: row.name, failure: { message, blocks: [...panels, ...rest] } };
+    const details = list(
+      compact([...row.problems, ...notesOf(row), describeFixes(row, assessment)]),
+    );
+    return { name: row.name, failure: { message, blocks: [...panels, ...details] } };
   };
 
   const stopped = { message: 'The run was interrupted.', blocks: [] };
@@ -193,7 +195,7 @@ function checksOf(assessment: Assessment, options: ExplainOptions): DocumentChec
       name: `${service.service} works without a fault`,
       failure: { message: service.why, blocks: describeBrokenService(service) },
     })),
-    ...[withoutFault ?? [], rows].flat().map(ofRow),
+    ...[withoutFault ?? [], rows].flat().map(rowCheck),
     ...missingFailures(assessment.account).map((missing) => ({
       name: `${missing.what} is tested`,
       failure: { message: describeUntried(missing), blocks: [] },

@@ -67,8 +67,8 @@ export function causeGroupingKey(cell: Cell): string {
 }
 
 export function explainRows(rows: readonly Row[], options: ExplainOptions): Panel[] {
-  const known = groupByCause(rows).filter(([first]) => !first!.cell.unknown);
-  return known.map((group) => explainCells(group, options));
+  const certainGroups = groupByCause(rows).filter(([first]) => !first!.cell.unknown);
+  return certainGroups.map((group) => explainCells(group, options));
 }
 
 /** Explains the first cell of a group in detail, and lists the rest by name. */
@@ -175,8 +175,8 @@ function timeParts(outage: OutageResult, cluster: LoadedCluster): TimeBreakdown[
     const setting = value ? `= ${singleLineValue(value)}` : `is ${roundDuration(limitMs)}`;
     return { ms, key, text: `${text}; \`${key}\` ${limitMs === 0 ? 'sets no limit' : setting}` };
   });
-  const rest = outageRemainder(outage);
-  return rest ? [...parts, { ms: rest.ms, text: rest.what, key: undefined }] : parts;
+  const remainder = outageRemainder(outage);
+  return remainder ? [...parts, { ms: remainder.ms, text: remainder.what, key: undefined }] : parts;
 }
 
 function withHostNames(text: string, { model }: LoadedCluster): string {

@@ -64,8 +64,10 @@ export function singlePointsSection({ rows, withoutFault, causes = [] }: Assessm
   const points = new Set(
     compact([...rows, withoutFault]).flatMap(({ singlePoints }) => singlePoints),
   );
-  const others = [...points].filter((point) => !causes.some(({ why }) => why?.includes(point)));
-  return section('Single points of failure', list(others));
+  const unlistedPoints = [...points].filter(
+    (point) => !causes.some(({ why }) => why?.includes(point)),
+  );
+  return section('Single points of failure', list(unlistedPoints));
 }
 
 export function knownBugsSection({ risks = [] }: Assessment): Section[] {
@@ -107,11 +109,11 @@ function brokenTitle({ service, isNotSimulated }: BrokenService): string {
 
 export function ignoredKeyBlocks({ ignoredKeys: { ofRecovery, harmless } }: Assessment): Block[] {
   const keys = ofRecovery.map(({ key, file, line }) => `\`${key}\` (${file}:${line})`);
-  const others = `${pluralize(harmless, keys.length > 0 ? 'other setting' : 'setting')} with no effect in the simulation ${harmless === 1 ? 'is' : 'are'} harmless.`;
+  const harmlessSummary = `${pluralize(harmless, keys.length > 0 ? 'other setting' : 'setting')} with no effect in the simulation ${harmless === 1 ? 'is' : 'are'} harmless.`;
   const intro = 'These may affect recovery, so the real cluster may behave differently:';
   return compact([
     keys.length > 0 && { text: intro },
     ...list(keys),
-    harmless > 0 && { text: others },
+    harmless > 0 && { text: harmlessSummary },
   ]);
 }

@@ -155,10 +155,12 @@ function describeShare(count: number, total: number): string {
 
 export function describeAssessmentScope(assessment: Assessment): string {
   const { services, hosts, limitMs, serviceLimitsMs = {}, seed } = assessment;
-  const own = Object.entries(serviceLimitsMs).map(([name, ms]) => `${name}: ${roundDuration(ms)}`);
+  const serviceLimits = Object.entries(serviceLimitsMs).map(
+    ([name, ms]) => `${name}: ${roundDuration(ms)}`,
+  );
   const servers = hosts.filter(({ daemons }) => daemons.length > 0).length;
   const cluster = `${services.length > 0 ? `${joinNames(services)} on ` : ''}${pluralize(servers, 'host')}, seed ${seed}.`;
-  return `${cluster} Pass criteria: no outage over ${roundDuration(limitMs)}${own.length > 0 ? ` (${own.join(', ')})` : ''}, no data loss, no invariant violation.`;
+  return `${cluster} Pass criteria: no outage over ${roundDuration(limitMs)}${serviceLimits.length > 0 ? ` (${serviceLimits.join(', ')})` : ''}, no data loss, no invariant violation.`;
 }
 
 export function assessmentScores(assessment: Assessment): Score[] {

@@ -165,8 +165,10 @@ function hasNewAssumption(
   { model: { assumed = [] } }: LoadedCluster,
   first: LoadedCluster,
 ): boolean {
-  const known = new Set(first.model.assumed?.map(idOf));
-  return assumed.some((one) => one.affects?.verdicts !== 'none' && !known.has(idOf(one)));
+  const originalIds = new Set(first.model.assumed?.map(idOf));
+  return assumed.some(
+    (assumption) => assumption.affects?.verdicts !== 'none' && !originalIds.has(idOf(assumption)),
+  );
 }
 
 /** Adds hosts with the client's configuration. Undefined if one of them already exists or would run no daemon. */

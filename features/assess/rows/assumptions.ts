@@ -36,7 +36,9 @@ export function untestableAssumption(
   // The real script may kill a paused daemon and so unblock its clients, which no simulated substitute does.
   const mayDoMore = ({ alternatives = [] }: Assumption) =>
     fault.fault === 'pause' && !cell.holds && alternatives.some(({ scripts }) => scripts);
-  return assumptions.find((one) => !hasAlternatives(one, config) || mayDoMore(one));
+  return assumptions.find(
+    (assumption) => !hasAlternatives(assumption, config) || mayDoMore(assumption),
+  );
 }
 
 /** Explains why the cell is unknown. Returns undefined if every alternative cluster gives the same verdict. */

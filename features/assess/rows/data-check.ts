@@ -33,11 +33,11 @@ export async function withDataChecked(
 
   const note = diagnostic('assess/data-not-checked', {}, describeUncheckedData(run.result, config));
   const notes = cells.every(({ lost }) => lost) ? notesOf(outcome) : [...notesOf(outcome), note];
-  const found = run.harms.filter(isSevere);
-  const harms = largestHarms([...(outcome.harms ?? []), ...found]);
+  const severeHarms = run.harms.filter(isSevere);
+  const harms = largestHarms([...(outcome.harms ?? []), ...severeHarms]);
   const problems = [
     ...problemsOf(outcome),
-    ...found.flatMap((harm) =>
+    ...severeHarms.flatMap((harm) =>
       isInCells(harm, cells, config) ? [] : inPhase('repair', problemOfHarm(harm)),
     ),
   ];

@@ -20,19 +20,19 @@ export function collectFailureEvidence(
   limitMs: number,
 ): Evidence {
   const { outage, outageMs = 0, needsOperator, lost = {} } = cell;
-  const ofOutage = outageFacts(outage ? [outage] : []);
+  const factsOfOutage = outageFacts(outage ? [outage] : []);
   const harms = Object.keys(lost);
 
   return {
     facts: {
       ...extractFailureFacts(result, [faultFacts(fault)]),
-      ...ofOutage,
+      ...factsOfOutage,
       service: name,
       workload: String(workload.workload),
       noRecovery: needsOperator ? 'during-fault' : undefined,
       isOverLimit: outageMs > limitMs,
       harms,
-      logs: [...ofOutage.logs, ...(result.warnings ?? [])],
+      logs: [...factsOfOutage.logs, ...(result.warnings ?? [])],
     },
     lines: [
       ...(outage?.spent.flatMap(linesOfWait) ?? []),

@@ -177,13 +177,13 @@ export function relevantAssumptions(
   const isNeeded = (role: string) => dependsOn(config.services[at]!.plugin, role, config);
   const hasSinglePoint =
     cell.needsOperator && pointsOf(injection, config).some(({ role }) => isNeeded(role));
-  const open = openAssumptions(config.assumed, {
+  const unverified = openAssumptions(config.assumed, {
     ...findingOf(cell, injection, outcome, config),
     dependsOn: isNeeded,
     followsFromSource:
       hasSinglePoint || outageWithStatedKeys(cell, config) > limitOf(config, cell.service),
   });
-  return uniqueBy(open, idOf);
+  return uniqueBy(unverified, idOf);
 }
 
 function causesOfStop(evidence: Evidence, matching: readonly ResolvedFailureMode[]): string[] {
@@ -220,8 +220,10 @@ function outageWithStatedKeys({ outageMs = 0, outage }: Cell, { cluster }: Trial
   const isSet = (key: string) =>
     cluster.hosts.some(({ conf }) => Object.values(conf).some(({ keys }) => key in keys));
   // `key` may be a formula over several keys. It counts as a default only if the files set none of them.
-  const ofDefaults = (outage?.spent ?? []).filter(({ key }) => key && !key.split(' ').some(isSet));
-  return ofDefaults.reduce((rest, { ms }) => rest - ms, outageMs);
+  const defaultTimeouts = (outage?.spent ?? []).filter(
+    ({ key }) => key && !key.split(' ').some(isSet),
+  );
+  return defaultTimeouts.reduce((rest, { ms }) => rest - ms, outageMs);
 }
 
 export function summarizeFailureMode({

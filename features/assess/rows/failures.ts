@@ -103,14 +103,14 @@ const FULL_DISK: HostFault = {
 };
 
 export function singleFailures(layout: ClusterLayout): SingleFailure[] {
-  const all = [
+  const failures = [
     ...daemonFailures(layout),
     ...hostFailures(layout),
     ...machineFailures(layout),
     ...rackFailures(layout),
     ...siteFailures(layout),
   ];
-  return all.map(withOwnSeeds);
+  return failures.map(withOwnSeeds);
 }
 
 /**
@@ -129,11 +129,11 @@ function withOwnSeeds(failure: SingleFailure): SingleFailure {
 export function possibleFailures(layout: Omit<ClusterLayout, 'leaders'>): SingleFailure[] {
   const { cluster, masters } = layout;
   const led = (host: string): Leaders => new Map(masters.map((role) => [role, [host]]));
-  const ofLeaders = cluster.hosts
+  const leaderFailures = cluster.hosts
     .filter(({ roles }) => roles.some((role) => masters.includes(role)))
     .flatMap(({ name }) => daemonFailures({ ...layout, leaders: led(name) }));
-  const all = [...ofLeaders, ...singleFailures({ ...layout, leaders: new Map() })];
-  return uniqueBy(all, ({ name }) => name);
+  const failures = [...leaderFailures, ...singleFailures({ ...layout, leaders: new Map() })];
+  return uniqueBy(failures, ({ name }) => name);
 }
 
 /** The names by which `--only` and accepted risks can refer to a row. */

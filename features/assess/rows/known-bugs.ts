@@ -19,7 +19,7 @@ export function bugsOfFailure(
         const roles = role === undefined ? hosts.flatMap((host) => host.roles) : [role];
         return risk.isMetBy(faultFacts(fault), {
           roles,
-          leads: leads.filter((it) => roles.includes(it)),
+          leads: leads.filter((ledRole) => roles.includes(ledRole)),
         });
       });
       return isMet && !fixed.includes(bug) ? { ...risk, bug, service } : [];

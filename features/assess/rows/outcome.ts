@@ -308,7 +308,7 @@ export function daemonsDownAt(
     ),
   );
 
-  const among = (all: readonly TrialDaemon[], { host, role }: TrialDaemon) =>
-    all.some((daemon) => daemon.host === host && daemon.role === role);
+  const among = (daemons: readonly TrialDaemon[], { host, role }: TrialDaemon) =>
+    daemons.some((daemon) => daemon.host === host && daemon.role === role);
   return planned.filter((daemon) => among(before, daemon) && !among(after, daemon));
 }

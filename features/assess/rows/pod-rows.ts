@@ -15,11 +15,11 @@ const GONE_MS = 20_000;
 
 /** Returns the steps that replace a pod: its daemons get SIGTERM, as after `kubectl delete pod`, and later restart. */
 export function podReplacementSteps(plan: HostPlan, pod: Pod, registry: Registry) {
-  const { name: host, roles: own } = plan;
+  const { name: host, roles: hostRoles } = plan;
   const ordered = sortByDependencies(registry.plugins).flatMap(({ roles = {} }) =>
     Object.keys(roles),
   );
-  const roles = ordered.filter((role) => own.includes(role));
+  const roles = ordered.filter((role) => hostRoles.includes(role));
   const [fault, ...stops] = roles.map((role) => ({ fault: 'stop', process: `each ${role}`, host }));
   const unreadyMs = GONE_MS + (pod.readiness?.initialDelayMs ?? 0);
   const unready = { fault: 'unresolvable', host, for: formatDuration(unreadyMs * 1_000) };

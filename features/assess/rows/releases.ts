@@ -48,7 +48,7 @@ export async function testNewerReleases(
     .filter(({ name }) => !model.software?.[name])
     .flatMap((product) => newerDefaults(product, draft.original));
 
-  const found: NewerDefault[] = [];
+  const decisiveDefaults: NewerDefault[] = [];
   for (const candidate of candidates) {
     const at = trial.row.cells.findIndex((cell) => mayDiffer(cell, candidate));
     if (at < 0) continue;
@@ -62,10 +62,10 @@ export async function testNewerReleases(
       { ...context, record: [] },
     );
     const { outcome } = await runUntilRecovery(trial.worstSample(at).attempt, upgraded);
-    if (differs(trial.row.cells[at]!, outcome.cells[at]!)) found.push(newer);
+    if (differs(trial.row.cells[at]!, outcome.cells[at]!)) decisiveDefaults.push(newer);
   }
 
-  return found;
+  return decisiveDefaults;
 }
 
 function simulatedRelease(
@@ -103,7 +103,7 @@ function newerDefaults(product: Product, { model, registry }: LoadedCluster): Ca
     model.hosts.every(({ conf }) => Object.values(conf).some(({ keys }) => key in keys));
   const now = releaseDifferencesFor(plugins, model.software, owner.name).defaults;
 
-  const found = new Map<string, Candidate>();
+  const candidates = new Map<string, Candidate>();
   for (const version of product.covered) {
     if (compareVersions(version, product.modelled) < 0) continue;
 
@@ -112,16 +112,16 @@ function newerDefaults(product: Product, { model, registry }: LoadedCluster): Ca
       releaseDifferencesFor(plugins, named, owner.name).defaults,
     )) {
       const assumedValue = now[key] ?? declaredKey(registry, key)?.default;
-      if (found.has(key) || value === assumedValue || isSet(key)) continue;
+      if (candidates.has(key) || value === assumedValue || isSet(key)) continue;
       const { name, title } = product;
       const service = owner.service?.name;
       const newer = { product: name, title, version, key, value, assumedValue, service };
       const isOfBundledClient = version === product.modelled;
-      found.set(key, isOfBundledClient ? { ...newer, isOfBundledClient } : newer);
+      candidates.set(key, isOfBundledClient ? { ...newer, isOfBundledClient } : newer);
     }
   }
 
-  return [...found.values()];
+  return [...candidates.values()];
 }
 
 /** No timeout changes a cell with a single point of failure or another blocker. */

@@ -301,12 +301,12 @@ export class RowTrial {
    * the rest.
    */
   private newAttempts(): RowAttempt[] {
-    const all = this.samples.map(({ attempt }) => attempt);
-    for (let next = this.attemptAfter(all); next; next = this.attemptAfter(all)) {
-      all.push(next);
+    const attempts = this.samples.map(({ attempt }) => attempt);
+    for (let next = this.attemptAfter(attempts); next; next = this.attemptAfter(attempts)) {
+      attempts.push(next);
       if (this.allPass) break;
     }
-    return all.slice(this.samples.length);
+    return attempts.slice(this.samples.length);
   }
 
   /**
@@ -316,7 +316,8 @@ export class RowTrial {
    */
   private attemptAfter(earlier: readonly RowAttempt[]): RowAttempt | undefined {
     const { injections } = this.failure;
-    const countOf = (one: Injection) => earlier.filter(({ injection }) => injection === one).length;
+    const countOf = (target: Injection) =>
+      earlier.filter(({ injection }) => injection === target).length;
     const injection =
       injections.find((candidate) => countOf(candidate) === 0) ??
       injections.find((candidate) => {
@@ -379,12 +380,12 @@ export class RowTrial {
   /** Whether every run so far has the same verdict as its counterpart in `similar`, and is not clearly worse. */
   private endsLike(similar: RowTrial): boolean {
     return this.samples.every(({ attempt, outcome }) => {
-      const other = (similar.shortSamples ?? similar.samples).find(
+      const similarOutcome = (similar.shortSamples ?? similar.samples).find(
         (sample) => sample.attempt.number === attempt.number,
       )?.outcome;
       return (
-        outcome.holds === other?.holds &&
-        outcome.cells.every((cell, at) => !isClearlyWorse(cell, other.cells[at]!))
+        outcome.holds === similarOutcome?.holds &&
+        outcome.cells.every((cell, at) => !isClearlyWorse(cell, similarOutcome.cells[at]!))
       );
     });
   }

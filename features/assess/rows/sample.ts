@@ -100,24 +100,24 @@ async function runSample(
   baseline: Baseline,
   waitMs: number,
 ): Promise<AttemptResult> {
-  const first = await runWithSetup(attempt, baseline, waitMs);
-  if (first.missed.length === 0) return first;
+  const firstTry = await runWithSetup(attempt, baseline, waitMs);
+  if (firstTry.missed.length === 0) return firstTry;
 
-  const isUntimed = first.leaders === undefined;
-  const target = nextTarget(attempt.injection, first.leadersAtFault, baseline.config);
-  if (!target && !isUntimed) return first;
+  const isUntimed = firstTry.leaders === undefined;
+  const target = nextTarget(attempt.injection, firstTry.leadersAtFault, baseline.config);
+  if (!target && !isUntimed) return firstTry;
 
-  const retry = { ...first.attempt, injection: target ?? attempt.injection, isUntimed };
-  const second = await runWithSetup(retry, baseline, waitMs);
+  const retry = { ...firstTry.attempt, injection: target ?? attempt.injection, isUntimed };
+  const secondTry = await runWithSetup(retry, baseline, waitMs);
   // Losing a follower can be worse than losing the leader, and a failure must not be dropped.
-  if (!first.outcome.holds && compareOutcomes(first.outcome, second.outcome) > 0)
-    return { ...first, missed: second.missed };
+  if (!firstTry.outcome.holds && compareOutcomes(firstTry.outcome, secondTry.outcome) > 0)
+    return { ...firstTry, missed: secondTry.missed };
 
-  const notes = [...first.timingNotes, ...notesOf(second.outcome)];
+  const notes = [...firstTry.timingNotes, ...notesOf(secondTry.outcome)];
   return {
-    ...second,
-    attempt: first.attempt,
-    outcome: { ...second.outcome, ...noteFields(notes) },
+    ...secondTry,
+    attempt: firstTry.attempt,
+    outcome: { ...secondTry.outcome, ...noteFields(notes) },
   };
 }
 

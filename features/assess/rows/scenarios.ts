@@ -223,11 +223,11 @@ function takeovers({ hosts, leads, fault }: Injection, config: TrialConfig): obj
     if (fault.fault === 'disk' || services.some((service) => service.plugin.name === plugin))
       return [];
 
-    const others = cluster.hosts.filter(
+    const survivors = cluster.hosts.filter(
       ({ name, roles }) => roles.includes(role) && !hosts.some((lost) => lost.name === name),
     );
-    const any = others.flatMap(({ name }) =>
-      leadingStates(definition).map((is) => ({ role, host: name, is })),
+    const any = survivors.flatMap(({ name }) =>
+      leadingStates(definition).map((state) => ({ role, host: name, is: state })),
     );
     const owner = registry.plugins.find(({ name }) => name === plugin)!;
     const limitMs = limitOf(config, serviceNameOf(owner));
@@ -360,20 +360,20 @@ function handOver(role: string, to: HostPlan, leaders: Leaders, config: TrialCon
 
   const { plugin, definition } = registry.roles.get(role)!;
   const { service } = registry.plugins.find(({ name }) => name === plugin)!;
-  const own = service?.handOver?.({ role, from, to }, cluster);
-  if (own) return own;
+  const pluginSteps = service?.handOver?.({ role, from, to }, cluster);
+  if (pluginSteps) return pluginSteps;
 
-  const others = cluster.hosts.flatMap((host) =>
+  const peers = cluster.hosts.flatMap((host) =>
     host !== to && host.roles.includes(role) ? host.name : [],
   );
   // Several leading states give the pattern `<a|b>`. A single one is written without the brackets.
-  const is = `<${leadingStates(definition).join('|')}>`.replace(/^<([^|]*)>$/, '$1');
-  const leads = { role, host: to.name, is };
+  const statePattern = `<${leadingStates(definition).join('|')}>`.replace(/^<([^|]*)>$/, '$1');
+  const leads = { role, host: to.name, is: statePattern };
 
   return [
-    { fault: 'stop', process: `each ${role}`, host: others },
-    { expect: [leads, { process: role, host: others, is: 'gone' }], within: '5m' },
-    start(role, others, config),
+    { fault: 'stop', process: `each ${role}`, host: peers },
+    { expect: [leads, { process: role, host: peers, is: 'gone' }], within: '5m' },
+    start(role, peers, config),
   ];
 }
 

@@ -14,14 +14,15 @@ export function planClientRestart(
   subject: RolloutClusters,
   roles: RoleCatalog,
 ): (PlanStep & StepCommands) | undefined {
-  const was = hostNamed(subject.cluster.model.hosts, subject.client)!;
-  const is = hostNamed(subject.target.hosts, subject.client) ?? was;
+  const oldClient = hostNamed(subject.cluster.model.hosts, subject.client)!;
+  const newClient = hostNamed(subject.target.hosts, subject.client) ?? oldClient;
   const { added } = daemonChanges(subject);
-  const keys = changesBetween(was.conf, is.conf, roles.registry)
+  const keys = changesBetween(oldClient.conf, newClient.conf, roles.registry)
     .filter((change) => keyCatalogue(roles.registry).isReadByClients(change))
     // Clients get the address of a new master before it starts, in a step of its own.
     .filter(
-      (change) => !added.some(({ role }) => roles.procedureOf(role)?.isMemberList?.(change, is)),
+      (change) =>
+        !added.some(({ role }) => roles.procedureOf(role)?.isMemberList?.(change, newClient)),
     )
     .map(({ key }) => `\`${key}\``);
   if (keys.length === 0) return undefined;

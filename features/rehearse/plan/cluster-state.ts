@@ -42,7 +42,9 @@ export function clusterIn(
   { files, daemons }: ClusterState,
   { name, hosts }: ClusterPlan,
 ): ClusterPlan {
-  const byHost = new Map(groupBy(daemons, ({ host }) => host).map((own) => [own[0]!.host, own]));
+  const byHost = new Map(
+    groupBy(daemons, ({ host }) => host).map((sameHost) => [sameHost[0]!.host, sameHost]),
+  );
   const withState = (host: HostPlan) => ({
     ...host,
     conf: files.get(host.name)!,
@@ -64,8 +66,8 @@ export function afterCommand(
   if (changed) {
     const isUnchecked = effect !== undefined && effect.is !== 'refresh';
     const daemon = { ...changed, loaded: files.get(changed.host), isUnchecked };
-    const others = subtractDaemons(daemons, [daemon]);
-    return { ...state, daemons: effect?.is === 'stop' ? others : [...others, daemon] };
+    const unaffected = subtractDaemons(daemons, [daemon]);
+    return { ...state, daemons: effect?.is === 'stop' ? unaffected : [...unaffected, daemon] };
   }
   if (!verifies) return state;
 

@@ -95,10 +95,10 @@ export function joinCommands(parts: readonly StepCommands[]): StepCommands {
   };
 }
 
-/** Returns the daemons in `all` that are also in `others`. */
+/** Returns the daemons that are also in `others`. */
 export function intersectDaemons<T extends TrialDaemon>(
-  all: readonly T[],
+  daemons: readonly T[],
   others: readonly TrialDaemon[],
 ): T[] {
-  return subtractDaemons(all, subtractDaemons(all, others));
+  return subtractDaemons(daemons, subtractDaemons(daemons, others));
 }

@@ -69,7 +69,7 @@ export class Planner implements Rollout {
   /** Describes the change being planned, for the error that `refuse` throws. */
   task = '';
   readonly editor: FileEditor;
-  private known: { readonly state: ClusterState; readonly cluster: ClusterPlan } | undefined;
+  private cached: { readonly state: ClusterState; readonly cluster: ClusterPlan } | undefined;
 
   constructor(
     private readonly subject: RolloutClusters,
@@ -87,9 +87,9 @@ export class Planner implements Rollout {
 
   get cluster(): ClusterPlan {
     const { state } = this;
-    if (this.known?.state !== state)
-      this.known = { state, cluster: clusterIn(state, this.subject.cluster.model) };
-    return this.known.cluster;
+    if (this.cached?.state !== state)
+      this.cached = { state, cluster: clusterIn(state, this.subject.cluster.model) };
+    return this.cached.cluster;
   }
 
   /** The cluster without the daemons that have not passed their health checks yet. */
@@ -108,9 +108,9 @@ export class Planner implements Rollout {
       inner && commands.some(({ effect }) => effect?.is === 'start') && this.outerDaemonOf(inner);
     const around =
       outer && this.roles.procedureOf(outer.role)!.around!.commands(this.host(outer.host), this);
-    const all = around ? [...around.before, ...commands, ...around.after] : commands;
+    const allCommands = around ? [...around.before, ...commands, ...around.after] : commands;
     const whole = outer ? `${title}, and its ${outer.role}` : title;
-    this.addStep(whole, [...this.checksBeforeStop(stoppedBy(all)), ...all], why);
+    this.addStep(whole, [...this.checksBeforeStop(stoppedBy(allCommands)), ...allCommands], why);
   }
 
   /** Appends a step that restarts daemons which are already down or broken, and so need no pre-stop checks. */

@@ -229,10 +229,10 @@ function simulatedEdits(
 ): Plain[] {
   const edits = [...after].flatMap(([host, files]) => {
     const changes = changesBetween(before.get(host)!, files, cluster.registry);
-    return groupBy(changes, ({ file }) => file).map((ofFile) => {
-      const { file, key, after: text } = ofFile[0]!;
+    return groupBy(changes, ({ file }) => file).map((fileChanges) => {
+      const { file, key, after: text } = fileChanges[0]!;
       if (opaqueFiles.has(file)) return { host, command: { run: 'true' } };
-      if (key !== undefined) return { host, command: configureStep(ofFile) };
+      if (key !== undefined) return { host, command: configureStep(fileChanges) };
       const { path } = files[file] ?? before.get(host)![file]!;
       return { host, command: { write: path, content: text || '\n' } };
     });

@@ -108,8 +108,8 @@ export class RoleCatalog {
   private loads(role: string, setting: Setting, host: HostPlan): boolean {
     const opaque = this.subject.opaqueFiles.get(setting.file);
     if (opaque) return !opaque.readLike || this.loads(role, { file: opaque.readLike }, host);
-    const known = this.knownReaders.get(`${setting.file} ${setting.key}`);
-    if (known?.includes(role)) return true;
+    const declaredReaders = this.knownReaders.get(`${setting.file} ${setting.key}`);
+    if (declaredReaders?.includes(role)) return true;
     const isLoaded = this.procedureOf(role)?.reads(setting, host) ?? false;
     return isLoaded && keyCatalogue(this.registry).isReadBy(role, setting, host);
   }

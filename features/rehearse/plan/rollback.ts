@@ -197,16 +197,16 @@ export function planRoundTrip(
 
   for (let at = 0; at <= first.undoSteps.length; at++) {
     const state = first.undoSteps[at - 1]?.states.at(-1) ?? stateAfter(plan, first.step);
-    const rest = first.undoSteps.slice(at);
+    const stepsAhead = first.undoSteps.slice(at);
     for (const rollback of at >= firstMeeting ? others : []) {
       const detour = rollbacks.includes(rollback)
         ? undefined
-        : planDetour(context, plan, state, rest, rollback);
+        : planDetour(context, plan, state, stepsAhead, rollback);
       if (!detour) continue;
       rollbacks.push(rollback);
       legs.push(...detour.map((step) => ({ step, rollback })));
     }
-    if (rest[0]) legs.push({ step: rest[0], rollback: first });
+    if (stepsAhead[0]) legs.push({ step: stepsAhead[0], rollback: first });
   }
 
   return { rollbacks, forwardSteps: plan.steps.slice(0, stepsBefore(first)), legs };
@@ -236,21 +236,24 @@ function planDetour(
 ): PlanStep[] | undefined {
   const ids = rollback.undoSteps.map(stepId);
   // Two rollbacks can still merge if they differ only by a step that just waits for checks.
-  const rest = ahead.filter(
+  const sharedSteps = ahead.filter(
     (step) => step.typed.some(({ repeat }) => !repeat) || step.pod || ids.includes(stepId(step)),
   );
-  const count = rollback.undoSteps.length - rest.length;
-  if (count < 0 || rest.some((step, at) => stepId(step) !== ids[count + at])) return undefined;
+  const count = rollback.undoSteps.length - sharedSteps.length;
+  if (count < 0 || sharedSteps.some((step, at) => stepId(step) !== ids[count + at]))
+    return undefined;
 
-  const own = rollback.undoSteps.slice(0, count);
+  const detourSteps = rollback.undoSteps.slice(0, count);
   const start = stateAfter(plan, stepsBefore(rollback));
-  const end = own.at(-1)?.states.at(-1) ?? start;
+  const end = detourSteps.at(-1)?.states.at(-1) ?? start;
   const isBack =
     end.history.length === state.history.length &&
     end.daemons.length === state.daemons.length &&
     haveSameSettings(context, state.daemons, end.daemons);
   const entry = isBack && planEntry(context, plan, state, start);
-  return entry ? [...entry, ...(rollback.stopped ? [rollback.stopped] : []), ...own] : undefined;
+  return entry
+    ? [...entry, ...(rollback.stopped ? [rollback.stopped] : []), ...detourSteps]
+    : undefined;
 }
 
 /** Returns the steps from one state to a later one, if no daemon needs a restart for it. */

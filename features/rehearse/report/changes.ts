@@ -21,13 +21,13 @@ const LABELS: Readonly<Record<DifferenceJudgement['is'], string>> = {
 };
 
 export function changeTexts({ added, removed, settings, others }: Changes): string[] {
-  const ofDaemons = Object.entries({ New: added, Removed: removed }).flatMap(([label, daemons]) =>
+  const daemonTexts = Object.entries({ New: added, Removed: removed }).flatMap(([label, daemons]) =>
     groupBy(daemons, ({ role }) => role).map((group) => {
       const hosts = group.map(({ host }) => host);
       return `${label}: ${group[0]!.role} on ${joinNames(hosts, MAX_NAMED)}`;
     }),
   );
-  return [...ofDaemons, ...settings.map(changeText), ...others.map(differenceText)];
+  return [...daemonTexts, ...settings.map(changeText), ...others.map(differenceText)];
 }
 
 export function settingText({ file, key, before, after, hosts }: ChangedSetting): string {
@@ -37,25 +37,32 @@ export function settingText({ file, key, before, after, hosts }: ChangedSetting)
 }
 
 function changeText(change: ChangedSetting): string {
-  const { restart, refresh, account } = change;
+  const { restart, refresh, account: judgement } = change;
   const effects = compact([
     restart.length > 0 && `Restart ${joinNames(restart)}.`,
     refresh.length > 0 && `Refresh ${joinNames(refresh)}.`,
   ]);
   const effect = effects.join(' ') || 'No running daemon reads it.';
-  return `${capitalized(settingText(change))}. ${effect} ${judgementText(account)}`;
+  return `${capitalized(settingText(change))}. ${effect} ${judgementText(judgement)}`;
 }
 
-function differenceText({ kind, name, places, change, values, account }: ConfigDifference): string {
+function differenceText({
+  kind,
+  name,
+  places,
+  change,
+  values,
+  account: judgement,
+}: ConfigDifference): string {
   const where = places.length > 0 ? ` (${joinNames(places, MAX_NAMED)})` : '';
   const how = values ? `: ${values.map(valueText).join(' → ')}` : ` is ${change}`;
-  return `The ${kind} \`${name}\`${where}${how}. ${judgementText(account)}`;
+  return `The ${kind} \`${name}\`${where}${how}. ${judgementText(judgement)}`;
 }
 
-function judgementText(account: DifferenceJudgement): string {
-  const { is, why, accepted } = account;
+function judgementText(judgement: DifferenceJudgement): string {
+  const { is, why, accepted } = judgement;
   if (accepted) return `Not simulated, and accepted by you: "${singleLineValue(accepted)}".`;
-  const check = 'check' in account ? ` To find out, ${account.check}.` : '';
+  const check = 'check' in judgement ? ` To find out, ${judgement.check}.` : '';
   return `${LABELS[is]}: ${why}.${check}`;
 }
 

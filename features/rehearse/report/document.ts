@@ -80,7 +80,7 @@ export function rehearsalDocument(rehearsal: Rehearsal, subject: RolloutClusters
   ];
 
   const risks = section('One more failure', riskBlocks(rehearsal));
-  const ofFailovers = section('Failovers after the plan', failoverTable(rehearsal));
+  const failoverSections = section('Failovers after the plan', failoverTable(rehearsal));
   const back = rollbackSections(rehearsal);
   const survived = faults.filter((fault) => !isUnsurvivedFault(fault)).length;
   const passed = steps.filter((step) => markOf(step, rehearsal) === STATUS_MARKS.pass).length;
@@ -104,7 +104,7 @@ export function rehearsalDocument(rehearsal: Rehearsal, subject: RolloutClusters
       ...shared.changes,
       ...table,
       ...risks,
-      ...ofFailovers,
+      ...failoverSections,
       ...shared.warnings,
       ...shared.preparations,
       ...shared.runbook,
@@ -117,7 +117,7 @@ export function rehearsalDocument(rehearsal: Rehearsal, subject: RolloutClusters
         ...section('Assumed', list(rehearsal.assumptions)),
         ...shared.changes,
         ...table,
-        ...ofFailovers,
+        ...failoverSections,
       ],
       summary: [...shared.warnings, ...risks, ...failing, ...back.brief],
     },

@@ -245,10 +245,10 @@ export class FileEditor {
       .flatMap((role): ConfFolder | [] => this.roles.procedureOf(role)?.confFolder?.(plan) ?? [])
       .find(({ simulated }) => path.startsWith(`${simulated}/`));
     if (!directory) return quoted(path);
-    const rest = path.slice(directory.simulated.length);
-    if (directory.named !== undefined) return quoted(directory.named + rest);
+    const pathInDirectory = path.slice(directory.simulated.length);
+    if (directory.named !== undefined) return quoted(directory.named + pathInDirectory);
     this.directories.set(directory.variable, directory.simulated);
-    return `"\${${directory.variable}:?}"${quoted(rest)}`;
+    return `"\${${directory.variable}:?}"${quoted(pathInDirectory)}`;
   }
 
   /** Hosts with the same commands share a block, and several workers a loop. */
@@ -296,13 +296,13 @@ export class FileEditor {
   }
 
   /** Returns the hosts with daemons that do not get these commands. `localhost` would match every host. */
-  private hostsWithout(lines: readonly string[], all: readonly FileCommands[]): string[] {
+  private hostsWithout(lines: readonly string[], edits: readonly FileCommands[]): string[] {
     const { cluster, client } = this.subject;
-    const isSame = (one: FileCommands) => String(one.lines) === String(lines);
+    const isSame = (edit: FileCommands) => String(edit.lines) === String(lines);
     const names = cluster.model.hosts
       .map(({ name }) => name)
       .filter((name) => name !== client && name !== 'localhost')
-      .filter((name) => !all.some((one) => one.host === name && isSame(one)));
+      .filter((name) => !edits.some((edit) => edit.host === name && isSame(edit)));
     return [...names, ...hostsLike(this.subject, names)];
   }
 }

@@ -30,7 +30,7 @@ export function withLayout(
   keys: readonly string[],
   file: Format,
 ): string | undefined {
-  const known = new Set([
+  const publicWords = new Set([
     ...simulated.text.split(LAYOUT),
     ...keys,
     ...Object.keys(file.renamed ?? {}),
@@ -40,7 +40,7 @@ export function withLayout(
       tag[1] === '?' ? '' : '<configuration>',
     )
     .split(LAYOUT)
-    .map((part, at) => (at % 2 === 1 || part === '' || known.has(part) ? part : 'x'))
+    .map((part, at) => (at % 2 === 1 || part === '' || publicWords.has(part) ? part : 'x'))
     .join('');
   const masked = keysIn(text, file);
   if (!masked) return undefined;
@@ -48,10 +48,11 @@ export function withLayout(
   for (const [key, value] of Object.entries(simulated.keys))
     if (masked.get(key) !== value) text = setKey(text, file, key, value);
 
-  const found = keysIn(text, file);
+  const parsedKeys = keysIn(text, file);
   const wanted = Object.entries(simulated.keys);
   const isEquivalent =
-    found?.size === wanted.length && wanted.every(([key, value]) => found.get(key) === value);
+    parsedKeys?.size === wanted.length &&
+    wanted.every(([key, value]) => parsedKeys.get(key) === value);
   // The text goes into a scenario, where `${{` would begin an expression.
   return isEquivalent && !text.includes('${{') ? text : undefined;
 }

@@ -100,9 +100,11 @@ export function stepReports(
 ): StepReport[] {
   const [times, outages] = [trials.flatMap(stepTimes), trials.flatMap(outagesByStep)];
   return steps.map(
-    ({ title, why, commands: all, typed, losses = [], preparesClients, pod }, at) => {
+    ({ title, why, commands: allCommands, typed, losses = [], preparesClients, pod }, at) => {
       // For a pod replacement, list only the checks: the others stand in for Kubernetes or Docker.
-      const commands = all.filter(({ within }) => pod === undefined || within !== undefined);
+      const commands = allCommands.filter(
+        ({ within }) => pod === undefined || within !== undefined,
+      );
       const number = at + 1;
       const durations = times.flatMap((time) =>
         time.number === number ? time.toMs - time.fromMs : [],

@@ -40,8 +40,8 @@ export function findFatalDifferences(
     }
     if (judgement.is !== 'must-agree') return [];
 
-    const own = starts.filter(({ role }) => judgement.roles.includes(role));
-    const [first] = own;
+    const affectedStarts = starts.filter(({ role }) => judgement.roles.includes(role));
+    const [first] = affectedStarts;
     if (!first) return [];
 
     const running = daemonsRunningAt(trial, first.atMs).filter(({ role }) =>
@@ -49,7 +49,7 @@ export function findFatalDifferences(
     );
     const [other] = subtractDaemons(
       running,
-      own.filter(({ atMs }) => atMs <= first.atMs),
+      affectedStarts.filter(({ atMs }) => atMs <= first.atMs),
     );
     if (!other) return [];
 

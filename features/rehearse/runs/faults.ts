@@ -251,8 +251,8 @@ export class FaultTrials {
   /** Whether the old cluster survives losing the host. If not, an outage from that loss is not the plan's fault. */
   private survivesLossOf(host: string): Promise<boolean> {
     const { context } = this;
-    const known = this.survivals.get(host);
-    if (known) return known;
+    const cached = this.survivals.get(host);
+    if (cached) return cached;
     const steps = [{ title: 'the failure', commands: [{ fault: 'power-off', host }] }];
     const ending = clientProgressSteps(context, formatMillis(context.limitMs), 'fault');
     const script = { name: ROW_NAMES.powerOff(host), steps, ending, isTolerant: true, isOld: true };
@@ -327,8 +327,8 @@ export function restartAllSteps(
   ];
 
   const staying = intersectDaemons(before, after);
-  const others = subtractDaemons(intersectDaemons(running, [...before, ...after]), staying);
-  const byHost = groupBy(roles.sorted([...staying, ...others]), ({ host }) => host);
+  const addedOrRemoved = subtractDaemons(intersectDaemons(running, [...before, ...after]), staying);
+  const byHost = groupBy(roles.sorted([...staying, ...addedOrRemoved]), ({ host }) => host);
   const starts = byHost.map((daemons) => ({
     steps: daemons.map((daemon) => roles.startIfDownStep(daemon)),
   }));

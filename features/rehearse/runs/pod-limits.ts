@@ -16,7 +16,7 @@ export function listPodUncertainties(
 ): string[] {
   const { pods, sourceChanges } = subject;
   const spans = daemonSpans(trial.chart);
-  const ofPods = plan.steps.flatMap(({ pod: host = '' }, at) => {
+  const podTexts = plan.steps.flatMap(({ pod: host = '' }, at) => {
     const pod = pods.get(host);
     if (!pod) return [];
 
@@ -69,7 +69,7 @@ export function listPodUncertainties(
   const isGenerated = plan.path === undefined;
 
   return compact([
-    ...ofPods,
+    ...podTexts,
     rolled.length > 0 &&
       replaced.size > 1 &&
       `\`kubectl apply\` starts the rollout of ${rolled.join(' and ')} at once, but here each workload waits for its turn. Change one at a time.`,

@@ -27,8 +27,8 @@ export function arePreexisting(now: MeasuredRun, old: MeasuredRun, limitMs: numb
   return now.problems.map((problem) => {
     const names =
       problem.harms?.map(harmId) ?? (problem.kind === 'outage' ? services : [nameOf(problem, now)]);
-    const own = differences.filter(({ kind, of }) => kind === 'run' || names.includes(of));
-    return every(own.map(({ isAcceptable }) => isAcceptable));
+    const relevant = differences.filter(({ kind, of }) => kind === 'run' || names.includes(of));
+    return every(relevant.map(({ isAcceptable }) => isAcceptable));
   });
 }
 

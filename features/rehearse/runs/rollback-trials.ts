@@ -102,8 +102,8 @@ export class RollbackTrials {
 
     // Rollbacks are listed from the last step to the first, so the first one undoes the most.
     const longest = this.rollbacks[0] && outcomes.get(this.rollbacks[0]);
-    const ofLongest = results.find(({ scenario }) => scenario === longest?.scenario);
-    const wayBack = ofLongest && { ...ofLongest, outages };
+    const longestResult = results.find(({ scenario }) => scenario === longest?.scenario);
+    const wayBack = longestResult && { ...longestResult, outages };
     return { waysBack: reportRollbacks(this.plan, outcomes), wayBack, failures };
   }
 
@@ -122,15 +122,15 @@ export class RollbackTrials {
     const isRepeat = seed !== this.seed;
     const where = isRepeat ? `in the rollback with seed ${seed}` : 'in the rollback';
 
-    let first = isRepeat ? undefined : this.first;
-    for (; outcomes.size < rollbacks.length; first = undefined) {
+    let startedRun = isRepeat ? undefined : this.first;
+    for (; outcomes.size < rollbacks.length; startedRun = undefined) {
       const [rollback, ...others] = rollbacks.filter((open) => !outcomes.has(open)) as [
         PlannedRollback,
         ...PlannedRollback[],
       ];
       const companions = alone.has(rollback) ? [] : others.filter((other) => !alone.has(other));
-      const trip = first?.trip ?? planRoundTrip(context, plan, [rollback, ...companions]);
-      const trial = await (first?.trial ?? this.run(trip, seed));
+      const trip = startedRun?.trip ?? planRoundTrip(context, plan, [rollback, ...companions]);
+      const trial = await (startedRun?.trial ?? this.run(trip, seed));
       const [problem] = problemsOfRollback(context, trial);
       const failed = trip.legs[(problem?.step ?? 0) - this.legsBeginAt(trip)];
 
@@ -150,8 +150,8 @@ export class RollbackTrials {
           (step) => failed && !rollback.stopped && stepId(step) === stepId(failed.step),
         ),
       );
-      for (const known of [...trip.rollbacks, ...sharing])
-        outcomes.set(known, { blocked, scenario: result.scenario });
+      for (const decided of [...trip.rollbacks, ...sharing])
+        outcomes.set(decided, { blocked, scenario: result.scenario });
     }
 
     return { outcomes, results };
@@ -214,10 +214,14 @@ export function reportRollbacks(
       : { blocked: NO_COMMAND, scenario: undefined };
     if (blocked) return { after: [], ifDown: undefined, blocked, scenario };
 
-    const ofDown = ifDown && outcomes.get(ifDown)!;
+    const outcomeIfDown = ifDown && outcomes.get(ifDown)!;
     const rollback = { after: numbersOf(after!), ifDown: ifDown && numbersOf(ifDown) };
-    if (!ofDown?.blocked) return { ...rollback, blocked, scenario };
-    return { ...rollback, ...ofDown, blocked: `if its daemon stays down: ${ofDown.blocked}` };
+    if (!outcomeIfDown?.blocked) return { ...rollback, blocked, scenario };
+    return {
+      ...rollback,
+      ...outcomeIfDown,
+      blocked: `if its daemon stays down: ${outcomeIfDown.blocked}`,
+    };
   });
   return { steps: stepReports(items, []), from };
 }
@@ -333,9 +337,9 @@ function resultOf(
   trial: RehearsalTrial,
   undoSteps: readonly PlanStep[],
 ): RollbackResult {
-  const all = [...(trial.script.stage ?? []), ...trial.script.steps];
+  const allSteps = [...(trial.script.stage ?? []), ...trial.script.steps];
   return {
-    steps: stepReports(all, [trial]).filter((_, at) => undoSteps.includes(all[at]!)),
+    steps: stepReports(allSteps, [trial]).filter((_, at) => undoSteps.includes(allSteps[at]!)),
     outages: longestOutagePerService(outagesByStep(trial)),
     problems: problemsOfRollback(context, trial),
     scenario: trial.save(),

@@ -187,11 +187,11 @@ export function servicesForTrial(
       ? { ...next, roles: [...new Set([...host.roles, ...next.roles])] }
       : host;
   });
-  const known = areNew ? target : { ...model, hosts: both };
+  const clientView = areNew ? target : { ...model, hosts: both };
 
   return listServices(registry.plugins, areNew ? target : model).map((service) => {
     const { definition } = registry.workloads.get(String(service.workload.workload)) ?? {};
-    const [usual, derived] = [model, known].map((plan) => definition?.fromCluster?.({}, plan));
+    const [usual, derived] = [model, clientView].map((plan) => definition?.fromCluster?.({}, plan));
     const isSame = JSON.stringify(usual) === JSON.stringify(derived);
     return isSame ? service : { ...service, workload: { ...derived, ...service.workload } };
   });

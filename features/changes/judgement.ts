@@ -1,4 +1,8 @@
-/** The differences between two clusters and what each means, as plain data. */
+/**
+ * The differences between two clusters and their judgements, as plain data.
+ *
+ * The field that holds a judgement is called `account`, because the JSON report of `rehearse` was released with that name.
+ */
 
 import type { ChangeJudgement, SettingChange } from '../../core/plugin/declarations/procedure.ts';
 import { TRY_UNDER_LOAD } from '../../core/plugin/keys/change-rules.ts';
