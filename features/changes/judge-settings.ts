@@ -18,6 +18,7 @@ import { isScript } from './source-values.ts';
 import { hostNamed, type RolloutClusters } from './subject.ts';
 
 const CLASS_NAME = /\b[a-z]\w*(\.[a-z]\w*)+\.[A-Z][\w$]*/g;
+const SHEBANG = /^#![^\n]*/;
 const ADDRESS_KEY = /([.-]address|\.port|Port)(\.|$)/;
 const READ: DifferenceJudgement = { is: 'simulated', why: 'the simulated daemons read it' };
 
@@ -98,7 +99,7 @@ export function judgeSetting(
 
 function isSameScript(before: string | undefined, after: string | undefined): boolean {
   if (before === undefined || after === undefined) return false;
-  const [oldShebang, newShebang] = [before, after].map((text) => /^#![^\n]*/.exec(text)?.[0]);
+  const [oldShebang, newShebang] = [before, after].map((text) => SHEBANG.exec(text)?.[0]);
   return oldShebang === newShebang && normalizedScript(before) === normalizedScript(after);
 }
 
@@ -143,14 +144,26 @@ export function judgeValues(
   const [judged] = roles.order.flatMap(
     (role) => roles.procedureOf(role)?.judges?.(filled, owner) ?? [],
   );
-  if (judged) return judged;
+  return judged ?? judgeByReaders(filled, ofAmount, roles);
+}
 
+/** Judges a change for which no plugin has a rule. Unset values in `change` must be replaced by their defaults. */
+function judgeByReaders(
+  change: SettingChange,
+  numericJudgement: DifferenceJudgement | undefined,
+  roles: Roles,
+): DifferenceJudgement {
+  const { file, key, before, after } = change;
+  const catalogue = keyCatalogue(roles.registry);
   const declared = roles.registry.configurationFiles.get(file);
+  const isUserPlugin = declared !== undefined && !BUILT_IN_PLUGINS.includes(declared.plugin);
+
   // For a user's plugin, the rule for changed amounts applies only to keys that declare `facts`.
-  const isOfUser = declared !== undefined && !BUILT_IN_PLUGINS.includes(declared.plugin);
-  const amountJudgement = isOfUser && !catalogue.about(change).type?.facts ? undefined : ofAmount;
-  if (isOfUser && !declared.definition.reads)
+  const judgesAmounts = !isUserPlugin || catalogue.about(change).type?.facts;
+  const amountJudgement = judgesAmounts ? numericJudgement : undefined;
+  if (isUserPlugin && !declared.definition.reads)
     return amountJudgement ?? { is: 'simulated', why: "the plugin's programs read it" };
+
   if (key === undefined) return UNKNOWN.part;
   if (!catalogue.isSimulated(change)) return UNKNOWN.unread;
   return judgeText(key, before, after) ?? amountJudgement ?? READ;
@@ -162,16 +175,27 @@ export function judgeValues(
  */
 function judgeText(key: string, before = '', after = ''): DifferenceJudgement | undefined {
   if (isSecretName(key) || /digest$/i.test(key)) return UNKNOWN.secret;
+
   const oldClasses: readonly string[] = before.match(CLASS_NAME) ?? [];
   if (after.match(CLASS_NAME)?.some((name) => !oldClasses.includes(name))) return UNKNOWN.class;
+
   if (!ADDRESS_KEY.test(key)) return undefined;
+  return abandonsPort(before, after) ? UNKNOWN.port : READ;
+}
+
+function abandonsPort(before: string, after: string): boolean {
   // Nothing can depend on the old port if it was unset or 0 (ephemeral).
-  const [oldPort, newPort] = [before, after].map((value) =>
-    Number(/(?:^|:)(\d+)$/.exec(value.trim())?.[1]),
-  );
+  const oldPort = portOf(before);
+  if (!oldPort) return false;
+
   // An address is removed along with its daemon, but removing a bare port number closes that port.
-  const isClosed = after.trim() === '' && !before.includes(':');
-  return oldPort && (isClosed || newPort === 0 || (newPort && oldPort !== newPort))
-    ? UNKNOWN.port
-    : READ;
+  if (after.trim() === '') return !before.includes(':');
+
+  const newPort = portOf(after);
+  return newPort !== undefined && newPort !== oldPort;
+}
+
+function portOf(address: string): number | undefined {
+  const digits = /(?:^|:)(\d+)$/.exec(address.trim())?.[1];
+  return digits === undefined ? undefined : Number(digits);
 }

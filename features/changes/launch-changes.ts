@@ -71,25 +71,28 @@ export function compareLaunches(
   for (const pair of pairs) {
     changes.push(...optionChanges(pair));
     for (const change of compareEffects(pair.old, pair.next, pair.launch.ownVariables)) {
-      const { name, before = '', after } = change;
-      if (!javaVariables.has(name))
-        changes.push({
-          ...change,
-          daemons: pair.launch.otherVariables?.test(name) ? undefined : pair,
-        });
-      else if (after !== undefined && !counted.has(name) && hasOwnWords(name, after))
+      const { name, after } = change;
+      if (!javaVariables.has(name)) {
+        const isForOtherPrograms = pair.launch.otherVariables?.test(name);
+        changes.push({ ...change, daemons: isForOtherPrograms ? undefined : pair });
+      } else if (after !== undefined && !counted.has(name) && hasOwnWords(name, after)) {
         changes.push({ ...change, kind: 'overridden' });
-      // The inherited value is not among the compared options, so report separately if NEW drops it.
-      else if (
-        before.includes(inherited(name)) &&
-        after?.includes(inherited(name)) === false &&
-        javaVariablesOf(pair.launch).includes(name)
-      )
+      } else if (dropsInheritedOptions(change, pair.launch)) {
         changes.push({ ...change, before: inherited(name), after: '', daemons: pair });
+      }
     }
   }
 
   return changes;
+}
+
+/** The inherited value is not among the compared options, so its loss must be reported separately. */
+function dropsInheritedOptions(
+  { name, before = '', after }: LaunchChange,
+  launch: JavaLaunch,
+): boolean {
+  if (after === undefined || !javaVariablesOf(launch).includes(name)) return false;
+  return before.includes(inherited(name)) && !after.includes(inherited(name));
 }
 
 /** @param ownVariables matches variables that have an effect themselves, even if they also feed other variables */
@@ -99,36 +102,50 @@ export function compareEffects(
   ownVariables?: RegExp,
 ): LaunchChange[] {
   const scripts = Object.keys({ ...old.commands, ...next.commands });
-  const changes: LaunchChange[] = [];
-  for (const name of scripts) {
-    const [before, after] = [old.commands[name] || undefined, next.commands[name] || undefined];
-    if (before !== after)
-      changes.push({
-        kind: 'commands',
-        name,
-        before,
-        after,
-        scripts,
-        variant: { old: {}, next: {}, isForced: false },
-      });
-  }
+  const changes = commandChanges(scripts, old, next);
 
   for (const variant of variantsOf(old, next)) {
     for (const name of Object.keys({ ...variant.old, ...variant.next })) {
-      const [before, after] = [variant.old[name], variant.next[name]];
-      const isRead = SYSTEM_VARIABLE.test(name) || ownVariables?.test(name);
-      const isHelper =
-        (before === undefined || old.helpers.includes(name)) &&
-        (after === undefined || next.helpers.includes(name));
-      const isExportChanged = old.exported.includes(name) !== next.exported.includes(name);
-      const differs = isRead
-        ? before !== after
-        : !isHelper && (before !== after || isExportChanged);
-      if (differs) changes.push({ kind: 'variable', name, before, after, scripts, variant });
+      const before = variant.old[name];
+      const after = variant.next[name];
+      const change: LaunchChange = { kind: 'variable', name, before, after, scripts, variant };
+
+      const isReadDirectly = SYSTEM_VARIABLE.test(name) || ownVariables?.test(name);
+      const differs = isReadDirectly ? before !== after : mayChangeEnvironment(change, old, next);
+      if (differs) changes.push(change);
     }
   }
 
   return changes;
+}
+
+function commandChanges(
+  scripts: readonly string[],
+  old: ScriptEffect,
+  next: ScriptEffect,
+): LaunchChange[] {
+  return scripts.flatMap((name) => {
+    const before = old.commands[name] || undefined;
+    const after = next.commands[name] || undefined;
+    if (before === after) return [];
+
+    const variant = { old: {}, next: {}, isForced: false };
+    return { kind: 'commands', name, before, after, scripts, variant };
+  });
+}
+
+/** Whether a variable's value or its `export` changes. A helper variable counts only through those that it feeds. */
+function mayChangeEnvironment(
+  { name, before, after }: LaunchChange,
+  old: ScriptEffect,
+  next: ScriptEffect,
+): boolean {
+  const isHelper =
+    (before === undefined || old.helpers.includes(name)) &&
+    (after === undefined || next.helpers.includes(name));
+  if (isHelper) return false;
+
+  return before !== after || old.exported.includes(name) !== next.exported.includes(name);
 }
 
 /**

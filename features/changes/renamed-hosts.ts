@@ -12,20 +12,29 @@ export function listRenamedHosts(
   oldHosts: readonly HostPlan[],
   nextHosts: readonly HostPlan[],
 ): RenamedHost[] {
-  const only = (hosts: readonly HostPlan[], others: readonly HostPlan[]) =>
-    hosts.map(({ name }) => name).filter((name) => !others.some((other) => other.name === name));
-  const isShortFor = (short: string, full: string) => full.split('.')[0] === short;
-  const added = only(nextHosts, oldHosts);
-  const pairs = only(oldHosts, nextHosts).flatMap((old) =>
-    added.flatMap((next) => (isShortFor(old, next) || isShortFor(next, old) ? { old, next } : [])),
+  const removed = namesOnlyIn(oldHosts, nextHosts);
+  const added = namesOnlyIn(nextHosts, oldHosts);
+  const pairs = removed.flatMap((old) =>
+    added.filter((next) => differOnlyByDomain(old, next)).map((next) => ({ old, next })),
   );
 
-  // Drop ambiguous pairs, as when `m1` could have become either `m1.east` or `m1.west`.
-  return pairs.filter(
-    (pair) =>
-      !pairs.some(
-        (other) => other !== pair && (other.old === pair.old || other.next === pair.next),
-      ),
+  return pairs.filter((pair) => !isAmbiguous(pair, pairs));
+}
+
+function namesOnlyIn(hosts: readonly HostPlan[], otherSide: readonly HostPlan[]): string[] {
+  const otherNames = new Set(otherSide.map(({ name }) => name));
+  return hosts.map(({ name }) => name).filter((name) => !otherNames.has(name));
+}
+
+/** Whether one name is the other without its domain. */
+function differOnlyByDomain(a: string, b: string): boolean {
+  return a.split('.')[0] === b || b.split('.')[0] === a;
+}
+
+/** For example, `m1` could have become either `m1.east` or `m1.west`. */
+function isAmbiguous(pair: RenamedHost, pairs: readonly RenamedHost[]): boolean {
+  return pairs.some(
+    (rival) => rival !== pair && (rival.old === pair.old || rival.next === pair.next),
   );
 }
 

@@ -140,23 +140,19 @@ function statementsOf(pieces: readonly Piece[]): Statement[] {
     const word = piece.kind === 'syntax' ? piece.words.join() : '';
     const block = blocks.at(-1);
 
+    const closesBlock = CLOSES.includes(word) || (word === ')' && block?.opener === '(');
+    const endsCaseArm = word === ';' && previous?.words[0] === ';';
     if (OPENS.includes(word)) blocks.push({ opener: word, branch: ++branches });
-    else if (CLOSES.includes(word) || (word === ')' && block?.opener === '(')) blocks.pop();
-    else if (block && (CONTINUES.includes(word) || (word === ';' && previous?.words[0] === ';')))
-      block.branch = ++branches;
+    else if (closesBlock) blocks.pop();
+    else if (block && (CONTINUES.includes(word) || endsCaseArm)) block.branch = ++branches;
 
     const branch = blocks.map((open) => open.branch);
     if (word === '' && isChain(previous)) branch.push(++branches);
     statement.push({ ...piece, branch });
 
-    const lacksBody =
-      definesFunction(statement) && !statement.some(({ words }) => words[0] === '{');
-    if (
-      (word === '\n' || word === ';') &&
-      blocks.length === 0 &&
-      !isChain(previous) &&
-      !lacksBody
-    ) {
+    const isTerminator = word === '\n' || word === ';';
+    const isIncomplete = blocks.length > 0 || isChain(previous) || lacksFunctionBody(statement);
+    if (isTerminator && !isIncomplete) {
       statements.push(statement);
       statement = [];
       branches = 0;
@@ -165,4 +161,8 @@ function statementsOf(pieces: readonly Piece[]): Statement[] {
   }
 
   return [...statements, statement];
+}
+
+function lacksFunctionBody(statement: Statement): boolean {
+  return definesFunction(statement) && !statement.some(({ words }) => words[0] === '{');
 }

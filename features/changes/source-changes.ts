@@ -212,17 +212,7 @@ function readSide(user: UserCluster): Side {
   );
   const named = posix.basename(toPosixPath(source));
 
-  // Match files across sides even if the top-level files or configuration directories of OLD and NEW are named
-  // differently.
-  const fileIds = new Map([...texts.keys()].map((name) => [name, name === named ? '' : name]));
-  if (texts.has(named)) {
-    const names = [...texts.keys()].map((name) => posix.basename(name));
-    for (const [at, name] of [...texts.keys()].entries()) {
-      if (name !== named && names.indexOf(names[at]!) === names.lastIndexOf(names[at]!))
-        fileIds.set(name, names[at]!);
-    }
-  }
-
+  const fileIds = identifyFiles([...texts.keys()], named);
   const allValues = new SourceSplitter(texts, cluster.registry).values();
   const layers = isClusterFile ? layersOf(named, dirname(source), allValues) : [];
   for (const [at, name] of layers.entries()) fileIds.set(name, '+'.repeat(at));
@@ -240,6 +230,21 @@ function readSide(user: UserCluster): Side {
       ] as const;
     });
   return { user, values: new Map(values), fileIds };
+}
+
+/** The ids match across sides even if their top-level files or configuration directories are named differently. */
+function identifyFiles(paths: readonly string[], sourceName: string): Map<string, string> {
+  const isSourceFile = paths.includes(sourceName);
+  const baseNames = paths.map((path) => posix.basename(path));
+
+  const idOf = (path: string) => {
+    if (path === sourceName) return '';
+
+    const baseName = posix.basename(path);
+    const isUnique = baseNames.indexOf(baseName) === baseNames.lastIndexOf(baseName);
+    return isSourceFile && isUnique ? baseName : path;
+  };
+  return new Map(paths.map((path) => [path, idOf(path)]));
 }
 
 /** A cluster file and those that it extends, the base first. NEW often extends OLD. */

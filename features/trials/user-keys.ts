@@ -123,8 +123,7 @@ export function configuredValue(
 /**
  * Lists the keys that these log lines mention by name or by value.
  *
- * To avoid chance matches, a value counts only if it is long and looks like a path, a class or a domain name. Likewise,
- * a key that is not set counts only if its name has a dot.
+ * To avoid chance matches, a value must be distinctive, and a key that is not set must have a dot in its name.
  */
 export function findKeysInLog(log: readonly string[], { original }: ClusterDraft): string[] {
   const text = log.join('\n');
@@ -134,9 +133,7 @@ export function findKeysInLog(log: readonly string[], { original }: ClusterDraft
     for (const { name, keys } of Object.values(conf)) {
       for (const [key, value] of Object.entries(keys)) {
         const origin = original.origins.get(host)?.get(name)?.get(key);
-        const isNamed =
-          words.has(key) ||
-          (/[./]\w*[a-z]/.test(value) && value.length > 8 && text.includes(value.trim()));
+        const isNamed = words.has(key) || (isDistinctive(value) && text.includes(value.trim()));
         if (isNamed && origin?.kind === 'written')
           mentions.set(key, `${placeOf(origin.at, original)}: \`${key}\``);
       }
@@ -150,6 +147,11 @@ export function findKeysInLog(log: readonly string[], { original }: ClusterDraft
     for (const key of unset) mentions.set(key, `\`${key}\` is not set in ${name}`);
   }
   return [...mentions.values()];
+}
+
+/** Whether the value is long, and looks like a path, a class or a domain name. */
+function isDistinctive(value: string): boolean {
+  return value.length > 8 && /[./]\w*[a-z]/.test(value);
 }
 
 /**

@@ -111,19 +111,16 @@ export async function findWorkingServices(
     if (services.length === 0 && broken.length > 0) return { working: undefined, broken, files };
 
     const run = await variant.run(faultFreeScenario(config));
-    const { failure, steps } = run.result;
+    const { failure } = run.result;
     // If only a final check (step `end`) failed, the services did start and serve their clients.
     if (!failure || isUndecided(failure) || (failure.step === 'end' && failure.exit === 1))
       return { working: { variant, cluster, services, run }, broken, files };
 
-    // Find the failed setup step by position: it follows those that passed. There is none if setup has finished.
-    const done = steps.filter(({ setup, depth, passed }) => setup && depth === 0 && passed);
-    const stuckAt = setupSteps(whole, unstarted)[done.length];
-    const inStage = stuckAt && ownerOf(stuckAt, whole);
+    const failedToStart = pluginOfFailedSetup(run, whole, unstarted);
 
     // Blame the first service whose clients fail. Later services may fail only because they depend on it.
     const [unserved] = servicesWithFailedClients(services, failure);
-    const plugin = registry.plugins.find(({ name }) => name === inStage) ?? unserved?.plugin;
+    const plugin = registry.plugins.find(({ name }) => name === failedToStart) ?? unserved?.plugin;
     const keptDirectory = `${directory}broken-${plugin?.name ?? 'cluster'}`;
     for (const [path, text] of new ClusterVariant(context, draft, keptDirectory).files)
       files.set(path, text);
@@ -140,7 +137,7 @@ export async function findWorkingServices(
       plugin,
       run,
       scenario,
-      isAtStart: Boolean(inStage),
+      isAtStart: Boolean(failedToStart),
       unserved,
       findCauses,
     };
@@ -150,8 +147,22 @@ export async function findWorkingServices(
     if (!plugin || unstarted.has(plugin.name)) return { working: undefined, broken, files };
 
     idle.add(plugin.name);
-    if (inStage) draft = { ...draft, stages: stagesWithout(unstarted.add(inStage), whole) };
+    if (failedToStart)
+      draft = { ...draft, stages: stagesWithout(unstarted.add(failedToStart), whole) };
   }
+}
+
+/** Finds the failed setup step by position: it follows those that passed. Undefined if setup has finished. */
+function pluginOfFailedSetup(
+  { result }: TrialOutput,
+  cluster: LoadedCluster,
+  unstarted: ReadonlySet<string>,
+): string | undefined {
+  const passedSteps = result.steps.filter(
+    ({ setup, depth, passed }) => setup && depth === 0 && passed,
+  );
+  const failedStep = setupSteps(cluster, unstarted)[passedSteps.length];
+  return failedStep && ownerOf(failedStep, cluster);
 }
 
 /** Experiments on the shortest scenario that shows the failure. @throws Interrupted */

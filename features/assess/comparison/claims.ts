@@ -2,9 +2,12 @@
 
 import type { Harm } from '../../trials/harm.ts';
 import type { ReportClaim } from '../../trials/verdict.ts';
+import type { BrokenService } from '../../trials/working-services.ts';
 import { missingFailures } from '../account.ts';
 import type { Assessment, Row, RowOutcome } from '../assessment.ts';
 import { truthOfOutcome } from '../rows/outcome.ts';
+
+const UNKNOWN: ReportClaim = { holds: 'unknown' };
 
 export function claimsOf({
   account,
@@ -17,29 +20,23 @@ export function claimsOf({
   Assessment,
   'account' | 'broken' | 'withoutFault' | 'rows' | 'interrupted' | 'unknownWithoutFault'
 >): ReportClaim[] {
-  const claimOf = (row: Row): ReportClaim => ({
-    holds: row.accepted !== undefined || truthOfOutcome(row),
-    shows: shownBy(row),
-  });
-
-  const faultFree: ReportClaim[] = [
-    ...broken.map(
-      ({ harms, isNotSimulated }): ReportClaim => ({
-        holds: isNotSimulated ? 'unknown' : false,
-        shows: harms,
-      }),
-    ),
-    ...(withoutFault ? [claimOf(withoutFault)] : []),
-  ];
+  const faultFree = broken.map(claimOfBrokenService);
+  if (withoutFault) faultFree.push(claimOfRow(withoutFault));
 
   return [
-    ...(interrupted ? [{ holds: 'unknown' } as const] : []),
-    ...faultFree.map(
-      (claim): ReportClaim => (unknownWithoutFault ? { ...claim, holds: 'unknown' } : claim),
-    ),
-    ...rows.map(claimOf),
-    ...missingFailures(account).map((): ReportClaim => ({ holds: 'unknown' })),
+    ...(interrupted ? [UNKNOWN] : []),
+    ...faultFree.map((claim) => (unknownWithoutFault ? { ...claim, ...UNKNOWN } : claim)),
+    ...rows.map(claimOfRow),
+    ...missingFailures(account).map(() => UNKNOWN),
   ];
+}
+
+function claimOfRow(row: Row): ReportClaim {
+  return { holds: row.accepted !== undefined || truthOfOutcome(row), shows: shownBy(row) };
+}
+
+function claimOfBrokenService({ harms, isNotSimulated }: BrokenService): ReportClaim {
+  return { holds: isNotSimulated ? 'unknown' : false, shows: harms };
 }
 
 function shownBy({ harms = [], down = [] }: RowOutcome): Harm[] {

@@ -197,32 +197,41 @@ export function lowersLimits({ set }: AdvisedChange): boolean {
 
 /** A sentence on how the changes affect a failing row. */
 export function describeFixes(row: Row, assessment: Assessment): string {
-  const { name, afterAll, singlePoints } = row;
-  const after = fixedOutcome(row);
-  const structural = structuralChangesFor(row, assessment);
-  const { decisions = [], limitMs } = assessment;
   if (row.accepted !== undefined) return capitalized(describeAcceptance(row)!);
 
-  const sentences = [...singlePoints, ...structural.map(({ fix }) => fix)];
+  const { decisions = [], limitMs } = assessment;
+  const structural = structuralChangesFor(row, assessment);
+  const sentences = [...row.singlePoints, ...structural.map(({ fix }) => fix)];
+
+  const after = fixedOutcome(row);
   if (after && (after.holds || after.changes.length + structural.length > 0)) {
-    const keys = after.changes.flatMap(
-      (number) => allPropertyChanges(assessment)[number - 1]?.set ?? [],
-    );
-    const names = joinNames(
-      keys.map(({ key }) => `\`${key}\``),
-      MAX_NAMED_KEYS,
-    );
-    sentences.push(
-      `With ${afterAll ? 'all changes, including those that are not in the patch' : `the changes${names && ` (${names})`}`}: ${describeWithChanges(row, after, limitMs)}.`,
-    );
+    const changes = nameAppliedChanges(row, after.changes, assessment);
+    sentences.push(`With ${changes}: ${describeWithChanges(row, after, limitMs)}.`);
   }
 
-  if (decisions.some(({ rows }) => rows.some((helped) => helped.name === name)))
-    sentences.push(
-      `${sentences.length > 0 ? 'A different change' : 'A change'} would help, but it weakens safety, so the decision is yours.`,
-    );
-  if (sentences.length > 0) return sentences.join(' ');
+  const hasUnsafeFix = decisions.some(({ rows }) => rows.some(({ name }) => name === row.name));
+  if (hasUnsafeFix) {
+    const subject = sentences.length > 0 ? 'A different change' : 'A change';
+    sentences.push(`${subject} would help, but it weakens safety, so the decision is yours.`);
+  }
 
+  return sentences.length > 0 ? sentences.join(' ') : explainMissingFix(row, assessment);
+}
+
+function nameAppliedChanges(
+  { afterAll }: Row,
+  changeNumbers: readonly number[],
+  assessment: Assessment,
+): string {
+  if (afterAll) return 'all changes, including those that are not in the patch';
+
+  const changes = allPropertyChanges(assessment);
+  const keys = changeNumbers.flatMap((number) => changes[number - 1]?.set ?? []);
+  const names = keys.map(({ key }) => `\`${key}\``);
+  return names.length > 0 ? `the changes (${joinNames(names, MAX_NAMED_KEYS)})` : 'the changes';
+}
+
+function explainMissingFix(row: Row, assessment: Assessment): string {
   const unknown = row.cells.find((cell) => cell.unknown)?.unknown;
   if (unknown && outcomeStatus(row) === 'unknown') return unknown;
   if (assessment.isAdviceSkipped) return '';

@@ -3,6 +3,7 @@
 import { compact, unique } from '../../../core/base/util/lists.ts';
 import { humanDuration } from '../../../report/text/units.ts';
 import { daemonChanges, type RolloutClusters } from '../../changes/subject.ts';
+import type { Pod } from '../../import/index.ts';
 import { daemonSpans } from '../../trials/measurements.ts';
 import type { Plan } from '../plan/plan.ts';
 import { stepTimes } from './outcome.ts';
@@ -14,47 +15,60 @@ export function listPodUncertainties(
   plan: Plan,
   trial: RehearsalTrial,
 ): string[] {
-  const { pods, sourceChanges } = subject;
-  const spans = daemonSpans(trial.chart);
   const podTexts = plan.steps.flatMap(({ pod: host = '' }, at) => {
-    const pod = pods.get(host);
+    const pod = subject.pods.get(host);
     if (!pod) return [];
 
-    const { readiness, isEphemeral, kind, workload } = pod;
-    const { name } = workload;
-    const { fromMs = Infinity } = stepTimes(trial).find(({ number }) => number === at + 1) ?? {};
-    // The states of the pod's daemons since this step began. The pod serves from the first state after its start that
-    // is not `seeks` (not ready).
-    const since = spans.filter((span) => span.host === host && span.fromMs >= fromMs);
-    const startMs =
-      since.find(({ state }) => state === 'starting')?.fromMs ?? since[0]?.fromMs ?? 0;
-    const servesMs =
-      since.find((span) => span.fromMs >= startMs && span.standing !== 'seeks')?.fromMs ?? startMs;
-
-    return compact([
-      kind === 'pod' &&
-        readiness &&
-        !readiness.command &&
-        `The readiness probe of ${name} cannot run here, so an operator's checks stand in for it.`,
-      isEphemeral &&
-        `${name} has no persistent volume, so a real ${kind} comes back without its data. Here it keeps them.`,
-      ...workload.unfollowed.map(
-        (clause) => `${name} ${clause}. Here one ${kind} is replaced after another.`,
-      ),
-      ...workload.probes.map((probe, index) => {
-        if (probe.command === undefined)
-          return `The \`${probe.name}\` of ${name} cannot run here, and may kill its pods.`;
-
-        // The first probe is the startup probe if there is one, and Kubernetes runs no other until it has passed.
-        const isTooSlow = index === 0 && servesMs - startMs > probe.limitMs;
-        return (
-          isTooSlow &&
-          `A pod of ${name} takes longer to serve than the ${humanDuration(probe.limitMs)} after which its \`${probe.name}\` may kill it.`
-        );
-      }),
-    ]);
+    const startupMs = measureStartupMs(host, at + 1, trial);
+    return [...replacementUncertainties(pod), ...probeUncertainties(pod, startupMs)];
   });
 
+  return [...podTexts, ...orderUncertainties(subject, plan)];
+}
+
+/** Returns the time from the pod's start in this step to its first state other than `seeks` (not ready). */
+function measureStartupMs(host: string, stepNumber: number, trial: RehearsalTrial): number {
+  const step = stepTimes(trial).find(({ number }) => number === stepNumber);
+  if (!step) return 0;
+
+  const spans = daemonSpans(trial.chart).filter(
+    (span) => span.host === host && span.fromMs >= step.fromMs,
+  );
+  const start = spans.find(({ state }) => state === 'starting') ?? spans[0];
+  if (!start) return 0;
+
+  const serving = spans.find((span) => span.fromMs >= start.fromMs && span.standing !== 'seeks');
+  return serving ? serving.fromMs - start.fromMs : 0;
+}
+
+function replacementUncertainties({ readiness, isEphemeral, kind, workload }: Pod): string[] {
+  const { name, unfollowed } = workload;
+  const hasUnsimulatedProbe = kind === 'pod' && readiness && !readiness.command;
+
+  return compact([
+    hasUnsimulatedProbe &&
+      `The readiness probe of ${name} cannot run here, so an operator's checks stand in for it.`,
+    isEphemeral &&
+      `${name} has no persistent volume, so a real ${kind} comes back without its data. Here it keeps them.`,
+    ...unfollowed.map((clause) => `${name} ${clause}. Here one ${kind} is replaced after another.`),
+  ]);
+}
+
+function probeUncertainties({ workload: { name, probes } }: Pod, startupMs: number): string[] {
+  return probes.flatMap((probe, index) => {
+    if (probe.command === undefined)
+      return `The \`${probe.name}\` of ${name} cannot run here, and may kill its pods.`;
+
+    // The first probe is the startup probe if there is one, and Kubernetes runs no other until it has passed.
+    const isTooSlow = index === 0 && startupMs > probe.limitMs;
+    if (!isTooSlow) return [];
+    return `A pod of ${name} takes longer to serve than the ${humanDuration(probe.limitMs)} after which its \`${probe.name}\` may kill it.`;
+  });
+}
+
+/** Lists what the real rollout would do at once, whereas the plan does it step by step. */
+function orderUncertainties(subject: RolloutClusters, plan: Plan): string[] {
+  const { pods, sourceChanges } = subject;
   const rolled = unique(
     plan.steps.flatMap(({ pod = '' }) => {
       const { isRolledOut, name = '' } = pods.get(pod)?.workload ?? {};
@@ -69,7 +83,6 @@ export function listPodUncertainties(
   const isGenerated = plan.path === undefined;
 
   return compact([
-    ...podTexts,
     rolled.length > 0 &&
       replaced.size > 1 &&
       `\`kubectl apply\` starts the rollout of ${rolled.join(' and ')} at once, but here each workload waits for its turn. Change one at a time.`,
