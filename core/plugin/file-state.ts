@@ -40,7 +40,7 @@ export function tryFileLock(sys: System, lock: FileLock, mode: LockMode): FileLo
   lock.unlock();
 
   for (const { fileLocks = [] } of (sys as ProcessSystem).machine.table.living.values()) {
-    for (const other of fileLocks) if (other.blocks(lock, mode)) return other;
+    for (const heldLock of fileLocks) if (heldLock.blocks(lock, mode)) return heldLock;
   }
   lock.mode = mode;
   return undefined;

@@ -228,8 +228,8 @@ export function harmOf(
   args: readonly string[],
   host?: HostFacts,
 ): HarmfulCommand | undefined {
-  const found = HARMFUL_COMMANDS.find(({ names }) => names.includes(name));
-  return found?.changes(args, host) && !asksForHelp(args) ? found : undefined;
+  const harmful = HARMFUL_COMMANDS.find(({ names }) => names.includes(name));
+  return harmful?.changes(args, host) && !asksForHelp(args) ? harmful : undefined;
 }
 
 export interface CommandHarm {

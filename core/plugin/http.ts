@@ -108,14 +108,17 @@ export function serveHttp(sys: System, port: number, routes: Routes): Listener {
     // Await a kernel promise, so that the kernel waits for async handlers even in an event-driven process.
     await sys.promise<void>((resolve) => resolve());
     const { method, path } = received;
-    const found = table.filter(({ pattern }) => pattern.test(path));
-    const route = found.find(
+    const matchingRoutes = table.filter(({ pattern }) => pattern.test(path));
+    const route = matchingRoutes.find(
       (entry) => entry.method === method || (entry.method === 'GET' && method === 'HEAD'),
     );
 
-    if (found.length === 0) return { status: 404, body: `no route for ${path}\n` };
+    if (matchingRoutes.length === 0) return { status: 404, body: `no route for ${path}\n` };
     if (!route)
-      return { status: 405, headers: { Allow: found.map((entry) => entry.method).join(', ') } };
+      return {
+        status: 405,
+        headers: { Allow: matchingRoutes.map((entry) => entry.method).join(', ') },
+      };
 
     const reply = await route.handle(requestOf(received, route));
     return { status: reply.status ?? 200, ...encodeContent(reply) };

@@ -14,12 +14,12 @@ export function launchContextOf(sys: System): LaunchContext {
 /** Calls `act` as if this process had been launched with these changes, which affects what it starts and reports. */
 export function inLaunchContext<T>(sys: System, changes: Partial<LaunchContext>, act: () => T): T {
   const { process } = sys as ProcessSystem;
-  const own = process.launchContext;
-  process.launchContext = { ...own, ...changes };
+  const processContext = process.launchContext;
+  process.launchContext = { ...processContext, ...changes };
   try {
     return act();
   } finally {
-    process.launchContext = own;
+    process.launchContext = processContext;
   }
 }
 

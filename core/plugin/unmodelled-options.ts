@@ -33,10 +33,10 @@ export function rejectUnmodelledOptions<T extends Readonly<Record<string, Runnab
   programs: T,
 ): T {
   return mapValues(programs, (program, name) => {
-    const own = absent.filter((entry) => entry.program === name);
+    const absentOptions = absent.filter((entry) => entry.program === name);
     const main: Runnable['main'] = (sys, args) =>
-      rejectIfUnmodelled(sys, own, args) ?? program.main(sys, args);
-    return own.length === 0 ? program : { ...program, main };
+      rejectIfUnmodelled(sys, absentOptions, args) ?? program.main(sys, args);
+    return absentOptions.length === 0 ? program : { ...program, main };
   }) as T;
 }
 

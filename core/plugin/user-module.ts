@@ -78,7 +78,7 @@ export async function importUserModule(
   const evaluate = (async = false) => {
     cache = {};
     for (const file of leftToNode) delete nodeCache[file];
-    const ofTest = takeUserFilesFromNode();
+    const testFiles = takeUserFilesFromNode();
 
     const before = new Set(Object.keys(nodeCache));
     try {
@@ -90,8 +90,8 @@ export async function importUserModule(
         leftToNode.add(file);
         if (!OF_JITI.test(file)) filesOfNode.add(file);
       }
-      Object.assign(nodeCache, ofTest);
-      for (const file of Object.keys(ofTest)) leftToNode.delete(file);
+      Object.assign(nodeCache, testFiles);
+      for (const file of Object.keys(testFiles)) leftToNode.delete(file);
     }
   };
 

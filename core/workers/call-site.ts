@@ -35,10 +35,10 @@ export function describeCallSites(sites: readonly CallSite[]): string {
   if (!first) return '';
   const frame = `at ${placeOf(first)}`;
   if (first.packageName === undefined) return frame;
-  const own = sites.find(({ packageName }) => packageName === undefined);
+  const userSite = sites.find(({ packageName }) => packageName === undefined);
   return [
     `${frame}, in the package \`${first.packageName}\``,
-    ...(own ? [CALLER_FRAME + placeOf(own)] : []),
+    ...(userSite ? [CALLER_FRAME + placeOf(userSite)] : []),
     'Pass the package a replacement from `sys`, if it has an option for that.',
     'Otherwise run the code as a Node program (docs/node.md), whose clock and randomness are simulated.',
   ].join('\n');
@@ -49,14 +49,14 @@ export function captureFrames(
   maxFrames = MAX_FRAMES,
 ): readonly NodeJS.CallSite[] {
   const { prepareStackTrace, stackTraceLimit } = Error;
-  const found: { stack?: NodeJS.CallSite[] } = {};
+  const stackHolder: { stack?: NodeJS.CallSite[] } = {};
   Error.prepareStackTrace = (_, frames) => frames;
   Error.stackTraceLimit = maxFrames;
 
   try {
     // Only V8 provides frames. Other browsers give a string, or nothing.
-    Error.captureStackTrace?.(found, called);
-    return Array.isArray(found.stack) ? found.stack : [];
+    Error.captureStackTrace?.(stackHolder, called);
+    return Array.isArray(stackHolder.stack) ? stackHolder.stack : [];
   } finally {
     Object.assign(Error, { prepareStackTrace, stackTraceLimit });
   }

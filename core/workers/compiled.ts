@@ -2,8 +2,8 @@
 
 /** Returns the URL of a compiled module, such as `cli/main.js`. Works from both source and bundled code. */
 export function compiledModule(path: string): string {
-  const own = import.meta.url.replace(/\/(core\/workers\/compiled)\.ts$/, '/dist/$1.js');
-  return new URL(`../../${path}`, own).href;
+  const compiledUrl = import.meta.url.replace(/\/(core\/workers\/compiled)\.ts$/, '/dist/$1.js');
+  return new URL(`../../${path}`, compiledUrl).href;
 }
 
 /** The global key of the save-bytecode hook. It is global since the script loader is in a separate bundle. */

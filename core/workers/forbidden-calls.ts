@@ -142,8 +142,8 @@ function trapRandomness(): void {
     /^(generate|create(DiffieHellman|ECDH)|getDiffie|Diffie|ECDH)/,
   );
 
-  const others = ['pseudoRandomBytes', 'prng', 'rng', 'publicEncrypt', 'encapsulate'];
-  trap(nodeCrypto, [...keys, ...others], 'crypto.', RANDOM);
+  const otherRandomCalls = ['pseudoRandomBytes', 'prng', 'rng', 'publicEncrypt', 'encapsulate'];
+  trap(nodeCrypto, [...keys, ...otherRandomCalls], 'crypto.', RANDOM);
   trap(globalThis.crypto, ['randomUUID', 'getRandomValues'], 'crypto.', RANDOM);
   trap(WeakRef.prototype, ['deref'], 'WeakRef.', COLLECTOR);
   trap(FinalizationRegistry.prototype, ['register'], 'FinalizationRegistry.', COLLECTOR);
@@ -208,8 +208,8 @@ function trapMachine(): void {
   const setters = [...ids.map((name) => name.replace('get', 'set')), 'initgroups'];
   trap(process, [...ids, ...setters, 'cwd', 'chdir', 'umask'], 'process.', PROCESS);
 
-  const own = ['pid', 'ppid', 'argv', 'execArgv', 'execPath'];
-  trapProperties(process, own, 'process.', { ...PROCESS, isCommon: true });
+  const identityProperties = ['pid', 'ppid', 'argv', 'execArgv', 'execPath'];
+  trapProperties(process, identityProperties, 'process.', { ...PROCESS, isCommon: true });
 
   const facts = ['platform', 'arch', 'version', 'versions', 'release'];
   const fact = { ...MACHINE, isCommon: true, isForLoading: true };

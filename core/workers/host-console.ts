@@ -43,10 +43,10 @@ export function useHostConsole(active: ActiveMachine): () => void {
   const replaced = LEVELS.map((level) => {
     const real = methods[level];
     const print = real.bind(console);
-    const own = hostMethod(level, active, print, print);
+    const method = hostMethod(level, active, print, print);
     // An assignment would throw if the test has frozen `console`.
-    Reflect.set(methods, level, own);
-    return { level, real, own };
+    Reflect.set(methods, level, method);
+    return { level, real, own: method };
   });
 
   return () => {

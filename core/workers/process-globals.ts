@@ -109,8 +109,8 @@ export function separateEnvironment(): void {
   const visible = (): object => {
     const changes = ownMemory()?.environment;
     if (!changes?.size) return real;
-    const all = Object.entries({ ...real, ...Object.fromEntries(changes) });
-    return Object.fromEntries(all.filter(([, value]) => value !== undefined));
+    const variables = Object.entries({ ...real, ...Object.fromEntries(changes) });
+    return Object.fromEntries(variables.filter(([, value]) => value !== undefined));
   };
 
   // Returns false if no process with its own memory is running. The change then goes to the real environment.
@@ -134,14 +134,14 @@ export function isOwnVariable(name: string): boolean {
 /** Runs `work` in a thread that Quorate does not own, and leaves `process.env` as it was. Calls may overlap. */
 export async function keepingEnvironment<T>(work: () => Promise<T>): Promise<T> {
   borrowed ??= { calls: 0, restore: saveEnvironment() };
-  const own = borrowed;
-  own.calls++;
+  const saved = borrowed;
+  saved.calls++;
   try {
     return await work();
   } finally {
-    if (--own.calls === 0) {
+    if (--saved.calls === 0) {
       borrowed = undefined;
-      own.restore();
+      saved.restore();
     }
   }
 }

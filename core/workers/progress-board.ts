@@ -58,13 +58,13 @@ export class ProgressBoard implements ProgressListener {
   }
 
   positions(): LanePosition[] {
-    const found: LanePosition[] = [];
+    const positions: LanePosition[] = [];
     for (let lane = 0; lane * SLOT_BYTES < this.shared.byteLength; lane++) {
       const at = (lane * SLOT_BYTES) / 4;
       if (this.words[at + 1] !== 1) continue;
       const start = (at + WORDS) * 2;
       const title = this.characters.subarray(start, start + this.words[at + 2]!);
-      found.push({
+      positions.push({
         lane,
         process: String.fromCharCode(...title),
         event: this.words[at]!,
@@ -72,6 +72,6 @@ export class ProgressBoard implements ProgressListener {
       });
     }
 
-    return found;
+    return positions;
   }
 }

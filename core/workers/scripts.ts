@@ -42,8 +42,8 @@ export function expectShortRuns(): void {
 
 /** Loads a script of the build by its file name, at most once in each thread. */
 export function load(name: string): Exports {
-  const known = loaded.get(name);
-  if (known) return known;
+  const cached = loaded.get(name);
+  if (cached) return cached;
 
   const filename = join(SCRIPTS, name);
   // Use Node's own loader if source maps are enabled, since Node finds them only for modules that it loads.

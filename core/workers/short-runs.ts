@@ -4,19 +4,25 @@
  */
 
 const V8 = Number.parseInt(process.versions.v8, 10);
-const ofNode20 = (...flags: string[]) => (V8 === 11 ? flags : []);
+const onlyOnNode20 = (...flags: string[]) => (V8 === 11 ? flags : []);
 
 // Delays JIT optimization and the first full GC. The heap size is in MB, and affects only threads started later.
-const DELAYED_OPTIMIZATION = ofNode20('--interrupt-budget=150000', '--initial-old-space-size=64');
+const DELAYED_OPTIMIZATION = onlyOnNode20(
+  '--interrupt-budget=150000',
+  '--initial-old-space-size=64',
+);
 
 /** Limits inlining, which pays off only after about 30 s: thousands of functions are warm, but few are hot. */
-const LESS_INLINING = ofNode20(
+const LESS_INLINING = onlyOnNode20(
   '--max-inlined-bytecode-size=100',
   '--max-inlined-bytecode-size-cumulative=200',
 );
 
 /** Two optimizations that cost a busy run of some seconds more than they save: about 2 % each. */
-const FEWER_OPTIMIZATIONS = ofNode20('--no-turbo-loop-peeling', '--no-allocation-site-pretenuring');
+const FEWER_OPTIMIZATIONS = onlyOnNode20(
+  '--no-turbo-loop-peeling',
+  '--no-allocation-site-pretenuring',
+);
 
 /**
  * Starts a GC when the heap reaches twice the live size, instead of four times.
@@ -28,7 +34,7 @@ const SMALL_HEAPS = V8 <= 13 ? ['--heap-growing-percent=100'] : [];
  * Gives the young generation its full size in one step. Nearly all that a starting thread allocates survives, so each
  * small collection only copies it, and makes V8 start the first full one earlier.
  */
-const FEW_EARLY_COLLECTIONS = ofNode20('--semi-space-growth-factor=16');
+const FEW_EARLY_COLLECTIONS = onlyOnNode20('--semi-space-growth-factor=16');
 
 /** Fewer early collections and later optimization for Node 26, whose compilers count calls. */
 const NODE_26_FLAGS = process.versions.node.startsWith('26.')

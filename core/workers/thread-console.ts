@@ -19,10 +19,10 @@ export function useThreadConsole(): void {
 
 /** A worker's `process.stderr` is asynchronous, and loses its last lines when the thread is terminated. */
 function writeLine(line: string): void {
-  let rest = Buffer.from(`${isatty(STDERR) ? ERASE_PROGRESS_LINE : ''}${line}\n`);
-  while (rest.length > 0) {
+  let unwritten = Buffer.from(`${isatty(STDERR) ? ERASE_PROGRESS_LINE : ''}${line}\n`);
+  while (unwritten.length > 0) {
     try {
-      rest = rest.subarray(writeSync(STDERR, rest));
+      unwritten = unwritten.subarray(writeSync(STDERR, unwritten));
     } catch (error) {
       // A closed stderr must not fail the simulated program.
       if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') return;

@@ -50,9 +50,9 @@ function takeThreads(count: number, stateless: boolean): Piscina {
 /** Keeps the larger pool for the next run and destroys the other. */
 async function giveBack(pool: Piscina): Promise<void> {
   const isMore = !idle || idle.maxThreads < pool.maxThreads;
-  const other = isMore ? idle : pool;
+  const smallerPool = isMore ? idle : pool;
   if (isMore) idle = pool;
-  await other?.destroy();
+  await smallerPool?.destroy();
 }
 
 export class ThreadsExecutor implements Executor {

@@ -158,9 +158,9 @@ export class TransportDecoder {
   }
 
   private cause(): LaneMessage['cause'] {
-    const own = this.event();
+    const direct = this.event();
     const reason = this.event();
-    return reason ? withReason(own, reason) : own;
+    return reason ? withReason(direct, reason) : direct;
   }
 
   private event(): LaneMessage['cause'] {

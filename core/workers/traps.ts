@@ -160,13 +160,13 @@ function isCalledByUser(called: (...all: never[]) => unknown): boolean {
   )
     return false;
 
-  const found: { stack?: unknown } = {};
+  const stackHolder: { stack?: unknown } = {};
   // Restore the default stack format: a simulated Node program installs one that omits Node's frames.
   const { prepareStackTrace } = Error;
   Reflect.set(Error, 'prepareStackTrace', undefined);
-  Error.captureStackTrace(found, called);
+  Error.captureStackTrace(stackHolder, called);
 
-  const frames = withoutTraps(() => String(found.stack)).split('\n');
+  const frames = withoutTraps(() => String(stackHolder.stack)).split('\n');
   Error.prepareStackTrace = prepareStackTrace;
 
   // Skip built-in frames, which have no line number, and jiti's frames, which only forward calls after loading.

@@ -143,12 +143,12 @@ export function releaseDifferencesFor(
   named: Versions = {},
   plugin?: string,
 ): Release {
-  const own = plugins.find(({ name }) => name === plugin)?.releases?.product;
-  const versions = { ...named, ...own?.bundles?.(named) };
+  const product = plugins.find(({ name }) => name === plugin)?.releases?.product;
+  const versions = { ...named, ...product?.bundles?.(named) };
   const differences = plugins.flatMap(({ releases }) => differencesIn(releases, versions));
   const renamed = differences.filter((difference) => 'renamedKey' in difference);
   const keys = differences.filter((difference) => 'key' in difference);
-  const minimumJava = own && minimumJavaOf(own, named[own.name] ?? own.modelled);
+  const minimumJava = product && minimumJavaOf(product, named[product.name] ?? product.modelled);
 
   return {
     versions,

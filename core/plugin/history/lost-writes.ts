@@ -36,7 +36,7 @@ function lostFromKeys(operations: readonly Operation[]): number {
  */
 function lostFromRegister(operations: readonly Operation[]): number {
   const isRead = ({ input }: Operation) => input.op === 'read' || input.op === 'get';
-  const writes = operations.filter((one) => !isRead(one) && !isFailedCas(one));
+  const writes = operations.filter((operation) => !isRead(operation) && !isFailedCas(operation));
   return mostLost(operations.filter(isRead), (read) => overlookedWrites(read, writes));
 }
 
@@ -45,7 +45,10 @@ function overlookedWrites(read: Operation, writes: readonly Operation[]): number
   const sources = writes.filter((write) => isEqual(writtenValue(write), shown));
   // A value that nobody has written is wrong, but says nothing about which writes survived.
   if (sources.length === 0 && shown !== null) return 0;
-  const shownUntilMs = sources.reduce((latest, one) => Math.max(latest, endOf(one)), -Infinity);
+  const shownUntilMs = sources.reduce(
+    (latest, operation) => Math.max(latest, endOf(operation)),
+    -Infinity,
+  );
   return writes
     .filter(({ input, output }) => input.op !== 'cas' || output === true)
     .filter((write) => write.startMs > shownUntilMs && precedes(write, read)).length;
@@ -68,8 +71,8 @@ function lostFromCounter(operations: readonly Operation[]): number {
 
 function overlookedAdditions(read: Operation, additions: readonly Operation[]): number {
   const amountOf = ({ input }: Operation) => Number(input.value ?? 1);
-  if (additions.some((one) => amountOf(one) < 0)) return 0;
-  const amounts = additions.filter((one) => precedes(one, read)).map(amountOf);
+  if (additions.some((operation) => amountOf(operation) < 0)) return 0;
+  const amounts = additions.filter((operation) => precedes(operation, read)).map(amountOf);
   let missing = amounts.reduce((sum, amount) => sum + amount, 0) - Number(read.output ?? 0);
   let lost = 0;
   for (const amount of amounts.sort((a, b) => b - a)) {
@@ -87,11 +90,12 @@ function lostFromQueue(operations: readonly Operation[]): number {
   const missing = new Map<string, number>();
   const add = (value: unknown, count: number) =>
     missing.set(valueKey(value ?? null), (missing.get(valueKey(value ?? null)) ?? 0) + count);
-  for (const one of operations)
-    if (one.input.op === 'enqueue' && precedes(one, empty)) add(one.input.value, 1);
+  for (const operation of operations)
+    if (operation.input.op === 'enqueue' && precedes(operation, empty))
+      add(operation.input.value, 1);
   for (const { output } of dequeues.filter(isComplete)) add(output, -1);
   const neverSeen = [...missing.values()].reduce((sum, count) => sum + Math.max(0, count), 0);
-  const unanswered = dequeues.filter((one) => !isComplete(one)).length;
+  const unanswered = dequeues.filter((operation) => !isComplete(operation)).length;
   return Math.max(0, neverSeen - unanswered);
 }
 

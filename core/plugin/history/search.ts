@@ -105,8 +105,8 @@ export class Search {
     if (state === undefined) throw new TypeError('`init` of the model returns no state');
 
     this.hasCompoundState = typeof state === 'object' && state !== null;
-    const first = { ...this.advance(0, []), state, stateKey: valueKey(state), used: 0n };
-    let furthest: Configuration = first;
+    const initial = { ...this.advance(0, []), state, stateKey: valueKey(state), used: 0n };
+    let furthest: Configuration = initial;
     const stack: { readonly from: Configuration; readonly tries: 'completed' | 'timed out' }[] = [];
     const push = (found: Configuration[]) => {
       found.reverse();
@@ -115,7 +115,7 @@ export class Search {
       for (const from of found) stack.push({ from, tries: 'completed' });
     };
 
-    push([first]);
+    push([initial]);
     for (let task = stack.pop(); task; task = stack.pop()) {
       const { from, tries } = task;
       if (from.open.length === 0) return { linearizable: true, steps: this.steps };
@@ -133,8 +133,8 @@ export class Search {
     return from.open.flatMap((entry) => {
       const state = this.step(from, entry, entry.operation.input);
       if (state === undefined) return [];
-      const others = from.open.filter((other) => other !== entry);
-      const { next, open } = this.advance(from.next, others);
+      const stillOpen = from.open.filter((other) => other !== entry);
+      const { next, open } = this.advance(from.next, stillOpen);
       const last = { entry, before: from };
       return this.visit({ next, open, state, stateKey: valueKey(state), used: from.used, last });
     });

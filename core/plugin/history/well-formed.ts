@@ -39,7 +39,9 @@ export function withEmptyAnswers<Input, Output>(
   model: Model,
   operations: readonly HistoryOperation<Input, Output>[],
 ): HistoryOperation<Input, Output>[] {
-  const answered = operations.filter((one) => isComplete(one) && one.output !== undefined);
+  const answered = operations.filter(
+    (operation) => isComplete(operation) && operation.output !== undefined,
+  );
   const kinds = new Set(answered.map(({ input }) => kindOf(input)));
   return operations.map((operation) => {
     const { input, output } = operation;

@@ -82,13 +82,13 @@ export function judgeAmount(move: Move): ChangeJudgement | undefined {
     floor && isLower && (was > 0 || is <= FIRST_LIMIT_FACTOR * Math.max(floor.value, usual || 0));
   if (isProposed || isNear(was) || isNear(usual)) return undefined;
 
-  const known = [was, usual].find((amount) => amount > 0);
-  if (known === undefined)
+  const baseline = [was, usual].find((amount) => amount > 0);
+  if (baseline === undefined)
     return unknown(
       `${what} enables a limit or a feature, and there is no earlier value to compare it with`,
     );
 
-  const side = is < known ? 'below' : 'above';
+  const side = is < baseline ? 'below' : 'above';
   const harm = FAR[kind === 'number' ? kind : 'time'][side];
   const far = unknown(
     `${what} is more than a factor of four ${side} the old one, and far from the default: ${harm}`,

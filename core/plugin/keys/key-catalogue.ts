@@ -41,9 +41,9 @@ class KeyCatalogue {
   }
 
   defaultOf(setting: Setting, host: HostPlan): string | undefined {
-    const ofRelease =
+    const releaseDefault =
       host.release?.defaults[setting.key ?? ''] ?? this.inRelease(setting, host)?.default;
-    return ofRelease ?? this.about(setting).usual;
+    return releaseDefault ?? this.about(setting).usual;
   }
 
   /** Whether the property exists in the modelled release, but not under any name in the host's release. */
@@ -118,9 +118,9 @@ class KeyCatalogue {
 
     const isSwitch = Object.hasOwn(SWITCHES, after?.trim().toLowerCase() ?? '');
     const isTime = type?.kind === 'duration' || TIME_UNIT.test(type?.unit ?? '');
-    const ofNumber = !isTime ? 'number' : TIMEOUT.test(key) ? 'time-out' : 'time';
+    const numberKind = !isTime ? 'number' : TIMEOUT.test(key) ? 'time-out' : 'time';
     const move = { was, is, usual: amounts.usual(key), safe, floor, what: 'the value' };
-    return { ruled, ofAmount: judgeAmount({ ...move, kind: isSwitch ? 'switch' : ofNumber }) };
+    return { ruled, ofAmount: judgeAmount({ ...move, kind: isSwitch ? 'switch' : numberKind }) };
   }
 
   /**

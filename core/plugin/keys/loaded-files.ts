@@ -21,17 +21,17 @@ export function fileThatSets(
   files: readonly LoadedFile[],
   key: string,
 ): string | undefined {
-  let found: string | undefined;
+  let decidingFile: string | undefined;
   for (const [at, { name, hasDefault }] of files.entries()) {
-    if (name === found) continue;
+    if (name === decidingFile) continue;
     const isSet = conf[name]?.keys[key] !== undefined;
-    const isReset = found !== undefined && !isRepeated(files, at) && hasDefault(key);
+    const isReset = decidingFile !== undefined && !isRepeated(files, at) && hasDefault(key);
     if (!isSet && !isReset) continue;
-    if (found !== undefined && isFinal(conf[found]!, key)) break;
-    found = isSet ? name : undefined;
+    if (decidingFile !== undefined && isFinal(conf[decidingFile]!, key)) break;
+    decidingFile = isSet ? name : undefined;
   }
 
-  return found;
+  return decidingFile;
 }
 
 function isRepeated(files: readonly LoadedFile[], at: number): boolean {
@@ -42,7 +42,7 @@ function isFinal({ text, includes = {} }: ConfPlan, key: string): boolean {
   if (![text, ...Object.values(includes)].some((part) => part.includes('final'))) return false;
   const include: IncludeReader = (href) => {
     const end = href.slice(href.lastIndexOf('/') + 1);
-    const path = Object.keys(includes).find((one) => one.endsWith(`/${end}`));
+    const path = Object.keys(includes).find((included) => included.endsWith(`/${end}`));
     return path === undefined ? undefined : { text: includes[path]!, include };
   };
   const read = readHadoopXml(text, include);

@@ -21,11 +21,11 @@ export function findModuleState(source: string): readonly ModuleState[] {
     return { line: before.length, column: (before.at(-1) ?? '').length + 1, what };
   };
 
-  const found: { readonly offset: number; readonly what: string }[] = [];
+  const findings: { readonly offset: number; readonly what: string }[] = [];
   for (const match of code.matchAll(/(?<![\w$.])(let|var)\s+([\w$]+)/g)) {
     const declared = /\bdeclare\s+$/.test(code.slice(0, match.index));
     if (depths[match.index] !== 0 || declared) continue;
-    found.push({ offset: match.index, what: `\`${match[1]} ${match[2]}\`` });
+    findings.push({ offset: match.index, what: `\`${match[1]} ${match[2]}\`` });
   }
 
   // `const NAME`, an optional type, and a value that starts with `[`, `{`, `new Map` or the like.
@@ -35,9 +35,11 @@ export function findModuleState(source: string): readonly ModuleState[] {
     const [, name = '', start = '', className] = match;
     if (depths[match.index] !== 0 || !isMutated(code, depths, name)) continue;
     const kind = { '[': 'list', '{': 'object' }[start] ?? `\`${className}\``;
-    found.push({ offset: match.index, what: `the ${kind} \`${name}\`` });
+    findings.push({ offset: match.index, what: `the ${kind} \`${name}\`` });
   }
-  return found.sort((a, b) => a.offset - b.offset).map(({ offset, what }) => place(offset, what));
+  return findings
+    .sort((a, b) => a.offset - b.offset)
+    .map(({ offset, what }) => place(offset, what));
 }
 
 const MUTATING_METHODS = 'set|add|delete|clear|push|pop|shift|unshift|splice|fill';

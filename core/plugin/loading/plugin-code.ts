@@ -13,10 +13,12 @@ const GLOBAL_OBJECT = /\bglobalThis\b|\bglobal(\.\w|\[| as |[,;)])/;
 export function readPluginCode(main: string, files: readonly string[]): PluginCode {
   const ownPackage = packageDirectoryOf(main);
   const texts = files.map((file) => ({ file, text: readIfPossible(file) }));
-  const own = texts.filter(({ file }) => ['', ownPackage].includes(packageDirectoryOf(file)));
+  const pluginTexts = texts.filter(({ file }) =>
+    ['', ownPackage].includes(packageDirectoryOf(file)),
+  );
   return {
     usesGlobals: texts.some(({ text }) => GLOBAL_OBJECT.test(text)),
-    words: new Set(own.flatMap(({ text }) => wordsOf(text))),
+    words: new Set(pluginTexts.flatMap(({ text }) => wordsOf(text))),
   };
 }
 

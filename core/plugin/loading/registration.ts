@@ -60,19 +60,19 @@ function checkRequirements(
     const parameters = { plugin: plugin.name, needed, range };
     if (validRange(range) === null) return [new QuorateError('plugin/bad-range', parameters)];
 
-    const found =
+    const dependency =
       needed === 'quorate'
         ? { version: PLUGIN_API_VERSION }
         : loaded.find((other) => other.name === needed);
-    if (!found) {
+    if (!dependency) {
       const names = loaded.map((other) => other.name);
       const meant = nearest(needed, [...names, ...BUILT_IN_PLUGINS]);
-      const other =
+      const hint =
         meant !== undefined && meant !== needed ? `did you mean \`${meant}\`?` : undefined;
-      return [new QuorateError('plugin/missing', parameters, other)];
+      return [new QuorateError('plugin/missing', parameters, hint)];
     }
 
-    const version = found.version ?? '1.0.0';
+    const version = dependency.version ?? '1.0.0';
     // `1.2` and `1.2.0-beta` count as 1.2.0.
     if (satisfies(coerce(version) ?? version, range)) return [];
     return [new QuorateError('plugin/version', { ...parameters, version })];
@@ -105,11 +105,13 @@ function* checkOptionNames(definition: PluginDefinition): Errors {
 /** Checks that the handlers of invariants and measures refer to events of loaded plugins. */
 function checkHandlers(definition: PluginDefinition, kinds: ReadonlySet<string>): Errors {
   const { name: plugin, events = {}, invariants = {}, measures = {} } = definition;
-  const own = Object.keys(events);
+  const declaredEvents = Object.keys(events);
   const check = (what: string, on: object) =>
     Object.keys(on).flatMap((event) => {
       if (kinds.has(eventKind(plugin, event))) return [];
-      const hint = didYouMean(event, [...own, ...kinds]) ?? `its events are ${formatList(own)}`;
+      const hint =
+        didYouMean(event, [...declaredEvents, ...kinds]) ??
+        `its events are ${formatList(declaredEvents)}`;
       return new QuorateError('plugin/unknown-event', { plugin, what, event }, hint);
     });
   return [
@@ -125,9 +127,9 @@ function* checkExamples({
   expectations = {},
 }: PluginDefinition): Errors {
   function* check(what: string, options: Options, example: object, others: readonly string[]) {
-    const known = [...Object.keys(options), ...others];
-    for (const option of Object.keys(example).filter((key) => !known.includes(key))) {
-      const hint = didYouMean(option, known);
+    const validKeys = [...Object.keys(options), ...others];
+    for (const option of Object.keys(example).filter((key) => !validKeys.includes(key))) {
+      const hint = didYouMean(option, validKeys);
       yield new QuorateError('plugin/bad-example', { plugin, what, option }, hint);
     }
     yield* checkDefaults(plugin, what, options);
@@ -170,15 +172,15 @@ function* checkStates({ name: plugin, roles = {} }: PluginDefinition): Errors {
 
 /** Reports each role whose `joins` names no role. Nothing would ever judge such a daemon's membership. */
 export function unknownMasterErrors(plugins: readonly PluginDefinition[]): QuorateError[] {
-  const known = plugins.flatMap(({ roles = {} }) => Object.keys(roles));
+  const roleNames = plugins.flatMap(({ roles = {} }) => Object.keys(roles));
 
   return plugins.flatMap(({ name: plugin, roles = {} }) =>
     Object.entries(roles).flatMap(([role, definition]) => {
       // A role that is a class instance may have an unrelated method of that name.
       const joins = Object.hasOwn(definition, 'joins') ? definition.joins : undefined;
-      if (!joins || known.includes(joins.master)) return [];
+      if (!joins || roleNames.includes(joins.master)) return [];
       const master = String(joins.master);
-      const hint = didYouMean(master, known);
+      const hint = didYouMean(master, roleNames);
       return new QuorateError('plugin/unknown-master', { plugin, role, master }, hint);
     }),
   );
@@ -203,9 +205,15 @@ function* checkAliases(plugins: readonly PluginDefinition[]): Errors {
   for (const { name: second, roles = {} } of plugins) {
     for (const [role, { aliases = [] }] of Object.entries(roles)) {
       for (const name of new Set([role.toLowerCase(), ...aliases])) {
-        const first = owners.get(name);
-        if (first === undefined) owners.set(name, second);
-        else yield new QuorateError('plugin/clash', { first, second, what: 'the role name', name });
+        const firstOwner = owners.get(name);
+        if (firstOwner === undefined) owners.set(name, second);
+        else
+          yield new QuorateError('plugin/clash', {
+            first: firstOwner,
+            second,
+            what: 'the role name',
+            name,
+          });
       }
     }
   }

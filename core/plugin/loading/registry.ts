@@ -107,11 +107,12 @@ function fileDeclarationsOf(
   for (const { name: plugin, configuration = {} } of plugins) {
     for (const [name, spec] of Object.entries<ConfigurationSpec>(configuration)) {
       const definition = expandConfigurationSpec(plugin, name, spec);
-      const other = files.get(name);
-      if (!other) files.set(name, { plugin: rootPluginOf(plugin), definition: [definition] });
-      else if (other.definition[0]!.path === definition.path) other.definition.push(definition);
+      const registered = files.get(name);
+      if (!registered) files.set(name, { plugin: rootPluginOf(plugin), definition: [definition] });
+      else if (registered.definition[0]!.path === definition.path)
+        registered.definition.push(definition);
       else {
-        const parameters = { first: other.plugin, second: plugin, what: 'a file', name };
+        const parameters = { first: registered.plugin, second: plugin, what: 'a file', name };
         errors.push(new QuorateError('plugin/clash', parameters));
       }
     }
@@ -130,7 +131,7 @@ function mergeFiles(declarations: FileDeclarations): Entries<ConfigurationFile> 
 }
 
 function withKeysOf(first: ConfigurationFile, second: ConfigurationFile): ConfigurationFile {
-  const known = [first.known, second.known].filter((names) => names !== undefined);
+  const nameLists = [first.known, second.known].filter((names) => names !== undefined);
   // Cache the known key names: there are thousands, and the list is consulted for every key of a file.
   let names: readonly string[] | undefined;
   return {
@@ -139,7 +140,7 @@ function withKeysOf(first: ConfigurationFile, second: ConfigurationFile): Config
     readWith: [...new Set([...(first.readWith ?? []), ...(second.readWith ?? [])])],
     renamed: { ...first.renamed, ...second.renamed },
     defaultOf: (key) => first.defaultOf?.(key) ?? second.defaultOf?.(key),
-    ...(known.length > 0 && { known: () => (names ??= known.flatMap((list) => list())) }),
+    ...(nameLists.length > 0 && { known: () => (names ??= nameLists.flatMap((list) => list())) }),
   };
 }
 
@@ -170,16 +171,23 @@ function collectEntries(
   for (const plugin of plugins) {
     for (const [key, definition] of Object.entries(plugin[kind] ?? {})) {
       const name = qualifiedName(plugin.name, kind, key);
-      const other = pieces.get(name);
+      const registered = pieces.get(name);
       // A plugin that is loaded twice is reported as `plugin/same-name`, and not again for each definition.
-      if (other?.plugin === plugin.name) continue;
+      if (registered?.plugin === plugin.name) continue;
 
       // A user's command wins over a built-in one, so that adding a built-in command never breaks a plugin.
       const isOverride =
-        kind === 'commands' && other && isBuiltIn(other.plugin) !== isBuiltIn(plugin.name);
+        kind === 'commands' &&
+        registered &&
+        isBuiltIn(registered.plugin) !== isBuiltIn(plugin.name);
       if (isOverride && isBuiltIn(plugin.name)) continue;
-      if (other && !isOverride) {
-        const parameters = { first: other.plugin, second: plugin.name, what: KINDS[kind], name };
+      if (registered && !isOverride) {
+        const parameters = {
+          first: registered.plugin,
+          second: plugin.name,
+          what: KINDS[kind],
+          name,
+        };
         errors.push(new QuorateError('plugin/clash', parameters));
         continue;
       }

@@ -47,8 +47,8 @@ function packageNames(specifier: string): readonly string[] {
 /** Searches `node_modules` in this folder and its parents, as Node does. */
 function packageDirectory(name: string, baseDir: string): string | undefined {
   for (let directory = resolve(baseDir); ; directory = dirname(directory)) {
-    const found = join(directory, 'node_modules', name);
-    if (existsSync(join(found, 'package.json'))) return found;
+    const candidate = join(directory, 'node_modules', name);
+    if (existsSync(join(candidate, 'package.json'))) return candidate;
     if (dirname(directory) === directory) return undefined;
   }
 }
@@ -88,8 +88,8 @@ function exportedFile(exports: unknown): string | undefined {
   if (typeof exports !== 'object' || exports === null) return undefined;
   const conditions = exports as Readonly<Record<string, unknown>>;
   for (const key of ['.', 'import', 'node', 'default', 'require']) {
-    const found = exportedFile(conditions[key]);
-    if (found !== undefined) return found;
+    const file = exportedFile(conditions[key]);
+    if (file !== undefined) return file;
   }
   return undefined;
 }

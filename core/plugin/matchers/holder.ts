@@ -34,7 +34,7 @@ function readId(node: SourceNode, context: ReadContext): Holder | undefined {
 
 function unknownHolder({ text, at }: ScalarNode, context: ReadContext): undefined {
   const terminals = [...(context.terminals ?? [])];
-  const known =
+  const terminalsHint =
     terminals.length === 0
       ? undefined
       : msg`[open-terminals] open terminals: ${formatList(terminals)}`;
@@ -42,6 +42,7 @@ function unknownHolder({ text, at }: ScalarNode, context: ReadContext): undefine
   const boundHint = context.bound.has(text)
     ? msg`[write-placeholder] write \`\${{ ${text} }}\``
     : undefined;
-  const hint = boundHint ?? didYouMean(text, [...terminals, ...context.bound, ...roles]) ?? known;
+  const hint =
+    boundHint ?? didYouMean(text, [...terminals, ...context.bound, ...roles]) ?? terminalsHint;
   report(context, 'language/unknown-holder', { text }, at, hint);
 }

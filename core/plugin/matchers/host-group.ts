@@ -28,11 +28,13 @@ export function readLocation(
   context: ReadContext,
 ): HostGroup | undefined {
   const name = word === 'rack' ? rackPath(written) : written;
-  const all = context.cluster?.hosts ?? [];
-  const inside = all.filter((host) => host[word] === name || host[word]?.startsWith(`${name}/`));
+  const clusterHosts = context.cluster?.hosts ?? [];
+  const inside = clusterHosts.filter(
+    (host) => host[word] === name || host[word]?.startsWith(`${name}/`),
+  );
   if (inside.length > 0) return { name: `${word} ${name}`, hosts: inside.map((host) => host.name) };
-  const known = unique(all.flatMap((host) => host[word] ?? []));
-  const hint = known.length > 0 ? unknownNameHint(name, known, `${word}s`) : undefined;
+  const groupNames = unique(clusterHosts.flatMap((host) => host[word] ?? []));
+  const hint = groupNames.length > 0 ? unknownNameHint(name, groupNames, `${word}s`) : undefined;
   return report(context, 'language/unknown-location', { word, name }, at, hint);
 }
 

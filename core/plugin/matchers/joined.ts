@@ -32,7 +32,7 @@ export function missingMaster(
   if (leadersOf(joins.master, world).length > 0) return undefined;
 
   const standbys = world.processes(joins.master);
-  return standbys.some((one) => world.countsAsLive?.(one, program, host))
+  return standbys.some((candidate) => world.countsAsLive?.(candidate, program, host))
     ? undefined
     : joins.master;
 }
@@ -64,7 +64,7 @@ export function isMasterRole(role: string, world: CheckWorld): boolean {
 function leadersOf(role: string, world: CheckWorld): readonly ProcessView[] {
   const { standing = {} } = world.roles.get(role) ?? {};
   const claimants = world.processes(role).filter(({ state = '' }) => standing[state] === 'leads');
-  return claimants.length > 1 ? claimants.filter((one) => world.leads(one)) : claimants;
+  return claimants.length > 1 ? claimants.filter((candidate) => world.leads(candidate)) : claimants;
 }
 
 /**

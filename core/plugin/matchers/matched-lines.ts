@@ -16,7 +16,7 @@ export function matchedLines(matcher: Matcher, text: string, test: MatchTest): s
 
 function search(matcher: Matcher, text: string, holds: MatchTest): string[] {
   // Finds the first `length` consecutive lines that satisfy `part`.
-  const first = (part: Matcher, length = 1): string[] => {
+  const firstMatch = (part: Matcher, length = 1): string[] => {
     const lines = text.split('\n');
     const start = lines.findIndex((_, at) => holds(part, lines.slice(at, at + length).join('\n')));
     return start < 0 ? [] : lines.slice(start, start + length);
@@ -34,12 +34,12 @@ function search(matcher: Matcher, text: string, holds: MatchTest): string[] {
     case 'contains':
       if (!holds(matcher, text)) return [];
       return matcher.parts.flatMap((part) =>
-        first({ ...matcher, parts: [part] }, lineCount(part.trimEnd())),
+        firstMatch({ ...matcher, parts: [part] }, lineCount(part.trimEnd())),
       );
     case 'lines':
       // After a match, show the required lines. After a mismatch, show the forbidden lines that are present.
       return (holds(matcher, text) ? matcher.some : matcher.none).flatMap((line) =>
-        first({ kind: 'lines', all: undefined, some: [line], none: [] }),
+        firstMatch({ kind: 'lines', all: undefined, some: [line], none: [] }),
       );
     case 'matches': {
       const match = new RegExp(matcher.pattern, 'mu').exec(text);

@@ -202,11 +202,11 @@ export class MatcherReader {
     if (node.kind !== 'map') {
       const texts = this.texts(node, 'lines');
       const isBlock = node.kind === 'scalar' && node.text.includes('\n');
-      const all = texts && isBlock ? node.text.trimEnd().split('\n') : texts;
-      return all && { kind: 'lines', all, some: [], none: [] };
+      const lineTexts = texts && isBlock ? node.text.trimEnd().split('\n') : texts;
+      return lineTexts && { kind: 'lines', all: lineTexts, some: [], none: [] };
     }
 
-    const found: { some: readonly string[]; none: readonly string[] } = { some: [], none: [] };
+    const textsByKey: { some: readonly string[]; none: readonly string[] } = { some: [], none: [] };
     let isValid = true;
     for (const { key, keyAt, value } of node.entries) {
       if (key !== 'some' && key !== 'none') {
@@ -219,11 +219,11 @@ export class MatcherReader {
       }
 
       const texts = (key === 'none' ? this.withoutCaptures() : this).texts(value, key);
-      if (texts) found[key] = texts;
+      if (texts) textsByKey[key] = texts;
       else isValid = false;
     }
 
-    return isValid ? { kind: 'lines', all: undefined, ...found } : undefined;
+    return isValid ? { kind: 'lines', all: undefined, ...textsByKey } : undefined;
   }
 }
 

@@ -59,13 +59,13 @@ function processHint(word: string, context: ReadContext): Text {
     findClient(`${word}.sh`, context) ??
     nearestStrictly(word, [...roleWords(context), ...context.bound, ...clients]);
   const roles = msg`[roles] available roles: ${formatList(roleNames(context), 'and', 20)}`;
-  const ofClients = msg`[select-a-client] for a client, write the name that \`jps\` prints, or that of its terminal or workload`;
+  const clientHint = msg`[select-a-client] for a client, write the name that \`jps\` prints, or that of its terminal or workload`;
 
   return (
     context.absent?.(word) ??
     roleHint(word, context) ??
     formatSuggestion(meant) ??
     misplacedRoleHint(word, context) ??
-    concat`${roles}; ${ofClients}`
+    concat`${roles}; ${clientHint}`
   );
 }

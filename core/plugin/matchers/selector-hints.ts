@@ -35,8 +35,8 @@ export function hostHint(text: string, context: ReadContext): Text {
   const words = [...context.hosts, ...context.bound, ...roleWords(context), 'all', 'rest'];
   const meant = text === 'others' ? 'rest' : nearest(text, words);
   const isNearName = meant !== undefined && !context.roles.has(meant.toLowerCase());
-  const ofRole = isNearName ? undefined : misplacedRoleHint(text, context);
-  if (ofRole) return ofRole;
+  const roleHint = isNearName ? undefined : misplacedRoleHint(text, context);
+  if (roleHint) return roleHint;
   const bare = (name: string) => name.replace(/\d+/g, '');
   if (meant === undefined || (context.hosts.includes(meant) && bare(meant) === bare(text))) {
     return msg`[hosts] available hosts: ${formatList(context.hosts)}`;
@@ -56,8 +56,8 @@ type RoleEntry = NonNullable<ReturnType<ReadContext['roles']['get']>>;
 
 /** Lists the ways to select a role, apart from its states. */
 export function formsHint({ role, holders }: RoleEntry): Text {
-  const ofSubject = holders?.example === undefined ? [] : [`${role} of ${holders.example}`];
-  const forms = [...ofSubject, `any ${role}`, `each ${role}`, `2 of ${role}`];
+  const holderExamples = holders?.example === undefined ? [] : [`${role} of ${holders.example}`];
+  const forms = [...holderExamples, `any ${role}`, `each ${role}`, `2 of ${role}`];
   return msg`[selector-forms] other selectors: ${formatList(forms)}`;
 }
 

@@ -266,10 +266,14 @@ function withoutOf(words: readonly string[], context: ReadContext): readonly str
 /** Splits `[each | any | majority of | minority of | 2 of] [state [of]] Role [of group]`. */
 function splitRoleSelector(words: readonly string[], context: ReadContext) {
   const { quantifier, rest: written } = takeQuantifier(words);
-  const rest = withoutOf(written, context);
-  const ofAt = rest.indexOf('of');
-  const group = ofAt > 0 ? rest.slice(ofAt + 1).join(' ') : undefined;
-  return { quantifier, named: ofAt > 0 ? rest.slice(0, ofAt) : rest, group };
+  const remainingWords = withoutOf(written, context);
+  const ofIndex = remainingWords.indexOf('of');
+  const group = ofIndex > 0 ? remainingWords.slice(ofIndex + 1).join(' ') : undefined;
+  return {
+    quantifier,
+    named: ofIndex > 0 ? remainingWords.slice(0, ofIndex) : remainingWords,
+    group,
+  };
 }
 
 function readRole(words: string[], node: ScalarNode, context: ReadContext): Selector | undefined {
@@ -289,9 +293,17 @@ function readRole(words: string[], node: ScalarNode, context: ReadContext): Sele
   }
   if (state === undefined) return { kind: 'role', quantifier, state, role: role.role, group };
 
-  const known = role.states.find((candidate) => candidate.toLowerCase() === state.toLowerCase());
-  const selector = { kind: 'role', quantifier, state: known, role: role.role, group } as const;
-  if (known !== undefined) return selector;
+  const declaredState = role.states.find(
+    (candidate) => candidate.toLowerCase() === state.toLowerCase(),
+  );
+  const selector = {
+    kind: 'role',
+    quantifier,
+    state: declaredState,
+    role: role.role,
+    group,
+  } as const;
+  if (declaredState !== undefined) return selector;
 
   const eachWords = quantifier === 'each' ? ['member', 'running'] : [];
   if (eachWords.includes(state)) return { ...selector, includesDead: state === 'member' };
@@ -307,8 +319,8 @@ export function reportUnknownState(
   forms?: Text,
 ): undefined {
   const meant = didYouMean(state, [...states, ...otherWords]);
-  const ofStates = msg`[states] valid states: ${formatList(states)}`;
-  const list = forms ? concat`${ofStates}; ${forms}` : ofStates;
+  const statesHint = msg`[states] valid states: ${formatList(states)}`;
+  const list = forms ? concat`${statesHint}; ${forms}` : statesHint;
   report(
     to,
     'language/unknown-state',

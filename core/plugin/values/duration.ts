@@ -128,12 +128,12 @@ export function parseDurationRange(
 /** Formats microseconds, e.g. 90 000 000 as `1m30s`. The inverse of {@link parseDuration}. */
 export function formatDuration(micros: number): string {
   if (micros === 0) return '0s';
-  let rest = Math.abs(micros);
+  let remainingUs = Math.abs(micros);
   let text = micros < 0 ? '-' : '';
   for (const [unit, size] of UNITS) {
-    const count = Math.floor(rest / size);
+    const count = Math.floor(remainingUs / size);
     if (count > 0) text += `${count}${unit}`;
-    rest -= count * size;
+    remainingUs -= count * size;
   }
   return text;
 }

@@ -29,9 +29,9 @@ export function nearest(word: string, candidates: Iterable<string>): string | un
 
 /** A stricter {@link nearest}: at most a third of the letters may differ. */
 export function nearestStrictly(word: string, candidates: Iterable<string>): string | undefined {
-  const found = nearest(word, candidates);
-  const edits = found === undefined ? word.length : spellingDistance(word, found);
-  return edits * 3 <= word.length ? found : undefined;
+  const nearestName = nearest(word, candidates);
+  const edits = nearestName === undefined ? word.length : spellingDistance(word, nearestName);
+  return edits * 3 <= word.length ? nearestName : undefined;
 }
 
 /** Edit distance in which swapped letters count as one edit, as in `rnu` for `run`. */

@@ -91,16 +91,16 @@ export function expandPlaceholders(
 
 /** Reports placeholders that are malformed, unbound, or refer to an unknown field. */
 export function checkPlaceholders(node: ScalarNode, context: ReadContext): boolean {
-  const found = findPlaceholders(node.text);
+  const placeholders = findPlaceholders(node.text);
   let isValid = true;
   for (const match of node.text.matchAll(/\$\{\{/g)) {
-    if (found.some((placeholder) => placeholder.start === match.index)) continue;
+    if (placeholders.some((placeholder) => placeholder.start === match.index)) continue;
     const at = substringSpan(node, match.index, 3);
     report(context, 'language/bad-placeholder', {}, at);
     isValid = false;
   }
 
-  for (const placeholder of found)
+  for (const placeholder of placeholders)
     isValid = checkPlaceholder(node, placeholder, context) && isValid;
   for (const bare of findMissingDollars(node.text, context))
     noteMissingDollar(node, bare, context, true);
@@ -144,11 +144,11 @@ function checkPlaceholder(
 
 function checkResultHost(where: string, at: Span, context: ReadContext): boolean {
   const selectors = [...context.bound].filter((name) => context.boundKind?.(name) === 'selector');
-  const known = [ALL_HOSTS, ...context.hosts, ...selectors];
-  if (known.includes(where) || findHostByName(where, context.hosts)) return true;
+  const validNames = [ALL_HOSTS, ...context.hosts, ...selectors];
+  if (validNames.includes(where) || findHostByName(where, context.hosts)) return true;
   const hint =
     context.loopValue?.(where) === undefined
-      ? unknownNameHint(where, known, 'hosts')
+      ? unknownNameHint(where, validNames, 'hosts')
       : msg`[write-placeholder] write \`\${{ ${where} }}\``;
   report(context, 'language/unknown-host', { text: where }, at, hint);
   return false;

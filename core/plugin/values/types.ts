@@ -154,11 +154,11 @@ export function readHandle(node: SourceNode, context: ReadContext): string | und
 
   if (isHandle(name)) return name;
   const handles = [...context.bound].filter(isHandle);
-  const known =
+  const handlesHint =
     handles.length === 0
       ? undefined
       : msg`[handles-so-far] name a step with \`as\`; handles defined so far: ${formatList(handles)}`;
-  const hint = context.absent?.(name) ?? didYouMean(name, handles) ?? known;
+  const hint = context.absent?.(name) ?? didYouMean(name, handles) ?? handlesHint;
   return report(context, 'language/unknown-handle', { name }, node.at, hint);
 }
 

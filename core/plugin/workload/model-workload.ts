@@ -59,13 +59,13 @@ export function modelWorkload(workload: ModelWorkload): WorkloadDefinition {
 }
 
 function operationsOf({ model, operations }: ModelWorkload): OperationKind[] {
-  const known = MODEL_OPERATIONS[model];
-  const [read, write] = Object.keys(known) as [string, string];
+  const modelOperations = MODEL_OPERATIONS[model];
+  const [read, write] = Object.keys(modelOperations) as [string, string];
   const names = operations ?? [read, write];
-  checkChoices('operations', names, Object.keys(known));
+  checkChoices('operations', names, Object.keys(modelOperations));
   if (!names.includes(read) || names.every((name) => name === read))
     throw new TypeError(`\`operations\` of modelWorkload needs \`${read}\` and a write`);
-  return names.map((name) => ({ name, fields: known[name]!, isFinal: name === read }));
+  return names.map((name) => ({ name, fields: modelOperations[name]!, isFinal: name === read }));
 }
 
 function checkChoices(option: string, given: readonly string[], valid: readonly string[]): void {

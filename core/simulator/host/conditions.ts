@@ -105,15 +105,15 @@ export function conditionsOf({ views, program, stopped }: Process): ProcessCondi
   return [...views].flatMap(([name, view]) => {
     if (!name.startsWith(VIEW_PREFIX)) return [];
 
-    const own = name.slice(VIEW_PREFIX.length);
-    const code = own.includes('/') ? own : `${program.plugin}/${own}`;
+    const conditionName = name.slice(VIEW_PREFIX.length);
+    const code = conditionName.includes('/') ? conditionName : `${program.plugin}/${conditionName}`;
     try {
-      const found: ProcessCondition[] = JSON.parse(String(view('')));
-      return found.map((condition) => ({ ...condition, code, role }));
+      const reported: ProcessCondition[] = JSON.parse(String(view('')));
+      return reported.map((condition) => ({ ...condition, code, role }));
     } catch (error) {
       // The run has already failed, and a mistake in its explanation must not hide that failure.
       const why = error instanceof ProcessEnded ? 'its function may only read' : error;
-      return { code: UNREADABLE, role, message: `could not report \`${own}\`: ${why}` };
+      return { code: UNREADABLE, role, message: `could not report \`${conditionName}\`: ${why}` };
     }
   });
 }

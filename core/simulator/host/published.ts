@@ -54,9 +54,11 @@ export function afterSessionChange(
   id: string,
   change: SessionChange,
 ): Published {
-  const others = sessions.open.filter((other) => other !== id);
-  if (change === 'opened') return { sessions: { open: [...others, id], hasExpired: false } };
-  return { sessions: { open: others, hasExpired: sessions.hasExpired || change === 'expired' } };
+  const otherSessions = sessions.open.filter((other) => other !== id);
+  if (change === 'opened') return { sessions: { open: [...otherSessions, id], hasExpired: false } };
+  return {
+    sessions: { open: otherSessions, hasExpired: sessions.hasExpired || change === 'expired' },
+  };
 }
 
 export interface Peer {

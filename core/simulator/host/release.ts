@@ -34,8 +34,8 @@ export function versionNumbers(version: string): [major: number, minor: number, 
 
 /** Returns a negative number if `a` is older than `b`. */
 export function compareVersions(a: string, b: string): number {
-  const others = versionNumbers(b);
-  const gaps = versionNumbers(a).map((number, at) => number - others[at]!);
+  const numbersOfB = versionNumbers(b);
+  const gaps = versionNumbers(a).map((number, at) => number - numbersOfB[at]!);
   return gaps.find((gap) => gap !== 0) ?? 0;
 }
 

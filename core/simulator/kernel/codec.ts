@@ -88,8 +88,8 @@ export class Encoder {
   }
 
   name(text: string): void {
-    const known = this.names.get(text);
-    if (known !== undefined) return this.varint(known);
+    const interned = this.names.get(text);
+    if (interned !== undefined) return this.varint(interned);
     this.varint(this.names.size);
     this.names.set(text, this.names.size);
     this.string(text);

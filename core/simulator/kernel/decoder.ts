@@ -46,8 +46,8 @@ export class Decoder {
   }
 
   varint(): number {
-    const first = this.bytes[this.at++]!;
-    return first < 0x80 ? first : this.longVarint(first);
+    const firstByte = this.bytes[this.at++]!;
+    return firstByte < 0x80 ? firstByte : this.longVarint(firstByte);
   }
 
   private longVarint(first: number): number {

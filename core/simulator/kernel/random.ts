@@ -43,8 +43,8 @@ export class RandomStream {
   shuffle<T>(items: readonly T[]): T[] {
     const shuffled = [...items];
     for (let last = shuffled.length - 1; last > 0; last--) {
-      const other = this.int(0, last);
-      [shuffled[last], shuffled[other]] = [shuffled[other]!, shuffled[last]!];
+      const drawn = this.int(0, last);
+      [shuffled[last], shuffled[drawn]] = [shuffled[drawn]!, shuffled[last]!];
     }
     return shuffled;
   }

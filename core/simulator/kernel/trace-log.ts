@@ -61,14 +61,16 @@ export class TraceLog {
 
   /** Returns all annotations before `time`, in merged order. Unlike records, they are never dropped. */
   annotations(time: number): Annotation[] {
-    const all = this.lanes.flatMap(({ reader }) => reader.annotations);
-    return all.filter((annotation) => annotation.time < time).sort((a, b) => a.time - b.time);
+    const annotations = this.lanes.flatMap(({ reader }) => reader.annotations);
+    return annotations
+      .filter((annotation) => annotation.time < time)
+      .sort((a, b) => a.time - b.time);
   }
 
   /** Returns all retained records before `time` in merged order, including records that are not yet final. */
   before(time: number, wants: KindFilter = ALL_KINDS): TraceRecord[] {
-    const all = this.lanes.flatMap((lane) => lane.records(wants));
-    return inOrder(all.filter((record) => record.time < time));
+    const records = this.lanes.flatMap((lane) => lane.records(wants));
+    return inOrder(records.filter((record) => record.time < time));
   }
 
   /** Returns the final (sealed) records that are still retained, ordered by `(time, lane, sequence)`. */

@@ -33,18 +33,19 @@ export function findStaleReads(
   history: KeyHistory,
   isLost: (element: Element) => boolean,
 ): ReadAnomaly[] {
-  const known = history.elements
+  const witnessed = history.elements
     .filter((element) => element.witness && !isLost(element))
     .sort((a, b) => byEnd(a.witness!, b.witness!));
 
   return history.reads.flatMap((indexed) => {
     const read = indexed.operation;
     const has = history.contentOf(indexed);
-    for (const element of known) {
+    for (const element of witnessed) {
       if (has(element)) continue;
-      const other = element.witness!;
-      if (other.endMs! > read.startMs) break;
-      if (precedes(other, read)) return { kind: 'stale', read, value: element.value, other };
+      const witness = element.witness!;
+      if (witness.endMs! > read.startMs) break;
+      if (precedes(witness, read))
+        return { kind: 'stale', read, value: element.value, other: witness };
     }
     return [];
   });

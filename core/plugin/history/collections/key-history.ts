@@ -54,8 +54,8 @@ export class KeyHistory {
 
   /** The last final read of each server. Reads without a server may be of different ones, so they all count. */
   get finalReads(): Read[] {
-    const all = this.reads.filter(({ operation }) => operation.isFinal);
-    return groupBy(all, ({ operation }) => valueKey(operation.server)).flatMap((reads) =>
+    const finalReads = this.reads.filter(({ operation }) => operation.isFinal);
+    return groupBy(finalReads, ({ operation }) => valueKey(operation.server)).flatMap((reads) =>
       reads[0]!.operation.server === undefined
         ? reads
         : maxBy(reads, ({ operation }) => operation.startMs)!,

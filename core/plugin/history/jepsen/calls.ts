@@ -35,7 +35,8 @@ export function formOf(model: BuiltInModel | Model | CollectionModel): Form {
   if (isCollectionModel(model)) return model.collection;
   const names = Object.keys(MODEL_OPERATIONS) as BuiltInModel[];
   const objects: Partial<Record<BuiltInModel, Model>> = MODELS;
-  const name = model && names.find((one) => one === model || objects[one] === model);
+  const name =
+    model && names.find((candidate) => candidate === model || objects[candidate] === model);
   if (name) return name;
   if (typeof (model as Model)?.step === 'function') return 'custom';
   throw new TypeError(`the model must be an object with \`step\`, or one of: ${names.join(', ')}`);
@@ -65,7 +66,7 @@ export function decode(form: Form, { f = 'txn', value = null }: Payload): Call |
 }
 
 function decodeTransaction(f: string, value: unknown): Call | string {
-  if (f !== 'txn' || !Array.isArray(value) || !value.every((one) => isTuple(one, 3)))
+  if (f !== 'txn' || !Array.isArray(value) || !value.every((step) => isTuple(step, 3)))
     return 'is not a `txn` with the `value` [[operation, key, value]]';
   if (value.length !== 1)
     return `is a transaction with ${value.length} operations, but only single operations can be checked`;

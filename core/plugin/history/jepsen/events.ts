@@ -35,9 +35,9 @@ export function readEvents(text: string): Map<number, JepsenEvent> {
   if (json === '') throw eventError(0, 'is missing: the text is empty');
   if (EDN.test(json)) throw eventError(0, 'is EDN; convert the history to JSON');
 
-  const all = json.startsWith('[') ? parseArray(json) : json.split(/\n\s*/).map(parseEvent);
+  const parsed = json.startsWith('[') ? parseArray(json) : json.split(/\n\s*/).map(parseEvent);
   const events = new Map<number, JepsenEvent>();
-  for (const [index, event] of all.entries()) {
+  for (const [index, event] of parsed.entries()) {
     if (event?.process === 'nemesis') continue;
     if (!TYPES.includes(event?.type))
       throw eventError(index, `needs a \`type\`: ${TYPES.join(', ')}`);

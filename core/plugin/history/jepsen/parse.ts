@@ -26,9 +26,9 @@ export function parseJepsenHistory<Input = unknown, Output = unknown>(
 ): HistoryOperation<Input, Output>[] {
   const form = formOf(model);
   const events = readEvents(text);
-  const all = [...events.values()];
-  const isOurs = all.every((event) => typeof event.client === 'string' && 'final?' in event);
-  const hasTimes = timesAgreeWithOrder(all, isOurs);
+  const eventList = [...events.values()];
+  const isOurs = eventList.every((event) => typeof event.client === 'string' && 'final?' in event);
+  const hasTimes = timesAgreeWithOrder(eventList, isOurs);
   const msAt = (index: number) => (hasTimes ? msOf(events.get(index)!) : index);
 
   const callAt = (index: number) => callOf(form, events.get(index)!, index, isOurs);
@@ -51,7 +51,7 @@ export function parseJepsenHistory<Input = unknown, Output = unknown>(
       throw eventError(end!, `differs in key or value from its invocation, event ${start}`);
     return { ...sent, output, endMs: msAt(end!) };
   });
-  const needsMarks = isCollectionName(form) && !all.some((event) => 'final?' in event);
+  const needsMarks = isCollectionName(form) && !eventList.some((event) => 'final?' in event);
 
   return (needsMarks ? withFinalReads(operations) : operations) as HistoryOperation<
     Input,
@@ -120,16 +120,18 @@ function msOf({ time }: JepsenEvent): number {
 function withFinalReads(operations: readonly HistoryOperation[]): HistoryOperation[] {
   const keyOf = ({ input }: HistoryOperation) => valueKey((input as ModelInput).key);
   const isRead = ({ input }: HistoryOperation) => (input as ModelInput).op === 'read';
-  const writes = operations.filter((one) => !isRead(one) && isComplete(one));
+  const writes = operations.filter((operation) => !isRead(operation) && isComplete(operation));
   const writtenMs = new Map(
     writes.sort((a, b) => a.endMs! - b.endMs!).map((write) => [keyOf(write), write.endMs!]),
   );
   const late = operations.filter(
-    (one) =>
-      isRead(one) && isComplete(one) && one.startMs > (writtenMs.get(keyOf(one)) ?? -Infinity),
+    (operation) =>
+      isRead(operation) &&
+      isComplete(operation) &&
+      operation.startMs > (writtenMs.get(keyOf(operation)) ?? -Infinity),
   );
 
   const last = new Map(late.map((read) => [`${keyOf(read)} ${read.server ?? read.client}`, read]));
   const final = new Set(last.values());
-  return operations.map((one) => ({ ...one, isFinal: final.has(one) }));
+  return operations.map((operation) => ({ ...operation, isFinal: final.has(operation) }));
 }

@@ -258,16 +258,16 @@ export class HostControl {
       return shell ? waitingPrograms(shell, [...table.living.values()]) : [];
     }
 
-    const found = this.processOf(probe.program);
-    const path = found?.logFile ?? table.logs.get(probe.program);
+    const process = this.processOf(probe.program);
+    const path = process?.logFile ?? table.logs.get(probe.program);
     const { logWarnings } = this.machine;
 
     if (probe.kind === 'complaints')
       return logWarnings.ofSyslog(probe.program) ?? logWarnings.ofFile(path);
     if (probe.kind === 'minor-exceptions') return logWarnings.minorOfFile(path);
-    if (probe.kind === 'log' && found?.log) return contentOf(found.log.file);
+    if (probe.kind === 'log' && process?.log) return contentOf(process.log.file);
     if (probe.kind === 'log') return path === undefined ? null : this.fileAnswer(path);
-    return found ? this.readView(found, probe.view, probe.argument) : null;
+    return process ? this.readView(process, probe.view, probe.argument) : null;
   }
 
   /** The clock of an idle host stands at its last event, but a condition may depend on how long ago that was. */
@@ -277,9 +277,9 @@ export class HostControl {
     lane.now = Math.max(lastEventUs, timeUs);
     const conditions = [...table.living.values()].flatMap((process) => {
       lane.progress?.enter(lane.index, -process.pid, `a condition of ${process.title}`, 0);
-      const found = conditionsOf(process);
+      const processConditions = conditionsOf(process);
       lane.progress?.leave();
-      return found;
+      return processConditions;
     });
     lane.now = lastEventUs;
     return conditions as unknown as PlainValue;
@@ -318,8 +318,8 @@ export class HostControl {
     if (!powered || (probe.kind !== 'file' && probe.kind !== 'log')) return undefined;
     const fileAt = (path?: string) => (path && disk.exists(path) ? disk.fileAt(path) : undefined);
     if (probe.kind === 'file') return fileAt(probe.path);
-    const found = this.processOf(probe.program);
-    return found?.log?.file ?? fileAt(found?.logFile ?? table.logs.get(probe.program));
+    const process = this.processOf(probe.program);
+    return process?.log?.file ?? fileAt(process?.logFile ?? table.logs.get(probe.program));
   }
 
   private writtenBackOf(probe: HostProbe): ReturnType<File['writtenBack']> | undefined {

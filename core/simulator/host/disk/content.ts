@@ -81,12 +81,13 @@ export class PagedContent {
   private resize(size: number): void {
     const last = Math.floor(size / PAGE_BYTES);
     if (size < this.size && last < this.pages.length) {
-      const rest = size % PAGE_BYTES;
+      const tailBytes = size % PAGE_BYTES;
       this.pages.length = last + 1;
-      const page = rest > 0 ? this.pages[last] : undefined;
+      const page = tailBytes > 0 ? this.pages[last] : undefined;
       // A DataNode replaces its last checksum with each packet, which must not copy the page.
-      if (page && page === this.writablePage) page.fill(0, rest, this.size - last * PAGE_BYTES);
-      else this.pages[last] = page?.subarray(0, rest);
+      if (page && page === this.writablePage)
+        page.fill(0, tailBytes, this.size - last * PAGE_BYTES);
+      else this.pages[last] = page?.subarray(0, tailBytes);
     }
     this.size = size;
   }

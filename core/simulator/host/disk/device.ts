@@ -219,11 +219,11 @@ export class DiskDevice {
   stat(path: string): FileStat {
     const node = this.tree.get(path);
     const { modifiedMs, owner, group, mode } = node;
-    const rest = { modifiedMs, owner, group, mode };
+    const attributes = { modifiedMs, owner, group, mode };
     if (node instanceof Directory) {
-      return { kind: 'directory', size: 4096, executable: true, ...rest };
+      return { kind: 'directory', size: 4096, executable: true, ...attributes };
     }
-    return { kind: 'file', size: node.size, executable: node.executable, ...rest };
+    return { kind: 'file', size: node.size, executable: node.executable, ...attributes };
   }
 
   readLink(path: string): SymbolicLink | undefined {

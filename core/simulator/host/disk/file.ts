@@ -117,8 +117,8 @@ export class File {
 
   /** How many of the unsynced writes have been written back by this time, and when the next one is due. */
   writtenBack(timeUs: number): { readonly count: number; readonly nextUs: number } {
-    const first = this.dueUs.findIndex((dueUs) => dueUs > timeUs);
-    const count = first < 0 ? this.dueUs.length : first;
+    const firstPending = this.dueUs.findIndex((dueUs) => dueUs > timeUs);
+    const count = firstPending < 0 ? this.dueUs.length : firstPending;
     return { count, nextUs: this.dueUs[count] ?? NEVER_US };
   }
 

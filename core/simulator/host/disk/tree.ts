@@ -87,8 +87,8 @@ export class DirectoryTree {
 
   /** Opens or creates the file at `path`. Its directory must exist. */
   create(path: string): File {
-    const found = this.find(path);
-    if (found) return found instanceof File ? found : fail('EISDIR', path);
+    const node = this.find(path);
+    if (node) return node instanceof File ? node : fail('EISDIR', path);
     const file = new File();
     this.place(path, file);
     return file;
@@ -101,9 +101,9 @@ export class DirectoryTree {
   }
 
   mkdir(path: string, parents: boolean): void {
-    const found = this.find(path);
-    if (found) {
-      if (!(parents && found instanceof Directory)) fail('EEXIST', path);
+    const node = this.find(path);
+    if (node) {
+      if (!(parents && node instanceof Directory)) fail('EEXIST', path);
       return;
     }
     if (parents) this.mkdir(parentOf(path), true);
@@ -200,8 +200,8 @@ export class DirectoryTree {
 
   /** Returns undefined for the root, or if the parent directory does not exist. */
   private locate(path: string): Location | undefined {
-    const known = this.locations.get(path);
-    if (known) return known;
+    const cached = this.locations.get(path);
+    if (cached) return cached;
     const { names } = parsePath(path);
     const name = names.at(-1);
     const parent = this.walk(names, names.length - 1);
@@ -213,8 +213,8 @@ export class DirectoryTree {
   }
 
   private split(path: string): Location {
-    const known = this.locations.get(path);
-    if (known) return known;
+    const cached = this.locations.get(path);
+    if (cached) return cached;
     const { names, parent: above } = parsePath(path);
     const name = names.at(-1);
     if (name === undefined) return fail('EEXIST', path);
@@ -270,8 +270,8 @@ const parsedPaths = new Map<string, Path>();
 const MAX_CACHED_PATHS = 10_000;
 
 function parsePath(path: string): Path {
-  const found = parsedPaths.get(path);
-  if (found) return found;
+  const cached = parsedPaths.get(path);
+  if (cached) return cached;
   if (parsedPaths.size >= MAX_CACHED_PATHS) {
     parsedPaths.clear();
     internedNames.clear();

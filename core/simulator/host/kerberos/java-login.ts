@@ -33,10 +33,10 @@ export class JavaLogin {
 
   /** Logs in from the ticket cache that `kinit` wrote. Returns undefined if it has no valid ticket. */
   static withCache(sys: System): JavaLogin | undefined {
-    const found = readTicketCache(sys);
-    const granting = found?.tickets?.[0];
-    if (!found || !granting || granting.endsMs <= sys.clock.wall()) return undefined;
-    return new JavaLogin(sys, found.principal, granting, undefined);
+    const ticketCache = readTicketCache(sys);
+    const granting = ticketCache?.tickets?.[0];
+    if (!ticketCache || !granting || granting.endsMs <= sys.clock.wall()) return undefined;
+    return new JavaLogin(sys, ticketCache.principal, granting, undefined);
   }
 
   get realm(): string {
@@ -104,13 +104,13 @@ export function acceptTicket(
 ): string {
   const now = sys.clock.wall();
   // Reread the keytab for each client, because it may have changed since the login.
-  const all = keytab === undefined ? [] : keysIn(sys, keytab);
-  const keys = all.filter(({ principal }) => principal === ticket.server);
+  const keytabKeys = keytab === undefined ? [] : keysIn(sys, keytab);
+  const keys = keytabKeys.filter(({ principal }) => principal === ticket.server);
   if (keys.length === 0) throw new JavaLoginError(NO_KEY);
 
-  const own = keys.find(({ kvno }) => kvno === ticket.kvno);
-  if (!own) throw new JavaLoginError('Specified version of key is not available (44)');
-  if (own.key !== ticket.key) throw new JavaLoginError('Checksum failed');
+  const ticketKey = keys.find(({ kvno }) => kvno === ticket.kvno);
+  if (!ticketKey) throw new JavaLoginError('Specified version of key is not available (44)');
+  if (ticketKey.key !== ticket.key) throw new JavaLoginError('Checksum failed');
   if (Math.abs(clientMs - now) > MAX_SKEW_MS) throw new JavaLoginError('Clock skew too great (37)');
   if (ticket.endsMs + MAX_SKEW_MS < now) throw new JavaLoginError('Ticket expired (32)');
   return ticket.client;

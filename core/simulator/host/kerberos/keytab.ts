@@ -34,8 +34,8 @@ export function parseJsonLines<T extends object>(text: string): T[] {
 }
 
 export function newestKey(entries: readonly KeytabEntry[], principal: string) {
-  const own = entries.filter((entry) => entry.principal === principal);
-  return own.sort((a, b) => a.kvno - b.kvno).at(-1);
+  const principalEntries = entries.filter((entry) => entry.principal === principal);
+  return principalEntries.sort((a, b) => a.kvno - b.kvno).at(-1);
 }
 
 /** Derives a key from a password (Kerberos `string-to-key`). */

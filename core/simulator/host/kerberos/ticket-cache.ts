@@ -43,6 +43,6 @@ export function writeTicketCache(sys: System, path: string, ticket: Ticket): voi
 
 export function userId(sys: System): string {
   const accounts = sys.disk.exists('/etc/passwd') ? sys.disk.readText('/etc/passwd') : '';
-  const own = accounts.split('\n').find((line) => line.startsWith(`${sys.user}:`));
-  return own?.split(':')[2] ?? '0';
+  const account = accounts.split('\n').find((line) => line.startsWith(`${sys.user}:`));
+  return account?.split(':')[2] ?? '0';
 }

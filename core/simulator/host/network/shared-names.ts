@@ -25,22 +25,27 @@ export class SharedNames {
   }
 
   noteListening(host: string, ports: readonly number[], nowUs: number): void {
-    const known = getOrCreate(this.servesUntilUs, host, () => new Map<number, number>());
-    for (const [port, untilUs] of known) known.set(port, Math.min(untilUs, nowUs + GRACE_US));
-    for (const port of ports) known.set(port, Number.POSITIVE_INFINITY);
+    const deadlinesUs = getOrCreate(this.servesUntilUs, host, () => new Map<number, number>());
+    for (const [port, untilUs] of deadlinesUs)
+      deadlinesUs.set(port, Math.min(untilUs, nowUs + GRACE_US));
+    for (const port of ports) deadlinesUs.set(port, Number.POSITIVE_INFINITY);
   }
 
   /** The address for a connection. Undefined if the name is not shared. */
   connectTo(name: string, port: number, nowUs: number): string | undefined {
-    const all = this.hostsOf(name);
-    const serving = all.filter((host) => nowUs < (this.servesUntilUs.get(host)?.get(port) ?? 0));
-    return this.anyOf(serving.length > 0 ? serving : all);
+    const namedHosts = this.hostsOf(name);
+    const serving = namedHosts.filter(
+      (host) => nowUs < (this.servesUntilUs.get(host)?.get(port) ?? 0),
+    );
+    return this.anyOf(serving.length > 0 ? serving : namedHosts);
   }
 
   /** A daemon that looks up a name of its own host, as to bind to it, gets that host. */
   resolve(name: string): string | undefined {
-    const all = this.hostsOf(name);
-    return all.includes(this.names.self.name) ? this.names.self.address : this.anyOf(all);
+    const namedHosts = this.hostsOf(name);
+    return namedHosts.includes(this.names.self.name)
+      ? this.names.self.address
+      : this.anyOf(namedHosts);
   }
 
   private hostsOf(name: string): readonly string[] {

@@ -119,8 +119,8 @@ export class Transmitter {
     if (this.retry || this.confirm) return;
     const { lane } = this.stack;
     const syn = this.waiting[0]?.kind === 'syn' || this.waiting[0]?.kind === 'syn-ack';
-    const first = syn ? FIRST_SYN_RETRY_DELAY : FIRST_RETRY_DELAY;
-    const delay = Math.min(first * 2 ** this.attempt, MAX_RETRY_DELAY);
+    const firstDelay = syn ? FIRST_SYN_RETRY_DELAY : FIRST_RETRY_DELAY;
+    const delay = Math.min(firstDelay * 2 ** this.attempt, MAX_RETRY_DELAY);
     this.retry = lane.at(lane.now + delay, () => this.retransmit(syn));
   }
 

@@ -13,11 +13,11 @@ export function findExecutable(
   const candidates = name.includes('/')
     ? [name.startsWith('/') ? name : `${cwd}/${name}`]
     : (env.get('PATH') ?? '').split(':').map((directory) => `${directory || cwd}/${name}`);
-  const found = candidates.filter((path) => disk.exists(path));
-  const runnable = found.find((path) => {
+  const existing = candidates.filter((path) => disk.exists(path));
+  const runnable = existing.find((path) => {
     const { kind, executable } = disk.stat(path);
     return kind === 'file' && executable;
   });
   if (runnable !== undefined) return runnable;
-  throw new SystemError(found.length > 0 ? 'EACCES' : 'ENOENT', name);
+  throw new SystemError(existing.length > 0 ? 'EACCES' : 'ENOENT', name);
 }

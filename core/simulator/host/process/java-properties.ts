@@ -12,6 +12,6 @@ export function javaProperties(options: readonly string[]): ReadonlyMap<string, 
 
 /** Returns the system properties with which this process was started. */
 export function ownProperties(sys: System): ReadonlyMap<string, string> {
-  const own = sys.processes().find(({ pid }) => pid === sys.pid);
-  return javaProperties(own?.java ?? []);
+  const process = sys.processes().find(({ pid }) => pid === sys.pid);
+  return javaProperties(process?.java ?? []);
 }

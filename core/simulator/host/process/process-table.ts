@@ -203,8 +203,8 @@ export class ProcessTable implements HostProcesses {
       const { pid, ppid, program, argv, java, mainClass, stopped, user } = process;
       const { name, jvm } = program;
       const elapsedMs = (this.machine.lane.now - process.startedMicros) / 1_000;
-      const ofJava = { ...(java && { java }), ...(mainClass && { mainClass }) };
-      return { pid, ppid, program: name, jvm, argv, elapsedMs, stopped, user, ...ofJava };
+      const javaFields = { ...(java && { java }), ...(mainClass && { mainClass }) };
+      return { pid, ppid, program: name, jvm, argv, elapsedMs, stopped, user, ...javaFields };
     });
   }
 

@@ -10,10 +10,10 @@ export class PromiseWaiters {
 
   /** @returns a function that unregisters the sleep */
   add(until: PromiseLike<unknown>, wake: Wake): () => void {
-    const known = this.waiting.get(until);
-    const wakes = known ?? new Set<Wake>();
+    const existing = this.waiting.get(until);
+    const wakes = existing ?? new Set<Wake>();
     wakes.add(wake);
-    if (!known) {
+    if (!existing) {
       this.waiting.set(until, wakes);
       const end = () => {
         this.waiting.delete(until);

@@ -210,13 +210,13 @@ export class ProcessInput implements InputStream {
   unread(unused: Uint8Array, readAheadBytes = 0): void {
     const bytes = this.source instanceof BytePipe ? unused.subarray(readAheadBytes) : unused;
     if (bytes.length === 0) return;
-    const rest = concatBytes(this.buffered.length > 0 ? [bytes, this.buffered] : [bytes]);
+    const unread = concatBytes(this.buffered.length > 0 ? [bytes, this.buffered] : [bytes]);
     if (this.interactive || !this.source.unread) {
-      this.buffered = rest;
+      this.buffered = unread;
       return;
     }
 
-    this.source.unread(rest);
+    this.source.unread(unread);
     this.buffered = new Uint8Array(0);
     this.ended = false;
     this.hasGivenBack = true;

@@ -154,8 +154,12 @@ export class HostAudit {
   changesDisk(process: Process, call: string): void {
     this.calls.system(process, call);
     // What a child process writes counts for the role that has started it.
-    for (let one: Process | undefined = process; one; one = this.living.get(one.ppid))
-      if (one.program.kind === 'role') this.useOf(one).changesDisk = true;
+    for (
+      let ancestor: Process | undefined = process;
+      ancestor;
+      ancestor = this.living.get(ancestor.ppid)
+    )
+      if (ancestor.program.kind === 'role') this.useOf(ancestor).changesDisk = true;
   }
 
   listens(process: Process, port: number): void {
