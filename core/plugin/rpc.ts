@@ -61,6 +61,7 @@ export class StandbyError extends ProgramError {
 const TYPE = 'application/x-quorate-rpc';
 const STATUS = { done: 200, refused: 409, standby: 503 } as const;
 const RETRY_PAUSE_MS = 500;
+const HOST_AND_PORT = /^[\w.-]+:\d+$/;
 
 /**
  * Serves methods on a port. Arguments and results may be JSON values, `bigint` or `Uint8Array`. A `ProgramError`
@@ -99,17 +100,94 @@ export function connectRpc<P>(
   servers: string | readonly string[],
   { timeoutMs = 10_000, timeoutKey, waitMs = 60_000, idempotent = [] }: RpcOptions<P> = {},
 ): Remote<P> {
-  const all = [servers].flat().flatMap((list) => list.split(',').map((part) => part.trim()));
-  if (all.length === 0 || !all.every((server) => /^[\w.-]+:\d+$/.test(server))) {
+  const client = new FailoverClient(sys, parseServers(servers), {
+    timeoutMs,
+    timeoutKey,
+    waitMs,
+    idempotent,
+  });
+
+  return new Proxy({} as Remote<P>, {
+    // Exclude `then`, or `await` would treat the proxy as a promise.
+    get: (_, name) =>
+      typeof name === 'string' && name !== 'then'
+        ? (...args: unknown[]) => client.call(name, args)
+        : undefined,
+  });
+}
+
+function parseServers(servers: string | readonly string[]): string[] {
+  const addresses = [servers].flat().flatMap((list) => list.split(',').map((part) => part.trim()));
+  if (addresses.length === 0 || !addresses.every((address) => HOST_AND_PORT.test(address))) {
     throw new ProgramError(`\`${servers}\` is not a list of servers, such as m1:7000,m2:7000`);
   }
-  let active = 0;
+  return addresses;
+}
 
-  /** Returns the result of the call, or the reason why this server returned no result. */
-  async function callServer(server: string, name: string, sent: RequestOptions) {
+interface ClientSettings {
+  readonly timeoutMs: number;
+  readonly timeoutKey: string | undefined;
+  readonly waitMs: number;
+  readonly idempotent: readonly PropertyKey[];
+}
+
+/** The result of a call on one server, or else why that server returned none. */
+interface Attempt {
+  readonly value?: unknown;
+  readonly why?: string;
+  readonly mayHaveRun?: boolean;
+}
+
+class FailoverClient {
+  /** The index of the server that the next call tries first. */
+  private active = 0;
+
+  constructor(
+    private readonly sys: System,
+    private readonly servers: readonly string[],
+    private readonly settings: ClientSettings,
+  ) {}
+
+  async call(name: string, args: readonly unknown[]): Promise<unknown> {
+    const { sys, servers } = this;
+    const { waitMs, idempotent } = this.settings;
+    const sent = encodeCall(name, args, sys.callOrigin());
+    const deadlineMs = sys.clock.monotonic() + waitMs;
+
+    let outcome: RpcError['outcome'] = 'unserved';
+    for (;;) {
+      const reasons: string[] = [];
+      for (
+        let index = this.active;
+        reasons.length < servers.length;
+        index = this.indexAfter(index)
+      ) {
+        const { why, value, mayHaveRun } = await this.callServer(servers[index]!, name, sent);
+        if (why === undefined) {
+          this.active = index;
+          return value;
+        }
+
+        this.active = this.indexAfter(index);
+        if (mayHaveRun) outcome = 'unknown';
+        if (mayHaveRun && !idempotent.includes(name)) throw new RpcError(why, outcome);
+        reasons.push(why);
+      }
+
+      if (sys.clock.monotonic() >= deadlineMs) throw new RpcError(reasons.join('; '), outcome);
+      await sys.sleep(RETRY_PAUSE_MS);
+    }
+  }
+
+  private indexAfter(index: number): number {
+    return (index + 1) % this.servers.length;
+  }
+
+  private async callServer(server: string, name: string, sent: RequestOptions): Promise<Attempt> {
+    const { timeoutMs, timeoutKey } = this.settings;
     try {
       const url = `http://${server}/rpc/${encodeURIComponent(name)}`;
-      const { status, headers, body } = await request(sys, url, {
+      const { status, headers, body } = await request(this.sys, url, {
         ...sent,
         timeoutMs,
         timeoutKey,
@@ -126,45 +204,16 @@ export function connectRpc<P>(
       return { why: error.message, mayHaveRun: error.wasSent };
     }
   }
+}
 
-  async function call(name: string, args: readonly unknown[]): Promise<unknown> {
-    const paths = () => (typeof args[0] === 'string' ? [args[0]] : []);
-    const origin = sys.callOrigin();
-    const description = {
-      protocol: 'rpc',
-      method: name,
-      paths,
-      origin,
-      args: () => args,
-      result: resultIn,
-    };
-    const sent = { ...encodeValues(args), call: description };
-    const deadlineMs = sys.clock.monotonic() + waitMs;
-
-    let outcome: RpcError['outcome'] = 'unserved';
-    for (;;) {
-      const reasons: string[] = [];
-      for (let at = active; reasons.length < all.length; at = (at + 1) % all.length) {
-        const { why, value, mayHaveRun } = await callServer(all[at]!, name, sent);
-        active = why === undefined ? at : (at + 1) % all.length;
-        if (why === undefined) return value;
-        if (mayHaveRun) outcome = 'unknown';
-        if (mayHaveRun && !idempotent.includes(name as keyof P)) throw new RpcError(why, outcome);
-        reasons.push(why);
-      }
-      if (sys.clock.monotonic() >= deadlineMs) throw new RpcError(reasons.join('; '), outcome);
-
-      await sys.sleep(RETRY_PAUSE_MS);
-    }
-  }
-
-  return new Proxy({} as Remote<P>, {
-    // Exclude `then`, or `await` would treat the proxy as a promise.
-    get: (_, name) =>
-      typeof name === 'string' && name !== 'then'
-        ? (...args: unknown[]) => call(name, args)
-        : undefined,
-  });
+function encodeCall(
+  method: string,
+  args: readonly unknown[],
+  origin: ReturnType<System['callOrigin']>,
+) {
+  const paths = () => (typeof args[0] === 'string' ? [args[0]] : []);
+  const call = { protocol: 'rpc', method, paths, origin, args: () => args, result: resultIn };
+  return { ...encodeValues(args), call };
 }
 
 function errorOf({ status, headers, body }: ClientResponse): string | undefined {

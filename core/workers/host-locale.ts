@@ -6,6 +6,8 @@
 import { localizeTemporal } from '../base/util/temporal-locale.ts';
 import { type Callable, isSimulated, wrapFunction } from './traps.ts';
 
+const CONSTRUCTOR_EXCEPT_LOCALE = /^(?!Locale$)[A-Z]/;
+
 const LOCALE = 'en-US';
 const PARTS = ['FullYear', 'Month', 'Date', 'Day', 'Hours', 'Minutes', 'Seconds'];
 /** A time zone at the end of a date, such as `Z`, `PST`, `+02:00` or `GMT+0200 (CEST)`. */
@@ -16,8 +18,9 @@ const ISO_DAY = /^([+-]\d\d)?\d{4}(-\d\d){0,2}$/;
 export function useHostLocale(): void {
   useUtc();
 
-  // All constructors of `Intl` except `Intl.Locale`.
-  const formats = Object.getOwnPropertyNames(Intl).filter((name) => /^(?!Locale$)[A-Z]/.test(name));
+  const formats = Object.getOwnPropertyNames(Intl).filter((name) =>
+    CONSTRUCTOR_EXCEPT_LOCALE.test(name),
+  );
   for (const name of formats) change(Intl, name, (all) => localized(all));
 
   for (const { prototype } of [Date, Number, BigInt, String]) {

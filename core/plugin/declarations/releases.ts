@@ -146,23 +146,33 @@ export function releaseDifferencesFor(
   const product = plugins.find(({ name }) => name === plugin)?.releases?.product;
   const versions = { ...named, ...product?.bundles?.(named) };
   const differences = plugins.flatMap(({ releases }) => differencesIn(releases, versions));
-  const renamed = differences.filter((difference) => 'renamedKey' in difference);
-  const keys = differences.filter((difference) => 'key' in difference);
   const minimumJava = product && minimumJavaOf(product, named[product.name] ?? product.modelled);
 
   return {
     versions,
     ...(minimumJava && { minimumJava }),
-    defaults: Object.fromEntries(
-      keys.flatMap(({ key, default: value }) => (value === undefined ? [] : [[key, value]])),
-    ),
-    missingKeys: keys.filter(({ isMissing }) => isMissing).map(({ key }) => key),
-    ...(renamed.length > 0 && {
-      formerNames: Object.fromEntries(renamed.map((entry) => [entry.renamedKey, entry.formerName])),
-    }),
+    ...keyDifferencesIn(differences),
     behaviours: differences.flatMap((entry) => ('behaviour' in entry ? entry.behaviour : [])),
     fixedBugs: differences.flatMap((entry) => ('fixedBug' in entry ? entry.fixedBug : [])),
   };
+}
+
+function keyDifferencesIn(
+  differences: readonly ReleaseDifference[],
+): Pick<Release, 'defaults' | 'missingKeys' | 'formerNames'> {
+  const defaults: Record<string, string> = {};
+  const missingKeys: string[] = [];
+  const formerNames: Record<string, string> = {};
+
+  for (const difference of differences) {
+    if ('renamedKey' in difference) formerNames[difference.renamedKey] = difference.formerName;
+    if (!('key' in difference)) continue;
+    if (difference.default !== undefined) defaults[difference.key] = difference.default;
+    if (difference.isMissing) missingKeys.push(difference.key);
+  }
+
+  const hasRenamedKeys = Object.keys(formerNames).length > 0;
+  return { defaults, missingKeys, ...(hasRenamedKeys && { formerNames }) };
 }
 
 /** What the named releases do that the simulation does not, with the verdicts that it can change. */

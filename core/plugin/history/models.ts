@@ -118,43 +118,68 @@ function queueOfUniqueValues(
     }
   }
 
-  const enqueueOf = (value: unknown) => enqueues.get(valueKey(value))!;
-  const endOf = (value: unknown) => enqueueOf(value).endMs ?? Number.POSITIVE_INFINITY;
-
-  /** Whether a timed-out enqueue can be placed just before the value's only dequeue, or dropped. */
-  const skipsQueue = (value: unknown) => {
-    const [first, second] = dequeues.get(valueKey(value)) ?? [];
-    const enqueue = enqueueOf(value);
-    return !isComplete(enqueue) && !second && (!first || enqueue.startMs < first.startMs);
-  };
-
-  const dequeue = (state: readonly unknown[], value: unknown) => {
-    if (!enqueues.has(valueKey(value))) return undefined;
-
-    const position = state.findIndex((other) => isEqual(other, value));
-    if (position === -1 && !skipsQueue(value)) return undefined;
-
-    const { startMs, client } = enqueueOf(value);
-    const earlier = position === -1 ? state : state.slice(0, position);
-    const isAhead = (other: unknown) =>
-      endOf(other) < startMs || (endOf(other) === startMs && enqueueOf(other).client === client);
-    return earlier.some(isAhead) ? undefined : state.filter((_, i) => i !== position);
-  };
-
+  const values = new UniqueValues(enqueues, dequeues);
   return {
     init: () => [],
     step(state, input, output) {
-      const { op, value } = input;
-      if (op === 'enqueue') {
-        return skipsQueue(value) ? state : [...state, value].sort((a, b) => endOf(a) - endOf(b));
-      }
-      if (op !== 'dequeue' || output === null) return queue.step(state, input, output);
+      if (input.op === 'enqueue') return values.enqueue(state, input.value);
+      if (input.op !== 'dequeue' || output === null) return queue.step(state, input, output);
 
       // A timed-out dequeue matters only for a value that no completed dequeue returned.
-      const taken = output ?? state.find((other) => !dequeues.has(valueKey(other)));
-      return dequeue(state, taken);
+      return values.dequeue(state, output ?? values.firstUnreturned(state));
     },
   };
+}
+
+/** The transitions of `queueOfUniqueValues`. Both maps are indexed by `valueKey`. */
+class UniqueValues {
+  constructor(
+    private readonly enqueues: ReadonlyMap<string, HistoryOperation>,
+    private readonly dequeues: ReadonlyMap<string, readonly HistoryOperation[]>,
+  ) {}
+
+  enqueue(state: readonly unknown[], value: unknown): readonly unknown[] {
+    if (this.skipsQueue(value)) return state;
+    return [...state, value].sort((a, b) => this.enqueueEndMs(a) - this.enqueueEndMs(b));
+  }
+
+  /** Undefined if the value cannot be at the head of the queue. */
+  dequeue(state: readonly unknown[], value: unknown): readonly unknown[] | undefined {
+    const enqueue = this.enqueues.get(valueKey(value));
+    if (!enqueue) return undefined;
+
+    const position = state.findIndex((queued) => isEqual(queued, value));
+    const isQueued = position !== -1;
+    if (!isQueued && !this.skipsQueue(value)) return undefined;
+
+    const earlier = isQueued ? state.slice(0, position) : state;
+    if (earlier.some((queued) => this.wasEnqueuedBefore(queued, enqueue))) return undefined;
+    return state.filter((_, index) => index !== position);
+  }
+
+  firstUnreturned(state: readonly unknown[]): unknown {
+    return state.find((queued) => !this.dequeues.has(valueKey(queued)));
+  }
+
+  /** Whether a timed-out enqueue can be placed just before the value's only dequeue, or dropped. */
+  private skipsQueue(value: unknown): boolean {
+    const [first, second] = this.dequeues.get(valueKey(value)) ?? [];
+    const enqueue = this.enqueueOf(value);
+    return !isComplete(enqueue) && !second && (!first || enqueue.startMs < first.startMs);
+  }
+
+  private wasEnqueuedBefore(value: unknown, { startMs, client }: HistoryOperation): boolean {
+    const endMs = this.enqueueEndMs(value);
+    return endMs < startMs || (endMs === startMs && this.enqueueOf(value).client === client);
+  }
+
+  private enqueueEndMs(value: unknown): number {
+    return this.enqueueOf(value).endMs ?? Number.POSITIVE_INFINITY;
+  }
+
+  private enqueueOf(value: unknown): HistoryOperation {
+    return this.enqueues.get(valueKey(value))!;
+  }
 }
 
 /** Whether `model` is the built-in model. The optimizations are unsound for variants like `{ ...queue, step }`. */

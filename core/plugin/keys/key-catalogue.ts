@@ -152,37 +152,66 @@ class KeyCatalogue {
 
   private lookUp(file: string, written: string): KnownKey {
     const files = this.registry.configurationFiles;
-    // Map a former name to the current one, since advice for an earlier release uses that release's name.
-    const [key = written] = [...files.values()].flatMap(({ definition: { renamed = {} } }) =>
-      Object.hasOwn(renamed, written) ? renamed[written]! : [],
-    );
-    const own = files.get(file);
+    const key = currentNameOf(written, files);
+    const usual = declaredDefaultOf(key, files);
+    const entry = files.get(file);
+    // A file that declares no `reads` counts every key as simulated.
+    const readsEveryKey = !entry?.definition.reads;
 
-    // Hadoop's programs merge their files, so a property may be set in a file other than the one that declares it.
-    const merged = [...files].filter(
-      ([name, { definition }]) =>
-        own?.definition.readWith?.includes(name) || definition.readWith?.includes(file),
-    );
-    const pieces = [...(own ? [own] : []), ...merged.map(([, piece]) => piece)];
-    const { type, plugin = own?.plugin } =
-      pieces
-        .map(({ definition, plugin }) => ({ type: typeOfKey(definition, key), plugin }))
-        .find(({ type }) => type) ?? {};
-
-    const [usual] = [...files.values()].flatMap(
-      ({ definition }) =>
-        definition.keys[key]?.default?.toString() ?? definition.defaultOf?.(key) ?? [],
-    );
+    const declaration = findDeclaration(key, file, files);
+    if (declaration) {
+      const { type, plugin } = declaration;
+      return { ...type.facts, type, plugin, usual, isSimulated: readsEveryKey || !type.inert };
+    }
 
     // A built-in plugin's `reads` does not prove that a property is simulated: it also lists properties that are only
     // validated or reported.
-    const isListed = !BUILT_IN_PLUGINS.includes(plugin ?? '') && own?.definition.reads?.(key);
-    // If the file declares no `reads`, every key counts as simulated. Otherwise a declared key does unless it is
-    // `inert`, and an undeclared key does only if a user's plugin lists it.
-    const isSimulated = !own?.definition.reads || (type ? !type.inert : isListed === true);
-    const facts = type ? type.facts : key === '' ? undefined : own?.definition.factsOf?.(key);
-    return { ...facts, type, plugin, usual, isSimulated };
+    const plugin = entry?.plugin;
+    const isListed =
+      !BUILT_IN_PLUGINS.includes(plugin ?? '') && entry?.definition.reads?.(key) === true;
+    const facts = key === '' ? undefined : entry?.definition.factsOf?.(key);
+    return { ...facts, type: undefined, plugin, usual, isSimulated: readsEveryKey || isListed };
   }
+}
+
+type ConfigurationFiles = Registry['configurationFiles'];
+
+/** Advice for an earlier release uses that release's name for a property. */
+function currentNameOf(written: string, files: ConfigurationFiles): string {
+  for (const { definition } of files.values()) {
+    const { renamed = {} } = definition;
+    if (Object.hasOwn(renamed, written)) return renamed[written]!;
+  }
+  return written;
+}
+
+function declaredDefaultOf(key: string, files: ConfigurationFiles): string | undefined {
+  const [value] = [...files.values()].flatMap(
+    ({ definition }) =>
+      definition.keys[key]?.default?.toString() ?? definition.defaultOf?.(key) ?? [],
+  );
+  return value;
+}
+
+/** Hadoop's programs merge their files, so a property may be set in a file other than the one that declares it. */
+function findDeclaration(
+  key: string,
+  file: string,
+  files: ConfigurationFiles,
+): { type: Type<unknown>; plugin: string } | undefined {
+  const entry = files.get(file);
+  const candidates = entry ? [entry] : [];
+  for (const [name, candidate] of files) {
+    const isMerged =
+      entry?.definition.readWith?.includes(name) || candidate.definition.readWith?.includes(file);
+    if (isMerged) candidates.push(candidate);
+  }
+
+  for (const { definition, plugin } of candidates) {
+    const type = typeOfKey(definition, key);
+    if (type) return { type, plugin };
+  }
+  return undefined;
 }
 
 /** Whether any value refers to the property as `${key}`. Daemons may then depend on it without reading it directly. */

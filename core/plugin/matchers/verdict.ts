@@ -28,7 +28,7 @@ import type { Matcher } from './matcher.ts';
 export function combineVerdicts<H extends Truth>(
   verdicts: readonly Verdict<H>[],
 ): Verdict<H | boolean> {
-  const truths = verdicts.map(({ holds }) => (holds === 'unknown' ? holds : Boolean(holds)));
+  const truths = verdicts.map(truthOf);
   const failing = verdicts.filter((_, at) => truths[at] !== true);
   const shown = failing.length > 0 ? failing : verdicts;
 
@@ -55,6 +55,11 @@ export function combineVerdicts<H extends Truth>(
       return failing.flatMap(({ violations = [] }) => violations);
     },
   };
+}
+
+/** A plugin in JavaScript may return any truthy or falsy value. */
+function truthOf({ holds }: Verdict<Truth>): Truth {
+  return holds === 'unknown' ? holds : Boolean(holds);
 }
 
 /** Returns the verdict of `any` or `not`. Its description covers all nested checks, and is computed lazily. */

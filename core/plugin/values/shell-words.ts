@@ -1,5 +1,8 @@
 /** Builds command lines from values, which may come from a file or over the network and must stay text. */
 
+/** To bash, `$)`, `$/` and `$|` are literal. */
+const SPECIAL_IN_DOUBLE_QUOTES = /["`\\!]|\$[^)/|]/;
+
 /** Shell code. `sh` inserts it as it is, and quotes everything else. */
 export class ShellLine {
   constructor(private readonly text: string) {}
@@ -24,8 +27,7 @@ export function sh(code: TemplateStringsArray, ...values: readonly ShellWord[]):
 /** Quotes a word, preferring double quotes: they stay readable if the whole command is quoted again, as checks are. */
 function inCommand(text: string): string {
   const word = quoted(text);
-  // Keep the single quotes if bash would interpret a character inside double ones. `$)`, `$/` and `$|` are literal.
-  return word.startsWith("'") && !/["`\\!]|\$[^)/|]/.test(text) ? `"${text}"` : word;
+  return word.startsWith("'") && !SPECIAL_IN_DOUBLE_QUOTES.test(text) ? `"${text}"` : word;
 }
 
 /** Matches text that would be interpreted: control characters by a terminal, `~~~` by Markdown, `${{` by a scenario. */

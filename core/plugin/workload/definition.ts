@@ -53,19 +53,17 @@ interface SharedWorkload extends ServiceClient {
 export function sharedWorkload(service: SharedWorkload): WorkloadDefinition {
   const { role, model, defaults, pinsByDefault } = service;
   const hasKeys = service.operations.every(({ fields }) => fields.includes('key'));
+  const collectionOptions = isCollectionName(model) ? COLLECTION_OPTIONS : {};
   const options = {
     ...clientOptions(defaults),
-    ...((isCollectionName(model) ? COLLECTION_OPTIONS : {}) as typeof COLLECTION_OPTIONS),
+    ...(collectionOptions as typeof COLLECTION_OPTIONS),
   };
 
   const definition: WorkloadDefinition<typeof options> = {
     summary: `Sends random operations to ${role}, and checks their history`,
     options,
     example: {},
-    model: ({ allow = defaults.allow }) =>
-      isCollectionName(model)
-        ? { collection: model, allow }
-        : (service.loadModel?.(model) ?? (model as ModelName)),
+    model: ({ allow = defaults.allow }) => modelOf(service, allow),
     fromCluster: (_, cluster) => ({ servers: hostsWithRole(role, cluster) }),
     // A model without keys has one object per cluster. Workloads with different servers may use different clusters.
     placeOfKeys: ({ servers = [] }) => (hasKeys ? '' : servers.toSorted().join()),
@@ -76,12 +74,20 @@ export function sharedWorkload(service: SharedWorkload): WorkloadDefinition {
 
       const catchUpMs = given['catch-up'] ?? (defaults['catch-up'] ?? CATCH_UP_US) / 1_000;
       const settings = { service, servers, keys, everyMs, timeoutMs, catchUpMs };
-      const pins = given.staying ?? (pinsByDefault && servers.length > 1);
-      await runClients(new Requests(sys, operations, settings), clients, pins ? servers : []);
+      const pinsClients = given.staying ?? (pinsByDefault && servers.length > 1);
+      const pinnedServers = pinsClients ? servers : [];
+
+      await runClients(new Requests(sys, operations, settings), clients, pinnedServers);
       return 0;
     },
   };
   return definition;
+}
+
+function modelOf(service: SharedWorkload, allow: ClientDefaults['allow']) {
+  const { model } = service;
+  if (isCollectionName(model)) return { collection: model, allow };
+  return service.loadModel?.(model) ?? (model as ModelName);
 }
 
 function clientOptions({ clients, keys, every, timeout }: ClientDefaults) {

@@ -1,9 +1,9 @@
 /** Fills in the operations of one workload process, has the service perform them, and records them. */
 
 import type { System } from '../../simulator/host/system.ts';
-import type { Operations } from '../declarations/workload.ts';
+import type { Operation, Operations } from '../declarations/workload.ts';
 import { isCollectionName } from '../history/collections/types.ts';
-import type { OperationKind, Outcome, ServiceClient } from './operations.ts';
+import type { OperationKind, OperationRequest, Outcome, ServiceClient } from './operations.ts';
 
 /** Up to this many keys, outages are measured per key. With more, each key is used too rarely for that. */
 const MAX_WATCHED_KEYS = 5;
@@ -29,6 +29,8 @@ export interface Task {
   /** True for a final read, after the timeline. `operation.isFinal` only says that final reads use this operation. */
   readonly isFinal?: boolean;
 }
+
+type RequestValues = Pick<OperationRequest, 'key' | 'expected' | 'value' | 'client'>;
 
 export class Requests {
   sent = 0;
@@ -65,36 +67,19 @@ export class Requests {
     return undefined;
   }
 
-  async attempt(
-    client: Client,
-    { operation, key, isFinal }: Task,
-    server: string,
-  ): Promise<Outcome> {
-    const { sys, operations } = this;
-    const { service, keys, timeoutMs } = this.settings;
-    const { name: op, fields } = operation;
-    // Counters add 1. With distinct amounts, the checker would have to try every sum of timed-out additions.
-    const isUnique = fields.includes('value') && service.model !== 'counter';
-    const value = isUnique ? operations.uniqueValue() : 1;
-
-    // The expected value is never 0, which is the initial value in some services.
-    const expected = fields.includes('expected')
-      ? (this.lastSeen.get(key) ?? operations.uniqueValue())
-      : undefined;
-    const all = { key, expected, value, client: `${sys.host.name}-${client.number}` };
-    const input = Object.fromEntries(
-      Object.entries(all).filter(([field]) => fields.includes(field)),
-    );
-    const what = [op, ...Object.values(input), 'at', server].join(' ');
-
-    const subject = key === undefined || keys > MAX_WATCHED_KEYS ? op : `${op} ${key}`;
-    const call = { client: client.number, input: { op, ...input }, server, isFinal };
-    const recorded = client.isPinned
-      ? operations.beginForHistory(what, call)
-      : operations.begin(what, subject, call);
+  async attempt(client: Client, task: Task, server: string): Promise<Outcome> {
+    const { service, timeoutMs } = this.settings;
+    const { operation, key, isFinal } = task;
+    const values = this.valuesFor(client, task);
+    const recorded = this.begin(client, task, values, server);
     this.sent++;
 
-    const outcome = await service.perform(sys, { ...all, op, server, timeoutMs });
+    const outcome = await service.perform(this.sys, {
+      ...values,
+      op: operation.name,
+      server,
+      timeoutMs,
+    });
     if (outcome.end !== 'acknowledged') {
       // Record a final read that never reached the server as unknown, because `failed` would mean that it was rejected.
       const isUnread = outcome.isUnsent && isFinal && isCollectionName(service.model);
@@ -105,8 +90,39 @@ export class Requests {
     recorded.acknowledged(outcome.output);
 
     // After a write, the key holds the written value, unless the write was a `cas` that returned false.
-    const seen = isUnique && outcome.output !== false ? value : outcome.output;
+    const hasWritten = this.writesUniqueValue(operation) && outcome.output !== false;
+    const seen = hasWritten ? values.value : outcome.output;
     if (typeof seen === 'number') this.lastSeen.set(key, seen);
     return outcome;
+  }
+
+  /** Counters add 1. With distinct amounts, the checker would have to try every sum of timed-out additions. */
+  private writesUniqueValue({ fields }: OperationKind): boolean {
+    return fields.includes('value') && this.settings.service.model !== 'counter';
+  }
+
+  private valuesFor(client: Client, { operation, key }: Task): RequestValues {
+    const { sys, operations } = this;
+    const value = this.writesUniqueValue(operation) ? operations.uniqueValue() : 1;
+    // The expected value is never 0, which is the initial value in some services.
+    const expected = operation.fields.includes('expected')
+      ? (this.lastSeen.get(key) ?? operations.uniqueValue())
+      : undefined;
+
+    return { key, expected, value, client: `${sys.host.name}-${client.number}` };
+  }
+
+  private begin(client: Client, task: Task, values: RequestValues, server: string): Operation {
+    const { name: op, fields } = task.operation;
+    const input = Object.fromEntries(
+      Object.entries(values).filter(([field]) => fields.includes(field)),
+    );
+    const what = [op, ...Object.values(input), 'at', server].join(' ');
+    const call = { client: client.number, input: { op, ...input }, server, isFinal: task.isFinal };
+    if (client.isPinned) return this.operations.beginForHistory(what, call);
+
+    const isKeyWatched = task.key !== undefined && this.settings.keys <= MAX_WATCHED_KEYS;
+    const subject = isKeyWatched ? `${op} ${task.key}` : op;
+    return this.operations.begin(what, subject, call);
   }
 }

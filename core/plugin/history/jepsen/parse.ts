@@ -16,6 +16,14 @@ import { eventError, type JepsenEvent, readEvents } from './events.ts';
 
 type Events = ReadonlyMap<number, JepsenEvent>;
 
+interface HistoryFile {
+  readonly events: Events;
+  readonly form: Form;
+  readonly isOurs: boolean;
+  /** If not, an event's position stands for its time. */
+  readonly hasTimes: boolean;
+}
+
 /**
  * Reads a [history file](docs/reference/histories.md#history-files) for `checkSet`, `checkAppend` or `checkLinearizable`.
  * Failed operations are omitted. @throws TypeError with the position, from 0, of an event that cannot be judged
@@ -28,35 +36,40 @@ export function parseJepsenHistory<Input = unknown, Output = unknown>(
   const events = readEvents(text);
   const eventList = [...events.values()];
   const isOurs = eventList.every((event) => typeof event.client === 'string' && 'final?' in event);
-  const hasTimes = timesAgreeWithOrder(eventList, isOurs);
-  const msAt = (index: number) => (hasTimes ? msOf(events.get(index)!) : index);
+  const file = { events, form, isOurs, hasTimes: timesAgreeWithOrder(eventList, isOurs) };
 
-  const callAt = (index: number) => callOf(form, events.get(index)!, index, isOurs);
-  const operations = [...pairsOf(events)].flatMap(([start, end]): HistoryOperation | [] => {
-    const invocation = events.get(start)!;
-    const completion = end === undefined ? undefined : events.get(end);
-    const sent = {
-      client: isOurs ? invocation.client! : invocation.process,
-      input: callAt(start).input,
-      startMs: msAt(start),
-      server: invocation.node ?? completion?.node,
-      isFinal: Boolean(invocation['final?'] || completion?.['final?']),
-    };
+  const operations = [...pairsOf(events)].flatMap(
+    ([start, end]) => operationOf(file, start, end) ?? [],
+  );
 
-    if (!completion || completion.type === 'info') return sent;
-    if (completion.type === 'fail' && !(isOurs && completion.exact)) return [];
-
-    const { input, output } = callAt(end!);
-    if (!isOurs && form !== 'custom' && !isEqual(input, sent.input))
-      throw eventError(end!, `differs in key or value from its invocation, event ${start}`);
-    return { ...sent, output, endMs: msAt(end!) };
-  });
   const needsMarks = isCollectionName(form) && !eventList.some((event) => 'final?' in event);
+  const history = needsMarks ? withFinalReads(operations) : operations;
+  return history as HistoryOperation<Input, Output>[];
+}
 
-  return (needsMarks ? withFinalReads(operations) : operations) as HistoryOperation<
-    Input,
-    Output
-  >[];
+/** Joins the invocation and the completion at these positions. Undefined if the operation had no effect. */
+function operationOf(
+  { events, form, isOurs, hasTimes }: HistoryFile,
+  start: number,
+  end: number | undefined,
+): HistoryOperation | undefined {
+  const invocation = events.get(start)!;
+  const completion = end === undefined ? undefined : events.get(end);
+  const sent = {
+    client: isOurs ? invocation.client! : invocation.process,
+    input: callOf(form, invocation, start, isOurs).input,
+    startMs: hasTimes ? msOf(invocation) : start,
+    server: invocation.node ?? completion?.node,
+    isFinal: Boolean(invocation['final?'] || completion?.['final?']),
+  };
+
+  if (!completion || completion.type === 'info') return sent;
+  if (completion.type === 'fail' && !(isOurs && completion.exact)) return undefined;
+
+  const { input, output } = callOf(form, completion, end!, isOurs);
+  if (!isOurs && form !== 'custom' && !isEqual(input, sent.input))
+    throw eventError(end!, `differs in key or value from its invocation, event ${start}`);
+  return { ...sent, output, endMs: hasTimes ? msOf(completion) : end };
 }
 
 /** Maps the position of each invocation to that of its completion. */

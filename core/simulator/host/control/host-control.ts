@@ -26,6 +26,11 @@ import { contentOf } from './file-answers.ts';
 import { emitLateEvent } from './late-event.ts';
 import { Probes } from './probes.ts';
 
+type ProbeNeedingPower = Extract<
+  HostProbe,
+  { kind: 'file' | 'names' | 'log' | 'minor-exceptions' | 'waiting' | 'view' }
+>;
+
 export class HostControl {
   readonly armed = new ArmedFaults(
     (trap, process, place) => this.fireTrap(trap, process, place),
@@ -240,34 +245,65 @@ export class HostControl {
 
   /** Answers a probe from the host's current state. Runs between events and adds nothing to the trace. */
   answer(probe: HostProbe): PlainValue {
-    const { powered, table } = this.machine;
-    if (probe.kind === 'all-complaints') return this.machine.logWarnings.all;
-    if (probe.kind === 'audit') return [this.machine.audit.record];
-    if (probe.kind === 'calls') return [this.machine.audit.calls.record];
-    if (probe.kind === 'call-log') return this.machine.callLog.records;
-    if (probe.kind === 'awaits') return table.living.get(probe.pid)?.pendingAwaits?.records ?? [];
-    if (probe.kind === 'conditions') return this.conditionsAt(probe.timeUs);
-    if (probe.kind === 'errors') return this.machine.logWarnings.errors;
-
-    if (probe.kind === 'time-outs') return [...table.living.values()].flatMap(runningTimeouts);
-    if (!powered && probe.kind !== 'complaints') return null;
-    if (probe.kind === 'file') return this.fileAnswer(probe.path, this.writtenBackOf(probe)?.count);
-    if (probe.kind === 'names') return this.namesIn(probe.path);
-    if (probe.kind === 'waiting') {
-      const shell = this.terminals.get(probe.terminal)?.shell;
-      return shell ? waitingPrograms(shell, [...table.living.values()]) : [];
+    const { powered, table, logWarnings, audit, callLog } = this.machine;
+    switch (probe.kind) {
+      case 'all-complaints':
+        return logWarnings.all;
+      case 'complaints':
+        return (
+          logWarnings.ofSyslog(probe.program) ?? logWarnings.ofFile(this.logPathOf(probe.program))
+        );
+      case 'errors':
+        return logWarnings.errors;
+      case 'audit':
+        return [audit.record];
+      case 'calls':
+        return [audit.calls.record];
+      case 'call-log':
+        return callLog.records;
+      case 'awaits':
+        return table.living.get(probe.pid)?.pendingAwaits?.records ?? [];
+      case 'conditions':
+        return this.conditionsAt(probe.timeUs);
+      case 'time-outs':
+        return [...table.living.values()].flatMap(runningTimeouts);
+      default:
+        return powered ? this.answerWithPower(probe) : null;
     }
+  }
 
-    const process = this.processOf(probe.program);
-    const path = process?.logFile ?? table.logs.get(probe.program);
-    const { logWarnings } = this.machine;
+  private answerWithPower(probe: ProbeNeedingPower): PlainValue {
+    const { table, logWarnings } = this.machine;
+    switch (probe.kind) {
+      case 'file':
+        return this.fileAnswer(probe.path, this.writtenBackOf(probe)?.count);
+      case 'names':
+        return this.namesIn(probe.path);
+      case 'log':
+        return this.logAnswer(probe.program);
+      case 'minor-exceptions':
+        return logWarnings.minorOfFile(this.logPathOf(probe.program));
+      case 'waiting': {
+        const shell = this.terminals.get(probe.terminal)?.shell;
+        return shell ? waitingPrograms(shell, [...table.living.values()]) : [];
+      }
+      case 'view': {
+        const process = this.processOf(probe.program);
+        return process ? this.readView(process, probe.view, probe.argument) : null;
+      }
+    }
+  }
 
-    if (probe.kind === 'complaints')
-      return logWarnings.ofSyslog(probe.program) ?? logWarnings.ofFile(path);
-    if (probe.kind === 'minor-exceptions') return logWarnings.minorOfFile(path);
-    if (probe.kind === 'log' && process?.log) return contentOf(process.log.file);
-    if (probe.kind === 'log') return path === undefined ? null : this.fileAnswer(path);
-    return process ? this.readView(process, probe.view, probe.argument) : null;
+  private logAnswer(program: string): PlainValue {
+    const openLog = this.processOf(program)?.log;
+    if (openLog) return contentOf(openLog.file);
+
+    const path = this.logPathOf(program);
+    return path === undefined ? null : this.fileAnswer(path);
+  }
+
+  private logPathOf(program: string): string | undefined {
+    return this.processOf(program)?.logFile ?? this.machine.table.logs.get(program);
   }
 
   /** The clock of an idle host stands at its last event, but a condition may depend on how long ago that was. */
