@@ -8,6 +8,7 @@ import type { StepResult } from '../result/step.ts';
 import { blankFailure, blankResult } from '../scenario/blank.ts';
 import type { ScenarioModel, Step } from '../scenario/model.ts';
 import { placeInUsersFile } from '../scenario/set-up-place.ts';
+import { SETUP_PREFIX } from '../scenario/step-path.ts';
 import { pickUptimeUs } from '../scenario/uptime.ts';
 import { hostOfLane } from '../simulator/kernel/host-lanes.ts';
 import { setupWithUptime } from '../timeline/steps/idle.ts';
@@ -46,7 +47,7 @@ export function abortedFailure(
   const setup = setupWithUptime(scenario, pickUptimeUs(scenario.uptime, seed));
   // Blame the innermost step that had not ended. Setup steps have the paths `0.1`, `0.2`, and timeline steps `1`, `2`.
   const current =
-    firstUnfinished(setup, '0.', ended) ?? firstUnfinished(scenario.timeline, '', ended);
+    firstUnfinished(setup, SETUP_PREFIX, ended) ?? firstUnfinished(scenario.timeline, '', ended);
   const { code, message, exit, detail } = error;
   const { at } = placeInUsersFile(scenario, { at: current?.step.at ?? scenario.at });
 

@@ -11,6 +11,7 @@ import {
 } from '../plugin/values/duration.ts';
 import { RandomStream } from '../simulator/kernel/random.ts';
 import type { ScenarioModel, Step } from './model.ts';
+import { SETUP_PREFIX } from './step-path.ts';
 import { finalTitle, stepTitle } from './step-title.ts';
 
 /** The result has no ranges left, so it keeps its durations if it runs with another seed. */
@@ -20,7 +21,7 @@ export function withDrawnDurations(scenario: ScenarioModel, seed: number): Scena
     ...scenario,
     // A step's position seeds its duration. Number the setup steps from the end, so that their durations stay the same
     // when `--why` changes a property and the plugins prepend a different number of steps.
-    setup: drawSteps(setup.toReversed(), seed, '0.').reverse(),
+    setup: drawSteps(setup.toReversed(), seed, SETUP_PREFIX).reverse(),
     timeline: drawSteps(timeline, seed, ''),
     eventually: eventually.map((goal, at) => ({
       ...goal,

@@ -20,6 +20,7 @@ import type { StepResult } from '../result/step.ts';
 import { drawStep } from '../scenario/drawn-durations.ts';
 import type { ClusterModel, ScenarioModel, Step } from '../scenario/model.ts';
 import { monitoredChecks } from '../scenario/monitors.ts';
+import { isSetupPath, SETUP_PATH, SETUP_PREFIX } from '../scenario/step-path.ts';
 import { translatableTitle } from '../scenario/step-title.ts';
 import { pickUptimeUs } from '../scenario/uptime.ts';
 import { sortByDependencies } from '../scenario/validate/start-roles.ts';
@@ -248,7 +249,7 @@ export class TimelineRunner implements StepContext {
 
   private async runSetup(): Promise<void> {
     const { scenario } = this;
-    const scope = { names: new BoundNames(), path: '0', depth: 0, setup: true };
+    const scope = { names: new BoundNames(), path: SETUP_PATH, depth: 0, setup: true };
     const steps = setupWithUptime(scenario, this.uptimeUs);
     // The supervisor restarts nothing until the last setup stage has ended. An uptime that follows that stage must run
     // with the supervisor on, so it is left out here.
@@ -260,7 +261,8 @@ export class TimelineRunner implements StepContext {
     const asking = this.followHolders(parts);
     if (asking) await asking;
     this.supervisor.begin();
-    if (endsWithUptime) await this.runStep(steps.at(-1)!, { ...scope, path: `0.${steps.length}` });
+    if (endsWithUptime)
+      await this.runStep(steps.at(-1)!, { ...scope, path: `${SETUP_PREFIX}${steps.length}` });
   }
 
   /**
@@ -459,7 +461,7 @@ export class TimelineRunner implements StepContext {
     this.failedIn = {
       running: this.stepTracker.namesIn(step),
       own: owner === undefined ? [] : this.stepTracker.namesIn(owner),
-      isStage: owner?.split('.')[0] === '0' && this.scenario.timeline.length > 0,
+      isStage: owner !== undefined && isSetupPath(owner) && this.scenario.timeline.length > 0,
     };
 
     const facts = { kind, by: reason.by ?? '', step: step ?? '' };

@@ -143,7 +143,7 @@ class HostHistory {
         this.end(process, timeMs);
         this.processes.delete(pid);
       } else if (kind === EVENT_KIND.state) {
-        const state = data.state;
+        const { state } = data;
         const standing = process.standing[state] ?? 'follows';
         if (state !== process.now.state) change(process, record, timeMs, { state, standing });
       } else if (kind === EVENT_KIND.stopped) change(process, record, timeMs, { paused: true });

@@ -42,6 +42,7 @@ interface TypedRecord<K extends string> {
   /** The process that emitted the record, or 0 for the host itself or the timeline. */
   readonly pid: number;
   readonly kind: K;
+  /** Any field can be read, as a `PlainValue`, because scenarios and reports also handle events of unknown kinds. */
   readonly data: DataOf<K> & RecordData;
   readonly cause: Cause | undefined;
   /** The processes or peers that the event was waiting for. */

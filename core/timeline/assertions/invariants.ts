@@ -35,7 +35,7 @@ export function monitorInvariants(context: RunContext): () => readonly Note[] {
 function trackStartedPlugins({ timeline, registry }: RunContext): ReadonlySet<string> {
   const plugins = new Set<string>();
   timeline.on(EVENT_KIND.started, ({ data }) => {
-    const role = registry.roles.get(String(data.program));
+    const role = registry.roles.get(data.program);
     if (role) plugins.add(role.plugin);
   });
   return plugins;

@@ -112,7 +112,7 @@ export class JobHarm {
         this.fail(msg`[job-shuts-down] ${view.hostOf(lane)} shuts down`);
     });
     timeline.on(EVENT_KIND.exited, ({ lane, data }) => {
-      const program = data.program;
+      const { program } = data;
       if (SIGNAL_STATUSES.includes(data.code) && isDaemon(lane, program))
         this.fail(msg`[job-ends-daemon] the ${program} on ${view.hostOf(lane)} is terminated`);
     });

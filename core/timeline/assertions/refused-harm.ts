@@ -46,7 +46,7 @@ export class RefusedHarm {
       this.possibleHarms.delete(`${lane} ${pid}`);
     });
     timeline.on(EVENT_KIND.refused, ({ lane, pid, data }) => {
-      const command = String(data.harm ?? this.possibleHarms.get(`${lane} ${pid}`)?.command);
+      const command = data.harm ?? this.possibleHarms.get(`${lane} ${pid}`)?.command ?? '';
       const harm = HARMFUL_COMMANDS.find(({ names }) => names.includes(command));
       if (!harm) return;
 

@@ -115,7 +115,7 @@ export class BackgroundJobs {
 
   private started({ lane, pid, time, data }: RecordOf<'process/started'>): void {
     const [key, parentKey] = [`${lane} ${pid}`, `${lane} ${data.ppid}`];
-    const program = data.program;
+    const { program } = data;
     if (this.isOfCurrentLine(parentKey))
       this.foregroundListener?.onStart(program, data.argv.slice(1));
 

@@ -197,7 +197,7 @@ export class ObservedCluster {
   /** A publication is no event. Only a new defect counts as a change of the process. */
   private published(record: RecordOf<'process/published'>): void {
     const { time, lane, sequence, pid, data } = record;
-    const role = data.role;
+    const { role } = data;
     // A name that the process could not resolve then may resolve later.
     const nameOf = (written: string) => findNamed(this.plans, written)?.name ?? written;
     const published = withHostNames(data.published as Published, nameOf);

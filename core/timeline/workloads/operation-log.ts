@@ -88,7 +88,7 @@ export class OperationLog {
   ended(source: string, { time, data, lane, sequence }: RecordOf<'workload/ended'>): void {
     const key = `${source}/${data.id}`;
     const operation = this.pending.get(key);
-    const end = data.end;
+    const { end } = data;
 
     if (!operation) {
       this.endForHistory(key, end, time);

@@ -55,7 +55,7 @@ export class DaemonStates {
     if (kind === EVENT_KIND.exited) this.living.delete(pid);
     if (kind !== EVENT_KIND.started) return [event];
 
-    const program = data.program;
+    const { program } = data;
     const { up, first } = this.roles.get(program) ?? {};
     const isUp = up === undefined;
     const daemon = {
