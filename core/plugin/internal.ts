@@ -101,6 +101,13 @@ export type { Events } from './declarations/typed.ts';
 export { NO_REPLICAS, NO_WRITES } from './declarations/writes.ts';
 export * from './descriptors.ts';
 export {
+  DISRUPTIVE_COMMANDS,
+  disruptionOf,
+  disruptionOfRefused,
+  faultsInstead,
+  SYSRQ_TRIGGER,
+} from './disruptive-commands.ts';
+export {
   changeTimeOf,
   closeFileLock,
   openFileLock,
@@ -108,13 +115,6 @@ export {
   tryFileLock,
   untilUnlocked,
 } from './file-state.ts';
-export {
-  faultsInstead,
-  HARMFUL_COMMANDS,
-  harmOf,
-  harmOfRefused,
-  SYSRQ_TRIGGER,
-} from './harmful-commands.ts';
 export * from './held-output.ts';
 export { combinedLimit, MAX_FACTOR } from './keys/amounts.ts';
 export * from './keys/change-rules.ts';

@@ -17,7 +17,7 @@ export type WatchEnd =
   | 'changed'
   /** A later check expects the change. */
   | 'expected'
-  /** The timeline waited during an outage, and then repaired it in time. */
+  /** The timeline waited during an impairment, and then repaired it in time. */
   | 'repaired'
   | 'failed'
   /** The watch needed a replay, which was not possible or did not finish. */

@@ -5,7 +5,7 @@
 
 import { QuorateError } from '../base/errors/quorate-error.ts';
 import { allSteps, type ScenarioModel, type Step } from '../scenario/model.ts';
-import { JOB_RUNNING } from '../timeline/assertions/job-harm.ts';
+import { JOB_RUNNING } from '../timeline/assertions/job-disruptions.ts';
 import type { Truncation } from './planned-run.ts';
 
 export interface TruncatedScenario {

@@ -14,9 +14,9 @@ import {
   type LoadedCluster,
 } from './cluster-loader.ts';
 import type { LoadSettings } from './deciding-settings.ts';
+import { disruptiveSteps } from './disruptive-steps.ts';
 import type { Param } from './expand/params.ts';
 import type { FoundFile } from './files.ts';
-import { harmfulSteps } from './harmful-steps.ts';
 import { syntheticSpan } from './load/plain.ts';
 import { readYaml } from './load/read-yaml.ts';
 import type { Sources } from './load/sources.ts';
@@ -161,7 +161,7 @@ export function warningsOf(loaded: LoadedScenario | LoadedCluster): readonly Pro
     : [
         ...placedWarnings(loaded.cluster),
         ...misspeltCommands(loaded),
-        ...harmfulSteps(loaded),
+        ...disruptiveSteps(loaded),
         ...keyWarnings(loaded),
       ];
 }

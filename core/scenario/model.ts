@@ -81,7 +81,7 @@ export interface ScenarioModel extends MonitoredChecks {
   readonly notes?: readonly LocatedNote[];
   /** The codes of the notes about checks that the cluster's `without` suppresses. Absent if there are none. */
   readonly silencedNotes?: readonly string[];
-  /** Set in a replay that waits at its end for background jobs, and fails if they do harm. */
+  /** Set in a replay that waits at its end for background jobs, and fails if they cause a disruption. */
   readonly awaitsJobs?: boolean;
   /** Set in a strict run: clients confirm every moment at which `cluster: serving` was claimed, without a budget. */
   readonly triesAllMoments?: boolean;

@@ -7,10 +7,10 @@ export interface WatchRules {
    * The checks that get the long watch:
    * - `too-soon`: only those with the note `check/too-soon`, which the watch can dismiss;
    * - `after-fault`: each that has been true ever since the last fault;
-   * - `while-harm-pending`: each that has not been false since the last fault or damage, unless the cluster is sound;
+   * - `while-impaired`: each that has not been false since the last fault or damage, unless the cluster is sound;
    * - `unreacted`: the same, however sound the cluster looks.
    */
-  readonly longWatch: 'too-soon' | 'after-fault' | 'while-harm-pending' | 'unreacted';
+  readonly longWatch: 'too-soon' | 'after-fault' | 'while-impaired' | 'unreacted';
   /** Whether the other checks get the short watch. */
   readonly hasShortWatch: boolean;
   readonly letsTransientStatesEnd: boolean;
@@ -35,7 +35,7 @@ const LEVEL_3: WatchRules = { ...LEVEL_1, longWatch: 'after-fault' };
 
 const LEVEL_4: WatchRules = {
   ...LEVEL_3,
-  longWatch: 'while-harm-pending',
+  longWatch: 'while-impaired',
   hasShortWatch: true,
   letsTransientStatesEnd: true,
 };
@@ -61,8 +61,8 @@ export function watchRulesOf(level: StrictLevel, expectsFailure: boolean): Watch
   return WATCH_RULES[expectsFailure && level > 3 ? 3 : level];
 }
 
-/** Only a replay can give the long watch. So a run without replays demands it only where harm is known to be pending. */
+/** Only a replay can give the long watch. So a run without replays demands it only while the cluster is impaired. */
 export function withoutReplays(rules: WatchRules): WatchRules {
-  const longWatch = rules.longWatch === 'unreacted' ? 'while-harm-pending' : rules.longWatch;
+  const longWatch = rules.longWatch === 'unreacted' ? 'while-impaired' : rules.longWatch;
   return { ...rules, longWatch, repeatsQueries: false };
 }

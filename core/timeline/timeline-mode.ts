@@ -11,7 +11,7 @@ export interface TimelineMode {
   /** How late a step with `at` may begin. */
   readonly slackUs: number;
   /** Whether to note checks that already held before the last action. This needs checks without slack. */
-  readonly findsEmptyChecks: boolean;
+  readonly findsVacuousChecks: boolean;
   /** Whether the cluster's `restart-times` can be imposed on its daemons. */
   readonly appliesRestartTimes: boolean;
   /** Set if waiting takes wall-clock time. A command is then killed this long after its limit. */

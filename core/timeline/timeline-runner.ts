@@ -37,7 +37,6 @@ import {
 } from './assertions/check-needs.ts';
 import { ClientEvidence } from './assertions/client-evidence.ts';
 import { FaultEffectChecker } from './assertions/effects.ts';
-import { EmptyChecks } from './assertions/empty-checks.ts';
 import {
   type FailedSteps,
   isNamedBy,
@@ -45,13 +44,14 @@ import {
   NO_STEPS,
 } from './assertions/expected-failure.ts';
 import { checkEventually, failOnUntriggeredFault, GOALS_PATH } from './assertions/final-checks.ts';
-import { JobHarm } from './assertions/job-harm.ts';
+import { JobDisruptions } from './assertions/job-disruptions.ts';
 import { noteMissedStep } from './assertions/missed-steps.ts';
 import { Monitor } from './assertions/monitor.ts';
 import { NoteLog } from './assertions/notes.ts';
-import { RefusedHarm } from './assertions/refused-harm.ts';
+import { RefusedDisruptions } from './assertions/refused-disruptions.ts';
 import { noteSkippedMembers } from './assertions/skipped-members.ts';
 import { StepSignals } from './assertions/step-signals.ts';
+import { VacuousChecks } from './assertions/vacuous-checks.ts';
 import {
   type FailureDraft,
   type FailureReason,
@@ -107,7 +107,7 @@ export class TimelineRunner implements StepContext {
   readonly clientEvidence: ClientEvidence;
   readonly jobs: BackgroundJobs;
   readonly actions: ActionLog;
-  readonly emptyChecks: EmptyChecks;
+  readonly vacuousChecks: VacuousChecks;
   readonly runWatch: RunWatch | undefined;
   /**
    * Set in a replay that tests whether passed checks stay true. Awaiting its `suspension` blocks for good, which is how
@@ -142,8 +142,8 @@ export class TimelineRunner implements StepContext {
   readonly viewSources: ViewSources;
   hasAcceptedLoss = false;
   onLossAccepted: StepContext['onLossAccepted'] = () => {};
-  private readonly refusedHarm: RefusedHarm;
-  private readonly jobHarm: JobHarm;
+  private readonly refusedDisruptions: RefusedDisruptions;
+  private readonly jobDisruptions: JobDisruptions;
   /** The steps that have no result yet, by path. */
   private readonly running = new Map<string, { step: Step; scope: StepScope; started: number }>();
   private faults = 0;
@@ -161,16 +161,16 @@ export class TimelineRunner implements StepContext {
     this.faultState = new FaultState(view.tracker.part('faults'));
     this.clientEvidence = new ClientEvidence(timeline, view.tracker.part('clients'));
     this.notes = new NoteLog(scenario);
-    this.refusedHarm = new RefusedHarm(timeline, this.notes);
+    this.refusedDisruptions = new RefusedDisruptions(timeline, this.notes);
 
     this.jobs = new BackgroundJobs(
       timeline,
       () => this.currentAt,
       (commandLine) => this.clientEvidence.commandStarted(commandLine),
     );
-    this.jobHarm = new JobHarm(this, this.jobs);
+    this.jobDisruptions = new JobDisruptions(this, this.jobs);
     this.actions = new ActionLog(this);
-    this.emptyChecks = new EmptyChecks(this, this.actions);
+    this.vacuousChecks = new VacuousChecks(this, this.actions);
 
     const recordedKinds = alwaysRecordedKinds(registry);
     this.probes = new ProbeMonitor(timeline);
@@ -183,7 +183,7 @@ export class TimelineRunner implements StepContext {
     this.workloads = new Workloads(this, this.histories);
     this.measures = new Measures(this, this.workloads);
     this.runWatch =
-      scenario.watchRules && mode.findsEmptyChecks
+      scenario.watchRules && mode.findsVacuousChecks
         ? new RunWatch(this, scenario.watchRules)
         : undefined;
 
@@ -287,9 +287,9 @@ export class TimelineRunner implements StepContext {
     await checkEventually(this);
     if (endsWithTimeline) this.shutdowns.noteThoseToCome();
 
-    if (this.scenario.awaitsJobs) await this.jobHarm.awaitJobs();
+    if (this.scenario.awaitsJobs) await this.jobDisruptions.awaitJobs();
     else if (endsWithTimeline && (!this.scenario.fails || this.knownFailure))
-      this.jobHarm.noteRunningJobs();
+      this.jobDisruptions.noteRunningJobs();
 
     this.notes.addUnknownSubjects();
     this.workloads.noteErrors();
@@ -329,7 +329,7 @@ export class TimelineRunner implements StepContext {
     this.beginStep(step, scope, started);
 
     const isTyping = TYPING_VERBS.includes(step.verb);
-    const endTyping = isTyping && !scope.setup ? this.refusedHarm.begins(step) : undefined;
+    const endTyping = isTyping && !scope.setup ? this.refusedDisruptions.begins(step) : undefined;
     let outcome: StepOutcome = {};
 
     try {
@@ -362,7 +362,7 @@ export class TimelineRunner implements StepContext {
     this.stepTracker.begins(scope.path, step);
     this.running.set(scope.path, { step, scope, started });
     this.actions.begins(step);
-    if (this.mode.findsEmptyChecks) this.emptyChecks.begins(step, scope);
+    if (this.mode.findsVacuousChecks) this.vacuousChecks.begins(step, scope);
     this.runWatch?.begins(step, scope);
     this.replayWatch?.begins(step, scope);
 
@@ -377,10 +377,10 @@ export class TimelineRunner implements StepContext {
     }
 
     this.actions.ends(step, started);
-    this.emptyChecks.ends(step);
+    this.vacuousChecks.ends(step);
     this.runWatch?.ends(step, scope, started, outcome);
     this.replayWatch?.ends(step, scope, started, outcome);
-    this.jobHarm.stepPassed(step, scope);
+    this.jobDisruptions.stepPassed(step, scope);
     this.signals.openAhead(scope);
     this.stepTracker.ends(scope.path);
 

@@ -89,9 +89,9 @@ export function judgeAmount(move: Move): ChangeJudgement | undefined {
     );
 
   const side = is < baseline ? 'below' : 'above';
-  const harm = FAR[kind === 'number' ? kind : 'time'][side];
+  const consequence = FAR[kind === 'number' ? kind : 'time'][side];
   const far = unknown(
-    `${what} is more than a factor of four ${side} the old one, and far from the default: ${harm}`,
+    `${what} is more than a factor of four ${side} the old one, and far from the default: ${consequence}`,
   );
   const isTuning = kind === 'number' && was > 0 && is > was && is <= MAX_TUNING_FACTOR * was;
   return isTuning ? { ...far, isTuning } : far;

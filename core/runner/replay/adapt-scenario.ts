@@ -2,7 +2,7 @@
 
 import type { Registry } from '../../plugin/loading/registry.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../scenario/model.ts';
-import { LONGEST_JOB_SLEEP_US } from '../../timeline/assertions/job-harm.ts';
+import { LONGEST_JOB_SLEEP_US } from '../../timeline/assertions/job-disruptions.ts';
 import { LONG_WATCH_US } from '../../timeline/watch/durations.ts';
 import type { ExtendLimits, KeepWaiting, Replay, SwitchSync } from './replay.ts';
 import { fileOfKey, withKey } from './with-key.ts';

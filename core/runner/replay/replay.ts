@@ -43,7 +43,7 @@ export interface ExtendLimits {
   readonly extraUs: number;
 }
 
-/** Waits for the background jobs that are still running, and fails at their first harm. */
+/** Waits for the background jobs that are still running, and fails at their first disruption. */
 export interface AwaitJobs {
   readonly until: 'end';
   readonly next: 'await-jobs';

@@ -1,16 +1,19 @@
-/** Finds out whether the background jobs that outlived a run would have done harm, by waiting for them in a replay. */
+/**
+ * Finds out whether the background jobs that outlived a run would have caused a disruption, by waiting for them in a
+ * replay.
+ */
 
 import { messageAt } from '../../base/errors/message.ts';
 import { readNotes, withNotes } from '../../result/released-notes.ts';
 import type { ScenarioResult } from '../../result/result.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
 import { createNote, noteKey } from '../../scenario/strict.ts';
-import { JOB_RUNNING } from '../../timeline/assertions/job-harm.ts';
+import { JOB_RUNNING } from '../../timeline/assertions/job-disruptions.ts';
 import type { Replayer } from '../replay/replay.ts';
 
 export const HARM_PENDING = 'check/harm-pending';
 
-/** Replaces the notes about running jobs: with one about their harm, or with none if they are harmless. */
+/** Replaces the notes about running jobs: with one about their disruption, or with none if they are harmless. */
 export async function withPendingJobsVerified(
   result: ScenarioResult,
   scenario: ScenarioModel,

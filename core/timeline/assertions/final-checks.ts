@@ -42,7 +42,7 @@ export function noteIfUntriggered(
 ): void {
   if (step.orSkip) return;
   const facts = { fault: step.fault, trigger: describeTrigger(step) };
-  notes.addIfEmpty(isUntriggered, 'check/fault-never-fired', facts, step, []);
+  notes.addIfVacuous(isUntriggered, 'check/fault-never-fired', facts, step, []);
 }
 
 function describeTrigger({ armed }: Step<'fault'>): Text {

@@ -216,10 +216,10 @@ export class Monitor {
     const noted = { title: `${word}: ${check.title}`, at: check.at };
     notes.addUnknown(recording, noted, [check]);
     notes.addDoubt(recording.doubtIn());
-    const isEmpty = absent !== undefined && !isSubjectNamedElsewhere(check, scenario);
+    const isVacuous = absent !== undefined && !isSubjectNamedElsewhere(check, scenario);
     // The name of an event cannot be misspelt, and that none happened is the point of forbidding it.
     const isMinor = leaves([check]).every(({ expectation }) => expectation === 'event');
-    notes.addIfEmpty(isEmpty, 'check/nothing-to-check', { why: absent ?? '' }, noted, [check], {
+    notes.addIfVacuous(isVacuous, 'check/nothing-to-check', { why: absent ?? '' }, noted, [check], {
       isMinor,
     });
   }

@@ -36,7 +36,7 @@ export class NoteLog {
   readonly namedSubjects = new NamedSubjects();
   /** By code and place, so that a loop gives each note once. */
   private readonly notes = new Map<string, Note>();
-  /** The keys of the notes that are withdrawn, because their check proved something at least once (`addIfEmpty`). */
+  /** The keys of the notes that are withdrawn, because their check proved something at least once (`addIfVacuous`). */
   private readonly exercisedKeys = new Set<string>();
 
   constructor(private readonly scenario: ScenarioModel) {
@@ -77,9 +77,9 @@ export class NoteLog {
   /**
    * Adds the note if the check was vacuous this time. One round, cell or seed in which it was not withdraws the note.
    */
-  addIfEmpty(isEmpty: boolean, ...note: Parameters<NoteLog['add']>): void {
+  addIfVacuous(isVacuous: boolean, ...note: Parameters<NoteLog['add']>): void {
     const [rule, , { at }] = note;
-    if (isEmpty) this.add(...note);
+    if (isVacuous) this.add(...note);
     else this.exercisedKeys.add(noteKey({ code: codeOfRule(rule), at }));
   }
 
@@ -89,7 +89,9 @@ export class NoteLog {
       const { kind, name, known } = subject;
       const hint = didYouMean(name, known);
       const isUnknown = !known.includes(name);
-      this.addIfEmpty(isUnknown, 'check/unknown-subject', { kind, name }, check, [check], { hint });
+      this.addIfVacuous(isUnknown, 'check/unknown-subject', { kind, name }, check, [check], {
+        hint,
+      });
     }
   }
 

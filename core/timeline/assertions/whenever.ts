@@ -17,12 +17,12 @@ import type { TimelineHooks } from '../timeline-mode.ts';
 import type { BoundNames } from '../view/names.ts';
 import type { StepView } from '../view/step-view.ts';
 import { CheckRun, evidenceEvents } from './check-run.ts';
-import type { EmptyChecks } from './empty-checks.ts';
 import { describeMiss } from './missed-window.ts';
 import { SignalRecording } from './signal-recording.ts';
+import type { VacuousChecks } from './vacuous-checks.ts';
 
 export type MonitorContext = RunContext & {
-  readonly emptyChecks: EmptyChecks;
+  readonly vacuousChecks: VacuousChecks;
   readonly hooks: TimelineHooks;
 };
 
@@ -57,7 +57,7 @@ export class WheneverMonitor {
       onReselect: () => this.world.countFrom(timeline.now - timeline.lane.lookahead),
       onError: (error) => context.failed(error, rule.at, undefined),
     });
-    context.emptyChecks.monitorRule(this, rule.answer, names);
+    context.vacuousChecks.monitorRule(this, rule.answer, names);
     this.condition.sample();
   }
 
@@ -76,11 +76,11 @@ export class WheneverMonitor {
     const { notes } = this.context;
     condition.sample();
     condition.close();
-    notes.addIfEmpty(answers.length === 0, 'check/never-triggered', {}, rule, rule.when);
+    notes.addIfVacuous(answers.length === 0, 'check/never-triggered', {}, rule, rule.when);
     notes.addUnknown(condition, rule, rule.when);
     notes.addDoubt(condition.doubtIn());
     await this.answered();
-    this.context.emptyChecks.forget(this);
+    this.context.vacuousChecks.forget(this);
   }
 
   /**
@@ -124,17 +124,20 @@ export class WheneverMonitor {
     this.openWindows--;
 
     if (decision.kind === 'held') {
-      const { notes, emptyChecks, hooks } = context;
+      const { notes, vacuousChecks, hooks } = context;
       hooks.onChecksPassed?.(rule.answer, world, time);
 
       const doubt = recording.doubtIn(decision.at, decision.at);
-      const isEmpty =
-        decision.at === time && emptyChecks.wasTrueThroughout(this, run, timeline.now);
+      const isVacuous =
+        decision.at === time && vacuousChecks.wasTrueThroughout(this, run, timeline.now);
 
       // The rule has fired and its claim is true, so the note only informs.
       const isMinor = true;
       if (doubt) notes.addDoubt(doubt);
-      else notes.addIfEmpty(isEmpty, 'check/held-before-fault', {}, rule, rule.answer, { isMinor });
+      else
+        notes.addIfVacuous(isVacuous, 'check/held-before-fault', {}, rule, rule.answer, {
+          isMinor,
+        });
       // A new line may still follow within the window, so this note only informs too.
       if (decision.at === time && run.restsOnLogLine)
         notes.add('check/old-line', {}, rule, rule.answer, { isMinor });

@@ -35,7 +35,7 @@ export async function runExpect(running: RunningStep<'expect'>): Promise<StepOut
       context.hooks.onChecksPassed?.(step.checks, recording.run.world, sinceTime(running));
 
     const isTooSoon =
-      context.emptyChecks.immediateChecks.includes(step) &&
+      context.vacuousChecks.immediateChecks.includes(step) &&
       wasAlwaysTrue(running, recording, decision, window);
     const passed = { ...handOver(recording, decision), isTooSoon };
     scope.names.bindCaptures(recording.run.captured);
@@ -80,7 +80,8 @@ function wasAlwaysTrue(
   { start, lasts }: Window,
 ): boolean {
   return (
-    at === start && context.emptyChecks.wasTrueThroughout(step, run, at + lasts, step.within?.since)
+    at === start &&
+    context.vacuousChecks.wasTrueThroughout(step, run, at + lasts, step.within?.since)
   );
 }
 
@@ -99,7 +100,7 @@ function addNotes(
   const doubt = recording.doubtIn(at, at + window.lasts);
   notes.addDoubt(doubt);
   // One note is enough, provided that it fails every strict level.
-  if (!doubt || failingLevel(doubt) > 1) noteIfEmpty(running, recording, held, window);
+  if (!doubt || failingLevel(doubt) > 1) noteIfVacuous(running, recording, held, window);
   if (unknownUs === 0) return;
 
   // The note only informs if the check was unknown for less than half of the lower bound of `within`.
@@ -110,34 +111,34 @@ function addNotes(
 }
 
 /**
- * Notes a vacuous ("empty") pass, in the first case that applies:
+ * Notes a vacuous pass, in the first case that applies:
  *
  * - `held-only-at-first`: the checks held when the window opened, but no longer do.
  * - `held-before-fault`: the step has `within`, but its checks were true all along.
  * - `too-soon`: the step follows the last fault without waiting, and its checks were true all along.
  *
- * `addIfEmpty` is also called for a pass that is not vacuous, since that withdraws the note.
+ * `addIfVacuous` is also called for a pass that is not vacuous, since that withdraws the note.
  */
-function noteIfEmpty(
+function noteIfVacuous(
   running: RunningStep<'expect'>,
   recording: SignalRecording,
   held: Held,
   window: Window,
 ): void {
   const { context, step, scope } = running;
-  const { notes, emptyChecks } = context;
+  const { notes, vacuousChecks } = context;
   const { checks, within } = step;
-  const isEmpty = wasAlwaysTrue(running, recording, held, window);
+  const isVacuous = wasAlwaysTrue(running, recording, held, window);
   const heldOnlyAtFirst =
     held.at === window.start && window.lasts === 0 && recording.truth !== true;
-  if (heldOnlyAtFirst && !isEmpty) notes.add('check/held-only-at-first', {}, step, checks);
+  if (heldOnlyAtFirst && !isVacuous) notes.add('check/held-only-at-first', {}, step, checks);
   else if (within) {
-    const severity = emptyChecks.severityOfHeld(step, scope);
-    notes.addIfEmpty(isEmpty, severity.rule, {}, step, checks, severity);
-  } else if (emptyChecks.immediateChecks.includes(step)) {
+    const severity = vacuousChecks.severityOfHeld(step, scope);
+    notes.addIfVacuous(isVacuous, severity.rule, {}, step, checks, severity);
+  } else if (vacuousChecks.immediateChecks.includes(step)) {
     // The checks straight after the last fault are judged together: if one has reacted to it, none came too soon.
-    for (const noted of isEmpty ? [step] : emptyChecks.immediateChecks)
-      notes.addIfEmpty(isEmpty, emptyChecks.ruleOfImmediate(noted), {}, noted, checks);
+    for (const noted of isVacuous ? [step] : vacuousChecks.immediateChecks)
+      notes.addIfVacuous(isVacuous, vacuousChecks.ruleOfImmediate(noted), {}, noted, checks);
   }
 }
 

@@ -10,9 +10,9 @@ import type { Shutdowns } from '../actions/shutdowns.ts';
 import type { Supervisor } from '../actions/supervisor.ts';
 import type { ActionLog } from '../assertions/action-log.ts';
 import type { FaultEffectChecker } from '../assertions/effects.ts';
-import type { EmptyChecks } from '../assertions/empty-checks.ts';
 import type { Monitor } from '../assertions/monitor.ts';
 import type { StepSignals } from '../assertions/step-signals.ts';
+import type { VacuousChecks } from '../assertions/vacuous-checks.ts';
 import type { StepOutcome, StepScope } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
 import type { StepTracker } from '../step-tracker.ts';
@@ -44,7 +44,7 @@ export interface StepContext extends RunContext {
   readonly faultState: FaultState;
   readonly signals: StepSignals;
   readonly actions: ActionLog;
-  readonly emptyChecks: EmptyChecks;
+  readonly vacuousChecks: VacuousChecks;
   /** Checks that each fault has had an effect. */
   readonly effects: FaultEffectChecker;
   /** All monitors so far, including closed ones. */

@@ -23,7 +23,7 @@ export interface WatchedInReplay {
 export interface Experiment {
   readonly checks: readonly WatchedInReplay[];
   readonly actionCount: number;
-  /** `true` leaves the workloads their pace while they are filling a disk, since the harm depends on it. */
+  /** `true` leaves the workloads their pace while they are filling a disk, since the effect depends on it. */
   readonly slowsWorkloads?: true | 'always';
   /** From this time on, no fault ends by itself, and no trigger fires. */
   readonly freezesFaultsUs?: number;

@@ -6,10 +6,12 @@
  * after the final checks. The record is plain data and contains no decision. Those are made by `judge/judge.ts`, with
  * the rules that core/scenario/watch-levels.ts lists for each strict level. Both sides use these terms:
  *
- * - An action is a step that acts on the cluster. It does harm if it begins a fault, or ends or pauses a daemon.
+ * - An action is a step that acts on the cluster. It is a disruption if it begins a fault, or ends or pauses a daemon.
  * - Damage is a change that no daemon shows at once, such as deleted data or a killed client.
+ * - An impairment is an active fault, a daemon that is down or paused, or damage. Clients need not notice it.
  * - A fall is the falling edge of a check's signal: the moment at which a check that has passed stops being true.
- * - A check is early if it has not reacted to the last harm, and so may have passed before the harm took effect.
+ * - A check is early if it has not reacted to the last disruption, and so may have passed before the disruption took
+ *   effect.
  * - The short watch requires a check to stay true for 30 s, in the timeline as it is written.
  * - The long watch requires an early check to stay true for 16 minutes, if the timeline stops right after it.
  * - A query is a command line that only reads. If a timeline ends with one, it is watched like a check.
@@ -61,8 +63,11 @@ export interface Action {
   readonly endedUs: number;
   readonly isFault: boolean;
   readonly isHeal: boolean;
-  /** When it last did harm: a fault began, or a daemon ended or paused while it ran. Undefined if it did none. */
-  readonly harmUs: number | undefined;
+  /**
+   * When it last caused a disruption: a fault began, or a daemon ended or paused while it ran. Undefined if it caused
+   * none.
+   */
+  readonly disruptedUs: number | undefined;
   readonly hosts: readonly string[];
   /** The daemons that a signal ended or paused while it ran. */
   readonly stopped: readonly DaemonExit[];
@@ -85,7 +90,7 @@ export interface DaemonExit {
 }
 
 /** Something that was wrong with the cluster when a check passed. */
-export interface Outage {
+export interface Impairment {
   /** `damage` is what no daemon shows at once: a command has changed a daemon's data, or a step has signalled a client. */
   readonly kind: 'fault' | 'daemon' | 'damage';
   /** For a fault: its step. */
@@ -167,7 +172,7 @@ export interface RecordedCheck extends DeclaredCheck {
 
 /** The state of the cluster when a check passed. A time is minus infinity if there was no such event. */
 export interface ClusterAtCheck {
-  readonly outages: readonly Outage[];
+  readonly impairments: readonly Impairment[];
   /** A daemon is not ready or has not joined, or a fault is waiting for its trigger. */
   readonly isUnsettled: boolean;
   /** A `disk` fault has left some free space, which writers can use up. */

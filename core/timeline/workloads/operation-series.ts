@@ -6,7 +6,7 @@ import type { LoggedOperation } from './subject.ts';
 
 export type TimedOperation = Pick<LoggedOperation, 'beganAt' | 'endedAt' | 'end'>;
 
-interface Point {
+interface OperationSample {
   readonly startUs: number;
   readonly latencyUs: number;
 }
@@ -41,7 +41,7 @@ export function operationSeries(
  * the time evenly, and rows divide the latency logarithmically. The columns are halved until few enough points remain.
  * The two `+ 1` avoid a division by zero and the logarithm of zero.
  */
-function thin(sorted: readonly Point[]): readonly Point[] {
+function thin(sorted: readonly OperationSample[]): readonly OperationSample[] {
   const fromUs = sorted[0]!.startUs;
   const lengthUs = sorted.at(-1)!.startUs - fromUs + 1;
   let kept = sorted;

@@ -3,7 +3,7 @@
  *
  * A workload has one process, a `Worker`, on each of its hosts. It starts before the first step. After the last step it
  * is asked to stop, verifies its data, and exits; only then is `lost` known. operations.ts is the host's side, and
- * operation-log.ts defines outages and gaps. A `cut` limits a measure to a part of the run.
+ * operation-log.ts defines outages and gaps. A `filter` limits a measure to a part of the run.
  */
 
 import {
@@ -349,18 +349,18 @@ export class Workloads {
   checked(
     workload: string,
     name: string,
-    cut: PeriodFilter | undefined,
+    filter: PeriodFilter | undefined,
     soFar = false,
   ): Measurement {
     this.part.read(workload);
     const running = this.running.get(workload);
     if (running && name === 'longest-gap') running.isGapChecked = true;
 
-    const measurement = this.measure(workload, name, cut);
+    const measurement = this.measure(workload, name, filter);
     if (running && name === 'lost' && 'missing' in measurement) {
       const isOver = running.workers.every(({ hasFinished }) => hasFinished);
       if (isOver && !this.countsLosses(running.model)) {
-        const isIdle = running.log.value('acknowledged', this.extentOf(running, cut)) === 0;
+        const isIdle = running.log.value('acknowledged', this.extentOf(running, filter)) === 0;
         return assumedLosses(running.model, isIdle, this.context);
       }
       this.isLossUnknown ||= this.hasCompleteHistory(running) && !this.context.failure;
@@ -382,18 +382,18 @@ export class Workloads {
    * Computes a measure, and flags two ways in which it can look good without proving anything: `isIdle` for a 0 with no
    * operations behind it, and `hadNoClient` if all processes had been killed for part of the measured time.
    */
-  private measure(workload: string, name: string, cut: PeriodFilter | undefined): Measurement {
+  private measure(workload: string, name: string, filter: PeriodFilter | undefined): Measurement {
     const running = this.running.get(workload);
     if (!running) return render({ missing: msg`[not-begun] \`${workload}\` has not started` });
 
     const { model, log } = running;
-    const extent = this.extentOf(running, cut);
+    const extent = this.extentOf(running, filter);
     const value = name === 'lost' ? this.lostWrites(running) : log.value(name, extent);
     if (isMessage(value)) return render({ missing: value });
 
     const evidence = () =>
       log
-        .evidence(name, this.extentOf(running, cut))
+        .evidence(name, this.extentOf(running, filter))
         .map(({ lane, sequence }) => ({ hostIndex: lane, sequence }));
 
     const declaredMeasures = this.ownMeasures(model);
@@ -407,10 +407,10 @@ export class Workloads {
       : isStandard && ERROR_COUNTS.includes(name) && 'ops';
     const isIdle = value === 0 && basis !== false && log.value(basis, extent) === 0;
 
-    const showsTrouble = isStandard ? !AMOUNTS_OF_WORK.includes(name) : spec?.isHarm === true;
-    const hadNoClient = showsTrouble && this.timeWithoutClient(running, cut) >= MIN_OUTAGE_US;
+    const isLowerBetter = isStandard ? !AMOUNTS_OF_WORK.includes(name) : spec?.isHarm === true;
+    const hadNoClient = isLowerBetter && this.timeWithoutClient(running, filter) >= MIN_OUTAGE_US;
     const hasOnlyReads =
-      cut !== undefined && AMOUNTS_OF_SUCCESS.includes(name) && log.hasOnlyRead(extent);
+      filter !== undefined && AMOUNTS_OF_SUCCESS.includes(name) && log.hasOnlyRead(extent);
     const doubts = { isIdle, hadNoClient, hasOnlyReads };
     return { ...toMeasurement(value, spec?.unit ?? 'count'), evidence, ...doubts };
   }
@@ -436,12 +436,12 @@ export class Workloads {
   }
 
   /** For how long, within the measured periods, all processes of the workload had been killed. */
-  private timeWithoutClient(running: RunningWorkload, cut: PeriodFilter | undefined): number {
+  private timeWithoutClient(running: RunningWorkload, filter: PeriodFilter | undefined): number {
     const { workers, startedAt, stoppedAt = this.context.timeline.now } = running;
     if (!workers.every(wasKilled)) return 0;
     const diedAt = Math.max(startedAt, ...workers.map(({ exitedAt = 0 }) => exitedAt));
     const dead = { from: diedAt, to: stoppedAt };
-    const periods = cut?.periods(dead) ?? [dead];
+    const periods = filter?.periods(dead) ?? [dead];
     return periods.reduce((total, period) => total + periodLength(period), 0);
   }
 
@@ -521,10 +521,10 @@ export class Workloads {
     return msg`[waited] ${outage.subject.name || 'a client'} waited ${measures['longest-outage']?.text}`;
   }
 
-  private extentOf(running: RunningWorkload, cut?: PeriodFilter): MeasureExtent {
+  private extentOf(running: RunningWorkload, filter?: PeriodFilter): MeasureExtent {
     const whole = this.periodOf(running);
     const { now } = this.context.timeline;
-    return { periods: cut?.periods(whole) ?? [whole], counted: cut?.counted ?? 'all', now };
+    return { periods: filter?.periods(whole) ?? [whole], counted: filter?.counted ?? 'all', now };
   }
 
   private isWrite(

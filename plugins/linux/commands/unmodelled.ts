@@ -1,7 +1,12 @@
 /** Common programs that are not modelled. Each prints the reason, and an alternative if there is one. */
 
 import { type System, SystemError } from '../../../core/plugin/index.ts';
-import { faultsInstead, HARMFUL_COMMANDS, harmOf, msg } from '../../../core/plugin/internal.ts';
+import {
+  DISRUPTIVE_COMMANDS,
+  disruptionOf,
+  faultsInstead,
+  msg,
+} from '../../../core/plugin/internal.ts';
 import { type Command, rawCommand } from '../lib/command.ts';
 import { readText, statOf } from '../lib/files.ts';
 
@@ -9,8 +14,9 @@ const PACKAGES = 'packages; all programs that are modelled are installed';
 
 const DNS = 'DNS servers; `getent hosts NAME` looks in /etc/hosts';
 
-const HARMFUL = HARMFUL_COMMANDS.filter(({ modelled }) => modelled === undefined).flatMap((harm) =>
-  harm.names.map((name) => [name, `${harm.subject}; use ${faultsInstead(harm)}`]),
+const DISRUPTIVE = DISRUPTIVE_COMMANDS.filter(({ modelled }) => modelled === undefined).flatMap(
+  (command) =>
+    command.names.map((name) => [name, `${command.subject}; use ${faultsInstead(command)}`]),
 );
 
 export const UNMODELLED_REASONS: Readonly<Record<string, string>> = {
@@ -26,7 +32,7 @@ export const UNMODELLED_REASONS: Readonly<Record<string, string>> = {
   sysctl: 'settings of the kernel',
   top: 'CPU time and memory; `ps aux` lists the processes',
   yum: PACKAGES,
-  ...Object.fromEntries(HARMFUL),
+  ...Object.fromEntries(DISRUPTIVE),
 };
 
 export const UNMODELLED: readonly Command[] = Object.entries(UNMODELLED_REASONS).map(
@@ -37,7 +43,7 @@ export const UNMODELLED: readonly Command[] = Object.entries(UNMODELLED_REASONS)
       usage: name,
       async main(sys, args) {
         const what = msg`[refused] it was refused`;
-        const harm = (await wouldHarm(sys, name, args)) && { harm: name };
+        const harm = (await wouldDisrupt(sys, name, args)) && { harm: name };
         sys.caveat({ notModelled: name, what, isRefused: true, ...harm });
         if (name === 'crontab' && !args.some((word) => /^-[lr]$/.test(word)))
           sys.reportMistake({ code: 'check/job-not-scheduled', facts: { name } });
@@ -46,14 +52,14 @@ export const UNMODELLED: readonly Command[] = Object.entries(UNMODELLED_REASONS)
     }),
 );
 
-async function wouldHarm(sys: System, name: string, args: readonly string[]): Promise<boolean> {
-  const file = HARMFUL_COMMANDS.find(({ names }) => names.includes(name))?.rulesFile?.(args);
+async function wouldDisrupt(sys: System, name: string, args: readonly string[]): Promise<boolean> {
+  const file = DISRUPTIVE_COMMANDS.find(({ names }) => names.includes(name))?.rulesFile?.(args);
   const host = {
     rules: file === undefined ? '' : await readRules(sys, file),
     freeBytes: sys.disk.freeBytes('/'),
     exists: (path: string) => statOf(sys, path) !== undefined,
   };
-  return harmOf(name, args, host) !== undefined;
+  return disruptionOf(name, args, host) !== undefined;
 }
 
 async function readRules(sys: System, file: string): Promise<string> {

@@ -2,8 +2,8 @@
 
 import type { Program, System } from '../../../core/plugin/index.ts';
 import {
+  disruptionOfRefused,
   faultsInstead,
-  harmOfRefused,
   recordLack,
   recordRefusal,
   refuse,
@@ -77,12 +77,13 @@ export function rawCommand({
   };
 }
 
-/** A form that would do harm names the fault to use. @returns the exit code */
+/** A form that would cause a disruption names the fault to use. @returns the exit code */
 function refuseForm(sys: System, name: string, construct: string): number {
-  const harm = harmOfRefused(name, sys.argv.slice(1));
-  if (!harm) return refuse(sys, name, construct);
-  const hint = harm.command === name ? `use ${faultsInstead(harm.declared)}` : undefined;
-  return sys.fail(2, recordRefusal(sys, name, construct, hint, harm.command));
+  const disruption = disruptionOfRefused(name, sys.argv.slice(1));
+  if (!disruption) return refuse(sys, name, construct);
+  const hint =
+    disruption.command === name ? `use ${faultsInstead(disruption.declared)}` : undefined;
+  return sys.fail(2, recordRefusal(sys, name, construct, hint, disruption.command));
 }
 
 /** Commands that fail only if they cannot do their work. For `grep`, exit code 1 is an answer. */

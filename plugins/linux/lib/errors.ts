@@ -8,9 +8,9 @@ import {
   SystemError,
 } from '../../../core/plugin/index.ts';
 import {
+  disruptionOf,
+  disruptionOfRefused,
   faultsInstead,
-  harmOf,
-  harmOfRefused,
   recordRefusal,
   reportGap,
   SYSRQ_TRIGGER,
@@ -86,7 +86,13 @@ export function refuseAbsentProgram(
   args: readonly string[],
 ): string | undefined {
   if (!splitList(ABSENT_PROGRAMS).includes(word)) return undefined;
-  return recordRefusal(sys, word, 'this program', undefined, harmOfRefused(word, args)?.command);
+  return recordRefusal(
+    sys,
+    word,
+    'this program',
+    undefined,
+    disruptionOfRefused(word, args)?.command,
+  );
 }
 
 /** For a look-up that found nothing. A script then skips what it would do on a real host, which usually has the program. */
@@ -106,8 +112,8 @@ export function reportMissingProgram(sys: System, name: string): void {
 
 /** If a write to `path` would be a request to the kernel, records its refusal and returns the message. */
 export function refuseKernelRequest(sys: System, path: string): string | undefined {
-  const harm = path === SYSRQ_TRIGGER && harmOf(path, []);
-  return harm
-    ? recordRefusal(sys, path, harm.subject, `use ${faultsInstead(harm)}`, path)
+  const disruption = path === SYSRQ_TRIGGER && disruptionOf(path, []);
+  return disruption
+    ? recordRefusal(sys, path, disruption.subject, `use ${faultsInstead(disruption)}`, path)
     : undefined;
 }

@@ -129,7 +129,7 @@ export class HostControl {
       const terminal = this.terminalOf(process) ?? '';
       const { harm } = caveat;
       lane.emit(EVENT_KIND.refused, { name, terminal, ...(harm && { harm }) }, process.pid);
-      // A harmful command gets a note of its own.
+      // A disruptive command gets a note of its own.
       if (!harm) this.recordGap(process, { kind: 'refused', name });
       this.recordMistake(process, { code: SCRIPT_INCOMPLETE, facts: { name } });
     }

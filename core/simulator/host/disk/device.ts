@@ -537,10 +537,10 @@ function faultOf<K extends DiskFault['kind']>({ faults }: Device, kind: K) {
   if (faults.size === 0) return undefined;
   const isOfKind = (fault: DiskFault): fault is Extract<DiskFault, { kind: K }> =>
     fault.kind === kind;
-  return [...faults.values()].filter(isOfKind).toSorted((a, b) => harmOf(b) - harmOf(a))[0];
+  return [...faults.values()].filter(isOfKind).toSorted((a, b) => severityOf(b) - severityOf(a))[0];
 }
 
-function harmOf(fault: DiskFault): number {
+function severityOf(fault: DiskFault): number {
   if (fault.kind === 'full') return -fault.freeBytes;
   return fault.kind === 'slow' ? fault.factor : 0;
 }

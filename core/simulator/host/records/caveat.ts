@@ -25,7 +25,7 @@ export interface NotModelled {
    * failure.
    */
   readonly isRefused?: boolean;
-  /** With `isRefused`: the name of the command, if it would have harmed a host or the network. */
+  /** With `isRefused`: the name of the command, if it would have disrupted a host or the network. */
   readonly harm?: string;
 }
 
@@ -62,7 +62,7 @@ interface RefusingSystem {
 
 /**
  * Records that the simulated `tool` rejected a feature of the real software that is not modelled.
- * @param harm the harmful command that was not carried out
+ * @param harm the disruptive command that was not carried out
  * @returns the message, for an exception, a response or standard error
  */
 export function recordRefusal(

@@ -1,8 +1,8 @@
 /**
  * Finds out whether the timeline itself has caused a check's fall, the moment at which it stopped being true.
  *
- * ../record.ts defines action, harm and damage. An `actionCount` is an index into `record.actions`: the actions before
- * it had begun at that point.
+ * ../record.ts defines action, disruption and damage. An `actionCount` is an index into `record.actions`: the actions
+ * before it had begun at that point.
  */
 
 import { INSTANT_US, REPLAY_JITTER_US, SHUTDOWN_US } from '../durations.ts';

@@ -4,9 +4,9 @@
  *
  * - Contradict it: `is: running`, and later `is: gone` for the same process.
  * - See the same change: "the lock exists", and later "a session has expired".
- * - Follow it, as the stages of a failover do: "the lock is gone", and later "another NameNode is active".
+ * - Follow it, as the phases of a failover do: "the lock is gone", and later "another NameNode is active".
  *
- * The order of events cannot tell the next stage from something that merely came next. So two stages must also be
+ * The order of events cannot tell the next phase from something that merely came next. So two phases must also be
  * related: by their subjects, or by a step without which neither happens.
  *
  * A fall is the moment at which a check that has passed stops being true. ../record.ts defines the other terms.
@@ -40,11 +40,11 @@ type Recorded = Pick<Watched, 'check' | 'record' | 'rules' | 'watch'>;
 export function isExpectedInRun(watched: Recorded, fall: Fall): boolean {
   const { check, watch } = watched;
   if (watch.kind === 'short' && endsWhileOutputIsAwaited(watched, fall)) return true;
-  const mayBeStage = watch.kind === 'short' || hasWaited(watched);
+  const mayBePhase = watch.kind === 'short' || hasWaited(watched);
   return laterChecks(watched, fall).some(
     (later) =>
       contradicts(later, watched, fall) ||
-      (mayBeStage && succeeds(later, watched, fall) && isPlainlyRelated(later, check, fall)),
+      (mayBePhase && succeeds(later, watched, fall) && isPlainlyRelated(later, check, fall)),
   );
 }
 
@@ -59,30 +59,30 @@ export function* isExpected(watched: Watched, fall: Fall): Inquiry<boolean> {
   if (candidates.some((later) => contradicts(later, watched, fall))) return true;
   const successors = candidates.filter((later) => succeeds(later, watched, fall));
   if (successors.length === 0) return false;
-  // A check that comes straight after the fault, and has not reacted to it, describes no stage of the failover.
+  // A check that comes straight after the fault, and has not reacted to it, describes no phase of the failover.
   if (watch.kind === 'long' && !(yield* hasWaitedForCause(watched, fall))) return false;
   if (!canReplay || successors.some((later) => isPlainlyRelated(later, check, fall))) return true;
   return yield* haveCommonCause(successors, watched);
 }
 
 /**
- * Returns the later checks that passed while this check was not true. Stops at the next harmful action on its subject,
- * since the checks after that action describe its effects instead.
+ * Returns the later checks that passed while this check was not true. Stops at the next disruptive action on its
+ * subject, since the checks after that action describe its effects instead.
  */
 function laterChecks({ check, record }: Recorded, fall: Fall): RecordedCheck[] {
   // queries.ts has the rule for a query.
   if (fall.truth !== false || check.owner === 'query') return [];
 
-  const nextHarm = record.actions.find(
+  const nextDisruption = record.actions.find(
     (action) =>
-      action.harmUs !== undefined &&
+      action.disruptedUs !== undefined &&
       action.beganUs >= fall.time &&
       mayAffect(action, check, record),
   );
 
   return record.checks.filter(({ owner, passedUs }) => {
     const isStep = owner === 'expect' || owner === 'wait';
-    if (!isStep || passedUs <= check.passedUs || passedUs > (nextHarm?.beganUs ?? NEVER))
+    if (!isStep || passedUs <= check.passedUs || passedUs > (nextDisruption?.beganUs ?? NEVER))
       return false;
     // The later check may learn of the change first.
     const isAtFall = Math.abs(passedUs - fall.time) <= INSTANT_US;
@@ -122,7 +122,7 @@ function contradicts(later: RecordedCheck, { check, rules }: Recorded, fall: Fal
 }
 
 /**
- * Whether `later` can be the next stage after the check: it turned true just as the check fell. If the check asserted a
+ * Whether `later` can be the next phase after the check: it turned true just as the check fell. If the check asserted a
  * new state and not a recovery, `later` may also turn true, or complete its `for`, afterwards. If a daemon has crashed,
  * `later` counts only if it is about that daemon, and turned true at the fall.
  */
@@ -142,7 +142,10 @@ export function turnsTrueAt(fall: Fall, later: RecordedCheck): boolean {
   return Math.abs((turnedTrueUs(later) ?? NEVER) - fall.time) <= INSTANT_US;
 }
 
-/** A command with `within` may be waiting for the next stage. It has neither a subject nor a signal that could refute this. */
+/**
+ * A command with `within` may be waiting for the next phase. It has neither a subject nor a signal that could refute
+ * this.
+ */
 function endsWhileOutputIsAwaited({ check, record }: Recorded, fall: Fall): boolean {
   if (!assertsNewState(check) || crashesBefore(fall, record).length > 0) return false;
   return Object.values(record.steps).some(
@@ -172,7 +175,7 @@ function* withPastOfFall(
 /**
  * Whether the check and one of its successors result from the same step. Omits the earlier actions in replays, latest
  * first, until the check no longer passes and then falls, and tests whether a successor is affected too. Either of two
- * faults may suffice for a failover, so each action is omitted together with the harmful ones after it.
+ * faults may suffice for a failover, so each action is omitted together with the disruptive ones after it.
  */
 function* haveCommonCause(
   successors: readonly RecordedCheck[],
@@ -182,14 +185,17 @@ function* haveCommonCause(
     .slice(0, check.actionCount)
     .filter(({ beganUs }) => beganUs <= turnedTrueUs(check)!);
 
-  const laterHarm: StepId[] = [];
-  for (const { step, harmUs } of earlier.reverse()) {
-    const result = yield { ...recordTogether(check, successors), omitted: [step, ...laterHarm] };
+  const laterDisruptions: StepId[] = [];
+  for (const { step, disruptedUs } of earlier.reverse()) {
+    const result = yield {
+      ...recordTogether(check, successors),
+      omitted: [step, ...laterDisruptions],
+    };
     if (!result.isComplete) return false;
     const replayed = checkIn(result, check.id);
     if (!replayed || !firstFalse(replayed, NEVER))
       return successors.some((later) => !turnsTrueOnTime(later, record, result));
-    if (harmUs !== undefined) laterHarm.push(step);
+    if (disruptedUs !== undefined) laterDisruptions.push(step);
   }
 
   return false;

@@ -10,7 +10,7 @@
  * levels more lenient, and never affects a verdict of level 5. Add nothing to it: a new rule of the watch is turned on
  * by core/scenario/watch-levels.ts instead.
  *
- * ../record.ts defines harm, damage and fall, and inquiry.ts explains the generators.
+ * ../record.ts defines disruption, damage and fall, and inquiry.ts explains the generators.
  */
 
 import { INSTANT_US, SHORT_WATCH_US } from '../durations.ts';
@@ -49,7 +49,8 @@ export function* findFrozenExcuse(
   const ownFall = firstFalse(check, NEVER);
   if (ownFall && coincidesWithLaterStep(watched, ownFall)) return { kind: 'expected' };
   if (watch.kind === 'short') {
-    const isChanged = coincidesWithHarm(watched) || (yield* followsFaultChange(watched, outcome));
+    const isChanged =
+      coincidesWithDisruption(watched) || (yield* followsFaultChange(watched, outcome));
     return isChanged ? { kind: 'changed' } : undefined;
   }
 
@@ -118,8 +119,8 @@ function coincidesWithLaterStep(watched: Watched, fall: Fall): boolean {
   return wasStepWaiting || laterChecks.some(changesAfterFall);
 }
 
-/** Whether any step was doing harm at the fall, or came soon after a check that then became unknown. */
-function coincidesWithHarm({ check, record, watch }: Watched): boolean {
+/** Whether any step was causing a disruption at the fall, or came soon after a check that then became unknown. */
+function coincidesWithDisruption({ check, record, watch }: Watched): boolean {
   const fall = firstFalseOrLost(check, SHORT_WATCH_US);
   if (!fall || watch.early) return false;
 
@@ -147,7 +148,7 @@ function* followsFaultChange(watched: Watched, outcome: Outcome): Inquiry<boolea
   const nextAction = record.actions[check.actionCount];
   const hasLaterStep = nextAction !== undefined && nextAction.beganUs <= outcome.fall.time;
   const { cluster } = check;
-  const hasFault = cluster.isUnsettled || cluster.outages.some(({ kind }) => kind === 'fault');
+  const hasFault = cluster.isUnsettled || cluster.impairments.some(({ kind }) => kind === 'fault');
   if (!hasFault || (hasLaterStep && !canReplay)) return false;
 
   const alone = hasLaterStep
@@ -165,7 +166,10 @@ function* followsFaultChange(watched: Watched, outcome: Outcome): Inquiry<boolea
   return hasChanged && !isCrash;
 }
 
-/** These levels stop watching a repaired check at new harm, or when a step ends at least a short watch after the repair. */
+/**
+ * These levels stop watching a repaired check at a new disruption, or when a step ends at least a short watch after the
+ * repair.
+ */
 function repairBefore(fall: Fall | undefined, watched: Watched): Outcome | undefined {
   const { record } = watched;
   // Without replays, the rule for repairs ignores what happens later.
@@ -173,14 +177,16 @@ function repairBefore(fall: Fall | undefined, watched: Watched): Outcome | undef
   if (!repair || !fall) return repair;
 
   const dueUs = repairDueUs(watched);
-  const hasNewHarm = record.actions.some(
+  const hasNewDisruption = record.actions.some(
     (action) =>
       isHit(action) && dueUs - SHORT_WATCH_US <= action.beganUs && action.beganUs <= fall.time,
   );
   const hasStepEnded = Object.values(record.steps).some(
     ({ endedUs }) => dueUs <= endedUs && endedUs < fall.time,
   );
-  return hasNewHarm || hasStepEnded || fall.time > record.timelineEnd.timeUs ? repair : undefined;
+  return hasNewDisruption || hasStepEnded || fall.time > record.timelineEnd.timeUs
+    ? repair
+    : undefined;
 }
 
 /** These levels slow the workloads of a long watch even while they are filling a disk. */

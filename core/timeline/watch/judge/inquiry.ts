@@ -2,7 +2,7 @@
  * A rule that may need replays is a generator: it yields an experiment, and continues with the result. That keeps it
  * pure and lets it read from top to bottom. The judge runs it again from the start whenever there are new results.
  *
- * ../record.ts defines the terms: watch, fall, harm and experiment.
+ * ../record.ts defines the terms: watch, fall, disruption and experiment.
  */
 
 import type { Text } from '../../../base/errors/message.ts';
@@ -29,7 +29,7 @@ export interface Watched {
 /**
  * How the watch of a check ended:
  * - `lasted`: the check stayed true.
- * - `repaired`: it stayed true, given that a later step ended the outage (repairs.ts).
+ * - `repaired`: it stayed true, given that a later step ended the impairment (repairs.ts).
  * - `transient`: it fell because a state such as an election ended normally.
  * - `changed`: the timeline itself made it fall, by a later step or the end of a fault.
  * - `expected`: the scenario expects the change (expected-change.ts).

@@ -1,7 +1,8 @@
 /**
- * The long watch: a check that has not reacted to the last harm must stay true if the timeline stops right after it.
+ * The long watch: a check that has not reacted to the last disruption must stay true if the timeline stops right after
+ * it.
  *
- * ../record.ts defines harm and fall, and inquiry.ts the outcomes.
+ * ../record.ts defines disruption and fall, and inquiry.ts the outcomes.
  */
 
 import { INSTANT_US, SHORT_WATCH_US } from '../durations.ts';
@@ -23,7 +24,7 @@ import { type Fall, firstFalse, firstFalseOrLost } from './signals.ts';
 /**
  * Uses the original run if that decides the matter, and otherwise a replay without the later steps. A fall in the
  * replay fails the check unless it has one of four excuses, tried in this order: a transient state ended normally, the
- * scenario expects the change, the check described a fault that has expired, or a later step repairs the outage in
+ * scenario expects the change, the check described a fault that has expired, or a later step repairs the impairment in
  * time. `fall` is the fall in the replay, and `ownFall` the one in the original run.
  */
 export function* judgeLongWatch(watched: Watched): Inquiry<Outcome> {
@@ -80,14 +81,14 @@ function* judgeWithoutReplay(watched: Watched): Inquiry<Outcome> {
 
 /**
  * Returns the check's fall in the original run, unless a later step may have caused it. If a later step deletes a lock,
- * and the next one expects that, neither says anything about the expiry that was already due. So after new harm, or
- * during a command, a fall counts only if the replay without those steps has it too.
+ * and the next one expects that, neither says anything about the expiry that was already due. So after a new
+ * disruption, or during a command, a fall counts only if the replay without those steps has it too.
  */
 function fallInRun({ check, record }: Watched, inReplay?: Fall): Fall | undefined {
   const fall = firstFalse(check, NEVER);
   if (!fall) return undefined;
   const suspect = actionsBefore(fall, check, record).find(
-    ({ harmUs, endedUs }) => harmUs !== undefined || endedUs >= fall.time,
+    ({ disruptedUs, endedUs }) => disruptedUs !== undefined || endedUs >= fall.time,
   );
   if (!suspect) return fall;
   return inReplay && inReplay.afterUs <= sameFallWithinUs(fall, suspect.beganUs) ? fall : undefined;
@@ -106,9 +107,9 @@ function* endedWithItsFault(watched: Watched, { check, record, fall }: Replayed)
     freezesFaultsUs,
   });
   if (frozen.fall || !frozen.isComplete) return false;
-  const omitted = check.cluster.outages.flatMap(({ step, endedUs }) =>
+  const omitted = check.cluster.impairments.flatMap(({ step, endedUs }) =>
     step !== undefined && endedUs <= fall.time ? step : [],
   );
-  const unharmed = yield* watchInReplay(watched, INSTANT_US, { omitted });
-  return unharmed.isComplete && (!unharmed.check || unharmed.fall !== undefined);
+  const withoutFaults = yield* watchInReplay(watched, INSTANT_US, { omitted });
+  return withoutFaults.isComplete && (!withoutFaults.check || withoutFaults.fall !== undefined);
 }

@@ -168,7 +168,7 @@ function notesOf(
 /** The lowest level whose watch rejects the check. */
 function lowestLevelOf({ check, watch, frozenExcuse }: JudgedCheck): 3 | 4 | 5 {
   if (frozenExcuse || check.owner === 'query') return 5;
-  return watch.kind === 'short' || watch.early === 'while-harm-pending' ? 4 : 3;
+  return watch.kind === 'short' || watch.early === 'while-impaired' ? 4 : 3;
 }
 
 /**

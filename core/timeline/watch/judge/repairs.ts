@@ -1,36 +1,41 @@
 /**
  * "Stop a DataNode, wait five minutes, it is still live, start it" is a true claim, although the check would become
- * false if the timeline stopped there. The wait states how long the outage is, and a later step ends it in time.
- * Without the wait, the same steps show nothing, because the outage is over before the cluster could notice it.
+ * false if the timeline stopped there. The wait states how long the impairment is, and a later step ends it in time.
+ * Without the wait, the same steps show nothing, because the impairment is over before the cluster could notice it.
  *
- * Such a later step is called a repair. ../record.ts defines outage, harm, damage and fall.
+ * Such a later step is called a repair. ../record.ts defines impairment, disruption, damage and fall.
  */
 
 import { unique } from '../../../base/util/lists.ts';
 import { SHORT_WATCH_US } from '../durations.ts';
-import { NEVER, type Outage, type RecordedCheck } from '../record.ts';
+import { type Impairment, NEVER, type RecordedCheck } from '../record.ts';
 import { isActOfLaterStep } from './causes.ts';
 import type { Inquiry, Outcome, Watched } from './inquiry.ts';
 import { isClean, watchUnderLoad } from './replays.ts';
 import { type Fall, firstFalse, pastSince, truthAt, wasUnknownBy } from './signals.ts';
 import { hasWaited, hasWaitedForCause, type Recorded } from './waits.ts';
 
-/** The run shows a repair if all outages have ended, and the check has then lasted for a short watch or until new harm. */
+/**
+ * The run shows a repair if all impairments have ended, and the check has then lasted for a short watch or until a new
+ * disruption.
+ */
 export function repairInRun(watched: Watched): Outcome | undefined {
   const { check, record, watch, canReplay } = watched;
-  const endedUs = outagesEndedUs(watched);
+  const endedUs = impairmentsEndedUs(watched);
   if (endedUs === undefined || endedUs === NEVER) return undefined;
 
   const fall = firstFalse(check, watch.forUs);
-  // Even after the repair, a fall may be a late effect of the outage.
+  // Even after the repair, a fall may be a late effect of the impairment.
   if (fall && canReplay && !isActOfLaterStep(check, record, fall)) return undefined;
 
-  const nextHarm =
+  const nextDisruption =
     fall &&
-    record.actions.find(({ beganUs, harmUs }) => harmUs !== undefined && beganUs >= endedUs);
-  // `- 1` stops just before the next harm, which may make the check false at the very instant at which it begins.
-  const untilUs = Math.min(endedUs + SHORT_WATCH_US, (nextHarm?.beganUs ?? NEVER) - 1);
-  // A daemon that exits right after its restart has not ended the outage.
+    record.actions.find(
+      ({ beganUs, disruptedUs }) => disruptedUs !== undefined && beganUs >= endedUs,
+    );
+  // `- 1` stops just before the next disruption, which may make the check false at the very instant at which it begins.
+  const untilUs = Math.min(endedUs + SHORT_WATCH_US, (nextDisruption?.beganUs ?? NEVER) - 1);
+  // A daemon that exits right after its restart has not ended the impairment.
   const hasCrashed = record.crashes.some(
     ({ timeUs }) => timeUs > check.passedUs && timeUs <= untilUs,
   );
@@ -39,12 +44,14 @@ export function repairInRun(watched: Watched): Outcome | undefined {
   return { kind: 'repaired', isClean: !wasUnknownBy(check, untilUs) };
 }
 
-/** Tries the steps that end an outage before `fall`: if the timeline stops after one of them, the check must last. */
+/**
+ * Tries the steps that end an impairment before `fall`: if the timeline stops after one of them, the check must last.
+ */
 export function* repairInReplay(watched: Watched, fall: Fall): Inquiry<Outcome | undefined> {
   const { check, record } = watched;
   const deadlineUs = Math.min(fall.time, firstFalse(check, NEVER)?.time ?? NEVER);
-  // Where a replay could stop: for each outage that ended in time, the number of actions that had begun by then.
-  const counts = check.cluster.outages
+  // Where a replay could stop: for each impairment that ended in time, the number of actions that had begun by then.
+  const counts = check.cluster.impairments
     .filter(({ endedUs }) => endedUs < deadlineUs)
     .map(({ endedUs }) => record.actions.filter(({ beganUs }) => beganUs <= endedUs).length)
     .filter((count) => count > check.actionCount);
@@ -60,28 +67,31 @@ export function* repairInReplay(watched: Watched, fall: Fall): Inquiry<Outcome |
 
 /** The time until which the run must go on to show a repair. 0 if it can show none. */
 export function repairDueUs(recorded: Recorded): number {
-  const endedUs = outagesEndedUs(recorded);
+  const endedUs = impairmentsEndedUs(recorded);
   if (endedUs === undefined) return 0;
   // The last action may have started a daemon that has yet to appear.
   return (endedUs === NEVER ? recorded.record.actions.at(-1)!.endedUs : endedUs) + SHORT_WATCH_US;
 }
 
 /**
- * Returns when the last outage that may affect the check ended, but no earlier than the next action; `NEVER` if one has
- * not ended. Undefined unless the timeline has waited in an outage before the check, and has acted after it.
+ * Returns when the last impairment that may affect the check ended, but no earlier than the next action; `NEVER` if one
+ * has not ended. Undefined unless the timeline has waited in an impairment before the check, and has acted after it.
  */
-function outagesEndedUs(recorded: Recorded): number | undefined {
+function impairmentsEndedUs(recorded: Recorded): number | undefined {
   const { check, record } = recorded;
   const next = record.actions[check.actionCount];
-  const outages = check.cluster.outages.filter((outage) => mayStillShow(outage, check));
-  if (!next || outages.every(({ kind }) => kind === 'damage') || !hasWaited(recorded))
+  const impairments = check.cluster.impairments.filter((impairment) =>
+    mayStillShow(impairment, check),
+  );
+  if (!next || impairments.every(({ kind }) => kind === 'damage') || !hasWaited(recorded))
     return undefined;
-  return Math.max(next.beganUs, ...outages.map(({ endedUs }) => endedUs));
+  return Math.max(next.beganUs, ...impairments.map(({ endedUs }) => endedUs));
 }
 
 /**
- * Whether the outage may still affect the check. Damage has shown its effect once the check has been false after it.
+ * Whether the impairment may still affect the check. Damage has shown its effect once the check has been false after
+ * it.
  */
-function mayStillShow({ damagedUs }: Outage, check: RecordedCheck): boolean {
+function mayStillShow({ damagedUs }: Impairment, check: RecordedCheck): boolean {
   return damagedUs === undefined || !pastSince(check, damagedUs).includes(false);
 }

@@ -1,7 +1,7 @@
 /**
  * Selects the watch of a check. It reads only what was known when the check passed, so the recorder can ask too.
  *
- * ../record.ts defines the terms: short and long watch, early, harm and damage.
+ * ../record.ts defines the terms: short and long watch, early, disruption and damage.
  */
 
 import type { Truth } from '../../../base/util/truth.ts';
@@ -10,18 +10,18 @@ import { LASTING_CHECK_CODES } from '../../../scenario/strict.ts';
 import type { WatchRules } from '../../../scenario/watch-levels.ts';
 import { INSTANT_US, LONG_WATCH_US, SHORT_WATCH_US } from '../durations.ts';
 import type { RecordedCheck, WatchRecord } from '../record.ts';
-import { isHarmBefore, pastSince } from './signals.ts';
+import { isDisruptionBefore, pastSince } from './signals.ts';
 import { overlap } from './subjects.ts';
 
 export interface Watch {
   readonly kind: 'short' | 'long';
   readonly forUs: number;
   /**
-   * Set if the check has not reacted to the last harm, and so may have passed before the harm took effect. The value is
-   * the most lenient `longWatch` rule that counts the check as early.
+   * Set if the check has not reacted to the last disruption, and so may have passed before the disruption took effect.
+   * The value is the most lenient `longWatch` rule that counts the check as early.
    */
   readonly early: WatchRules['longWatch'] | undefined;
-  /** The check is early, but has been unknown for a while since the harm or damage. */
+  /** The check is early, but has been unknown for a while since the disruption or damage. */
   readonly wasUnknown?: boolean;
 }
 
@@ -45,7 +45,7 @@ export function selectWatch(
   if (hasOwnDuration(check, record)) return none('own-duration');
 
   const earliness = earlinessOf(check, record, rules);
-  if (earliness.early && (rules.longWatch !== 'while-harm-pending' || isHarmPending(check)))
+  if (earliness.early && (rules.longWatch !== 'while-impaired' || isImpaired(check)))
     return { kind: 'long', forUs: LONG_WATCH_US, ...earliness };
   if (!rules.hasShortWatch) return none('level');
   return { kind: 'short', forUs: SHORT_WATCH_US, ...earliness };
@@ -60,20 +60,21 @@ function followsAction({ owner, actionCount }: RecordedCheck, { actions }: Watch
 /** A group that goes on after its last action has said how long its `always` and `never` must hold. */
 function hasOwnDuration(check: RecordedCheck, { actions }: WatchRecord): boolean {
   if (check.owner !== 'group') return check.forUs !== undefined;
-  const { beganUs, endedUs, harmUs = beganUs } = actions[check.actionCount - 1]!;
+  const { beganUs, endedUs, disruptedUs = beganUs } = actions[check.actionCount - 1]!;
   const { lastWaitUs } = check.cluster;
   // The last action may itself end with a `sleep`.
-  const endsWithWait = lastWaitUs > harmUs && lastWaitUs + INSTANT_US >= endedUs;
+  const endsWithWait = lastWaitUs > disruptedUs && lastWaitUs + INSTANT_US >= endedUs;
   return endsWithWait || check.passedUs > endedUs + INSTANT_US;
 }
 
 /**
  * Returns the first of these rules by which the check is early, trying none beyond the level's `longWatch`:
  * - `too-soon`: its step has the note `check/too-soon`.
- * - `after-fault`: it has been true ever since the last harm, and is not a group's `always` or `never`.
- * - `while-harm-pending`: it has not been false since the last harm, or since the last damage.
+ * - `after-fault`: it has been true ever since the last disruption, and is not a group's `always` or `never`.
+ * - `while-impaired`: it has not been false since the last disruption, or since the last damage.
  *
- * Harm and damage older than the long watch are ignored. A check without a recorded past counts as not having reacted.
+ * Disruptions and damage older than the long watch are ignored. A check without a recorded past counts as not having
+ * reacted.
  */
 function earlinessOf(
   check: RecordedCheck,
@@ -88,19 +89,20 @@ function earlinessOf(
   // A fault can make a check true at the instant at which it begins, so include the value just before that.
   const valuesSince = (timeUs: number) => pastSince(check, timeUs - 1);
   const { lastDamageUs } = check.cluster;
-  const harm = lastHarm(check, record);
-  const sinceHarm = harm && isRecent(harm.endedUs) ? valuesSince(harm.beganUs) : undefined;
-  if (check.owner !== 'group' && sinceHarm?.every(isTrue)) return { early: 'after-fault' };
+  const disruption = lastDisruption(check, record);
+  const sinceDisruption =
+    disruption && isRecent(disruption.endedUs) ? valuesSince(disruption.beganUs) : undefined;
+  if (check.owner !== 'group' && sinceDisruption?.every(isTrue)) return { early: 'after-fault' };
   if (longWatch === 'after-fault') return { early: undefined };
 
   const sinceDamage = isRecent(lastDamageUs) ? valuesSince(lastDamageUs) : undefined;
-  const periods = [sinceHarm, sinceDamage];
-  if (periods.some((values) => values?.every(isTrue))) return { early: 'while-harm-pending' };
+  const periods = [sinceDisruption, sinceDamage];
+  if (periods.some((values) => values?.every(isTrue))) return { early: 'while-impaired' };
 
   // A znode is unknown during an election, which is no reaction of its own. A metric is unknown until it has a value.
   const wasNeverFalse = periods.some((values) => values && !values.includes(false));
   if (check.readsMeasure || !wasNeverFalse) return { early: undefined };
-  return { early: 'while-harm-pending', wasUnknown: true };
+  return { early: 'while-impaired', wasUnknown: true };
 }
 
 function isTrue(truth: Truth): boolean {
@@ -108,25 +110,25 @@ function isTrue(truth: Truth): boolean {
 }
 
 /**
- * Harmful steps in a row count as one: after "kill A, kill B", the check that A is gone has reacted, although it did
+ * Disruptive steps in a row count as one: after "kill A, kill B", the check that A is gone has reacted, although it did
  * so before the last step. The row ends where time passes, or where the timeline has already checked this subject.
  */
-function lastHarm(check: RecordedCheck, { actions, checks }: WatchRecord) {
+function lastDisruption(check: RecordedCheck, { actions, checks }: WatchRecord) {
   let startIndex = actions
     .slice(0, check.actionCount)
-    .findLastIndex((action) => isHarmBefore(check, action));
+    .findLastIndex((action) => isDisruptionBefore(check, action));
   if (startIndex === -1) return undefined;
   const endedUs = Math.max(actions[startIndex]!.endedUs, check.cluster.lastTriggerUs);
   const continuesRow = (at: number) =>
-    actions[at - 1]?.harmUs !== undefined &&
+    actions[at - 1]?.disruptedUs !== undefined &&
     actions[at]!.beganUs <= actions[at - 1]!.endedUs + INSTANT_US &&
     !checks.some((other) => other.actionCount === at && overlap(other.subjects, check.subjects));
   while (continuesRow(startIndex)) startIndex--;
   return { beganUs: actions[startIndex]!.beganUs, endedUs };
 }
 
-function isHarmPending({ cluster, passedUs }: RecordedCheck): boolean {
-  const { outages, isUnsettled, lastDamageUs } = cluster;
-  const hasOutage = outages.some(({ kind }) => kind !== 'damage');
-  return hasOutage || isUnsettled || passedUs - lastDamageUs < LONG_WATCH_US;
+function isImpaired({ cluster, passedUs }: RecordedCheck): boolean {
+  const { impairments, isUnsettled, lastDamageUs } = cluster;
+  const hasVisibleImpairment = impairments.some(({ kind }) => kind !== 'damage');
+  return hasVisibleImpairment || isUnsettled || passedUs - lastDamageUs < LONG_WATCH_US;
 }

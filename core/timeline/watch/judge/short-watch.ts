@@ -119,7 +119,7 @@ function* judgeFall(
   if (!interference) return { kind: 'failed', watch: 'short', fall };
 
   // A later step's own act excuses the fall, but not for an early check: the step may have masked the delayed effect of
-  // earlier harm, so such a check always gets its whole watch in a replay.
+  // an earlier disruption, so such a check always gets its whole watch in a replay.
   if (!watch.early && isActOfLaterStep(check, record, fall)) return { kind: 'changed' };
   if (!canReplay) return { kind: 'unverified' };
 

@@ -69,12 +69,12 @@ export function crashesBefore(fall: Fall, { crashes }: WatchRecord): DaemonExit[
 }
 
 /**
- * Whether an action that began before the check had done harm by then. A parallel command counts only once it has
- * ended.
+ * Whether an action that began before the check had caused a disruption by then. A parallel command counts only once it
+ * has ended.
  */
-export function isHarmBefore(
+export function isDisruptionBefore(
   { passedUs }: RecordedCheck,
-  { isFault, harmUs, endedUs }: Action,
+  { isFault, disruptedUs, endedUs }: Action,
 ): boolean {
-  return isFault || (harmUs !== undefined && endedUs <= passedUs);
+  return isFault || (disruptedUs !== undefined && endedUs <= passedUs);
 }

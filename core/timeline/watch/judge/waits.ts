@@ -2,7 +2,7 @@
  * Finds out whether the timeline let time pass before a check. "Cut off a follower, check that it follows, heal" shows
  * nothing, but with three seconds between the cut and the check, it claims that the follower survives three seconds.
  *
- * ../record.ts defines action, harm, damage and fall.
+ * ../record.ts defines action, disruption, damage and fall.
  */
 
 import { unique } from '../../../base/util/lists.ts';
@@ -10,23 +10,26 @@ import { INCIDENTAL_WAIT_US, INSTANT_US, REPLAY_JITTER_US } from '../durations.t
 import type { Action, RecordedCheck, WatchRecord } from '../record.ts';
 import type { Inquiry, Watched } from './inquiry.ts';
 import { watchInReplay } from './replays.ts';
-import { type Fall, isHarmBefore, pastSince, turnedTrueUs } from './signals.ts';
+import { type Fall, isDisruptionBefore, pastSince, turnedTrueUs } from './signals.ts';
 
 export type Recorded = Pick<Watched, 'check' | 'record' | 'rules'>;
 
 /**
- * Whether the timeline let time pass between the harm that leads to this fall and the check. A fault after the last
- * wait does not matter if the check falls just the same without it.
+ * Whether the timeline let time pass between the disruption that leads to this fall and the check. A fault after the
+ * last wait does not matter if the check falls just the same without it.
  *
- * In "kill A, wait, kill B, check", killing B is `fresh` harm. A replay omits it; if the check still falls, the cause
- * was the earlier kill, for which the timeline did wait.
+ * In "kill A, wait, kill B, check", killing B is a `fresh` disruption. A replay omits it; if the check still falls, the
+ * cause was the earlier kill, for which the timeline did wait.
  */
 export function* hasWaitedForCause(watched: Watched, fall: Fall): Inquiry<boolean> {
   const { check, record, canReplay } = watched;
   const lastWaitUs = waitedUntilUs(watched);
   const damaging = damagingAction(check, record);
   const isDamageFresh = damaging && check.cluster.lastDamageUs >= lastWaitUs;
-  const fresh = unique([...harmSinceLastWait(watched), ...(isDamageFresh ? [damaging] : [])]);
+  const fresh = unique([
+    ...disruptionsSinceLastWait(watched),
+    ...(isDamageFresh ? [damaging] : []),
+  ]);
   if (fresh.length === 0) return hasWaited(watched);
   if (!canReplay || record.actions[0]!.beganUs >= lastWaitUs) return false;
 
@@ -35,25 +38,30 @@ export function* hasWaitedForCause(watched: Watched, fall: Fall): Inquiry<boolea
   return replayed.fall !== undefined;
 }
 
-/** Whether the timeline let time pass between the last harm and the check. */
+/** Whether the timeline let time pass between the last disruption and the check. */
 export function hasWaited(recorded: Recorded): boolean {
-  return waitedUntilUs(recorded) >= 0 && harmSinceLastWait(recorded).length === 0;
+  return waitedUntilUs(recorded) >= 0 && disruptionsSinceLastWait(recorded).length === 0;
 }
 
-/** Returns how long after the last harm the check came, if that was so brief that the author may not have meant a wait. */
+/**
+ * Returns how long after the last disruption the check came, if that was so brief that the author may not have meant a
+ * wait.
+ */
 export function incidentalWaitUs({ check, record, rules }: Recorded): number | undefined {
   if (!rules.countsElapsedTime) return undefined;
 
-  const lastHarm = harmBefore(check, record).at(-1);
-  if (!lastHarm || endOfStatedWaitUs(check) > lastHarm.harmUs!) return undefined;
+  const lastDisruption = disruptionsBefore(check, record).at(-1);
+  if (!lastDisruption || endOfStatedWaitUs(check) > lastDisruption.disruptedUs!) return undefined;
 
-  const waitedUs = check.passedUs - lastHarm.harmUs!;
+  const waitedUs = check.passedUs - lastDisruption.disruptedUs!;
   return waitedUs < INCIDENTAL_WAIT_US ? waitedUs : undefined;
 }
 
-function harmSinceLastWait(recorded: Recorded): Action[] {
+function disruptionsSinceLastWait(recorded: Recorded): Action[] {
   const lastWaitUs = waitedUntilUs(recorded);
-  return harmBefore(recorded.check, recorded.record).filter(({ harmUs }) => harmUs! >= lastWaitUs);
+  return disruptionsBefore(recorded.check, recorded.record).filter(
+    ({ disruptedUs }) => disruptedUs! >= lastWaitUs,
+  );
 }
 
 /** When the timeline last finished waiting before the check; minus infinity if it never waited. */
@@ -71,16 +79,17 @@ function endOfStatedWaitUs(check: RecordedCheck): number {
 }
 
 /**
- * Returns the end of the last stretch of time that follows harm or damage, and in which nothing was doing either.
+ * Returns the end of the last stretch of time that follows a disruption or damage, and in which nothing was causing
+ * either.
  *
- * The time that it takes to do the harm is no wait. `hdfs --daemon stop datanode` returns a second after the exit, and
- * a check right after it is as premature as one right after a kill. Whatever runs next is a wait, be it another step or
- * the next command on the same line.
+ * The time that it takes to cause the disruption is no wait. `hdfs --daemon stop datanode` returns a second after the
+ * exit, and a check right after it is as premature as one right after a kill. Whatever runs next is a wait, be it
+ * another step or the next command on the same line.
  */
 function endOfElapsedTimeUs(check: RecordedCheck, record: WatchRecord): number {
   const damaging = damagingAction(check, record);
   const acts = [
-    ...harmBefore(check, record).map((action) => periodOfAct(action, action.harmUs!)),
+    ...disruptionsBefore(check, record).map((action) => periodOfAct(action, action.disruptedUs!)),
     ...(damaging ? [periodOfAct(damaging, check.cluster.lastDamageUs)] : []),
   ].sort((a, b) => b.endedUs - a.endedUs);
   if (acts.length === 0) return check.passedUs;
@@ -116,8 +125,8 @@ function periodOfAct(
   return { beganUs, endedUs: hasDoneIt ? program.endedUs : timeUs };
 }
 
-function harmBefore(check: RecordedCheck, { actions }: WatchRecord): Action[] {
-  return actions.slice(0, check.actionCount).filter((action) => isHarmBefore(check, action));
+function disruptionsBefore(check: RecordedCheck, { actions }: WatchRecord): Action[] {
+  return actions.slice(0, check.actionCount).filter((action) => isDisruptionBefore(check, action));
 }
 
 function damagingAction(check: RecordedCheck, { actions }: WatchRecord): Action | undefined {

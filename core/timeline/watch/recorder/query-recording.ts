@@ -6,7 +6,7 @@ import type { TimelineHost } from '../../timeline.ts';
 import type { CheckSample, CheckSignal } from '../record.ts';
 import type { StepLog } from './step-log.ts';
 
-/** The interval doubles between these two, since most harm shows early. */
+/** The interval doubles between these two, since most effects show early. */
 const FIRST_INTERVAL_US = 1 * SECOND;
 const MAX_INTERVAL_US = 60 * SECOND;
 /** A command that meets an election fails, where a check would be unknown. So an error counts only if it recurs. */

@@ -14,7 +14,7 @@ import type { BoundNames } from '../../view/names.ts';
 import { NEVER, type RecordedCheck, type RecordedSubject, type WatchRecord } from '../record.ts';
 import { CheckHistory } from './check-history.ts';
 import { CheckRecording, type RecordingListener } from './check-recording.ts';
-import { OutageLog } from './outage-log.ts';
+import { ImpairmentLog } from './impairment-log.ts';
 import { QueryRecording } from './query-recording.ts';
 import { StepLog } from './step-log.ts';
 import type { WatchContext } from './watch-context.ts';
@@ -32,7 +32,7 @@ export class Recorder {
   readonly history: CheckHistory;
   readonly watchable: readonly WatchableCheck[];
   readonly commandIds: ReadonlyMap<Step, number>;
-  private readonly outages: OutageLog;
+  private readonly impairments: ImpairmentLog;
   private readonly checksByStep = new Map<Step | undefined, WatchableCheck[]>();
   private readonly checks: RecordedCheck[] = [];
   private readonly recordings = new Map<number, CheckRecording | QueryRecording>();
@@ -43,7 +43,7 @@ export class Recorder {
   constructor(private readonly context: WatchContext) {
     this.steps = new StepLog(context);
     this.history = new CheckHistory(context);
-    this.outages = new OutageLog(context, this.steps);
+    this.impairments = new ImpairmentLog(context, this.steps);
     this.watchable = watchableChecks(context.scenario);
     this.commandIds = numberCommands(context.scenario, this.watchable.length);
     for (const check of this.watchable)
@@ -59,13 +59,13 @@ export class Recorder {
 
   /** The record without the checks' `after` signals, which is cheap enough to build at every step. */
   get recordWithoutSignals(): WatchRecord {
-    const { steps, outages, checks } = this;
+    const { steps, impairments, checks } = this;
     return {
       checks,
       actions: steps.actions,
-      faultChangesUs: outages.faultChangesUs,
-      crashes: outages.crashes,
-      daemonStartsUs: outages.daemonStartsUs,
+      faultChangesUs: impairments.faultChangesUs,
+      crashes: impairments.crashes,
+      daemonStartsUs: impairments.daemonStartsUs,
       steps: steps.ended,
       timelineEnd: this.timelineEnd ?? { timeUs: NEVER, actionCount: steps.actions.length },
       hasWorkloads: this.context.scenario.workloads.length > 0,
@@ -129,7 +129,7 @@ export class Recorder {
       hasLapsed: lapse !== undefined,
       past: this.pastOf(watchable, names),
       after: undefined,
-      cluster: this.outages.snapshot(),
+      cluster: this.impairments.snapshot(),
     };
     this.checks.push(recorded);
     return recorded;
@@ -179,7 +179,7 @@ export class Recorder {
       hasLapsed: false,
       past: mismatchedUs === undefined ? [] : retried,
       after: undefined,
-      cluster: this.outages.snapshot(),
+      cluster: this.impairments.snapshot(),
     });
   }
 

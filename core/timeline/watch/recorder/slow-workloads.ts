@@ -12,7 +12,7 @@ const PAUSE_PER_LATENCY = 30;
 /** Measures that longer pauses would distort. A workload keeps the minimum pause if one of these is watched. */
 const PACE_MEASURES = ['longest-gap', 'rate'];
 
-/** The pauses grow with the time since the suspension, because most harm shows early. */
+/** The pauses grow with the time since the suspension, because most effects show early. */
 export function slowDownWorkloads(
   timeline: TimelineHost,
   workloads: Workloads,

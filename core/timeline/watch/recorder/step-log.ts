@@ -67,14 +67,14 @@ export class StepLog {
 
     const { now } = this.context.timeline;
     const isFault = step.verb === 'fault';
-    const harmUs = isFault ? now : undefined;
+    const disruptedUs = isFault ? now : undefined;
     const action = {
       step: id,
       beganUs: now,
       endedUs: NEVER,
       isFault,
       isHeal: step.verb === 'heal',
-      harmUs,
+      disruptedUs,
       hosts: [],
       stopped: [],
       isQuery: false,
@@ -130,7 +130,7 @@ export class StepLog {
     if (!isDaemonRole(registry, role)) return;
     if (isSignalEvent(event)) this.lastSignalUs = timeline.now;
     for (const action of this.running.values()) {
-      action.harmUs = timeline.now;
+      action.disruptedUs = timeline.now;
       if (isSignalEvent(event))
         action.stopped.push({ timeUs: timeline.now, role, host: view.hostOf(event.lane) });
     }

@@ -1,4 +1,4 @@
-/** A background job that outlives the run fails strict level 2 only if it would have done harm. */
+/** A background job that outlives the run fails strict level 2 only if it would have caused a disruption. */
 
 import { expect, test } from 'vitest';
 import { resultAt, verdictsByLevel } from '../../../support/strict.ts';
@@ -20,10 +20,10 @@ test.each([
   ['echo "sleep 5; COMMAND" >job.sh; bash job.sh &', 'poweroff'],
   ['ssh m2 "(sleep 5; COMMAND) >/dev/null 2>&1 &"', 'reboot'],
   ['while true; do sleep 100; COMMAND; done &', 'reboot'],
-])('level 2 fails `%s` with %s, but not with a harmless command', async (job, harm) => {
+])('level 2 fails `%s` with %s, but not with a harmless command', async (job, disruption) => {
   const failureWith = async (command: string) =>
     (await resultAt(2, scenario(job.replace('COMMAND', command)))).failure;
-  expect(await failureWith(harm)).toMatchObject({ by: NOTE, at: { line: 3 } });
+  expect(await failureWith(disruption)).toMatchObject({ by: NOTE, at: { line: 3 } });
   expect(await failureWith('date')).toBeUndefined();
 });
 
@@ -36,7 +36,7 @@ test.each([
   `{ expect: { file: /etc/hosts, host: m1 } }
 eventually: { name: known, file: /missing, host: m1 }
 fails: { by: known }`,
-])('a background job counts as harmful if it makes this check false: %s', async (last) => {
+])('a background job counts as disruptive if it makes this check false: %s', async (last) => {
   expect(await verdictsByLevel(scenario('(sleep 9; rm /etc/hosts) &', last))).toEqual([
     'passed',
     NOTE,
@@ -56,7 +56,7 @@ test.each([
   expect(vacuous.filter(({ code }) => code)).toEqual([]);
 });
 
-test('for a harmful background job, level 1 prints a note, and level 2 reports the same run', async () => {
+test('for a disruptive background job, level 1 prints a note, and level 2 reports the same run', async () => {
   const text = scenario('(sleep 9; reboot) &');
   const [first, second] = [await resultAt(1, text), await resultAt(2, text)];
   expect(first.passed).toBe(true);
@@ -85,7 +85,7 @@ test.each([
   expect(await verdictsByLevel(scenario(command))).toEqual(['passed', verdict]);
 });
 
-test('a background client may exit after the checks that rely on it, but must not do harm afterwards', async () => {
+test('a background client may exit after the checks that rely on it, but must not cause a disruption afterwards', async () => {
   const last = '{ wait: 1s }\neventually: { file: /root/out, host: m1 }';
   const client = '(echo held; sleep 60) | cat >out; rm out';
   expect((await resultAt(2, scenario(`(${client}) &`, last))).failure).toBeUndefined();

@@ -1,11 +1,11 @@
-/** Of the commands that are not modelled, only the forms that certainly do harm fail `--strict`. */
+/** Of the commands that are not modelled, only the forms that are certainly disruptive fail `--strict`. */
 
 import { expect, test } from 'vitest';
 import { play } from '../../../../features/test-api/index.ts';
 import { verdictsByLevel } from '../../../support/strict.ts';
 
 // biome-ignore format: a table
-const TWINS: readonly (readonly [harmful: string, harmless: string])[] = [
+const TWINS: readonly (readonly [disruptive: string, harmless: string])[] = [
   ['iptables -I INPUT -s m2 --jump=REJECT', 'iptables -I INPUT -s m2 -j ACCEPT; iptables -D INPUT -j DROP'],
   ['echo "-A INPUT -j DROP" | iptables-restore', 'echo ":INPUT ACCEPT" | iptables-restore'],
   ['echo ":INPUT DROP" >/r; iptables-restore /r', 'iptables-restore /missing; iptables-restore'],
@@ -34,15 +34,15 @@ const TWINS: readonly (readonly [harmful: string, harmless: string])[] = [
 ];
 
 test.each(TWINS)(
-  '--strict fails the harmful `%s` and passes the harmless `%s`',
-  async (harmful, harmless) => {
+  '--strict fails the disruptive `%s` and passes the harmless `%s`',
+  async (disruptive, harmless) => {
     const cluster = { hosts: ['m1', 'm2'], disk: { capacity: '10MB' } };
     const run = (line: string) =>
       play(
         { cluster, start: 'bare', timeline: [{ host: 'm1', run: `${line} || true` }] },
         { strict: true },
       );
-    (await run(harmful)).expectFailed('check/harm-refused');
+    (await run(disruptive)).expectFailed('check/harm-refused');
     expect((await run(harmless)).expectPassed().warnings).toEqual([]);
   },
 );
@@ -60,7 +60,7 @@ test.each([
   ['ifconfig eth0 mtu 68', 'ifconfig eth0 up'],
   ['mount -t tmpfs -o ro none /root', 'mount -t tmpfs; mount -o remount,rw /; mount /dev/sr0 /mnt'],
   ['ssh m2 mkfs.ext4 /dev/sdb', 'mkfs.ext4 --help'],
-])('`%s` may do harm, so it fails level 2, unlike `%s`', async (uncertain, harmless) => {
+])('`%s` may cause a disruption, so it fails level 2, unlike `%s`', async (uncertain, harmless) => {
   const verdicts = (line: string) =>
     verdictsByLevel(`timeline: [{ wait: 1s }, { host: m1, run: "${line} || true" }]`);
   expect(await verdicts(uncertain)).toEqual(['passed', 'check/harm-refused']);

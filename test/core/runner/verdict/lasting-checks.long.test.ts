@@ -153,7 +153,7 @@ test('the watch changes neither the trace nor the measures', async () => {
   expect({ ...strict.result, wallTimeMs: 0 }).toEqual({ ...plain.result, wallTimeMs: 0 });
 });
 
-describe('harm by a command', () => {
+describe('a disruption by a command', () => {
   const HDFS = { cluster: 'quorate/hdfs-ha' };
 
   test("gets the long watch if it has changed a daemon's files", async () => {

@@ -89,7 +89,7 @@ const TWINS: Record<string, Twins> = {
       { expect: [follows, { ...running, is: 'paused' }] },
     ],
   },
-  'a check after new harm is about that harm': {
+  'a check after a new disruption is about that disruption': {
     passes: [CREATE, { expect: lock }, { wait: '20s' }, { expect: { not: lock } }],
     fails: [
       CREATE,
@@ -100,7 +100,7 @@ const TWINS: Record<string, Twins> = {
       { expect: { not: lock } },
     ],
   },
-  'harm to another daemon of the role is new harm too': {
+  'a disruption of another daemon of the role is a new disruption too': {
     passes: [CUT, { expect: follows }, { wait: '30s' }, { expect: { not: follows } }],
     fails: [
       CUT,
@@ -226,7 +226,7 @@ test('either of two faults may be the cause of both stages', async () => {
   expect((await failureOf(timeline))?.message).toBeUndefined();
 });
 
-test('a parallel command is no harm before it has ended', async () => {
+test('a parallel command is no disruption before it has ended', async () => {
   const versions = { host: 'c1', run: 'touch /v; sleep 8; rm /v' };
   const check = { steps: [{ wait: '1s' }, { expect: { file: '/v', host: 'c1' } }] };
   const timeline = [
@@ -236,7 +236,7 @@ test('a parallel command is no harm before it has ended', async () => {
   expect((await failureOf(timeline))?.message).toBeUndefined();
 });
 
-test('a repair does not excuse a late effect of the outage that the run shows', async () => {
+test('a repair does not excuse a late effect of the impairment that the run shows', async () => {
   const timeline = [
     { fault: 'kill', process: 'JournalNode', host: ['m2', 'm3'] },
     { wait: '5s' },
@@ -266,7 +266,7 @@ test('a fault in a parallel branch does not excuse a check that has missed it', 
   expect(failure?.by).toBe('check/false-later');
 });
 
-test('a check that had to wait for a failover has waited in the outage', async () => {
+test('a check that had to wait for a failover has waited in the impairment', async () => {
   const timeline = [
     { let: { old: 'active NameNode' } },
     { fault: 'kill', process: 'DataNode', host: 'm4' },

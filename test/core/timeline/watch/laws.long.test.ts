@@ -28,15 +28,15 @@ const holdLock = (timeoutMs: number): Step[] => [
   { terminal: 'holder', host: 'c1', run: `zkCli.sh -timeout ${timeoutMs} -server m1` },
   { terminal: 'holder', type: 'create -e /lock', expect: { contains: 'Created' } },
 ];
-const HEAL = { heal: 'harm' };
+const HEAL = { heal: 'disruption' };
 
 /** Each kind has true and false claims, all of which pass a plain run. */
 const claims = fc.oneof(
   inOrder(
     oneOf(holdLock(20_000), holdLock(40_000)),
     oneOf(
-      [{ fault: 'partition', between: ['c1', 'rest'], as: 'harm' }],
-      [{ fault: 'pause', process: 'holder', as: 'harm' }],
+      [{ fault: 'partition', between: ['c1', 'rest'], as: 'disruption' }],
+      [{ fault: 'pause', process: 'holder', as: 'disruption' }],
     ),
     oneOf([], [wait(3)], [wait(4)]),
     oneOf([{ expect: locked }]),
@@ -50,7 +50,7 @@ const claims = fc.oneof(
     ),
   ),
   inOrder(
-    oneOf([{ fault: 'partition', between: ['f', 'rest'], as: 'harm' }]),
+    oneOf([{ fault: 'partition', between: ['f', 'rest'], as: 'disruption' }]),
     oneOf([], [wait(2)]),
     oneOf([{ expect: followers(2) }], [soon(followers(1))]),
     oneOf([wait(1)], [HEAL], [wait(40), HEAL], [soon(followers(1))]),

@@ -41,16 +41,16 @@ class World {
     } else if (step.kind.startsWith('expect')) this.check(step.kind, id);
     else {
       const { now } = this;
-      const harmUs = step.kind === 'cut' || step.kind === 'other-fault' ? now : undefined;
+      const disruptedUs = step.kind === 'cut' || step.kind === 'other-fault' ? now : undefined;
       this.actions.push({
         step: id,
         beganUs: now,
         endedUs: now + STEP_US,
-        isFault: harmUs !== undefined,
-        harmUs,
+        isFault: disruptedUs !== undefined,
+        disruptedUs,
         hosts: [],
         stopped: [],
-        isHeal: harmUs === undefined,
+        isHeal: disruptedUs === undefined,
         isQuery: false,
         programs: [],
       });
@@ -104,7 +104,7 @@ class World {
         : [{ time: 0, truth: true }],
       after: undefined,
       cluster: {
-        outages: this.faults.filter(({ endedUs }) => endedUs > this.now),
+        impairments: this.faults.filter(({ endedUs }) => endedUs > this.now),
         isUnsettled: false,
         lastDamageUs: LONG_AGO,
         lastTriggerUs: LONG_AGO,

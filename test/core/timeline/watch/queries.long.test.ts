@@ -8,7 +8,10 @@ import { play } from '../../../../features/test-api/index.ts';
 const ZK = 'QuorumPeerMain';
 const CHANGED = 'check/result-changed';
 
-const without = { warning: 'check/harm-pending', because: 'only the watch is to find the harm' };
+const without = {
+  warning: 'check/harm-pending',
+  because: 'only the watch is to find the disruption',
+};
 const cluster = { extends: 'quorate/zookeeper', without };
 
 const later = (line: string) => ({ host: 'f', run: `(${line}) >/dev/null 2>&1 &` });
@@ -50,10 +53,10 @@ test('steps that change nothing may follow', async () => {
   expect(await failureOf([killIn(10), JPS, ...idle, show])).toBe(CHANGED);
 });
 
-test('after harm, a query gets the long watch', async () => {
-  const harm = { fault: 'delay', between: ['c1', 'm1'], by: '1ms' };
+test('after a disruption, a query gets the long watch', async () => {
+  const disruption = { fault: 'delay', between: ['c1', 'm1'], by: '1ms' };
   expect(await failureOf([killIn(200), JPS])).toBeUndefined();
-  expect(await failureOf([killIn(200), harm, JPS])).toBe(CHANGED);
+  expect(await failureOf([killIn(200), disruption, JPS])).toBe(CHANGED);
 });
 
 test('a query that has not yet noticed a fault fails, unless the fault ends in time', async () => {
@@ -61,7 +64,7 @@ test('a query that has not yet noticed a fault fails, unless the fault ends in t
   expect(await failureOf([{ ...CUT, for: '3s' }, FOLLOWS])).toBeUndefined();
 });
 
-test('a heal hides no premature query, and may end an outage in time', async () => {
+test('a heal hides no premature query, and may end an impairment in time', async () => {
   const healed = [{ heal: 'all' }, { expect: { cluster: 'whole' }, within: '1m' }];
   const refused = { host: 'f', run: 'zkServer.sh status', exit: 1, within: '1m' };
 
@@ -146,8 +149,8 @@ test("a plugin's command is repeated if it declares that, and an error counts on
           },
         },
       });
-    const outage = `(sleep 2; touch /down; sleep ${downUntilS - 2}; rm /down) >/dev/null 2>&1 &`;
-    const timeline = [outage, 'probe'].map((run) => ({ host: 'h', run }));
+    const impairment = `(sleep 2; touch /down; sleep ${downUntilS - 2}; rm /down) >/dev/null 2>&1 &`;
+    const timeline = [impairment, 'probe'].map((run) => ({ host: 'h', run }));
     const options = { plugins: [makeProbe], strictLevel: 5 } as const;
     return (await play({ cluster: { hosts: { h: {} } }, timeline }, options)).failure?.by;
   };

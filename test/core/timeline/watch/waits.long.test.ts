@@ -1,4 +1,4 @@
-/** What counts as a wait between harm and a check, which the timeline then repairs in time. */
+/** What counts as a wait between a disruption and a check, which the timeline then repairs in time. */
 
 import { expect, test } from 'vitest';
 import type { StrictLevel } from '../../../../core/scenario/strict-levels.ts';
@@ -41,7 +41,7 @@ test('a millisecond is no wait', async () => {
 test.each([
   ['pkill -STOP -f ZooKeeperMain', false],
   ['pkill -STOP -f ZooKeeperMain; ping -c 2 m1', true],
-  // The time that the harmful program itself takes is no wait.
+  // The time that the disruptive program itself takes is no wait.
   ['bash -c "pkill -STOP java; ping -c 2 m1"', false],
 ])('after `%s`, the timeline has waited: %s', async (run, hasWaited) => {
   const timeline = [

@@ -1,12 +1,12 @@
-/** Notes a harmful command of the timeline that was refused, whatever became of its exit code. */
+/** Notes a disruptive command of the timeline that was refused, whatever became of its exit code. */
 
 import {
-  type CommandHarm,
+  type CommandDisruption,
+  DISRUPTIVE_COMMANDS,
   faultsInstead,
-  HARMFUL_COMMANDS,
-  possibleHarmOf,
-} from '../../plugin/harmful-commands.ts';
-import { acceptsRefusal, HARM_REFUSED } from '../../scenario/harmful-steps.ts';
+  possibleDisruptionOf,
+} from '../../plugin/disruptive-commands.ts';
+import { acceptsRefusal, HARM_REFUSED } from '../../scenario/disruptive-steps.ts';
 import type { Step } from '../../scenario/model.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
@@ -23,11 +23,11 @@ interface PendingRefusal {
   addNote(): void;
 }
 
-export class RefusedHarm {
+export class RefusedDisruptions {
   /** By lane and pid. */
   private readonly origins = new Map<string, Origin>();
   /** By lane and pid. */
-  private readonly possibleHarms = new Map<string, CommandHarm>();
+  private readonly possibleDisruptions = new Map<string, CommandDisruption>();
   /** The steps of the timeline that have typed something, oldest first. */
   private readonly typed: { readonly step: Step; readonly text: string; isRunning: boolean }[] = [];
   /** By lane. */
@@ -36,28 +36,29 @@ export class RefusedHarm {
   constructor(timeline: TimelineHost, notes: NoteLog) {
     timeline.on(EVENT_KIND.started, (record) => this.recordOrigin(record));
     timeline.on(EVENT_KIND.started, ({ lane, pid, data }) => {
-      const harm = possibleHarmOf(data.program, data.argv.slice(1));
-      if (harm) this.possibleHarms.set(`${lane} ${pid}`, harm);
+      const disruption = possibleDisruptionOf(data.program, data.argv.slice(1));
+      if (disruption) this.possibleDisruptions.set(`${lane} ${pid}`, disruption);
       if (data.program !== 'sudo') this.settle(lane, data.program);
     });
 
     timeline.on(EVENT_KIND.exited, ({ lane, pid }) => {
       this.origins.delete(`${lane} ${pid}`);
-      this.possibleHarms.delete(`${lane} ${pid}`);
+      this.possibleDisruptions.delete(`${lane} ${pid}`);
     });
     timeline.on(EVENT_KIND.refused, ({ lane, pid, data }) => {
-      const command = data.harm ?? this.possibleHarms.get(`${lane} ${pid}`)?.command ?? '';
-      const harm = HARMFUL_COMMANDS.find(({ names }) => names.includes(command));
-      if (!harm) return;
+      const command = data.harm ?? this.possibleDisruptions.get(`${lane} ${pid}`)?.command ?? '';
+      const disruption = DISRUPTIVE_COMMANDS.find(({ names }) => names.includes(command));
+      if (!disruption) return;
 
-      // Unless the refusal itself names the harm, it is only inferred from the program's arguments.
+      // Unless the refusal itself names the disruption, it is only inferred from the program's arguments.
       const rule = data.harm ? HARM_REFUSED : 'check/harm-refused:uncertain';
       const origin = this.origins.get(`${lane} ${pid}`);
       const step = this.stepBehind(command, data.terminal, origin);
       if (!step || acceptsRefusal(step)) return;
 
-      const addNote = () => notes.add(rule, { command, instead: faultsInstead(harm) }, step, []);
-      const { fallbacks } = harm;
+      const addNote = () =>
+        notes.add(rule, { command, instead: faultsInstead(disruption) }, step, []);
+      const { fallbacks } = disruption;
       this.settle(lane);
 
       if (fallbacks && this.typed.some(({ isRunning }) => isRunning))

@@ -1,8 +1,11 @@
-/** Harmful commands that are not modelled: their refusal, the warning before a run, and the note that fails `--strict`. */
+/**
+ * Disruptive commands that are not modelled: their refusal, the warning before a run, and the note that fails
+ * `--strict`.
+ */
 
 import { expect, test } from 'vitest';
 import { applyStrict } from '../../../../core/runner/verdict/verdict.ts';
-import { harmfulCommandsIn } from '../../../../core/scenario/harmful-steps.ts';
+import { disruptiveCommandsIn } from '../../../../core/scenario/disruptive-steps.ts';
 import { play } from '../../../../features/test-api/index.ts';
 
 const CODE = 'check/harm-refused';
@@ -43,7 +46,7 @@ test.each([
   expect((await strictFailure({ host: 'm1', run: `${line} || true` }))?.by).toBe(CODE);
 });
 
-test('a harmful script that ssh left running on another host fails --strict', async () => {
+test('a disruptive script that ssh left running on another host fails --strict', async () => {
   const failure = await strictFailure(
     { write: '/cut.sh', host: 'm2', content: 'sleep 5\numount /data\n' },
     { host: 'm1', run: "ssh m2 'nohup bash /cut.sh >/dev/null 2>&1 &'" },
@@ -68,7 +71,7 @@ test("a fencer's command is not blamed on a concurrent step", async () => {
   expect(run.result.vacuous.map(({ code }) => code)).not.toContain(CODE);
 });
 
-test('a harmful line in a background script fails --strict', async () => {
+test('a disruptive line in a background script fails --strict', async () => {
   const failure = await strictFailure(
     { write: '/cut.sh', host: 'm1', content: 'sleep 5\numount /data\n' },
     { host: 'm1', run: 'bash /cut.sh &' },
@@ -105,6 +108,6 @@ test.each([
   ['mount | grep data; tc qdisc show; ip addr', []],
   ['ssh m1 echo umount /data # umount /data', []],
   ['hdfs dfs -mkdir /init now; reboot', []],
-])('`%s` contains the harmful commands %j', (script, commands) => {
-  expect(harmfulCommandsIn(script).map(({ command }) => command)).toEqual(commands);
+])('`%s` contains the disruptive commands %j', (script, commands) => {
+  expect(disruptiveCommandsIn(script).map(({ command }) => command)).toEqual(commands);
 });

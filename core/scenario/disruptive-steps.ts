@@ -1,13 +1,14 @@
 /**
- * Warns before a run of the harmful commands in a timeline, which would be refused.
+ * Warns before a run of the disruptive commands in a timeline, which would be refused.
  *
- * A command is harmful if it would damage a host or the network, but is not modelled (core/plugin/harmful-commands.ts).
- * The simulation refuses it, so the scenario would go on to test a cluster to which nothing has happened.
+ * A command is disruptive if it would damage a host or the network, but is not modelled
+ * (core/plugin/disruptive-commands.ts). The simulation refuses it, so the scenario would go on to test a cluster to
+ * which nothing has happened.
  */
 
 import type { WarningCode } from '../base/errors/warnings.ts';
 import { uniqueBy } from '../base/util/lists.ts';
-import { faultsInstead, harmsInScript } from '../plugin/harmful-commands.ts';
+import { disruptionsInScript, faultsInstead } from '../plugin/disruptive-commands.ts';
 import { warning } from '../plugin/values/problem.ts';
 import type { Problem } from '../plugin/values/source.ts';
 import { expectsRefusalIn } from './expected-refusal.ts';
@@ -16,14 +17,14 @@ import type { LoadedScenario } from './scenario-loader.ts';
 
 export const HARM_REFUSED = 'check/harm-refused' satisfies WarningCode;
 
-export function harmfulSteps({ model, cluster }: LoadedScenario): Problem[] {
+export function disruptiveSteps({ model, cluster }: LoadedScenario): Problem[] {
   if (cluster.without.has(HARM_REFUSED)) return [];
   const isUserCommand = (name: string) => cluster.registry.commands.get(name)?.plugin !== 'linux';
   const harmfulCommands = allSteps(model.timeline)
     .filter((step) => step.skip === undefined && !acceptsRefusal(step))
     .flatMap((step) =>
       shellTextsOf(step)
-        .flatMap(harmfulCommandsIn)
+        .flatMap(disruptiveCommandsIn)
         .filter(({ command }) => !isUserCommand(command))
         .map((facts) => warning(HARM_REFUSED, facts, step.at)),
     );
@@ -43,9 +44,9 @@ function shellTextsOf(step: Step): string[] {
 }
 
 /** Leaves out the commands of which some forms are modelled, or that have a fallback, since only the run can tell. */
-export function harmfulCommandsIn(script: string): { command: string; instead: string }[] {
+export function disruptiveCommandsIn(script: string): { command: string; instead: string }[] {
   const words = script.split(/[\s;&|()]+/);
-  return harmsInScript(script)
+  return disruptionsInScript(script)
     .filter(({ declared }) => !declared.fallbacks?.some((name) => words.includes(name)))
     .filter(({ declared }) => declared.modelled !== 'some')
     .map(({ command, declared }) => ({ command, instead: faultsInstead(declared) }));

@@ -1,8 +1,8 @@
 /**
- * Tells the forms of a command that certainly do harm from those that may, and from those that list or undo.
+ * Tells the forms of a command that are certainly disruptive from those that may be, and from those that list or undo.
  *
- * These predicates fill the table in harmful-commands.ts. They get the arguments without the command's name. `host` is
- * undefined before the run, when only the arguments can be judged.
+ * These predicates fill the table in disruptive-commands.ts. They get the arguments without the command's name. `host`
+ * is undefined before the run, when only the arguments can be judged.
  */
 
 type Args = readonly string[];

@@ -1,5 +1,5 @@
 /**
- * The commands that would harm a host or the network, and are not modelled. A scenario that types one would test a
+ * The commands that would disrupt a host or the network, and are not modelled. A scenario that types one would test a
  * cluster to which nothing has happened, so their refusal is more than a note.
  */
 
@@ -24,21 +24,23 @@ import {
   ufwBlocks,
   ufwMayBlock,
   unmountsData,
-} from './harmful-forms.ts';
+} from './disruptive-forms.ts';
 
-interface HarmfulCommand {
+interface DisruptiveCommand {
   readonly names: readonly string[];
   /** What the command acts on, for the error message. */
   readonly subject: string;
   /** The faults to suggest instead of the command. */
   readonly faults: readonly string[];
-  /** Whether these arguments certainly ask for harm. `host` is absent before the run. */
+  /** Whether these arguments certainly ask for a disruption. `host` is absent before the run. */
   changes(args: readonly string[], host?: HostFacts): boolean;
-  /** Whether the arguments request a change that may be harmful, depending on facts that the simulation lacks. */
-  mayHarm?(args: readonly string[]): boolean;
+  /** Whether the arguments request a change that may be disruptive, depending on facts that the simulation lacks. */
+  mayDisrupt?(args: readonly string[]): boolean;
   /** The file from which the command would load rules; `-` is standard input. */
   rulesFile?(args: readonly string[]): string | undefined;
-  /** Modelled programs with the same effect. If one runs next, as in `fallocate … || dd …`, the harm is simulated. */
+  /**
+   * Modelled programs with the same effect. If one runs next, as in `fallocate … || dd …`, the disruption is simulated.
+   */
   readonly fallbacks?: readonly string[];
   /** Set if the command is partly modelled: only its read-only forms (`listings`), or some changes as well (`some`). */
   readonly modelled?: 'listings' | 'some';
@@ -60,13 +62,13 @@ const NAMES_ANOTHER = ['echo', 'printf', 'grep', 'which', 'man'];
 
 const POWER_COMMANDS = ['reboot', 'poweroff', 'halt', 'shutdown'];
 
-export const HARMFUL_COMMANDS: readonly HarmfulCommand[] = [
+export const DISRUPTIVE_COMMANDS: readonly DisruptiveCommand[] = [
   {
     names: ['iptables', 'ip6tables', 'iptables-legacy', 'iptables-nft'],
     subject: 'firewalls',
     faults: ['partition'],
     changes: iptablesBlocks,
-    mayHarm: iptablesMayBlock,
+    mayDisrupt: iptablesMayBlock,
   },
   {
     names: ['iptables-restore'],
@@ -87,21 +89,21 @@ export const HARMFUL_COMMANDS: readonly HarmfulCommand[] = [
     subject: 'firewalls',
     faults: ['partition'],
     changes: ufwBlocks,
-    mayHarm: ufwMayBlock,
+    mayDisrupt: ufwMayBlock,
   },
   {
     names: ['firewall-cmd'],
     subject: 'firewalls',
     faults: ['partition'],
     changes: firewalldBlocks,
-    mayHarm: has(/^--remove-(service|source|interface)|(^|=)(drop|block|DROP|REJECT)$/),
+    mayDisrupt: has(/^--remove-(service|source|interface)|(^|=)(drop|block|DROP|REJECT)$/),
   },
   {
     names: ['tc'],
     subject: 'traffic control',
     faults: ['delay', 'loss'],
     changes: tcDegrades,
-    mayHarm: has(/^(limit|plug)$/),
+    mayDisrupt: has(/^(limit|plug)$/),
     rulesFile: valueAfter(/^-b(atch)?$/),
   },
   {
@@ -109,7 +111,7 @@ export const HARMFUL_COMMANDS: readonly HarmfulCommand[] = [
     subject: 'routes',
     faults: ['partition'],
     changes: routeCuts,
-    mayHarm: mayMisroute,
+    mayDisrupt: mayMisroute,
   },
   {
     names: ['ifdown', 'tcpkill'],
@@ -122,7 +124,7 @@ export const HARMFUL_COMMANDS: readonly HarmfulCommand[] = [
     subject: 'changes of the network',
     faults: ['partition', 'replace'],
     changes: ipCuts,
-    mayHarm: (args) => args.includes('mtu') || mayMisroute(args),
+    mayDisrupt: (args) => args.includes('mtu') || mayMisroute(args),
     modelled: 'listings',
   },
   {
@@ -130,7 +132,7 @@ export const HARMFUL_COMMANDS: readonly HarmfulCommand[] = [
     subject: 'changes of the network',
     faults: ['partition', 'replace'],
     changes: ifconfigCuts,
-    mayHarm: has(/^(mtu|netmask|-arp)$/),
+    mayDisrupt: has(/^(mtu|netmask|-arp)$/),
     modelled: 'listings',
   },
   {
@@ -145,7 +147,7 @@ export const HARMFUL_COMMANDS: readonly HarmfulCommand[] = [
     subject: 'file systems',
     faults: ['disk'],
     changes: remountsReadOnly,
-    mayHarm: mountsOverData,
+    mayDisrupt: mountsOverData,
   },
   {
     names: ['fallocate'],
@@ -160,7 +162,7 @@ export const HARMFUL_COMMANDS: readonly HarmfulCommand[] = [
     subject: 'file systems',
     faults: ['disk'],
     changes: has(/^-[fF]+$/),
-    mayHarm: has(/^\/dev\//),
+    mayDisrupt: has(/^\/dev\//),
   },
   {
     names: ['wipefs'],
@@ -222,33 +224,36 @@ export const HARMFUL_COMMANDS: readonly HarmfulCommand[] = [
   },
 ];
 
-/** Returns the declaration of the command if it would do harm with these arguments. */
-export function harmOf(
+/** Returns the declaration of the command if it would cause a disruption with these arguments. */
+export function disruptionOf(
   name: string,
   args: readonly string[],
   host?: HostFacts,
-): HarmfulCommand | undefined {
-  const harmful = HARMFUL_COMMANDS.find(({ names }) => names.includes(name));
-  return harmful?.changes(args, host) && !asksForHelp(args) ? harmful : undefined;
+): DisruptiveCommand | undefined {
+  const declared = DISRUPTIVE_COMMANDS.find(({ names }) => names.includes(name));
+  return declared?.changes(args, host) && !asksForHelp(args) ? declared : undefined;
 }
 
-export interface CommandHarm {
+export interface CommandDisruption {
   readonly command: string;
-  readonly declared: HarmfulCommand;
+  readonly declared: DisruptiveCommand;
 }
 
-/** Returns the harm that a command might do, which only strict level 2 counts. */
-export function possibleHarmOf(command: string, args: readonly string[]): CommandHarm | undefined {
-  const declared = HARMFUL_COMMANDS.find(({ names }) => names.includes(command));
-  return declared?.mayHarm?.(args) && !asksForHelp(args) ? { command, declared } : undefined;
+/** Returns the disruption that a command might cause, which only strict level 2 counts. */
+export function possibleDisruptionOf(
+  command: string,
+  args: readonly string[],
+): CommandDisruption | undefined {
+  const declared = DISRUPTIVE_COMMANDS.find(({ names }) => names.includes(command));
+  return declared?.mayDisrupt?.(args) && !asksForHelp(args) ? { command, declared } : undefined;
 }
 
 /**
- * Guesses the harm in a script that has not run. It drops comments and splits the text at shell operators, without
- * regard to quotes. Only the first word of each part is tried as a command, unless it is a wrapper. So
- * `sudo -u root reboot` is found, but `sudo echo reboot` is not.
+ * Guesses the disruptions in a script that has not run. It drops comments and splits the text at shell operators,
+ * without regard to quotes. Only the first word of each part is tried as a command, unless it is a wrapper. So `sudo -u
+ * root reboot` is found, but `sudo echo reboot` is not.
  */
-export function harmsInScript(script: string): CommandHarm[] {
+export function disruptionsInScript(script: string): CommandDisruption[] {
   const simple = script.replace(/(^|\s)#.*/g, '').split(/[;&|()`\n]/);
   return simple.flatMap((text) => {
     const words = text.match(/[^\s'"]+/g) ?? [];
@@ -256,21 +261,24 @@ export function harmsInScript(script: string): CommandHarm[] {
     for (const [at, word] of candidates.entries()) {
       const command = word.slice(word.lastIndexOf('/') + 1);
       if (NAMES_ANOTHER.includes(command)) break;
-      const declared = harmOf(command, words.slice(at + 1));
+      const declared = disruptionOf(command, words.slice(at + 1));
       if (declared) return [{ command, declared }];
     }
     return [];
   });
 }
 
-/** Returns the harm that a rejected command would have done, directly or as a wrapper (`ssh -t m1 reboot`). */
-export function harmOfRefused(name: string, args: readonly string[]): CommandHarm | undefined {
-  const declared = harmOf(name, args);
+/** Returns the disruption that a rejected command would have caused, directly or as a wrapper (`ssh -t m1 reboot`). */
+export function disruptionOfRefused(
+  name: string,
+  args: readonly string[],
+): CommandDisruption | undefined {
+  const declared = disruptionOf(name, args);
   if (declared) return { command: name, declared };
-  return RUNS_ANOTHER.test(name) ? harmsInScript([name, ...args].join(' '))[0] : undefined;
+  return RUNS_ANOTHER.test(name) ? disruptionsInScript([name, ...args].join(' '))[0] : undefined;
 }
 
 /** `` `fault: delay` or `fault: loss` `` */
-export function faultsInstead({ faults }: Pick<HarmfulCommand, 'faults'>): string {
+export function faultsInstead({ faults }: Pick<DisruptiveCommand, 'faults'>): string {
   return faults.map((fault) => `\`fault: ${fault}\``).join(' or ');
 }

@@ -1,8 +1,9 @@
 /**
- * Notes the background jobs that outlive a run. A replay waits for them instead, and fails at their first harm.
+ * Notes the background jobs that outlive a run. A replay waits for them instead, and fails at their first disruption.
  *
- * Harm means that a host shuts down, a daemon is signalled, a harmful command is refused as not modelled, or a check
- * that held stops holding. For example, `(sleep 600; reboot) &` does its harm after a short scenario has passed.
+ * A disruption means that a host shuts down, a daemon is signalled, a disruptive command is refused as not modelled, or
+ * a check that held stops holding. For example, `(sleep 600; reboot) &` causes its disruption after a short scenario
+ * has passed.
  */
 
 import { msg, type Text } from '../../base/errors/message.ts';
@@ -23,7 +24,7 @@ import { isAction } from './step-order.ts';
 export const JOB_RUNNING = 'check/job-running';
 /** A replay waits at most this long for a sleeping job. */
 export const LONGEST_JOB_SLEEP_US = 2 * 3_600 * 1_000_000;
-/** A job that keeps working for this long without harm, such as a polling loop, counts as harmless. */
+/** A job that keeps working for this long without a disruption, such as a polling loop, counts as harmless. */
 const WATCH_US = 16 * 60 * 1_000_000;
 /** How long the last command of a job may need to take effect, as when a daemon handles SIGTERM. */
 const EFFECT_US = 30_000_000;
@@ -35,7 +36,7 @@ interface PassedCheck {
   readonly scope: StepScope;
 }
 
-export class JobHarm {
+export class JobDisruptions {
   /** The checks since the last action. The commands of `eventually` are checks too. */
   private lastChecks: PassedCheck[] = [];
 
@@ -62,7 +63,7 @@ export class JobHarm {
     const { context } = this;
     const { always, never } = context.scenario;
     this.failOnDisruption();
-    // Checks about a client, such as one that holds a lock, become false when it ends. That is no harm.
+    // Checks about a client, such as one that holds a lock, become false when it ends. That is no disruption.
     if (this.jobs.hasClientSince(context.timeline.now - CLIENT_AGE_US)) return this.untilJobsEnd();
 
     ifSelected(() => new Monitor(context, { always, never }, context.names));
@@ -141,8 +142,12 @@ export class JobHarm {
     return holding;
   }
 
-  private fail(harm: Text): void {
+  private fail(disruption: Text): void {
     const { context, jobs } = this;
-    context.failed(new StepFailure(harm), jobs.lastActive?.at ?? context.scenario.at, undefined);
+    context.failed(
+      new StepFailure(disruption),
+      jobs.lastActive?.at ?? context.scenario.at,
+      undefined,
+    );
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Finds vacuous ("empty") checks: those that have been true since before the last fault or command, and so prove
+ * Finds vacuous checks: those that have been true since before the last fault or command, and so prove
  * nothing about it. Each such action starts a recording of the checks that come next, without changing the trace.
  *
  * This is separate from the watch (`../watch`). It selects checks by their position in the timeline, because the notes
@@ -45,7 +45,7 @@ interface Earlier {
   readonly names: string;
 }
 
-export class EmptyChecks {
+export class VacuousChecks {
   /** `immediateChecks` before the run, as if every round of every loop ran. Strict level 1 fails only these. */
   private readonly writtenImmediateChecks: readonly Step[];
   private readonly faultHandles: ReadonlySet<string | undefined>;

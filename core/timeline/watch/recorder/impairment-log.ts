@@ -1,7 +1,7 @@
 /**
  * Records what is wrong with the cluster when a check passes, and when each of those things ends.
  *
- * An outage is an active fault, a daemon that is down or paused, or damage: a change that no daemon shows at once.
+ * An impairment is an active fault, a daemon that is down or paused, or damage: a change that no daemon shows at once.
  * Damage to a host's data ends when a daemon starts there, and damage to a client when that process continues.
  */
 
@@ -13,25 +13,25 @@ import { EVENT_KIND } from '../../../simulator/host/kinds.ts';
 import { hostOfLane } from '../../../simulator/kernel/host-lanes.ts';
 import type { RecordOf } from '../../../simulator/kernel/trace.ts';
 import { isSignalEvent } from '../../assertions/action-log.ts';
-import { type ClusterAtCheck, type DaemonExit, NEVER, type Outage } from '../record.ts';
+import { type ClusterAtCheck, type DaemonExit, type Impairment, NEVER } from '../record.ts';
 import type { StepLog } from './step-log.ts';
 import type { WatchContext } from './watch-context.ts';
 
-type OpenOutage = { -readonly [K in keyof Outage]: Outage[K] };
+type OpenImpairment = { -readonly [K in keyof Impairment]: Impairment[K] };
 
 interface Daemon {
   readonly host: HostPlan;
   readonly role: string;
 }
 
-export class OutageLog {
+export class ImpairmentLog {
   readonly crashes: DaemonExit[] = [];
   readonly faultChangesUs: number[] = [];
   readonly daemonStartsUs: number[] = [];
   /** By fault id. */
-  private readonly faults = new Map<string, OpenOutage>();
+  private readonly faults = new Map<string, OpenImpairment>();
   /** By what will end each: `daemon LANE ROLE`, `data LANE` or `client LANE PID`. */
-  private readonly open = new Map<string, OpenOutage>();
+  private readonly open = new Map<string, OpenImpairment>();
   /** The workloads and the Java programs that are no roles. */
   private readonly clientPrograms: Set<unknown>;
   private readonly last = {
@@ -61,7 +61,7 @@ export class OutageLog {
     timeline.subscribe((event) => event ?? this.updateFaults());
   }
 
-  /** The outages in the result are live objects, not copies: their `endedUs` is filled in when they end. */
+  /** The impairments in the result are live objects, not copies: their `endedUs` is filled in when they end. */
   snapshot(): ClusterAtCheck {
     const { scenario, armed, faultState } = this.context;
     const daemons = scenario.cluster.hosts.flatMap((host) =>
@@ -76,7 +76,7 @@ export class OutageLog {
 
     return {
       ...this.last,
-      outages: [...this.faults.values(), ...down, ...damage],
+      impairments: [...this.faults.values(), ...down, ...damage],
       isUnsettled: armed.size > 0 || daemons.some((daemon) => this.isStarting(daemon)),
       hasFillingDisk: faultState.hasFillingDisk,
       lastWaitUs: this.steps.lastWaitUs,
@@ -90,9 +90,9 @@ export class OutageLog {
         const step = this.steps.idsByPath.get(faultState.injected.get(id)?.path ?? '');
         return { kind: 'fault' as const, step, endedUs: NEVER };
       });
-    for (const [id, outage] of this.faults) {
+    for (const [id, impairment] of this.faults) {
       if (faultState.active.has(id)) continue;
-      outage.endedUs = timeline.now;
+      impairment.endedUs = timeline.now;
       this.faultChangesUs.push(timeline.now);
       this.faults.delete(id);
     }
@@ -115,8 +115,8 @@ export class OutageLog {
   }
 
   /**
-   * Handles an exit or a pause. A daemon that exits without a signal has crashed; its outage is left to `snapshot`. Any
-   * other process matters only if it is signalled during an action, which counts as damage.
+   * Handles an exit or a pause. A daemon that exits without a signal has crashed; its impairment is left to `snapshot`.
+   * Any other process matters only if it is signalled during an action, which counts as damage.
    */
   private onEnd(event: RecordOf<'process/exited' | 'process/stopped'>): void {
     const { scenario, timeline } = this.context;
@@ -143,8 +143,8 @@ export class OutageLog {
   }
 
   private end(key: string): void {
-    const outage = this.open.get(key);
-    if (outage) outage.endedUs = this.context.timeline.now;
+    const impairment = this.open.get(key);
+    if (impairment) impairment.endedUs = this.context.timeline.now;
     this.open.delete(key);
   }
 
