@@ -87,13 +87,13 @@ function isGroup({ verb }: StepResult): boolean {
   return verb === 'steps' || verb === 'parallel';
 }
 
-interface Margin {
+interface Gutter {
   readonly mark: string;
   readonly time: string;
   readonly host: string;
 }
 
-const BLANK: Margin = { mark: '', time: '', host: '' };
+const BLANK: Gutter = { mark: '', time: '', host: '' };
 
 class TranscriptBuilder {
   readonly lines: string[] = [];
@@ -119,8 +119,8 @@ class TranscriptBuilder {
     this.timeWidth = Math.max(6, ...times);
     this.hostWidth = Math.max(2, ...hosts);
 
-    const margin = this.timeWidth + this.hostWidth + 7;
-    const room = (columns ?? Number.POSITIVE_INFINITY) - margin;
+    const gutter = this.timeWidth + this.hostWidth + 7;
+    const room = (columns ?? Number.POSITIVE_INFINITY) - gutter;
     this.room = room < MIN_ROOM ? Number.POSITIVE_INFINITY : room;
   }
 
@@ -155,9 +155,9 @@ class TranscriptBuilder {
   rounds(passed: readonly StepResult[]): void {
     const last = passed.at(-1);
     if (!last) return;
-    const margin = { mark: this.mark(true), time: formatTimestamp(last.endMs), host: '' };
+    const gutter = { mark: this.mark(true), time: formatTimestamp(last.endMs), host: '' };
     this.row(
-      margin,
+      gutter,
       `${pluralize(passed.length, 'round')} passed, up to ${last.title}`,
       this.style.cyan,
     );
@@ -166,8 +166,8 @@ class TranscriptBuilder {
   step(step: StepResult): void {
     const { style } = this;
     if (step.skipped !== undefined) {
-      const margin = { mark: '-', time: formatTimestamp(step.endMs), host: '' };
-      return this.row(margin, `${step.name ?? step.title}   (skipped: ${step.skipped})`, style.dim);
+      const gutter = { mark: '-', time: formatTimestamp(step.endMs), host: '' };
+      return this.row(gutter, `${step.name ?? step.title}   (skipped: ${step.skipped})`, style.dim);
     }
 
     if (step.name !== undefined) {
@@ -189,8 +189,8 @@ class TranscriptBuilder {
   private stepWithoutCommand(step: StepResult): void {
     const { style } = this;
     const colour = step.verb === 'fault' || step.verb === 'heal' ? style.yellow : style.cyan;
-    const margin = { mark: this.mark(step.passed), time: formatTimestamp(step.endMs), host: '' };
-    this.row(margin, step.title + hitRemark(step) + formatWait(step), colour, wrapWords);
+    const gutter = { mark: this.mark(step.passed), time: formatTimestamp(step.endMs), host: '' };
+    this.row(gutter, step.title + hitRemark(step) + formatWait(step), colour, wrapWords);
   }
 
   private command(command: CommandResult, step: StepResult, passed: boolean): void {
@@ -198,7 +198,7 @@ class TranscriptBuilder {
     const { terminal, prompt, text, attempts, exit } = command;
     const isTyped = command.output.some(({ stream }) => stream === 'typed');
     const time = formatTimestamp(commandTimeMs(command, step));
-    const margin = { mark: this.mark(passed), time, host: hostLabel(command) };
+    const gutter = { mark: this.mark(passed), time, host: hostLabel(command) };
     const typed = { stream: 'typed', prompt, text } as const;
     // Prepend the command line if the output lacks it. Skip named terminals, which can print without a new command.
     const screen = isTyped || terminal !== undefined ? command.output : [typed, ...command.output];
@@ -210,7 +210,7 @@ class TranscriptBuilder {
     for (const [at, run] of parts.entries())
       this.screenParts(
         run,
-        at === 0 ? margin : BLANK,
+        at === 0 ? gutter : BLANK,
         isCut && run[0]!.stream !== 'typed' ? kept : 'all',
       );
 
@@ -223,7 +223,7 @@ class TranscriptBuilder {
   /** Prints either commands, each with its prompt (and `> ` before each here-document line), or their output. */
   private screenParts(
     parts: readonly ScreenPart[],
-    margin: Margin,
+    gutter: Gutter,
     kept: 'all' | 'first' | 'last',
   ): void {
     const { style } = this;
@@ -245,22 +245,22 @@ class TranscriptBuilder {
       ]);
 
     for (const [at, [text, colour]] of lines.entries())
-      this.row(at === 0 ? margin : BLANK, text, colour);
+      this.row(at === 0 ? gutter : BLANK, text, colour);
   }
 
   private mark(passed: boolean): string {
     return passed ? this.style.green('✓') : this.style.red('✗');
   }
 
-  private row(margin: Margin, text: string, colour?: (text: string) => string, split = wrap): void {
+  private row(gutter: Gutter, text: string, colour?: (text: string) => string, split = wrap): void {
     const { style } = this;
-    const time = style.dim(padStart(margin.time, this.timeWidth));
-    const host = style.cyan(padEnd(margin.host, this.hostWidth));
+    const time = style.dim(padStart(gutter.time, this.timeWidth));
+    const host = style.cyan(padEnd(gutter.host, this.hostWidth));
     const bar = style.dim('│');
     const [first = '', ...more] = split(sanitizeLine(text), this.room);
     const paint = (line: string) => (colour && line !== '' ? colour(line) : line);
     const blank = ' '.repeat(this.timeWidth + this.hostWidth + 4);
-    this.lines.push(`${margin.mark || ' '} ${time} ${host} ${bar} ${paint(first)}`.trimEnd());
+    this.lines.push(`${gutter.mark || ' '} ${time} ${host} ${bar} ${paint(first)}`.trimEnd());
     for (const line of more) this.lines.push(`${blank}${bar} ${paint(line)}`.trimEnd());
   }
 }

@@ -7,7 +7,7 @@ import type { Executor } from '../simulator/kernel/executor.ts';
 import type { ProgressListener } from '../simulator/kernel/lane.ts';
 import type { TimelineOptions, TimelineRunner } from '../timeline/timeline-runner.ts';
 import type { ReadTracker } from '../timeline/view/reads.ts';
-import type { ClientFindings } from './clients/confirmation.ts';
+import type { ClientObservations } from './clients/confirmation.ts';
 import type { CollectorRequests } from './collectors/collectors.ts';
 import type { InteractiveClient } from './modes/interactive-client.ts';
 import type { RunMode } from './modes/run-mode.ts';
@@ -34,7 +34,7 @@ export interface RunOptions extends TimelineOptions, ConsoleOptions {
   /** Makes this a replay of the run with the same seed. A replay of a replay lists both, in order. */
   readonly replays?: readonly Replay[] | undefined;
   /** What clients have found for the same scenario and seed. The run applies it, and needs no replay. */
-  readonly clientFindings?: ClientFindings | undefined;
+  readonly clientObservations?: ClientObservations | undefined;
   /** Interrupts the run once its hosts have fired this many events after `fromUs`. Only `inline` supports it. */
   readonly budget?: { readonly fromUs: number; readonly events: number };
   /** Only for tests, which compare the tracking of reads with evaluating everything every time. */

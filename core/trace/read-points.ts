@@ -38,7 +38,7 @@ interface Running extends PointDaemon {
 
 type Happening = Omit<HostCall, 'kind'> & { readonly host: string; readonly kind: Point['kind'] };
 
-interface Window {
+interface PointWindow {
   readonly step: string;
   readonly fromUs: number;
   readonly untilUs: number;
@@ -57,7 +57,7 @@ export function readPoints(request: PointsRequest, sources: PointSources): Point
 
 class PointReader {
   private readonly daemons = new Map<string, Running>();
-  private readonly windows: readonly Window[];
+  private readonly windows: readonly PointWindow[];
   /** The requests of the whole run, by method. */
   private readonly requests = new Map<string, HostCall[]>();
   private readonly knownMethods = new Map<string, boolean>();
@@ -145,7 +145,7 @@ class PointReader {
   }
 
   /** Adds a point for the latest occurrence in `alike`, unless the window already has an equal point. */
-  private addPoint(window: Window, daemon: Running, alike: readonly Happening[]): void {
+  private addPoint(window: PointWindow, daemon: Running, alike: readonly Happening[]): void {
     const happening = alike.at(-1)!;
     const { time, pid, kind, name, paths, origin } = happening;
     const { host, role, state, previous } = daemon;

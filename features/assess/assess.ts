@@ -194,10 +194,10 @@ function prepare(target: UserCluster, context: VariantContext, options: AssessOp
 
 async function runWithoutFault(setup: Setup, progress: AssessProgress): Promise<FaultFreeResult> {
   // Start the baseline first: it collects the secrets in the files, which the description must hide.
-  const finding = findBaseline(setup.context, setup.draft, setup.baselineOptions);
+  const baselineSearch = findBaseline(setup.context, setup.draft, setup.baselineOptions);
   const detected = describeCluster(setup);
   const [baselineResult] = await Promise.all([
-    finding.catch(unlessInterrupted),
+    baselineSearch.catch(unlessInterrupted),
     progress.onClusterDetected(detected),
   ]);
   return { baseline: undefined, broken: [], files: new Map(), ...baselineResult, detected };

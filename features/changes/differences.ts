@@ -86,19 +86,21 @@ export function listOtherDifferences(
 ): ConfigDifference[] {
   const judge = new DifferenceJudge(subject, roles, settings);
   const { values: changed, launches } = subject.sourceChanges;
-  const findings = [
+  const differences = [
     ...launches.flatMap((change) => judge.judgeLaunch(change)),
     ...changed.flatMap((value) => judge.judgeValue(value)),
   ];
   const groupingKey = ({ kind, name, change, values }: PlacedDifference) =>
     JSON.stringify([kind, name, change, values]);
 
-  return groupBy(findings, groupingKey).map((group) => {
+  return groupBy(differences, groupingKey).map((group) => {
     const { place: _, paths: __, ...first } = group[0]!;
     const places = unique(group.flatMap(({ place }) => place || []));
-    const judgement = worstJudgement(group.map((finding) => finding.account));
+    const judgement = worstJudgement(group.map((difference) => difference.account));
     const paths = unique(
-      group.flatMap((finding) => (finding.account.is === judgement.is && finding.paths) || []),
+      group.flatMap(
+        (difference) => (difference.account.is === judgement.is && difference.paths) || [],
+      ),
     );
     return { ...first, places, ...(paths.length > 0 && { paths }), account: judgement };
   });
@@ -123,7 +125,7 @@ class DifferenceJudge {
 
   judgeLaunch(change: LaunchChange): PlacedDifference[] {
     const owners = change.daemons?.hosts.map((host) => this.subject.pods.get(host)?.workload.name);
-    const findings = judgeLaunchChange(change, {
+    const differences = judgeLaunchChange(change, {
       logging: this.logging,
       limitBytes: this.memoryLimit(owners),
       java: this.javaOf(owners?.[0]),
@@ -133,19 +135,25 @@ class DifferenceJudge {
       (value) => change.scripts.includes(value.name) && this.scope.has(value),
     );
 
-    return findings.map((finding) =>
-      !change.daemons && isApart && finding.account.isOutOfScope ? asNote(finding) : finding,
+    return differences.map((difference) =>
+      !change.daemons && isApart && difference.account.isOutOfScope
+        ? asNote(difference)
+        : difference,
     );
   }
 
   judgeValue(value: ValueChange): PlacedDifference[] {
     if (this.isReportedElsewhere(value)) return [];
     const isApart = !this.concernsDaemons(value);
-    return this.findingsOf(value).map((finding) => {
-      const { isOutOfScope } = finding.account;
-      if (isApart && (isOutOfScope || objectOf(value.path)) && finding.account !== IMAGE_OF_CLIENT)
-        return asNote(finding);
-      return isOutOfScope ? { ...finding, paths: this.pathsOf(value) } : finding;
+    return this.differencesOf(value).map((difference) => {
+      const { isOutOfScope } = difference.account;
+      if (
+        isApart &&
+        (isOutOfScope || objectOf(value.path)) &&
+        difference.account !== IMAGE_OF_CLIENT
+      )
+        return asNote(difference);
+      return isOutOfScope ? { ...difference, paths: this.pathsOf(value) } : difference;
     });
   }
 
@@ -175,9 +183,9 @@ class DifferenceJudge {
     return object === undefined ? 0 : [old, next].filter(has).length;
   }
 
-  private findingsOf(value: ValueChange): PlacedDifference[] {
+  private differencesOf(value: ValueChange): PlacedDifference[] {
     const judgement = this.judge(value);
-    if (!judgement) return this.findingsOfVariable(value);
+    if (!judgement) return this.differencesOfVariable(value);
 
     const { kind, name, before, after } = value;
     const values = this.publicValuesOf(value);
@@ -194,10 +202,10 @@ class DifferenceJudge {
   }
 
   /** Judges a variable or a flag, which may hold several Java options. */
-  private findingsOfVariable(value: ValueChange): PlacedDifference[] {
+  private differencesOfVariable(value: ValueChange): PlacedDifference[] {
     const { kind, path, owner } = value;
     const isInContainer = path[0] === 'services' || path[2] === 'template';
-    const findings = judgeVariable(value, describePlace(value), {
+    const differences = judgeVariable(value, describePlace(value), {
       isPartial: true,
       logging: this.logging,
       limitBytes: this.memoryLimit(isInContainer ? [owner] : undefined),
@@ -206,8 +214,8 @@ class DifferenceJudge {
       judgeProperty: () => undefined,
     });
 
-    return findings.map((finding) =>
-      finding.kind === 'variable' ? { ...finding, kind } : finding,
+    return differences.map((difference) =>
+      difference.kind === 'variable' ? { ...difference, kind } : difference,
     );
   }
 
@@ -436,9 +444,9 @@ function describePlace({ kind, name, file, path, owner }: ValueChange): string {
 }
 
 /** Clears the flags that make a difference a risk, so that `assess --against` at most mentions an unknown one. */
-function asNote(finding: PlacedDifference): PlacedDifference {
-  const { isOutOfScope: _, isRisk: __, ...judgement } = finding.account;
-  return { ...finding, account: judgement };
+function asNote(difference: PlacedDifference): PlacedDifference {
+  const { isOutOfScope: _, isRisk: __, ...judgement } = difference.account;
+  return { ...difference, account: judgement };
 }
 
 function judgeRestartPolicy(before = 'no', after = 'no'): DifferenceJudgement {

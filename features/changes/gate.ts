@@ -182,8 +182,8 @@ export function isClearOfAssumptions(
     ? settings.flatMap(({ restart, refresh }) => [...restart, ...refresh])
     : allRoles;
   // As for a narrow pass, assumptions about defaults count, since a key's real old value may have been different.
-  const finding = { ...BROKEN_WITHOUT_FAULT, hit, holds: true, isSilent: true, shareOfLimit: 1 };
-  return openAssumption(assumed, finding) === undefined;
+  const evidence = { ...BROKEN_WITHOUT_FAULT, hit, holds: true, isSilent: true, shareOfLimit: 1 };
+  return openAssumption(assumed, evidence) === undefined;
 }
 
 /** The parts that a change cannot make worse. Leaving them untested on both sides cannot hide a regression. */

@@ -55,15 +55,15 @@ export function judgeLaunchChange(
   const java = { old: javaOf('old'), next: javaOf('next') };
   const context = { ...given, java, variables: variant.next, isPartial: kind !== 'options' };
   const place = daemons?.role ?? scripts.at(-1) ?? '';
-  const findings =
+  const differences =
     kind === 'options'
       ? judgeOptions(change, place, context)
       : judgeVariable(change, place, context);
 
-  return findings.map((finding) => {
+  return differences.map((difference) => {
     const judgement =
-      kind === 'overridden' ? worstJudgement([finding.account, OVERRIDDEN]) : finding.account;
-    return { ...finding, account: variant.isForced ? inSomeBranch(judgement) : judgement };
+      kind === 'overridden' ? worstJudgement([difference.account, OVERRIDDEN]) : difference.account;
+    return { ...difference, account: variant.isForced ? inSomeBranch(judgement) : judgement };
   });
 }
 
@@ -75,7 +75,7 @@ export function judgeVariable(
 ): PlacedDifference[] {
   const { name, before, after } = change;
   const options = hasJavaOptions(name)
-    ? optionFindings(change, `${name} of ${place}`, context)
+    ? optionDifferences(change, `${name} of ${place}`, context)
     : [];
   if (options.length > 0) return options;
 
@@ -101,15 +101,15 @@ function judgeOptions(
   context: OptionContext,
 ): PlacedDifference[] {
   const { name: heapVariable } = change;
-  return optionFindings(change, place, context).map(
-    (finding): PlacedDifference =>
-      heapVariable && finding.name === '-Xmx'
-        ? { ...finding, kind: 'variable', name: heapVariable, values: undefined }
-        : finding,
+  return optionDifferences(change, place, context).map(
+    (difference): PlacedDifference =>
+      heapVariable && difference.name === '-Xmx'
+        ? { ...difference, kind: 'variable', name: heapVariable, values: undefined }
+        : difference,
   );
 }
 
-function optionFindings(
+function optionDifferences(
   { name, before = '', after = '' }: VariableChange,
   place: string,
   context: OptionContext,

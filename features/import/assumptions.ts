@@ -49,7 +49,7 @@ export const RESTART_POLICY =
   'the restart policy, as `systemd:` in the cluster file that `quorate init --conf` writes';
 
 /** What the runs showed for one service. */
-export interface ServiceFinding {
+export interface ServiceEvidence {
   /** Whether the service needs this role. */
   dependsOn(role: string): boolean;
   /** The roles that the failure or the plan hits. */
@@ -69,8 +69,8 @@ export interface ServiceFinding {
   readonly awaitsRestart: boolean;
 }
 
-/** The finding that a cluster does not work although nothing has failed. */
-export const BROKEN_WITHOUT_FAULT: ServiceFinding = {
+/** The evidence that a cluster does not work although nothing has failed. */
+export const BROKEN_WITHOUT_FAULT: ServiceEvidence = {
   dependsOn: () => true,
   hit: [],
   fails: 'nothing',
@@ -84,16 +84,16 @@ export const BROKEN_WITHOUT_FAULT: ServiceFinding = {
 /** Returns the first assumption that, if wrong, could turn this pass into a failure or this failure into a pass. */
 export function openAssumption(
   assumed: readonly Assumption[],
-  finding: ServiceFinding,
+  evidence: ServiceEvidence,
 ): Assumption | undefined {
-  return openAssumptions(assumed, finding)[0];
+  return openAssumptions(assumed, evidence)[0];
 }
 
 export function openAssumptions(
   assumed: readonly Assumption[],
-  finding: ServiceFinding,
+  evidence: ServiceEvidence,
 ): Assumption[] {
-  return assumed.filter(({ affects }) => affects === undefined || isAffected(affects, finding));
+  return assumed.filter(({ affects }) => affects === undefined || isAffected(affects, evidence));
 }
 
 /** Returns every non-empty selection of at most one item per list, or nothing if there are too many selections. */
@@ -114,11 +114,11 @@ export function combineAlternatives(choices: readonly (readonly Alternative[])[]
   }));
 }
 
-function isAffected(affects: AffectedVerdicts, finding: ServiceFinding): boolean {
-  const { holds, hit, fails, isSilent, followsFromSource, dependsOn } = finding;
+function isAffected(affects: AffectedVerdicts, evidence: ServiceEvidence): boolean {
+  const { holds, hit, fails, isSilent, followsFromSource, dependsOn } = evidence;
   const isHit = (roles: readonly string[]) =>
     roles.some((role) => hit.includes(role) && dependsOn(role));
-  const isNarrowPass = holds && GUESS_FACTOR * finding.shareOfLimit > 1;
+  const isNarrowPass = holds && GUESS_FACTOR * evidence.shareOfLimit > 1;
 
   switch (affects.verdicts) {
     case 'none':
@@ -137,13 +137,13 @@ function isAffected(affects: AffectedVerdicts, finding: ServiceFinding): boolean
     case 'hosts':
       return fails === 'host' || (fails === 'nothing' && !holds);
     case 'racks':
-      return holds && finding.isOfRack === true;
+      return holds && evidence.isOfRack === true;
     case 'defaults':
       return holds ? isNarrowPass : !followsFromSource;
     case 'failures':
       return !holds;
     case 'restarts':
-      return !holds && finding.awaitsRestart;
+      return !holds && evidence.awaitsRestart;
   }
 }
 

@@ -13,7 +13,7 @@ export {
   identifyAssumptions,
   openAssumption,
   openAssumptions,
-  type ServiceFinding,
+  type ServiceEvidence,
 } from './assumptions.ts';
 export { formatProjectFile } from './cluster-file.ts';
 export { NO_CORRECTIONS } from './corrections.ts';

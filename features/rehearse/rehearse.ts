@@ -71,7 +71,7 @@ export interface RehearseProgress {
 }
 
 /** A part of the result, with its claim for the verdict. */
-type Finding = Partial<Rehearsal> & { readonly claim?: ReportClaim };
+type PhaseResult = Partial<Rehearsal> & { readonly claim?: ReportClaim };
 
 /** The plan's run under load, on which the later phases build. */
 interface PlanRun {
@@ -159,7 +159,7 @@ export async function rehearse(
 
   const claims: ReportClaim[] = [];
   try {
-    for await (const { claim, ...fields } of findings(
+    for await (const { claim, ...fields } of phaseResults(
       context,
       plan,
       rehearsal,
@@ -195,13 +195,13 @@ function claimOf(problems: readonly RehearsalProblem[], ifAny: Truth): ReportCla
  * change then has one more phase. If the plan or a failover failed, it searches for the setting to blame, and runs the
  * rollback from that point. Otherwise it runs the rollbacks from all steps.
  */
-async function* findings(
+async function* phaseResults(
   initialContext: RehearsalContext,
   plan: Plan | GeneratedPlan,
   { seeds, changes }: Rehearsal,
   options: RehearseOptions,
   progress: RehearseProgress,
-): AsyncGenerator<Finding> {
+): AsyncGenerator<PhaseResult> {
   progress.onPhase('running the plan', seeds.length);
   const { context, trials, rollbackTrials } = await runPlanWithSeeds(initialContext, plan, seeds);
   const { subject } = context;
@@ -210,7 +210,7 @@ async function* findings(
 
   const broken = hasTrialStarted(trial) ? [] : await brokenServices(context);
   if (broken.length > 0) {
-    yield brokenClusterFinding(context, broken);
+    yield brokenClusterResult(context, broken);
     return;
   }
 
@@ -231,7 +231,7 @@ async function* findings(
   const isChange = subject.next !== undefined || plan.path !== undefined;
   const triesFailures = planProblems.length === 0 && (options.injectsFaults || isChange);
   const { problems, afterPlan } = triesFailures
-    ? yield* failureFindings(run, options, progress)
+    ? yield* failurePhaseResults(run, options, progress)
     : { problems: planProblems, afterPlan: undefined };
 
   const [firstProblem] = afterPlan?.problems ?? planProblems;
@@ -261,10 +261,10 @@ function hasProblems(trial: RehearsalTrial, { limitMs }: RehearsalContext): bool
   return findTrialProblems(trial, limitMs).length > 0;
 }
 
-function brokenClusterFinding(
+function brokenClusterResult(
   context: RehearsalContext,
   broken: readonly BrokenService[],
-): Finding {
+): PhaseResult {
   const standIn = standInOfAll(broken);
   const assumption =
     describeAssumedPart(context, [], false) ?? (standIn && describeOpenAssumption(standIn));
@@ -290,11 +290,11 @@ async function locateProblems({ context, plan, trial }: PlanRun): Promise<Rehear
 }
 
 /** Injects faults during the plan, and fails over the masters after it. Returns the problems of both. */
-async function* failureFindings(
+async function* failurePhaseResults(
   { context, plan, trial }: PlanRun,
   { injectsFaults, jobs }: RehearseOptions,
   progress: RehearseProgress,
-): AsyncGenerator<Finding, { problems: RehearsalProblem[]; afterPlan: PostPlanFailovers }> {
+): AsyncGenerator<PhaseResult, { problems: RehearsalProblem[]; afterPlan: PostPlanFailovers }> {
   const injections = injectsFaults ? listRolloutFaults(context, plan, trial) : [];
   progress.onPhase(injectsFaults ? 'injecting failures' : 'failing over', injections.length + 1);
 

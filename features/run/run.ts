@@ -6,7 +6,7 @@ import type { PluginSource } from '../../core/plugin/loading/plugin-source.ts';
 import { areBuiltIn } from '../../core/plugin/loading/reserved.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
 import { withMistakes } from '../../core/runner/annotations/mistakes.ts';
-import type { ClientFindings } from '../../core/runner/clients/confirmation.ts';
+import type { ClientObservations } from '../../core/runner/clients/confirmation.ts';
 import { simulateConfirmed } from '../../core/runner/clients/confirmed-run.ts';
 import type { Collected } from '../../core/runner/collectors/collector.ts';
 import { createInlineExecutor } from '../../core/runner/machines.ts';
@@ -31,7 +31,7 @@ import { RUN_EXPLAINER } from '../../report/run-explainer.ts';
 
 export interface RunReport extends Collected {
   readonly result: ScenarioResult;
-  readonly clientFindings?: ClientFindings | undefined;
+  readonly clientObservations?: ClientObservations | undefined;
   /** Empty unless it was requested. */
   readonly trace: readonly TraceRecord[];
 }

@@ -309,7 +309,7 @@ async function runWithTimeout(
   const deadline = new RunDeadline(timeoutMs, () => abort.abort());
   try {
     const run = commandPrograms(scenario.cluster).length > 0 ? runWithCommands : runScenario;
-    const { result, trace, calls, clientFindings } = await run(scenario, {
+    const { result, trace, calls, clientObservations } = await run(scenario, {
       ...options,
       progressMemory: watchdog.board.shared,
       interrupted: () => deadline.error !== undefined,
@@ -317,7 +317,7 @@ async function runWithTimeout(
       onStep: (step) => void steps.push(step),
       onProgress: () => {},
     });
-    return { result: deadline.applyTo(scenario, result), trace, calls, clientFindings };
+    return { result: deadline.applyTo(scenario, result), trace, calls, clientObservations };
   } catch (reason) {
     const error = watchdog.error ?? deadline.error;
     if (!error) throw reason;

@@ -3,7 +3,7 @@
 import { msg } from '../../core/base/errors/message.ts';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { PluginSource } from '../../core/plugin/loading/loader.ts';
-import type { ClientFindings } from '../../core/runner/clients/confirmation.ts';
+import type { ClientObservations } from '../../core/runner/clients/confirmation.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
 import { SILENT } from '../../core/runner/plugin-console.ts';
 import type { Replayer } from '../../core/runner/replay/replay.ts';
@@ -11,7 +11,7 @@ import type { RunReport } from '../run/run.ts';
 
 export type RunVariant = Pick<
   RunOptions,
-  'plugins' | 'ofSweep' | 'collect' | 'replays' | 'clientFindings' | 'silentUntilUs'
+  'plugins' | 'ofSweep' | 'collect' | 'replays' | 'clientObservations' | 'silentUntilUs'
 >;
 
 type ReplayRequest = Parameters<Replayer>[0];
@@ -30,7 +30,7 @@ export interface Simulations {
 export const COLLECTED = { trace: true, calls: { isUnmasked: true } } as const;
 
 /** Passing these empty findings skips the client probes, so that the run is a single simulation. */
-export const NO_FINDINGS: ClientFindings = { changes: [], notes: [] };
+export const NO_OBSERVATIONS: ClientObservations = { changes: [], notes: [] };
 
 /** A simulation that was cut short cannot be compared, so its timeout becomes the result. */
 export class TimedOut extends Error {
@@ -73,8 +73,9 @@ export async function reproduce(
   report: RunReport,
   plugins: PluginSource,
 ): Promise<void> {
-  const { clientFindings = NO_FINDINGS } = report;
-  if (!areSame(report, await run({ plugins, clientFindings, ...SILENT }))) throw notRepeatable();
+  const { clientObservations = NO_OBSERVATIONS } = report;
+  if (!areSame(report, await run({ plugins, clientObservations, ...SILENT })))
+    throw notRepeatable();
 }
 
 /** A plugin's check leaves no trace, so the outcomes are compared too. @throws TimedOut */

@@ -65,7 +65,7 @@ export async function runAndSettle(plan: RunPlan): Promise<RunReport> {
       return await simulations.settle(report, (request) => simulations.replay(request, plugins));
 
     // Client probes run in replays, so the plugins must be repeatable for them too.
-    if (finished(report).clientFindings) await reproduce(simulations, report, plugins);
+    if (finished(report).clientObservations) await reproduce(simulations, report, plugins);
     return await settleVerified(simulations, report, plugins);
   } catch (error) {
     if (error instanceof TimedOut) return error.report;

@@ -9,7 +9,7 @@
  * The invariant is that a missing measurement never counts as "same" or "better". In `outageDifference`, an unmeasured
  * outage is unknown and a service that has disappeared is worse; otherwise, removing a failing service would look like
  * a fix. `compareMeasurements` adds an unknown difference if either run was aborted. NEW can be acceptable without a
- * measurement of OLD, but only by meeting its limit. `findingsBeyond` makes any new or larger harm unacceptable.
+ * measurement of OLD, but only by meeting its limit. `problemsBeyond` makes any new or larger harm unacceptable.
  *
  * `isClearlyLonger` filters out noise. An outage must grow by 5 s plus the larger of 25% and the spread of the old
  * runs, except that crossing the limit always counts. With a limit of 90 s and one run each, 40 s → 50 s is the same,
@@ -74,10 +74,10 @@ export function compareMeasurements(
   const services = new Set([...old.outages, ...now.outages].map(({ service }) => service));
   const differences: TrialDifference[] = [
     ...[...services].flatMap((service) => outageDifference(service, old, now)),
-    ...findingsBeyond(now, old).map(
+    ...problemsBeyond(now, old).map(
       (finding) => ({ ...finding, trend: 'worse', isAcceptable: false }) as const,
     ),
-    ...findingsBeyond(old, now).map(
+    ...problemsBeyond(old, now).map(
       (finding) => ({ ...finding, trend: 'better', isAcceptable: true }) as const,
     ),
   ];
@@ -98,7 +98,7 @@ export function compareMeasurements(
 }
 
 /** Returns the harms and problems of `measurement` that are absent or smaller in `other`. */
-function findingsBeyond(
+function problemsBeyond(
   measurement: FailureMeasurement,
   other: FailureMeasurement,
 ): Pick<TrialDifference, 'kind' | 'of'>[] {

@@ -54,7 +54,7 @@ export interface ExperimentOptions {
   readonly timeoutMs?: number | undefined;
 }
 
-type Findings = Required<Pick<Failure, 'passesWithout' | 'passesWith' | 'experiment'>>;
+type Conclusions = Required<Pick<Failure, 'passesWithout' | 'passesWith' | 'experiment'>>;
 
 type Candidate = Removable | LimitCandidate;
 
@@ -66,7 +66,7 @@ interface Control {
 }
 
 /** Undefined if the run has no failure that a step or a key could explain. */
-export async function runExperiment(options: ExperimentOptions): Promise<Findings | undefined> {
+export async function runExperiment(options: ExperimentOptions): Promise<Conclusions | undefined> {
   const { scenario, result, loaded } = options;
   const { failure } = result;
   // Find the loaded scenario by the identity of `timelineLines`. Its position would not do, since the cells of a matrix
@@ -75,7 +75,7 @@ export async function runExperiment(options: ExperimentOptions): Promise<Finding
     .filter((item) => 'cluster' in item)
     .find(({ model }) => model.timelineLines === scenario.timelineLines);
   if (!source || !failure || result.interrupted || !suitsExperiment(failure)) return undefined;
-  return new Experiment(options, source, new FailedCheck(failure, result.steps)).findings();
+  return new Experiment(options, source, new FailedCheck(failure, result.steps)).conclusions();
 }
 
 class Experiment {
@@ -99,7 +99,7 @@ class Experiment {
     this.quoter = new Quoter(source.cluster);
   }
 
-  async findings(): Promise<Findings> {
+  async conclusions(): Promise<Conclusions> {
     const { result, maxRuns = DEFAULT_MAX_RUNS } = this.options;
     const kinds = this.candidatesByKind(await this.control(result.seed));
     const run = (attempts: readonly ExperimentAttempt<Candidate>[]) => this.runAll(attempts);

@@ -71,7 +71,7 @@ export interface CauseSearchResult<T> {
 const FEW_CANDIDATES = 12;
 /** A group of this size is split into single candidates. */
 const SMALL_GROUP = 4;
-/** Findings are confirmed after this many runs, before the rest of the search uses up the budget. */
+/** Conclusions are confirmed after this many runs, before the rest of the search uses up the budget. */
 const BATCH = 16;
 /** How many other seeds are tried, and how many of them a candidate must turn from failing to holding. */
 const IF_ALWAYS_FAILING = { seeds: 2, cured: 2 };

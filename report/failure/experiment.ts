@@ -1,7 +1,7 @@
 /**
  * The result of `run --why` in words, for the terminal and the page.
  *
- * The experiment reruns a failed scenario with a step or property removed, or with a limit raised. A "finding" is a
+ * The experiment reruns a failed scenario with a step or property removed, or with a limit raised. A "conclusion" is a
  * change that makes the check pass, and a "doubt" is an inconclusive result. A `LeftOut` is a property if it has a
  * `key`, and a step otherwise.
  */
@@ -32,7 +32,7 @@ export interface ExperimentLine {
  * The JSON report lists them all.
  */
 const MAX_WITHOUT_EVIDENCE = 5;
-const MAX_BRIEF_FINDINGS = 4;
+const MAX_BRIEF_CONCLUSIONS = 4;
 const MAX_BRIEF_DOUBTS = 2;
 
 /** @param isBrief shortens the lists, and leaves out the doubts and counts if something was found */
@@ -41,8 +41,8 @@ export function experimentParts(failure: Failure, isBrief = false): ExperimentPa
   if (!experiment) return [];
 
   const hasFound = passesWithout.length + passesWith.length > 0;
-  const most = isBrief ? MAX_BRIEF_FINDINGS : Number.POSITIVE_INFINITY;
-  const findings = compact([
+  const most = isBrief ? MAX_BRIEF_CONCLUSIONS : Number.POSITIVE_INFINITY;
+  const conclusions = compact([
     listPart(msg`[why-passes-without] passes without`, passesWithout.map(lineOfLeftOut), most),
     listPart(msg`[why-passes-with] passes with`, passesWith.map(lineOfLimit), most),
   ]);
@@ -50,7 +50,7 @@ export function experimentParts(failure: Failure, isBrief = false): ExperimentPa
   const notes = summary(experiment, hasFound, isBrief);
 
   return [
-    ...findings,
+    ...conclusions,
     ...(isBrief ? doubts.slice(0, hasFound ? 0 : 1) : doubts),
     { label: msg`[why-experiment] experiment`, lines: [], notes },
   ];
@@ -126,7 +126,7 @@ function summary(experiment: ExperimentResult, hasFound: boolean, isBrief: boole
   ]);
 
   return compact([
-    isInVain && describeNoFinding(experiment),
+    isInVain && describeNoConclusion(experiment),
     end === 'interrupted' && msg`[why-interrupted] the search was interrupted`,
     end === 'budget' && msg`[why-budget] the run budget is exhausted; raise it with --why-runs`,
     aboutSeeds(experiment, hasFound),
@@ -138,7 +138,7 @@ function summary(experiment: ExperimentResult, hasFound: boolean, isBrief: boole
  * Reports that no single change made the check pass. That does not rule out any step as the cause: a check that expects
  * a failover also fails when the fault is removed.
  */
-function describeNoFinding({ failsDifferently = [] }: ExperimentResult): Text {
+function describeNoConclusion({ failsDifferently = [] }: ExperimentResult): Text {
   const nothing = msg`[why-nothing-single] no single removal or raised limit made the check pass`;
   const step = failsDifferently.findLast(({ key }) => key === undefined);
   if (!step) return nothing;

@@ -15,7 +15,7 @@ export function formatMatrixTable(
   style: Style,
   columns = DEFAULT_COLUMNS,
 ): string[] {
-  const { title, variables, rows, findings } = table;
+  const { title, variables, rows, conclusions } = table;
   const texts = new Map(columnsOf(table));
   const values = rows.map(({ run }) => variables.map((name) => sanitizeLine(run.cell[name] ?? '')));
   const [heading = '', ...labels] = formatTable([variables, ...values]);
@@ -34,6 +34,6 @@ export function formatMatrixTable(
     '',
     ` ${english(title)}:`,
     ...fitColumns([...texts.keys()], tableOf, columns),
-    ...findings.map((finding) => `   ${sanitizeLine(english(finding))}`),
+    ...conclusions.map((conclusion) => `   ${sanitizeLine(english(conclusion))}`),
   ];
 }

@@ -11,7 +11,11 @@ import type { CheckedMeasure, ScenarioResult, WorkloadResult } from '../../core/
 import { distributions, seedsWithoutValue } from '../../core/scenario/over-seeds.ts';
 import { compareStepPaths } from '../step-order.ts';
 import { humanDuration } from '../text/units.ts';
-import { type CellMeasureRange, type ComparedCell, describeFindings } from './matrix-findings.ts';
+import {
+  type CellMeasureRange,
+  type ComparedCell,
+  describeConclusions,
+} from './matrix-conclusions.ts';
 
 /** Workload metrics that are nonzero even in a healthy run. */
 export const DETAIL_MEASURES = [
@@ -40,7 +44,7 @@ export interface MatrixTable {
   /** Whether to show each run's duration, which may be the point of a matrix that checks no metric. */
   readonly showsTime: boolean;
   readonly rows: readonly MatrixRow[];
-  readonly findings: readonly Text[];
+  readonly conclusions: readonly Text[];
 }
 
 export interface MatrixRow extends ComparedCell {
@@ -81,7 +85,7 @@ function tableOf(cells: readonly (readonly ScenarioResult[])[], isVerbose: boole
     measures: isVerbose ? unique([...compared, ...telling]) : compared,
     showsTime: isVerbose || checked.length === 0,
     rows,
-    findings: describeFindings(rows, compared),
+    conclusions: describeConclusions(rows, compared),
   };
 }
 

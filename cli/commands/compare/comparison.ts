@@ -18,8 +18,8 @@ import type { LeftOutCheck } from '../../../features/real/compare/left-out.ts';
 import type { FormerCluster } from '../../../features/real/compare/legacy-clusters.ts';
 import { checksWithUnknownMoment } from '../../../features/real/compare/monitors.ts';
 import type {
-  Findings,
   OutcomeDifference,
+  RunComparison,
   SimulatedRange,
   SlowClients,
   SlowStart,
@@ -250,7 +250,7 @@ function failsToStart({ passed, failure }: ComparedOutcome): boolean {
   return !passed && failure?.step === STAGE_PATH && !failure.monitor;
 }
 
-function endedBySlowClients({ differences, slowClients }: Findings): string | undefined {
+function endedBySlowClients({ differences, slowClients }: RunComparison): string | undefined {
   if (differences.length > 0 || slowClients?.reached === undefined) return undefined;
   return `the real run ended at a check of ${slowClients.measure}; lower that count, or give the clients more time`;
 }

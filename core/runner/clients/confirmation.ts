@@ -32,7 +32,7 @@ export interface Unconfirmed {
 }
 
 /** All that the replays with clients have contributed to a run. */
-export interface ClientFindings {
+export interface ClientObservations {
   readonly changes: readonly ClientChange[];
   readonly notes: readonly Note[];
 }

@@ -38,7 +38,7 @@ import { type SimulationResult, simulate } from '../simulate.ts';
 import { conclude } from '../verdict/verdict.ts';
 import type { ProbeOutcome } from './client-probe.ts';
 import {
-  type ClientFindings,
+  type ClientObservations,
   Confirmation,
   momentBudget,
   type Unconfirmed,
@@ -50,7 +50,7 @@ const MAX_FIRST_SERVERS = 4;
 
 interface ConfirmedResult extends SimulationResult {
   /** Undefined if no check needed a client. */
-  readonly clientFindings?: ClientFindings;
+  readonly clientObservations?: ClientObservations;
 }
 
 /** @throws QuorateError if loading a plugin or running a host fails */
@@ -59,7 +59,8 @@ export async function simulateConfirmed(
   options: SimulationOptions,
 ): Promise<ConfirmedResult> {
   if (!selectMode(options).isReplayable) return simulateLive(scenario, options);
-  if (options.clientFindings) return simulateWith(options.clientFindings, scenario, options);
+  if (options.clientObservations)
+    return simulateWith(options.clientObservations, scenario, options);
 
   const startedAt = performance.now();
   const confirmation: Confirmation = new Confirmation((until) =>
@@ -101,18 +102,18 @@ export async function simulateConfirmed(
     const ended = isInterrupted
       ? conclude(result, { interrupted: true })
       : withAddedNotes(result, notes);
-    const clientFindings = { changes: confirmation.changes, notes };
+    const clientObservations = { changes: confirmation.changes, notes };
 
     return {
       ...run,
-      clientFindings,
+      clientObservations,
       result: { ...ended, wallTimeMs: performance.now() - startedAt },
     };
   }
 }
 
 async function simulateWith(
-  { changes, notes }: ClientFindings,
+  { changes, notes }: ClientObservations,
   scenario: ScenarioModel,
   options: SimulationOptions,
 ): Promise<ConfirmedResult> {
@@ -125,7 +126,7 @@ async function simulateWith(
     },
   });
   const result = withAddedNotes(run.result, notes);
-  return { ...run, result, ...(evidence.isNeeded && { clientFindings: { changes, notes } }) };
+  return { ...run, result, ...(evidence.isNeeded && { clientObservations: { changes, notes } }) };
 }
 
 /** A run with real hosts, external clients or a user at the keyboard cannot be replayed. */

@@ -4,7 +4,7 @@ import type { RunOutcome } from '../../simulator/kernel/coordinator.ts';
 import type { Annotation } from '../../simulator/kernel/trace.ts';
 import type { WorkloadHistories } from '../../timeline/workloads/histories.ts';
 import type { TraceReader } from '../../trace/trace-reader.ts';
-import type { ExecutionEvidence } from '../verdict/execution-stages.ts';
+import type { ExecutionEvidence } from '../verdict/failure-rules.ts';
 import type { PreparedRun } from './prepare.ts';
 
 export interface Execution {

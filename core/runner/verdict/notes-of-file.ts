@@ -1,4 +1,4 @@
-/** Judges empty checks over all runs of a file, since one cell or seed can refute such a note for the others. */
+/** Judges vacuous checks over all runs of a file, since one cell or seed can refute such a note for the others. */
 
 import { groupBy } from '../../base/util/lists.ts';
 import { readNotes, withNotes } from '../../result/released-notes.ts';

@@ -1,6 +1,6 @@
 /**
  * Decides every verdict. The command line, `play`, the browser and `merge-reports` must agree on whether a run has
- * passed, so the rules are here, free of I/O and clocks. The evidence arrives in stages:
+ * passed, so the rules are here, free of I/O and clocks. The evidence arrives in phases:
  *
  * 1. `selectFailure` picks the one failure of an execution, and `judgeExecution` compares it with the scenario's
  *    `fails`. A workload's history is checked after the run, and a violation counts as a failed invariant.
@@ -15,7 +15,7 @@
  *
  * The order matters. Suppose that `fails` names a check under `eventually`, which does fail, and that a `sometimes` has
  * never held. Taking the first failure would pass the run and hide the second, so `restoreKnownFailure` comes last in
- * `EXECUTION_STAGES`. Likewise, `--strict` comes after `fails`, so a note cannot serve as the expected failure, and
+ * `FAILURE_RULES`. Likewise, `--strict` comes after `fails`, so a note cannot serve as the expected failure, and
  * `applyStrict` never replaces a failure that the run already has.
  *
  * A run cannot always be judged alone. If a fault's trigger fires with seed 2 but not with seed 1, the scenario does
@@ -55,7 +55,7 @@ import {
   failIfNeverHeld,
   failIfStalled,
   restoreKnownFailure,
-} from './execution-stages.ts';
+} from './failure-rules.ts';
 import { withNotesOfInvocation } from './invocation-notes.ts';
 import { KNOWN_BUG, withKnownBugsNoted } from './known-bugs.ts';
 import { NotesOfFile } from './notes-of-file.ts';
@@ -80,12 +80,12 @@ export function skippedResult(
   return conclude({ ...blankResult(scenario, options), skipped: scenario.skip });
 }
 
-const EXECUTION_STAGES = [failIfStalled, failIfNeverHeld, failByHistory, restoreKnownFailure];
+const FAILURE_RULES = [failIfStalled, failIfNeverHeld, failByHistory, restoreKnownFailure];
 
 /** Returns the one failure that the run reports, if there is any. */
 export function selectFailure(evidence: ExecutionEvidence): LocatedFailure | undefined {
   let selected = evidence.timelineFailure;
-  for (const stage of EXECUTION_STAGES) selected = stage(selected, evidence);
+  for (const rule of FAILURE_RULES) selected = rule(selected, evidence);
   return selected;
 }
 

@@ -23,14 +23,14 @@ import type {
 import { formatOneLine } from '../validate/shape.ts';
 
 /** Values by the first segment of a placeholder, such as `params`, or by its whole path. Placeholders not listed are left unchanged. */
-export type Substitutions = ReadonlyMap<string, SourceNode>;
+export type PlaceholderValues = ReadonlyMap<string, SourceNode>;
 
 const PLACEHOLDER = /\$\{\{\s*([\w-]+)((?:\.[\w-]+)*)\s*\}\}/g;
 
 /** Substitutes placeholders recursively. Returns the same node object if it has none to substitute. */
 export function substitute(
   node: SourceNode,
-  values: Substitutions,
+  values: PlaceholderValues,
   reporter: ProblemSink,
 ): SourceNode {
   if (node.kind === 'scalar') return substituteInScalar(node, values, reporter);
@@ -54,7 +54,7 @@ export function substituteParams(node: SourceNode, entries: MapEntry[], reporter
 
 export function substituteInMap(
   node: MapNode,
-  values: Substitutions,
+  values: PlaceholderValues,
   reporter: ProblemSink,
 ): MapNode {
   const entries = node.entries.map((entry) => substituteInEntry(entry, values, reporter));
@@ -72,7 +72,7 @@ export function substituteInMap(
 
 function substituteInEntry(
   entry: MapEntry,
-  values: Substitutions,
+  values: PlaceholderValues,
   reporter: ProblemSink,
 ): MapEntry {
   const value = substitute(entry.value, values, reporter);
@@ -91,7 +91,7 @@ function substituteInEntry(
  */
 function substituteInScalar(
   node: ScalarNode,
-  values: Substitutions,
+  values: PlaceholderValues,
   reporter: ProblemSink,
 ): SourceNode {
   const placeholders = [...node.text.matchAll(PLACEHOLDER)].filter(([, name = '']) =>
@@ -162,7 +162,7 @@ function notAStringProblem(written: string, value: SourceNode, at: Span) {
 }
 
 function valueAt(
-  values: Substitutions,
+  values: PlaceholderValues,
   [written, name = '', path = '']: RegExpExecArray,
   at: Span,
   reporter: ProblemSink,

@@ -178,7 +178,7 @@ export function relevantAssumptions(
   const hasSinglePoint =
     cell.needsOperator && pointsOf(injection, config).some(({ role }) => isNeeded(role));
   const unverified = openAssumptions(config.assumed, {
-    ...findingOf(cell, injection, outcome, config),
+    ...serviceEvidenceOf(cell, injection, outcome, config),
     dependsOn: isNeeded,
     followsFromSource:
       hasSinglePoint || outageWithStatedKeys(cell, config) > limitOf(config, cell.service),
@@ -198,7 +198,7 @@ function markIfSuspected(mode: ResolvedFailureMode, evidence: Evidence): Resolve
 }
 
 /** Describes the fault and its result in the terms by which `openAssumptions` selects the relevant assumptions. */
-function findingOf(
+function serviceEvidenceOf(
   cell: Cell,
   { hosts, role, fault, isOfRack = false }: Injection,
   { down = [] }: RowOutcome,

@@ -14,9 +14,9 @@ import { compareMoments } from './monitors.ts';
 import {
   type ComparedOutcome,
   type ComparedRuns,
-  type Findings,
   haveSameResult,
   type OutcomeDifference,
+  type RunComparison,
   statesAfter,
 } from './outcome.ts';
 import { SeedSampler, toleranceMs } from './seeds.ts';
@@ -28,7 +28,10 @@ import { compareWaits } from './waits.ts';
  * are compared only if both runs have the same result. A throughput check that the real run met late (`lateWork`) or
  * never (`shortfall`) is not a difference if the real clients were only slow; it is reported as `slowClients`.
  */
-export async function compareRuns(scenario: ScenarioModel, sides: ComparedRuns): Promise<Findings> {
+export async function compareRuns(
+  scenario: ScenarioModel,
+  sides: ComparedRuns,
+): Promise<RunComparison> {
   const { simulated, real } = sides;
   const registry = await loadClusterRegistry(scenario, IMPORT_SOURCE);
   const mask = createOutputMask(scenario.cluster, await loadRealPluginsFor(registry));
@@ -45,12 +48,12 @@ export async function compareRuns(scenario: ScenarioModel, sides: ComparedRuns):
     slow && wereOnlySlow(slow, sides, (await measures()).differences) ? slow : undefined;
   const workDifferences = lateWork && !slowClients ? [lateWork.difference] : [];
   const inSteps = [...commandDifferences, ...workDifferences, ...waits.differences];
-  const stepFindings = { differences: inSteps, ranges: [], slowStarts, slowClients };
+  const stepComparison = { differences: inSteps, ranges: [], slowStarts, slowClients };
   // The real run ended early, so its daemons and measures are not comparable.
-  if (shortfall && slowClients) return stepFindings;
+  if (shortfall && slowClients) return stepComparison;
 
   const result = compareResults(simulated, real);
-  if (result.length > 0) return { ...stepFindings, differences: [...inSteps, ...result] };
+  if (result.length > 0) return { ...stepComparison, differences: [...inSteps, ...result] };
   const moments = await compareMoments(seeds, real, sides.slackMs);
   const daemons = compareDaemons(
     commonPart(simulated, real),
@@ -60,7 +63,7 @@ export async function compareRuns(scenario: ScenarioModel, sides: ComparedRuns):
   );
   const { differences, ranges } = await measures();
   return {
-    ...stepFindings,
+    ...stepComparison,
     differences: [...inSteps, ...moments, ...daemons, ...differences],
     ranges,
   };

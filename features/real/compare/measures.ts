@@ -9,9 +9,9 @@ import { flattenChecks } from '../unsupported.ts';
 import {
   type ComparedOutcome,
   type Duration,
-  type Findings,
   type OutcomeDifference,
   parseMeasuredDuration,
+  type RunComparison,
   type SimulatedRange,
 } from './outcome.ts';
 import { type SeedSampler, toleranceMs } from './seeds.ts';
@@ -23,7 +23,7 @@ export async function compareMeasures(
   registry: Registry,
   seeds: SeedSampler,
   real: ComparedOutcome,
-): Promise<Findings> {
+): Promise<RunComparison> {
   const checked = collectChecks(scenario)
     .flatMap(flattenChecks)
     .map(({ options }) => options.measure);

@@ -125,7 +125,7 @@ export interface ComparedRuns {
 }
 
 /** What a comparison of two outcomes has found. */
-export interface Findings {
+export interface RunComparison {
   readonly differences: readonly OutcomeDifference[];
   readonly ranges: readonly SimulatedRange[];
   readonly slowStarts?: readonly SlowStart[] | undefined;

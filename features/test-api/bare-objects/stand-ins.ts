@@ -21,7 +21,7 @@ import {
   areSame,
   COLLECTED,
   finished,
-  NO_FINDINGS,
+  NO_OBSERVATIONS,
   notRepeatable,
   reproduce,
   type Simulations,
@@ -69,15 +69,17 @@ class BareRun {
     this.snapshot = new Snapshot(given.objects);
   }
 
-  async withOriginals(clientFindings = NO_FINDINGS): Promise<RunReport> {
+  async withOriginals(clientObservations = NO_OBSERVATIONS): Promise<RunReport> {
     const plugins = this.given.source(() => this.commands.record());
-    return finished(await this.simulations.run({ plugins, clientFindings, collect: COLLECTED }));
+    return finished(
+      await this.simulations.run({ plugins, clientObservations, collect: COLLECTED }),
+    );
   }
 
   /**
    * If clients fail a check, the steps after it must not call a spy. So a copy finds that out before the originals run.
    *
-   * The clients are those that replays start to confirm a check, and the copy's run is the `rehearsal`. If the
+   * The clients are those that replays start to confirm a check, and the copy's run is the `dryRun`. If the
    * originals repeat it, and the copy was exact or need not be, their run stands. Otherwise the clients are tried again
    * on a stand-in, which must reproduce both the originals' run and its own.
    */
@@ -87,19 +89,19 @@ class BareRun {
     // function.
     const copy = (giveUp: () => never) =>
       this.snapshot.copy(usage, this.commands.isComplete ? giveUp : undefined);
-    const rehearsal = await this.attempt(this.askClients, copy);
-    const firstReport = await this.withOriginals(rehearsal?.clientFindings);
-    if (areSame(firstReport, rehearsal)) {
+    const dryRun = await this.attempt(this.askClients, copy);
+    const firstReport = await this.withOriginals(dryRun?.clientObservations);
+    if (areSame(firstReport, dryRun)) {
       if (!mustBeExact || (!usage.hasGuessed && this.snapshot.isExact(usage))) return firstReport;
-    } else if (rehearsal) {
+    } else if (dryRun) {
       // The copy's run may have consumed state that the originals should have seen, such as the lines of a file.
       await reproduce(
         this.simulations,
-        rehearsal,
+        dryRun,
         this.given.source(() => this.snapshot.copy()),
       );
     }
-    if (!firstReport.clientFindings) return firstReport;
+    if (!firstReport.clientObservations) return firstReport;
 
     const asked = await this.withStandIn(async (plugins) => {
       await reproduce(this.simulations, firstReport, plugins);
@@ -126,7 +128,7 @@ class BareRun {
   /** A plugin's own client runs only in replays, and tests expect a spy in it to see them. This decides nothing. */
   async callOwnClients(report: RunReport): Promise<void> {
     const { objects, definitions } = this.given;
-    if (!report.clientFindings || !objects.some(({ writes }) => writes?.attempt)) return;
+    if (!report.clientObservations || !objects.some(({ writes }) => writes?.attempt)) return;
     await this.attempt(this.askClients, () =>
       this.snapshot.copy().filter(({ writes }) => !writes?.attempt),
     );

@@ -4,10 +4,10 @@ import { describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { type Assumption, stated } from '../../../core/plugin/declarations/assumption.ts';
 import { statementOf } from '../../../core/plugin/declarations/statement.ts';
-import { openAssumption, type ServiceFinding } from '../../../features/import/index.ts';
+import { openAssumption, type ServiceEvidence } from '../../../features/import/index.ts';
 import { haKeys, imported, site, type Texts } from './support.ts';
 
-const QUICK_PASS: ServiceFinding = {
+const QUICK_PASS: ServiceEvidence = {
   dependsOn: (role) => role !== 'HMaster',
   hit: ['DataNode'],
   fails: 'process',
@@ -19,7 +19,7 @@ const QUICK_PASS: ServiceFinding = {
 };
 const FAILS = { holds: false, shareOfLimit: 2 };
 
-test.each<[Assumption['affects'], Partial<ServiceFinding>, boolean]>([
+test.each<[Assumption['affects'], Partial<ServiceEvidence>, boolean]>([
   [undefined, {}, true],
   [undefined, { ...FAILS, followsFromSource: true }, true],
   [stated(statementOf({ why: '' })).affects, FAILS, false],

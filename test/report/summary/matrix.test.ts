@@ -58,8 +58,8 @@ function seeds(limit: string, values: readonly number[], more: Partial<ScenarioR
   });
 }
 
-const findingsOf = (...cells: ScenarioResult[][]) =>
-  matrixTables(cells.flat())[0]!.findings.map(String).join('\n');
+const conclusionsOf = (...cells: ScenarioResult[][]) =>
+  matrixTables(cells.flat())[0]!.conclusions.map(String).join('\n');
 
 test("with seeds, the matrix table shows each checked measure's range, the longest wait and any exits", () => {
   const longestWait = { ms: 14_000, limitMs: 14_000, what: 'a follower waits', key: 'syncLimit' };
@@ -76,21 +76,23 @@ test("with seeds, the matrix table shows each checked measure's range, the longe
 
 test('the comparison names the lowest cell and those with higher ranges, and warns about few seeds', () => {
   const cells = [seeds('a', [4, 9]), seeds('b', [1, 5]), seeds('c', [6, 7])];
-  expect(findingsOf(...cells)).toMatch(/^wait: lower with limit b than with c\.\n.*only 2 seeds/);
-  expect(findingsOf(seeds('a', [1, 2, 3, 4, 5]), seeds('b', [6, 7, 8, 9, 9]))).not.toMatch(
+  expect(conclusionsOf(...cells)).toMatch(
+    /^wait: lower with limit b than with c\.\n.*only 2 seeds/,
+  );
+  expect(conclusionsOf(seeds('a', [1, 2, 3, 4, 5]), seeds('b', [6, 7, 8, 9, 9]))).not.toMatch(
     /chance/,
   );
 });
 
 test('a lower bound can rank as higher, but never as lower or equal', () => {
-  expect(findingsOf(seeds('a', [1, 2]), seeds('b', [-3, -4]))).toMatch(/lower with limit a/);
-  expect(findingsOf(seeds('a', [-1, 2]), seeds('b', [3, 4]))).toMatch(/is unknown/);
-  expect(findingsOf(seeds('a', [-3, -3]), seeds('b', [-3, -3]))).toMatch(/is unknown/);
+  expect(conclusionsOf(seeds('a', [1, 2]), seeds('b', [-3, -4]))).toMatch(/lower with limit a/);
+  expect(conclusionsOf(seeds('a', [-1, 2]), seeds('b', [3, 4]))).toMatch(/is unknown/);
+  expect(conclusionsOf(seeds('a', [-3, -3]), seeds('b', [-3, -3]))).toMatch(/is unknown/);
 });
 
 test('a cell that failed early is not called better, unless the measure itself was the failure', () => {
   const failed = (failure: Partial<Failure>) =>
-    findingsOf(
+    conclusionsOf(
       seeds('a', [1, 2], { passed: false, failure: failure as Failure }),
       seeds('b', [5, 6]),
     );
@@ -107,30 +109,34 @@ test('a measure that ended its run early could have grown, so it ranks as neithe
     failure: { ...failure, violations } as Failure,
   });
   const always = failed({ kind: 'always' });
-  expect(findingsOf(seeds('a', [1, 1], always), seeds('b', [1, 1], always))).toMatch(/is unknown/);
+  expect(conclusionsOf(seeds('a', [1, 1], always), seeds('b', [1, 1], always))).toMatch(
+    /is unknown/,
+  );
   const wentOn = { steps: [step({ path: '3', title: 'wait', startMs: 1_000, endMs: 60_000 })] };
   const early = failed({ step: '2' });
-  expect(findingsOf(seeds('a', [1, 2], early), seeds('b', [5, 6], wentOn))).toMatch(/is unknown/);
-  expect(findingsOf(seeds('a', [8, 9], early), seeds('b', [5, 6], wentOn))).toMatch(
+  expect(conclusionsOf(seeds('a', [1, 2], early), seeds('b', [5, 6], wentOn))).toMatch(
+    /is unknown/,
+  );
+  expect(conclusionsOf(seeds('a', [8, 9], early), seeds('b', [5, 6], wentOn))).toMatch(
     /lower with limit b/,
   );
 });
 
 test('the more cells are compared, the more seeds it takes to rule out chance', () => {
   const others = ['b', 'c', 'd'].map((limit) => seeds(limit, [6, 7, 8, 9, 9]));
-  expect(findingsOf(seeds('a', [1, 2, 3, 4, 5]), ...others)).toMatch(/only 5 seeds/);
+  expect(conclusionsOf(seeds('a', [1, 2, 3, 4, 5]), ...others)).toMatch(/only 5 seeds/);
 });
 
 test('each matrix variable is compared with the others held constant', () => {
   const cell = (limit: string, hit: string, values: number[]) =>
     seeds(limit, values, { cell: { limit, hit } });
-  const findings = findingsOf(
+  const conclusions = conclusionsOf(
     cell('7', 'kill', [1, 2]),
     cell('7', 'pause', [8, 9]),
     cell('13', 'kill', [1, 3]),
     cell('13', 'pause', [7, 9]),
   );
-  expect(findings).toMatch(
+  expect(conclusions).toMatch(
     /limit makes no clear difference.*\nwait: lower with hit kill than with pause/,
   );
 });
@@ -141,7 +147,7 @@ test('a check on part of the run is compared over that part', () => {
       { measure: 'wait', part: 'during cut', ofPart: { value, unit: 'count', text: '' } },
     ],
   });
-  expect(findingsOf(seeds('a', [1, 2], during(8)), seeds('b', [5, 6], during(3)))).toMatch(
+  expect(conclusionsOf(seeds('a', [1, 2], during(8)), seeds('b', [5, 6], during(3)))).toMatch(
     /^wait during cut: lower with limit b/,
   );
 });

@@ -36,8 +36,8 @@ export function MatrixTables({ runs }: { runs: readonly Run[] }) {
                 ))}
               </tbody>
             </table>
-            {table.findings.map((finding, at) => (
-              <Paragraph key={at} text={translate(finding)} />
+            {table.conclusions.map((conclusion, at) => (
+              <Paragraph key={at} text={translate(conclusion)} />
             ))}
           </div>
         </details>

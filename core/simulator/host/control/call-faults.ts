@@ -21,7 +21,7 @@ export interface CallFault {
   readonly nth: number;
 }
 
-type Stage = 'request' | 'answer';
+type CallStage = 'request' | 'answer';
 
 export class CallFaults {
   private readonly waiting = new Map<string, { readonly fault: CallFault; left: number }>();
@@ -45,7 +45,7 @@ export class CallFaults {
   }
 
   /** @returns false if a fault has reset the connection */
-  pass(process: Process, stage: Stage, call: RemoteCall, connection: Connection): boolean {
+  pass(process: Process, stage: CallStage, call: RemoteCall, connection: Connection): boolean {
     if (this.waiting.size === 0) return true;
 
     const socket = socketUnder(connection, process);
@@ -84,7 +84,7 @@ function socketUnder({ local, remote }: Connection, process: Process): HeldSocke
 function matches(
   fault: CallFault,
   { pid }: Process,
-  stage: Stage,
+  stage: CallStage,
   call: RemoteCall,
   names: readonly string[],
 ): boolean {

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Sighting, VacuousCheck } from '../../../../core/result/result.ts';
 import type { Replay } from '../../../../core/runner/replay/replay.ts';
-import type { ExecutionEvidence } from '../../../../core/runner/verdict/execution-stages.ts';
+import type { ExecutionEvidence } from '../../../../core/runner/verdict/failure-rules.ts';
 import {
   conclude,
   judgeExecution,

@@ -1,4 +1,4 @@
-/** The stages that select the failure of one execution. Each gets the choice of the stages before it. */
+/** The rules that select the failure of one execution. Each gets the choice of the rules before it. */
 
 import { msg, type Text } from '../../base/errors/message.ts';
 import type { Span } from '../../plugin/values/source.ts';

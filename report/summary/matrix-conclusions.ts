@@ -25,19 +25,22 @@ export type CellDifference =
   | { readonly is: 'none' | 'unknown' }
   | { readonly is: 'lower'; readonly lowest: string; readonly higher: readonly string[] };
 
-export interface MatrixFinding {
+export interface MatrixConclusion {
   readonly measure: string;
   readonly variable: string;
-  /** The values of the other variables. Empty if the finding holds with all of them. */
+  /** The values of the other variables. Empty if the conclusion holds with all of them. */
   readonly where: Readonly<Record<string, string>>;
   readonly difference: CellDifference;
 }
 
 /** Compares the cells that differ in one variable only. */
-export function findDifferences(cells: readonly ComparedCell[], measure: string): MatrixFinding[] {
+export function findDifferences(
+  cells: readonly ComparedCell[],
+  measure: string,
+): MatrixConclusion[] {
   return Object.keys(cells[0]!.cell).flatMap((variable) => {
     const otherVariables = ({ cell: { [variable]: _, ...rest } }: ComparedCell) => rest;
-    const findings = groupBy(cells, (cell) => JSON.stringify(otherVariables(cell)))
+    const conclusions = groupBy(cells, (cell) => JSON.stringify(otherVariables(cell)))
       .filter((group) => group.length > 1)
       .map((group) => {
         const ranges = group.map(({ cell, ranges }) => ({
@@ -51,8 +54,8 @@ export function findDifferences(cells: readonly ComparedCell[], measure: string)
           difference: compareRanges(ranges),
         };
       });
-    const kinds = groupBy(findings, ({ difference }) => JSON.stringify(difference));
-    return kinds.length === 1 ? { ...findings[0]!, where: {} } : findings;
+    const kinds = groupBy(conclusions, ({ difference }) => JSON.stringify(difference));
+    return kinds.length === 1 ? { ...conclusions[0]!, where: {} } : conclusions;
   });
 }
 
@@ -86,7 +89,7 @@ function compareRanges(
 }
 
 /** The sentences below the table of a matrix. */
-export function describeFindings(
+export function describeConclusions(
   cells: readonly ComparedCell[],
   measures: readonly string[],
 ): Text[] {
@@ -98,15 +101,15 @@ export function describeFindings(
       msg`[matrix-one-seed] With only one seed, a difference may be due to chance. Compare ranges with \`--seeds 1..10\`.`,
     ];
 
-  const findings = measures.flatMap((measure) => findDifferences(cells, measure));
-  const alike = groupBy(findings, ({ measure: _, ...finding }) => JSON.stringify(finding));
+  const conclusions = measures.flatMap((measure) => findDifferences(cells, measure));
+  const alike = groupBy(conclusions, ({ measure: _, ...conclusion }) => JSON.stringify(conclusion));
   // Every pair of cells and every metric is another opportunity for a chance result, so add up their probabilities.
   const mayBeChance =
     chanceOfSeparation(seeds) * pairsIn(cells) * measures.length > MAX_CHANCE &&
-    findings.some(({ difference }) => difference.is === 'lower');
+    conclusions.some(({ difference }) => difference.is === 'lower');
 
   return [
-    ...alike.map(describeFinding),
+    ...alike.map(describeConclusion),
     ...(mayBeChance
       ? [msg`[matrix-few-seeds] With only ${seeds} seeds, the ranges may differ by chance.`]
       : []),
@@ -128,8 +131,8 @@ function pairsIn(cells: readonly ComparedCell[]): number {
     .length;
 }
 
-/** Describes in one sentence a group of findings that differ only in their metric. */
-function describeFinding(alike: readonly MatrixFinding[]): Text {
+/** Describes in one sentence a group of conclusions that differ only in their metric. */
+function describeConclusion(alike: readonly MatrixConclusion[]): Text {
   const { variable, where, difference } = alike[0]!;
   const measures = joinTexts(
     alike.map(({ measure }) => measure),
