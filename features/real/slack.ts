@@ -7,8 +7,7 @@ import { type MeasureSpec, STANDARD_MEASURES } from '../../core/plugin/declarati
 import type { Registry } from '../../core/plugin/loading/registry.ts';
 import type { Matcher } from '../../core/plugin/matchers/matcher.ts';
 import { formatDuration } from '../../core/plugin/values/duration.ts';
-import type { ScenarioModel, Step } from '../../core/scenario/model.ts';
-import { allSteps } from '../../core/scenario/model.ts';
+import { allSteps, type ScenarioModel, type Step } from '../../core/scenario/model.ts';
 import type { Check, TimeLimit, Whenever } from '../../core/scenario/step-parts.ts';
 
 /** The start stage gets more slack, because it starts many JVMs at once. */

@@ -9,8 +9,7 @@ import type { Assumption } from '../../../core/plugin/declarations/assumption.ts
 import { formatList } from '../../../core/plugin/values/problem.ts';
 import { type ImportInput, isDockerfile } from '../input.ts';
 import { isScriptName, plainScript } from '../placeholders.ts';
-import type { SourceContents, SourceHost } from '../reading.ts';
-import { mayRunDaemon } from '../reading.ts';
+import { mayRunDaemon, type SourceContents, type SourceHost } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
 import { scriptOf } from './container-sandbox.ts';
 import { editedFile } from './edits.ts';

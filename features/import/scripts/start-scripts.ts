@@ -7,8 +7,13 @@ import { posix } from 'node:path';
 import { compact } from '../../../core/base/util/lists.ts';
 import { type Assumption, stated } from '../../../core/plugin/declarations/assumption.ts';
 import type { ImportInput } from '../input.ts';
-import type { ConfFile, SourceContents, SourceHost, StartedContainer } from '../reading.ts';
-import { mayRunDaemon } from '../reading.ts';
+import {
+  type ConfFile,
+  mayRunDaemon,
+  type SourceContents,
+  type SourceHost,
+  type StartedContainer,
+} from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
 import { scriptOf } from './container-sandbox.ts';
 import { scriptsOfDirectory } from './directory-scripts.ts';

@@ -2,8 +2,7 @@
 
 import { basename, posix } from 'node:path';
 import type { DocumentNode } from '../document.ts';
-import type { ConfFile, Mount } from '../reading.ts';
-import { lastOfEachName } from '../reading.ts';
+import { type ConfFile, lastOfEachName, type Mount } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
 import type { ContainerSpec, Variable } from './container.ts';
 import { visibleFiles } from './mounts.ts';

@@ -2,8 +2,7 @@
 
 import type { DocumentNode } from '../document.ts';
 import { DEFAULT_GROUP_SIZE, replicaNames } from '../hosts.ts';
-import type { ConfFile, SourceHost } from '../reading.ts';
-import { lastOfEachName } from '../reading.ts';
+import { type ConfFile, lastOfEachName, type SourceHost } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
 import {
   type ContainerSpec,
