@@ -22,6 +22,20 @@ export interface DiagramSources {
   annotations(): readonly Annotation[];
 }
 
+/** An annotation of `sys.show`, with names for its words. */
+interface DiagramEvent {
+  readonly verb: DiagramAnnotation[1];
+  readonly timeMs: number;
+  readonly lane: number;
+  readonly host: string;
+  readonly role: string;
+  /** As `lane/pid`. */
+  readonly process: string;
+  readonly peerOrLock: string;
+  readonly textOrSession: string;
+  readonly words: readonly string[];
+}
+
 /** For an event kind that ends a session, returns the name of the field with the session's id. */
 export function endedSessionField(kind: string, registry: Registry): string | undefined {
   return registry.events.get(kind)?.definition.ends;
@@ -31,61 +45,98 @@ export function buildMessagesAndLocks(
   trace: readonly TraceRecord[],
   { cluster, registry, endMs, annotations }: DiagramSources,
 ): Pick<RunChart, 'flights' | 'holds'> {
-  const ends = endTimes(trace, registry);
-  const travelMs = cluster.network.latency / 1_000;
-
   const flights: Flight[] = [];
-  const holds: Hold[] = [];
-  /** Lock name -> the last period in which it was held, and the holder as `lane/pid`. */
-  const held = new Map<string, { readonly hold: { toMs: number }; readonly holder: string }>();
-  const end = (lock: string, timeMs: number) => {
-    const { hold } = held.get(lock) ?? {};
-    if (hold) hold.toMs = Math.min(hold.toMs, timeMs);
-  };
+  const locks = new LockHistory(endTimes(trace, registry), endMs);
 
-  for (const { time, lane, words } of annotations()) {
-    if (words[0] !== DIAGRAM_TAG) continue;
+  for (const annotation of annotations()) {
+    const event = toDiagramEvent(annotation, cluster);
+    if (!event) continue;
 
-    const [, verb, peerOrLock, textOrSession, role, pid] = words as DiagramAnnotation;
-    const timeMs = time / 1_000;
-    const host = hostOfLane(cluster.hosts, lane)!.name;
-    const processKey = `${lane}/${pid}`;
-
-    if (verb === 'to' || verb === 'from') {
-      const peer = resolveHostName(peerOrLock, cluster, host);
-      if (peer === undefined) continue;
-
-      const [from, to] = verb === 'to' ? [host, peer] : [peer, host];
-      const fromMs = verb === 'to' ? timeMs : timeMs - travelMs;
-      flights.push(
-        render({
-          from,
-          to,
-          text: messageFromNotes(words, textOrSession),
-          fromMs,
-          toMs: fromMs + travelMs,
-        }),
-      );
-    } else if (verb === 'full') {
-      // The host has reached its limit of annotations. Its releases would go unseen, so end its holds here.
-      for (const [lock, { holder }] of held) if (holder.startsWith(`${lane}/`)) end(lock, timeMs);
-    } else if (verb === 'takes') {
-      const lock = peerOrLock;
-      const sessionId = textOrSession;
-      end(lock, timeMs);
-
-      // Pids are reused after a reboot, so ignore exits that precede this event.
-      const releasedAt = sessionId
-        ? ends.get(sessionId)?.[0]
-        : ends.get(processKey)?.find((candidate) => candidate >= timeMs);
-      const toMs = Math.max(timeMs, releasedAt ?? endMs);
-      const hold = { lock, host, role, fromMs: timeMs, toMs };
-      holds.push(hold);
-      held.set(lock, { hold, holder: processKey });
-    } else if (held.get(peerOrLock)?.holder === processKey) end(peerOrLock, timeMs);
+    if (event.verb === 'takes') locks.take(event);
+    else if (event.verb === 'gives') locks.giveBack(event);
+    // The host has reached its limit of annotations, so its releases would go unseen.
+    else if (event.verb === 'full') locks.releaseAllOfHost(event);
+    else {
+      const flight = toFlight(event, cluster);
+      if (flight) flights.push(flight);
+    }
   }
 
-  return { flights: flights.sort((a, b) => a.fromMs - b.fromMs), holds };
+  return { flights: flights.sort((a, b) => a.fromMs - b.fromMs), holds: locks.holds };
+}
+
+function toDiagramEvent(
+  { time, lane, words }: Annotation,
+  { hosts }: ClusterModel,
+): DiagramEvent | undefined {
+  if (words[0] !== DIAGRAM_TAG) return undefined;
+
+  const [, verb, peerOrLock, textOrSession, role, pid] = words as DiagramAnnotation;
+  const host = hostOfLane(hosts, lane)!.name;
+  const timeMs = time / 1_000;
+  const process = `${lane}/${pid}`;
+  return { verb, timeMs, lane, host, role, process, peerOrLock, textOrSession, words };
+}
+
+/** Undefined if the peer is no host of the cluster. */
+function toFlight(event: DiagramEvent, cluster: ClusterModel): Flight | undefined {
+  const { host, timeMs } = event;
+  const peer = resolveHostName(event.peerOrLock, cluster, host);
+  if (peer === undefined) return undefined;
+
+  const isOutgoing = event.verb === 'to';
+  const travelMs = cluster.network.latency / 1_000;
+  const [from, to] = isOutgoing ? [host, peer] : [peer, host];
+  const fromMs = isOutgoing ? timeMs : timeMs - travelMs;
+
+  const text = messageFromNotes(event.words, event.textOrSession);
+  return render({ from, to, text, fromMs, toMs: fromMs + travelMs });
+}
+
+class LockHistory {
+  readonly holds: Hold[] = [];
+  /** By lock: the last period in which it was held, and the event that began it. */
+  private readonly latest = new Map<string, { hold: { toMs: number }; taken: DiagramEvent }>();
+
+  constructor(
+    private readonly endTimesMs: ReadonlyMap<string, readonly number[]>,
+    private readonly runEndMs: number,
+  ) {}
+
+  take(event: DiagramEvent): void {
+    const { peerOrLock: lock, host, role, timeMs } = event;
+    this.release(lock, timeMs);
+
+    const toMs = Math.max(timeMs, this.endOfHolderMs(event) ?? this.runEndMs);
+    const hold = { lock, host, role, fromMs: timeMs, toMs };
+    this.holds.push(hold);
+    this.latest.set(lock, { hold, taken: event });
+  }
+
+  giveBack({ peerOrLock: lock, process, timeMs }: DiagramEvent): void {
+    if (this.latest.get(lock)?.taken.process === process) this.release(lock, timeMs);
+  }
+
+  releaseAllOfHost({ lane, timeMs }: DiagramEvent): void {
+    for (const [lock, { taken }] of this.latest) {
+      if (taken.lane === lane) this.release(lock, timeMs);
+    }
+  }
+
+  private release(lock: string, timeMs: number): void {
+    const hold = this.latest.get(lock)?.hold;
+    if (hold) hold.toMs = Math.min(hold.toMs, timeMs);
+  }
+
+  private endOfHolderMs({
+    textOrSession: session,
+    process,
+    timeMs,
+  }: DiagramEvent): number | undefined {
+    if (session) return this.endTimesMs.get(session)?.[0];
+    // Pids are reused after a reboot, so ignore exits that precede this event.
+    return this.endTimesMs.get(process)?.find((exitMs) => exitMs >= timeMs);
+  }
 }
 
 /** Maps each session id, and each process as `lane/pid`, to the times at which it ended, in milliseconds. */

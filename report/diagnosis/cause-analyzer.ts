@@ -29,6 +29,17 @@ export interface Diagnosis {
   readonly stuck?: readonly HostProgram[];
 }
 
+/** A daemon that does not become ready or take the lead, and the daemons that may hold it up. */
+interface StuckDaemon {
+  readonly member: DaemonStatus;
+  /** The daemon itself. For a master, also the plugin's other masters on its host, as a NameNode needs its ZKFC. */
+  readonly partners: readonly DaemonStatus[];
+  /** All the plugin's masters if the role has no leader, and otherwise the partners. */
+  readonly rivals: readonly DaemonStatus[];
+  /** Empty unless the daemon is a worker. */
+  readonly brokenMasterRoles: readonly string[];
+}
+
 /** A daemon counts as stuck only if its state had not changed for this long when the run failed. */
 const MIN_STUCK_US = 1_000_000;
 
@@ -176,58 +187,85 @@ export class CauseAnalyzer {
    * Explains why a running daemon does not become ready or take the lead.
    *
    * The first of these explanations that exists is used:
-   * 1. A blocked attempt that a rival retried, such as fencing. The rivals are all the plugin's masters if the role has
-   *    no leader, and otherwise the partners, which include the daemon itself.
-   * 2. A cause with a different root from that in 3: a partner that is down, a worker's broken master role (`leaders`),
-   *    a blocked attempt since the daemon's last change, or a fault on the daemon.
-   * 3. The chain behind the daemon's or a partner's last change (`own`), if `isExplained` accepts it.
-   * 4. A worker's broken master role, even if nothing explains why it is broken.
-   * 5. A fault on an unreachable rival.
+   * 1. A blocked attempt that a rival retried, such as fencing.
+   * 2. One of `possibleObstacles`, if its root differs from that in 3.
+   * 3. The chain behind the daemon's or a partner's last change.
+   * 4. A mere suspicion.
    */
   private diagnoseStuck(member: DaemonStatus): Diagnosis {
-    const { history, health } = this;
-    const { program, lane, change } = member;
-    const plugin = history.pluginOf(change);
-    const broken = health.brokenRoles(plugin);
-    const leaders = health.isMaster(program) ? [] : broken.filter((role) => health.isMaster(role));
+    const daemon = this.withRelatedDaemons(member);
+    const { partners, rivals } = daemon;
+    const finalState = unchanged(member);
 
-    // Also consider the plugin's other master roles on this host, which depend on each other (NameNode and ZKFC).
-    const masters = this.membersOf(health.rolesOf(plugin).filter((role) => health.isMaster(role)));
-    const partners = health.isMaster(program)
-      ? masters.filter((master) => master.lane === lane)
-      : [member];
-    const rivals = health.isLeaderless(program) ? masters : partners;
-    const still = unchanged(member);
-
-    for (const rival of rivals.filter(({ isDown }) => !isDown)) {
-      const attempt = retriedAttempt(history, rival);
-      if (attempt) return { parts: [still, this.partOf(attempt)], stuck: [rival] };
+    for (const rival of rivals) {
+      const attempt = !rival.isDown && retriedAttempt(this.history, rival);
+      if (attempt) return { parts: [finalState, this.partOf(attempt)], stuck: [rival] };
     }
 
-    const own = [member, ...partners]
-      .map((daemon) => this.reactionChain(daemon.change))
+    const lastChange = this.firstExplainedChange([member, ...partners]);
+    for (const parts of this.possibleObstacles(daemon)) {
+      const events = eventsAtRoot(parts);
+      const hasOtherRoot = events.at(-1) !== lastChange?.events.at(-1);
+      if (this.isExplained(events) && hasOtherRoot)
+        return { parts: [finalState, ...parts], stuck: partners };
+    }
+    if (!lastChange)
+      return { parts: [finalState, ...this.suspectedObstacle(daemon)], stuck: partners };
+
+    const startsAtDaemon = lastChange.events[0] === member.change;
+    return {
+      parts: startsAtDaemon ? [lastChange] : [finalState, lastChange],
+      stuck: lastChange.events.some(isFault) ? [] : partners,
+    };
+  }
+
+  private withRelatedDaemons(member: DaemonStatus): StuckDaemon {
+    const { health } = this;
+    const plugin = this.history.pluginOf(member.change);
+    const isMaster = (role: string) => health.isMaster(role);
+
+    const masters = this.membersOf(health.rolesOf(plugin).filter(isMaster));
+    const isWorker = !isMaster(member.program);
+    const partners = isWorker ? [member] : masters.filter(({ lane }) => lane === member.lane);
+
+    return {
+      member,
+      partners,
+      rivals: health.isLeaderless(member.program) ? masters : partners,
+      brokenMasterRoles: isWorker ? health.brokenRoles(plugin).filter(isMaster) : [],
+    };
+  }
+
+  private firstExplainedChange(daemons: readonly DaemonStatus[]): ChainPart | undefined {
+    return daemons
+      .map(({ change }) => this.reactionChain(change))
       .find(({ events }) => this.isExplained(events));
-    const isOtherCause = (parts: readonly ChainPart[]) =>
-      this.isExplained(eventsAtRoot(parts)) && eventsAtRoot(parts).at(-1) !== own?.events.at(-1);
-    const causes = firstOf<readonly ChainPart[]>(
-      isOtherCause,
-      ...partners
-        .filter(({ isDown }) => isDown)
-        .map((partner) => () => this.diagnoseChange(partner.change).parts),
-      ...leaders.map((role) => () => this.diagnoseRole(role).parts),
-      ...[member, ...partners].map((daemon) => () => this.lastBlockedAttempt(daemon, change.time)),
-      () => this.faultOn(member),
-    );
-    if (causes) return { parts: [still, ...causes], stuck: partners };
-    if (own) {
-      const parts = own.events[0] === change ? [own] : [still, own];
-      return { parts, stuck: own.events.some(isFault) ? [] : partners };
-    }
-    if (leaders[0])
-      return { parts: [still, ...this.diagnoseRole(leaders[0]).parts], stuck: partners };
+  }
 
-    const lost = rivals.find((rival) => rival.activeFault && !isReachable(rival));
-    return { parts: [still, ...(lost ? this.faultOn(lost) : [])], stuck: partners };
+  /** Yields the chains behind whatever may hold the daemon up, the best first. Each is computed only on demand. */
+  private *possibleObstacles({
+    member,
+    partners,
+    brokenMasterRoles,
+  }: StuckDaemon): Generator<readonly ChainPart[]> {
+    for (const partner of partners) {
+      if (partner.isDown) yield this.diagnoseChange(partner.change).parts;
+    }
+    for (const role of brokenMasterRoles) yield this.diagnoseRole(role).parts;
+    for (const daemon of [member, ...partners])
+      yield this.lastBlockedAttempt(daemon, member.change.time);
+    yield this.faultOn(member);
+  }
+
+  /** A broken master role, even if nothing explains why it is broken, or else a fault on an unreachable rival. */
+  private suspectedObstacle({
+    rivals,
+    brokenMasterRoles: [brokenRole],
+  }: StuckDaemon): readonly ChainPart[] {
+    if (brokenRole) return this.diagnoseRole(brokenRole).parts;
+
+    const unreachable = rivals.find((rival) => rival.activeFault && !isReachable(rival));
+    return unreachable ? this.faultOn(unreachable) : [];
   }
 
   /**
@@ -292,20 +330,30 @@ export class CauseAnalyzer {
    * For example, `ZKFC <- ZooKeeper <- the same ZKFC` loses the ZooKeeper events, unless one of them met an obstacle.
    */
   private reactionChain(record: TraceRecord): ChainPart {
-    const { history } = this;
     const events: TraceRecord[] = [];
-    for (const event of history.origins.reactions(record)) {
-      const own = events.findLastIndex(
-        (record) => record.lane === event.lane && record.pid === event.pid,
-      );
-      const isDetour = (record: TraceRecord) =>
-        history.pluginOf(record) !== history.pluginOf(event) && !history.origins.obstacleOf(record);
-      if (event.pid !== 0 && own >= 0 && events.slice(own + 1).every(isDetour))
-        events.length = own + 1;
+    for (const event of this.history.origins.reactions(record)) {
+      events.length -= this.roundTripLength(events, event);
       events.push(event);
     }
 
     return { events };
+  }
+
+  /** How many events at the end of `chain` are a mere round trip from the process of `next` back to it. */
+  private roundTripLength(chain: readonly TraceRecord[], next: TraceRecord): number {
+    const { history } = this;
+    const lastVisit = chain.findLastIndex(
+      ({ lane, pid }) => lane === next.lane && pid === next.pid,
+    );
+    const hasProcess = next.pid !== 0;
+    if (!hasProcess || lastVisit < 0) return 0;
+
+    const between = chain.slice(lastVisit + 1);
+    const isRoundTrip = between.every(
+      (event) =>
+        history.pluginOf(event) !== history.pluginOf(next) && !history.origins.obstacleOf(event),
+    );
+    return isRoundTrip ? between.length : 0;
   }
 
   /** Returns an event's causes. For a blocked daemon, follows what blocked it, not the request it was handling. */
@@ -347,13 +395,4 @@ function unchanged({ change, state = 'starting' }: DaemonStatus): ChainPart {
 
 function eventsAtRoot(parts: readonly ChainPart[]): readonly TraceRecord[] {
   return parts.at(-1)?.events ?? [];
-}
-
-/** Returns the first result that `isGood` accepts, without computing later ones. */
-function firstOf<T>(isGood: (result: T) => boolean, ...makers: (() => T)[]): T | undefined {
-  for (const make of makers) {
-    const result = make();
-    if (isGood(result)) return result;
-  }
-  return undefined;
 }

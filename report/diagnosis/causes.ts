@@ -115,13 +115,7 @@ export async function findCauses(draft: FailureDraft, sources: CauseSources): Pr
   const auditedCommand = hosts.usage.isKnown ? command : undefined;
   const subjects = lost.length > 0 ? lost.map(({ event }) => event) : evidence;
 
-  const diagnosis = diagnoseFailure(
-    draft,
-    subjects,
-    explainer.history,
-    hosts.analyzer,
-    auditedCommand,
-  );
+  const diagnosis = diagnoseFailure(draft, subjects, { ...hosts, command: auditedCommand });
   const { chain, faults, edits } = await traceCauses(draft, diagnosis, sources);
 
   const section: CauseSection = {

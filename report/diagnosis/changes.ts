@@ -26,6 +26,13 @@ export interface RecordedChange {
   readonly place?: WrittenKey['place'];
 }
 
+/** A lone `&`, but not `&&`, `2>&1` or `&>`. */
+const BACKGROUND_OPERATOR = /[^&>]&(?![&>])/;
+
+/** Beside its keys, a file has these two parts, each of which a later change can overwrite. */
+const WHOLE_CONTENT = '';
+const PERMISSIONS = '/';
+
 const WRITING_VERBS = ['run', 'type', 'transcript', 'write', 'configure'];
 
 /** The changes that steps of the timeline made, oldest first. */
@@ -82,16 +89,18 @@ export function changesByLines(
 
 /** Returns the changes that had been made, and not yet overwritten, at `time`. `changes` must be sorted by time. */
 export function inForceAt(changes: readonly RecordedChange[], time: number): RecordedChange[] {
-  // A file has one slot for each key, one for its whole content (''), and one for its permissions ('/').
-  const last = new Map<string, RecordedChange>();
+  const latestByPart = new Map<string, RecordedChange>();
   for (const change of changes) {
-    const { lane, path, key = '', action } = change;
     if (change.time > time) continue;
+
+    const { lane, path, key, action } = change;
+    const part = action === 'permissions' ? PERMISSIONS : (key ?? WHOLE_CONTENT);
     // A file that is written again is no longer missing or unreadable.
-    if (key) last.delete(`${lane} ${path} `);
-    last.set(`${lane} ${path} ${action === 'permissions' ? '/' : key}`, change);
+    if (key) latestByPart.delete(`${lane} ${path} ${WHOLE_CONTENT}`);
+    latestByPart.set(`${lane} ${path} ${part}`, change);
   }
-  return [...last.values()].sort((a, b) => a.time - b.time);
+
+  return [...latestByPart.values()].sort((a, b) => a.time - b.time);
 }
 
 /**
@@ -106,8 +115,8 @@ function stepOf(
   const root = origins.chain(cause ?? undefined).at(-1);
   const recorded = steps.find(({ path }) => path === root?.data.path);
   const running = steps.filter(({ startMs, endMs }) => startMs < time / 1e3 && time / 1e3 <= endMs);
-  // Matches a lone `&`, but not `&&`, `2>&1` or `&>`.
-  const isInBackground = recorded?.commands.some(({ text }) => /[^&>]&(?![&>])/.test(text));
+
+  const isInBackground = recorded?.commands.some(({ text }) => BACKGROUND_OPERATOR.test(text));
   const step = running.length === 1 && !isInBackground ? running[0] : recorded;
   return step && origins.stepEvent(step.path);
 }

@@ -1,5 +1,6 @@
 /** Shortens a chain of causes, keeping the most informative events. */
 
+import { groupBy, unique } from '../../core/base/util/lists.ts';
 import type { EventHints } from '../../core/plugin/declarations/event-hints.ts';
 import type { CauseLink } from '../../core/result/failure-facts.ts';
 import { messageSignature } from '../../core/timeline/workloads/error-messages.ts';
@@ -23,30 +24,39 @@ export function condenseCauseChain<L extends CauseLink>(
   chain: readonly RankedLink<L>[],
   maxLength = MAX_CAUSES,
 ): L[] {
-  const all = fold(chain);
-  const isLong = all.length > maxLength;
-  const last = all.length - 1;
+  const folded = fold(chain);
+  const kept = new Set(
+    folded.length > maxLength ? mostInformativeFirst(folded).slice(0, maxLength) : folded,
+  );
 
-  // The lowest numbers are kept. `at` is 0 at the failure, and grows towards the root cause. User events rank between 0
-  // and 1, nearest to the failure first; important events between 1 and 2, nearest to the root cause first; and the
-  // rest above 2, nearest to the failure first.
-  const priority = ({ importance, link, isUsers }: RankedLink<L>, at: number) => {
-    const isLoop = importance === 'high' && (link.times ?? 1) >= MIN_LOOP_REPEATS;
-    if (at === 0 || at === last || isLoop) return 0;
-    if (isUsers) return at / all.length;
-    return importance === 'high' ? 1 + (last - at) / all.length : 2 + at;
-  };
+  const links: L[] = [];
+  let omitted = 0;
+  for (const ranked of folded) {
+    if (kept.has(ranked)) {
+      links.push(omitted === 0 ? ranked.link : { ...ranked.link, between: omitted });
+      omitted = 0;
+    } else omitted++;
+  }
 
-  const kept = [...all.keys()]
-    .filter((at) => !isLong || at === 0 || at === last || all[at]!.importance !== 'low')
-    .sort((a, b) => priority(all[a]!, a) - priority(all[b]!, b))
-    .slice(0, maxLength)
-    .sort((a, b) => a - b);
+  return links;
+}
 
-  return kept.map((at, index) => {
-    const between = at - (kept[index - 1] ?? -1) - 1;
-    return between === 0 ? all[at]!.link : { ...all[at]!.link, between };
-  });
+/** The chain starts at the failure. Important events count from its other end, since they explain more there. */
+function mostInformativeFirst(chain: readonly RankedLink[]): RankedLink[] {
+  const ends = [chain[0], chain.at(-1)];
+  const essential = chain.filter((ranked) => ends.includes(ranked) || isImportantLoop(ranked));
+  const candidates = chain.filter(({ importance }) => importance !== 'low');
+
+  return unique([
+    ...essential,
+    ...candidates.filter(({ isUsers }) => isUsers),
+    ...candidates.filter(({ importance }) => importance === 'high').reverse(),
+    ...candidates,
+  ]);
+}
+
+function isImportantLoop({ importance, link: { times = 1 } }: RankedLink): boolean {
+  return importance === 'high' && times >= MIN_LOOP_REPEATS;
 }
 
 /**
@@ -56,32 +66,41 @@ export function condenseCauseChain<L extends CauseLink>(
  * no sentence never absorbs later ones.
  */
 function fold<L extends CauseLink>(chain: readonly RankedLink<L>[]): RankedLink<L>[] {
-  const kindOf = ({ host, process, sentence }: L) =>
-    `${host}\n${process}\n${messageSignature(sentence)}`;
-  const rounds = new Map<string, number>();
-  for (const { link } of chain) rounds.set(kindOf(link), (rounds.get(kindOf(link)) ?? 0) + 1);
-
+  const loops = retryLoops(chain);
   const folded: RankedLink<L>[] = [];
-  /** For each key, the index in `folded` of the link that absorbs its repeats. */
-  const known = new Map<string, number>();
+  const firstIndexes = new Map<string, number>();
+
   for (const ranked of chain) {
     const { link } = ranked;
-    const kind = kindOf(link);
-    const key = rounds.get(kind)! >= MIN_LOOP_REPEATS ? kind : `${kind}\n${link.sentence}`;
-    const same = known.get(key);
-    const before = same === undefined ? undefined : folded[same];
-    if (before) {
-      const repeats = {
-        times: (before.link.times ?? 1) + 1,
-        ...(link.sentence !== before.link.sentence && { countsSimilar: true }),
-      };
-      folded[same!] = { ...before, link: { ...before.link, ...repeats } };
+    const signature = signatureOf(ranked);
+    const key = loops.has(signature) ? signature : `${signature}\n${link.sentence}`;
+
+    const firstIndex = firstIndexes.get(key);
+    if (firstIndex !== undefined) {
+      folded[firstIndex] = withRepeat(folded[firstIndex]!, link);
       continue;
     }
 
-    if (link.place === undefined && link.sentence !== '') known.set(key, folded.length);
+    if (link.place === undefined && link.sentence !== '') firstIndexes.set(key, folded.length);
     folded.push(ranked);
   }
 
   return folded;
+}
+
+/** Returns the signatures of the events that repeat often. */
+function retryLoops(chain: readonly RankedLink[]): Set<string> {
+  const loops = groupBy(chain, signatureOf).filter(({ length }) => length >= MIN_LOOP_REPEATS);
+  return new Set(loops.map((repeats) => signatureOf(repeats[0]!)));
+}
+
+/** Equal for events of one process whose sentences differ only in numbers. */
+function signatureOf({ link: { host, process, sentence } }: RankedLink): string {
+  return `${host}\n${process}\n${messageSignature(sentence)}`;
+}
+
+function withRepeat<L extends CauseLink>(ranked: RankedLink<L>, repeat: L): RankedLink<L> {
+  const { times = 1, sentence } = ranked.link;
+  const count = { times: times + 1, ...(repeat.sentence !== sentence && { countsSimilar: true }) };
+  return { ...ranked, link: { ...ranked.link, ...count } };
 }

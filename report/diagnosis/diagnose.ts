@@ -6,10 +6,16 @@ import type { FailureDraft } from '../../core/timeline/outcome.ts';
 import { findLivelockEvent } from './blocked-attempts.ts';
 import type { CauseAnalyzer, Diagnosis } from './cause-analyzer.ts';
 import { isFault } from './disturbances.ts';
-import { isLivelock } from './failure-kinds.ts';
+import { isDefect, isFailedCheck, isLivelock } from './failure-kinds.ts';
 import { STEP_KIND } from './origins.ts';
 import type { FailedCommand } from './symptoms.ts';
 import type { TraceIndex } from './trace-index.ts';
+
+interface DiagnosisSources {
+  readonly history: TraceIndex;
+  readonly analyzer: CauseAnalyzer;
+  readonly command: FailedCommand | undefined;
+}
 
 /**
  * A command gave up at a timeout if it failed within this time of it. This is shorter than a round trip, so the command
@@ -24,62 +30,105 @@ const MAX_GIVE_UP_US = 1_000;
 export function diagnoseFailure(
   draft: FailureDraft,
   evidence: readonly TraceRecord[],
-  history: TraceIndex,
-  analyzer: CauseAnalyzer,
-  command: FailedCommand | undefined,
+  sources: DiagnosisSources,
 ): Diagnosis | undefined {
-  const { origins, disturbances, changes } = history;
-  const plain = (record: TraceRecord | undefined) =>
-    record && { parts: [{ events: origins.reactions(record) }] };
-  const about = origins.find(draft.about);
+  const { history, analyzer } = sources;
+  const failedEvent = history.origins.find(draft.about);
 
   // A failed `sometimes` has no event to start from.
   if (draft.kind === 'sometimes') return undefined;
-  if (draft.kind === 'fault') return plain(disturbances.lastFault ?? [...changes].at(-1));
-  if (draft.exit === 3 && about)
-    return plain(isLivelock(draft) ? findLivelockEvent(history, about) : about);
+  if (draft.kind === 'fault')
+    return directCauses(history.disturbances.lastFault ?? [...history.changes].at(-1), history);
+  if (isDefect(draft) && failedEvent) {
+    const start = isLivelock(draft) ? findLivelockEvent(history, failedEvent) : failedEvent;
+    return directCauses(start, history);
+  }
 
-  // The best starting point is a daemon that exited with an error, then one that waits, then any daemon, then a client.
-  const subject =
+  const isEndOfCommand = failedEvent?.kind === EVENT_KIND.lineEnded && isFailedCheck(draft);
+  const start = bestEvidence(evidence, sources) ?? (isEndOfCommand ? undefined : failedEvent);
+  if (start) return slowTakeover(start, history) ?? analyzer.diagnose(start);
+
+  return (
+    diagnoseBrokenDaemons(failedEvent, sources) ??
+    diagnoseFinalTimeout(sources) ??
+    diagnoseLastChange(sources)
+  );
+}
+
+function directCauses(
+  event: TraceRecord | undefined,
+  { origins }: TraceIndex,
+): Diagnosis | undefined {
+  return event && { parts: [{ events: origins.reactions(event) }] };
+}
+
+/** Prefers a daemon that exited with an error, then one that waits, then any daemon, then a client. */
+function bestEvidence(
+  evidence: readonly TraceRecord[],
+  { history, analyzer }: DiagnosisSources,
+): TraceRecord | undefined {
+  const isOfWaitingDaemon = (record: TraceRecord) =>
+    history.changes.has(record) && analyzer.isWaiting(history.actorOf(record));
+
+  return (
     evidence.findLast((record) => history.exitedWithError(record)) ??
-    evidence.findLast(
-      (record) => history.changes.has(record) && analyzer.isWaiting(history.actorOf(record)),
-    ) ??
+    evidence.findLast(isOfWaitingDaemon) ??
     evidence.findLast((record) => !isOfWorkload(record)) ??
-    evidence.at(-1) ??
-    (about?.kind === EVENT_KIND.lineEnded && draft.exit === 1 ? undefined : about);
-  if (subject) return slowTakeover(subject, history) ?? analyzer.diagnose(subject);
+    evidence.at(-1)
+  );
+}
 
-  // There is no event to start from. Try these in order:
-  // 1. The event that the failure is about, or the last daemon change on its host, if a fault, pause or crash led to
-  //    it.
-  // 2. A broken role. Like 1, it is only circumstantial unless a command printed an error.
-  // 3. Whatever caused the timeout at which the command gave up.
-  // 4. The last daemon change on any host, which is always circumstantial.
-  const isBroken = (record: TraceRecord | undefined): record is TraceRecord => {
-    if (!record || !bearsOn(command, record, history)) return false;
-    // A daemon that has resumed in its old state is not broken.
-    if (record.kind === EVENT_KIND.continued) return false;
-    const events = origins.reactions(record);
-    return events.some(
-      (event) => isFault(event) || event.kind === EVENT_KIND.stopped || history.failed(event),
-    );
-  };
+/**
+ * Starts from the failed event or the last change of a daemon on its host, if a disturbance led to it, or else from a
+ * broken role. The result is only circumstantial unless a command printed an error.
+ */
+function diagnoseBrokenDaemons(
+  failedEvent: TraceRecord | undefined,
+  sources: DiagnosisSources,
+): Diagnosis | undefined {
+  const { history, analyzer, command } = sources;
+  const lastChangeOnHost = [...history.changes].findLast(({ lane }) => lane === failedEvent?.lane);
+  const start = [failedEvent, lastChangeOnHost].find(
+    (event) => event && followsDisturbance(event, sources),
+  );
 
-  const here = [...changes].findLast(({ lane }) => lane === about?.lane);
-  const near = [about, here].find(isBroken);
-  const peers = command?.error && command.peers;
-  const error = command?.error?.text;
-  const found = near ? analyzer.diagnose(near) : analyzer.diagnoseCluster(peers, error);
-  if (found) return command?.error ? found : { ...found, isCircumstantial: true };
+  if (command?.error)
+    return start
+      ? analyzer.diagnose(start)
+      : analyzer.diagnoseCluster(command.peers, command.error.text);
 
+  const diagnosis = start ? analyzer.diagnose(start) : analyzer.diagnoseCluster();
+  return diagnosis && { ...diagnosis, isCircumstantial: true };
+}
+
+/** Follows whatever caused the timeout at which the command gave up. */
+function diagnoseFinalTimeout({ history, command }: DiagnosisSources): Diagnosis | undefined {
   const timeout = command && finalTimeoutOf(command, history);
-  const obstacle = timeout && origins.obstacleOf(timeout);
-  if (obstacle) return { parts: [{ events: [timeout, ...origins.reactions(obstacle)] }] };
+  const obstacle = timeout && history.origins.obstacleOf(timeout);
+  if (!obstacle) return undefined;
 
-  const last = [...changes].at(-1);
-  if (!isBroken(last) || (!error && endsRestart(last, history, analyzer))) return undefined;
-  return { ...analyzer.diagnose(last), isCircumstantial: true };
+  return { parts: [{ events: [timeout, ...history.origins.reactions(obstacle)] }] };
+}
+
+/** Starts from the last change of a daemon on any host. */
+function diagnoseLastChange(sources: DiagnosisSources): Diagnosis | undefined {
+  const { history, analyzer, command } = sources;
+  const change = [...history.changes].at(-1);
+  if (!change || !followsDisturbance(change, sources)) return undefined;
+  if (!command?.error && endsRestart(change, history, analyzer)) return undefined;
+
+  return { ...analyzer.diagnose(change), isCircumstantial: true };
+}
+
+/** Whether a fault, pause or crash led to the event, and the event can bear on the failure. */
+function followsDisturbance(record: TraceRecord, { history, command }: DiagnosisSources): boolean {
+  if (!bearsOn(command, record, history)) return false;
+  // A daemon that has resumed in its old state is not broken.
+  if (record.kind === EVENT_KIND.continued) return false;
+
+  return history.origins
+    .reactions(record)
+    .some((event) => isFault(event) || event.kind === EVENT_KIND.stopped || history.failed(event));
 }
 
 /** The timeout at which a command gave up. An earlier one may have been retried with success. */

@@ -5,6 +5,7 @@
 
 import { maxBy } from '../../core/base/util/lists.ts';
 import { type ClusterPlan, faultLasts } from '../../core/plugin/declarations/define.ts';
+import type { Period } from '../../core/plugin/declarations/workload.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { LinkRule } from '../../core/simulator/host/network/links.ts';
@@ -36,46 +37,42 @@ export interface DisturbanceSources {
 /** How far to widen the time range searched for a cause, since a peer can stop responding before the timer starts. */
 const SLACK_US = 2_000_000;
 
+/** `m1`, `m1:2181` or `m1:2181/1003`. */
+const HOST_PORT_PID = /^([^:/]+)(?::(\d+))?(?:\/(\d+))?$/;
+
 const MAX_ROUND_TRIPS = 10;
 
 export class TimeoutCauseFinder {
-  private readonly all: Disturbance[] = [];
+  private readonly disturbances: Disturbance[] = [];
   /** The disturbances that are still in effect at the end of the trace. Their `endsAt` is infinite. */
   private readonly open = new Map<string, Disturbance>();
   /** A resource, such as a session -> the event at which it was last acquired. */
   private readonly holders = new Map<string, TraceRecord>();
 
   constructor(private readonly sources: DisturbanceSources) {
-    const { open } = this;
-
-    const begin = (key: string, record: TraceRecord) => {
-      const disturbance = { record, endsAt: Number.POSITIVE_INFINITY };
-      open.set(key, disturbance);
-      this.all.push(disturbance);
-    };
-
-    const end = (key: string, { time }: TraceRecord) => {
-      const disturbance = open.get(key);
-      if (disturbance) disturbance.endsAt = time;
-      open.delete(key);
-    };
-
     for (const record of sources.trace) {
-      const { kind, lane, pid, data } = record;
-      if (isFault(record)) {
-        if (lastsUntilHealed(record.data.id, sources)) begin(`fault/${data.id}`, record);
-      } else if (kind === 'timeline/healed') end(`fault/${data.id}`, record);
-      else if (kind === EVENT_KIND.poweredOff) begin(`power/${lane}`, record);
-      else if (kind === EVENT_KIND.booted) end(`power/${lane}`, record);
-      else if (kind === EVENT_KIND.stopped) begin(`stop/${lane}/${pid}`, record);
-      else if (kind === EVENT_KIND.continued) end(`stop/${lane}/${pid}`, record);
-      else if (kind === EVENT_KIND.exited && data.signal !== 'POWER') {
-        begin(`exit/${lane}/${data.program}`, record);
-      } else if (kind === EVENT_KIND.started) end(`exit/${lane}/${data.program}`, record);
+      const begun = disturbanceBegunBy(record, sources);
+      if (begun) this.begin(begun, record);
 
-      const { holds } = sources.registry.events.get(kind)?.definition ?? {};
-      if (holds !== undefined) this.holders.set(formatResource(data[holds]), record);
+      const ended = disturbanceEndedBy(record);
+      if (ended) this.end(ended, record.time);
+
+      const resourceField = sources.registry.events.get(record.kind)?.definition.holds;
+      if (resourceField !== undefined)
+        this.holders.set(formatResource(record.data[resourceField]), record);
     }
+  }
+
+  private begin(key: string, record: TraceRecord): void {
+    const disturbance = { record, endsAt: Number.POSITIVE_INFINITY };
+    this.open.set(key, disturbance);
+    this.disturbances.push(disturbance);
+  }
+
+  private end(key: string, timeUs: number): void {
+    const disturbance = this.open.get(key);
+    if (disturbance) disturbance.endsAt = timeUs;
+    this.open.delete(key);
   }
 
   get lastFault(): TraceRecord | undefined {
@@ -112,34 +109,19 @@ export class TimeoutCauseFinder {
   }
 
   /**
-   * Returns the peer's first disturbance that began during the wait, or else its last disturbance before the wait.
-   *
-   * The first pass looks for disturbances that block the peer's messages (`isSilencer`). Only if there is none does the
-   * second accept other faults on the peer's host (`touches`).
+   * Finds what silenced the peer. Only if nothing has blocked its messages can it be another fault on its host.
    */
   private silencerOf(peer: Peer, timeout: TraceRecord): TraceRecord | undefined {
     const { time, data } = timeout;
     const from = time - Number(data.ms ?? 0) * 1_000 - SLACK_US;
-    const inForce = this.all.filter(({ record, endsAt }) => record.time < time && endsAt > from);
-    for (const silences of [this.isSilencer, this.touches]) {
-      const matching = inForce.filter(({ record }) => silences.call(this, record, peer, timeout));
-      // Prefer disturbances that lasted until the time-out, since a shorter disturbance cannot explain it alone.
-      const lasting = matching.filter(({ endsAt }) => endsAt >= time - SLACK_US);
-      const suspects = lasting.length > 0 ? lasting : matching;
-      // A later fault cannot silence a session's holder that has already exited.
-      const [first] = suspects;
-      if (
-        peer.port === undefined &&
-        first?.record.kind === EVENT_KIND.exited &&
-        first.record.pid === peer.pid
-      )
-        return first.record;
+    const inForce = this.disturbances.filter(
+      ({ record, endsAt }) => record.time < time && endsAt > from,
+    );
 
-      const began = suspects.find(({ record }) => record.time >= from);
-      if (suspects.length > 0) return (began ?? suspects.at(-1))?.record;
-    }
-
-    return undefined;
+    const blocking = inForce.filter(({ record }) => this.isSilencer(record, peer, timeout));
+    const candidates =
+      blocking.length > 0 ? blocking : inForce.filter(({ record }) => this.touches(record, peer));
+    return likeliestSilencer(candidates, peer, { from, to: time });
   }
 
   /** Whether the disturbance `record` prevented the peer's messages from reaching the process that timed out. */
@@ -190,17 +172,70 @@ export class TimeoutCauseFinder {
     return hostOfLane(this.sources.cluster.hosts, lane)?.name ?? '';
   }
 
-  /** Parses `m1`, `m1:2181` or `m1:2181/1003`. A resource name, such as a session id, resolves to its holder. */
+  /** A resource name, such as a session id, resolves to its holder. */
   private parsePeer(name: string): Peer | undefined {
     const holder = this.holders.get(name);
     if (holder) return { lane: holder.lane, port: undefined, pid: holder.pid };
-    const [, host = '', port, pid] = /^([^:/]+)(?::(\d+))?(?:\/(\d+))?$/.exec(name) ?? [];
+    const [, host = '', port, pid] = HOST_PORT_PID.exec(name) ?? [];
     const found = this.sources.cluster.hosts.find(
       (plan) => plan.name === host || plan.address === host,
     );
     const number = (text: string | undefined) => (text === undefined ? undefined : Number(text));
     return found && { lane: found.index, port: number(port), pid: number(pid) };
   }
+}
+
+/** Returns a key that `disturbanceEndedBy` returns for the matching end. */
+function disturbanceBegunBy(
+  { kind, lane, pid, data }: TraceRecord,
+  sources: DisturbanceSources,
+): string | undefined {
+  switch (kind) {
+    case 'timeline/fault':
+    case EVENT_KIND.fired:
+      return lastsUntilHealed(data.id, sources) ? `fault/${data.id}` : undefined;
+    case EVENT_KIND.poweredOff:
+      return `power/${lane}`;
+    case EVENT_KIND.stopped:
+      return `stop/${lane}/${pid}`;
+    case EVENT_KIND.exited:
+      return data.signal === 'POWER' ? undefined : `exit/${lane}/${data.program}`;
+    default:
+      return undefined;
+  }
+}
+
+function disturbanceEndedBy({ kind, lane, pid, data }: TraceRecord): string | undefined {
+  switch (kind) {
+    case 'timeline/healed':
+      return `fault/${data.id}`;
+    case EVENT_KIND.booted:
+      return `power/${lane}`;
+    case EVENT_KIND.continued:
+      return `stop/${lane}/${pid}`;
+    case EVENT_KIND.started:
+      return `exit/${lane}/${data.program}`;
+    default:
+      return undefined;
+  }
+}
+
+/** Returns the first disturbance that began during the wait, or else the last one before it. */
+function likeliestSilencer(
+  candidates: readonly Disturbance[],
+  peer: Peer,
+  wait: Period,
+): TraceRecord | undefined {
+  // Prefer disturbances that lasted until the timeout, since a shorter disturbance cannot explain it alone.
+  const lasting = candidates.filter(({ endsAt }) => endsAt >= wait.to - SLACK_US);
+  const suspects = (lasting.length > 0 ? lasting : candidates).map(({ record }) => record);
+
+  // A later fault cannot silence a session's holder that has already exited.
+  const [earliest] = suspects;
+  const hasPeerExited = earliest?.kind === EVENT_KIND.exited && earliest.pid === peer.pid;
+  if (peer.port === undefined && hasPeerExited) return earliest;
+
+  return suspects.find(({ time }) => time >= wait.from) ?? suspects.at(-1);
 }
 
 /** Whether a link rule can cause a time-out. Added latency counts if a few round trips would exceed the time-out. */

@@ -21,13 +21,23 @@ const SEVERE = /\b(?:ERROR|FATAL)\b|\wException\b/;
 /** A log line's prefix: `DATE TIME WARN logger: ` (Hadoop) or `DATE TIME [myid:1] - WARN [thread] - ` (ZooKeeper). */
 const LOG_HEAD = /^[\d-]+ [\d:,]+ (?:\[myid:[^\]]*\] - )?[A-Z]+ +(?:\[.*?\] - |\S+: )/;
 const INFO_LINE = /^[\d-]+ [\d:,]+ (?:\[myid:[^\]]*\] - )?INFO .*$/gm;
-const OF_PEER =
+const SILENT_PEER =
   /Connect(?:ion)?(?:Loss|Exception| refused| reset)|Time(?:d )?out(?:Exception|\b)|NoRouteToHost|EOFException|EndOfStream|SessionExpired|Broken pipe|Socket closed/i;
 /** What healthy daemons answer or log while their service has no leader. */
 const NO_LEADER = /ZooKeeperServer not running|StandbyException|any valid remote NN/;
 /** A line of output that looks like an error. The last alternative matches prefixes such as `ls: ` and `-bash: `. */
-const COMPLAINT =
+const ERROR_LINE =
   /exception|error|fail|cannot|denied|\bno[t ]|invalid|unknown|exceed|unable|beyond|insufficient|^-?[a-z]\w+: /i;
+const DOTTED_NAME = /[\w-]+(?:\.[a-z][\w-]*){2,}/g;
+/** Captures the file and line of `at f (FILE:7:35)` or `at FILE:7:35`, without any `?query` after the file. */
+const STACK_FRAME = /^\s+at (?:async )?(?:.*? \()?(.+?)(?:\?.*?)?:(\d+):\d+\)?$/gm;
+/** Includes the slash before a Windows drive. */
+const FILE_URL_PREFIX = /^file:\/\/(\/(?=\w:))?/;
+const EXCEPTION_INTRODUCTION = /^Caused by: |^.*Unhandled Java exception: /;
+const EXCEPTION_PACKAGE = /\b(?:[a-z]\w*\.)+(?:\w+\$)?(?=\w+(?:Exception|Error)\b)/g;
+const WRAPPING_EXCEPTIONS = /^(?:\w+Exception: )+(?=\w+Exception: )/;
+export const HADOOP_WIKI_LINK = /; For more details see:.*/;
+
 /** Entries this close together belong to one attempt. */
 const ATTEMPT_US = 500_000;
 const MAX_MESSAGE_LENGTH = 240;
@@ -41,9 +51,7 @@ const MAX_OUTPUT_LINES = 50;
  * Dotted names are ignored, so that a property such as `ipc.client.connect.timeout` is not mistaken for a timeout.
  */
 export function isOfSilentPeer(message: string): boolean {
-  return (
-    NO_LEADER.test(message) || OF_PEER.test(message.replace(/[\w-]+(?:\.[a-z][\w-]*){2,}/g, ''))
-  );
+  return NO_LEADER.test(message) || SILENT_PEER.test(message.replace(DOTTED_NAME, ''));
 }
 
 /**
@@ -134,7 +142,7 @@ export function timesOf({ message }: ErrorText, log: readonly LogWarning[]): num
 
 export function errorInOutput(output: string, time: number): ErrorText | undefined {
   const lines = linesOf(output.replace(INFO_LINE, ''))
-    .filter((line) => COMPLAINT.test(line))
+    .filter((line) => ERROR_LINE.test(line))
     .slice(-MAX_OUTPUT_LINES);
   const line = lines.findLast((text) => text.includes('Exception')) ?? lines.at(-1);
   return line ? { time, message: shortened(line), text: lines.join('\n') } : undefined;
@@ -142,11 +150,9 @@ export function errorInOutput(output: string, time: number): ErrorText | undefin
 
 /** The first frame of a stack that is in one of these folders, and not in a package below it. */
 export function placeInStack(stack: string, directories: readonly string[]) {
-  // Captures the file and line of `at f (FILE:7:35)` or `at FILE:7:35`, without any `?query` after the file.
-  const frames = stack.matchAll(/^\s+at (?:async )?(?:.*? \()?(.+?)(?:\?.*?)?:(\d+):\d+\)?$/gm);
-  for (const [, source = '', line] of frames) {
+  for (const [, source = '', line] of stack.matchAll(STACK_FRAME)) {
     const file = source.startsWith('file:')
-      ? decodeURIComponent(source).replace(/^file:\/\/(\/(?=\w:))?/, '')
+      ? decodeURIComponent(source).replace(FILE_URL_PREFIX, '')
       : source.replaceAll('\\', '/');
     const isIn = (directory: string) =>
       file.startsWith(directory) && !file.includes('node_modules/', directory.length);
@@ -168,10 +174,11 @@ function linesOf(text: string): string[] {
 /** Drops the packages of exceptions, and the exceptions that only wrap another. */
 export function shortened(line: string): string {
   const whole = line
-    .replace(/^Caused by: |^.*Unhandled Java exception: /, '')
-    .replace(/\b(?:[a-z]\w*\.)+(?:\w+\$)?(?=\w+(?:Exception|Error)\b)/g, '')
-    .replace(/^(?:\w+Exception: )+(?=\w+Exception: )/, '')
-    .replace(/; For more details see:.*/, '');
+    .replace(EXCEPTION_INTRODUCTION, '')
+    .replace(EXCEPTION_PACKAGE, '')
+    .replace(WRAPPING_EXCEPTIONS, '')
+    .replace(HADOOP_WIKI_LINK, '');
+
   // A wrapper may repeat the message of its cause.
   const text = unique(whole.split('; ')).join('; ');
   return text.length > MAX_MESSAGE_LENGTH ? `${text.slice(0, MAX_MESSAGE_LENGTH)} …` : text;

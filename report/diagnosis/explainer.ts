@@ -14,7 +14,7 @@ import {
   render,
   type Text,
 } from '../../core/base/errors/message.ts';
-import { mapValues } from '../../core/base/util/records.ts';
+import { mapValues, omit } from '../../core/base/util/records.ts';
 import type { EventDefinition } from '../../core/plugin/declarations/define.ts';
 import { areBuiltIn } from '../../core/plugin/loading/reserved.ts';
 import type { ChainLink, ChartEvent, EventQuery, ProcessEvent } from '../../core/result/chart.ts';
@@ -35,7 +35,7 @@ import {
   shortenMessage,
 } from '../../core/timeline/workloads/error-messages.ts';
 import { WORKLOAD_KIND } from '../../core/timeline/workloads/operations.ts';
-import { condenseCauseChain } from './condense.ts';
+import { condenseCauseChain, type RankedLink } from './condense.ts';
 import { countRepeats, type Repeats } from './repeats.ts';
 import { TraceIndex, type TraceIndexSources } from './trace-index.ts';
 
@@ -103,29 +103,27 @@ export class Explainer {
 
   /** Joins parts into one chain. `endMs`: the time of the failure. */
   joinParts(parts: readonly ChainPart[], endMs: number): CauseLink[] {
-    const long = parts.filter(({ events }) => events.length > MAX_PART_LENGTH);
-    return parts.flatMap(({ events, words, repeats = 0 }, index) => {
-      const ranked = events.flatMap((record, at) => {
-        if (at === 0 && words) return { link: { ...this.link(record, words), timeMs: endMs } };
-        if (!this.isWorthShowing(record)) return [];
+    const longParts = parts.filter(({ events }) => events.length > MAX_PART_LENGTH);
+    const maxLength = longParts.length > 1 ? MAX_PART_LENGTH : undefined;
 
-        const isRepeated = at < repeats;
-        const { link, ...ranking } = this.rankedLink(record, at === 0 || isRepeated, isRepeated);
-        const { event: _, ...plain } = link;
+    return parts.flatMap((part, position) => {
+      const links = condenseCauseChain(this.linksOfPart(part, endMs), maxLength);
+      if (position === 0 || !links[0]) return links;
 
-        return {
-          link: { ...plain, ...this.marksOf(record) },
-          ...ranking,
-        };
-      });
-      const links = condenseCauseChain<CauseLink>(
-        ranked,
-        long.length > 1 ? MAX_PART_LENGTH : undefined,
-      );
+      // No event proves that this part led to the previous one.
+      return links.with(0, { ...links[0], isInferred: true });
+    });
+  }
 
-      return links.map((link, at) =>
-        at === 0 && index > 0 ? { ...link, isInferred: true } : link,
-      );
+  private linksOfPart({ events, words, repeats = 0 }: ChainPart, endMs: number): RankedLink[] {
+    return events.flatMap((record, position) => {
+      const isFirst = position === 0;
+      if (isFirst && words) return { link: { ...this.link(record, words), timeMs: endMs } };
+      if (!this.isWorthShowing(record)) return [];
+
+      const isRepeated = position < repeats;
+      const ranked = this.rankedLink(record, isFirst || isRepeated, isRepeated);
+      return { ...ranked, link: { ...omit(ranked.link, ['event']), ...this.marksOf(record) } };
     });
   }
 

@@ -1,6 +1,9 @@
 /** Describes the cluster at the end of a failed run. */
 
 import { concat, english, msg, type Text, term } from '../../core/base/errors/message.ts';
+import type { HostPlan } from '../../core/plugin/cluster-plan.ts';
+import type { Registry } from '../../core/plugin/loading/registry.ts';
+import type { ProcessView } from '../../core/plugin/matchers/observed.ts';
 import type { LinkRule } from '../../core/simulator/host/network/links.ts';
 import { formatSeconds, SECOND } from '../../core/simulator/kernel/time.ts';
 import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
@@ -20,35 +23,45 @@ function cutLinks(rules: readonly LinkRule[]): Text[] {
 }
 
 /** The final state: daemons that run or should run, hosts without power, and active faults. */
-export function describeFinalState({
-  registry,
-  view,
-  scenario,
-  faultState,
-}: TimelineRunner): Text[] {
-  const living = view.processes().filter(({ program }) => registry.roles.has(program));
-  const lines = scenario.cluster.hosts.flatMap(({ name, roles }) => {
-    if (!view.isPowered(name)) return [msg`[powered-off] ${name} powered off`];
+export function describeFinalState(runner: TimelineRunner): Text[] {
+  const { registry, view, scenario, faultState } = runner;
+  const processes = view.processes().filter(({ program }) => registry.roles.has(program));
 
-    const here = living.filter(({ host, jvm, program }) => {
-      return host === name && (jvm || roles.includes(program));
-    });
-    const gone = roles.filter((role) => !here.some(({ program }) => program === role));
+  return [
+    ...scenario.cluster.hosts.flatMap((host) => describeHost(host, processes, runner)),
+    ...[...faultState.active].flatMap(([id, fault]) =>
+      describeActiveFault(fault, faultState.linksOf.get(id) ?? []),
+    ),
+  ];
+}
 
-    return [
-      ...here.map(({ program, state = 'starting', stopped, rank }) => {
-        const what = registry.roles.get(program)?.definition.rankIs;
-        const ranked = what !== undefined && rank > 0 ? `, ${what} ${rank}` : '';
-        return concat`${name} ${program} ${term(state)}${ranked}${stopped ? msg`[paused] , paused` : ''}`;
-      }),
-      ...gone.map((role) => msg`[failure-gone] ${name} ${role} gone`),
-    ];
-  });
+function describeHost(
+  { name, roles }: HostPlan,
+  processes: readonly ProcessView[],
+  { view, registry }: TimelineRunner,
+): Text[] {
+  if (!view.isPowered(name)) return [msg`[powered-off] ${name} powered off`];
 
-  const faults = [...faultState.active].flatMap(([id, fault]) =>
-    describeActiveFault(fault, faultState.linksOf.get(id) ?? []),
+  const daemons = processes.filter(
+    ({ host, jvm, program }) => host === name && (jvm || roles.includes(program)),
   );
-  return [...lines, ...faults];
+  const runningRoles = daemons.map(({ program }) => program);
+  const goneRoles = roles.filter((role) => !runningRoles.includes(role));
+
+  return [
+    ...daemons.map((daemon) => describeDaemon(daemon, registry)),
+    ...goneRoles.map((role) => msg`[failure-gone] ${name} ${role} gone`),
+  ];
+}
+
+function describeDaemon(
+  { host, program, state = 'starting', stopped, rank }: ProcessView,
+  { roles }: Registry,
+): Text {
+  const rankName = roles.get(program)?.definition.rankIs;
+  const ranked = rankName !== undefined && rank > 0 ? `, ${rankName} ${rank}` : '';
+  const paused = stopped ? msg`[paused] , paused` : '';
+  return concat`${host} ${program} ${term(state)}${ranked}${paused}`;
 }
 
 /** A fault that does not describe itself is quoted, with the links that it has cut. */

@@ -2,6 +2,7 @@
 
 import { msg } from '../../core/base/errors/message.ts';
 import { groupBy, unique, uniqueBy } from '../../core/base/util/lists.ts';
+import { getOrCreate } from '../../core/base/util/maps.ts';
 import type { StepEffect, StepRecord } from '../../core/result/failure-facts.ts';
 import { isSetupPath } from '../../core/scenario/step-path.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
@@ -16,8 +17,10 @@ import { type Explainer, filesLostInPowerLoss } from './explainer.ts';
 import type { SymptomSources } from './symptoms.ts';
 import type { TraceIndex } from './trace-index.ts';
 
+type StepEvent = RecordOf<'timeline/step'>;
+
 interface LinkedEffect {
-  readonly step: RecordOf<'timeline/step'> | undefined;
+  readonly step: StepEvent | undefined;
   readonly effect: StepEffect;
 }
 
@@ -39,41 +42,67 @@ const PERIOD_KINDS: readonly string[] = [
 export function stepRecords(explainer: Explainer, sources: SymptomSources): StepRecord[] {
   const { history, end } = sources;
   const trace = history.sources.trace.filter(({ time }) => time <= end);
-  const traced = trace.flatMap((record) => {
-    const effect = effectOf(record, explainer, sources);
-    return effect ? { effect, step: history.origins.stepBehind(record) } : [];
-  });
+  const periodEvents = trace.filter(({ kind }) => PERIOD_KINDS.includes(kind));
+  const faults = faultsByStep(trace, history);
+  const effects = effectsByStep(trace, explainer, sources);
+
+  const steps = unique([...faults.keys(), ...effects.keys()])
+    .filter(({ data }) => !isSetupPath(data.path))
+    .sort((a, b) => a.sequence - b.sequence);
+  const records = steps.map((step) => ({
+    ...explainer.linkTo(step),
+    path: step.data.path,
+    ...periodOf(faults.get(step), periodEvents, sources),
+    effects: bounded(effects.get(step) ?? []),
+  }));
+
+  return latestAndLasting(records);
+}
+
+/** Maps each step that injected a fault to the event at which that fault last began. */
+function faultsByStep(trace: readonly TraceRecord[], { origins }: TraceIndex) {
+  const faults = new Map<StepEvent, RecordOf<'timeline/fault' | 'fault/fired'>>();
+  for (const begin of trace.filter(isFault)) {
+    const step = origins.stepOfFault(begin.data.id);
+    if (step) faults.set(step, begin);
+  }
+  return faults;
+}
+
+/** Each step's effects up to the failure, oldest first. */
+function effectsByStep(
+  trace: readonly TraceRecord[],
+  explainer: Explainer,
+  sources: SymptomSources,
+): Map<StepEvent, StepEffect[]> {
   const linked = [
-    ...traced,
+    ...tracedEffects(trace, explainer, sources),
     ...edits(explainer, sources),
     ...unreadFiles(explainer, sources),
     ...failedSyncs(explainer, sources),
-  ]
-    .filter(({ effect }) => effect.timeMs <= end / 1_000)
-    .sort((a, b) => a.effect.timeMs - b.effect.timeMs);
+  ].sort((a, b) => a.effect.timeMs - b.effect.timeMs);
 
-  const faults = new Map(
-    trace.filter(isFault).map((begin) => [history.origins.stepOfFault(begin.data.id), begin]),
-  );
+  const effects = new Map<StepEvent, StepEffect[]>();
+  for (const { step, effect } of linked) {
+    if (step && effect.timeMs <= sources.end / 1_000)
+      getOrCreate(effects, step, () => []).push(effect);
+  }
 
-  const effects = new Map(
-    groupBy(linked, ({ step }) => String(step?.sequence)).map((same) => [
-      same[0]!.step,
-      same.map(({ effect }) => effect),
-    ]),
-  );
+  return effects;
+}
 
-  const landmarks = trace.filter(({ kind }) => PERIOD_KINDS.includes(kind));
-  const records = unique([...faults.keys(), ...linked.map(({ step }) => step)])
-    .filter((step) => step !== undefined)
-    .filter(({ data }) => !isSetupPath(data.path))
-    .sort((a, b) => a.sequence - b.sequence)
-    .map((step) => ({
-      ...explainer.linkTo(step),
-      path: step.data.path,
-      ...periodOf(faults.get(step), landmarks, sources),
-      effects: bounded(effects.get(step) ?? []),
-    }));
+function tracedEffects(
+  trace: readonly TraceRecord[],
+  explainer: Explainer,
+  sources: SymptomSources,
+): LinkedEffect[] {
+  return trace.flatMap((record) => {
+    const effect = effectOf(record, explainer, sources);
+    return effect ? { effect, step: sources.history.origins.stepBehind(record) } : [];
+  });
+}
+
+function latestAndLasting(records: readonly StepRecord[]): StepRecord[] {
   const lasting = records.filter(
     (step) => step.isInForce || step.effects.some(({ kind }) => kind === 'lost-data'),
   );

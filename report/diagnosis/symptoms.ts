@@ -1,6 +1,6 @@
 /** Finds the error behind a failure: one that ended a daemon, one that keeps it from its work, or a client's. */
 
-import { uniqueBy } from '../../core/base/util/lists.ts';
+import { compact, uniqueBy } from '../../core/base/util/lists.ts';
 import type { CauseLink } from '../../core/result/failure-facts.ts';
 import type { CommandResult, StepResult } from '../../core/result/step.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
@@ -19,6 +19,7 @@ import {
   timesOf,
   withMessageBesideClass,
 } from './error-text.ts';
+import { eventsOf } from './explainer.ts';
 import type { HostProgram, TraceIndex } from './trace-index.ts';
 import type { Usage } from './usage.ts';
 
@@ -102,34 +103,63 @@ export async function findSymptoms(
   command: FailedCommand | undefined,
   sources: SymptomSources,
 ): Promise<Symptom[]> {
+  const events = eventsOf(diagnosis?.parts);
+
+  return compact([
+    await oldestErrorAtExit(events, sources),
+    ...(diagnosis ? await errorsOfWaitingDaemons(diagnosis, sources) : []),
+    errorOfOperation(events[0], sources),
+    command && errorOfCommand(command),
+  ]);
+}
+
+/** The oldest exit may be the orderly half of a restart, which has no error, so later ones are tried too. */
+async function oldestErrorAtExit(
+  chain: readonly TraceRecord[],
+  sources: SymptomSources,
+): Promise<Symptom | undefined> {
+  for (const event of chain.toReversed()) {
+    const error = endedByItself(event, sources.history) && (await errorAtExit(event, sources));
+    if (error) return error;
+  }
+  return undefined;
+}
+
+async function errorsOfWaitingDaemons(
+  { parts, stuck = [] }: Diagnosis,
+  sources: SymptomSources,
+): Promise<Symptom[]> {
   const { history } = sources;
-  const events = diagnosis?.parts.flatMap((part) => part.events) ?? [];
+  const errors: (Symptom | undefined)[] = [];
 
-  const found: (Symptom | undefined)[] = [];
-  // The oldest exit may be the orderly half of a restart, which has no error.
-  for (const exit of events.filter((record) => endedByItself(record, history)).reverse()) {
-    const error = await errorAtExit(exit, sources);
-    found.push(error);
-    if (error) break;
+  for (const part of parts.toReversed()) {
+    const [change] = part.events;
+    if (!change || !history.changes.has(change)) continue;
+
+    const daemon = history.actorOf(change);
+    if (!sources.isWaiting(daemon)) continue;
+
+    for (const actor of [daemon, ...stuck])
+      errors.push(await errorOfAttempt(actor, change, sources));
   }
 
-  for (const { events: [first] = [] } of diagnosis?.parts.toReversed() ?? []) {
-    if (!first || !history.changes.has(first) || !sources.isWaiting(history.actorOf(first)))
-      continue;
-    for (const actor of [history.actorOf(first), ...(diagnosis?.stuck ?? [])])
-      found.push(await errorOfAttempt(actor, first, sources));
-  }
+  return compact(errors);
+}
 
-  const [first] = events;
-  if (first?.kind === WORKLOAD_KIND.ended) {
-    const error = errorInOutput(String(first.data.why), first.time);
-    found.push(error && { ...error, kind: 'client', actor: history.actorOf(first), effect: first });
-  }
+function errorOfOperation(
+  event: TraceRecord | undefined,
+  { history }: SymptomSources,
+): Symptom | undefined {
+  if (event?.kind !== WORKLOAD_KIND.ended) return undefined;
 
-  // What a command has printed while it still runs is not why it has failed.
-  if (command?.error && command.hasExited)
-    found.push({ ...command.error, kind: 'client', actor: { lane: command.lane, program: '' } });
-  return found.filter((symptom) => symptom !== undefined);
+  const error = errorInOutput(String(event.data.why), event.time);
+  return error && { ...error, kind: 'client', actor: history.actorOf(event), effect: event };
+}
+
+/** What a command has printed while it still runs is not why it has failed. */
+function errorOfCommand({ error, hasExited, lane }: FailedCommand): Symptom | undefined {
+  if (!error || !hasExited) return undefined;
+  return { ...error, kind: 'client', actor: { lane, program: '' } };
 }
 
 /** The error that ended a daemon, or the one that it still repeats. */

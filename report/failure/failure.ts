@@ -19,6 +19,8 @@ export type FailureOptions = Pick<ReporterOptions, 'columns' | 'readFile'> & {
   readonly style: Style;
 };
 
+const RECORDING_OR_REAL_RUN = / --(replay|executor real)\b/;
+
 /** Prepares display widths (see `prepareWidths`). Must be awaited before formatting the scenario or its failure. */
 export function prepareReportWidths(
   scenario: ScenarioReport,
@@ -147,8 +149,7 @@ function replayLines(
 
   // `end` is the path of the checks under `eventually`, which are not steps of the timeline.
   const isStep = step !== undefined && step !== 'end' && at.file === file;
-  // `--break` does not work for recordings or real runs.
-  const supportsBreak = replay.startsWith('npx ') && !/ --(replay|executor real)\b/.test(replay);
+  const supportsBreak = replay.startsWith('npx ') && !RECORDING_OR_REAL_RUN.test(replay);
   if (!isStep || !supportsBreak || realProcesses) return [replay];
 
   const room = (columns ?? Number.POSITIVE_INFINITY) - INDENT.length - LABEL_WIDTH;

@@ -51,7 +51,7 @@ const MAX_GROWTH = 3;
 /** Truncated facts from this many initial rounds get one more row before facts from later rounds are added. */
 const FIRST_TURNS = 2;
 
-interface ScreenFormat extends Pick<FactFormat, 'style' | 'file'> {
+export interface ScreenFormat extends Pick<FactFormat, 'style' | 'file'> {
   readonly height: number;
   /** True if the check wrote its own failure text. That may end with advice, so it should not be truncated. */
   readonly mayAdvise: boolean;
@@ -112,7 +112,7 @@ class Screen {
 
   /** Shows a fact even if there is no room for it, so `room` can become negative. */
   force(fact: ReportFact): void {
-    const lines = this.linesOf({ fact }, this.heightOf(fact));
+    const lines = this.linesOf({ fact }, this.usualHeight(fact));
     // Facts about real processes do not count against the height, since their run cannot be repeated with `-v`.
     if (fact.kind === 'member') this.shown.set(fact, lines);
     else this.show(fact, lines);
@@ -124,9 +124,9 @@ class Screen {
     if (this.shown.has(fact) || this.room <= 0) return;
 
     const step = parent && !this.shown.has(parent) ? parent : undefined;
-    const ofStep = step ? this.linesOf({ fact: step }, this.heightOf(step)) : [];
+    const ofStep = step ? this.linesOf({ fact: step }, this.usualHeight(step)) : [];
     const room = this.room - heightOf(ofStep);
-    const usual = this.heightOf(fact);
+    const usual = this.usualHeight(fact);
     // Do not squeeze a low-priority fact into the remaining rows. It gets its usual height, or is omitted.
     const height =
       fact.priority === 'low' ? usual : Math.max(MIN_CUT_HEIGHT, Math.min(usual, room));
@@ -155,8 +155,8 @@ class Screen {
     return factLines(fact, { ...this.format, parent, height });
   }
 
-  /** The rows that a fact may take before it grows. The imported `heightOf` measures formatted lines instead. */
-  private heightOf({ kind, text, gist }: ReportFact): number {
+  /** The rows that a fact may take before it grows. */
+  private usualHeight({ kind, text, gist }: ReportFact): number {
     if (kind === 'stack' && gist === undefined) return Number.POSITIVE_INFINITY;
     if (kind !== 'actual') return HEIGHTS[kind] ?? USUAL_HEIGHT;
     const lines = english(text).split('\n');

@@ -3,6 +3,7 @@
 import { english } from '../../core/base/errors/message.ts';
 import { compact } from '../../core/base/util/lists.ts';
 import type { Failure } from '../../core/result/failure.ts';
+import { isFailedCheck } from '../diagnosis/failure-kinds.ts';
 import type { ScenarioReport } from '../reporter.ts';
 import { formatExcerpt } from '../text/excerpt.ts';
 import { fitLines } from '../text/fit.ts';
@@ -10,7 +11,7 @@ import type { Style } from '../text/style.ts';
 import { formatExperiment } from './experiment-lines.ts';
 import { factLines, labelOf } from './fact-lines.ts';
 import { type FailureOptions, failureTitle } from './failure.ts';
-import { fitReport, MAX_SENTENCE_HEIGHT } from './fit-report.ts';
+import { fitReport, MAX_SENTENCE_HEIGHT, type ScreenFormat } from './fit-report.ts';
 import { markedPlace } from './interrupted-steps.ts';
 import { type FailureReport, type ReportFact, SECTIONS, withEffects } from './model/fact.ts';
 import { failureReport } from './model/report.ts';
@@ -38,47 +39,65 @@ export function drawShortFailure(
   const { failure } = scenario;
   if (!failure) return [];
 
-  const { style, columns = SCREEN_COLUMNS } = options;
-  const { at, remark } = markedPlace(failure);
-  const source = options.readFile(at.file);
-  const format = { style, columns: columns - INDENT.length, remark, linesBefore: 0 };
-  const excerpt = source === undefined ? [] : formatExcerpt(source, at, format);
-
-  // A check's own description may end with advice, so it gets more rows before it is cut.
+  const { style } = options;
+  const excerpt = markedSourceLine(failure, options);
   const mayAdvise = isInOwnWords(scenario, failure);
-  const isWhole = mayAdvise && fits([failure.message], MAX_SENTENCE_HEIGHT);
-  const message = style.bold(isWhole ? failure.message : clip(failure.message, CUT_HEIGHT));
+  const message = style.bold(fitMessage(failure.message, mayAdvise));
   const head = [
     failureTitle(scenario, failure, style, excerpt.length === 0),
     ...[...excerpt, message].map((line) => INDENT + line),
   ];
-  const whole = failureReport(failure, scenario);
-  const report = { ...withoutMarked(whole, failure, excerpt[0] ?? ''), next: [] };
 
-  // `drawShortEnd` prints the advice. Here it is only measured, to reserve its rows.
-  const advice = adviceLines(
-    whole.next.filter(({ kind }) => kind !== 'later'),
+  const report = withoutMarked(failureReport(failure, scenario), failure, excerpt[0] ?? '');
+  const totalHeight = options.awaitsExperiment ? HEIGHT_BEFORE_EXPERIMENT : HEIGHT;
+  const height = totalHeight - fitLines(head, SCREEN_COLUMNS).length - adviceHeight(report, style);
+  const { file } = markedPlace(failure).at;
+
+  return [...head, ...drawFitted({ ...report, next: [] }, { height, style, file, mayAdvise })];
+}
+
+function markedSourceLine(
+  failure: Failure,
+  { style, columns = SCREEN_COLUMNS, readFile }: FailureOptions,
+): string[] {
+  const { at, remark } = markedPlace(failure);
+  const source = readFile(at.file);
+  if (source === undefined) return [];
+
+  return formatExcerpt(source, at, {
     style,
-  );
-  const height =
-    (options.awaitsExperiment ? HEIGHT_BEFORE_EXPERIMENT : HEIGHT) -
-    fitLines(head, SCREEN_COLUMNS).length -
-    heightOf(advice);
+    columns: columns - INDENT.length,
+    remark,
+    linesBefore: 0,
+  });
+}
 
-  const shown = fitReport(report, { height, style, file: at.file, mayAdvise });
+/** A check's own description may end with advice, so it gets more rows before it is cut. */
+function fitMessage(message: string, mayAdvise: boolean): string {
+  return mayAdvise && fits([message], MAX_SENTENCE_HEIGHT) ? message : clip(message, CUT_HEIGHT);
+}
+
+/** The rows to reserve for the advice, which `drawShortEnd` prints. */
+function adviceHeight({ next }: FailureReport, style: Style): number {
+  const advice = next.filter(({ kind }) => kind !== 'later');
+  return heightOf(adviceLines(advice, style));
+}
+
+function drawFitted(report: FailureReport, format: ScreenFormat): string[] {
+  const shown = fitReport(report, format);
   const rows = SECTIONS.map(
     (section): LabelledRow => [
       labelOf(section),
       withEffects(report[section]).flatMap((fact) => shown.get(fact) ?? []),
     ],
   );
-  return [...head, ...labelled(rows, style)];
+  return labelled(rows, format.style);
 }
 
 /** What further runs have shown, the advice, and the one command to type next. */
 export function drawShortEnd(failure: Failure, style: Style): string[] {
   const { whyCommand, replay } = failure;
-  const findsCause = failure.exit === 1 && whyCommand !== undefined;
+  const findsCause = isFailedCheck(failure) && whyCommand !== undefined;
   const command = findsCause
     ? [whyCommand, style.dim('reruns the scenario to find the cause; -v shows the full report')]
     : compact([replay && `${replay} -v`]);

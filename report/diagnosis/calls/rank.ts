@@ -36,6 +36,25 @@ interface Candidate {
   readonly waitedMs?: number | undefined;
 }
 
+/** Candidates that are shown as one entry. */
+interface CandidateGroup {
+  readonly alike: readonly Candidate[];
+  readonly best: Candidate;
+  /** The last call of `best`. */
+  readonly call: LoggedCall;
+}
+
+/** The facts that decide the weight of a streak. */
+interface StreakTraits {
+  /** No server has answered the request since. */
+  readonly isUnanswered: boolean;
+  /** The caller was still trying when it violated the check or exited, or else at the end. */
+  readonly isRetrying: boolean;
+  readonly wasSlow: boolean;
+  /** The call ended just before the caller violated the check or exited. */
+  readonly precedesFailure: boolean;
+}
+
 const WEIGHT = {
   /** The server keeps answering with an error. */
   keepsErring: 12,
@@ -72,28 +91,36 @@ const MAX_REACTION_MS = 1_000;
 
 /** Returns the calls to show, best first. On a tie, the calls that began earlier come first. */
 export function rankCalls(calls: readonly LoggedCall[], sources: RankSources): FailingCall[] {
-  const worked = new Set(calls.filter(({ outcome }) => outcome === 'answered').map(dutyKey));
-  const candidates = [
-    ...findStreaks(calls, sources).map((streak) => ({
-      ...streak,
-      score: Math.max(scoreOf(streak, sources), hasBroken(streak, worked, sources) ? MIN_SCORE : 0),
-    })),
-    ...sources.subjects.flatMap((subject) => lastAnswered(subject, calls, sources)),
-  ].filter(({ score }) => score >= MIN_SCORE);
+  const groups = groupCandidates(findCandidates(calls, sources)).sort(byScoreThenStart);
 
-  const lastOf = ({ calls }: Candidate) => calls.at(-1)!;
-  const ranked = groupBy(candidates, (candidate) => kindKey(lastOf(candidate)))
-    .map((alike) => ({ alike, best: maxBy(alike, ({ score }) => score)! }))
-    .sort(
-      (a, b) => b.best.score - a.best.score || a.best.calls[0]!.startMs - b.best.calls[0]!.startMs,
-    );
   // Show one entry for all methods that fail for the same reason, and one for all the ways in which the same request
   // goes unanswered.
-  const byReason = uniqueBy(ranked, ({ best }) => reasonKey(lastOf(best)));
+  const onePerReason = uniqueBy(groups, ({ call }) => reasonKey(call));
+  const onePerAttempt = uniqueBy(onePerReason, ({ call }) => attemptKey(call));
 
-  return uniqueBy(byReason, ({ best }) => attemptKey(lastOf(best)))
-    .slice(0, MAX_CALLS)
-    .map(({ alike, best }) => toFailingCall(alike, best));
+  return onePerAttempt.slice(0, MAX_CALLS).map(toFailingCall);
+}
+
+function findCandidates(calls: readonly LoggedCall[], sources: RankSources): Candidate[] {
+  const worked = new Set(calls.filter(({ outcome }) => outcome === 'answered').map(dutyKey));
+  const failed = findStreaks(calls, sources).map((streak) => {
+    const leastScore = hasBroken(streak, worked, sources) ? MIN_SCORE : 0;
+    return { ...streak, score: Math.max(scoreOf(streak, sources), leastScore) };
+  });
+  const answered = sources.subjects.flatMap((subject) => lastAnswered(subject, calls, sources));
+
+  return [...failed, ...answered].filter(({ score }) => score >= MIN_SCORE);
+}
+
+function groupCandidates(candidates: readonly Candidate[]): CandidateGroup[] {
+  return groupBy(candidates, ({ calls }) => kindKey(calls.at(-1)!)).map((alike) => {
+    const best = maxBy(alike, ({ score }) => score)!;
+    return { alike, best, call: best.calls.at(-1)! };
+  });
+}
+
+function byScoreThenStart({ best: a }: CandidateGroup, { best: b }: CandidateGroup): number {
+  return b.score - a.score || a.calls[0]!.startMs - b.calls[0]!.startMs;
 }
 
 /** A daemon's request that used to be answered, and fails up to the end, is shown whatever the check is about. */
@@ -130,36 +157,56 @@ function scoreOf(streak: Streak, sources: RankSources): number {
   return share * Math.max(ofFault, weightOf(streak, caller, sources) * link);
 }
 
-/**
- * Classifies a streak; the first rule that applies wins. `isOpen` means that no server has answered the request since.
- * `goesOn` means that the caller was still trying when it violated the check or exited (`actedMs`), or else at the end.
- * `isLast` means that the call ended just before `actedMs`.
- */
+/** Classifies a streak. The first rule that applies wins. */
 function weightOf(streak: Streak, caller: Subject | undefined, sources: RankSources): number {
-  const { calls, answeredBy, waitedMs } = streak;
-  const last = calls.at(-1)!;
-  const { actedMs, link = 0 } = caller ?? {};
-  const isOpen = answeredBy === 'nobody';
-  const goesOn = isOngoing(streak, actedMs ?? sources.endMs);
-  const wasLate = waitedMs !== undefined || last.outcome === 'timed-out';
-  const isLast = actedMs !== undefined && ledTo(last, actedMs);
+  const last = streak.calls.at(-1)!;
+  const traits = traitsOf(streak, caller?.actedMs, sources.endMs);
+  const { isUnanswered, isRetrying, wasSlow, precedesFailure } = traits;
 
-  if (isToDown(last, sources) && !(wasLate && isOpen)) {
-    const insists = isOpen && goesOn && link >= LINK.needed;
-    return insists || isLast ? WEIGHT.hindered : WEIGHT.none;
-  }
-  if (isOpen && goesOn) return last.outcome === 'error' ? WEIGHT.keepsErring : WEIGHT.keepsFailing;
+  const hasHung = wasSlow && isUnanswered;
+  if (isToDown(last, sources) && !hasHung) return weightWithCalleeDown(traits, caller);
+  if (isUnanswered && isRetrying)
+    return last.outcome === 'error' ? WEIGHT.keepsErring : WEIGHT.keepsFailing;
 
   // It is a client's job to retry and to fail over.
-  if (!isOpen && !wasLate && !sources.isDaemon(last.from.role!)) return WEIGHT.none;
-  if (isLast) return WEIGHT.lastFailure;
+  if (!isUnanswered && !wasSlow && !sources.isDaemon(last.from.role!)) return WEIGHT.none;
+  if (precedesFailure) return WEIGHT.lastFailure;
   // A command that was stopped while it waited, as by `timeout`, has failed by that wait.
   if (last.hasCallerEnded) return caller?.sinceMs === undefined ? WEIGHT.none : WEIGHT.keepsFailing;
-  if (isOpen && last.outcome === 'error') return WEIGHT.rejected;
-  if (wasLate || (goesOn && answeredBy === 'another server')) return WEIGHT.hindered;
-  // The call succeeded in the end. Built-in daemons handle such failures by design, but the user's code (a call with a
-  // `place`) may have mishandled it.
-  if (!isOpen && !last.place) return WEIGHT.none;
+
+  return weightAfterMovingOn(streak, traits);
+}
+
+function traitsOf(streak: Streak, actedMs: number | undefined, endMs: number): StreakTraits {
+  const last = streak.calls.at(-1)!;
+  return {
+    isUnanswered: streak.answeredBy === 'nobody',
+    isRetrying: isOngoing(streak, actedMs ?? endMs),
+    wasSlow: streak.waitedMs !== undefined || last.outcome === 'timed-out',
+    precedesFailure: actedMs !== undefined && ledTo(last, actedMs),
+  };
+}
+
+/** Calls to a daemon that is down fail as a matter of course. They count only if the caller cannot do without it. */
+function weightWithCalleeDown(traits: StreakTraits, caller: Subject | undefined): number {
+  const isCallerNeeded = caller !== undefined && caller.link >= LINK.needed;
+  const isBlocked = traits.isUnanswered && traits.isRetrying && isCallerNeeded;
+  return isBlocked || traits.precedesFailure ? WEIGHT.hindered : WEIGHT.none;
+}
+
+/** Weighs a streak whose caller has got its answer, or has given up. */
+function weightAfterMovingOn(
+  streak: Streak,
+  { isUnanswered, isRetrying, wasSlow }: StreakTraits,
+): number {
+  const last = streak.calls.at(-1)!;
+  if (isUnanswered && last.outcome === 'error') return WEIGHT.rejected;
+  if (wasSlow || (isRetrying && streak.answeredBy === 'another server')) return WEIGHT.hindered;
+
+  // Built-in daemons recover from a failed call by design, but the user's code may have mishandled it.
+  const isFromUserCode = last.place !== undefined;
+  if (!isUnanswered && !isFromUserCode) return WEIGHT.none;
+
   return last.outcome === 'refused' && !isLeftOut(streak) ? WEIGHT.postponed : WEIGHT.mishap;
 }
 
@@ -264,12 +311,12 @@ function reasonKey(call: LoggedCall): string {
   return `${call.from.role} ${call.to.role ?? call.to.port} ${resultKey(call.error ? { ...call, outcome: 'error' } : call)}`;
 }
 
-function toFailingCall(alike: readonly Candidate[], best: Candidate): FailingCall {
+function toFailingCall({ alike, best, call }: CandidateGroup): FailingCall {
   const calls = unique(alike.flatMap(({ calls }) => calls));
   const fromHosts = unique(calls.map(({ from }) => from.host)).sort(byName);
   const toHosts = unique(calls.map(({ to }) => to.host)).sort(byName);
   return {
-    ...best.calls.at(-1)!,
+    ...call,
     count: calls.length,
     firstMs: calls.reduce((first, { startMs }) => Math.min(first, startMs), Infinity),
     ...(fromHosts.length > 1 && { fromHosts }),

@@ -73,38 +73,60 @@ function routineErrors(calls: readonly LoggedCall[], periods: RunPeriods): Set<s
 
 /**
  * Makes one streak for each server, result and source line. For example, one server's
- * `refused, answered, refused, refused` gives a streak of the last two calls. A time of -1 stands for "never".
- * @param same one caller's calls for one purpose
+ * `refused, answered, refused, refused` gives a streak of the last two calls.
+ * @param attempts one caller's calls for one purpose
  */
-function failedStreaks(same: readonly LoggedCall[], routine: ReadonlySet<string>): Streak[] {
-  const failed = same.filter((call) => isFailed(call) && !call.hasCallerEnded);
-  const answered = same.filter(({ outcome }) => outcome === 'answered');
-  const groups = groupBy(
-    failed,
-    (call) => `${serverKey(call)} ${resultKey(call)} ${call.place?.line}`,
-  );
+function failedStreaks(attempts: readonly LoggedCall[], routine: ReadonlySet<string>): Streak[] {
+  const failed = attempts.filter((call) => isFailed(call) && !call.hasCallerEnded);
+  const answered = attempts.filter(({ outcome }) => outcome === 'answered');
 
-  return groups.map((group) => {
-    const last = group.at(-1)!;
-    const own = answered.filter((call) => serverKey(call) === serverKey(last));
-    const sinceMs = own.findLast(({ startMs }) => startMs < last.startMs)?.startMs ?? -1;
-    const calls = group.filter(({ startMs }) => startMs >= sinceMs);
-    // A caller that uses several servers may get its last response from another server just before this one fails
-    // again. So count responses from the last failure but one.
-    const lateMs = (calls.at(-2) ?? last).startMs;
-    const isOwn = (own.at(-1)?.startMs ?? -1) >= last.startMs;
-    const isOther = (answered.at(-1)?.startMs ?? -1) >= lateMs;
-    const answeredBy = isOwn ? 'this server' : isOther ? 'another server' : 'nobody';
-    const isRoutine = routine.has(errorKey(last.place ? last : { ...last, paths: [] }));
+  return groupBy(failed, streakKey).map((alike) => {
+    const last = alike.at(-1)!;
+    const sinceMs = previousAnswerMs(last, answered);
+    const isSinceAnswer = ({ startMs }: LoggedCall) =>
+      startMs >= sinceMs && startMs <= last.startMs;
+    const calls = alike.filter(isSinceAnswer);
 
-    const attempts = failed.filter(
-      (call) =>
-        serverKey(call) === serverKey(last) &&
-        call.startMs >= sinceMs &&
-        call.startMs <= last.startMs,
-    );
-    return { calls, answeredBy, isRoutine, pauseMs: longestPauseMs(attempts) };
+    return {
+      calls,
+      answeredBy: whoAnswered(calls, answered),
+      isRoutine: routine.has(errorKey(last.place ? last : { ...last, paths: [] })),
+      pauseMs: longestPauseMs(toSameServer(last, failed).filter(isSinceAnswer)),
+    };
   });
+}
+
+function streakKey(call: LoggedCall): string {
+  return `${serverKey(call)} ${resultKey(call)} ${call.place?.line}`;
+}
+
+function toSameServer(call: LoggedCall, calls: readonly LoggedCall[]): LoggedCall[] {
+  return calls.filter((candidate) => serverKey(candidate) === serverKey(call));
+}
+
+/** The start of the last earlier call that the same server answered, or else the start of the run. */
+function previousAnswerMs(call: LoggedCall, answered: readonly LoggedCall[]): number {
+  return (
+    toSameServer(call, answered).findLast(({ startMs }) => startMs < call.startMs)?.startMs ?? 0
+  );
+}
+
+function whoAnswered(
+  failures: readonly LoggedCall[],
+  answered: readonly LoggedCall[],
+): Streak['answeredBy'] {
+  const last = failures.at(-1)!;
+  if (hasCallSince(toSameServer(last, answered), last.startMs)) return 'this server';
+
+  // A caller that uses several servers may get its last response from another server just before this one fails
+  // again. So count responses from the last failure but one.
+  const lastButOne = failures.at(-2) ?? last;
+  return hasCallSince(answered, lastButOne.startMs) ? 'another server' : 'nobody';
+}
+
+function hasCallSince(calls: readonly LoggedCall[], sinceMs: number): boolean {
+  const last = calls.at(-1);
+  return last !== undefined && last.startMs >= sinceMs;
 }
 
 function longestPauseMs(calls: readonly LoggedCall[]): number {

@@ -64,71 +64,92 @@ const MAX_NAMED = 3;
 const MAX_NOTICE_US = 2_000;
 
 export function findSubjects(sources: SubjectSources, calls: readonly LoggedCall[]): Subject[] {
-  const { history, evidence, chain, erring, broken, command, isTimeout, failedUs } = sources;
+  const { history, chain, erring, owner } = sources;
+  const named = [...sourcesOfEvidence(sources), ...programsOfCommand(sources)];
 
-  const nameOf = ({ lane, program }: HostProgram) => ({
-    host: hostOfLane(history.sources.cluster.hosts, lane)?.name ?? '',
-    role: program,
-  });
+  return mergeSubjects([
+    ...named,
+    ...erring.map((daemon) => ({ ...daemon, link: LINK.named })),
+    ...compact([owner]),
+    ...abortedDaemons(sources),
+    ...serversOf(named, calls),
+    ...waitingDaemons(sources, named),
+    ...chain.map((record) => ({ ...emitterOf(record, history), link: LINK.affected })),
+    ...unnoticedCommands(sources),
+  ]);
+}
 
-  const brokenAs = (name: CallParty) => broken.find((daemon) => isSame(daemon, name));
-  const latest = uniqueBy(
-    evidence.filter(({ pid }) => pid !== 0).toSorted((a, b) => b.time - a.time),
-    (record) => `${record.lane} ${history.programOf(record)}`,
-  );
-  const named = latest.flatMap((record): Subject[] => {
-    const name = nameOf(history.actorOf(record));
-    const daemon = brokenAs(name);
-    if (!daemon && latest.length > MAX_NAMED) return [];
+function sourcesOfEvidence(sources: SubjectSources): Subject[] {
+  const { history, evidence, broken, isTimeout, failedUs } = sources;
+  const latestEvents = latestOfEachProgram(evidence, history);
+
+  return latestEvents.flatMap((record): Subject[] => {
+    const subject = { ...emitterOf(record, history), link: LINK.named };
+    const brokenDaemon = broken.find((daemon) => isSame(daemon, subject));
+    if (!brokenDaemon && latestEvents.length > MAX_NAMED) return [];
 
     const hasActed =
       !isTimeout || record.kind === EVENT_KIND.exited || record.time > failedUs - MAX_NOTICE_US;
-    if (hasActed) return [{ ...name, link: LINK.named, actedMs: record.time / 1_000 }];
+    if (hasActed) return [{ ...subject, actedMs: record.time / 1_000 }];
 
-    const isStuck = !isOfWorkload(record) && !(daemon && isDown(daemon));
-    return [{ ...name, link: LINK.named, isStuck }];
+    const isRunning = !brokenDaemon || !isDown(brokenDaemon);
+    return [{ ...subject, isStuck: isRunning && !isOfWorkload(record) }];
   });
+}
 
-  const typed = (command?.programs ?? []).map((program) => {
-    return { ...nameOf(program), link: LINK.named, sinceMs: command!.sinceMs };
-  });
-  const aborted = chain
+function latestOfEachProgram(events: readonly TraceRecord[], history: TraceIndex): TraceRecord[] {
+  const processEvents = events.filter(({ pid }) => pid !== 0);
+  const latestFirst = processEvents.toSorted((a, b) => b.time - a.time);
+  return uniqueBy(latestFirst, (record) => `${record.lane} ${history.programOf(record)}`);
+}
+
+function programsOfCommand({ command, history }: SubjectSources): Subject[] {
+  if (!command) return [];
+  return command.programs.map((program) => ({
+    ...hostAndRole(program, history),
+    link: LINK.named,
+    sinceMs: command.sinceMs,
+  }));
+}
+
+function abortedDaemons({ chain, history }: SubjectSources): Subject[] {
+  return chain
     .filter((record) => history.exitedWithError(record))
     .map((exit) => ({
-      ...nameOf(history.actorOf(exit)),
+      ...emitterOf(exit, history),
       link: LINK.needed,
       actedMs: exit.time / 1_000,
     }));
+}
 
-  // Unless the check points to a stuck daemon, the broken daemons are the best lead, so they get more weight.
+/** The broken daemons that still run. They are the best lead, unless the check itself points to a stuck daemon. */
+function waitingDaemons(
+  { broken, isTimeout }: SubjectSources,
+  named: readonly Subject[],
+): Subject[] {
   const link = named.some(({ isStuck }) => isStuck) ? LINK.affected : LINK.needed;
-  const waiting = broken
+  return broken
     .filter((daemon) => !isDown(daemon))
     .map(({ host, role }) => ({ host, role, link, isStuck: isTimeout }));
-  const inChain = chain.map((record) => ({
-    ...nameOf(history.actorOf(record)),
-    link: LINK.affected,
-  }));
+}
 
-  const unnoticed = sources.unnoticed.toReversed().map((exit) => ({
-    ...nameOf(history.actorOf(exit)),
+function unnoticedCommands({ unnoticed, history }: SubjectSources): Subject[] {
+  return unnoticed.toReversed().map((exit) => ({
+    ...emitterOf(exit, history),
     link: LINK.affected,
     sinceMs: history.startOf(exit.lane, exit.pid)!.time / 1_000,
   }));
+}
 
-  const direct = [...named, ...typed];
-  const blamed = erring.map((name) => ({ ...name, link: LINK.named }));
-  const all = [
-    ...direct,
-    ...blamed,
-    ...compact([sources.owner]),
-    ...aborted,
-    ...serversOf(direct, calls),
-    ...waiting,
-    ...inChain,
-    ...unnoticed,
-  ];
-  return mergeSubjects(all);
+function emitterOf(record: TraceRecord, history: TraceIndex): Pick<Subject, 'host' | 'role'> {
+  return hostAndRole(history.actorOf(record), history);
+}
+
+function hostAndRole(
+  { lane, program }: HostProgram,
+  history: TraceIndex,
+): Pick<Subject, 'host' | 'role'> {
+  return { host: hostOfLane(history.sources.cluster.hosts, lane)?.name ?? '', role: program };
 }
 
 /**
@@ -156,7 +177,7 @@ function serversOf(subjects: readonly Subject[], calls: readonly LoggedCall[]): 
 
 /**
  * Merges the entries for the same host and role. Each field comes from the most strongly linked entry that has it.
- * Among equal links the earlier entry wins, so the order of `all` matters.
+ * Among equal links the earlier entry wins, so the order matters.
  */
 function mergeSubjects(all: readonly Subject[]): Subject[] {
   const merged = new Map<string, Subject>();

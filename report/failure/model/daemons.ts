@@ -9,43 +9,49 @@ import { eachRoleOn, roleOn } from './wording.ts';
 
 /** Errors are cut at different points, so only their beginnings are compared. */
 const SHAPE_LENGTH = 60;
+const PATH_OR_ID = /\S*[\d/]\S*/g;
+
 const POWERED_OFF = 'powered off';
 
 /** Returns one fact for all daemons with the same role and description. Steps in `file` are cited by line only. */
 export function daemonFacts(broken: readonly BrokenDaemon[], file: string): ReportFact[] {
-  // A powered-off host is reported once, without a role, however many daemons it has.
-  const roleOf = ({ role, state }: BrokenDaemon) => (state === POWERED_OFF ? '' : role);
-  const keyOf = (daemon: BrokenDaemon) => `${roleOf(daemon)} ${english(describe(daemon, file))}`;
+  const keyOf = (daemon: BrokenDaemon) => `${shownRole(daemon)} ${english(describe(daemon, file))}`;
 
   return groupBy(broken, keyOf).map((alike) => {
-    const first = alike[0]!;
+    const daemon = alike[0]!;
     const hosts = unique(alike.map(({ host }) => host));
-    const text =
-      first.state === POWERED_OFF && hosts.length > 1
-        ? msg`[report-are-off] ${roleOn('', hosts)} are powered off`
-        : concat`${eachRoleOn(roleOf(first), hosts)} ${describe(first, file)}`;
+    const text = describeOnHosts(daemon, hosts, file);
+    if (!repeatsEarlierError(daemon, broken))
+      return { kind: 'daemon', priority: priorityOf(daemon), text };
 
-    // An echo repeats an earlier daemon's error, apart from paths and ids, as when several die of one cause. It ranks
-    // lower, and its gist omits the error.
-    const earlier = broken.slice(0, broken.indexOf(first));
-    const isEcho =
-      first.error && earlier.some(({ error }) => error && shapeOf(error) === shapeOf(first.error!));
-
-    return {
-      kind: 'daemon',
-      priority: isEcho ? 'medium' : priorityOf(first),
-      text,
-      gist: isEcho
-        ? english(
-            concat`${eachRoleOn(first.role, hosts)} ${describe(omit(first, ['error']), file)}`,
-          )
-        : undefined,
-    };
+    const withoutError = describe(omit(daemon, ['error']), file);
+    const gist = english(concat`${eachRoleOn(daemon.role, hosts)} ${withoutError}`);
+    return { kind: 'daemon', priority: 'medium', text, gist };
   });
 }
 
+/** A powered-off host is reported once, without a role, however many daemons it has. */
+function shownRole({ role, state }: BrokenDaemon): string {
+  return state === POWERED_OFF ? '' : role;
+}
+
+function describeOnHosts(daemon: BrokenDaemon, hosts: readonly string[], file: string): Text {
+  if (daemon.state === POWERED_OFF && hosts.length > 1)
+    return msg`[report-are-off] ${roleOn('', hosts)} are powered off`;
+  return concat`${eachRoleOn(shownRole(daemon), hosts)} ${describe(daemon, file)}`;
+}
+
+/** Whether an earlier daemon has the same error, apart from paths and ids, as when several die of one cause. */
+function repeatsEarlierError(daemon: BrokenDaemon, broken: readonly BrokenDaemon[]): boolean {
+  if (!daemon.error) return false;
+
+  const shape = shapeOf(daemon.error);
+  const earlier = broken.slice(0, broken.indexOf(daemon));
+  return earlier.some(({ error }) => error && shapeOf(error) === shape);
+}
+
 function shapeOf(error: string): string {
-  return error.replace(/\S*[\d/]\S*/g, '').slice(0, SHAPE_LENGTH);
+  return error.replace(PATH_OR_ID, '').slice(0, SHAPE_LENGTH);
 }
 
 /** Ranks errors and unplanned exits above daemons that the scenario stopped, which its author already knows about. */

@@ -1,6 +1,7 @@
 /** Describes real processes for a failure report: each one's state, the evidence for it, and its last output. */
 
 import { concat, english, msg, type Text } from '../../../core/base/errors/message.ts';
+import { compact } from '../../../core/base/util/lists.ts';
 import type { MemberResult } from '../../../core/result/result.ts';
 import { describeEnding } from './daemons.ts';
 import type { Priority, ReportFact } from './fact.ts';
@@ -11,33 +12,39 @@ const MAX_QUOTE_LENGTH = 70;
 
 /** The first few processes are essential facts, because a run with real processes cannot be repeated with `-v`. */
 export function memberFacts(members: readonly MemberResult[]): ReportFact[] {
-  return members.flatMap((member, at): ReportFact[] => {
-    const { host, role, exit, evidence, output } = member;
-    const priority: Priority = at < MAX_ESSENTIAL_MEMBERS ? 'essential' : 'detail';
-    const who = roleOn(role, [host]);
-    const quote = exit ? '' : (evidence?.text.trim() ?? '');
-    const head = concat`${who} ${exit ? describeEnding(exit) : describeState(member)}`;
-    const state: ReportFact = {
-      kind: 'member',
-      priority,
-      text: quote ? concat`${head}: ${quote}` : head,
-      gist: quote && evidence?.source === 'printed' ? withLogLine(head, quote) : undefined,
-    };
-
-    const last = output.at(-1)?.trim();
-    if (last === undefined) return [state];
-
-    const printed = msg`[report-printed] ${who} printed`;
-    return [
-      state,
-      {
-        kind: 'member',
-        priority: last === quote ? 'detail' : priority,
-        text: concat`${printed}:\n${output.join('\n')}`,
-        gist: withLogLine(printed, last),
-      },
-    ];
+  return members.flatMap((member, position) => {
+    const priority = position < MAX_ESSENTIAL_MEMBERS ? 'essential' : 'detail';
+    return compact([stateFact(member, priority), outputFact(member, priority)]);
   });
+}
+
+function stateFact(member: MemberResult, priority: Priority): ReportFact {
+  const { host, role, exit, evidence } = member;
+  const head = concat`${roleOn(role, [host])} ${exit ? describeEnding(exit) : describeState(member)}`;
+  const quote = quotedEvidence(member);
+  if (!quote) return { kind: 'member', priority, text: head };
+
+  const gist = evidence?.source === 'printed' ? withLogLine(head, quote) : undefined;
+  return { kind: 'member', priority, text: concat`${head}: ${quote}`, gist };
+}
+
+function outputFact(member: MemberResult, priority: Priority): ReportFact | undefined {
+  const { host, role, output } = member;
+  const lastLine = output.at(-1)?.trim();
+  if (lastLine === undefined) return undefined;
+
+  const head = msg`[report-printed] ${roleOn(role, [host])} printed`;
+  return {
+    kind: 'member',
+    priority: lastLine === quotedEvidence(member) ? 'detail' : priority,
+    text: concat`${head}:\n${output.join('\n')}`,
+    gist: withLogLine(head, lastLine),
+  };
+}
+
+/** The line or response that shows the state of a running process, or ''. */
+function quotedEvidence({ exit, evidence }: MemberResult): string {
+  return evidence && !exit ? evidence.text.trim() : '';
 }
 
 function describeState({ state, isPaused, evidence }: MemberResult): Text {

@@ -1,0 +1,129 @@
+/**
+ * Ranks the timeouts that expired during an outage, to decide which of several overlapping ones explains a moment.
+ *
+ * A recovery is an event at which one of the service's daemons took the lead or made progress. A server's timeout that
+ * led to one, such as the session expiry before a failover, ranks highest. Next come the timeouts of the client and
+ * those behind its responses, and then the service's other timeouts. The rest are dropped.
+ */
+
+import { uniqueBy } from '../../core/base/util/lists.ts';
+import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
+import type { RecordOf, TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import type { Outage } from '../../core/timeline/workloads/subject.ts';
+import type { TraceIndex } from './trace-index.ts';
+
+export const RANK = { stillRunning: 4, beforeRecovery: 3, ofClient: 2, ofService: 1 } as const;
+
+export type Rank = (typeof RANK)[keyof typeof RANK];
+
+/** The `ms` of the timeout event of a call that has no time limit, and is still waiting. */
+export const NO_LIMIT = 0;
+
+type TimeoutEvent = RecordOf<'process/timed-out'>;
+
+/** The client that suffered an outage. */
+interface OutageClient {
+  readonly workload: string;
+  /** The plugin of the workload and of its service. */
+  readonly plugin: string;
+  /** Its operations failed with errors, as opposed to hanging. */
+  readonly getsErrors: boolean;
+}
+
+export function rankTimeouts(
+  outage: Outage,
+  client: OutageClient,
+  history: TraceIndex,
+): { timeout: TimeoutEvent; rank: Rank }[] {
+  const events = history.sources.trace.filter(({ time }) => isDuring(time, outage));
+  const recoveries = findRecoveries(events, client, history);
+  const behindRecoveries = new Set(recoveries.flatMap((event) => history.origins.chain(event)));
+  const behindResponses = eventsBehindResponses(outage, history);
+
+  const rankOf = (timeout: TimeoutEvent): Rank | undefined => {
+    if (history.programOf(timeout) === client.workload) return RANK.ofClient;
+    // A wait without a time limit must not get the top rank: it would cover the whole outage.
+    if (behindRecoveries.has(timeout))
+      return isUnlimitedWait(timeout) ? RANK.ofClient : RANK.beforeRecovery;
+    if (behindResponses.has(timeout)) return RANK.ofClient;
+    return rankInService(timeout, client, history);
+  };
+
+  return events.flatMap((event) => {
+    if (event.kind !== EVENT_KIND.timeout) return [];
+    const rank = rankOf(event);
+    return rank === undefined ? [] : { timeout: event, rank };
+  });
+}
+
+/** Keeps each process's first event of each kind, since later events are normal work after the recovery. */
+function findRecoveries(
+  events: readonly TraceRecord[],
+  client: OutageClient,
+  history: TraceIndex,
+): TraceRecord[] {
+  // A client that waits for an unresponsive server without a time limit gains nothing from the progress of others.
+  const isClientStuck = events.some(
+    (event) => isUnlimitedWait(event) && history.programOf(event) === client.workload,
+  );
+
+  const recoveries = events.filter((event) => {
+    if (roleOf(event, history)?.plugin !== client.plugin) return false;
+    if (event.kind === EVENT_KIND.state) return history.takesLead(event);
+    return !isClientStuck && isProgress(event, client, history);
+  });
+
+  return uniqueBy(recoveries, ({ lane, pid, kind }) => `${lane}/${pid}/${kind}`);
+}
+
+/** Whether the event is important. If the client gets errors, it must also come from a leader. */
+function isProgress(
+  event: TraceRecord,
+  { getsErrors }: OutageClient,
+  history: TraceIndex,
+): boolean {
+  if (event.kind === EVENT_KIND.timeout || history.importanceOf(event) !== 'high') return false;
+  if (!getsErrors) return true;
+
+  const lastState = history
+    .changesOf(history.actorOf(event))
+    .findLast(({ kind, time }) => kind === EVENT_KIND.state && time <= event.time);
+  return lastState !== undefined && history.takesLead(lastState);
+}
+
+function eventsBehindResponses(outage: Outage, { origins }: TraceIndex): Set<TraceRecord> {
+  const ended = outage.subject.operations.filter(({ endedAt = 0 }) => isDuring(endedAt, outage));
+  return new Set(ended.flatMap(({ answer }) => origins.reactions(answer?.event)));
+}
+
+/**
+ * Ranks a timeout that the trace does not link to the client. If the client gets errors, those explain more. Then only
+ * a worker's unlimited wait for another plugin's role counts, since it causes the errors.
+ */
+function rankInService(
+  timeout: TimeoutEvent,
+  { plugin, getsErrors }: OutageClient,
+  history: TraceIndex,
+): Rank | undefined {
+  if (roleOf(timeout, history)?.plugin !== plugin) return undefined;
+  if (!getsErrors) return RANK.ofService;
+
+  const { plugins, roles } = history.sources.registry;
+  const workers = plugins.find(({ name }) => name === plugin)?.service?.workers ?? [];
+  if (!workers.includes(history.programOf(timeout)) || !isUnlimitedWait(timeout)) return undefined;
+
+  const awaited = roles.get(history.disturbances.awaitedRole(timeout) ?? '');
+  return awaited && awaited.plugin !== plugin ? RANK.ofClient : undefined;
+}
+
+function isUnlimitedWait({ kind, data }: TraceRecord): boolean {
+  return kind === EVENT_KIND.timeout && data.ms === NO_LIMIT;
+}
+
+function isDuring(timeUs: number, { from, to }: Outage): boolean {
+  return from < timeUs && timeUs <= to;
+}
+
+function roleOf(event: TraceRecord, history: TraceIndex) {
+  return history.sources.registry.roles.get(history.programOf(event));
+}
