@@ -154,11 +154,15 @@ function endTimes(
   return ends;
 }
 
-/** Resolves a short name, FQDN or IP address to a cluster host's name. Loopback addresses resolve to `own`. */
-function resolveHostName(name: string, { hosts }: ClusterModel, own: string): string | undefined {
-  if (name === 'localhost' || name.startsWith('127.')) return own;
-  const found = hosts.find((host) =>
+/** Resolves a short name, FQDN or IP address to a cluster host's name. Loopback addresses resolve to `localHost`. */
+function resolveHostName(
+  name: string,
+  { hosts }: ClusterModel,
+  localHost: string,
+): string | undefined {
+  if (name === 'localhost' || name.startsWith('127.')) return localHost;
+  const exactMatch = hosts.find((host) =>
     [host.name, host.address, ...(host.aliases ?? [])].includes(name),
   );
-  return (found ?? hosts.find((host) => host.name === name.split('.')[0]))?.name;
+  return (exactMatch ?? hosts.find((host) => host.name === name.split('.')[0]))?.name;
 }

@@ -178,11 +178,11 @@ export class CoverageReader {
         hosts.includes(host) && (programs.length === 0 || programs.includes(role));
       const seeks = registry.roles.get(role)!.definition.standing?.[state] === 'seeks';
       if (hits(fault)) {
-        const others = [...this.activeFaults.values()]
+        const suffixes = [...this.activeFaults.values()]
           .filter(hits)
           .map(({ name }) => `, in a ${name}`);
-        for (const other of ['', ...others])
-          this.pairs.add(`${fault.name}: ${state} ${role}${other}`);
+        for (const suffix of ['', ...suffixes])
+          this.pairs.add(`${fault.name}: ${state} ${role}${suffix}`);
       } else if (seeks) this.pairs.add(`${fault.name}: beside a ${state} ${role}`);
     }
     if (faultLasts(registry.faults.get(fault.name)!.definition)) this.activeFaults.set(id, fault);

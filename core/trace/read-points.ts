@@ -69,7 +69,7 @@ class PointReader {
     const { steps, lookaheadUs } = sources;
 
     const startUs = (path: string) => {
-      const step = steps.find((one) => one.path === path);
+      const step = steps.find((candidate) => candidate.path === path);
       return Math.round((step?.startMs ?? steps.at(-1)?.endMs ?? 0) * 1_000);
     };
 
@@ -155,15 +155,15 @@ class PointReader {
     if (window.points.has(key)) return;
 
     const hasPath = ({ paths }: Pick<HostCall, 'paths'>) =>
-      path === '' || paths.some((one) => matchesPath(path, one));
+      path === '' || paths.some((candidate) => matchesPath(path, candidate));
 
     // Other lines may send the same method to the same path. To tell this call apart, pick the first function on its
     // stack that one such rival does not pass through. '' means that no function narrows it down.
     const rivals = this.requests.get(name) ?? [];
     const caller =
-      origin?.functions.find((one) =>
+      origin?.functions.find((candidate) =>
         rivals.some(
-          (rival) => rival.origin?.place !== place && !isMadeIn(one, rival) && hasPath(rival),
+          (rival) => rival.origin?.place !== place && !isMadeIn(candidate, rival) && hasPath(rival),
         ),
       ) ?? '';
     const counted = alike.filter(

@@ -91,6 +91,8 @@ export function findLivelockEvent(history: TraceIndex, limit: TraceRecord): Trac
     counts.set(processOf(record), (counts.get(processOf(record)) ?? 0) + 1);
   const maxCount = Math.max(...counts.values());
   // A loop that emits no events is not counted above. Fall back to the limit event, which names its process.
-  const found = last.findLast((record) => counts.get(processOf(record)) === maxCount);
-  return found && found.pid !== 0 && limit.time - found.time < MAX_LIVELOCK_GAP_US ? found : limit;
+  const busiest = last.findLast((record) => counts.get(processOf(record)) === maxCount);
+  return busiest && busiest.pid !== 0 && limit.time - busiest.time < MAX_LIVELOCK_GAP_US
+    ? busiest
+    : limit;
 }

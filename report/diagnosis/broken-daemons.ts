@@ -72,21 +72,21 @@ function brokenState(runner: TimelineRunner, host: HostPlan, role: string): stri
   const { view, registry } = runner;
   if (!view.isPowered(host.name)) return 'powered off';
 
-  const all = view.running(role);
-  const own = all.find((process) => process.host === host.name);
+  const processes = view.running(role);
+  const daemon = processes.find((process) => process.host === host.name);
   const definition = registry.roles.get(role)?.definition;
-  if (!own || !definition) return 'gone';
-  if (own.stopped) return 'paused';
-  if (own.state === undefined) return definition.states.length > 0 ? 'starting' : undefined;
+  if (!daemon || !definition) return 'gone';
+  if (daemon.stopped) return 'paused';
+  if (daemon.state === undefined) return definition.states.length > 0 ? 'starting' : undefined;
 
-  const { defect, idleState = definition.idleState?.(host) } = own.published;
+  const { defect, idleState = definition.idleState?.(host) } = daemon.published;
   if (defect) return defect;
-  if (own.state === idleState) return undefined;
+  if (daemon.state === idleState) return undefined;
 
   const leading = leadingStates(definition);
-  const leads = all.some(({ state = '', stopped }) => !stopped && leading.includes(state));
+  const leads = processes.some(({ state = '', stopped }) => !stopped && leading.includes(state));
   const lacksLeader = leading.length > 0 && !leads;
-  return lacksLeader || definition.standing?.[own.state] === 'seeks' ? own.state : undefined;
+  return lacksLeader || definition.standing?.[daemon.state] === 'seeks' ? daemon.state : undefined;
 }
 
 export function isDown({ state }: BrokenDaemon): boolean {

@@ -137,13 +137,15 @@ export class CauseAnalyzer {
   private diagnoseChange(record: TraceRecord): Diagnosis {
     const { history } = this;
     const hasError = history.exitedWithError(record);
-    const own = { ...this.directCause(record), repeats: hasError ? 1 : 0 };
+    const directChain = { ...this.directCause(record), repeats: hasError ? 1 : 0 };
     const isCause = (event: TraceRecord) =>
       isFault(event) || (event !== record && history.failed(event));
-    if (!hasError || own.events.some(isCause)) return { parts: [own] };
+    if (!hasError || directChain.events.some(isCause)) return { parts: [directChain] };
     // Keep only the daemon's own events. No fault or crash led to its error, and healthy peers do not explain it.
-    const events = own.events.filter((event) => history.isEventOf(event, history.actorOf(record)));
-    return { parts: [{ ...own, events }] };
+    const events = directChain.events.filter((event) =>
+      history.isEventOf(event, history.actorOf(record)),
+    );
+    return { parts: [{ ...directChain, events }] };
   }
 
   /**
@@ -295,17 +297,17 @@ export class CauseAnalyzer {
     const client = history.actorOf(record);
     const broken = health.brokenRoles(history.pluginOf(record));
     const words = describeUnfinished(record);
-    const own = words ? { events: [record], words } : this.reactionChain(record);
+    const operationChain = words ? { events: [record], words } : this.reactionChain(record);
     const stuck = words ? [client] : [];
-    if (this.isExplained(own.events)) return { parts: [own] };
+    if (this.isExplained(operationChain.events)) return { parts: [operationChain] };
 
     const blocked = this.lastBlockedAttempt(client, (history.beginOf(record) ?? record).time);
     const cause = this.isExplained(eventsAtRoot(blocked))
       ? { parts: blocked }
       : this.diagnoseBrokenRoles(broken, String(record.data.why ?? ''));
     // Keep only the client's events, since the server's work on a rejected operation is not a cause.
-    const events = own.events.filter((event) => history.isEventOf(event, client));
-    const head = { ...own, events };
+    const events = operationChain.events.filter((event) => history.isEventOf(event, client));
+    const head = { ...operationChain, events };
 
     const hasFailedBefore =
       Boolean(record.data.why) &&
@@ -361,8 +363,8 @@ export class CauseAnalyzer {
     const { history } = this;
     const actor = history.actorOf(record);
     const chain = this.reactionChain(record);
-    const other = chain.events.find((event) => !history.isEventOf(event, actor));
-    if (other && history.disturbances.lasts(other)) return chain;
+    const outsideEvent = chain.events.find((event) => !history.isEventOf(event, actor));
+    if (outsideEvent && history.disturbances.lasts(outsideEvent)) return chain;
     const blocked = blockedAttempts(history, actor, record.time).at(-1);
     return blocked?.attempt[0] === record ? this.partOf(blocked) : chain;
   }

@@ -44,7 +44,7 @@ export function changesBySteps(
   const writing = steps.filter(({ verb, setup }) => !setup && WRITING_VERBS.includes(verb));
   const files = [...history.sources.registry.configurationFiles.values()];
 
-  const found: RecordedChange[] = [];
+  const stepChanges: RecordedChange[] = [];
   for (const [lane, { changes }] of usage.audits) {
     for (const change of changes) {
       const path = normalized(change.path);
@@ -52,11 +52,12 @@ export function changesBySteps(
       if (!step) continue;
       const file = files.find(({ definition }) => baseName(definition.path) === baseName(path));
       const whole = { lane, time: change.time, path, action: change.action, step };
-      for (const part of differences(change, file?.definition)) found.push({ ...whole, ...part });
+      for (const part of differences(change, file?.definition))
+        stepChanges.push({ ...whole, ...part });
     }
   }
 
-  return found.sort((a, b) => a.time - b.time);
+  return stepChanges.sort((a, b) => a.time - b.time);
 }
 
 /**
@@ -68,7 +69,7 @@ export function changesByLines(
   written: readonly WrittenKey[],
 ): RecordedChange[] {
   const { cluster, registry } = history.sources;
-  const found: RecordedChange[] = [];
+  const configuredKeys: RecordedChange[] = [];
   for (const { file, key, place, hosts } of written) {
     const definition = registry.configurationFiles.get(file)?.definition;
     const usual = definition?.keys[key]?.default ?? definition?.defaultOf?.(key);
@@ -80,11 +81,11 @@ export function changesByLines(
       const value = plan?.keys[key];
       if (!plan || (value === usual && !isOfSomeHosts)) continue;
       const { path } = plan;
-      found.push({ lane, time: 0, path, action: 'written', key, value, place });
+      configuredKeys.push({ lane, time: 0, path, action: 'written', key, value, place });
     }
   }
 
-  return found;
+  return configuredKeys;
 }
 
 /** Returns the changes that had been made, and not yet overwritten, at `time`. `changes` must be sorted by time. */

@@ -11,13 +11,13 @@ export async function readConditions(
   hosts: readonly HostPlan[],
   timeUs: number,
 ): Promise<HostCondition[]> {
-  const found: HostCondition[] = [];
+  const conditions: HostCondition[] = [];
   for (const { index: lane, name: host } of hosts) {
     const answer = (await inspect(lane, { kind: 'conditions', timeUs })) ?? [];
     for (const condition of answer as unknown as ProcessCondition[])
-      found.push({ host, ...condition });
+      conditions.push({ host, ...condition });
   }
-  return found;
+  return conditions;
 }
 
 /**

@@ -101,11 +101,11 @@ export class TimeoutCauseFinder {
 
   /** Returns the fault, power loss, pause or exit that caused a time-out; the latest if there are several. */
   causeOfTimeout(timeout: TraceRecord): TraceRecord | undefined {
-    const found = timeout.awaits.flatMap((name) => {
+    const silencers = timeout.awaits.flatMap((name) => {
       const peer = this.parsePeer(name);
       return (peer && this.silencerOf(peer, timeout)) ?? [];
     });
-    return maxBy(found, ({ time }) => time);
+    return maxBy(silencers, ({ time }) => time);
   }
 
   /**
@@ -177,11 +177,11 @@ export class TimeoutCauseFinder {
     const holder = this.holders.get(name);
     if (holder) return { lane: holder.lane, port: undefined, pid: holder.pid };
     const [, host = '', port, pid] = HOST_PORT_PID.exec(name) ?? [];
-    const found = this.sources.cluster.hosts.find(
+    const peerHost = this.sources.cluster.hosts.find(
       (plan) => plan.name === host || plan.address === host,
     );
     const number = (text: string | undefined) => (text === undefined ? undefined : Number(text));
-    return found && { lane: found.index, port: number(port), pid: number(pid) };
+    return peerHost && { lane: peerHost.index, port: number(port), pid: number(pid) };
   }
 }
 

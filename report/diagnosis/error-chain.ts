@@ -56,11 +56,11 @@ export class ErrorChain {
   }
 
   private endAtChange(
-    all: readonly ChainPart[],
+    wholeChain: readonly ChainPart[],
     symptom: Symptom,
     change: RecordedChange,
   ): CompletedChain {
-    const parts = upToEffect(all, symptom);
+    const parts = upToEffect(wholeChain, symptom);
     const { lane, time, step, place } = change;
     const isShown = symptom.kind === 'client' && symptom.effect !== undefined;
     const causes = [
@@ -76,10 +76,10 @@ export class ErrorChain {
    * Inserts the error into the chain as the cause of the event that it explains. The older events of the chain are kept
    * only if they hindered the daemon.
    */
-  private withError(all: readonly ChainPart[], symptom: Symptom): CompletedChain {
-    const head = upToEffect(all, symptom);
-    const isHindered = all.length > head.length || this.isDisturbed(all, symptom);
-    const parts = isHindered ? all : head;
+  private withError(wholeChain: readonly ChainPart[], symptom: Symptom): CompletedChain {
+    const head = upToEffect(wholeChain, symptom);
+    const isHindered = wholeChain.length > head.length || this.isDisturbed(wholeChain, symptom);
+    const parts = isHindered ? wholeChain : head;
     const causes = this.join(parts);
     const gist = symptom.message.replace(/^\w+: /, '');
     if (causes.some(({ sentence }) => sentence.includes(gist))) return { parts, causes };

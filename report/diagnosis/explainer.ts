@@ -91,11 +91,11 @@ export class Explainer {
 
   /** Like `causes`, with the event of each link. */
   chain(about: EventRef | undefined, allProcesses = false): ChainLink[] {
-    const all = this.history.origins.chain(about);
+    const ancestors = this.history.origins.chain(about);
     // Drop the workload's earlier operations: they precede the failed operation but did not cause it.
     const isEarlierOperation = ({ kind }: TraceRecord, at: number) =>
-      at > 0 && kind === WORKLOAD_KIND.ended && all[0]!.kind === kind;
-    const records = all.filter(
+      at > 0 && kind === WORKLOAD_KIND.ended && ancestors[0]!.kind === kind;
+    const records = ancestors.filter(
       (record, at) => this.isWorthShowing(record, allProcesses) && !isEarlierOperation(record, at),
     );
     return condenseCauseChain(records.map((record, at) => this.rankedLink(record, at === 0)));
@@ -161,18 +161,21 @@ export class Explainer {
   /** Describes the events in a period, sampled down to what a chart can show. */
   events({ host, role, fromMs, toMs, most }: EventQuery): ChartEvent[] {
     const lane = host === '' ? 0 : this.sources.names.indexOf(host);
-    const found = this.sources.trace.filter((record) => {
+    const inPeriod = this.sources.trace.filter((record) => {
       const timeMs = record.time / 1_000;
       if (record.lane !== lane || timeMs < fromMs || timeMs > toMs) return false;
       const isRepeated = record.kind === EVENT_KIND.state && !this.history.changes.has(record);
       if (isRepeated || !this.isWorthShowing(record)) return false;
       return role === undefined || this.history.programOf(record) === role;
     });
-    const changes = found.filter((record) => this.history.changes.has(record));
-    const others = found.filter((record) => !this.history.changes.has(record));
-    const first = sampleEvenly(changes, most);
-    const kept = new Set([...first, ...sampleEvenly(others, most - first.length)]);
-    return found.filter((record) => kept.has(record)).map((record) => this.chartEvent(record));
+    const changes = inPeriod.filter((record) => this.history.changes.has(record));
+    const otherEvents = inPeriod.filter((record) => !this.history.changes.has(record));
+    const sampledChanges = sampleEvenly(changes, most);
+    const kept = new Set([
+      ...sampledChanges,
+      ...sampleEvenly(otherEvents, most - sampledChanges.length),
+    ]);
+    return inPeriod.filter((record) => kept.has(record)).map((record) => this.chartEvent(record));
   }
 
   /** Describes the latest events that explain calls: those of users' plugins, timeouts, exits and other important ones. */

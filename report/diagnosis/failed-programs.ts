@@ -36,10 +36,10 @@ export function pluginsBehindCheck(
   { scenario, registry }: TimelineRunner,
   usage: Usage,
 ): ReadonlySet<string> | undefined {
-  const ofInvariant = registry.invariants.get(draft.by ?? '')?.plugin;
+  const invariantPlugin = registry.invariants.get(draft.by ?? '')?.plugin;
   // A failed invariant concerns all roles of the plugin that declares it.
   const guarded = [...registry.roles].flatMap(([role, { plugin }]) =>
-    plugin === ofInvariant ? role : [],
+    plugin === invariantPlugin ? role : [],
   );
   const programs = [...failedPrograms(draft, scenario), ...guarded];
   return programs.length > 0 ? pluginsBehind(programs, registry, usage) : undefined;

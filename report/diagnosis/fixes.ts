@@ -38,7 +38,9 @@ function singlePointHint(
 
   const isLostToFault = (host: string, program: string) => {
     const last = history.changesOf({ lane: timeline.laneOf(host), program }).at(-1);
-    const works = view.running(program).some((one) => one.host === host && !one.stopped);
+    const works = view
+      .running(program)
+      .some((process) => process.host === host && !process.stopped);
     return !works && last !== undefined && !history.exitedWithError(last);
   };
 

@@ -26,8 +26,8 @@ export async function quoteLog(
 ): Promise<LogQuote | undefined> {
   const logs = [];
   for (const { lane, program, since, until = end } of sources) {
-    const all = await readLogs(coordinator, [lane], { kind: 'complaints', program });
-    const warnings = all.filter(([time]) => time >= since && time <= until && time < end);
+    const entries = await readLogs(coordinator, [lane], { kind: 'complaints', program });
+    const warnings = entries.filter(([time]) => time >= since && time <= until && time < end);
     if (warnings.length > 0) logs.push({ lane, program, warnings });
   }
 

@@ -48,13 +48,13 @@ export async function errorsOfDaemons(
     .filter(({ kind }) => kind === EVENT_KIND.started)
     .filter((start) => plugins?.has(history.pluginOf(start) ?? '') ?? true);
 
-  const found: DistinctError[] = [];
+  const errors: DistinctError[] = [];
   for (const start of uniqueBy(starts.reverse(), ({ lane, data }) => `${lane} ${data.program}`)) {
-    found.push(...(await warningsOf(start, sinceUs, sources)));
-    found.push(...(await failingAttemptsOf(start, sources)));
+    errors.push(...(await warningsOf(start, sinceUs, sources)));
+    errors.push(...(await failingAttemptsOf(start, sources)));
   }
 
-  found.sort(
+  errors.sort(
     (a, b) =>
       Number(isOfSilentPeer(a.message)) - Number(isOfSilentPeer(b.message)) ||
       Number(b.time > end - RECENT_US) - Number(a.time > end - RECENT_US) ||
@@ -64,7 +64,7 @@ export async function errorsOfDaemons(
       a.position - b.position,
   );
 
-  return uniqueBy(found, ({ message }) => messageSignature(message))
+  return uniqueBy(errors, ({ message }) => messageSignature(message))
     .slice(0, MAX_ERRORS)
     .map(({ time, lane, program, message, repeats }) => ({
       timeMs: time / 1_000,
@@ -80,18 +80,18 @@ async function warningsOf(start: TraceRecord, sinceUs: number, sources: SymptomS
   const { history, end } = sources;
   const daemon = history.actorOf(start);
   const log = await sources.readLog(daemon);
-  const all = allErrors(unusualEntries(log, sources), editedKeys(daemon, sources));
-  const ofSetup = all.flatMap(({ time, message }) =>
+  const entries = allErrors(unusualEntries(log, sources), editedKeys(daemon, sources));
+  const setupSignatures = entries.flatMap(({ time, message }) =>
     time < sinceUs ? messageSignature(message) : [],
   );
-  const errors = all
+  const errors = entries
     .filter(({ time }) => time >= sinceUs && time <= end)
     .filter(({ time, isSevere }) => isSevere || time > start.time + STARTUP_US);
 
   // Connection errors occur at every restart, and errors that were also logged during the setup are harmless. Keep
   // either kind only if it is still recurring at the end.
   return distinct(errors, daemon, mayBeTruncated(log)).filter(({ message, timesUs }) => {
-    const isUsual = isOfSilentPeer(message) || ofSetup.includes(messageSignature(message));
+    const isUsual = isOfSilentPeer(message) || setupSignatures.includes(messageSignature(message));
     return !isUsual || isStillRepeated(timesUs, end);
   });
 }

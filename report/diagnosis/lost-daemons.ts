@@ -37,9 +37,9 @@ export function lostDaemons(
  * host.
  */
 export function describeLosses(lost: readonly LostDaemon[], explainer: Explainer): CauseLink[] {
-  return groupBy(lost, ({ step }) => step.data.path).flatMap((ofStep) => {
-    const { step } = ofStep[0]!;
-    const effects = ofStep.map(({ event }) => explainer.linkTo(event));
+  return groupBy(lost, ({ step }) => step.data.path).flatMap((losses) => {
+    const { step } = losses[0]!;
+    const effects = losses.map(({ event }) => explainer.linkTo(event));
     const isFault = explainer.history.sources.stepAt(step.data.path)?.verb === 'fault';
     const host = isFault || effects.length > 1 ? '' : effects[0]!.host;
     return [{ ...explainer.linkTo(step), host }, ...effects];

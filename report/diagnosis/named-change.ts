@@ -30,9 +30,11 @@ export function changeNamedBy(
       wasRead(change, symptom, sources) &&
       !hasWorkedSince(change, symptom, sources),
   );
-  const ofSteps = named.filter(({ step }) => step);
-  const found = ofSteps.length > 0 ? ofSteps : named;
-  return unique(found.map(({ step, key }) => step ?? key)).length === 1 ? found.at(-1) : undefined;
+  const stepEdits = named.filter(({ step }) => step);
+  const candidates = stepEdits.length > 0 ? stepEdits : named;
+  return unique(candidates.map(({ step, key }) => step ?? key)).length === 1
+    ? candidates.at(-1)
+    : undefined;
 }
 
 /**

@@ -29,8 +29,11 @@ export function ineffectiveActions(
 }
 
 function toleratedFailures(steps: readonly StepResult[], history: TraceIndex): CauseLink[] {
-  const all = steps.flatMap((step) => step.commands.map((command) => ({ step, command })));
-  const lastAttempts = uniqueBy(all.reverse(), ({ command }) => `${command.host} ${command.text}`);
+  const commands = steps.flatMap((step) => step.commands.map((command) => ({ step, command })));
+  const lastAttempts = uniqueBy(
+    commands.reverse(),
+    ({ command }) => `${command.host} ${command.text}`,
+  );
   return lastAttempts
     .filter(({ step, command }) => command.exit && toleratesFailure(step, history))
     .map(({ step: { file, line }, command }) => ({
@@ -73,13 +76,13 @@ function unreadEdits(
   const edits = inForceAt(changes, end).filter(({ step, key }) => step && key);
   const bearsOnFailure = (role: string) => plugins?.has(registry.roles.get(role)!.plugin) ?? true;
 
-  return groupBy(edits, ({ step, path }) => `${step!.data.path} ${path}`).flatMap((ofStep) => {
-    const unread = unreadByRole(ofStep, sources).filter(({ daemon }) =>
+  return groupBy(edits, ({ step, path }) => `${step!.data.path} ${path}`).flatMap((fileEdits) => {
+    const unread = unreadByRole(fileEdits, sources).filter(({ daemon }) =>
       bearsOnFailure(daemon.program),
     );
     if (unread.length === 0) return [];
 
-    const { step, time, path } = ofStep[0]!;
+    const { step, time, path } = fileEdits[0]!;
     const { file, line } = stepAt(step!.data.path)!.at;
     const keys = unique(unread.map(({ edit }) => edit.key)).join(', ');
     const roles = unique(unread.map(({ daemon }) => daemon.program)).join(', ');

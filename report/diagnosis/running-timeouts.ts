@@ -23,13 +23,13 @@ export async function readRunningTimeouts(
   history: TraceIndex,
   end: number,
 ): Promise<RecordOf<'process/timed-out'>[]> {
-  const found: RecordOf<'process/timed-out'>[] = [];
+  const timeouts: RecordOf<'process/timed-out'>[] = [];
   for (const { index: lane } of history.sources.cluster.hosts) {
     const place = { lane, time: end, sequence: 0, cause: undefined, kind: EVENT_KIND.timeout };
     for (const timeout of await askHost<Timeout>(coordinator, lane, { kind: 'time-outs' }))
-      found.push({ ...timeout, ...place });
+      timeouts.push({ ...timeout, ...place });
   }
-  return found.filter((record) => history.disturbances.causeOfTimeout(record));
+  return timeouts.filter((record) => history.disturbances.causeOfTimeout(record));
 }
 
 /** The running timeouts of the masters of a service that has no leader. */
@@ -42,13 +42,13 @@ export function timeoutsBeforeTakeover(
 
   return running.flatMap((record) => {
     const program = history.programOf(record);
-    const own = history.pluginOf(record);
+    const masterPlugin = history.pluginOf(record);
     const daemon = health.member(history.actorOf(record));
     if (!daemon || !isReachable(daemon) || !health.isMaster(program)) return [];
-    if (!health.rolesOf(own).some((role) => health.isLeaderless(role))) return [];
+    if (!health.rolesOf(masterPlugin).some((role) => health.isLeaderless(role))) return [];
 
     // The master's plugin and all that require it, directly or not. The loop also visits the names that it adds.
-    const dependents = new Set([own]);
+    const dependents = new Set([masterPlugin]);
     for (const needed of dependents)
       for (const { name, requires } of plugins) if (requires?.[needed ?? '']) dependents.add(name);
     return { record, stops: (plugin) => dependents.has(plugin) };

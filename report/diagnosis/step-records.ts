@@ -116,7 +116,7 @@ function bounded(effects: readonly StepEffect[]): StepEffect[] {
     ({ host, process, sentence }) => `${host} ${process} ${sentence}`,
   );
   return groupBy(distinct, ({ kind }) => kind)
-    .flatMap((ofKind) => ofKind.slice(0, MAX_EFFECTS_OF_A_KIND))
+    .flatMap((alike) => alike.slice(0, MAX_EFFECTS_OF_A_KIND))
     .sort((a, b) => a.timeMs - b.timeMs);
 }
 

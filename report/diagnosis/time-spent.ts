@@ -145,8 +145,12 @@ export function pendingTimeouts(
     const limitMs = limitMsOf(record);
     return { ...describeTimeout(record, history), limitMs, remainingMs: limitMs };
   });
-  const all = [...timers, ...workerTimeouts(history, endUs)].sort((a, b) => b.limitMs - a.limitMs);
-  return uniqueBy(all, ({ key }) => key).filter(({ limitMs }) => limitMs >= MIN_PENDING_MS);
+  const longestFirst = [...timers, ...workerTimeouts(history, endUs)].sort(
+    (a, b) => b.limitMs - a.limitMs,
+  );
+  return uniqueBy(longestFirst, ({ key }) => key).filter(
+    ({ limitMs }) => limitMs >= MIN_PENDING_MS,
+  );
 }
 
 /** Returns a time-out's description and configuration key. A session expiry is attributed to the session's owner. */

@@ -25,12 +25,12 @@ export function explainWaits(
         failure?.outages?.find(({ workload }) => workload === model.name) ??
         explainOutage(model, outage, reader, []),
     );
-  const ofClients = outages.flatMap(({ spent }) => spent);
+  const clientWaits = outages.flatMap(({ spent }) => spent);
 
   // A cell is one combination of a matrix. The matrix's table compares the longest waits of its cells, so a cell whose
   // clients did not wait falls back to the timeouts that its steps waited for.
   const isCell = Object.keys(runner.scenario.cell).length > 0;
-  const waits = ofClients.length === 0 && isCell ? waitsOfSteps(runner, reader) : ofClients;
+  const waits = clientWaits.length === 0 && isCell ? waitsOfSteps(runner, reader) : clientWaits;
   const longestWait = maxBy(waits, ({ ms }) => ms);
   return { ...(outages.length > 0 && { outages }), ...(longestWait && { longestWait }) };
 }

@@ -41,10 +41,10 @@ export function experimentParts(failure: Failure, isBrief = false): ExperimentPa
   if (!experiment) return [];
 
   const hasFound = passesWithout.length + passesWith.length > 0;
-  const most = isBrief ? MAX_BRIEF_CONCLUSIONS : Number.POSITIVE_INFINITY;
+  const maxLines = isBrief ? MAX_BRIEF_CONCLUSIONS : Number.POSITIVE_INFINITY;
   const conclusions = compact([
-    listPart(msg`[why-passes-without] passes without`, passesWithout.map(lineOfLeftOut), most),
-    listPart(msg`[why-passes-with] passes with`, passesWith.map(lineOfLimit), most),
+    listPart(msg`[why-passes-without] passes without`, passesWithout.map(lineOfLeftOut), maxLines),
+    listPart(msg`[why-passes-with] passes with`, passesWith.map(lineOfLimit), maxLines),
   ]);
   const doubts = doubtParts(experiment, hasFound, isBrief);
   const notes = summary(experiment, hasFound, isBrief);
@@ -59,7 +59,7 @@ export function experimentParts(failure: Failure, isBrief = false): ExperimentPa
 /** Lists the inconclusive results of the experiment, most informative first. */
 function doubtParts(experiment: ExperimentResult, hasFound: boolean, isBrief: boolean) {
   const { unconfirmed, withoutEvidence, failsDifferently = [] } = experiment;
-  const most = isBrief ? MAX_BRIEF_DOUBTS : Number.POSITIVE_INFINITY;
+  const maxLines = isBrief ? MAX_BRIEF_DOUBTS : Number.POSITIVE_INFINITY;
   const hasKey = ({ key }: LeftOut) => key !== undefined;
   const stepsFirst = withoutEvidence.toSorted((a, b) => Number(hasKey(a)) - Number(hasKey(b)));
 
@@ -67,21 +67,21 @@ function doubtParts(experiment: ExperimentResult, hasFound: boolean, isBrief: bo
     listPart(
       msg`[why-unconfirmed] not confirmed`,
       unconfirmed.map(lineOfLeftOut),
-      most,
+      maxLines,
       msg`[why-may-be-timing] it passes with this seed if any one of these is removed, but that may be due to timing alone`,
     ),
     !hasFound &&
       listPart(
         msg`[why-check-value] check the value`,
         failsDifferently.filter(hasKey).map(lineOfLeftOut),
-        most,
+        maxLines,
         msg`[why-fails-differently] removing any one of these makes the check fail differently, so it may need a different value`,
       ),
     !hasFound &&
       listPart(
         msg`[why-no-evidence] no evidence`,
         stepsFirst.map(lineOfLeftOut),
-        Math.min(most, MAX_WITHOUT_EVIDENCE),
+        Math.min(maxLines, MAX_WITHOUT_EVIDENCE),
         msg`[why-not-reached] removing any one of these makes the run invalid, or makes it fail elsewhere`,
       ),
   ]);
@@ -89,14 +89,14 @@ function doubtParts(experiment: ExperimentResult, hasFound: boolean, isBrief: bo
 
 function listPart(
   label: Text,
-  all: readonly ExperimentLine[],
-  most: number,
+  allLines: readonly ExperimentLine[],
+  maxLines: number,
   note?: Text,
 ): ExperimentPart | undefined {
-  if (all.length === 0) return undefined;
+  if (allLines.length === 0) return undefined;
   // If only one line is over the limit, show it, since "and 1 more" would take the same space.
-  const lines = all.length === most + 1 ? all : all.slice(0, most);
-  const more = all.length - lines.length;
+  const lines = allLines.length === maxLines + 1 ? allLines : allLines.slice(0, maxLines);
+  const more = allLines.length - lines.length;
   return { label, lines, notes: compact([more > 0 && msg`[why-more] and ${more} more`, note]) };
 }
 

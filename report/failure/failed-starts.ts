@@ -14,8 +14,12 @@ export class FailedStarts {
     const { failure, steps, file, name } = scenario;
     if (!failure || !steps.some(({ setup, passed }) => setup && !passed)) return undefined;
 
-    const first = getOrCreate(this.firstByReason, reasonKey(sectionsOf(failure)), () => scenario);
-    return first.file === file && first.name === name ? undefined : first;
+    const earliest = getOrCreate(
+      this.firstByReason,
+      reasonKey(sectionsOf(failure)),
+      () => scenario,
+    );
+    return earliest.file === file && earliest.name === name ? undefined : earliest;
   }
 }
 

@@ -72,9 +72,9 @@ export function fitReport(
   for (const { fact } of essential) screen.force(fact);
 
   const important = inTurns(report, 'high', 'medium');
-  const first = important.filter(({ turn }) => turn < FIRST_TURNS);
-  for (const candidate of first) screen.offer(candidate);
-  for (const candidate of first) screen.grow(candidate, 1);
+  const earlyCandidates = important.filter(({ turn }) => turn < FIRST_TURNS);
+  for (const candidate of earlyCandidates) screen.offer(candidate);
+  for (const candidate of earlyCandidates) screen.grow(candidate, 1);
   for (const candidate of important) screen.offer(candidate);
   for (const candidate of [...essential, ...important]) screen.grow(candidate);
   for (const candidate of inTurns(report, 'low')) screen.offer(candidate);
@@ -124,8 +124,8 @@ class Screen {
     if (this.shown.has(fact) || this.room <= 0) return;
 
     const step = parent && !this.shown.has(parent) ? parent : undefined;
-    const ofStep = step ? this.linesOf({ fact: step }, this.usualHeight(step)) : [];
-    const room = this.room - heightOf(ofStep);
+    const stepLines = step ? this.linesOf({ fact: step }, this.usualHeight(step)) : [];
+    const room = this.room - heightOf(stepLines);
     const usual = this.usualHeight(fact);
     // Do not squeeze a low-priority fact into the remaining rows. It gets its usual height, or is omitted.
     const height =
@@ -133,7 +133,7 @@ class Screen {
     const lines = this.linesOf(candidate, height);
     if (heightOf(lines) > room) return;
 
-    if (step) this.show(step, ofStep);
+    if (step) this.show(step, stepLines);
     this.show(fact, lines);
   }
 

@@ -38,8 +38,8 @@ function outageParts(outage: OutageResult): (readonly [string, string])[] {
   const parts = outage.spent.map(
     (wait) => [humanDuration(wait.ms), wait.what + limitRemark(wait)] as const,
   );
-  const rest = outageRemainder(outage);
-  return rest ? [...parts, [humanDuration(rest.ms), rest.what]] : parts;
+  const remainder = outageRemainder(outage);
+  return remainder ? [...parts, [humanDuration(remainder.ms), remainder.what]] : parts;
 }
 
 /** The end of a sentence about a wait: its timeout, and the property that sets it. */

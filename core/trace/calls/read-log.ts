@@ -43,41 +43,44 @@ export async function readRecords(
   inspect: HostInspector,
   hosts: readonly { readonly index: number; readonly name: string }[],
 ): Promise<HostRecords[]> {
-  const all: HostRecords[] = [];
+  const hostRecords: HostRecords[] = [];
   for (const { index, name } of hosts) {
     const records = (await inspect(index, { kind: 'call-log' })) as CallRecords | null;
-    if (records) all.push({ ...records, host: name });
+    if (records) hostRecords.push({ ...records, host: name });
   }
-  return all;
+  return hostRecords;
 }
 
 export function joinRecords(
-  all: readonly HostRecords[],
+  hostRecords: readonly HostRecords[],
   endUs: number,
   options: ReadOptions = {},
 ): CallLog {
   const placeOf = displayedPlaces();
   const isInTime = ({ timeUs }: { timeUs: number }) => timeUs < endUs;
-  const prints = all.flatMap(({ host, prints }) =>
+  const prints = hostRecords.flatMap(({ host, prints }) =>
     prints.filter(isInTime).map(({ timeUs, pid, program, level, text, source }) => {
       const place = source && { place: placeOf(source) };
       return { timeMs: timeUs / 1_000, host, role: program, pid, level, text, ...place };
     }),
   );
 
-  const events = all.flatMap(({ host, events }) =>
+  const events = hostRecords.flatMap(({ host, events }) =>
     events.filter(isInTime).map(({ timeUs, pid, sequence, kind, source }) => {
       return { timeMs: timeUs / 1_000, host, pid, sequence, kind, place: placeOf(source) };
     }),
   );
 
   const dropped = {
-    calls: all.reduce((sum, { droppedCalls }) => sum + droppedCalls, 0),
-    untilMs: all.reduce((last, { droppedUntilUs }) => Math.max(last, droppedUntilUs / 1_000), 0),
+    calls: hostRecords.reduce((sum, { droppedCalls }) => sum + droppedCalls, 0),
+    untilMs: hostRecords.reduce(
+      (last, { droppedUntilUs }) => Math.max(last, droppedUntilUs / 1_000),
+      0,
+    ),
   };
 
   return {
-    calls: joinCalls(all, endUs, placeOf, options),
+    calls: joinCalls(hostRecords, endUs, placeOf, options),
     console: prints.sort((a, b) => a.timeMs - b.timeMs),
     events: events.sort((a, b) => a.timeMs - b.timeMs),
     ...(dropped.calls > 0 && { dropped }),
@@ -100,18 +103,18 @@ export function withLatestCalls(log: CallLog, maxCalls: number): CallLog {
 }
 
 function joinCalls(
-  all: readonly HostRecords[],
+  hostRecords: readonly HostRecords[],
   endUs: number,
   placeOf: PlaceOf,
   { withValues, withRpcArguments, isUnmasked }: ReadOptions,
 ): CallWithValues[] {
   const listeners = new Map<string, RecordedListener[]>();
-  for (const { host, listeners: ofHost } of all) {
-    for (const listener of ofHost.filter(({ sinceUs }) => sinceUs < endUs))
+  for (const { host, listeners: hostListeners } of hostRecords) {
+    for (const listener of hostListeners.filter(({ sinceUs }) => sinceUs < endUs))
       getOrCreate(listeners, `${host}:${listener.port}`, () => []).push(listener);
   }
 
-  const calls = all.flatMap(({ host, calls }) =>
+  const calls = hostRecords.flatMap(({ host, calls }) =>
     calls
       .filter(({ startUs }) => startUs < endUs)
       .sort((a, b) => a.number - b.number)

@@ -152,9 +152,9 @@ function scoreOf(streak: Streak, sources: RankSources): number {
       : 0;
   }
 
-  const ofFault = isHit(last, sources) ? WEIGHT.trigger * Math.max(link, LINK.affected) : 0;
+  const faultScore = isHit(last, sources) ? WEIGHT.trigger * Math.max(link, LINK.affected) : 0;
   const share = last.method === 'connect' && last.outcome !== 'error' ? HANDSHAKE_SHARE : 1;
-  return share * Math.max(ofFault, weightOf(streak, caller, sources) * link);
+  return share * Math.max(faultScore, weightOf(streak, caller, sources) * link);
 }
 
 /** Classifies a streak. The first rule that applies wins. */
@@ -233,9 +233,9 @@ function linkOf(streak: Streak, caller: Subject | undefined, sources: RankSource
   // Failed calls to a daemon that is down or has not started do not explain why it is, so they do not count against it.
   const isOwnFailure =
     (call.outcome !== 'refused' || isLeftOut(streak)) && !isToDown(call, sources);
-  const ofCallee = callee && isOwnFailure ? callee.link - 1 : 0;
-  const ofDaemon = sources.isDaemon(call.from.role!) ? LINK.none : 0;
-  return Math.max(caller?.link ?? 0, ofCallee, ofDaemon);
+  const calleeLink = callee && isOwnFailure ? callee.link - 1 : 0;
+  const leastLink = sources.isDaemon(call.from.role!) ? LINK.none : 0;
+  return Math.max(caller?.link ?? 0, calleeLink, leastLink);
 }
 
 function isOngoing({ calls, pauseMs = 0 }: Streak, untilMs: number): boolean {
@@ -261,17 +261,17 @@ function isHit({ from, startMs, endMs = Infinity }: LoggedCall, { hits }: RankSo
  */
 function lastAnswered(
   subject: Subject,
-  all: readonly LoggedCall[],
+  log: readonly LoggedCall[],
   sources: RankSources,
 ): Candidate[] {
   const { actedMs, isStuck, link, role } = subject;
   if (!sources.isDaemon(role) || (actedMs === undefined && !isStuck)) return [];
 
-  const own = all.filter(
+  const ownCalls = log.filter(
     ({ from, place, endMs = Infinity }) =>
       place && isSame(from, subject) && endMs <= (actedMs ?? sources.endMs),
   );
-  const last = maxBy(own.toReversed(), ({ endMs }) => endMs!);
+  const last = maxBy(ownCalls.toReversed(), ({ endMs }) => endMs!);
   if (!last || isFailed(last)) return [];
   if (actedMs !== undefined) {
     const weight = last.endMs === actedMs ? WEIGHT.trigger : WEIGHT.idle;
@@ -282,8 +282,8 @@ function lastAnswered(
   if (!isPolling && sources.waiting.some((daemon) => isSame(daemon, subject))) return [];
 
   // A call that began later may have ended earlier, and in another way.
-  const same = own
-    .slice(0, own.indexOf(last) + 1)
+  const same = ownCalls
+    .slice(0, ownCalls.indexOf(last) + 1)
     .filter((call) => purposeKey(call) === purposeKey(last));
   const isOther = (call: LoggedCall) =>
     isFailed(call) || call.to.host !== last.to.host || call.from.pid !== last.from.pid;

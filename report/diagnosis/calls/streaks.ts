@@ -34,12 +34,12 @@ const LONG_WAIT_FACTOR = 3;
 export function findStreaks(calls: readonly LoggedCall[], periods: RunPeriods): Streak[] {
   const requests = calls.filter(({ isNotification }) => !isNotification);
   const routine = routineErrors(requests, periods);
-  const ofCallers = groupBy(
+  const callsByCaller = groupBy(
     requests,
     (call) => `${call.from.host} ${call.from.role} ${purposeKey(call)}`,
   );
   return [
-    ...ofCallers.flatMap((same) => failedStreaks(same, routine)),
+    ...callsByCaller.flatMap((same) => failedStreaks(same, routine)),
     ...longWaits(requests, periods),
   ].filter(({ calls }) => (calls.at(-1)!.endMs ?? periods.endMs) >= periods.healthyUntilMs);
 }

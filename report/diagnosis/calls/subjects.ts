@@ -158,12 +158,14 @@ function hostAndRole(
 function serversOf(subjects: readonly Subject[], calls: readonly LoggedCall[]): Subject[] {
   return subjects.flatMap((subject) => {
     const { actedMs = Infinity, sinceMs = 0 } = subject;
-    const own = calls.filter(
+    const ownCalls = calls.filter(
       ({ from, to, startMs }) =>
         isSame(from, subject) && to.pid !== undefined && startMs >= sinceMs,
     );
-    const answer = own.find(({ endMs, outcome }) => endMs === actedMs && outcome === 'answered');
-    const last = answer ?? own.findLast(({ startMs }) => startMs <= actedMs);
+    const answer = ownCalls.find(
+      ({ endMs, outcome }) => endMs === actedMs && outcome === 'answered',
+    );
+    const last = answer ?? ownCalls.findLast(({ startMs }) => startMs <= actedMs);
     if (!last?.to.role) return [];
 
     const server = { host: last.to.host, role: last.to.role };
@@ -179,9 +181,9 @@ function serversOf(subjects: readonly Subject[], calls: readonly LoggedCall[]): 
  * Merges the entries for the same host and role. Each field comes from the most strongly linked entry that has it.
  * Among equal links the earlier entry wins, so the order matters.
  */
-function mergeSubjects(all: readonly Subject[]): Subject[] {
+function mergeSubjects(subjects: readonly Subject[]): Subject[] {
   const merged = new Map<string, Subject>();
-  for (const subject of all.toSorted((a, b) => b.link - a.link)) {
+  for (const subject of subjects.toSorted((a, b) => b.link - a.link)) {
     const key = `${subject.host} ${subject.role}`;
     merged.set(key, { ...subject, ...merged.get(key) });
   }

@@ -194,10 +194,10 @@ function logFact({ log }: ErrorsSection): ReportFact | undefined {
 function stackFact({ detail }: ErrorsSection): ReportFact | undefined {
   if (!detail) return undefined;
   const lines = detail.split('\n').map((line) => line.trim());
-  const first = lines.findIndex((line) => line.startsWith('at '));
+  const topFrame = lines.findIndex((line) => line.startsWith('at '));
   // If the top frame is in a package or a built-in function, keep the next one too, which is the user's code.
   const isForeign =
-    lines[first]?.endsWith('(<anonymous>)') || lines[first + 1]?.startsWith(CALLER_FRAME);
-  const gist = first < 0 ? undefined : lines.slice(0, first + (isForeign ? 2 : 1)).join('\n');
+    lines[topFrame]?.endsWith('(<anonymous>)') || lines[topFrame + 1]?.startsWith(CALLER_FRAME);
+  const gist = topFrame < 0 ? undefined : lines.slice(0, topFrame + (isForeign ? 2 : 1)).join('\n');
   return { kind: 'stack', priority: 'essential', text: detail, gist };
 }

@@ -45,15 +45,15 @@ function outageFacts(outage: OutageResult): ReportFact[] {
   const text = isOpen
     ? msg`[report-still-unserved] ${workload}: ${subject} is still unserved after ${length}`
     : msg`[report-unserved] ${workload}: ${subject} went unserved for ${length}, from ${formatTimestamp(fromMs)} s`;
-  const rest = outageRemainder(outage);
+  const remainder = outageRemainder(outage);
 
   return compact<ReportFact>([
     { kind: 'outage', priority: 'high', text },
     ...timeoutFacts(spent),
-    rest && {
+    remainder && {
       kind: 'outage',
       priority: 'detail',
-      text: msg`[report-remainder] ${duration(rest.ms)} in retry delays and processing time`,
+      text: msg`[report-remainder] ${duration(remainder.ms)} in retry delays and processing time`,
     },
   ]);
 }
