@@ -226,7 +226,7 @@ export class CauseAnalyzer {
     const plugin = this.history.pluginOf(member.change);
     const isMaster = (role: string) => health.isMaster(role);
 
-    const masters = this.membersOf(health.rolesOf(plugin).filter(isMaster));
+    const masters = health.mastersOf(plugin);
     const isWorker = !isMaster(member.program);
     const partners = isWorker ? [member] : masters.filter(({ lane }) => lane === member.lane);
 
@@ -384,10 +384,6 @@ export class CauseAnalyzer {
     if (!activeFault) return [];
     const effect = activeFault.effects.find((record) => record.lane === lane);
     return [effect ? this.reactionChain(effect) : { events: [activeFault.step] }];
-  }
-
-  private membersOf(roles: readonly string[]): DaemonStatus[] {
-    return roles.flatMap((role) => this.health.members(role));
   }
 }
 

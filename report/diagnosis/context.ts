@@ -2,7 +2,7 @@
 
 import type { HostCondition } from '../../core/result/failure-facts.ts';
 import type { EndedRun } from '../../core/runner/run-explainer.ts';
-import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import type { RecordOf } from '../../core/simulator/kernel/trace.ts';
 import type { FailureDraft } from '../../core/timeline/outcome.ts';
 import { type CauseSources, readHostRecords } from './causes.ts';
 import { readConditions } from './conditions.ts';
@@ -17,7 +17,7 @@ export interface FailureContext extends EndedRun, CauseSources {
   readonly draft: FailureDraft;
   readonly conditions: readonly HostCondition[];
   /** The timers that still wait for a silenced peer, each as the event that its expiry would be. */
-  readonly runningTimeouts: readonly TraceRecord[];
+  readonly runningTimeouts: readonly RecordOf<'process/timed-out'>[];
   /** The plugins whose daemons can bear on the failed check; undefined if any can. */
   readonly relevantPlugins: ReadonlySet<string> | undefined;
 }

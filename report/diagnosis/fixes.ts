@@ -10,6 +10,7 @@ import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
 import { failedWorkloads } from './failed-programs.ts';
 import { startOrderHint } from './start-order.ts';
 import type { SymptomSources } from './symptoms.ts';
+import type { TraceIndex } from './trace-index.ts';
 import { unformedServiceHint } from './unformed-service.ts';
 
 export function fixFor(
@@ -33,33 +34,38 @@ function singlePointHint(
   runner: TimelineRunner,
   { history, usage }: SymptomSources,
 ): Text | undefined {
+  const neededRoles = usage.programsBehind(waitingWorkloads(draft, runner));
+  const guessedRoles = runner.scenario.cluster.unsettled?.guessedRoles ?? [];
+  const points = lostSinglePoints(runner, history).filter(({ role }) => neededRoles.includes(role));
+
+  const hints = points.map((point) =>
+    guessedRoles.includes(point.role)
+      ? msg`[guessed-single-point] Quorate guessed which hosts run ${point.role}, so your cluster may survive this. List each host's \`daemons\` in the cluster file.`
+      : messageAt(point, 'advice'),
+  );
+  return joinTexts(hints, ' ') || undefined;
+}
+
+/** The single points of failure on the hosts that faults have hit, if their daemons are still down. */
+function lostSinglePoints(runner: TimelineRunner, history: TraceIndex) {
   const { scenario, registry, view, timeline, faultState } = runner;
-  const needed = usage.programsBehind(waitingWorkloads(draft, runner));
+  const faultyHosts = unique([...faultState.injected.values()].flatMap(({ hosts }) => hosts));
 
   const isLostToFault = (host: string, program: string) => {
-    const last = history.changesOf({ lane: timeline.laneOf(host), program }).at(-1);
+    const lastChange = history.changesOf({ lane: timeline.laneOf(host), program }).at(-1);
     const works = view
       .running(program)
       .some((process) => process.host === host && !process.stopped);
-    return !works && last !== undefined && !history.exitedWithError(last);
+    return !works && lastChange !== undefined && !history.exitedWithError(lastChange);
   };
 
-  const faultyHosts = unique([...faultState.injected.values()].flatMap(({ hosts }) => hosts));
-  const points = faultyHosts.flatMap((faulty) =>
+  return faultyHosts.flatMap((faulty) =>
     findSinglePoints(
       scenario.cluster,
       registry,
       (host, role) => host === faulty && isLostToFault(host, role),
     ),
   );
-  const hints = points
-    .filter(({ role }) => needed.includes(role))
-    .map((point) =>
-      scenario.cluster.unsettled?.guessedRoles.includes(point.role)
-        ? msg`[guessed-single-point] Quorate guessed which hosts run ${point.role}, so your cluster may survive this. List each host's \`daemons\` in the cluster file.`
-        : messageAt(point, 'advice'),
-    );
-  return joinTexts(hints, ' ') || undefined;
 }
 
 /** The programs of the failed workloads that have not recovered: a process has failed, or an outage has not ended. */

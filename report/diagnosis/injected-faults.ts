@@ -1,6 +1,8 @@
 /** Lists the injected faults of a run: which processes each one hit, and for how long. */
 
+import type { HostPlan } from '../../core/plugin/cluster-plan.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
+import type { LinkRule } from '../../core/simulator/host/network/links.ts';
 import { hostOfLane } from '../../core/simulator/kernel/host-lanes.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import { affectedHosts } from '../../core/timeline/view/affected-hosts.ts';
@@ -35,8 +37,6 @@ export function findInjectedFaults(history: TraceIndex): InjectedFault[] {
   const healings = trace.filter(({ kind }) => kind === 'timeline/healed');
   const effects = trace.filter(({ kind }) => EFFECTS.has(kind));
   const roots = new Map(effects.map((effect) => [effect, origins.reactions(effect).at(-1)]));
-  const runsDaemons = (names: readonly string[]) =>
-    cluster.hosts.some(({ name, roles }) => roles.length > 0 && names.includes(name));
 
   return trace.filter(isFault).flatMap((begin): InjectedFault | [] => {
     const id = begin.data.id;
@@ -46,14 +46,7 @@ export function findInjectedFaults(history: TraceIndex): InjectedFault[] {
     if (!step || !injected || rules?.every((rule) => !canCauseTimeout(rule, MIN_TIMEOUT_MS)))
       return [];
 
-    const hosts = affectedHosts(id, sources);
-    const { programs } = injected;
-    // Lane 0 is the timeline, so hosts start at lane 1. A fault that names no programs hits all programs on its hosts.
-    const hits = ({ lane, program }: HostProgram) =>
-      hosts.includes(hostOfLane(cluster.hosts, lane)?.name ?? '') &&
-      (programs.length === 0 || programs.includes(program));
-    // A rule without ports covers the whole link. Blocking only some ports does not count as a cut here.
-    const cuts = rules?.filter(({ cut, ports }) => cut && ports.length === 0) ?? [];
+    const cuts = rules?.filter(cutsAllPorts) ?? [];
     const end = healings.find(({ data }) => data.id === id);
 
     return {
@@ -63,11 +56,33 @@ export function findInjectedFaults(history: TraceIndex): InjectedFault[] {
       isHealable: lastsUntilHealed(id, sources),
       affectsLinks: rules !== undefined,
       cutsLinks: cuts.length > 0,
-      separatesDaemons: cuts.some(({ from, to }) => runsDaemons(from) && runsDaemons(to)),
+      separatesDaemons: cuts.some((cut) => isBetweenDaemons(cut, cluster.hosts)),
       effects: effects.filter((effect) => roots.get(effect) === step),
-      hits,
+      hits: matcherOfTargets(affectedHosts(id, sources), injected.programs, cluster.hosts),
     };
   });
+}
+
+function cutsAllPorts({ cut, ports }: LinkRule): boolean {
+  return Boolean(cut) && ports.length === 0;
+}
+
+function isBetweenDaemons({ from, to }: LinkRule, hosts: readonly HostPlan[]): boolean {
+  const servers = hosts.filter(({ roles }) => roles.length > 0);
+  return (
+    servers.some(({ name }) => from.includes(name)) && servers.some(({ name }) => to.includes(name))
+  );
+}
+
+/** A fault that names no programs hits all programs on its hosts. */
+function matcherOfTargets(
+  hitHosts: readonly string[],
+  hitPrograms: readonly string[],
+  hosts: readonly HostPlan[],
+): InjectedFault['hits'] {
+  return ({ lane, program }) =>
+    hitHosts.includes(hostOfLane(hosts, lane)?.name ?? '') &&
+    (hitPrograms.length === 0 || hitPrograms.includes(program));
 }
 
 export function isInForce({ isHealable, to }: InjectedFault): boolean {

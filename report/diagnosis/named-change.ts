@@ -46,14 +46,12 @@ export function changeNamedBy(
  * count only if a step has set the property on the client's host.
  */
 export function lineNaming(
-  { key, value = '', path, step, lane }: RecordedChange,
+  change: RecordedChange,
   { kind, text, actor }: Pick<Symptom, 'kind' | 'text' | 'actor'>,
 ): string | undefined {
-  const names =
-    key === undefined ? [path, baseName(path)] : value.split(/\s*,\s*/).map(withoutFileScheme);
-  const hasName = (line: string, name: string) =>
-    COMPOUND_NAME.test(name) && (name.startsWith('/') ? hasPath : hasToken)(normalized(line), name);
+  const { key, value = '', path, step, lane } = change;
   const isOwnSetting = key !== undefined && step !== undefined && lane === actor.lane;
+  const names = kind !== 'client' || isOwnSetting ? compoundNamesOf(change) : [];
 
   return text
     .split('\n')
@@ -61,8 +59,18 @@ export function lineNaming(
       (line) =>
         hasToken(line, key ?? `${baseName(path)} file`) ||
         (value !== '' && line.includes(`"${value}"`)) ||
-        ((kind !== 'client' || isOwnSetting) && names.some((name) => hasName(line, name))),
+        names.some((name) => hasName(normalized(line), name)),
     );
+}
+
+function compoundNamesOf({ key, value = '', path }: RecordedChange): string[] {
+  const names =
+    key === undefined ? [path, baseName(path)] : value.split(/\s*,\s*/).map(withoutFileScheme);
+  return names.filter((name) => COMPOUND_NAME.test(name));
+}
+
+function hasName(line: string, name: string): boolean {
+  return name.startsWith('/') ? hasPath(line, name) : hasToken(line, name);
 }
 
 function withoutFileScheme(value: string): string {

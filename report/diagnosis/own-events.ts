@@ -1,6 +1,6 @@
 /** What the user's own roles did between the faults and the failure. The author knows the fault, but not the reaction. */
 
-import { groupBy, unique } from '../../core/base/util/lists.ts';
+import { groupBy, unique, uniqueBy } from '../../core/base/util/lists.ts';
 import type { OwnEvent } from '../../core/result/failure.ts';
 import type { CauseLink } from '../../core/result/failure-facts.ts';
 import { mayBeTruncated } from '../../core/simulator/host/records/log-warnings.ts';
@@ -24,36 +24,44 @@ export async function ownEvents(
   sources: SymptomSources,
   timelineStartUs: number,
 ): Promise<OwnEvent[]> {
-  const { history } = sources;
-  const { cluster, trace } = history.sources;
-  const daemons = cluster.hosts.flatMap(({ index: lane, roles }) =>
+  const daemons = daemonsOfUser(explainer);
+  if (daemons.length === 0) return [];
+
+  const sinceUs = sources.history.sources.trace.find(isFault)?.time ?? timelineStartUs;
+  const warnings: CauseLink[] = [];
+  for (const daemon of daemons) warnings.push(...(await warningsOf(daemon, sinceUs, sources)));
+
+  return [
+    ...latestAs('fault', firedFaults(explainer)),
+    ...latestAs('event', rareEvents(explainer, sinceUs, sources)),
+    ...latestAs('warning', warnings),
+  ].sort(byTime);
+}
+
+function daemonsOfUser(explainer: Explainer): HostProgram[] {
+  return explainer.history.sources.cluster.hosts.flatMap(({ index: lane, roles }) =>
     unique(roles)
       .filter((role) => explainer.isUsersRole(role))
       .map((program) => ({ lane, program })),
   );
-  if (daemons.length === 0) return [];
+}
 
-  const begins = trace.filter(isFault);
-  const sinceUs = begins[0]?.time ?? timelineStartUs;
-  const faults = groupBy(begins, ({ data }) => data.id).flatMap(([begin]) => {
-    const step = history.origins.stepOfFault(begin!.data.id);
-    return step ? { ...explainer.linkTo(step), timeMs: begin!.time / 1_000 } : [];
+/** The step of each fault, at the time when the fault first took effect. */
+function firedFaults(explainer: Explainer): CauseLink[] {
+  const { sources, origins } = explainer.history;
+  const begins = uniqueBy(sources.trace.filter(isFault), ({ data }) => data.id);
+
+  return begins.flatMap(({ data, time }) => {
+    const step = origins.stepOfFault(data.id);
+    return step ? { ...explainer.linkTo(step), timeMs: time / 1_000 } : [];
   });
+}
 
-  const warnings: CauseLink[] = [];
-  for (const daemon of daemons) warnings.push(...(await warningsOf(daemon, sinceUs, sources)));
-
-  const last = (kind: OwnEvent['kind'], links: readonly CauseLink[]) =>
-    links
-      .toSorted(byTime)
-      .slice(-MAX_OF_A_KIND)
-      .map((link) => ({ ...link, kind }));
-
-  return [
-    ...last('fault', faults),
-    ...last('event', rareEvents(explainer, sinceUs, sources)),
-    ...last('warning', warnings),
-  ].sort(byTime);
+function latestAs(kind: OwnEvent['kind'], links: readonly CauseLink[]): OwnEvent[] {
+  return links
+    .toSorted(byTime)
+    .slice(-MAX_OF_A_KIND)
+    .map((link) => ({ ...link, kind }));
 }
 
 function rareEvents(explainer: Explainer, sinceUs: number, sources: SymptomSources): CauseLink[] {

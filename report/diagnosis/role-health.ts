@@ -1,7 +1,6 @@
 /** The health of roles at the end of a run. */
 
-import type { NeededDaemons } from '../../core/plugin/declarations/service.ts';
-import { leadingStates } from '../../core/plugin/declarations/service.ts';
+import { leadingStates, type NeededDaemons } from '../../core/plugin/declarations/service.ts';
 import { masterRoleQuorums } from '../../core/scenario/single-points.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
@@ -56,6 +55,12 @@ export class RoleHealth {
   rolesOf(plugin: string | undefined): string[] {
     const { roles } = this.history.sources.registry;
     return [...roles].flatMap(([name, role]) => (role.plugin === plugin ? name : []));
+  }
+
+  mastersOf(plugin: string | undefined): DaemonStatus[] {
+    return this.rolesOf(plugin)
+      .filter((role) => this.isMaster(role))
+      .flatMap((role) => this.members(role));
   }
 
   isMaster(role: string): boolean {

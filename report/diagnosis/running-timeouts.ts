@@ -1,5 +1,7 @@
 /** Finds the time-outs that daemons still sit out at the end of a run. The trace has only those that expired. */
 
+import { compact } from '../../core/base/util/lists.ts';
+import type { PluginDefinition } from '../../core/plugin/declarations/define.ts';
 import type { PendingTimeout } from '../../core/result/failure.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { Timeout } from '../../core/simulator/host/records/timeout.ts';
@@ -47,12 +49,22 @@ export function timeoutsBeforeTakeover(
     if (!daemon || !isReachable(daemon) || !health.isMaster(program)) return [];
     if (!health.rolesOf(masterPlugin).some((role) => health.isLeaderless(role))) return [];
 
-    // The master's plugin and all that require it, directly or not. The loop also visits the names that it adds.
-    const dependents = new Set([masterPlugin]);
-    for (const needed of dependents)
-      for (const { name, requires } of plugins) if (requires?.[needed ?? '']) dependents.add(name);
+    const dependents = withDependents(masterPlugin, plugins);
     return { record, stops: (plugin) => dependents.has(plugin) };
   });
+}
+
+/** The plugin and all that require it, directly or not. */
+function withDependents(
+  plugin: string | undefined,
+  plugins: readonly PluginDefinition[],
+): Set<string> {
+  const names = new Set(compact([plugin]));
+  // The loop also visits the names that it adds.
+  for (const needed of names) {
+    for (const { name, requires } of plugins) if (requires?.[needed]) names.add(name);
+  }
+  return names;
 }
 
 /** The timeouts after which masters will declare a silent worker dead. Masters poll for this, so no timer shows it. */
@@ -70,17 +82,19 @@ export function workerTimeouts(history: TraceIndex, endUs: number): PendingTimeo
     const sinceUs = silent.isDown ? silent.change.time : silent.activeFault!.from;
 
     // Only a master that has heard from the worker is waiting for it.
-    const masters = health
-      .rolesOf(name)
-      .filter((role) => health.isMaster(role))
-      .flatMap((role) => health.members(role));
-    const knowsWorker = ({ lane, change }: DaemonStatus) =>
-      change.kind !== EVENT_KIND.exited && (history.startOf(lane, change.pid)?.time ?? 0) < sinceUs;
-    if (silent.state === undefined || !masters.some(knowsWorker)) return [];
+    const isAwaited = health
+      .mastersOf(name)
+      .some((master) => hasRunSince(master, sinceUs, history));
+    if (silent.state === undefined || !isAwaited) return [];
 
     // An upper bound: the master may notice up to one polling interval after the limit has passed.
     const remainingMs = (sinceUs - endUs) / 1_000 + limitMs + checkIntervalMs;
     const what = `no heartbeat from a ${silent.program}`;
     return remainingMs > 0 ? { what, key, limitMs, remainingMs } : [];
   });
+}
+
+function hasRunSince({ lane, change }: DaemonStatus, timeUs: number, history: TraceIndex): boolean {
+  const startedUs = history.startOf(lane, change.pid)?.time ?? 0;
+  return change.kind !== EVENT_KIND.exited && startedUs < timeUs;
 }

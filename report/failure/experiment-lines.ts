@@ -33,7 +33,7 @@ function formatLines(lines: readonly ExperimentLine[], style: Style, isVerbose: 
     text: isVerbose ? sanitizeLine(text) : truncate(sanitizeLine(text), MAX_TEXT_WIDTH),
     place: sanitizeLine(english(place)),
   }));
-  const fits = (width: number, place: string) => width + GAP.length + displayWidth(place) <= ROOM;
+
   const short = plain.filter(({ text, place }) => fits(displayWidth(text), place));
   const aligned = Math.max(0, ...short.map(({ text }) => displayWidth(text)));
 
@@ -41,12 +41,21 @@ function formatLines(lines: readonly ExperimentLine[], style: Style, isVerbose: 
     if (fits(aligned, place) && displayWidth(text) <= aligned)
       return style.bold(padEnd(text, aligned)) + GAP + style.dim(place);
 
-    const rows = packLines(text.split(' '), ' ', ROOM - CONTINUED.length).map(
-      (row, at) => (at === 0 ? '' : CONTINUED) + style.bold(row),
-    );
-
-    return fits(displayWidth(rows.at(-1)!), place)
-      ? rows.with(-1, rows.at(-1) + GAP + style.dim(place))
-      : [...rows, CONTINUED + style.dim(place)];
+    return wrapWithPlace(text, place, style);
   });
+}
+
+function wrapWithPlace(text: string, place: string, style: Style): string[] {
+  const rows = packLines(text.split(' '), ' ', ROOM - CONTINUED.length).map(
+    (row, at) => (at === 0 ? '' : CONTINUED) + style.bold(row),
+  );
+
+  const lastRow = rows.at(-1)!;
+  if (fits(displayWidth(lastRow), place)) return rows.with(-1, lastRow + GAP + style.dim(place));
+  return [...rows, CONTINUED + style.dim(place)];
+}
+
+/** Whether a row has room for the place after a text of this width. */
+function fits(textWidth: number, place: string): boolean {
+  return textWidth + GAP.length + displayWidth(place) <= ROOM;
 }

@@ -86,20 +86,28 @@ function inTurns(
   report: FailureReport,
   ...priorities: Priority[]
 ): (Candidate & { turn: number })[] {
-  return TURNS.flatMap((section) => {
-    const facts = section === 'timeline' ? report.timeline.toReversed() : report[section];
-    const effects = facts.flatMap(
-      (parent) => parent.effects?.map((fact) => ({ fact, parent })) ?? [],
-    );
-
-    return [...facts.map((fact) => ({ fact })), ...effects]
+  const candidates = TURNS.flatMap((section) =>
+    candidatesIn(report, section)
       .filter(({ fact }) => priorities.includes(fact.priority))
-      .sort((a, b) => byPriority(a.fact, b.fact))
-      .map((candidate, at) => ({
+      .map((candidate, position) => ({
         ...candidate,
-        turn: at + priorities.indexOf(candidate.fact.priority),
-      }));
-  }).sort((a, b) => a.turn - b.turn);
+        turn: position + priorities.indexOf(candidate.fact.priority),
+      })),
+  );
+
+  return candidates.sort((a, b) => a.turn - b.turn);
+}
+
+/** The facts of a section and their effects, the most important first. */
+function candidatesIn(report: FailureReport, section: Section): Candidate[] {
+  const facts = section === 'timeline' ? report.timeline.toReversed() : report[section];
+  const effects = facts.flatMap(
+    (parent) => parent.effects?.map((fact) => ({ fact, parent })) ?? [],
+  );
+
+  return [...facts.map((fact) => ({ fact })), ...effects].sort((a, b) =>
+    byPriority(a.fact, b.fact),
+  );
 }
 
 class Screen {

@@ -141,20 +141,27 @@ function scoreOf(streak: Streak, sources: RankSources): number {
   );
   const link = linkOf(streak, caller, sources);
 
-  if (streak.isRoutine) {
-    // The cluster had this error from the start, so it is usually noise. It matters if a stuck role keeps repeating the
-    // call, or if no fault was injected, in which case the cluster may never have worked.
-    const isTelling = sources.hasFaults
-      ? caller?.isStuck
-      : link > LINK.affected && caller?.actedMs === undefined;
-    return isTelling && isOngoing(streak, sources.endMs) && streak.answeredBy === 'nobody'
-      ? WEIGHT.hindered * link
-      : 0;
-  }
+  if (streak.isRoutine) return weightOfRoutineError(streak, caller, sources) * link;
 
   const faultScore = isHit(last, sources) ? WEIGHT.trigger * Math.max(link, LINK.affected) : 0;
   const share = last.method === 'connect' && last.outcome !== 'error' ? HANDSHAKE_SHARE : 1;
   return share * Math.max(faultScore, weightOf(streak, caller, sources) * link);
+}
+
+/**
+ * The cluster had this error from the start, so it is usually noise. It matters if a stuck role keeps repeating the
+ * call, or if no fault was injected, in which case the cluster may never have worked.
+ */
+function weightOfRoutineError(
+  streak: Streak,
+  caller: Subject | undefined,
+  sources: RankSources,
+): number {
+  if (streak.answeredBy !== 'nobody' || !isOngoing(streak, sources.endMs)) return WEIGHT.none;
+  if (sources.hasFaults) return caller?.isStuck ? WEIGHT.hindered : WEIGHT.none;
+
+  const isCloselyLinked = linkOf(streak, caller, sources) > LINK.affected;
+  return isCloselyLinked && caller?.actedMs === undefined ? WEIGHT.hindered : WEIGHT.none;
 }
 
 /** Classifies a streak. The first rule that applies wins. */
@@ -281,13 +288,19 @@ function lastAnswered(
   const isPolling = last.endMs! >= sources.endMs - MAX_PAUSE_MS;
   if (!isPolling && sources.waiting.some((daemon) => isSame(daemon, subject))) return [];
 
+  return [{ calls: repeatsUpTo(last, ownCalls), score: WEIGHT.idle * link }];
+}
+
+/** The unbroken series of the same successful request, from one process to one host, that ends with `last`. */
+function repeatsUpTo(last: LoggedCall, calls: readonly LoggedCall[]): LoggedCall[] {
   // A call that began later may have ended earlier, and in another way.
-  const same = ownCalls
-    .slice(0, ownCalls.indexOf(last) + 1)
-    .filter((call) => purposeKey(call) === purposeKey(last));
-  const isOther = (call: LoggedCall) =>
-    isFailed(call) || call.to.host !== last.to.host || call.from.pid !== last.from.pid;
-  return [{ calls: same.slice(same.findLastIndex(isOther) + 1), score: WEIGHT.idle * link }];
+  const upToLast = calls.slice(0, calls.indexOf(last) + 1);
+  const requests = upToLast.filter((call) => purposeKey(call) === purposeKey(last));
+
+  const lastBreak = requests.findLastIndex(
+    (call) => isFailed(call) || call.to.host !== last.to.host || call.from.pid !== last.from.pid,
+  );
+  return requests.slice(lastBreak + 1);
 }
 
 /** Equal for the same request by the same role, on any host and with any result. */
