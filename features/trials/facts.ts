@@ -8,6 +8,7 @@ import type { Failure } from '../../core/result/failure.ts';
 import type { OutageResult } from '../../core/result/outage.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
 import type { CommandResult } from '../../core/result/step.ts';
+import { sectionsOf } from '../../report/diagnosis/released-fields.ts';
 import type { Plain } from './yaml-text.ts';
 
 /** When a scenario checks that the service works. */
@@ -20,7 +21,8 @@ export function extractFailureFacts(
   noRecovery?: Phase,
 ): FailureFacts {
   const { failure, steps, workloads, measures, warnings = [] } = result;
-  const { violations = [], outages = [], causes = [], timeouts = [] } = failure ?? {};
+  const { violations = [], outages = [], timeouts = [] } = failure ?? {};
+  const causes = failure ? sectionsOf(failure).cause.chain : [];
   const step = steps.find(({ path, passed }) => path === failure?.step && !passed)?.name;
   const [daemon] = violationsOfKind(violations, 'daemon');
   const failedWorkload = findFailedWorkload(workloads, violations);

@@ -3,6 +3,7 @@
 import { compact, groupBy } from '../../../core/base/util/lists.ts';
 import type { Failure } from '../../../core/result/failure.ts';
 import type { CommandResult, StepResult } from '../../../core/result/step.ts';
+import { sectionsOf } from '../../../report/diagnosis/released-fields.ts';
 import { humanDuration } from '../../../report/text/units.ts';
 import { isUndecided, outputLines } from '../../trials/facts.ts';
 import { fatalAbort, type Harm } from '../../trials/harm.ts';
@@ -255,7 +256,7 @@ function crashProblem(failure: Failure, trial: RehearsalTrial): RehearsalProblem
   const abort = fatalAbort(trial.result);
   if (!abort) return undefined;
 
-  const causes = failure.causes.filter(({ process }) => process === abort.role);
+  const causes = sectionsOf(failure).cause.chain.filter(({ process }) => process === abort.role);
   return {
     step: createStepLookup(trial)(abort.atMs),
     kind: 'crash',
