@@ -13,7 +13,7 @@ export const RUN_EXPLAINER: RunExplainer = {
   explainWaits: ({ runner, reader }, failure) => explainWaits(runner, reader, failure),
   withAwaitedTimeouts: (steps, { reader }) => withAwaitedTimeouts(steps, explainerOf(reader)),
   spentLimits: ({ runner, reader, annotations }) =>
-    spentLimits(explainerOf(reader).history, annotations, runner.registry),
+    spentLimits(explainerOf(reader).traceIndex, annotations, runner.registry),
 
   causesOfLastChange(reader, lanes) {
     const explainer = explainerOf(reader);

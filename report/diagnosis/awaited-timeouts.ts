@@ -30,10 +30,10 @@ export function awaitedTimeouts(
 ): RecordOf<'process/timed-out'>[] {
   if (!step.passed || step.setup || !WAITING_VERBS.includes(step.verb)) return [];
 
-  const { history } = explainer;
+  const { traceIndex } = explainer;
   const isDuring = ({ time }: TraceRecord) =>
     time / 1_000 > step.startMs && time / 1_000 <= step.endMs;
-  const events = history.sources.trace.filter(isDuring);
+  const events = traceIndex.sources.trace.filter(isDuring);
   const passed = events.findLast(
     ({ kind, data }) => kind === 'timeline/passed' && data.path === step.path,
   );
@@ -41,9 +41,9 @@ export function awaitedTimeouts(
   // A retried command and a check with `for` pass on a timer, so their recorded causes do not lead to the takeover that
   // they waited for. Follow the causes of the step's last takeover too.
   const isIndirect = step.verb === 'run' || step.heldForMs !== undefined;
-  const takeover = isIndirect ? events.findLast((event) => history.takesLead(event)) : undefined;
+  const takeover = isIndirect ? events.findLast((event) => traceIndex.takesLead(event)) : undefined;
 
-  return unique([passed, takeover].flatMap((end) => history.origins.chain(end)))
+  return unique([passed, takeover].flatMap((end) => traceIndex.origins.chain(end)))
     .filter((event) => event.kind === EVENT_KIND.timeout)
     .filter((timeout) => isDuring(timeout) && limitMsOf(timeout) >= MIN_TIMEOUT_MS)
     .sort((a, b) => a.time - b.time);
@@ -58,7 +58,7 @@ function linksTo(
     const last = same.at(-1)!;
     const link = explainer.linkTo(last);
     // A session expires on the server, but its owner has the property that sets the timeout.
-    const { key = '' } = describeTimeout(last, explainer.history);
+    const { key = '' } = describeTimeout(last, explainer.traceIndex);
 
     return {
       ...link,

@@ -26,18 +26,19 @@ const MAX_LIVELOCK_GAP_US = 100_000;
  * the actor's own. The walk ends at the first event with an obstacle, and counts only if that obstacle lasts.
  */
 export function blockedAttempts(
-  history: TraceIndex,
+  traceIndex: TraceIndex,
   actor: HostProgram,
   since = 0,
 ): BlockedAttempt[] {
-  const { origins, disturbances, sources } = history;
+  const { origins, disturbances, sources } = traceIndex;
   // Count non-daemon processes on the same host as part of the attempt, since the daemon may run scripts.
   const isOwn = (record: TraceRecord) =>
-    history.isEventOf(record, actor) || (record.lane === actor.lane && !history.isDaemon(record));
+    traceIndex.isEventOf(record, actor) ||
+    (record.lane === actor.lane && !traceIndex.isDaemon(record));
 
   return sources.trace.flatMap((record) => {
-    if (record.time < since || !history.isEventOf(record, actor)) return [];
-    if (history.importanceOf(record) !== 'high') return [];
+    if (record.time < since || !traceIndex.isEventOf(record, actor)) return [];
+    if (traceIndex.importanceOf(record) !== 'high') return [];
 
     const attempt: TraceRecord[] = [];
     let event: TraceRecord | undefined = record;
@@ -56,13 +57,13 @@ export function blockedAttempts(
  * Ignores attempts that consist only of time-outs, since many daemons also wait for peers that they do not need.
  */
 export function retriedAttempt(
-  history: TraceIndex,
+  traceIndex: TraceIndex,
   actor: HostProgram,
 ): BlockedAttempt | undefined {
   const isAction = (record: TraceRecord) =>
-    history.importanceOf(record) === 'high' && record.kind !== EVENT_KIND.timeout;
-  const actions = history.sources.trace.filter(
-    (record) => history.isEventOf(record, actor) && isAction(record),
+    traceIndex.importanceOf(record) === 'high' && record.kind !== EVENT_KIND.timeout;
+  const actions = traceIndex.sources.trace.filter(
+    (record) => traceIndex.isEventOf(record, actor) && isAction(record),
   );
 
   // An attempt was retried if the process's next action is of a kind that it had already performed between the
@@ -74,15 +75,15 @@ export function retriedAttempt(
     return actions.some(isSame);
   };
 
-  const retried = blockedAttempts(history, actor).filter(
+  const retried = blockedAttempts(traceIndex, actor).filter(
     (blocked) => isAction(blocked.attempt[0]!) && isRetried(blocked),
   );
   return maxBy(retried.reverse(), ({ attempt }) => attempt.length);
 }
 
 /** Returns the last event of the livelocked process, which need not be the process that hit the limit. */
-export function findLivelockEvent(history: TraceIndex, limit: TraceRecord): TraceRecord {
-  const last = history.sources.trace
+export function findLivelockEvent(traceIndex: TraceIndex, limit: TraceRecord): TraceRecord {
+  const last = traceIndex.sources.trace
     .filter(({ time }) => time <= limit.time)
     .slice(-LIVELOCK_WINDOW);
   const counts = new Map<string, number>();

@@ -23,7 +23,7 @@ export async function daemonHealth(
       const daemon = { lane: host.index, program: role };
       const state = brokenState(runner, host, role);
       if (state === undefined) healthy++;
-      else if (state === 'gone' && sources.history.changesOf(daemon).length === 0) unstarted++;
+      else if (state === 'gone' && sources.traceIndex.changesOf(daemon).length === 0) unstarted++;
       else {
         const nextStart = runner.supervisor.nextStartOf(host, role);
         const reason = await reasonOf(daemon, state, sources);
@@ -50,14 +50,14 @@ async function reasonOf(
   state: string,
   sources: SymptomSources,
 ): Promise<Pick<BrokenDaemon, 'error' | 'ending'>> {
-  const { history, usage } = sources;
-  const last = history.changesOf(daemon).at(-1);
+  const { traceIndex, usage } = sources;
+  const last = traceIndex.changesOf(daemon).at(-1);
   const hasEnded = state === 'gone' && last?.kind === EVENT_KIND.exited;
-  const ending = hasEnded ? endingOf(last, history, usage) : undefined;
+  const ending = hasEnded ? endingOf(last, traceIndex, usage) : undefined;
   // What a daemon logs while it shuts down on request is not why it is gone.
   const error = ending?.signal ? undefined : await lastErrorOf(daemon, sources);
   // The role last ran as a command, such as a format. That clean exit does not explain why the daemon is missing.
-  if (!error && hasEnded && !ending?.signal && history.endsCommand(last)) return {};
+  if (!error && hasEnded && !ending?.signal && traceIndex.endsCommand(last)) return {};
   return { ...(error && !error.isVague && { error: error.message }), ...(ending && { ending }) };
 }
 

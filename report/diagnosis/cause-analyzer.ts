@@ -48,11 +48,11 @@ export class CauseAnalyzer {
   private readonly health: RoleHealth;
 
   constructor(
-    private readonly history: TraceIndex,
+    private readonly traceIndex: TraceIndex,
     private readonly end: number,
   ) {
-    this.faults = findInjectedFaults(history);
-    this.health = new RoleHealth(history, this.faults);
+    this.faults = findInjectedFaults(traceIndex);
+    this.health = new RoleHealth(traceIndex, this.faults);
   }
 
   /**
@@ -63,12 +63,12 @@ export class CauseAnalyzer {
   diagnose(record: TraceRecord): Diagnosis {
     const { kind } = record;
     if (kind === WORKLOAD_KIND.verified || kind === WORKLOAD_KIND.measured)
-      return this.withLostWrites({ events: [record] }, this.history.countedBy(record)?.time);
-    if (this.history.sources.registry.workloads.has(this.history.programOf(record)))
+      return this.withLostWrites({ events: [record] }, this.traceIndex.countedBy(record)?.time);
+    if (this.traceIndex.sources.registry.workloads.has(this.traceIndex.programOf(record)))
       return this.diagnoseOperation(record);
 
-    const member = this.health.member(this.history.actorOf(record));
-    if (member?.change.time !== record.time || !this.history.changes.has(record))
+    const member = this.health.member(this.traceIndex.actorOf(record));
+    if (member?.change.time !== record.time || !this.traceIndex.changes.has(record))
       return this.withLostWrites(this.reactionChain(record));
     if (!this.isStuck(member)) return this.diagnoseState(record, member);
 
@@ -84,7 +84,7 @@ export class CauseAnalyzer {
    * With `peers`, only their services count. `error` is what the failed command printed.
    */
   diagnoseCluster(peers?: readonly HostProgram[], error = ''): Diagnosis | undefined {
-    const { registry } = this.history.sources;
+    const { registry } = this.traceIndex.sources;
     const called = peers?.map(({ program }) => registry.roles.get(program)?.plugin);
     const plugins = registry.plugins.filter(({ name }) => called?.includes(name) ?? true);
     const roles = plugins.flatMap(({ name }) => this.health.brokenRoles(name));
@@ -93,19 +93,19 @@ export class CauseAnalyzer {
 
   /** The events that broke a service on which the program of `record` depends. They need not be its cause. */
   eventsOfDependencies(record: TraceRecord): TraceRecord[] {
-    const roles = this.health.brokenDependencies(this.history.pluginOf(record));
+    const roles = this.health.brokenDependencies(this.traceIndex.pluginOf(record));
     return this.diagnoseBrokenRoles(roles, '')?.parts.flatMap(({ events }) => events) ?? [];
   }
 
   /** Whether other steps have broken a role that the program of `record` needs, so that it might fail without `step` too. */
   isBrokenWithout(step: TraceRecord, record: TraceRecord): boolean {
-    const { history, health } = this;
-    const plugin = history.pluginOf(record);
+    const { traceIndex, health } = this;
+    const plugin = traceIndex.pluginOf(record);
     const roles = [...health.brokenRoles(plugin), ...health.brokenDependencies(plugin)];
     const endsAtOtherStep = (events: readonly TraceRecord[]) =>
       events.at(-1)?.kind === STEP_KIND && events.at(-1) !== step && this.isExplained(events);
     const isDownByOtherStep = ({ isDown, change }: DaemonStatus) =>
-      isDown && endsAtOtherStep(history.origins.reactions(change));
+      isDown && endsAtOtherStep(traceIndex.origins.reactions(change));
     return roles.some(
       (role) =>
         (!health.isAuxiliary(role) && health.hasTooFewWithout(role, isDownByOtherStep)) ||
@@ -127,23 +127,23 @@ export class CauseAnalyzer {
   /** Whether the chain reaches a crash, a fault or a command, and not just the cluster's startup or a `heal` step. */
   private isExplained(events: readonly TraceRecord[]): boolean {
     const root = events.at(-1);
-    if (events.some((event) => this.history.failed(event))) return true;
+    if (events.some((event) => this.traceIndex.failed(event))) return true;
     if (root?.kind !== STEP_KIND) return false;
     const path = root.data.path;
-    return !isSetupPath(path) && this.history.sources.stepAt(path)?.verb !== 'heal';
+    return !isSetupPath(path) && this.traceIndex.sources.stepAt(path)?.verb !== 'heal';
   }
 
   /** Explains why a daemon exited, was paused, or has just changed its state. */
   private diagnoseChange(record: TraceRecord): Diagnosis {
-    const { history } = this;
-    const hasError = history.exitedWithError(record);
+    const { traceIndex } = this;
+    const hasError = traceIndex.exitedWithError(record);
     const directChain = { ...this.directCause(record), repeats: hasError ? 1 : 0 };
     const isCause = (event: TraceRecord) =>
-      isFault(event) || (event !== record && history.failed(event));
+      isFault(event) || (event !== record && traceIndex.failed(event));
     if (!hasError || directChain.events.some(isCause)) return { parts: [directChain] };
     // Keep only the daemon's own events. No fault or crash led to its error, and healthy peers do not explain it.
     const events = directChain.events.filter((event) =>
-      history.isEventOf(event, history.actorOf(record)),
+      traceIndex.isEventOf(event, traceIndex.actorOf(record)),
     );
     return { parts: [{ ...directChain, events }] };
   }
@@ -176,7 +176,8 @@ export class CauseAnalyzer {
     const member = this.health.member(daemon);
     if (!member) return false;
     const { program, state, isDown } = member;
-    const { standing = {}, states } = this.history.sources.registry.roles.get(program)!.definition;
+    const { standing = {}, states } =
+      this.traceIndex.sources.registry.roles.get(program)!.definition;
     if (isDown) return false;
     if (state === undefined) return states.length > 0;
     return (
@@ -200,7 +201,7 @@ export class CauseAnalyzer {
     const finalState = unchanged(member);
 
     for (const rival of rivals) {
-      const attempt = !rival.isDown && retriedAttempt(this.history, rival);
+      const attempt = !rival.isDown && retriedAttempt(this.traceIndex, rival);
       if (attempt) return { parts: [finalState, this.partOf(attempt)], stuck: [rival] };
     }
 
@@ -223,7 +224,7 @@ export class CauseAnalyzer {
 
   private withRelatedDaemons(member: DaemonStatus): StuckDaemon {
     const { health } = this;
-    const plugin = this.history.pluginOf(member.change);
+    const plugin = this.traceIndex.pluginOf(member.change);
     const isMaster = (role: string) => health.isMaster(role);
 
     const masters = health.mastersOf(plugin);
@@ -293,20 +294,20 @@ export class CauseAnalyzer {
    * inferred cause is dropped if it involves a timeout that expired only after the operation had failed.
    */
   private diagnoseOperation(record: TraceRecord): Diagnosis {
-    const { history, health } = this;
-    const client = history.actorOf(record);
-    const broken = health.brokenRoles(history.pluginOf(record));
+    const { traceIndex, health } = this;
+    const client = traceIndex.actorOf(record);
+    const broken = health.brokenRoles(traceIndex.pluginOf(record));
     const words = describeUnfinished(record);
     const operationChain = words ? { events: [record], words } : this.reactionChain(record);
     const stuck = words ? [client] : [];
     if (this.isExplained(operationChain.events)) return { parts: [operationChain] };
 
-    const blocked = this.lastBlockedAttempt(client, (history.beginOf(record) ?? record).time);
+    const blocked = this.lastBlockedAttempt(client, (traceIndex.beginOf(record) ?? record).time);
     const cause = this.isExplained(eventsAtRoot(blocked))
       ? { parts: blocked }
       : this.diagnoseBrokenRoles(broken, String(record.data.why ?? ''));
     // Keep only the client's events, since the server's work on a rejected operation is not a cause.
-    const events = operationChain.events.filter((event) => history.isEventOf(event, client));
+    const events = operationChain.events.filter((event) => traceIndex.isEventOf(event, client));
     const head = { ...operationChain, events };
 
     const hasFailedBefore =
@@ -333,7 +334,7 @@ export class CauseAnalyzer {
    */
   private reactionChain(record: TraceRecord): ChainPart {
     const events: TraceRecord[] = [];
-    for (const event of this.history.origins.reactions(record)) {
+    for (const event of this.traceIndex.origins.reactions(record)) {
       events.length -= this.roundTripLength(events, event);
       events.push(event);
     }
@@ -343,7 +344,7 @@ export class CauseAnalyzer {
 
   /** How many events at the end of `chain` are a mere round trip from the process of `next` back to it. */
   private roundTripLength(chain: readonly TraceRecord[], next: TraceRecord): number {
-    const { history } = this;
+    const { traceIndex } = this;
     const lastVisit = chain.findLastIndex(
       ({ lane, pid }) => lane === next.lane && pid === next.pid,
     );
@@ -353,24 +354,25 @@ export class CauseAnalyzer {
     const between = chain.slice(lastVisit + 1);
     const isRoundTrip = between.every(
       (event) =>
-        history.pluginOf(event) !== history.pluginOf(next) && !history.origins.obstacleOf(event),
+        traceIndex.pluginOf(event) !== traceIndex.pluginOf(next) &&
+        !traceIndex.origins.obstacleOf(event),
     );
     return isRoundTrip ? between.length : 0;
   }
 
   /** Returns an event's causes. For a blocked daemon, follows what blocked it, not the request it was handling. */
   private directCause(record: TraceRecord): ChainPart {
-    const { history } = this;
-    const actor = history.actorOf(record);
+    const { traceIndex } = this;
+    const actor = traceIndex.actorOf(record);
     const chain = this.reactionChain(record);
-    const outsideEvent = chain.events.find((event) => !history.isEventOf(event, actor));
-    if (outsideEvent && history.disturbances.lasts(outsideEvent)) return chain;
-    const blocked = blockedAttempts(history, actor, record.time).at(-1);
+    const outsideEvent = chain.events.find((event) => !traceIndex.isEventOf(event, actor));
+    if (outsideEvent && traceIndex.disturbances.lasts(outsideEvent)) return chain;
+    const blocked = blockedAttempts(traceIndex, actor, record.time).at(-1);
     return blocked?.attempt[0] === record ? this.partOf(blocked) : chain;
   }
 
   private lastBlockedAttempt(actor: HostProgram, since: number): ChainPart[] {
-    const blocked = blockedAttempts(this.history, actor, since).at(-1);
+    const blocked = blockedAttempts(this.traceIndex, actor, since).at(-1);
     return blocked ? [this.partOf(blocked)] : [];
   }
 

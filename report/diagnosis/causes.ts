@@ -67,7 +67,7 @@ interface TracedCauses {
 
 export interface CauseSources {
   readonly explainer: Explainer;
-  readonly hosts: HostRecords;
+  readonly hostRecords: HostRecords;
   /** The events that the failed check has returned. */
   readonly evidence: readonly TraceRecord[];
   readonly lost: readonly LostDaemon[];
@@ -85,20 +85,20 @@ const MAX_LISTED_STEPS = 4;
 /** Reads what the hosts have recorded beside the trace, up to the failure at `end`. */
 export async function readHostRecords(
   coordinator: Coordinator,
-  history: TraceIndex,
+  traceIndex: TraceIndex,
   { scenario, steps }: TimelineRunner,
   end: number,
 ): Promise<HostRecords> {
-  const usage = await Usage.read(coordinator, history);
-  const analyzer = new CauseAnalyzer(history, end);
+  const usage = await Usage.read(coordinator, traceIndex);
+  const analyzer = new CauseAnalyzer(traceIndex, end);
 
   return {
-    history,
+    traceIndex,
     usage,
     analyzer,
     changes: [
-      ...changesByLines(history, scenario.writtenKeys ?? []),
-      ...changesBySteps(history, usage, steps),
+      ...changesByLines(traceIndex, scenario.writtenKeys ?? []),
+      ...changesBySteps(traceIndex, usage, steps),
     ],
     end,
     isWaiting: (daemon) => analyzer.isWaiting(daemon),
@@ -111,16 +111,16 @@ export async function readHostRecords(
 }
 
 export async function findCauses(draft: FailureDraft, sources: CauseSources): Promise<Causes> {
-  const { explainer, hosts, evidence, lost, command } = sources;
-  const auditedCommand = hosts.usage.isKnown ? command : undefined;
+  const { explainer, hostRecords, evidence, lost, command } = sources;
+  const auditedCommand = hostRecords.usage.isKnown ? command : undefined;
   const subjects = lost.length > 0 ? lost.map(({ event }) => event) : evidence;
 
-  const diagnosis = diagnoseFailure(draft, subjects, { ...hosts, command: auditedCommand });
+  const diagnosis = diagnoseFailure(draft, subjects, { ...hostRecords, command: auditedCommand });
   const { chain, faults, edits } = await traceCauses(draft, diagnosis, sources);
 
   const section: CauseSection = {
-    chain: withoutFailedStep(chain, explainer.history.sources.stepAt(draft.step ?? '')?.at),
-    timeoutKeys: timeoutKeysBehind(eventsOf(diagnosis?.parts), chain, hosts.analyzer),
+    chain: withoutFailedStep(chain, explainer.traceIndex.sources.stepAt(draft.step ?? '')?.at),
+    timeoutKeys: timeoutKeysBehind(eventsOf(diagnosis?.parts), chain, hostRecords.analyzer),
     otherFaults: faults.map((step) => explainer.linkTo(step)),
     suspectedEdits: edits.map((step) => explainer.linkTo(step)),
   };
@@ -130,9 +130,9 @@ export async function findCauses(draft: FailureDraft, sources: CauseSources): Pr
 async function traceCauses(
   draft: FailureDraft,
   diagnosis: Diagnosis | undefined,
-  { explainer, hosts, lost, command, atMs }: CauseSources,
+  { explainer, hostRecords, lost, command, atMs }: CauseSources,
 ): Promise<TracedCauses> {
-  const { analyzer, changes } = hosts;
+  const { analyzer, changes } = hostRecords;
   const parts = diagnosis?.parts ?? [];
   if (isDefect(draft)) {
     const chain = explainer.causes(parts[0]?.events[0], true);
@@ -141,8 +141,8 @@ async function traceCauses(
   if (isAboutScenario(draft))
     return { chain: explainer.joinParts(parts, atMs), faults: [], edits: [] };
 
-  const symptoms = await findSymptoms(diagnosis, command, hosts);
-  const completed = new ErrorChain(explainer, hosts, atMs).complete(parts, symptoms);
+  const symptoms = await findSymptoms(diagnosis, command, hostRecords);
+  const completed = new ErrorChain(explainer, hostRecords, atMs).complete(parts, symptoms);
   const endsAtEdit = completed.change !== undefined;
   const isProven =
     endsAtEdit || (!diagnosis?.isCircumstantial && endsAtFaultInForce(completed, analyzer));

@@ -37,18 +37,18 @@ const WRITING_VERBS = ['run', 'type', 'transcript', 'write', 'configure'];
 
 /** The changes that steps of the timeline made, oldest first. */
 export function changesBySteps(
-  history: TraceIndex,
+  traceIndex: TraceIndex,
   usage: Usage,
   steps: readonly StepResult[],
 ): RecordedChange[] {
   const writing = steps.filter(({ verb, setup }) => !setup && WRITING_VERBS.includes(verb));
-  const files = [...history.sources.registry.configurationFiles.values()];
+  const files = [...traceIndex.sources.registry.configurationFiles.values()];
 
   const stepChanges: RecordedChange[] = [];
   for (const [lane, { changes }] of usage.audits) {
     for (const change of changes) {
       const path = normalized(change.path);
-      const step = stepOf(change, writing, history);
+      const step = stepOf(change, writing, traceIndex);
       if (!step) continue;
       const file = files.find(({ definition }) => baseName(definition.path) === baseName(path));
       const whole = { lane, time: change.time, path, action: change.action, step };
@@ -65,10 +65,10 @@ export function changesBySteps(
  * unless it is set on at most half of the hosts.
  */
 export function changesByLines(
-  history: TraceIndex,
+  traceIndex: TraceIndex,
   written: readonly WrittenKey[],
 ): RecordedChange[] {
-  const { cluster, registry } = history.sources;
+  const { cluster, registry } = traceIndex.sources;
   const configuredKeys: RecordedChange[] = [];
   for (const { file, key, place, hosts } of written) {
     const definition = registry.configurationFiles.get(file)?.definition;

@@ -28,7 +28,7 @@ export async function readFailureContext(
 ): Promise<FailureContext> {
   const { runner, outcome, coordinator } = run;
   const explainer = explainerOf(run.reader);
-  const { history } = explainer;
+  const { traceIndex } = explainer;
   const atMs = Math.min(draft.time, outcome.end) / 1_000;
 
   // Read the conditions first, because the hosts' time advances while they answer the other queries.
@@ -37,10 +37,15 @@ export async function readFailureContext(
     runner.scenario.cluster.hosts,
     runner.timeline.now,
   );
-  const runningTimeouts = await readRunningTimeouts(coordinator, history, outcome.end);
-  const hosts = await readHostRecords(coordinator, history, runner, Math.round(atMs * 1_000));
+  const runningTimeouts = await readRunningTimeouts(coordinator, traceIndex, outcome.end);
+  const hostRecords = await readHostRecords(
+    coordinator,
+    traceIndex,
+    runner,
+    Math.round(atMs * 1_000),
+  );
 
-  const evidence = (draft.evidence ?? []).flatMap((ref) => history.origins.find(ref) ?? []);
+  const evidence = (draft.evidence ?? []).flatMap((ref) => traceIndex.origins.find(ref) ?? []);
   const daemonEvents = evidence.filter((record) => !isOfWorkload(record));
   const failedStep = runner.steps.find(({ path, passed }) => path === draft.step && !passed);
 
@@ -51,10 +56,10 @@ export async function readFailureContext(
     atMs,
     conditions,
     runningTimeouts,
-    hosts,
+    hostRecords,
     evidence,
-    lost: daemonEvents.length > 1 ? lostDaemons(evidence, hosts) : [],
-    command: failedCommand(failedStep, history, hosts.usage),
-    relevantPlugins: pluginsBehindCheck(draft, runner, hosts.usage),
+    lost: daemonEvents.length > 1 ? lostDaemons(evidence, hostRecords) : [],
+    command: failedCommand(failedStep, traceIndex, hostRecords.usage),
+    relevantPlugins: pluginsBehindCheck(draft, runner, hostRecords.usage),
   };
 }

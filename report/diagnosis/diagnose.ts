@@ -12,7 +12,7 @@ import type { FailedCommand } from './symptoms.ts';
 import type { TraceIndex } from './trace-index.ts';
 
 interface DiagnosisSources {
-  readonly history: TraceIndex;
+  readonly traceIndex: TraceIndex;
   readonly analyzer: CauseAnalyzer;
   readonly command: FailedCommand | undefined;
 }
@@ -32,21 +32,24 @@ export function diagnoseFailure(
   evidence: readonly TraceRecord[],
   sources: DiagnosisSources,
 ): Diagnosis | undefined {
-  const { history, analyzer } = sources;
-  const failedEvent = history.origins.find(draft.about);
+  const { traceIndex, analyzer } = sources;
+  const failedEvent = traceIndex.origins.find(draft.about);
 
   // A failed `sometimes` has no event to start from.
   if (draft.kind === 'sometimes') return undefined;
   if (draft.kind === 'fault')
-    return directCauses(history.disturbances.lastFault ?? [...history.changes].at(-1), history);
+    return directCauses(
+      traceIndex.disturbances.lastFault ?? [...traceIndex.changes].at(-1),
+      traceIndex,
+    );
   if (isDefect(draft) && failedEvent) {
-    const start = isLivelock(draft) ? findLivelockEvent(history, failedEvent) : failedEvent;
-    return directCauses(start, history);
+    const start = isLivelock(draft) ? findLivelockEvent(traceIndex, failedEvent) : failedEvent;
+    return directCauses(start, traceIndex);
   }
 
   const isEndOfCommand = failedEvent?.kind === EVENT_KIND.lineEnded && isFailedCheck(draft);
   const start = bestEvidence(evidence, sources) ?? (isEndOfCommand ? undefined : failedEvent);
-  if (start) return slowTakeover(start, history) ?? analyzer.diagnose(start);
+  if (start) return slowTakeover(start, traceIndex) ?? analyzer.diagnose(start);
 
   return (
     diagnoseBrokenDaemons(failedEvent, sources) ??
@@ -65,13 +68,13 @@ function directCauses(
 /** Prefers a daemon that exited with an error, then one that waits, then any daemon, then a client. */
 function bestEvidence(
   evidence: readonly TraceRecord[],
-  { history, analyzer }: DiagnosisSources,
+  { traceIndex, analyzer }: DiagnosisSources,
 ): TraceRecord | undefined {
   const isOfWaitingDaemon = (record: TraceRecord) =>
-    history.changes.has(record) && analyzer.isWaiting(history.actorOf(record));
+    traceIndex.changes.has(record) && analyzer.isWaiting(traceIndex.actorOf(record));
 
   return (
-    evidence.findLast((record) => history.exitedWithError(record)) ??
+    evidence.findLast((record) => traceIndex.exitedWithError(record)) ??
     evidence.findLast(isOfWaitingDaemon) ??
     evidence.findLast((record) => !isOfWorkload(record)) ??
     evidence.at(-1)
@@ -86,8 +89,10 @@ function diagnoseBrokenDaemons(
   failedEvent: TraceRecord | undefined,
   sources: DiagnosisSources,
 ): Diagnosis | undefined {
-  const { history, analyzer, command } = sources;
-  const lastChangeOnHost = [...history.changes].findLast(({ lane }) => lane === failedEvent?.lane);
+  const { traceIndex, analyzer, command } = sources;
+  const lastChangeOnHost = [...traceIndex.changes].findLast(
+    ({ lane }) => lane === failedEvent?.lane,
+  );
   const start = [failedEvent, lastChangeOnHost].find(
     (event) => event && followsDisturbance(event, sources),
   );
@@ -102,55 +107,65 @@ function diagnoseBrokenDaemons(
 }
 
 /** Follows whatever caused the timeout at which the command gave up. */
-function diagnoseFinalTimeout({ history, command }: DiagnosisSources): Diagnosis | undefined {
-  const timeout = command && finalTimeoutOf(command, history);
-  const obstacle = timeout && history.origins.obstacleOf(timeout);
+function diagnoseFinalTimeout({ traceIndex, command }: DiagnosisSources): Diagnosis | undefined {
+  const timeout = command && finalTimeoutOf(command, traceIndex);
+  const obstacle = timeout && traceIndex.origins.obstacleOf(timeout);
   if (!obstacle) return undefined;
 
-  return { parts: [{ events: [timeout, ...history.origins.reactions(obstacle)] }] };
+  return { parts: [{ events: [timeout, ...traceIndex.origins.reactions(obstacle)] }] };
 }
 
 /** Starts from the last change of a daemon on any host. */
 function diagnoseLastChange(sources: DiagnosisSources): Diagnosis | undefined {
-  const { history, analyzer, command } = sources;
-  const change = [...history.changes].at(-1);
+  const { traceIndex, analyzer, command } = sources;
+  const change = [...traceIndex.changes].at(-1);
   if (!change || !followsDisturbance(change, sources)) return undefined;
-  if (!command?.error && endsRestart(change, history, analyzer)) return undefined;
+  if (!command?.error && endsRestart(change, traceIndex, analyzer)) return undefined;
 
   return { ...analyzer.diagnose(change), isCircumstantial: true };
 }
 
 /** Whether a fault, pause or crash led to the event, and the event can bear on the failure. */
-function followsDisturbance(record: TraceRecord, { history, command }: DiagnosisSources): boolean {
-  if (!bearsOn(command, record, history)) return false;
+function followsDisturbance(
+  record: TraceRecord,
+  { traceIndex, command }: DiagnosisSources,
+): boolean {
+  if (!bearsOn(command, record, traceIndex)) return false;
   // A daemon that has resumed in its old state is not broken.
   if (record.kind === EVENT_KIND.continued) return false;
 
-  return history.origins
+  return traceIndex.origins
     .reactions(record)
-    .some((event) => isFault(event) || event.kind === EVENT_KIND.stopped || history.failed(event));
+    .some(
+      (event) => isFault(event) || event.kind === EVENT_KIND.stopped || traceIndex.failed(event),
+    );
 }
 
 /** The timeout at which a command gave up. An earlier one may have been retried with success. */
 function finalTimeoutOf(
   { error, programs }: FailedCommand,
-  history: TraceIndex,
+  traceIndex: TraceIndex,
 ): TraceRecord | undefined {
-  const timeout = history.sources.trace.findLast(
+  const timeout = traceIndex.sources.trace.findLast(
     (record) =>
       record.kind === EVENT_KIND.timeout &&
-      programs.some((program) => history.isEventOf(record, program)),
+      programs.some((program) => traceIndex.isEventOf(record, program)),
   );
   const isFinal = timeout && error && Math.abs(error.time - timeout.time) <= MAX_GIVE_UP_US;
   return isFinal ? timeout : undefined;
 }
 
 /** Whether this change is the return to work after a restart, which says nothing about a later failure. */
-function endsRestart(change: TraceRecord, history: TraceIndex, analyzer: CauseAnalyzer): boolean {
-  if (change.kind !== EVENT_KIND.state || analyzer.isWaiting(history.actorOf(change))) return false;
-  const events = history.origins.reactions(change);
+function endsRestart(
+  change: TraceRecord,
+  traceIndex: TraceIndex,
+  analyzer: CauseAnalyzer,
+): boolean {
+  if (change.kind !== EVENT_KIND.state || analyzer.isWaiting(traceIndex.actorOf(change)))
+    return false;
+  const events = traceIndex.origins.reactions(change);
   return (
-    events.some((event) => event.kind === EVENT_KIND.started && history.isDaemon(event)) &&
+    events.some((event) => event.kind === EVENT_KIND.started && traceIndex.isDaemon(event)) &&
     !events.some(({ kind }) => kind === EVENT_KIND.timeout)
   );
 }
@@ -159,14 +174,14 @@ function endsRestart(change: TraceRecord, history: TraceIndex, analyzer: CauseAn
  * Explains a takeover whose chain of direct reactions breaks off before it reaches a step. That happens after a long
  * delay, as for fencing. The full chain has no limit on delays, so it is used if it leads to a fault.
  */
-function slowTakeover(subject: TraceRecord, history: TraceIndex): Diagnosis | undefined {
-  const { origins } = history;
-  if (!history.takesLead(subject) || origins.reactions(subject).at(-1)?.kind === STEP_KIND)
+function slowTakeover(subject: TraceRecord, traceIndex: TraceIndex): Diagnosis | undefined {
+  const { origins } = traceIndex;
+  if (!traceIndex.takesLead(subject) || origins.reactions(subject).at(-1)?.kind === STEP_KIND)
     return undefined;
   const events = origins.chain(subject);
   // A chain that passes an earlier takeover of this role belongs to that one.
   const isEarlier = (event: TraceRecord) =>
-    history.takesLead(event) && history.programOf(event) === history.programOf(subject);
+    traceIndex.takesLead(event) && traceIndex.programOf(event) === traceIndex.programOf(subject);
   if (!events.some(isFault) || events.slice(1).some(isEarlier)) return undefined;
   return { parts: [{ events }] };
 }
@@ -178,10 +193,12 @@ function slowTakeover(subject: TraceRecord, history: TraceIndex): Diagnosis | un
 function bearsOn(
   command: FailedCommand | undefined,
   change: TraceRecord,
-  history: TraceIndex,
+  traceIndex: TraceIndex,
 ): boolean {
   if (!command?.error || change.time >= command.startedAt) return true;
-  return command.peers.length > 0 && command.peers.every((peer) => history.isEventOf(change, peer));
+  return (
+    command.peers.length > 0 && command.peers.every((peer) => traceIndex.isEventOf(change, peer))
+  );
 }
 
 export function isOfWorkload({ kind }: TraceRecord): boolean {

@@ -15,7 +15,7 @@ const SHUTDOWN_SIGNALS: readonly string[] = ['TERM', 'INT'];
 
 export function endingOf(
   exit: RecordOf<'process/exited'>,
-  history: TraceIndex,
+  traceIndex: TraceIndex,
   usage: Usage,
 ): DaemonEnding {
   const code = Number(exit.data.code);
@@ -26,18 +26,18 @@ export function endingOf(
     .get(exit.lane)
     ?.signals.find(({ pid, signal }) => pid === exit.pid && wanted.includes(signal));
   if (!sent) return fatal === '' ? { code } : { code, signal: fatal };
-  return { code, signal: sent.signal, sender: senderOf(sent, exit.lane, history) };
+  return { code, signal: sent.signal, sender: senderOf(sent, exit.lane, traceIndex) };
 }
 
-function senderOf(sent: SentSignal, lane: number, history: TraceIndex): SignalSender {
-  const start = history.startOf(lane, sent.senderPid);
+function senderOf(sent: SentSignal, lane: number, traceIndex: TraceIndex): SignalSender {
+  const start = traceIndex.startOf(lane, sent.senderPid);
   // No known process sent the signal, so look for a step among its causes.
-  if (!start) return stepBehind(sent.cause ?? undefined, history);
+  if (!start) return stepBehind(sent.cause ?? undefined, traceIndex);
   const [path = '', ...operands] = start.data.argv;
-  const isCommand = !history.isDaemon(start) && !start.data.terminal;
+  const isCommand = !traceIndex.isDaemon(start) && !start.data.terminal;
   return {
     ...(isCommand && { command: [baseName(path), ...operands].join(' ') }),
-    ...ownerOf(start, sent.time, history),
+    ...ownerOf(start, sent.time, traceIndex),
   };
 }
 
@@ -45,40 +45,41 @@ function senderOf(sent: SentSignal, lane: number, history: TraceIndex): SignalSe
 function ownerOf(
   start: RecordOf<'process/started'>,
   timeUs: number,
-  history: TraceIndex,
+  traceIndex: TraceIndex,
 ): SignalSender {
-  const lineage = lineageOf(start, history);
-  const daemon = lineage.find((process) => history.isDaemon(process));
+  const lineage = lineageOf(start, traceIndex);
+  const daemon = lineage.find((process) => traceIndex.isDaemon(process));
   if (daemon) {
-    const host = hostOfLane(history.sources.cluster.hosts, daemon.lane)!.name;
-    return { daemon: { host, role: history.programOf(daemon) } };
+    const host = hostOfLane(traceIndex.sources.cluster.hosts, daemon.lane)!.name;
+    return { daemon: { host, role: traceIndex.programOf(daemon) } };
   }
 
   // `root` is the oldest ancestor, such as a terminal's shell, and `job` is its child in this lineage. If the root
   // acted itself, there is no job.
   const root = lineage.at(-1)!;
   const job = lineage.at(-2);
-  if (root.data.terminal) return stepBehind(lineTyped(root, job?.time ?? timeUs, history), history);
+  if (root.data.terminal)
+    return stepBehind(lineTyped(root, job?.time ?? timeUs, traceIndex), traceIndex);
 
   // A service, such as an SSH server, acts for the client whose request has made it start the job.
   const isOfClient = ({ lane, pid }: TraceRecord) =>
     pid !== 0 && (lane !== root.lane || pid !== root.pid);
-  const request = history.origins.chain(job).slice(1).find(isOfClient);
-  const client = request && history.startOf(request.lane, request.pid);
-  return client ? ownerOf(client, request.time, history) : {};
+  const request = traceIndex.origins.chain(job).slice(1).find(isOfClient);
+  const client = request && traceIndex.startOf(request.lane, request.pid);
+  return client ? ownerOf(client, request.time, traceIndex) : {};
 }
 
 /** The start events of a process and of its ancestors, nearest first. */
 function lineageOf(
   start: RecordOf<'process/started'>,
-  history: TraceIndex,
+  traceIndex: TraceIndex,
 ): RecordOf<'process/started'>[] {
-  const parent = history.startOf(start.lane, start.data.ppid);
-  return parent ? [start, ...lineageOf(parent, history)] : [start];
+  const parent = traceIndex.startOf(start.lane, start.data.ppid);
+  return parent ? [start, ...lineageOf(parent, traceIndex)] : [start];
 }
 
-function lineTyped(shell: RecordOf<'process/started'>, untilUs: number, history: TraceIndex) {
-  return history.sources.trace.findLast(
+function lineTyped(shell: RecordOf<'process/started'>, untilUs: number, traceIndex: TraceIndex) {
+  return traceIndex.sources.trace.findLast(
     ({ kind, lane, time, data }) =>
       kind === EVENT_KIND.output &&
       data.stream === 'typed' &&
@@ -88,9 +89,9 @@ function lineTyped(shell: RecordOf<'process/started'>, untilUs: number, history:
   );
 }
 
-function stepBehind(event: EventRef | undefined, history: TraceIndex): SignalSender {
-  const begin = history.origins.reactions(event).find((record) => record.kind === STEP_KIND);
-  const step = begin && history.sources.stepAt(begin.data.path);
+function stepBehind(event: EventRef | undefined, traceIndex: TraceIndex): SignalSender {
+  const begin = traceIndex.origins.reactions(event).find((record) => record.kind === STEP_KIND);
+  const step = begin && traceIndex.sources.stepAt(begin.data.path);
   // The steps that a plugin adds to start the cluster are in no file.
   // Their location is a placeholder such as `(plugin zookeeper)`, which the user cannot open.
   if (!step || step.at.file.startsWith('(')) return {};

@@ -102,10 +102,10 @@ export class ErrorChain {
    * the timeout.
    */
   private upToStart(parts: readonly ChainPart[]): readonly ChainPart[] {
-    const { history } = this.explainer;
+    const { traceIndex } = this.explainer;
     return parts.map((part) => {
       const start = part.events.findIndex(
-        (event) => event.kind === EVENT_KIND.started && history.isDaemon(event),
+        (event) => event.kind === EVENT_KIND.started && traceIndex.isDaemon(event),
       );
       const events = part.events.slice(0, start + 1);
       const timesOut = events.some(({ kind }) => kind === EVENT_KIND.timeout);
@@ -115,7 +115,7 @@ export class ErrorChain {
 
   /** Whether something outside the process has hindered it: a lasting fault, a silent peer, or a lost daemon. */
   private isDisturbed(parts: readonly ChainPart[], { effect, kind }: Symptom): boolean {
-    const { history } = this.explainer;
+    const { traceIndex } = this.explainer;
     const events = eventsOf(parts);
     const causes = events.slice(effect ? events.indexOf(effect) : 0);
     // What happened before the process started has only led to its start.
@@ -123,9 +123,9 @@ export class ErrorChain {
       (event) => event.kind === EVENT_KIND.started && event.pid === effect?.pid,
     );
     const hinders = (event: TraceRecord, at: number) =>
-      history.isLastingFault(event) ||
-      ((start < 0 || at < start) && history.origins.obstacleOf(event) !== undefined) ||
-      (kind === 'client' && history.failed(event) && !history.exitedWithError(event));
+      traceIndex.isLastingFault(event) ||
+      ((start < 0 || at < start) && traceIndex.origins.obstacleOf(event) !== undefined) ||
+      (kind === 'client' && traceIndex.failed(event) && !traceIndex.exitedWithError(event));
     return causes.some(hinders);
   }
 

@@ -78,10 +78,10 @@ export function eventsOf(parts: readonly ChainPart[] = []): TraceRecord[] {
 }
 
 export class Explainer {
-  readonly history: TraceIndex;
+  readonly traceIndex: TraceIndex;
 
   constructor(private readonly sources: ExplainerSources) {
-    this.history = new TraceIndex(sources);
+    this.traceIndex = new TraceIndex(sources);
   }
 
   /** Returns an event's causes, nearest first. `allProcesses` also includes the starts and exits of shell commands. */
@@ -91,7 +91,7 @@ export class Explainer {
 
   /** Like `causes`, with the event of each link. */
   chain(about: EventRef | undefined, allProcesses = false): ChainLink[] {
-    const ancestors = this.history.origins.chain(about);
+    const ancestors = this.traceIndex.origins.chain(about);
     // Drop the workload's earlier operations: they precede the failed operation but did not cause it.
     const isEarlierOperation = ({ kind }: TraceRecord, at: number) =>
       at > 0 && kind === WORKLOAD_KIND.ended && ancestors[0]!.kind === kind;
@@ -128,11 +128,11 @@ export class Explainer {
   }
 
   private marksOf(record: TraceRecord): Pick<CauseLink, 'isImportant' | 'blockedBy'> {
-    const { origins } = this.history;
+    const { origins } = this.traceIndex;
     const step =
       record.kind === EVENT_KIND.timeout && origins.stepBehind(origins.obstacleOf(record));
     return {
-      ...(this.history.importanceOf(record) === 'high' && { isImportant: true }),
+      ...(this.traceIndex.importanceOf(record) === 'high' && { isImportant: true }),
       ...(step && { blockedBy: step.data.path }),
     };
   }
@@ -164,12 +164,12 @@ export class Explainer {
     const inPeriod = this.sources.trace.filter((record) => {
       const timeMs = record.time / 1_000;
       if (record.lane !== lane || timeMs < fromMs || timeMs > toMs) return false;
-      const isRepeated = record.kind === EVENT_KIND.state && !this.history.changes.has(record);
+      const isRepeated = record.kind === EVENT_KIND.state && !this.traceIndex.changes.has(record);
       if (isRepeated || !this.isWorthShowing(record)) return false;
-      return role === undefined || this.history.programOf(record) === role;
+      return role === undefined || this.traceIndex.programOf(record) === role;
     });
-    const changes = inPeriod.filter((record) => this.history.changes.has(record));
-    const otherEvents = inPeriod.filter((record) => !this.history.changes.has(record));
+    const changes = inPeriod.filter((record) => this.traceIndex.changes.has(record));
+    const otherEvents = inPeriod.filter((record) => !this.traceIndex.changes.has(record));
     const sampledChanges = sampleEvenly(changes, most);
     const kept = new Set([
       ...sampledChanges,
@@ -180,14 +180,14 @@ export class Explainer {
 
   /** Describes the latest events that explain calls: those of users' plugins, timeouts, exits and other important ones. */
   processEvents(maxEvents: number): ProcessEvent[] {
-    const { history } = this;
+    const { traceIndex } = this;
     const isTelling = (record: TraceRecord) => {
       const { kind } = record;
-      if (history.programOf(record) === '' || !this.isWorthShowing(record)) return false;
-      if (history.changes.has(record) || kind === EVENT_KIND.state)
+      if (traceIndex.programOf(record) === '' || !this.isWorthShowing(record)) return false;
+      if (traceIndex.changes.has(record) || kind === EVENT_KIND.state)
         return kind === EVENT_KIND.exited;
       const isOfUser = this.isUsersPlugin(this.sources.registry.events.get(kind)?.plugin);
-      return isOfUser || kind === EVENT_KIND.timeout || history.importanceOf(record) === 'high';
+      return isOfUser || kind === EVENT_KIND.timeout || traceIndex.importanceOf(record) === 'high';
     };
     const latest = this.sources.trace.filter(isTelling).slice(-maxEvents);
     return latest.map((record) => ({ ...this.chartEvent(record), pid: record.pid }));
@@ -199,7 +199,7 @@ export class Explainer {
       event: { lane, sequence },
       timeMs: time / 1_000,
       host: lane === 0 ? '' : this.sources.names[lane]!,
-      role: this.history.programOf(record),
+      role: this.traceIndex.programOf(record),
       ...render({ sentence: this.sentence(record) }),
     };
   }
@@ -207,7 +207,7 @@ export class Explainer {
   /** Returns the last state change of a daemon on these lanes. Exits of commands do not count. */
   lastChange(lanes: ReadonlySet<number>): EventRef | undefined {
     return this.sources.trace.findLast(
-      (record) => lanes.has(record.lane) && this.history.changes.has(record),
+      (record) => lanes.has(record.lane) && this.traceIndex.changes.has(record),
     );
   }
 
@@ -227,7 +227,9 @@ export class Explainer {
     const { kind } = record;
     if (NOISE.has(kind)) return false;
     const isProcess = kind === EVENT_KIND.started || kind === EVENT_KIND.exited;
-    return !isProcess || allProcesses || this.history.isDaemon(record) || this.isGivingUp(record);
+    return (
+      !isProcess || allProcesses || this.traceIndex.isDaemon(record) || this.isGivingUp(record)
+    );
   }
 
   /** Whether the event is the exit of a workload that has failed by itself. */
@@ -244,14 +246,14 @@ export class Explainer {
     else if (isRepeated) Object.assign(link, this.repeats(record));
     return {
       link: { ...link, event: { lane: record.lane, sequence: record.sequence } },
-      importance: this.history.importanceOf(record),
+      importance: this.traceIndex.importanceOf(record),
       isUsers: this.isUsers(record),
     };
   }
 
   /** Whether the event comes from a user's plugin or program, as opposed to a built-in plugin. */
   private isUsers(record: TraceRecord): boolean {
-    return this.isUsersPlugin(this.history.pluginOf(record));
+    return this.isUsersPlugin(this.traceIndex.pluginOf(record));
   }
 
   isUsersRole(role: string): boolean {
@@ -279,11 +281,11 @@ export class Explainer {
   }
 
   private repeats(record: TraceRecord): Pick<CauseLink, 'times'> {
-    const actor = this.history.actorOf(record);
+    const actor = this.traceIndex.actorOf(record);
     const sentence = english(this.sentence(record));
     const isSame = (other: TraceRecord) =>
       other.kind === record.kind &&
-      this.history.isEventOf(other, actor) &&
+      this.traceIndex.isEventOf(other, actor) &&
       english(this.sentence(other)) === sentence;
     const times = this.sources.trace.filter(isSame).length;
     return times > 1 ? { times } : {};
@@ -291,10 +293,10 @@ export class Explainer {
 
   /** For an event that reports a count of operations, such as lost writes: a clause that names the first of them. */
   private firstCounted(record: TraceRecord): Text {
-    const end = this.history.countedBy(record);
+    const end = this.traceIndex.countedBy(record);
     if (!end) return '';
     const how = end.data.end === 'acknowledged' ? 'acknowledged' : 'ended';
-    return msg`[first] ; the first is \`${this.history.beginOf(end)?.data.what}\`, ${how} at ${formatSeconds(end.time)}`;
+    return msg`[first] ; the first is \`${this.traceIndex.beginOf(end)?.data.what}\`, ${how} at ${formatSeconds(end.time)}`;
   }
 
   private link(record: TraceRecord, sentence = this.sentence(record)): CauseLink {
@@ -308,7 +310,7 @@ export class Explainer {
     return {
       timeMs: time / 1_000,
       host: lane === 0 ? '' : this.sources.names[lane]!,
-      process: this.history.programOf(record),
+      process: this.traceIndex.programOf(record),
       ...render({ sentence }),
       key: describeTimeoutKey(record, this.sources),
       ...(awaits.length > 0 && { awaits }),
@@ -339,7 +341,7 @@ export class Explainer {
     const shown = shownFields(record);
     const fields = { ...data, ...mapValues(shown, english) };
     const facts = { ...factsOf(data), ...definition.facts?.(data as never, cluster), ...shown };
-    const what = this.history.beginOf(record)?.data.what;
+    const what = this.traceIndex.beginOf(record)?.data.what;
     if (what !== undefined) {
       const sentence = definition.sentence({ ...fields, what } as never, cluster);
       return createMessage(kind, { ...facts, id: `\`${what}\`` }, sentence);

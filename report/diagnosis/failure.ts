@@ -50,7 +50,7 @@ export async function explainFailure(draft: FailureDraft, run: EndedRun): Promis
 }
 
 async function diagnoseSections(context: FailureContext): Promise<FailureSections> {
-  const { draft, runner, hosts } = context;
+  const { draft, runner, hostRecords } = context;
 
   const waited = waitedSection(context);
   const { diagnosis, section: cause } = await findCauses(draft, context);
@@ -68,7 +68,7 @@ async function diagnoseSections(context: FailureContext): Promise<FailureSection
     errors,
     timeline: timelineSection(context, logs, chainEvents[0]),
     cause,
-    next: { warning, fix: fixFor(draft, runner, hosts), longerRun: undefined },
+    next: { warning, fix: fixFor(draft, runner, hostRecords), longerRun: undefined },
     addresses: [],
   };
 
@@ -118,23 +118,23 @@ function jointEvidence({ evidence, lost, explainer }: FailureContext): CauseLink
 function waitedSection({
   runner,
   reader,
-  hosts,
+  hostRecords,
   command,
   runningTimeouts,
 }: FailureContext): WaitedSection {
-  const masterTimeouts = timeoutsBeforeTakeover(runningTimeouts, hosts.history);
+  const masterTimeouts = timeoutsBeforeTakeover(runningTimeouts, hostRecords.traceIndex);
 
   return {
     outages: runner.workloads.checkedOutages.map(({ model, outage }) =>
       explainOutage(model, outage, reader, masterTimeouts),
     ),
-    commandWaits: command ? waitsOfCommand(command, hosts.end, hosts.history) : [],
+    commandWaits: command ? waitsOfCommand(command, hostRecords.end, hostRecords.traceIndex) : [],
   };
 }
 
 function nowSection(context: FailureContext, { daemons }: LogEvidence): NowSection {
-  const { draft, runner, hosts, conditions, runningTimeouts, relevantPlugins } = context;
-  const hasGoneOn = runner.timeline.now > hosts.end + MAX_STATE_AGE_US;
+  const { draft, runner, hostRecords, conditions, runningTimeouts, relevantPlugins } = context;
+  const hasGoneOn = runner.timeline.now > hostRecords.end + MAX_STATE_AGE_US;
   const isExpectation = draft.kind === 'expectation';
   const state = describeFinalState(runner);
 
@@ -143,7 +143,7 @@ function nowSection(context: FailureContext, { daemons }: LogEvidence): NowSecti
     conditions: linkedFirst(conditions, relevantPlugins, runner.registry),
     daemons,
     pendingTimeouts: isExpectation
-      ? pendingTimeouts(runningTimeouts, hosts.end, hosts.history)
+      ? pendingTimeouts(runningTimeouts, hostRecords.end, hostRecords.traceIndex)
       : [],
     awaits: [],
     state: { lines: state.map(english), text: joinTexts(state, '\n') },
@@ -170,12 +170,12 @@ function timelineSection(
   { userEvents }: LogEvidence,
   chainStart: TraceRecord | undefined,
 ): TimelineSection {
-  const { draft, runner, explainer, hosts, relevantPlugins } = context;
+  const { draft, runner, explainer, hostRecords, relevantPlugins } = context;
 
   return {
-    steps: stepRecords(explainer, hosts),
+    steps: stepRecords(explainer, hostRecords),
     ineffectiveActions: isFailedCheck(draft)
-      ? ineffectiveActions(runner.steps, hosts, relevantPlugins)
+      ? ineffectiveActions(runner.steps, hostRecords, relevantPlugins)
       : [],
     userEvents,
     recentEvents: recentEvents(context, chainStart),
@@ -193,7 +193,7 @@ function recentEvents(
   const lanes = chainStart?.lane ? [chainStart.lane] : hostLanes;
   const isRelevant = (record: TraceRecord) =>
     isDefect(draft) ||
-    (isDuringWait(record, draft) && explainer.history.importanceOf(record) === 'high');
+    (isDuringWait(record, draft) && explainer.traceIndex.importanceOf(record) === 'high');
 
   return explainer.lastEvents(new Set(lanes), undefined, isRelevant);
 }

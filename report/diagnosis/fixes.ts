@@ -32,11 +32,13 @@ export function fixFor(
 function singlePointHint(
   draft: FailureDraft,
   runner: TimelineRunner,
-  { history, usage }: SymptomSources,
+  { traceIndex, usage }: SymptomSources,
 ): Text | undefined {
   const neededRoles = usage.programsBehind(waitingWorkloads(draft, runner));
   const guessedRoles = runner.scenario.cluster.unsettled?.guessedRoles ?? [];
-  const points = lostSinglePoints(runner, history).filter(({ role }) => neededRoles.includes(role));
+  const points = lostSinglePoints(runner, traceIndex).filter(({ role }) =>
+    neededRoles.includes(role),
+  );
 
   const hints = points.map((point) =>
     guessedRoles.includes(point.role)
@@ -47,16 +49,16 @@ function singlePointHint(
 }
 
 /** The single points of failure on the hosts that faults have hit, if their daemons are still down. */
-function lostSinglePoints(runner: TimelineRunner, history: TraceIndex) {
+function lostSinglePoints(runner: TimelineRunner, traceIndex: TraceIndex) {
   const { scenario, registry, view, timeline, faultState } = runner;
   const faultyHosts = unique([...faultState.injected.values()].flatMap(({ hosts }) => hosts));
 
   const isLostToFault = (host: string, program: string) => {
-    const lastChange = history.changesOf({ lane: timeline.laneOf(host), program }).at(-1);
+    const lastChange = traceIndex.changesOf({ lane: timeline.laneOf(host), program }).at(-1);
     const works = view
       .running(program)
       .some((process) => process.host === host && !process.stopped);
-    return !works && lastChange !== undefined && !history.exitedWithError(lastChange);
+    return !works && lastChange !== undefined && !traceIndex.exitedWithError(lastChange);
   };
 
   return faultyHosts.flatMap((faulty) =>
@@ -86,16 +88,16 @@ function waitingWorkloads(draft: FailureDraft, runner: TimelineRunner): string[]
 function notStartedAtBootHint(
   { violations = [] }: FailureDraft,
   { scenario, timeline, view }: TimelineRunner,
-  { history }: SymptomSources,
+  { traceIndex }: SymptomSources,
 ): Text | undefined {
   const missed = violations.filter((violation) => violation.kind === 'daemon');
   const gone = missed.filter(({ state }) => state === 'gone');
 
   const wasLostAtBoot = ({ host, role }: (typeof gone)[number]) => {
     const lane = timeline.laneOf(host);
-    const exit = history.changesOf({ lane, program: role }).at(-1);
-    if (!exit || history.exitedWithError(exit) || !view.isPowered(host)) return false;
-    return history.sources.trace.some(
+    const exit = traceIndex.changesOf({ lane, program: role }).at(-1);
+    if (!exit || traceIndex.exitedWithError(exit) || !view.isPowered(host)) return false;
+    return traceIndex.sources.trace.some(
       (event) => event.kind === EVENT_KIND.booted && event.lane === lane && event.time >= exit.time,
     );
   };

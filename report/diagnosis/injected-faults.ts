@@ -31,8 +31,8 @@ const EFFECTS = new Set<string>([EVENT_KIND.exited, EVENT_KIND.stopped, EVENT_KI
 /** A network delay is reported as a fault only if it could cause a time-out of at least this length. */
 const MIN_TIMEOUT_MS = 1_000;
 
-export function findInjectedFaults(history: TraceIndex): InjectedFault[] {
-  const { sources, origins } = history;
+export function findInjectedFaults(traceIndex: TraceIndex): InjectedFault[] {
+  const { sources, origins } = traceIndex;
   const { trace, faultState, cluster } = sources;
   const healings = trace.filter(({ kind }) => kind === 'timeline/healed');
   const effects = trace.filter(({ kind }) => EFFECTS.has(kind));

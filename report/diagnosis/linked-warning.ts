@@ -61,7 +61,7 @@ async function readFailedPrograms(
   sections: DiagnosedSections,
   context: FailureContext,
 ): Promise<FailedPrograms> {
-  const { draft, runner, hosts, command } = context;
+  const { draft, runner, hostRecords, command } = context;
   const { scenario, registry, faultState } = runner;
 
   const suspects = suspectsOf(sections).filter(({ role }) => registry.roles.has(role));
@@ -71,19 +71,19 @@ async function readFailedPrograms(
   return {
     errors: [...logEntries, ...quotedErrors(sections, context)].join('\n'),
     ownPlugins: pluginsOf(programs, registry),
-    plugins: command ? allPlugins(registry) : pluginsBehind(programs, registry, hosts.usage),
+    plugins: command ? allPlugins(registry) : pluginsBehind(programs, registry, hostRecords.usage),
     areUnexplained: faultState.injected.size === 0 && !isExplained(sections, runner),
   };
 }
 
 async function readUnusualEntries(
   suspects: readonly Suspect[],
-  { runner, hosts }: FailureContext,
+  { runner, hostRecords }: FailureContext,
 ): Promise<string[]> {
   const entries: string[] = [];
   for (const { host, role } of suspects) {
-    const log = await hosts.readLog({ lane: runner.timeline.laneOf(host), program: role });
-    entries.push(...unusualEntries(log, hosts).map(([, text]) => text));
+    const log = await hostRecords.readLog({ lane: runner.timeline.laneOf(host), program: role });
+    entries.push(...unusualEntries(log, hostRecords).map(([, text]) => text));
   }
   return entries;
 }

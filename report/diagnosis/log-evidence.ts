@@ -26,15 +26,15 @@ export async function readLogEvidence(
   diagnosis: Diagnosis | undefined,
   outages: readonly OutageResult[],
 ): Promise<LogEvidence> {
-  const { draft, runner, explainer, hosts, relevantPlugins } = context;
+  const { draft, runner, explainer, hostRecords, relevantPlugins } = context;
   const { startedAt } = runner;
 
   const childLog = await quote(failedChildLog(context, outages), context, firstLines);
-  const userEvents = isFailedCheck(draft) ? await ownEvents(explainer, hosts, startedAt) : [];
+  const userEvents = isFailedCheck(draft) ? await ownEvents(explainer, hostRecords, startedAt) : [];
   const errors = isFailedCheck(draft)
-    ? await errorsOfDaemons(hosts, startedAt, relevantPlugins)
+    ? await errorsOfDaemons(hostRecords, startedAt, relevantPlugins)
     : [];
-  const daemons = await daemonHealth(runner, hosts);
+  const daemons = await daemonHealth(runner, hostRecords);
   const log =
     (await quote(workloadLogs(context), context)) ??
     (await quote(daemonLogs(context, diagnosis), context));
@@ -73,29 +73,29 @@ function failedChildLog(
 ): LogSource[] {
   if (!outages.some(({ saidFurther }) => saidFurther)) return [];
 
-  const { history } = explainer;
+  const { traceIndex } = explainer;
   const daemons = new Set(runner.scenario.cluster.hosts.flatMap(({ roles }) => roles));
   const isChild = (program: string) => runner.registry.roles.has(program) && !daemons.has(program);
   const exit = reader.trace.findLast(
-    (record) => history.exitedWithError(record) && isChild(history.programOf(record)),
+    (record) => traceIndex.exitedWithError(record) && isChild(traceIndex.programOf(record)),
   );
   if (!exit) return [];
 
   const start = reader.trace.find(({ lane, pid }) => lane === exit.lane && pid === exit.pid)!;
-  return [{ ...history.actorOf(exit), since: start.time, until: exit.time }];
+  return [{ ...traceIndex.actorOf(exit), since: start.time, until: exit.time }];
 }
 
 /** Selects the log of a livelocked process, else of a daemon that exited with an error, else of the stuck daemons. */
 function daemonLogs(context: FailureContext, diagnosis: Diagnosis | undefined): LogSource[] {
   const { draft, runner } = context;
-  const { history } = context.explainer;
+  const { traceIndex } = context.explainer;
 
   const failedEvent = diagnosis?.parts[0]?.events[0];
-  if (failedEvent && isLivelock(draft)) return [{ ...history.actorOf(failedEvent), since: 0 }];
+  if (failedEvent && isLivelock(draft)) return [{ ...traceIndex.actorOf(failedEvent), since: 0 }];
   if (!isFailedCheck(draft) || !runner.mode.endsWithTimeline || isAboutScenario(draft)) return [];
 
-  const exit = eventsOf(diagnosis?.parts).find((record) => history.exitedWithError(record));
-  if (exit) return [{ ...history.actorOf(exit), since: 0, until: exit.time }];
+  const exit = eventsOf(diagnosis?.parts).find((record) => traceIndex.exitedWithError(record));
+  if (exit) return [{ ...traceIndex.actorOf(exit), since: 0, until: exit.time }];
 
   const failedStep = runner.steps.find(({ path }) => path === draft.step);
   const since = (failedStep?.startMs ?? 0) * 1_000;

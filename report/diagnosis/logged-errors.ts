@@ -43,10 +43,10 @@ export async function errorsOfDaemons(
   sinceUs: number,
   plugins: ReadonlySet<string> | undefined,
 ): Promise<CauseLink[]> {
-  const { history, end } = sources;
-  const starts = [...history.changes]
+  const { traceIndex, end } = sources;
+  const starts = [...traceIndex.changes]
     .filter(({ kind }) => kind === EVENT_KIND.started)
-    .filter((start) => plugins?.has(history.pluginOf(start) ?? '') ?? true);
+    .filter((start) => plugins?.has(traceIndex.pluginOf(start) ?? '') ?? true);
 
   const errors: DistinctError[] = [];
   for (const start of uniqueBy(starts.reverse(), ({ lane, data }) => `${lane} ${data.program}`)) {
@@ -68,7 +68,7 @@ export async function errorsOfDaemons(
     .slice(0, MAX_ERRORS)
     .map(({ time, lane, program, message, repeats }) => ({
       timeMs: time / 1_000,
-      host: hostOfLane(history.sources.cluster.hosts, lane)!.name,
+      host: hostOfLane(traceIndex.sources.cluster.hosts, lane)!.name,
       process: program,
       sentence: message,
       key: undefined,
@@ -77,8 +77,8 @@ export async function errorsOfDaemons(
 }
 
 async function warningsOf(start: TraceRecord, sinceUs: number, sources: SymptomSources) {
-  const { history, end } = sources;
-  const daemon = history.actorOf(start);
+  const { traceIndex, end } = sources;
+  const daemon = traceIndex.actorOf(start);
   const log = await sources.readLog(daemon);
   const entries = allErrors(unusualEntries(log, sources), editedKeys(daemon, sources));
   const setupSignatures = entries.flatMap(({ time, message }) =>
@@ -98,8 +98,8 @@ async function warningsOf(start: TraceRecord, sinceUs: number, sources: SymptomS
 
 /** The exceptions that a daemon logs as mere information, if it has kept doing so up to the failure. */
 async function failingAttemptsOf(start: TraceRecord, sources: SymptomSources) {
-  const { history, end } = sources;
-  const daemon = history.actorOf(start);
+  const { traceIndex, end } = sources;
+  const daemon = traceIndex.actorOf(start);
   const kept = await sources.readMinorExceptions(daemon);
   const log = kept
     .filter(([time]) => time >= start.time && time <= end)

@@ -40,7 +40,7 @@ export function describeLosses(lost: readonly LostDaemon[], explainer: Explainer
   return groupBy(lost, ({ step }) => step.data.path).flatMap((losses) => {
     const { step } = losses[0]!;
     const effects = losses.map(({ event }) => explainer.linkTo(event));
-    const isFault = explainer.history.sources.stepAt(step.data.path)?.verb === 'fault';
+    const isFault = explainer.traceIndex.sources.stepAt(step.data.path)?.verb === 'fault';
     const host = isFault || effects.length > 1 ? '' : effects[0]!.host;
     return [{ ...explainer.linkTo(step), host }, ...effects];
   });
@@ -54,22 +54,22 @@ function stepBehind(
   event: TraceRecord,
   sources: SymptomSources,
 ): RecordOf<'timeline/step'> | undefined {
-  const { history } = sources;
-  if (!history.isDaemon(event) || history.exitedWithError(event)) return undefined;
+  const { traceIndex } = sources;
+  if (!traceIndex.isDaemon(event) || traceIndex.exitedWithError(event)) return undefined;
   const isDown = event.kind === EVENT_KIND.exited || event.kind === EVENT_KIND.stopped;
   if (!isDown && !isFreshlyStarted(event, sources)) return undefined;
-  const origin = isDown ? event : history.startOf(event.lane, event.pid);
-  const root = history.origins.reactions(origin).at(-1);
+  const origin = isDown ? event : traceIndex.startOf(event.lane, event.pid);
+  const root = traceIndex.origins.reactions(origin).at(-1);
   const isOfTimeline = root?.kind === STEP_KIND && !isSetupPath(root.data.path);
   return isOfTimeline ? root : undefined;
 }
 
 /** Whether a daemon is still in its first state. A restart does not explain why it is stuck, or why it leads. */
-function isFreshlyStarted(event: TraceRecord, { history, isWaiting }: SymptomSources): boolean {
-  const daemon = history.actorOf(event);
-  const states = history
+function isFreshlyStarted(event: TraceRecord, { traceIndex, isWaiting }: SymptomSources): boolean {
+  const daemon = traceIndex.actorOf(event);
+  const states = traceIndex
     .changesOf(daemon)
     .filter(({ kind, pid }) => kind === EVENT_KIND.state && pid === event.pid);
   const isFirst = event.kind === EVENT_KIND.state && states.length === 1;
-  return isFirst && !isWaiting(daemon) && !history.takesLead(states[0]!);
+  return isFirst && !isWaiting(daemon) && !traceIndex.takesLead(states[0]!);
 }

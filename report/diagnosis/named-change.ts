@@ -84,13 +84,13 @@ function withoutFileScheme(value: string): string {
 function wasRead(
   { lane, path, time, key }: RecordedChange,
   { kind, actor }: Symptom,
-  { usage, history }: SymptomSources,
+  { usage, traceIndex }: SymptomSources,
 ): boolean {
   if (kind !== 'client')
     return lane === actor.lane && (key === undefined || usage.hasUsed(actor, path, time));
   return usage
     .programsOn(lane)
-    .filter(({ program }) => lane === actor.lane || history.sources.registry.roles.has(program))
+    .filter(({ program }) => lane === actor.lane || traceIndex.sources.registry.roles.has(program))
     .some((reader) => usage.hasUsed(reader, path, time));
 }
 
@@ -98,16 +98,16 @@ function wasRead(
 function hasWorkedSince(
   { time }: RecordedChange,
   { kind, actor, time: failedAt }: Symptom,
-  { history }: SymptomSources,
+  { traceIndex }: SymptomSources,
 ): boolean {
-  const events = history
+  const events = traceIndex
     .changesOf(actor)
     .filter((event) => event.time >= time && event.time < failedAt - MIN_WORKING_US);
   const has = (pid: number, wanted: string) =>
     events.some((event) => event.pid === pid && event.kind === wanted);
   const showsWork = (event: TraceRecord) =>
-    history.takesLead(event) ||
-    (kind === 'exit' && history.failed(event) && !history.exitedWithError(event));
+    traceIndex.takesLead(event) ||
+    (kind === 'exit' && traceIndex.failed(event) && !traceIndex.exitedWithError(event));
 
   return events
     .filter(showsWork)

@@ -23,19 +23,19 @@ export function ineffectiveActions(
   sources: SymptomSources,
   plugins: ReadonlySet<string> | undefined,
 ): CauseLink[] {
-  return [...toleratedFailures(steps, sources.history), ...unreadEdits(sources, plugins)]
+  return [...toleratedFailures(steps, sources.traceIndex), ...unreadEdits(sources, plugins)]
     .sort((a, b) => b.timeMs - a.timeMs)
     .slice(0, MAX_ACTIONS);
 }
 
-function toleratedFailures(steps: readonly StepResult[], history: TraceIndex): CauseLink[] {
+function toleratedFailures(steps: readonly StepResult[], traceIndex: TraceIndex): CauseLink[] {
   const commands = steps.flatMap((step) => step.commands.map((command) => ({ step, command })));
   const lastAttempts = uniqueBy(
     commands.reverse(),
     ({ command }) => `${command.host} ${command.text}`,
   );
   return lastAttempts
-    .filter(({ step, command }) => command.exit && toleratesFailure(step, history))
+    .filter(({ step, command }) => command.exit && toleratesFailure(step, traceIndex))
     .map(({ step: { file, line }, command }) => ({
       timeMs: command.endMs,
       host: command.host,
@@ -50,8 +50,8 @@ function toleratedFailures(steps: readonly StepResult[], history: TraceIndex): C
  * Whether a passed `run` step would also have accepted exit status 0. If it demands a failure, that failure is
  * intended.
  */
-function toleratesFailure({ path, passed, setup }: StepResult, history: TraceIndex): boolean {
-  const step = history.sources.stepAt(path);
+function toleratesFailure({ path, passed, setup }: StepResult, traceIndex: TraceIndex): boolean {
+  const step = traceIndex.sources.stepAt(path);
   if (!passed || setup || step?.verb !== 'run') return false;
   const { exit } = step.result;
   return exit === 'any' || (Array.isArray(exit) && exit.includes(0));
@@ -71,8 +71,8 @@ function unreadEdits(
   sources: SymptomSources,
   plugins: ReadonlySet<string> | undefined,
 ): CauseLink[] {
-  const { history, changes, end } = sources;
-  const { registry, stepAt } = history.sources;
+  const { traceIndex, changes, end } = sources;
+  const { registry, stepAt } = traceIndex.sources;
   const edits = inForceAt(changes, end).filter(({ step, key }) => step && key);
   const bearsOnFailure = (role: string) => plugins?.has(registry.roles.get(role)!.plugin) ?? true;
 
@@ -104,22 +104,22 @@ function unreadEdits(
  * Returns the running daemons that have not reread these edits. Skips a role if any of its daemons has reread the file.
  */
 function unreadByRole(edits: readonly RecordedChange[], sources: SymptomSources) {
-  const { history, usage } = sources;
+  const { traceIndex, usage } = sources;
   const readers = edits.flatMap((edit) =>
     readersOf(edit, sources).map((daemon) => ({ edit, daemon })),
   );
   return groupBy(readers, ({ daemon }) => daemon.program)
     .filter((role) => !role.some(({ edit, daemon }) => usage.hasUsed(daemon, edit.path, edit.time)))
     .flat()
-    .filter(({ daemon }) => isRunning(daemon, history));
+    .filter(({ daemon }) => isRunning(daemon, traceIndex));
 }
 
 /** The daemons on the edited host that have loaded the file, and that use the property. */
 function readersOf(
   { lane, path, key }: RecordedChange,
-  { history, usage }: SymptomSources,
+  { traceIndex, usage }: SymptomSources,
 ): HostProgram[] {
-  const { registry, cluster } = history.sources;
+  const { registry, cluster } = traceIndex.sources;
   const host = hostOfLane(cluster.hosts, lane)!;
   const setting = { file: baseName(path), key };
   return usage
@@ -128,7 +128,7 @@ function readersOf(
     .filter(({ program }) => keyCatalogue(registry).isReadBy(program, setting, host));
 }
 
-function isRunning(daemon: HostProgram, history: TraceIndex): boolean {
-  const change = history.changesOf(daemon).at(-1);
+function isRunning(daemon: HostProgram, traceIndex: TraceIndex): boolean {
+  const change = traceIndex.changesOf(daemon).at(-1);
   return change !== undefined && change.kind !== EVENT_KIND.exited;
 }

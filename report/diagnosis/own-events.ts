@@ -27,7 +27,7 @@ export async function ownEvents(
   const daemons = daemonsOfUser(explainer);
   if (daemons.length === 0) return [];
 
-  const sinceUs = sources.history.sources.trace.find(isFault)?.time ?? timelineStartUs;
+  const sinceUs = sources.traceIndex.sources.trace.find(isFault)?.time ?? timelineStartUs;
   const warnings: CauseLink[] = [];
   for (const daemon of daemons) warnings.push(...(await warningsOf(daemon, sinceUs, sources)));
 
@@ -39,7 +39,7 @@ export async function ownEvents(
 }
 
 function daemonsOfUser(explainer: Explainer): HostProgram[] {
-  return explainer.history.sources.cluster.hosts.flatMap(({ index: lane, roles }) =>
+  return explainer.traceIndex.sources.cluster.hosts.flatMap(({ index: lane, roles }) =>
     unique(roles)
       .filter((role) => explainer.isUsersRole(role))
       .map((program) => ({ lane, program })),
@@ -48,7 +48,7 @@ function daemonsOfUser(explainer: Explainer): HostProgram[] {
 
 /** The step of each fault, at the time when the fault first took effect. */
 function firedFaults(explainer: Explainer): CauseLink[] {
-  const { sources, origins } = explainer.history;
+  const { sources, origins } = explainer.traceIndex;
   const begins = uniqueBy(sources.trace.filter(isFault), ({ data }) => data.id);
 
   return begins.flatMap(({ data, time }) => {
@@ -65,14 +65,14 @@ function latestAs(kind: OwnEvent['kind'], links: readonly CauseLink[]): OwnEvent
 }
 
 function rareEvents(explainer: Explainer, sinceUs: number, sources: SymptomSources): CauseLink[] {
-  const { history, end } = sources;
+  const { traceIndex, end } = sources;
   const isOwn = (record: TraceRecord) =>
     record.time >= sinceUs &&
     record.time <= end &&
-    explainer.isUsersRole(history.programOf(record)) &&
-    history.sources.registry.events.get(record.kind)?.plugin === history.pluginOf(record) &&
-    history.importanceOf(record) !== 'low';
-  return groupBy(history.sources.trace.filter(isOwn), ({ lane, kind }) => `${lane} ${kind}`)
+    explainer.isUsersRole(traceIndex.programOf(record)) &&
+    traceIndex.sources.registry.events.get(record.kind)?.plugin === traceIndex.pluginOf(record) &&
+    traceIndex.importanceOf(record) !== 'low';
+  return groupBy(traceIndex.sources.trace.filter(isOwn), ({ lane, kind }) => `${lane} ${kind}`)
     .filter(({ length }) => length <= MAX_RARE_TIMES)
     .flat()
     .map((record) => explainer.linkTo(record));
@@ -90,7 +90,7 @@ async function warningsOf(daemon: HostProgram, sinceUs: number, sources: Symptom
     const { time, message, logged } = same.at(-1)!;
     return {
       timeMs: time / 1_000,
-      host: hostOfLane(sources.history.sources.cluster.hosts, daemon.lane)!.name,
+      host: hostOfLane(sources.traceIndex.sources.cluster.hosts, daemon.lane)!.name,
       process: daemon.program,
       sentence: message,
       key: undefined,

@@ -22,20 +22,20 @@ export class RoleHealth {
   private readonly masters: ReadonlyMap<string, NeededDaemons>;
 
   constructor(
-    private readonly history: TraceIndex,
+    private readonly traceIndex: TraceIndex,
     private readonly faults: readonly InjectedFault[],
   ) {
-    this.masters = masterRoleQuorums(history.sources.registry.plugins);
+    this.masters = masterRoleQuorums(traceIndex.sources.registry.plugins);
   }
 
   members(program: string): DaemonStatus[] {
-    return this.history.sources.cluster.hosts.flatMap(
+    return this.traceIndex.sources.cluster.hosts.flatMap(
       ({ index: lane }) => this.member({ lane, program }) ?? [],
     );
   }
 
   member(actor: HostProgram): DaemonStatus | undefined {
-    const changes = this.history.changesOf(actor);
+    const changes = this.traceIndex.changesOf(actor);
     const change = changes.at(-1);
     if (!change) return undefined;
 
@@ -53,7 +53,7 @@ export class RoleHealth {
   }
 
   rolesOf(plugin: string | undefined): string[] {
-    const { roles } = this.history.sources.registry;
+    const { roles } = this.traceIndex.sources.registry;
     return [...roles].flatMap(([name, role]) => (role.plugin === plugin ? name : []));
   }
 
@@ -69,14 +69,14 @@ export class RoleHealth {
 
   /** Whether its service lists the role as neither master nor worker, like a SecondaryNameNode. */
   isAuxiliary(role: string): boolean {
-    const { plugins, roles } = this.history.sources.registry;
+    const { plugins, roles } = this.traceIndex.sources.registry;
     const workers = plugins.find(({ name }) => name === roles.get(role)?.plugin)?.service?.workers;
     return workers !== undefined && !workers.includes(role) && !this.isMaster(role);
   }
 
   /** Whether the role declares a leader state (`leads`), but no reachable process is in that state. */
   isLeaderless(role: string): boolean {
-    const { definition } = this.history.sources.registry.roles.get(role) ?? {};
+    const { definition } = this.traceIndex.sources.registry.roles.get(role) ?? {};
     const leading = definition ? leadingStates(definition) : [];
     const leads = (member: DaemonStatus) =>
       isReachable(member) && leading.includes(member.state ?? '');
@@ -85,7 +85,7 @@ export class RoleHealth {
 
   /** The broken roles of the plugins that this one requires, directly or not. */
   brokenDependencies(plugin: string | undefined): string[] {
-    const { plugins } = this.history.sources.registry;
+    const { plugins } = this.traceIndex.sources.registry;
     const needed = new Set([plugin]);
     for (const dependent of needed) {
       const { requires = {} } = plugins.find(({ name }) => name === dependent) ?? {};

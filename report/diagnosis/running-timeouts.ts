@@ -22,30 +22,30 @@ export interface RunningTimeout {
 /** The timers that still wait for a peer that a fault has silenced, each as the event that its expiry would be. */
 export async function readRunningTimeouts(
   coordinator: Coordinator,
-  history: TraceIndex,
+  traceIndex: TraceIndex,
   end: number,
 ): Promise<RecordOf<'process/timed-out'>[]> {
   const timeouts: RecordOf<'process/timed-out'>[] = [];
-  for (const { index: lane } of history.sources.cluster.hosts) {
+  for (const { index: lane } of traceIndex.sources.cluster.hosts) {
     const place = { lane, time: end, sequence: 0, cause: undefined, kind: EVENT_KIND.timeout };
     for (const timeout of await askHost<Timeout>(coordinator, lane, { kind: 'time-outs' }))
       timeouts.push({ ...timeout, ...place });
   }
-  return timeouts.filter((record) => history.disturbances.causeOfTimeout(record));
+  return timeouts.filter((record) => traceIndex.disturbances.causeOfTimeout(record));
 }
 
 /** The running timeouts of the masters of a service that has no leader. */
 export function timeoutsBeforeTakeover(
   running: readonly RecordOf<'process/timed-out'>[],
-  history: TraceIndex,
+  traceIndex: TraceIndex,
 ): RunningTimeout[] {
-  const health = new RoleHealth(history, findInjectedFaults(history));
-  const { plugins } = history.sources.registry;
+  const health = new RoleHealth(traceIndex, findInjectedFaults(traceIndex));
+  const { plugins } = traceIndex.sources.registry;
 
   return running.flatMap((record) => {
-    const program = history.programOf(record);
-    const masterPlugin = history.pluginOf(record);
-    const daemon = health.member(history.actorOf(record));
+    const program = traceIndex.programOf(record);
+    const masterPlugin = traceIndex.pluginOf(record);
+    const daemon = health.member(traceIndex.actorOf(record));
     if (!daemon || !isReachable(daemon) || !health.isMaster(program)) return [];
     if (!health.rolesOf(masterPlugin).some((role) => health.isLeaderless(role))) return [];
 
@@ -68,9 +68,9 @@ function withDependents(
 }
 
 /** The timeouts after which masters will declare a silent worker dead. Masters poll for this, so no timer shows it. */
-export function workerTimeouts(history: TraceIndex, endUs: number): PendingTimeout[] {
-  const { registry, cluster } = history.sources;
-  const health = new RoleHealth(history, findInjectedFaults(history));
+export function workerTimeouts(traceIndex: TraceIndex, endUs: number): PendingTimeout[] {
+  const { registry, cluster } = traceIndex.sources;
+  const health = new RoleHealth(traceIndex, findInjectedFaults(traceIndex));
 
   return registry.plugins.flatMap(({ name, service }) => {
     const workers = service?.workers?.flatMap((role) => health.members(role)) ?? [];
@@ -84,7 +84,7 @@ export function workerTimeouts(history: TraceIndex, endUs: number): PendingTimeo
     // Only a master that has heard from the worker is waiting for it.
     const isAwaited = health
       .mastersOf(name)
-      .some((master) => hasRunSince(master, sinceUs, history));
+      .some((master) => hasRunSince(master, sinceUs, traceIndex));
     if (silent.state === undefined || !isAwaited) return [];
 
     // An upper bound: the master may notice up to one polling interval after the limit has passed.
@@ -94,7 +94,11 @@ export function workerTimeouts(history: TraceIndex, endUs: number): PendingTimeo
   });
 }
 
-function hasRunSince({ lane, change }: DaemonStatus, timeUs: number, history: TraceIndex): boolean {
-  const startedUs = history.startOf(lane, change.pid)?.time ?? 0;
+function hasRunSince(
+  { lane, change }: DaemonStatus,
+  timeUs: number,
+  traceIndex: TraceIndex,
+): boolean {
+  const startedUs = traceIndex.startOf(lane, change.pid)?.time ?? 0;
   return change.kind !== EVENT_KIND.exited && startedUs < timeUs;
 }

@@ -12,13 +12,13 @@ import type { TraceIndex } from './trace-index.ts';
 const SESSION_TIMEOUT = 'sessionTimeout';
 
 export function spentLimits(
-  history: TraceIndex,
+  traceIndex: TraceIndex,
   annotations: readonly Annotation[],
   registry: Registry,
 ): SpentLimit[] {
-  const timeouts = history.sources.trace
+  const timeouts = traceIndex.sources.trace
     .filter((record) => record.kind === EVENT_KIND.timeout)
-    .flatMap((record) => limitsOfTimeout(record, history, registry));
+    .flatMap((record) => limitsOfTimeout(record, traceIndex, registry));
   const noted = annotations
     .filter(({ words }) => words[0] === RAN_OUT_TAG)
     .map(({ lane, words: [, key = '', amount] }) => ({ key, lane, amount: Number(amount) }));
@@ -28,7 +28,7 @@ export function spentLimits(
 /** A time-out may be made of several keys, as in `syncLimit * tickTime`. */
 function limitsOfTimeout(
   record: RecordOf<'process/timed-out'>,
-  history: TraceIndex,
+  traceIndex: TraceIndex,
   { roles, plugins }: Registry,
 ): SpentLimit[] {
   const amount = limitMsOf(record);
@@ -38,8 +38,8 @@ function limitsOfTimeout(
 
   // A session expires on the server, but its timeout is set by the client. So report the host of the process that held
   // the session, and the property that its plugin declares for the timeout.
-  const client = history.disturbances.holderOf(record.awaits[0] ?? '') ?? record;
-  const owner = roles.get(history.programOf(client))?.plugin;
+  const client = traceIndex.disturbances.holderOf(record.awaits[0] ?? '') ?? record;
+  const owner = roles.get(traceIndex.programOf(client))?.plugin;
   const key = plugins.find(({ name }) => name === owner)?.service?.sessionKey;
   return key === undefined ? [] : [{ key, lane: client.lane, amount }];
 }

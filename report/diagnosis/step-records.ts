@@ -40,10 +40,10 @@ const PERIOD_KINDS: readonly string[] = [
  * A step is listed only if it injected a fault or had an effect. Setup steps never are.
  */
 export function stepRecords(explainer: Explainer, sources: SymptomSources): StepRecord[] {
-  const { history, end } = sources;
-  const trace = history.sources.trace.filter(({ time }) => time <= end);
+  const { traceIndex, end } = sources;
+  const trace = traceIndex.sources.trace.filter(({ time }) => time <= end);
   const periodEvents = trace.filter(({ kind }) => PERIOD_KINDS.includes(kind));
-  const faults = faultsByStep(trace, history);
+  const faults = faultsByStep(trace, traceIndex);
   const effects = effectsByStep(trace, explainer, sources);
 
   const steps = unique([...faults.keys(), ...effects.keys()])
@@ -98,7 +98,7 @@ function tracedEffects(
 ): LinkedEffect[] {
   return trace.flatMap((record) => {
     const effect = effectOf(record, explainer, sources);
-    return effect ? { effect, step: sources.history.origins.stepBehind(record) } : [];
+    return effect ? { effect, step: sources.traceIndex.origins.stepBehind(record) } : [];
   });
 }
 
@@ -127,20 +127,24 @@ function bounded(effects: readonly StepEffect[]): StepEffect[] {
 function periodOf(
   begin: RecordOf<'timeline/fault' | 'fault/fired'> | undefined,
   trace: readonly TraceRecord[],
-  { history, end: failedUs }: SymptomSources,
+  { traceIndex, end: failedUs }: SymptomSources,
 ): Pick<StepRecord, 'isInForce' | 'endMs' | 'firedMs'> {
   if (!begin) return {};
   const { id } = begin.data;
   const fired = begin.kind === EVENT_KIND.fired ? { firedMs: begin.time / 1_000 } : {};
-  if (!lastsUntilHealed(id, history.sources)) return fired;
+  if (!lastsUntilHealed(id, traceIndex.sources)) return fired;
   const healed = trace.find(({ kind, data }) => kind === 'timeline/healed' && data.id === id);
-  const endUs = Math.min(healed?.time ?? Infinity, endOfPausesUs(id, trace, history));
+  const endUs = Math.min(healed?.time ?? Infinity, endOfPausesUs(id, trace, traceIndex));
   return endUs <= failedUs ? { ...fired, endMs: endUs / 1_000 } : { ...fired, isInForce: true };
 }
 
 /** A pause also ends without `heal`, once each of its processes has been resumed or has died. */
-function endOfPausesUs(fault: string, trace: readonly TraceRecord[], history: TraceIndex): number {
-  const { origins, sources } = history;
+function endOfPausesUs(
+  fault: string,
+  trace: readonly TraceRecord[],
+  traceIndex: TraceIndex,
+): number {
+  const { origins, sources } = traceIndex;
   if (sources.faultState.injected.get(fault)?.name !== 'pause') return Infinity;
 
   const step = origins.stepOfFault(fault);
@@ -152,7 +156,7 @@ function endOfPausesUs(fault: string, trace: readonly TraceRecord[], history: Tr
         lane === stop.lane &&
         pid === stop.pid &&
         time >= stop.time;
-      return (trace.find(resumes) ?? history.exitOf(stop))?.time ?? Infinity;
+      return (trace.find(resumes) ?? traceIndex.exitOf(stop))?.time ?? Infinity;
     });
   return ends.length > 0 ? Math.max(...ends) : Infinity;
 }
@@ -160,27 +164,27 @@ function endOfPausesUs(fault: string, trace: readonly TraceRecord[], history: Tr
 function effectOf(
   record: TraceRecord,
   explainer: Explainer,
-  { history, usage }: SymptomSources,
+  { traceIndex, usage }: SymptomSources,
 ): StepEffect | undefined {
   const { kind, data, lane, time, awaits } = record;
   if (kind === EVENT_KIND.poweredOff) {
     const files = filesLostInPowerLoss(record);
     return files.length > 0 ? { ...explainer.linkTo(record), kind: 'lost-data', files } : undefined;
   }
-  if (kind === EVENT_KIND.exited && history.isDaemon(record)) {
-    if (history.endsCommand(record)) return undefined;
-    const { signal } = endingOf(record, history, usage);
+  if (kind === EVENT_KIND.exited && traceIndex.isDaemon(record)) {
+    if (traceIndex.endsCommand(record)) return undefined;
+    const { signal } = endingOf(record, traceIndex, usage);
     return { ...explainer.linkTo(record), kind: signal ? 'killed' : 'exited' };
   }
 
   if (kind === 'zookeeper/session-expired' && typeof data.session === 'bigint') {
-    const held = history.disturbances.holderOf(hexId(data.session));
+    const held = traceIndex.disturbances.holderOf(hexId(data.session));
     // A command such as `zkCli.sh` leaves its session behind whenever it ends.
-    if (held && hasEndedByItself(held, record, history)) return undefined;
-    const owner = held && { host: explainer.linkTo(held).host, role: history.programOf(held) };
+    if (held && hasEndedByItself(held, record, traceIndex)) return undefined;
+    const owner = held && { host: explainer.linkTo(held).host, role: traceIndex.programOf(held) };
     return { ...explainer.linkTo(record), kind: 'session-expired', ...(owner && { owner }) };
   }
-  if (isDamage(record, history)) return { ...explainer.linkTo(record), kind: 'damage' };
+  if (isDamage(record, traceIndex)) return { ...explainer.linkTo(record), kind: 'damage' };
 
   const deleted = deletionFromNote(awaits[0])?.paths.findLast(({ store }) => store !== 'file');
   if (!deleted) return undefined;
@@ -199,13 +203,13 @@ function isDamage({ kind, data }: TraceRecord, { sources }: TraceIndex): boolean
   }
 }
 
-function hasEndedByItself(held: TraceRecord, expiry: TraceRecord, history: TraceIndex): boolean {
-  const exit = history.exitOf(held);
+function hasEndedByItself(held: TraceRecord, expiry: TraceRecord, traceIndex: TraceIndex): boolean {
+  const exit = traceIndex.exitOf(held);
   return (
     exit !== undefined &&
     exit.time < expiry.time &&
     exit.data.signal === '' &&
-    !history.isDaemon(exit)
+    !traceIndex.isDaemon(exit)
   );
 }
 
@@ -213,8 +217,11 @@ function hasEndedByItself(held: TraceRecord, expiry: TraceRecord, history: Trace
  * Lists the steps' edits that can matter: all changes to properties, and changes to files that were used. A role's use
  * counts at any time. Another program's counts only after the edit (`time + 1`), which excludes the write itself.
  */
-function edits(explainer: Explainer, { changes, usage, history }: SymptomSources): LinkedEffect[] {
-  const { roles } = history.sources.registry;
+function edits(
+  explainer: Explainer,
+  { changes, usage, traceIndex }: SymptomSources,
+): LinkedEffect[] {
+  const { roles } = traceIndex.sources.registry;
 
   // Count reads by any program, since a start script reads a daemon's environment file for it. The hosts file always
   // counts, because the resolver reads it.
@@ -238,15 +245,15 @@ function edits(explainer: Explainer, { changes, usage, history }: SymptomSources
 /** Files without properties, such as an exclude list, that a running daemon has read only before they were edited. */
 function unreadFiles(
   explainer: Explainer,
-  { changes, usage, history, end }: SymptomSources,
+  { changes, usage, traceIndex, end }: SymptomSources,
 ): LinkedEffect[] {
   return inForceAt(changes, end).flatMap(
     ({ step, key, action, lane, path, time }): LinkedEffect[] => {
       if (!step || key || action !== 'written') return [];
 
       const readers = usage.programsOn(lane).filter((actor) => {
-        const last = history.changesOf(actor).at(-1);
-        const start = last && !history.exitOf(last) && history.startOf(lane, last.pid);
+        const last = traceIndex.changesOf(actor).at(-1);
+        const start = last && !traceIndex.exitOf(last) && traceIndex.startOf(lane, last.pid);
         return start && usage.hasUsed(actor, path, start.time) && !usage.hasUsed(actor, path, time);
       });
       if (readers.length === 0) return [];
@@ -258,14 +265,14 @@ function unreadFiles(
   );
 }
 
-function failedSyncs(explainer: Explainer, { usage, history }: SymptomSources): LinkedEffect[] {
+function failedSyncs(explainer: Explainer, { usage, traceIndex }: SymptomSources): LinkedEffect[] {
   return [...usage.audits].flatMap(([lane, audit]) =>
     audit.failedSyncs.map(({ path, timeUs, fault }): LinkedEffect => {
       const name = baseName(path);
       const sentence = msg`[sync-failed] a failed fsync discards unsynced data in ${name}`;
       const link = explainer.linkOnHost(lane, timeUs, sentence);
       return {
-        step: history.origins.stepBehind(fault),
+        step: traceIndex.origins.stepBehind(fault),
         effect: { ...link, kind: 'lost-data', files: [name] },
       };
     }),

@@ -46,7 +46,7 @@ export interface FailedCommand {
 }
 
 export interface SymptomSources {
-  readonly history: TraceIndex;
+  readonly traceIndex: TraceIndex;
   readonly usage: Usage;
   /** What the user's configuration and the steps have written, oldest first. */
   readonly changes: readonly RecordedChange[];
@@ -65,10 +65,10 @@ const ERROR_LEVEL = /\b(?:ERROR|FATAL)\b/;
 
 export function failedCommand(
   step: StepResult | undefined,
-  history: TraceIndex,
+  traceIndex: TraceIndex,
   usage: Usage,
 ): FailedCommand | undefined {
-  const { cluster, trace } = history.sources;
+  const { cluster, trace } = traceIndex.sources;
   const command = step?.commands.at(-1);
   const lane = cluster.hosts.find(({ name }) => name === command?.host)?.index;
   if (!command || lane === undefined) return undefined;
@@ -79,7 +79,7 @@ export function failedCommand(
       record.kind === EVENT_KIND.started && record.lane === lane && record.time >= startedAt,
   );
   const programs = uniqueBy(starts, ({ data }) => data.program).map((start) =>
-    history.actorOf(start),
+    traceIndex.actorOf(start),
   );
   const output = command.exit === 0 ? '' : printedBy(command);
 
@@ -119,7 +119,7 @@ async function oldestErrorAtExit(
   sources: SymptomSources,
 ): Promise<Symptom | undefined> {
   for (const event of chain.toReversed()) {
-    const error = endedByItself(event, sources.history) && (await errorAtExit(event, sources));
+    const error = endedByItself(event, sources.traceIndex) && (await errorAtExit(event, sources));
     if (error) return error;
   }
   return undefined;
@@ -129,14 +129,14 @@ async function errorsOfWaitingDaemons(
   { parts, stuck = [] }: Diagnosis,
   sources: SymptomSources,
 ): Promise<Symptom[]> {
-  const { history } = sources;
+  const { traceIndex } = sources;
   const errors: (Symptom | undefined)[] = [];
 
   for (const part of parts.toReversed()) {
     const [change] = part.events;
-    if (!change || !history.changes.has(change)) continue;
+    if (!change || !traceIndex.changes.has(change)) continue;
 
-    const daemon = history.actorOf(change);
+    const daemon = traceIndex.actorOf(change);
     if (!sources.isWaiting(daemon)) continue;
 
     for (const actor of [daemon, ...stuck])
@@ -148,12 +148,12 @@ async function errorsOfWaitingDaemons(
 
 function errorOfOperation(
   event: TraceRecord | undefined,
-  { history }: SymptomSources,
+  { traceIndex }: SymptomSources,
 ): Symptom | undefined {
   if (event?.kind !== WORKLOAD_KIND.ended) return undefined;
 
   const error = errorInOutput(String(event.data.why), event.time);
-  return error && { ...error, kind: 'client', actor: history.actorOf(event), effect: event };
+  return error && { ...error, kind: 'client', actor: traceIndex.actorOf(event), effect: event };
 }
 
 /** What a command has printed while it still runs is not why it has failed. */
@@ -167,9 +167,9 @@ export async function lastErrorOf(
   daemon: HostProgram,
   sources: SymptomSources,
 ): Promise<Symptom | undefined> {
-  const change = sources.history.changesOf(daemon).at(-1);
+  const change = sources.traceIndex.changesOf(daemon).at(-1);
   if (!change) return undefined;
-  if (endedByItself(change, sources.history)) return errorAtExit(change, sources);
+  if (endedByItself(change, sources.traceIndex)) return errorAtExit(change, sources);
   return errorOfAttempt(daemon, change, sources);
 }
 
@@ -179,18 +179,18 @@ export function editedKeys({ lane }: HostProgram, { changes }: SymptomSources): 
 }
 
 /** Whether a daemon exited without being killed. Exit code 0 counts too, since some daemons give up with it. */
-function endedByItself(record: TraceRecord, history: TraceIndex): boolean {
+function endedByItself(record: TraceRecord, traceIndex: TraceIndex): boolean {
   const isClean = record.kind === EVENT_KIND.exited && record.data.code === 0;
-  return history.exitedWithError(record) || (isClean && history.isDaemon(record));
+  return traceIndex.exitedWithError(record) || (isClean && traceIndex.isDaemon(record));
 }
 
 async function errorAtExit(
   exit: TraceRecord,
   sources: SymptomSources,
 ): Promise<Symptom | undefined> {
-  const { history, usage } = sources;
+  const { traceIndex, usage } = sources;
   const { time } = exit;
-  const about = { kind: 'exit', actor: history.actorOf(exit), effect: exit } as const;
+  const about = { kind: 'exit', actor: traceIndex.actorOf(exit), effect: exit } as const;
 
   const uncaught = usage.audits.get(exit.lane)?.uncaught.find(({ pid }) => pid === exit.pid);
   if (uncaught) {
@@ -201,7 +201,8 @@ async function errorAtExit(
 
   const log = (await logOfProcess(exit, time, sources)).filter(([at]) => at >= time - MAX_DELAY_US);
   // A daemon that is shut down in good order may warn of all sorts of exceptions on its way.
-  const hasFailed = history.exitedWithError(exit) || log.some(([, text]) => ERROR_LEVEL.test(text));
+  const hasFailed =
+    traceIndex.exitedWithError(exit) || log.some(([, text]) => ERROR_LEVEL.test(text));
   const error = hasFailed ? lastError(log, editedKeys(about.actor, sources)) : undefined;
   return error && { ...error, ...about };
 }
@@ -212,8 +213,8 @@ async function errorOfAttempt(
   effect: TraceRecord,
   sources: SymptomSources,
 ): Promise<Symptom | undefined> {
-  const { history, end } = sources;
-  const change = history.changesOf(actor).at(-1);
+  const { traceIndex, end } = sources;
+  const change = traceIndex.changesOf(actor).at(-1);
   if (change?.kind !== EVENT_KIND.state && change?.kind !== EVENT_KIND.started) return undefined;
 
   const log = await logOfProcess(change, end, sources);
@@ -238,15 +239,15 @@ export function isStillRepeated(timesUs: readonly number[], endUs: number): bool
 
 /** Returns the log without the entries that a healthy cluster logs too, according to any plugin's `routineErrors`. */
 export function unusualEntries(log: readonly LogWarning[], sources: SymptomSources) {
-  const { plugins } = sources.history.sources.registry;
+  const { plugins } = sources.traceIndex.sources.registry;
   const routine = plugins.flatMap(({ routineErrors = [] }) => routineErrors);
   return log.filter(([, text]) => !routine.some((part) => text.includes(part)));
 }
 
 /** What the process of this event has logged, without the entries of earlier and later processes. */
 async function logOfProcess(event: TraceRecord, until: number, sources: SymptomSources) {
-  const actor = sources.history.actorOf(event);
-  const since = sources.history.changesOf(actor).find(({ pid }) => pid === event.pid)?.time ?? 0;
+  const actor = sources.traceIndex.actorOf(event);
+  const since = sources.traceIndex.changesOf(actor).find(({ pid }) => pid === event.pid)?.time ?? 0;
   const log = unusualEntries(await sources.readLog(actor), sources);
   return log.filter(([time]) => time >= since && time <= until);
 }

@@ -51,13 +51,13 @@ export function explainOutage(
   running: readonly RunningTimeout[],
 ): OutageResult {
   const { from, to, subject, endedBy } = outage;
-  const { history } = explainerOf(reader);
-  const { plugin } = history.sources.registry.workloads.get(workload)!;
-  const lastError = history.origins.find(outageEvidence(outage).at(-1))?.data.why;
+  const { traceIndex } = explainerOf(reader);
+  const { plugin } = traceIndex.sources.registry.workloads.get(workload)!;
+  const lastError = traceIndex.origins.find(outageEvidence(outage).at(-1))?.data.why;
 
   const client = { workload, plugin, getsErrors: Boolean(lastError) };
-  const waits = rankTimeouts(outage, client, history).map(({ timeout, rank }) => ({
-    ...waitOf(timeout, outage, history),
+  const waits = rankTimeouts(outage, client, traceIndex).map(({ timeout, rank }) => ({
+    ...waitOf(timeout, outage, traceIndex),
     rank,
   }));
   const [headline = '', ...furtherLines] = String(lastError ?? '')
@@ -70,7 +70,7 @@ export function explainOutage(
     fromMs: from / 1_000,
     toMs: to / 1_000,
     isOpen: !endedBy,
-    spent: divideOutage(outage, [...waits, ...waitsOfServers(outage, plugin, running, history)]),
+    spent: divideOutage(outage, [...waits, ...waitsOfServers(outage, plugin, running, traceIndex)]),
     said: headline.replace(HADOOP_WIKI_LINK, '') || undefined,
     ...(!endedBy && furtherLines.length > 0 && { saidFurther: furtherLines }),
   };
@@ -84,7 +84,7 @@ function waitsOfServers(
   outage: Outage,
   plugin: string,
   running: readonly RunningTimeout[],
-  history: TraceIndex,
+  traceIndex: TraceIndex,
 ): Wait[] {
   if (outage.endedBy || periodLength(outage) < MIN_ENDLESS_US) return [];
 
@@ -92,7 +92,7 @@ function waitsOfServers(
     const limitMs = limitMsOf(record);
     if (!stops(plugin) || limitMs * 1_000 < periodLength(outage)) return [];
 
-    const { program, awaited, key } = describeTimeout(record, history);
+    const { program, awaited, key } = describeTimeout(record, traceIndex);
     const { from, to } = outage;
 
     return {
@@ -109,7 +109,7 @@ function waitsOfServers(
 function waitOf(
   record: RecordOf<'process/timed-out'>,
   outage: Period,
-  history: TraceIndex,
+  traceIndex: TraceIndex,
 ): Omit<Wait, 'rank'> {
   const limitMs = limitMsOf(record);
   const period =
@@ -117,21 +117,21 @@ function waitOf(
       ? { from: outage.from, to: Math.min(outage.to, record.time + PING_INTERVAL_US) }
       : { from: Math.max(outage.from, record.time - limitMs * 1_000), to: record.time };
 
-  return { ...period, limitMs, ...describeTimeout(record, history) };
+  return { ...period, limitMs, ...describeTimeout(record, traceIndex) };
 }
 
 /** The timeouts that the programs of a failed command waited for. */
 export function waitsOfCommand(
   { programs, startedAt }: FailedCommand,
   endUs: number,
-  history: TraceIndex,
+  traceIndex: TraceIndex,
 ): TimeSpent[] {
   const period = { from: startedAt, to: endUs };
-  const waits = history.sources.trace
+  const waits = traceIndex.sources.trace
     .filter((record) => record.kind === EVENT_KIND.timeout)
     .filter(({ time }) => time > startedAt)
-    .filter((record) => programs.some((program) => history.isEventOf(record, program)))
-    .map((record) => ({ ...waitOf(record, period, history), rank: RANK.ofClient }));
+    .filter((record) => programs.some((program) => traceIndex.isEventOf(record, program)))
+    .map((record) => ({ ...waitOf(record, period, traceIndex), rank: RANK.ofClient }));
   return divideOutage(period, waits);
 }
 
@@ -139,13 +139,13 @@ export function waitsOfCommand(
 export function pendingTimeouts(
   running: readonly RecordOf<'process/timed-out'>[],
   endUs: number,
-  history: TraceIndex,
+  traceIndex: TraceIndex,
 ): PendingTimeout[] {
   const timers = running.map((record) => {
     const limitMs = limitMsOf(record);
-    return { ...describeTimeout(record, history), limitMs, remainingMs: limitMs };
+    return { ...describeTimeout(record, traceIndex), limitMs, remainingMs: limitMs };
   });
-  const longestFirst = [...timers, ...workerTimeouts(history, endUs)].sort(
+  const longestFirst = [...timers, ...workerTimeouts(traceIndex, endUs)].sort(
     (a, b) => b.limitMs - a.limitMs,
   );
   return uniqueBy(longestFirst, ({ key }) => key).filter(
@@ -154,15 +154,15 @@ export function pendingTimeouts(
 }
 
 /** Returns a time-out's description and configuration key. A session expiry is attributed to the session's owner. */
-export function describeTimeout(record: RecordOf<'process/timed-out'>, history: TraceIndex) {
-  const { roles, plugins } = history.sources.registry;
-  const held = history.disturbances.holderOf(record.awaits[0] ?? '');
-  const holder = held && history.programOf(held);
+export function describeTimeout(record: RecordOf<'process/timed-out'>, traceIndex: TraceIndex) {
+  const { roles, plugins } = traceIndex.sources.registry;
+  const held = traceIndex.disturbances.holderOf(record.awaits[0] ?? '');
+  const holder = held && traceIndex.programOf(held);
   const owner = plugins.find(({ name }) => name === roles.get(holder ?? '')?.plugin);
   const key = owner?.service?.sessionKey;
   if (holder && key) return { ...describeWaiter(holder, 'waiting for its session to expire'), key };
   // The label, and not its description, because plugins' `cures` match this text.
-  const waiter = describeWaiter(history.programOf(record), record.data.label);
+  const waiter = describeWaiter(traceIndex.programOf(record), record.data.label);
   return { ...waiter, key: record.data.key || undefined };
 }
 

@@ -33,20 +33,20 @@ interface OutageClient {
 export function rankTimeouts(
   outage: Outage,
   client: OutageClient,
-  history: TraceIndex,
+  traceIndex: TraceIndex,
 ): { timeout: TimeoutEvent; rank: Rank }[] {
-  const events = history.sources.trace.filter(({ time }) => isDuring(time, outage));
-  const recoveries = findRecoveries(events, client, history);
-  const behindRecoveries = new Set(recoveries.flatMap((event) => history.origins.chain(event)));
-  const behindResponses = eventsBehindResponses(outage, history);
+  const events = traceIndex.sources.trace.filter(({ time }) => isDuring(time, outage));
+  const recoveries = findRecoveries(events, client, traceIndex);
+  const behindRecoveries = new Set(recoveries.flatMap((event) => traceIndex.origins.chain(event)));
+  const behindResponses = eventsBehindResponses(outage, traceIndex);
 
   const rankOf = (timeout: TimeoutEvent): Rank | undefined => {
-    if (history.programOf(timeout) === client.workload) return RANK.ofClient;
+    if (traceIndex.programOf(timeout) === client.workload) return RANK.ofClient;
     // A wait without a time limit must not get the top rank: it would cover the whole outage.
     if (behindRecoveries.has(timeout))
       return isUnlimitedWait(timeout) ? RANK.ofClient : RANK.beforeRecovery;
     if (behindResponses.has(timeout)) return RANK.ofClient;
-    return rankInService(timeout, client, history);
+    return rankInService(timeout, client, traceIndex);
   };
 
   return events.flatMap((event) => {
@@ -60,17 +60,17 @@ export function rankTimeouts(
 function findRecoveries(
   events: readonly TraceRecord[],
   client: OutageClient,
-  history: TraceIndex,
+  traceIndex: TraceIndex,
 ): TraceRecord[] {
   // A client that waits for an unresponsive server without a time limit gains nothing from the progress of others.
   const isClientStuck = events.some(
-    (event) => isUnlimitedWait(event) && history.programOf(event) === client.workload,
+    (event) => isUnlimitedWait(event) && traceIndex.programOf(event) === client.workload,
   );
 
   const recoveries = events.filter((event) => {
-    if (roleOf(event, history)?.plugin !== client.plugin) return false;
-    if (event.kind === EVENT_KIND.state) return history.takesLead(event);
-    return !isClientStuck && isProgress(event, client, history);
+    if (roleOf(event, traceIndex)?.plugin !== client.plugin) return false;
+    if (event.kind === EVENT_KIND.state) return traceIndex.takesLead(event);
+    return !isClientStuck && isProgress(event, client, traceIndex);
   });
 
   return uniqueBy(recoveries, ({ lane, pid, kind }) => `${lane}/${pid}/${kind}`);
@@ -80,15 +80,15 @@ function findRecoveries(
 function isProgress(
   event: TraceRecord,
   { getsErrors }: OutageClient,
-  history: TraceIndex,
+  traceIndex: TraceIndex,
 ): boolean {
-  if (event.kind === EVENT_KIND.timeout || history.importanceOf(event) !== 'high') return false;
+  if (event.kind === EVENT_KIND.timeout || traceIndex.importanceOf(event) !== 'high') return false;
   if (!getsErrors) return true;
 
-  const lastState = history
-    .changesOf(history.actorOf(event))
+  const lastState = traceIndex
+    .changesOf(traceIndex.actorOf(event))
     .findLast(({ kind, time }) => kind === EVENT_KIND.state && time <= event.time);
-  return lastState !== undefined && history.takesLead(lastState);
+  return lastState !== undefined && traceIndex.takesLead(lastState);
 }
 
 function eventsBehindResponses(outage: Outage, { origins }: TraceIndex): Set<TraceRecord> {
@@ -103,16 +103,17 @@ function eventsBehindResponses(outage: Outage, { origins }: TraceIndex): Set<Tra
 function rankInService(
   timeout: TimeoutEvent,
   { plugin, getsErrors }: OutageClient,
-  history: TraceIndex,
+  traceIndex: TraceIndex,
 ): Rank | undefined {
-  if (roleOf(timeout, history)?.plugin !== plugin) return undefined;
+  if (roleOf(timeout, traceIndex)?.plugin !== plugin) return undefined;
   if (!getsErrors) return RANK.ofService;
 
-  const { plugins, roles } = history.sources.registry;
+  const { plugins, roles } = traceIndex.sources.registry;
   const workers = plugins.find(({ name }) => name === plugin)?.service?.workers ?? [];
-  if (!workers.includes(history.programOf(timeout)) || !isUnlimitedWait(timeout)) return undefined;
+  if (!workers.includes(traceIndex.programOf(timeout)) || !isUnlimitedWait(timeout))
+    return undefined;
 
-  const awaited = roles.get(history.disturbances.awaitedRole(timeout) ?? '');
+  const awaited = roles.get(traceIndex.disturbances.awaitedRole(timeout) ?? '');
   return awaited && awaited.plugin !== plugin ? RANK.ofClient : undefined;
 }
 
@@ -124,6 +125,6 @@ function isDuring(timeUs: number, { from, to }: Outage): boolean {
   return from < timeUs && timeUs <= to;
 }
 
-function roleOf(event: TraceRecord, history: TraceIndex) {
-  return history.sources.registry.roles.get(history.programOf(event));
+function roleOf(event: TraceRecord, traceIndex: TraceIndex) {
+  return traceIndex.sources.registry.roles.get(traceIndex.programOf(event));
 }

@@ -9,17 +9,17 @@ import type { HostProgram, TraceIndex } from './trace-index.ts';
 export class Usage {
   /** `audits` is keyed by lane. It is empty for real hosts. */
   private constructor(
-    private readonly history: TraceIndex,
+    private readonly traceIndex: TraceIndex,
     readonly audits: ReadonlyMap<number, AuditRecord>,
   ) {}
 
-  static async read(coordinator: Coordinator, history: TraceIndex): Promise<Usage> {
+  static async read(coordinator: Coordinator, traceIndex: TraceIndex): Promise<Usage> {
     const audits = new Map<number, AuditRecord>();
-    for (const { index: lane } of history.sources.cluster.hosts) {
+    for (const { index: lane } of traceIndex.sources.cluster.hosts) {
       const [audit] = await askHost<AuditRecord>(coordinator, lane, { kind: 'audit' });
       if (audit) audits.set(lane, audit);
     }
-    return new Usage(history, audits);
+    return new Usage(traceIndex, audits);
   }
 
   get isKnown(): boolean {
@@ -58,7 +58,7 @@ export class Usage {
    * The daemons that have listened at `host:port`, or are configured to. An unknown host name means the host of `lane`.
    */
   daemonsAt(address: string, lane?: number): HostProgram[] {
-    const { cluster, registry } = this.history.sources;
+    const { cluster, registry } = this.traceIndex.sources;
     const colon = address.lastIndexOf(':');
     const port = Number(address.slice(colon + 1));
 

@@ -41,6 +41,6 @@ function waitsOfSteps({ steps }: TimelineRunner, reader: TraceReader): TimeSpent
     .flatMap((step) => awaitedTimeouts(step, explainer))
     .map((record) => {
       const limitMs = limitMsOf(record);
-      return { ms: limitMs, limitMs, ...describeTimeout(record, explainer.history) };
+      return { ms: limitMs, limitMs, ...describeTimeout(record, explainer.traceIndex) };
     });
 }

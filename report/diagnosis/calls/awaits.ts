@@ -38,10 +38,10 @@ async function awaitOf(
   inspect: HostInspector,
   sources: SymptomSources,
 ): Promise<RoleAwait | undefined> {
-  const lane = sources.history.sources.cluster.hosts.find(({ name }) => name === host)?.index;
+  const lane = sources.traceIndex.sources.cluster.hosts.find(({ name }) => name === host)?.index;
   if (lane === undefined) return undefined;
 
-  const change = sources.history.changesOf({ lane, program: role }).at(-1);
+  const change = sources.traceIndex.changesOf({ lane, program: role }).at(-1);
   if (!change) return undefined;
 
   const { pid } = change;

@@ -50,10 +50,10 @@ export async function withCalls(
   context: FailureContext,
   chain: readonly TraceRecord[],
 ): Promise<FailureSections> {
-  const { draft, runner, explainer, hosts, coordinator } = context;
+  const { draft, runner, explainer, hostRecords, coordinator } = context;
   const events = failingEvents(context);
   // The end is exclusive, so add 1 µs to include what happened at the very moment of the failure.
-  const endUs = lastRelevantUs(draft, events, hosts.end) + 1;
+  const endUs = lastRelevantUs(draft, events, hostRecords.end) + 1;
   const log = await readCallLog(coordinator.inspectHost, runner.scenario.cluster.hosts, endUs, {
     withRpcArguments: true,
   });
@@ -71,7 +71,7 @@ function failingEvents({
   evidence,
   command,
 }: FailureContext): readonly TraceRecord[] {
-  const about = explainer.history.origins.find(draft.about);
+  const about = explainer.traceIndex.origins.find(draft.about);
   return about && !command ? [...evidence, about] : evidence;
 }
 
@@ -80,17 +80,19 @@ async function withFailingCalls(
   context: FailureContext,
   evidence: CallEvidence,
 ): Promise<FailureSections> {
-  const { draft, runner, hosts, coordinator } = context;
+  const { draft, runner, hostRecords, coordinator } = context;
   const { calls, endUs } = evidence;
 
   const znodeChange =
-    draft.znode === undefined ? undefined : lastChangeOf(draft.znode, calls, hosts.history, endUs);
+    draft.znode === undefined
+      ? undefined
+      : lastChangeOf(draft.znode, calls, hostRecords.traceIndex, endUs);
   const sources = subjectSources(sections, context, evidence);
   const subjects = findSubjects({ ...sources, owner: znodeChange?.owner }, calls);
 
   // The hosts know only where roles wait now, so the run must not have gone on after the failure.
   const isCurrent = runner.timeline.now < endUs + MAX_AWAIT_AGE_US;
-  const awaits = isCurrent ? await findAwaits(subjects, coordinator.inspectHost, hosts) : [];
+  const awaits = isCurrent ? await findAwaits(subjects, coordinator.inspectHost, hostRecords) : [];
   const longAwaits = awaits.filter(({ sinceMs }) => sinceMs <= endUs / 1_000 - MIN_LONG_WAIT_MS);
   const failingCalls = rankCalls(calls, {
     ...factsOfRun(sections, context, endUs),
@@ -109,7 +111,7 @@ async function withFailingCalls(
 
 function subjectSources(
   { cause, now }: FailureSections,
-  { draft, runner, explainer, hosts, command }: FailureContext,
+  { draft, runner, explainer, hostRecords, command }: FailureContext,
   { events, chain }: CallEvidence,
 ): Omit<SubjectSources, 'owner'> {
   const stepStartMs = runner.steps.findLast(({ path }) => path === draft.step)?.startMs ?? 0;
@@ -117,7 +119,7 @@ function subjectSources(
   const errorsInChain = cause.chain.filter((link) => quotedError(link) !== undefined);
 
   return {
-    history: explainer.history,
+    traceIndex: explainer.traceIndex,
     evidence: events,
     chain,
     erring: errorsInChain.map(({ host, process }) => ({ host, role: process })),
@@ -125,7 +127,7 @@ function subjectSources(
     command: command && { programs: command.programs, sinceMs: stepStartMs },
     unnoticed: unnoticedExits(runner, explainer),
     isTimeout: !VIOLATION_KINDS.includes(draft.kind) && !draft.history && !hasWrongOutput,
-    failedUs: hosts.end,
+    failedUs: hostRecords.end,
   };
 }
 
@@ -135,13 +137,13 @@ function subjectSources(
  */
 function unnoticedExits(
   { steps, startedAt, registry }: TimelineRunner,
-  { history }: Explainer,
+  { traceIndex }: Explainer,
 ): TraceRecord[] {
   const failed = steps.filter(({ commands }) =>
     commands.some(({ exit, attempts }) => exit || attempts),
   );
 
-  return history.sources.trace.filter(({ kind, data, time }) => {
+  return traceIndex.sources.trace.filter(({ kind, data, time }) => {
     if (kind !== EVENT_KIND.exited || time < startedAt || data.code === 0 || data.signal)
       return false;
     if (registry.roles.has(data.program) || registry.workloads.has(data.program)) return false;
@@ -164,7 +166,7 @@ function factsOfRun(
   { runner, explainer, draft }: FailureContext,
   endUs: number,
 ): Omit<RankSources, 'subjects' | 'waiting'> {
-  const { trace, cluster } = explainer.history.sources;
+  const { trace, cluster } = explainer.traceIndex.sources;
   const firstFault = trace.find(isFault);
   const firstAction = runner.steps.find(
     ({ verb, setup, path }) => !setup && (path === draft.step || !PASSIVE_VERBS.includes(verb)),
@@ -220,7 +222,7 @@ function withEventLine<Link extends CauseLink>(
 ): Link {
   if (link.place) return link;
 
-  const { origins, sources } = explainer.history;
+  const { origins, sources } = explainer.traceIndex;
   const lane = sources.cluster.hosts.find(({ name }) => name === link.host)?.index ?? 0;
   const event = events.find(({ host, timeMs, sequence }) => {
     if (host !== link.host || timeMs !== link.timeMs) return false;

@@ -37,7 +37,7 @@ export interface Subject {
 }
 
 export interface SubjectSources {
-  readonly history: TraceIndex;
+  readonly traceIndex: TraceIndex;
   /** The events that made the check fail. */
   readonly evidence: readonly TraceRecord[];
   /** The events in the chain of causes. */
@@ -64,7 +64,7 @@ const MAX_NAMED = 3;
 const MAX_NOTICE_US = 2_000;
 
 export function findSubjects(sources: SubjectSources, calls: readonly LoggedCall[]): Subject[] {
-  const { history, chain, erring, owner } = sources;
+  const { traceIndex, chain, erring, owner } = sources;
   const named = [...sourcesOfEvidence(sources), ...programsOfCommand(sources)];
 
   return mergeSubjects([
@@ -74,17 +74,17 @@ export function findSubjects(sources: SubjectSources, calls: readonly LoggedCall
     ...abortedDaemons(sources),
     ...serversOf(named, calls),
     ...waitingDaemons(sources, named),
-    ...chain.map((record) => ({ ...emitterOf(record, history), link: LINK.affected })),
+    ...chain.map((record) => ({ ...emitterOf(record, traceIndex), link: LINK.affected })),
     ...unnoticedCommands(sources),
   ]);
 }
 
 function sourcesOfEvidence(sources: SubjectSources): Subject[] {
-  const { history, evidence, broken, isTimeout, failedUs } = sources;
-  const latestEvents = latestOfEachProgram(evidence, history);
+  const { traceIndex, evidence, broken, isTimeout, failedUs } = sources;
+  const latestEvents = latestOfEachProgram(evidence, traceIndex);
 
   return latestEvents.flatMap((record): Subject[] => {
-    const subject = { ...emitterOf(record, history), link: LINK.named };
+    const subject = { ...emitterOf(record, traceIndex), link: LINK.named };
     const brokenDaemon = broken.find((daemon) => isSame(daemon, subject));
     if (!brokenDaemon && latestEvents.length > MAX_NAMED) return [];
 
@@ -97,26 +97,29 @@ function sourcesOfEvidence(sources: SubjectSources): Subject[] {
   });
 }
 
-function latestOfEachProgram(events: readonly TraceRecord[], history: TraceIndex): TraceRecord[] {
+function latestOfEachProgram(
+  events: readonly TraceRecord[],
+  traceIndex: TraceIndex,
+): TraceRecord[] {
   const processEvents = events.filter(({ pid }) => pid !== 0);
   const latestFirst = processEvents.toSorted((a, b) => b.time - a.time);
-  return uniqueBy(latestFirst, (record) => `${record.lane} ${history.programOf(record)}`);
+  return uniqueBy(latestFirst, (record) => `${record.lane} ${traceIndex.programOf(record)}`);
 }
 
-function programsOfCommand({ command, history }: SubjectSources): Subject[] {
+function programsOfCommand({ command, traceIndex }: SubjectSources): Subject[] {
   if (!command) return [];
   return command.programs.map((program) => ({
-    ...hostAndRole(program, history),
+    ...hostAndRole(program, traceIndex),
     link: LINK.named,
     sinceMs: command.sinceMs,
   }));
 }
 
-function abortedDaemons({ chain, history }: SubjectSources): Subject[] {
+function abortedDaemons({ chain, traceIndex }: SubjectSources): Subject[] {
   return chain
-    .filter((record) => history.exitedWithError(record))
+    .filter((record) => traceIndex.exitedWithError(record))
     .map((exit) => ({
-      ...emitterOf(exit, history),
+      ...emitterOf(exit, traceIndex),
       link: LINK.needed,
       actedMs: exit.time / 1_000,
     }));
@@ -133,23 +136,23 @@ function waitingDaemons(
     .map(({ host, role }) => ({ host, role, link, isStuck: isTimeout }));
 }
 
-function unnoticedCommands({ unnoticed, history }: SubjectSources): Subject[] {
+function unnoticedCommands({ unnoticed, traceIndex }: SubjectSources): Subject[] {
   return unnoticed.toReversed().map((exit) => ({
-    ...emitterOf(exit, history),
+    ...emitterOf(exit, traceIndex),
     link: LINK.affected,
-    sinceMs: history.startOf(exit.lane, exit.pid)!.time / 1_000,
+    sinceMs: traceIndex.startOf(exit.lane, exit.pid)!.time / 1_000,
   }));
 }
 
-function emitterOf(record: TraceRecord, history: TraceIndex): Pick<Subject, 'host' | 'role'> {
-  return hostAndRole(history.actorOf(record), history);
+function emitterOf(record: TraceRecord, traceIndex: TraceIndex): Pick<Subject, 'host' | 'role'> {
+  return hostAndRole(traceIndex.actorOf(record), traceIndex);
 }
 
 function hostAndRole(
   { lane, program }: HostProgram,
-  history: TraceIndex,
+  traceIndex: TraceIndex,
 ): Pick<Subject, 'host' | 'role'> {
-  return { host: hostOfLane(history.sources.cluster.hosts, lane)?.name ?? '', role: program };
+  return { host: hostOfLane(traceIndex.sources.cluster.hosts, lane)?.name ?? '', role: program };
 }
 
 /**

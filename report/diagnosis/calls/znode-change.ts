@@ -24,7 +24,7 @@ const WRITES = ['create', 'delete', 'setData', 'setACL', 'multi'];
 export function lastChangeOf(
   znode: string,
   calls: readonly LoggedCall[],
-  history: TraceIndex,
+  traceIndex: TraceIndex,
   endUs: number,
 ): ZnodeChange | undefined {
   const isAffected = (path: string) => path === znode || (parentOf(path) || '/') === znode;
@@ -37,11 +37,11 @@ export function lastChangeOf(
   );
 
   const write = maxBy(writes, ({ endMs = 0 }) => endMs);
-  const closed = history.sources.trace.findLast(
+  const closed = traceIndex.sources.trace.findLast(
     (record) => record.time < endUs && deletedBy(record).some(isAffected),
   );
   if (closed && closed.time / 1_000 >= (write?.startMs ?? 0))
-    return endOfSession(closed, deletedBy(closed).find(isAffected)!, writes, history);
+    return endOfSession(closed, deletedBy(closed).find(isAffected)!, writes, traceIndex);
   return write && { link: linkToWrite(write) };
 }
 
@@ -65,9 +65,9 @@ function endOfSession(
   closed: TraceRecord,
   path: string,
   writes: readonly LoggedCall[],
-  history: TraceIndex,
+  traceIndex: TraceIndex,
 ): ZnodeChange {
-  const { trace, cluster } = history.sources;
+  const { trace, cluster } = traceIndex.sources;
   const { session } = closed.data;
   const hasExpired = trace.some(
     ({ kind, data }) => kind === 'zookeeper/session-expired' && data.session === session,
@@ -77,10 +77,13 @@ function endOfSession(
     : msg`[close-deleted] its session was closed, which deleted ${path}`;
   const link = { timeMs: closed.time / 1_000, ...render({ sentence }), key: undefined };
 
-  const held = history.disturbances.holderOf(hexId(session as bigint));
+  const held = traceIndex.disturbances.holderOf(hexId(session as bigint));
   if (!held) return { link: { ...link, host: '', process: 'a client' } };
 
-  const [host, role] = [hostOfLane(cluster.hosts, held.lane)?.name ?? '', history.programOf(held)];
+  const [host, role] = [
+    hostOfLane(cluster.hosts, held.lane)?.name ?? '',
+    traceIndex.programOf(held),
+  ];
   // The path of a sequential znode begins with the one in its request.
   const create = writes.findLast(
     ({ from, method, paths: [requested = ''] }) =>

@@ -13,7 +13,7 @@ test.each([
 ])('a stuck role %s', async (_, host, changes, questions) => {
   const cluster = { hosts: [{ name: 'm1', index: 1 }] };
   const sources = stub<SymptomSources>({
-    history: { sources: { cluster }, changesOf: () => changes },
+    traceIndex: { sources: { cluster }, changesOf: () => changes },
   });
   const inspect = vi.fn(() => []);
   await findAwaits([{ host, role: 'App', link: LINK.named, isStuck: true }], inspect, sources);

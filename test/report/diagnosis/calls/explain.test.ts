@@ -21,10 +21,10 @@ test('an event gets the line that emitted it, unless it already has a location',
     draft: { kind: 'fault', exit: 1 },
     runner: { scenario: { cluster } },
     explainer: {
-      history: { origins: { find: () => ({}) }, sources: { cluster } },
+      traceIndex: { origins: { find: () => ({}) }, sources: { cluster } },
       linkTo: () => LINK,
     },
-    hosts: { end: 2_000 },
+    hostRecords: { end: 2_000 },
     coordinator: { inspectHost: () => ({ events, calls: [], prints: [], listeners: [] }) },
     evidence: [],
   });

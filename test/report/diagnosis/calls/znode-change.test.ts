@@ -8,11 +8,11 @@ import { stub } from '../../../support/stub.ts';
 
 function changeBy(kind: `zookeeper/${string}`) {
   const event = { kind, time: 1_000, data: { session: 1n }, awaits: [`${EPHEMERAL_PREFIX}/lock`] };
-  const history = stub<TraceIndex>({
+  const traceIndex = stub<TraceIndex>({
     sources: { trace: [event] },
     disturbances: { holderOf: () => undefined },
   });
-  return lastChangeOf('/lock', [], history, 2_000);
+  return lastChangeOf('/lock', [], traceIndex, 2_000);
 }
 
 test('a closed session has deleted its znodes, even if its client is unknown', () => {
