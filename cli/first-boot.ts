@@ -13,6 +13,7 @@ import { CLUSTER_FILE, type ImportedCluster, standInsNamedIn } from '../features
 import { loadProject } from '../features/import/load-project.ts';
 import { runScenario } from '../features/run/run.ts';
 import { logOf, startFailureOf } from '../features/trials/working-services.ts';
+import { sectionsOf } from '../report/diagnosis/released-fields.ts';
 import { SecretMask } from '../report/redaction/secret-mask.ts';
 import { sanitizeLine } from '../report/text/clean.ts';
 import { humanDuration } from '../report/text/units.ts';
@@ -102,12 +103,13 @@ function explainFailure(
     ({ why }) => `This assumption may be the cause: ${why}`,
   );
 
-  const { causes, warning } = result.failure!;
+  const { cause, next } = sectionsOf(result.failure!);
+  const { warning } = next;
   const hints = warning
     ? [describeWarning(inSource(warning, imported))]
     : guessLines.slice(0, MAX_HINTS);
   const failureLines = [
-    ...causes.map(({ sentence }) => sentence),
+    ...cause.chain.map(({ sentence }) => sentence),
     ...hints,
     ...log.filter((line) => !line.includes(' WARN ')),
   ];

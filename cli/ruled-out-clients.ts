@@ -23,6 +23,7 @@ import {
 import { fatalWarnings } from '../features/trials/user-keys.ts';
 import { logOf } from '../features/trials/working-services.ts';
 import { yamlLines } from '../features/trials/yaml-text.ts';
+import { sectionsOf } from '../report/diagnosis/released-fields.ts';
 import { SecretMask } from '../report/redaction/secret-mask.ts';
 import { sanitizeLine } from '../report/text/clean.ts';
 import {
@@ -76,12 +77,11 @@ export function describeRuledOutClients(ruledOut: RuledOutClients): string[] {
 }
 
 /** The daemon's error that confirms the warning. A job's client may learn only that its tasks failed. */
-function symptomOfWarning(
-  { warning, said = [], daemonErrors = [] }: Failure,
-  { registry }: LoadedCluster,
-): string[] {
-  const symptoms = registry.advice.get(warning?.code ?? '')?.definition.symptoms ?? [];
-  return [...said, ...daemonErrors]
+function symptomOfWarning(failure: Failure, { registry }: LoadedCluster): string[] {
+  const { errors, next } = sectionsOf(failure);
+  const symptoms = registry.advice.get(next.warning?.code ?? '')?.definition.symptoms ?? [];
+
+  return [...errors.operations, ...errors.logged]
     .map(({ sentence }) => sentence)
     .filter((error) => symptoms.some((part) => error.includes(part)))
     .slice(0, 1);

@@ -7,6 +7,8 @@ import type { BrokenDaemon, Failure } from '../../../core/result/failure.ts';
 import type { StepResult } from '../../../core/result/step.ts';
 import { NOT_MODELLED_FAILURE } from '../../../core/scenario/fails.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../../core/scenario/model.ts';
+import { sectionsOf } from '../../../report/diagnosis/released-fields.ts';
+import type { FailureSections } from '../../../report/diagnosis/sections.ts';
 
 const COMMAND_NOT_FOUND = 127;
 
@@ -23,7 +25,7 @@ export function isPastWaiting(
   if (failure.isFinal || isRefused) return true;
   if (isInParallel(scenario, failed)) return false;
   const staysDown = (daemon: Daemon) => !mayRestart(daemon, failure, scenario, results);
-  return needsGoneDaemon(failure, scenario, failed, staysDown);
+  return needsGoneDaemon(sectionsOf(failure), scenario, failed, staysDown);
 }
 
 /** Whether the failed step may have parallel branches, one of which could still start a daemon that is down. */
@@ -62,7 +64,7 @@ function mayBootHost(step: Step): boolean {
  * own state.
  */
 function needsGoneDaemon(
-  { violations = [], daemons, causes: [first] }: Failure,
+  { check: { violations }, now: { daemons }, cause }: FailureSections,
   { cluster, timeline }: ScenarioModel,
   failed: StepResult | undefined,
   staysDown: (daemon: Daemon) => boolean,
@@ -75,6 +77,7 @@ function needsGoneDaemon(
   )
     return true;
 
+  const [first] = cause.chain;
   const gone = daemons?.broken
     .filter(({ role, state }) => role === first?.process && state === 'gone')
     .filter(staysDown);

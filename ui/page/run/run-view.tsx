@@ -8,6 +8,7 @@ import { hostNames } from '../../../core/base/util/host-names.ts';
 import { compact } from '../../../core/base/util/lists.ts';
 import type { Failure } from '../../../core/result/failure.ts';
 import { MAX_UNFOLDED_HOSTS } from '../../../report/chart/host-groups.ts';
+import { sectionsOf } from '../../../report/diagnosis/released-fields.ts';
 import { markedPlace } from '../../../report/failure/interrupted-steps.ts';
 import { runningTimeouts } from '../../../report/failure/later.ts';
 import { humanDuration } from '../../../report/text/units.ts';
@@ -112,7 +113,7 @@ function RunStage({ state }: { state: RunState }) {
       workloads={shown.result.workloads}
       steps={drawn.steps}
       momentMs={time.momentMs}
-      chain={causes.links ?? failure?.causes ?? []}
+      chain={causes.links ?? (failure ? sectionsOf(failure).cause.chain : [])}
       flags={isLater && failure && extended ? flagsOf(failure.atMs, extended) : []}
       start={initialPeriod(run)}
       scrollTo={time.scrollTo}
