@@ -1,3 +1,5 @@
+/** Typed access to the trace for this plugin's code. The types are derived from its declared events. */
+
 import {
   type EventTable,
   type EventWithFields,
