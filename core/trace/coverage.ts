@@ -114,11 +114,11 @@ export class CoverageReader {
   private apply(record: TraceRecord): void {
     const { kind, data, lane, pid, time } = record;
     if (kind === 'timeline/step') {
-      const path = data.path;
+      const { path } = data;
       if (!isSetupPath(path) && this.sources.stepAt(path)?.verb !== 'wait')
         this.step = { path, time };
     } else if (kind === 'timeline/resolved' && this.step) {
-      const hosts = data.hosts;
+      const { hosts } = data;
       this.choices.push({ step: this.step.path, selector: data.selector, hosts });
     } else if (kind === 'timeline/fault' || kind === EVENT_KIND.fired) this.onFault(record);
     else if (kind === 'timeline/healed') this.activeFaults.delete(data.id);
@@ -167,7 +167,7 @@ export class CoverageReader {
    * `kill: active NameNode, in a partition`. Other daemons are added with `beside`, but only if they are not ready.
    */
   private onFault({ data }: RecordOf<'timeline/fault' | 'fault/fired'>): void {
-    const id = data.id;
+    const { id } = data;
     const { faultState, registry } = this.sources;
     const fault = faultState.injected.get(id);
     if (!fault) return;

@@ -162,7 +162,7 @@ export class TimeoutCauseFinder {
   private touches(record: TraceRecord, { lane }: Peer): boolean {
     if (!isFault(record)) return false;
     const { linksOf, touchedBy, injected } = this.sources.faultState;
-    const id = record.data.id;
+    const { id } = record.data;
     // A wrong clock silences nobody, and a pause has its own event for each process that it stops.
     if (['clock', 'pause'].includes(injected.get(id)?.name ?? '')) return false;
     return !linksOf.has(id) && touchedBy.get(id)?.has(this.hostOf(lane)) === true;

@@ -39,7 +39,7 @@ export function findInjectedFaults(traceIndex: TraceIndex): InjectedFault[] {
   const roots = new Map(effects.map((effect) => [effect, origins.reactions(effect).at(-1)]));
 
   return trace.filter(isFault).flatMap((begin): InjectedFault | [] => {
-    const id = begin.data.id;
+    const { id } = begin.data;
     const step = origins.stepOfFault(id);
     const injected = faultState.injected.get(id);
     const rules = faultState.linksOf.get(id);
