@@ -27,7 +27,7 @@ export function extractFailureFacts(
   const [daemon] = violationsOfKind(violations, 'daemon');
   const failedWorkload = findFailedWorkload(workloads, violations);
   const isClusterDown = noRecovery && violations.some(isOfCluster);
-  const ofOutages = outageFacts(outages);
+  const factsOfOutages = outageFacts(outages);
 
   return {
     service: undefined,
@@ -41,10 +41,10 @@ export function extractFailureFacts(
     invariant: failure?.kind === 'invariant' ? failure.by : undefined,
     step,
     measures: mapValues(measures, ({ value }) => value),
-    timeouts: [...ofOutages.timeouts, ...timeouts.flatMap(keysIn)],
-    untimedMs: ofOutages.untimedMs,
+    timeouts: [...factsOfOutages.timeouts, ...timeouts.flatMap(keysIn)],
+    untimedMs: factsOfOutages.untimedMs,
     programs: compact([...causes, failure?.log]).map(({ process }) => process),
-    logs: [...ofOutages.logs, ...warnings],
+    logs: [...factsOfOutages.logs, ...warnings],
     faults,
   };
 }

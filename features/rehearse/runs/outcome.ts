@@ -147,8 +147,8 @@ export function findTrialProblems(trial: RehearsalTrial, limitMs: number): Rehea
   // expiry or a loss is reported anyway.
   const isExplained =
     isUndecided(failure) || (failure?.step === 'end' && tooLong.length + losses.length > 0);
-  const ofRun = failure && !isExplained ? [problemOf(failure, trial)] : [];
-  return sortProblemsByStep([...ofRun, ...losses, ...bugs, ...tooLong]);
+  const runProblems = failure && !isExplained ? [problemOf(failure, trial)] : [];
+  return sortProblemsByStep([...runProblems, ...losses, ...bugs, ...tooLong]);
 }
 
 /** Whether the problem damages data, rather than availability. */
@@ -165,9 +165,11 @@ export function sortProblemsByStep(problems: readonly RehearsalProblem[]): Rehea
 function outageProblems(trial: RehearsalTrial, limitMs: number): RehearsalProblem[] {
   const tooLong = outagesByStep(trial).filter(({ ms }) => ms > limitMs);
   return trial.services.flatMap(({ name, handle }) => {
-    const own = tooLong.filter(({ service }) => service === name);
-    const step = Math.min(...own.map((outage) => outage.step ?? 0));
-    const [outage] = longestOutagePerService(own.filter((candidate) => candidate.step === step));
+    const serviceOutages = tooLong.filter(({ service }) => service === name);
+    const step = Math.min(...serviceOutages.map((outage) => outage.step ?? 0));
+    const [outage] = longestOutagePerService(
+      serviceOutages.filter((candidate) => candidate.step === step),
+    );
     if (!outage) return [];
     const { said } =
       trial.result.failure?.outages?.find(({ workload }) => workload === handle) ?? {};
@@ -202,11 +204,11 @@ function notReady(trial: RehearsalTrial, step: number): string {
 function lossProblems({ services, harms }: RehearsalTrial): RehearsalProblem[] {
   const ownerOf = ({ of }: Harm) => services.find(({ handle }) => of.startsWith(`${handle}.`));
   const losses = harms.filter(({ kind }) => kind === 'loss');
-  return groupBy(losses, (harm) => ownerOf(harm)?.name ?? '').map((own) => {
-    const owner = ownerOf(own[0]!);
-    const what = own.map(({ text }) => text).join(', ');
+  return groupBy(losses, (harm) => ownerOf(harm)?.name ?? '').map((serviceLosses) => {
+    const owner = ownerOf(serviceLosses[0]!);
+    const what = serviceLosses.map(({ text }) => text).join(', ');
     const reason = `clients${owner ? ` of ${owner.name}` : ''} lose data or get wrong answers (${what})`;
-    return { step: undefined, kind: 'loss', reason, log: [], harms: own };
+    return { step: undefined, kind: 'loss', reason, log: [], harms: serviceLosses };
   });
 }
 
