@@ -87,6 +87,7 @@ export async function loadRolloutClusters(
   const skipped = new Set(leftOut.flatMap(({ hosts }) => hosts));
   const isRun = ({ name }: HostPlan) => !skipped.has(name);
   const hosts = initialHosts(before, after);
+
   const prerequisites = isPlanned ? listPrerequisites(from, to) : [];
   const edits = prerequisites.flatMap(({ keys = [] }) => keys);
   const shared = { secrets: new Secrets(), edits, startTimes };

@@ -121,6 +121,7 @@ export async function findWorkingServices(
     // Blame the first service whose clients fail. Later services may fail only because they depend on it.
     const [unserved] = servicesWithFailedClients(services, failure);
     const plugin = registry.plugins.find(({ name }) => name === failedToStart) ?? unserved?.plugin;
+
     const keptDirectory = `${directory}broken-${plugin?.name ?? 'cluster'}`;
     for (const [path, text] of new ClusterVariant(context, draft, keptDirectory).files)
       files.set(path, text);

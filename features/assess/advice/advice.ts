@@ -145,6 +145,7 @@ export class Adviser {
     const describe = (mode: ResolvedFailureMode) =>
       changeOf([mode], (combined ?? patched)!, baseline);
     const decisions = unsafe ? decisionsOf(unsafe, patched?.changed ?? baseline) : [];
+
     return {
       rows: rows.map((row) => this.withAdvice(row, [...patchModes, ...followUps])),
       changes: patchModes.map((mode, at) => ({ ...describe(mode), ...this.costs[at] })),

@@ -308,6 +308,7 @@ function describeProposedLimits(assessment: Assessment): string | undefined {
   const limits = Object.entries(proposedLimitsMs);
   // These limits are for the cluster without its structural changes, which come first.
   if (limits.length === 0 || assessment.structuralChanges) return undefined;
+
   const missed = limits.map(([name]) => `${name} (${roundDuration(limitOf(assessment, name))})`);
   const flags = limits.map(([name, ms]) => `--limit ${name}=${durationOf(ms)}`);
   const alternative = changes.length > 0 ? ', or assess the changed files' : '';

@@ -69,6 +69,7 @@ export function planRollback(
   );
   const start = { ...state, daemons: marked };
   const planner = new Planner(subject, roles, start, subject.cluster.model, handlePrefix);
+
   const newestFirst = [...state.history.toReversed(), undefined];
   for (const [at, revision] of newestFirst.entries()) {
     const older = newestFirst[at + 1];
