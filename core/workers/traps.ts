@@ -21,10 +21,10 @@ export interface TrapRule {
   readonly isForLoading?: boolean;
 }
 
-/** `doing` selects the traps: all for `program`, fewer for `loading` (`whileLoading`), and none for `anything`. */
-const thread: { active: ActiveMachine; doing: 'program' | 'loading' | 'anything' } = {
+/** `mode` selects the traps: all for `program`, fewer for `loading` (`whileLoading`), and none for `off`. */
+const thread: { active: ActiveMachine; mode: 'program' | 'loading' | 'off' } = {
   active: () => undefined,
-  doing: 'program',
+  mode: 'program',
 };
 
 export function setActiveMachineGetter(active: ActiveMachine): void {
@@ -38,26 +38,26 @@ export function isSimulated(): boolean {
 
 /** The machine of the caller, if that is a simulated process. */
 export function simulatedMachine(): Machine | undefined {
-  return thread.doing === 'anything' ? undefined : thread.active();
+  return thread.mode === 'off' ? undefined : thread.active();
 }
 
 /** Runs `work` of a simulated process with all traps off. */
 export function withoutTraps<T>(work: () => T): T {
-  return during('anything', work);
+  return withMode('off', work);
 }
 
 /** Evaluates modules for a simulated process: they may read files, but no clock and no randomness. */
 export function whileLoading<T>(work: () => T): T {
-  return during('loading', work);
+  return withMode('loading', work);
 }
 
-function during<T>(doing: typeof thread.doing, work: () => T): T {
-  const before = thread.doing;
-  thread.doing = doing;
+function withMode<T>(mode: typeof thread.mode, work: () => T): T {
+  const previousMode = thread.mode;
+  thread.mode = mode;
   try {
     return work();
   } finally {
-    thread.doing = before;
+    thread.mode = previousMode;
   }
 }
 
@@ -106,43 +106,47 @@ export function trapOnFirstUse(holder: object, name: string, prefix: string, rul
 }
 
 /** Replaces a function, if this version of Node has it and lets it be replaced. */
-export function wrapFunction(holder: object, name: string, by: (real: Callable) => Callable): void {
+export function wrapFunction(
+  holder: object,
+  name: string,
+  wrap: (real: Callable) => Callable,
+): void {
   const real = (holder as Holder)[name];
   if (typeof real !== 'function') return;
   const enumerable = Object.getOwnPropertyDescriptor(holder, name)?.enumerable ?? false;
-  const value = by(real as Callable);
+  const value = wrap(real as Callable);
   Reflect.defineProperty(holder, name, { configurable: true, writable: true, enumerable, value });
   if (real.prototype?.constructor === real) real.prototype.constructor = value;
 }
 
 /** The functions of a module; by default all but its classes. */
-export function listFunctionNames(holder: object, named = /^[a-z]/): string[] {
+export function listFunctionNames(holder: object, namePattern = /^[a-z]/): string[] {
   return Object.keys(holder).filter(
-    (name) => named.test(name) && typeof (holder as Holder)[name] === 'function',
+    (name) => namePattern.test(name) && typeof (holder as Holder)[name] === 'function',
   );
 }
 
 /**
  * Throws if a simulated process makes a call that `rule` forbids, and fails the run even if the program catches the
- * error. Otherwise returns, and the caller goes on to the real API. `called` is the trap's own function; the stack is
+ * error. Otherwise returns, and the caller goes on to the real API. `trapFunction` is the trap's own function; the stack is
  * read from its caller on.
  */
 export function throwForbiddenCall(
   api: string,
   rule: TrapRule,
-  called: (...all: never[]) => unknown,
+  trapFunction: (...parameters: never[]) => unknown,
 ): void {
   const machine = simulatedMachine();
-  const isLoading = thread.doing === 'loading';
+  const isLoading = thread.mode === 'loading';
   if (!machine || (isLoading && rule.isForLoading)) return;
-  if ((isLoading || rule.isCommon) && !isCalledByUser(called)) return;
+  if ((isLoading || rule.isCommon) && !isCalledByUser(trapFunction)) return;
 
   const process = machine.lane.current!.title;
   const host = machine.options.self.name;
   const error = new QuorateError('machine/trapped', { process, host, api, instead: rule.instead });
 
   // The place is a detail, since paths of the real machine must stay out of the trace.
-  const place = withoutTraps(() => describeCallSites(callSitesOf(called, buildDirectory())));
+  const place = withoutTraps(() => describeCallSites(callSitesOf(trapFunction, buildDirectory())));
   machine.lane.fail(error.code, error.parameters, place);
   throw error;
 }
@@ -152,11 +156,11 @@ function buildDirectory(): string {
 }
 
 /** Whether the direct caller is the user's code, and not Node, an npm package or Quorate's build. */
-function isCalledByUser(called: (...all: never[]) => unknown): boolean {
+function isCalledByUser(trapFunction: (...parameters: never[]) => unknown): boolean {
   // jiti reads the clock for every module of every process, so spare it the formatting of a whole stack.
   if (
-    thread.doing === 'loading' &&
-    captureFrames(called, 1)[0]?.getFileName()?.endsWith('jiti.cjs')
+    thread.mode === 'loading' &&
+    captureFrames(trapFunction, 1)[0]?.getFileName()?.endsWith('jiti.cjs')
   )
     return false;
 
@@ -164,13 +168,13 @@ function isCalledByUser(called: (...all: never[]) => unknown): boolean {
   // Restore the default stack format: a simulated Node program installs one that omits Node's frames.
   const { prepareStackTrace } = Error;
   Reflect.set(Error, 'prepareStackTrace', undefined);
-  Error.captureStackTrace(stackHolder, called);
+  Error.captureStackTrace(stackHolder, trapFunction);
 
   const frames = withoutTraps(() => String(stackHolder.stack)).split('\n');
   Error.prepareStackTrace = prepareStackTrace;
 
   // Skip built-in frames, which have no line number, and jiti's frames, which only forward calls after loading.
-  const isPassing = (frame: string) => thread.doing === 'program' && /\bjiti\.cjs/.test(frame);
+  const isPassing = (frame: string) => thread.mode === 'program' && /\bjiti\.cjs/.test(frame);
   const caller = frames.find((frame) => /:\d+:\d+\)?$/.test(frame) && !isPassing(frame)) ?? '';
   const build = withoutTraps(buildDirectory);
   return !/[ (]node:|node_modules|\.pnp\.cjs/.test(caller) && !caller.includes(build);

@@ -33,7 +33,7 @@ const SIMULATOR_LIMITS: readonly ErrorCode[] = ['kernel/too-many-events', 'kerne
 /** The clients of one system. */
 interface Attempts {
   readonly target: string;
-  readonly unstarted: string[];
+  readonly remainingHosts: string[];
   readonly outcomes: ClientOutcome[];
   servers: number;
 }
@@ -54,7 +54,7 @@ export class ClientProbe {
     private readonly firstServer: number | undefined,
   ) {
     const { timeline } = runner;
-    timeline.on(ATTEMPT_ENDED, (record) => this.onEnded(record));
+    timeline.on(ATTEMPT_ENDED, (record) => this.onAttemptEnded(record));
     timeline.on(SERVER_CHOSEN, ({ data }) => {
       const attempts = this.systems.get(data.system)!;
       attempts.servers = Math.max(attempts.servers, data.servers);
@@ -79,7 +79,7 @@ export class ClientProbe {
       isDue = false;
       this.suspend();
       // The heal or fault that is under way first finishes its own bookkeeping.
-      timeline.lane.at(atUs, () => this.begin());
+      timeline.lane.at(atUs, () => this.startProbing());
     };
 
     timeline.onAction(suspendIfDue);
@@ -96,7 +96,7 @@ export class ClientProbe {
     timeline.suspend();
   }
 
-  private begin(): void {
+  private startProbing(): void {
     const { runner } = this;
     const { timeline } = runner;
     const world = runner.stepView(runner, 'clients');
@@ -105,17 +105,17 @@ export class ClientProbe {
     for (const { name, writes } of world.systems) {
       if (!writes?.attempt) continue;
       const target = JSON.stringify(writes.target?.(world) ?? null);
-      this.systems.set(name, { target, unstarted: [...this.hosts], outcomes: [], servers: 0 });
-      this.start(name, 1);
-      timeline.lane.at(timeline.now + HEAD_START_US, () => this.start(name));
+      this.systems.set(name, { target, remainingHosts: [...this.hosts], outcomes: [], servers: 0 });
+      this.startClients(name, 1);
+      timeline.lane.at(timeline.now + HEAD_START_US, () => this.startClients(name));
     }
 
     timeline.lane.at(timeline.now + PATIENCE_MINUTES * 60 * SECOND, () => this.finish());
     if (this.systems.size === 0) this.finish();
   }
 
-  private start(system: string, count = MAX_CLIENT_HOSTS): void {
-    const { target, unstarted, outcomes } = this.systems.get(system)!;
+  private startClients(system: string, count = MAX_CLIENT_HOSTS): void {
+    const { target, remainingHosts, outcomes } = this.systems.get(system)!;
     if (outcomes.some(({ holds }) => holds === true)) return;
     const program = clientProgramName(system);
     const argv = [
@@ -123,25 +123,25 @@ export class ClientProbe {
       target,
       ...(this.firstServer === undefined ? [] : [`${this.firstServer}`]),
     ];
-    for (const host of unstarted.splice(0, count))
+    for (const host of remainingHosts.splice(0, count))
       this.runner.timeline.deliver(host, { verb: 'start', program, argv });
   }
 
-  private onEnded({ lane, data }: RecordOf<'client/attempt-ended'>): void {
+  private onAttemptEnded({ lane, data }: RecordOf<'client/attempt-ended'>): void {
     const { system, holds, saw } = data;
     const host = hostOfLane(this.runner.scenario.cluster.hosts, lane)!.name;
     const why = msg`[client-failed] a new \`${system}\` client on ${host} could not write: ${saw.split('\n')[0]!}`;
     this.systems.get(system)!.outcomes.push({ holds, why });
-    this.start(system);
-    const isSettled = ({ outcomes }: Attempts) =>
+    this.startClients(system);
+    const hasResult = ({ outcomes }: Attempts) =>
       outcomes.length === this.hosts.length || outcomes.some((attempt) => attempt.holds === true);
-    if ([...this.systems.values()].every(isSettled)) this.finish();
+    if ([...this.systems.values()].every(hasResult)) this.finish();
   }
 
   /** Reports the first system that fails, because later systems depend on earlier ones. */
   private finish(): void {
     const outcomes = this.runner.viewSources.systems.map(({ name }) => this.outcomeOf(name));
-    this.outcome ??= firstWith(outcomes, false, 'unknown', true);
+    this.outcome ??= preferredOutcome(outcomes, false, 'unknown', true);
   }
 
   private outcomeOf(system: string): ProbeOutcome {
@@ -152,19 +152,27 @@ export class ClientProbe {
       return { holds: BUILT_IN_PLUGINS.includes(system) || 'unknown', why };
     }
     const why = msg`[client-hangs] a new \`${system}\` client on ${this.hosts.join(', ')} did not complete a write within ${PATIENCE_MINUTES} minutes`;
-    const outcome = firstWith(attempts.outcomes, true, 'unknown', false) ?? { holds: false, why };
+    const outcome = preferredOutcome(attempts.outcomes, true, 'unknown', false) ?? {
+      holds: false,
+      why,
+    };
     return outcome.holds === false ? { ...outcome, servers: attempts.servers } : outcome;
   }
 }
 
 /** Returns the first outcome whose `holds` is `order[0]`, or else the first with `order[1]`, and so on. */
-function firstWith(outcomes: readonly ProbeOutcome[], ...order: Truth[]): ProbeOutcome | undefined {
+function preferredOutcome(
+  outcomes: readonly ProbeOutcome[],
+  ...order: Truth[]
+): ProbeOutcome | undefined {
   return order.flatMap((truth) => outcomes.filter(({ holds }) => holds === truth))[0];
 }
 
 /** Picks the hosts on which clients run: powered hosts without daemons or, if there are none, any powered hosts. */
 function clientHosts(world: CheckWorld): readonly string[] {
   const powered = world.cluster.hosts.filter(({ name }) => world.isPowered(name));
-  const plain = powered.filter(({ roles }) => roles.length === 0);
-  return spread(plain.length > 0 ? plain : powered, MAX_CLIENT_HOSTS).map(({ name }) => name);
+  const withoutDaemons = powered.filter(({ roles }) => roles.length === 0);
+  return spread(withoutDaemons.length > 0 ? withoutDaemons : powered, MAX_CLIENT_HOSTS).map(
+    ({ name }) => name,
+  );
 }

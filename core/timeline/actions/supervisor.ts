@@ -53,13 +53,13 @@ const AFTER_HEALING: RestartRule = {
 
 export class Supervisor {
   /** Host -> the tail of its queue of start commands. */
-  private readonly queues = new Map<string, Promise<unknown>>();
+  private readonly startQueues = new Map<string, Promise<unknown>>();
   /** `m1 NameNode` -> the times of its restarts. */
-  private readonly restarts = new Map<string, readonly number[]>();
+  private readonly restartTimesUs = new Map<string, readonly number[]>();
   /** The units, as `m1 NameNode`, that `systemctl` has stopped or is restarting. */
-  private readonly stopped = new Set<string>();
+  private readonly stoppedUnits = new Set<string>();
   /** Unit -> whether it starts at boot, if `systemctl` has changed that. */
-  private readonly enabled = new Map<string, boolean>();
+  private readonly enabledAtBoot = new Map<string, boolean>();
   /** By `m1 NameNode`. */
   private readonly containers = new Map<string, ContainerRestarts>();
   /** The starts that are scheduled, queued or running. */
@@ -89,15 +89,15 @@ export class Supervisor {
     }
 
     if (mode.appliesRestartTimes) this.restartedRoles = watchRestartedRoles(this.context);
-    timeline.on(EVENT_KIND.exited, (record) => this.ended(record));
+    timeline.on(EVENT_KIND.exited, (record) => this.onExited(record));
     this.members.onReturn = (host, role) => {
       if (this.isHealing) this.start(host, (name) => name === role);
     };
     if (!this.systemd) return;
 
-    timeline.on(UNIT_CONTROLLED, (record) => this.unitControlled(record));
+    timeline.on(UNIT_CONTROLLED, (record) => this.onUnitControlled(record));
     timeline.on(EVENT_KIND.started, (record) => {
-      this.stopped.delete(`${this.hostOf(record)?.name} ${record.data.program}`);
+      this.stoppedUnits.delete(`${this.hostOf(record)?.name} ${record.data.program}`);
     });
     timeline.on(EVENT_KIND.booted, (record) => {
       const host = this.hostOf(record);
@@ -120,14 +120,15 @@ export class Supervisor {
 
   private startsAtBoot(host: HostPlan, role: string): boolean {
     if (!hasUnit(this.systemd, host, role)) return false;
-    return this.enabled.get(`${host.name} ${role}`) ?? this.systemd!.enabled;
+    return this.enabledAtBoot.get(`${host.name} ${role}`) ?? this.systemd!.enabled;
   }
 
-  private unitControlled(record: TraceRecord): void {
+  private onUnitControlled(record: TraceRecord): void {
     const { role, action } = record.data;
     const key = `${this.hostOf(record)?.name} ${role}`;
-    if (action === 'enable' || action === 'disable') this.enabled.set(key, action === 'enable');
-    else if (action !== 'start') this.stopped.add(key);
+    if (action === 'enable' || action === 'disable')
+      this.enabledAtBoot.set(key, action === 'enable');
+    else if (action !== 'start') this.stoppedUnits.add(key);
   }
 
   /** Starts the daemons that are down, optionally limited to `roles`. Resolves when all start commands have exited. */
@@ -135,7 +136,9 @@ export class Supervisor {
     const isWanted = (role: string) => roles?.includes(role) ?? true;
     const { hosts } = this.context.scenario.cluster;
     const starts = await Promise.all(
-      hosts.map((host) => this.start(host, (role) => isWanted(role) && this.isHealed(host, role))),
+      hosts.map((host) =>
+        this.start(host, (role) => isWanted(role) && this.isStartedByHeal(host, role)),
+      ),
     );
     return starts.find(Boolean);
   }
@@ -147,7 +150,7 @@ export class Supervisor {
   /**
    * Whether `heal` starts this daemon. A decommissioned daemon stays down, unless its role rejoins by being started.
    */
-  private isHealed(host: HostPlan, role: string): boolean {
+  private isStartedByHeal(host: HostPlan, role: string): boolean {
     const membership = this.context.registry.roles.get(role)?.definition.membership;
     return membership?.returnsByStart === true || !this.members.hasLeft(host, role);
   }
@@ -173,10 +176,10 @@ export class Supervisor {
    */
   keepRunning(isOn: boolean): void {
     this.isHealing = isOn;
-    if (isOn) this.restarts.clear();
+    if (isOn) this.restartTimesUs.clear();
   }
 
-  private ended(record: RecordOf<'process/exited'>): void {
+  private onExited(record: RecordOf<'process/exited'>): void {
     const host = this.hostOf(record);
     const role = record.data.program;
     if (!host || !this.members.installedOn(host).includes(role)) return;
@@ -188,11 +191,14 @@ export class Supervisor {
 
     const { timeline } = this.context;
     const key = `${host.name} ${role}`;
-    const recent = (this.restarts.get(key) ?? []).filter((at) => timeline.now - at < rule.window);
+    const recent = (this.restartTimesUs.get(key) ?? []).filter(
+      (at) => timeline.now - at < rule.window,
+    );
     if (recent.length >= rule.maxStarts) return;
 
-    this.restarts.set(key, [...recent, timeline.now]);
-    const isStillDue = () => (rule === AFTER_HEALING ? this.isHealing : !this.stopped.has(key));
+    this.restartTimesUs.set(key, [...recent, timeline.now]);
+    const isStillDue = () =>
+      rule === AFTER_HEALING ? this.isHealing : !this.stoppedUnits.has(key);
     this.startAt(timeline.now + rule.after, host, role, isStillDue);
   }
 
@@ -225,12 +231,12 @@ export class Supervisor {
   private ruleFor(host: HostPlan, role: string, { data }: TraceRecord): RestartRule | undefined {
     const { systemd } = this;
     if (data.signal === 'POWER') return undefined;
-    if (systemd && hasUnit(systemd, host, role) && !this.stopped.has(`${host.name} ${role}`)) {
+    if (systemd && hasUnit(systemd, host, role) && !this.stoppedUnits.has(`${host.name} ${role}`)) {
       const hasFailed = !CLEAN_EXITS.includes(data.signal || data.code);
       if (systemd.restart === 'always' || (systemd.restart === 'on-failure' && hasFailed))
         return { ...START_LIMIT, after: systemd.after };
     }
-    return this.isHealing && this.isHealed(host, role) ? AFTER_HEALING : undefined;
+    return this.isHealing && this.isStartedByHeal(host, role) ? AFTER_HEALING : undefined;
   }
 
   /**
@@ -273,8 +279,8 @@ export class Supervisor {
       return undefined;
     };
 
-    const queue = startInOrder(this.queues.get(host.name));
-    this.queues.set(host.name, queue);
+    const queue = startInOrder(this.startQueues.get(host.name));
+    this.startQueues.set(host.name, queue);
 
     const pending = { host, isWanted };
     this.pendingStarts.add(pending);

@@ -30,21 +30,21 @@ export function openGroup({ context, step, scope }: RunningStep<'steps'>) {
   const hosts = step.over && context.stepView(scope, label).hostsOfLoop(step.over);
   const names = step.names === 'open' ? scope.names : scope.names.inner(step.names);
   const steps = hosts
-    ? roundsFor(hosts, step)
-    : chosen(step, new RandomStream(context.viewSources.seed, `timeline/${label}`));
+    ? iterationsFor(hosts, step)
+    : chooseSteps(step, new RandomStream(context.viewSources.seed, `timeline/${label}`));
   context.actions.order.select(step, steps);
   return { steps, names };
 }
 
-function roundsFor(hosts: readonly string[], { steps, batch }: Step<'steps'>): readonly Step[] {
-  const rounds = hosts.flatMap((host) =>
-    steps.filter((round) => round.verb === 'steps' && round.forHost === host),
+function iterationsFor(hosts: readonly string[], { steps, batch }: Step<'steps'>): readonly Step[] {
+  const iterations = hosts.flatMap((host) =>
+    steps.filter((iteration) => iteration.verb === 'steps' && iteration.forHost === host),
   );
-  return batch === undefined ? rounds : inBatches(rounds, batch);
+  return batch === undefined ? iterations : inBatches(iterations, batch);
 }
 
 /** If the group has `choose: n`, picks n of its steps at random and keeps their order. Otherwise returns all steps. */
-function chosen({ steps, choose }: Step<'steps'>, random: RandomStream): readonly Step[] {
+function chooseSteps({ steps, choose }: Step<'steps'>, random: RandomStream): readonly Step[] {
   if (choose === undefined) return steps;
   const chosenSteps = new Set(random.shuffle(steps).slice(0, choose));
   return steps.filter((step) => chosenSteps.has(step));

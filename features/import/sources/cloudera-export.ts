@@ -22,7 +22,7 @@ import { Settings } from './cloudera-settings.ts';
 import { assume } from './wordings.ts';
 
 /** The settings that roles of one type share. */
-interface Group {
+interface RoleGroup {
   readonly service: DocumentNode;
   readonly value: DocumentNode;
   readonly name: string | undefined;
@@ -34,7 +34,7 @@ interface Group {
 /** Hosts with the same settings. */
 interface HostGroup {
   readonly machines: readonly SourceHost[];
-  readonly groups: readonly Group[];
+  readonly groups: readonly RoleGroup[];
   /** Role instances that override their group's settings. */
   readonly overrides: readonly DocumentNode[];
 }
@@ -42,7 +42,7 @@ interface HostGroup {
 /** The settings that apply to a host unless one of its own groups replaces them. */
 interface ClusterDefaults {
   readonly services: readonly DocumentNode[];
-  readonly groups: readonly Group[];
+  readonly groups: readonly RoleGroup[];
 }
 
 const EXPORT = /^\s*\{.*"(roleConfigGroups|roleTypeConfigs|hostRef)"/s;
@@ -93,9 +93,12 @@ function simulatedServices(cluster: DocumentNode, systems: PluginCatalog): Docum
 }
 
 /** For each service and role type: the first group that a host uses, or else the first in the export. */
-function defaultGroups(hostGroups: readonly HostGroup[], groups: readonly Group[]): Group[] {
+function defaultGroups(
+  hostGroups: readonly HostGroup[],
+  groups: readonly RoleGroup[],
+): RoleGroup[] {
   const inUse = hostGroups.flatMap((hosts) => hosts.groups);
-  return uniqueBy([...inUse, ...groups], kindOf);
+  return uniqueBy([...inUse, ...groups], serviceAndRoleType);
 }
 
 /** The clients' files are shared by all hosts. Hosts with daemons get their own versions where those differ. */
@@ -123,9 +126,11 @@ function clusterFiles(
  * The services and groups whose settings a host gets, weakest first. Groups do not inherit from each other, so a host's
  * group replaces the default group of the same type.
  */
-function settingOwners(assigned: readonly Group[], defaults: ClusterDefaults): DocumentNode[] {
-  const assignedKinds = assigned.map(kindOf);
-  const unreplaced = defaults.groups.filter((group) => !assignedKinds.includes(kindOf(group)));
+function settingOwners(assigned: readonly RoleGroup[], defaults: ClusterDefaults): DocumentNode[] {
+  const assignedKinds = assigned.map(serviceAndRoleType);
+  const unreplaced = defaults.groups.filter(
+    (group) => !assignedKinds.includes(serviceAndRoleType(group)),
+  );
   return [...defaults.services, ...[...unreplaced, ...assigned].map(({ value }) => value)];
 }
 
@@ -174,12 +179,12 @@ function nameOf(value: DocumentNode): string {
   return value.get('refName').text ?? value.get('name').text ?? '';
 }
 
-function kindOf({ service, type }: Group): string {
+function serviceAndRoleType({ service, type }: RoleGroup): string {
   return `${typeOf(service)} ${type}`;
 }
 
 /** Returns a service's role config groups, including gateways. Before API v3, each role type had exactly one group. */
-function groupsOf(service: DocumentNode, systems: PluginCatalog): Group[] {
+function groupsOf(service: DocumentNode, systems: PluginCatalog): RoleGroup[] {
   const written = [
     ...service.get('roleConfigGroups').items,
     ...service.get('config', 'roleTypeConfigs').items,
@@ -206,9 +211,9 @@ function groupsOf(service: DocumentNode, systems: PluginCatalog): Group[] {
 function hostsOfDeployment(
   root: DocumentNode,
   services: readonly DocumentNode[],
-  groups: readonly Group[],
+  groups: readonly RoleGroup[],
 ): HostGroup[] {
-  const byHost = new Map<string | undefined, { role: DocumentNode; group: Group }[]>();
+  const byHost = new Map<string | undefined, { role: DocumentNode; group: RoleGroup }[]>();
   for (const service of services) {
     for (const role of service.get('roles').items) {
       const fitting = groups.filter(
@@ -237,14 +242,14 @@ function hostsOfDeployment(
   });
 }
 
-function hostsOfTemplates(root: DocumentNode, roleGroups: readonly Group[]): HostGroup[] {
+function hostsOfTemplates(root: DocumentNode, roleGroups: readonly RoleGroup[]): HostGroup[] {
   return root.get('hostTemplates').items.map((template) => {
     const names = template.get('roleConfigGroupsRefNames').texts;
     const groups = roleGroups.filter(
       ({ name = '', roles }) => names.includes(name) && roles.length > 0,
     );
     const roles = groups.flatMap((group) => group.roles);
-    const named = root
+    const listedHosts = root
       .get('instantiator', 'hosts')
       .items.filter((host) => host.get('hostTemplateRefName').text === nameOf(template))
       .flatMap((host) => {
@@ -254,9 +259,10 @@ function hostsOfTemplates(root: DocumentNode, roleGroups: readonly Group[]): Hos
       });
 
     // A freshly exported template has the placeholder `<HOST_NAME>` instead of host names.
-    const isFilled = named.length > 0 && named.every(({ name }) => /^[\w.-]+$/.test(name));
-    const machines = isFilled
-      ? named
+    const hasHostNames =
+      listedHosts.length > 0 && listedHosts.every(({ name }) => /^[\w.-]+$/.test(name));
+    const machines = hasHostNames
+      ? listedHosts
       : hostsOfGroup(nameOf(template), template.get('cardinality').text, roles);
     return { machines, groups, overrides: [] };
   });

@@ -91,18 +91,18 @@ function toneOf(entry: DiagramEntry): string {
   return isAnswered(entry) ? 'answered' : 'pending';
 }
 
-interface Drawn {
+interface LabelledProps {
   readonly geometry: DiagramGeometry;
   readonly children: ComponentChildren;
 }
 
-interface DrawnCall {
+interface CallProps {
   readonly row: DiagramRow;
   readonly call: CallEntry;
   readonly geometry: DiagramGeometry;
 }
 
-function Call({ row, call, geometry, children }: Drawn & DrawnCall) {
+function Call({ row, call, geometry, children }: LabelledProps & CallProps) {
   const names = useHostNames();
   const { xOf } = geometry;
   const lengthOf = ({ caller, callee }: CallEntry) => Math.abs(xOf(callee) - xOf(caller));
@@ -134,7 +134,7 @@ function Call({ row, call, geometry, children }: Drawn & DrawnCall) {
         {!isInView(call, geometry) && <span class="paths">{describeParties(call, names)}</span>}
         <b class={isEnd ? 'again' : undefined}>{call.method}</b>
         {!isEnd && call.paths.length > 0 && (
-          <span class="paths">{endOf(call.paths.join(' '))}</span>
+          <span class="paths">{truncateStart(call.paths.join(' '))}</span>
         )}
         {args && <span class="values">{args}</span>}
         {returned && <span class="values">⇒ {returned}</span>}
@@ -149,7 +149,7 @@ function Call({ row, call, geometry, children }: Drawn & DrawnCall) {
  * Draws the arrows of one call. A `request` row has the request, an `end` row has the reply, and any other has both. If
  * no reply came, the `end` row points at the callee again, with a tip that shows whether the call is pending or failed.
  */
-function Exchange({ row, call, geometry }: DrawnCall) {
+function Exchange({ row, call, geometry }: CallProps) {
   const from = geometry.xOf(call.caller);
   const to = call.callee === call.caller ? from + LOOP_PX : geometry.xOf(call.callee);
   const hasReply =
@@ -171,11 +171,15 @@ function Exchange({ row, call, geometry }: DrawnCall) {
 }
 
 /** Truncates a long path from the left. The tooltip and the details panel show it in full. */
-function endOf(paths: string): string {
+function truncateStart(paths: string): string {
   return paths.length > MAX_PATH_LENGTH ? `…${paths.slice(-MAX_PATH_LENGTH)}` : paths;
 }
 
-function Note({ entry, geometry, children }: Drawn & { entry: Exclude<DiagramEntry, CallEntry> }) {
+function Note({
+  entry,
+  geometry,
+  children,
+}: LabelledProps & { entry: Exclude<DiagramEntry, CallEntry> }) {
   const names = useHostNames();
   const text = describeNote(entry, names);
 
@@ -223,7 +227,7 @@ function Label({
   isRightward,
   geometry,
   children,
-}: Drawn & { x: number; isRightward: boolean }) {
+}: LabelledProps & { x: number; isRightward: boolean }) {
   const { left, width } = geometry;
   const indent = Math.max(0, isRightward ? x - left : left + width - x) + LABEL_GAP_PX;
 

@@ -17,27 +17,27 @@ const STEPS_MS = [
   ...[1, 2, 6, 12, 24, 120, 240].map((hours) => hours * HOUR),
 ];
 
-/** Returns ticks at least `roomPx` apart, skipping folded idle periods. */
-export function axisTicks(scale: TimeScale, roomPx: number): Tick[] {
+/** Returns ticks at least `spacingPx` apart, skipping folded idle periods. */
+export function axisTicks(scale: TimeScale, spacingPx: number): Tick[] {
   const { view, width } = scale;
-  const minStepMs = (roomPx / width) * (view.to - view.from);
-  const step = STEPS_MS.find((ms) => ms >= minStepMs) ?? STEPS_MS.at(-1)!;
+  const minStepMs = (spacingPx / width) * (view.to - view.from);
+  const stepMs = STEPS_MS.find((ms) => ms >= minStepMs) ?? STEPS_MS.at(-1)!;
   const folds = scale.folds();
   const endMs = scale.timeAt(width);
 
-  const found: Tick[] = [];
-  for (let at = Math.ceil(scale.timeAt(0) / step); at * step <= endMs; at++) {
-    const timeMs = at * step;
+  const ticks: Tick[] = [];
+  for (let at = Math.ceil(scale.timeAt(0) / stepMs); at * stepMs <= endMs; at++) {
+    const timeMs = at * stepMs;
     const fold = folds.find(({ fromMs, toMs }) => fromMs < timeMs && timeMs < toMs);
-    if (fold) at = Math.floor(fold.toMs / step);
-    else if (scale.x(timeMs) - (found.at(-1)?.x ?? -roomPx) >= roomPx * 0.9)
-      found.push({ x: scale.x(timeMs), label: label(timeMs, step) });
+    if (fold) at = Math.floor(fold.toMs / stepMs);
+    else if (scale.x(timeMs) - (ticks.at(-1)?.x ?? -spacingPx) >= spacingPx * 0.9)
+      ticks.push({ x: scale.x(timeMs), label: formatTick(timeMs, stepMs) });
   }
-  return found;
+  return ticks;
 }
 
 /** Formats a tick as `12 s` or `12.503 s`; from one minute on, if ticks are 15 s or more apart, as `1:02:30`. */
-function label(timeMs: number, stepMs: number): string {
+function formatTick(timeMs: number, stepMs: number): string {
   if (stepMs < 15 * SECOND || timeMs < MINUTE) {
     const digits = Math.max(0, Math.ceil(Math.log10(SECOND / stepMs) - 1e-9));
     return `${(timeMs / SECOND).toFixed(digits)} s`;
