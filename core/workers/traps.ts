@@ -7,6 +7,8 @@ import { callSitesOf, captureFrames, describeCallSites } from './call-site.ts';
 import { compiledModule } from './compiled.ts';
 
 export type Callable = (...parameters: unknown[]) => unknown;
+/** The function that stands in for a trapped API. Stacks are read from its caller on. */
+type TrapFunction = (...parameters: never[]) => unknown;
 type Holder = Record<string, unknown>;
 
 /** Returns the simulated machine whose process is running, or undefined between events. */
@@ -21,8 +23,15 @@ export interface TrapRule {
   readonly isForLoading?: boolean;
 }
 
-/** `mode` selects the traps: all for `program`, fewer for `loading` (`whileLoading`), and none for `off`. */
-const thread: { active: ActiveMachine; mode: 'program' | 'loading' | 'off' } = {
+/** Selects the traps: all for `program`, fewer for `loading` (`whileLoading`), and none for `off`. */
+type TrapMode = 'program' | 'loading' | 'off';
+
+const FRAME_WITH_LINE_NUMBER = /:\d+:\d+\)?$/;
+/** jiti is the module loader. */
+const JITI_FRAME = /\bjiti\.cjs/;
+const NODE_OR_PACKAGE_FRAME = /[ (]node:|node_modules|\.pnp\.cjs/;
+
+const thread: { active: ActiveMachine; mode: TrapMode } = {
   active: () => undefined,
   mode: 'program',
 };
@@ -51,7 +60,7 @@ export function whileLoading<T>(work: () => T): T {
   return withMode('loading', work);
 }
 
-function withMode<T>(mode: typeof thread.mode, work: () => T): T {
+function withMode<T>(mode: TrapMode, work: () => T): T {
   const previousMode = thread.mode;
   thread.mode = mode;
   try {
@@ -128,14 +137,9 @@ export function listFunctionNames(holder: object, namePattern = /^[a-z]/): strin
 
 /**
  * Throws if a simulated process makes a call that `rule` forbids, and fails the run even if the program catches the
- * error. Otherwise returns, and the caller goes on to the real API. `trapFunction` is the trap's own function; the stack is
- * read from its caller on.
+ * error. Otherwise returns, and the caller goes on to the real API.
  */
-export function throwForbiddenCall(
-  api: string,
-  rule: TrapRule,
-  trapFunction: (...parameters: never[]) => unknown,
-): void {
+export function throwForbiddenCall(api: string, rule: TrapRule, trapFunction: TrapFunction): void {
   const machine = simulatedMachine();
   const isLoading = thread.mode === 'loading';
   if (!machine || (isLoading && rule.isForLoading)) return;
@@ -156,14 +160,27 @@ function buildDirectory(): string {
 }
 
 /** Whether the direct caller is the user's code, and not Node, an npm package or Quorate's build. */
-function isCalledByUser(trapFunction: (...parameters: never[]) => unknown): boolean {
+function isCalledByUser(trapFunction: TrapFunction): boolean {
   // jiti reads the clock for every module of every process, so spare it the formatting of a whole stack.
-  if (
-    thread.mode === 'loading' &&
-    captureFrames(trapFunction, 1)[0]?.getFileName()?.endsWith('jiti.cjs')
-  )
-    return false;
+  if (thread.mode === 'loading' && isCalledByJiti(trapFunction)) return false;
 
+  const caller = formatStack(trapFunction).find(isCallerFrame) ?? '';
+  const build = withoutTraps(buildDirectory);
+  return !NODE_OR_PACKAGE_FRAME.test(caller) && !caller.includes(build);
+}
+
+function isCalledByJiti(trapFunction: TrapFunction): boolean {
+  const [caller] = captureFrames(trapFunction, 1);
+  return caller?.getFileName()?.endsWith('jiti.cjs') ?? false;
+}
+
+/** Skips built-in frames, which have no line number, and jiti's frames, which only forward calls after loading. */
+function isCallerFrame(frame: string): boolean {
+  if (!FRAME_WITH_LINE_NUMBER.test(frame)) return false;
+  return thread.mode !== 'program' || !JITI_FRAME.test(frame);
+}
+
+function formatStack(trapFunction: TrapFunction): string[] {
   const stackHolder: { stack?: unknown } = {};
   // Restore the default stack format: a simulated Node program installs one that omits Node's frames.
   const { prepareStackTrace } = Error;
@@ -172,10 +189,5 @@ function isCalledByUser(trapFunction: (...parameters: never[]) => unknown): bool
 
   const frames = withoutTraps(() => String(stackHolder.stack)).split('\n');
   Error.prepareStackTrace = prepareStackTrace;
-
-  // Skip built-in frames, which have no line number, and jiti's frames, which only forward calls after loading.
-  const isPassing = (frame: string) => thread.mode === 'program' && /\bjiti\.cjs/.test(frame);
-  const caller = frames.find((frame) => /:\d+:\d+\)?$/.test(frame) && !isPassing(frame)) ?? '';
-  const build = withoutTraps(buildDirectory);
-  return !/[ (]node:|node_modules|\.pnp\.cjs/.test(caller) && !caller.includes(build);
+  return frames;
 }

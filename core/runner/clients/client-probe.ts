@@ -29,12 +29,16 @@ const MAX_CLIENT_HOSTS = 16;
  * Hitting one of these limits leaves the write's outcome unknown. Any other error, in a client or a server, fails it.
  */
 const SIMULATOR_LIMITS: readonly ErrorCode[] = ['kernel/too-many-events', 'kernel/too-many-bytes'];
+const BEST_FIRST: readonly Truth[] = [true, 'unknown', false];
+const WORST_FIRST: readonly Truth[] = [false, 'unknown', true];
 
 /** The clients of one system. */
 interface Attempts {
+  /** The result of the plugin's `writes.target`, as JSON. */
   readonly target: string;
   readonly remainingHosts: string[];
   readonly outcomes: ClientOutcome[];
+  /** The largest number of servers among which a client has chosen. */
   servers: number;
 }
 
@@ -114,15 +118,15 @@ export class ClientProbe {
     if (this.systems.size === 0) this.finish();
   }
 
+  /** Starts a client on each of the next `count` hosts, unless a client of this system has already written. */
   private startClients(system: string, count = MAX_CLIENT_HOSTS): void {
     const { target, remainingHosts, outcomes } = this.systems.get(system)!;
-    if (outcomes.some(({ holds }) => holds === true)) return;
+    if (hasSuccess(outcomes)) return;
+
     const program = clientProgramName(system);
-    const argv = [
-      program,
-      target,
-      ...(this.firstServer === undefined ? [] : [`${this.firstServer}`]),
-    ];
+    const argv = [program, target];
+    if (this.firstServer !== undefined) argv.push(`${this.firstServer}`);
+
     for (const host of remainingHosts.splice(0, count))
       this.runner.timeline.deliver(host, { verb: 'start', program, argv });
   }
@@ -133,15 +137,16 @@ export class ClientProbe {
     const why = msg`[client-failed] a new \`${system}\` client on ${host} could not write: ${saw.split('\n')[0]!}`;
     this.systems.get(system)!.outcomes.push({ holds, why });
     this.startClients(system);
+
     const hasResult = ({ outcomes }: Attempts) =>
-      outcomes.length === this.hosts.length || outcomes.some((attempt) => attempt.holds === true);
+      outcomes.length === this.hosts.length || hasSuccess(outcomes);
     if ([...this.systems.values()].every(hasResult)) this.finish();
   }
 
   /** Reports the first system that fails, because later systems depend on earlier ones. */
   private finish(): void {
     const outcomes = this.runner.viewSources.systems.map(({ name }) => this.outcomeOf(name));
-    this.outcome ??= preferredOutcome(outcomes, false, 'unknown', true);
+    this.outcome ??= preferredOutcome(outcomes, WORST_FIRST);
   }
 
   private outcomeOf(system: string): ProbeOutcome {
@@ -149,10 +154,11 @@ export class ClientProbe {
     if (!attempts) {
       const why = msg`[plugin-has-no-client] the plugin \`${system}\` does not declare \`writes.attempt\``;
       // A built-in plugin without a client only supports another system, and that system's client tests both.
-      return { holds: BUILT_IN_PLUGINS.includes(system) || 'unknown', why };
+      return { holds: BUILT_IN_PLUGINS.includes(system) ? true : 'unknown', why };
     }
+
     const why = msg`[client-hangs] a new \`${system}\` client on ${this.hosts.join(', ')} did not complete a write within ${PATIENCE_MINUTES} minutes`;
-    const outcome = preferredOutcome(attempts.outcomes, true, 'unknown', false) ?? {
+    const outcome = preferredOutcome(attempts.outcomes, BEST_FIRST) ?? {
       holds: false,
       why,
     };
@@ -160,10 +166,14 @@ export class ClientProbe {
   }
 }
 
+function hasSuccess(outcomes: readonly ClientOutcome[]): boolean {
+  return outcomes.some(({ holds }) => holds === true);
+}
+
 /** Returns the first outcome whose `holds` is `order[0]`, or else the first with `order[1]`, and so on. */
 function preferredOutcome(
   outcomes: readonly ProbeOutcome[],
-  ...order: Truth[]
+  order: readonly Truth[],
 ): ProbeOutcome | undefined {
   return order.flatMap((truth) => outcomes.filter(({ holds }) => holds === truth))[0];
 }

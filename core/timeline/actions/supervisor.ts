@@ -51,21 +51,27 @@ const AFTER_HEALING: RestartRule = {
   window: Number.POSITIVE_INFINITY,
 };
 
+/** Identifies a daemon, and its unit or container: `m1 NameNode`. */
+function daemonKey(host: HostPlan | undefined, role: string): string {
+  return `${host?.name} ${role}`;
+}
+
 export class Supervisor {
   /** Host -> the tail of its queue of start commands. */
   private readonly startQueues = new Map<string, Promise<unknown>>();
-  /** `m1 NameNode` -> the times of its restarts. */
+  /** `daemonKey` -> the times of its restarts. */
   private readonly restartTimesUs = new Map<string, readonly number[]>();
-  /** The units, as `m1 NameNode`, that `systemctl` has stopped or is restarting. */
+  /** The units, as `daemonKey`, that `systemctl` has stopped or is restarting. */
   private readonly stoppedUnits = new Set<string>();
   /** Unit -> whether it starts at boot, if `systemctl` has changed that. */
   private readonly enabledAtBoot = new Map<string, boolean>();
-  /** By `m1 NameNode`. */
+  /** By `daemonKey`. */
   private readonly containers = new Map<string, ContainerRestarts>();
   /** The starts that are scheduled, queued or running. */
   private readonly pendingStarts = new Set<PendingStart>();
   /** The roles that have started again. Empty if the run cannot set how long that takes. */
   restartedRoles: ReadonlySet<string> = new Set();
+  /** Whether daemons that exit are restarted by the rule `AFTER_HEALING`. Set by `keepRunning`. */
   private isHealing = false;
   private systemd: Systemd | undefined;
 
@@ -82,22 +88,31 @@ export class Supervisor {
     const { timeline, scenario, mode } = this.context;
     this.systemd = scenario.cluster.systemd;
 
-    const times = mode.appliesRestartTimes ? (scenario.cluster.restartTimes ?? {}) : {};
-    for (const [program, time] of Object.entries(times)) {
-      for (const { name } of scenario.cluster.hosts)
-        timeline.send(name, { verb: 'startup', program, ...time });
-    }
-
-    if (mode.appliesRestartTimes) this.restartedRoles = watchRestartedRoles(this.context);
+    if (mode.appliesRestartTimes) this.applyRestartTimes();
     timeline.on(EVENT_KIND.exited, (record) => this.onExited(record));
     this.members.onReturn = (host, role) => {
       if (this.isHealing) this.start(host, (name) => name === role);
     };
-    if (!this.systemd) return;
+    if (this.systemd) this.watchUnits();
+  }
 
+  /** Tells every host how long its daemons take to start from now on. */
+  private applyRestartTimes(): void {
+    const { timeline, scenario } = this.context;
+    for (const [program, time] of Object.entries(scenario.cluster.restartTimes ?? {})) {
+      for (const { name } of scenario.cluster.hosts)
+        timeline.send(name, { verb: 'startup', program, ...time });
+    }
+
+    this.restartedRoles = watchRestartedRoles(this.context);
+  }
+
+  /** Tracks which systemd units are stopped or enabled, and starts the enabled ones at boot. */
+  private watchUnits(): void {
+    const { timeline } = this.context;
     timeline.on(UNIT_CONTROLLED, (record) => this.onUnitControlled(record));
     timeline.on(EVENT_KIND.started, (record) => {
-      this.stoppedUnits.delete(`${this.hostOf(record)?.name} ${record.data.program}`);
+      this.stoppedUnits.delete(daemonKey(this.hostOf(record), record.data.program));
     });
     timeline.on(EVENT_KIND.booted, (record) => {
       const host = this.hostOf(record);
@@ -109,9 +124,7 @@ export class Supervisor {
 
   /** When a daemon that is down will start without a further step. Undefined if it will not. */
   nextStartOf(host: HostPlan, role: string): BrokenDaemon['nextStart'] {
-    const { view, shutdowns } = this.context;
-    const isOff = !view.isPowered(host.name) || shutdowns.isGoingDown(host.name);
-    if (isOff) return this.startsAtBoot(host, role) ? 'at-boot' : undefined;
+    if (!this.isUp(host)) return this.startsAtBoot(host, role) ? 'at-boot' : undefined;
     const isPending = [...this.pendingStarts].some(
       (start) => start.host.name === host.name && start.isWanted(role),
     );
@@ -120,12 +133,12 @@ export class Supervisor {
 
   private startsAtBoot(host: HostPlan, role: string): boolean {
     if (!hasUnit(this.systemd, host, role)) return false;
-    return this.enabledAtBoot.get(`${host.name} ${role}`) ?? this.systemd!.enabled;
+    return this.enabledAtBoot.get(daemonKey(host, role)) ?? this.systemd!.enabled;
   }
 
   private onUnitControlled(record: TraceRecord): void {
     const { role, action } = record.data;
-    const key = `${this.hostOf(record)?.name} ${role}`;
+    const key = daemonKey(this.hostOf(record), String(role));
     if (action === 'enable' || action === 'disable')
       this.enabledAtBoot.set(key, action === 'enable');
     else if (action !== 'start') this.stoppedUnits.add(key);
@@ -190,7 +203,7 @@ export class Supervisor {
     if (!rule) return;
 
     const { timeline } = this.context;
-    const key = `${host.name} ${role}`;
+    const key = daemonKey(host, role);
     const recent = (this.restartTimesUs.get(key) ?? []).filter(
       (at) => timeline.now - at < rule.window,
     );
@@ -217,7 +230,7 @@ export class Supervisor {
     if (!policy) return;
     const restarts = getOrCreate(
       this.containers,
-      `${host.name} ${role}`,
+      daemonKey(host, role),
       () => new ContainerRestarts(policy),
     );
     const atUs = restarts.nextStartUs(data.signal || data.code, timeline.now);
@@ -231,7 +244,7 @@ export class Supervisor {
   private ruleFor(host: HostPlan, role: string, { data }: TraceRecord): RestartRule | undefined {
     const { systemd } = this;
     if (data.signal === 'POWER') return undefined;
-    if (systemd && hasUnit(systemd, host, role) && !this.stoppedUnits.has(`${host.name} ${role}`)) {
+    if (systemd && hasUnit(systemd, host, role) && !this.stoppedUnits.has(daemonKey(host, role))) {
       const hasFailed = !CLEAN_EXITS.includes(data.signal || data.code);
       if (systemd.restart === 'always' || (systemd.restart === 'on-failure' && hasFailed))
         return { ...START_LIMIT, after: systemd.after };
@@ -245,41 +258,7 @@ export class Supervisor {
    * twice. A command that hangs is returned, and the remaining daemons are skipped.
    */
   private start(host: HostPlan, isWanted = (_role: string) => true): Promise<HungStart> {
-    const { timeline, registry, view, commands, shutdowns } = this.context;
-    const roles = sortByDependencies(registry.plugins).flatMap(({ roles = {} }) =>
-      Object.entries(roles),
-    );
-    const installed = this.members.installedOn(host);
-    const isMissing = (role: string) =>
-      view.running(role, host.name).length <
-      installed.filter((candidate) => candidate === role).length;
-
-    const startInOrder = async (before: Promise<unknown> | undefined) => {
-      await Promise.all([before, timeline.sleepUntil(timeline.now)]);
-      for (const [role, definition] of roles.filter(([name]) => isWanted(name))) {
-        for (const _ of installed.filter((candidate) => candidate === role)) {
-          const isUp = view.isPowered(host.name) && !shutdowns.isGoingDown(host.name);
-          if (!isUp || !isMissing(role)) break;
-
-          const command = commands.type(
-            host.name,
-            startCommand(role, definition, { hosts: [host] }),
-            SUPERVISOR_TERMINAL,
-            { isGenerated: true },
-          );
-          command.gaps.take((gap) => annotateGap(timeline.lane, role, gap));
-
-          const deadline = timeline.now + PATIENCE_US;
-          if (!(await untilExitOrPrompt(timeline, command, deadline))) return command;
-
-          await timeline.sleepUntil(timeline.now + START_DELAY_US);
-        }
-      }
-
-      return undefined;
-    };
-
-    const queue = startInOrder(this.startQueues.get(host.name));
+    const queue = this.startInOrder(host, isWanted, this.startQueues.get(host.name));
     this.startQueues.set(host.name, queue);
 
     const pending = { host, isWanted };
@@ -288,8 +267,47 @@ export class Supervisor {
     return queue;
   }
 
+  private async startInOrder(
+    host: HostPlan,
+    isWanted: (role: string) => boolean,
+    previousStart: Promise<unknown> | undefined,
+  ): Promise<HungStart> {
+    const { timeline, registry, view } = this.context;
+    const plugins = sortByDependencies(registry.plugins);
+    const roles = plugins.flatMap((plugin) => Object.entries(plugin.roles ?? {}));
+    const installed = this.members.installedOn(host);
+    await Promise.all([previousStart, timeline.sleepUntil(timeline.now)]);
+
+    for (const [role, definition] of roles.filter(([name]) => isWanted(name))) {
+      const instanceCount = installed.filter((candidate) => candidate === role).length;
+      for (let instance = 0; instance < instanceCount; instance++) {
+        if (!this.isUp(host) || view.running(role, host.name).length >= instanceCount) break;
+
+        const line = startCommand(role, definition, { hosts: [host] });
+        const command = this.typeStartCommand(host, role, line);
+        const deadline = timeline.now + PATIENCE_US;
+        if (!(await untilExitOrPrompt(timeline, command, deadline))) return command;
+
+        await timeline.sleepUntil(timeline.now + START_DELAY_US);
+      }
+    }
+
+    return undefined;
+  }
+
+  private typeStartCommand(host: HostPlan, role: string, line: string): TypedCommand {
+    const { commands, timeline } = this.context;
+    const command = commands.type(host.name, line, SUPERVISOR_TERMINAL, { isGenerated: true });
+    command.gaps.take((gap) => annotateGap(timeline.lane, role, gap));
+    return command;
+  }
+
+  private isUp({ name }: HostPlan): boolean {
+    const { view, shutdowns } = this.context;
+    return view.isPowered(name) && !shutdowns.isGoingDown(name);
+  }
+
   private hostOf({ lane }: TraceRecord): HostPlan | undefined {
-    // Lane 0 is the timeline, so the first host has lane 1.
     return hostOfLane(this.context.scenario.cluster.hosts, lane);
   }
 }

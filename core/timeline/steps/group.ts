@@ -1,4 +1,12 @@
-/** `steps` and `parallel`: groups of steps. */
+/**
+ * `steps` and `parallel`: groups of steps.
+ *
+ * `names` are the variables that steps bind. A group whose `names` is `open` shares them with the steps around it; any
+ * other group gets an inner scope.
+ *
+ * A loop over a selector (`over`) is a group too. It holds an iteration for each host that might match (`forHost`), and
+ * runs those whose host matches when the loop begins.
+ */
 
 import { inBatches } from '../../scenario/batches.ts';
 import type { Step } from '../../scenario/model.ts';
@@ -27,10 +35,10 @@ export async function runGroup({
 /** Returns the steps that a group runs this time, and the names that they see. */
 export function openGroup({ context, step, scope }: RunningStep<'steps'>) {
   const label = context.randomLabels.of(step, scope.path);
-  const hosts = step.over && context.stepView(scope, label).hostsOfLoop(step.over);
+  const loopHosts = step.over && context.stepView(scope, label).hostsOfLoop(step.over);
   const names = step.names === 'open' ? scope.names : scope.names.inner(step.names);
-  const steps = hosts
-    ? iterationsFor(hosts, step)
+  const steps = loopHosts
+    ? iterationsFor(loopHosts, step)
     : chooseSteps(step, new RandomStream(context.viewSources.seed, `timeline/${label}`));
   context.actions.order.select(step, steps);
   return { steps, names };
@@ -53,18 +61,20 @@ function chooseSteps({ steps, choose }: Step<'steps'>, random: RandomStream): re
 /** Starts all branches at the same time, so that a `wait` in one branch cannot miss an event caused by another. */
 export async function runParallel(running: RunningStep<'parallel'>): Promise<void> {
   const { context, step, scope } = running;
-  const names = step.steps.map(() => scope.names.branch());
-  const branches = step.steps.map((branch, at) =>
-    context.runStep(branch, {
+  const namesByBranch = step.steps.map(() => scope.names.branch());
+  const runningBranches = step.steps.map((branch, index) => {
+    const path = `${scope.path}.${index + 1}`;
+    return context.runStep(branch, {
       ...scope,
-      names: names[at]!,
+      names: namesByBranch[index]!,
       position: { steps: [branch], index: 0, outer: scope.position },
       beside: true,
-      branches: [...(scope.branches ?? []), `${scope.path}.${at + 1}`],
-      path: `${scope.path}.${at + 1}`,
+      branches: [...(scope.branches ?? []), path],
+      path,
       depth: scope.depth + 1,
-    }),
-  );
-  await Promise.all(branches);
-  scope.names.join(names);
+    });
+  });
+
+  await Promise.all(runningBranches);
+  scope.names.join(namesByBranch);
 }

@@ -21,7 +21,6 @@ export function collectFailureEvidence(
 ): Evidence {
   const { outage, outageMs = 0, needsOperator, lost = {} } = cell;
   const factsOfOutage = outageFacts(outage ? [outage] : []);
-  const harms = Object.keys(lost);
 
   return {
     facts: {
@@ -31,17 +30,25 @@ export function collectFailureEvidence(
       workload: String(workload.workload),
       noRecovery: needsOperator ? 'during-fault' : undefined,
       isOverLimit: outageMs > limitMs,
-      harms,
+      harms: Object.keys(lost),
       logs: [...factsOfOutage.logs, ...(result.warnings ?? [])],
     },
-    lines: [
-      ...(outage?.spent.flatMap(linesOfWait) ?? []),
-      ...(outage && outageRemainder(outage) ? renderReleased('outage/remainder') : []),
-      outage?.said,
-      needsOperator && CURE_LINES.noRecovery,
-      harms.length > 0 && CURE_LINES.dataLost,
-    ].flatMap((line) => (line ? `${name}: ${line}` : [])),
+    lines: linesOfCell(cell).map((line) => `${name}: ${line}`),
   };
+}
+
+/** The text that the deprecated `cures` patterns of plugins are matched against. */
+function linesOfCell({ outage, needsOperator, lost = {} }: Cell): string[] {
+  const lines: string[] = [];
+  if (outage) {
+    lines.push(...outage.spent.flatMap(linesOfWait));
+    if (outageRemainder(outage)) lines.push(...renderReleased('outage/remainder'));
+    if (outage.said) lines.push(outage.said);
+  }
+  if (needsOperator) lines.push(CURE_LINES.noRecovery);
+  if (Object.keys(lost).length > 0) lines.push(CURE_LINES.dataLost);
+
+  return lines.filter(Boolean);
 }
 
 /** Renders a wait in every released wording, since a plugin's `cures` patterns may target any release. */

@@ -6,6 +6,7 @@
  */
 
 import { compact, unique, uniqueBy } from '../../../core/base/util/lists.ts';
+import { getOrCreate } from '../../../core/base/util/maps.ts';
 import { type Assumption, outside } from '../../../core/plugin/declarations/assumption.ts';
 import { DocumentNode } from '../document.ts';
 import { hostsOfGroup } from '../hosts.ts';
@@ -24,11 +25,17 @@ import { assume } from './wordings.ts';
 /** The settings that roles of one type share. */
 interface RoleGroup {
   readonly service: DocumentNode;
-  readonly value: DocumentNode;
+  /** The group's entry in the export. It does not exist if only role instances mention the type. */
+  readonly node: DocumentNode;
   readonly name: string | undefined;
   readonly type: string;
   /** The group's roles. Empty for a gateway group, which holds client settings. */
   readonly roles: readonly string[];
+}
+
+interface RoleInstance {
+  readonly role: DocumentNode;
+  readonly group: RoleGroup;
 }
 
 /** Hosts with the same settings. */
@@ -46,6 +53,7 @@ interface ClusterDefaults {
 }
 
 const EXPORT = /^\s*\{.*"(roleConfigGroups|roleTypeConfigs|hostRef)"/s;
+const HOST_RANGE = /^(.*)\[(\d{1,4})-(\d{1,4})\](.*)$/;
 
 export const readClouderaExport: SourceReader = (input, systems) => {
   const [path] = input
@@ -131,7 +139,7 @@ function settingOwners(assigned: readonly RoleGroup[], defaults: ClusterDefaults
   const unreplaced = defaults.groups.filter(
     (group) => !assignedKinds.includes(serviceAndRoleType(group)),
   );
-  return [...defaults.services, ...[...unreplaced, ...assigned].map(({ value }) => value)];
+  return [...defaults.services, ...[...unreplaced, ...assigned].map(({ node }) => node)];
 }
 
 /** Adds an empty file for each name that only `expected` has. */
@@ -185,27 +193,60 @@ function serviceAndRoleType({ service, type }: RoleGroup): string {
 
 /** Returns a service's role config groups, including gateways. Before API v3, each role type had exactly one group. */
 function groupsOf(service: DocumentNode, systems: PluginCatalog): RoleGroup[] {
-  const written = [
+  const groupNodes = [
     ...service.get('roleConfigGroups').items,
     ...service.get('config', 'roleTypeConfigs').items,
   ];
-  const types = written.map((value) => ({ value, type: value.get('roleType').text ?? '' }));
+  const declaredGroups = groupNodes.map((node) => ({
+    node,
+    type: node.get('roleType').text ?? '',
+  }));
 
-  const instanceTypes = new Set(
-    service.get('roles').items.map((role) => role.get('type').text ?? ''),
-  );
-  const bare = [...instanceTypes]
-    .filter((type) => !types.some((other) => other.type === type))
-    .map((type) => ({ value: service.get('roleConfigGroups', type), type }));
+  // A role type that has instances but no group gets a group without settings.
+  const instanceTypes = service.get('roles').items.map((role) => role.get('type').text ?? '');
+  const impliedGroups = unique(instanceTypes)
+    .filter((type) => !declaredGroups.some((group) => group.type === type))
+    .map((type) => ({ node: service.get('roleConfigGroups', type), type }));
 
-  return [...types, ...bare].flatMap(({ value, type }) => {
-    const roles = [type, `${typeOf(service)}_${type}`]
-      .flatMap((name) => systems.roleNamed(name))
-      .slice(0, 1);
-    return roles.length > 0 || type === 'GATEWAY'
-      ? { service, value, name: nameOf(value), type, roles }
-      : [];
+  return [...declaredGroups, ...impliedGroups].flatMap(({ node, type }) => {
+    const roles = simulatedRoles(service, type, systems);
+    if (roles.length === 0 && type !== 'GATEWAY') return [];
+    return { service, node, name: nameOf(node), type, roles };
   });
+}
+
+/** Returns at most one role. A type such as `SERVER` is also tried with its service, as `ZOOKEEPER_SERVER`. */
+function simulatedRoles(service: DocumentNode, type: string, systems: PluginCatalog): string[] {
+  const roles = systems.roleNamed(type);
+  return roles.length > 0 ? roles : systems.roleNamed(`${typeOf(service)}_${type}`);
+}
+
+/** The group that a role instance refers to, or else the first of its type. */
+function groupOfInstance(
+  role: DocumentNode,
+  serviceGroups: readonly RoleGroup[],
+): RoleGroup | undefined {
+  const candidates = serviceGroups.filter(({ type }) => type === role.get('type').text);
+  const groupName = role.get('roleConfigGroupRef', 'roleConfigGroupName').text;
+  return candidates.find(({ name }) => name === groupName) ?? candidates[0];
+}
+
+function instancesByHostId(
+  services: readonly DocumentNode[],
+  groups: readonly RoleGroup[],
+): Map<string | undefined, RoleInstance[]> {
+  const instances = new Map<string | undefined, RoleInstance[]>();
+  for (const service of services) {
+    const serviceGroups = groups.filter((group) => group.service === service);
+    for (const role of service.get('roles').items) {
+      const group = groupOfInstance(role, serviceGroups);
+      const hostId = role.get('hostRef', 'hostId').text;
+      if (!group || role.get('commissionState').text === 'DECOMMISSIONED') continue;
+      getOrCreate(instances, hostId, () => []).push({ role, group });
+    }
+  }
+
+  return instances;
 }
 
 function hostsOfDeployment(
@@ -213,24 +254,14 @@ function hostsOfDeployment(
   services: readonly DocumentNode[],
   groups: readonly RoleGroup[],
 ): HostGroup[] {
-  const byHost = new Map<string | undefined, { role: DocumentNode; group: RoleGroup }[]>();
-  for (const service of services) {
-    for (const role of service.get('roles').items) {
-      const fitting = groups.filter(
-        (group) => group.service === service && group.type === role.get('type').text,
-      );
-      const name = role.get('roleConfigGroupRef', 'roleConfigGroupName').text;
-      const group = fitting.find((other) => other.name === name) ?? fitting[0];
-      const id = role.get('hostRef', 'hostId').text;
-      if (group && role.get('commissionState').text !== 'DECOMMISSIONED')
-        byHost.set(id, [...(byHost.get(id) ?? []), { role, group }]);
-    }
-  }
+  const byHost = instancesByHostId(services, groups);
 
   return root.get('hosts').items.map((host) => {
-    const [id, name = id ?? '', address, rack] = ['hostId', 'hostname', 'ipAddress', 'rackId'].map(
-      (key) => host.get(key).text,
-    );
+    const id = host.get('hostId').text;
+    const name = host.get('hostname').text ?? id ?? '';
+    const address = host.get('ipAddress').text;
+    const rack = host.get('rackId').text;
+
     const instances = (byHost.get(id) ?? []).filter(({ group }) => group.roles.length > 0);
     const roles = instances.flatMap(({ group }) => group.roles);
 
@@ -270,10 +301,13 @@ function hostsOfTemplates(root: DocumentNode, roleGroups: readonly RoleGroup[]):
 
 /** Expands a range such as `w[01-03].example.com` to host names. */
 function hostsInRange(range: string): string[] {
-  const [, before, first = '', last, after] = /^(.*)\[(\d{1,4})-(\d{1,4})\](.*)$/.exec(range) ?? [];
+  const [, prefix, first = '', last, suffix] = HOST_RANGE.exec(range) ?? [];
   if (last === undefined) return [range];
-  return Array.from(
-    { length: Number(last) - Number(first) + 1 },
-    (_, at) => before + `${Number(first) + at}`.padStart(first.length, '0') + after,
-  );
+
+  const names: string[] = [];
+  for (let number = Number(first); number <= Number(last); number++) {
+    const digits = String(number).padStart(first.length, '0');
+    names.push(`${prefix}${digits}${suffix}`);
+  }
+  return names;
 }

@@ -105,12 +105,7 @@ interface CallProps {
 function Call({ row, call, geometry, children }: LabelledProps & CallProps) {
   const names = useHostNames();
   const { xOf } = geometry;
-  const lengthOf = ({ caller, callee }: CallEntry) => Math.abs(xOf(callee) - xOf(caller));
-
-  // The longest arrow is drawn first, so that it covers no other.
-  const arrows = uniqueBy(membersOf(call), ({ caller, callee }) => xOf(callee) - xOf(caller)).sort(
-    (a, b) => lengthOf(b) - lengthOf(a),
-  );
+  const arrows = distinctArrows(call, geometry);
   const { caller, callee } = arrows[0]!;
   const isEnd = row.part === 'end';
   const args = describeArguments(row);
@@ -145,6 +140,13 @@ function Call({ row, call, geometry, children }: LabelledProps & CallProps) {
   );
 }
 
+/** Keeps one call of a bundle for each length and direction. The longest comes first, so that it covers no other. */
+function distinctArrows(call: CallEntry, { xOf }: DiagramGeometry): CallEntry[] {
+  const offsetPx = ({ caller, callee }: CallEntry) => xOf(callee) - xOf(caller);
+  const arrows = uniqueBy(membersOf(call), offsetPx);
+  return arrows.sort((a, b) => Math.abs(offsetPx(b)) - Math.abs(offsetPx(a)));
+}
+
 /**
  * Draws the arrows of one call. A `request` row has the request, an `end` row has the reply, and any other has both. If
  * no reply came, the `end` row points at the callee again, with a tip that shows whether the call is pending or failed.
@@ -156,7 +158,8 @@ function Exchange({ row, call, geometry }: CallProps) {
     !call.isNotification && (call.outcome === 'answered' || call.outcome === 'error');
   const isEnd = row.part === 'end';
   const hasArrived = hasReply || call.isNotification || row.part === 'request';
-  const tip = hasArrived ? 'arrives' : call.outcome === 'pending' ? 'waits' : 'breaks';
+  const unansweredTip = call.outcome === 'pending' ? 'waits' : 'breaks';
+  const tip = hasArrived ? 'arrives' : unansweredTip;
   const tone = `is-${toneOf(call)}`;
 
   return (
@@ -192,8 +195,6 @@ function Note({
   }
 
   const x = geometry.xOf(entry.on);
-  const look =
-    entry.kind === 'state' ? (entry.span.paused ? 'paused' : entry.span.standing) : entry.kind;
 
   return (
     <>
@@ -204,11 +205,16 @@ function Note({
         geometry={geometry}
       >
         {!isInView(entry, geometry) && <span class="paths">{describeParty(entry.on, names)}</span>}
-        <span class={`pill is-${look}`}>{text}</span>
+        <span class={`pill is-${pillToneOf(entry)}`}>{text}</span>
         {children}
       </Label>
     </>
   );
+}
+
+function pillToneOf(entry: DiagramEntry): string {
+  if (entry.kind !== 'state') return entry.kind;
+  return entry.span.paused ? 'paused' : entry.span.standing;
 }
 
 /** A row names its processes if one of their lifelines is scrolled out of view. */
@@ -242,6 +248,7 @@ function Label({
   );
 }
 
+/** The buttons that expand or collapse a bundle of calls and a series of repeats. One without a label shows `−`. */
 function Toggles({ row, onToggle }: Pick<DiagramLineProps, 'row' | 'onToggle'>) {
   const { entry, bundle, series, isFolded, part } = row;
   if (part === 'end') return null;
@@ -259,17 +266,16 @@ function Toggles({ row, onToggle }: Pick<DiagramLineProps, 'row' | 'onToggle'>) 
     );
   };
 
-  const members = entry.kind === 'call' ? describeBundle(entry) : '';
+  const bundleLabel = entry.kind === 'call' ? describeBundle(entry) : '';
+  const isBundleCollapsed = bundleLabel !== '';
+  const bundleTitle = isBundleCollapsed ? t('Show each call') : t('Collapse the calls');
+  const seriesTitle = isFolded ? t('Show each repeat') : t('Collapse the repeats');
+
   return (
     <>
-      {isFolded && members && <span class="paths">{members}</span>}
-      {bundle && button(bundle, members, t(members ? 'Show each call' : 'Collapse the calls'))}
-      {series &&
-        button(
-          series[0]!,
-          describeRepeats(row),
-          t(isFolded ? 'Show each repeat' : 'Collapse the repeats'),
-        )}
+      {isFolded && bundleLabel && <span class="paths">{bundleLabel}</span>}
+      {bundle && button(bundle, bundleLabel, bundleTitle)}
+      {series && button(series[0]!, describeRepeats(row), seriesTitle)}
     </>
   );
 }

@@ -16,6 +16,10 @@ const STEPS_MS = [
   ...[1, 2, 5, 10, 15, 30].map((minutes) => minutes * MINUTE),
   ...[1, 2, 6, 12, 24, 120, 240].map((hours) => hours * HOUR),
 ];
+/** A tick is dropped if it is closer to the previous one than this share of the spacing, as after a fold. */
+const MIN_SPACING_SHARE = 0.9;
+/** Keeps a rounding error in a logarithm from adding a decimal place. */
+const EPSILON = 1e-9;
 
 /** Returns ticks at least `spacingPx` apart, skipping folded idle periods. */
 export function axisTicks(scale: TimeScale, spacingPx: number): Tick[] {
@@ -26,26 +30,39 @@ export function axisTicks(scale: TimeScale, spacingPx: number): Tick[] {
   const endMs = scale.timeAt(width);
 
   const ticks: Tick[] = [];
-  for (let at = Math.ceil(scale.timeAt(0) / stepMs); at * stepMs <= endMs; at++) {
-    const timeMs = at * stepMs;
+  let index = Math.ceil(scale.timeAt(0) / stepMs);
+  while (index * stepMs <= endMs) {
+    const timeMs = index * stepMs;
     const fold = folds.find(({ fromMs, toMs }) => fromMs < timeMs && timeMs < toMs);
-    if (fold) at = Math.floor(fold.toMs / stepMs);
-    else if (scale.x(timeMs) - (ticks.at(-1)?.x ?? -spacingPx) >= spacingPx * 0.9)
-      ticks.push({ x: scale.x(timeMs), label: formatTick(timeMs, stepMs) });
+    if (fold) {
+      index = Math.floor(fold.toMs / stepMs) + 1;
+      continue;
+    }
+
+    const x = scale.x(timeMs);
+    const previousX = ticks.at(-1)?.x ?? -spacingPx;
+    const hasRoom = x - previousX >= spacingPx * MIN_SPACING_SHARE;
+    if (hasRoom) ticks.push({ x, label: formatTick(timeMs, stepMs) });
+    index++;
   }
+
   return ticks;
 }
 
 /** Formats a tick as `12 s` or `12.503 s`; from one minute on, if ticks are 15 s or more apart, as `1:02:30`. */
 function formatTick(timeMs: number, stepMs: number): string {
   if (stepMs < 15 * SECOND || timeMs < MINUTE) {
-    const digits = Math.max(0, Math.ceil(Math.log10(SECOND / stepMs) - 1e-9));
+    const digits = Math.max(0, Math.ceil(Math.log10(SECOND / stepMs) - EPSILON));
     return `${(timeMs / SECOND).toFixed(digits)} s`;
   }
-  const seconds = Math.round(timeMs / SECOND);
-  const hours = Math.floor(seconds / 3_600);
-  const parts = [Math.floor(seconds / 60) % 60, seconds % 60].map((part) =>
-    String(part).padStart(2, '0'),
-  );
-  return hours > 0 ? [hours, ...parts].join(':') : parts.join(':').replace(/^0/, '');
+
+  const totalSeconds = Math.round(timeMs / SECOND);
+  const hours = Math.floor(totalSeconds / 3_600);
+  const minutes = Math.floor(totalSeconds / 60) % 60;
+  const seconds = twoDigits(totalSeconds % 60);
+  return hours > 0 ? `${hours}:${twoDigits(minutes)}:${seconds}` : `${minutes}:${seconds}`;
+}
+
+function twoDigits(value: number): string {
+  return String(value).padStart(2, '0');
 }
