@@ -1,3 +1,5 @@
+/** Fills in the template placeholders of imported configuration files. */
+
 import { uniqueBy } from '../../core/base/util/lists.ts';
 import { keepOnlyNewlines } from '../../report/redaction/text-edits.ts';
 import type { ConfFile, SourceHost } from './reading.ts';

@@ -1,3 +1,5 @@
+/** The daemons that a survey of a running cluster has found so far. */
+
 import { compact } from '../../../core/base/util/lists.ts';
 import type {
   DaemonAddress,

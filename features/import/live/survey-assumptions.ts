@@ -1,3 +1,5 @@
+/** What an import assumes where the survey of a running cluster is incomplete. */
+
 import { groupBy, unique } from '../../../core/base/util/lists.ts';
 import { type Assumption, outside, stated } from '../../../core/plugin/declarations/assumption.ts';
 import type { NoAnswer } from '../../../core/plugin/declarations/published.ts';
