@@ -76,7 +76,7 @@ type EventQuery<Table> = <Kind extends keyof Table>(
 ) => readonly TraceEvent<Table[Kind]>[];
 
 /** Each function returns its argument, and converts between the table's types and those of the public API. */
-interface EventReaders<Table> {
+export interface EventReaders<Table> {
   defineInvariant<State>(invariant: TypedInvariant<Table, State>): InvariantDefinition<State>;
   defineMeasure<State>(measure: TypedMeasure<Table, State>): MeasureDefinition<State>;
   defineMembership(membership: TypedMembership<Table>): Membership;

@@ -1,6 +1,6 @@
 /** The network above the hosts: an arc for each link, and the messages that travel on them. */
 
-import type { HostNames } from '../../../core/simulator/host/network/names.ts';
+import type { ShortHostNames } from '../../../core/base/util/host-names.ts';
 import type { Point } from '../chart/chain.ts';
 import { t, translateField } from '../language/language.ts';
 import { useHostNames } from '../parts/host-names.ts';
@@ -132,7 +132,11 @@ function arcBetween(from: string, to: string, { hosts, width, height }: Layout):
   };
 }
 
-function placeMessage(flight: MessageInTransit, layout: Layout, names: HostNames): MessageLabel {
+function placeMessage(
+  flight: MessageInTransit,
+  layout: Layout,
+  names: ShortHostNames,
+): MessageLabel {
   const { from, to, share, isLost } = flight;
   const goesLeft = layout.hosts.indexOf(from) > layout.hosts.indexOf(to);
   const dot = arcBetween(from, to, layout).at(reach(share, isLost));

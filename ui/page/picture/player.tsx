@@ -83,7 +83,7 @@ export function Player(props: PlayerProps) {
 /** Advances the selected time in each animation frame, while playing. */
 function usePlayback(
   { chart, momentMs, fromMs, onMoment }: PlayerProps,
-  { times, shown }: TimeFolding,
+  { times, shown }: Pick<TimeFolding, 'times' | 'shown'>,
   speed: number,
 ) {
   const [isPlaying, setPlaying] = useState(false);

@@ -19,12 +19,13 @@ import { useCalls } from '../calls/use-calls.ts';
 import type { SelectedEvent } from '../chart/picking.ts';
 import { stepBars } from '../chart/steps.ts';
 import { findLessonByFile } from '../course/lessons.ts';
+import type { Run } from '../finished-run.ts';
 import { t, translateField } from '../language/language.ts';
 import { VIEWS } from '../picture/cluster-panel.tsx';
 import { playbackEvents } from '../picture/playback.ts';
 import { collectReferencedFiles } from '../scenario-link.ts';
 import { useSourceViewer } from '../source/source-link.tsx';
-import type { ChartedRun, Run, Workspace } from '../workspace.ts';
+import type { ChartedRun, Workspace } from '../workspace.ts';
 import { type ExtendedRun, lastStateChange, mayPassLater, runExtended } from './extended-run.ts';
 import { MOMENT_TABS } from './moment-tabs.tsx';
 
