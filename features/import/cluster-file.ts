@@ -14,6 +14,7 @@ import { formatRestartTimes, unmeasuredRoles } from './restart-times.ts';
 
 const SCHEMA_LINES = '# yaml-language-server: $schema=./schemas/cluster.json\n#\n';
 const NO_WRAPPING = { lineWidth: 0, aliasDuplicateObjects: false };
+const SPACE_BETWEEN_SENTENCES = /(?<=\.) (?=[A-Z`])/g;
 
 export interface HostEntry {
   readonly name: string;
@@ -47,9 +48,21 @@ export interface ClusterEntries {
 export function formatClusterFile(entries: ClusterEntries): string {
   const { plugins, software = {}, hosts, conf, without = [], remarks = [] } = entries;
   const about = `\`npx quorate explain ${CLUSTER_FILE}\` lists each host's daemons, and explains why they run there.`;
-  return `${SCHEMA_LINES}${[about, ...remarks].map(comment).join('')}plugins: ${flow(plugins)}
-${Object.keys(software).length > 0 ? stringify({ software }) : ''}hosts:
-${indented(hosts.map(hostText).join(''))}${confText(conf)}${without.length > 0 ? stringify({ without }, NO_WRAPPING) : ''}${diskText(entries)}${restartPoliciesText(entries)}${restartTimesText(entries)}${unknownText(entries)}${standInsText(entries)}`;
+
+  return [
+    SCHEMA_LINES,
+    ...[about, ...remarks].map(comment),
+    `plugins: ${flow(plugins)}\n`,
+    Object.keys(software).length > 0 ? stringify({ software }) : '',
+    `hosts:\n${indented(hosts.map(hostText).join(''))}`,
+    confText(conf),
+    without.length > 0 ? stringify({ without }, NO_WRAPPING) : '',
+    diskText(entries),
+    restartPoliciesText(entries),
+    restartTimesText(entries),
+    unknownText(entries),
+    standInsText(entries),
+  ].join('');
 }
 
 /** Formats a project's cluster file. Empty host entries and comments show the user what can be corrected. */
@@ -172,7 +185,7 @@ function confText(confLayers: readonly ConfLayer[]): string {
 
 /** Formats a YAML comment with one sentence per line. */
 function comment(text: string): string {
-  return text === '' ? '' : `# ${oneLine(text).replace(/(?<=\.) (?=[A-Z`])/g, '\n# ')}\n`;
+  return text === '' ? '' : `# ${oneLine(text).replace(SPACE_BETWEEN_SENTENCES, '\n# ')}\n`;
 }
 
 function commentLine(line: string): string {

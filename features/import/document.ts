@@ -25,6 +25,9 @@ import type { ImportInput } from './input.ts';
 
 type Step = string | number;
 const OPTIONS = { merge: true, uniqueKeys: false, logLevel: 'silent' } as const;
+const SIMPLE_WORD = /^[A-Za-z][\w./=-]*$/;
+const YAML_KEYWORD = /^(true|false|yes|no|on|off|null|y|n)$/i;
+const MAX_GAP_LENGTH = 200;
 
 /** A YAML or JSON node. A missing node, or one of the wrong type, reads as empty, so callers need no checks. */
 export class DocumentNode {
@@ -162,7 +165,7 @@ export class DocumentNode {
 
     const [start] = node.range!;
     if (node.flow) {
-      const gap = /^\s*/.exec(text.slice(start + 1, start + 200))![0];
+      const gap = /^\s*/.exec(text.slice(start + 1, start + MAX_GAP_LENGTH))![0];
       return insertAt(text, start + 1, node.items.length === 0 ? written : `${gap}${written},`);
     }
 
@@ -179,8 +182,7 @@ export class DocumentNode {
     const { contents } = this.document;
     if (typeof value !== 'string' || (isMap(contents) && contents.flow))
       return JSON.stringify(value);
-    const isWord =
-      /^[A-Za-z][\w./=-]*$/.test(value) && !/^(true|false|yes|no|on|off|null|y|n)$/i.test(value);
+    const isWord = SIMPLE_WORD.test(value) && !YAML_KEYWORD.test(value);
     return isWord ? value : JSON.stringify(value);
   }
 

@@ -21,6 +21,8 @@ export type ConfLayer = string | Pick<MissingConf, 'why' | 'conf'>;
 
 /** The folder for files that were extracted from a source, such as a ConfigMap. */
 const DERIVED = 'imported';
+/** Captures the file name of an include: `a.xml` in `href="a.xml"`, `"./a.xml"` or `"file:/etc/hadoop/a.xml"`. */
+const INCLUDED_FILE = /\bhref\s*=\s*["'](?:\.\/|(?:file:)?\/(?:[^"']*\/)?)?([\w.-]+)["']/g;
 
 export class ConfLayers {
   /** The files that were extracted from the source, keyed by their path in the project. */
@@ -41,24 +43,7 @@ export class ConfLayers {
     copies: readonly ConfFile[],
     hosts: HostRegistry,
   ) {
-    const weight = (copy: ConfFile) =>
-      copy.hosts ? systems.keysIn(copy.name, copy.text).length : Number.MAX_SAFE_INTEGER;
-
-    const shares = new Map<string, number>();
-    for (const { text, hosts: copyHosts = [] } of copies)
-      shares.set(text, (shares.get(text) ?? 0) + copyHosts.length);
-
-    // Choose the shared version, which goes to hosts that lack the file, such as the client host. A version that is
-    // tied to no host wins. Next comes the one with the most keys, then the one on the most hosts, then the longest.
-    const ranked = copies.map((copy) => ({
-      copy,
-      weight: weight(copy),
-      share: shares.get(copy.text)!,
-    }));
-    ranked.sort(
-      (a, b) => b.weight - a.weight || b.share - a.share || b.copy.text.length - a.copy.text.length,
-    );
-    for (const { copy } of ranked)
+    for (const copy of rankForSharing(copies, systems))
       if (!this.#shared.has(copy.name)) this.#shared.set(copy.name, copy);
 
     for (const copy of copies) {
@@ -173,7 +158,7 @@ export class ConfLayers {
   #listed(copies: readonly ConfFile[], host?: string): ConfLayer {
     const pathOf = (copy: ConfFile) => {
       if (copy.path) return relativeReference(this.into, copy.path);
-      const equal = this.#paths.get(copy.name + copy.text);
+      const equal = this.#paths.get(contentKey(copy));
       const path = equal ?? posix.join(DERIVED, host ?? '', posix.normalize(copy.name));
       if (!equal) this.#derive(path, copy);
       return `./${path}`;
@@ -185,11 +170,8 @@ export class ConfLayers {
   /** Records a file as extracted from the source, along with the files that it includes. */
   #derive(path: string, copy: ConfFile): void {
     this.derived.set(path, copy);
-    if (!this.#paths.has(copy.name + copy.text)) this.#paths.set(copy.name + copy.text, path);
-    // Captures the file name of an include: `a.xml` in `href="a.xml"`, `"./a.xml"` or `"file:/etc/hadoop/a.xml"`.
-    for (const [, name = ''] of copy.text.matchAll(
-      /\bhref\s*=\s*["'](?:\.\/|(?:file:)?\/(?:[^"']*\/)?)?([\w.-]+)["']/g,
-    )) {
+    if (!this.#paths.has(contentKey(copy))) this.#paths.set(contentKey(copy), path);
+    for (const [, name = ''] of copy.text.matchAll(INCLUDED_FILE)) {
       const text = copy.beside?.(name);
       const target = posix.join(posix.dirname(path), name);
       if (text !== undefined && !this.derived.has(target))
@@ -209,4 +191,32 @@ export class ConfLayers {
     );
     return isSame ? relativeReference(this.into, input.directory) : undefined;
   }
+}
+
+/**
+ * Ranks the candidates for the shared version, which goes to hosts that lack the file, such as the client host. A
+ * version that is tied to no host wins. Next comes the one with the most keys, then the one on the most hosts, then the
+ * longest.
+ */
+function rankForSharing(copies: readonly ConfFile[], systems: PluginCatalog): ConfFile[] {
+  const weight = (copy: ConfFile) =>
+    copy.hosts ? systems.keysIn(copy.name, copy.text).length : Number.MAX_SAFE_INTEGER;
+
+  const shares = new Map<string, number>();
+  for (const { text, hosts: copyHosts = [] } of copies)
+    shares.set(text, (shares.get(text) ?? 0) + copyHosts.length);
+
+  const ranked = copies.map((copy) => ({
+    copy,
+    weight: weight(copy),
+    share: shares.get(copy.text)!,
+  }));
+  ranked.sort(
+    (a, b) => b.weight - a.weight || b.share - a.share || b.copy.text.length - a.copy.text.length,
+  );
+  return ranked.map(({ copy }) => copy);
+}
+
+function contentKey({ name, text }: ConfFile): string {
+  return name + text;
 }

@@ -15,6 +15,7 @@ import { assume } from './wordings.ts';
 
 /** The host name to use if the files mention no host but `localhost`. */
 const SINGLE_HOST = 'm1';
+const HOSTS_PER_SUBNET = 250;
 
 /** Adds the named hosts, and resolves `localhost` if the files use it. Returns the assumptions made. */
 export function addNamedHosts(
@@ -37,6 +38,18 @@ export function addNamedHosts(
     hosts.addSharedAlias(name);
   }
 
+  assignRacks(hosts, racked);
+
+  if (names.includes(LOCALHOST) || hosts.all.length === 0) {
+    // `localhost` becomes the first host that is known or likely to run a daemon, or else the first host.
+    const shown = hosts.all.find(({ machine }) => machine?.roles.length || machine?.likely?.length);
+    hosts.local = shown ?? hosts.all[0] ?? hosts.add(SINGLE_HOST);
+  }
+  return assumptions;
+}
+
+/** A single rack counts as none. */
+function assignRacks(hosts: HostRegistry, racked: readonly RackedHost[]): void {
   for (const { name, rack, address } of racked) {
     const host = hosts.find(name);
     if (host) host.rack = rack;
@@ -46,12 +59,6 @@ export function addNamedHosts(
   if (new Set(hosts.all.flatMap(({ rack }) => rack ?? [])).size < 2) {
     for (const host of hosts.all) host.rack = undefined;
   }
-  if (names.includes(LOCALHOST) || hosts.all.length === 0) {
-    // `localhost` becomes the first host that is known or likely to run a daemon, or else the first host.
-    const shown = hosts.all.find(({ machine }) => machine?.roles.length || machine?.likely?.length);
-    hosts.local = shown ?? hosts.all[0] ?? hosts.add(SINGLE_HOST);
-  }
-  return assumptions;
 }
 
 /** Notes if the files have bare addresses, and names without an address. Each could be the same host as another. */
@@ -113,7 +120,8 @@ export function assignAddresses(hosts: readonly DiscoveredHost[]): void {
   const taken = new Set(hosts.map(({ address }) => address));
   let next = 0;
   for (const host of hosts.filter(({ rack, address }) => rack && !address)) {
-    do host.address = `10.200.${Math.floor(next / 250)}.${(next++ % 250) + 1}`;
+    do
+      host.address = `10.200.${Math.floor(next / HOSTS_PER_SUBNET)}.${(next++ % HOSTS_PER_SUBNET) + 1}`;
     while (taken.has(host.address));
   }
 }

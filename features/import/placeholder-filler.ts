@@ -31,6 +31,7 @@ const HOSTNAME_COMMAND = /\$\(hostname( -\w)?\)|`hostname( -\w)?`/g;
 const UNEXPANDED_SYNTAX = /[$`&]/;
 
 const FILE_NAME = /\w(\.(xml|cfg|conf|properties|sh|ya?ml|txt)|_config|\/(workers|slaves|hosts))\b/;
+const TEMPLATE_STATEMENT = /\{%|<%|^\s*\{\{/;
 
 export interface Replacement {
   readonly word: string;
@@ -167,7 +168,7 @@ export class PlaceholderFiller {
     // A file without keys is a host list if a plugin finds a host name in a dummy text under that file name.
     if (!systems.hasKeys(name))
       return systems.hostNamesIn([{ name, text: 'host' }]).length > 0 ? lines : [];
-    const statements = lines.filter(({ value }) => /\{%|<%|^\s*\{\{/.test(value));
+    const statements = lines.filter(({ value }) => TEMPLATE_STATEMENT.test(value));
     const needed = systems
       .keysIn(name, text)
       .filter(({ key }) => systems.needsValue(name, key) || ANY_PLACEHOLDER.test(key))

@@ -40,6 +40,8 @@ const SHELL_FILE = /\.(sh|env)$/;
 const SED_OF_SHELL_VARIABLE = /"s[/|#@,~+]\$/;
 const START_OF_SUBSTITUTION = /(?<=["'; ])s[/|#@,~+]/g;
 const UPPER_CASE_WORD = /\b[A-Z][A-Z\d_]+\b/g;
+const UPPER_CASE_PLACEHOLDER = /^\W*[A-Z][A-Z\d_-]{2,}\W*$/;
+const LITERAL_VALUE = /^[\w.,:/-]+$/;
 
 interface Template {
   /** Such as `zoo.cfg.j2`. */
@@ -196,7 +198,7 @@ function replacementsIn(script: string): Replacement[] {
   const lines = script.split('\n').filter((line) => /\bsed\b/.test(line));
   return [...lines.join('\n').matchAll(SED)].flatMap(([, , pattern = '', by = '', rest = '']) => {
     const word = pattern.replaceAll('\\', '');
-    const isPlaceholder = ANY_PLACEHOLDER.test(word) || /^\W*[A-Z][A-Z\d_-]{2,}\W*$/.test(word);
+    const isPlaceholder = ANY_PLACEHOLDER.test(word) || UPPER_CASE_PLACEHOLDER.test(word);
     return isPlaceholder ? { word, by: by.replace(/\\(.)|["']/g, '$1'), rest } : [];
   });
 }
@@ -206,12 +208,13 @@ function defaultsIn(scripts: readonly string[]): Map<string, string> {
   const assignments = [...scripts.join('\n').matchAll(ASSIGNMENT)].map(
     ([, name = '', written = '']) => {
       const value = written.trim().replace(/["']/g, '');
-      return { name, value: new RegExp(`^\\$\\{${name}:?[-=](.*)\\}$`).exec(value)?.[1] ?? value };
+      const selfWithDefault = new RegExp(`^\\$\\{${name}:?[-=](.*)\\}$`);
+      return { name, value: selfWithDefault.exec(value)?.[1] ?? value };
     },
   );
   const plain = assignments.filter(
     ({ name, value }) =>
-      /^[\w.,:/-]+$/.test(value) &&
+      LITERAL_VALUE.test(value) &&
       assignments.every((other) => other.name !== name || other.value === value),
   );
   return new Map(plain.map(({ name, value }) => [name, value]));

@@ -12,6 +12,7 @@ import type { Span } from '../../core/plugin/values/source.ts';
 import { CLUSTER_FILE } from './imported.ts';
 
 const OWN_VALUES = 'the real values, in the cluster file that `quorate init --conf` writes';
+const YAML_KEY = /^[\s-]*(\S+):(?:\s|$)/;
 
 /** Whether the assumption is the import's own choice, rather than something that the source states. */
 export function isStandIn({ affects }: Assumption): boolean {
@@ -103,7 +104,7 @@ export function assumptionsAt(
   missing: readonly MissingConf[],
 ): MissingConf[] {
   if (file !== CLUSTER_FILE) return [];
-  const [, key] = /^[\s-]*(\S+):(?:\s|$)/.exec(clusterLines[line - 1] ?? '') ?? [];
+  const [, key] = YAML_KEY.exec(clusterLines[line - 1] ?? '') ?? [];
   return missing.filter(({ conf }) =>
     Object.values(conf).some((keys) => typeof keys !== 'string' && Object.hasOwn(keys, key ?? '')),
   );

@@ -46,6 +46,8 @@ import { readProperties } from '../../core/stdlib/formats/properties.ts';
 const HELPER =
   /(^|[^a-z])(init|format|setup|client|cli|exporter|ui|web|proxy|navigator|test)([^a-z]|$)/i;
 const MAX_NAME_WORDS = 3;
+const APACHE_VERSION = /^\d+\.\d+\.\d+(-hadoop3)?$/;
+const BOOLEAN_OR_REFERENCE = /^\s*(true|false)\s*$|\$\{/i;
 
 export class PluginCatalog {
   /** The plugins, in dependency order. */
@@ -125,12 +127,11 @@ export class PluginCatalog {
     { key, value, from }: PublishedKey,
   ): boolean {
     const [product] = runningProducts(this.plugins, [role]);
-    if (
-      !product ||
-      !version ||
-      (/^\d+\.\d+\.\d+(-hadoop3)?$/.test(version) && simulatedVersion(product, version) === version)
-    )
-      return false;
+    if (!product || !version) return false;
+
+    const isSimulatedRelease =
+      APACHE_VERSION.test(version) && simulatedVersion(product, version) === version;
+    if (isSimulatedRelease) return false;
 
     // The defaults of a bundled client, such as HBase's for HDFS, are not those of the cluster.
     const file = from.replace('-default', '-site');
@@ -215,7 +216,7 @@ export class PluginCatalog {
     const [type] = this.#declared(file, key);
     if (this.files.get(file)?.format !== 'hadoop-xml') return undefined;
     const isBoolean = type?.kind === 'choice' && /^(true|false)$/.test(type.default ?? '');
-    return isBoolean && !/^\s*(true|false)\s*$|\$\{/i.test(value) ? type.default : undefined;
+    return isBoolean && !BOOLEAN_OR_REFERENCE.test(value) ? type.default : undefined;
   }
 
   /** Returns the key's declarations in all files of the same format, since daemons read several files. */

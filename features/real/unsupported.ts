@@ -225,7 +225,9 @@ export class SupportChecker {
  * time.
  */
 function commandsOf(step: Step): string[] {
-  const lines = step.verb === 'transcript' ? step.commands : step.verb === 'run' ? [step] : [];
+  if (step.verb !== 'transcript' && step.verb !== 'run') return [];
+
+  const lines = step.verb === 'transcript' ? step.commands : [step];
   return lines.flatMap(({ text }) => commandWords(text).map((word) => basename(word)));
 }
 

@@ -25,6 +25,9 @@ const MAX_PORT = 65_535;
 
 /** Link-local addresses, where clouds serve credentials. No daemon of a cluster is there. */
 const NEVER = new BlockList();
+const SCHEME_AND_LOGIN = /^([a-z]+[:;]?\/+)?.*@/is;
+const QUERY = /\?.*/s;
+const COMMA_BEFORE_URL = /,(?=[a-z]+:\/\/)/i;
 NEVER.addSubnet('169.254.0.0', 16);
 NEVER.addSubnet('fe80::', 10, 'ipv6');
 
@@ -40,12 +43,12 @@ export function isMistypedUrl(text: string): boolean {
 /** An argument for a message. Drops all that may be a password or a token, however the URL is mistyped. */
 export function withoutCredentials(text: string): string {
   if (!isUrl(text) && !isMistypedUrl(text)) return text;
-  return text.replace(/^([a-z]+[:;]?\/+)?.*@/is, '$1').replace(/\?.*/s, '');
+  return text.replace(SCHEME_AND_LOGIN, '$1').replace(QUERY, '');
 }
 
 /** Reads URLs that commas separate. In `zk://a:2181,b:2181`, the second has the scheme of the first. */
 export function parseAddresses(text: string): GivenAddress[] {
-  return text.split(/,(?=[a-z]+:\/\/)/i).flatMap((url) => {
+  return text.split(COMMA_BEFORE_URL).flatMap((url) => {
     const [, servers] = /^zk:\/\/([^/@]*)(\/|$)/i.exec(url) ?? [];
     return (servers?.split(',').map((server) => `zk://${server}`) ?? [url]).map(parseAddress);
   });

@@ -1,6 +1,6 @@
 /** Queries running daemons, with limits on time and size: HTTP GETs, and ZooKeeper's four-letter words and reads. */
 
-import { lookup } from 'node:dns';
+import { type LookupAddress, lookup } from 'node:dns';
 import { get as getHttp, type IncomingMessage } from 'node:http';
 import { get as getHttps } from 'node:https';
 import { connect, isIP, type LookupFunction } from 'node:net';
@@ -85,14 +85,14 @@ function failureOf(error: unknown): NoAnswer {
 /** Resolves like Node, but refuses a name that leads where no daemon can be. */
 const checkedLookup: LookupFunction = (name, options, done) =>
   lookup(name, options, (error, resolved, family) => {
-    const hosts = error
-      ? []
-      : typeof resolved === 'string'
-        ? [resolved]
-        : resolved.map(({ address }) => address);
+    const hosts = error ? [] : addressesOf(resolved);
     const isAllowed = hosts.every((host) => isContactable({ host, port: 1 }));
     done(isAllowed ? error : new Unanswered('forbidden'), resolved, family);
   });
+
+function addressesOf(resolved: string | readonly LookupAddress[]): string[] {
+  return typeof resolved === 'string' ? [resolved] : resolved.map(({ address }) => address);
+}
 
 async function readPage(
   address: DaemonAddress,
@@ -130,7 +130,8 @@ async function readPage(
 
     response.destroy();
     const { location = '' } = headers;
-    if (status < 300 || status >= 400 || !location || !URL.canParse(location, url.href))
+    const isRedirect = status >= 300 && status < 400;
+    if (!isRedirect || !location || !URL.canParse(location, url.href))
       throw new Unanswered(failureOfStatus(response, login), `status ${status}`);
 
     url = new URL(location, url);

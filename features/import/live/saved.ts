@@ -18,8 +18,10 @@ export function savedAddresses(input: ImportInput): DaemonAddress[] {
     const [, secure, host, port, directory, kind] = FIRST_ANSWER.exec(basename(path)) ?? [];
     // `nc` leaves an empty file if it cannot connect.
     if (!host || !input.text(path)?.trim()) return [];
+
+    const webScheme = secure ? 'https' : 'http';
     return {
-      scheme: kind === 'srvr' ? 'zk' : secure ? 'https' : 'http',
+      scheme: kind === 'srvr' ? 'zk' : webScheme,
       host,
       port: Number(port),
       path: directory?.replaceAll('+', '/'),

@@ -111,9 +111,10 @@ async function identify(
 ): Promise<Found | NoAnswer> {
   let failure: NoAnswer = { failure: 'invalid', detail: '`/jmx` has no bean of a known daemon' };
   for (const candidate of candidates) {
-    if (!candidate[1].beans) continue;
+    const [, hints] = candidate;
+    if (!hints.beans) continue;
 
-    const [mainBean, ...furtherBeans] = candidate[1].beans;
+    const [mainBean, ...furtherBeans] = hints.beans;
     const beans = await readBeans(address, ask, mainBean);
     if ('failure' in beans) {
       failure = beans;
@@ -130,7 +131,8 @@ async function identify(
   }
 
   for (const candidate of candidates.filter(([role]) => role === (expected ?? role))) {
-    const answer = await candidate[1].isWithoutBeans?.({ address, ask });
+    const [, hints] = candidate;
+    const answer = await hints.isWithoutBeans?.({ address, ask });
     if (answer === true) return { candidate, beans: [] };
     if (answer && answer.failure === 'not-saved') return answer;
   }

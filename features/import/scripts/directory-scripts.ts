@@ -19,6 +19,8 @@ import { assume } from './wordings.ts';
 const IF_MISSING =
   /^([ \t]*)if \[\[? ! -[ef] "?([^\s"]+)"? \]\]?; *then *\n(?:\1[ \t].*\n|[ \t]*\n)*(?=\1(?:fi|else|elif)\b)/gm;
 const PROGRAM_DIRECTORY = /(^|\/)(s?bin|libexec)\//;
+const CONF_DIRECTORY = /(conf|etc\/hadoop|CONF_DIR\}?|CFGDIR\}?)\/?$/;
+const WILDCARD_FILE_NAME = /(^|\/)\*(\.\w+)?$/;
 
 /** What decides whether a script's edit reaches the daemons. */
 interface ScanContext {
@@ -182,15 +184,13 @@ function copiesFile(
 ): boolean {
   const [verb = '', ...words] = command.split(/\s+/).filter((word) => !word.startsWith('--'));
   const target = words.pop() ?? '';
-  const isConfDirectory = /(conf|etc\/hadoop|CONF_DIR\}?|CFGDIR\}?)\/?$/.test(
-    target.replace(`/${file}`, ''),
-  );
+  const isConfDirectory = CONF_DIRECTORY.test(target.replace(`/${file}`, ''));
   if (!/^(COPY|ADD)$/.test(verb) || command.includes('--from') || !isConfDirectory) return false;
 
   // A source argument can be the file (`conf/zoo.cfg`), a wildcard such as `*.cfg`, or its directory (`conf`).
   return words.some((word) => {
     const directory =
-      /(^|\/)\*(\.\w+)?$/.test(word) || word.endsWith(file) ? posix.dirname(word) : word;
+      WILDCARD_FILE_NAME.test(word) || word.endsWith(file) ? posix.dirname(word) : word;
     const isNamed = directory === word || file.endsWith(posix.basename(word).replace('*', ''));
     const contexts = [dirname(dockerfile), input.directory];
     return isNamed && contexts.some((root) => input.paths.includes(resolve(root, directory, file)));

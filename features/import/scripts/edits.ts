@@ -27,6 +27,8 @@ const SETS_KEY = [
   /^sed +-i +["']s([/|@])\^?#?([\w.-]+)=[^\\$`;]*?\1\2=[^\\$`;]*?\1g?["'] +\S+$/,
 ];
 const ASSIGNMENT = /(?:^|\s)([A-Za-z_]\w*)=(\S*)/g;
+const COMMAND_SUBSTITUTION = /^["']?(\$\(|`)/;
+const SIMPLE_COMMAND = /(?:\bsed\b(?:"[^"\n]*"|'[^'\n]*'|[^;&|\n])*|[^;&|\n])+/g;
 
 /**
  * Returns the name of the first configuration file in which the script can change what is simulated, as in `zoo.cfg`.
@@ -50,7 +52,7 @@ export function editedFile(
   const commands = splitCommands(systems.withoutKnownEdits(plainScript(script)));
   for (const command of commands) {
     for (const [, name = '', value = ''] of command.matchAll(ASSIGNMENT)) {
-      const file = /^["']?(\$\(|`)/.test(value) ? undefined : fileIn(value);
+      const file = COMMAND_SUBSTITUTION.test(value) ? undefined : fileIn(value);
       if (file) paths.set(name, file);
     }
   }
@@ -69,7 +71,7 @@ export function editedFile(
 
 /** Splits at the shell's operators. Quotes protect only those of `sed`, since other quoted text may be a script. */
 function splitCommands(script: string): string[] {
-  const commands = script.match(/(?:\bsed\b(?:"[^"\n]*"|'[^'\n]*'|[^;&|\n])*|[^;&|\n])+/g) ?? [];
+  const commands = script.match(SIMPLE_COMMAND) ?? [];
   return commands
     .map((command) =>
       command.trim().replace(PREFIXES, '').replace(ELSEWHERE, '').replace(PREFIXES, ''),

@@ -22,6 +22,8 @@ const SET_BY_SHELL =
 const MAY_WRITE_FILES = /\b(cp|mv|ln|tee)\b|>/;
 /** Dummy content for a file that the real image may contain. See `dependenceOnImageFiles`. */
 const OF_THE_IMAGE = '# a line of the image\n';
+const VARIABLE_ASSIGNMENT = /(?<![\w$.-])([A-Z]\w*)=/g;
+const VARIABLE_WITHOUT_DEFAULT = /\$\{?([A-Z_][A-Z\d_]*)\b(?!:?[-=+])/g;
 
 interface WrittenFiles {
   readonly copies: readonly ConfFile[];
@@ -35,7 +37,7 @@ export function writtenFile(
   systems: PluginCatalog,
 ): string | undefined {
   const script = scriptOf(container);
-  const assigned = [...plainScript(script).matchAll(/(?<![\w$.-])([A-Z]\w*)=/g)];
+  const assigned = [...plainScript(script).matchAll(VARIABLE_ASSIGNMENT)];
   const before = container.confFiles([], container.variables);
 
   // Give each variable that the script assigns a dummy value, and see whether a generated file changes.
@@ -172,9 +174,7 @@ async function dependenceOnImageFiles(
 
 /** Finds a variable that the script reads without a default, and that nothing sets. The real image may set it. */
 function unsetVariable(script: string, variables: ReadonlyMap<string, string>): string | undefined {
-  const used = [...script.matchAll(/\$\{?([A-Z_][A-Z\d_]*)\b(?!:?[-=+])/g)].map(
-    ([, name = '']) => name,
-  );
+  const used = [...script.matchAll(VARIABLE_WITHOUT_DEFAULT)].map(([, name = '']) => name);
   const isAssigned = (name: string) =>
     new RegExp(`\\b${name}:?=|\\b(for|read)\\b[^\\n;$]*\\b${name}\\b`).test(script);
   return used.find((name) => !variables.has(name) && !SET_BY_SHELL.test(name) && !isAssigned(name));

@@ -74,14 +74,7 @@ export async function runInSandbox(sandbox: Sandbox): Promise<SandboxOutcome | O
     { wait: '2m' },
     { host: 'container', run: listingLine(sandbox), exit: 'any' },
   ]);
-  const listing = result.steps.at(-1)?.commands[0]?.output ?? [];
-  const lines = listing.map(({ stream, text }) => (stream === 'stdout' ? text : '')).join('');
-  const files = new Map(
-    [...lines.matchAll(/^(\/.*):(\S*)$/gm)].map(([, path = '', text = '']) => [
-      path,
-      Buffer.from(text, 'base64').toString(),
-    ]),
-  );
+  const files = parseListing(result);
 
   const [lacks = '', exit, args, variables = ''] = ['lacks', 'exit', 'args', 'variables'].map(
     (name) => files.get(`${OWN}/${name}`),
@@ -184,6 +177,18 @@ function listingLine({ keep }: Sandbox): string {
     ...keep.names.map((name) => argvToShellLine(['find', '/', '-type', 'f', '-name', name])),
   ];
   return `{ ${finds.join('; ')}; } | while read -r path; do echo "$path:$(base64 -w0 "$path")"; done`;
+}
+
+/** Decodes the output of `listingLine`, which is the last step. */
+function parseListing(result: ScenarioResult): Map<string, string> {
+  const listing = result.steps.at(-1)?.commands[0]?.output ?? [];
+  const lines = listing.map(({ stream, text }) => (stream === 'stdout' ? text : '')).join('');
+  return new Map(
+    [...lines.matchAll(/^(\/.*):(\S*)$/gm)].map(([, path = '', text = '']) => [
+      path,
+      Buffer.from(text, 'base64').toString(),
+    ]),
+  );
 }
 
 function toBase64(text: string): string {

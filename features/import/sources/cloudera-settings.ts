@@ -6,6 +6,9 @@ import { type ConfFile, confFileFromKeys, type LocatedValue } from '../reading.t
 import type { PluginCatalog } from '../systems.ts';
 import { CANNOT_PATCH_CLOUDERA } from './cloudera.ts';
 
+const TEMPLATE_VARIABLE = /\{\{([\w-]+)\}\}/g;
+const UNFILLED_PLACEHOLDER = /\{\{|^<[\w ]+>$/;
+
 interface Key extends LocatedValue {
   readonly file: string;
   readonly key: string;
@@ -90,10 +93,10 @@ export class Settings {
     const written =
       variable === undefined ? setting.get('value').text : this.#variables.get(variable);
     const value = written?.replace(
-      /\{\{([\w-]+)\}\}/g,
+      TEMPLATE_VARIABLE,
       (reference, name) => this.#variables.get(name) ?? reference,
     );
-    return value !== undefined && /\{\{|^<[\w ]+>$/.test(value) ? undefined : value;
+    return value !== undefined && UNFILLED_PLACEHOLDER.test(value) ? undefined : value;
   }
 
   /** Parses a safety valve's keys. Each goes to the file that declares it, or else to the file the valve names. */

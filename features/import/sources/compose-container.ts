@@ -14,6 +14,11 @@ const CONF_DIRECTORY = /(conf\w*|etc\/\w+)\/?$/;
 const NAME_AND_VALUE = /^([^=]+)(?:=(.*))?$/s;
 /** One of the parts of `SOURCE:TARGET:MODE`. The first may begin with a Windows drive letter and its colon. */
 const VOLUME_PART = /(?:^[A-Za-z]:(?=[\\/].*:\/))?[^:]+/g;
+const HOST_PATH = /^([./~]|.:)/;
+const SCRIPT_OR_CONF_FILE = /\.(sh|bash|py|xml|cfg|conf|properties|env|template|tmpl)$/;
+const COMMAND_WORD = /(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^\s"'\\])+/gs;
+const QUOTED_OR_ESCAPED = /"((?:\\.|[^"\\])*)"|'([^']*)'|\\(.)/gs;
+const OCTAL_PREFIX = /^0(?=[0-7]+$)/;
 
 /** A file that a service names, and that the project does not have. */
 export interface MissingFile {
@@ -123,7 +128,7 @@ export class ComposeContainer {
       : parts;
     if (target === undefined) return { target: source };
 
-    const isBind = volume.isMap ? volume.get('type').text === 'bind' : /^([./~]|.:)/.test(source);
+    const isBind = volume.isMap ? volume.get('type').text === 'bind' : HOST_PATH.test(source);
     const bound = resolve(volume.scope.directory, source.replaceAll('\\', '/'));
     if (isBind) return this.#bound(bound, target, volume);
 
@@ -225,10 +230,7 @@ export class ComposeContainer {
 
   /** Reads the scripts, templates and configuration files of a mount, which may also have data. */
   #texts(top: string, paths: readonly string[]): Map<string, string> {
-    const wanted = paths.filter(
-      (path) =>
-        path === top || /\.(sh|bash|py|xml|cfg|conf|properties|env|template|tmpl)$/.test(path),
-    );
+    const wanted = paths.filter((path) => path === top || SCRIPT_OR_CONF_FILE.test(path));
     return new Map(
       wanted.flatMap((path) => {
         const text = this.model.input.text(path);
@@ -245,10 +247,10 @@ function pathInMount(source: string, path: string): string {
 /** Returns a list as it is, and splits a text at blanks outside of quotes, as Compose does. */
 function argvOf({ last }: ComposeField): string[] {
   if (last.text === undefined) return last.texts;
-  const words = last.text.match(/(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^\s"'\\])+/gs) ?? [];
+  const words = last.text.match(COMMAND_WORD) ?? [];
   return words.map((word) =>
     word.replace(
-      /"((?:\\.|[^"\\])*)"|'([^']*)'|\\(.)/gs,
+      QUOTED_OR_ESCAPED,
       (_, double, single, escaped) => double?.replace(/\\(.)/gs, '$1') ?? single ?? escaped,
     ),
   );
@@ -312,7 +314,7 @@ function scalarOf({ text }: ComposeField, written: DocumentNode): string | undef
 function normalizeScalar(text: string | undefined): string | undefined {
   if (text === undefined || /^-?[1-9]\d*$/.test(text)) return text;
   if (/^(True|TRUE|False|FALSE)$/.test(text)) return text.toLowerCase();
-  const number = Number(text.replaceAll('_', '').replace(/^0(?=[0-7]+$)/, '0o'));
+  const number = Number(text.replaceAll('_', '').replace(OCTAL_PREFIX, '0o'));
   return /^[-+.]?\d/.test(text) && Number.isFinite(number) ? String(number) : text;
 }
 

@@ -17,6 +17,8 @@ const OVERRIDES = ['compose', 'docker-compose'].flatMap((stem) => [
 ]);
 
 const OVERRIDE = /\.override\.ya?ml$/;
+const COMPOSE_KEY = /^(include\s*:| +(image|build)\s*:)/m;
+const SIGN_OF_OTHER_TOOL = /^(apiVersion|jobs|- )/m;
 
 export interface Project {
   readonly files: readonly string[];
@@ -43,8 +45,8 @@ export function findProjects(input: ImportInput): Project[] {
 
 /** Whether this is a Compose file, judging by its top-level keys. Accepts version 1, which has no `services` key. */
 function isCompose(path: string, text: string): boolean {
-  if (/compose/.test(basename(path)) && /^(include\s*:| +(image|build)\s*:)/m.test(text))
-    return !/^(apiVersion|jobs|- )/m.test(text);
+  if (/compose/.test(basename(path)) && COMPOSE_KEY.test(text))
+    return !SIGN_OF_OTHER_TOOL.test(text);
   const [, indent = ''] = /^( *)[^\s#-]/m.exec(text) ?? [];
   return new RegExp(`^${indent}(\\{.*)?["']?services["']?\\s*:`, 'm').test(text);
 }

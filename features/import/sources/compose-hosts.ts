@@ -43,6 +43,8 @@ function machinesOf(
     .get('networks')
     .entries.flatMap(([, network]) => network.get('ipv4_address').text || []);
   const hasNodeName = networkMode(field).text === 'host';
+  const keepsAddress = hasNodeName || address !== undefined;
+
   const common = {
     ...daemons,
     kind: container.spec.image,
@@ -53,12 +55,7 @@ function machinesOf(
           supply: `the number of nodes, as \`replicas\` of \`${service.name}\``,
         }
       : undefined,
-    pod: containerRestartBehaviour(
-      field,
-      container.spec,
-      hasNodeName || address !== undefined,
-      systems,
-    ),
+    pod: containerRestartBehaviour(field, container.spec, keepsAddress, systems),
     start: containerStartContext([container.spec], systems),
   };
 

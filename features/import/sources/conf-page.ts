@@ -29,6 +29,7 @@ export const DEFAULTS_FILE = /-default\.xml$/;
 export const HIDDEN_VALUE = /^(<redacted>|<masked>|\*{6})$/;
 const CANNOT_PATCH =
   "A `/conf` page is not a file that can be patched. Change the property wherever the hosts' configuration is managed.";
+const START_OF_JSON_PAGE = /^\s*\{\s*"properties"\s*:\s*\[/;
 
 export const readConfPage: SourceReader = (input, systems) => {
   const pages = findPages(input, systems);
@@ -98,7 +99,7 @@ export function isSetByUser(from: string): boolean {
 
 function keysOf(input: ImportInput, path: string): PageKey[] {
   const text = input.text(path) ?? '';
-  if (/^\s*\{\s*"properties"\s*:\s*\[/.test(text)) {
+  if (START_OF_JSON_PAGE.test(text)) {
     const items = DocumentNode.allIn(input, path, true).flatMap(
       (page) => page.get('properties').items,
     );

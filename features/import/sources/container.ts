@@ -61,6 +61,9 @@ const STARTS_NO_DAEMON =
   / -{1,2}(format|bootstrap|init)|^\s*(echo|until|while|nc|ping|wait|mkdir|chown)/i;
 /** Variables with which users tell their own start scripts which daemon to run. */
 const ROLE_VARIABLE = /(^|_)(ROLES?|TYPE|MODE|DAEMONS?)$/;
+const SHELL_WRAPPER = /^\S*sh +-\w*c /;
+const COMMAND_SEPARATOR = /[;&|\n]+/;
+const KEY_VALUE_PAIR = /[\w.]+=[^\s"'=,}\]]*(?!=|[^\s"',}\]])/g;
 
 /**
  * Finds a container's daemons, with three degrees of certainty:
@@ -111,7 +114,7 @@ function suggestedRoles(
 
 /** Whether the command itself names everything that starts: it runs no script and no background job. */
 export function hasExplicitCommand({ command, replacesEntrypoint }: ContainerSpec): boolean {
-  const text = command.join(' ').replace(/^\S*sh +-\w*c /, '');
+  const text = command.join(' ').replace(SHELL_WRAPPER, '');
   return (
     replacesEntrypoint === true && text.split(/&&|[;\n]/).every((part) => PLAIN_COMMAND.test(part))
   );
@@ -120,10 +123,7 @@ export function hasExplicitCommand({ command, replacesEntrypoint }: ContainerSpe
 /** The daemon that is known to be the container's main process. A script may start one in the background instead. */
 export function mainDaemon(spec: ContainerSpec, systems: PluginCatalog): string | undefined {
   const { roles, isExact } = detectContainerDaemons(spec, systems);
-  const text = spec.command
-    .join(' ')
-    .replace(/^\S*sh +-\w*c /, '')
-    .trim();
+  const text = spec.command.join(' ').replace(SHELL_WRAPPER, '').trim();
   // A restart would run a formatting command again, too.
   if (roles.length !== 1 || text.includes(' -format')) return undefined;
   if (text === '') return isExact ? roles[0] : undefined;
@@ -132,7 +132,7 @@ export function mainDaemon(spec: ContainerSpec, systems: PluginCatalog): string 
   if (systems.hints.some((hints) => hints.endsInForeground?.(spec.image, script))) return roles[0];
 
   // A container ends with its last command, so a daemon that this starts runs in the foreground.
-  const last = text.split(/[;&|\n]+/).at(-1) ?? '';
+  const last = text.split(COMMAND_SEPARATOR).at(-1) ?? '';
   const words = last.split(/[\s/"']+/);
   const isLaunched = systems.hints.some(({ launchers = [] }) =>
     launchers.some((name) => words.includes(name)),
@@ -147,7 +147,7 @@ function mountedText({ mounts = [] }: ContainerSpec, path: string): string | und
 
 /** The roles that a command line starts. */
 export function startedBy(command: string, systems: PluginCatalog): string[] {
-  return command.split(/[;&|\n]+/).flatMap((part) => {
+  return command.split(COMMAND_SEPARATOR).flatMap((part) => {
     const words = part
       .trim()
       .split(/\s+/)
@@ -171,7 +171,7 @@ export function containerStartContext(
   systems: PluginCatalog,
   domain?: string,
 ): StartContext {
-  const started = (spec: ContainerSpec, isInit: boolean): StartedContainer => {
+  const started = (spec: ContainerSpec, { isInit }: { isInit: boolean }): StartedContainer => {
     const { image, argv: command = spec.command, mounts = [], replacesEntrypoint = false } = spec;
     const daemons = detectContainerDaemons(spec, systems);
     const roles = [...new Set([...daemons.roles, ...(daemons.likely ?? [])])];
@@ -212,8 +212,8 @@ export function containerStartContext(
     owner: specs[0]?.names[0] ?? '',
     domain,
     containers: [
-      ...(specs[0]?.initContainers ?? []).map((spec) => started(spec, true)),
-      ...specs.map((spec) => started(spec, false)),
+      ...(specs[0]?.initContainers ?? []).map((spec) => started(spec, { isInit: true })),
+      ...specs.map((spec) => started(spec, { isInit: false })),
     ],
     variables: valuesOf(specs.flatMap((spec) => [...spec.variables])),
     commands: specs.flatMap(({ before = [], command }) => [...before, command.join(' ')]),
@@ -343,9 +343,7 @@ function editInList(
 
   // Edits the file's text, since the interpolated value of the variable may contain secrets.
   files.change(resolve(file), (text) =>
-    text.replace(/[\w.]+=[^\s"'=,}\]]*(?!=|[^\s"',}\]])/g, (word) =>
-      word === pair ? `${key}=${value}` : word,
-    ),
+    text.replace(KEY_VALUE_PAIR, (word) => (word === pair ? `${key}=${value}` : word)),
   );
   return true;
 }

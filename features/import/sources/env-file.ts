@@ -111,8 +111,8 @@ export function readEnvFile(
       if (isRequired && unset) input.report('import/unset-variable', { name: other }, at());
       else if (!PASSES_HOME_ON.test(written ?? '')) unset?.add(other);
     };
-    const value =
-      written === undefined ? outer(name) : isRaw ? written : unquoted(written, lookup, onUnset);
+    const parse = (text: string) => (isRaw ? text : unquoted(text, lookup, onUnset));
+    const value = written === undefined ? outer(name) : parse(written);
     if (value !== undefined) variables.set(name, { value, at, set });
   }
 
@@ -131,7 +131,7 @@ function unquoted(written: string, lookup: VariableLookup, unset: OnUnsetVariabl
 function withVariable(text: string, name: string, value: string, isRaw = false): string {
   const written = /[$#\n]/.test(value) && !isRaw ? `'${value}'` : value;
   const line = [...text.matchAll(isRaw ? RAW_ENTRY : ENTRY)].findLast(
-    (entry) => entry[1] === name && entry[2] !== undefined,
+    ([, entryName, entryValue]) => entryName === name && entryValue !== undefined,
   );
   if (line) {
     const [entry, , oldValue] = line;

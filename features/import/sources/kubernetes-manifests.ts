@@ -24,6 +24,8 @@ const MANIFEST = new RegExp(`\\bkind"?\\s*:\\s*"?(${[...WORKLOADS, ...OTHER_KIND
 
 const BACKUP_DIRECTORY =
   /(?<![a-z])(old|backups?|bak|before|previous|orig(inal)?|archived?)(?![a-z])/i;
+const HELM_ACTION = /\{\{-?\s*(\.Values|\.Release|include |template |if |range )/;
+const HEADER_OF_RENDERED_CHART = /^# Source: /m;
 
 export interface Manifests {
   /** The files that are read. */
@@ -64,11 +66,7 @@ export function findHelmCharts(input: ImportInput): string[] {
 
 /** Whether a file is a manifest with unrendered Helm actions. */
 export function isUnrenderedHelmManifest(text: string): boolean {
-  return (
-    MANIFEST.test(text) &&
-    /\{\{-?\s*(\.Values|\.Release|include |template |if |range )/.test(text) &&
-    !/^# Source: /m.test(text)
-  );
+  return MANIFEST.test(text) && HELM_ACTION.test(text) && !HEADER_OF_RENDERED_CHART.test(text);
 }
 
 function manifestPaths(input: ImportInput): string[] {

@@ -36,6 +36,7 @@ export interface MissingConfigMapOrSecret {
 const OWN_NAME = /^(metadata\.name|spec\.nodeName|status\.(pod|host)IPs?)$/;
 
 const TIME_ZONE = /^\/etc\/(localtime|timezone)$/;
+const LABEL_OR_ANNOTATION = /^metadata\.(labels|annotations)\['(.*)'\]$/;
 
 /** Volume types that are deleted with their pod. */
 export const EPHEMERAL_VOLUMES = [
@@ -252,7 +253,7 @@ export class PodReader {
 
   #field(path: string): string | undefined {
     if (path === 'metadata.namespace') return namespaceOf(this.owner) ?? 'default';
-    const [, map, key] = /^metadata\.(labels|annotations)\['(.*)'\]$/.exec(path) ?? [];
+    const [, map, key] = LABEL_OR_ANNOTATION.exec(path) ?? [];
     if (map && key) return this.template.get('metadata', map, key).text;
     this.usesOwnName ||= OWN_NAME.test(path);
     return OWN_NAME.test(path) ? this.name : undefined;

@@ -150,12 +150,13 @@ function buildLesson(
     report(reporter, 'course/no-such-step', parameters, keyAt, didYouMean(key, stepNames));
   }
 
+  const fileKind = scenario ? 'scenario' : 'cluster';
   const sections = lessonSections(timeline);
   return {
     // An exercise is titled by its task, since its name would reveal the answer.
     ...withDefaultTexts(written, exercise?.task ?? model.name, exercise?.zh?.task),
     file: model.file,
-    kind: exercise ? 'exercise' : scenario ? 'scenario' : 'cluster',
+    kind: exercise ? 'exercise' : fileKind,
     lessonStart: sections[0]?.path,
     level: written.level,
     message: exercise?.message?.split('\n')[0],

@@ -13,6 +13,7 @@ import { toFlowYaml } from '../shell/step-text.ts';
 
 const CONFIGURE_KEYS = ['configure', 'set', 'unset', 'args', 'env'];
 const LOWER_BOUND_OF_RANGE = /^.*\.\./;
+const BLANK_OR_COMMENT = /^\s*(#|$)/;
 
 export interface LessonLine {
   /** Undefined if the host does not matter. */
@@ -168,7 +169,7 @@ function commandsOf({ text, stdin, env, dir }: Step<'run'>): string[] {
   for (const line of text.trimEnd().split('\n')) {
     const last = commands.at(-1);
     if (last !== undefined && isUnfinished(last)) commands[commands.length - 1] += `\n${line}`;
-    else if (!/^\s*(#|$)/.test(line)) commands.push(line);
+    else if (!BLANK_OR_COMMENT.test(line)) commands.push(line);
   }
   if (stdin !== undefined) commands.push(`${commands.pop()} <<'EOF'\n${stdin.trimEnd()}\nEOF`);
   return [

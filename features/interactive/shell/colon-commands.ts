@@ -20,6 +20,7 @@ import { parsePlainYaml, readPlainMap, takeModifiers } from './plain-step.ts';
 import type { ShellInput, ShellIO } from './shell-io.ts';
 
 const DEFAULT_EVENTS = 10;
+const LEADING_EVENT_KIND = /^[\w-]+\/[\w-]+(,|$)/;
 
 function save(name: 'save' | 'save!', about: Text): ColonCommand {
   return {
@@ -46,7 +47,7 @@ function simple(
     | 'next'
     | 'continue',
   about: Text,
-  inFile = false,
+  { inFile = false } = {},
 ): ColonCommand {
   return {
     name,
@@ -88,9 +89,10 @@ export const COLON_COMMANDS: readonly ColonCommand[] = [
     needs: msg`[needs-wait-target] needs a duration, a name or an event`,
     read(argument) {
       const { rest: what, modifiers } = takeModifiers(argument, ['within', 'since']);
-      const isEvent = /^\{|^event:|^[\w-]+\/[\w-]+(,|$)/.test(what);
+      const isEventMap = /^\{|^event:/.test(what);
+      const isEvent = isEventMap || LEADING_EVENT_KIND.test(what);
       if (!isEvent) return { kind: 'step', step: { wait: what, ...modifiers } };
-      const event = readPlainMap(/^\{|^event:/.test(what) ? what : `event: ${what}`);
+      const event = readPlainMap(isEventMap ? what : `event: ${what}`);
       return { kind: 'step', step: { wait: event, ...modifiers } };
     },
   },
@@ -150,9 +152,9 @@ export const COLON_COMMANDS: readonly ColonCommand[] = [
   },
   CALLS_COMMAND,
   simple('time', msg`[help-time] Show the virtual time`),
-  simple('steps', msg`[help-steps] Show the current position in the file`, true),
-  simple('next', msg`[help-next] Run the next step of the file, and stop again`, true),
-  simple('continue', msg`[help-continue] Run the rest of the file`, true),
+  simple('steps', msg`[help-steps] Show the current position in the file`, { inFile: true }),
+  simple('next', msg`[help-next] Run the next step of the file, and stop again`, { inFile: true }),
+  simple('continue', msg`[help-continue] Run the rest of the file`, { inFile: true }),
   simple('undo', msg`[help-undo] Undo the last step`),
   simple(
     'task',

@@ -24,6 +24,7 @@ export const AFTER_LAST_STEP = Number.MAX_SAFE_INTEGER;
 
 /** Maximum number of lines shown for a step. */
 const MAX_LINES = 12;
+const MAX_SUGGESTED_STEPS = 12;
 
 export class FileSteps {
   private readonly lines: readonly string[];
@@ -49,7 +50,7 @@ export class FileSteps {
     const { file, timelineLines } = this.scenario;
     const step = this.steps.findLast(({ from }) => from <= line);
     if (!step || line > timelineLines.last) {
-      const listedLines = this.steps.map(({ from }) => from).slice(0, 12);
+      const listedLines = this.steps.map(({ from }) => from).slice(0, MAX_SUGGESTED_STEPS);
       const lines = listedLines.join(', ') + (this.steps.length > listedLines.length ? ', …' : '');
       throw new QuorateError('shell/no-step', { file, line, lines });
     }

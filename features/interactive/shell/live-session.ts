@@ -48,6 +48,7 @@ import type { ShellInput, ShellIO } from './shell-io.ts';
 import { hasExpectedOutcome, parseTypedStep } from './typed-step.ts';
 
 const LEAVE: InteractiveRequest = { kind: 'leave' };
+const COLON_COMMAND = /^\s*[:：]/;
 
 export class LiveSession implements InteractiveClient {
   readonly stops: Breakpoints;
@@ -243,7 +244,7 @@ export class LiveSession implements InteractiveClient {
       if (earlier) return this.submitStep(earlier, place);
       this.options.onSteps?.(this.plainSteps);
       const typed = await this.readLine();
-      this.echoed = 'key' in typed || !/^\s*[:：]/.test(typed.line);
+      this.echoed = 'key' in typed || !COLON_COMMAND.test(typed.line);
       const action = parseInput(typed, this.position.seat, this.context(place), this.io);
       return action && (await this.execute(action, place));
     } catch (error) {

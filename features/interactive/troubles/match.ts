@@ -34,6 +34,9 @@ const READ_INNER_ERROR = 'Start from the innermost error.';
 const VARYING = /[\d/@]|.=/;
 /** Matches `host:port`, but not a time or a line number in a stack trace. */
 const PORT = /(?:[a-z][\w-]*|\.\d+)(?<!\.java|\.scala):\d{4,5}\b/i;
+const LEADING_EXCEPTION = /^[\w.]+Exception: (?=\S+ \S+ \S)/;
+const REGEX_METACHARACTER = /[\\^$.*+?()[\]{}|]/g;
+const LEADING_WILDCARDS = /^(\\S\+\\s\+)+/;
 
 export class TroubleMatcher {
   private readonly rules: readonly Rule[];
@@ -187,14 +190,11 @@ function endOfLastMatch(pattern: RegExp, text: string): number {
 function messagePattern({ message, pattern }: Trouble): string {
   if (pattern !== undefined) return pattern;
   const sources = message.split('\n').map((line) => {
-    const words = line
-      .replace(/^[\w.]+Exception: (?=\S+ \S+ \S)/, '')
-      .replace(/\.+$/, '')
-      .split(/\s+/);
+    const words = line.replace(LEADING_EXCEPTION, '').replace(/\.+$/, '').split(/\s+/);
     const parts = words.map((word) =>
-      VARYING.test(word) ? '\\S+' : word.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'),
+      VARYING.test(word) ? '\\S+' : word.replace(REGEX_METACHARACTER, '\\$&'),
     );
-    return parts.join('\\s+').replace(/^(\\S\+\\s\+)+/, '');
+    return parts.join('\\s+').replace(LEADING_WILDCARDS, '');
   });
   return sources.join('|');
 }

@@ -35,6 +35,9 @@ const ON_INTERRUPT = `trap 'QUORATE_EXIT=130; break 999 2>/dev/null' INT\n`;
 /** For how many polls a program must read the keyboard and print nothing, before it counts as waiting. */
 const QUIET_POLLS = 3;
 const UNSUPPORTED_EXIT_CODE = 2;
+const NO_PROGRAM_EXIT_CODE = 255;
+const KILLED_EXIT_CODE = 137;
+const LAST_OUTPUT_WAIT_MS = 50;
 
 export interface ShellOptions {
   readonly terminal: string;
@@ -80,7 +83,7 @@ export class Shell {
     this.begin(id, text, this.screen.prompt);
     this.screen.typed(text);
     // The program has ended since the timeline last heard of it.
-    if (this.lines.length === 0) this.reportEnd(255);
+    if (this.lines.length === 0) this.reportEnd(NO_PROGRAM_EXIT_CODE);
     else if ('line' in input) this.keyboard?.type(`${text}\n`);
     else if (input.key === '^D') this.keyboard?.endInput();
     else if (this.bash?.pid) process.kill(-this.bash.pid, 'SIGINT');
@@ -189,7 +192,7 @@ export class Shell {
       this.directory = '~';
       this.onSaved();
       // Wait briefly for the shell's last output. The pipes may never close, since daemons inherit them.
-      setTimeout(() => void this.ended(code ?? 137), 50);
+      setTimeout(() => void this.ended(code ?? KILLED_EXIT_CODE), LAST_OUTPUT_WAIT_MS);
     });
     return bash;
   }

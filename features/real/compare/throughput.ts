@@ -25,7 +25,9 @@ function requiredWorkIn(check: Check): RequiredWork[] {
   const { since, during, outside } = check.options;
   const [measure, matcher] = [String(check.options.measure), check.options.is as Matcher];
   if (check.expectation !== 'measure' || !THROUGHPUT.test(measure)) return [];
-  if (matcher.kind !== 'quantity' || matcher.min <= (measure.endsWith('.rate') ? 0 : 1)) return [];
+
+  const trivialMin = measure.endsWith('.rate') ? 0 : 1;
+  if (matcher.kind !== 'quantity' || matcher.min <= trivialMin) return [];
   return [{ check, measure, min: matcher.min, coversWholeRun: !(since ?? during ?? outside) }];
 }
 

@@ -17,6 +17,8 @@ import {
 import { type SeedSampler, toleranceMs } from './seeds.ts';
 import { workRequiredBy } from './throughput.ts';
 
+const TRAILING_STATE = / \S+$/;
+
 /** The fraction of the slack by which a real wait may exceed the simulated wait. A JVM start gets the full slack. */
 export const SLACK_SHARE = 1 / 3;
 
@@ -130,7 +132,7 @@ function stepsThatStartJvms(simulated: ComparedOutcome, real: ComparedOutcome): 
 /** Whether a new process, such as a YARN container, appeared during a step. */
 function addsProcess(outcome: ComparedOutcome, at: number): boolean {
   const [before, after] = [at, at + 1].map((count) =>
-    statesAfter(outcome, count).map((line) => line.replace(/ \S+$/, '')),
+    statesAfter(outcome, count).map((line) => line.replace(TRAILING_STATE, '')),
   );
   return after!.some((process) => !before!.includes(process));
 }

@@ -8,6 +8,9 @@ import type { PlainValue } from '../../../core/simulator/kernel/codec.ts';
 import type { PluginKind } from '../../../core/simulator/kernel/events.ts';
 import type { HostEvent } from '../agent/protocol.ts';
 
+const KILLED_EXIT_CODE = 137;
+const NAMED_GROUP = /\(\?<(\w+)>/g;
+
 interface Daemon {
   readonly program: string;
   readonly startedAtMs: number;
@@ -107,7 +110,7 @@ export class DaemonStates {
 
   powerOff(): HostEvent[] {
     return [...this.living].flatMap(([pid, { program }]) => {
-      const data = { program, code: 137, signal: 'POWER' };
+      const data = { program, code: KILLED_EXIT_CODE, signal: 'POWER' };
       return this.handleEvent({ kind: EVENT_KIND.exited, data, pid });
     });
   }
@@ -173,6 +176,6 @@ function fieldValueOf(text: string): PlainValue {
 
 /** The fields of an event that its log line provides. */
 export function loggedEventFields({ line, data = {} }: RealEvent): string[] {
-  const groups = [...line.source.matchAll(/\(\?<(\w+)>/g)].map(([, name = '']) => name);
+  const groups = [...line.source.matchAll(NAMED_GROUP)].map(([, name = '']) => name);
   return [...groups, ...Object.keys(data)];
 }

@@ -104,8 +104,8 @@ export class Planner implements Rollout {
 
   step(title: string, commands: readonly ShellCommand[], why?: string): void {
     const [inner] = stoppedBy(commands);
-    const outer =
-      inner && commands.some(({ effect }) => effect?.is === 'start') && this.outerDaemonOf(inner);
+    const startsDaemon = commands.some(({ effect }) => effect?.is === 'start');
+    const outer = inner && startsDaemon ? this.outerDaemonOf(inner) : undefined;
     const around =
       outer && this.roles.procedureOf(outer.role)!.around!.commands(this.host(outer.host), this);
     const allCommands = around ? [...around.before, ...commands, ...around.after] : commands;
@@ -117,7 +117,7 @@ export class Planner implements Rollout {
   restartFailed(daemons: readonly TrialDaemon[]): void {
     const sorted = this.roles.sorted(daemons);
     const { host, role } = sorted[0]!;
-    if (this.subject.pods.has(host)) this.replacePod(host, role, true);
+    if (this.subject.pods.has(host)) this.replacePod(host, role, { isDown: true });
     else
       this.addStep(`Bring back ${joinNames(sorted.map(({ role }) => role))} on ${host}`, [
         ...sorted.toReversed().map(({ role }) => this.stop(host, role)),
@@ -288,7 +288,7 @@ export class Planner implements Rollout {
     const refreshes = this.refreshCommands({ host, role });
     if (refreshes)
       this.step(`Refresh ${role} on ${host}`, [...refreshes, ...this.checks(host, role)]);
-    else if (this.subject.pods.has(host)) this.replacePod(host, role, false);
+    else if (this.subject.pods.has(host)) this.replacePod(host, role, { isDown: false });
     else if (procedure.restart) procedure.restart(this.host(host), this);
     else {
       const commands = [this.stop(host, role), this.start(host, role), ...this.checks(host, role)];
@@ -412,7 +412,7 @@ export class Planner implements Rollout {
    *   guards all pods of the workload. If an edit triggered the rollout, `edit` has added the guards already.
    * - An operator guards each pod separately, unless it is already down.
    */
-  private replacePod(host: string, role: string, isDown: boolean): void {
+  private replacePod(host: string, role: string, { isDown }: { isDown: boolean }): void {
     const siblings = this.daemonsOfSameWorkload(host);
     const podDaemons = this.roles
       .sorted(siblings.filter((daemon) => daemon.host === host))
