@@ -98,12 +98,15 @@ export function openAssumptions(
 
 /** Returns every non-empty selection of at most one item per list, or nothing if there are too many selections. */
 export function combinations<T>(choices: readonly (readonly T[])[]): T[][] {
-  let ways: T[][] = [[]];
+  let selections: T[][] = [[]];
   for (const choice of choices) {
-    ways = [...ways, ...ways.flatMap((way) => choice.map((option) => [...way, option]))];
-    if (ways.length - 1 > MAX_ALTERNATIVES) return [];
+    selections = [
+      ...selections,
+      ...selections.flatMap((selection) => choice.map((option) => [...selection, option])),
+    ];
+    if (selections.length - 1 > MAX_ALTERNATIVES) return [];
   }
-  return ways.slice(1);
+  return selections.slice(1);
 }
 
 /** Combines the unused versions of several files into the alternatives of a single assumption. */
@@ -156,8 +159,10 @@ export function describeOpenAssumption({ why, supply = RUNNING_CLUSTER }: Assump
 export function describeAssumption(assumption: Assumption): string {
   const { why, affects, supply = RUNNING_CLUSTER, alternatives = [] } = assumption;
   const leaves = alternatives.length > 0 ? 'can leave' : 'leaves';
-  const isSure = !affects || ['services', 'losses', 'hosts'].includes(affects.verdicts);
-  return isSure ? `${why} This ${leaves} some verdicts unknown. ${howToResolve(supply)}` : why;
+  const hasBroadEffect = !affects || ['services', 'losses', 'hosts'].includes(affects.verdicts);
+  return hasBroadEffect
+    ? `${why} This ${leaves} some verdicts unknown. ${howToResolve(supply)}`
+    : why;
 }
 
 /** Several hosts or files may have the same assumption, which is listed once. */

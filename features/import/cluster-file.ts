@@ -52,7 +52,7 @@ export function formatClusterFile(entries: ClusterEntries): string {
   return [
     SCHEMA_LINES,
     ...[about, ...remarks].map(comment),
-    `plugins: ${flow(plugins)}\n`,
+    `plugins: ${flowYaml(plugins)}\n`,
     Object.keys(software).length > 0 ? stringify({ software }) : '',
     `hosts:\n${indented(hosts.map(hostText).join(''))}`,
     confText(conf),
@@ -80,7 +80,7 @@ export function formatProjectFile(imported: ImportedCluster): string {
       'Every command reimports the source and then applies the corrections in this file.',
     ),
     commentLine(`\`npx quorate explain ${CLUSTER_FILE}\` shows the result.`),
-    `source: ${flow(relativeReference(into, resolve(path)))}\n`,
+    `source: ${flowYaml(relativeReference(into, resolve(path)))}\n`,
     formatRestartTimes(unmeasuredRoles(imported)),
     commentLine(
       'A host takes `rack`, `site`, `ip` and `daemons`, or is `removed`. An empty entry changes nothing.',
@@ -92,14 +92,14 @@ export function formatProjectFile(imported: ImportedCluster): string {
 
 /** The section is commented out, since only the user can settle an assumption. */
 function settledText(assumed: readonly Assumption[]): string {
-  const open = assumed.filter(
+  const unsettled = assumed.filter(
     ({ affects }) => !['none', 'machine'].includes(affects?.verdicts ?? ''),
   );
-  if (open.length === 0) return '';
+  if (unsettled.length === 0) return '';
   const lines = [
     'These assumptions can leave verdicts unknown. List one only after you have checked that it is harmless.',
     'settled:',
-    ...uniqueBy(open, idOf).map(
+    ...uniqueBy(unsettled, idOf).map(
       (assumption) => `  - ${idOf(assumption)} # ${oneLine(assumption.why)}`,
     ),
   ];
@@ -111,7 +111,7 @@ function diskText({ diskGb }: ClusterEntries): string {
 }
 
 function restartPoliciesText({ restartPolicies = [] }: ClusterEntries): string {
-  const lines = restartPolicies.map((policy) => `  - ${flow(policy)}\n`);
+  const lines = restartPolicies.map((policy) => `  - ${flowYaml(policy)}\n`);
   return lines.length > 0 ? `restart-policies:\n${lines.join('')}` : '';
 }
 
@@ -126,8 +126,8 @@ function restartTimesText({ startTimes = {} }: ClusterEntries): string {
 
 /** Formats the `unknown:` section, which keeps the assumptions that affect verdicts in the cluster file. */
 function unknownText({ assumed = [] }: ClusterEntries): string {
-  const open = uniqueBy(assumed, idOf).filter(({ affects }) => affects?.verdicts !== 'none');
-  const unknown = open.map((assumption) => ({
+  const unsettled = uniqueBy(assumed, idOf).filter(({ affects }) => affects?.verdicts !== 'none');
+  const unknown = unsettled.map((assumption) => ({
     id: idOf(assumption),
     because: assumption.why,
     supply: assumption.supply,
@@ -157,12 +157,12 @@ function standInsText({ assumed = [] }: ClusterEntries): string {
 
 function hostText({ name, words, conf, remark }: HostEntry): string {
   const parts = Object.entries(words).flatMap(([word, value]) =>
-    value ? [`${word}: ${flow(value)}`] : [],
+    value ? [`${word}: ${flowYaml(value)}`] : [],
   );
   const end = remark === undefined ? '\n' : ` # ${remark}\n`;
   if (conf.length === 0)
-    return `${flow(name)}: ${parts.length > 0 ? `{ ${parts.join(', ')} }` : '{}'}${end}`;
-  return `${flow(name)}:${end}${indented(parts.map((part) => `${part}\n`).join('') + confText(conf))}`;
+    return `${flowYaml(name)}: ${parts.length > 0 ? `{ ${parts.join(', ')} }` : '{}'}${end}`;
+  return `${flowYaml(name)}:${end}${indented(parts.map((part) => `${part}\n`).join('') + confText(conf))}`;
 }
 
 /** Formats the `conf:` section. Each assumed layer gets a comment with the reason for it. */
@@ -197,7 +197,7 @@ function oneLine(text: string): string {
   return text.replace(/\s+/g, ' ');
 }
 
-function flow(value: string | object): string {
+function flowYaml(value: string | object): string {
   return stringify(value, {
     ...NO_WRAPPING,
     collectionStyle: 'flow',

@@ -127,17 +127,17 @@ export class DocumentNode {
     const [start, end] = node.range!;
     if (!isBlock(node)) {
       const value = change(node.value === null ? '' : (node.source ?? ''));
-      const written = node.type === Scalar.PLAIN ? this.#format(value) : JSON.stringify(value);
-      return replaceRange(text, start, end, start === end ? ` ${written}` : written);
+      const formatted = node.type === Scalar.PLAIN ? this.#format(value) : JSON.stringify(value);
+      return replaceRange(text, start, end, start === end ? ` ${formatted}` : formatted);
     }
 
-    const body = text.indexOf('\n', start) + 1;
+    const bodyStart = text.indexOf('\n', start) + 1;
     // Edit the raw lines, since the parsed value of a folded block has some of them joined.
     const indent = blockIndent(text, node);
-    const value = change(text.slice(body, end).replace(new RegExp(`^${indent}`, 'gm'), ''));
+    const value = change(text.slice(bodyStart, end).replace(new RegExp(`^${indent}`, 'gm'), ''));
     const lines = value.trimEnd().replace(/^(?=.)/gm, indent);
-    const last = body + text.slice(body, end).trimEnd().length;
-    return replaceRange(text, body, last, lines.replace(/\r?\n/g, detectLineEnding(text)));
+    const bodyEnd = bodyStart + text.slice(bodyStart, end).trimEnd().length;
+    return replaceRange(text, bodyStart, bodyEnd, lines.replace(/\r?\n/g, detectLineEnding(text)));
   }
 
   /** Returns `text` with a value set at a key path below this map. Missing maps are created. */
@@ -147,33 +147,33 @@ export class DocumentNode {
     const nested = rest.reduceRight<unknown>((inner, name) => ({ [name]: inner }), value);
     if (typeof nested === 'string' && isScalar(child.node))
       return child.withScalar(text, () => nested);
-    const written = this.#format(nested);
+    const formatted = this.#format(nested);
     if (isScalar(child.node))
-      return replaceRange(text, child.node.range![0], child.node.range![1], ` ${written}`);
-    return this.#withFirst(text, `${this.#format(key)}: ${written}`);
+      return replaceRange(text, child.node.range![0], child.node.range![1], ` ${formatted}`);
+    return this.#withFirstEntry(text, `${this.#format(key)}: ${formatted}`);
   }
 
   /** Returns `text` with one more item in this list. */
   withItem(text: string, item: string | object): string {
-    return this.#withFirst(text, this.#format(item));
+    return this.#withFirstEntry(text, this.#format(item));
   }
 
   /** Inserts an entry at the start of this map or list. The start is easier to locate than the end in any layout. */
-  #withFirst(text: string, written: string): string {
+  #withFirstEntry(text: string, entry: string): string {
     const { node } = this.findIn(text);
     if (!isMap(node) && !isSeq(node)) return text;
 
     const [start] = node.range!;
     if (node.flow) {
       const gap = /^\s*/.exec(text.slice(start + 1, start + MAX_GAP_LENGTH))![0];
-      return insertAt(text, start + 1, node.items.length === 0 ? written : `${gap}${written},`);
+      return insertAt(text, start + 1, node.items.length === 0 ? entry : `${gap}${entry},`);
     }
 
     const indent = ' '.repeat(start - text.lastIndexOf('\n', start - 1) - 1);
     return insertAt(
       text,
       start,
-      `${isSeq(node) ? '- ' : ''}${written}${detectLineEnding(text)}${indent}`,
+      `${isSeq(node) ? '- ' : ''}${entry}${detectLineEnding(text)}${indent}`,
     );
   }
 
@@ -188,9 +188,15 @@ export class DocumentNode {
 
   /** Returns the node at the same key path in `text`, an edited version of this node's file. */
   findIn(text: string): DocumentNode {
-    const [at, ...steps] = this.keyPath;
-    const document = [...parseAllDocuments(text, OPTIONS)][at as number]!;
-    const root = new DocumentNode(this.input, this.file, document, [at!], document.contents);
+    const [documentIndex, ...steps] = this.keyPath;
+    const document = [...parseAllDocuments(text, OPTIONS)][documentIndex as number]!;
+    const root = new DocumentNode(
+      this.input,
+      this.file,
+      document,
+      [documentIndex!],
+      document.contents,
+    );
     return root.get(...steps);
   }
 }

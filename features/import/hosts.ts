@@ -29,9 +29,9 @@ export function shortName(name: string): string {
 /** Converts a name to one that is valid in a cluster file. */
 export function validHostName(name: string): string {
   const valid = name.replace(/[^\w.-]+/g, '-').replace(/^[._-]+|[._-]+$/g, '');
-  const isTaken =
+  const needsPrefix =
     SELECTOR_KEYWORDS.includes(valid) || valid === LOCALHOST || !/[A-Za-z_-]/.test(valid);
-  return isTaken ? `host-${valid.replaceAll('.', '-') || 'x'}` : valid;
+  return needsPrefix ? `host-${valid.replaceAll('.', '-') || 'x'}` : valid;
 }
 
 /** Ends an import at the first host, or group of hosts, that is past a limit. */
@@ -57,8 +57,8 @@ export function replicaNames(name: string, count: number, first: number): string
  * A range gets the size within it that is nearest to `DEFAULT_GROUP_SIZE`: `1+` gives 4 hosts, and `1-2` gives 2.
  */
 export function hostsOfGroup(group: string, size = '1', roles: readonly string[]): SourceHost[] {
-  const [, min = '0', open, max] = /^\s*(\d+)\s*(\+|-\s*(\d+))?/.exec(size) ?? [];
-  const isKnown = /\d/.test(size) && (!open || min === max);
+  const [, min = '0', rangeSuffix, max] = /^\s*(\d+)\s*(\+|-\s*(\d+))?/.exec(size) ?? [];
+  const isKnown = /\d/.test(size) && (!rangeSuffix || min === max);
   const count = isKnown
     ? Number(min)
     : Math.min(Math.max(Number(min), DEFAULT_GROUP_SIZE), Number(max ?? Infinity));
@@ -82,13 +82,13 @@ export class HostRegistry {
   /** Hosts by short name and by IP address. */
   readonly #index = new Map<string, Set<DiscoveredHost>>();
   /** The entries of the user's `/etc/hosts`, keyed by each name and address in them. */
-  readonly #lines = new Map<string, readonly string[]>();
+  readonly #etcHostsEntries = new Map<string, readonly string[]>();
 
   constructor(etcHosts = '') {
     for (const line of etcHosts.split('\n')) {
       const words = line.replace(/#.*/, '').trim().split(/\s+/);
       if (words.length > 1 && isRoutable(words[0]!))
-        for (const word of words) this.#lines.set(word.toLowerCase(), words);
+        for (const word of words) this.#etcHostsEntries.set(word.toLowerCase(), words);
     }
   }
 
@@ -119,19 +119,21 @@ export class HostRegistry {
 
   /** Gives a longer form of a name to all containers that share the short one, such as the pods of a Service. */
   addSharedAlias(name: string): void {
-    const alike = [...(this.#index.get(shortName(name)) ?? [])];
-    for (const host of alike.filter(({ machine }) => machine?.aliases?.includes(shortName(name))))
+    const namesakes = [...(this.#index.get(shortName(name)) ?? [])];
+    for (const host of namesakes.filter(({ machine }) =>
+      machine?.aliases?.includes(shortName(name)),
+    ))
       this.addAlias(host, name);
   }
 
   /** Whether the user's `/etc/hosts` has this name or address. */
   isInHostsFile(name: string): boolean {
-    return this.#lines.has(name.toLowerCase());
+    return this.#etcHostsEntries.has(name.toLowerCase());
   }
 
   /** Finds or creates the host with this name. */
   add(name: string): DiscoveredHost {
-    const [address = name, ...names] = this.#lines.get(name.toLowerCase()) ?? [];
+    const [address = name, ...names] = this.#etcHostsEntries.get(name.toLowerCase()) ?? [];
     const existing = [name, ...names, address]
       .map((alias) => this.find(alias))
       .find((host) => host);
@@ -142,8 +144,8 @@ export class HostRegistry {
 
   /** Adds a host that the source lists. Compose services that share a network namespace merge into one host. */
   addMachine(machine: SourceHost): void {
-    const alike = this.#index.get(shortName(machine.name)) ?? [];
-    const existing = [...alike].find(({ name }) => name === machine.name);
+    const namesakes = this.#index.get(shortName(machine.name)) ?? [];
+    const existing = [...namesakes].find(({ name }) => name === machine.name);
     const host = existing ?? this.#create(machine.name);
     const { roles = [], isExact = true } = existing?.machine ?? {};
     host.machine = {

@@ -78,12 +78,12 @@ export async function importCluster(
   path: string,
   options: ImportOptions = {},
 ): Promise<ImportedCluster | ImportProblems> {
-  const given = isUrl(path) ? parseAddresses(path) : undefined;
-  const input = new ImportInput(given?.map(formatAddress).join(',') ?? path, options.edited);
+  const addresses = isUrl(path) ? parseAddresses(path) : undefined;
+  const input = new ImportInput(addresses?.map(formatAddress).join(',') ?? path, options.edited);
   const systems = await PluginCatalog.load();
   try {
-    const read = given
-      ? await readRunningCluster(given, options.connectTo ?? [], systems)
+    const read = addresses
+      ? await readRunningCluster(addresses, options.connectTo ?? [], systems)
       : ((await readSavedPages(input, systems)) ?? (await readFiles(input, systems)));
     const reading = read && withAcceptedValues(input, systems, read);
     if (reading && input.problems.length === 0)
@@ -100,9 +100,9 @@ async function readFiles(
   input: ImportInput,
   systems: PluginCatalog,
 ): Promise<SourceContents | undefined> {
-  const written = readSource(input, systems);
+  const contents = readSource(input, systems);
   return (
-    written && fillInPlaceholders(input, systems, await withStartScripts(input, systems, written))
+    contents && fillInPlaceholders(input, systems, await withStartScripts(input, systems, contents))
   );
 }
 
@@ -188,10 +188,10 @@ function collectAssumptions(
     ...layout.assumptions,
   ];
   const remarks = uniqueBy(importAssumptions, idOf).map(({ why }) => why);
-  const open = layers.assumed.filter((assumption) => !isSettled(assumption, corrections));
+  const unsettled = layers.assumed.filter((assumption) => !isSettled(assumption, corrections));
   const { assumed, guesses } = withoutCorrected(
     [...importAssumptions, ...layers.assumed],
-    collectGuesses(loaded, placement, open, () => startCommands(input, reading)),
+    collectGuesses(loaded, placement, unsettled, () => startCommands(input, reading)),
     corrections,
   );
 
@@ -218,10 +218,10 @@ async function writeCluster(
   placed: PlacedCluster,
 ): Promise<LoadedDraft> {
   announce('writing and validating a cluster file for');
-  const byFiles = source.listsHosts
+  const withImpliedRoles = source.listsHosts
     ? undefined
     : await loadWithImpliedRoles(draft, placed, completed, draft.choice);
-  return byFiles ?? loadWithExplicitDaemons(draft, placed);
+  return withImpliedRoles ?? loadWithExplicitDaemons(draft, placed);
 }
 
 function listSourceFiles(

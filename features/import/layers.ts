@@ -34,7 +34,7 @@ export class ConfLayers {
   /** The default version of each file, by name. Hosts use it unless they have their own version. */
   readonly #shared = new Map<string, ConfFile>();
   /** The files that differ from the shared version, by host and then by file name. */
-  readonly #own = new Map<string, Map<string, ConfFile>>();
+  readonly #filesByHost = new Map<string, Map<string, ConfFile>>();
 
   constructor(
     private readonly input: ImportInput,
@@ -58,34 +58,36 @@ export class ConfLayers {
       this.#shared.set(copy.name, copy);
       return;
     }
-    const hostFiles = this.#own.get(host) ?? new Map<string, ConfFile>();
+    const hostFiles = this.#filesByHost.get(host) ?? new Map<string, ConfFile>();
     if (copy.text === this.#shared.get(copy.name)?.text) hostFiles.delete(copy.name);
-    else this.#own.set(host, hostFiles.set(copy.name, copy));
+    else this.#filesByHost.set(host, hostFiles.set(copy.name, copy));
   }
 
   /** Gives a host its own version of a script, which begins with this line. */
   prependLine(host: string, name: string, line: string): void {
-    const original = this.#own.get(host)?.get(name) ?? this.#shared.get(name);
+    const original = this.#filesByHost.get(host)?.get(name) ?? this.#shared.get(name);
     const locate: ConfFile['locate'] = (at, key) => {
       if (!original || at.line === 1) return undefined;
-      const inRest = { ...at, line: at.line - 1 };
+      const inOriginal = { ...at, line: at.line - 1 };
       return original.path
-        ? { ...inRest, file: this.nameOf(original.path) }
-        : original.locate?.(inRest, key);
+        ? { ...inOriginal, file: this.nameOf(original.path) }
+        : original.locate?.(inOriginal, key);
     };
     const text = `${line}\n${original?.text ?? ''}`;
     this.add({ name, text, locate, edit: () => 'It contains no properties.' }, host);
   }
 
   get hostsWithOwn(): readonly string[] {
-    return [...new Set([...this.#own.keys(), ...this.assumed.flatMap(({ host }) => host ?? [])])];
+    return [
+      ...new Set([...this.#filesByHost.keys(), ...this.assumed.flatMap(({ host }) => host ?? [])]),
+    ];
   }
 
   /** The names of the files that come from the source or from a plugin. */
   get files(): ReadonlySet<string> {
     return new Set([
       ...this.#shared.keys(),
-      ...[...this.#own.values()].flatMap((hostFiles) => [...hostFiles.keys()]),
+      ...[...this.#filesByHost.values()].flatMap((hostFiles) => [...hostFiles.keys()]),
       ...this.assumed.flatMap(({ conf }) => Object.keys(conf)),
     ]);
   }
@@ -107,21 +109,23 @@ export class ConfLayers {
 
   ofCluster(): ConfLayer[] {
     const copies = [...this.#shared.values()];
-    const written = copies.length === 0 ? [] : [this.#wholeFolder(copies) ?? this.#listed(copies)];
-    return [...written, ...this.assumed.filter(({ host }) => host === undefined)];
+    const sourceLayers =
+      copies.length === 0 ? [] : [this.#wholeFolder(copies) ?? this.#layerListing(copies)];
+    return [...sourceLayers, ...this.assumed.filter(({ host }) => host === undefined)];
   }
 
   /** Returns a host's layers. Repeats the assumed keys for a host-specific file, which replaces the shared layers. */
   ofHost(host: string): ConfLayer[] {
-    const hostFiles = this.#own.get(host) ?? new Map<string, ConfFile>();
-    const repeated = this.assumed.flatMap(({ conf, host: only }) => {
+    const hostFiles = this.#filesByHost.get(host) ?? new Map<string, ConfFile>();
+    const repeated = this.assumed.flatMap(({ conf, host: onlyHost }) => {
       const files = Object.entries(conf).filter(
-        ([name]) => hostFiles.has(name) && only === undefined,
+        ([name]) => hostFiles.has(name) && onlyHost === undefined,
       );
       return files.length > 0 ? [{ why: '', conf: Object.fromEntries(files) }] : [];
     });
-    const written = hostFiles.size > 0 ? [this.#listed([...hostFiles.values()], host)] : [];
-    return [...written, ...repeated, ...this.assumed.filter((conf) => conf.host === host)];
+    const sourceLayers =
+      hostFiles.size > 0 ? [this.#layerListing([...hostFiles.values()], host)] : [];
+    return [...sourceLayers, ...repeated, ...this.assumed.filter((conf) => conf.host === host)];
   }
 
   /** Moves a problem in an extracted file to the location of the value in the source. */
@@ -143,8 +147,8 @@ export class ConfLayers {
       copy && this.systems.keysIn(copy.name, copy.text).findLast((key) => key.line <= line);
     if (!entry) return false;
     const value = entry.value.trim().replace(/[^\w\s]/g, '\\$&');
-    const whole = new RegExp(`(^|[\\s="'>])${value}($|[\\s"'<,}\\]])`);
-    return !this.input.readPaths.some((path) => whole.test(this.input.text(path) ?? ''));
+    const wholeValue = new RegExp(`(^|[\\s="'>])${value}($|[\\s"'<,}\\]])`);
+    return !this.input.readPaths.some((path) => wholeValue.test(this.input.text(path) ?? ''));
   }
 
   /** Converts one of the loader's project-relative paths to a path relative to the current folder. */
@@ -155,12 +159,12 @@ export class ConfLayers {
       : file;
   }
 
-  #listed(copies: readonly ConfFile[], host?: string): ConfLayer {
+  #layerListing(copies: readonly ConfFile[], host?: string): ConfLayer {
     const pathOf = (copy: ConfFile) => {
       if (copy.path) return relativeReference(this.into, copy.path);
-      const equal = this.#paths.get(contentKey(copy));
-      const path = equal ?? posix.join(DERIVED, host ?? '', posix.normalize(copy.name));
-      if (!equal) this.#derive(path, copy);
+      const pathOfEqualFile = this.#paths.get(contentKey(copy));
+      const path = pathOfEqualFile ?? posix.join(DERIVED, host ?? '', posix.normalize(copy.name));
+      if (!pathOfEqualFile) this.#derive(path, copy);
       return `./${path}`;
     };
     const sorted = copies.toSorted((a, b) => (a.name < b.name ? -1 : 1));
@@ -202,14 +206,14 @@ function rankForSharing(copies: readonly ConfFile[], systems: PluginCatalog): Co
   const weight = (copy: ConfFile) =>
     copy.hosts ? systems.keysIn(copy.name, copy.text).length : Number.MAX_SAFE_INTEGER;
 
-  const shares = new Map<string, number>();
+  const hostCountByText = new Map<string, number>();
   for (const { text, hosts: copyHosts = [] } of copies)
-    shares.set(text, (shares.get(text) ?? 0) + copyHosts.length);
+    hostCountByText.set(text, (hostCountByText.get(text) ?? 0) + copyHosts.length);
 
   const ranked = copies.map((copy) => ({
     copy,
     weight: weight(copy),
-    share: shares.get(copy.text)!,
+    share: hostCountByText.get(copy.text)!,
   }));
   ranked.sort(
     (a, b) => b.weight - a.weight || b.share - a.share || b.copy.text.length - a.copy.text.length,

@@ -90,12 +90,12 @@ export class NamedFiles {
    * user's files, so the real daemon may lack the file that the simulated one gets.
    */
   #unmounted(path: string): Assumption | undefined {
-    const lacksIt = ({ image, variables, mounts, isInit }: StartedContainer) =>
+    const lacksMount = ({ image, variables, mounts, isInit }: StartedContainer) =>
       !isInit &&
       this.systems.isStockImage(image) &&
       [...variables.values()].some((value) => value.includes(`=${path}`)) &&
       !mounts.some((mount) => covers(mount, path));
-    const host = this.hosts.all.find(({ machine }) => machine?.start?.containers.some(lacksIt));
+    const host = this.hosts.all.find(({ machine }) => machine?.start?.containers.some(lacksMount));
     if (!host) return undefined;
     return {
       ...assume('unmounted-file', { host: host.name, path }),

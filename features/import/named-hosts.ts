@@ -28,11 +28,13 @@ export function addNamedHosts(
 
   // Reversed, so that the first entry for an address wins.
   const byAddress = new Map(racked.toReversed().map(({ address, name }) => [address, name]));
-  const alike = new Map(groupBy(names, shortName).map((group) => [shortName(group[0]!), group]));
+  const namesByShortName = new Map(
+    groupBy(names, shortName).map((group) => [shortName(group[0]!), group]),
+  );
   for (const name of names.filter((candidate) => candidate !== LOCALHOST)) {
     const hostName = byAddress.get(name) ?? name;
     hosts.addAlias(
-      hosts.add(fullyQualifiedName(hostName, alike.get(shortName(hostName)) ?? [])),
+      hosts.add(fullyQualifiedName(hostName, namesByShortName.get(shortName(hostName)) ?? [])),
       name,
     );
     hosts.addSharedAlias(name);
@@ -42,8 +44,10 @@ export function addNamedHosts(
 
   if (names.includes(LOCALHOST) || hosts.all.length === 0) {
     // `localhost` becomes the first host that is known or likely to run a daemon, or else the first host.
-    const shown = hosts.all.find(({ machine }) => machine?.roles.length || machine?.likely?.length);
-    hosts.local = shown ?? hosts.all[0] ?? hosts.add(SINGLE_HOST);
+    const daemonHost = hosts.all.find(
+      ({ machine }) => machine?.roles.length || machine?.likely?.length,
+    );
+    hosts.local = daemonHost ?? hosts.all[0] ?? hosts.add(SINGLE_HOST);
   }
   return assumptions;
 }
@@ -65,12 +69,12 @@ function assignRacks(hosts: HostRegistry, racked: readonly RackedHost[]): void {
 export function unmatchedAddresses(hosts: HostRegistry, names: readonly string[]): Assumption[] {
   const unlisted = names.filter((name) => name !== LOCALHOST && !hosts.find(name)?.machine);
 
-  const isBare = (name: string) =>
+  const isUnnamedAddress = (name: string) =>
     isIPv4(name) &&
     hosts.find(name)?.name === validHostName(name) &&
     hosts.find(name)?.aliases.size === 0;
 
-  const address = unlisted.find(isBare);
+  const address = unlisted.find(isUnnamedAddress);
   const name = unlisted.find((other) => !isIPv4(other) && !hosts.find(other)?.address);
   if (address === undefined || name === undefined) return [];
 

@@ -59,7 +59,7 @@ export class PlaceholderFiller {
   readonly #isXml: boolean;
   readonly #replacements: readonly Replacement[];
   /** Caches the remaining placeholders by text, since replicas have the same text. */
-  readonly #left = new Map<string, readonly Placeholder[]>();
+  readonly #unfilledByText = new Map<string, readonly Placeholder[]>();
 
   constructor(
     private readonly systems: PluginCatalog,
@@ -103,7 +103,7 @@ export class PlaceholderFiller {
 
       const value = expandVariables(by.replace(HOSTNAME_COMMAND, '$HOSTNAME'), lookup);
       if (!UNEXPANDED_SYNTAX.test(value))
-        text = text.replaceAll(word, () => this.#filled(word, value));
+        text = text.replaceAll(word, () => this.#recordFilled(word, value));
     }
     return text;
   }
@@ -118,7 +118,7 @@ export class PlaceholderFiller {
       const [, name = ''] = NAME_IN_PLACEHOLDER.exec(placeholder.replace(/^__/, '')) ?? [];
       const value = lookup(name) ?? expandVariables(placeholder, lookup);
       if (value !== placeholder)
-        text = text.replaceAll(placeholder, () => this.#filled(placeholder, value));
+        text = text.replaceAll(placeholder, () => this.#recordFilled(placeholder, value));
     }
     return text;
   }
@@ -126,22 +126,22 @@ export class PlaceholderFiller {
   #fillBareNames(text: string, lookup: VariableLookup): string {
     return text.replace(BARE_VARIABLE_NAME, (word) => {
       const value = lookup(word);
-      return value === undefined ? word : this.#filled(word, value);
+      return value === undefined ? word : this.#recordFilled(word, value);
     });
   }
 
-  #filled(word: string, value: string): string {
+  #recordFilled(word: string, value: string): string {
     this.filledIn.add(word);
     return value;
   }
 
   /** The remaining placeholders that prevent a simulation of the file. */
   leftIn(text: string): readonly Placeholder[] {
-    if (!this.#left.has(text)) this.#left.set(text, this.#find(text));
-    return this.#left.get(text)!;
+    if (!this.#unfilledByText.has(text)) this.#unfilledByText.set(text, this.#findUnfilled(text));
+    return this.#unfilledByText.get(text)!;
   }
 
-  #find(text: string): Placeholder[] {
+  #findUnfilled(text: string): Placeholder[] {
     const words = this.#replacements.map(({ word }) => word);
     const body = withoutComments(text);
     if (!ANY_PLACEHOLDER.test(body) && !words.some((word) => body.includes(word))) return [];

@@ -206,18 +206,18 @@ function replacementsIn(script: string): Replacement[] {
 /** Finds defaults for unset container variables: those that scripts and Dockerfiles always set to one literal. */
 function defaultsIn(scripts: readonly string[]): Map<string, string> {
   const assignments = [...scripts.join('\n').matchAll(ASSIGNMENT)].map(
-    ([, name = '', written = '']) => {
-      const value = written.trim().replace(/["']/g, '');
+    ([, name = '', rawValue = '']) => {
+      const value = rawValue.trim().replace(/["']/g, '');
       const selfWithDefault = new RegExp(`^\\$\\{${name}:?[-=](.*)\\}$`);
       return { name, value: selfWithDefault.exec(value)?.[1] ?? value };
     },
   );
-  const plain = assignments.filter(
+  const constants = assignments.filter(
     ({ name, value }) =>
       LITERAL_VALUE.test(value) &&
       assignments.every((other) => other.name !== name || other.value === value),
   );
-  return new Map(plain.map(({ name, value }) => [name, value]));
+  return new Map(constants.map(({ name, value }) => [name, value]));
 }
 
 /** Finds the templates in use. Of several for one file, the longest wins. */
@@ -284,12 +284,12 @@ function isInUse(
   return hasVariable || isInScript || ANY_PLACEHOLDER.test(body);
 }
 
-/** Locates a placeholder in the source. @param from the line of its key, where the search starts */
-function placeOf(input: ImportInput, copy: ConfFile, from: number, placeholder: string) {
+/** Locates a placeholder in the source. @param keyLine the line of its key, where the search starts */
+function placeOf(input: ImportInput, copy: ConfFile, keyLine: number, placeholder: string) {
   const lines = copy.text.split('\n');
   const index = Math.max(
-    from - 1,
-    lines.findIndex((text, at) => at >= from - 1 && text.includes(placeholder)),
+    keyLine - 1,
+    lines.findIndex((text, at) => at >= keyLine - 1 && text.includes(placeholder)),
   );
   const column = Math.max(0, lines[index]?.indexOf(placeholder) ?? 0) + 1;
   const file = copy.path ? input.at(copy.path).file : copy.name;

@@ -110,9 +110,9 @@ export class RolePlacer {
     const decided = runsOn?.(files.anywhere)
       ? []
       : this.registry.all.filter((host) => runsOn?.(files.of(host)));
-    const isOpen = decided.length === 0 || runsOn?.(files.anywhere) === undefined;
+    const isUndecided = decided.length === 0 || runsOn?.(files.anywhere) === undefined;
     const named = files.named
-      .filter((host) => isOpen && host.role === role)
+      .filter((host) => isUndecided && host.role === role)
       .flatMap(({ name }) => this.registry.find(name) ?? []);
     return [...new Set([...decided, ...named])];
   }
@@ -125,15 +125,15 @@ export class RolePlacer {
     if (!placed) return;
 
     const names = new Set(placed.hosts.map(({ name }) => name));
-    let isNew = false;
+    let hasAddedRole = false;
     for (const [host, roles] of this.#roles) {
       if (!names.has(host.name)) roles.delete(role);
       else if (!roles.has(role) && !host.machine?.isExact) {
         roles.set(role, placed.why !== undefined || !host.machine?.roles.includes(role));
-        isNew = true;
+        hasAddedRole = true;
       }
     }
-    if (!isNew || placed.why === undefined) return;
+    if (!hasAddedRole || placed.why === undefined) return;
 
     const owners = this.plugins.filter(({ roles = {} }) => role in roles);
     const supply = owners[0]?.importing?.daemons?.[role]?.namedIn;

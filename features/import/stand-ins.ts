@@ -71,8 +71,10 @@ export function standInsNamedIn(
   const words = new Set(error.match(/[\w./-]*\w/g));
   return assumed.filter((assumption) => {
     const { id, names } = statementOf(assumption);
-    const set = imported.filter((candidate) => idOf(candidate) === id).flatMap(assumedNames);
-    return [...names, ...set].some((name) => words.has(name));
+    const assignedNames = imported
+      .filter((candidate) => idOf(candidate) === id)
+      .flatMap(assumedNames);
+    return [...names, ...assignedNames].some((name) => words.has(name));
   });
 }
 

@@ -135,16 +135,18 @@ export class PluginCatalog {
 
     // The defaults of a bundled client, such as HBase's for HDFS, are not those of the cluster.
     const file = from.replace('-default', '-site');
-    const isOwn = this.plugins.some(
+    const isFileOfProduct = this.plugins.some(
       ({ releases, configuration = {} }) => releases?.product === product && file in configuration,
     );
-    const [type] = isOwn ? this.#declared(file, key) : [];
+    const [type] = isFileOfProduct ? this.#declaredTypes(file, key) : [];
     if (!type || type.inert || type.kind === 'text' || value.includes('${')) return false;
 
-    const usual =
+    const simulatedDefault =
       releaseDifferencesFor(this.plugins, { [product.name]: version }).defaults[key] ??
       type.default;
-    return usual !== undefined && value.trim() !== '' && value.trim() !== usual;
+    return (
+      simulatedDefault !== undefined && value.trim() !== '' && value.trim() !== simulatedDefault
+    );
   }
 
   get launchers(): string[] {
@@ -185,7 +187,7 @@ export class PluginCatalog {
 
   /** Whether a key of a file has an effect in a simulation. */
   isSimulated(file: string, key: string): boolean {
-    return this.#declared(file, key).some(({ inert }) => !inert);
+    return this.#declaredTypes(file, key).some(({ inert }) => !inert);
   }
 
   isAddress(key: string): boolean {
@@ -195,7 +197,7 @@ export class PluginCatalog {
   /** Whether the key has a type or is an address, so that a placeholder is not a valid value. */
   needsValue(file: string, key: string): boolean {
     const isAddress = this.isAddress(key);
-    return this.#declared(file, key).some(
+    return this.#declaredTypes(file, key).some(
       ({ kind, inert }) => !inert && (isAddress || kind !== 'text'),
     );
   }
@@ -203,7 +205,7 @@ export class PluginCatalog {
   /** Whether a value has the type of its property. */
   accepts(file: string, key: string, text: string, at: Span): boolean {
     const problems: unknown[] = [];
-    const [type] = this.#declared(file, key);
+    const [type] = this.#declaredTypes(file, key);
     type?.read(
       { kind: 'scalar', text, at },
       plainContext({ problem: (problem) => problems.push(problem) }),
@@ -213,14 +215,14 @@ export class PluginCatalog {
 
   /** Returns the default of a Hadoop boolean property if `value` is invalid, since the daemons then fall back to it. */
   defaultInsteadOf(file: string, key: string, value: string): string | undefined {
-    const [type] = this.#declared(file, key);
+    const [type] = this.#declaredTypes(file, key);
     if (this.files.get(file)?.format !== 'hadoop-xml') return undefined;
     const isBoolean = type?.kind === 'choice' && /^(true|false)$/.test(type.default ?? '');
     return isBoolean && !BOOLEAN_OR_REFERENCE.test(value) ? type.default : undefined;
   }
 
   /** Returns the key's declarations in all files of the same format, since daemons read several files. */
-  #declared(file: string, key: string): Type<unknown>[] {
+  #declaredTypes(file: string, key: string): Type<unknown>[] {
     const { format } = this.files.get(file) ?? {};
     return [...this.files.values()]
       .filter((other) => other.format === format)
@@ -230,10 +232,11 @@ export class PluginCatalog {
   /** Returns the file that a key belongs in, going by the plugin's declaration or else the list of upstream keys. */
   fileOf(key: string): string | undefined {
     const files = [...this.files].filter(([, { format }]) => format === 'hadoop-xml');
-    const has = (names: readonly string[]) => names.some((name) => matchesNamePattern(name, key));
+    const includesKey = (names: readonly string[]) =>
+      names.some((name) => matchesNamePattern(name, key));
     const declaring =
-      files.find(([, { keys }]) => has(Object.keys(keys))) ??
-      files.find(([, { known }]) => has(known?.() ?? [])) ??
+      files.find(([, { keys }]) => includesKey(Object.keys(keys))) ??
+      files.find(([, { known }]) => includesKey(known?.() ?? [])) ??
       files.find(([, { renamed = {} }]) => Object.hasOwn(renamed, key));
     return declaring?.[0];
   }

@@ -45,11 +45,11 @@ function listAssumptions(
   assumed: readonly Assumption[],
   guesses: readonly Guess[],
 ): RunAssumption[] {
-  const open = uniqueBy(assumed.filter(isStandIn), idOf);
+  const standIns = uniqueBy(assumed.filter(isStandIn), idOf);
   const placement = describePlacement(guesses.filter(({ kind }) => kind !== 'keys'));
 
   const describeKind = (kind: ReturnType<typeof kindOf>) =>
-    open
+    standIns
       .filter((assumption) => kindOf(assumption) === kind)
       .map((assumption) =>
         // Guesses that only place daemons share one summary.

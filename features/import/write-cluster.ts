@@ -62,9 +62,9 @@ export async function loadWithImpliedRoles(
   const result = await draft.tryLoad(
     entriesOf(draft, placed, (host) => ({ roles: claims.get(host) })),
   );
-  const isRight = ({ roles }: HostPlan, at: number) =>
+  const hasPlacedRoles = ({ roles }: HostPlan, at: number) =>
     roles.toSorted().join() === rolesOf(placed, hosts[at]).sort().join();
-  return 'plan' in result && result.plan.hosts.every(isRight) ? result : undefined;
+  return 'plan' in result && result.plan.hosts.every(hasPlacedRoles) ? result : undefined;
 }
 
 function rolesOf({ placement }: PlacedCluster, host: DiscoveredHost | undefined): string[] {

@@ -47,14 +47,14 @@ export function findUnsupportedFeatures(
   realPlugins: readonly RealPlugin[],
 ): UnsupportedFeature[] {
   const checker = new SupportChecker(registry, realPlugins);
-  const at = (place: Span) => (what: string) => ({ what, at: place });
+  const locatedAt = (place: Span) => (what: string) => ({ what, at: place });
   const features = [
-    ...checker.ofCluster(scenario.cluster).map(at(scenario.at)),
+    ...checker.ofCluster(scenario.cluster).map(locatedAt(scenario.at)),
     ...scenario.workloads.flatMap((workload) =>
-      checker.ofWorkload(workload.workload).map(at(workload.at)),
+      checker.ofWorkload(workload.workload).map(locatedAt(workload.at)),
     ),
     ...allSteps([...scenario.setup, ...scenario.timeline]).flatMap((step) =>
-      checker.ofStep(step).map(at(step.at)),
+      checker.ofStep(step).map(locatedAt(step.at)),
     ),
     ...collectChecks(scenario)
       .flatMap(flattenChecks)
@@ -63,9 +63,9 @@ export function findUnsupportedFeatures(
       ),
   ];
 
-  const by = scenario.fails?.by;
-  if (by !== undefined && registry.invariants.has(by)) {
-    features.push(at(scenario.at)(`the invariant \`${by}\``));
+  const expectedFailure = scenario.fails?.by;
+  if (expectedFailure !== undefined && registry.invariants.has(expectedFailure)) {
+    features.push(locatedAt(scenario.at)(`the invariant \`${expectedFailure}\``));
   }
   return uniqueBy(features, ({ what }) => what);
 }
@@ -85,11 +85,11 @@ export class SupportChecker {
     private readonly realPlugins: readonly RealPlugin[],
   ) {
     const roles = realPlugins.flatMap((real) => Object.values(real.roles ?? {}));
-    for (const sign of roles.flatMap((role) => role.events ?? [])) {
-      const fields = loggedEventFields(sign);
-      const earlierFields = this.events.get(sign.kind) ?? fields;
+    for (const pattern of roles.flatMap((role) => role.events ?? [])) {
+      const fields = loggedEventFields(pattern);
+      const earlierFields = this.events.get(pattern.kind) ?? fields;
       const common = fields.filter((field) => earlierFields.includes(field));
-      this.events.set(sign.kind, common);
+      this.events.set(pattern.kind, common);
     }
   }
 
@@ -118,9 +118,9 @@ export class SupportChecker {
   }
 
   ofWorkload(name: string): string[] {
-    const has = ({ plugin, workloads }: RealPlugin) =>
+    const providesWorkload = ({ plugin, workloads }: RealPlugin) =>
       workloads.some((workload) => `${plugin}/${workload}` === name);
-    return this.realPlugins.some(has) ? [] : [`the workload \`${name}\``];
+    return this.realPlugins.some(providesWorkload) ? [] : [`the workload \`${name}\``];
   }
 
   ofStep(step: Step): string[] {
@@ -150,7 +150,9 @@ export class SupportChecker {
           on.includes('/') ? on : `${measure.plugin}/${on}`,
         )
       : (definition.kinds?.(options as Values<never>) ?? []);
-    const unknown = kinds.find((kind) => !this.isKnown(kind) && !this.has('optionalEvents', kind));
+    const unknown = kinds.find(
+      (kind) => !this.isObservableEvent(kind) && !this.isListedIn('optionalEvents', kind),
+    );
     if (unknown === undefined) return [];
     if (measure) return [`the measure \`${options.measure}\``];
     return [`the check \`${expectation}\` where it needs the event \`${unknown}\``];
@@ -165,26 +167,26 @@ export class SupportChecker {
     name: string,
     options: Readonly<Record<string, unknown>>,
   ): string[] {
-    const whole = `the ${kind === 'faults' ? 'fault' : 'check'} \`${name}\``;
+    const feature = `the ${kind === 'faults' ? 'fault' : 'check'} \`${name}\``;
     const treatment = this.realPlugins.map((real) => real[kind]?.[name]).find(Boolean);
-    if (!treatment || 'whyNot' in treatment) return [whole];
+    if (!treatment || 'whyNot' in treatment) return [feature];
     if (this.namesClient((options.process ?? options.count) as Selector | undefined))
-      return [`${whole} on a command-line client`];
+      return [`${feature} on a command-line client`];
 
     const refused = treatment.without?.find((option) => options[option] !== undefined);
-    if (refused) return [`\`${refused}\` of ${whole}`];
+    if (refused) return [`\`${refused}\` of ${feature}`];
 
     for (const [option, { kind: supported, text }] of Object.entries(treatment.onlyKind ?? {})) {
       const value = options[option] as { readonly kind: string } | undefined;
       if (value && value.kind !== supported)
-        return [`\`${option}\` of ${whole}, unless it is ${text}`];
+        return [`\`${option}\` of ${feature}, unless it is ${text}`];
     }
 
     return Object.entries(treatment.only ?? {}).flatMap(([option, values]) => {
       const value = options[option] as string | boolean | undefined;
       return value === undefined || values.includes(value)
         ? []
-        : `\`${option}: ${value}\` of ${whole}`;
+        : `\`${option}: ${value}\` of ${feature}`;
     });
   }
 
@@ -196,7 +198,7 @@ export class SupportChecker {
   }
 
   private ofEvent(kind: string, fields: object): string[] {
-    if (!this.isKnown(kind)) return [`the event \`${kind}\``];
+    if (!this.isObservableEvent(kind)) return [`the event \`${kind}\``];
     const loggedFields = this.events.get(kind);
     const unknown = Object.keys(fields).filter(
       (field) => loggedFields && !loggedFields.includes(field),
@@ -204,18 +206,18 @@ export class SupportChecker {
     return unknown.map((field) => `\`${field}\` of the event \`${kind}\``);
   }
 
-  private isKnown(kind: string): boolean {
+  private isObservableEvent(kind: string): boolean {
     return HOST_EVENTS.includes(kind) || this.events.has(kind);
   }
 
   /** Whether real hosts cannot run a command. `linux` commands come from this machine; others need a launcher. */
   isRefused(name: string): boolean {
     const plugin = this.registry.commands.get(name)?.plugin;
-    if (this.has('refuses', name)) return true;
-    return plugin !== undefined && plugin !== 'linux' && !this.has('launchers', name);
+    if (this.isListedIn('refuses', name)) return true;
+    return plugin !== undefined && plugin !== 'linux' && !this.isListedIn('launchers', name);
   }
 
-  private has(list: 'optionalEvents' | 'refuses' | 'launchers', name: string): boolean {
+  private isListedIn(list: 'optionalEvents' | 'refuses' | 'launchers', name: string): boolean {
     return this.realPlugins.some((real) => real[list]?.includes(name));
   }
 }

@@ -44,14 +44,14 @@ export function listRehearsalAssumptions(
   );
 
   const guessed = new Set(guessedDaemons([...old.hosts, ...(next?.hosts ?? [])]));
-  const added = cluster.model.hosts
+  const addedHosts = cluster.model.hosts
     .map(({ name }) => name)
     .filter((name) => name !== subject.client && !hostNamed(old.cluster.model.hosts, name));
 
-  const unplanned = [...new Set(listDaemons(cluster.model.hosts).map(({ role }) => role))].filter(
-    (role) => !roles.procedureOf(role),
-  );
-  const changing = new Set(
+  const rolesWithoutProcedure = [
+    ...new Set(listDaemons(cluster.model.hosts).map(({ role }) => role)),
+  ].filter((role) => !roles.procedureOf(role));
+  const changingHosts = new Set(
     Object.values(daemonChanges(subject)).flatMap((daemons) => daemons.map(({ host }) => host)),
   );
   const isGenerated = plan.path === undefined;
@@ -61,18 +61,18 @@ export function listRehearsalAssumptions(
     ...new Set(imported),
     guessed.size > 0 && `Guessed: ${joinNames([...guessed], MAX_NAMES)}.`,
     renamed && `${capitalized(renamed)}.`,
-    added.length > 0 &&
-      `Before the first step, the software and NEW's files are installed on ${joinNames(added, MAX_NAMES)}.`,
+    addedHosts.length > 0 &&
+      `Before the first step, the software and NEW's files are installed on ${joinNames(addedHosts, MAX_NAMES)}.`,
     ...leftOut.map(
       ({ like, hosts }) =>
-        `${like} stands for ${joinNames(hosts, MAX_NAMES)}, which the loops of the runbook name, but which are not run. \`--all-hosts\` runs all.${changing.has(like) ? ` An edit that lists ${like} must list them too.` : ''}`,
+        `${like} stands for ${joinNames(hosts, MAX_NAMES)}, which the loops of the runbook name, but which are not run. \`--all-hosts\` runs all.${changingHosts.has(like) ? ` An edit that lists ${like} must list them too.` : ''}`,
     ),
     isGenerated &&
       pods.size > 0 &&
       `\`kubectl\` and \`docker\` are not simulated. The runs replace a pod or container by one with the new files, which is back after ${humanDuration(POD_DOWN_MS)}.`,
     isGenerated &&
-      unplanned.length > 0 &&
-      `${joinNames(unplanned)} is not restarted: its plugin has no procedure.`,
+      rolesWithoutProcedure.length > 0 &&
+      `${joinNames(rolesWithoutProcedure)} is not restarted: its plugin has no procedure.`,
     plan.steps.some(({ typed = [] }) => typed.some(({ simulatedAs }) => simulatedAs)) &&
       'The checks of `/jmx` were simulated over plain HTTP, at the ports of the simulated daemons. The runbook has the real addresses.',
     describeStartTimes(startTimes),
@@ -85,14 +85,18 @@ export function listRehearsalWarnings(
   trial: RehearsalTrial,
 ): Diagnostic[] {
   const { old, next = old, nextDraft, variant } = context.subject;
-  const lower = listLowerTolerances(old.cluster.model, next.cluster.model, context.roles.registry);
+  const lowerTolerances = listLowerTolerances(
+    old.cluster.model,
+    next.cluster.model,
+    context.roles.registry,
+  );
   const caveats = (trial.result.caveats ?? []).filter(
     ({ kind, isCertain }) => kind === 'known-bug' && !isCertain,
   );
 
   return [
     ...listImportantWarnings(nextDraft, variant.draft),
-    ...lower.map((tolerance) =>
+    ...lowerTolerances.map((tolerance) =>
       diagnostic(
         'rehearse/lower-tolerance',
         { ...tolerance },
@@ -142,11 +146,11 @@ function leftOutdated(
   plan: Plan,
   trial: RehearsalTrial,
 ): Diagnostic[] {
-  const [first] = stepTimes(trial);
-  if (plan.path === undefined || !first || !trial.result.passed) return [];
+  const [firstStep] = stepTimes(trial);
+  if (plan.path === undefined || !firstStep || !trial.result.passed) return [];
 
   const restarted = processEvents(trial).filter(
-    ({ isStart, atMs }) => isStart && atMs >= first.fromMs,
+    ({ isStart, atMs }) => isStart && atMs >= firstStep.fromMs,
   );
   const outdated = subtractDaemons(listDaemons(subject.target.hosts), restarted).filter(
     ({ host, role }) => {

@@ -21,15 +21,15 @@ export interface ConnectTo {
 
 const DEFAULT_PORTS = { http: 80, https: 443, zk: 2181 } as const;
 const CONNECT_TO = /^(\[[^\]]*\]|[^:]*):(\d*):(\[[^\]]*\]|[^:]*):(\d*)$/;
-const MAX_PORT = 65_535;
-
-/** Link-local addresses, where clouds serve credentials. No daemon of a cluster is there. */
-const NEVER = new BlockList();
 const SCHEME_AND_LOGIN = /^([a-z]+[:;]?\/+)?.*@/is;
 const QUERY = /\?.*/s;
 const COMMA_BEFORE_URL = /,(?=[a-z]+:\/\/)/i;
-NEVER.addSubnet('169.254.0.0', 16);
-NEVER.addSubnet('fe80::', 10, 'ipv6');
+const MAX_PORT = 65_535;
+
+/** Link-local addresses, where clouds serve credentials. No daemon of a cluster is there. */
+const LINK_LOCAL_ADDRESSES = new BlockList();
+LINK_LOCAL_ADDRESSES.addSubnet('169.254.0.0', 16);
+LINK_LOCAL_ADDRESSES.addSubnet('fe80::', 10, 'ipv6');
 
 export function isUrl(text: string): boolean {
   return /^[a-z][a-z\d]+:\/\//i.test(text);
@@ -107,7 +107,9 @@ export function destinationOf({ host, port }: DaemonAddress, rules: readonly Con
 export function isContactable({ host, port }: Omit<DaemonAddress, 'scheme'>): boolean {
   const family = isIP(host);
   const isHost =
-    family === 0 ? /^\w[\w.-]*$/.test(host) : !NEVER.check(host, family === 4 ? 'ipv4' : 'ipv6');
+    family === 0
+      ? /^\w[\w.-]*$/.test(host)
+      : !LINK_LOCAL_ADDRESSES.check(host, family === 4 ? 'ipv4' : 'ipv6');
   return isHost && Number.isInteger(port) && port > 0 && port <= MAX_PORT;
 }
 
@@ -119,14 +121,14 @@ export function credentialsFor(
   address: DaemonAddress,
   given: readonly GivenAddress[],
 ): GivenAddress | undefined {
-  const fitting = given.filter(
+  const eligible = given.filter(
     ({ host, scheme, login, userName }) =>
       (login || userName) &&
       host.toLowerCase() === address.host.toLowerCase() &&
       (scheme === address.scheme || (scheme === 'http' && address.scheme === 'https')),
   );
-  const samePort = fitting.filter(({ port }) => port === address.port);
-  return samePort.find(({ path }) => path === address.path) ?? samePort[0] ?? fitting[0];
+  const samePort = eligible.filter(({ port }) => port === address.port);
+  return samePort.find(({ path }) => path === address.path) ?? samePort[0] ?? eligible[0];
 }
 
 function withoutBrackets(host: string): string {

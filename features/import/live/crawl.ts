@@ -125,14 +125,14 @@ function query(
 /** Every master that was not asked yet, and a few workers of each role, from different racks if there are some. */
 function toAsk(daemons: readonly FoundDaemon[], systems: PluginCatalog): FoundDaemon[] {
   return groupBy(daemons, ({ role }) => role).flatMap((group) => {
-    const open = group.filter(({ address, answer }) => address && !answer);
-    if (!systems.isWorker(group[0]!.role)) return open;
-    const alive = open
+    const unasked = group.filter(({ address, answer }) => address && !answer);
+    if (!systems.isWorker(group[0]!.role)) return unasked;
+    const alive = unasked
       .filter(({ state }) => state !== 'dead')
       .sort((a, b) => (a.host < b.host ? -1 : 1));
-    const firsts = groupBy(alive, ({ rack = '' }) => rack).map((rack) => rack[0]!);
-    const left = WORKERS_READ - group.filter(({ answer }) => answer).length;
-    return [...new Set([...firsts, ...alive])].slice(0, Math.max(0, left));
+    const firstPerRack = groupBy(alive, ({ rack = '' }) => rack).map((rack) => rack[0]!);
+    const queriesLeft = WORKERS_READ - group.filter(({ answer }) => answer).length;
+    return [...new Set([...firstPerRack, ...alive])].slice(0, Math.max(0, queriesLeft));
   });
 }
 
@@ -153,9 +153,9 @@ function withResponseCache(askOnce: Ask) {
   const asked = () =>
     Promise.all(
       [...requests.keys()].sort().map(async (id) => {
-        const { answer, ...what } = requests.get(id)!;
+        const { answer, ...request } = requests.get(id)!;
         const response = await answer;
-        return typeof response === 'string' ? what : { ...what, ...response };
+        return typeof response === 'string' ? request : { ...request, ...response };
       }),
     );
 

@@ -69,7 +69,7 @@ function settingsByHost(
     const lacking = queried.get(peer.host)!.filter(({ file }) => !presentFiles.has(file));
     const copied = lacking.map((setting) => {
       if (!hostSpecific.has(setting)) return setting;
-      return { ...setting, value: renamed(setting.value, peer.host, host) };
+      return { ...setting, value: withHostRenamed(setting.value, peer.host, host) };
     });
     settings.set(host, [...present, ...copied]);
   }
@@ -101,15 +101,15 @@ function hostSpecificSettings(queried: SettingsByHost): Set<Setting> {
  * `isAbsent` rules out 2 and 3: a daemon that loaded the file and left the key alone shows what the file really has.
  */
 function settingsOf(hostReaders: readonly Reader[], clusterReaders: readonly Reader[]): Setting[] {
-  const written = (readers: readonly Reader[]) =>
+  const settingsFromFiles = (readers: readonly Reader[]) =>
     readers.flatMap(({ settings }) => settings.filter(({ isWritten }) => isWritten));
 
   const overwritten = new Set(hostReaders.flatMap((reader) => [...reader.overwritten]));
   const isAbsent = ({ file, key }: Setting, readers: readonly Reader[]) =>
     readers.some((reader) => reader.files.has(file) && !reader.overwritten.has(key));
   const candidates = [
-    ...written(hostReaders),
-    ...written(clusterReaders).filter(
+    ...settingsFromFiles(hostReaders),
+    ...settingsFromFiles(clusterReaders).filter(
       (setting) => overwritten.has(setting.key) && !isAbsent(setting, hostReaders),
     ),
     ...hostReaders.flatMap(({ settings }) =>
@@ -119,7 +119,7 @@ function settingsOf(hostReaders: readonly Reader[], clusterReaders: readonly Rea
   return groupBy(candidates, ({ file, key }) => `${file} ${key}`).map((group) => group[0]!);
 }
 
-function renamed(value: string, from: string, to: string): string {
+function withHostRenamed(value: string, from: string, to: string): string {
   const names = [from, shortName(from)].map((name) => name.replace(/[.]/g, '\\.'));
   return value.replace(new RegExp(`(?<![\\w.-])(${names.join('|')})(?![\\w.-])`, 'g'), to);
 }
@@ -132,7 +132,8 @@ function isHostSpecific({ key, value }: Setting, host: string, queried: Settings
     ([otherHost, settings]) =>
       otherHost !== host &&
       settings.some(
-        (setting) => setting.key === key && setting.value === renamed(value, host, otherHost),
+        (setting) =>
+          setting.key === key && setting.value === withHostRenamed(value, host, otherHost),
       ),
   );
 }
@@ -174,7 +175,7 @@ function deviatingHosts({ file, key }: Setting, peers: readonly Reader[]): strin
 
   const groups = groupBy(comparable, valueOn).sort((a, b) => b.length - a.length);
   const valuesWithoutHost = new Set(
-    comparable.map((reader) => renamed(valueOn(reader), reader.host, '')),
+    comparable.map((reader) => withHostRenamed(valueOn(reader), reader.host, '')),
   );
   if (groups.length < 2 || valuesWithoutHost.size < 2) return [];
 
@@ -229,9 +230,9 @@ function unfilledKeys(daemons: readonly FoundDaemon[], systems: PluginCatalog): 
   const names = unique(
     publishedKeys.filter((key) => lacksValue(key, systems)).map(({ key }) => key),
   );
-  const open = names.filter((name) => !isFilled(name));
-  if (open.length === 0) return [];
-  const statement = assume('unfilled-properties', { keys: open });
+  const unfilledNames = names.filter((name) => !isFilled(name));
+  if (unfilledNames.length === 0) return [];
+  const statement = assume('unfilled-properties', { keys: unfilledNames });
   return [
     { ...statement, supply: 'their values, in the files that `quorate init --conf URL` writes' },
   ];
@@ -254,7 +255,7 @@ function filesOf(settings: SettingsByHost, systems: PluginCatalog): ConfFile[] {
     return systems.parseUnchecked([{ name, text: systems.formatFile(name, keys) }]);
   });
 
-  const reducer = new ConfFileRedactor(
+  const redactor = new ConfFileRedactor(
     [{ registry: systems.registry, model: { hosts, plugins: [] } }],
     new Secrets(),
     '',
@@ -262,7 +263,7 @@ function filesOf(settings: SettingsByHost, systems: PluginCatalog): ConfFile[] {
 
   return versions.map((version, at) => {
     const { name } = version[0]!;
-    const text = reducer.redactPlan(name, hosts[at]!.conf[name]);
+    const text = redactor.redactPlan(name, hosts[at]!.conf[name]);
     return { name, text, hosts: version.map(({ host }) => host), edit: () => CANNOT_PATCH };
   });
 }

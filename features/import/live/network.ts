@@ -157,9 +157,9 @@ async function readBody(response: IncomingMessage): Promise<string> {
     throw error instanceof Unanswered ? error : new Unanswered('cut');
   });
   // Some proxies compress although nobody asked.
-  const isPacked = response.headers['content-encoding'] === 'gzip';
+  const isCompressed = response.headers['content-encoding'] === 'gzip';
   const maxOutputLength = SIZE_LIMITS.pageBytes.most;
-  return (isPacked ? gunzipSync(body, { maxOutputLength }) : body).toString();
+  return (isCompressed ? gunzipSync(body, { maxOutputLength }) : body).toString();
 }
 
 async function askZooKeeper(
@@ -181,11 +181,11 @@ async function askZooKeeper(
   return znodeAnswer(question, await readAll(socket, () => socket.write(requests)));
 }
 
-async function readAll(stream: AsyncIterable<Buffer>, onFirst = () => {}): Promise<Buffer> {
+async function readAll(stream: AsyncIterable<Buffer>, onFirstChunk = () => {}): Promise<Buffer> {
   const chunks: Buffer[] = [];
   let bytes = 0;
   for await (const chunk of stream) {
-    if (chunks.push(chunk) === 1) onFirst();
+    if (chunks.push(chunk) === 1) onFirstChunk();
     bytes += chunk.length;
     if (bytes > SIZE_LIMITS.pageBytes.most) throw new Unanswered('too-large');
   }

@@ -73,11 +73,11 @@ function deadWorkers({ daemons }: Survey, systems: PluginCatalog): Assumption[] 
 
 /** Notes the workers that no master has listed, as when only a standby answers. */
 function unlistedWorkers(daemons: readonly FoundDaemon[], systems: PluginCatalog): Assumption[] {
-  const has = (role: string) => daemons.some((daemon) => daemon.role === role);
+  const hasRole = (role: string) => daemons.some((daemon) => daemon.role === role);
   const isListed = (role: string) => daemons.some((daemon) => daemon.role === role && daemon.state);
   return systems.plugins
     .flatMap(({ service }) =>
-      Object.keys(service?.masters ?? {}).some(has) ? (service?.workers ?? []) : [],
+      Object.keys(service?.masters ?? {}).some(hasRole) ? (service?.workers ?? []) : [],
     )
     .filter((role) => !isListed(role))
     .map((role) => ({
@@ -152,10 +152,10 @@ function unqueriedDaemons(peers: readonly FoundDaemon[], systems: PluginCatalog)
 
 /** The role of these daemons, and those without pages on their hosts, such as a failover controller. */
 function withCompanions(group: readonly FoundDaemon[], running: readonly FoundDaemon[]): string[] {
-  const beside = running.filter(
+  const companions = running.filter(
     (other) => !other.address && group.some(({ host }) => host === other.host),
   );
-  return unique([...group, ...beside].map(({ role }) => role));
+  return unique([...group, ...companions].map(({ role }) => role));
 }
 
 /** Returns an assumption for each HA group that has no active or no standby master, unlike its simulation. */

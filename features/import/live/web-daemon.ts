@@ -14,11 +14,16 @@ import type { PluginCatalog } from '../systems.ts';
 import { withVariablesFilled } from './variables.ts';
 
 export const WEB_QUESTIONS = ['/conf', '/jmx'].map((text) => ({ kind: 'page', text }) as const);
-const RUNTIME = 'java.lang:type=Runtime';
+const RUNTIME_BEAN = 'java.lang:type=Runtime';
 /** Matches `NaN` and `Infinity` as values. Hadoop prints them although they are invalid JSON, so they become `null`. */
-const NO_NUMBER = /([:[,]\s*)(?:NaN|-?Infinity)(?=\s*[,\]}])/g;
+const NON_FINITE_NUMBER = /([:[,]\s*)(?:NaN|-?Infinity)(?=\s*[,\]}])/g;
 /** Failures that suggest a wrong base path, so that the parent path is worth trying. */
-const ELSEWHERE: readonly NoAnswer['failure'][] = ['missing', 'web-page', 'invalid', 'status'];
+const WRONG_PATH_FAILURES: readonly NoAnswer['failure'][] = [
+  'missing',
+  'web-page',
+  'invalid',
+  'status',
+];
 const MAX_PATH_SEGMENTS = 8;
 
 type Candidate = readonly [role: string, hints: PublishedHints];
@@ -35,7 +40,7 @@ export async function findPages(given: DaemonAddress, ask: Ask): Promise<DaemonA
     const address = { ...given, path: segments.slice(0, count).join('/') || undefined };
     const keys = await readKeys(address, ask);
     if (!('failure' in keys)) return address;
-    if (ELSEWHERE.includes(keys.failure)) continue;
+    if (WRONG_PATH_FAILURES.includes(keys.failure)) continue;
     // A server may ask for a login even at a wrong path, so keep trying then. After any other failure, a retry would
     // only wait again, or count as another failed login.
     if (keys.failure !== 'login' && keys.failure !== 'redirect') return address;
@@ -52,8 +57,8 @@ export async function readWebDaemon(
   systems: PluginCatalog,
   expected?: string,
 ): Promise<DaemonReport | NoAnswer> {
-  const written = await readKeys(address, ask);
-  if ('failure' in written) return written;
+  const rawKeys = await readKeys(address, ask);
+  if ('failure' in rawKeys) return rawKeys;
 
   const candidates = systems.hints
     .flatMap(({ daemons = {} }) => Object.entries(daemons))
@@ -66,7 +71,9 @@ export async function readWebDaemon(
   const bean = (part: string) =>
     identified.beans.find(({ name }) => String(name).includes(part)) ?? {};
   try {
-    const keys = await withVariablesFilled(written, bean(RUNTIME), (page) => ask(address, page));
+    const keys = await withVariablesFilled(rawKeys, bean(RUNTIME_BEAN), (page) =>
+      ask(address, page),
+    );
     const values = Object.fromEntries(keys.map(({ key, value }) => [key, value]));
     const name = 'core-site.xml';
     const plan = {
@@ -122,7 +129,7 @@ async function identify(
     }
     if (beans.length === 0) continue;
 
-    for (const query of [...furtherBeans, RUNTIME]) {
+    for (const query of [...furtherBeans, RUNTIME_BEAN]) {
       const more = await readBeans(address, ask, query);
       if ('failure' in more) return more;
       beans.push(...more);
@@ -150,7 +157,9 @@ async function readBeans(
   // Apply the query here too, since a saved page contains all beans.
   const wanted = new RegExp(`^${query.replaceAll('.', '\\.').replaceAll('*', '.*')}$`);
   try {
-    const { beans } = JSON.parse(page.replace(NO_NUMBER, '$1null')) as { beans: PublishedBean[] };
+    const { beans } = JSON.parse(page.replace(NON_FINITE_NUMBER, '$1null')) as {
+      beans: PublishedBean[];
+    };
     return beans.filter(({ name }) => wanted.test(String(name)));
   } catch {
     return unreadable(page, '`/jmx` is not a complete list of beans');

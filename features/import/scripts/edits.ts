@@ -12,7 +12,7 @@ const PREFIXES =
 export const IN_CONTAINER = String.raw`(?:docker|podman|kubectl)\b[^\n;&|]*? exec +(?:(?:-[uewnc]|--user|--env|--workdir) +\S+ +|-\S+ +)*([^\s-]\S*) +(?:-- +)?`;
 const BY_SSH = String.raw`ssh +(?:-[ilop] +\S+ +|-\S+ +)*[^\s-]\S* +`;
 /** The prefix of a command that runs in a container or over SSH. It also reduces `docker cp` to `cp`. */
-const ELSEWHERE = new RegExp(`^(?:${IN_CONTAINER}|${BY_SSH}|(?:docker|kubectl) +(?=cp ))["']?`);
+const REMOTE_PREFIX = new RegExp(`^(?:${IN_CONTAINER}|${BY_SSH}|(?:docker|kubectl) +(?=cp ))["']?`);
 /** Commands that only mention a file: the usual names of functions that print, and the making of a ConfigMap. */
 const MENTIONS = /^((log|print)(_\w+)?|info|warn|error|die|kubectl .*create (configmap|cm)) /;
 /** Commands that change no text of a file that they are given. */
@@ -39,21 +39,23 @@ export function editedFile(
   systems: PluginCatalog,
   isReplaced: (file: string, laterCommands: readonly string[]) => boolean = () => false,
 ): string | undefined {
-  const keyed = [...systems.files.keys()].filter((name) => systems.hasKeys(name));
-  const names = [...keyed, ...systems.otherNames.keys()].join('|').replaceAll('.', '\\.');
+  const filesWithKeys = [...systems.files.keys()].filter((name) => systems.hasKeys(name));
+  const names = [...filesWithKeys, ...systems.otherNames.keys()].join('|').replaceAll('.', '\\.');
   // A known file name or `${NAME}-site.xml`. It matches in `zoo.cfg.dynamic`, but not in `zoo.cfg.bak`.
-  const pattern = new RegExp(`(?:${names}|\\$\\{?\\w+\\}?-site\\.xml)(?![\\w-]|\\.(?!dynamic))`);
+  const confFileName = new RegExp(
+    `(?:${names}|\\$\\{?\\w+\\}?-site\\.xml)(?![\\w-]|\\.(?!dynamic))`,
+  );
 
   /** Variables whose value is the path of such a file. */
-  const paths = new Map<string, string>();
+  const fileByVariable = new Map<string, string>();
   const fileIn = (text: string) =>
-    pattern.exec(text)?.[0] ??
-    [...text.matchAll(/\$\{?(\w+)/g)].flatMap(([, name = '']) => paths.get(name) ?? [])[0];
+    confFileName.exec(text)?.[0] ??
+    [...text.matchAll(/\$\{?(\w+)/g)].flatMap(([, name = '']) => fileByVariable.get(name) ?? [])[0];
   const commands = splitCommands(systems.withoutKnownEdits(plainScript(script)));
   for (const command of commands) {
     for (const [, name = '', value = ''] of command.matchAll(ASSIGNMENT)) {
       const file = COMMAND_SUBSTITUTION.test(value) ? undefined : fileIn(value);
-      if (file) paths.set(name, file);
+      if (file) fileByVariable.set(name, file);
     }
   }
 
@@ -63,7 +65,7 @@ export function editedFile(
     const key = SETS_KEY.map((shape) => shape.exec(command)?.at(-1)).find(Boolean);
     if (key && systems.hasKeys(file) && !systems.isSimulated(file, key)) return false;
     // One command may name several files.
-    const files = command.match(new RegExp(pattern, 'g')) ?? [file];
+    const files = command.match(new RegExp(confFileName, 'g')) ?? [file];
     return !files.every((name) => isReplaced(name, commands.slice(at + 1)));
   });
   return edit && fileIn(edit);
@@ -74,7 +76,7 @@ function splitCommands(script: string): string[] {
   const commands = script.match(SIMPLE_COMMAND) ?? [];
   return commands
     .map((command) =>
-      command.trim().replace(PREFIXES, '').replace(ELSEWHERE, '').replace(PREFIXES, ''),
+      command.trim().replace(PREFIXES, '').replace(REMOTE_PREFIX, '').replace(PREFIXES, ''),
     )
     .flatMap(asPlainCommands)
     .map((command) => command.replace(PREFIXES, ''));

@@ -21,7 +21,7 @@ const SET_BY_SHELL =
   /^(HOSTNAME|HOME|PATH|PWD|IFS|RANDOM|SECONDS|LINENO|OPT(ARG|IND)|BASH\w*|FUNCNAME|PIPESTATUS|REPLY|E?UID|NF)$/;
 const MAY_WRITE_FILES = /\b(cp|mv|ln|tee)\b|>/;
 /** Dummy content for a file that the real image may contain. See `dependenceOnImageFiles`. */
-const OF_THE_IMAGE = '# a line of the image\n';
+const DUMMY_IMAGE_CONTENT = '# a line of the image\n';
 const VARIABLE_ASSIGNMENT = /(?<![\w$.-])([A-Z]\w*)=/g;
 const VARIABLE_WITHOUT_DEFAULT = /\$\{?([A-Z_][A-Z\d_]*)\b(?!:?[-=+])/g;
 
@@ -120,9 +120,9 @@ async function runChecked(
 ): Promise<SandboxOutcome | Obstacle> {
   const script = plainScript(scriptOf(container));
   const isKnownImage = systems.imageLayout(container.image) !== undefined;
-  const [, asking] = ASKS_OTHER_HOSTS.exec(script) ?? [];
+  const [, networkCommand] = ASKS_OTHER_HOSTS.exec(script) ?? [];
   if (editedFile(container.hooks, systems)) return { obstacle: assume('has-hooks') };
-  if (asking) return { obstacle: assume('asks-other-hosts', { command: asking }) };
+  if (networkCommand) return { obstacle: assume('asks-other-hosts', { command: networkCommand }) };
   if (!isKnownImage && !container.replacesEntrypoint)
     return { obstacle: assume('entry-point-first') };
 
@@ -158,11 +158,11 @@ async function dependenceOnImageFiles(
 
   const files = new Map([
     ...sandbox.files,
-    ...created.map((path) => [path, OF_THE_IMAGE] as const),
+    ...created.map((path) => [path, DUMMY_IMAGE_CONTENT] as const),
   ]);
-  const again = await runInSandbox({ ...sandbox, files });
+  const secondRun = await runInSandbox({ ...sandbox, files });
   const kept = created.find(
-    (path) => 'obstacle' in again || again.files.get(path) !== outcome.files.get(path),
+    (path) => 'obstacle' in secondRun || secondRun.files.get(path) !== outcome.files.get(path),
   );
   if (!kept) return undefined;
 

@@ -50,8 +50,8 @@ export interface Obstacle {
 }
 
 /** The sandbox's own files. No real container has this directory, so they cannot clash with the user's. */
-const OWN = '/quorate';
-export const SANDBOX_BIN = `${OWN}/bin`;
+const SANDBOX_DIRECTORY = '/quorate';
+export const SANDBOX_BIN = `${SANDBOX_DIRECTORY}/bin`;
 const PATH = `${SANDBOX_BIN}:/usr/local/bin:/usr/bin:/bin`;
 /** A value continues over further lines, up to an empty line or the next `NAME=`. */
 const ENV_OUTPUT_ENTRY = /^([\w.-]+)=(.*(?:\n(?![\w.-]+=|$).*)*)/gm;
@@ -63,13 +63,13 @@ const WITHOUT_EFFECT = ['chown', 'chgrp', 'service', '/etc/init.d/ssh', '/usr/sb
  */
 const LAUNCHER = `#!/bin/bash
 case "$*" in *-format*|*-bootstrap*|*-initialize*) exit 0;; esac
-env > ${OWN}/variables
-printf '%s\\n' "$@" > ${OWN}/args
+env > ${SANDBOX_DIRECTORY}/variables
+printf '%s\\n' "$@" > ${SANDBOX_DIRECTORY}/args
 sleep 1000
 `;
 
 export async function runInSandbox(sandbox: Sandbox): Promise<SandboxOutcome | Obstacle> {
-  const result = await play([
+  const result = await runTimeline([
     { host: 'container', run: startLine(sandbox) },
     { wait: '2m' },
     { host: 'container', run: listingLine(sandbox), exit: 'any' },
@@ -77,7 +77,7 @@ export async function runInSandbox(sandbox: Sandbox): Promise<SandboxOutcome | O
   const files = parseListing(result);
 
   const [lacks = '', exit, args, variables = ''] = ['lacks', 'exit', 'args', 'variables'].map(
-    (name) => files.get(`${OWN}/${name}`),
+    (name) => files.get(`${SANDBOX_DIRECTORY}/${name}`),
   );
   const assignments = [...variables.matchAll(ENV_OUTPUT_ENTRY)];
   const caveat = result.caveats?.find(canAffectFiles);
@@ -87,7 +87,7 @@ export async function runInSandbox(sandbox: Sandbox): Promise<SandboxOutcome | O
   if (obstacle) return obstacle;
 
   return {
-    files: new Map([...files].filter(([path]) => !path.includes(`${OWN}/`))),
+    files: new Map([...files].filter(([path]) => !path.includes(`${SANDBOX_DIRECTORY}/`))),
     ...(args !== undefined && {
       launch: {
         args: args.split('\n'),
@@ -131,12 +131,12 @@ function startLine({
   directories,
   launchers,
 }: Sandbox): string {
-  const full = domain ? `${hostName}.${domain}` : hostName;
-  const answers = `-d|--domain) echo ${argvToShellLine([domain ?? ''])};; -f|--fqdn) echo ${argvToShellLine([full])};; *) echo ${argvToShellLine([hostName])};;`;
+  const qualifiedName = domain ? `${hostName}.${domain}` : hostName;
+  const hostnameCases = `-d|--domain) echo ${argvToShellLine([domain ?? ''])};; -f|--fqdn) echo ${argvToShellLine([qualifiedName])};; *) echo ${argvToShellLine([hostName])};;`;
   const sandboxFiles = new Map([
     ...launchers.map((path) => [path, LAUNCHER] as const),
     // A container's address is its name, as everywhere in an import.
-    [`${SANDBOX_BIN}/hostname`, `#!/bin/bash\ncase "$1" in ${answers} esac\n`],
+    [`${SANDBOX_BIN}/hostname`, `#!/bin/bash\ncase "$1" in ${hostnameCases} esac\n`],
     ...WITHOUT_EFFECT.map((path) => [posix.resolve(SANDBOX_BIN, path), '#!/bin/bash\n'] as const),
     ...['gosu', 'su-exec'].map(
       (name) => [`${SANDBOX_BIN}/${name}`, '#!/bin/bash\nshift\nexec "$@"\n'] as const,
@@ -155,8 +155,8 @@ function startLine({
   ];
 
   sandboxFiles.set(
-    `${OWN}/start`,
-    `cd /; touch ${LACKS_FILE}; chmod 666 ${LACKS_FILE}\n${argvToShellLine(argv)} </dev/null >/dev/null 2>&1\necho $? >${OWN}/exit\n`,
+    `${SANDBOX_DIRECTORY}/start`,
+    `cd /; touch ${LACKS_FILE}; chmod 666 ${LACKS_FILE}\n${argvToShellLine(argv)} </dev/null >/dev/null 2>&1\necho $? >${SANDBOX_DIRECTORY}/exit\n`,
   );
 
   const parents = [...sandboxFiles.keys()].map((path) => posix.dirname(path));
@@ -168,12 +168,12 @@ function startLine({
     argvToShellLine(['chmod', '+x', ...sandboxFiles.keys()]),
   ];
   // In Base64, so that nothing in the user's text is taken for a placeholder of the scenario language.
-  return `echo '${toBase64(setup.join('\n'))}' | base64 -d | bash; bash ${OWN}/start &`;
+  return `echo '${toBase64(setup.join('\n'))}' | base64 -d | bash; bash ${SANDBOX_DIRECTORY}/start &`;
 }
 
 function listingLine({ keep }: Sandbox): string {
   const finds = [
-    argvToShellLine(['find', OWN, ...keep.directories, '-type', 'f']),
+    argvToShellLine(['find', SANDBOX_DIRECTORY, ...keep.directories, '-type', 'f']),
     ...keep.names.map((name) => argvToShellLine(['find', '/', '-type', 'f', '-name', name])),
   ];
   return `{ ${finds.join('; ')}; } | while read -r path; do echo "$path:$(base64 -w0 "$path")"; done`;
@@ -195,7 +195,7 @@ function toBase64(text: string): string {
   return Buffer.from(text).toString('base64');
 }
 
-async function play(timeline: readonly object[]): Promise<ScenarioResult> {
+async function runTimeline(timeline: readonly object[]): Promise<ScenarioResult> {
   const scenario = {
     name: 'start script',
     cluster: { hosts: ['container'] },

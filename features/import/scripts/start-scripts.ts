@@ -26,7 +26,7 @@ import { assume } from './wordings.ts';
 /** The maximum number of hosts whose scripts are run. Each costs one or two simulations. */
 const MAX_RUNS = 50;
 /** Names of containers that prepare the volumes of others. */
-const PREPARES = /init|setup|config/i;
+const SETUP_CONTAINER_NAME = /init|setup|config/i;
 const SUPPLY =
   'the URL of the running cluster instead, or a directory with only the configuration files of running hosts';
 
@@ -45,55 +45,59 @@ export async function withStartScripts(
     ...supervisedDaemons(input, systems, reading),
   ];
 
-  const ran: string[] = [];
+  const hostsWithScriptRun: string[] = [];
   const documents = [...(reading.documents ?? [])];
 
   /** The services whose script could not be run. Their other replicas are not tried. */
-  const stuck = new Set<string>();
+  const blockedServices = new Set<string>();
   let runs = 0;
   for (const machine of reading.machines ?? []) {
     const { name, start } = machine;
     if (!start) continue;
 
     const [file] = start.containers.flatMap((container) => writtenFile(container, systems) ?? []);
-    if (!file || !affectsDaemons(machine, copies) || stuck.has(start.owner)) continue;
+    if (!file || !affectsDaemons(machine, copies) || blockedServices.has(start.owner)) continue;
 
     const outcome =
       runs++ < MAX_RUNS
         ? await runContainers(name, start, systems)
         : { obstacle: assume('too-many-scripts', { limit: MAX_RUNS }) };
     if ('obstacle' in outcome) {
-      stuck.add(start.owner);
+      blockedServices.add(start.owner);
       assumptions.push(scriptNotRun(machine, file, outcome));
       continue;
     }
 
-    ran.push(name);
+    hostsWithScriptRun.push(name);
     documents.push(...start.containers.flatMap((container) => inputsOf(container, input)));
     copies = [...withoutHost(copies, name, outcome.copies), ...outcome.copies];
     for (const [fileName, text] of outcome.texts) texts.set(fileName, text);
   }
 
-  if (ran.length > 0) assumptions.push(stated(assume('start-scripts-run', { hosts: ran })));
+  if (hostsWithScriptRun.length > 0)
+    assumptions.push(stated(assume('start-scripts-run', { hosts: hostsWithScriptRun })));
   return withExecutedDaemons(input, systems, { ...reading, copies, documents, texts, assumptions });
 }
 
 /** The user's files that a container mounts: its configuration, and those that its script names. */
 function inputsOf(container: StartedContainer, input: ImportInput): string[] {
   const script = scriptOf(container);
-  const named = new Set<string | undefined>();
+  const namedTexts = new Set<string | undefined>();
   const origins: (string | undefined)[] = [];
   for (const { target, texts, files = [] } of container.mounts) {
     origins.push(...files.map(({ copy }) => copy.origin));
     for (const [path, text] of texts?.() ?? [])
-      if (script.includes(posix.basename(path || target))) named.add(text);
+      if (script.includes(posix.basename(path || target))) namedTexts.add(text);
   }
-  return [...compact(origins), ...input.readPaths.filter((path) => named.has(input.text(path)))];
+  return [
+    ...compact(origins),
+    ...input.readPaths.filter((path) => namedTexts.has(input.text(path))),
+  ];
 }
 
 function affectsDaemons(machine: SourceHost, copies: readonly ConfFile[]): boolean {
   const hasConfFiles = copies.some(({ hosts }) => hosts?.includes(machine.name));
-  return mayRunDaemon(machine) || hasConfFiles || PREPARES.test(machine.name);
+  return mayRunDaemon(machine) || hasConfFiles || SETUP_CONTAINER_NAME.test(machine.name);
 }
 
 /** @param file the first configuration file that the host's script writes */

@@ -170,7 +170,7 @@ function nameOf(value: DocumentNode): string {
 /** Finds the cluster templates with the host groups of this blueprint. Those that name it come first. */
 function templatesOf(blueprint: DocumentNode, documents: readonly DocumentNode[]): DocumentNode[] {
   const names = blueprint.get('host_groups').items.map(nameOf);
-  const fitting = documents.filter((document) => {
+  const templates = documents.filter((document) => {
     const groups = document.get('host_groups').items;
     return (
       groups.every((group) => names.includes(nameOf(group))) &&
@@ -178,8 +178,8 @@ function templatesOf(blueprint: DocumentNode, documents: readonly DocumentNode[]
     );
   });
   const name = blueprint.get('Blueprints', 'blueprint_name').text;
-  const naming = fitting.filter((value) => value.get('blueprint').text === name);
-  return [...new Set([...naming, ...fitting])];
+  const namingBlueprint = templates.filter((value) => value.get('blueprint').text === name);
+  return [...new Set([...namingBlueprint, ...templates])];
 }
 
 function machinesOf(

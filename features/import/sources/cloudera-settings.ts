@@ -22,7 +22,7 @@ export class Settings {
   readonly #declared: ReadonlyMap<string, { file: string; key: string }>;
   readonly #variables: ReadonlyMap<string | undefined, string | undefined>;
   /** Caches the parsed keys of each service and group, since many hosts share them. */
-  readonly #read = new Map<DocumentNode, { plain: Key[]; valves: Key[] }>();
+  readonly #keysByOwner = new Map<DocumentNode, { plain: Key[]; valves: Key[] }>();
 
   constructor(
     root: DocumentNode,
@@ -62,37 +62,37 @@ export class Settings {
   }
 
   #keysOf(owner: DocumentNode): { plain: Key[]; valves: Key[] } {
-    const cached = this.#read.get(owner);
+    const cached = this.#keysByOwner.get(owner);
     if (cached) return cached;
 
     const keys = { plain: [] as Key[], valves: [] as Key[] };
-    const lists = [['serviceConfigs'], ['configs'], ['config', 'items'], ['items']];
-    for (const setting of lists.flatMap((path) => owner.get(...path).items)) {
+    const settingListPaths = [['serviceConfigs'], ['configs'], ['config', 'items'], ['items']];
+    for (const setting of settingListPaths.flatMap((path) => owner.get(...path).items)) {
       const name = setting.get('name').text ?? '';
       const value = this.#valueOf(setting);
       const at = () => setting.at();
       const key =
         this.#declared.get(normalize(name)) ??
         this.#declared.get(normalize(name.replace(/_list$/, '')));
-      const inValve =
-        value !== undefined && name.endsWith('safety_valve') ? this.#inValve(name, value) : [];
-      keys.valves.push(...inValve.map((valveKey) => ({ ...valveKey, at })));
+      const valveKeys =
+        value !== undefined && name.endsWith('safety_valve') ? this.#parseValve(name, value) : [];
+      keys.valves.push(...valveKeys.map((valveKey) => ({ ...valveKey, at })));
 
       if (key && value !== undefined)
         keys.plain.push(...this.#asProperty(name, { ...key, value, at }));
-      else if (inValve.length === 0 && !setting.has('ref')) this.unread.add(name);
+      else if (valveKeys.length === 0 && !setting.has('ref')) this.unread.add(name);
     }
 
-    this.#read.set(owner, keys);
+    this.#keysByOwner.set(owner, keys);
     return keys;
   }
 
   /** Returns the value of a setting, or undefined if it is an unfilled template variable. */
   #valueOf(setting: DocumentNode): string | undefined {
     const variable = setting.get('variable').text;
-    const written =
+    const template =
       variable === undefined ? setting.get('value').text : this.#variables.get(variable);
-    const value = written?.replace(
+    const value = template?.replace(
       TEMPLATE_VARIABLE,
       (reference, name) => this.#variables.get(name) ?? reference,
     );
@@ -100,26 +100,26 @@ export class Settings {
   }
 
   /** Parses a safety valve's keys. Each goes to the file that declares it, or else to the file the valve names. */
-  #inValve(valve: string, text: string): Key[] {
+  #parseValve(valve: string, text: string): Key[] {
     const { systems } = this;
     const files = [...systems.files];
     const isXml = text.includes('<property');
     const format = isXml ? 'hadoop-xml' : 'properties';
-    const [reader] =
+    const [parseAsFile] =
       files.find(
         ([name, file]) =>
           file.format === format && (isXml || valve.startsWith(name.split('.')[0]!)),
       ) ?? [];
-    if (reader === undefined || valve.includes('_env_')) return [];
+    if (parseAsFile === undefined || valve.includes('_env_')) return [];
 
-    const named = files.find(([name]) =>
+    const fileNamedByValve = files.find(([name]) =>
       normalize(valve).includes(normalize(name.replace(/\.\w+$/, ''))),
     )?.[0];
 
     return systems
-      .keysIn(reader, isXml ? `<configuration>${text}</configuration>` : text)
+      .keysIn(parseAsFile, isXml ? `<configuration>${text}</configuration>` : text)
       .flatMap(({ key, value }) => {
-        const file = isXml ? (systems.fileOf(key) ?? named) : reader;
+        const file = isXml ? (systems.fileOf(key) ?? fileNamedByValve) : parseAsFile;
         if (file === undefined) this.unread.add(key);
         return file === undefined ? [] : { file, key, value };
       });

@@ -73,12 +73,13 @@ export class ComposeContainer {
 
       if (input.readRequired(named.path) === undefined && item.get('required').text !== 'false')
         this.missing.push({ field: 'env_file', path: named.text ?? '', named });
-      const outer = (name: string) => named.scope.lookup(name) ?? environment.get(name)?.value;
+      const lookUpOutsideFile = (name: string) =>
+        named.scope.lookup(name) ?? environment.get(name)?.value;
       this.model.envFiles.add(named.path);
 
       const isRaw = item.get('format').text === 'raw';
       const options = { earlier, isRaw, unset };
-      for (const [name, variable] of readEnvFile(input, named.path, outer, options)) {
+      for (const [name, variable] of readEnvFile(input, named.path, lookUpOutsideFile, options)) {
         variables.set(name, variable);
         earlier.set(name, variable.value);
       }
@@ -110,11 +111,11 @@ export class ComposeContainer {
 
     // `volumes_from` inherits only volumes.
     if (chain.length > 0) return [...inherited, ...volumes];
-    const empty = service.get('tmpfs').texts.map((text) => ({ target: text.split(':')[0]! }));
+    const tmpfsMounts = service.get('tmpfs').texts.map((text) => ({ target: text.split(':')[0]! }));
     const granted = ['configs', 'secrets'].flatMap((kind) =>
-      service.get(kind).items.map((grant) => this.#granted(kind, grant)),
+      service.get(kind).items.map((grant) => this.#grantedMount(kind, grant)),
     );
-    return [...inherited, ...volumes, ...empty, ...granted];
+    return [...inherited, ...volumes, ...tmpfsMounts, ...granted];
   }
 
   /**
@@ -129,33 +130,33 @@ export class ComposeContainer {
     if (target === undefined) return { target: source };
 
     const isBind = volume.isMap ? volume.get('type').text === 'bind' : HOST_PATH.test(source);
-    const bound = resolve(volume.scope.directory, source.replaceAll('\\', '/'));
-    if (isBind) return this.#bound(bound, target, volume);
+    const sourcePath = resolve(volume.scope.directory, source.replaceAll('\\', '/'));
+    if (isBind) return this.#bindMount(sourcePath, target, volume);
 
     const options = this.model.root.get('volumes', source, 'driver_opts');
     if (!options.get('o').text?.includes('bind') || !options.get('device').exists)
       return { target };
 
     const path = join(options.get('device').path, volume.get('volume', 'subpath').text ?? '');
-    return this.#bound(path, target, volume);
+    return this.#bindMount(path, target, volume);
   }
 
   /** Returns the mount for an item of `configs` or `secrets`. */
-  #granted(kind: string, grant: ComposeField): Mount {
+  #grantedMount(kind: string, grant: ComposeField): Mount {
     const source = grant.text ?? grant.get('source').text ?? '';
     const directory = kind === 'secrets' ? '/run/secrets' : '/';
     const target = posix.resolve(directory, grant.get('target').text ?? source);
     const name = this.systems.declaredName(basename(target));
     const declared = this.model.root.get(kind, source);
     if (declared.get('file').exists)
-      return this.#bound(declared.get('file').path, target, grant, kind);
+      return this.#bindMount(declared.get('file').path, target, grant, kind);
     if (!this.systems.files.has(name)) return { target };
-    const copy = this.#inline(name, declared);
+    const copy = this.#inlineFile(name, declared);
     if (!copy) this.missing.push({ field: kind, path: source, named: grant, isExternal: true });
     return { target, files: copy ? [{ path: '', copy }] : [] };
   }
 
-  #inline(name: string, declared: ComposeField): ConfFile | undefined {
+  #inlineFile(name: string, declared: ComposeField): ConfFile | undefined {
     const variable = declared.get('environment').text;
     if (variable !== undefined) {
       const text = declared.scope.lookup(variable);
@@ -179,7 +180,7 @@ export class ComposeContainer {
   }
 
   /** Reads a bind mount. */
-  #bound(path: string, target: string, named: ComposeField, field = 'volumes'): Mount {
+  #bindMount(path: string, target: string, named: ComposeField, field = 'volumes'): Mount {
     const { input } = this.model;
     const kind = DISK_FILES.kindOf(path);
     if (kind === 'directory') return this.#boundDirectory(path, target);
@@ -229,12 +230,12 @@ export class ComposeContainer {
   }
 
   /** Reads the scripts, templates and configuration files of a mount, which may also have data. */
-  #texts(top: string, paths: readonly string[]): Map<string, string> {
-    const wanted = paths.filter((path) => path === top || SCRIPT_OR_CONF_FILE.test(path));
+  #texts(mountSource: string, paths: readonly string[]): Map<string, string> {
+    const wanted = paths.filter((path) => path === mountSource || SCRIPT_OR_CONF_FILE.test(path));
     return new Map(
       wanted.flatMap((path) => {
         const text = this.model.input.text(path);
-        return text === undefined ? [] : [[pathInMount(top, path), text]];
+        return text === undefined ? [] : [[pathInMount(mountSource, path), text]];
       }),
     );
   }

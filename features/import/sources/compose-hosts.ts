@@ -21,19 +21,19 @@ export function machinesByService(
   copies: readonly ConfFile[],
   systems: PluginCatalog,
 ): Map<Service, SourceHost[]> {
-  const written = copies.map(({ text }) => text).join();
+  const confText = copies.map(({ text }) => text).join();
   const machines = new Map(
-    services.map((service) => [service, machinesOf(model, service, written, systems)]),
+    services.map((service) => [service, machinesOf(model, service, confText, systems)]),
   );
   shareHosts(model, machines);
   return machines;
 }
 
-/** @param written the texts of all configuration files */
+/** @param confText the texts of all configuration files */
 function machinesOf(
   model: ComposeModel,
   service: Service,
-  written: string,
+  confText: string,
   systems: PluginCatalog,
 ): SourceHost[] {
   const { field, container, daemons } = service;
@@ -60,16 +60,16 @@ function machinesOf(
   };
 
   // The name that Compose generates for a container. Compose v1 joined the parts with `_` instead of `-`.
-  const generated = (number: number) =>
+  const generatedAliases = (number: number) =>
     ['-', '_']
-      .map((mark) => [model.name, service.name, number].join(mark))
-      .filter((alias) => written.includes(alias));
+      .map((separator) => [model.name, service.name, number].join(separator))
+      .filter((alias) => confText.includes(alias));
 
   if (count !== 1) {
     return replicaNames(name, count, 1).map((replica, at) => ({
       ...common,
       name: replica,
-      aliases: [name, ...aliases, ...generated(at + 1)],
+      aliases: [name, ...aliases, ...generatedAliases(at + 1)],
     }));
   }
 
@@ -77,28 +77,30 @@ function machinesOf(
   const hostName = name.includes('_')
     ? (aliases.find((alias) => !alias.includes('_')) ?? name)
     : name;
-  const hostAliases = [name, ...aliases, ...generated(1)].filter((alias) => alias !== hostName);
+  const hostAliases = [name, ...aliases, ...generatedAliases(1)].filter(
+    (alias) => alias !== hostName,
+  );
   return [{ ...common, name: hostName, aliases: hostAliases, address }];
 }
 
 /** Merges services that share a network namespace, with another service or with the host, into one host. */
 function shareHosts(model: ComposeModel, machines: Map<Service, SourceHost[]>): void {
   const services = [...machines.keys()];
-  const onMachine = services.filter(
+  const onHostNetwork = services.filter(
     (service) => networkMode(service.field).text === 'host' && hasDaemon(service),
   );
-  const roles = onMachine.flatMap(({ daemons }) => [
+  const roles = onHostNetwork.flatMap(({ daemons }) => [
     ...new Set([...daemons.roles, ...(daemons.likely ?? [])]),
   ]);
 
   // A host runs each role once, so host-network services stay separate hosts if any two share a role.
   const isOneHost = new Set(roles).size === roles.length;
   for (const service of services) {
-    const named = namespaceOwner(service.field) ?? '';
+    const ownerName = namespaceOwner(service.field) ?? '';
     const owner =
-      isOneHost && onMachine.includes(service)
-        ? onMachine[0]
-        : services.find(({ name }) => name === serviceNamed(model, named)?.[0]);
+      isOneHost && onHostNetwork.includes(service)
+        ? onHostNetwork[0]
+        : services.find(({ name }) => name === serviceNamed(model, ownerName)?.[0]);
     const [host] = (owner && machines.get(owner)) ?? [];
     const [machine] = machines.get(service)!;
     if (!host || !machine) continue;

@@ -245,14 +245,14 @@ function checkNetworks(
 
   const attached = services.filter(({ field }) => !networkMode(field).exists);
   for (const service of attached.filter(({ daemons }) => daemons.roles.length > 0)) {
-    const apart = attached.filter(
+    const disconnected = attached.filter(
       (other) => !networksOf(other).some((network) => networksOf(service).includes(network)),
     );
     // Check only fully isolated services: shared files also name hosts that this daemon never calls.
-    if (apart.length < attached.length - 1 || apart.length === 0) continue;
+    if (disconnected.length < attached.length - 1 || disconnected.length === 0) continue;
 
     const named = systems.hostNamesIn(files.get(service)!);
-    const unreachable = apart.find(({ container }) =>
+    const unreachable = disconnected.find(({ container }) =>
       container.spec.names.some((name) => named.includes(name)),
     );
     const at = service.field.at();

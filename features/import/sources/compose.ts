@@ -133,11 +133,11 @@ function hostNames({ machines = [] }: SourceContents): string[] {
  */
 function belongTogether(a: ProjectContents, b: ProjectContents, systems: PluginCatalog): boolean {
   const directoryOf = ({ files }: ProjectContents) => dirname(files[0]!);
-  const hasAny = ({ reading }: ProjectContents, names: readonly string[]) =>
+  const hasHostAmong = ({ reading }: ProjectContents, names: readonly string[]) =>
     hostNames(reading).some((name) => names.includes(name));
-  if (directoryOf(a) === directoryOf(b) || hasAny(a, hostNames(b.reading))) return false;
-  const uses = (a: ProjectContents, b: ProjectContents) =>
-    hasAny(b, systems.hostNamesIn(a.reading.copies));
-  const stem = (read: ProjectContents) => directoryOf(read).replace(/\d+$/, '');
-  return uses(a, b) || uses(b, a) || stem(a) === stem(b);
+  if (directoryOf(a) === directoryOf(b) || hasHostAmong(a, hostNames(b.reading))) return false;
+  const namesHostOf = (a: ProjectContents, b: ProjectContents) =>
+    hasHostAmong(b, systems.hostNamesIn(a.reading.copies));
+  const stem = (project: ProjectContents) => directoryOf(project).replace(/\d+$/, '');
+  return namesHostOf(a, b) || namesHostOf(b, a) || stem(a) === stem(b);
 }

@@ -52,7 +52,7 @@ export interface ContainerSpec {
 }
 
 /** Images that start only one daemon: those of these publishers, and those without a publisher, such as `zookeeper`. */
-const ONE_DAEMON =
+const ONE_DAEMON_IMAGE =
   /^(docker\.io\/)?(library\/)?((apache|bde2020|bitnami|bitnamilegacy|confluentinc)\/|[^/]+$)/;
 const PLAIN_COMMAND =
   /^\s*((exec +)?(\S*\/)?(hdfs|yarn|mapred|hbase|cp|mkdir|chown|chmod|sleep|echo) [^&|]*)?$/;
@@ -98,7 +98,7 @@ function roleInImageName(image: string, systems: PluginCatalog): string[] {
 function isOneDaemonImage(image: string, systems: PluginCatalog): boolean {
   const hasPublisher = image.includes('/');
   const isNamedAfterRole = systems.roleNamed(image.replace(/:.*/, '')).length > 0;
-  return ONE_DAEMON.test(image) && (hasPublisher || isNamedAfterRole);
+  return ONE_DAEMON_IMAGE.test(image) && (hasPublisher || isNamedAfterRole);
 }
 
 function suggestedRoles(
@@ -132,12 +132,12 @@ export function mainDaemon(spec: ContainerSpec, systems: PluginCatalog): string 
   if (systems.hints.some((hints) => hints.endsInForeground?.(spec.image, script))) return roles[0];
 
   // A container ends with its last command, so a daemon that this starts runs in the foreground.
-  const last = text.split(COMMAND_SEPARATOR).at(-1) ?? '';
-  const words = last.split(/[\s/"']+/);
+  const lastCommand = text.split(COMMAND_SEPARATOR).at(-1) ?? '';
+  const words = lastCommand.split(/[\s/"']+/);
   const isLaunched = systems.hints.some(({ launchers = [] }) =>
     launchers.some((name) => words.includes(name)),
   );
-  return isLaunched && startedBy(last, systems).length > 0 ? roles[0] : undefined;
+  return isLaunched && startedBy(lastCommand, systems).length > 0 ? roles[0] : undefined;
 }
 
 function mountedText({ mounts = [] }: ContainerSpec, path: string): string | undefined {
@@ -171,19 +171,24 @@ export function containerStartContext(
   systems: PluginCatalog,
   domain?: string,
 ): StartContext {
-  const started = (spec: ContainerSpec, { isInit }: { isInit: boolean }): StartedContainer => {
+  const toStartedContainer = (
+    spec: ContainerSpec,
+    { isInit }: { isInit: boolean },
+  ): StartedContainer => {
     const { image, argv: command = spec.command, mounts = [], replacesEntrypoint = false } = spec;
     const daemons = detectContainerDaemons(spec, systems);
     const roles = [...new Set([...daemons.roles, ...(daemons.likely ?? [])])];
 
-    const confFiles: StartedContainer['confFiles'] = (written, values) => {
-      const kept = spec.mounted.filter(({ name }) => !written.some((copy) => copy.name === name));
+    const confFiles: StartedContainer['confFiles'] = (writtenByScripts, values) => {
+      const kept = spec.mounted.filter(
+        ({ name }) => !writtenByScripts.some((copy) => copy.name === name),
+      );
       const variables = new Map(
         [...values].map(([name, value]) => [name, withValue(spec, name, value)]),
       );
 
       return containerFiles(
-        { ...spec, variables, mounted: [...kept, ...written] },
+        { ...spec, variables, mounted: [...kept, ...writtenByScripts] },
         daemons.roles,
         systems,
       );
@@ -212,8 +217,8 @@ export function containerStartContext(
     owner: specs[0]?.names[0] ?? '',
     domain,
     containers: [
-      ...(specs[0]?.initContainers ?? []).map((spec) => started(spec, { isInit: true })),
-      ...specs.map((spec) => started(spec, { isInit: false })),
+      ...(specs[0]?.initContainers ?? []).map((spec) => toStartedContainer(spec, { isInit: true })),
+      ...specs.map((spec) => toStartedContainer(spec, { isInit: false })),
     ],
     variables: valuesOf(specs.flatMap((spec) => [...spec.variables])),
     commands: specs.flatMap(({ before = [], command }) => [...before, command.join(' ')]),
@@ -360,10 +365,10 @@ export function createEnvironmentKeySetter(
       const [name] = systems.hints.flatMap(
         (hints) => hints.variableFor?.(container, file, key) ?? [],
       );
-      const [beside] = systems.hints
+      const [neighbour] = systems.hints
         .flatMap((hints) => hints.imageKeys?.(container) ?? [])
         .flatMap(({ variable = '' }) => spec.variables.get(variable) ?? []);
-      if (name !== undefined) (beside?.set ?? spec.setVariable)(files, name, value);
+      if (name !== undefined) (neighbour?.set ?? spec.setVariable)(files, name, value);
       return name !== undefined;
     });
     return changed.length > 0 ? undefined : `No container has a \`${file}\`, or variables for one.`;

@@ -31,7 +31,7 @@ export function interpolate(text: string, lookup: VariableLookup, unset: OnUnset
   const start = START_OF_REFERENCE.exec(text);
   if (!start) return text;
 
-  const [opening, dollar, bare, braced, operator = ''] = start;
+  const [opening, dollar, unbraced, braced, operator = ''] = start;
   const argumentStart = start.index + opening.length;
   const argumentEnd = braced ? closingBraceAt(text, argumentStart) : argumentStart;
   const prefix = text.slice(0, start.index);
@@ -39,7 +39,7 @@ export function interpolate(text: string, lookup: VariableLookup, unset: OnUnset
   if (dollar) return `${prefix}$${suffix}`;
 
   const reference = {
-    name: (bare ?? braced)!,
+    name: (unbraced ?? braced)!,
     operator,
     argument: text.slice(argumentStart, argumentEnd),
   };
@@ -105,43 +105,43 @@ export function readEnvFile(
     files.change(path, (text) => withVariable(text, name, value, isRaw));
   const entries = (input.text(path) ?? '').matchAll(isRaw ? RAW_ENTRY : ENTRY);
 
-  for (const { 1: name = '', 2: written, index } of entries) {
+  for (const { 1: name = '', 2: rawValue, index } of entries) {
     const at = () => input.at(path, index);
     const onUnset: OnUnsetVariable = (other, isRequired) => {
       if (isRequired && unset) input.report('import/unset-variable', { name: other }, at());
-      else if (!PASSES_HOME_ON.test(written ?? '')) unset?.add(other);
+      else if (!PASSES_HOME_ON.test(rawValue ?? '')) unset?.add(other);
     };
     const parse = (text: string) => (isRaw ? text : unquoted(text, lookup, onUnset));
-    const value = written === undefined ? outer(name) : parse(written);
+    const value = rawValue === undefined ? outer(name) : parse(rawValue);
     if (value !== undefined) variables.set(name, { value, at, set });
   }
 
   return variables;
 }
 
-function unquoted(written: string, lookup: VariableLookup, unset: OnUnsetVariable): string {
-  const literal = /^'(.*)'$/s.exec(written)?.[1];
+function unquoted(rawValue: string, lookup: VariableLookup, unset: OnUnsetVariable): string {
+  const literal = /^'(.*)'$/s.exec(rawValue)?.[1];
   if (literal !== undefined) return literal.replaceAll("\\'", "'");
   const quoted = /^"(.*)"$/s
-    .exec(written)?.[1]
+    .exec(rawValue)?.[1]
     ?.replace(/\\(["\\nrt$])/g, (_all, mark) => ESCAPES[mark] ?? mark);
-  return interpolate(quoted ?? written, lookup, unset);
+  return interpolate(quoted ?? rawValue, lookup, unset);
 }
 
 function withVariable(text: string, name: string, value: string, isRaw = false): string {
-  const written = /[$#\n]/.test(value) && !isRaw ? `'${value}'` : value;
+  const quotedValue = /[$#\n]/.test(value) && !isRaw ? `'${value}'` : value;
   const line = [...text.matchAll(isRaw ? RAW_ENTRY : ENTRY)].findLast(
     ([, entryName, entryValue]) => entryName === name && entryValue !== undefined,
   );
   if (line) {
     const [entry, , oldValue] = line;
     const end = line.index + entry.length;
-    return replaceRange(text, end - oldValue!.length, end, written);
+    return replaceRange(text, end - oldValue!.length, end, quotedValue);
   }
 
   const lineEnding = detectLineEnding(text);
   const separator = text === '' || text.endsWith('\n') ? '' : lineEnding;
-  return `${text}${separator}${name}=${written}${lineEnding}`;
+  return `${text}${separator}${name}=${quotedValue}${lineEnding}`;
 }
 
 /** Reads environment files that come without a Compose file, as used by `docker run --env-file`. */

@@ -171,15 +171,18 @@ export function ownersOf(manifests: Manifests): { owners: DocumentNode[]; remark
   );
 
   // A Map keeps the last entry for a key, so reversing the list keeps the first workload of each name.
-  const firsts = new Map(candidates.toReversed().map((owner) => [nameOf(owner), owner]));
-  const repeats = candidates.filter((owner) => !shareNamespace(owner, firsts.get(nameOf(owner))!));
-  const left = [...new Set(repeats.map((owner) => namespaceOf(owner)!))];
-  const kept = candidates.filter((owner) => !left.includes(namespaceOf(owner) ?? ''));
+  const firstByName = new Map(candidates.toReversed().map((owner) => [nameOf(owner), owner]));
+  const repeats = candidates.filter(
+    (owner) => !shareNamespace(owner, firstByName.get(nameOf(owner))!),
+  );
+  const skippedNamespaces = [...new Set(repeats.map((owner) => namespaceOf(owner)!))];
+  const kept = candidates.filter((owner) => !skippedNamespaces.includes(namespaceOf(owner) ?? ''));
   const owners = [...new Map(kept.map((owner) => [nameOf(owner), owner])).values()];
-  const twice = [...new Set(kept.filter((owner) => !owners.includes(owner)).map(nameOf))];
+  const repeatedNames = [...new Set(kept.filter((owner) => !owners.includes(owner)).map(nameOf))];
   const remarks = compact([
-    left.length > 0 && outside(assume('other-namespaces', { namespaces: left })),
-    twice.length > 0 && stated(assume('repeated-workloads', { workloads: twice })),
+    skippedNamespaces.length > 0 &&
+      outside(assume('other-namespaces', { namespaces: skippedNamespaces })),
+    repeatedNames.length > 0 && stated(assume('repeated-workloads', { workloads: repeatedNames })),
   ]);
   return { owners, remarks };
 }

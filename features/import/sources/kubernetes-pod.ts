@@ -74,17 +74,17 @@ export function readStoreEntries(store: DocumentNode): ConfigMapEntry[] {
 /** Converts a ConfigMap entry to a configuration file. Returns an empty list if no plugin declares that file name. */
 export function confFileOfEntry(
   systems: PluginCatalog,
-  written: string,
+  fileName: string,
   { text, value, data }: ConfigMapEntry,
 ): ConfFile[] {
-  const name = systems.declaredName(written);
+  const name = systems.declaredName(fileName);
   if (!systems.files.has(name)) return [];
 
-  const edit: ConfFile['edit'] = (files, key, changed) => {
+  const edit: ConfFile['edit'] = (files, key, newValue) => {
     if (!data)
       return `\`${name}\` is in Base64. Set the property in the file that it is made from.`;
-    return void files.change(value.file, (whole) =>
-      value.withScalar(whole, (old) => systems.withKey(name, old, key, changed)),
+    return void files.change(value.file, (manifest) =>
+      value.withScalar(manifest, (old) => systems.withKey(name, old, key, newValue)),
     );
   };
 
@@ -150,16 +150,16 @@ export class PodReader {
     const name = reference.get(reference.has('secretName') ? 'secretName' : 'name');
     if (!name.exists) return [];
 
-    const fitting = this.stores.filter(
+    const candidates = this.stores.filter(
       (store) =>
         store.get('kind').text === kind &&
         nameOf(store) === name.text &&
         shareNamespace(store, this.owner),
     );
-    const inSameNamespace = fitting.findLast(
+    const inSameNamespace = candidates.findLast(
       (store) => namespaceOf(store) === namespaceOf(this.owner),
     );
-    const store = inSameNamespace ?? fitting[0];
+    const store = inSameNamespace ?? candidates[0];
     if (!store && reference.get('optional').text !== 'true')
       this.missing.push({ kind, name, isConfiguration });
     return store ? readStoreEntries(store) : [];
@@ -226,10 +226,10 @@ export class PodReader {
     );
 
     for (const item of container.get('env').items) {
-      const written = item.get('value');
+      const literal = item.get('value');
       const resolved = item.get('valueFrom').exists
         ? this.#valueFrom(item.get('valueFrom'))
-        : { text: expanded(written.text ?? '', variables), value: written.exists ? written : item };
+        : { text: expanded(literal.text ?? '', variables), value: literal.exists ? literal : item };
       const name = item.get('name').text ?? '';
       if (resolved)
         variables.set(name, { value: resolved.text, at: () => resolved.value.at(), set });
@@ -280,12 +280,12 @@ export function storeEntriesToVariables(
   setOwn: Variable['set'] = () => {},
 ): [string, Variable][] {
   return entries.map(({ key, text, value, data }) => {
-    const set: Variable['set'] = (files, name, changed) =>
+    const set: Variable['set'] = (files, name, newValue) =>
       data && name.startsWith(prefix)
-        ? files.change(data.file, (whole) =>
-            data.withEntry(whole, [name.slice(prefix.length)], changed),
+        ? files.change(data.file, (manifest) =>
+            data.withEntry(manifest, [name.slice(prefix.length)], newValue),
           )
-        : setOwn(files, name, changed);
+        : setOwn(files, name, newValue);
     return [prefix + key, { value: text, at: () => value.at(), set }];
   });
 }

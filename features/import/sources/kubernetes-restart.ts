@@ -88,33 +88,39 @@ function updateOf(owner: DocumentNode, spec: DocumentNode): Omit<Workload, 'prob
   const kind = owner.get('kind').text ?? '';
   const strategy = owner.get('spec', kind === 'Deployment' ? 'strategy' : 'updateStrategy');
   const type = strategy.get('type').text ?? 'RollingUpdate';
-  const differs = (field: string, usual: string) =>
-    type === 'RollingUpdate' && (strategy.get('rollingUpdate', field).text ?? usual) !== usual;
-  const isSingle = (owner.get('spec', 'replicas').text ?? '1') === '1';
-  const hasHook = spec
+  const overridesDefault = (field: string, defaultValue: string) =>
+    type === 'RollingUpdate' &&
+    (strategy.get('rollingUpdate', field).text ?? defaultValue) !== defaultValue;
+  const hasOneReplica = (owner.get('spec', 'replicas').text ?? '1') === '1';
+  const hasPreStopHook = spec
     .get('containers')
-    .items.some((each) => each.get('lifecycle', 'preStop').exists);
-  const isKnown = ['StatefulSet', 'DaemonSet', 'Deployment'].includes(kind);
+    .items.some((container) => container.get('lifecycle', 'preStop').exists);
+  const replacesPods = ['StatefulSet', 'DaemonSet', 'Deployment'].includes(kind);
 
   return {
     kind,
     name: nameOf(owner),
     namespace: namespaceOf(owner),
-    isRolledOut: isKnown && type !== 'OnDelete',
+    isRolledOut: replacesPods && type !== 'OnDelete',
     graceMs: millisOf(spec.get('terminationGracePeriodSeconds'), DEFAULT_GRACE_SECONDS),
     unfollowed: compact([
-      !isKnown && 'does not replace its pods when the manifest changes',
-      differs('partition', '0') && 'has a `partition`, so its lower pods keep their old version',
-      differs('maxUnavailable', '1') && 'has a `maxUnavailable`, so several pods may stop at once',
+      !replacesPods && 'does not replace its pods when the manifest changes',
+      overridesDefault('partition', '0') &&
+        'has a `partition`, so its lower pods keep their old version',
+      overridesDefault('maxUnavailable', '1') &&
+        'has a `maxUnavailable`, so several pods may stop at once',
       kind === 'DaemonSet' &&
-        differs('maxSurge', '0') &&
+        overridesDefault('maxSurge', '0') &&
         'starts a new pod before the old one stops',
       kind === 'DaemonSet' && type === 'OnDelete' && 'has pods whose names are not known',
       kind === 'Deployment' &&
         type !== 'Recreate' &&
         'may start a new pod before the old one stops',
-      kind === 'Deployment' && type === 'Recreate' && !isSingle && 'stops all its pods at once',
-      hasHook && 'has a `preStop` hook, which is not run',
+      kind === 'Deployment' &&
+        type === 'Recreate' &&
+        !hasOneReplica &&
+        'stops all its pods at once',
+      hasPreStopHook && 'has a `preStop` hook, which is not run',
     ]),
   };
 }
@@ -191,9 +197,13 @@ function readinessOf(
 /** Translates a `tcpSocket` or plain `httpGet` probe to a shell command. */
 function requestOf(host: string, probe: DocumentNode, container: DocumentNode): string | undefined {
   const http = probe.get('httpGet');
-  const written = (http.exists ? http : probe.get('tcpSocket')).get('port').text;
-  const named = container.get('ports').items.find((port) => port.get('name').text === written);
-  const port = Number(written && (named?.get('containerPort').text ?? written));
+  const portNameOrNumber = (http.exists ? http : probe.get('tcpSocket')).get('port').text;
+  const namedPort = container
+    .get('ports')
+    .items.find((port) => port.get('name').text === portNameOrNumber);
+  const port = Number(
+    portNameOrNumber && (namedPort?.get('containerPort').text ?? portNameOrNumber),
+  );
   if (!port || http.get('scheme').text === 'HTTPS') return undefined;
   if (!http.exists) return `nc -z ${host} ${port}`;
   const path = (http.get('path').text ?? '').replace(/^\/?/, '/');

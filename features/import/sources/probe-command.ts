@@ -37,10 +37,10 @@ export function adaptProbeCommand(
   const needsImage = [...text.matchAll(/\$\{?([A-Za-z_]\w*)/g)].some(
     ([, name]) => name !== 'HOSTNAME' && !assigned.includes(name),
   );
-  const namesFile = /(^|[\s<])\/(?!dev\/null\b)/;
+  const absolutePath = /(^|[\s<])\/(?!dev\/null\b)/;
 
   // Strip the folders from program names, since a simulated host has its programs on the PATH.
   const command = words.reduce((line, word) => line.replace(word, posix.basename(word)), text);
   const isRunnable = words.length > 0 && words.every(isAvailable);
-  return isRunnable && !needsImage && !namesFile.test(command) ? command : undefined;
+  return isRunnable && !needsImage && !absolutePath.test(command) ? command : undefined;
 }

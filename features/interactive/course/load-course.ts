@@ -94,10 +94,11 @@ function courseAt(path: string, sources: Sources): [string, string][] {
   const name = sources.nameOf(isDirectory ? join(path, 'course.yaml') : path);
   const read = sources.read(name);
   if (!read || !('text' in read)) return [];
-  const has = (keys: string) => new RegExp(`^["']?(${keys})["']?\\s*:`, 'm').test(read.text);
-  if (has('timeline|hosts|cluster|extends|steps')) return [];
+  const hasTopLevelKey = (keys: string) =>
+    new RegExp(`^["']?(${keys})["']?\\s*:`, 'm').test(read.text);
+  if (hasTopLevelKey('timeline|hosts|cluster|extends|steps')) return [];
   // A `course.yaml` given by its path is a course. Other files need `chapters`, as they may belong to another tool.
-  const isCourse = has('chapters') || (!isDirectory && basename(name) === 'course.yaml');
+  const isCourse = hasTopLevelKey('chapters') || (!isDirectory && basename(name) === 'course.yaml');
   return isCourse ? [[name, read.text]] : [];
 }
 
@@ -123,17 +124,18 @@ function resolveLessonFile(
   const path = resolve(sources.cwd, name);
   if (DISK_FILES.kindOf(path) === 'file') return name;
 
-  const home = sources.directoryOf(at.file);
-  const searchDirectory = DISK_FILES.kindOf(dirname(path)) === 'directory' ? dirname(path) : home;
+  const courseDirectory = sources.directoryOf(at.file);
+  const searchDirectory =
+    DISK_FILES.kindOf(dirname(path)) === 'directory' ? dirname(path) : courseDirectory;
   const { files } = DISK_FILES.listRecursively(searchDirectory);
   const yamlFiles = files.filter((file) => /\.ya?ml$/.test(file));
-  const names = yamlFiles.map((file) => toPosixPath(relative(home, file)));
+  const names = yamlFiles.map((file) => toPosixPath(relative(courseDirectory, file)));
   return report(reporter, 'course/no-such-lesson', { path: text }, at, didYouMean(text, names));
 }
 
 /** Returns undefined if the lesson's file is invalid; the scenario loader reports that. */
 function buildLesson(
-  written: ParsedLesson,
+  lesson: ParsedLesson,
   file: string | undefined,
   { scenarios, clusters }: LoadedFiles,
   reporter: ProblemSink,
@@ -144,7 +146,7 @@ function buildLesson(
 
   const { exercise, timeline = [] } = scenario ?? {};
   const stepNames = allSteps(timeline).flatMap(({ name }) => name ?? []);
-  for (const { key, keyAt } of written.steps) {
+  for (const { key, keyAt } of lesson.steps) {
     if (stepNames.includes(key)) continue;
     const parameters = { name: key, file: model.file };
     report(reporter, 'course/no-such-step', parameters, keyAt, didYouMean(key, stepNames));
@@ -154,15 +156,15 @@ function buildLesson(
   const sections = lessonSections(timeline);
   return {
     // An exercise is titled by its task, since its name would reveal the answer.
-    ...withDefaultTexts(written, exercise?.task ?? model.name, exercise?.zh?.task),
+    ...withDefaultTexts(lesson, exercise?.task ?? model.name, exercise?.zh?.task),
     file: model.file,
     kind: exercise ? 'exercise' : fileKind,
     lessonStart: sections[0]?.path,
-    level: written.level,
+    level: lesson.level,
     message: exercise?.message?.split('\n')[0],
     steps: Object.fromEntries([
       ...sections.flatMap(({ name, zh }) => (name && zh.name ? [[name, zh.name]] : [])),
-      ...written.steps.map(({ key, value }) => [key, (value as ScalarNode).text]),
+      ...lesson.steps.map(({ key, value }) => [key, (value as ScalarNode).text]),
     ]),
   };
 }

@@ -78,8 +78,8 @@ function readLesson(
   const file = requireScalar(requireKey(map, 'file', what, 'lab.yaml', reporter), 'file', reporter);
   const texts = readTexts(map, ['steps'], reporter);
   const zh = entryOf(map, 'zh')?.value;
-  const named = zh?.kind === 'map' ? entryOf(zh, 'steps')?.value : undefined;
-  const entries = (named && expectMap(named, '`steps`', reporter))?.entries ?? [];
+  const stepTitles = zh?.kind === 'map' ? entryOf(zh, 'steps')?.value : undefined;
+  const entries = (stepTitles && expectMap(stepTitles, '`steps`', reporter))?.entries ?? [];
   const steps = entries.filter(({ key, value }) => requireScalar(value, key, reporter));
   return file && { ...texts, file, level, steps };
 }

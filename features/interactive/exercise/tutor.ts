@@ -43,19 +43,23 @@ export class Tutor {
 
   /** Called for each finished step. Saves the output of the step that demonstrates the exercise's problem. */
   onStep({ path, byHand, commands }: StepResult): void {
-    const at = this.options.scenario.timeline.findIndex(({ as }) => as === SYMPTOM_HANDLE);
-    if (!byHand && path === String(at + 1) && at >= 0) this.symptom = commands;
+    const symptomIndex = this.options.scenario.timeline.findIndex(
+      ({ as }) => as === SYMPTOM_HANDLE,
+    );
+    if (!byHand && path === String(symptomIndex + 1) && symptomIndex >= 0) this.symptom = commands;
   }
 
   /** Returns the problem description (failing commands with their output, or else the error message) and the task. */
   task(): string[] {
     const { style, scenario } = this.options;
     const messages = scenario.exercise!.message?.split('\n') ?? [];
-    const typed = this.symptom.flatMap((command) => outputExcerpt(command, messages[0]));
-    const seen = typed.length > 0 ? typed : messages.slice(0, 1);
-    const shown =
-      seen.length > 0 ? [this.texts.symptom, ...seen.map((line) => `  ${line}`), ''] : [];
-    return [...shown, style.bold(this.texts.task(this.lesson.task))];
+    const excerpts = this.symptom.flatMap((command) => outputExcerpt(command, messages[0]));
+    const symptomLines = excerpts.length > 0 ? excerpts : messages.slice(0, 1);
+    const symptomSection =
+      symptomLines.length > 0
+        ? [this.texts.symptom, ...symptomLines.map((line) => `  ${line}`), '']
+        : [];
+    return [...symptomSection, style.bold(this.texts.task(this.lesson.task))];
   }
 
   hint(): string[] {
@@ -68,22 +72,22 @@ export class Tutor {
   explain({ own, intended }: Solutions): string[] {
     const { texts, lesson } = this;
 
-    const part = (title: string, lines: readonly (string | undefined)[]) => {
+    const section = (title: string, lines: readonly (string | undefined)[]) => {
       const body = lines.flatMap((text) => stripControlChars(text ?? '').match(/.+/g) ?? []);
       const indented = body.map((line) => `  ${line}`);
       return body.length === 0 ? [] : ['', this.options.style.bold(title), ...indented];
     };
 
-    const typed = ({ host, text, edit }: LessonLine) => [
+    const formatLine = ({ host, text, edit }: LessonLine) => [
       host === undefined ? text : `${host}# ${text}`,
       edit?.text.replace(/^(?=.)/gm, '  '),
     ];
 
     return [
-      ...part(texts.reason, [lesson.reason]),
-      ...part(texts.cure, [lesson.cure]),
-      ...part(texts.ownRepair, own.flatMap(typed)),
-      ...part(texts.intendedRepair, intended.flatMap(typed)),
+      ...section(texts.reason, [lesson.reason]),
+      ...section(texts.cure, [lesson.cure]),
+      ...section(texts.ownRepair, own.flatMap(formatLine)),
+      ...section(texts.intendedRepair, intended.flatMap(formatLine)),
     ];
   }
 
@@ -112,9 +116,9 @@ export class Tutor {
         : `${style.red('○')} ${name}`;
     });
 
-    const possible = sum(scenario.eventually.map((goal) => goal.points));
-    const end = this.texts.points(sum(points), possible);
-    return [...goals, ...(problem === undefined ? [] : [style.red(problem)]), style.dim(end)];
+    const maxPoints = sum(scenario.eventually.map((goal) => goal.points));
+    const score = this.texts.points(sum(points), maxPoints);
+    return [...goals, ...(problem === undefined ? [] : [style.red(problem)]), style.dim(score)];
   }
 }
 
@@ -135,11 +139,16 @@ function outputExcerpt({ output }: CommandResult, message: string | undefined): 
   const text = output.map((part) =>
     part.stream === 'typed' ? `${part.prompt}${part.text}\n` : part.text,
   );
-  const [first = '', ...lines] = stripControlChars(text.join('')).trimEnd().split('\n');
-  if (lines.length <= MAX_LINES) return [first, ...lines];
+  const [typedLine = '', ...lines] = stripControlChars(text.join('')).trimEnd().split('\n');
+  if (lines.length <= MAX_LINES) return [typedLine, ...lines];
   const messageIndex =
     message === undefined ? -1 : lines.findIndex((line) => line.includes(message));
   const end = messageIndex < 0 ? lines.length : Math.max(MAX_LINES, messageIndex + MAX_LINES / 2);
   const shown = lines.slice(0, end).slice(-MAX_LINES);
-  return [first, ...(end > MAX_LINES ? ['…'] : []), ...shown, ...(end < lines.length ? ['…'] : [])];
+  return [
+    typedLine,
+    ...(end > MAX_LINES ? ['…'] : []),
+    ...shown,
+    ...(end < lines.length ? ['…'] : []),
+  ];
 }

@@ -71,18 +71,21 @@ export function plainStepToLine(step: TypedStepData): LessonLine {
     return { host, text: `vi ${write}`, edit };
   }
 
-  const colon = (text: string) => ({ host: undefined, text: `:${text}` });
+  const colonCommand = (text: string) => ({ host: undefined, text: `:${text}` });
   if (fault !== undefined) {
-    const { process, host: _, fault: __, ...others } = step;
-    const isShort = fault === 'kill' && host && process && Object.keys(others).length === 0;
-    return colon(isShort ? `kill ${host} ${process}` : `fault ${formatFaultOptions(step)}`);
+    const { process, host: _, fault: __, ...otherOptions } = step;
+    const hasKillShorthand =
+      fault === 'kill' && host && process && Object.keys(otherOptions).length === 0;
+    return colonCommand(
+      hasKillShorthand ? `kill ${host} ${process}` : `fault ${formatFaultOptions(step)}`,
+    );
   }
-  if (heal !== undefined) return colon(`heal ${toFlowYaml(heal)}`);
+  if (heal !== undefined) return colonCommand(`heal ${toFlowYaml(heal)}`);
 
   const limit = within === undefined ? '' : ` within ${within}`;
-  if (wait !== undefined) return colon(`wait ${toFlowYaml(wait)}${limit}`);
-  if (expect !== undefined) return colon(`expect ${toFlowYaml(expect)}${limit}`);
-  return colon(`step ${toFlowYaml(step)}`);
+  if (wait !== undefined) return colonCommand(`wait ${toFlowYaml(wait)}${limit}`);
+  if (expect !== undefined) return colonCommand(`expect ${toFlowYaml(expect)}${limit}`);
+  return colonCommand(`step ${toFlowYaml(step)}`);
 }
 
 function formatFaultOptions({ fault, ...options }: TypedStepData): string {

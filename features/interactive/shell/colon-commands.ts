@@ -33,7 +33,7 @@ function save(name: 'save' | 'save!', about: Text): ColonCommand {
 }
 
 /** Defines a command without arguments. */
-function simple(
+function commandWithoutArguments(
   name:
     | 'undo'
     | 'help'
@@ -125,7 +125,10 @@ export const COLON_COMMANDS: readonly ColonCommand[] = [
     needs: msg`[needs-step] needs a step`,
     read: (argument) => ({ kind: 'step', step: readPlainMap(argument) }),
   },
-  simple('roles', msg`[help-roles] Show the daemons of each host and their states`),
+  commandWithoutArguments(
+    'roles',
+    msg`[help-roles] Show the daemons of each host and their states`,
+  ),
   {
     name: 'why',
     usage: ':why [m2]',
@@ -151,24 +154,33 @@ export const COLON_COMMANDS: readonly ColonCommand[] = [
     },
   },
   CALLS_COMMAND,
-  simple('time', msg`[help-time] Show the virtual time`),
-  simple('steps', msg`[help-steps] Show the current position in the file`, { inFile: true }),
-  simple('next', msg`[help-next] Run the next step of the file, and stop again`, { inFile: true }),
-  simple('continue', msg`[help-continue] Run the rest of the file`, { inFile: true }),
-  simple('undo', msg`[help-undo] Undo the last step`),
-  simple(
+  commandWithoutArguments('time', msg`[help-time] Show the virtual time`),
+  commandWithoutArguments('steps', msg`[help-steps] Show the current position in the file`, {
+    inFile: true,
+  }),
+  commandWithoutArguments('next', msg`[help-next] Run the next step of the file, and stop again`, {
+    inFile: true,
+  }),
+  commandWithoutArguments('continue', msg`[help-continue] Run the rest of the file`, {
+    inFile: true,
+  }),
+  commandWithoutArguments('undo', msg`[help-undo] Undo the last step`),
+  commandWithoutArguments(
     'task',
     msg`[exercise-symptom-task] In an exercise: show the symptom, the task and the open goals`,
   ),
-  simple('check', msg`[exercise-goals-reached] In an exercise: show which goals are met`),
-  simple(
+  commandWithoutArguments(
+    'check',
+    msg`[exercise-goals-reached] In an exercise: show which goals are met`,
+  ),
+  commandWithoutArguments(
     'hint',
     msg`[explain-last-known] Explain the last known trouble; in an exercise, show the next hint`,
   ),
   save('save', msg`[help-save] Save the steps as a scenario; in an exercise, as an answer`),
   save('save!', msg`[help-save-overwrite] Like :save, but overwrite an existing file`),
-  simple('help', msg`[shell-list] Show this list`),
-  simple('quit', msg`[end-session-ctrl] End the session, as Ctrl-D does`),
+  commandWithoutArguments('help', msg`[shell-list] Show this list`),
+  commandWithoutArguments('quit', msg`[end-session-ctrl] End the session, as Ctrl-D does`),
 ];
 
 /** Parses one input. Returns undefined if there is nothing to do. @throws QuorateError, InputError */

@@ -37,7 +37,7 @@ const TOKEN = [
   String.raw`(?<separator>&&|[\n;&|()])`,
 ].join('|');
 /** The change in nesting depth for each shell keyword: +1 if it opens a block, -1 if it closes one. */
-const BLOCKS = new Map([
+const DEPTH_CHANGE_BY_KEYWORD = new Map([
   ...['if', 'for', 'while', 'until', 'case', '{'].map((word) => [word, 1] as const),
   ...['fi', 'done', 'esac', '}'].map((word) => [word, -1] as const),
 ]);
@@ -47,10 +47,10 @@ export function isUnfinished(text: string): boolean {
   const tokens = new RegExp(TOKEN, 'sy');
 
   // The delimiters of the here-documents that are still open.
-  const documents: string[] = [];
-  let blocks = 0;
+  const openDelimiters: string[] = [];
+  let blockDepth = 0;
   // Whether the next word starts a command. Keywords count only there, so `echo if` opens no block.
-  let isCommand = true;
+  let isAtCommandStart = true;
   // True after `&&` or `|`. That covers `||`, which is read as two `|`.
   let needsCommand = false;
 
@@ -60,20 +60,20 @@ export function isUnfinished(text: string): boolean {
     if (!match) return true;
 
     const { single, double, plain, word, separator } = match.groups!;
-    const end = single ?? double ?? plain;
-    if (end !== undefined) documents.push(end);
+    const delimiter = single ?? double ?? plain;
+    if (delimiter !== undefined) openDelimiters.push(delimiter);
     else if (word !== undefined) {
-      if (isCommand) blocks += BLOCKS.get(word) ?? 0;
-      isCommand &&= BEFORE_COMMAND.includes(word);
+      if (isAtCommandStart) blockDepth += DEPTH_CHANGE_BY_KEYWORD.get(word) ?? 0;
+      isAtCommandStart &&= BEFORE_COMMAND.includes(word);
       needsCommand = false;
     } else if (separator !== undefined) {
-      isCommand = true;
+      isAtCommandStart = true;
       if (separator !== '\n') needsCommand = separator === '|' || separator === '&&';
-      else tokens.lastIndex = skipHereDocuments(text, tokens.lastIndex, documents);
+      else tokens.lastIndex = skipHereDocuments(text, tokens.lastIndex, openDelimiters);
     }
   }
 
-  return blocks > 0 || needsCommand || documents.length > 0;
+  return blockDepth > 0 || needsCommand || openDelimiters.length > 0;
 }
 
 /** Returns the offset after the here-documents, and removes the terminated ones from `ends`. */

@@ -41,7 +41,7 @@ export class FileSteps {
     const { last } = scenario.timelineLines;
     this.steps = stepNodes.map(({ verb, from }, at) => {
       const to = Math.max(from, (stepNodes[at + 1]?.from ?? last + 1) - 1);
-      return { verb, from, to: this.trimmed(from, to) };
+      return { verb, from, to: this.lastContentLine(from, to) };
     });
   }
 
@@ -96,7 +96,7 @@ export class FileSteps {
   }
 
   /** Returns a step's last line number, excluding trailing blank lines and comments, which belong to the next step. */
-  private trimmed(from: number, to: number): number {
+  private lastContentLine(from: number, to: number): number {
     let last = to;
     while (last > from && /^\s*(#.*)?$/.test(this.lines[last - 1] ?? '')) last--;
     return last;

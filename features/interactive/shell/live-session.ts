@@ -61,19 +61,19 @@ export class LiveSession implements InteractiveClient {
   position: LoginStack;
   private place: PauseState | undefined;
   /** True once the journal has been replayed. Only then is output shown. */
-  private live = false;
-  private greeted = false;
+  private isLive = false;
+  private hasGreeted = false;
   /** True if the run's next stop is at a step of the scenario file that has not been shown yet. */
   private isAtNewStep = true;
   /** True if the current command is already on the screen, so it need not be echoed. */
-  private echoed = false;
+  private isEchoed = false;
   readonly probes = new ProbeQueue();
   private pendingInput: Promise<InteractiveRequest> | undefined;
   /** The error output of the last command, if it failed. */
   private errors: string | undefined;
   private savedSteps = 0;
   /** Restored steps that are still to be submitted, before any input is read. */
-  private readonly earlier: TypedStepData[];
+  private readonly stepsToRestore: TypedStepData[];
   /** The rejected input lines, each with the reason. */
   readonly rejectedLines: {
     readonly line: string | undefined;
@@ -88,7 +88,7 @@ export class LiveSession implements InteractiveClient {
   constructor(private readonly options: LiveOptions) {
     this.io = options.io;
     this.stops = options.stops;
-    this.earlier = [...(options.restoredSteps ?? [])];
+    this.stepsToRestore = [...(options.restoredSteps ?? [])];
     this.position = new LoginStack(options.scenario.cluster.hosts[0]!.name);
   }
 
@@ -108,7 +108,7 @@ export class LiveSession implements InteractiveClient {
   /** Runs until the user leaves or the run ends. */
   async run(run: InteractiveRunner): Promise<RunOutput> {
     for (;;) {
-      this.live = false;
+      this.isLive = false;
       const end = await run(this, this.journal.begin());
       if (!this.journal.needsReplay) return end;
     }
@@ -121,7 +121,7 @@ export class LiveSession implements InteractiveClient {
 
   /** Handles Ctrl-C during a run: undoes the current typed step, or else stops the scenario. */
   interrupt(): void {
-    if (!this.live) return;
+    if (!this.isLive) return;
     if (!this.journal.last) return this.journal.stop();
     const text = msg`[step-undone] undone: the cluster is as it was before that line`;
     this.io.print(styled(this.options.style.dim, text));
@@ -146,7 +146,7 @@ export class LiveSession implements InteractiveClient {
 
   notify(event: InteractiveEvent): void {
     if (event.kind === 'seen') return this.probes.answer(event.answer);
-    if (!this.live) return;
+    if (!this.isLive) return;
 
     const { io, style, mask } = this.options;
     if (event.kind === 'calls')
@@ -154,7 +154,7 @@ export class LiveSession implements InteractiveClient {
     if (event.kind === 'output') {
       const { part } = event;
       if (part.stream !== 'typed') io.output(part.text, event.host);
-      else if (!this.echoed) io.output(`${part.prompt}${part.text}\n`, event.host);
+      else if (!this.isEchoed) io.output(`${part.prompt}${part.text}\n`, event.host);
       return;
     }
     if (event.kind === 'failed' && this.retryInOwnTerminal(event)) return;
@@ -193,8 +193,8 @@ export class LiveSession implements InteractiveClient {
     // `--pause` stops at every step, so skip each stop once the user has chosen `continue`.
     if (this.isContinuing && this.stops.every) return this.journal.add({ kind: 'continue' });
 
-    this.live = true;
-    if (!this.greeted) this.greet(place);
+    this.isLive = true;
+    if (!this.hasGreeted) this.greet(place);
     await this.offerHint();
     this.position.seat = currentLocation(this.position.seat, place);
 
@@ -202,8 +202,8 @@ export class LiveSession implements InteractiveClient {
     this.isAtNewStep = false;
     if (isNew && place.why !== 'end') this.io.print(...(this.options.describe?.(place) ?? []));
 
-    const paused = this.options.pausing && isNew ? await this.askAtPause(place) : undefined;
-    if (paused) return paused;
+    const requestAtPause = this.options.pausing && isNew ? await this.askAtPause(place) : undefined;
+    if (requestAtPause) return requestAtPause;
 
     for (;;) {
       const request = await this.handleLine(place);
@@ -222,7 +222,7 @@ export class LiveSession implements InteractiveClient {
   /** Prints the greeting. In an exercise, also moves the student off a powered-off host. */
   private greet(place: PauseState): void {
     const { greeting, exercise, scenario } = this.options;
-    this.greeted = true;
+    this.hasGreeted = true;
     this.io.print(...greeting(place));
     const powered = scenario.cluster.hosts.find(({ name }) => !place.dark.includes(name));
     if (exercise && powered && place.dark.includes(this.position.seat.host)) {
@@ -239,12 +239,12 @@ export class LiveSession implements InteractiveClient {
 
   private async handleLine(place: PauseState): Promise<InteractiveRequest | undefined> {
     try {
-      const earlier = this.earlier.shift();
-      this.echoed = false;
-      if (earlier) return this.submitStep(earlier, place);
+      const restored = this.stepsToRestore.shift();
+      this.isEchoed = false;
+      if (restored) return this.submitStep(restored, place);
       this.options.onSteps?.(this.plainSteps);
       const typed = await this.readLine();
-      this.echoed = 'key' in typed || !COLON_COMMAND.test(typed.line);
+      this.isEchoed = 'key' in typed || !COLON_COMMAND.test(typed.line);
       const action = parseInput(typed, this.position.seat, this.context(place), this.io);
       return action && (await this.execute(action, place));
     } catch (error) {
@@ -317,10 +317,10 @@ export class LiveSession implements InteractiveClient {
   }
 
   private submitRequest(request: InteractiveRequest): InteractiveRequest {
-    const moves = request.kind === 'next' || request.kind === 'continue';
+    const advancesRun = request.kind === 'next' || request.kind === 'continue';
     if (request.kind === 'continue') this.isContinuing = true;
-    this.isAtNewStep ||= moves;
-    return moves ? this.journal.add(request) : request;
+    this.isAtNewStep ||= advancesRun;
+    return advancesRun ? this.journal.add(request) : request;
   }
 
   /** Handles the commands that do not involve the run. @throws QuorateError */

@@ -22,11 +22,13 @@ const SUPPRESSED = /^\s*Suppressed: /;
 
 /** Returns the last exception of a chain, or the error of each peer. Empty if the entry has no exception. */
 export function innermostErrors(entry: readonly LogLine[]): InnerError[] {
-  const list = entry.findIndex(({ text }) => QUORUM_ERROR_HEADER.test(text));
-  const peerErrors = (list < 0 ? [] : entry.slice(list + 1)).flatMap((line): InnerError[] => {
-    const column = ERROR_OF_PEER.exec(line.text)?.[0].length;
-    return column === undefined ? [] : [{ lines: [line], column }];
-  });
+  const headerIndex = entry.findIndex(({ text }) => QUORUM_ERROR_HEADER.test(text));
+  const peerErrors = (headerIndex < 0 ? [] : entry.slice(headerIndex + 1)).flatMap(
+    (line): InnerError[] => {
+      const column = ERROR_OF_PEER.exec(line.text)?.[0].length;
+      return column === undefined ? [] : [{ lines: [line], column }];
+    },
+  );
   return peerErrors.length > 0 ? peerErrors : lastException(withoutSuppressed(entry));
 }
 
@@ -40,12 +42,14 @@ export function textOfError({ lines: [{ text }, ...further], column }: InnerErro
 function lastException(lines: readonly LogLine[]): InnerError[] {
   const columnIn = ({ text }: LogLine) =>
     FRAME.test(text) ? undefined : [...text.matchAll(EXCEPTION)].at(-1)?.index;
-  const at = lines.findLastIndex((line) => columnIn(line) !== undefined);
-  if (at < 0) return [];
-  const below = lines.slice(at + 1);
-  const end = below.findIndex(({ text }) => FRAME.test(text));
-  const message = end < 0 ? below : below.slice(0, end);
-  return [{ lines: [lines[at]!, ...message], column: columnIn(lines[at]!)! }];
+  const exceptionIndex = lines.findLastIndex((line) => columnIn(line) !== undefined);
+  if (exceptionIndex < 0) return [];
+  const below = lines.slice(exceptionIndex + 1);
+  const firstFrameIndex = below.findIndex(({ text }) => FRAME.test(text));
+  const message = firstFrameIndex < 0 ? below : below.slice(0, firstFrameIndex);
+  return [
+    { lines: [lines[exceptionIndex]!, ...message], column: columnIn(lines[exceptionIndex]!)! },
+  ];
 }
 
 function withoutSuppressed(lines: readonly LogLine[]): LogLine[] {

@@ -31,7 +31,7 @@ interface Rule {
 }
 
 const READ_INNER_ERROR = 'Start from the innermost error.';
-const VARYING = /[\d/@]|.=/;
+const VARYING_WORD = /[\d/@]|.=/;
 /** Matches `host:port`, but not a time or a line number in a stack trace. */
 const PORT = /(?:[a-z][\w-]*|\.\d+)(?<!\.java|\.scala):\d{4,5}\b/i;
 const LEADING_EXCEPTION = /^[\w.]+Exception: (?=\S+ \S+ \S)/;
@@ -66,10 +66,10 @@ export class TroubleMatcher {
    */
   inEntry(entry: LogEntry): TroubleMatch[] {
     const matches = entry.lines.flatMap((line) => this.inLine(line, entry));
-    const telling = matches.filter(({ trouble }) => !trouble.onlyInside);
+    const standalone = matches.filter(({ trouble }) => !trouble.onlyInside);
     // A general message such as "Failed to start namenode" is dropped if a specific one matches.
-    const specific = telling.filter(({ trouble }) => !trouble.general);
-    const outer = specific.length > 0 ? specific : telling.slice(-1);
+    const specific = standalone.filter(({ trouble }) => !trouble.general);
+    const outer = specific.length > 0 ? specific : standalone.slice(-1);
     const errors = outer.length > 0 ? innermostErrors(entry.lines) : [];
     if (errors.length === 0) return outer;
 
@@ -82,8 +82,8 @@ export class TroubleMatcher {
 
     // An `onlyInside` match, such as an unresponsive peer, adds nothing if the outer match is specific or lists its own
     // causes.
-    const saysMore = specific.length > 0 || outer[0]!.trouble.causes !== undefined;
-    return best.trouble.onlyInside && saysMore ? outer : [...specific, best];
+    const outerSaysMore = specific.length > 0 || outer[0]!.trouble.causes !== undefined;
+    return best.trouble.onlyInside && outerSaysMore ? outer : [...specific, best];
   }
 
   /**
@@ -192,7 +192,7 @@ function messagePattern({ message, pattern }: Trouble): string {
   const sources = message.split('\n').map((line) => {
     const words = line.replace(LEADING_EXCEPTION, '').replace(/\.+$/, '').split(/\s+/);
     const parts = words.map((word) =>
-      VARYING.test(word) ? '\\S+' : word.replace(REGEX_METACHARACTER, '\\$&'),
+      VARYING_WORD.test(word) ? '\\S+' : word.replace(REGEX_METACHARACTER, '\\$&'),
     );
     return parts.join('\\s+').replace(LEADING_WILDCARDS, '');
   });

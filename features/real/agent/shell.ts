@@ -19,9 +19,9 @@ import { restoreCommand, saveCommand } from './shell-state.ts';
 export type AgentLine = Extract<AgentRequest, { verb: 'type' }>;
 
 /** The marker that follows a command's output on both streams, with its exit code and the working directory. */
-const END = /\0quorate (\d+) ([^\0]*)\0/;
+const END_MARKER = /\0quorate (\d+) ([^\0]*)\0/;
 /** The marker that follows a saved state on stdout, with the working directory. */
-const SAVED = /\0quorate saved ([^\0]*)\0/;
+const SAVED_MARKER = /\0quorate saved ([^\0]*)\0/;
 /** The working directory, as the prompt shows it. */
 const DIRECTORY = `"\${PWD/#$HOME/\\~}"`;
 /** The maximum output per command, so that a command with endless output cannot exhaust memory. */
@@ -80,7 +80,7 @@ export class Shell {
 
   input(id: number, input: TerminalInput): void {
     const text = 'line' in input ? input.line : input.key;
-    this.begin(id, text, this.screen.prompt);
+    this.beginInput(id, text, this.screen.prompt);
     this.screen.typed(text);
     // The program has ended since the timeline last heard of it.
     if (this.lines.length === 0) this.reportEnd(NO_PROGRAM_EXIT_CODE);
@@ -135,7 +135,7 @@ export class Shell {
     this.report({ kind: EVENT_KIND.waits, data: { ...this.currentLine, program } });
   }
 
-  private begin(id: number, text: string, prompt: string): void {
+  private beginInput(id: number, text: string, prompt: string): void {
     this.lastTyped = id;
     this.outputChars = 0;
     this.quietPolls = 0;
@@ -149,7 +149,7 @@ export class Shell {
   private run({ id, text, stdin, env, dir }: AgentLine): void {
     this.bash ??= this.open();
     this.endedStreams = 0;
-    this.begin(id, text, `root@${process.env.HOSTNAME}:${this.directory}# `);
+    this.beginInput(id, text, `root@${process.env.HOSTNAME}:${this.directory}# `);
 
     const setup = [
       ...Object.entries(env).map(([name, value]) => `export ${quoted(`${name}=${value}`)}`),
@@ -159,12 +159,12 @@ export class Shell {
     const command = setup.length === 0 ? plain : `(${[...setup, plain].join(' && ')})`;
 
     // Restore `$?`, which printing the markers has overwritten. `&& :` keeps that from ending a shell with `set -e`.
-    const lastExit = this.lastExit === 0 ? '' : `(exit ${this.lastExit}) && :; `;
-    const line = `${lastExit}${command} <${this.inputFor(stdin)}; QUORATE_EXIT=$?`;
+    const restoreExitCode = this.lastExit === 0 ? '' : `(exit ${this.lastExit}) && :; `;
+    const line = `${restoreExitCode}${command} <${this.inputFor(stdin)}; QUORATE_EXIT=$?`;
     // A loop that runs once gives the `break` in `ON_INTERRUPT` something to leave.
     const breakable = this.keyboard ? `for _ in once; do ${line}; done` : line;
-    const end = `builtin printf '\\0quorate %d %s\\0' "$QUORATE_EXIT" ${DIRECTORY}`;
-    this.bash.stdin.write(`${breakable}; ${end} >&61; ${end} >&62\n`);
+    const printEndMarker = `builtin printf '\\0quorate %d %s\\0' "$QUORATE_EXIT" ${DIRECTORY}`;
+    this.bash.stdin.write(`${breakable}; ${printEndMarker} >&61; ${printEndMarker} >&62\n`);
   }
 
   private write(line: string): void {
@@ -192,26 +192,27 @@ export class Shell {
       this.directory = '~';
       this.onSaved();
       // Wait briefly for the shell's last output. The pipes may never close, since daemons inherit them.
-      setTimeout(() => void this.ended(code ?? KILLED_EXIT_CODE), LAST_OUTPUT_WAIT_MS);
+      setTimeout(() => void this.finishLine(code ?? KILLED_EXIT_CODE), LAST_OUTPUT_WAIT_MS);
     });
     return bash;
   }
 
   private onOutput(stream: Stream, chunk: string): void {
-    const saved = SAVED.exec(chunk);
+    const saved = SAVED_MARKER.exec(chunk);
     if (saved) {
       this.directory = saved[1]!;
       this.onSaved();
     }
 
     // `split` also returns the marker's two groups. Without a marker, `before` is the whole chunk.
-    const [before = '', code, directory = this.directory, after = ''] = chunk.split(END);
-    const text = (before + after).replace(SAVED, '').replace(LINE_NUMBER, 'bash: ');
+    const [before = '', code, directory = this.directory, after = ''] = chunk.split(END_MARKER);
+    const text = (before + after).replace(SAVED_MARKER, '').replace(LINE_NUMBER, 'bash: ');
     this.directory = directory;
     this.quietPolls = 0;
     if (this.keyboard && this.outputChars <= MAX_OUTPUT_CHARS) this.screen.write(stream, text);
     else this.reportOutput(stream, text);
-    if (code !== undefined && ++this.endedStreams === STREAMS.length) void this.ended(Number(code));
+    if (code !== undefined && ++this.endedStreams === STREAMS.length)
+      void this.finishLine(Number(code));
   }
 
   private reportOutput(stream: Stream, text: string): void {
@@ -220,7 +221,7 @@ export class Shell {
     this.report({ kind: EVENT_KIND.output, data: { ...this.currentLine, stream, text } });
   }
 
-  private async ended(ownCode: number): Promise<void> {
+  private async finishLine(ownCode: number): Promise<void> {
     const [running] = this.lines;
     if (!running || this.isEnding) return;
 

@@ -65,7 +65,7 @@ class CheckRemover {
       const checks = [...when, ...answer];
       const needs = checks.flatMap((check) => this.needsOf(check));
       // Omit the whole rule, since dropping just one of its checks would change its meaning.
-      if (needs.length > 0) for (const check of checks) this.note(check, needs);
+      if (needs.length > 0) for (const check of checks) this.recordLeftOut(check, needs);
       return needs.length === 0;
     });
 
@@ -105,14 +105,14 @@ class CheckRemover {
       return { steps: [{ ...step, steps }], goesOn: branches.some(({ goesOn }) => goesOn) };
     }
 
-    const whole = { steps: [step], goesOn: true };
-    if (step.verb !== 'expect' && step.verb !== 'wait') return whole;
+    const unchanged = { steps: [step], goesOn: true };
+    if (step.verb !== 'expect' && step.verb !== 'wait') return unchanged;
 
     const waits = step.verb === 'wait' || step.within !== undefined;
-    if (waits && (isFollowed || step.as !== undefined)) return whole;
+    if (waits && (isFollowed || step.as !== undefined)) return unchanged;
 
     const checks = this.fromChecks(checksOf(step));
-    if (checks.length === checksOf(step).length) return whole;
+    if (checks.length === checksOf(step).length) return unchanged;
     if (step.verb === 'wait' || checks.length === 0)
       return { steps: [pauseFor(step)], goesOn: false };
 
@@ -124,12 +124,12 @@ class CheckRemover {
     return checks.filter((check) => {
       const needs = this.needsOf(check);
       if (needs.length === 0 || bindsName(check)) return true;
-      this.note(check, needs);
+      this.recordLeftOut(check, needs);
       return false;
     });
   }
 
-  private note(check: Check, needs: readonly string[]): void {
+  private recordLeftOut(check: Check, needs: readonly string[]): void {
     this.leftOut.push({ check: writtenText(check), line: check.at.line, needs });
   }
 }

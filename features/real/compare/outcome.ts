@@ -239,10 +239,10 @@ function hasCode(failure: Failure, codes: readonly string[]): boolean {
 }
 
 function measuredIn({ violations = [], otherFailures = [] }: Failure) {
-  const [first] = violations;
+  const [violation] = violations;
   if (violations.length > 1 || otherFailures.length > 0) return undefined;
-  if (first?.kind !== 'measure' || first.value === undefined) return undefined;
-  return { measure: first.measure, value: first.value };
+  if (violation?.kind !== 'measure' || violation.value === undefined) return undefined;
+  return { measure: violation.measure, value: violation.value };
 }
 
 function monitorIn(failure: Failure, zeroMs: number): FailedMonitor | undefined {
@@ -282,14 +282,14 @@ function errorsSince(
  */
 export function haveSameResult(outcome: ComparedOutcome, other: ComparedOutcome): boolean {
   if (outcome.passed !== other.passed) return false;
-  const [first, second] = [outcome.failure?.monitor, other.failure?.monitor];
+  const [monitor, otherMonitor] = [outcome.failure?.monitor, other.failure?.monitor];
   const isAtSameStep = outcome.failure?.step === other.failure?.step;
-  if (!first && !second) return isAtSameStep && haveSameReason(outcome, other);
-  if (!first || !second) return false;
+  if (!monitor && !otherMonitor) return isAtSameStep && haveSameReason(outcome, other);
+  if (!monitor || !otherMonitor) return false;
   // A saved outcome lacks its secrets, so the text of its check may match no other.
-  if ((first.check + second.check).includes(SECRET_MASK)) return isAtSameStep;
-  if (first.check !== second.check) return false;
-  if (isAtSameStep && !(first.during && second.during)) return true;
+  if ((monitor.check + otherMonitor.check).includes(SECRET_MASK)) return isAtSameStep;
+  if (monitor.check !== otherMonitor.check) return false;
+  if (isAtSameStep && !(monitor.during && otherMonitor.during)) return true;
   // If one side survived until a later fault, it tolerates more.
   const faults = (side: ComparedOutcome) => begunSteps(side).filter(({ verb }) => verb === 'fault');
   return faults(outcome).length === faults(other).length;

@@ -54,13 +54,13 @@ export async function compareWaits(
   let lateWork: ComparedWaits['lateWork'];
   // By fault: how much later than simulated a check of throughput held. The steps after it may be shifted by as much.
   const driftsMs = new Map<string, number>();
-  let hasStarted = false;
+  let hasStartedJvm = false;
 
   for (const [step, { fault, ms: realMs }] of waitsIn(real)) {
-    hasStarted ||= starts.has(step);
+    hasStartedJvm ||= starts.has(step);
     const withDrift = (waitsMs: readonly number[]) =>
       waitsMs.flatMap((ms) => [ms, ms + (driftsMs.get(fault) ?? 0)]);
-    const extraMs = slackMs * (hasStarted || starts.has(fault) ? 1 : SLACK_SHARE);
+    const extraMs = slackMs * (hasStartedJvm || starts.has(fault) ? 1 : SLACK_SHARE);
     const sample = await seeds.sample(
       (outcome) => waitsIn(outcome).get(step)?.ms,
       (waitsMs) => isNear(realMs, withDrift(waitsMs), extraMs),

@@ -109,8 +109,12 @@ export class Planner implements Rollout {
     const around =
       outer && this.roles.procedureOf(outer.role)!.around!.commands(this.host(outer.host), this);
     const allCommands = around ? [...around.before, ...commands, ...around.after] : commands;
-    const whole = outer ? `${title}, and its ${outer.role}` : title;
-    this.addStep(whole, [...this.checksBeforeStop(stoppedBy(allCommands)), ...allCommands], why);
+    const fullTitle = outer ? `${title}, and its ${outer.role}` : title;
+    this.addStep(
+      fullTitle,
+      [...this.checksBeforeStop(stoppedBy(allCommands)), ...allCommands],
+      why,
+    );
   }
 
   /** Appends a step that restarts daemons which are already down or broken, and so need no pre-stop checks. */
@@ -186,7 +190,10 @@ export class Planner implements Rollout {
       ...this.checksBeforeEdit(after),
       ...this.checksBeforeStop(rolled),
     ]);
-    const states = [...this.eachOf(guards, before), ...this.eachOf(change, after)];
+    const states = [
+      ...this.statePerCommand(guards, before),
+      ...this.statePerCommand(change, after),
+    ];
     this.state = after;
     this.steps.push({ title, ...joinCommands([guards, change]), states });
   }
@@ -211,7 +218,10 @@ export class Planner implements Rollout {
     };
     const title = isLive ? 'Take the change of members back' : 'Restore the files';
     const guards = this.commandsOf(this.checksBeforeEdit(state));
-    const states = [...this.eachOf(guards, this.state), ...this.eachOf(undo!, state)];
+    const states = [
+      ...this.statePerCommand(guards, this.state),
+      ...this.statePerCommand(undo!, state),
+    ];
     this.state = state;
     this.steps.push({ title, ...joinCommands([guards, undo!]), states });
   }
@@ -219,13 +229,13 @@ export class Planner implements Rollout {
   /** Appends the step that restarts applications, if they read a key that differs between OLD and NEW. */
   restartClients(): void {
     const step = planClientRestart(this.subject, this.roles);
-    if (step) this.steps.push({ ...step, states: this.eachOf(step, this.state) });
+    if (step) this.steps.push({ ...step, states: this.statePerCommand(step, this.state) });
   }
 
   /** Appends the step that reads back what differs between `other` and the target, and returns what it cannot read. */
   readBack(other: ClusterPlan): readonly NotReadBack[] {
     const { checks, notReadBack } = planReadBack(this.subject, this.roles, other, this.target);
-    const states = this.eachOf(checks, this.state);
+    const states = this.statePerCommand(checks, this.state);
     if (states.length > 0) this.steps.push({ title: 'Read the values back', ...checks, states });
     return notReadBack;
   }
@@ -237,12 +247,14 @@ export class Planner implements Rollout {
   prepareClients(title: string, edits: (host: HostPlan) => readonly SettingEdit[]): void {
     const { client } = this.subject;
     const { roles } = this.host(client);
-    const count = this.steps.length;
+    const earlierStepCount = this.steps.length;
     const { history } = this.state;
     this.edit(title, (host) => (host.name === client && roles.length === 0 ? edits(host) : []));
     const why =
       'Do so on each host with clients, and restart those that run. They read their files only once.';
-    const added = this.steps.splice(count).map((step) => ({ ...step, why, preparesClients: true }));
+    const added = this.steps
+      .splice(earlierStepCount)
+      .map((step) => ({ ...step, why, preparesClients: true }));
     const position = this.steps.filter((step) => step.preparesClients).length;
     // An additional address does no harm, so the rollback leaves it in the clients' files.
     this.state = { ...this.state, history };
@@ -371,8 +383,10 @@ export class Planner implements Rollout {
    */
   private addStep(title: string, planned: readonly PlannedCommand[], why?: string): void {
     const stopped = stoppedBy(planned);
-    const last = planned.findLastIndex(({ effect }) => effect && /stop|restart/.test(effect.is));
-    const daemon = stopped.at(-1);
+    const lastStopIndex = planned.findLastIndex(
+      ({ effect }) => effect && /stop|restart/.test(effect.is),
+    );
+    const lastStopped = stopped.at(-1);
     const started = planned.find(({ effect }) => effect?.is === 'start');
     const [subject] = [
       ...stopped.toReversed(),
@@ -383,8 +397,14 @@ export class Planner implements Rollout {
     ];
 
     const worker = subject && this.roles.isLooped(subject) ? subject.host : undefined;
-    const untilStop = daemon && [...planned.slice(0, last), this.stop(daemon.host, daemon.role)];
-    const down = daemon && { ...daemon, commands: this.commandsOf(untilStop!, worker).commands };
+    const untilStop = lastStopped && [
+      ...planned.slice(0, lastStopIndex),
+      this.stop(lastStopped.host, lastStopped.role),
+    ];
+    const down = lastStopped && {
+      ...lastStopped,
+      commands: this.commandsOf(untilStop!, worker).commands,
+    };
     const losses = this.lossesOf(stopped);
     const states = planned.map((command) => this.apply(command));
     this.steps.push({
@@ -392,7 +412,7 @@ export class Planner implements Rollout {
       why,
       ...this.commandsOf(planned, worker),
       ...(down && { down }),
-      role: daemon?.role ?? started?.effect?.role,
+      role: lastStopped?.role ?? started?.effect?.role,
       losses,
       states,
       restarts: intersectDaemons(stopped, this.state.daemons),
@@ -477,9 +497,9 @@ export class Planner implements Rollout {
   }
 
   private unreadChanges({ host, role, loaded = {} }: RunningDaemon): SettingChange[] {
-    const now = this.host(host);
-    const changes = changesBetween(loaded, now.conf, this.roles.registry);
-    return changes.filter((change) => this.roles.reads(role, change, now));
+    const currentHost = this.host(host);
+    const changes = changesBetween(loaded, currentHost.conf, this.roles.registry);
+    return changes.filter((change) => this.roles.reads(role, change, currentHost));
   }
 
   private editedFiles(edits: Edits): ClusterState['files'] {
@@ -503,7 +523,7 @@ export class Planner implements Rollout {
   }
 
   /** Repeats `state` once per command, as `TrackedStep.states` requires. */
-  private eachOf({ commands, typed }: StepCommands, state: ClusterState): ClusterState[] {
+  private statePerCommand({ commands, typed }: StepCommands, state: ClusterState): ClusterState[] {
     return (this.subject.pods.size > 0 ? commands : typed).map(() => state);
   }
 }

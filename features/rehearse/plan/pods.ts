@@ -56,13 +56,13 @@ export function podReplacementStep(
     ...finalChecks.commands,
   ]);
 
-  const gate = readiness
+  const readyCondition = readiness
     ? 'its readiness probe passes'
     : 'it has started, since it has no readiness probe';
 
   return {
     title: `Replace the ${kind} ${host}`,
-    why: rollout && `Kubernetes does this, and goes on as soon as ${gate}.`,
+    why: rollout && `Kubernetes does this, and goes on as soon as ${readyCondition}.`,
     commands,
     typed: [...guards.typed, ...operatorCommands(subject, host, replacement), ...finalChecks.typed],
     untilStop,
@@ -116,7 +116,7 @@ function rolloutCommands(
   { triggers, isLast }: NonNullable<PodReplacement['rollout']>,
   seconds: number,
 ): OperatorLine[] {
-  const rollout = (verb: string) => `${cli(workload)} rollout ${verb} ${objectOf(workload)}`;
+  const rollout = (verb: string) => `${kubectlFor(workload)} rollout ${verb} ${objectOf(workload)}`;
   const note = `If this has not ended after ${seconds} s, take the rollback from the pod that is not ready.`;
   return compact([
     triggers && { hosts: [], run: rollout('restart') },
@@ -130,12 +130,12 @@ function replaceCommands(host: string, workload: Workload, seconds: number): Ope
     return [{ hosts: [], run }];
   }
 
-  const otherwise = `Read \`${cli(workload)} describe pod ${host}\`. If it cannot be repaired, roll back.`;
+  const otherwise = `Read \`${kubectlFor(workload)} describe pod ${host}\`. If it cannot be repaired, roll back.`;
   return [
-    { hosts: [], run: `${cli(workload)} delete pod ${quoted(host)} --timeout=${seconds}s` },
+    { hosts: [], run: `${kubectlFor(workload)} delete pod ${quoted(host)} --timeout=${seconds}s` },
     {
       hosts: [],
-      run: `${cli(workload)} wait --for=condition=Ready pod/${quoted(host)} --timeout=10s`,
+      run: `${kubectlFor(workload)} wait --for=condition=Ready pod/${quoted(host)} --timeout=10s`,
       note: `${host} is ready`,
       repeat: { seconds, otherwise },
     },
@@ -154,7 +154,7 @@ export function typedInPod(
   if (effect?.is !== 'start' && effect?.is !== 'stop') {
     const through = isService
       ? `docker compose exec -T ${quoted(workload.name)}`
-      : `${cli(workload)} exec ${statefulSet ? quoted(host) : objectOf(workload)} --`;
+      : `${kubectlFor(workload)} exec ${statefulSet ? quoted(host) : objectOf(workload)} --`;
     return { ...typed, hosts: [], through };
   }
 
@@ -175,7 +175,10 @@ export function typedInPod(
 
   // A pod with N pods before it exists when there are N + 1 replicas, and is gone when there are N.
   const replicas = statefulSet.ordinal - statefulSet.firstOrdinal + Number(starts);
-  return { hosts: [], run: `${cli(workload)} scale ${objectOf(workload)} --replicas=${replicas}` };
+  return {
+    hosts: [],
+    run: `${kubectlFor(workload)} scale ${objectOf(workload)} --replicas=${replicas}`,
+  };
 }
 
 function changesFirstOrdinal(
@@ -256,7 +259,7 @@ function configureStep(changes: readonly SettingChange[]): Plain {
   };
 }
 
-function cli({ namespace }: Workload): string {
+function kubectlFor({ namespace }: Workload): string {
   return namespace === undefined ? 'kubectl' : `kubectl -n ${quoted(namespace)}`;
 }
 
