@@ -40,9 +40,8 @@ interface HostEvents {
   };
   /** `code` is what `main` returned. `signal` is empty if there was none, and `POWER` after a power loss. */
   'process/exited': { program: string; code: Unchecked; signal: string };
-  /** Hosts that run the real software omit `program`, here and in `process/continued`. */
-  'process/stopped': { program?: string };
-  'process/continued': { program?: string };
+  'process/stopped': { program: string };
+  'process/continued': { program: string };
   /** Its cause is the event that armed the timeout. An `ms` of 0 means no limit. */
   'process/timed-out': { label: string; key: string; ms: Unchecked };
   /** A program rejected an unmodelled feature. `terminal` is empty for a daemon. */

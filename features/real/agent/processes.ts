@@ -102,7 +102,7 @@ export class DaemonMonitor {
     if (daemon.stopped === (state === 'T')) return;
     daemon.stopped = state === 'T';
     const kind = daemon.stopped ? EVENT_KIND.stopped : EVENT_KIND.continued;
-    this.sendReport({ kind, data: {}, pid });
+    this.sendReport({ kind, data: { program: daemon.program }, pid });
   }
 
   /**
