@@ -366,13 +366,13 @@ async function breaksFailover(
  * Runs the plan with each seed. If some clients never verify their data, reruns it without their data-loss check, which
  * would fail every run.
  */
-async function runPlanWithSeeds(given: RehearsalContext, plan: Plan, seeds: readonly number[]) {
-  const runs = await runOncePerSeed(given, plan, seeds);
+async function runPlanWithSeeds(context: RehearsalContext, plan: Plan, seeds: readonly number[]) {
+  const runs = await runOncePerSeed(context, plan, seeds);
   const { trials } = runs;
   const ended = trials.filter(({ result }) => result.failure?.step === 'end' || result.passed);
   const [first = [], ...others] = ended.map(unverifiedServices);
   const unverified = first.filter((name) => others.every((names) => names.includes(name)));
-  return unverified.length === 0 ? runs : runOncePerSeed({ ...given, unverified }, plan, seeds);
+  return unverified.length === 0 ? runs : runOncePerSeed({ ...context, unverified }, plan, seeds);
 }
 
 /** The run with the last seed continues into the rollbacks, which saves one run of the plan. */
@@ -381,15 +381,17 @@ async function runOncePerSeed(
   plan: Plan | GeneratedPlan,
   seeds: readonly number[],
 ) {
-  const last = seeds.at(-1)!;
+  const lastSeed = seeds.at(-1)!;
   const rollbackTrials =
-    'initial' in plan && context.subject.next ? new RollbackTrials(context, plan, last) : undefined;
+    'initial' in plan && context.subject.next
+      ? new RollbackTrials(context, plan, lastSeed)
+      : undefined;
   // Do not share the run with `--session`, since session metrics would then include the rollbacks.
-  const shares = rollbackTrials && !context.sessionsMs?.length;
+  const sharesLastRun = rollbackTrials && !context.sessionsMs?.length;
   const trials = await Promise.all(
     seeds.map(
       async (seed) =>
-        (shares && seed === last && (await rollbackTrials.runWholePlan())) ||
+        (sharesLastRun && seed === lastSeed && (await rollbackTrials.runWholePlan())) ||
         runPlan(context, plan, seed),
     ),
   );

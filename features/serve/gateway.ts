@@ -113,17 +113,17 @@ class LaneGateway implements OutsideGateway {
   private readonly listeners: PortListener[] = [];
   private readonly endpoints: Endpoint[] = [];
   /** The simulated ports that serve web pages, such as `m1:9870`. */
-  private readonly web = new Set<string>();
+  private readonly webPorts = new Set<string>();
   /** Listeners that are still opening or closing. */
-  private readonly changing = new Set<PortListener>();
+  private readonly changingListeners = new Set<PortListener>();
   private readonly connections = new Map<number, RealConnection>();
   /** Connections with data to send. */
   private readonly dirty = new Set<RealConnection>();
   /** Sockets that are not in `connections` yet, because they are still connecting or in a TLS handshake. */
-  private readonly pending = new Set<Socket>();
+  private readonly pendingSockets = new Set<Socket>();
   /** Connections whose TLS handshake failed. The simulated server is notified and closes them. */
   private readonly failedHandshakes = new Set<number>();
-  private opened = 0;
+  private nextConnection = 0;
   /** Replaces `routes` for a program in another network namespace. Resolves with undefined if it refuses. */
   connector: (() => Promise<Socket | undefined>) | undefined;
 
@@ -149,9 +149,9 @@ class LaneGateway implements OutsideGateway {
   /** Opens the web ports that have no listener yet, and rewrites the links in their responses. */
   listenWeb(pages: readonly WebPort[]): Promise<WebEndpoint[]> {
     const opening = pages.map(async ({ host, port, daemon }) => {
-      this.web.add(`${host}:${port}`);
-      const open = this.endpoints.find((endpoint) => isSamePort(endpoint, { host, port }));
-      const [endpoint] = open ? [open] : await this.listen([{ host, port, at: 0 }]);
+      this.webPorts.add(`${host}:${port}`);
+      const existing = this.endpoints.find((endpoint) => isSamePort(endpoint, { host, port }));
+      const [endpoint] = existing ? [existing] : await this.listen([{ host, port, at: 0 }]);
       return { ...endpoint!, daemon };
     });
     return Promise.all(opening);
@@ -186,7 +186,7 @@ class LaneGateway implements OutsideGateway {
   }
 
   private updateListener(listener: PortListener): void {
-    if (!listener.set(this.gateway.isOpen(listener.plan))) this.changing.add(listener);
+    if (!listener.set(this.gateway.isOpen(listener.plan))) this.changingListeners.add(listener);
   }
 
   /**
@@ -194,33 +194,33 @@ class LaneGateway implements OutsideGateway {
    * failed handshake opens one too, without a socket, so that the simulated server receives the reason.
    */
   private connectionHandler({ host, port }: PortForward): (socket: Socket) => void {
-    const open = (from = 0, first?: Uint8Array) => {
-      const connection = this.opened++;
-      this.push({ kind: 'open', connection, host, port, from });
-      if (first) this.push({ kind: 'data', connection, bytes: first });
+    const openSimulated = (clientPort = 0, firstBytes?: Uint8Array) => {
+      const connection = this.nextConnection++;
+      this.push({ kind: 'open', connection, host, port, from: clientPort });
+      if (firstBytes) this.push({ kind: 'data', connection, bytes: firstBytes });
       return connection;
     };
 
-    const accept = (socket: Socket, first?: Uint8Array) => {
-      this.register(open(socket.remotePort, first), socket, this.linksOf(host, port));
+    const accept = (socket: Socket, firstBytes?: Uint8Array) => {
+      this.register(openSimulated(socket.remotePort, firstBytes), socket, this.linksOf(host, port));
     };
     const secured = this.gateway.tls.find((tlsPort) => isSamePort(tlsPort, { host, port }));
     if (!secured) return accept;
 
-    const fail = (from: number, why: Uint8Array) => {
-      this.failedHandshakes.add(open(from, why));
+    const fail = (clientPort: number, why: Uint8Array) => {
+      this.failedHandshakes.add(openSimulated(clientPort, why));
     };
     const terminator = new TlsTerminator(secured, { open: accept, fail });
 
     return (socket) => {
-      this.pending.add(socket);
-      socket.once('close', () => this.pending.delete(socket));
+      this.pendingSockets.add(socket);
+      socket.once('close', () => this.pendingSockets.delete(socket));
       terminator.accept(socket);
     };
   }
 
   private linksOf(host: string, port: number): LinkRewriter | undefined {
-    if (!this.web.has(`${host}:${port}`)) return undefined;
+    if (!this.webPorts.has(`${host}:${port}`)) return undefined;
     return new LinkRewriter(createAuthorityMapper(host, this.endpoints, this.gateway.hosts));
   }
 
@@ -237,17 +237,17 @@ class LaneGateway implements OutsideGateway {
       allowHalfOpen: true,
       noDelay: true,
     });
-    this.pending.add(socket);
+    this.pendingSockets.add(socket);
 
-    const refused = () => {
-      this.pending.delete(socket);
+    const onRefused = () => {
+      this.pendingSockets.delete(socket);
       this.push({ kind: 'refused', connection });
     };
 
-    socket.once('error', refused);
+    socket.once('error', onRefused);
     socket.once('connect', () => {
-      socket.off('error', refused);
-      this.pending.delete(socket);
+      socket.off('error', onRefused);
+      this.pendingSockets.delete(socket);
       this.onDialled(connection, socket);
     });
   }
@@ -296,13 +296,14 @@ class LaneGateway implements OutsideGateway {
   flush(): void {
     for (const connection of this.dirty) connection.flush();
     this.dirty.clear();
-    for (const listener of this.changing) if (listener.settle()) this.changing.delete(listener);
+    for (const listener of this.changingListeners)
+      if (listener.settle()) this.changingListeners.delete(listener);
   }
 
   async close(): Promise<void> {
     this.flush();
     for (const { socket } of this.connections.values()) socket.destroy();
-    for (const socket of this.pending) socket.destroy();
+    for (const socket of this.pendingSockets) socket.destroy();
     this.connections.clear();
     await Promise.all(this.listeners.map((listener) => listener.close()));
   }

@@ -21,7 +21,7 @@ export function findUncheckableInvariants(
   registry: Registry,
   { neighbours = [], doors = [] }: PortPlan,
 ): DisabledInvariant[] {
-  const joined = neighbours.map((neighbour) => ({
+  const neighbourPlugins = neighbours.map((neighbour) => ({
     name: neighbour.name,
     plugins: cluster.hosts.flatMap((host) => [
       ...pluginsThatName(neighbour, host, registry),
@@ -32,8 +32,13 @@ export function findUncheckableInvariants(
   return [...registry.invariants].flatMap(([invariant, { plugin, definition }]) => {
     if (without.some((disabled) => disabled.invariant === invariant)) return [];
     const events = Object.keys({ ...definition.background, ...definition.on });
-    const read = [plugin, ...events.map((name) => eventKind(plugin, name).split('/')[0]!)];
-    const servers = joined.filter(({ plugins }) => plugins.some((name) => read.includes(name)));
+    const observedPlugins = [
+      plugin,
+      ...events.map((name) => eventKind(plugin, name).split('/')[0]!),
+    ];
+    const servers = neighbourPlugins.filter(({ plugins }) =>
+      plugins.some((name) => observedPlugins.includes(name)),
+    );
     if (servers.length === 0) return [];
     const names = servers.map(({ name }) => name).join(', ');
     return { invariant, because: `the trace lacks the events of the real servers at ${names}` };

@@ -125,20 +125,20 @@ function parseHeader(line: Line | undefined, path: string): RecordingHeader {
 
 /** Returns a check that inputs are in time order and target the timeline, an external program or a stand-in. */
 function inputValidator(
-  hosts: number,
-  neighbours: number,
+  hostCount: number,
+  neighbourCount: number,
 ): (line: object) => line is RecordedInput {
-  let latest = 0;
+  let latestTime = 0;
   return (line): line is RecordedInput => {
     const { time, lane, input } = line as RecordedInput;
     const [kind, body] = Array.isArray(input) ? input : [];
-    const isOutside = lane > hosts && lane <= hosts + 1 + neighbours;
-    const isOfStandIn = lane > 0 && lane <= hosts && Array.isArray(body);
+    const isOutside = lane > hostCount && lane <= hostCount + 1 + neighbourCount;
+    const isOfStandIn = lane > 0 && lane <= hostCount && Array.isArray(body);
     const isExternal = (isOutside || isOfStandIn) && kind === 'input';
-    const fits = lane === 0 ? kind === 'step' || kind === 'stop' : isExternal;
-    if (!fits || !Number.isSafeInteger(time) || time < latest) return false;
+    const suitsLane = lane === 0 ? kind === 'step' || kind === 'stop' : isExternal;
+    if (!suitsLane || !Number.isSafeInteger(time) || time < latestTime) return false;
 
-    latest = time;
+    latestTime = time;
     return true;
   };
 }

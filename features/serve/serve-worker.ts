@@ -72,7 +72,7 @@ export type MainMessage = (ServeCall & { readonly id: number }) | { readonly ask
 
 export type ServeResult = { readonly result: ScenarioResult } | { readonly error: PlainError };
 
-const TIMELINE = 0;
+const TIMELINE_LANE = 0;
 
 export default async function serveWorker(
   task: ServeTask | PreloadTask,
@@ -89,14 +89,14 @@ export default async function serveWorker(
 }
 
 class ServedWorker {
-  private readonly time: RealTimeClock;
+  private readonly clock: RealTimeClock;
   private readonly gateway: Gateway;
   /** The lane that represents external clients. The neighbours' lanes are numbered after it. */
-  private readonly clients: number;
+  private readonly clientLane: number;
   private readonly neighbours: readonly NeighbourPlan[];
   private readonly recorder: Recorder | undefined;
   /** The daemons whose web ports are already forwarded, such as `NameNode m1`. */
-  private readonly web = new Set<string>();
+  private readonly forwardedWebDaemons = new Set<string>();
   /** The ids of the step requests, in order. The run identifies each answer by its step's position, counted from 1. */
   private readonly stepRequestIds: number[] = [];
   /** Messages that arrived before the run could answer. */
@@ -109,15 +109,15 @@ class ServedWorker {
 
   constructor(private readonly task: ServeTask) {
     const { scenario, seed, recording, neighbours = [], clientHosts, tls } = task;
-    this.clients = scenario.cluster.hosts.length + 1;
+    this.clientLane = scenario.cluster.hosts.length + 1;
     this.neighbours = neighbours.map(({ name, routes }) => ({
       name,
       ports: routes.map(({ port }) => port),
     }));
-    this.time = new RealTimeClock(inputSourceId(scenario, this.neighbours));
+    this.clock = new RealTimeClock(inputSourceId(scenario, this.neighbours));
 
     const { hosts } = scenario.cluster;
-    this.gateway = new Gateway((input) => this.time.push(input), hosts, tls?.ports);
+    this.gateway = new Gateway((input) => this.clock.push(input), hosts, tls?.ports);
 
     const origin = {
       recording: RECORDING_FORMAT,
@@ -134,10 +134,10 @@ class ServedWorker {
     };
 
     this.recorder = recording === undefined ? undefined : new Recorder(recording, header);
-    this.time.onInputs = (arrivals, at) => this.recorder?.append(arrivals, at);
-    this.time.onPause = () => {
+    this.clock.onInputs = (arrivals, at) => this.recorder?.append(arrivals, at);
+    this.clock.onPause = () => {
       this.gateway.flush();
-      for (const open of this.deferred.splice(0)) open();
+      for (const callback of this.deferred.splice(0)) callback();
     };
   }
 
@@ -169,9 +169,9 @@ class ServedWorker {
 
   private live(): LiveConnection {
     return {
-      pace: this.time,
+      pace: this.clock,
       gateOf: (lane) => {
-        const neighbour = this.task.neighbours?.[lane - this.clients - 1];
+        const neighbour = this.task.neighbours?.[lane - this.clientLane - 1];
         return this.gateway.createGate(lane, neighbour?.routes ?? []);
       },
       onStart: (api) => {
@@ -180,11 +180,11 @@ class ServedWorker {
         for (const message of this.queued.splice(0)) this.onMessage(message);
       },
       onReady: (at) => {
-        this.time.begin(at);
+        this.clock.begin(at);
         this.openListeners().catch(this.fail);
       },
       onTimelinePassed: () => this.post({ kind: 'timeline-passed' }),
-      onAnswer: (asked, answer) => this.answer(this.stepRequestIds[asked - 1]!, answer),
+      onAnswer: (stepNumber, answer) => this.answer(this.stepRequestIds[stepNumber - 1]!, answer),
     };
   }
 
@@ -197,12 +197,12 @@ class ServedWorker {
     const { ports, doors = [], clientHosts = [], web, tls } = this.task;
     const plaintext = this.api!.ports.filter(({ host }) => !tls?.tlsOnlyHosts.includes(host));
     const clientPorts = plaintext.map(({ host, port }) => ({ host, port, at: ports[host] ?? 0 }));
-    const gate = this.gateway.lanes.get(this.clients)!;
-    const isChosen = (port: TlsPort) => doors.some((door) => isSamePort(door, port));
-    const secured = (tls?.ports ?? []).filter((port) => !(port.isShared || isChosen(port)));
+    const gate = this.gateway.lanes.get(this.clientLane)!;
+    const isForwarded = (port: TlsPort) => doors.some((door) => isSamePort(door, port));
+    const tlsPorts = (tls?.ports ?? []).filter((port) => !(port.isShared || isForwarded(port)));
     const [clients, secure, forwarded] = await Promise.all([
       gate.listen(clientPorts),
-      gate.listen(secured.map(({ host, port }) => ({ host, port, at: 0 }))),
+      gate.listen(tlsPorts.map(({ host, port }) => ({ host, port, at: 0 }))),
       gate.listen(doors),
     ]);
     const hostEndpoints = await Promise.all(
@@ -224,8 +224,8 @@ class ServedWorker {
     const gate = this.gateway.createStandInGate(standInName(host, CLIENT_STAND_IN.name), host);
     const listen = (ports: ServedRunApi['ports']) =>
       gate.listen(ports.map(({ host, port }) => ({ host, port, at: 0 })));
-    const secured = (this.task.tls?.ports ?? []).filter(({ isShared }) => !isShared);
-    return { host, clients: await listen(plaintext), secure: await listen(secured) };
+    const tlsPorts = (this.task.tls?.ports ?? []).filter(({ isShared }) => !isShared);
+    return { host, clients: await listen(plaintext), secure: await listen(tlsPorts) };
   }
 
   /** Opens the web ports of daemons that have started since the last call. */
@@ -237,10 +237,12 @@ class ServedWorker {
 
   private async openNewWeb(): Promise<void> {
     const nameOf = ({ daemon, host }: WebPort) => `${daemon} ${host}`;
-    const pages = this.api!.webPorts().filter((page) => !this.web.has(nameOf(page)));
+    const pages = this.api!.webPorts().filter(
+      (page) => !this.forwardedWebDaemons.has(nameOf(page)),
+    );
     if (pages.length === 0) return;
-    for (const page of pages) this.web.add(nameOf(page));
-    const endpoints = await this.gateway.lanes.get(this.clients)!.listenWeb(pages);
+    for (const page of pages) this.forwardedWebDaemons.add(nameOf(page));
+    const endpoints = await this.gateway.lanes.get(this.clientLane)!.listenWeb(pages);
     this.post({ kind: 'web', endpoints });
   }
 
@@ -254,18 +256,18 @@ class ServedWorker {
     if (message.ask === 'step') {
       this.stepRequestIds.push(message.id);
       const body = ['step', message.step as unknown as PlainValue];
-      return this.time.push({ to: TIMELINE, body });
+      return this.clock.push({ to: TIMELINE_LANE, body });
     }
     if (!this.api) return void this.queued.push(message);
-    const query = createQueries(this.api, this.task.scenario, this.time)[message.name];
+    const query = createQueries(this.api, this.task.scenario, this.clock)[message.name];
     this.answer(message.id, Reflect.apply(query, undefined, message.args));
   }
 
   private stop(): void {
     for (let at = 0; at <= this.neighbours.length; at++) {
-      this.time.push(outsideInput(this.clients + at, { kind: 'stop' }));
+      this.clock.push(outsideInput(this.clientLane + at, { kind: 'stop' }));
     }
-    this.time.push({ to: TIMELINE, body: ['stop'] });
+    this.clock.push({ to: TIMELINE_LANE, body: ['stop'] });
   }
 
   private answer(id: number, answer: unknown): void {

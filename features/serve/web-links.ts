@@ -16,7 +16,7 @@ const LINK_HEADER =
 const JSON_START = '{"Location":"http://';
 const JSON_LINK = /^(?:([\da-f]+)\r\n)?\{"Location":"http:\/\/([^"/?#\s]+)(?=["/?#])/i;
 const JSON_TYPE = /^content-type:[ \t]*application\/json/im;
-const LENGTH = /^(content-length:[ \t]*)(\d+)/im;
+const CONTENT_LENGTH = /^(content-length:[ \t]*)(\d+)/im;
 /** An interim response such as `100 Continue`. The final response follows. */
 const INTERIM = /^HTTP\/1\.\d 1(?!01)/;
 const MAX_BUFFERED_BYTES = 64 * 1024;
@@ -79,21 +79,23 @@ export class LinkRewriter {
       const local = this.localOf(authority);
       return local === undefined ? header : before + local;
     });
-    const [link, size, authority = ''] =
+    const [link, chunkSize, authority = ''] =
       (JSON_TYPE.test(head) && JSON_LINK.exec(body.toString('latin1', 0, 1_024))) || [];
     const local = link === undefined ? undefined : this.localOf(authority);
     if (link === undefined || local === undefined) return Buffer.concat([latin1(newHead), body]);
 
     const lengthChange = local.length - authority.length;
-    const chunk =
-      size === undefined ? '' : `${(Number.parseInt(size, 16) + lengthChange).toString(16)}\r\n`;
+    const chunkHeader =
+      chunkSize === undefined
+        ? ''
+        : `${(Number.parseInt(chunkSize, 16) + lengthChange).toString(16)}\r\n`;
     const resizedHead = newHead.replace(
-      LENGTH,
+      CONTENT_LENGTH,
       (_, name, length) => `${name}${Number(length) + lengthChange}`,
     );
 
     return Buffer.concat([
-      latin1(`${resizedHead}${chunk}${JSON_START}${local}`),
+      latin1(`${resizedHead}${chunkHeader}${JSON_START}${local}`),
       body.subarray(link.length),
     ]);
   }
@@ -101,7 +103,7 @@ export class LinkRewriter {
 
 /** Whether an incomplete JSON body may still turn out to be a link. */
 function mayBecomeLink(head: string, body: Buffer): boolean {
-  if (!JSON_TYPE.test(head) || LENGTH.exec(head)?.[2] === '0') return false;
+  if (!JSON_TYPE.test(head) || CONTENT_LENGTH.exec(head)?.[2] === '0') return false;
   const start = body.toString('latin1', 0, 1_024).replace(/^[\da-f]+\r\n/i, '');
   const [prefix, authority] = [start.slice(0, JSON_START.length), start.slice(JSON_START.length)];
   return JSON_START.startsWith(prefix) && !/["/?#]/.test(authority);
@@ -114,12 +116,14 @@ export function createAuthorityMapper(
   hosts: readonly HostPlan[],
 ): LocalAuthority {
   return (authority) => {
-    const [, name = '', digits = '80'] = /^([^:]+)(?::(\d+))?$/.exec(authority) ?? [];
+    const [, name = '', portText = '80'] = /^([^:]+)(?::(\d+))?$/.exec(authority) ?? [];
     const isSelf = LOOPBACK_NAME.test(name);
     // If the daemon echoed the `Host` header, the link already points to a local port.
-    if (isSelf && endpoints.some(({ address }) => address.endsWith(`:${digits}`))) return undefined;
+    if (isSelf && endpoints.some(({ address }) => address.endsWith(`:${portText}`)))
+      return undefined;
     const target = isSelf ? host : hosts.find((plan) => isNamed(plan, name))?.name;
-    return endpoints.find(({ host, port }) => host === target && port === Number(digits))?.address;
+    return endpoints.find(({ host, port }) => host === target && port === Number(portText))
+      ?.address;
   };
 }
 

@@ -31,7 +31,7 @@ export class MemberStates {
   }
 
   attach(runner: TimelineRunner): void {
-    const on = (kind: string, update: Update) =>
+    const updateOn = (kind: string, update: Update) =>
       runner.timeline.on(kind, (record) => {
         const member = this.members.get(processOf(record));
         if (member && !runner.failure)
@@ -39,18 +39,20 @@ export class MemberStates {
       });
 
     runner.timeline.on(EVENT_KIND.started, (record) => this.onStart(record, runner));
-    on('node/printed', ({ text }, { output }) =>
+    updateOn('node/printed', ({ text }, { output }) =>
       text === '' ? {} : { output: [...output.slice(1 - KEPT_LINES), shorten(String(text))] },
     );
-    on('node/polled', ({ outcome, text }) => ({ evidence: { source: outcome, text } as Evidence }));
-    on(EVENT_KIND.state, ({ state }, member) => ({
+    updateOn('node/polled', ({ outcome, text }) => ({
+      evidence: { source: outcome, text } as Evidence,
+    }));
+    updateOn(EVENT_KIND.state, ({ state }, member) => ({
       state: String(state),
       evidence: evidenceOfNewState(member),
     }));
 
-    on(EVENT_KIND.stopped, () => ({ isPaused: true }));
-    on(EVENT_KIND.continued, () => ({ isPaused: false }));
-    on(EVENT_KIND.exited, ({ code, signal }) => ({
+    updateOn(EVENT_KIND.stopped, () => ({ isPaused: true }));
+    updateOn(EVENT_KIND.continued, () => ({ isPaused: false }));
+    updateOn(EVENT_KIND.exited, ({ code, signal }) => ({
       isPaused: false,
       exit: { code: Number(code), signal: String(signal) },
     }));
@@ -71,8 +73,8 @@ export class MemberStates {
     const roleMembers = [...this.members].filter(
       ([, member]) => member.host === host && member.role === role,
     );
-    const [exited] = roleMembers.find(([, { exit }]) => exit) ?? [];
-    if (exited !== undefined) this.members.delete(exited);
+    const [exitedKey] = roleMembers.find(([, { exit }]) => exit) ?? [];
+    if (exitedKey !== undefined) this.members.delete(exitedKey);
     else if (roleMembers.length >= roles.filter((hostRole) => hostRole === role).length) return;
     this.lastStartUs = record.time;
     this.members.set(processOf(record), {

@@ -110,8 +110,8 @@ export async function play<const P extends readonly GivenPlugin[] = readonly []>
 ): Promise<PlayedRun<P>> {
   return keepingEnvironment(async () => {
     const loaded = await load(source, options);
-    const [scenario, ...more] = loaded.scenarios;
-    if (more.length > 0) {
+    const [scenario, ...otherScenarios] = loaded.scenarios;
+    if (otherScenarios.length > 0) {
       const names = formatList(loaded.scenarios.map(({ name }) => name));
       throw new WrongScenario(
         `the source has several scenarios; select one with \`name\`: ${names}`,
@@ -143,17 +143,17 @@ async function runAll<P extends readonly GivenPlugin[]>(
   const suite = new SuiteJudge();
   const planned = withSeeds(scenarios, loaded.settings.seeds);
 
-  const chosen = new Map<ScenarioModel, PlayedRun<P>>();
+  const reportedRuns = new Map<ScenarioModel, PlayedRun<P>>();
   for (const [at, { scenario, seed }] of planned.entries()) {
     const place = placeOfRun(planned, at, loaded.settings);
     const run = await runOne(scenario, seed, loaded, options, (result) =>
       suite.judge(result, place),
     );
-    const earlier = chosen.get(scenario);
-    if (!earlier || (earlier.passed && !run.passed)) chosen.set(scenario, run);
+    const earlier = reportedRuns.get(scenario);
+    if (!earlier || (earlier.passed && !run.passed)) reportedRuns.set(scenario, run);
   }
 
-  return [...chosen.values()];
+  return [...reportedRuns.values()];
 }
 
 interface Loaded extends Pick<LoadedFiles, 'scenarios' | 'sources' | 'registries' | 'warnings'> {
@@ -233,17 +233,17 @@ async function runOne<P extends readonly GivenPlugin[]>(
   options: PlayOptions<P>,
   judge: (result: ScenarioReport) => ScenarioReport,
 ): Promise<PlayedRun<P>> {
-  const { executor: chosen = 'inline' } = options;
+  const { executor: requestedExecutor = 'inline' } = options;
   if (scenario.skip !== undefined) {
-    const result = judge(skippedResult(scenario, { seed, executor: chosen }));
+    const result = judge(skippedResult(scenario, { seed, executor: requestedExecutor }));
     return new PlayedRun<P>({ result, trace: [], kinds: [], readFile: () => undefined });
   }
 
-  const [real] = commandPrograms(scenario.cluster);
-  if (real && options.allowCommands !== true)
-    throw new QuorateError('services/not-allowed', { name: real.name });
+  const [realProgram] = commandPrograms(scenario.cluster);
+  if (realProgram && options.allowCommands !== true)
+    throw new QuorateError('services/not-allowed', { name: realProgram.name });
 
-  const executor = real ? 'inline' : chosen;
+  const executor = realProgram ? 'inline' : requestedExecutor;
   const registry = registries.get(scenario.cluster);
 
   const start = () =>

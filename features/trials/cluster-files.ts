@@ -46,9 +46,10 @@ interface ConfLayout {
   readonly confByHost: ReadonlyMap<string, Record<string, string>>;
 }
 
-const HEAD = 'The cluster that `quorate assess` simulated. Secrets in its files are replaced.';
+const HEADER_COMMENT =
+  'The cluster that `quorate assess` simulated. Secrets in its files are replaced.';
 /** Sections that are copied from the original cluster file. */
-const KEPT = [
+const KEPT_SECTIONS = [
   'software',
   'programs',
   'network',
@@ -89,7 +90,7 @@ export function clusterFiles(draft: ClusterDraft, directory: string): ReadonlyMa
     ...(Object.keys(startTimes).length > 0 && { 'restart-times': formatStartTimes(startTimes) }),
     ...(draft.stages && { stages: { ...sections.stages, ...draft.stages } }),
   };
-  return files.set(CLUSTER_FILE, formatYaml(HEAD, data));
+  return files.set(CLUSTER_FILE, formatYaml(HEADER_COMMENT, data));
 }
 
 /** Copies the sections without their secrets, and makes their paths relative to `directory`. */
@@ -97,7 +98,7 @@ function copyKeptSections(
   { original, secrets }: ClusterDraft,
   directory: string,
 ): { readonly stages?: object } {
-  const entries = original.root.entries.filter(({ key }) => KEPT.includes(key));
+  const entries = original.root.entries.filter(({ key }) => KEPT_SECTIONS.includes(key));
 
   return toPlainData({ ...original.root, entries }, ({ text, at }, keys) => {
     const key = keys.at(-1);
@@ -199,7 +200,7 @@ export function writtenStages({ root }: LoadedCluster): unknown {
 function hostEntry(host: HostPlan, conf: object, { original, unlistedHosts = [] }: ClusterDraft) {
   const { claims, root, registry } = original;
   const { name, address, aliases, rack, site, roles } = host;
-  const below = (node: SourceNode | undefined, key: string) =>
+  const childOf = (node: SourceNode | undefined, key: string) =>
     node?.kind === 'map' ? entryOf(node, key)?.value : undefined;
   const claimed = roles.filter((role) => claims.has(`${name} ${role}`));
 
@@ -207,18 +208,18 @@ function hostEntry(host: HostPlan, conf: object, { original, unlistedHosts = [] 
   const impliesMore = [...registry.roles].some(
     ([role, { definition }]) => !roles.includes(role) && definition.runsOn?.(host),
   );
-  const isExact =
+  const listsDaemons =
     roles.length === 0 ||
     impliesMore ||
     unlistedHosts.includes(name) ||
-    below(below(below(root, 'hosts'), name), 'daemons');
+    childOf(childOf(childOf(root, 'hosts'), name), 'daemons');
 
   return {
     ip: address,
     ...(aliases && { aliases }),
     ...(rack && { rack }),
     ...(site && { site }),
-    ...(isExact ? { daemons: roles } : claimed.length > 0 && { roles: claimed }),
+    ...(listsDaemons ? { daemons: roles } : claimed.length > 0 && { roles: claimed }),
     ...(Object.keys(conf).length > 0 && { conf }),
   };
 }

@@ -87,10 +87,10 @@ export function compareMeasurements(
     differences.push({ kind: 'run', of: '', trend: 'unknown', isAcceptable });
   }
 
-  const trends = ['worse', 'unknown', 'better'] as const;
+  const worstFirst = ['worse', 'unknown', 'better'] as const;
   return {
     trend:
-      trends.find((trend) => differences.some((difference) => difference.trend === trend)) ??
+      worstFirst.find((trend) => differences.some((difference) => difference.trend === trend)) ??
       'same',
     isAcceptable: every(differences.map(({ isAcceptable }) => isAcceptable)),
     differences,
@@ -129,11 +129,11 @@ function outageDifference(
     return now.isUnfinished ? difference('unknown', 'unknown') : difference('worse', false);
   if (!isKnown(after)) return difference('unknown', 'unknown');
 
-  const holds = !isOverLimit(after);
-  if (!before) return holds ? [] : difference('worse', false);
-  if (!isKnown(before) || old.isUnfinished) return difference('unknown', holds || 'unknown');
-  if (isClearlyLonger(after, before)) return difference('worse', holds);
-  if (!holds && mayEndLater(after, before)) return difference('unknown', 'unknown');
+  const meetsLimit = !isOverLimit(after);
+  if (!before) return meetsLimit ? [] : difference('worse', false);
+  if (!isKnown(before) || old.isUnfinished) return difference('unknown', meetsLimit || 'unknown');
+  if (isClearlyLonger(after, before)) return difference('worse', meetsLimit);
+  if (!meetsLimit && mayEndLater(after, before)) return difference('unknown', 'unknown');
   return isClearlyLonger(before, after) ? difference('better', true) : [];
 }
 

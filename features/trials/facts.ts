@@ -124,8 +124,8 @@ export function violationsOfKind<K extends Violation['kind']>(
 }
 
 /** Returns the violation if there is exactly one and it is a must-be-zero measure, such as `lost`. */
-export function findOnlyDataViolation([first, more]: readonly Violation[]) {
-  const isHarm = !more && first?.kind === 'measure' && first.mustBeZero;
+export function findOnlyDataViolation([first, second]: readonly Violation[]) {
+  const isHarm = !second && first?.kind === 'measure' && first.mustBeZero;
   return isHarm && first.value !== undefined ? first : undefined;
 }
 

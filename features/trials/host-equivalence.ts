@@ -45,17 +45,20 @@ export class HostEquivalence {
       // Files without keys, such as `workers`, are already reflected in the roles.
       if (!name.includes(' ') || this.varying.includes(name)) continue;
       const value = settingsPerHost[0]!.get(name)?.toLowerCase() ?? '';
-      const named = [...new Set(value.match(/[\w.-]+/g))].filter((word) => hostNames.has(word));
-      for (const word of named) getOrCreate(this.mentions, word, () => []).push(named.length);
+      const mentionedHosts = [...new Set(value.match(/[\w.-]+/g))].filter((word) =>
+        hostNames.has(word),
+      );
+      for (const word of mentionedHosts)
+        getOrCreate(this.mentions, word, () => []).push(mentionedHosts.length);
     }
   }
 
   /** A signature that is equal for hosts whose files differ at most in the host's own name. */
-  ofFiles(host: HostPlan, counts = (_file: string) => true): string {
+  ofFiles(host: HostPlan, includesFile = (_file: string) => true): string {
     const namesAndAddress = [...namesOf(host), host.address];
     const settings = this.settings.get(host)!;
     const values = this.varying
-      .filter((name) => counts(name.split(' ')[0]!))
+      .filter((name) => includesFile(name.split(' ')[0]!))
       .map((name) =>
         settings
           .get(name)

@@ -21,22 +21,22 @@ export function patchCluster(
   const texts = new Map<string, string>();
   const rejected: Patch['rejected'][number][] = [];
   for (const edit of edits) {
-    for (const place of filesToEdit(edit, cluster)) {
-      if (isClusterName(place)) {
+    for (const path of filesToEdit(edit, cluster)) {
+      if (isClusterName(path)) {
         rejected.push({
           edit,
-          why: `\`quorate init --cluster ${place}\` writes a copy to change.`,
+          why: `\`quorate init --cluster ${path}\` writes a copy to change.`,
         });
         continue;
       }
 
-      const text = texts.get(place) ?? sources.get(place)!;
-      const why = `${place} does not have \`${edit.file}\` as a map of properties under \`conf\`.`;
+      const text = texts.get(path) ?? sources.get(path)!;
+      const why = `${path} does not have \`${edit.file}\` as a map of properties under \`conf\`.`;
       const { definition } = cluster.registry.configurationFiles.get(edit.file)!;
-      const changed = /\.ya?ml$/.test(place)
-        ? inYaml(text, edit)
+      const changed = /\.ya?ml$/.test(path)
+        ? setKeyInYaml(text, edit)
         : setKey(text, definition, edit.key, edit.value);
-      if (changed !== undefined) texts.set(place, changed);
+      if (changed !== undefined) texts.set(path, changed);
       else rejected.push({ edit, why });
     }
   }
@@ -68,7 +68,7 @@ function filesToEdit({ file, key }: ConfEdit, { model, origins }: LoadedCluster)
 /**
  * Sets `conf.FILE.KEY` in a cluster file. Returns undefined for a scenario file, or if that path is not made of maps.
  */
-function inYaml(text: string, { file, key, value }: ConfEdit): string | undefined {
+function setKeyInYaml(text: string, { file, key, value }: ConfEdit): string | undefined {
   const document = parseDocument(text);
   const isMapOrNothing = (...path: string[]) =>
     !document.hasIn(path) || isMap(document.getIn(path));
@@ -77,9 +77,9 @@ function inYaml(text: string, { file, key, value }: ConfEdit): string | undefine
 
   // Edit the text in place: reformatting the document would add unrelated lines to the patch.
   const keys = ['conf', file, key];
-  const written = /^\d+$/.test(value) ? value : JSON.stringify(value);
-  const old = document.getIn(keys, true);
-  if (isScalar(old)) return replaceScalar(text, old, written);
+  const yamlValue = /^\d+$/.test(value) ? value : JSON.stringify(value);
+  const oldNode = document.getIn(keys, true);
+  if (isScalar(oldNode)) return replaceScalar(text, oldNode, yamlValue);
 
   // Add the path from its first missing key on. If only `conf` exists, it gains `zoo.cfg: { tickTime: 500 }`.
   const depth = keys.findIndex((_, at) => !document.hasIn(keys.slice(0, at + 1)));
@@ -88,7 +88,7 @@ function inYaml(text: string, { file, key, value }: ConfEdit): string | undefine
 
   const nested = keys
     .slice(depth + 1)
-    .reduceRight((inner, name) => `{ ${name}: ${inner} }`, written);
+    .reduceRight((inner, name) => `{ ${name}: ${inner} }`, yamlValue);
   return insertEntry(text, parent, `${keys[depth]}: ${nested}`);
 }
 

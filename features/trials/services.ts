@@ -40,7 +40,7 @@ export function listServices(
   plugins: readonly PluginDefinition[],
   cluster: ClusterPlan,
 ): TestedService[] {
-  const taken = namesOfCluster(cluster, plugins);
+  const takenNames = namesOfCluster(cluster, plugins);
   return sortByDependencies(plugins).flatMap((plugin) => {
     const { service } = plugin;
     if (!isPluginDeployed(plugin, cluster)) return [];
@@ -53,8 +53,10 @@ export function listServices(
     const owners = plugins.filter(({ name }) => rootPluginOf(name) === owner);
     const declaredMeasures = owners.flatMap((definition) => definition.workloads?.[kind] ?? [])[0]
       ?.measures;
-    const handle = taken.includes(kind) ? unusedName(`${plugin.name}-${kind}`, taken) : kind;
-    taken.push(handle);
+    const handle = takenNames.includes(kind)
+      ? unusedName(`${plugin.name}-${kind}`, takenNames)
+      : kind;
+    takenNames.push(handle);
 
     return {
       name: serviceNameOf(plugin),
@@ -89,10 +91,10 @@ export function servicesWithFailedClients(
 export function buildWorkloadEntries(
   services: readonly TestedService[],
   host: string,
-  more: Plain = {},
+  extraOptions: Plain = {},
 ): object {
   return Object.fromEntries(
-    services.map(({ handle, workload }) => [handle, { ...workload, ...more, host }]),
+    services.map(({ handle, workload }) => [handle, { ...workload, ...extraOptions, host }]),
   );
 }
 
@@ -116,10 +118,10 @@ export function clientsWorkStep(services: readonly TestedService[], within = '5m
  * How long to wait after a fault or repair before operations count as a recovery. Earlier ones may succeed only because
  * the fault is still undetected, or because a returning daemon has not yet done any damage.
  */
-const NOTICE = { fault: '45s', repair: '20s' };
+const SETTLING_TIME = { fault: '45s', repair: '20s' };
 
 export interface Recovery {
-  readonly after: keyof typeof NOTICE;
+  readonly after: keyof typeof SETTLING_TIME;
   readonly within: string;
   /** The step from which `within` counts. Default: the end of the wait. */
   readonly since?: string;
@@ -140,7 +142,7 @@ export function clientsRecoverSteps(
     names;
   const expect = [...allServedChecks(services, as), ...also];
   return [
-    { wait: NOTICE[after], as },
+    { wait: SETTLING_TIME[after], as },
     ...(expect.length > 0 ? [{ name, expect, within, ...(since && { since }) }] : []),
   ];
 }

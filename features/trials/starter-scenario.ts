@@ -87,8 +87,11 @@ function rebootScenario(
   const masterRoles = masterRoleQuorums(plugins);
   const isMaster = (role: string) => masterRoles.has(role);
   const masters = plan.hosts.filter(({ roles }) => roles.some(isMaster));
-  const taken = namesOfCluster(plan, plugins);
-  const [variable, back] = [unusedName('target', taken), unusedName('back', taken)];
+  const takenNames = namesOfCluster(plan, plugins);
+  const [variable, recoveredHandle] = [
+    unusedName('target', takenNames),
+    unusedName('back', takenNames),
+  ];
   const target = `\${{ ${variable} }}`;
 
   // Rebooting the only host would also end the clients.
@@ -120,8 +123,8 @@ function rebootScenario(
           fault,
           recoveryStep(plugins, plan),
           // An operation that succeeded while the host was shutting down proves no recovery.
-          { wait: '1s', as: back },
-          { expect: allServedChecks(services, back), within: RECOVERY_LIMIT },
+          { wait: '1s', as: recoveredHandle },
+          { expect: allServedChecks(services, recoveredHandle), within: RECOVERY_LIMIT },
         ],
       },
     ],

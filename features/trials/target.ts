@@ -99,23 +99,26 @@ export async function readUserCluster(
 ): Promise<UserCluster | ImportProblems> {
   const packaged = findPackagedCluster(path, '.', DISK_FILES);
   const source = packaged ? toPosixPath(relative('.', packaged)) : path;
-  const read = await readSource(source, software, options).catch(async (error: unknown) => {
+  const userCluster = await readSource(source, software, options).catch(async (error: unknown) => {
     // Imports skip the files of a copied cluster, so such a project looks empty. Fall back to its cluster file.
     const clusterFile = join(path, CLUSTER_FILE);
     const isEmpty = error instanceof QuorateError && error.code === 'command-line/no-conf-files';
     if (!isEmpty || !existsSync(clusterFile)) throw error;
     return { ...(await readSource(clusterFile, software, options)), isFallback: true };
   });
-  if ('problems' in read) return read;
+  if ('problems' in userCluster) return userCluster;
 
-  const { registry, model } = read.cluster;
+  const { registry, model } = userCluster.cluster;
   const deployed = registry.plugins.filter((plugin) => isPluginDeployed(plugin, model));
-  const more = [...unrackedDaemons(read.hosts), ...releaseAssumptions(deployed, model.software)];
+  const extraAssumptions = [
+    ...unrackedDaemons(userCluster.hosts),
+    ...releaseAssumptions(deployed, model.software),
+  ];
 
   return {
-    ...read,
-    assumed: [...read.assumed, ...more],
-    assumptions: [...read.assumptions, ...more.map(({ why }) => why)],
+    ...userCluster,
+    assumed: [...userCluster.assumed, ...extraAssumptions],
+    assumptions: [...userCluster.assumptions, ...extraAssumptions.map(({ why }) => why)],
   };
 }
 
@@ -214,7 +217,7 @@ function withCorrections(
     (assumption) => !importedIds.has(idOf(assumption)),
   );
   // A guess is settled once the user's files set all of its keys.
-  const isOpen = ({ keys }: Guess) =>
+  const isUnsettled = ({ keys }: Guess) =>
     keys.length === 0 || keys.some(({ file, key }) => !placeOfKey(file, key, cluster));
 
   return {
@@ -236,7 +239,7 @@ function withCorrections(
       ...imported.assumptions,
       ...added.map(describeAssumption),
     ],
-    guesses: imported.guesses.filter(isOpen),
+    guesses: imported.guesses.filter(isUnsettled),
     pods: new Map([...imported.pods].filter(([name]) => findNamed(cluster.model.hosts, name))),
   };
 }
@@ -296,20 +299,20 @@ export function firstValidCluster({ loaded, problems }: LoadedFiles): LoadedClus
 }
 
 /** Lists the files that a cluster file loaded, plus the unread files in the same configuration directories. */
-function filesOfCluster(path: string, read: readonly string[]): SourceFile[] {
-  const used = read.filter((name) => existsSync(name)).map((name) => resolve(name));
-  const top = resolve(dirname(path));
+function filesOfCluster(path: string, loadedNames: readonly string[]): SourceFile[] {
+  const used = loadedNames.filter((name) => existsSync(name)).map((name) => resolve(name));
+  const clusterDirectory = resolve(dirname(path));
   const directories = unique(used.filter((file) => !/\.ya?ml$/.test(file)).map(dirname));
-  const beside = directories
-    .filter((directory) => directory !== top)
+  const siblingFiles = directories
+    .filter((directory) => directory !== clusterDirectory)
     .flatMap(
       (directory) => listFilesBelow(directory, { skips: (_, kind) => kind === 'directory' }).files,
     );
 
-  return unique([...used, ...beside])
+  return unique([...used, ...siblingFiles])
     .sort()
     .map((file) => ({
-      path: toPosixPath(relative(top, file)),
+      path: toPosixPath(relative(clusterDirectory, file)),
       use: used.includes(file) ? 'used' : 'unread',
     }));
 }
@@ -318,18 +321,20 @@ function filesOfCluster(path: string, read: readonly string[]): SourceFile[] {
 async function racksOf({ model, registry }: LoadedCluster): Promise<ScriptRacks> {
   const files = model.hosts.flatMap(({ conf }) => Object.values(conf));
   const texts = new Map(files.map(({ name, text }) => [posix.basename(name), text]));
-  const racked = registry.plugins.flatMap(
+  const rackEntries = registry.plugins.flatMap(
     ({ importing }) => importing?.racks?.(model.hosts[0]!, { texts }) ?? [],
   );
   const topology = findTopology(registry.plugins, model.hosts);
-  if (topology?.script && racked.length === 0 && !model.hosts.some(({ rack }) => rack)) {
+  if (topology?.script && rackEntries.length === 0 && !model.hosts.some(({ rack }) => rack)) {
     const servers = model.hosts.filter(({ roles }) => roles.length > 0);
     return racksOfScript(topology, new Map(files.map(({ path, text }) => [path, text])), servers);
   }
 
   // Reversed, so that the first entry for a host wins.
   const racks = new Map(
-    racked.toReversed().map(({ name, rack }) => [findNamed(model.hosts, name)?.name ?? name, rack]),
+    rackEntries
+      .toReversed()
+      .map(({ name, rack }) => [findNamed(model.hosts, name)?.name ?? name, rack]),
   );
   return { racks, assumptions: [] };
 }

@@ -60,12 +60,12 @@ export function listImportantWarnings(
 ): Diagnostic[] {
   const idOf = (warning: Problem) => diagnosticId(diagnosticOf(warning));
   const earlierIds = new Set(earlier?.original.warnings.filter(isImportant).map(idOf));
-  const fresh = original.warnings.filter(
+  const newWarnings = original.warnings.filter(
     (warning) => isImportant(warning) && !earlierIds.has(idOf(warning)),
   );
 
   // The loader repeats a warning for each per-host file.
-  return groupBy(fresh, sentenceOf).map((group) => {
+  return groupBy(newWarnings, sentenceOf).map((group) => {
     const [first, ...others] = unique(group.map(({ at }) => placeOf(at, original)));
     const also = others.length > 0 ? ` (also ${others.join(', ')})` : '';
     const masked = withoutSecrets(diagnosticOf(group[0]!), secrets);
@@ -111,13 +111,15 @@ export function configuredValue(
   key: string,
   { model, registry }: LoadedCluster,
 ): string | undefined {
-  const type = declaredKey(registry, key);
+  const declaration = declaredKey(registry, key);
   const values = model.hosts.map(({ conf, release }) => {
-    const written = Object.values(conf).flatMap(({ keys }) => keys[key] ?? []);
-    return written.length > 0 ? written : (release?.defaults[key] ?? type?.default);
+    const explicitValues = Object.values(conf).flatMap(({ keys }) => keys[key] ?? []);
+    return explicitValues.length > 0
+      ? explicitValues
+      : (release?.defaults[key] ?? declaration?.default);
   });
   const [value, ...others] = new Set(values.flat());
-  return type && others.length === 0 ? value : undefined;
+  return declaration && others.length === 0 ? value : undefined;
 }
 
 /**
@@ -164,8 +166,8 @@ export function warningsInLog(
   { original, secrets }: ClusterDraft,
 ): { proven: string[]; others: string[] } {
   const warnings = stoppingWarnings(plugin, original);
-  const dotted = log.join('\n').match(/[\w.-]*\w/g) ?? [];
-  const words = new Set(dotted.flatMap((word) => [word, ...word.split('.')]));
+  const dottedWords = log.join('\n').match(/[\w.-]*\w/g) ?? [];
+  const words = new Set(dottedWords.flatMap((word) => [word, ...word.split('.')]));
   const isProven = (warning: Problem) =>
     userPlace(warning.at, original) !== undefined &&
     !original.imported?.isComposed(warning.at) &&
@@ -226,7 +228,7 @@ export function stoppingWarnings(
   original: LoadedCluster,
 ): Problem[] {
   // Include the warnings of required plugins that have no service themselves.
-  const parts = original.registry.plugins.filter(
+  const servicePlugins = original.registry.plugins.filter(
     (definition) =>
       definition.name === plugin?.name ||
       (!definition.service && plugin?.requires?.[definition.name]),
@@ -235,7 +237,7 @@ export function stoppingWarnings(
   return original.warnings.filter(
     ({ code }) =>
       original.registry.advice.get(code)?.definition.stopsService &&
-      parts.some(({ name }) => code.startsWith(`${name}/`)),
+      servicePlugins.some(({ name }) => code.startsWith(`${name}/`)),
   );
 }
 

@@ -81,14 +81,14 @@ const MAX_LOG_COLUMNS = 1_000;
  * Drops broken services until the rest work. `without` lists plugins known to be broken.
  *
  * Each iteration runs the cluster and blames one plugin. That plugin becomes `idle`: it gets no more clients. If it
- * failed during setup, it also becomes `unstarted`: its steps are removed from the stages. `whole` is the first
- * iteration's cluster, whose steps still show which plugin wrote them. The search gives up if no service is left, no
+ * failed during setup, it also becomes `unstarted`: its steps are removed from the stages. The steps of
+ * `initialCluster` still show which plugin wrote them. The search gives up if no service is left, no
  * plugin can be blamed, or an unstarted one is blamed again.
  * @throws Interrupted
  */
 export async function findWorkingServices(
   context: VariantContext,
-  first: ClusterDraft,
+  initialDraft: ClusterDraft,
   options: Omit<TrialClients, 'services'>,
   { directory = '', without = [] as readonly string[] } = {},
 ): Promise<ServiceCheck> {
@@ -96,12 +96,12 @@ export async function findWorkingServices(
   const files = new Map<string, string>();
   const idle = new Set(without);
   const unstarted = new Set<string>();
-  let whole: LoadedCluster | undefined;
+  let initialCluster: LoadedCluster | undefined;
 
-  for (let draft = first; ; ) {
+  for (let draft = initialDraft; ; ) {
     const variant = new ClusterVariant(context, draft, directory);
     const cluster = await variant.cluster();
-    whole ??= cluster;
+    initialCluster ??= cluster;
 
     const { model, registry } = cluster;
     const services = listServices(registry.plugins, model).filter(
@@ -116,7 +116,7 @@ export async function findWorkingServices(
     if (!failure || isUndecided(failure) || (failure.step === 'end' && failure.exit === 1))
       return { working: { variant, cluster, services, run }, broken, files };
 
-    const failedToStart = pluginOfFailedSetup(run, whole, unstarted);
+    const failedToStart = pluginOfFailedSetup(run, initialCluster, unstarted);
 
     // Blame the first service whose clients fail. Later services may fail only because they depend on it.
     const [unserved] = servicesWithFailedClients(services, failure);
@@ -144,12 +144,12 @@ export async function findWorkingServices(
     };
 
     if (!broken.some((other) => other.service === service))
-      broken.push(await explainFailure(failed, cluster, broken, first));
+      broken.push(await explainFailure(failed, cluster, broken, initialDraft));
     if (!plugin || unstarted.has(plugin.name)) return { working: undefined, broken, files };
 
     idle.add(plugin.name);
     if (failedToStart)
-      draft = { ...draft, stages: stagesWithout(unstarted.add(failedToStart), whole) };
+      draft = { ...draft, stages: stagesWithout(unstarted.add(failedToStart), initialCluster) };
   }
 }
 
@@ -176,8 +176,8 @@ async function searchCauses(
   const variant = new ClusterVariant({ ...context, record: [] }, draft, '');
   const isAtFirstStep = run.result.failure?.step === '1';
   if (!unserved || !isAtFirstStep) return variant.findCauses(faultFreeScenario(clients), run);
-  const short = firstAnswerScenario(clients, unserved);
-  return variant.findCauses(short, await variant.run(short));
+  const shortScenario = firstAnswerScenario(clients, unserved);
+  return variant.findCauses(shortScenario, await variant.run(shortScenario));
 }
 
 interface FailedService extends Pick<BrokenService, 'service' | 'scenario'> {
@@ -202,7 +202,7 @@ async function explainFailure(
 ): Promise<BrokenService> {
   const { service, scenario, plugin, run, isAtStart, unserved } = failed;
   const log = logOf(run, unserved, registry).map((line) => line.slice(0, MAX_LOG_COLUMNS));
-  const missing = plugin?.service?.workers?.find(
+  const missingRole = plugin?.service?.workers?.find(
     (role) => !model.hosts.some(({ roles }) => roles.includes(role)),
   );
   const { proven, others } = warningsInLog(log, plugin, draft);
@@ -210,27 +210,27 @@ async function explainFailure(
   // If the daemons run and the clients have logged an error, a warning counts only if that error confirms it.
   const needsProof = !isAtStart && log.length > 0;
   const hints = proven.length > 0 || needsProof ? proven : others;
-  const needed = neededAmong(earlier, plugin, registry);
+  const brokenDependencies = dependenciesAmong(earlier, plugin, registry);
   const hasRule =
     isUsersOwn(plugin, draft) ||
     proven.length > 0 ||
-    missing !== undefined ||
+    missingRole !== undefined ||
     refusesValue(linesAboutUsersText(log, draft.original)) ||
     isKnownViolation(run, registry, model) ||
     (!needsProof && hasFatalMistake(plugin, draft.original)) ||
-    needed.some(({ isNotSimulated }) => !isNotSimulated);
+    brokenDependencies.some(({ isNotSimulated }) => !isNotSimulated);
 
   const blocking =
-    hasRule || needed.length > 0 ? [] : blockingKeys(await failed.findCauses(), draft);
+    hasRule || brokenDependencies.length > 0 ? [] : blockingKeys(await failed.findCauses(), draft);
   const isInUsersFiles = proven.length > 0 || blocking.some(({ place }) => place);
-  const error = [...log, ...blocking.map(({ key }) => key), missing].join('\n');
+  const error = [...log, ...blocking.map(({ key }) => key), missingRole].join('\n');
   const standIn = isInUsersFiles
     ? undefined
-    : standInFor({ service, error, hasRule }, needed, draft);
+    : standInFor({ service, error, hasRule }, brokenDependencies, draft);
 
   return {
     service,
-    why: describeFailure(failed, missing),
+    why: describeFailure(failed, missingRole),
     log,
     keys: [...findKeysInLog(log, draft), ...hints],
     scenario,
@@ -264,7 +264,7 @@ function describeFailure(
   return unserved ? `its clients' requests fail${because}` : run.result.failure!.message;
 }
 
-function neededAmong(
+function dependenciesAmong(
   broken: readonly BrokenService[],
   plugin: PluginDefinition | undefined,
   { plugins }: Registry,
@@ -280,26 +280,26 @@ export function standInOfAll(broken: readonly BrokenService[]): Assumption | und
 
 /** A plugin without clients of its own, such as that of the JournalNodes, is a part of the service that needs it. */
 function nameOf(plugin: PluginDefinition, { plugins }: Registry): string {
-  const [whole] = plugin.service || plugin.workloads ? [] : servicesOf([plugin], plugins);
-  return whole ?? serviceNameOf(plugin);
+  const [parentService] = plugin.service || plugin.workloads ? [] : servicesOf([plugin], plugins);
+  return parentService ?? serviceNameOf(plugin);
 }
 
 /** Returns the import's substitutions that may have broken this service, or a service that it depends on. */
 function standInFor(
   { service, error, hasRule }: { service: string; error: string; hasRule: boolean },
-  needed: readonly BrokenService[],
+  brokenDependencies: readonly BrokenService[],
   { original: { model, registry, imported }, secrets }: ClusterDraft,
 ): Assumption | undefined {
   const { assumed = [] } = model;
   // If the failure belongs to no particular service, any substitution may have caused it.
   const isService = registry.plugins.some((other) => other.service?.name === service);
-  const touched = isService ? service : undefined;
-  const named = standInsOf(standInsNamedIn(error, assumed, imported?.assumed), touched);
+  const affectedService = isService ? service : undefined;
+  const named = standInsOf(standInsNamedIn(error, assumed, imported?.assumed), affectedService);
   // A known rule would blame the user's files, so consider all of the service's substitutions, not just those in the
   // error.
-  const substitution = named ?? (hasRule ? standInsOf(assumed, touched) : undefined);
+  const substitution = named ?? (hasRule ? standInsOf(assumed, affectedService) : undefined);
   if (substitution) return { ...substitution, why: secrets.inMessage(substitution.why) };
-  return needed.find(({ standIn }) => standIn)?.standIn;
+  return brokenDependencies.find(({ standIn }) => standIn)?.standIn;
 }
 
 export function startFailureOf({ result: { failure, steps } }: Pick<RunOutput, 'result'>): string {
@@ -325,11 +325,11 @@ export function logOf(
   }
 
   // Ignore warnings from other services' daemons, since they do not explain why these clients fail.
-  const isOwn =
+  const isRelevantLog =
     !unserved ||
     log?.process === unserved.workload.workload ||
     roles.get(log?.process ?? '')?.plugin === unserved.plugin.name;
-  if (log && isOwn) return linesOf(log);
+  if (log && isRelevantLog) return linesOf(log);
 
   const lines = outputLines(steps.find(({ passed }) => !passed)?.commands.at(-1));
   // Drop INFO lines and Hadoop's banners: `STARTUP_MSG`, `SHUTDOWN_MSG` and the asterisks around them.

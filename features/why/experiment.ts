@@ -181,7 +181,7 @@ class Experiment {
   }: ExperimentAttempt<Candidate>): Promise<ExperimentOutcome | undefined> {
     const control = await this.control(seed);
     // False if there are no changes, so the control is the run. Undefined if the changes make the scenario invalid.
-    const scenario = changes.length > 0 && (await this.changed(changes, control));
+    const scenario = changes.length > 0 && (await this.changedScenario(changes, control));
     if (scenario === undefined) return 'no-evidence';
 
     const { result } = scenario ? await this.play(scenario, seed) : control;
@@ -194,11 +194,11 @@ class Experiment {
   }
 
   /** Undefined if the scenario makes no sense with these changes. */
-  private async changed(changes: readonly Candidate[], control: Control) {
+  private async changedScenario(changes: readonly Candidate[], control: Control) {
     const steps = changes.filter((candidate) => 'steps' in candidate);
     const keys = changes.filter((candidate) => 'conf' in candidate);
-    const shorter = withoutSteps(this.scenario, steps, control.steps);
-    const scenario = shorter && (await this.keys.without(shorter, keys));
+    const withFewerSteps = withoutSteps(this.scenario, steps, control.steps);
+    const scenario = withFewerSteps && (await this.keys.without(withFewerSteps, keys));
     return scenario && this.limits.raised(scenario, changes.filter(isLimit));
   }
 
@@ -233,8 +233,10 @@ function partsOf(candidate: Candidate): readonly Candidate[] {
 
 /** Drops a whole `configure` step if one of its keys is listed. */
 function mostPrecise(candidates: readonly Removable[]): Removable[] {
-  const parts = candidates.filter((candidate) => 'steps' in candidate).filter(({ key }) => key);
-  const withListedKey = new Set(parts.flatMap(({ ran }) => ran));
+  const keyCandidates = candidates
+    .filter((candidate) => 'steps' in candidate)
+    .filter(({ key }) => key);
+  const withListedKey = new Set(keyCandidates.flatMap(({ ran }) => ran));
   const hasListedKey = (whole: Removable) =>
     'steps' in whole &&
     whole.key === undefined &&

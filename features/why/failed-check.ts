@@ -29,8 +29,8 @@ export class FailedCheck {
    */
   shorten(scenario: ScenarioModel): ScenarioModel {
     const { step, failure } = this;
-    const whole = { ...scenario, fails: undefined };
-    if (!step || step.path.startsWith('end')) return whole;
+    const fullScenario = { ...scenario, fails: undefined };
+    if (!step || step.path.startsWith('end')) return fullScenario;
 
     // The path `3.2` keeps three top-level steps. The path of a setup step begins with 0, and so keeps none.
     const timeline = scenario.timeline.slice(0, Number.parseInt(step.path, 10));
@@ -43,8 +43,13 @@ export class FailedCheck {
     // The factor doubles the time, and converts it to microseconds.
     const enoughUs = Math.round(2_000 * failure.atMs) + watchedUs + SPARE_TIME_US;
     const limits = { ...cluster.limits, time: Math.min(cluster.limits.time, enoughUs) };
-    const part = { ...whole, timeline, eventually: [], cluster: { ...cluster, limits } };
-    return step.setup ? { ...part, ...ONLY_SET_UP } : part;
+    const shortened = {
+      ...fullScenario,
+      timeline,
+      eventually: [],
+      cluster: { ...cluster, limits },
+    };
+    return step.setup ? { ...shortened, ...ONLY_SET_UP } : shortened;
   }
 
   /**
@@ -53,7 +58,9 @@ export class FailedCheck {
    */
   outcomeIn({ steps, failure, passed }: ScenarioResult): ExperimentOutcome {
     if (failure && this.isSameCheck(failure, steps))
-      return whatItSaw(failure) === whatItSaw(this.failure) ? 'fails' : 'fails-differently';
+      return failureSignature(failure) === failureSignature(this.failure)
+        ? 'fails'
+        : 'fails-differently';
     // The keys of a cluster decide which steps set it up, so the set-up counts as one check.
     if (this.step?.setup) return passed ? 'holds' : 'no-evidence';
     const hasHeld = (step: StepResult) =>
@@ -78,6 +85,6 @@ export class FailedCheck {
   }
 }
 
-function whatItSaw({ actual, message, log }: Failure): string {
+function failureSignature({ actual, message, log }: Failure): string {
   return [actual ?? message, log?.lines.at(-1) ?? ''].map(messageSignature).join('\n');
 }

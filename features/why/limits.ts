@@ -35,20 +35,21 @@ export class Limits {
     hosts: readonly HostPlan[],
     steps: readonly Step[],
   ): LimitCandidate[] {
-    return groupBy(spent, ({ key }) => key).flatMap((same) => {
-      const limit = same[0]!.key;
+    return groupBy(spent, ({ key }) => key).flatMap((sameKey) => {
+      const limit = sameKey[0]!.key;
       const file = fileOfKey(this.registry, limit);
       if (file === undefined) return [];
 
-      const values = same.map(({ lane, amount }) => {
+      const values = sameKey.map(({ lane, amount }) => {
         const host = hosts.find(({ index }) => index === lane);
-        const written = this.configured(limit, steps) ?? (host && this.planned(limit, file, host));
+        const setting =
+          this.valueFromSteps(limit, steps) ?? (host && this.valueFromCluster(limit, file, host));
         // A value such as -1 stands for an amount that the program works out.
-        return written && AMOUNT.test(written.trim()) ? written.trim() : String(Math.ceil(amount));
+        return setting && AMOUNT.test(setting.trim()) ? setting.trim() : String(Math.ceil(amount));
       });
       const was = maxBy(values, Number.parseFloat)!;
-      const by = (factor: number) => ({ file, limit, was, value: multiplied(was, factor) });
-      return { ...by(HIGH_FACTOR), lower: by(LOW_FACTOR) };
+      const raisedBy = (factor: number) => ({ file, limit, was, value: multiplied(was, factor) });
+      return { ...raisedBy(HIGH_FACTOR), lower: raisedBy(LOW_FACTOR) };
     });
   }
 
@@ -61,7 +62,7 @@ export class Limits {
     );
   }
 
-  private configured(key: string, steps: readonly Step[]): string | undefined {
+  private valueFromSteps(key: string, steps: readonly Step[]): string | undefined {
     const values = steps.flatMap((step) =>
       step.verb === 'configure'
         ? Object.entries(step.set).filter(
@@ -72,9 +73,9 @@ export class Limits {
     return values.at(-1)?.[1];
   }
 
-  private planned(key: string, file: string, host: HostPlan): string | undefined {
-    const written = filesWith(key, host).at(-1)?.keys[key];
-    return written ?? keyCatalogue(this.registry).defaultOf({ file, key }, host);
+  private valueFromCluster(key: string, file: string, host: HostPlan): string | undefined {
+    const explicitValue = filesWith(key, host).at(-1)?.keys[key];
+    return explicitValue ?? keyCatalogue(this.registry).defaultOf({ file, key }, host);
   }
 }
 

@@ -72,7 +72,7 @@ const FEW_CANDIDATES = 12;
 /** A group of this size is split into single candidates. */
 const SMALL_GROUP = 4;
 /** Conclusions are confirmed after this many runs, before the rest of the search uses up the budget. */
-const BATCH = 16;
+const BATCH_SIZE = 16;
 /** How many other seeds are tried, and how many of them a candidate must turn from failing to holding. */
 const IF_ALWAYS_FAILING = { seeds: 2, cured: 2 };
 /** Any change may make a seed-dependent failure vanish by chance, so such a failure needs more evidence. */
@@ -90,7 +90,7 @@ class Search<T> {
   private readonly confirmed = new Set<T>();
   private readonly failingSeeds: number[] = [];
   private readonly passingSeeds: number[] = [];
-  private standard = IF_ALWAYS_FAILING;
+  private requiredEvidence = IF_ALWAYS_FAILING;
 
   constructor(private readonly plan: SearchPlan<T>) {}
 
@@ -106,18 +106,18 @@ class Search<T> {
       if (kind.some((candidate) => this.confirmed.has(candidate))) break;
       await this.narrow(oneByOne(kind.filter((candidate) => !this.outcomes.has(candidate))));
     }
-    await this.narrow(oneByOne(kinds.flat().flatMap((candidate) => this.openParts(candidate))));
+    await this.narrow(oneByOne(kinds.flat().flatMap((candidate) => this.partsToTry(candidate))));
 
     const holding = kinds.flat().flatMap((candidate) => this.smallestHolding(candidate));
-    const having = (outcome: ExperimentOutcome | undefined) =>
+    const withOutcome = (outcome: ExperimentOutcome | undefined) =>
       kinds.flat().filter((candidate) => this.outcomes.get(candidate) === outcome);
 
     return {
       confirmed: holding.filter((candidate) => this.confirmed.has(candidate)),
       unconfirmed: holding.filter((candidate) => !this.confirmed.has(candidate)),
-      withoutEvidence: having('no-evidence'),
-      failsDifferently: having('fails-differently'),
-      untried: having(undefined),
+      withoutEvidence: withOutcome('no-evidence'),
+      failsDifferently: withOutcome('fails-differently'),
+      untried: withOutcome(undefined),
       failingSeeds: this.failingSeeds,
       passingSeeds: this.passingSeeds,
       runs: this.runs,
@@ -125,7 +125,7 @@ class Search<T> {
     };
   }
 
-  private openParts(candidate: T): readonly T[] {
+  private partsToTry(candidate: T): readonly T[] {
     const outcome = this.outcomes.get(candidate);
     const hasEffect = outcome !== undefined && outcome !== 'fails' && outcome !== 'unchanged';
     return hasEffect ? (this.plan.partsOf?.(candidate) ?? []) : [];
@@ -136,25 +136,26 @@ class Search<T> {
    * hold win, unless there are several parts and every one of them does.
    */
   private smallestHolding(candidate: T): readonly T[] {
-    const parts = this.openParts(candidate);
+    const parts = this.partsToTry(candidate);
     const isConfirmed = (part: T) => this.confirmed.has(part);
     const holds = (part: T) => this.outcomes.get(part) === 'holds';
-    const counts = [candidate, ...parts].some(isConfirmed) ? isConfirmed : holds;
-    const enough = parts.filter(counts);
-    const isTelling = enough.length === 1 || (enough.length > 0 && enough.length < parts.length);
-    return counts(candidate) && !isTelling ? [candidate] : enough;
+    const helps = [candidate, ...parts].some(isConfirmed) ? isConfirmed : holds;
+    const helpingParts = parts.filter(helps);
+    const arePartsMorePrecise =
+      helpingParts.length === 1 || (helpingParts.length > 0 && helpingParts.length < parts.length);
+    return helps(candidate) && !arePartsMorePrecise ? [candidate] : helpingParts;
   }
 
   /** Runs the scenario with nothing left out, to learn which seeds fail. */
   private async repeatFailure(): Promise<void> {
     const { seed } = this.plan;
-    const [again] = await this.run([{ changes: [], seed }]);
-    if (again && !isFailure(again)) this.end = 'not-repeated';
-    const smallest = Array.from({ length: IF_SOMETIMES_FAILING.seeds + 1 }, (_, at) => at + 1);
-    const otherSeeds = smallest.filter((other) => other !== seed);
+    const [repeatedOutcome] = await this.run([{ changes: [], seed }]);
+    if (repeatedOutcome && !isFailure(repeatedOutcome)) this.end = 'not-repeated';
+    const smallestSeeds = Array.from({ length: IF_SOMETIMES_FAILING.seeds + 1 }, (_, at) => at + 1);
+    const otherSeeds = smallestSeeds.filter((other) => other !== seed);
     await this.trySeeds(otherSeeds.slice(0, IF_ALWAYS_FAILING.seeds));
     if (this.failingSeeds.length === IF_ALWAYS_FAILING.seeds) return;
-    this.standard = IF_SOMETIMES_FAILING;
+    this.requiredEvidence = IF_SOMETIMES_FAILING;
     await this.trySeeds(otherSeeds.slice(IF_ALWAYS_FAILING.seeds, IF_SOMETIMES_FAILING.seeds));
   }
 
@@ -167,8 +168,8 @@ class Search<T> {
   /** Leaves out each group, and splits those without which the check does not fail as before. */
   private async narrow(groups: readonly (readonly T[])[]): Promise<void> {
     const smaller: T[][] = [];
-    for (let at = 0; at < groups.length; at += BATCH)
-      smaller.push(...(await this.tryGroups(groups.slice(at, at + BATCH))));
+    for (let at = 0; at < groups.length; at += BATCH_SIZE)
+      smaller.push(...(await this.tryGroups(groups.slice(at, at + BATCH_SIZE))));
     if (smaller.length > 0) await this.narrow(smaller);
   }
 
@@ -194,10 +195,10 @@ class Search<T> {
   }
 
   private async helpsWithOtherSeeds(candidate: T): Promise<boolean> {
-    const { failingSeeds, passingSeeds, standard } = this;
-    if (failingSeeds.length < standard.cured) return false;
+    const { failingSeeds, passingSeeds, requiredEvidence } = this;
+    if (failingSeeds.length < requiredEvidence.cured) return false;
     const cured = await this.countHolding(candidate, failingSeeds);
-    if (cured === undefined || cured < standard.cured) return false;
+    if (cured === undefined || cured < requiredEvidence.cured) return false;
     // The passing seeds must not start failing, or the change has merely shifted the timing.
     return (await this.countHolding(candidate, passingSeeds)) !== undefined;
   }

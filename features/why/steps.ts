@@ -38,28 +38,28 @@ export function stepsOfRun(
 /** Lists the steps that act and have run. A check changes nothing, so leaving it out would show nothing. */
 export function stepCandidates(
   { timeline }: ScenarioModel,
-  written: StepSources,
+  sources: StepSources,
   run: StepsOfRun,
 ): StepCandidate[] {
   const actions = [...run.keys()].filter(isAction);
-  const earlier = actions.filter((step) => run.get(step)?.passed !== false);
+  const unfailedActions = actions.filter((step) => run.get(step)?.passed !== false);
   // Keep trailing waits. Without them, the check might pass just because it runs before the failure occurs.
-  const chosen = new Set(
-    earlier.slice(0, earlier.findLastIndex(({ verb }) => verb !== 'wait') + 1),
+  const removable = new Set(
+    unfailedActions.slice(0, unfailedActions.findLastIndex(({ verb }) => verb !== 'wait') + 1),
   );
   const byLine = new Map(
     groupBy(allSteps(timeline), placeOf).map((sameLine) => [placeOf(sameLine[0]!), sameLine]),
   );
 
   return groupBy(actions, placeOf).flatMap((begun) => {
-    const ran = begun.filter((step) => chosen.has(step));
+    const ran = begun.filter((step) => removable.has(step));
     if (ran.length === 0) return [];
 
     // Remove all iterations of the line, since another run may reach different ones. If an iteration must stay, such as
     // the one that failed, remove only the chosen ones.
     const steps = ran.length < begun.length ? ran : byLine.get(placeOf(ran[0]!))!;
     const line = { steps, ran, at: ran[0]!.at };
-    const keys = keysOf(line, written);
+    const keys = keysOf(line, sources);
     // Each key of a `configure` is a candidate. So is the whole line, unless that would only repeat its single key.
     return (keys.length === 1 ? keys : [...keys, line]).map((part) => withRounds(part, begun));
   });
@@ -71,12 +71,12 @@ function isAction(step: Step): boolean {
 }
 
 /** Each key of a `configure`. */
-function keysOf(line: StepCandidate, written: StepSources): StepCandidate[] {
+function keysOf(line: StepCandidate, sources: StepSources): StepCandidate[] {
   const namesIn = (step: Step) =>
     step.verb === 'configure' ? [...Object.keys(step.set), ...step.unset] : [];
   return unique(line.ran.flatMap(namesIn)).map((key) => {
     const ran = line.ran.filter((step) => namesIn(step).includes(key));
-    return { ...line, ran, key, at: placeOfKey(key, written.get(ran[0]!)) ?? line.at };
+    return { ...line, ran, key, at: placeOfKey(key, sources.get(ran[0]!)) ?? line.at };
   });
 }
 
@@ -112,11 +112,13 @@ export function withoutSteps(
   candidates: readonly StepCandidate[],
   run: StepsOfRun,
 ): ScenarioModel | undefined {
-  const whole = candidates.filter(({ key }) => key === undefined).flatMap(({ steps }) => steps);
-  if (whole.some((step) => isOutputUsed(step, scenario))) return undefined;
+  const omittedSteps = candidates
+    .filter(({ key }) => key === undefined)
+    .flatMap(({ steps }) => steps);
+  if (omittedSteps.some((step) => isOutputUsed(step, scenario))) return undefined;
 
-  const leftOut = new Set(whole);
-  const lacksFault = whole.some(({ verb }) => verb === 'fault');
+  const leftOut = new Set(omittedSteps);
+  const lacksFault = omittedSteps.some(({ verb }) => verb === 'fault');
 
   /** A name can be bound again, so this follows the steps in their order. */
   const lostHandles = new Set<string | undefined>();
@@ -147,8 +149,8 @@ function awaitedHandle(step: Step): string | undefined {
   return step.verb === 'wait' && 'handle' in step.until ? step.until.handle : undefined;
 }
 
-function pauseFor(step: Step, ran: StepResult | undefined): Step<'wait'> {
-  const duration = ran ? Math.round(1_000 * (ran.endMs - ran.startMs)) : 0;
+function pauseFor(step: Step, result: StepResult | undefined): Step<'wait'> {
+  const duration = result ? Math.round(1_000 * (result.endMs - result.startMs)) : 0;
   // Change the title, or `FailedCheck` could mistake the pause for the failed step.
   return {
     ...step,

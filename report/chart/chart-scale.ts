@@ -35,11 +35,11 @@ export function timeScale(
   const gaps = edges.slice(1).map((ms, at) => ms - edges[at]!);
   const maxGap = maxGapLength(gaps);
   const total = gaps.reduce((sum, gap) => sum + Math.min(gap, maxGap), 0) || 1;
-  const perMs = (right - left) / total;
+  const widthPerMs = (right - left) / total;
   const positions = [left];
-  for (const gap of gaps) positions.push(positions.at(-1)! + Math.min(gap, maxGap) * perMs);
+  for (const gap of gaps) positions.push(positions.at(-1)! + Math.min(gap, maxGap) * widthPerMs);
 
-  const at = (ms: number): number => {
+  const positionOf = (ms: number): number => {
     if (ms <= fromMs) return left;
     if (ms >= toMs) return right;
     const next = firstAfter(edges, ms);
@@ -53,7 +53,11 @@ export function timeScale(
       ? [{ fromMs: edges[n]!, toMs: edges[n + 1]!, left: positions[n]!, right: positions[n + 1]! }]
       : [],
   );
-  return { at, folds, ticks: ticksOf({ fromMs, toMs }, at, folds, MIN_TICK_DISTANCE / perMs) };
+  return {
+    at: positionOf,
+    folds,
+    ticks: ticksOf({ fromMs, toMs }, positionOf, folds, MIN_TICK_DISTANCE / widthPerMs),
+  };
 }
 
 /** Returns the length to which longer gaps are compressed, so that no gap exceeds its share of the width. */
@@ -73,7 +77,7 @@ function maxGapLength(gaps: readonly number[]): number {
 /** Returns round tick times, spaced so that their labels fit, and skipping compressed periods. */
 function ticksOf(
   { fromMs, toMs }: ChartPeriod,
-  at: TimeScale['at'],
+  positionOf: TimeScale['at'],
   folds: readonly CompressedPeriod[],
   minStepMs: number,
 ): number[] {
@@ -87,7 +91,8 @@ function ticksOf(
       continue;
     }
     const last = ticks.at(-1);
-    if (last === undefined || at(ms) - at(last) >= MIN_TICK_DISTANCE) ticks.push(ms);
+    if (last === undefined || positionOf(ms) - positionOf(last) >= MIN_TICK_DISTANCE)
+      ticks.push(ms);
     ms += step;
   }
 

@@ -89,34 +89,40 @@ class ChartBuilder {
     this.groups = groupByHistory(chart, setupEndOf(options.steps));
 
     const titles = this.groups.flatMap(({ folds }) => folds.map((fold) => this.titleOf(fold)));
-    const roles = MARGIN + 10 + widest(titles) * (CHAR_WIDTH + 0.8);
-    const names = [
+    const rolesX = MARGIN + 10 + widest(titles) * (CHAR_WIDTH + 0.8);
+    const rowLabels = [
       ...chart.hosts.flatMap(({ bands }) => bands.map(({ role }) => role)),
       ...(chart.outages ?? []).map(({ workload }) => workload),
     ];
-    this.columns = { roles, time: roles + 20 + widest([...names, 'faults']) * CHAR_WIDTH };
+    this.columns = {
+      roles: rolesX,
+      time: rolesX + 20 + widest([...rowLabels, 'faults']) * CHAR_WIDTH,
+    };
 
-    const room = chart.failedAtMs === undefined ? 0 : FAILURE_WIDTH;
-    const ends = { left: this.columns.time, right: WIDTH - MARGIN - room };
+    const failureWidth = chart.failedAtMs === undefined ? 0 : FAILURE_WIDTH;
+    const ends = { left: this.columns.time, right: WIDTH - MARGIN - failureWidth };
     this.scale = timeScale(this.period, momentsOf(chart, this.steps), ends);
   }
 
   draw(): XmlElement {
-    this.axis();
-    const parts = this.options.steps.filter(({ depth, name }) => depth === 0 && name !== undefined);
-    if (parts.length > 0) this.row('', parts.map(sectionBar));
-    if (this.chart.failedAtMs !== undefined) this.afterAxis('at the failure');
-    this.row('steps', this.steps.map(stepBar));
-    for (const outage of this.chart.outages ?? []) this.row(outage.workload, [outageBar(outage)]);
-    this.faultRows();
+    this.drawAxis();
+    const sections = this.options.steps.filter(
+      ({ depth, name }) => depth === 0 && name !== undefined,
+    );
+    if (sections.length > 0) this.drawRow('', sections.map(sectionBar));
+    if (this.chart.failedAtMs !== undefined) this.drawAfterAxis('at the failure');
+    this.drawRow('steps', this.steps.map(stepBar));
+    for (const outage of this.chart.outages ?? [])
+      this.drawRow(outage.workload, [outageBar(outage)]);
+    this.drawFaultRows();
 
     const top = this.y;
-    const extents = this.hostRows();
+    const extents = this.drawHostRows();
     const shades = this.chart.faults.flatMap((fault) => this.shade(fault, extents));
     const folds = this.scale.folds.map(({ left, right }) =>
       box({ x: left, y: top, width: right - left, height: this.y - top }, 'fold'),
     );
-    this.legend();
+    this.drawLegend();
 
     const height = Math.ceil(this.y + MARGIN - 4);
     const attributes = {
@@ -142,22 +148,26 @@ class ChartBuilder {
     );
   }
 
-  private axis(): void {
+  private drawAxis(): void {
     const { scale } = this;
     const y = this.y + 10;
     for (const fold of scale.folds) {
       const text = `… ${humanDuration(fold.toMs - fold.fromMs)} …`;
       const fits = displayWidth(text) * CHAR_WIDTH < fold.right - fold.left;
-      this.text({ x: (fold.left + fold.right) / 2, y, anchor: 'middle' }, fits ? text : '…', 'dim');
+      this.drawText(
+        { x: (fold.left + fold.right) / 2, y, anchor: 'middle' },
+        fits ? text : '…',
+        'dim',
+      );
     }
     for (const ms of scale.ticks) {
-      this.text({ x: scale.at(ms), y, anchor: 'middle' }, tickText(ms), 'dim');
+      this.drawText({ x: scale.at(ms), y, anchor: 'middle' }, tickText(ms), 'dim');
     }
     this.y += ROW_HEIGHT;
   }
 
   /** Distributes the faults over rows, so that their bars do not overlap. */
-  private faultRows(): void {
+  private drawFaultRows(): void {
     const rows: FaultBar[][] = [];
     for (const fault of this.chart.faults.filter((bar) => this.isShown(bar))) {
       const isFree = (row: FaultBar[]) => this.endOf(row.at(-1)!) < this.scale.at(fault.fromMs);
@@ -165,7 +175,8 @@ class ChartBuilder {
       if (row) row.push(fault);
       else if (rows.length < MAX_FAULT_ROWS) rows.push([fault]);
     }
-    for (const [at, row] of rows.entries()) this.row(at === 0 ? 'faults' : '', row.map(faultBar));
+    for (const [at, row] of rows.entries())
+      this.drawRow(at === 0 ? 'faults' : '', row.map(faultBar));
     this.y += 6;
   }
 
@@ -177,32 +188,32 @@ class ChartBuilder {
   }
 
   /** Draws the hosts, and returns the top and bottom y of each. A group of similar hosts is drawn only once. */
-  private hostRows(): Map<string, readonly [number, number]> {
+  private drawHostRows(): Map<string, readonly [number, number]> {
     const extents = new Map<string, readonly [number, number]>();
     let rows = 0;
-    let left = this.chart.hosts.length;
+    let remainingHosts = this.chart.hosts.length;
     for (const group of this.groups) {
       for (const [at, fold] of group.folds.entries()) {
         const host = fold[0]!;
         if (rows + host.bands.length > MAX_ROWS && extents.size > 0) {
-          this.caption(`… and ${left} more hosts`);
+          this.drawCaption(`… and ${remainingHosts} more hosts`);
           return extents;
         }
-        if (at === 0 && this.groups.length > 1) this.caption(placeOf(group));
+        if (at === 0 && this.groups.length > 1) this.drawCaption(placeOf(group));
         rows += host.bands.length;
-        left -= fold.length;
-        extents.set(host.name, this.hostRow(fold));
+        remainingHosts -= fold.length;
+        extents.set(host.name, this.drawHostRow(fold));
       }
     }
 
     return extents;
   }
 
-  private hostRow(fold: readonly HostChart[]): readonly [number, number] {
+  private drawHostRow(fold: readonly HostChart[]): readonly [number, number] {
     const host = fold[0]!;
     const top = this.y;
-    this.text({ x: MARGIN, y: top + 12 }, this.titleOf(fold), 'host');
-    for (const band of host.bands) this.roleRow(band);
+    this.drawText({ x: MARGIN, y: top + 12 }, this.titleOf(fold), 'host');
+    for (const band of host.bands) this.drawRoleRow(band);
     if (host.bands.length === 0) this.y += ROW_HEIGHT;
     const bottom = this.y - (ROW_HEIGHT - BAR_HEIGHT);
     this.shadePowerOff(host, top);
@@ -210,21 +221,21 @@ class ChartBuilder {
     return [top, bottom];
   }
 
-  private roleRow(band: Band): void {
+  private drawRoleRow(band: Band): void {
     const { role, atFailure } = band;
     if (atFailure)
-      this.afterAxis(`${DEFECT_MARK} ${atFailure.isRunning ? 'impaired' : 'not running'}`);
-    this.row(role, stateBars(band, this.period));
+      this.drawAfterAxis(`${DEFECT_MARK} ${atFailure.isRunning ? 'impaired' : 'not running'}`);
+    this.drawRow(role, stateBars(band, this.period));
     const letters = Math.floor((WIDTH - MARGIN - this.columns.roles) / CHAR_WIDTH);
     for (const { message } of atFailure?.conditions ?? []) {
       const text = truncate(this.names.inText(`${role} ${message}`), letters);
-      this.text({ x: WIDTH - MARGIN, y: this.y + 10, anchor: 'end' }, text, 'failed');
+      this.drawText({ x: WIDTH - MARGIN, y: this.y + 10, anchor: 'end' }, text, 'failed');
       this.y += ROW_HEIGHT;
     }
   }
 
-  private afterAxis(text: string): void {
-    this.text({ x: WIDTH - FAILURE_WIDTH, y: this.y + 12 }, text, 'failed');
+  private drawAfterAxis(text: string): void {
+    this.drawText({ x: WIDTH - FAILURE_WIDTH, y: this.y + 12 }, text, 'failed');
   }
 
   private titleOf(fold: readonly HostChart[]): string {
@@ -232,8 +243,8 @@ class ChartBuilder {
     return fold.length > 1 ? truncate(`${fold.length} × ${names}`, MAX_NAME_LETTERS) : names;
   }
 
-  private caption(text: string): void {
-    this.text({ x: MARGIN, y: this.y + 12 }, text, 'dim');
+  private drawCaption(text: string): void {
+    this.drawText({ x: MARGIN, y: this.y + 12 }, text, 'dim');
     this.y += ROW_HEIGHT;
   }
 
@@ -243,7 +254,7 @@ class ChartBuilder {
       const x = this.scale.at(outage.fromMs);
       const width = this.scale.at(outage.toMs) - x;
       this.shapes.push(box({ x, y: top, width, height }, 'dark'));
-      if (width > 60) this.text({ x: x + 5, y: top + 12 }, 'powered off', 'onDark');
+      if (width > 60) this.drawText({ x: x + 5, y: top + 12 }, 'powered off', 'onDark');
     }
   }
 
@@ -260,15 +271,15 @@ class ChartBuilder {
     });
   }
 
-  private row(name: string, bars: readonly Bar[]): void {
-    this.text({ x: this.columns.roles, y: this.y + 12 }, name, 'ink');
+  private drawRow(name: string, bars: readonly Bar[]): void {
+    this.drawText({ x: this.columns.roles, y: this.y + 12 }, name, 'ink');
     let drawnTo = Number.NEGATIVE_INFINITY;
     let freeFrom = this.columns.time;
     for (const bar of bars.filter((candidate) => this.isShown(candidate))) {
       const x = this.scale.at(bar.fromMs);
       const end = this.scale.at(bar.toMs);
       if (end - drawnTo < MIN_WIDTH) continue;
-      this.bar(bar, x, Math.max(end - x, 1.5), freeFrom);
+      this.drawBar(bar, x, Math.max(end - x, 1.5), freeFrom);
       drawnTo = end;
       freeFrom = end + displayWidth(this.names.inText(bar.text)) * CHAR_WIDTH;
     }
@@ -279,7 +290,7 @@ class ChartBuilder {
    * Draws a bar with its label, truncated to fit. A fault's label that is too long goes to the right of the bar if it
    * fits there, or else to the left if that shows more of it. The free space on the left begins at x = `freeFrom`.
    */
-  private bar(bar: Bar, x: number, width: number, freeFrom: number): void {
+  private drawBar(bar: Bar, x: number, width: number, freeFrom: number): void {
     const { colour, tooltip: about } = bar;
     const text = this.names.inText(bar.text);
     const shape = box({ x, y: this.y, width: Math.max(width - 1, 1), height: BAR_HEIGHT }, colour);
@@ -292,41 +303,45 @@ class ChartBuilder {
       const fits = x + width + displayWidth(text) * CHAR_WIDTH < WIDTH - MARGIN;
       const place = fits ? { x: x + width + 4 } : ({ x: x - 4, anchor: 'end' } as const);
       const lettersBefore = Math.floor((x - 4 - freeFrom) / CHAR_WIDTH);
-      if (fits) return this.text({ ...place, y: this.y + 12 }, text, 'ink');
+      if (fits) return this.drawText({ ...place, y: this.y + 12 }, text, 'ink');
       if (lettersBefore > Math.max(letters, MIN_LETTERS))
-        return this.text({ ...place, y: this.y + 12 }, truncate(text, lettersBefore), 'ink');
+        return this.drawText({ ...place, y: this.y + 12 }, truncate(text, lettersBefore), 'ink');
     }
     if (text === '' || letters < Math.min(MIN_LETTERS, displayWidth(text))) return;
 
-    this.text({ x: x + 4, y: this.y + 12 }, truncate(text, letters), COLOURS[colour].text ?? 'ink');
+    this.drawText(
+      { x: x + 4, y: this.y + 12 },
+      truncate(text, letters),
+      COLOURS[colour].text ?? 'ink',
+    );
   }
 
-  private text(
+  private drawText(
     { x, y, anchor }: Pick<Rectangle, 'x' | 'y'> & { readonly anchor?: 'middle' | 'end' },
     text: string,
-    look: ColourName,
+    colour: ColourName,
   ): void {
     if (text === '') return;
 
     const attributes = {
       x: round(x),
       y: round(y),
-      class: look,
-      fill: COLOURS[look].light,
+      class: colour,
+      fill: COLOURS[colour].light,
       ...(anchor && { 'text-anchor': anchor }),
-      ...(look === 'host' && { 'font-weight': 'bold' }),
+      ...(colour === 'host' && { 'font-weight': 'bold' }),
     };
     this.shapes.push(element('text', attributes, text));
   }
 
-  private legend(): void {
-    const looks = new Set(
+  private drawLegend(): void {
+    const usedColours = new Set(
       this.shapes.filter(({ name }) => name === 'rect').map(({ attributes }) => attributes.class),
     );
     let x = this.columns.time;
-    for (const [look, text] of LEGEND.filter(([name]) => looks.has(name))) {
-      this.shapes.push(box({ x, y: this.y + 2, width: 12, height: 12 }, look));
-      this.text({ x: x + 17, y: this.y + 12 }, text, 'dim');
+    for (const [colour, text] of LEGEND.filter(([name]) => usedColours.has(name))) {
+      this.shapes.push(box({ x, y: this.y + 2, width: 12, height: 12 }, colour));
+      this.drawText({ x: x + 17, y: this.y + 12 }, text, 'dim');
       x += 40 + text.length * CHAR_WIDTH;
     }
     this.y += ROW_HEIGHT;
@@ -361,14 +376,14 @@ interface Rectangle {
   readonly height: number;
 }
 
-function box({ x, y, width, height }: Rectangle, look: ColourName): XmlElement {
-  const { light, opacity } = COLOURS[look];
+function box({ x, y, width, height }: Rectangle, colour: ColourName): XmlElement {
+  const { light, opacity } = COLOURS[colour];
   return element('rect', {
     x: round(x),
     y: round(y),
     width: round(width),
     height: round(height),
-    class: look,
+    class: colour,
     fill: light,
     ...(opacity !== undefined && { 'fill-opacity': opacity }),
   });

@@ -22,11 +22,11 @@ export function withFailureMarks(
 
   const hosts = chart.hosts.map((host) => {
     const bands = host.bands.map((band): Band => {
-      const isOwn = (daemon: { host: string; role: string }) =>
+      const isOfBand = (daemon: { host: string; role: string }) =>
         daemon.host === host.name && daemon.role === band.role;
       const isRunning = band.spans.at(-1)?.toMs === chart.endMs;
-      const bandConditions = isRunning ? blocking.filter(isOwn) : [];
-      if (bandConditions.length === 0 && !broken.some(isOwn)) return band;
+      const bandConditions = isRunning ? blocking.filter(isOfBand) : [];
+      if (bandConditions.length === 0 && !broken.some(isOfBand)) return band;
       const reasons = bandConditions.length > 0 ? bandConditions : lastingDefect(band, chart);
       return { ...band, atFailure: { isRunning, conditions: reasons } };
     });

@@ -31,11 +31,11 @@ export function groupHosts<Host extends Located>(
   const isUniform = (rack: readonly Host[]) =>
     rack[0]!.rack !== undefined && rack.every((host) => mayFold(rack[0]!, host));
 
-  return groupBy(hosts, ({ site = '' }) => site).flatMap((ofSite) => {
-    const racks = groupBy(ofSite, ({ rack = '' }) => rack);
-    const likeRacks = fold(racks, (a, b) => mayFold(a[0]!, b[0]!) && isUniform(a) && isUniform(b));
-    return likeRacks.map((similarRacks) => ({
-      site: ofSite[0]!.site,
+  return groupBy(hosts, ({ site = '' }) => site).flatMap((siteHosts) => {
+    const racks = groupBy(siteHosts, ({ rack = '' }) => rack);
+    const rackFolds = fold(racks, (a, b) => mayFold(a[0]!, b[0]!) && isUniform(a) && isUniform(b));
+    return rackFolds.map((similarRacks) => ({
+      site: siteHosts[0]!.site,
       racks: similarRacks.flatMap(([first]) => first!.rack ?? []),
       folds: fold(similarRacks.flat(), mayFold).sort(
         (a, b) => Number(a.length > 1) - Number(b.length > 1),
@@ -68,10 +68,12 @@ export function groupByHistory(chart: RunChart, fromMs: number): RackGroup<HostC
   const toleranceMs = (chart.endMs - fromMs) * TIME_TOLERANCE;
   const histories = new Map(chart.hosts.map((host) => [host, historyOf(host, chart, fromMs)]));
   const groups = groupHosts(chart.hosts, (a, b) => {
-    const [one, other] = [histories.get(a)!, histories.get(b)!];
+    const [historyA, historyB] = [histories.get(a)!, histories.get(b)!];
     return (
-      one.course === other.course &&
-      one.timesMs.every((timeMs, at) => Math.abs(timeMs - other.timesMs[at]!) <= toleranceMs)
+      historyA.signature === historyB.signature &&
+      historyA.timesMs.every(
+        (timeMs, at) => Math.abs(timeMs - historyB.timesMs[at]!) <= toleranceMs,
+      )
     );
   });
   return mostRelevantFirst(groups);
@@ -105,7 +107,7 @@ function historyOf(
   const isHit = faults.map(({ hosts }) => hosts.includes(name));
 
   return {
-    course: JSON.stringify([states, recent(dark).length, isHit, relevance]),
+    signature: JSON.stringify([states, recent(dark).length, isHit, relevance]),
     timesMs: periods.flatMap((period) => [Math.max(fromMs, period.fromMs), period.toMs]),
   };
 }

@@ -54,8 +54,8 @@ function linksTo(
   timeouts: readonly RecordOf<'process/timed-out'>[],
   explainer: Explainer,
 ): CauseLink[] {
-  const links = groupBy(timeouts, ({ data }) => data.key || data.label).map((same) => {
-    const last = same.at(-1)!;
+  const links = groupBy(timeouts, ({ data }) => data.key || data.label).map((expiries) => {
+    const last = expiries.at(-1)!;
     const link = explainer.linkTo(last);
     // A session expires on the server, but its owner has the property that sets the timeout.
     const { key = '' } = describeTimeout(last, explainer.traceIndex);
@@ -64,7 +64,7 @@ function linksTo(
       ...link,
       key: link.key?.replace(last.data.key, key),
       ...(key !== last.data.key && { property: key }),
-      ...(same.length > 1 && { times: same.length }),
+      ...(expiries.length > 1 && { times: expiries.length }),
     };
   });
   return links.sort((a, b) => a.timeMs - b.timeMs);

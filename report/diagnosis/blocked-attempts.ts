@@ -32,7 +32,7 @@ export function blockedAttempts(
 ): BlockedAttempt[] {
   const { origins, disturbances, sources } = traceIndex;
   // Count non-daemon processes on the same host as part of the attempt, since the daemon may run scripts.
-  const isOwn = (record: TraceRecord) =>
+  const isByActor = (record: TraceRecord) =>
     traceIndex.isEventOf(record, actor) ||
     (record.lane === actor.lane && !traceIndex.isDaemon(record));
 
@@ -42,7 +42,7 @@ export function blockedAttempts(
 
     const attempt: TraceRecord[] = [];
     let event: TraceRecord | undefined = record;
-    while (event && isOwn(event) && attempt.length < MAX_ATTEMPT_EVENTS) {
+    while (event && isByActor(event) && attempt.length < MAX_ATTEMPT_EVENTS) {
       attempt.push(event);
       const obstacle = origins.obstacleOf(event);
       if (obstacle) return disturbances.lasts(obstacle) ? [{ attempt, obstacle }] : [];
@@ -70,9 +70,9 @@ export function retriedAttempt(
   // obstacle's start and the attempt's last event. In other words, it has begun the same sequence again.
   const isRetried = ({ attempt: [last], obstacle }: BlockedAttempt) => {
     const next = actions[actions.indexOf(last!) + 1];
-    const isSame = ({ kind, time }: TraceRecord) =>
+    const isEarlierOfNextKind = ({ kind, time }: TraceRecord) =>
       kind === next?.kind && time >= obstacle.time && time < last!.time;
-    return actions.some(isSame);
+    return actions.some(isEarlierOfNextKind);
   };
 
   const retried = blockedAttempts(traceIndex, actor).filter(
@@ -83,16 +83,16 @@ export function retriedAttempt(
 
 /** Returns the last event of the livelocked process, which need not be the process that hit the limit. */
 export function findLivelockEvent(traceIndex: TraceIndex, limit: TraceRecord): TraceRecord {
-  const last = traceIndex.sources.trace
+  const recentEvents = traceIndex.sources.trace
     .filter(({ time }) => time <= limit.time)
     .slice(-LIVELOCK_WINDOW);
   const counts = new Map<string, number>();
   const processOf = ({ lane, pid }: TraceRecord) => `${lane}/${pid}`;
-  for (const record of last)
+  for (const record of recentEvents)
     counts.set(processOf(record), (counts.get(processOf(record)) ?? 0) + 1);
   const maxCount = Math.max(...counts.values());
   // A loop that emits no events is not counted above. Fall back to the limit event, which names its process.
-  const busiest = last.findLast((record) => counts.get(processOf(record)) === maxCount);
+  const busiest = recentEvents.findLast((record) => counts.get(processOf(record)) === maxCount);
   return busiest && busiest.pid !== 0 && limit.time - busiest.time < MAX_LIVELOCK_GAP_US
     ? busiest
     : limit;

@@ -51,13 +51,13 @@ async function reasonOf(
   sources: SymptomSources,
 ): Promise<Pick<BrokenDaemon, 'error' | 'ending'>> {
   const { traceIndex, usage } = sources;
-  const last = traceIndex.changesOf(daemon).at(-1);
-  const hasEnded = state === 'gone' && last?.kind === EVENT_KIND.exited;
-  const ending = hasEnded ? endingOf(last, traceIndex, usage) : undefined;
+  const lastChange = traceIndex.changesOf(daemon).at(-1);
+  const hasEnded = state === 'gone' && lastChange?.kind === EVENT_KIND.exited;
+  const ending = hasEnded ? endingOf(lastChange, traceIndex, usage) : undefined;
   // What a daemon logs while it shuts down on request is not why it is gone.
   const error = ending?.signal ? undefined : await lastErrorOf(daemon, sources);
   // The role last ran as a command, such as a format. That clean exit does not explain why the daemon is missing.
-  if (!error && hasEnded && !ending?.signal && traceIndex.endsCommand(last)) return {};
+  if (!error && hasEnded && !ending?.signal && traceIndex.endsCommand(lastChange)) return {};
   return { ...(error && !error.isVague && { error: error.message }), ...(ending && { ending }) };
 }
 
@@ -84,8 +84,10 @@ function brokenState(runner: TimelineRunner, host: HostPlan, role: string): stri
   if (daemon.state === idleState) return undefined;
 
   const leading = leadingStates(definition);
-  const leads = processes.some(({ state = '', stopped }) => !stopped && leading.includes(state));
-  const lacksLeader = leading.length > 0 && !leads;
+  const hasLeader = processes.some(
+    ({ state = '', stopped }) => !stopped && leading.includes(state),
+  );
+  const lacksLeader = leading.length > 0 && !hasLeader;
   return lacksLeader || definition.standing?.[daemon.state] === 'seeks' ? daemon.state : undefined;
 }
 

@@ -73,10 +73,10 @@ export class CauseAnalyzer {
     if (!this.isStuck(member)) return this.diagnoseState(record, member);
 
     // If a daemon of the same role has just gone down, diagnose that daemon instead.
-    const fresh = this.health
+    const recentlyDown = this.health
       .members(member.program)
       .find((candidate) => candidate.isDown && this.changedRecently(candidate));
-    return fresh ? this.diagnoseChange(fresh.change) : this.diagnoseStuck(member);
+    return recentlyDown ? this.diagnoseChange(recentlyDown.change) : this.diagnoseStuck(member);
   }
 
   /**
@@ -85,8 +85,8 @@ export class CauseAnalyzer {
    */
   diagnoseCluster(peers?: readonly HostProgram[], error = ''): Diagnosis | undefined {
     const { registry } = this.traceIndex.sources;
-    const called = peers?.map(({ program }) => registry.roles.get(program)?.plugin);
-    const plugins = registry.plugins.filter(({ name }) => called?.includes(name) ?? true);
+    const calledPlugins = peers?.map(({ program }) => registry.roles.get(program)?.plugin);
+    const plugins = registry.plugins.filter(({ name }) => calledPlugins?.includes(name) ?? true);
     const roles = plugins.flatMap(({ name }) => this.health.brokenRoles(name));
     return this.diagnoseBrokenRoles(roles, error);
   }
@@ -154,8 +154,8 @@ export class CauseAnalyzer {
    */
   private diagnoseState(record: TraceRecord, member: DaemonStatus): Diagnosis {
     const diagnosis = this.diagnoseChange(record);
-    const isOld = !member.isDown && this.faults.some(({ from }) => from >= record.time);
-    if (!isOld || this.isExplained(eventsAtRoot(diagnosis.parts))) return diagnosis;
+    const predatesFault = !member.isDown && this.faults.some(({ from }) => from >= record.time);
+    if (!predatesFault || this.isExplained(eventsAtRoot(diagnosis.parts))) return diagnosis;
     const faulty = this.health.members(member.program).find(({ activeFault }) => activeFault);
     return {
       parts: [unchanged(member), ...this.faultOn(faulty ?? member)],
@@ -281,10 +281,10 @@ export class CauseAnalyzer {
       (member) => isReachable(member) && this.health.isLeaderless(role),
     );
     if (contender) return this.diagnoseStuck(contender);
-    const out =
+    const unavailable =
       members.find(({ isDown }) => isDown) ?? members.find(({ activeFault }) => activeFault)!;
-    if (out.isDown) return this.diagnoseChange(out.change);
-    return { parts: this.faultOn(out) };
+    if (unavailable.isDown) return this.diagnoseChange(unavailable.change);
+    return { parts: this.faultOn(unavailable) };
   }
 
   /**
@@ -296,7 +296,7 @@ export class CauseAnalyzer {
   private diagnoseOperation(record: TraceRecord): Diagnosis {
     const { traceIndex, health } = this;
     const client = traceIndex.actorOf(record);
-    const broken = health.brokenRoles(traceIndex.pluginOf(record));
+    const brokenRoles = health.brokenRoles(traceIndex.pluginOf(record));
     const words = describeUnfinished(record);
     const operationChain = words ? { events: [record], words } : this.reactionChain(record);
     const stuck = words ? [client] : [];
@@ -305,7 +305,7 @@ export class CauseAnalyzer {
     const blocked = this.lastBlockedAttempt(client, (traceIndex.beginOf(record) ?? record).time);
     const cause = this.isExplained(eventsAtRoot(blocked))
       ? { parts: blocked }
-      : this.diagnoseBrokenRoles(broken, String(record.data.why ?? ''));
+      : this.diagnoseBrokenRoles(brokenRoles, String(record.data.why ?? ''));
     // Keep only the client's events, since the server's work on a rejected operation is not a cause.
     const events = operationChain.events.filter((event) => traceIndex.isEventOf(event, client));
     const head = { ...operationChain, events };

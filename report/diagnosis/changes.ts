@@ -41,19 +41,19 @@ export function changesBySteps(
   usage: Usage,
   steps: readonly StepResult[],
 ): RecordedChange[] {
-  const writing = steps.filter(({ verb, setup }) => !setup && WRITING_VERBS.includes(verb));
+  const writingSteps = steps.filter(({ verb, setup }) => !setup && WRITING_VERBS.includes(verb));
   const files = [...traceIndex.sources.registry.configurationFiles.values()];
 
   const stepChanges: RecordedChange[] = [];
   for (const [lane, { changes }] of usage.audits) {
     for (const change of changes) {
       const path = normalized(change.path);
-      const step = stepOf(change, writing, traceIndex);
+      const step = stepOf(change, writingSteps, traceIndex);
       if (!step) continue;
       const file = files.find(({ definition }) => baseName(definition.path) === baseName(path));
-      const whole = { lane, time: change.time, path, action: change.action, step };
+      const fileChange = { lane, time: change.time, path, action: change.action, step };
       for (const part of differences(change, file?.definition))
-        stepChanges.push({ ...whole, ...part });
+        stepChanges.push({ ...fileChange, ...part });
     }
   }
 
@@ -66,20 +66,20 @@ export function changesBySteps(
  */
 export function changesByLines(
   traceIndex: TraceIndex,
-  written: readonly WrittenKey[],
+  userKeys: readonly WrittenKey[],
 ): RecordedChange[] {
   const { cluster, registry } = traceIndex.sources;
   const configuredKeys: RecordedChange[] = [];
-  for (const { file, key, place, hosts } of written) {
+  for (const { file, key, place, hosts } of userKeys) {
     const definition = registry.configurationFiles.get(file)?.definition;
-    const usual = definition?.keys[key]?.default ?? definition?.defaultOf?.(key);
+    const defaultValue = definition?.keys[key]?.default ?? definition?.defaultOf?.(key);
 
     const names = new Set(hosts);
     const isOfSomeHosts = names.size * 2 <= cluster.hosts.length;
     for (const { name, index: lane, conf } of cluster.hosts) {
       const plan = names.has(name) ? conf[file] : undefined;
       const value = plan?.keys[key];
-      if (!plan || (value === usual && !isOfSomeHosts)) continue;
+      if (!plan || (value === defaultValue && !isOfSomeHosts)) continue;
       const { path } = plan;
       configuredKeys.push({ lane, time: 0, path, action: 'written', key, value, place });
     }
@@ -145,9 +145,12 @@ function keysIn(
     return new Map(readProperties(text).map(({ key, value }) => [key, value]));
   if (file?.format !== 'hadoop-xml') return undefined;
   if (text === '') return new Map();
-  const read = readHadoopXml(text, () => ({ text: '<configuration/>', include: () => undefined }));
-  if ('failure' in read) return undefined;
-  return new Map(read.properties.map(({ name, value }) => [file.renamed?.[name] ?? name, value]));
+  const parsed = readHadoopXml(text, () => ({
+    text: '<configuration/>',
+    include: () => undefined,
+  }));
+  if ('failure' in parsed) return undefined;
+  return new Map(parsed.properties.map(({ name, value }) => [file.renamed?.[name] ?? name, value]));
 }
 
 export function baseName(path: string): string {

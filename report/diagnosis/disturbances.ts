@@ -45,7 +45,7 @@ const MAX_ROUND_TRIPS = 10;
 export class TimeoutCauseFinder {
   private readonly disturbances: Disturbance[] = [];
   /** The disturbances that are still in effect at the end of the trace. Their `endsAt` is infinite. */
-  private readonly open = new Map<string, Disturbance>();
+  private readonly ongoing = new Map<string, Disturbance>();
   /** A resource, such as a session -> the event at which it was last acquired. */
   private readonly holders = new Map<string, TraceRecord>();
 
@@ -65,23 +65,23 @@ export class TimeoutCauseFinder {
 
   private begin(key: string, record: TraceRecord): void {
     const disturbance = { record, endsAt: Number.POSITIVE_INFINITY };
-    this.open.set(key, disturbance);
+    this.ongoing.set(key, disturbance);
     this.disturbances.push(disturbance);
   }
 
   private end(key: string, timeUs: number): void {
-    const disturbance = this.open.get(key);
+    const disturbance = this.ongoing.get(key);
     if (disturbance) disturbance.endsAt = timeUs;
-    this.open.delete(key);
+    this.ongoing.delete(key);
   }
 
   get lastFault(): TraceRecord | undefined {
-    return [...this.open.values()].findLast(({ record }) => isFault(record))?.record;
+    return [...this.ongoing.values()].findLast(({ record }) => isFault(record))?.record;
   }
 
   /** Whether this event began a condition that is still in effect, such as a fault or a power loss. */
   lasts(event: TraceRecord): boolean {
-    return [...this.open.values()].some(({ record }) => record === event);
+    return [...this.ongoing.values()].some(({ record }) => record === event);
   }
 
   /** The event at which a process last acquired this resource, such as a session. */
@@ -137,15 +137,15 @@ export class TimeoutCauseFinder {
 
   private isCut(fault: string, { lane, port }: Peer, timeout: TraceRecord): boolean {
     const { faultState } = this.sources;
-    const [there, here] = [this.hostOf(lane), this.hostOf(timeout.lane)];
+    const [peerHost, waitingHost] = [this.hostOf(lane), this.hostOf(timeout.lane)];
     const rules = faultState.linksOf.get(fault) ?? [];
     return rules
       .filter((rule) => canCauseTimeout(rule, Number(timeout.data.ms ?? 0)))
       .some(
         ({ from, to, ports }) =>
           (ports.length === 0 || port === undefined || ports.includes(port)) &&
-          ((from.includes(there) && to.includes(here)) ||
-            (from.includes(here) && to.includes(there))),
+          ((from.includes(peerHost) && to.includes(waitingHost)) ||
+            (from.includes(waitingHost) && to.includes(peerHost))),
       );
   }
 
@@ -180,8 +180,11 @@ export class TimeoutCauseFinder {
     const peerHost = this.sources.cluster.hosts.find(
       (plan) => plan.name === host || plan.address === host,
     );
-    const number = (text: string | undefined) => (text === undefined ? undefined : Number(text));
-    return peerHost && { lane: peerHost.index, port: number(port), pid: number(pid) };
+    const optionalNumber = (text: string | undefined) =>
+      text === undefined ? undefined : Number(text);
+    return (
+      peerHost && { lane: peerHost.index, port: optionalNumber(port), pid: optionalNumber(pid) }
+    );
   }
 }
 

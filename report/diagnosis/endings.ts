@@ -20,12 +20,12 @@ export function endingOf(
 ): DaemonEnding {
   const code = Number(exit.data.code);
   // The signal that killed the process, or '' if it exited by itself, possibly because a signal asked it to.
-  const fatal = exit.data.signal;
-  const wanted = fatal === '' ? SHUTDOWN_SIGNALS : [fatal];
+  const fatalSignal = exit.data.signal;
+  const possibleSignals = fatalSignal === '' ? SHUTDOWN_SIGNALS : [fatalSignal];
   const sent = usage.audits
     .get(exit.lane)
-    ?.signals.find(({ pid, signal }) => pid === exit.pid && wanted.includes(signal));
-  if (!sent) return fatal === '' ? { code } : { code, signal: fatal };
+    ?.signals.find(({ pid, signal }) => pid === exit.pid && possibleSignals.includes(signal));
+  if (!sent) return fatalSignal === '' ? { code } : { code, signal: fatalSignal };
   return { code, signal: sent.signal, sender: senderOf(sent, exit.lane, traceIndex) };
 }
 
@@ -90,8 +90,8 @@ function lineTyped(shell: RecordOf<'process/started'>, untilUs: number, traceInd
 }
 
 function stepBehind(event: EventRef | undefined, traceIndex: TraceIndex): SignalSender {
-  const begin = traceIndex.origins.reactions(event).find((record) => record.kind === STEP_KIND);
-  const step = begin && traceIndex.sources.stepAt(begin.data.path);
+  const stepEvent = traceIndex.origins.reactions(event).find((record) => record.kind === STEP_KIND);
+  const step = stepEvent && traceIndex.sources.stepAt(stepEvent.data.path);
   // The steps that a plugin adds to start the cluster are in no file.
   // Their location is a placeholder such as `(plugin zookeeper)`, which the user cannot open.
   if (!step || step.at.file.startsWith('(')) return {};

@@ -86,15 +86,18 @@ export class ErrorChain {
 
     // Leave the error out if the chain would then show a later timeout as its cause. The report's list of broken
     // daemons quotes it anyway.
-    const below = eventsOf(parts).slice(eventsOf(head).length);
-    if (hasTimeoutAfter(below, symptom.time)) return { parts, causes };
+    const olderEvents = eventsOf(parts).slice(eventsOf(head).length);
+    if (hasTimeoutAfter(olderEvents, symptom.time)) return { parts, causes };
 
     const effect = this.join(head).at(-1);
-    const at = causes.findIndex(
+    const effectIndex = causes.findIndex(
       ({ host, sentence }) => host === effect?.host && sentence === effect.sentence,
     );
     // The error goes right after its effect, or after the first link if the effect is not shown.
-    return { parts, causes: causes.toSpliced(Math.max(at, 0) + 1, 0, this.errorLink(symptom)) };
+    return {
+      parts,
+      causes: causes.toSpliced(Math.max(effectIndex, 0) + 1, 0, this.errorLink(symptom)),
+    };
   }
 
   /**
@@ -160,11 +163,13 @@ function messageWith(line: string, { message, kind }: Symptom): string {
 
 /** The chain from the failure to the event that the error explains. */
 function upToEffect(parts: readonly ChainPart[], { effect, kind, time }: Symptom): ChainPart[] {
-  const at = parts.findIndex(({ events }) => effect && events.includes(effect));
-  const part = parts[at];
+  const partIndex = parts.findIndex(({ events }) => effect && events.includes(effect));
+  const part = parts[partIndex];
   if (!part || !effect) return [];
   const events = part.events.slice(0, part.events.indexOf(effect) + 1);
   const isOlder = kind === 'attempt' && effect.time < time;
-  const still = isOlder && { words: msg`[still] is still ${effect.data.state ?? 'starting'}` };
-  return [...parts.slice(0, at), { ...part, events, ...still }];
+  const unchangedState = isOlder && {
+    words: msg`[still] is still ${effect.data.state ?? 'starting'}`,
+  };
+  return [...parts.slice(0, partIndex), { ...part, events, ...unchangedState }];
 }

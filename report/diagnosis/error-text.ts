@@ -124,8 +124,11 @@ function innermostException(
   const line = lines[at];
   if (line === undefined || at === lines.length - 1) return line;
   const message = lines.slice(at);
-  const [naming] = editedKeys.flatMap((key) => message.find((text) => hasToken(text, key)) ?? []);
-  if (naming && naming !== line) return `${introduction(shortened(line))} … ${naming}`;
+  const [lineWithKey] = editedKeys.flatMap(
+    (key) => message.find((text) => hasToken(text, key)) ?? [],
+  );
+  if (lineWithKey && lineWithKey !== line)
+    return `${introduction(shortened(line))} … ${lineWithKey}`;
   return line.endsWith(':') ? `${line} … ${lines.at(-1)}` : line;
 }
 
@@ -173,13 +176,13 @@ function linesOf(text: string): string[] {
 
 /** Drops the packages of exceptions, and the exceptions that only wrap another. */
 export function shortened(line: string): string {
-  const whole = line
+  const stripped = line
     .replace(EXCEPTION_INTRODUCTION, '')
     .replace(EXCEPTION_PACKAGE, '')
     .replace(WRAPPING_EXCEPTIONS, '')
     .replace(HADOOP_WIKI_LINK, '');
 
   // A wrapper may repeat the message of its cause.
-  const text = unique(whole.split('; ')).join('; ');
+  const text = unique(stripped.split('; ')).join('; ');
   return text.length > MAX_MESSAGE_LENGTH ? `${text.slice(0, MAX_MESSAGE_LENGTH)} …` : text;
 }

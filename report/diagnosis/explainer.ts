@@ -148,12 +148,14 @@ export class Explainer {
         lanes.has(record.lane) &&
         record.kind !== EVENT_KIND.booted &&
         this.isWorthShowing(record) &&
-        (this.isUsers(record) || hasBearing(record)),
+        (this.isFromUserCode(record) || hasBearing(record)),
     );
 
     // Prefer events from the user's code, which the many events of built-in plugins would otherwise crowd out.
     const recent = candidates.slice(-RECENT_FACTOR * maxEvents);
-    const ranked = recent.toSorted((a, b) => Number(this.isUsers(a)) - Number(this.isUsers(b)));
+    const ranked = recent.toSorted(
+      (a, b) => Number(this.isFromUserCode(a)) - Number(this.isFromUserCode(b)),
+    );
     const kept = new Set(ranked.slice(-maxEvents));
     return recent.filter((record) => kept.has(record)).map((record) => this.link(record));
   }
@@ -181,7 +183,7 @@ export class Explainer {
   /** Describes the latest events that explain calls: those of users' plugins, timeouts, exits and other important ones. */
   processEvents(maxEvents: number): ProcessEvent[] {
     const { traceIndex } = this;
-    const isTelling = (record: TraceRecord) => {
+    const explainsCalls = (record: TraceRecord) => {
       const { kind } = record;
       if (traceIndex.programOf(record) === '' || !this.isWorthShowing(record)) return false;
       if (traceIndex.changes.has(record) || kind === EVENT_KIND.state)
@@ -189,7 +191,7 @@ export class Explainer {
       const isOfUser = this.isUsersPlugin(this.sources.registry.events.get(kind)?.plugin);
       return isOfUser || kind === EVENT_KIND.timeout || traceIndex.importanceOf(record) === 'high';
     };
-    const latest = this.sources.trace.filter(isTelling).slice(-maxEvents);
+    const latest = this.sources.trace.filter(explainsCalls).slice(-maxEvents);
     return latest.map((record) => ({ ...this.chartEvent(record), pid: record.pid }));
   }
 
@@ -243,16 +245,16 @@ export class Explainer {
     const link = this.link(record);
     const isRefusal = isFirst && record.kind === WORKLOAD_KIND.ended && record.data.why !== '';
     if (isRefusal) Object.assign(link, this.countSameErrors(record));
-    else if (isRepeated) Object.assign(link, this.repeats(record));
+    else if (isRepeated) Object.assign(link, this.countSameEvents(record));
     return {
       link: { ...link, event: { lane: record.lane, sequence: record.sequence } },
       importance: this.traceIndex.importanceOf(record),
-      isUsers: this.isUsers(record),
+      isUsers: this.isFromUserCode(record),
     };
   }
 
   /** Whether the event comes from a user's plugin or program, as opposed to a built-in plugin. */
-  private isUsers(record: TraceRecord): boolean {
+  private isFromUserCode(record: TraceRecord): boolean {
     return this.isUsersPlugin(this.traceIndex.pluginOf(record));
   }
 
@@ -269,18 +271,18 @@ export class Explainer {
   /** Counts the workload's operations with the same error, and finds the configuration key in the message. */
   private countSameErrors(record: TraceRecord): Repeats & Pick<CauseLink, 'key'> {
     const { kind, data } = record;
-    const like = messageSignature(String(data.why));
-    const same = this.sources.trace.filter(
+    const signature = messageSignature(String(data.why));
+    const sameErrors = this.sources.trace.filter(
       (record) =>
         record.kind === kind &&
         record.data.workload === data.workload &&
-        messageSignature(String(record.data.why)) === like,
+        messageSignature(String(record.data.why)) === signature,
     );
-    const repeats = countRepeats(same.map((other) => english(this.sentence(other))));
+    const repeats = countRepeats(sameErrors.map((other) => english(this.sentence(other))));
     return { times: 1, ...repeats, key: confKeyInMessage(String(data.why), record, this.sources) };
   }
 
-  private repeats(record: TraceRecord): Pick<CauseLink, 'times'> {
+  private countSameEvents(record: TraceRecord): Pick<CauseLink, 'times'> {
     const actor = this.traceIndex.actorOf(record);
     const sentence = english(this.sentence(record));
     const isSame = (other: TraceRecord) =>

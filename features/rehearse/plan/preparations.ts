@@ -109,9 +109,9 @@ function setupSteps(
   }));
 
   const steps: Plain[] = [];
-  if (runsBlocks) steps.push(...byHosts(layouts));
+  if (runsBlocks) steps.push(...mergeAcrossHosts(layouts));
   if (copied.size > 0) steps.push(...stagingSteps(staged, copied));
-  steps.push(...byHosts(oldFileCopies));
+  steps.push(...mergeAcrossHosts(oldFileCopies));
   if (assignments.length > 0) steps.push({ host: 'all', run: `export ${assignments.join(' ')}` });
   if (runsBlocks) steps.push(...loadingSteps(helpers));
   return steps;
@@ -126,7 +126,7 @@ function loadingSteps(helpers: readonly string[]): Plain[] {
 }
 
 /** Joins the steps that differ only in their host. */
-function byHosts(steps: readonly (Plain & { readonly host: string })[]): Plain[] {
+function mergeAcrossHosts(steps: readonly (Plain & { readonly host: string })[]): Plain[] {
   return groupBy(steps, (step) => JSON.stringify({ ...step, host: '' })).map((same) => ({
     ...same[0]!,
     host: same.map(({ host }) => host),
@@ -152,6 +152,6 @@ export function stagingSteps(hosts: readonly HostPlan[], only?: ReadonlySet<stri
 
   return [
     { host: hosts.map(({ name }) => name), run: `mkdir -p ${NEW_DIRECTORY}` },
-    ...byHosts(writes),
+    ...mergeAcrossHosts(writes),
   ];
 }

@@ -127,7 +127,9 @@ export class RoleCatalog {
 
   startLine(daemon: TrialDaemon): string {
     const { definition } = this.registry.roles.get(daemon.role)!;
-    return this.ownCommand('start', daemon) ?? startCommand(daemon.role, definition, this.model);
+    return (
+      this.installationCommand('start', daemon) ?? startCommand(daemon.role, definition, this.model)
+    );
   }
 
   /** Returns a step that starts the daemon, and passes even if it is already running. */
@@ -139,7 +141,7 @@ export class RoleCatalog {
   startIfDownStep(daemon: TrialDaemon): Plain {
     const { startedWith } = this.registry.roles.get(daemon.role)!.definition;
     // Start scripts and systemd already refuse to start a second process.
-    if (startedWith ?? this.ownCommand('start', daemon)) return this.startStep(daemon);
+    if (startedWith ?? this.installationCommand('start', daemon)) return this.startStep(daemon);
     const isRunning = `pgrep -f '(^|[ /.])${daemon.role}( |$)' >/dev/null`;
     return {
       ...this.startStep(daemon),
@@ -150,7 +152,7 @@ export class RoleCatalog {
   stopLine(daemon: TrialDaemon): string {
     const { account } = this.registry.roles.get(daemon.role)!.definition;
     return (
-      this.ownCommand('stop', daemon) ??
+      this.installationCommand('stop', daemon) ??
       asAccount(this.model, account, this.procedureOf(daemon.role)!.stoppedWith)
     );
   }
@@ -183,7 +185,7 @@ export class RoleCatalog {
   }
 
   /** Returns the command that the host's installation needs in place of the role's usual one. */
-  private ownCommand(verb: 'start' | 'stop', daemon: TrialDaemon): string | undefined {
+  private installationCommand(verb: 'start' | 'stop', daemon: TrialDaemon): string | undefined {
     const host = hostNamed(this.model.hosts, daemon.host)!;
     return (
       this.systemctl(verb, daemon) ?? this.procedureOf(daemon.role)?.commandOfRelease?.(verb, host)
@@ -243,8 +245,8 @@ function scriptsThatName(path: string, { conf }: HostPlan): string[] {
   const scripts = Object.values(conf).filter(({ name }) => /\.(sh|env)$/.test(name));
   const reached = new Set([path]);
   for (const file of reached) {
-    const ending = file.slice(file.lastIndexOf('/') + 1);
-    for (const { name, text } of scripts) if (text.includes(`/${ending}`)) reached.add(name);
+    const baseName = file.slice(file.lastIndexOf('/') + 1);
+    for (const { name, text } of scripts) if (text.includes(`/${baseName}`)) reached.add(name);
   }
   return [...reached].filter((name) => !name.startsWith('/'));
 }

@@ -194,12 +194,12 @@ export function planRoundTrip(
   const rollbacks = [first];
   const legs = first.stopped ? [{ step: first.stopped, rollback: first }] : [];
 
-  const firstMeeting = stepsUntilAllDaemonsRun(first);
+  const firstMergePoint = stepsUntilAllDaemonsRun(first);
 
   for (let at = 0; at <= first.undoSteps.length; at++) {
     const state = first.undoSteps[at - 1]?.states.at(-1) ?? stateAfter(plan, first.step);
     const stepsAhead = first.undoSteps.slice(at);
-    for (const rollback of at >= firstMeeting ? others : []) {
+    for (const rollback of at >= firstMergePoint ? others : []) {
       const detour = rollbacks.includes(rollback)
         ? undefined
         : planDetour(context, plan, state, stepsAhead, rollback);
@@ -240,18 +240,18 @@ function planDetour(
   const sharedSteps = ahead.filter(
     (step) => step.typed.some(({ repeat }) => !repeat) || step.pod || ids.includes(stepId(step)),
   );
-  const count = rollback.undoSteps.length - sharedSteps.length;
-  if (count < 0 || sharedSteps.some((step, at) => stepId(step) !== ids[count + at]))
+  const detourLength = rollback.undoSteps.length - sharedSteps.length;
+  if (detourLength < 0 || sharedSteps.some((step, at) => stepId(step) !== ids[detourLength + at]))
     return undefined;
 
-  const detourSteps = rollback.undoSteps.slice(0, count);
+  const detourSteps = rollback.undoSteps.slice(0, detourLength);
   const start = stateAfter(plan, stepsBefore(rollback));
   const end = detourSteps.at(-1)?.states.at(-1) ?? start;
-  const isBack =
+  const returnsToState =
     end.history.length === state.history.length &&
     end.daemons.length === state.daemons.length &&
     haveSameSettings(context, state.daemons, end.daemons);
-  const entry = isBack && planEntry(context, plan, state, start);
+  const entry = returnsToState && planEntry(context, plan, state, start);
   return entry
     ? [...entry, ...(rollback.stopped ? [rollback.stopped] : []), ...detourSteps]
     : undefined;
@@ -279,8 +279,8 @@ function planEntry(
     run: context.roles.stopLine(daemon),
   }));
   const commands = [...stops, ...started.map((daemon) => context.roles.startStep(daemon))];
-  const members = { title: 'Change the members again', commands: [...commands, PAUSE] };
-  return [...edits, ...(commands.length > 0 ? [members] : [])];
+  const membershipStep = { title: 'Change the members again', commands: [...commands, PAUSE] };
+  return [...edits, ...(commands.length > 0 ? [membershipStep] : [])];
 }
 
 /** Whether each of these daemons is among `others`, with the same values of all settings that it reads. */

@@ -64,7 +64,7 @@ export function rehearsalDocument(rehearsal: Rehearsal, subject: RolloutClusters
   const { old, variant, cluster } = subject;
   const { steps, failovers, broken, faults = [] } = rehearsal;
   const shared = sharedSections(rehearsal, subject);
-  const failing = [
+  const failureSections = [
     ...broken.flatMap((service) =>
       section(`${service.service} ${brokenState(service)} in OLD`, describeBrokenService(service)),
     ),
@@ -74,14 +74,14 @@ export function rehearsalDocument(rehearsal: Rehearsal, subject: RolloutClusters
   ];
 
   const stepTables = broken.length > 0 ? [] : [stepTable(steps, rehearsal)];
-  const table = [
+  const stepSections = [
     ...section('Steps, and the longest outage of each', stepTables),
     ...sessionsSection([{ name: 'during the plan', sessions: rehearsal.sessions }]),
   ];
 
   const risks = section('One more failure', riskBlocks(rehearsal));
   const failoverSections = section('Failovers after the plan', failoverTable(rehearsal));
-  const back = rollbackSections(rehearsal);
+  const rollback = rollbackSections(rehearsal);
   const survived = faults.filter((fault) => !isUnsurvivedFault(fault)).length;
   const passed = steps.filter((step) => markOf(step, rehearsal) === STATUS_MARKS.pass).length;
   const failedOver = failovers.filter(({ problem }) => !problem).length;
@@ -100,15 +100,15 @@ export function rehearsalDocument(rehearsal: Rehearsal, subject: RolloutClusters
     scope: scopeOf(rehearsal),
     scores: scores.filter(({ total }) => total > 0),
     sections: [
-      ...failing,
+      ...failureSections,
       ...shared.changes,
-      ...table,
+      ...stepSections,
       ...risks,
       ...failoverSections,
       ...shared.warnings,
       ...shared.preparations,
       ...shared.runbook,
-      ...back.full,
+      ...rollback.full,
       ...shared.assumptions,
       ...section('All injected failures', faultTable(rehearsal), 'appendix'),
     ],
@@ -116,10 +116,10 @@ export function rehearsalDocument(rehearsal: Rehearsal, subject: RolloutClusters
       details: [
         ...section('Assumed', list(rehearsal.assumptions)),
         ...shared.changes,
-        ...table,
+        ...stepSections,
         ...failoverSections,
       ],
-      summary: [...shared.warnings, ...risks, ...failing, ...back.brief],
+      summary: [...shared.warnings, ...risks, ...failureSections, ...rollback.brief],
     },
     checks: checksOf(rehearsal),
     json: { schema: 'quorate-rehearsal/1', data: rehearsal, keepsUndefined: true },
@@ -238,9 +238,9 @@ function scopeOf(rehearsal: Rehearsal): string {
     faults ? `${pluralize(faults.length, 'injected failure')}` : 'no injected failures',
   ];
 
-  const limits =
+  const acceptedNote =
     accepted.length > 0 ? ` Accepted without a simulation: ${joinNames(accepted)}.` : '';
-  return `${capitalized(joinNames(tried))}. A plan passes if no daemon aborts, no data is lost, and no outage of its own is longer than ${roundDuration(limitMs)}.${limits}`;
+  return `${capitalized(joinNames(tried))}. A plan passes if no daemon aborts, no data is lost, and no outage of its own is longer than ${roundDuration(limitMs)}.${acceptedNote}`;
 }
 
 function failureBlocks({ problems, culprit, steps }: Rehearsal): Block[] {
@@ -269,12 +269,14 @@ function stepTable(steps: readonly StepReport[], rehearsal: Rehearsal): Table {
   const rows = steps.map((step) => {
     const { number, title, durationMs, outages } = step;
     const mark = markOf(step, rehearsal);
-    const plain = title.replaceAll('`', '');
-    const short =
-      plain.length > MAX_TITLE_COLUMNS ? `${plain.slice(0, MAX_TITLE_COLUMNS - 1)}…` : plain;
+    const plainTitle = title.replaceAll('`', '');
+    const shortTitle =
+      plainTitle.length > MAX_TITLE_COLUMNS
+        ? `${plainTitle.slice(0, MAX_TITLE_COLUMNS - 1)}…`
+        : plainTitle;
     const isLoss = problems.some((problem) => problem.step === number && problem.kind === 'loss');
     const name: Field = {
-      text: `${mark} ${number}. ${short}`,
+      text: `${mark} ${number}. ${shortTitle}`,
       tone: mark === STATUS_MARKS.fail ? 'bad' : undefined,
       note: isLoss ? 'data is lost' : undefined,
     };
@@ -306,14 +308,14 @@ function outageFields(
 function riskBlocks({ faults }: Rehearsal): Block[] {
   if (!faults?.length) return [];
   const survived = faults.filter((fault) => !isUnsurvivedFault(fault)).length;
-  const fragile = new Set(
+  const fragileHosts = new Set(
     faults.flatMap(({ isWholeHost, lost }) => (isWholeHost ? [] : lost.host)),
   );
   const texts = compact([
     ...describeRisks(faults),
     `${survived} of ${pluralize(faults.length, 'failure')} in between ${survived === 1 ? 'is' : 'are'} survived.`,
-    fragile.size > 0 &&
-      `Even without a change, the loss of ${joinNames([...fragile], MAX_NAMED_HOSTS)} is not survived, so only one daemon was killed there. \`quorate assess\` says why, and tries the other hosts too.`,
+    fragileHosts.size > 0 &&
+      `Even without a change, the loss of ${joinNames([...fragileHosts], MAX_NAMED_HOSTS)} is not survived, so only one daemon was killed there. \`quorate assess\` says why, and tries the other hosts too.`,
   ]);
   return list(texts);
 }

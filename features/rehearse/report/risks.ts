@@ -21,8 +21,9 @@ export function describeFaultEffect(fault: FaultResult): string {
     stopped.length > 0 && `stops ${joinNames(stopped)}`,
     harm && (harm.kind === 'loss' ? 'loses data' : 'breaks an invariant'),
   ]);
-  const lasting = !recovers && 'starting all daemons again does not bring the clients back';
-  return compact([joinNames(effects), lasting]).join('; ');
+  const noRecoveryClause =
+    !recovers && 'starting all daemons again does not bring the clients back';
+  return compact([joinNames(effects), noRecoveryClause]).join('; ');
 }
 
 export function describeFaultTiming({ down, step }: FaultResult): string {
@@ -37,11 +38,11 @@ export function describeRisks(faults: readonly FaultResult[]): string[] {
     const [first] = group as [FaultResult];
     const hosts = [...new Set(group.map(({ lost }) => lost.host))].sort();
     const when = `${first.down ? 'During' : 'After'} ${stepsText(group.map(({ step }) => step))}`;
-    const who =
+    const victim =
       hosts.length === 1
         ? describeLostHostOrDaemon(first)
         : `${first.down ? 'a second' : 'one'} ${first.lost.role} (tried: ${hosts.join(', ')})`;
-    return `${when}, losing ${who} ${describeFaultEffect(first)}.`;
+    return `${when}, losing ${victim} ${describeFaultEffect(first)}.`;
   });
 }
 

@@ -25,8 +25,8 @@ export function deployCommands(
   { backupId, isFirst }: EditPlace,
 ): Deployment<OperatorLine> {
   const { files, next, values } = subject.sourceChanges;
-  const [first] = subject.pods.values();
-  if (first!.kind === 'pod')
+  const [firstPod] = subject.pods.values();
+  if (firstPod!.kind === 'pod')
     return {
       change: files.flatMap((file) => [
         ...(isFirst ? recordOldCommands(file, subject) : []),
@@ -37,15 +37,15 @@ export function deployCommands(
 
   const edits = files.map((file) => projectEdit(file, backupId));
   // Build all images explicitly: `up` reuses an existing image, and one service may build the image for the others.
-  const builds = [...next, ...values].some(
+  const buildsImages = [...next, ...values].some(
     ({ path }) => path[0] === 'services' && path[2] === 'build',
   );
-  const typed = (lines: readonly string[]) =>
-    compact([...lines, builds && 'docker compose build']).map((run) => ({ hosts: [], run }));
+  const withBuild = (lines: readonly string[]) =>
+    compact([...lines, buildsImages && 'docker compose build']).map((run) => ({ hosts: [], run }));
 
   return {
-    change: typed(edits.flatMap(({ change }) => change)),
-    undo: typed(edits.flatMap(({ undo }) => undo)),
+    change: withBuild(edits.flatMap(({ change }) => change)),
+    undo: withBuild(edits.flatMap(({ undo }) => undo)),
   };
 }
 
@@ -84,11 +84,11 @@ function projectEdit({ oldName, newName }: ChangedFile, backupId: string): Deplo
  * objects may come from Helm or `kubectl create`.
  */
 function recordOldCommands(file: ChangedFile, subject: RolloutClusters): OperatorLine[] {
-  const removes = subject.sourceChanges.values.some(
+  const removesField = subject.sourceChanges.values.some(
     (value) => value.file === file.oldName && value.after === undefined,
   );
   const note = 'This changes no value, but lets the next command remove what NEW lacks.';
-  return file.isManifest && removes
+  return file.isManifest && removesField
     ? applyCommands(file, 'OLD', subject).map((command) => ({ ...command, note }))
     : [];
 }

@@ -48,8 +48,8 @@ export class FileEditor {
     [];
   /** The files edited so far, each as `host file`. */
   private readonly edited = new Set<string>();
-  private edits = 0;
-  private id: string | undefined;
+  private editCount = 0;
+  private rolloutHash: string | undefined;
 
   constructor(
     private readonly subject: RolloutClusters,
@@ -64,11 +64,11 @@ export class FileEditor {
     const { cluster, target, sourceChanges } = this.subject;
     const files = [...cluster.model.hosts, ...target.hosts].map(({ conf }) => conf);
     const names = sourceChanges.values.map(({ name }) => name);
-    this.id ??= createHash('sha1')
+    this.rolloutHash ??= createHash('sha1')
       .update(JSON.stringify([files, names]))
       .digest('hex')
       .slice(0, 6);
-    return `${this.id}-${this.edits}`;
+    return `${this.rolloutHash}-${this.editCount}`;
   }
 
   /** Returns the commands that turn `before` into `after`, and those that undo them. */
@@ -79,16 +79,16 @@ export class FileEditor {
         ({ file }) => file,
       ).map((changes) => ({ host, changes, files })),
     );
-    if (changed.length > 0) this.edits++;
+    if (changed.length > 0) this.editCount++;
 
-    const both = (this.subject.pods.size > 0 ? [] : changed).map(({ host, changes, files }) =>
-      this.editFile(host, changes, before.get(host)!, files),
+    const changesAndUndos = (this.subject.pods.size > 0 ? [] : changed).map(
+      ({ host, changes, files }) => this.editFile(host, changes, before.get(host)!, files),
     );
 
     return {
       changed,
-      change: this.merged(both.map(([change]) => change)),
-      undo: this.merged(both.map(([, undo]) => undo)),
+      change: this.mergeEdits(changesAndUndos.map(([change]) => change)),
+      undo: this.mergeEdits(changesAndUndos.map(([, undo]) => undo)),
     };
   }
 
@@ -102,29 +102,33 @@ export class FileEditor {
     const name = posix.basename(file);
 
     if (after[file]!.path === '') {
-      const by = (side: string) => ({ host, note: `Deploy ${name} of ${side}.`, lines: [] });
-      return [by('NEW'), by('OLD')];
+      const manualDeployment = (side: string) => ({
+        host,
+        note: `Deploy ${name} of ${side}.`,
+        lines: [],
+      });
+      return [manualDeployment('NEW'), manualDeployment('OLD')];
     }
 
     const path = this.realPath(host, after[file]!.path);
-    const isFirst = !this.edited.has(`${host} ${file}`);
+    const isFirstEdit = !this.edited.has(`${host} ${file}`);
     this.edited.add(`${host} ${file}`);
-    if (isFirst && before[file]) this.layOut(host, before[file], changes);
+    if (isFirstEdit && before[file]) this.layOut(host, before[file], changes);
 
-    const empty = this.isXml(name) ? '<configuration></configuration>' : '';
-    const filters = this.filters(host, changes, after, isFirst && before[file] !== undefined);
+    const emptyContent = this.isXml(name) ? '<configuration></configuration>' : '';
+    const filters = this.filters(host, changes, after, isFirstEdit && before[file] !== undefined);
     const { backupId } = this;
     const lines = compact([
       !before[file] &&
-        `test -e ${path} || { mkdir -p "$(dirname ${path})" && echo '${empty}' > ${path}; }`,
+        `test -e ${path} || { mkdir -p "$(dirname ${path})" && echo '${emptyContent}' > ${path}; }`,
       `edit_file ${path} ${backupId} ${filters.map(singleQuoted).join(' ')}`,
     ]);
 
     // On a new host, restore the file even if its daemon has rewritten it, since nothing reads it after the rollback.
     const { client, cluster } = this.subject;
-    const isNew = host !== client && hostNamed(cluster.model.hosts, host)!.roles.length === 0;
+    const isNewHost = host !== client && hostNamed(cluster.model.hosts, host)!.roles.length === 0;
     const restore = compact([
-      isNew && `rm -f ${path}.after-${backupId}.bak`,
+      isNewHost && `rm -f ${path}.after-${backupId}.bak`,
       `${before[file] ? '' : `test ! -e ${path} || `}restore_file ${path} ${backupId}`,
     ]);
 
@@ -136,9 +140,9 @@ export class FileEditor {
 
   private layOut(host: string, simulated: ConfPlan, changes: readonly SettingChange[]): void {
     const keys = changes.flatMap(({ key }) => key ?? []);
-    const written = this.writtenText(host, simulated.name);
+    const userText = this.userTextOf(host, simulated.name);
     const content =
-      keys.length > 0 && withLayout(written, simulated, keys, this.formatOf(simulated.name));
+      keys.length > 0 && withLayout(userText, simulated, keys, this.formatOf(simulated.name));
     if (content) this.layouts.push({ host, write: simulated.path, content });
   }
 
@@ -155,7 +159,7 @@ export class FileEditor {
     const { file, key, before = '', after = '' } = changes[0]!;
     const staged = hostNamed(this.subject.staged, host)?.conf ?? {};
 
-    const copy = () => {
+    const planCopy = () => {
       const name = posix.basename(file);
       this.copied.add(name);
       if (isAsInOld) this.compared.push({ host, path: files[file]!.path });
@@ -164,10 +168,10 @@ export class FileEditor {
     };
 
     if (key === undefined) {
-      if (this.subject.opaqueFiles.has(file) || after === staged[file]?.text) return [copy()];
-      const isLonger = after.startsWith(before);
-      const lines = compact(after.slice(isLonger ? before.length : 0).split('\n'));
-      if (!isLonger) return [String(sh`printf '%s\\n' ${lines}`)];
+      if (this.subject.opaqueFiles.has(file) || after === staged[file]?.text) return [planCopy()];
+      const isAppended = after.startsWith(before);
+      const lines = compact(after.slice(isAppended ? before.length : 0).split('\n'));
+      if (!isAppended) return [String(sh`printf '%s\\n' ${lines}`)];
       return lines.map((line) => String(sh`add_line ${line}`));
     }
 
@@ -178,12 +182,12 @@ export class FileEditor {
       return changes.map((change) => this.keyFilter(host, change));
 
     // During a membership change, the member lists differ from NEW's, so patch them after the copy.
-    const lists = changesBetween(
+    const memberListChanges = changesBetween(
       { [file]: staged[file] },
       { [file]: files[file]! },
       this.roles.registry,
     ).filter(({ after = '' }) => !isRedactedValue(after));
-    return [copy(), ...lists.map((change) => this.keyFilter(host, change))];
+    return [planCopy(), ...memberListChanges.map((change) => this.keyFilter(host, change))];
   }
 
   /**
@@ -192,7 +196,7 @@ export class FileEditor {
    */
   private keyFilter(host: string, change: SettingChange): string {
     const { file, key = '', after } = change;
-    const text = this.writtenText(host, file);
+    const text = this.userTextOf(host, file);
     const spellings = this.spellingsOf(key, file, text);
     const names = spellings.length > 0 ? spellings : [key];
     const expected = expectedValue(change, spellings, text);
@@ -214,15 +218,15 @@ export class FileEditor {
   }
 
   /** The text of the user's file, which may have secrets. */
-  private writtenText(host: string, file: string): string {
+  private userTextOf(host: string, file: string): string {
     return hostNamed(this.subject.variant.draft.hosts, host)?.conf[file]?.text ?? '';
   }
 
   private finalKeys(text: string): string[] {
-    const read = readHadoopXml(text);
-    return 'failure' in read
+    const parsed = readHadoopXml(text);
+    return 'failure' in parsed
       ? []
-      : read.properties.flatMap(({ name, final }) => (final ? name : []));
+      : parsed.properties.flatMap(({ name, final }) => (final ? name : []));
   }
 
   private formatOf(file: string) {
@@ -252,7 +256,7 @@ export class FileEditor {
   }
 
   /** Hosts with the same commands share a block, and several workers a loop. */
-  private merged(edits: readonly FileCommands[]): StepCommands {
+  private mergeEdits(edits: readonly FileCommands[]): StepCommands {
     const looped = this.loopedEdits(edits);
     const direct = edits.filter((edit) => !looped.includes(edit));
 

@@ -35,16 +35,16 @@ export function rollbackOverview({ waysBack, plan, new: next }: Rehearsal): Bloc
 
   const { from, steps } = waysBack;
   // `from` has the rollback from each step of the plan, so index 0 is step 1. Only the last rollback is spelled out.
-  const last = from.findLastIndex(({ after }) => after.length > 0);
-  const taken = steps.filter(({ number }) => from[last]?.after.includes(number));
-  const blocked = from.flatMap((rollback, at) => (rollback.blocked ? at + 1 : []));
-  const headings = groupsOf(taken).map((group) => headingOf(group, 'B'));
+  const lastUndoable = from.findLastIndex(({ after }) => after.length > 0);
+  const undoSteps = steps.filter(({ number }) => from[lastUndoable]?.after.includes(number));
+  const irreversibleSteps = from.flatMap((rollback, at) => (rollback.blocked ? at + 1 : []));
+  const headings = groupsOf(undoSteps).map((group) => headingOf(group, 'B'));
 
   return list(
     compact([
-      blocked.length > 0 && `A rollback is missing from ${stepsText(blocked)}.`,
-      last >= 0 && `After step ${last + 1}: ${headings.join('; ')}.`,
-      last > 0 && 'The rollback from an earlier step is named below its commands.',
+      irreversibleSteps.length > 0 && `A rollback is missing from ${stepsText(irreversibleSteps)}.`,
+      lastUndoable >= 0 && `After step ${lastUndoable + 1}: ${headings.join('; ')}.`,
+      lastUndoable > 0 && 'The rollback from an earlier step is named below its commands.',
     ]),
   );
 }

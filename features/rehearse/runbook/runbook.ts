@@ -20,8 +20,8 @@ export type Group = readonly [StepReport, ...StepReport[]];
 
 export function preparationBlocks({ preparations, helpers }: Rehearsal): Block[] {
   if (!helpers) return list(preparations);
-  const load = `\`--out\` writes \`${HELPERS_FILE}\` beside the runbook. Copy it to each host on which you paste blocks, and run \`source ${HELPERS_FILE}\` in each shell.`;
-  return list([load, ...preparations]);
+  const loadingHint = `\`--out\` writes \`${HELPERS_FILE}\` beside the runbook. Copy it to each host on which you paste blocks, and run \`source ${HELPERS_FILE}\` in each shell.`;
+  return list([loadingHint, ...preparations]);
 }
 
 export function runbookBlocks(rehearsal: Rehearsal): Block[] {
@@ -32,7 +32,7 @@ export function runbookBlocks(rehearsal: Rehearsal): Block[] {
       ...rollbackTexts(compact(group.map(({ number }) => waysBack?.from[number - 1]))),
     ]),
   );
-  const text =
+  const restartRollback =
     'No file changes, so the rollback from any step is to start the daemon that is down, and to stop there.';
 
   if (plan !== undefined)
@@ -42,7 +42,9 @@ export function runbookBlocks(rehearsal: Rehearsal): Block[] {
       },
       ...panels,
     ];
-  return next === undefined ? [{ text }, ...panels] : [...panels, ...notReadBackBlocks(rehearsal)];
+  return next === undefined
+    ? [{ text: restartRollback }, ...panels]
+    : [...panels, ...notReadBackBlocks(rehearsal)];
 }
 
 /** Formats the rollbacks as one list of the steps B1, B2 and so on, each of which says when it is taken. */
@@ -80,13 +82,14 @@ function describeCondition(group: Group, rollbacks: readonly Rollback[]): string
   const possible = rollbacks.filter(({ blocked, ifDown }) => !blocked || ifDown);
   if (possible.every(takesGroup)) return undefined;
 
-  const taking = planStepsWhere(rollbacks, takesGroup);
-  const skipping = planStepsWhere(
+  const stepsWithGroup = planStepsWhere(rollbacks, takesGroup);
+  const stepsWithoutGroup = planStepsWhere(
     rollbacks,
     (rollback) => rollback.after.length > 0 && !takesGroup(rollback),
   );
-  if (skipping.every((step) => step < taking[0]!)) return `Only if step ${taking[0]} is done.`;
-  return `Only in the rollback from ${stepsText(taking)}.`;
+  if (stepsWithoutGroup.every((step) => step < stepsWithGroup[0]!))
+    return `Only if step ${stepsWithGroup[0]} is done.`;
+  return `Only in the rollback from ${stepsText(stepsWithGroup)}.`;
 }
 
 function includesGroup(stepNumbers: readonly number[], group: Group): boolean {
@@ -145,8 +148,8 @@ function stepPanel(
 ): Panel {
   const [{ why, commands, typed, losses }] = group;
   const hosts = hostsOf(group);
-  const looped = hosts.length > 0 ? (names ?? hosts.map(quoted).join(' ')) : undefined;
-  const scripts = typed ? scriptBlocks(typed, looped) : [commands.flatMap(userStepLines)];
+  const loopHosts = hosts.length > 0 ? (names ?? hosts.map(quoted).join(' ')) : undefined;
+  const scripts = typed ? scriptBlocks(typed, loopHosts) : [commands.flatMap(userStepLines)];
   const text = compact([when, why]).join(' ');
   const blocks = compact([
     text && { text },
@@ -160,9 +163,11 @@ function stepPanel(
 export function headingOf(group: Group, prefix: string): string {
   const [{ number, title }] = group;
   const hosts = hostsOf(group);
-  const last = group.length > 1 ? ` to ${prefix}${group.at(-1)!.number}` : '';
-  const whole = hosts[0] ? withName(title, hosts[0], joinNames(hosts, MAX_NAMED_HOSTS)) : title;
-  return `${prefix}${number}${last}. ${whole}`;
+  const rangeEnd = group.length > 1 ? ` to ${prefix}${group.at(-1)!.number}` : '';
+  const groupTitle = hosts[0]
+    ? withName(title, hosts[0], joinNames(hosts, MAX_NAMED_HOSTS))
+    : title;
+  return `${prefix}${number}${rangeEnd}. ${groupTitle}`;
 }
 
 /**
@@ -174,17 +179,17 @@ function rollbackTexts(rollbacks: readonly Rollback[]): string[] {
   const { blocked, ifDown } = rollbacks.find((rollback) => rollback.blocked) ?? rollbacks[0]!;
   if (blocked && !ifDown) return [`This step cannot be undone: ${blocked}.`];
 
-  const path = (pick: (rollback: Rollback) => readonly number[] | undefined) => {
+  const describeSteps = (pick: (rollback: Rollback) => readonly number[] | undefined) => {
     const numbers = rollbacks.flatMap((rollback) => pick(rollback) ?? []).sort((a, b) => a - b);
     return numbers.length > 0 ? stepsText(numbers, 'B') : 'nothing to do';
   };
 
   return compact([
-    `Rollback once this step is done: ${path((rollback) => rollback.after)}.`,
+    `Rollback once this step is done: ${describeSteps((rollback) => rollback.after)}.`,
     ifDown &&
       (blocked
         ? `This step cannot be undone ${blocked}.`
-        : `Rollback if the daemon stays down: ${path((rollback) => rollback.ifDown)}.`),
+        : `Rollback if the daemon stays down: ${describeSteps((rollback) => rollback.ifDown)}.`),
   ]);
 }
 

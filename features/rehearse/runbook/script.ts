@@ -80,11 +80,11 @@ export function isBlock(text: string): boolean {
  * progress dots and `STOP: waited` must match what `await` prints (see `helpers.sh`).
  */
 export function outputOfLast(lines: readonly string[]): string[] {
-  const last = lines
+  const lastOutput = lines
     .join('\n')
     .split(/^Waiting until .*?:(?: |$)|- done$/m)
     .at(-1)!;
-  return unique(last.split('\n').map((line) => line.replace(/^\.+|^STOP: waited .*/, '')));
+  return unique(lastOutput.split('\n').map((line) => line.replace(/^\.+|^STOP: waited .*/, '')));
 }
 
 type NamesOf = (loop: NonNullable<OperatorLine['loop']>) => string;
@@ -143,13 +143,15 @@ function loopLines(commands: readonly Numbered[], namesOf: NamesOf): string[] {
   const loop = commands[0]!.loop!;
   const targetOf = ({ loop, hosts }: OperatorLine) =>
     loop!.isOnEach ? '"$host"' : hosts[0] === loop!.from ? undefined : quoted(hosts[0]!);
-  const inner = INDENT.repeat(2);
-  const body = runsOf(commands, targetOf).flatMap((run) => {
-    const target = targetOf(run[0]!);
-    const lines = run.flatMap((command) => linesOf(command, target ? inner + INDENT : inner));
-    return target ? [`${inner}run_on ${target} << 'EOF' || exit`, ...lines, 'EOF'] : lines;
+  const bodyIndent = INDENT.repeat(2);
+  const body = runsOf(commands, targetOf).flatMap((sameTarget) => {
+    const target = targetOf(sameTarget[0]!);
+    const lines = sameTarget.flatMap((command) =>
+      linesOf(command, target ? bodyIndent + INDENT : bodyIndent),
+    );
+    return target ? [`${bodyIndent}run_on ${target} << 'EOF' || exit`, ...lines, 'EOF'] : lines;
   });
-  const head = folded(`${INDENT}for host in ${namesOf(loop)}; do`, COLUMNS, inner);
+  const head = folded(`${INDENT}for host in ${namesOf(loop)}; do`, COLUMNS, bodyIndent);
   return [head, ...body, `${INDENT}done`];
 }
 
@@ -159,36 +161,40 @@ function loopLines(commands: readonly Numbered[], namesOf: NamesOf): string[] {
  * argument that does not fit moves to a continuation line.
  */
 function linesOf({ run, note, repeat, through, exit, loop }: Numbered, indent: string): string[] {
-  const deeper = indent + INDENT;
-  const end = ` || exit ${exit}`;
+  const continuationIndent = indent + INDENT;
+  const exitClause = ` || exit ${exit}`;
   const line = run && (through === undefined ? run : `${through} bash -c ${singleQuoted(run)}`);
   if (line === undefined || !repeat) {
-    const command = line && folded(indent + asOneCommand(line, indent) + end, COLUMNS, deeper);
+    const command =
+      line && folded(indent + asOneCommand(line, indent) + exitClause, COLUMNS, continuationIndent);
     return [...commentLines(note ?? '', indent), ...compact([command])];
   }
 
   const hasAdvice = repeat.otherwise !== USUAL_ADVICE;
   // The columns left for the text of one argument of `await`, after the indent, its two quotes, one more column, and
-  // what follows it: `end` for the last argument, and otherwise a blank and a backslash.
-  const roomOf = (isLast: boolean) => COLUMNS - deeper.length - 3 - (isLast ? end.length : 2);
+  // what follows it: `exitClause` for the last argument, and otherwise a blank and a backslash.
+  const roomOf = (isLast: boolean) =>
+    COLUMNS - continuationIndent.length - 3 - (isLast ? exitClause.length : 2);
   const sentence = (text: string, isLast: boolean) =>
-    quotedSentence(text, roomOf(isLast), deeper, loop !== undefined);
+    quotedSentence(text, roomOf(isLast), continuationIndent, loop !== undefined);
   const room = roomOf(!hasAdvice);
   // An escaped single quote takes four columns.
   const width = Math.max(room / 2, room - 3 * (line.split("'").length - 1));
   const words = compact([
     sentence(note ?? 'the command succeeds', false),
-    singleQuoted(folded(line, Math.floor(width), `${deeper} `)),
+    singleQuoted(folded(line, Math.floor(width), `${continuationIndent} `)),
     hasAdvice && sentence(repeat.otherwise, true),
   ]);
 
   const lines = [`${indent}await ${repeat.seconds}`];
   for (const word of words) {
     const joined = `${lines.pop()} ${word}`;
-    const fits = joined.length <= COLUMNS - (word === words.at(-1) ? end.length : 2);
-    lines.push(...(fits ? [joined] : [`${joined.slice(0, -word.length)}\\`, deeper + word]));
+    const fits = joined.length <= COLUMNS - (word === words.at(-1) ? exitClause.length : 2);
+    lines.push(
+      ...(fits ? [joined] : [`${joined.slice(0, -word.length)}\\`, continuationIndent + word]),
+    );
   }
-  return [lines.join('\n') + end];
+  return [lines.join('\n') + exitClause];
 }
 
 /**

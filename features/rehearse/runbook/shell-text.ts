@@ -73,18 +73,18 @@ function placesOf(name: string, text: string): number[] {
 }
 
 /** Replaces a host's name in a sentence. */
-export function withName(text: string, name: string, other: string): string {
-  return replaced(text, name, () => other);
+export function withName(text: string, name: string, replacement: string): string {
+  return replaceName(text, name, () => replacement);
 }
 
 /** Replaces a host's name in a command line by the variable `host`. */
 export function withHostVariable(line: string, name: string): string {
   const contexts = contextsOf(line);
   const words = { plain: '"$host"', double: '${host}', single: `'"$host"'`, fixed: name };
-  return replaced(line, name, (at) => words[contexts[at]!]);
+  return replaceName(line, name, (at) => words[contexts[at]!]);
 }
 
-function replaced(text: string, name: string, wordAt: (at: number) => string): string {
+function replaceName(text: string, name: string, wordAt: (at: number) => string): string {
   return placesOf(name, text).reduceRight(
     (rest, at) => rest.slice(0, at) + wordAt(at) + rest.slice(at + name.length),
     text,

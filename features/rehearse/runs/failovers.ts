@@ -149,16 +149,16 @@ async function runFailovers(
   context: RehearsalContext,
   steps: readonly PlanStep[],
   plan: Plan | undefined,
-  more?: Pick<RehearsalTrialSpec, 'ending' | 'isTolerant'>,
+  overrides?: Pick<RehearsalTrialSpec, 'ending' | 'isTolerant'>,
 ): Promise<RehearsalTrial> {
   const name = TRIAL_NAMES.failovers(plan ? 'after' : 'before');
   const side = plan ? { plan, stage: plan.steps, hasNewClients: true } : { isOld: true };
-  const trial = await runTrial(context, { name, steps, ...side, ...more });
-  const isStuck = trial.result.steps.some(({ setup, passed }) => setup && !passed);
-  if (plan?.path === undefined || !isStuck) return trial;
+  const trial = await runTrial(context, { name, steps, ...side, ...overrides });
+  const hasSetupFailed = trial.result.steps.some(({ setup, passed }) => setup && !passed);
+  if (plan?.path === undefined || !hasSetupFailed) return trial;
   // The plan passed under load but fails without clients, so it needs their data (a log to move, say). Rerun it under
   // load.
-  return runTrial(context, { name, plan, steps: [...plan.steps, ...steps], ...more });
+  return runTrial(context, { name, plan, steps: [...plan.steps, ...steps], ...overrides });
 }
 
 /**
@@ -173,21 +173,26 @@ async function compareWithOld(
   trial: RehearsalTrial,
 ): Promise<ComparedFailover> {
   const roles = [...new Set(failovers.map(({ role }) => role))];
-  const now = await measure(context, failovers, plan, trial);
-  const inOld = failoversOf(context, context.subject.cluster.model).filter(({ role }) =>
+  const newRun = await measure(context, failovers, plan, trial);
+  const oldFailovers = failoversOf(context, context.subject.cluster.model).filter(({ role }) =>
     roles.includes(role),
   );
   const preexisting =
-    now.problems.length === 0
+    newRun.problems.length === 0
       ? []
       : arePreexisting(
-          now,
-          await measure(context, inOld, undefined, await runFailovers(context, inOld, undefined)),
+          newRun,
+          await measure(
+            context,
+            oldFailovers,
+            undefined,
+            await runFailovers(context, oldFailovers, undefined),
+          ),
           context.limitMs,
         );
 
-  const worse = now.problems.filter((_, at) => preexisting[at] === false);
-  const shown = (worse.length > 0 ? worse : now.problems).map((problem) => ({
+  const worse = newRun.problems.filter((_, at) => preexisting[at] === false);
+  const shown = (worse.length > 0 ? worse : newRun.problems).map((problem) => ({
     ...problem,
     step: undefined,
   }));
@@ -196,7 +201,7 @@ async function compareWithOld(
   const result: FailoverResult = {
     role,
     hosts: [...new Set(failovers.flatMap(({ hosts }) => hosts))],
-    outages: now.outages,
+    outages: newRun.outages,
     problem: shown[0] && { ...shown[0], reason: shown.map(({ reason }) => reason).join('; ') },
     failsBefore: shown.length > 0 && every(preexisting) === true,
     scenario: trial.save(),
@@ -209,7 +214,7 @@ async function compareWithOld(
       reason: `when ${victimOf(trial, role)} is killed, ${problem.reason}`,
     }),
   );
-  return { result, blamed, harms: now.problems.flatMap(({ harms = [] }) => harms) };
+  return { result, blamed, harms: newRun.problems.flatMap(({ harms = [] }) => harms) };
 }
 
 /**
@@ -236,11 +241,11 @@ async function measure(
     problems.push(...losses);
   }
 
-  const failed = trial.result.steps.find(({ passed }) => !passed);
+  const failedStep = trial.result.steps.find(({ passed }) => !passed);
   return {
     problems: problems.toSorted((a, b) => Number(isDataProblem(b)) - Number(isDataProblem(a))),
     outages: longestOutagePerService(outagesByStep(trial)),
-    stoppedAt: failed && (failed.name ?? failed.verb),
+    stoppedAt: failedStep && (failedStep.name ?? failedStep.verb),
     isUnfinished: unfinishedReason(trial.result) !== undefined,
   };
 }

@@ -50,17 +50,17 @@ const GRACE_MS = 1_000;
  */
 export function stepTimes({ result, script }: RehearsalTrial): StepTime[] {
   const timeline = result.steps.filter(({ setup }) => !setup);
-  const tops = timeline.filter(({ depth }) => depth === 0);
+  const topLevelSteps = timeline.filter(({ depth }) => depth === 0);
 
   return script.steps.flatMap((_, at) => {
-    const previous = tops[LEAD_IN_STEP_COUNT + at - 1];
+    const previous = topLevelSteps[LEAD_IN_STEP_COUNT + at - 1];
     if (!previous?.passed) return [];
 
     const prefix = `${LEAD_IN_STEP_COUNT + at + 1}.`;
     return {
       number: (script.stage?.length ?? 0) + at + 1,
       fromMs: previous.endMs,
-      toMs: tops[LEAD_IN_STEP_COUNT + at]?.endMs ?? result.virtualTimeMs,
+      toMs: topLevelSteps[LEAD_IN_STEP_COUNT + at]?.endMs ?? result.virtualTimeMs,
       commands: timeline.filter(({ path, depth }) => depth === 1 && path.startsWith(prefix)),
     };
   });
@@ -91,10 +91,10 @@ export function processEvents(trial: RehearsalTrial): ProcessEvent[] {
 /** Returns a function that maps a time to the last step begun by then, ignoring steps that only wait. */
 function createStepLookup(trial: RehearsalTrial): (timeMs: number) => number | undefined {
   const times = stepTimes(trial);
-  const waits = ({ wait, expect, run = '' }: Plain) =>
+  const onlyWaits = ({ wait, expect, run = '' }: Plain) =>
     wait !== undefined || (expect !== undefined && run === '') || /^sleep \S+$/.test(String(run));
-  const acting = times.filter((_, at) => !trial.script.steps[at]!.commands.every(waits));
-  return (timeMs) => (acting.findLast(({ fromMs }) => fromMs <= timeMs) ?? times[0])?.number;
+  const actingSteps = times.filter((_, at) => !trial.script.steps[at]!.commands.every(onlyWaits));
+  return (timeMs) => (actingSteps.findLast(({ fromMs }) => fromMs <= timeMs) ?? times[0])?.number;
 }
 
 export function outagesByStep(trial: RehearsalTrial): TimedOutage[] {
@@ -174,7 +174,7 @@ function outageProblems(trial: RehearsalTrial, limitMs: number): RehearsalProble
     const { said } =
       trial.result.failure?.outages?.find(({ workload }) => workload === handle) ?? {};
     const waited = `${outage.isOpen ? 'more than ' : ''}${humanDuration(outage.ms)}`;
-    const reason = `clients of ${name} wait ${waited}${notReady(trial, step)}`;
+    const reason = `clients of ${name} wait ${waited}${describeUnreadyDaemon(trial, step)}`;
     return { step, kind: 'outage', reason, log: clipped(said ? [said] : []) };
   });
 }
@@ -186,13 +186,13 @@ function expiryProblems(trial: RehearsalTrial): RehearsalProblem[] {
     const { outages = [] } = workloadOfSession(trial.result, session.requestedMs) ?? {};
     const [longest] = outages.toSorted((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs));
     const step = longest && createStepLookup(trial)(longest.fromMs);
-    const of = `${session.requestedMs}/${session.grantedMs ?? session.requestedMs}`;
-    return [{ step, kind: 'session', of, reason: describeExpiry(session), log: [] }];
+    const timeouts = `${session.requestedMs}/${session.grantedMs ?? session.requestedMs}`;
+    return [{ step, kind: 'session', of: timeouts, reason: describeExpiry(session), log: [] }];
   });
 }
 
 /** Returns a message suffix that names a daemon which was not yet ready when the step began, as a likely cause. */
-function notReady(trial: RehearsalTrial, step: number): string {
+function describeUnreadyDaemon(trial: RehearsalTrial, step: number): string {
   const time = stepTimes(trial).find(({ number }) => number === step);
   const starting = daemonsRunningAt(trial, time?.fromMs ?? 0).filter(
     ({ standing }) => standing === 'seeks',

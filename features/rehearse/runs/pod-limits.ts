@@ -69,23 +69,23 @@ function probeUncertainties({ workload: { name, probes } }: Pod, startupMs: numb
 /** Lists what the real rollout would do at once, whereas the plan does it step by step. */
 function orderUncertainties(subject: RolloutClusters, plan: Plan): string[] {
   const { pods, sourceChanges } = subject;
-  const rolled = unique(
+  const rolledOutWorkloads = unique(
     plan.steps.flatMap(({ pod = '' }) => {
       const { isRolledOut, name = '' } = pods.get(pod)?.workload ?? {};
       return isRolledOut && sourceChanges.templates.has(name) ? name : [];
     }),
   );
 
-  const replaced = new Set(
+  const replacedWorkloads = new Set(
     plan.steps.flatMap(({ pod = '' }) => pods.get(pod)?.workload.name ?? []),
   );
   const { added, removed } = daemonChanges(subject);
   const isGenerated = plan.path === undefined;
 
   return compact([
-    rolled.length > 0 &&
-      replaced.size > 1 &&
-      `\`kubectl apply\` starts the rollout of ${rolled.join(' and ')} at once, but here each workload waits for its turn. Change one at a time.`,
+    rolledOutWorkloads.length > 0 &&
+      replacedWorkloads.size > 1 &&
+      `\`kubectl apply\` starts the rollout of ${rolledOutWorkloads.join(' and ')} at once, but here each workload waits for its turn. Change one at a time.`,
     isGenerated &&
       [...added, ...removed].some(({ host }) => pods.has(host)) &&
       'The plan changes the lists of members one daemon at a time, but the manifests of NEW change them all at once.',

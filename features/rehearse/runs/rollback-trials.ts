@@ -59,8 +59,10 @@ type Outcome = Pick<Rollback, 'blocked' | 'scenario'>;
 
 export class RollbackTrials {
   private readonly rollbacks: readonly PlannedRollback[];
-  /** The round trip of `runWholePlan`, which `take` reuses instead of running it again. */
-  private first: { readonly trip: RoundTrip; readonly trial: Promise<RehearsalTrial> } | undefined;
+  /** The round trip of `runWholePlan`, which `runWithSeed` reuses instead of running it again. */
+  private wholePlanRun:
+    | { readonly trip: RoundTrip; readonly trial: Promise<RehearsalTrial> }
+    | undefined;
 
   constructor(
     private readonly context: RehearsalContext,
@@ -77,21 +79,21 @@ export class RollbackTrials {
   async runWholePlan(): Promise<RehearsalTrial | undefined> {
     if (this.rollbacks[0]?.step !== this.plan.steps.length) return undefined;
     const trip = planRoundTrip(this.context, this.plan, this.rollbacks as [PlannedRollback]);
-    this.first = { trip, trial: this.run(trip) };
-    const trial = await this.first.trial;
+    this.wholePlanRun = { trip, trial: this.run(trip) };
+    const trial = await this.wholePlanRun.trial;
     const isClean = findTrialProblems(trial, this.context.limitMs).length === 0;
     return isClean && trial.result.passed ? trial : undefined;
   }
 
   /** Runs each rollback with each seed. A rollback works only if it succeeds with all of them. */
   async runAll(outagesOfPlan: readonly ServiceOutage[], otherSeeds: readonly number[]) {
-    const { outcomes, results } = await this.take(this.rollbacks, this.seed);
+    const { outcomes, results } = await this.runWithSeed(this.rollbacks, this.seed);
     for (const seed of otherSeeds) {
       const working = this.rollbacks.filter((rollback) => !outcomes.get(rollback)!.blocked);
-      const again = await this.take(working, seed);
-      for (const [rollback, outcome] of again.outcomes)
+      const rerun = await this.runWithSeed(working, seed);
+      for (const [rollback, outcome] of rerun.outcomes)
         if (outcome.blocked) outcomes.set(rollback, outcome);
-      results.push(...again.results);
+      results.push(...rerun.results);
     }
 
     const failures = results.flatMap(({ problems }) => problems);
@@ -114,7 +116,7 @@ export class RollbackTrials {
    * fails, it decides nothing: the rollback of the failed leg and similar ones move to `alone`, and get separate runs.
    * If the problem lies in no leg, the trip's first rollback is the suspect.
    */
-  private async take(rollbacks: readonly PlannedRollback[], seed: number) {
+  private async runWithSeed(rollbacks: readonly PlannedRollback[], seed: number) {
     const { context, plan } = this;
     const outcomes = new Map<PlannedRollback, Outcome>();
     const results: RollbackResult[] = [];
@@ -122,9 +124,9 @@ export class RollbackTrials {
     const isRepeat = seed !== this.seed;
     const where = isRepeat ? `in the rollback with seed ${seed}` : 'in the rollback';
 
-    let startedRun = isRepeat ? undefined : this.first;
+    let startedRun = isRepeat ? undefined : this.wholePlanRun;
     for (; outcomes.size < rollbacks.length; startedRun = undefined) {
-      const [rollback, ...others] = rollbacks.filter((open) => !outcomes.has(open)) as [
+      const [rollback, ...others] = rollbacks.filter((candidate) => !outcomes.has(candidate)) as [
         PlannedRollback,
         ...PlannedRollback[],
       ];
@@ -132,10 +134,10 @@ export class RollbackTrials {
       const trip = startedRun?.trip ?? planRoundTrip(context, plan, [rollback, ...companions]);
       const trial = await (startedRun?.trial ?? this.run(trip, seed));
       const [problem] = problemsOfRollback(context, trial);
-      const failed = trip.legs[(problem?.step ?? 0) - this.legsBeginAt(trip)];
+      const failedLeg = trip.legs[(problem?.step ?? 0) - this.legsBeginAt(trip)];
 
       if (problem && trip.rollbacks.length > 1) {
-        for (const suspect of this.similarRollbacks(failed?.rollback ?? rollback))
+        for (const suspect of this.similarRollbacks(failedLeg?.rollback ?? rollback))
           alone.add(suspect);
         continue;
       }
@@ -147,7 +149,7 @@ export class RollbackTrials {
       // If a step fails in one rollback, mark the other rollbacks that use it as failed too.
       const sharing = others.filter(({ undoSteps }) =>
         undoSteps.some(
-          (step) => failed && !rollback.stopped && stepId(step) === stepId(failed.step),
+          (step) => failedLeg && !rollback.stopped && stepId(step) === stepId(failedLeg.step),
         ),
       );
       for (const decided of [...trip.rollbacks, ...sharing])
@@ -235,22 +237,22 @@ export async function runRollback(
 ): Promise<RollbackResult | undefined> {
   const { failure } = trial.result;
   const number = problem.step ?? plan.steps.length;
-  const last = plan.steps[number - 1]!;
+  const lastStep = plan.steps[number - 1]!;
   const time = stepTimes(trial).find((step) => step.number === number);
   const isCutShort = time !== undefined && failure !== undefined && failure.atMs <= time.toMs;
   const { commands, passed, hasStopped } = isCutShort
     ? cutShort(context, plan, number, time, trial)
-    : { commands: last.commands, passed: last.states.length, hasStopped: true };
+    : { commands: lastStep.commands, passed: lastStep.states.length, hasStopped: true };
 
   const earlier = plan.steps.slice(0, number - 1);
   const states = [
     plan.initial,
     ...earlier.flatMap((step) => step.states),
-    ...last.states.slice(0, passed + 1),
+    ...lastStep.states.slice(0, passed + 1),
   ];
 
   const crash = problem.kind === 'crash' ? fatalAbort(trial.result) : undefined;
-  const broken = [...(hasStopped ? (last.restarts ?? []) : []), ...(crash ? [crash] : [])];
+  const broken = [...(hasStopped ? (lastStep.restarts ?? []) : []), ...(crash ? [crash] : [])];
   const undoSteps = planRollback(
     context,
     plan,
@@ -259,11 +261,11 @@ export async function runRollback(
   );
   if (!undoSteps) return undefined;
 
-  const done = [...earlier, { ...last, commands: [...commands, PAUSE] }];
+  const forwardSteps = [...earlier, { ...lastStep, commands: [...commands, PAUSE] }];
   const run = await runTrial(context, {
     name: TRIAL_NAMES.rollback,
     plan,
-    ...splitAtClientStart([...done, ...undoSteps]),
+    ...splitAtClientStart([...forwardSteps, ...undoSteps]),
     ending: healthCheckSteps(context, context.subject.cluster.model),
     isTolerant: true,
     seed: trial.script.seed,
@@ -289,20 +291,20 @@ function cutShort(
   if (subject.pods.size > 0) {
     const passed = time.commands.filter((command) => command.passed).length;
     const { within: _, every: __, ...failing } = commands[passed] ?? {};
-    const once = 'run' in failing ? [{ ...failing, exit: 'any' }] : [];
+    const singleAttempt = 'run' in failing ? [{ ...failing, exit: 'any' }] : [];
     const hasStopped = passed >= (down?.commands.length ?? 0);
-    return { commands: [...commands.slice(0, passed), ...once], passed, hasStopped };
+    return { commands: [...commands.slice(0, passed), ...singleAttempt], passed, hasStopped };
   }
 
   // If a crash ends the run inside a block, the starts and exits of the daemons show how far it has come.
   const events = processEvents(trial).filter(({ atMs }) => atMs >= time.fromMs);
-  const before = (at: number) => (states[at - 1] ?? stateAfter(plan, number - 1)).daemons;
+  const daemonsBefore = (at: number) => (states[at - 1] ?? stateAfter(plan, number - 1)).daemons;
   const isSeen = (daemons: readonly TrialDaemon[], isStart: boolean) =>
     intersectDaemons(events, daemons).some((event) => event.isStart === isStart);
   const lastSeen = states.findLastIndex(
     ({ daemons }, at) =>
-      isSeen(subtractDaemons(daemons, before(at)), true) ||
-      isSeen(subtractDaemons(before(at), daemons), false),
+      isSeen(subtractDaemons(daemons, daemonsBefore(at)), true) ||
+      isSeen(subtractDaemons(daemonsBefore(at), daemons), false),
   );
 
   const exit = time.commands.find((command) => !command.passed)?.commands.at(-1)?.exit;

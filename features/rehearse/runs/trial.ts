@@ -114,14 +114,14 @@ export async function runTrial(
     (service) => (context.unverified?.includes(service.name) ? { ...service, harms: [] } : service),
   );
   const scenario = scenarioOf(context, script, services);
-  const end = await variant.run(scenario, {
+  const output = await variant.run(scenario, {
     withOutages: true,
     subject: script.isOld ? 'old' : 'judged',
   });
 
   let file: string | undefined;
-  const sessions = readSessions(end.result, context.sessionsMs);
-  return { ...end, script, services, sessions, save: () => (file ??= variant.save(scenario)) };
+  const sessions = readSessions(output.result, context.sessionsMs);
+  return { ...output, script, services, sessions, save: () => (file ??= variant.save(scenario)) };
 }
 
 function scenarioOf(
@@ -135,7 +135,7 @@ function scenarioOf(
     name: `(${at + 1}) ${title.replaceAll('${{', '{{')}`,
     steps: commands,
   }));
-  const prepared = [...(plan?.setup ?? []), ...groups.slice(0, stage.length)];
+  const preparationSteps = [...(plan?.setup ?? []), ...groups.slice(0, stage.length)];
 
   const roles = new Set(listDaemons(subject.target.hosts).map(({ role }) => role));
   // Several roles become a pattern with alternatives, such as `<NameNode|DataNode>`. A single name stays as it is.
@@ -155,7 +155,8 @@ function scenarioOf(
     { command: 'rehearse', ...clients },
     {
       name,
-      stage: prepared.length > 0 ? { name: 'prepared', steps: prepared } : undefined,
+      stage:
+        preparationSteps.length > 0 ? { name: 'prepared', steps: preparationSteps } : undefined,
       params: plan?.params,
       never: isTolerant ? [] : crashes,
       timeline: [
@@ -181,18 +182,20 @@ export function servicesForTrial(
   areNew: boolean,
 ): TestedService[] {
   const { model, registry } = cluster;
-  const both = model.hosts.map((host) => {
+  const hostsWithAllRoles = model.hosts.map((host) => {
     const next = hostNamed(target.hosts, host.name);
     return next?.roles.some((role) => !host.roles.includes(role))
       ? { ...next, roles: [...new Set([...host.roles, ...next.roles])] }
       : host;
   });
-  const clientView = areNew ? target : { ...model, hosts: both };
+  const clientView = areNew ? target : { ...model, hosts: hostsWithAllRoles };
 
   return listServices(registry.plugins, areNew ? target : model).map((service) => {
     const { definition } = registry.workloads.get(String(service.workload.workload)) ?? {};
-    const [usual, derived] = [model, clientView].map((plan) => definition?.fromCluster?.({}, plan));
-    const isSame = JSON.stringify(usual) === JSON.stringify(derived);
-    return isSame ? service : { ...service, workload: { ...derived, ...service.workload } };
+    const [defaultOptions, clientOptions] = [model, clientView].map((plan) =>
+      definition?.fromCluster?.({}, plan),
+    );
+    const isSame = JSON.stringify(defaultOptions) === JSON.stringify(clientOptions);
+    return isSame ? service : { ...service, workload: { ...clientOptions, ...service.workload } };
   });
 }

@@ -28,14 +28,14 @@ export const isJks = (bytes: Buffer): boolean =>
 /** Parses a JKS file. Returns undefined if the password is wrong. @throws RangeError for a damaged file */
 export function readJks(bytes: Buffer, password: string): JavaStore | undefined {
   const secret = Buffer.from(password, 'utf16le').swap16();
-  const end = bytes.length - SALT_BYTES;
-  const digest = sha1(secret, Buffer.from(WHITENER), bytes.subarray(0, end));
-  if (!digest.equals(bytes.subarray(end))) return undefined;
+  const digestOffset = bytes.length - SALT_BYTES;
+  const digest = sha1(secret, Buffer.from(WHITENER), bytes.subarray(0, digestOffset));
+  if (!digest.equals(bytes.subarray(digestOffset))) return undefined;
 
   const input = new Input(bytes);
   const version = input.skip(4).int();
 
-  const certificate = () => {
+  const readCertificate = () => {
     // Skip the certificate's type, such as `X.509`.
     if (version > 1) input.skip(input.short());
     return input.take(input.int());
@@ -45,18 +45,18 @@ export function readJks(bytes: Buffer, password: string): JavaStore | undefined 
   let chain: readonly Uint8Array[] = [];
   const trusted: Uint8Array[] = [];
 
-  for (let left = input.int(); left > 0; left--) {
+  for (let entriesLeft = input.int(); entriesLeft > 0; entriesLeft--) {
     const kind = input.int();
     // Skip the alias and the date.
     input.skip(input.short()).skip(8);
 
     if (kind !== PRIVATE_KEY) {
-      trusted.push(certificate());
+      trusted.push(readCertificate());
       continue;
     }
 
     const encrypted = input.take(input.int());
-    const certificates = Array.from({ length: input.int() }, certificate);
+    const certificates = Array.from({ length: input.int() }, readCertificate);
     if (key !== undefined) continue;
 
     // `encrypted` is the DER sequence { algorithm, encryptedData }.

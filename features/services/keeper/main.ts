@@ -42,7 +42,7 @@ const DRAIN_MS = 1_000;
 const CHANNEL_CHECK_MS = 200;
 const CANNOT_START = 127;
 
-interface Kept {
+interface KeptProcess {
   readonly launch: Launch;
   readonly tree: ProcessTree;
   readonly input: InputPipe | undefined;
@@ -52,8 +52,8 @@ interface Kept {
   isStopping: boolean;
 }
 
-const [run = '', root = ''] = process.argv.slice(2);
-const kept = new Map<number, Kept>();
+const [runId = '', root = ''] = process.argv.slice(2);
+const processes = new Map<number, KeptProcess>();
 /**
  * The kills in progress. A new process waits for them, since it may need the ports and files of the killed processes.
  */
@@ -62,7 +62,7 @@ let isClosing = false;
 let markerCount = 0;
 
 function nextMarker(): string {
-  return `${run}/${markerCount++}/`;
+  return `${runId}/${markerCount++}/`;
 }
 
 function tell(message: KeeperMessage): void {
@@ -74,9 +74,9 @@ async function handle(request: KeeperRequest | CloseRequest): Promise<void> {
   if (request.kind === 'start') {
     await kills;
     if (!isClosing) await start(request.id, request.launch);
-  } else if (request.kind === 'receipt') kept.get(request.id)?.output.onReceipt();
-  else if (request.kind === 'input') write(kept.get(request.id)?.input, request.input);
-  else signal(kept.get(request.id), `SIG${request.signal}`);
+  } else if (request.kind === 'receipt') processes.get(request.id)?.output.onReceipt();
+  else if (request.kind === 'input') write(processes.get(request.id)?.input, request.input);
+  else signal(processes.get(request.id), `SIG${request.signal}`);
   tell({ kind: 'done' });
 }
 
@@ -84,7 +84,7 @@ function write(pipe: InputPipe | undefined, { bytes, isLast }: Input): void {
   pipe?.write(Buffer.from(bytes, 'latin1'), isLast);
 }
 
-function signal(target: Kept | undefined, name: NodeJS.Signals): void {
+function signal(target: KeptProcess | undefined, name: NodeJS.Signals): void {
   if (!target) return;
   const { launch, tree } = target;
   if (name === 'SIGTERM' && launch.stopsMainProcessOnly) return tree.signalMain(name);
@@ -108,7 +108,7 @@ async function start(id: number, launch: Launch): Promise<void> {
     const output = new OutputForwarder(child, (printed) =>
       tell({ kind: 'printed', id, ...printed }),
     );
-    kept.set(id, {
+    processes.set(id, {
       launch,
       input,
       output,
@@ -141,15 +141,17 @@ function writeFiles({ directory, files, keepsExistingFiles }: Launch): void {
 
 async function reportExit(id: number, child: ChildProcess): Promise<void> {
   const closed = once(child, 'close');
-  const [code, name] = (await once(child, 'exit')) as [number | null, NodeJS.Signals];
-  const { tree, input, output, poller, isStopping } = kept.get(id)!;
+  const [code, signalName] = (await once(child, 'exit')) as [number | null, NodeJS.Signals];
+  const { tree, input, output, poller, isStopping } = processes.get(id)!;
   await (isStopping ? tree.untilEmpty() : tree.kill());
   await poller?.stop();
   output.drain();
-  kept.delete(id);
+  processes.delete(id);
   await Promise.race([closed, setTimeout(DRAIN_MS)]);
   const status =
-    code === null ? { code: 128 + constants.signals[name], signal: name.slice(3) } : { code };
+    code === null
+      ? { code: 128 + constants.signals[signalName], signal: signalName.slice(3) }
+      : { code };
   tell({ kind: 'exited', id, ...status, ...(input && { readBytes: await input.close() }) });
 }
 
@@ -158,7 +160,7 @@ async function close(): Promise<void> {
   isClosing = true;
   try {
     await Promise.all(
-      [...kept.values()].flatMap(({ tree, poller }) => [tree.kill(), poller?.stop()]),
+      [...processes.values()].flatMap(({ tree, poller }) => [tree.kill(), poller?.stop()]),
     );
     rmSync(root, { recursive: true, force: true });
   } finally {
@@ -176,7 +178,7 @@ for (const event of ['disconnect', 'SIGTERM', 'SIGINT', 'SIGHUP', 'uncaughtExcep
 mkdirSync(root, { mode: 0o711 });
 let requests = Promise.resolve();
 process.on('message', (request: KeeperRequest | NetworkCall) => {
-  if (request.kind === 'network') void answerNetworkCall(request, kept);
+  if (request.kind === 'network') void answerNetworkCall(request, processes);
   else requests = requests.then(() => handle(request));
 });
 // Node emits no `disconnect` if the channel closed before this script ran, or closes while a socket is being handed over.

@@ -139,7 +139,7 @@ function unnoticedExits(
   { steps, startedAt, registry }: TimelineRunner,
   { traceIndex }: Explainer,
 ): TraceRecord[] {
-  const failed = steps.filter(({ commands }) =>
+  const stepsWithErrors = steps.filter(({ commands }) =>
     commands.some(({ exit, attempts }) => exit || attempts),
   );
 
@@ -147,7 +147,9 @@ function unnoticedExits(
     if (kind !== EVENT_KIND.exited || time < startedAt || data.code === 0 || data.signal)
       return false;
     if (registry.roles.has(data.program) || registry.workloads.has(data.program)) return false;
-    return !failed.some(({ startMs, endMs }) => startMs <= time / 1_000 && time / 1_000 <= endMs);
+    return !stepsWithErrors.some(
+      ({ startMs, endMs }) => startMs <= time / 1_000 && time / 1_000 <= endMs,
+    );
   });
 }
 

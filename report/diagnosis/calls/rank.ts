@@ -102,9 +102,11 @@ export function rankCalls(calls: readonly LoggedCall[], sources: RankSources): F
 }
 
 function findCandidates(calls: readonly LoggedCall[], sources: RankSources): Candidate[] {
-  const worked = new Set(calls.filter(({ outcome }) => outcome === 'answered').map(dutyKey));
+  const answeredDuties = new Set(
+    calls.filter(({ outcome }) => outcome === 'answered').map(dutyKey),
+  );
   const failed = findStreaks(calls, sources).map((streak) => {
-    const leastScore = hasBroken(streak, worked, sources) ? MIN_SCORE : 0;
+    const leastScore = hasBroken(streak, answeredDuties, sources) ? MIN_SCORE : 0;
     return { ...streak, score: Math.max(scoreOf(streak, sources), leastScore) };
   });
   const answered = sources.subjects.flatMap((subject) => lastAnswered(subject, calls, sources));
@@ -124,13 +126,19 @@ function byScoreThenStart({ best: a }: CandidateGroup, { best: b }: CandidateGro
 }
 
 /** A daemon's request that used to be answered, and fails up to the end, is shown whatever the check is about. */
-function hasBroken(streak: Streak, worked: ReadonlySet<string>, sources: RankSources): boolean {
+function hasBroken(
+  streak: Streak,
+  answeredDuties: ReadonlySet<string>,
+  sources: RankSources,
+): boolean {
   const last = streak.calls.at(-1)!;
   if (!sources.isDaemon(last.from.role!) || streak.isRoutine) return false;
   // Built-in daemons go on calling a peer that is down by design.
   if (!last.place && isToDown(last, sources)) return false;
   return (
-    worked.has(dutyKey(last)) && streak.answeredBy === 'nobody' && isOngoing(streak, sources.endMs)
+    answeredDuties.has(dutyKey(last)) &&
+    streak.answeredBy === 'nobody' &&
+    isOngoing(streak, sources.endMs)
   );
 }
 

@@ -39,7 +39,7 @@ export function findStreaks(calls: readonly LoggedCall[], periods: RunPeriods): 
     (call) => `${call.from.host} ${call.from.role} ${purposeKey(call)}`,
   );
   return [
-    ...callsByCaller.flatMap((same) => failedStreaks(same, routine)),
+    ...callsByCaller.flatMap((attempts) => failedStreaks(attempts, routine)),
     ...longWaits(requests, periods),
   ].filter(({ calls }) => (calls.at(-1)!.endMs ?? periods.endMs) >= periods.healthyUntilMs);
 }
@@ -62,11 +62,11 @@ function errorKey(call: LoggedCall): string {
  * error responses count, since daemons that cannot reach each other yet say nothing about normal operation.
  */
 function routineErrors(calls: readonly LoggedCall[], periods: RunPeriods): Set<string> {
-  const isHealthy = ({ startMs, endMs = Infinity, outcome }: LoggedCall) =>
+  const isWhileHealthy = ({ startMs, endMs = Infinity, outcome }: LoggedCall) =>
     endMs < periods.healthyUntilMs && (outcome === 'error' || startMs >= periods.startedMs);
   return new Set(
     calls
-      .filter((call) => isFailed(call) && isHealthy(call))
+      .filter((call) => isFailed(call) && isWhileHealthy(call))
       .flatMap((call) => [errorKey(call), errorKey({ ...call, paths: [] })]),
   );
 }
@@ -146,15 +146,15 @@ function longWaits(calls: readonly LoggedCall[], { endMs }: RunPeriods): Streak[
   const lengthMs = (call: LoggedCall) => (call.endMs ?? endMs) - call.startMs;
   const waits = calls.filter((call) => !isFailed(call) || call.hasCallerEnded);
 
-  return groupBy(waits, ({ protocol, method }) => `${protocol}/${method}`).flatMap((same) => {
-    const long = same.filter((call) => lengthMs(call) >= MIN_LONG_WAIT_MS);
-    if (long.length === 0) return [];
+  return groupBy(waits, ({ protocol, method }) => `${protocol}/${method}`).flatMap((sameMethod) => {
+    const slowCalls = sameMethod.filter((call) => lengthMs(call) >= MIN_LONG_WAIT_MS);
+    if (slowCalls.length === 0) return [];
 
     const usualMs = upperQuartile(
-      same.filter(({ outcome }) => outcome === 'answered').map(lengthMs),
+      sameMethod.filter(({ outcome }) => outcome === 'answered').map(lengthMs),
     );
 
-    return long
+    return slowCalls
       .filter((call) => lengthMs(call) > LONG_WAIT_FACTOR * usualMs)
       .map((call): Streak => {
         const answeredBy = call.outcome === 'answered' ? 'this server' : 'nobody';

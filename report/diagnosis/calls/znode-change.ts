@@ -77,23 +77,24 @@ function endOfSession(
     : msg`[close-deleted] its session was closed, which deleted ${path}`;
   const link = { timeMs: closed.time / 1_000, ...render({ sentence }), key: undefined };
 
-  const held = traceIndex.disturbances.holderOf(hexId(session as bigint));
-  if (!held) return { link: { ...link, host: '', process: 'a client' } };
+  const holder = traceIndex.disturbances.holderOf(hexId(session as bigint));
+  if (!holder) return { link: { ...link, host: '', process: 'a client' } };
 
   const [host, role] = [
-    hostOfLane(cluster.hosts, held.lane)?.name ?? '',
-    traceIndex.programOf(held),
+    hostOfLane(cluster.hosts, holder.lane)?.name ?? '',
+    traceIndex.programOf(holder),
   ];
   // The path of a sequential znode begins with the one in its request.
   const create = writes.findLast(
     ({ from, method, paths: [requested = ''] }) =>
       method === 'create' &&
       from.host === host &&
-      from.pid === held.pid &&
+      from.pid === holder.pid &&
       path.startsWith(requested),
   );
   const isRunning = !trace.some(
-    ({ kind, lane, pid }) => kind === EVENT_KIND.exited && lane === held.lane && pid === held.pid,
+    ({ kind, lane, pid }) =>
+      kind === EVENT_KIND.exited && lane === holder.lane && pid === holder.pid,
   );
 
   return {
