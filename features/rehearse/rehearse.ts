@@ -172,7 +172,7 @@ export async function rehearse(
   } catch (error) {
     if (!(error instanceof Interrupted)) throw error;
     rehearsal = { ...rehearsal, interrupted: true };
-    claims.push({ holds: 'unknown' }, claimOf(rehearsal.problems, false));
+    claims.push({ holds: 'unknown' }, claimOf(rehearsal.problems, { ifAny: false }));
   }
 
   if (rehearsal.unknowns.length > 0) claims.push({ holds: 'unknown' });
@@ -181,7 +181,7 @@ export async function rehearse(
 }
 
 /** The claim that the plan has no problem. `ifAny` is its value if there are some. */
-function claimOf(problems: readonly RehearsalProblem[], ifAny: Truth): ReportClaim {
+function claimOf(problems: readonly RehearsalProblem[], { ifAny }: { ifAny: Truth }): ReportClaim {
   return {
     holds: problems.length === 0 || ifAny,
     shows: problems.flatMap(({ harms = [] }) => harms),
@@ -244,17 +244,20 @@ async function* phaseResults(
       isCauseKnown ? undefined : findBreakingSetting(context, changes.settings, tests),
       runRollback(context, plan, trial, firstProblem),
     ]);
-    yield { culprit, wayBack, claim: claimOf(wayBack?.problems ?? [], true) };
+    yield { culprit, wayBack, claim: claimOf(wayBack?.problems ?? [], { ifAny: true }) };
   } else if (rollbackTrials) {
     progress.onPhase('running the rollbacks');
     const outages = steps.flatMap((step) => step.outages);
     const { failures, ...rollbacks } = await rollbackTrials.runAll(outages, seeds.slice(0, -1));
-    yield { ...rollbacks, claim: claimOf(failures, true) };
+    yield { ...rollbacks, claim: claimOf(failures, { ifAny: true }) };
   }
 
   const evidence = { trial, problems, hasNewClients: afterPlan?.hasNewClients ?? true };
   const { texts, mayExplainFailure } = listUncertainties(context, plan, changes, evidence);
-  yield { unknowns: texts, claim: claimOf(problems, mayExplainFailure ? 'unknown' : false) };
+  yield {
+    unknowns: texts,
+    claim: claimOf(problems, { ifAny: mayExplainFailure ? 'unknown' : false }),
+  };
 }
 
 function hasProblems(trial: RehearsalTrial, { limitMs }: RehearsalContext): boolean {

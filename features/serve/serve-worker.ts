@@ -73,6 +73,7 @@ export type MainMessage = (ServeCall & { readonly id: number }) | { readonly ask
 export type ServeResult = { readonly result: ScenarioResult } | { readonly error: PlainError };
 
 const TIMELINE_LANE = 0;
+const ANY_FREE_PORT = 0;
 
 export default async function serveWorker(
   task: ServeTask | PreloadTask,
@@ -196,13 +197,17 @@ class ServedWorker {
   private async openListeners(): Promise<void> {
     const { ports, doors = [], clientHosts = [], web, tls } = this.task;
     const plaintext = this.api!.ports.filter(({ host }) => !tls?.tlsOnlyHosts.includes(host));
-    const clientPorts = plaintext.map(({ host, port }) => ({ host, port, at: ports[host] ?? 0 }));
+    const clientPorts = plaintext.map(({ host, port }) => ({
+      host,
+      port,
+      at: ports[host] ?? ANY_FREE_PORT,
+    }));
     const gate = this.gateway.lanes.get(this.clientLane)!;
     const isForwarded = (port: TlsPort) => doors.some((door) => isSamePort(door, port));
     const tlsPorts = (tls?.ports ?? []).filter((port) => !(port.isShared || isForwarded(port)));
     const [clients, secure, forwarded] = await Promise.all([
       gate.listen(clientPorts),
-      gate.listen(tlsPorts.map(({ host, port }) => ({ host, port, at: 0 }))),
+      gate.listen(tlsPorts.map(({ host, port }) => ({ host, port, at: ANY_FREE_PORT }))),
       gate.listen(doors),
     ]);
     const hostEndpoints = await Promise.all(
@@ -223,7 +228,7 @@ class ServedWorker {
   private async listenFor(host: string, plaintext: ServedRunApi['ports']): Promise<HostEndpoints> {
     const gate = this.gateway.createStandInGate(standInName(host, CLIENT_STAND_IN.name), host);
     const listen = (ports: ServedRunApi['ports']) =>
-      gate.listen(ports.map(({ host, port }) => ({ host, port, at: 0 })));
+      gate.listen(ports.map(({ host, port }) => ({ host, port, at: ANY_FREE_PORT })));
     const tlsPorts = (this.task.tls?.ports ?? []).filter(({ isShared }) => !isShared);
     return { host, clients: await listen(plaintext), secure: await listen(tlsPorts) };
   }

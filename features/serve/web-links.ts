@@ -22,6 +22,11 @@ const INTERIM = /^HTTP\/1\.\d 1(?!01)/;
 const MAX_BUFFERED_BYTES = 64 * 1024;
 const LOOPBACK_NAME = /^(?:localhost|127\.0\.0\.1|0\.0\.0\.0)$/i;
 const EMPTY = Buffer.alloc(0);
+const HEAD_END = '\r\n\r\n';
+const MAX_LINK_BYTES = 1_024;
+const CHUNK_HEADER = /^[\da-f]+\r\n/i;
+const AUTHORITY_END = /["/?#]/;
+const HOST_AND_PORT = /^([^:]+)(?::(\d+))?$/;
 
 /** Rewrites the links in the responses of one connection. */
 export class LinkRewriter {
@@ -47,11 +52,12 @@ export class LinkRewriter {
     const received = Buffer.concat([this.held, bytes]);
     this.held = EMPTY;
 
-    const end = received.indexOf('\r\n\r\n') + 4;
+    const blankLineAt = received.indexOf(HEAD_END);
+    const end = blankLineAt + HEAD_END.length;
     const head = received.toString('latin1', 0, end);
     const body = received.subarray(end);
-    // Wait for more bytes if the headers are incomplete (`indexOf` gave -1), or if the body may begin with a link.
-    if (end < 4 || (this.asksForBody && mayBecomeLink(head, body))) {
+    // Wait for more bytes if the headers are incomplete, or if the body may begin with a link.
+    if (blankLineAt < 0 || (this.asksForBody && mayBecomeLink(head, body))) {
       if (received.length > MAX_BUFFERED_BYTES) return received;
       this.held = received;
       return EMPTY;
@@ -80,7 +86,7 @@ export class LinkRewriter {
       return local === undefined ? header : before + local;
     });
     const [link, chunkSize, authority = ''] =
-      (JSON_TYPE.test(head) && JSON_LINK.exec(body.toString('latin1', 0, 1_024))) || [];
+      (JSON_TYPE.test(head) && JSON_LINK.exec(body.toString('latin1', 0, MAX_LINK_BYTES))) || [];
     const local = link === undefined ? undefined : this.localOf(authority);
     if (link === undefined || local === undefined) return Buffer.concat([latin1(newHead), body]);
 
@@ -104,9 +110,9 @@ export class LinkRewriter {
 /** Whether an incomplete JSON body may still turn out to be a link. */
 function mayBecomeLink(head: string, body: Buffer): boolean {
   if (!JSON_TYPE.test(head) || CONTENT_LENGTH.exec(head)?.[2] === '0') return false;
-  const start = body.toString('latin1', 0, 1_024).replace(/^[\da-f]+\r\n/i, '');
+  const start = body.toString('latin1', 0, MAX_LINK_BYTES).replace(CHUNK_HEADER, '');
   const [prefix, authority] = [start.slice(0, JSON_START.length), start.slice(JSON_START.length)];
-  return JSON_START.startsWith(prefix) && !/["/?#]/.test(authority);
+  return JSON_START.startsWith(prefix) && !AUTHORITY_END.test(authority);
 }
 
 /** Returns the address mapping for responses of `host`. */
@@ -116,7 +122,7 @@ export function createAuthorityMapper(
   hosts: readonly HostPlan[],
 ): LocalAuthority {
   return (authority) => {
-    const [, name = '', portText = '80'] = /^([^:]+)(?::(\d+))?$/.exec(authority) ?? [];
+    const [, name = '', portText = '80'] = HOST_AND_PORT.exec(authority) ?? [];
     const isSelf = LOOPBACK_NAME.test(name);
     // If the daemon echoed the `Host` header, the link already points to a local port.
     if (isSelf && endpoints.some(({ address }) => address.endsWith(`:${portText}`)))

@@ -114,12 +114,11 @@ function withoutExit(
     processesOn: (host, program) =>
       overrides.processes!(program).filter((process) => process.host === host),
     eventsOfRun: (kind) =>
-      world
-        .eventsOfRun(kind)
-        .filter(
-          ({ host, pid }) =>
-            !EXIT_KINDS.includes(kind) || host !== undone.host || pid !== undone.pid,
-        ),
+      world.eventsOfRun(kind).filter(({ host, pid }) => {
+        const isUndoneExit =
+          EXIT_KINDS.includes(kind) && host === undone.host && pid === undone.pid;
+        return !isUndoneExit;
+      }),
   };
   return Object.assign(Object.create(world), overrides);
 }

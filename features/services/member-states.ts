@@ -70,12 +70,14 @@ export class MemberStates {
     if (failure || !commandPrograms(cluster).some(({ name }) => name === role)) return;
 
     const { roles } = cluster.hosts.find(({ name }) => name === host)!;
+    const plannedCount = roles.filter((hostRole) => hostRole === role).length;
     const roleMembers = [...this.members].filter(
       ([, member]) => member.host === host && member.role === role,
     );
     const [exitedKey] = roleMembers.find(([, { exit }]) => exit) ?? [];
     if (exitedKey !== undefined) this.members.delete(exitedKey);
-    else if (roleMembers.length >= roles.filter((hostRole) => hostRole === role).length) return;
+    else if (roleMembers.length >= plannedCount) return;
+
     this.lastStartUs = record.time;
     this.members.set(processOf(record), {
       host,

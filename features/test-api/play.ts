@@ -165,26 +165,9 @@ async function load(
   source: ScenarioSource,
   options: PlayOptions<readonly GivenPlugin[]>,
 ): Promise<Loaded> {
-  checkOptions(options, OPTIONS);
-  const { plugins: given = [], executor, folder = process.cwd(), timeoutMs = 1 } = options;
-  if (typeof timeoutMs !== 'number' || !(timeoutMs > 0)) {
-    throw new RangeError(`\`${timeoutMs}\` is not a valid timeoutMs; use a number above 0`);
-  }
+  validateOptions(options);
 
-  const { strictLevel = 1 } = options;
-  if (!STRICT_LEVELS.includes(strictLevel)) {
-    throw new RangeError(
-      `\`${strictLevel}\` is not a valid strictLevel; use the number ${STRICT_LEVEL_CHOICES}`,
-    );
-  }
-
-  if (executor === 'threads' && given.length > 0) {
-    const why = 'plugin objects cannot be sent to other threads';
-    throw new WrongScenario(
-      `${why}; add the plugins to the cluster file, or use the executor \`inline\``,
-    );
-  }
-
+  const { plugins: given = [], folder = process.cwd() } = options;
   const { name, text } = await readSource(source, options.cluster, folder);
   const plugins = new GivenPlugins(given);
   const isAsOnCommandLine = text === undefined && given.length === 0;
@@ -215,6 +198,28 @@ async function load(
 
   const names = formatList(scenarios.map((scenario) => scenario.name));
   throw new WrongScenario(`there is no scenario \`${options.name}\`; the scenarios are ${names}`);
+}
+
+function validateOptions(options: PlayOptions<readonly GivenPlugin[]>): void {
+  checkOptions(options, OPTIONS);
+  const { plugins: given = [], executor, timeoutMs = 1 } = options;
+  if (typeof timeoutMs !== 'number' || !(timeoutMs > 0)) {
+    throw new RangeError(`\`${timeoutMs}\` is not a valid timeoutMs; use a number above 0`);
+  }
+
+  const { strictLevel = 1 } = options;
+  if (!STRICT_LEVELS.includes(strictLevel)) {
+    throw new RangeError(
+      `\`${strictLevel}\` is not a valid strictLevel; use the number ${STRICT_LEVEL_CHOICES}`,
+    );
+  }
+
+  if (executor === 'threads' && given.length > 0) {
+    const why = 'plugin objects cannot be sent to other threads';
+    throw new WrongScenario(
+      `${why}; add the plugins to the cluster file, or use the executor \`inline\``,
+    );
+  }
 }
 
 /** Resolves when the most recently queued inline run has finished. Used to serialize inline runs. */

@@ -202,6 +202,8 @@ function hostEntry(host: HostPlan, conf: object, { original, unlistedHosts = [] 
   const { name, address, aliases, rack, site, roles } = host;
   const childOf = (node: SourceNode | undefined, key: string) =>
     node?.kind === 'map' ? entryOf(node, key)?.value : undefined;
+  const originalEntry = childOf(childOf(root, 'hosts'), name);
+
   const claimed = roles.filter((role) => claims.has(`${name} ${role}`));
 
   // Files generated from `roles:` can imply extra daemons, for example because HDFS and YARN share `workers`.
@@ -212,7 +214,7 @@ function hostEntry(host: HostPlan, conf: object, { original, unlistedHosts = [] 
     roles.length === 0 ||
     impliesMore ||
     unlistedHosts.includes(name) ||
-    childOf(childOf(childOf(root, 'hosts'), name), 'daemons');
+    childOf(originalEntry, 'daemons');
 
   return {
     ip: address,

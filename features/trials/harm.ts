@@ -112,7 +112,8 @@ function harmOfAbort(abort: AbortResult, result: ScenarioResult): Harm[] {
   const isDisturbed = steps.some(
     ({ setup, verb, startMs }) => !setup && startMs <= atMs && !PASSIVE_VERBS.includes(verb),
   );
-  const isCrash = abort === fatalAbort(result) || !(isInSetup || isDisturbed);
-  const text = `${role} on ${host} aborts${isInSetup || isDisturbed ? '' : ' without a fault'}`;
+  const isUnprovoked = !isInSetup && !isDisturbed;
+  const isCrash = abort === fatalAbort(result) || isUnprovoked;
+  const text = `${role} on ${host} aborts${isUnprovoked ? ' without a fault' : ''}`;
   return [{ kind: isCrash ? 'crash' : 'abort', of: role, amount: 1, text }];
 }

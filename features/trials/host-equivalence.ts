@@ -14,6 +14,7 @@ import { restartPolicyOf } from '../../core/timeline/actions/container-restarts.
  */
 const MAX_EQUIVALENT_HOSTS = 6;
 const MAX_RACKS = 3;
+const HOST_LIKE_WORD = /[\w.-]+/g;
 
 export class HostEquivalence {
   /** The settings that differ between hosts: configuration keys, and whole files that have no keys. */
@@ -43,9 +44,9 @@ export class HostEquivalence {
 
     for (const name of names) {
       // Files without keys, such as `workers`, are already reflected in the roles.
-      if (!name.includes(' ') || this.varying.includes(name)) continue;
+      if (isWholeFile(name) || this.varying.includes(name)) continue;
       const value = settingsPerHost[0]!.get(name)?.toLowerCase() ?? '';
-      const mentionedHosts = [...new Set(value.match(/[\w.-]+/g))].filter((word) =>
+      const mentionedHosts = [...new Set(value.match(HOST_LIKE_WORD))].filter((word) =>
         hostNames.has(word),
       );
       for (const word of mentionedHosts)
@@ -58,11 +59,11 @@ export class HostEquivalence {
     const namesAndAddress = [...namesOf(host), host.address];
     const settings = this.settings.get(host)!;
     const values = this.varying
-      .filter((name) => includesFile(name.split(' ')[0]!))
+      .filter((name) => includesFile(fileOf(name)))
       .map((name) =>
         settings
           .get(name)
-          ?.replace(/[\w.-]+/g, (word) => (namesAndAddress.includes(word) ? '' : word)),
+          ?.replace(HOST_LIKE_WORD, (word) => (namesAndAddress.includes(word) ? '' : word)),
       );
     return JSON.stringify(values);
   }
@@ -107,6 +108,14 @@ function settingsOf({ conf }: HostPlan): ReadonlyMap<string, string> {
         : entries.map(([key, value]) => [`${name} ${key}`, value]);
     }),
   );
+}
+
+function isWholeFile(settingName: string): boolean {
+  return !settingName.includes(' ');
+}
+
+function fileOf(settingName: string): string {
+  return settingName.split(' ')[0]!;
 }
 
 /** Picks a few of many equivalent hosts, round-robin from a few racks. */

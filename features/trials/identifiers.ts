@@ -31,7 +31,8 @@ interface NamedDaemon {
 }
 
 function daemonName({ role, isOnly, state, host }: NamedDaemon): string {
-  const article = isOnly ? 'the' : state ? `the ${state}` : 'one';
+  const amongSeveral = state ? `the ${state}` : 'one';
+  const article = isOnly ? 'the' : amongSeveral;
   return host === undefined ? `${article} ${role}` : `${article} ${role} on ${host}`;
 }
 

@@ -4,13 +4,11 @@ import { resolve } from 'node:path';
 import { isMap, isScalar, parseDocument, type Scalar, type YAMLMap } from 'yaml';
 import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
 import { isClusterName } from '../../core/scenario/named-clusters.ts';
+import { WHOLE_FILE } from '../../core/scenario/validate/origins.ts';
 import type { ConfEdit } from '../../core/stdlib/formats/conf-edit.ts';
 import { detectLineEnding, replaceRange, setKey } from '../../core/stdlib/formats/edit-keys.ts';
 import { insertAt } from '../import/document.ts';
 import type { Patch } from '../import/index.ts';
-
-/** The key under which `origins` has the origin of a whole configuration file. */
-const WHOLE_FILE = '';
 
 /** Changes each key in the file that sets it. A new key goes in the configuration file or the YAML `conf` map. */
 export function patchCluster(

@@ -51,8 +51,7 @@ export function listServices(
     const { host: _, ...workload } = entry;
     const [owner, kind = ''] = String(workload.workload).split('/');
     const owners = plugins.filter(({ name }) => rootPluginOf(name) === owner);
-    const declaredMeasures = owners.flatMap((definition) => definition.workloads?.[kind] ?? [])[0]
-      ?.measures;
+    const [definition] = owners.flatMap(({ workloads }) => workloads?.[kind] ?? []);
     const handle = takenNames.includes(kind)
       ? unusedName(`${plugin.name}-${kind}`, takenNames)
       : kind;
@@ -63,7 +62,7 @@ export function listServices(
       plugin,
       handle,
       workload,
-      harms: measuresThatMustBeZero(declaredMeasures),
+      harms: measuresThatMustBeZero(definition?.measures),
     };
   });
 }
@@ -169,5 +168,8 @@ function firstExample({
   workloads = {},
 }: PluginDefinition): Record<string, unknown> | undefined {
   const [first] = Object.entries(workloads);
-  return first && { workload: `${rootPluginOf(name)}/${first[0]}`, ...first[1].example };
+  if (!first) return undefined;
+
+  const [kind, { example }] = first;
+  return { workload: `${rootPluginOf(name)}/${kind}`, ...example };
 }

@@ -28,6 +28,9 @@ const EXPLANATORY_FACTS: Readonly<Record<string, readonly string[]>> = {
 };
 /** A value up to this length may appear in a log line by coincidence. */
 const MAX_COINCIDENCE_LENGTH = 5;
+const MIN_DISTINCTIVE_LENGTH = 9;
+const DOTTED_WORD = /[\w.-]*\w/g;
+const PATH_OR_QUALIFIED_NAME = /[./]\w*[a-z]/;
 
 /** The user's keys that have no effect in the simulation. */
 export interface IgnoredKeys {
@@ -129,7 +132,7 @@ export function configuredValue(
  */
 export function findKeysInLog(log: readonly string[], { original }: ClusterDraft): string[] {
   const text = log.join('\n');
-  const words = new Set(text.match(/[\w.-]*\w/g));
+  const words = new Set(text.match(DOTTED_WORD));
   const mentions = new Map<string, string>();
   for (const { name: host, conf } of original.model.hosts) {
     for (const { name, keys } of Object.values(conf)) {
@@ -153,7 +156,7 @@ export function findKeysInLog(log: readonly string[], { original }: ClusterDraft
 
 /** Whether the value is long, and looks like a path, a class or a domain name. */
 function isDistinctive(value: string): boolean {
-  return value.length > 8 && /[./]\w*[a-z]/.test(value);
+  return value.length >= MIN_DISTINCTIVE_LENGTH && PATH_OR_QUALIFIED_NAME.test(value);
 }
 
 /**
@@ -166,7 +169,7 @@ export function warningsInLog(
   { original, secrets }: ClusterDraft,
 ): { proven: string[]; others: string[] } {
   const warnings = stoppingWarnings(plugin, original);
-  const dottedWords = log.join('\n').match(/[\w.-]*\w/g) ?? [];
+  const dottedWords = log.join('\n').match(DOTTED_WORD) ?? [];
   const words = new Set(dottedWords.flatMap((word) => [word, ...word.split('.')]));
   const isProven = (warning: Problem) =>
     userPlace(warning.at, original) !== undefined &&

@@ -76,6 +76,8 @@ export interface ServiceCheck {
 const MAX_LOG_LINES = 5;
 const MAX_ERROR_LINES = 30;
 const MAX_LOG_COLUMNS = 1_000;
+/** Hadoop's banners are `STARTUP_MSG`, `SHUTDOWN_MSG` and the asterisks around them. */
+const INFO_OR_BANNER = /\bINFO\b|^[/*]+|^[A-Z]+_MSG/;
 
 /**
  * Drops broken services until the rest work. `without` lists plugins known to be broken.
@@ -113,7 +115,8 @@ export async function findWorkingServices(
     const run = await variant.run(faultFreeScenario(config));
     const { failure } = run.result;
     // If only a final check (step `end`) failed, the services did start and serve their clients.
-    if (!failure || isUndecided(failure) || (failure.step === 'end' && failure.exit === 1))
+    const failsOnlyAtEnd = failure?.step === 'end' && failure.exit === 1;
+    if (!failure || isUndecided(failure) || failsOnlyAtEnd)
       return { working: { variant, cluster, services, run }, broken, files };
 
     const failedToStart = pluginOfFailedSetup(run, initialCluster, unstarted);
@@ -332,8 +335,7 @@ export function logOf(
   if (log && isRelevantLog) return linesOf(log);
 
   const lines = outputLines(steps.find(({ passed }) => !passed)?.commands.at(-1));
-  // Drop INFO lines and Hadoop's banners: `STARTUP_MSG`, `SHUTDOWN_MSG` and the asterisks around them.
-  return lines.filter((line) => !/\bINFO\b|^[/*]+|^[A-Z]+_MSG/.test(line)).slice(-MAX_LOG_LINES);
+  return lines.filter((line) => !INFO_OR_BANNER.test(line)).slice(-MAX_LOG_LINES);
 }
 
 function linesOf({ host, process, lines }: LogQuote): string[] {
@@ -342,15 +344,21 @@ function linesOf({ host, process, lines }: LogQuote): string[] {
 
 /** Returns the plugin that a step of a stage starts. Goes by the role, since HDFS's stage also starts ZooKeeper. */
 function ownerOf(step: Step, { stages, registry, model }: LoadedCluster): string | undefined {
-  if (![...stages.values()].some(({ at, steps }) => !at && steps.includes(step))) return undefined;
-  const role = [...registry.roles].find(
-    ([name, { plugin, definition }]) =>
-      registry.plugins.some((other) => other.name === plugin && other.service) &&
-      (step.verb === 'run'
-        ? step.text.includes(startCommand(name, definition, model))
-        : step.verb === 'expect' && step.checks.some((check) => isCheckOfRole(check, name))),
-  );
-  return role?.[1].plugin ?? declaringPlugin(step, registry);
+  const isPluginStep = [...stages.values()].some(({ at, steps }) => !at && steps.includes(step));
+  if (!isPluginStep) return undefined;
+
+  for (const [role, { plugin, definition }] of registry.roles) {
+    const hasService = registry.plugins.some(({ name, service }) => name === plugin && service);
+    if (!hasService) continue;
+
+    const startsRole =
+      step.verb === 'run' && step.text.includes(startCommand(role, definition, model));
+    const checksRole =
+      step.verb === 'expect' && step.checks.some((check) => isCheckOfRole(check, role));
+    if (startsRole || checksRole) return plugin;
+  }
+
+  return declaringPlugin(step, registry);
 }
 
 function isCheckOfRole(check: Check, role: string): boolean {

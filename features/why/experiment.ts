@@ -139,12 +139,9 @@ class Experiment {
     const keys = this.keys.candidates();
     const spent = this.options.keepsLimits ? [] : control.limits;
 
-    const has =
-      (...verbs: string[]) =>
-      ({ ran }: StepCandidate) =>
-        verbs.includes(ran[0]!.verb);
+    const isEdit = ({ ran }: StepCandidate) => ['configure', 'write'].includes(ran[0]!.verb);
+    const isPause = ({ ran }: StepCandidate) => ran[0]!.verb === 'wait';
 
-    const [isEdit, isPause] = [has('configure', 'write'), has('wait')];
     return [
       steps.filter(isEdit),
       keys.filter((key) => !this.quoter.isUnread(key)),
@@ -180,11 +177,12 @@ class Experiment {
     seed,
   }: ExperimentAttempt<Candidate>): Promise<ExperimentOutcome | undefined> {
     const control = await this.control(seed);
-    // False if there are no changes, so the control is the run. Undefined if the changes make the scenario invalid.
-    const scenario = changes.length > 0 && (await this.changedScenario(changes, control));
-    if (scenario === undefined) return 'no-evidence';
-
-    const { result } = scenario ? await this.play(scenario, seed) : control;
+    let { result } = control;
+    if (changes.length > 0) {
+      const scenario = await this.changedScenario(changes, control);
+      if (!scenario) return 'no-evidence';
+      result = (await this.play(scenario, seed)).result;
+    }
     if (result.interrupted) return undefined;
 
     const outcome = this.check.outcomeIn(result);

@@ -63,14 +63,13 @@ export class Limits {
   }
 
   private valueFromSteps(key: string, steps: readonly Step[]): string | undefined {
-    const values = steps.flatMap((step) =>
-      step.verb === 'configure'
-        ? Object.entries(step.set).filter(
-            ([name]) => currentName(this.registry, step.file, name) === key,
-          )
-        : [],
-    );
-    return values.at(-1)?.[1];
+    const values = steps.flatMap((step) => {
+      if (step.verb !== 'configure') return [];
+      return Object.entries(step.set)
+        .filter(([name]) => currentName(this.registry, step.file, name) === key)
+        .map(([, value]) => value);
+    });
+    return values.at(-1);
   }
 
   private valueFromCluster(key: string, file: string, host: HostPlan): string | undefined {

@@ -44,9 +44,8 @@ export function stepCandidates(
   const actions = [...run.keys()].filter(isAction);
   const unfailedActions = actions.filter((step) => run.get(step)?.passed !== false);
   // Keep trailing waits. Without them, the check might pass just because it runs before the failure occurs.
-  const removable = new Set(
-    unfailedActions.slice(0, unfailedActions.findLastIndex(({ verb }) => verb !== 'wait') + 1),
-  );
+  const lastNonWait = unfailedActions.findLastIndex(({ verb }) => verb !== 'wait');
+  const removable = new Set(unfailedActions.slice(0, lastNonWait + 1));
   const byLine = new Map(
     groupBy(allSteps(timeline), placeOf).map((sameLine) => [placeOf(sameLine[0]!), sameLine]),
   );

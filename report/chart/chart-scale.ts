@@ -19,6 +19,8 @@ export interface TimeScale {
 
 /** A gap between events takes at most this share of the width, or three average gaps' worth if that is more. */
 const MAX_GAP_SHARE = 0.1;
+const MAX_CAPPING_ROUNDS = 100;
+const CAP_TOLERANCE = 1.001;
 const MIN_TICK_DISTANCE = 64;
 const TICK_STEPS_MS = [
   1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 15_000,
@@ -34,7 +36,7 @@ export function timeScale(
   const edges = [...new Set([fromMs, ...inside, toMs])].sort((a, b) => a - b);
   const gaps = edges.slice(1).map((ms, at) => ms - edges[at]!);
   const maxGap = maxGapLength(gaps);
-  const total = gaps.reduce((sum, gap) => sum + Math.min(gap, maxGap), 0) || 1;
+  const total = cappedTotal(gaps, maxGap) || 1;
   const widthPerMs = (right - left) / total;
   const positions = [left];
   for (const gap of gaps) positions.push(positions.at(-1)! + Math.min(gap, maxGap) * widthPerMs);
@@ -64,14 +66,18 @@ export function timeScale(
 function maxGapLength(gaps: readonly number[]): number {
   const share = Math.min(1, Math.max(MAX_GAP_SHARE, 3 / gaps.length));
   let maxGap = Math.max(...gaps, 0);
-  // Capping the gaps shrinks the total, and with it the allowed length. Repeat until the cap is stable within 0.1%.
-  for (let round = 0; round < 100; round++) {
-    const allowed = share * gaps.reduce((sum, gap) => sum + Math.min(gap, maxGap), 0);
-    if (maxGap <= allowed * 1.001) break;
+  // Capping the gaps shrinks the total, and with it the allowed length. Repeat until the cap is stable.
+  for (let round = 0; round < MAX_CAPPING_ROUNDS; round++) {
+    const allowed = share * cappedTotal(gaps, maxGap);
+    if (maxGap <= allowed * CAP_TOLERANCE) break;
     maxGap = allowed;
   }
   // Do not break the axis for a gap that would shrink by less than half.
   return Math.max(maxGap, ...gaps.filter((gap) => gap < 2 * maxGap));
+}
+
+function cappedTotal(gaps: readonly number[], maxGap: number): number {
+  return gaps.reduce((sum, gap) => sum + Math.min(gap, maxGap), 0);
 }
 
 /** Returns round tick times, spaced so that their labels fit, and skipping compressed periods. */

@@ -35,13 +35,19 @@ export interface ChartOptions {
   readonly steps: readonly StepResult[];
 }
 
+type VerticalExtent = readonly [top: number, bottom: number];
+
 const WIDTH = 1_200;
 const ROW_HEIGHT = 20;
 const BAR_HEIGHT = 16;
+/** From the top of a row to the baseline of its text. */
+const BASELINE = 12;
 const MARGIN = 12;
 /** The room after the time axis of a failed run. */
 const FAILURE_WIDTH = 100;
 const CHAR_WIDTH = 6.4;
+const BOLD_CHAR_WIDTH = CHAR_WIDTH + 0.8;
+const POWERED_OFF_LABEL_WIDTH = 60;
 /** A bar is labelled only if at least this many characters fit. */
 const MIN_LETTERS = 3;
 /** Bars narrower than this are merged with the previous one. */
@@ -89,7 +95,7 @@ class ChartBuilder {
     this.groups = groupByHistory(chart, setupEndOf(options.steps));
 
     const titles = this.groups.flatMap(({ folds }) => folds.map((fold) => this.titleOf(fold)));
-    const rolesX = MARGIN + 10 + widest(titles) * (CHAR_WIDTH + 0.8);
+    const rolesX = MARGIN + 10 + widest(titles) * BOLD_CHAR_WIDTH;
     const rowLabels = [
       ...chart.hosts.flatMap(({ bands }) => bands.map(({ role }) => role)),
       ...(chart.outages ?? []).map(({ workload }) => workload),
@@ -188,8 +194,8 @@ class ChartBuilder {
   }
 
   /** Draws the hosts, and returns the top and bottom y of each. A group of similar hosts is drawn only once. */
-  private drawHostRows(): Map<string, readonly [number, number]> {
-    const extents = new Map<string, readonly [number, number]>();
+  private drawHostRows(): Map<string, VerticalExtent> {
+    const extents = new Map<string, VerticalExtent>();
     let rows = 0;
     let remainingHosts = this.chart.hosts.length;
     for (const group of this.groups) {
@@ -209,10 +215,10 @@ class ChartBuilder {
     return extents;
   }
 
-  private drawHostRow(fold: readonly HostChart[]): readonly [number, number] {
+  private drawHostRow(fold: readonly HostChart[]): VerticalExtent {
     const host = fold[0]!;
     const top = this.y;
-    this.drawText({ x: MARGIN, y: top + 12 }, this.titleOf(fold), 'host');
+    this.drawText({ x: MARGIN, y: top + BASELINE }, this.titleOf(fold), 'host');
     for (const band of host.bands) this.drawRoleRow(band);
     if (host.bands.length === 0) this.y += ROW_HEIGHT;
     const bottom = this.y - (ROW_HEIGHT - BAR_HEIGHT);
@@ -235,7 +241,7 @@ class ChartBuilder {
   }
 
   private drawAfterAxis(text: string): void {
-    this.drawText({ x: WIDTH - FAILURE_WIDTH, y: this.y + 12 }, text, 'failed');
+    this.drawText({ x: WIDTH - FAILURE_WIDTH, y: this.y + BASELINE }, text, 'failed');
   }
 
   private titleOf(fold: readonly HostChart[]): string {
@@ -244,7 +250,7 @@ class ChartBuilder {
   }
 
   private drawCaption(text: string): void {
-    this.drawText({ x: MARGIN, y: this.y + 12 }, text, 'dim');
+    this.drawText({ x: MARGIN, y: this.y + BASELINE }, text, 'dim');
     this.y += ROW_HEIGHT;
   }
 
@@ -254,11 +260,12 @@ class ChartBuilder {
       const x = this.scale.at(outage.fromMs);
       const width = this.scale.at(outage.toMs) - x;
       this.shapes.push(box({ x, y: top, width, height }, 'dark'));
-      if (width > 60) this.drawText({ x: x + 5, y: top + 12 }, 'powered off', 'onDark');
+      if (width > POWERED_OFF_LABEL_WIDTH)
+        this.drawText({ x: x + 5, y: top + BASELINE }, 'powered off', 'onDark');
     }
   }
 
-  private shade(fault: FaultBar, extents: ReadonlyMap<string, readonly [number, number]>) {
+  private shade(fault: FaultBar, extents: ReadonlyMap<string, VerticalExtent>) {
     if (!this.isShown(fault)) return [];
     const hosts = fault.hosts.length > 0 ? fault.hosts : [...extents.keys()];
     const x = this.scale.at(fault.fromMs);
@@ -272,7 +279,7 @@ class ChartBuilder {
   }
 
   private drawRow(name: string, bars: readonly Bar[]): void {
-    this.drawText({ x: this.columns.roles, y: this.y + 12 }, name, 'ink');
+    this.drawText({ x: this.columns.roles, y: this.y + BASELINE }, name, 'ink');
     let drawnTo = Number.NEGATIVE_INFINITY;
     let freeFrom = this.columns.time;
     for (const bar of bars.filter((candidate) => this.isShown(candidate))) {
@@ -300,17 +307,18 @@ class ChartBuilder {
     const letters = Math.floor((width - 7) / CHAR_WIDTH);
     // A fault's label that does not fit inside its bar goes beside it.
     if (colour === 'fault' && letters < displayWidth(text)) {
-      const fits = x + width + displayWidth(text) * CHAR_WIDTH < WIDTH - MARGIN;
-      const place = fits ? { x: x + width + 4 } : ({ x: x - 4, anchor: 'end' } as const);
+      const y = this.y + BASELINE;
+      const fitsAfter = x + width + displayWidth(text) * CHAR_WIDTH < WIDTH - MARGIN;
+      if (fitsAfter) return this.drawText({ x: x + width + 4, y }, text, 'ink');
+
       const lettersBefore = Math.floor((x - 4 - freeFrom) / CHAR_WIDTH);
-      if (fits) return this.drawText({ ...place, y: this.y + 12 }, text, 'ink');
       if (lettersBefore > Math.max(letters, MIN_LETTERS))
-        return this.drawText({ ...place, y: this.y + 12 }, truncate(text, lettersBefore), 'ink');
+        return this.drawText({ x: x - 4, y, anchor: 'end' }, truncate(text, lettersBefore), 'ink');
     }
     if (text === '' || letters < Math.min(MIN_LETTERS, displayWidth(text))) return;
 
     this.drawText(
-      { x: x + 4, y: this.y + 12 },
+      { x: x + 4, y: this.y + BASELINE },
       truncate(text, letters),
       COLOURS[colour].text ?? 'ink',
     );
@@ -341,7 +349,7 @@ class ChartBuilder {
     let x = this.columns.time;
     for (const [colour, text] of LEGEND.filter(([name]) => usedColours.has(name))) {
       this.shapes.push(box({ x, y: this.y + 2, width: 12, height: 12 }, colour));
-      this.drawText({ x: x + 17, y: this.y + 12 }, text, 'dim');
+      this.drawText({ x: x + 17, y: this.y + BASELINE }, text, 'dim');
       x += 40 + text.length * CHAR_WIDTH;
     }
     this.y += ROW_HEIGHT;

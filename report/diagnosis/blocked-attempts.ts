@@ -93,7 +93,8 @@ export function findLivelockEvent(traceIndex: TraceIndex, limit: TraceRecord): T
   const maxCount = Math.max(...counts.values());
   // A loop that emits no events is not counted above. Fall back to the limit event, which names its process.
   const busiest = recentEvents.findLast((record) => counts.get(processOf(record)) === maxCount);
-  return busiest && busiest.pid !== 0 && limit.time - busiest.time < MAX_LIVELOCK_GAP_US
-    ? busiest
-    : limit;
+  if (!busiest || busiest.pid === 0) return limit;
+
+  const isRecent = limit.time - busiest.time < MAX_LIVELOCK_GAP_US;
+  return isRecent ? busiest : limit;
 }

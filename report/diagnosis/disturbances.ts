@@ -141,12 +141,14 @@ export class TimeoutCauseFinder {
     const rules = faultState.linksOf.get(fault) ?? [];
     return rules
       .filter((rule) => canCauseTimeout(rule, Number(timeout.data.ms ?? 0)))
-      .some(
-        ({ from, to, ports }) =>
-          (ports.length === 0 || port === undefined || ports.includes(port)) &&
-          ((from.includes(peerHost) && to.includes(waitingHost)) ||
-            (from.includes(waitingHost) && to.includes(peerHost))),
-      );
+      .some(({ from, to, ports }) => {
+        const coversPort = ports.length === 0 || port === undefined || ports.includes(port);
+        const coversLink = (sender: string, receiver: string) =>
+          from.includes(sender) && to.includes(receiver);
+        return (
+          coversPort && (coversLink(peerHost, waitingHost) || coversLink(waitingHost, peerHost))
+        );
+      });
   }
 
   /** Whether the event is from the awaited program: the role on the peer's port or, with no port, the waiter's role. */

@@ -16,6 +16,8 @@ import { type ChainPart, type Explainer, eventsOf } from './explainer.ts';
 import { changeNamedBy, lineNaming } from './named-change.ts';
 import type { Symptom, SymptomSources } from './symptoms.ts';
 
+const EXCEPTION_CLASS_PREFIX = /^\w+: /;
+
 export interface CompletedChain {
   readonly causes: readonly CauseLink[];
   /** The parts of the diagnosis that the completed chain still includes. */
@@ -81,7 +83,7 @@ export class ErrorChain {
     const isHindered = wholeChain.length > head.length || this.isDisturbed(wholeChain, symptom);
     const parts = isHindered ? wholeChain : head;
     const causes = this.join(parts);
-    const gist = symptom.message.replace(/^\w+: /, '');
+    const gist = symptom.message.replace(EXCEPTION_CLASS_PREFIX, '');
     if (causes.some(({ sentence }) => sentence.includes(gist))) return { parts, causes };
 
     // Leave the error out if the chain would then show a later timeout as its cause. The report's list of broken

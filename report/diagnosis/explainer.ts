@@ -39,6 +39,7 @@ import { condenseCauseChain, type RankedLink } from './condense.ts';
 import { countRepeats, type Repeats } from './repeats.ts';
 import { TraceIndex, type TraceIndexSources } from './trace-index.ts';
 
+const TIMELINE_LANE = 0;
 const MAX_LAST_EVENTS = 8;
 /** `lastEvents` chooses among this many times as many events as it returns. */
 const RECENT_FACTOR = 5;
@@ -98,7 +99,9 @@ export class Explainer {
     const records = ancestors.filter(
       (record, at) => this.isWorthShowing(record, allProcesses) && !isEarlierOperation(record, at),
     );
-    return condenseCauseChain(records.map((record, at) => this.rankedLink(record, at === 0)));
+    return condenseCauseChain(
+      records.map((record, at) => this.rankedLink(record, { isFirst: at === 0 })),
+    );
   }
 
   /** Joins parts into one chain. `endMs`: the time of the failure. */
@@ -122,7 +125,7 @@ export class Explainer {
       if (!this.isWorthShowing(record)) return [];
 
       const isRepeated = position < repeats;
-      const ranked = this.rankedLink(record, isFirst || isRepeated, isRepeated);
+      const ranked = this.rankedLink(record, { isFirst: isFirst || isRepeated, isRepeated });
       return { ...ranked, link: { ...omit(ranked.link, ['event']), ...this.marksOf(record) } };
     });
   }
@@ -162,7 +165,7 @@ export class Explainer {
 
   /** Describes the events in a period, sampled down to what a chart can show. */
   events({ host, role, fromMs, toMs, most }: EventQuery): ChartEvent[] {
-    const lane = host === '' ? 0 : this.sources.names.indexOf(host);
+    const lane = host === '' ? TIMELINE_LANE : this.sources.names.indexOf(host);
     const inPeriod = this.sources.trace.filter((record) => {
       const timeMs = record.time / 1_000;
       if (record.lane !== lane || timeMs < fromMs || timeMs > toMs) return false;
@@ -195,12 +198,16 @@ export class Explainer {
     return latest.map((record) => ({ ...this.chartEvent(record), pid: record.pid }));
   }
 
+  private hostNameOf(lane: number): string {
+    return lane === TIMELINE_LANE ? '' : this.sources.names[lane]!;
+  }
+
   private chartEvent(record: TraceRecord): ChartEvent {
     const { lane, sequence, time } = record;
     return {
       event: { lane, sequence },
       timeMs: time / 1_000,
-      host: lane === 0 ? '' : this.sources.names[lane]!,
+      host: this.hostNameOf(lane),
       role: this.traceIndex.programOf(record),
       ...render({ sentence: this.sentence(record) }),
     };
@@ -215,7 +222,7 @@ export class Explainer {
 
   linkTo(record: TraceRecord): CauseLink {
     const words = describeUnfinished(record);
-    return words ? this.link(record, words) : this.rankedLink(record, true).link;
+    return words ? this.link(record, words) : this.rankedLink(record, { isFirst: true }).link;
   }
 
   /** A link to something that a host has recorded beside the trace. */
@@ -241,7 +248,7 @@ export class Explainer {
   }
 
   /** Builds a chain link. Adds a repeat count if `isRepeated`, or if `isFirst` and the event is a failed operation. */
-  private rankedLink(record: TraceRecord, isFirst: boolean, isRepeated = false) {
+  private rankedLink(record: TraceRecord, { isFirst = false, isRepeated = false }) {
     const link = this.link(record);
     const isRefusal = isFirst && record.kind === WORKLOAD_KIND.ended && record.data.why !== '';
     if (isRefusal) Object.assign(link, this.countSameErrors(record));
@@ -311,7 +318,7 @@ export class Explainer {
 
     return {
       timeMs: time / 1_000,
-      host: lane === 0 ? '' : this.sources.names[lane]!,
+      host: this.hostNameOf(lane),
       process: this.traceIndex.programOf(record),
       ...render({ sentence }),
       key: describeTimeoutKey(record, this.sources),

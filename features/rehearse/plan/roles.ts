@@ -108,7 +108,7 @@ export class RoleCatalog {
   private loads(role: string, setting: Setting, host: HostPlan): boolean {
     const opaque = this.subject.opaqueFiles.get(setting.file);
     if (opaque) return !opaque.readLike || this.loads(role, { file: opaque.readLike }, host);
-    const declaredReaders = this.knownReaders.get(`${setting.file} ${setting.key}`);
+    const declaredReaders = this.knownReaders.get(settingId(setting));
     if (declaredReaders?.includes(role)) return true;
     const isLoaded = this.procedureOf(role)?.reads(setting, host) ?? false;
     return isLoaded && keyCatalogue(this.registry).isReadBy(role, setting, host);
@@ -204,8 +204,14 @@ export class RoleCatalog {
 function readersByKey(registry: Registry, model: ClusterModel): Map<string, readonly string[]> {
   const changes = listFailureModes(registry, model).flatMap(({ set = [] }) => set);
   return new Map(
-    changes.flatMap(({ file, key, restart }) => (restart ? [[`${file} ${key}`, restart]] : [])),
+    changes.flatMap(({ file, key, restart }) =>
+      restart ? [[settingId({ file, key }), restart]] : [],
+    ),
   );
+}
+
+function settingId({ file, key }: Setting): string {
+  return `${file} ${key}`;
 }
 
 function pickAdminHost({ cluster, target }: RolloutClusters): HostPlan {

@@ -199,10 +199,10 @@ export function planRoundTrip(
   for (let at = 0; at <= first.undoSteps.length; at++) {
     const state = first.undoSteps[at - 1]?.states.at(-1) ?? stateAfter(plan, first.step);
     const stepsAhead = first.undoSteps.slice(at);
-    for (const rollback of at >= firstMergePoint ? others : []) {
-      const detour = rollbacks.includes(rollback)
-        ? undefined
-        : planDetour(context, plan, state, stepsAhead, rollback);
+    const candidates = at >= firstMergePoint ? others : [];
+    for (const rollback of candidates) {
+      if (rollbacks.includes(rollback)) continue;
+      const detour = planDetour(context, plan, state, stepsAhead, rollback);
       if (!detour) continue;
       rollbacks.push(rollback);
       legs.push(...detour.map((step) => ({ step, rollback })));
@@ -251,10 +251,11 @@ function planDetour(
     end.history.length === state.history.length &&
     end.daemons.length === state.daemons.length &&
     haveSameSettings(context, state.daemons, end.daemons);
-  const entry = returnsToState && planEntry(context, plan, state, start);
-  return entry
-    ? [...entry, ...(rollback.stopped ? [rollback.stopped] : []), ...detourSteps]
-    : undefined;
+  if (!returnsToState) return undefined;
+
+  const entry = planEntry(context, plan, state, start);
+  if (!entry) return undefined;
+  return [...entry, ...(rollback.stopped ? [rollback.stopped] : []), ...detourSteps];
 }
 
 /** Returns the steps from one state to a later one, if no daemon needs a restart for it. */

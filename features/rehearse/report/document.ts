@@ -299,10 +299,15 @@ function outageFields(
     const outage = outages.find(({ service }) => service === name);
     if (!outage) return { text: '–', tone: 'quiet' };
     const timesLimit = outage.ms / limitMs;
-    const tone = timesLimit > 1 ? 'bad' : timesLimit > NEAR_LIMIT ? 'near' : 'good';
+    const tone = outageTone(timesLimit);
     const text = `${outage.isOpen ? '> ' : ''}${humanDuration(outage.ms)}`;
     return { text, tone, timesLimit, scenario };
   });
+}
+
+function outageTone(timesLimit: number): Field['tone'] {
+  if (timesLimit > 1) return 'bad';
+  return timesLimit > NEAR_LIMIT ? 'near' : 'good';
 }
 
 function riskBlocks({ faults }: Rehearsal): Block[] {
@@ -322,7 +327,8 @@ function riskBlocks({ faults }: Rehearsal): Block[] {
 
 function faultTable(rehearsal: Rehearsal): Table[] {
   const rows = (rehearsal.faults ?? []).map((fault): Field[] => {
-    const text = `${STATUS_MARKS[isUnsurvivedFault(fault) ? 'fail' : 'pass']} ${describeFaultTiming(fault)}, losing ${describeLostHostOrDaemon(fault)}`;
+    const mark = STATUS_MARKS[isUnsurvivedFault(fault) ? 'fail' : 'pass'];
+    const text = `${mark} ${describeFaultTiming(fault)}, losing ${describeLostHostOrDaemon(fault)}`;
     const name: Field = isUnsurvivedFault(fault)
       ? { text, tone: 'bad', note: describeFaultEffect(fault) }
       : { text };

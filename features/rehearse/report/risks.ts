@@ -50,10 +50,10 @@ export function describeRisks(faults: readonly FaultResult[]): string[] {
 export function stepsText(steps: readonly number[], prefix = ''): string {
   const numbers = [...new Set(steps)];
   // Consecutive numbers have the same difference from their index.
-  const runs = runsOf([...numbers.entries()], ([at, step]) => step - at).flatMap((run) =>
-    run.length > 2
-      ? `${prefix}${run[0]![1]} to ${prefix}${run.at(-1)![1]}`
-      : run.map(([, step]) => prefix + step),
-  );
-  return `step${numbers.length > 1 ? 's' : ''} ${joinNames(runs, runs.length)}`;
+  const runs = runsOf([...numbers.entries()], ([at, step]) => step - at);
+  const ranges = runs.flatMap((run) => {
+    const labels = run.map(([, step]) => prefix + step);
+    return labels.length > 2 ? `${labels[0]} to ${labels.at(-1)}` : labels;
+  });
+  return `step${numbers.length > 1 ? 's' : ''} ${joinNames(ranges, ranges.length)}`;
 }

@@ -38,7 +38,7 @@ export function deployCommands(
   const edits = files.map((file) => projectEdit(file, backupId));
   // Build all images explicitly: `up` reuses an existing image, and one service may build the image for the others.
   const buildsImages = [...next, ...values].some(
-    ({ path }) => path[0] === 'services' && path[2] === 'build',
+    ({ path: [section, _service, field] }) => section === 'services' && field === 'build',
   );
   const withBuild = (lines: readonly string[]) =>
     compact([...lines, buildsImages && 'docker compose build']).map((run) => ({ hosts: [], run }));

@@ -81,8 +81,9 @@ export class FileEditor {
     );
     if (changed.length > 0) this.editCount++;
 
-    const changesAndUndos = (this.subject.pods.size > 0 ? [] : changed).map(
-      ({ host, changes, files }) => this.editFile(host, changes, before.get(host)!, files),
+    const editedInPlace = this.subject.pods.size > 0 ? [] : changed;
+    const changesAndUndos = editedInPlace.map(({ host, changes, files }) =>
+      this.editFile(host, changes, before.get(host)!, files),
     );
 
     return {
@@ -111,12 +112,14 @@ export class FileEditor {
     }
 
     const path = this.realPath(host, after[file]!.path);
-    const isFirstEdit = !this.edited.has(`${host} ${file}`);
-    this.edited.add(`${host} ${file}`);
+    const fileOnHost = `${host} ${file}`;
+    const isFirstEdit = !this.edited.has(fileOnHost);
+    this.edited.add(fileOnHost);
     if (isFirstEdit && before[file]) this.layOut(host, before[file], changes);
 
     const emptyContent = this.isXml(name) ? '<configuration></configuration>' : '';
-    const filters = this.filters(host, changes, after, isFirstEdit && before[file] !== undefined);
+    const isAsInOld = isFirstEdit && before[file] !== undefined;
+    const filters = this.filters(host, changes, after, isAsInOld);
     const { backupId } = this;
     const lines = compact([
       !before[file] &&

@@ -90,11 +90,8 @@ function durationText(group: Group): string {
 
 function outageText(group: Group): string {
   const longest = longestOutagePerService(group.flatMap(({ outages }) => outages));
-  return (
-    joinNames(
-      longest.map(
-        ({ service, ms, isOpen }) => `${isOpen ? 'over ' : ''}${humanDuration(ms)} for ${service}`,
-      ),
-    ) || '–'
+  const waits = longest.map(
+    ({ service, ms, isOpen }) => `${isOpen ? 'over ' : ''}${humanDuration(ms)} for ${service}`,
   );
+  return joinNames(waits) || '–';
 }

@@ -14,6 +14,9 @@ import { COLUMNS, scriptBlocks } from './script.ts';
 import { withName, wrapped } from './shell-text.ts';
 
 const MAX_NAMED_HOSTS = 5;
+const SPACE_BEFORE_MARKER = / (?=[-+*>=|]|\d+[.)])/g;
+const CODE_BLOCK = /(^~~~~text\n.*?^~~~~$)/ms;
+const HEADING_OR_PROSE_LINE = /^(## )?([^#|\n].*)$/gm;
 
 /** Steps that differ only in the worker, and so are printed as one loop. Most groups have a single step. */
 export type Group = readonly [StepReport, ...StepReport[]];
@@ -105,9 +108,14 @@ function planStepsWhere(
 }
 
 function notReadBackBlocks({ notReadBack = [] }: Rehearsal): Block[] {
-  return groupBy(notReadBack, ({ names }) => String(names)).map((same) => ({
-    text: `Not read back: ${joinNames(same[0]!.names.map((name) => `\`${name}\``))}. The running ${joinNames(same.map(({ role }) => role))} ${same.length > 1 ? 'do' : 'does'} not publish that in a form that a command here can check.`,
-  }));
+  return groupBy(notReadBack, ({ names }) => String(names)).map((group) => {
+    const settings = joinNames(group[0]!.names.map((name) => `\`${name}\``));
+    const roles = joinNames(group.map(({ role }) => role));
+    const verb = group.length > 1 ? 'do' : 'does';
+    return {
+      text: `Not read back: ${settings}. The running ${roles} ${verb} not publish that in a form that a command here can check.`,
+    };
+  });
 }
 
 /** Formats steps that have no notes. */
@@ -129,7 +137,8 @@ export function groupsOf(steps: readonly StepReport[]): Group[] {
 /** Returns the worker's name if the step is one iteration of a loop over workers. */
 function workerOf(typed: StepReport['typed'] = []): string | undefined {
   const names = unique(typed.flatMap(({ loop }) => loop?.names ?? ['']));
-  return (names.length === 1 && typed.some(({ loop }) => loop?.isOnEach) && names[0]) || undefined;
+  const runsOnOneWorker = names.length === 1 && typed.some(({ loop }) => loop?.isOnEach);
+  return runsOnOneWorker && names[0] ? names[0] : undefined;
 }
 
 export function hostsOf(group: Group): string[] {
@@ -184,13 +193,13 @@ function rollbackTexts(rollbacks: readonly Rollback[]): string[] {
     return numbers.length > 0 ? stepsText(numbers, 'B') : 'nothing to do';
   };
 
-  return compact([
-    `Rollback once this step is done: ${describeSteps((rollback) => rollback.after)}.`,
-    ifDown &&
-      (blocked
-        ? `This step cannot be undone ${blocked}.`
-        : `Rollback if the daemon stays down: ${describeSteps((rollback) => rollback.ifDown)}.`),
-  ]);
+  const onceDone = `Rollback once this step is done: ${describeSteps((rollback) => rollback.after)}.`;
+  if (!ifDown) return [onceDone];
+  if (blocked) return [onceDone, `This step cannot be undone ${blocked}.`];
+  return [
+    onceDone,
+    `Rollback if the daemon stays down: ${describeSteps((rollback) => rollback.ifDown)}.`,
+  ];
 }
 
 /**
@@ -201,21 +210,21 @@ function rollbackTexts(rollbacks: readonly Rollback[]): string[] {
  */
 export function withShortLines(markdown: string): string {
   const wrap = (line: string) => {
-    const glued = line.replace(/ (?=[-+*>=|]|\d+[.)])/g, '\0');
+    const glued = line.replace(SPACE_BEFORE_MARKER, '\0');
     return wrapped(glued, COLUMNS - 2)
       .join(line.startsWith('- ') ? '\n  ' : '\n')
       .replaceAll('\0', ' ');
   };
 
+  const wrapProse = (prose: string) =>
+    prose.replace(HEADING_OR_PROSE_LINE, (line, heading, text) => {
+      if (line.length <= COLUMNS) return line;
+      return heading ? `${wrap(text)}\n---` : wrap(text);
+    });
+
   return markdown
-    .split(/(^~~~~text\n.*?^~~~~$)/ms)
-    .map((part, at) =>
-      at % 2 === 1
-        ? part
-        : part.replace(/^(## )?([^#|\n].*)$/gm, (line, heading, text) =>
-            line.length <= COLUMNS ? line : wrap(text) + (heading ? '\n---' : ''),
-          ),
-    )
+    .split(CODE_BLOCK)
+    .map((part, at) => (at % 2 === 1 ? part : wrapProse(part)))
     .join('');
 }
 

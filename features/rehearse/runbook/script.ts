@@ -19,6 +19,7 @@ export const COLUMNS = 120;
  * A failed block's exit status identifies the failing command, starting at 2. Status 1 means that the preamble failed.
  */
 const FIRST_EXIT = 2;
+const CONTINUATION = ' \\';
 const BLOCK_END = ') && echo OK';
 const INDENT = '  ';
 
@@ -27,6 +28,13 @@ interface Numbered extends OperatorLine {
 }
 
 const USUAL_WAIT_SECONDS = 900;
+const AWAIT_START_OR_END = /^Waiting until .*?:(?: |$)|- done$/m;
+const AWAIT_PROGRESS = /^\.+|^STOP: waited .*/;
+const SHELL_COMMENT = /(^|\s)#/;
+const HERE_DOCUMENT = /(?<!<)<<(?!<)/;
+/** Leaves out the `$` of `$host`. */
+const SPECIAL_IN_DOUBLE_QUOTES = /["\\]|\$(?!host\b)/g;
+const CONTROL_OR_PLACEHOLDER_START = /\p{Cc}|\$(?=\{\{)/gu;
 
 interface ScriptBlock {
   readonly hosts: readonly string[];
@@ -80,11 +88,8 @@ export function isBlock(text: string): boolean {
  * progress dots and `STOP: waited` must match what `await` prints (see `helpers.sh`).
  */
 export function outputOfLast(lines: readonly string[]): string[] {
-  const lastOutput = lines
-    .join('\n')
-    .split(/^Waiting until .*?:(?: |$)|- done$/m)
-    .at(-1)!;
-  return unique(lastOutput.split('\n').map((line) => line.replace(/^\.+|^STOP: waited .*/, '')));
+  const lastOutput = lines.join('\n').split(AWAIT_START_OR_END).at(-1)!;
+  return unique(lastOutput.split('\n').map((line) => line.replace(AWAIT_PROGRESS, '')));
 }
 
 type NamesOf = (loop: NonNullable<OperatorLine['loop']>) => string;
@@ -141,8 +146,11 @@ function hostCheck(hosts: readonly string[], others: readonly string[] = []): st
  */
 function loopLines(commands: readonly Numbered[], namesOf: NamesOf): string[] {
   const loop = commands[0]!.loop!;
-  const targetOf = ({ loop, hosts }: OperatorLine) =>
-    loop!.isOnEach ? '"$host"' : hosts[0] === loop!.from ? undefined : quoted(hosts[0]!);
+  const targetOf = ({ loop, hosts }: OperatorLine) => {
+    if (loop!.isOnEach) return '"$host"';
+    return hosts[0] === loop!.from ? undefined : quoted(hosts[0]!);
+  };
+
   const bodyIndent = INDENT.repeat(2);
   const body = runsOf(commands, targetOf).flatMap((sameTarget) => {
     const target = targetOf(sameTarget[0]!);
@@ -174,12 +182,13 @@ function linesOf({ run, note, repeat, through, exit, loop }: Numbered, indent: s
   // The columns left for the text of one argument of `await`, after the indent, its two quotes, one more column, and
   // what follows it: `exitClause` for the last argument, and otherwise a blank and a backslash.
   const roomOf = (isLast: boolean) =>
-    COLUMNS - continuationIndent.length - 3 - (isLast ? exitClause.length : 2);
+    COLUMNS - continuationIndent.length - 3 - (isLast ? exitClause.length : CONTINUATION.length);
   const sentence = (text: string, isLast: boolean) =>
     quotedSentence(text, roomOf(isLast), continuationIndent, loop !== undefined);
   const room = roomOf(!hasAdvice);
+  const quoteCount = line.split("'").length - 1;
   // An escaped single quote takes four columns.
-  const width = Math.max(room / 2, room - 3 * (line.split("'").length - 1));
+  const width = Math.max(room / 2, room - 3 * quoteCount);
   const words = compact([
     sentence(note ?? 'the command succeeds', false),
     singleQuoted(folded(line, Math.floor(width), `${continuationIndent} `)),
@@ -188,11 +197,12 @@ function linesOf({ run, note, repeat, through, exit, loop }: Numbered, indent: s
 
   const lines = [`${indent}await ${repeat.seconds}`];
   for (const word of words) {
-    const joined = `${lines.pop()} ${word}`;
-    const fits = joined.length <= COLUMNS - (word === words.at(-1) ? exitClause.length : 2);
-    lines.push(
-      ...(fits ? [joined] : [`${joined.slice(0, -word.length)}\\`, continuationIndent + word]),
-    );
+    const lastLine = lines.pop()!;
+    const joined = `${lastLine} ${word}`;
+    const fits =
+      joined.length <= COLUMNS - (word === words.at(-1) ? exitClause.length : CONTINUATION.length);
+    if (fits) lines.push(joined);
+    else lines.push(lastLine + CONTINUATION, continuationIndent + word);
   }
   return [lines.join('\n') + exitClause];
 }
@@ -204,20 +214,22 @@ function linesOf({ run, note, repeat, through, exit, loop }: Numbered, indent: s
 function asOneCommand(line: string, indent: string): string {
   const text = line.trim();
   const lastLine = text.split('\n').at(-1)!;
-  if (/(^|\s)#/.test(lastLine) || /(?<!<)<<(?!<)/.test(text)) return `{ ${text}\n${indent}}`;
+  if (SHELL_COMMENT.test(lastLine) || HERE_DOCUMENT.test(text)) return `{ ${text}\n${indent}}`;
   return /[&;]$/.test(text) ? `{ ${text} }` : text;
 }
 
 /** Double-quotes a sentence so that bash expands nothing in it, except for `$host` in a loop. */
 function quotedSentence(text: string, columns: number, indent: string, isInLoop: boolean): string {
   const plain = text.replaceAll('`', "'").replace(/\p{Cc}/gu, ' ');
-  const body = wrapped(plain.replace(/["\\]|\$(?!host\b)/g, '\\$&'), columns).join(`\n${indent} `);
+  const body = wrapped(plain.replace(SPECIAL_IN_DOUBLE_QUOTES, '\\$&'), columns).join(
+    `\n${indent} `,
+  );
   // An interactive bash expands `!` inside double quotes, so each `!` is single-quoted instead.
   return `"${(isInLoop ? body : body.replaceAll('$host', '\\$host')).replaceAll('!', `"'!'"`)}"`;
 }
 
 /** Blanks control characters, and the `$` of `${{`, which the scenario would read as a placeholder. */
 function commentLines(text: string, indent: string): string[] {
-  const plain = text.replace(/\p{Cc}|\$(?=\{\{)/gu, ' ');
+  const plain = text.replace(CONTROL_OR_PLACEHOLDER_START, ' ');
   return wrapped(plain, COLUMNS - indent.length - 2).map((line) => `${indent}# ${line}`);
 }

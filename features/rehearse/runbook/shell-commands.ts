@@ -74,7 +74,10 @@ export function pasted(
 ): StepCommands {
   const absent = new Set(leftOut.flatMap(({ hosts }) => hosts));
   const simulatedHosts = (names: readonly string[]) =>
-    names.flatMap((name) => (name === CLIENT_HOSTS ? client : absent.has(name) ? [] : name));
+    names.flatMap((name) => {
+      if (name === CLIENT_HOSTS) return client;
+      return absent.has(name) ? [] : name;
+    });
   return { typed, commands: simulatedBlocks(typed, simulatedHosts) };
 }
 

@@ -1,7 +1,7 @@
 /** Tests failover after the plan: kills each master daemon once, while clients use the new configuration. */
 
 import { groupBy } from '../../../core/base/util/lists.ts';
-import { every } from '../../../core/base/util/truth.ts';
+import { every, type Truth } from '../../../core/base/util/truth.ts';
 import type { ClusterPlan, HostPlan } from '../../../core/plugin/cluster-plan.ts';
 import { leadingStates } from '../../../core/plugin/declarations/service.ts';
 import { masterRoleQuorums, voteOf } from '../../../core/scenario/single-points.ts';
@@ -177,19 +177,13 @@ async function compareWithOld(
   const oldFailovers = failoversOf(context, context.subject.cluster.model).filter(({ role }) =>
     roles.includes(role),
   );
-  const preexisting =
-    newRun.problems.length === 0
-      ? []
-      : arePreexisting(
-          newRun,
-          await measure(
-            context,
-            oldFailovers,
-            undefined,
-            await runFailovers(context, oldFailovers, undefined),
-          ),
-          context.limitMs,
-        );
+
+  let preexisting: readonly Truth[] = [];
+  if (newRun.problems.length > 0) {
+    const oldTrial = await runFailovers(context, oldFailovers, undefined);
+    const oldRun = await measure(context, oldFailovers, undefined, oldTrial);
+    preexisting = arePreexisting(newRun, oldRun, context.limitMs);
+  }
 
   const worse = newRun.problems.filter((_, at) => preexisting[at] === false);
   const shown = (worse.length > 0 ? worse : newRun.problems).map((problem) => ({

@@ -40,6 +40,7 @@ const INFO_OR_STACK_FRAME = /\bINFO\b|^\s+at /;
 const HOST_VARIABLE = /"\$host"|\$\{?host\}?/g;
 /** An outage that begins up to this long before a step is blamed on the step, which stalled a request in flight. */
 const GRACE_MS = 1_000;
+const SLEEP_COMMAND = /^sleep \S+$/;
 
 /**
  * Returns the start and end times of each plan step that the trial reached.
@@ -92,7 +93,7 @@ export function processEvents(trial: RehearsalTrial): ProcessEvent[] {
 function createStepLookup(trial: RehearsalTrial): (timeMs: number) => number | undefined {
   const times = stepTimes(trial);
   const onlyWaits = ({ wait, expect, run = '' }: Plain) =>
-    wait !== undefined || (expect !== undefined && run === '') || /^sleep \S+$/.test(String(run));
+    wait !== undefined || (expect !== undefined && run === '') || SLEEP_COMMAND.test(String(run));
   const actingSteps = times.filter((_, at) => !trial.script.steps[at]!.commands.every(onlyWaits));
   return (timeMs) => (actingSteps.findLast(({ fromMs }) => fromMs <= timeMs) ?? times[0])?.number;
 }

@@ -147,11 +147,9 @@ export class RollbackTrials {
       const blocked = problem && `${where}, ${problem.reason}`;
 
       // If a step fails in one rollback, mark the other rollbacks that use it as failed too.
-      const sharing = others.filter(({ undoSteps }) =>
-        undoSteps.some(
-          (step) => failedLeg && !rollback.stopped && stepId(step) === stepId(failedLeg.step),
-        ),
-      );
+      const isFailedStep = (step: PlanStep) =>
+        failedLeg && !rollback.stopped && stepId(step) === stepId(failedLeg.step);
+      const sharing = others.filter(({ undoSteps }) => undoSteps.some(isFailedStep));
       for (const decided of [...trip.rollbacks, ...sharing])
         outcomes.set(decided, { blocked, scenario: result.scenario });
     }
@@ -299,12 +297,14 @@ function cutShort(
   // If a crash ends the run inside a block, the starts and exits of the daemons show how far it has come.
   const events = processEvents(trial).filter(({ atMs }) => atMs >= time.fromMs);
   const daemonsBefore = (at: number) => (states[at - 1] ?? stateAfter(plan, number - 1)).daemons;
-  const isSeen = (daemons: readonly TrialDaemon[], isStart: boolean) =>
-    intersectDaemons(events, daemons).some((event) => event.isStart === isStart);
+  const hasStarted = (daemons: readonly TrialDaemon[]) =>
+    intersectDaemons(events, daemons).some(({ isStart }) => isStart);
+  const hasExited = (daemons: readonly TrialDaemon[]) =>
+    intersectDaemons(events, daemons).some(({ isStart }) => !isStart);
   const lastSeen = states.findLastIndex(
     ({ daemons }, at) =>
-      isSeen(subtractDaemons(daemons, daemonsBefore(at)), true) ||
-      isSeen(subtractDaemons(daemonsBefore(at), daemons), false),
+      hasStarted(subtractDaemons(daemons, daemonsBefore(at))) ||
+      hasExited(subtractDaemons(daemonsBefore(at), daemons)),
   );
 
   const exit = time.commands.find((command) => !command.passed)?.commands.at(-1)?.exit;
@@ -317,7 +317,7 @@ function cutShort(
       ...once.map((step) => ({ ...step, exit: 'any' })),
     ],
     passed,
-    hasStopped: isSeen(restarts, false),
+    hasStopped: hasExited(restarts),
   };
 }
 

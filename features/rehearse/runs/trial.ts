@@ -139,7 +139,8 @@ function scenarioOf(
 
   const roles = new Set(listDaemons(subject.target.hosts).map(({ role }) => role));
   // Several roles become a pattern with alternatives, such as `<NameNode|DataNode>`. A single name stays as it is.
-  const program = [...roles].join('|').replace(/^.*\|.*$/, '<$&>');
+  const alternatives = [...roles].join('|');
+  const program = alternatives.includes('|') ? `<${alternatives}>` : alternatives;
   const crashes = CRASH_CODES.map((code) => ({ event: 'process/exited', program, code }));
   const clients = {
     services,

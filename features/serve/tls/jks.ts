@@ -16,6 +16,8 @@ export interface JavaStore {
 }
 
 const MAGIC = 0xfeedfeed;
+const MAGIC_BYTES = 4;
+const DATE_BYTES = 8;
 /** The length of a key's salt, and also of a SHA-1 digest. */
 const SALT_BYTES = 20;
 /** The fixed text that Java includes in the file's digest. */
@@ -23,7 +25,7 @@ const WHITENER = 'Mighty Aphrodite';
 const PRIVATE_KEY = 1;
 
 export const isJks = (bytes: Buffer): boolean =>
-  bytes.length > 4 && bytes.readUInt32BE(0) === MAGIC;
+  bytes.length > MAGIC_BYTES && bytes.readUInt32BE(0) === MAGIC;
 
 /** Parses a JKS file. Returns undefined if the password is wrong. @throws RangeError for a damaged file */
 export function readJks(bytes: Buffer, password: string): JavaStore | undefined {
@@ -33,7 +35,7 @@ export function readJks(bytes: Buffer, password: string): JavaStore | undefined 
   if (!digest.equals(bytes.subarray(digestOffset))) return undefined;
 
   const input = new Input(bytes);
-  const version = input.skip(4).int();
+  const version = input.skip(MAGIC_BYTES).int();
 
   const readCertificate = () => {
     // Skip the certificate's type, such as `X.509`.
@@ -48,7 +50,7 @@ export function readJks(bytes: Buffer, password: string): JavaStore | undefined 
   for (let entriesLeft = input.int(); entriesLeft > 0; entriesLeft--) {
     const kind = input.int();
     // Skip the alias and the date.
-    input.skip(input.short()).skip(8);
+    input.skip(input.short()).skip(DATE_BYTES);
 
     if (kind !== PRIVATE_KEY) {
       trusted.push(readCertificate());
@@ -59,8 +61,8 @@ export function readJks(bytes: Buffer, password: string): JavaStore | undefined 
     const certificates = Array.from({ length: input.int() }, readCertificate);
     if (key !== undefined) continue;
 
-    // `encrypted` is the DER sequence { algorithm, encryptedData }.
-    key = decryptKey(Buffer.from(partsOf(encrypted)[1]!.content), secret);
+    const [_algorithm, encryptedData] = partsOf(encrypted);
+    key = decryptKey(Buffer.from(encryptedData!.content), secret);
     if (key === undefined) return undefined;
 
     chain = certificates;

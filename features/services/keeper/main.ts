@@ -41,6 +41,7 @@ import { spawnShell } from './spawn.ts';
 const DRAIN_MS = 1_000;
 const CHANNEL_CHECK_MS = 200;
 const CANNOT_START = 127;
+const SIGNAL_EXIT_BASE = 128;
 
 interface KeptProcess {
   readonly launch: Launch;
@@ -150,7 +151,10 @@ async function reportExit(id: number, child: ChildProcess): Promise<void> {
   await Promise.race([closed, setTimeout(DRAIN_MS)]);
   const status =
     code === null
-      ? { code: 128 + constants.signals[signalName], signal: signalName.slice(3) }
+      ? {
+          code: SIGNAL_EXIT_BASE + constants.signals[signalName],
+          signal: signalName.slice('SIG'.length),
+        }
       : { code };
   tell({ kind: 'exited', id, ...status, ...(input && { readBytes: await input.close() }) });
 }

@@ -329,7 +329,9 @@ function attemptKey(call: LoggedCall): string {
 
 /** Equal for calls between the same two roles that ended in the same way, whatever they requested. */
 function reasonKey(call: LoggedCall): string {
-  return `${call.from.role} ${call.to.role ?? call.to.port} ${resultKey(call.error ? { ...call, outcome: 'error' } : call)}`;
+  const callee = call.to.role ?? call.to.port;
+  const result = resultKey(call.error ? { ...call, outcome: 'error' } : call);
+  return `${call.from.role} ${callee} ${result}`;
 }
 
 function toFailingCall({ alike, best, call }: CandidateGroup): FailingCall {

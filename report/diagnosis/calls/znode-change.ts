@@ -80,10 +80,9 @@ function endOfSession(
   const holder = traceIndex.disturbances.holderOf(hexId(session as bigint));
   if (!holder) return { link: { ...link, host: '', process: 'a client' } };
 
-  const [host, role] = [
-    hostOfLane(cluster.hosts, holder.lane)?.name ?? '',
-    traceIndex.programOf(holder),
-  ];
+  const host = hostOfLane(cluster.hosts, holder.lane)?.name ?? '';
+  const role = traceIndex.programOf(holder);
+
   // The path of a sequential znode begins with the one in its request.
   const create = writes.findLast(
     ({ from, method, paths: [requested = ''] }) =>
