@@ -21,11 +21,12 @@ export function forDisplay(scenario: ScenarioReport, hosts: readonly string[]): 
   const names = hostNames(hosts);
   const { steps, failure, caveats, workloads, takeovers } = scenario;
   const failed = steps.findLast(({ path, passed }) => path === failure?.step && !passed);
+  const isOfCommand = Boolean(failed?.commands.length);
 
   return {
     ...scenario,
     steps: steps.map((step) => shownStep(step, names)),
-    failure: failure && shownFailure(failure, names, Boolean(failed?.commands.length)),
+    failure: failure && shownFailure(failure, names, isOfCommand),
     caveats:
       caveats?.map((caveat) =>
         mapCaveatHosts(caveat, (caveatHosts) => caveatHosts.map(names.of)),

@@ -19,6 +19,9 @@ export interface ExplanationOptions {
 }
 
 const MARGIN = 3;
+const MIN_ROOM = 24;
+/** The short form lists default-valued keys only if there are at most this many. */
+const MAX_DEFAULT_KEYS = 6;
 
 export function formatExplanation(explanation: Explanation, options: ExplanationOptions): string[] {
   const page = new TextBuilder(options);
@@ -26,7 +29,7 @@ export function formatExplanation(explanation: Explanation, options: Explanation
   for (const line of explanation.note?.trimEnd().split('\n') ?? []) page.text(line);
   page.plain('');
   page.rows(factsOf(explanation).map(([name, value]) => [options.style.dim(name), value]));
-  drawHosts(explanation.hosts, page, true);
+  drawHosts(explanation.hosts, page, { isShort: true });
   page.stages(explanation.stages);
   page.section('TIMELINE');
   page.steps(explanation.timeline);
@@ -52,7 +55,7 @@ export function formatExplanation(explanation: Explanation, options: Explanation
 export function formatHostsOnly(explanation: Explanation, options: ExplanationOptions): string[] {
   const page = new TextBuilder(options);
   page.title(explanation.name, explanation.file);
-  drawHosts(explanation.hosts, page, false);
+  drawHosts(explanation.hosts, page, { isShort: false });
   return page.lines;
 }
 
@@ -81,7 +84,11 @@ function factsOf(explanation: Explanation): [string, string][] {
   return facts.flatMap(([name, value]) => (value === undefined ? [] : [[name, value]]));
 }
 
-function drawHosts(hosts: readonly ExplainedHost[], page: TextBuilder, isShort: boolean): void {
+function drawHosts(
+  hosts: readonly ExplainedHost[],
+  page: TextBuilder,
+  { isShort }: { isShort: boolean },
+): void {
   const rows = hosts.flatMap(({ name, address, roles }) => {
     if (roles.length === 0) return [[name, address, 'no role']];
     return roles.map(({ role, why }, at) => [
@@ -228,10 +235,6 @@ class TextBuilder {
     return [`${key}=${value}`, source];
   }
 }
-
-const MIN_ROOM = 24;
-/** The short form lists default-valued keys only if there are at most this many. */
-const MAX_DEFAULT_KEYS = 6;
 
 function widthOfPaths(steps: readonly ExplainedStep[]): number {
   const inner = steps.map(({ steps }) => widthOfPaths(steps));

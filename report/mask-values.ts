@@ -33,11 +33,8 @@ export function maskValues(text: string, problem: Problem): { text: string; at: 
   const start = at.column - 1;
   let before = maskedStart(line.slice(0, start));
   const marked = line.slice(start, start + at.length);
-  const quoted = quotedStart(
-    marked,
-    valuesShownBy(problem),
-    line.slice(0, start).endsWith('<name>'),
-  );
+  const isName = line.slice(0, start).endsWith('<name>');
+  const quoted = quotedStart(marked, valuesShownBy(problem), isName);
   const shownSpan = quoted ?? masked(marked.slice(0, MAX_MASKED_SPAN_CHARS));
   if (shownSpan.startsWith(MASK) && before.endsWith(MASK)) before = before.slice(0, -1);
 
@@ -45,12 +42,7 @@ export function maskValues(text: string, problem: Problem): { text: string; at: 
     start + (quoted ?? marked).length,
     start + marked.length + MAX_CHARS_AFTER_SPAN,
   );
-
-  // In XML, ` x` stands in for everything after this property, and becomes one mask. In other formats, only the quotes,
-  // commas and spaces directly after the span stay.
-  const after = rest.startsWith('<')
-    ? masked(rest.replace(/(?<=<\/property>).+/, ' x'))
-    : rest.replace(/^(["',\s]*).*/, (match, end) => (match === end ? end : end + MASK));
+  const after = maskedEnd(rest);
 
   // Lines before the excerpt are emptied rather than removed, to preserve the line numbers.
   const context = lines
@@ -82,6 +74,16 @@ function maskedStart(text: string): string {
     return MASK + masked(text.slice(property));
   const lastKey = LAST_KEY.exec(text.slice(-LAST_KEY_SEARCH_CHARS))?.[0];
   return lastKey === undefined ? masked(text) : MASK + lastKey;
+}
+
+/** Masks the text after the marked span. */
+function maskedEnd(text: string): string {
+  // In XML, ` x` stands in for everything after this property, and becomes one mask.
+  if (text.startsWith('<')) return masked(text.replace(/(?<=<\/property>).+/, ' x'));
+
+  return text.replace(/^(["',\s]*).*/, (match, punctuation) =>
+    match === punctuation ? punctuation : punctuation + MASK,
+  );
 }
 
 function masked(text: string): string {

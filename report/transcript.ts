@@ -31,6 +31,7 @@ export interface TranscriptOptions {
 const MIN_ROOM = 20;
 /** Shorter waits for an expectation are not shown. */
 const MIN_WAIT_MS = 10;
+const WORD_OR_FINAL_REMARK = /\([^()]*\)$|\S+/g;
 const MAX_HIT_PATHS = 3;
 /** The lines that are kept of a command's output, if it is cut. */
 const BRIEF_OUTPUT = 10;
@@ -41,7 +42,8 @@ export function transcript(
 ): string[] {
   const steps = withInterruptedSteps(scenario).sort((a, b) => compareStepPaths(a.path, b.path));
   const setup = steps.filter((step) => step.setup);
-  const page = new TranscriptBuilder(steps, options, scenario.failure?.nearest === undefined);
+  const needsFailedOutput = scenario.failure?.nearest === undefined;
+  const page = new TranscriptBuilder(steps, options, needsFailedOutput);
   if (setup.some((step) => !step.passed)) page.failedStart(setup);
   else if (setup.length > 0) page.folded(scenario, setup);
 
@@ -207,12 +209,10 @@ class TranscriptBuilder {
     // A daemon that fails to start prints its banner first, and its error last.
     const kept = step.setup ? 'last' : 'first';
     const parts = runsOf(screen, ({ stream }) => stream === 'typed');
-    for (const [at, run] of parts.entries())
-      this.screenParts(
-        run,
-        at === 0 ? gutter : BLANK,
-        isCut && run[0]!.stream !== 'typed' ? kept : 'all',
-      );
+    for (const [at, run] of parts.entries()) {
+      const isOutput = run[0]!.stream !== 'typed';
+      this.screenParts(run, at === 0 ? gutter : BLANK, isCut && isOutput ? kept : 'all');
+    }
 
     const remarks: string[] = [];
     if (exit !== undefined && exit !== 0) remarks.push(`exit ${exit}`);
@@ -238,11 +238,10 @@ class TranscriptBuilder {
     });
     const left = lines.length - BRIEF_OUTPUT;
     // Omitting a single line would save nothing, since the count takes a line too.
-    if (kept !== 'all' && left > 1)
-      lines.splice(kept === 'first' ? BRIEF_OUTPUT : 0, left, [
-        `… ${pluralize(left, 'more line')}`,
-        style.dim,
-      ]);
+    if (kept !== 'all' && left > 1) {
+      const firstOmitted = kept === 'first' ? BRIEF_OUTPUT : 0;
+      lines.splice(firstOmitted, left, [`… ${pluralize(left, 'more line')}`, style.dim]);
+    }
 
     for (const [at, [text, colour]] of lines.entries())
       this.row(at === 0 ? gutter : BLANK, text, colour);
@@ -292,7 +291,7 @@ function formatWait({ verb, passed, startMs, endMs, heldAfterMs, heldForMs }: St
 /** Wraps the title of a step between words, but not inside parentheses. Output wraps as on its terminal. */
 function wrapWords(title: string, width: number): string[] {
   if (displayWidth(title) <= width) return [title];
-  const words = title.match(/\([^()]*\)$|\S+/g) ?? [];
+  const words = title.match(WORD_OR_FINAL_REMARK) ?? [];
   return packLines(words, ' ', width).flatMap((line) => wrap(line, width));
 }
 

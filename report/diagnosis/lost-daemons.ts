@@ -27,9 +27,8 @@ export function lostDaemons(
     const step = stepBehind(event, sources);
     return step ? { event, step } : [];
   });
-  return lost.length === unique(evidence).length
-    ? lost.sort((a, b) => a.event.time - b.event.time)
-    : [];
+  const explainsAll = lost.length === unique(evidence).length;
+  return explainsAll ? lost.sort((a, b) => a.event.time - b.event.time) : [];
 }
 
 /**

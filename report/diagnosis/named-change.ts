@@ -32,9 +32,8 @@ export function changeNamedBy(
   );
   const stepEdits = named.filter(({ step }) => step);
   const candidates = stepEdits.length > 0 ? stepEdits : named;
-  return unique(candidates.map(({ step, key }) => step ?? key)).length === 1
-    ? candidates.at(-1)
-    : undefined;
+  const isUnambiguous = unique(candidates.map(({ step, key }) => step ?? key)).length === 1;
+  return isUnambiguous ? candidates.at(-1) : undefined;
 }
 
 /**

@@ -15,6 +15,8 @@ import {
 import { toTextBlock } from './wording.ts';
 
 const INDENT = '   ';
+const COLUMN_GAP = '  ';
+const BREAKABLE_SPACE = /(?<! [<>]) (?!(?:s|min)\b)/;
 const DEFAULT_COLUMNS = 110;
 const MIN_COLUMNS = 40;
 /** The maximum height of the summary and the verdict together. */
@@ -120,7 +122,8 @@ function drawTable({ head, rows }: Table, layout: Layout): string[] {
   const widths = head.map((title, at) =>
     Math.max(displayWidth(title), ...rows.map((row) => displayWidth(row[at]!.text))),
   );
-  const fits = widths.reduce((sum, column) => sum + column + 2, -2) <= width;
+  const gapsWidth = COLUMN_GAP.length * (widths.length - 1);
+  const fits = widths.reduce((sum, column) => sum + column, gapsWidth) <= width;
 
   if (!fits) {
     const sentences = rows.map((row) => [
@@ -130,7 +133,7 @@ function drawTable({ head, rows }: Table, layout: Layout): string[] {
     return truncateItems(sentences, layout);
   }
 
-  const titles = head.map((title, column) => alignCell(title, column, widths)).join('  ');
+  const titles = head.map((title, column) => alignCell(title, column, widths)).join(COLUMN_GAP);
   const body = rows.map((row) => [drawRow(row, widths, style), ...drawRowNotes(row, layout)]);
   return [style.dim(titles), ...truncateItems(body, layout)];
 }
@@ -138,7 +141,7 @@ function drawTable({ head, rows }: Table, layout: Layout): string[] {
 function drawRow(row: readonly Field[], widths: readonly number[], style: Style): string {
   return row
     .map((field, column) => painted(alignCell(field.text, column, widths), field, style))
-    .join('  ');
+    .join(COLUMN_GAP);
 }
 
 function alignCell(text: string, column: number, widths: readonly number[]): string {
@@ -201,5 +204,5 @@ function wrapPreformatted(line: string, room: number): string[] {
 /** Wraps text between words, but never between a number and its unit. */
 export function wrapText(text: string, room: number): string[] {
   const spaced = sanitizeLine(text.replace(/\s+/g, ' ').trim());
-  return packLines(spaced.split(/(?<! [<>]) (?!(?:s|min)\b)/), ' ', room);
+  return packLines(spaced.split(BREAKABLE_SPACE), ' ', room);
 }

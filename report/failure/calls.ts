@@ -27,10 +27,9 @@ export function formatRequest(
 ): string {
   const shown = paths.filter((path) => !path.startsWith('/') || !error.includes(path)).join(' ');
   const isLong = shown.length > maxPathLength;
+  const pathText = isLong ? `…${shown.slice(1 - maxPathLength)}` : shown;
   const values = args.map(({ name, text }) => (name === '' ? text : `${name}=${text}`));
-  return compact([method, isLong ? `…${shown.slice(1 - maxPathLength)}` : shown, ...values]).join(
-    ' ',
-  );
+  return compact([method, pathText, ...values]).join(' ');
 }
 
 export function formatOutcome({ outcome, error, sentMs, hasCallerEnded }: LoggedCall): Text {

@@ -47,11 +47,12 @@ export function experimentParts(failure: Failure, isBrief = false): ExperimentPa
     listPart(msg`[why-passes-with] passes with`, passesWith.map(lineOfLimit), maxLines),
   ]);
   const doubts = doubtParts(experiment, hasFound, isBrief);
+  const briefDoubts = hasFound ? [] : doubts.slice(0, 1);
   const notes = summary(experiment, hasFound, isBrief);
 
   return [
     ...conclusions,
-    ...(isBrief ? doubts.slice(0, hasFound ? 0 : 1) : doubts),
+    ...(isBrief ? briefDoubts : doubts),
     { label: msg`[why-experiment] experiment`, lines: [], notes },
   ];
 }

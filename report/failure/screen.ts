@@ -45,9 +45,11 @@ export function clip(line: string, height: number, end = ''): string {
   let kept = truncate(stripVTControlCharacters(line), height * ROOM);
   while (heightOf([`${kept} …${end}`]) > height && kept.includes(' '))
     kept = kept.slice(0, kept.lastIndexOf(' ')).trimEnd();
+
   // Back up to the last comma only if that loses less than half a row.
   const comma = kept.lastIndexOf(', ');
-  return `${comma > kept.length - ROOM / 2 && comma > 0 ? kept.slice(0, comma + 1) : kept} …${end}`;
+  const isCommaNearEnd = comma > kept.length - ROOM / 2 && comma > 0;
+  return `${isCommaNearEnd ? kept.slice(0, comma + 1) : kept} …${end}`;
 }
 
 /** The first lines that fit a height, and the number of the others. */
@@ -56,11 +58,13 @@ export function firstLines(lines: readonly string[], height: number): string[] {
   if (fits(lines, height)) return [...lines];
   const [first = '', ...more] = lines;
   if (more.length === 0 || height === 1) return [clip(first, height)];
+
   const kept = [clip(first, height - 1)];
   for (const line of more) {
     if (!fits([...kept, line], height - 1)) break;
     kept.push(line);
   }
+
   const left = lines.length - kept.length;
   const room = height - heightOf(kept);
   return [...kept, left === 1 ? clip(lines.at(-1)!, room) : `… ${pluralize(left, 'more line')}`];

@@ -33,6 +33,9 @@ const NUMBERS = /^([+-]?(0x[\da-f]{1,8}|[\d.]+(e-?\d+)?)[a-z]{0,2}\s*(,\s*|$))+$
 /** Keys whose value may be a secret even if it is a number. */
 const NUMERIC_SECRET = /(pass\w*|pwd|secret|token|key|pin|credentials?|salt|\bid)$/i;
 const VARIABLE_USE = /\$\{?(\w+)/g;
+const ARGUMENT_USE = /\$\{?[1-9@*]|getopts/;
+const EXTRA_BLANK_LINES = /^\n+|(?<=\n\n)\s*\n/g;
+const SHELL_FENCING_METHOD = /^(\s*(?:power)?shell\()(.*)(?=\)\s*$)/gm;
 const SHELL_VARIABLES = ['PATH', 'HOME', 'USER', 'IFS', 'JAVA_HOME', 'KRB5CCNAME'];
 const JAVA_PROPERTIES = [
   'java.security.auth.login.config',
@@ -110,7 +113,7 @@ export class ConfFileRedactor {
   /** Returns a host's configuration file without its unread values. The result is compact, so line numbers change. */
   redactPlan(name: string, { text = '', keys = {} }: Partial<ConfPlan> = {}): string {
     if (this.formatOf(name) !== 'hadoop-xml')
-      return this.redactText(name, text).replace(/^\n+|(?<=\n\n)\s*\n/g, '');
+      return this.redactText(name, text).replace(EXTRA_BLANK_LINES, '');
 
     // `keys` already has the properties of included files.
     const skip: IncludeReader = () => ({ text: '<configuration/>', include: skip });
@@ -176,9 +179,7 @@ export class ConfFileRedactor {
    */
   redactValue(name: string | undefined, writtenKey: string, value: string): string {
     const file = this.declared.get(name ?? '')?.definition;
-    const key =
-      this.definitions.find(({ renamed }) => renamed?.[writtenKey])?.renamed?.[writtenKey] ??
-      writtenKey;
+    const key = this.currentNameOf(writtenKey);
     const trimmed = value.trim();
     const isOfSystem = this.prefixes.has(prefixOf(key));
     // A plugin that does not declare `reads` may read any key.
@@ -200,6 +201,11 @@ export class ConfFileRedactor {
     return kept;
   }
 
+  private currentNameOf(key: string): string {
+    const renamingFile = this.definitions.find(({ renamed }) => renamed?.[key]);
+    return renamingFile?.renamed?.[key] ?? key;
+  }
+
   /** Removes the unread parts of a value that holds Java options, a list of variables, or a shell command. */
   private withoutUnreadParts(key: string, value: string): string {
     if (key.endsWith('opts')) return this.scripts.options(value);
@@ -209,7 +215,7 @@ export class ConfFileRedactor {
       );
     }
     return value.replace(
-      /^(\s*(?:power)?shell\()(.*)(?=\)\s*$)/gm,
+      SHELL_FENCING_METHOD,
       (_, method, command) => method + this.scripts.redact(command, true),
     );
   }
@@ -240,7 +246,7 @@ export class ConfFileRedactor {
     const name = posix.basename(command);
     if (this.commands.has(name)) return true;
     return this.plans.some(({ path, text }) => {
-      const isCalled = posix.basename(path) === name && /\$\{?[1-9@*]|getopts/.test(text);
+      const isCalled = posix.basename(path) === name && ARGUMENT_USE.test(text);
       return (
         isCalled ||
         text.includes(`${name}()`) ||
@@ -260,9 +266,9 @@ function redactProperties(text: string, redactValue: ValueRedactor): string {
     const written = lines[line - 1] ?? '';
     // Copy a line only if it is exactly one property. A final `\` continues it, and a lone `\r` may start another.
     const isWhole = !CONTINUATION_OR_LONE_CR.test(written);
+    const keptLine = kept === value && isWhole ? written : propertyLine([key, kept]).slice(0, -1);
     const separator = redacted[line - 1] ? '\n' : '';
-    redacted[line - 1] +=
-      separator + (kept === value && isWhole ? written : propertyLine([key, kept]).slice(0, -1));
+    redacted[line - 1] += separator + keptLine;
   }
   return redacted.join('\n');
 }

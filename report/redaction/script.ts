@@ -32,6 +32,10 @@ const BUILTIN =
 /** Commands that do not affect a daemon unless their output is used. */
 const ONLY_OUTPUT = /^(echo|printf|logger|curl|wget|kinit|keytool)$/;
 const ASSIGNMENT = /^["']?([A-Za-z_]\w*)(\[\w*\])?(\+?=)/;
+const REDIRECTION = /^(\d*[<>][<>&|]?|&>>?|<<-)$/;
+const COMMAND_SEPARATOR = /^[;&|()\n]$/;
+const COMMAND_SUBSTITUTION = /^(`|\$\()(.*?)([`)]?)$/s;
+const VARIABLE_USE = /\$\{?(\w+)/g;
 const PLAIN_ARGUMENT = /^(-\w?|--[a-z-]*|\d{1,3}|\})$/;
 /** Splits `${name[index]:-word}` into the opening (with any `#` or `!`), name, index, operator, word and `}`. */
 const BRACES = /^(\$\{[#!]?)(\w+|.)(\[[^\]]*\])?(:?[-=+?])?(.*?)(\}?)$/s;
@@ -39,6 +43,8 @@ const BRACES = /^(\$\{[#!]?)(\w+|.)(\[[^\]]*\])?(:?[-=+?])?(.*?)(\}?)$/s;
 /** Private-use characters that stand in for quotes and expansions while a shell word is matched against `OPTION`. */
 const QUOTE = '\uE000';
 const EXPANSION = '\uE001';
+const MARKER = /[\uE000\uE001]/g;
+const TEXT_BETWEEN_MARKERS = /[^\uE000\uE001]+/g;
 /**
  * Matches a Java option with a value. The value ends before the next option or expansion.
  *
@@ -73,12 +79,12 @@ export class ScriptRedactor {
 
     const redactWord = (word: Word): string => {
       if (array !== undefined) return this.value(word.parts, this.isRead(array));
-      if (/^(\d*[<>][<>&|]?|&>>?|<<-)$/.test(previous)) return this.value(word.parts, true);
+      if (REDIRECTION.test(previous)) return this.withoutUnreadOptions(word.parts);
       if (ASSIGNMENT.test(word.raw) && (command === undefined || DECLARES.test(command)))
         return this.assignment(word);
       if (command === undefined) {
         if (!PREFIX.test(word.raw)) command = word.raw.replace(/["']/g, '');
-        return this.value(word.parts, true);
+        return this.withoutUnreadOptions(word.parts);
       }
 
       // Inside `[[ … ]]`, `&&` and `||` do not end the command. Renaming it lets the next separator end it again.
@@ -94,15 +100,13 @@ export class ScriptRedactor {
       const { kind, raw } = token;
       if (kind === 'blank') return raw;
       if (kind === 'heredoc')
-        return keepsHeredoc || raw.includes('LoginModule')
-          ? this.markNames(raw, /\$\{?(\w+)/g)
-          : '';
+        return keepsHeredoc || raw.includes('LoginModule') ? this.markNames(raw, VARIABLE_USE) : '';
 
       const result = token.kind === 'word' ? redactWord(token) : raw;
       if (raw.startsWith('<<')) keepsHeredoc = isOutputUsed && keepsArguments(command ?? '');
       if (raw === '(' && previous.endsWith('=')) array = ASSIGNMENT.exec(previous)?.[1];
       else if (raw === ')') array = undefined;
-      if (/^[;&|()\n]$/.test(raw) && command !== '[[') command = undefined;
+      if (COMMAND_SEPARATOR.test(raw) && command !== '[[') command = undefined;
       previous = raw;
       return result;
     });
@@ -111,7 +115,7 @@ export class ScriptRedactor {
 
   /** Hides the unread values of Java options outside a script, such as in a configuration value. */
   options(text: string): string {
-    return this.value([{ kind: 'text', raw: text }], true);
+    return this.withoutUnreadOptions([{ kind: 'text', raw: text }]);
   }
 
   isRead(variable: string): boolean {
@@ -122,7 +126,7 @@ export class ScriptRedactor {
 
   private assignment({ raw, parts }: Word): string {
     const [start, name = '', index = '', sign = ''] = ASSIGNMENT.exec(raw)!;
-    if (this.isRead(name)) return this.value(parts, true);
+    if (this.isRead(name)) return this.withoutUnreadOptions(parts);
     const quote = /^["']?/.exec(start)![0];
     return name + index + sign + this.value(shellParts(quote + raw.slice(start.length)), false);
   }
@@ -156,12 +160,9 @@ export class ScriptRedactor {
    */
   private withoutUnreadOptions(parts: readonly ShellWordPart[]): string {
     const nonTextParts = parts.filter(({ kind }) => kind !== 'text');
-    const masked = parts.map(({ kind, raw }) =>
-      kind === 'text' ? raw.replace(/[\uE000\uE001]/g, '') : kind === 'quote' ? QUOTE : EXPANSION,
-    );
-    const text = masked.join('');
+    const text = parts.map(textOrMarker).join('');
     const restore = (piece: string, isRead: boolean) =>
-      piece.replace(/[\uE000\uE001]/g, () => this.expansion(nonTextParts.shift()!, isRead));
+      piece.replace(MARKER, () => this.expansion(nonTextParts.shift()!, isRead));
 
     let result = '';
     let copiedUpTo = 0;
@@ -174,7 +175,7 @@ export class ScriptRedactor {
 
       // After an expansion, `-` keeps the placeholder from becoming part of the variable's name.
       const hidden = value.replace(
-        /[^\uE000\uE001]+/g,
+        TEXT_BETWEEN_MARKERS,
         (literal, at) =>
           (value[at - 1] === EXPANSION ? '-' : '') + this.readers.secrets.placeholderOf(literal),
       );
@@ -189,7 +190,7 @@ export class ScriptRedactor {
     if (kind === 'arithmetic' || (kind === 'variable' && isRead))
       return this.markNames(raw, /(\w+)/g);
     if (kind === 'command') {
-      const [, opening = '', inside = '', closing = ''] = /^(`|\$\()(.*?)([`)]?)$/s.exec(raw)!;
+      const [, opening = '', inside = '', closing = ''] = COMMAND_SUBSTITUTION.exec(raw)!;
       return opening + this.redact(inside, isRead) + closing;
     }
 
@@ -199,7 +200,7 @@ export class ScriptRedactor {
     const [, opening = '', name = '', index = '', operator, word = '', closing = ''] = braces;
     if (isRead) this.used.add(name);
     if (operator === undefined)
-      return opening + name + index + (isRead ? this.markNames(word, /\$\{?(\w+)/g) : '') + closing;
+      return opening + name + index + (isRead ? this.markNames(word, VARIABLE_USE) : '') + closing;
 
     // `${A:=word}` assigns the word, which is thus read if `A` is. In `${A:?word}`, it is only an error message.
     const isWordRead = operator.endsWith('=')
@@ -212,6 +213,11 @@ export class ScriptRedactor {
     for (const [, name = ''] of text.matchAll(pattern)) this.used.add(name);
     return text;
   }
+}
+
+function textOrMarker({ kind, raw }: ShellWordPart): string {
+  if (kind === 'text') return raw.replace(MARKER, '');
+  return kind === 'quote' ? QUOTE : EXPANSION;
 }
 
 /**

@@ -104,8 +104,9 @@ class Scanner {
   private heredoc(delimiter: string): Token[] {
     const lines = this.text.slice(this.at).split(/(?<=\n)/);
     const end = lines.findIndex((line) => line.trim() === delimiter);
-    const [body, last] =
-      end < 0 ? [lines.join(''), ''] : [lines.slice(0, end).join(''), lines[end]!];
+    const bodyLines = end < 0 ? lines : lines.slice(0, end);
+    const body = bodyLines.join('');
+    const last = lines[end] ?? '';
     this.at += body.length + last.length;
     return [
       { kind: 'heredoc', raw: body },

@@ -40,6 +40,7 @@ export interface RedactOptions {
 
 const PLACEHOLDER = '${{';
 const COMMENTED_OUT = /^\s*#\s*((?:export )?[\w.-]+=.*)/;
+const XML_WITH_PROPERTY = /^\s*<.*<property\b/s;
 const WORD_SEPARATOR = /[\s=]/;
 /** Shorter texts would match by chance. */
 const MIN_REDACTED_LENGTH = 4;
@@ -166,25 +167,28 @@ class SourceRedactor implements ConfRedactor {
 
   redactText(file: string, text: string, include: IncludeReader = () => undefined): string {
     const format = this.files.formatOf(file);
-    const redacted =
-      format === 'hadoop-xml' || (!format && /^\s*<.*<property\b/s.test(text))
-        ? redactXml(text, {
-            redactValue: (key, value) =>
-              this.redactValue(format ? file : ANY_SITE_FILE, key, value),
-            keeps: (written) => this.keeps(written),
-            include,
-          })
-        : this.redactLines(file, text);
+    const isXml = format === 'hadoop-xml' || (!format && XML_WITH_PROPERTY.test(text));
+    const redacted = isXml
+      ? redactXml(text, {
+          redactValue: (key, value) => this.redactValue(format ? file : ANY_SITE_FILE, key, value),
+          keeps: (written) => this.keeps(written),
+          include,
+        })
+      : this.redactLines(file, text);
     if (redacted === text) return text;
 
     this.isChanged = true;
+    this.recordRemovedLines(text, redacted);
+    return redacted;
+  }
+
+  private recordRemovedLines(text: string, redacted: string): void {
     const [before, after] = [text.split('\n'), redacted.split('\n')];
     const keptLines = new Set(after);
     for (const [at, line] of before.entries()) {
       const replacement = before.length === after.length ? after[at]!.trim() : '';
       if (!keptLines.has(line)) this.removed.set(line.trim(), replacement);
     }
-    return redacted;
   }
 
   /**
@@ -199,7 +203,7 @@ class SourceRedactor implements ConfRedactor {
     if (before.length !== after.length) return after.join('\n');
     const hasSettings = this.files.formatOf(file) === 'properties' || /\.(sh|env)$/.test(file);
     const mayStay = (line: string) => {
-      const [, setting] = (hasSettings && COMMENTED_OUT.exec(line)) || [];
+      const setting = hasSettings ? COMMENTED_OUT.exec(line)?.[1] : undefined;
       return this.keeps(line) || (setting !== undefined && redact(setting) === setting);
     };
     return before

@@ -19,6 +19,7 @@ export interface XmlRedactor {
 const PARTS = ['name', 'value', 'final'];
 /** Entities and attributes can hold values anywhere, so a file that uses them is regenerated instead of edited. */
 const UNUSUAL_SYNTAX = /<!DOCTYPE|<property\s+\w/;
+const BLANK_OR_DECLARATION = /^(\s*$|<\?xml)/;
 const COMMENTED_OUT = /^<!--\s*(<property>.*<\/property>)\s*-->$/s;
 
 export function redactXml(text: string, redactor: XmlRedactor): string {
@@ -30,7 +31,7 @@ export function redactXml(text: string, redactor: XmlRedactor): string {
 
     // Comments, stray text and elements such as `<description>` are either kept whole or blanked.
     if (!(node instanceof XmlElement) || (parent?.name === 'property' && !isPart(node))) {
-      const isKept = /^(\s*$|<\?xml)/.test(written(node)) || mayStay(written(node), redactor);
+      const isKept = BLANK_OR_DECLARATION.test(written(node)) || mayStay(written(node), redactor);
       return isKept ? [] : [{ start, end, text: keepOnlyNewlines(written(node)) }];
     }
     if (parent?.name !== 'property') return node.children.flatMap((child) => visit(child, node));
@@ -40,8 +41,8 @@ export function redactXml(text: string, redactor: XmlRedactor): string {
     const key = parent.children.filter(isPart).findLast(({ name }) => name === 'name')?.text ?? '';
     const isValue = node.name === 'value' && !redactor.keeps(written(node));
     const value = isValue ? redactor.redactValue(key.trim(), node.text) : node.text;
-    if (value === node.text && node.children.length <= 1 && !written(node).includes('<!--'))
-      return [];
+    const isPlainText = node.children.length <= 1 && !written(node).includes('<!--');
+    if (value === node.text && isPlainText) return [];
 
     const padding = keepOnlyNewlines(written(node)).slice(keepOnlyNewlines(value).length);
     return [{ start, end, text: `<${node.name}>${escapeXml(value)}</${node.name}>${padding}` }];

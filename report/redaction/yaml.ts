@@ -14,6 +14,9 @@ import {
 import { applyEdits, keepOnlyNewlines, type TextEdit } from './text-edits.ts';
 
 const LITERAL_BLOCK = /^\|[+-]?\s/;
+const BLOCK_HEADER = /^\S+/;
+const FIRST_INDENT = /\n( *)\S/;
+const START_OF_NONEMPTY_LINE = /^(?=.)/gm;
 const STARTS_INDENTED = /^\n*[ \t]/;
 
 export interface ConfRedactor {
@@ -88,35 +91,42 @@ export class YamlFile {
       return { start, end, text: text + keepOnlyNewlines(written) };
     }
 
-    const [, indent = ''] = /\n( *)\S/.exec(written) ?? [];
-    const block = `${/^\S+/.exec(written)}\n${value.replace(/^(?=.)/gm, indent)}`;
+    const [, indent = ''] = FIRST_INDENT.exec(written) ?? [];
+    const block = `${BLOCK_HEADER.exec(written)}\n${value.replace(START_OF_NONEMPTY_LINE, indent)}`;
     const padding = keepOnlyNewlines(written).slice(keepOnlyNewlines(block).length);
     return { start, end, text: block + (padding || (block.endsWith('\n') ? '' : '\n')) };
   }
 
   /** Returns edits that delete all comments of a cluster file, or those in a scenario's inline `cluster:` map. */
   private commentsOfCluster(): TextEdit[] {
-    const { document, text } = this;
-    const inline = document.get('cluster', true);
-    const isCluster = !['timeline', 'cluster', 'steps'].some((key) => this.has(key));
-    const [from = 0, , to = 0] = isCluster
-      ? [0, 0, text.length]
-      : (isMap(inline) && inline.range) || [];
+    const [from, to] = this.rangeOfCluster();
 
     const edits: TextEdit[] = [];
     let start = 0;
     let previous = '';
-    for (const token of new Lexer().lex(text)) {
+    for (const token of new Lexer().lex(this.text)) {
       // The lexer inserts these markers, which are not in the text. The token after `SCALAR` is a value, even if it
       // starts with `#`.
       const isMarker = [CST.DOCUMENT, CST.FLOW_END, CST.SCALAR].includes(token);
       const end = start + (isMarker ? 0 : token.length);
-      if (token.startsWith('#') && previous !== CST.SCALAR && start >= from && start < to)
-        edits.push({ start, end, text: '' });
+      const isComment = token.startsWith('#') && previous !== CST.SCALAR;
+      if (isComment && start >= from && start < to) edits.push({ start, end, text: '' });
       [start, previous] = [end, token];
     }
 
     return edits;
+  }
+
+  /** The range is empty if the file defines no cluster. */
+  private rangeOfCluster(): [start: number, end: number] {
+    const isClusterFile = !['timeline', 'cluster', 'steps'].some((key) => this.has(key));
+    if (isClusterFile) return [0, this.text.length];
+
+    const inlineCluster = this.document.get('cluster', true);
+    if (!isMap(inlineCluster) || !inlineCluster.range) return [0, 0];
+
+    const [start, , nodeEnd] = inlineCluster.range;
+    return [start, nodeEnd];
   }
 }
 

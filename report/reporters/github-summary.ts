@@ -34,7 +34,10 @@ export function summaryMarkdown(
   }
 
   for (const { message, cure } of errors) parts.push(`- ${inline(message)}. ${inline(cure)}`);
-  const page = `${parts.join('\n').trimEnd()}\n\n`;
+  return truncatePage(`${parts.join('\n').trimEnd()}\n\n`);
+}
+
+function truncatePage(page: string): string {
   if (page.length <= MAX_CHARACTERS) return page;
 
   const cut = page.slice(0, MAX_CHARACTERS);
@@ -49,43 +52,46 @@ function verdict({ passed }: RunSummary, { mode }: RunInfo): string {
 }
 
 function table(scenarios: readonly ScenarioReport[]): string[] {
-  // Only passes without any remark may be hidden.
-  const passed = scenarios.filter(
-    (scenario) =>
-      scenario.passed &&
-      !scenario.caveats &&
-      !scenario.decisiveSyncs &&
-      !scenario.assumptions &&
-      !scenario.substitutedReleases &&
-      locatedNoteLines(scenario).length === 0,
-  );
-
+  const passed = scenarios.filter(isPassWithoutRemark);
   const hidden = new Set(passed.slice(MAX_PASSED_ROWS));
   const shown = scenarios.filter((scenario) => !hidden.has(scenario));
-  const rows = shown.map((scenario) => {
-    const { name, file, seed, virtualTimeMs, wallTimeMs, failure, caveats = [] } = scenario;
-    const remarks = [
-      ...(failure ? [summarizeFailure(failure)] : []),
-      ...formatSubstitutions([scenario]),
-      ...caveats.map(({ text }) => text),
-      ...(scenario.decisiveSyncs ?? []).map(describeDecisiveSync).map(english),
-      ...formatAssumptions([{ ...scenario, caveats: [] }]),
-      ...locatedNoteLines(scenario).map(placedText),
-    ];
-    const cells = [
-      MARKS[outcomeOf(scenario)],
-      [name, ...remarks].map(inline).join('<br>'),
-      `\`${file}\``,
-      String(seed),
-      humanDuration(virtualTimeMs),
-      humanDuration(wallTimeMs),
-    ];
-    return `| ${cells.join(' | ')} |`;
-  });
+  const rows = shown.map(tableRow);
 
   const more = hidden.size > 0 ? ['', `And ${hidden.size} more that passed.`] : [];
   const head = ['| | scenario | file | seed | virtual | real |', '|---|---|---|--:|--:|--:|'];
   return [...head, ...rows, ...more];
+}
+
+function isPassWithoutRemark(scenario: ScenarioReport): boolean {
+  return (
+    scenario.passed &&
+    !scenario.caveats &&
+    !scenario.decisiveSyncs &&
+    !scenario.assumptions &&
+    !scenario.substitutedReleases &&
+    locatedNoteLines(scenario).length === 0
+  );
+}
+
+function tableRow(scenario: ScenarioReport): string {
+  const { name, file, seed, virtualTimeMs, wallTimeMs, failure, caveats = [] } = scenario;
+  const remarks = [
+    ...(failure ? [summarizeFailure(failure)] : []),
+    ...formatSubstitutions([scenario]),
+    ...caveats.map(({ text }) => text),
+    ...(scenario.decisiveSyncs ?? []).map(describeDecisiveSync).map(english),
+    ...formatAssumptions([{ ...scenario, caveats: [] }]),
+    ...locatedNoteLines(scenario).map(placedText),
+  ];
+  const cells = [
+    MARKS[outcomeOf(scenario)],
+    [name, ...remarks].map(inline).join('<br>'),
+    `\`${file}\``,
+    String(seed),
+    humanDuration(virtualTimeMs),
+    humanDuration(wallTimeMs),
+  ];
+  return `| ${cells.join(' | ')} |`;
 }
 
 const MARKS = { passed: '✅', failed: '❌', broken: '💥', interrupted: '⏸', skipped: '⏭' } as const;

@@ -49,7 +49,11 @@ class PrettyReporter extends TextReporter {
     this.print((info.notes ?? []).map((note) => formatNote(note, this.style)));
     for (const name of info.tunedClusters ?? [])
       this.print(formatTuning(name, this.style, this.options.columns));
-    // A transcript lists its own hosts. Without transcripts, list the hosts once if all runs share them.
+    this.printSharedHosts(info);
+  }
+
+  /** A transcript lists its own hosts. Without transcripts, list the hosts once if all runs share them. */
+  private printSharedHosts(info: RunInfo): void {
     const [roles = [], ...others] = info.scenarios.map((ref) => info.hostsOf?.(ref));
     const isShared =
       others.length > 0 &&

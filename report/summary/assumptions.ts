@@ -17,8 +17,10 @@ export function isStopOrder({ name }: CaveatResult): boolean {
 export function formatAssumptions(runs: readonly Run[], isWhole = false): string[] {
   const distinct = uniqueBy(runs.flatMap(assumptionsOf), ({ id, text }) => id ?? text);
   if (isWhole) return distinct.map(({ id, text }) => `assumed: ${text}${id ? ` [${id}]` : ''}`);
+
   const summaries = unique(distinct.map(({ summary }) => summary));
   if (summaries.length === 0) return [];
+
   const labels = summaries.map(shorten);
   const fits = (count: number) => labels.slice(0, count).join('; ').length <= MAX_LIST_LENGTH;
   const shown = labels.filter((label, at) => fits(at + 1) || label === STOP_ORDER);

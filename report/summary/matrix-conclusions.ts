@@ -80,12 +80,8 @@ function compareRanges(
 
   const reachesAll = ({ least }: CellMeasureRange) =>
     !least.isOpen && completeRanges.every(({ most }) => least.value <= most.value);
-  return {
-    is:
-      completeRanges.length === cells.length && completeRanges.every(reachesAll)
-        ? 'none'
-        : 'unknown',
-  };
+  const allOverlap = completeRanges.length === cells.length && completeRanges.every(reachesAll);
+  return { is: allOverlap ? 'none' : 'unknown' };
 }
 
 /** The sentences below the table of a matrix. */

@@ -5,7 +5,7 @@
  */
 
 import { messageAt, msg, type Text } from '../../core/base/errors/message.ts';
-import { compact, groupBy, maxBy, unique } from '../../core/base/util/lists.ts';
+import { groupBy, maxBy, unique } from '../../core/base/util/lists.ts';
 import type { TimeSpent } from '../../core/result/outage.ts';
 import type { CheckedMeasure, ScenarioResult, WorkloadResult } from '../../core/result/result.ts';
 import { distributions, seedsWithoutValue } from '../../core/scenario/over-seeds.ts';
@@ -207,15 +207,17 @@ type Column = readonly [title: string, textOf: (row: MatrixRow) => Text];
 
 /** The columns after those of the variables. */
 export function columnsOf({ measures, showsTime, rows }: MatrixTable): Column[] {
-  return compact<Column>([
-    ...measures.map((name): Column => [name, ({ ranges }) => describeRange(ranges.get(name))]),
-    showsTime && ['virtual time', describeTimes],
-    rows.some(({ longestWait }) => longestWait) && ['longest wait', describeLongestWait],
-    rows.some(({ aborted }) => aborted.length > 0) && [
-      'ended with an error',
-      ({ aborted }) => aborted.join(', ') || '-',
-    ],
-  ]);
+  const columns = measures.map(
+    (name): Column => [name, ({ ranges }) => describeRange(ranges.get(name))],
+  );
+
+  if (showsTime) columns.push(['virtual time', describeTimes]);
+  if (rows.some(({ longestWait }) => longestWait))
+    columns.push(['longest wait', describeLongestWait]);
+  if (rows.some(({ aborted }) => aborted.length > 0))
+    columns.push(['ended with an error', ({ aborted }) => aborted.join(', ') || '-']);
+
+  return columns;
 }
 
 function describeRange(range: CellMeasureRange | undefined): Text {

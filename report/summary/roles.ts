@@ -12,6 +12,7 @@ const INDENT = '   ';
 const USUAL_COLUMNS = 80;
 /** A longer list of hosts is cut short. */
 const MAX_NAMES = 6;
+const MIN_HOSTS_IN_RANGE = 4;
 
 /** What the built-in clusters change. A test compares it with their files. */
 const TUNING =
@@ -62,7 +63,9 @@ export function formatHosts(names: readonly string[], maxNames = MAX_NAMES): str
     if (last && successorOf(last.at(-1)!) === name) last.push(name);
     else runs.push([name]);
   }
-  const parts = runs.flatMap((run) => (run.length > 3 ? [run] : run.map((name) => [name])));
+  const parts = runs.flatMap((run) =>
+    run.length >= MIN_HOSTS_IN_RANGE ? [run] : run.map((name) => [name]),
+  );
   const shown = parts
     .slice(0, maxNames)
     .map((run) => (run.length > 1 ? `${run[0]} to ${run.at(-1)}` : run[0]));

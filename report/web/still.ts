@@ -152,8 +152,9 @@ async function prettyText(
 function listed(reports: readonly ScenarioReport[]): string[] {
   const rows = reports.slice(0, MAX_LISTED).map((report) => {
     const { passed, skipped, name, file, line } = report;
+    const mark = passed ? '✓' : '✗';
     return [
-      skipped === undefined ? (passed ? '✓' : '✗') : 'skipped',
+      skipped === undefined ? mark : 'skipped',
       name,
       describeSeed(report),
       `${file}:${line}`,

@@ -113,9 +113,8 @@ function gistOfOutput(output: string, isRunning: boolean): string | undefined {
   const [first = '', ...rest] = output.trimEnd().split('\n');
   const error = !isRunning && errorInOutput(rest.join('\n'), 0);
   if (error) return `${first}\n${error.message}`;
-  return (isRunning || first.startsWith('exit ')) && rest.length > 0
-    ? `${first}\n… ${rest.at(-1)}`
-    : undefined;
+  const isCommandOutput = isRunning || first.startsWith('exit ');
+  return isCommandOutput && rest.length > 0 ? `${first}\n… ${rest.at(-1)}` : undefined;
 }
 
 function diffFact(expected: string, actual: string): ReportFact {

@@ -74,11 +74,15 @@ export class DataReader {
   private visitCollection(field: string, collection: object): void {
     this.visited.add(collection);
     if (Array.isArray(collection)) for (const item of collection) this.visit(field, item);
-    else if (!(collection instanceof Map)) this.visitRecord(field, collection as Fields);
-    else
-      for (const [name, item] of collection)
-        if (typeof item === 'string') this.visitFile(String(name), item);
-        else this.visit('', item);
+    else if (collection instanceof Map) this.visitMap(collection);
+    else this.visitRecord(field, collection as Fields);
+  }
+
+  private visitMap(map: ReadonlyMap<unknown, unknown>): void {
+    for (const [name, item] of map) {
+      if (typeof item === 'string') this.visitFile(String(name), item);
+      else this.visit('', item);
+    }
   }
 
   /**
@@ -131,8 +135,10 @@ export class DataReader {
       return [...CONTENT_FIELDS, 'source', ...STEP_TITLE_FIELDS];
     }
     if (typeof step.verb !== 'string') return [];
-    if (step.verb === 'run') this.visit('run', step.text);
-    return step.verb === 'run' ? ['text', ...STEP_TITLE_FIELDS] : STEP_TITLE_FIELDS;
+    if (step.verb !== 'run') return STEP_TITLE_FIELDS;
+
+    this.visit('run', step.text);
+    return ['text', ...STEP_TITLE_FIELDS];
   }
 
   /** Reads the `args` of a program, or of a `configure` step as it is written or as it is loaded. */
@@ -230,7 +236,10 @@ export class DataReader {
     if (value instanceof MappedText) return true;
     const fields = this.fieldsByText.get(value) ?? new Set();
     this.fieldsByText.set(value, fields);
-    return !fields.has(field) && Boolean(fields.add(field));
+    if (fields.has(field)) return false;
+
+    fields.add(field);
+    return true;
   }
 
   private addNames({ name, roles, file, keys }: Fields): void {

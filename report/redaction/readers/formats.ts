@@ -24,6 +24,11 @@ const LOGIN_MODULE = /(?:Module|\.[A-Z]\w*)\s+(?:required|requisite|sufficient|o
 const JAAS_LINE = /^(?:[ \t]+user_\S+="[^\n]*";?|user_\S+="[^\n]*";)[ \t\r]*$/dgm;
 /** Detects YAML or JSON: the first line after any comments starts with a key or a bracket. */
 const YAML_START = /^(?:\s*(?:#.*|---)\n)*\s*(?:[{[]|(?:- +)*["']?[\w./-]+["']?:(?:\s|$))/;
+const SCRIPT_NAME = /(\.sh|^java\.env|\.bashrc|profile)$/;
+const SHELL_SHEBANG = /^#!.*\b(ba|da)?sh\b/;
+const SPACE_OR_OPENING_SYNTAX = /\s|^[<{["']/;
+const JAAS_COMMENT_BODY = /[^/*].*/dgs;
+const PROPERTY_COMMENT = /^[ \t]*[#!](.*)/dgm;
 const PROPERTY_ESCAPE = /(\\\r?\n\s*)|\\(?:u.{4}|.)/y;
 /**
  * A possible command: a line with its backslash continuations, without a leading `#`. A Chinese comma or full stop also
@@ -47,7 +52,7 @@ export function readersFor(programs: ProgramCommands, depth = 0): FormatReaders 
 }
 
 export function isScript(name: string, text: string): boolean {
-  return /(\.sh|^java\.env|\.bashrc|profile)$/.test(name) || /^#!.*\b(ba|da)?sh\b/.test(text);
+  return SCRIPT_NAME.test(name) || SHELL_SHEBANG.test(text);
 }
 
 function inFile(name: string, file: MappedText, read: FormatReaders): SecretCandidate[] {
@@ -77,13 +82,13 @@ function inProperties(file: MappedText, read: FormatReaders): SecretCandidate[] 
       ...read.text(isAssignment ? decoded : file.slice(keyStart, end)),
     ];
   });
-  const comments = file.matches(/^[ \t]*[#!](.*)/dgm);
+  const comments = file.matches(PROPERTY_COMMENT);
   return [...values, ...comments.flatMap((comment) => read.text(comment))];
 }
 
 function inComments(jaas: MappedText, read: FormatReaders): SecretCandidate[] {
   const comments = jaasComments(jaas.text).flatMap(({ start, end }) =>
-    jaas.slice(start, end).matches(/[^/*].*/dgs),
+    jaas.slice(start, end).matches(JAAS_COMMENT_BODY),
   );
   return comments.flatMap((comment) => [...inJaas(comment), ...read.text(comment)]);
 }
@@ -97,7 +102,7 @@ function inText(text: MappedText, read: FormatReaders): SecretCandidate[] {
   const entries = module < 0 ? text.matches(JAAS_LINE) : [text.slice(module)];
   return [
     ...entries.flatMap((entry) => [...inJaas(entry), ...inComments(entry, read)]),
-    ...inPlainText(text, { isOneValue: !/\s|^[<{["']/.test(text.text) }),
+    ...inPlainText(text, { isOneValue: !SPACE_OR_OPENING_SYNTAX.test(text.text) }),
     ...text.matches(COMMAND_LINE).flatMap((line) => read.shell(line)),
   ];
 }

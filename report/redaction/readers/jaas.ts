@@ -31,7 +31,9 @@ export function jaasOptions(text: string): JaasOption[] {
     if (FLAG.test(text.slice(second.start, second.end))) module = first.text ?? '';
     const hasSign = second.kind === 'sign' && second.text === '=';
     const isQuoted = /["']/.test(text[second.start]!) && !FLAG.test(first.text ?? '');
-    const value = hasSign ? third : isQuoted ? second : undefined;
+    if (!hasSign && !isQuoted) continue;
+
+    const value = hasSign ? third : second;
     if (value?.kind !== 'word') continue;
 
     const option = { module, name: first.text ?? '', ...valueAt(value, text) };

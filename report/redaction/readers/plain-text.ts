@@ -28,6 +28,10 @@ const COLLECTION = /^([|>][+\d-]*\s*(#|$)|[[{](\s|$|.*: )|\[[^\]]*\]\s*($|[,}#])
 /** In a property, punctuation belongs to the value, except at its end. */
 const PROPERTY_VALUE = /^(?:(?!\\+n)[^\s"'<`])*[^\s"'<`\]},;\\]/;
 const OTHER_VALUE = /^["']?[^\s"'&;,<)\]}`\\]+/;
+const DOTTED_NAME = /^\w[\w-]*\./;
+const END_AFTER_QUOTED_VALUE = /^\s*($|[,}\]#;])/;
+const END_OF_FLOW_VALUE = /,\s|\s*\}+(\s|,|$)|\s#/;
+const COMMENT_START = /\s#/;
 const WORD_IN_SENTENCE = /^\S*[^\s.,;)}\]`"']/;
 /**
  * Signs that a line goes on after its first setting. A dotted property's value may contain spaces; any other value
@@ -90,9 +94,9 @@ function inAssignment(name: string, before: string, rest: MappedText): SecretCan
   if (quoted) return inSetting(name, quoted);
   // Leave `$(…)` and `${…}` to the shell reader.
   if (SHELL_EXPANSION.test(rest.text)) return [];
-  const isProperty = /^\w[\w-]*\./.test(name);
-  const isAlone =
-    before === '' && !(isProperty ? MORE_THAN_PROPERTY : MORE_THAN_WORD).test(rest.text);
+  const isProperty = DOTTED_NAME.test(name);
+  const continuation = isProperty ? MORE_THAN_PROPERTY : MORE_THAN_WORD;
+  const isAlone = before === '' && !continuation.test(rest.text);
   const value = isAlone ? rest : leading(rest, isProperty ? PROPERTY_VALUE : OTHER_VALUE);
   const isVariable = !isProperty && /^\$\w+$/.test(value.text);
   return isVariable && evidenceFromName(name) === 'named'
@@ -107,9 +111,10 @@ function inProse(name: string, rest: MappedText): SecretCandidate[] {
 /** The value after `key:`. If it is not valid YAML, the rest of the line may belong to it. */
 function keyedValues(before: string, rest: MappedText): MappedText[] {
   const quoted = quotedValue(rest);
-  if (quoted && /^\s*($|[,}\]#;])/.test(rest.text.replace(QUOTED, ''))) return [quoted];
+  if (quoted && END_AFTER_QUOTED_VALUE.test(rest.text.replace(QUOTED, ''))) return [quoted];
   if (COLLECTION.test(rest.text) || rest.text.startsWith('# ')) return [];
-  const end = /[{,]/.test(before) ? /,\s|\s*\}+(\s|,|$)|\s#/ : /\s#/;
+  const isInFlowMap = /[{,]/.test(before);
+  const end = isInFlowMap ? END_OF_FLOW_VALUE : COMMENT_START;
   const value = rest.slice(0, end.exec(rest.text)?.index);
   // Also report the value without a leading quote or YAML indicator, since an error message may quote it that way.
   return [value, ...value.matches(AFTER_QUOTE_OR_INDICATOR)];
@@ -119,10 +124,9 @@ function quotedValue(rest: MappedText): MappedText | undefined {
   const [written] = QUOTED.exec(rest.text) ?? [];
   if (written === undefined) return undefined;
   const inside = rest.slice(1, written.length - 1);
-  const value = written.startsWith('"')
-    ? inside.text.replace(/\\(["\\/])/g, '$1')
-    : inside.text.replaceAll("''", "'");
-  return inside.decodedAs(value, written.startsWith('"') ? /\\["\\/]/y : /''/y);
+  if (written.startsWith('"'))
+    return inside.decodedAs(inside.text.replace(/\\(["\\/])/g, '$1'), /\\["\\/]/y);
+  return inside.decodedAs(inside.text.replaceAll("''", "'"), /''/y);
 }
 
 function leading(text: MappedText, pattern: RegExp): MappedText {

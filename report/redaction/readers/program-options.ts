@@ -86,9 +86,8 @@ function valuesOf(
   return words.slice(start, end < 0 ? undefined : end).flatMap((word, at, own) => {
     const [flag] = option.exec(word.text) ?? [];
     if (flag === undefined) return [];
-    return flag === word.text && !flag.endsWith('=')
-      ? (own[at + 1] ?? [])
-      : word.slice(flag.length);
+    const takesNextWord = flag === word.text && !flag.endsWith('=');
+    return takesNextWord ? (own[at + 1] ?? []) : word.slice(flag.length);
   });
 }
 
@@ -116,9 +115,14 @@ function afterName(word: MappedText, previous = '', beforePrevious = ''): Secret
  * a token in place of the user. The whole login is always an `opaque` candidate too.
  */
 function inCurlLogin(login: MappedText): SecretCandidate[] {
-  const { password } = splitLogin(login);
-  const hidden = password?.text ? password : looksRandom(login.text) ? login : undefined;
+  const hidden = secretOfLogin(login);
   return [...asSecret(login, 'opaque'), ...(hidden ? asSecret(hidden, 'named') : [])];
+}
+
+function secretOfLogin(login: MappedText): MappedText | undefined {
+  const { password } = splitLogin(login);
+  if (password?.text) return password;
+  return looksRandom(login.text) ? login : undefined;
 }
 
 export function splitLogin(login: MappedText): { user: string; password: MappedText | undefined } {

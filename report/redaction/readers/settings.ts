@@ -106,10 +106,12 @@ export function inSetting(name: string, value: MappedText): SecretCandidate[] {
   if (text.startsWith('digest:')) return [];
   if (/authorization$/i.test(name))
     return value.matches(HTTP_SCHEME).flatMap((credential) => asSecret(credential, 'named'));
+
   const evidence = isUnusualSuperDigest(name, text) ? 'named' : evidenceFromName(name);
-  if (evidence === 'suspect' && !name.includes('.') && ANY_TOKEN.test(name) && !looksRandom(text))
-    return [];
+  const needsRandomValue = evidence === 'suspect' && !name.includes('.') && ANY_TOKEN.test(name);
+  if (needsRandomValue && !looksRandom(text)) return [];
   if (evidence !== undefined) return asSecret(value, evidence);
+
   if (INNER_TOKEN.test(name) && mayBeToken(name, text)) return ifRandom(value);
   if (USER_VARIABLE.test(name)) return inPossibleLogin(value);
   return AUTH_VARIABLE.test(name) ? inAuthValue(value) : [];

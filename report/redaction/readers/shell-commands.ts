@@ -31,6 +31,10 @@ export interface ParsedCommand {
 /** What a backslash escapes, by the open quote ('' outside quotes). Inside single quotes, it escapes nothing. */
 const ESCAPED: Readonly<Record<string, RegExp>> = { '': /\\./gs, '"': /\\[$`"\\\n]/g };
 const ESCAPED_IN_HEREDOC = /\\[$`\\\n]/g;
+const REDIRECTION = /^[\d&]*[<>]/;
+const UNESCAPED_VARIABLE = /(?<!\\)\$\w+/dg;
+const RAW_BYTE = /\p{Cs}/gu;
+const FINAL_RAW_BYTE = /\p{Cs}$/u;
 const SEPARATOR = /^[;&|()\n]$/;
 
 export function splitScript(script: MappedText): {
@@ -62,7 +66,7 @@ export function splitScript(script: MappedText): {
       if (previous === '<<' || previous === '<<-')
         heredocs.push({ command, isLiteral: word.value.text !== token.raw });
       else if (previous === '<<<') command.inputs.push(word);
-      else if (/^[\d&]*[<>]/.test(previous)) command.files.push(word);
+      else if (REDIRECTION.test(previous)) command.files.push(word);
       else command.words.push(word);
     } else if (endsCommand(token.raw, previous, command))
       commands.push(createCommand(token.raw === '|' ? command : undefined));
@@ -110,7 +114,8 @@ function readWord(written: MappedText, parts: readonly ShellWordPart[]): Decoded
       edits.push({ start: offset, end: offset + raw.length, text: '' });
       quote = quote === '' ? raw : '';
     } else if (kind === 'text') {
-      for (const edit of quote === "$'" ? ansiEscapes(raw) : backslashes(raw, ESCAPED[quote]))
+      const partEdits = quote === "$'" ? ansiEscapes(raw) : backslashes(raw, ESCAPED[quote]);
+      for (const edit of partEdits)
         edits.push({ ...edit, start: offset + edit.start, end: offset + edit.end });
     }
     offset += raw.length;
@@ -122,7 +127,7 @@ function readWord(written: MappedText, parts: readonly ShellWordPart[]): Decoded
 function readHeredoc(body: MappedText, isLiteral: boolean): DecodedWord {
   if (isLiteral) return { written: body, value: body, parts: [] };
   const parts = body
-    .matches(/(?<!\\)\$\w+/dg)
+    .matches(UNESCAPED_VARIABLE)
     .map((written) => ({ kind: 'variable' as const, written }));
   return { written: body, value: body.edited(backslashes(body.text, ESCAPED_IN_HEREDOC)), parts };
 }
@@ -140,7 +145,7 @@ function ansiEscapes(text: string): TextEdit[] {
   for (let start = text.indexOf('\\'); start >= 0; start = text.indexOf('\\', edits.at(-1)!.end)) {
     const decoded = readEscape(text, start + 1, 'quote');
     const previous = edits.at(-1);
-    const continuesCharacter = previous?.end === start && /\p{Cs}$/u.test(previous.text);
+    const continuesCharacter = previous?.end === start && FINAL_RAW_BYTE.test(previous.text);
     if (continuesCharacter)
       edits[edits.length - 1] = {
         ...previous,
@@ -151,5 +156,5 @@ function ansiEscapes(text: string): TextEdit[] {
   }
 
   // A terminal shows a byte that is not UTF-8 as U+FFFD.
-  return edits.map((edit) => ({ ...edit, text: edit.text.replace(/\p{Cs}/gu, '\ufffd') }));
+  return edits.map((edit) => ({ ...edit, text: edit.text.replace(RAW_BYTE, '\ufffd') }));
 }

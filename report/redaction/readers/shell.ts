@@ -30,6 +30,12 @@ const ASKS_FOR_PASSWORD = /^(.*bin\/)?(kinit|kpasswd|passwd)$|^--password-stdin$
 const PRINTS = /^(.*bin\/)?(echo|printf)$/;
 /** sed's `s/pattern/replacement/flags`, with any delimiter. Captures the delimiter, the pattern and the replacement. */
 const SUBSTITUTION = /^s([^\w\s\\])(.*?)(?<!\\)\1(.*)\1[gIi\d]*$/ds;
+const COMMAND_SUBSTITUTION = /^(?:`|\$\()(.*?)[`)]?$/dgs;
+const NEXT_FORM_FIELD = /&\w+=/;
+const EMPTY_ASSIGNMENT = /^\w+=$/;
+const ECHO_OPTIONS = /^-[neE]+$/;
+const PRINTF_FORMAT = /^(%s|:)+$/;
+const JAAS_FILE = /jaas[^\s]*$/i;
 const JAAS_LOGINS = /\buser_[\w.-]+\s*=\s*"(?:[^"\\]|\\.)*"/dg;
 /** A regular expression for any value, such as `.*` or `[^"]*`. */
 const WILDCARD = /^\W*(\.[*+]|\[\^)/;
@@ -124,7 +130,7 @@ function inWord(word: DecodedWord, usage: Usage, read: FormatReaders): SecretCan
 
   // The fields of a form, and the lines of `printf`, share a word.
   const isList =
-    (usage.isCurl && /&\w+=/.test(value.text)) ||
+    (usage.isCurl && NEXT_FORM_FIELD.test(value.text)) ||
     (usage.printed.has(word) && value.text.includes('\\n'));
   const assigned = isList ? [] : inAssignment(value);
   const isWhole = assigned.some(({ evidence }) => evidence === 'named');
@@ -160,7 +166,7 @@ function inAssignment(word: MappedText): SecretCandidate[] {
 }
 
 function inArray(words: readonly DecodedWord[]): SecretCandidate[] {
-  const start = words.findIndex(({ written }) => /^\w+=$/.test(written.text));
+  const start = words.findIndex(({ written }) => EMPTY_ASSIGNMENT.test(written.text));
   const name = words[start]?.written.text.slice(0, -1) ?? '';
   // `NAME=(a b)` and `NAME= command` yield the same words, so the items are only `suspect`.
   const items = words.slice(start + 1).flatMap(({ value }) => inSetting(name, value));
@@ -169,7 +175,7 @@ function inArray(words: readonly DecodedWord[]): SecretCandidate[] {
 
 function inExpansion({ kind, written }: LocatedPart, read: FormatReaders): SecretCandidate[] {
   if (kind === 'command')
-    return written.matches(/^(?:`|\$\()(.*?)[`)]?$/dgs).flatMap((script) => read.shell(script));
+    return written.matches(COMMAND_SUBSTITUTION).flatMap((script) => read.shell(script));
   if (kind !== 'braces') return [];
   const fallback = defaultOf(written);
   if (!fallback) return read.text(written.slice(2));
@@ -200,7 +206,7 @@ function inEditedText(side: MappedText, read: FormatReaders): SecretCandidate[] 
 
 /** A command that names a JAAS file may quote a part of it. */
 function inJaasEdit({ words, files, piped }: ParsedCommand): SecretCandidate[] {
-  if (![...words, ...files].some(({ value }) => /jaas[^\s]*$/i.test(value.text))) return [];
+  if (![...words, ...files].some(({ value }) => JAAS_FILE.test(value.text))) return [];
   const texts = [...words, ...(piped?.words ?? [])].map(({ value }) => value);
   const logins = texts.flatMap((text) => text.matches(JAAS_LOGINS).flatMap(inJaas));
   return logins.filter(({ value }) => !WILDCARD.test(value.text));
@@ -215,7 +221,7 @@ function printingWords({ words }: ParsedCommand): DecodedWord[] {
 /** What `echo` prints, or each operand of `printf`. */
 function printedBy(command: ParsedCommand): MappedText[] {
   const [program, ...rest] = printingWords(command);
-  const firstOperand = rest.findIndex(({ value }) => !/^-[neE]+$/.test(value.text));
+  const firstOperand = rest.findIndex(({ value }) => !ECHO_OPTIONS.test(value.text));
   if (!program || firstOperand < 0) return [];
   const operands = rest.slice(firstOperand);
   if (program.value.text.endsWith('printf'))
@@ -236,7 +242,7 @@ function inInput(command: ParsedCommand, input: MappedText): SecretCandidate[] {
     (words[0] === 'sudo' && words[1] === '-S');
   const setsLogins = runs(command, /^chpasswd$/);
   if (!asks && !setsLogins) return [];
-  const lines = input.lines().filter(({ text }) => !/^(%s|:)+$/.test(text));
+  const lines = input.lines().filter(({ text }) => !PRINTF_FORMAT.test(text));
   const passwords = lines.map((line) => (setsLogins ? splitLogin(line).password : line));
   return passwords.flatMap((password) => (password ? asSecret(password, 'typed') : []));
 }
