@@ -24,15 +24,15 @@ const MIN_ROOM = 24;
 const MAX_DEFAULT_KEYS = 6;
 
 export function formatExplanation(explanation: Explanation, options: ExplanationOptions): string[] {
-  const page = new TextBuilder(options);
-  page.title(explanation.name, `${explanation.file}:${explanation.line}`);
-  for (const line of explanation.note?.trimEnd().split('\n') ?? []) page.text(line);
-  page.plain('');
-  page.rows(factsOf(explanation).map(([name, value]) => [options.style.dim(name), value]));
-  drawHosts(explanation.hosts, page, { isShort: true });
-  page.stages(explanation.stages);
-  page.section('TIMELINE');
-  page.steps(explanation.timeline);
+  const builder = new TextBuilder(options);
+  builder.addTitle(explanation.name, `${explanation.file}:${explanation.line}`);
+  for (const line of explanation.note?.trimEnd().split('\n') ?? []) builder.addWrapped(line);
+  builder.addLine('');
+  builder.addRows(factsOf(explanation).map(([name, value]) => [options.style.dim(name), value]));
+  drawHosts(explanation.hosts, builder, { isShort: true });
+  builder.addStages(explanation.stages);
+  builder.startSection('TIMELINE');
+  builder.addSteps(explanation.timeline);
 
   const { workloads, selectors, faults, checks, invariants } = explanation;
   const tables = {
@@ -47,16 +47,16 @@ export function formatExplanation(explanation: Explanation, options: Explanation
       on ? summary : `disabled: ${because}`,
     ]),
   };
-  for (const [heading, rows] of Object.entries(tables)) page.table(heading, rows);
-  return page.lines;
+  for (const [heading, rows] of Object.entries(tables)) builder.addTable(heading, rows);
+  return builder.lines;
 }
 
 /** Formats only the hosts, for `--host`. */
 export function formatHostsOnly(explanation: Explanation, options: ExplanationOptions): string[] {
-  const page = new TextBuilder(options);
-  page.title(explanation.name, explanation.file);
-  drawHosts(explanation.hosts, page, { isShort: false });
-  return page.lines;
+  const builder = new TextBuilder(options);
+  builder.addTitle(explanation.name, explanation.file);
+  drawHosts(explanation.hosts, builder, { isShort: false });
+  return builder.lines;
 }
 
 type Fact = [name: string, value: string | undefined];
@@ -86,7 +86,7 @@ function factsOf(explanation: Explanation): [string, string][] {
 
 function drawHosts(
   hosts: readonly ExplainedHost[],
-  page: TextBuilder,
+  builder: TextBuilder,
   { isShort }: { isShort: boolean },
 ): void {
   const rows = hosts.flatMap(({ name, address, roles }) => {
@@ -97,12 +97,12 @@ function drawHosts(
       `${role}: ${why}`,
     ]);
   });
-  page.table('HOSTS', rows);
+  builder.addTable('HOSTS', rows);
 
   const copies = hosts.flatMap(({ name, files }) => files.map((file) => ({ name, file })));
-  for (const same of groupBy(copies, ({ file }) => JSON.stringify(file))) {
-    const names = same.map(({ name }) => name);
-    page.file(same[0]!.file, names, isShort);
+  for (const equalCopies of groupBy(copies, ({ file }) => JSON.stringify(file))) {
+    const names = equalCopies.map(({ name }) => name);
+    builder.addFile(equalCopies[0]!.file, names, isShort);
   }
 }
 
@@ -119,18 +119,18 @@ class TextBuilder {
   }
 
   /** Prints a name and its location, on two lines if they do not fit on one. */
-  title(name: string, place: string): void {
+  addTitle(name: string, place: string): void {
     const { bold, dim } = this.style;
     const isLong = MARGIN + displayWidth(name) + 3 + displayWidth(place) > this.columns;
-    this.plain(isLong ? bold(name) : `${bold(name)}   ${dim(place)}`);
-    if (isLong) this.plain(dim(place));
+    this.addLine(isLong ? bold(name) : `${bold(name)}   ${dim(place)}`);
+    if (isLong) this.addLine(dim(place));
   }
 
-  section(name: string): void {
+  startSection(name: string): void {
     this.heading = name;
   }
 
-  plain(line: string): void {
+  addLine(line: string): void {
     if (this.heading !== undefined) {
       if (this.lines.at(-1) !== '') this.lines.push('');
       this.lines.push(` ${this.style.bold(this.style.cyan(this.heading))}`);
@@ -140,97 +140,102 @@ class TextBuilder {
   }
 
   /** Prints wrapped text. Lines after the first are indented by `indent`. */
-  text(text: string, indent = 0): void {
+  addWrapped(text: string, indent = 0): void {
     const room = Math.max(this.columns - MARGIN - indent, 20);
     const [first = '', ...more] = wrapWords(text, room);
-    this.plain(first);
-    for (const line of more) this.plain(' '.repeat(indent) + line);
+    this.addLine(first);
+    for (const line of more) this.addLine(' '.repeat(indent) + line);
   }
 
-  table(heading: string, rows: readonly (readonly string[])[]): void {
-    this.section(heading);
-    this.rows(rows);
+  addTable(heading: string, rows: readonly (readonly string[])[]): void {
+    this.startSection(heading);
+    this.addRows(rows);
     this.heading = undefined;
   }
 
-  rows(rows: readonly (readonly string[])[]): void {
+  addRows(rows: readonly (readonly string[])[]): void {
     const widths = (rows[0] ?? []).map((_, at) =>
       Math.max(...rows.map((row) => displayWidth(row[at] ?? ''))),
     );
-    const last = widths.length - 1;
-    const before = widths.slice(0, last).reduce((sum, width) => sum + width + 2, 0);
+    const lastColumn = widths.length - 1;
+    const lastColumnOffset = widths.slice(0, lastColumn).reduce((sum, width) => sum + width + 2, 0);
     // If the other columns leave too little room, start the last column on a new line.
-    const isWide = this.columns - MARGIN - before < MIN_ROOM;
+    const needsOwnLine = this.columns - MARGIN - lastColumnOffset < MIN_ROOM;
 
     for (const row of rows) {
-      const cells = row.slice(0, last).map((cell, at) => padEnd(cell, widths[at] ?? 0));
-      const text = row[last] ?? '';
-      if (isWide) {
-        this.plain(cells.join('  '));
-        this.text(`  ${text}`, 2);
+      const cells = row.slice(0, lastColumn).map((cell, at) => padEnd(cell, widths[at] ?? 0));
+      const text = row[lastColumn] ?? '';
+      if (needsOwnLine) {
+        this.addLine(cells.join('  '));
+        this.addWrapped(`  ${text}`, 2);
         continue;
       }
-      const [first = '', ...more] = wrapWords(text, this.columns - MARGIN - before);
-      this.plain([...cells, first].join('  '));
-      for (const line of more) this.plain(' '.repeat(before) + line);
+      const [first = '', ...more] = wrapWords(text, this.columns - MARGIN - lastColumnOffset);
+      this.addLine([...cells, first].join('  '));
+      for (const line of more) this.addLine(' '.repeat(lastColumnOffset) + line);
     }
   }
 
-  stages(stages: readonly ExplainedStage[]): void {
-    this.section('STAGES');
+  addStages(stages: readonly ExplainedStage[]): void {
+    this.startSection('STAGES');
     for (const { name, from, by, steps } of stages) {
-      const way = from === undefined ? by : `from ${from}, by ${by}`;
-      const none = steps.length === 0 && from !== undefined ? ', without a step' : '';
-      this.plain(`${this.style.bold(name)}: ${this.style.dim(way + none)}`);
-      this.steps(steps);
+      const derivation = from === undefined ? by : `from ${from}, by ${by}`;
+      const emptyRemark = steps.length === 0 && from !== undefined ? ', without a step' : '';
+      this.addLine(`${this.style.bold(name)}: ${this.style.dim(derivation + emptyRemark)}`);
+      this.addSteps(steps);
     }
   }
 
-  steps(steps: readonly ExplainedStep[], indent = 0, width = widthOfPaths(steps)): void {
+  addSteps(steps: readonly ExplainedStep[], indent = 0, width = widthOfPaths(steps)): void {
     const room = Math.max(this.columns - MARGIN - width - indent - 4, MIN_ROOM);
 
     for (const { path, heading, yaml, steps: innerSteps } of steps) {
       if (heading === undefined) {
-        this.stepLines(path, asListItem(yaml), indent, width);
+        this.addStepLines(path, asListItem(yaml), indent, width);
       } else {
         const comment = asComment(wrapWords(heading, room)).map((line) => this.style.dim(line));
-        this.stepLines(path, comment, indent, width);
-        this.stepLines('', asListItem(yaml), indent, width);
+        this.addStepLines(path, comment, indent, width);
+        this.addStepLines('', asListItem(yaml), indent, width);
       }
 
-      this.steps(innerSteps, yaml.length === 0 ? indent : indent + 4, width);
+      this.addSteps(innerSteps, yaml.length === 0 ? indent : indent + 4, width);
     }
   }
 
   /** Writes `path` into the margin of the first line. */
-  private stepLines(path: string, lines: readonly string[], indent: number, width: number): void {
+  private addStepLines(
+    path: string,
+    lines: readonly string[],
+    indent: number,
+    width: number,
+  ): void {
     for (const [index, line] of lines.entries()) {
       const margin = this.style.dim(padEnd(index === 0 ? path : '', width));
-      this.plain(`${margin}  ${' '.repeat(indent)}${line}`.trimEnd());
+      this.addLine(`${margin}  ${' '.repeat(indent)}${line}`.trimEnd());
     }
   }
 
   /** With `isShort`, a long list of keys at their defaults is replaced by a count. */
-  file(file: ExplainedFile, hosts: readonly string[], isShort: boolean): void {
-    this.section(`${file.name} of ${hosts.join(', ')}`);
-    this.plain(this.style.dim(file.path));
+  addFile(file: ExplainedFile, hosts: readonly string[], isShort: boolean): void {
+    this.startSection(`${file.name} of ${hosts.join(', ')}`);
+    this.addLine(this.style.dim(file.path));
 
     if (file.text !== undefined) {
-      this.plain(this.style.dim(file.origin ?? ''));
-      for (const line of file.text.trimEnd().split('\n')) this.plain(`  ${line}`);
+      this.addLine(this.style.dim(file.origin ?? ''));
+      for (const line of file.text.trimEnd().split('\n')) this.addLine(`  ${line}`);
     }
 
-    const unwritten = file.keys.filter(({ kind }) => kind === 'unwritten');
-    const isMany = isShort && unwritten.length > MAX_DEFAULT_KEYS;
-    const shown = isMany ? file.keys.filter(({ kind }) => kind !== 'unwritten') : file.keys;
-    this.rows(shown.map((key) => this.key(key)));
-    if (!isMany) return;
+    const defaultKeys = file.keys.filter(({ kind }) => kind === 'unwritten');
+    const omitsDefaults = isShort && defaultKeys.length > MAX_DEFAULT_KEYS;
+    const shown = omitsDefaults ? file.keys.filter(({ kind }) => kind !== 'unwritten') : file.keys;
+    this.addRows(shown.map((key) => this.keyRow(key)));
+    if (!omitsDefaults) return;
 
-    const omission = `and ${unwritten.length} properties at their defaults; use --host ${hosts[0]} to show them`;
-    this.plain(this.style.dim(omission));
+    const omission = `and ${defaultKeys.length} properties at their defaults; use --host ${hosts[0]} to show them`;
+    this.addLine(this.style.dim(omission));
   }
 
-  private key({ key, value, origin, kind }: ExplainedKey): string[] {
+  private keyRow({ key, value, origin, kind }: ExplainedKey): string[] {
     const source = kind === 'written' ? origin : this.style.dim(origin);
     return [`${key}=${value}`, source];
   }

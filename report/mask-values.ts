@@ -47,7 +47,9 @@ export function maskValues(text: string, problem: Problem): { text: string; at: 
   // Lines before the excerpt are emptied rather than removed, to preserve the line numbers.
   const context = lines
     .slice(0, -1)
-    .map((other, index) => (index < at.line - 1 - PRECEDING_LINES ? '' : masked(other)));
+    .map((earlierLine, index) =>
+      index < at.line - 1 - PRECEDING_LINES ? '' : masked(earlierLine),
+    );
 
   return {
     text: [...context, before + shownSpan + after].join('\n'),
@@ -62,16 +64,16 @@ function quotedStart(
   isName: boolean,
 ): string | undefined {
   if (isName) return marked;
-  const leads = [KEY.exec(marked)?.[0] ?? '', /^["']?/.exec(marked)![0]];
-  const starts = leads.flatMap((lead) => quotes.map((quote) => lead + quote));
+  const prefixes = [KEY.exec(marked)?.[0] ?? '', /^["']?/.exec(marked)![0]];
+  const starts = prefixes.flatMap((prefix) => quotes.map((quote) => prefix + quote));
   return starts.filter((start) => marked.startsWith(start)).sort((a, b) => b.length - a.length)[0];
 }
 
 /** Masks the text before the marked span, and shortens it, since a whole file may be on one line. */
 function maskedStart(text: string): string {
-  const property = text.lastIndexOf('<property');
-  if (property > 0 && text.slice(0, property).trim() !== '')
-    return MASK + masked(text.slice(property));
+  const propertyStart = text.lastIndexOf('<property');
+  if (propertyStart > 0 && text.slice(0, propertyStart).trim() !== '')
+    return MASK + masked(text.slice(propertyStart));
   const lastKey = LAST_KEY.exec(text.slice(-LAST_KEY_SEARCH_CHARS))?.[0];
   return lastKey === undefined ? masked(text) : MASK + lastKey;
 }
@@ -88,7 +90,9 @@ function maskedEnd(text: string): string {
 
 function masked(text: string): string {
   if (/^\s*</.test(text))
-    return text.replace(XML_TOKEN, (token, other) => (other ? MASK : token)).replace(/…+/g, MASK);
+    return text
+      .replace(XML_TOKEN, (token, privateText) => (privateText ? MASK : token))
+      .replace(/…+/g, MASK);
   const key = KEY.exec(text)?.[0] ?? /^\s*(- )?/.exec(text)![0];
   return key === text ? key : key + MASK;
 }

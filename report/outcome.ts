@@ -239,18 +239,18 @@ function differingParts({ expected, actual, nearest, matched, comparable }: Fail
   if (!comparable || !expected?.includes('\n') || !actual?.includes('\n'))
     return { expected, actual: matched ?? nearest ?? actual };
   const lines = lineDiff(expected, actual);
-  const only = (wanted: 'expected' | 'actual') =>
+  const textOnlyIn = (wanted: 'expected' | 'actual') =>
     lines
       .filter(({ side }) => side === wanted)
       .map(({ text }) => text)
       .join('\n');
-  return { expected: only('expected'), actual: only('actual') };
+  return { expected: textOnlyIn('expected'), actual: textOnlyIn('actual') };
 }
 
 function onOneLine(text: string): string {
   const characters = [...text.trim().split('\n').map(sanitizeLine).join(' | ')];
-  const cut = characters.length > MAX_VALUE_LENGTH ? '…' : '';
-  return characters.slice(0, MAX_VALUE_LENGTH).join('') + cut || '(nothing)';
+  const ellipsis = characters.length > MAX_VALUE_LENGTH ? '…' : '';
+  return characters.slice(0, MAX_VALUE_LENGTH).join('') + ellipsis || '(nothing)';
 }
 
 const MAX_VALUE_LENGTH = 200;

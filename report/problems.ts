@@ -46,9 +46,9 @@ function groupErrors(errors: readonly Problem[]): Problem[][] {
     sorted.filter(({ code }) => code.startsWith('import/')),
     ({ code, messages }) => `${code} ${english(messages?.message?.facts.why ?? '')}`,
   );
-  const many = kinds.filter(({ length }) => length >= MIN_GROUP_SIZE);
-  const counted = new Set(many.flat());
-  return [...sorted.filter((error) => !counted.has(error)).map((error) => [error]), ...many];
+  const largeGroups = kinds.filter(({ length }) => length >= MIN_GROUP_SIZE);
+  const counted = new Set(largeGroups.flat());
+  return [...sorted.filter((error) => !counted.has(error)).map((error) => [error]), ...largeGroups];
 }
 
 function countByFile(problems: readonly Problem[]): string {
@@ -61,16 +61,16 @@ function countByFile(problems: readonly Problem[]): string {
 export function groupWarnings(warnings: readonly Problem[]): readonly (readonly Problem[])[] {
   const isMinor = ({ code, recoveryKey }: Problem) => MINOR.test(code) && !recoveryKey;
   const major = warnings.filter((warning) => !isMinor(warning));
-  return [...grouped(major), ...grouped(warnings.filter(isMinor))];
+  return [...groupFrequentKinds(major), ...groupFrequentKinds(warnings.filter(isMinor))];
 }
 
-function grouped(warnings: readonly Problem[]): readonly (readonly Problem[])[] {
+function groupFrequentKinds(warnings: readonly Problem[]): readonly (readonly Problem[])[] {
   return byFile(warnings).flatMap((inFile) => {
     const kinds = groupBy(inFile, ({ code, hint }) => `${code} ${hint}`);
-    const many = kinds.filter(({ length }) => length >= MIN_GROUP_SIZE);
-    const listed = new Set(many.flat());
-    const single = inFile.filter((problem) => !listed.has(problem));
-    return [...single.map((problem) => [problem]), ...many];
+    const largeGroups = kinds.filter(({ length }) => length >= MIN_GROUP_SIZE);
+    const listed = new Set(largeGroups.flat());
+    const ungrouped = inFile.filter((problem) => !listed.has(problem));
+    return [...ungrouped.map((problem) => [problem]), ...largeGroups];
   });
 }
 
@@ -83,7 +83,7 @@ function byFile(problems: readonly Problem[]): Problem[][] {
 
 function drawList(problems: readonly Problem[], { style, columns }: ProblemOptions): string[] {
   const [{ at, code, hint }] = problems as readonly [Problem];
-  const width = String(problems.at(-1)?.at.line).length;
+  const lineNumberWidth = String(problems.at(-1)?.at.line).length;
   const title = style.yellow(`${problems.length} warnings`);
   const shared = sharedText(problems);
   const lines = shared
@@ -91,7 +91,9 @@ function drawList(problems: readonly Problem[], { style, columns }: ProblemOptio
         `    each ${shared.text}:`,
         ...wrapList(shared.names, columns).map((line) => `      ${line}`),
       ]
-    : problems.map((problem) => `  ${String(problem.at.line).padStart(width)}  ${problem.message}`);
+    : problems.map(
+        (problem) => `  ${String(problem.at.line).padStart(lineNumberWidth)}  ${problem.message}`,
+      );
 
   return [
     `${style.bold(at.file)}  ${title}  ${style.dim(code)}`,
@@ -106,8 +108,8 @@ function sharedText(problems: readonly Problem[]) {
   const template = WARNINGS[problems[0]!.code as WarningCode]?.message ?? '';
   const [, subject = '', predicate = ''] = LEADING_NAME.exec(template) ?? [];
   const facts = problems.map(({ messages }) => messages?.message?.facts ?? {});
-  const [text, ...others] = unique(facts.map((values) => fillPlaceholders(predicate, values)));
-  if (others.length > 0 || !facts.every((values) => subject in values)) return undefined;
+  const [text, ...otherTexts] = unique(facts.map((values) => fillPlaceholders(predicate, values)));
+  if (otherTexts.length > 0 || !facts.every((values) => subject in values)) return undefined;
   const names = facts.map(
     (values, at) => `${problems[at]!.at.line} \`${english(values[subject]!)}\``,
   );

@@ -2,7 +2,7 @@
  * Formats a run as a terminal session. The start stage (`start: running`) takes one line.
  *
  * Steps arrive as a flat list, and their paths give the nesting: `2.1` is inside `2`. Short forms collapse two more
- * things to one line: a section or "part", which is a named top-level group, and the "rounds" (iterations) of a loop.
+ * things to one line: a section, which is a named top-level group, and the "rounds" (iterations) of a loop.
  */
 
 import { runsOf } from '../core/base/util/lists.ts';
@@ -34,7 +34,7 @@ const MIN_WAIT_MS = 10;
 const WORD_OR_FINAL_REMARK = /\([^()]*\)$|\S+/g;
 const MAX_HIT_PATHS = 3;
 /** The lines that are kept of a command's output, if it is cut. */
-const BRIEF_OUTPUT = 10;
+const BRIEF_OUTPUT_LINES = 10;
 
 export function transcript(
   scenario: Pick<ScenarioResult, 'start' | 'steps'> & Partial<Pick<ScenarioResult, 'failure'>>,
@@ -43,23 +43,23 @@ export function transcript(
   const steps = withInterruptedSteps(scenario).sort((a, b) => compareStepPaths(a.path, b.path));
   const setup = steps.filter((step) => step.setup);
   const needsFailedOutput = scenario.failure?.nearest === undefined;
-  const page = new TranscriptBuilder(steps, options, needsFailedOutput);
-  if (setup.some((step) => !step.passed)) page.failedStart(setup);
-  else if (setup.length > 0) page.folded(scenario, setup);
+  const builder = new TranscriptBuilder(steps, options, needsFailedOutput);
+  if (setup.some((step) => !step.passed)) builder.addFailedStart(setup);
+  else if (setup.length > 0) builder.addPassedStart(scenario, setup);
 
-  const parts = options.brief ? collapsibleSections(steps) : [];
-  page.parts(parts, steps);
-  const isFolded = (step: StepResult) => parts.some((part) => isWithin(step, part));
+  const sections = options.brief ? collapsibleSections(steps) : [];
+  builder.addCollapsedSections(sections, steps);
+  const isCollapsed = (step: StepResult) => sections.some((section) => isWithin(step, section));
 
   let rounds: StepResult[] = [];
   for (const step of steps) {
-    if (step.setup || isFolded(step) || rounds.some((round) => isWithin(step, round))) continue;
-    page.step(step);
+    if (step.setup || isCollapsed(step) || rounds.some((round) => isWithin(step, round))) continue;
+    builder.addStep(step);
     if (step.depth > 0 || !options.cutsOutput) continue;
     rounds = collapsibleRounds(step, steps);
-    page.rounds(rounds);
+    builder.addCollapsedRounds(rounds);
   }
-  return page.lines;
+  return builder.lines;
 }
 
 /** Returns the passed iterations of a named loop without commands. They all print the same, so can be collapsed. */
@@ -79,10 +79,10 @@ function isWithin(step: StepResult, { path }: StepResult): boolean {
 }
 
 export function collapsibleSections(steps: readonly StepResult[]): StepResult[] {
-  const parts = steps.filter(
+  const sections = steps.filter(
     (step) => step.depth === 0 && !step.setup && step.name !== undefined && isGroup(step),
   );
-  return parts.slice(0, -1).filter(({ passed, skipped }) => passed && skipped === undefined);
+  return sections.slice(0, -1).filter(({ passed, skipped }) => passed && skipped === undefined);
 }
 
 function isGroup({ verb }: StepResult): boolean {
@@ -114,19 +114,19 @@ class TranscriptBuilder {
     this.style = style;
     this.cutsOutput = cutsOutput;
 
-    const times = steps.map((step) => formatTimestamp(step.endMs).length);
-    const hosts = steps.flatMap((step) =>
+    const timeWidths = steps.map((step) => formatTimestamp(step.endMs).length);
+    const hostWidths = steps.flatMap((step) =>
       step.commands.map((command) => displayWidth(hostLabel(command))),
     );
-    this.timeWidth = Math.max(6, ...times);
-    this.hostWidth = Math.max(2, ...hosts);
+    this.timeWidth = Math.max(6, ...timeWidths);
+    this.hostWidth = Math.max(2, ...hostWidths);
 
     const gutter = this.timeWidth + this.hostWidth + 7;
     const room = (columns ?? Number.POSITIVE_INFINITY) - gutter;
     this.room = room < MIN_ROOM ? Number.POSITIVE_INFINITY : room;
   }
 
-  folded(
+  addPassedStart(
     { start, uptimeMs }: Pick<ScenarioResult, 'start' | 'uptimeMs'>,
     setup: readonly StepResult[],
   ): void {
@@ -137,39 +137,46 @@ class TranscriptBuilder {
   }
 
   /** Prints the setup steps of a failed start. The short form skips to the last command up to the failure. */
-  failedStart(setup: readonly StepResult[]): void {
-    const failed = setup.findIndex((step) => !step.passed && !isGroup(step));
-    const last = setup.findLastIndex(({ commands }, at) => at <= failed && commands.length > 0);
-    const from = this.cutsOutput ? Math.max(0, last) : 0;
-    if (from > 0) this.lines.push(this.style.dim(`   start: ${pluralize(from, 'earlier step')}`));
-    for (const step of setup.slice(from)) this.step(step);
+  addFailedStart(setup: readonly StepResult[]): void {
+    const failedIndex = setup.findIndex((step) => !step.passed && !isGroup(step));
+    const lastCommandIndex = setup.findLastIndex(
+      ({ commands }, at) => at <= failedIndex && commands.length > 0,
+    );
+    const firstShown = this.cutsOutput ? Math.max(0, lastCommandIndex) : 0;
+    if (firstShown > 0)
+      this.lines.push(this.style.dim(`   start: ${pluralize(firstShown, 'earlier step')}`));
+    for (const step of setup.slice(firstShown)) this.addStep(step);
   }
 
-  parts(parts: readonly StepResult[], steps: readonly StepResult[]): void {
-    const width = Math.max(0, ...parts.map(({ name = '' }) => displayWidth(name)));
-    for (const { path, name = '', startMs, endMs } of parts) {
+  addCollapsedSections(sections: readonly StepResult[], steps: readonly StepResult[]): void {
+    const width = Math.max(0, ...sections.map(({ name = '' }) => displayWidth(name)));
+    for (const { path, name = '', startMs, endMs } of sections) {
       const inside = steps.filter((step) => step.path.startsWith(`${path}.`) && !isGroup(step));
       const size = `${padStart(pluralize(inside.length, 'step'), 8)}  ${padStart(humanDuration(endMs - startMs), 8)}`;
       this.lines.push(`${this.mark(true)}  ${padEnd(name, width)}  ${this.style.dim(size)}`);
     }
   }
 
-  rounds(passed: readonly StepResult[]): void {
+  addCollapsedRounds(passed: readonly StepResult[]): void {
     const last = passed.at(-1);
     if (!last) return;
     const gutter = { mark: this.mark(true), time: formatTimestamp(last.endMs), host: '' };
-    this.row(
+    this.addRow(
       gutter,
       `${pluralize(passed.length, 'round')} passed, up to ${last.title}`,
       this.style.cyan,
     );
   }
 
-  step(step: StepResult): void {
+  addStep(step: StepResult): void {
     const { style } = this;
     if (step.skipped !== undefined) {
       const gutter = { mark: '-', time: formatTimestamp(step.endMs), host: '' };
-      return this.row(gutter, `${step.name ?? step.title}   (skipped: ${step.skipped})`, style.dim);
+      return this.addRow(
+        gutter,
+        `${step.name ?? step.title}   (skipped: ${step.skipped})`,
+        style.dim,
+      );
     }
 
     if (step.name !== undefined) {
@@ -177,51 +184,53 @@ class TranscriptBuilder {
       this.lines.push(`   ${style.bold(step.name)}`);
     }
     if (step.note !== undefined) {
-      for (const line of step.note.trimEnd().split('\n')) this.row(BLANK, `# ${line}`, style.dim);
+      for (const line of step.note.trimEnd().split('\n'))
+        this.addRow(BLANK, `# ${line}`, style.dim);
     }
     if (isGroup(step)) return;
 
-    if (step.commands.length === 0) this.stepWithoutCommand(step);
+    if (step.commands.length === 0) this.addStepWithoutCommand(step);
     for (const [at, command] of step.commands.entries()) {
       const isLast = at === step.commands.length - 1;
-      this.command(command, step, step.passed || !isLast);
+      this.addCommand(command, step, step.passed || !isLast);
     }
   }
 
-  private stepWithoutCommand(step: StepResult): void {
+  private addStepWithoutCommand(step: StepResult): void {
     const { style } = this;
     const colour = step.verb === 'fault' || step.verb === 'heal' ? style.yellow : style.cyan;
     const gutter = { mark: this.mark(step.passed), time: formatTimestamp(step.endMs), host: '' };
-    this.row(gutter, step.title + hitRemark(step) + formatWait(step), colour, wrapWords);
+    this.addRow(gutter, step.title + hitRemark(step) + formatWait(step), colour, wrapWords);
   }
 
-  private command(command: CommandResult, step: StepResult, passed: boolean): void {
+  private addCommand(command: CommandResult, step: StepResult, passed: boolean): void {
     const { style } = this;
     const { terminal, prompt, text, attempts, exit } = command;
     const isTyped = command.output.some(({ stream }) => stream === 'typed');
     const time = formatTimestamp(commandTimeMs(command, step));
     const gutter = { mark: this.mark(passed), time, host: hostLabel(command) };
-    const typed = { stream: 'typed', prompt, text } as const;
+    const commandLine = { stream: 'typed', prompt, text } as const;
     // Prepend the command line if the output lacks it. Skip named terminals, which can print without a new command.
-    const screen = isTyped || terminal !== undefined ? command.output : [typed, ...command.output];
+    const screen =
+      isTyped || terminal !== undefined ? command.output : [commandLine, ...command.output];
     const isCut = this.cutsOutput && (passed || step.setup || !this.needsFailedOutput);
 
     // A daemon that fails to start prints its banner first, and its error last.
     const kept = step.setup ? 'last' : 'first';
-    const parts = runsOf(screen, ({ stream }) => stream === 'typed');
-    for (const [at, run] of parts.entries()) {
+    const runs = runsOf(screen, ({ stream }) => stream === 'typed');
+    for (const [at, run] of runs.entries()) {
       const isOutput = run[0]!.stream !== 'typed';
-      this.screenParts(run, at === 0 ? gutter : BLANK, isCut && isOutput ? kept : 'all');
+      this.addScreenParts(run, at === 0 ? gutter : BLANK, isCut && isOutput ? kept : 'all');
     }
 
     const remarks: string[] = [];
     if (exit !== undefined && exit !== 0) remarks.push(`exit ${exit}`);
     if (attempts > 0) remarks.push(`${attempts + 1} attempts`);
-    if (remarks.length > 0) this.row(BLANK, `[${remarks.join(', ')}]`, style.dim);
+    if (remarks.length > 0) this.addRow(BLANK, `[${remarks.join(', ')}]`, style.dim);
   }
 
   /** Prints either commands, each with its prompt (and `> ` before each here-document line), or their output. */
-  private screenParts(
+  private addScreenParts(
     parts: readonly ScreenPart[],
     gutter: Gutter,
     kept: 'all' | 'first' | 'last',
@@ -229,29 +238,37 @@ class TranscriptBuilder {
     const { style } = this;
     const lines = parts.flatMap((part) => {
       if (part.stream === 'typed') {
-        const typed = (line: string, at: number) => (at === 0 ? part.prompt : '> ') + line;
-        return part.text.split('\n').map((line, at) => [typed(line, at), style.bold] as const);
+        const withPrompt = (line: string, at: number) => (at === 0 ? part.prompt : '> ') + line;
+        return part.text.split('\n').map((line, at) => [withPrompt(line, at), style.bold] as const);
       }
       const colour = part.stream === 'stderr' ? style.dim : undefined;
       const printed = part.text.replace(/\n$/, '').split('\n');
       return printed.map((line) => [line, colour] as const);
     });
-    const left = lines.length - BRIEF_OUTPUT;
+    const excessLines = lines.length - BRIEF_OUTPUT_LINES;
     // Omitting a single line would save nothing, since the count takes a line too.
-    if (kept !== 'all' && left > 1) {
-      const firstOmitted = kept === 'first' ? BRIEF_OUTPUT : 0;
-      lines.splice(firstOmitted, left, [`… ${pluralize(left, 'more line')}`, style.dim]);
+    if (kept !== 'all' && excessLines > 1) {
+      const firstOmitted = kept === 'first' ? BRIEF_OUTPUT_LINES : 0;
+      lines.splice(firstOmitted, excessLines, [
+        `… ${pluralize(excessLines, 'more line')}`,
+        style.dim,
+      ]);
     }
 
     for (const [at, [text, colour]] of lines.entries())
-      this.row(at === 0 ? gutter : BLANK, text, colour);
+      this.addRow(at === 0 ? gutter : BLANK, text, colour);
   }
 
   private mark(passed: boolean): string {
     return passed ? this.style.green('✓') : this.style.red('✗');
   }
 
-  private row(gutter: Gutter, text: string, colour?: (text: string) => string, split = wrap): void {
+  private addRow(
+    gutter: Gutter,
+    text: string,
+    colour?: (text: string) => string,
+    split = wrap,
+  ): void {
     const { style } = this;
     const time = style.dim(padStart(gutter.time, this.timeWidth));
     const host = style.cyan(padEnd(gutter.host, this.hostWidth));
@@ -280,9 +297,9 @@ function formatHitCall({ name, paths, place }: HitCall): string {
 /** How long a check took to become true, and how long it stayed true: ` (after 1.2 s, held for 30.0 s)`. */
 function formatWait({ verb, passed, startMs, endMs, heldAfterMs, heldForMs }: StepResult): string {
   if (verb !== 'expect' || !passed) return '';
-  const waited = heldAfterMs ?? endMs - startMs - (heldForMs ?? 0);
+  const waitedMs = heldAfterMs ?? endMs - startMs - (heldForMs ?? 0);
   const parts = [
-    ...(waited >= MIN_WAIT_MS ? [`after ${humanDuration(waited)}`] : []),
+    ...(waitedMs >= MIN_WAIT_MS ? [`after ${humanDuration(waitedMs)}`] : []),
     ...(heldForMs === undefined ? [] : [`held for ${humanDuration(heldForMs)}`]),
   ];
   return parts.length > 0 ? ` (${parts.join(', ')})` : '';

@@ -11,12 +11,12 @@ import type { ActiveFault } from '../../core/timeline/view/fault-state.ts';
 
 /** Formats cut links: `cut: m2 | m1, m3` for both directions, or with an arrow for one. */
 function cutLinks(rules: readonly LinkRule[]): Text[] {
-  const ways = rules
+  const cuts = rules
     .filter(({ cut }) => cut)
     .map(({ from, to, ports }) => ({ from: from.join(', '), to: to.join(', '), ports }));
-  const lines = ways.map(({ from, to, ports }) => {
-    const back = ways.some((other) => other.from === to && other.to === from);
-    const sides = back ? [from, to].sort().join(' | ') : `${from} -> ${to}`;
+  const lines = cuts.map(({ from, to, ports }) => {
+    const isSymmetric = cuts.some((other) => other.from === to && other.to === from);
+    const sides = isSymmetric ? [from, to].sort().join(' | ') : `${from} -> ${to}`;
     return msg`[cut] cut: ${sides}${ports.length > 0 ? msg`[port] , port ${ports.join(', ')}` : ''}`;
   });
   return [...new Map(lines.map((line) => [english(line), line])).values()];

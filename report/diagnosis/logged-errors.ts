@@ -90,7 +90,7 @@ async function warningsOf(start: TraceRecord, sinceUs: number, sources: SymptomS
 
   // Connection errors occur at every restart, and errors that were also logged during the setup are harmless. Keep
   // either kind only if it is still recurring at the end.
-  return distinct(errors, daemon, mayBeTruncated(log)).filter(({ message, timesUs }) => {
+  return distinctErrors(errors, daemon, mayBeTruncated(log)).filter(({ message, timesUs }) => {
     const isUsual = isOfSilentPeer(message) || setupSignatures.includes(messageSignature(message));
     return !isUsual || isStillRepeated(timesUs, end);
   });
@@ -100,37 +100,37 @@ async function warningsOf(start: TraceRecord, sinceUs: number, sources: SymptomS
 async function failingAttemptsOf(start: TraceRecord, sources: SymptomSources) {
   const { traceIndex, end } = sources;
   const daemon = traceIndex.actorOf(start);
-  const kept = await sources.readMinorExceptions(daemon);
-  const log = kept
+  const minorExceptions = await sources.readMinorExceptions(daemon);
+  const log = minorExceptions
     .filter(([time]) => time >= start.time && time <= end)
     .map(
       ([time, text]): LogWarning => [time, text.slice(Math.max(0, text.search(EXCEPTION_CLASS)))],
     );
   const errors = allErrors(log).map((error) => ({ ...error, isSevere: false }));
 
-  return distinct(errors, daemon, mayBeTruncated(kept)).filter(
+  return distinctErrors(errors, daemon, mayBeTruncated(minorExceptions)).filter(
     ({ message, timesUs }) =>
       !isOfSilentPeer(message) && timesUs.length >= MIN_ATTEMPTS && isStillRepeated(timesUs, end),
   );
 }
 
 /** Groups errors that differ only in numbers, and returns the last occurrence of each, with a count. */
-function distinct(
+function distinctErrors(
   errors: ReturnType<typeof allErrors>,
   daemon: HostProgram,
   isCountPartial: boolean,
 ): DistinctError[] {
-  return groupBy(errors, ({ message }) => messageSignature(message)).map((same) => {
-    const last = same.at(-1)!;
+  return groupBy(errors, ({ message }) => messageSignature(message)).map((occurrences) => {
+    const last = occurrences.at(-1)!;
     const attempt = errors.filter(({ time }) => Math.abs(time - last.time) <= ATTEMPT_US);
 
     return {
       ...last,
       ...daemon,
       isSevere: attempt.some(({ isSevere }) => isSevere),
-      timesUs: same.map(({ time }) => time),
+      timesUs: occurrences.map(({ time }) => time),
       repeats: countRepeats(
-        same.map(({ message }) => message),
+        occurrences.map(({ message }) => message),
         isCountPartial,
       ),
       attemptUs: attempt[0]!.time,

@@ -24,14 +24,14 @@ export function changeNamedBy(
   symptom: Symptom,
   sources: SymptomSources,
 ): RecordedChange | undefined {
-  const named = inForceAt(sources.changes, symptom.time).filter(
+  const namedChanges = inForceAt(sources.changes, symptom.time).filter(
     (change) =>
       lineNaming(change, symptom) !== undefined &&
       wasRead(change, symptom, sources) &&
       !hasWorkedSince(change, symptom, sources),
   );
-  const stepEdits = named.filter(({ step }) => step);
-  const candidates = stepEdits.length > 0 ? stepEdits : named;
+  const stepEdits = namedChanges.filter(({ step }) => step);
+  const candidates = stepEdits.length > 0 ? stepEdits : namedChanges;
   const isUnambiguous = unique(candidates.map(({ step, key }) => step ?? key)).length === 1;
   return isUnambiguous ? candidates.at(-1) : undefined;
 }
@@ -102,13 +102,13 @@ function hasWorkedSince(
   const events = traceIndex
     .changesOf(actor)
     .filter((event) => event.time >= time && event.time < failedAt - MIN_WORKING_US);
-  const has = (pid: number, wanted: string) =>
-    events.some((event) => event.pid === pid && event.kind === wanted);
+  const hasEvent = (pid: number, eventKind: string) =>
+    events.some((event) => event.pid === pid && event.kind === eventKind);
   const showsWork = (event: TraceRecord) =>
     traceIndex.takesLead(event) ||
     (kind === 'exit' && traceIndex.failed(event) && !traceIndex.exitedWithError(event));
 
   return events
     .filter(showsWork)
-    .some(({ pid }) => has(pid, EVENT_KIND.started) && has(pid, EVENT_KIND.state));
+    .some(({ pid }) => hasEvent(pid, EVENT_KIND.started) && hasEvent(pid, EVENT_KIND.state));
 }

@@ -109,7 +109,10 @@ function unreadByRole(edits: readonly RecordedChange[], sources: SymptomSources)
     readersOf(edit, sources).map((daemon) => ({ edit, daemon })),
   );
   return groupBy(readers, ({ daemon }) => daemon.program)
-    .filter((role) => !role.some(({ edit, daemon }) => usage.hasUsed(daemon, edit.path, edit.time)))
+    .filter(
+      (roleReaders) =>
+        !roleReaders.some(({ edit, daemon }) => usage.hasUsed(daemon, edit.path, edit.time)),
+    )
     .flat()
     .filter(({ daemon }) => isRunning(daemon, traceIndex));
 }

@@ -49,7 +49,7 @@ export class EventOrigins {
     trace: readonly TraceRecord[],
     private readonly disturbances: TimeoutCauseFinder,
     private readonly faultState: FaultState,
-    failed: (record: TraceRecord) => boolean,
+    isFailure: (record: TraceRecord) => boolean,
   ) {
     // One forward pass is enough, because an event's origin always precedes it in the trace.
     for (const record of trace) {
@@ -67,7 +67,8 @@ export class EventOrigins {
           obstacle.record.time >= cause.record.time ||
           (obstacle.isBroken && !cause.isBroken));
       const origin = usesObstacle ? obstacle : cause;
-      const isBroken = DISTURBANCE_KINDS.has(kind) || failed(record) || origin?.isBroken === true;
+      const isBroken =
+        DISTURBANCE_KINDS.has(kind) || isFailure(record) || origin?.isBroken === true;
 
       // Starting an operation is not a reaction, although its cause is often the previous operation's end.
       const reacts = (usesObstacle || isPrompt) && kind !== WORKLOAD_KIND.begun;
@@ -138,6 +139,6 @@ export class EventOrigins {
 
 /** Whether an event follows its cause soon enough to be a reaction. A time-out is allowed its own duration extra. */
 function isPromptReaction(record: TraceRecord, cause: TraceRecord): boolean {
-  const waited = record.kind === EVENT_KIND.timeout ? limitMsOf(record) * 1_000 : 0;
-  return record.time - cause.time <= waited + MAX_REACTION_US;
+  const waitedUs = record.kind === EVENT_KIND.timeout ? limitMsOf(record) * 1_000 : 0;
+  return record.time - cause.time <= waitedUs + MAX_REACTION_US;
 }

@@ -49,9 +49,9 @@ function daemonsOfUser(explainer: Explainer): HostProgram[] {
 /** The step of each fault, at the time when the fault first took effect. */
 function firedFaults(explainer: Explainer): CauseLink[] {
   const { sources, origins } = explainer.traceIndex;
-  const begins = uniqueBy(sources.trace.filter(isFault), ({ data }) => data.id);
+  const faultStarts = uniqueBy(sources.trace.filter(isFault), ({ data }) => data.id);
 
-  return begins.flatMap(({ data, time }) => {
+  return faultStarts.flatMap(({ data, time }) => {
     const step = origins.stepOfFault(data.id);
     return step ? { ...explainer.linkTo(step), timeMs: time / 1_000 } : [];
   });
@@ -66,13 +66,16 @@ function latestAs(kind: OwnEvent['kind'], links: readonly CauseLink[]): OwnEvent
 
 function rareEvents(explainer: Explainer, sinceUs: number, sources: SymptomSources): CauseLink[] {
   const { traceIndex, end } = sources;
-  const isOwn = (record: TraceRecord) =>
+  const isNotableUserEvent = (record: TraceRecord) =>
     record.time >= sinceUs &&
     record.time <= end &&
     explainer.isUsersRole(traceIndex.programOf(record)) &&
     traceIndex.sources.registry.events.get(record.kind)?.plugin === traceIndex.pluginOf(record) &&
     traceIndex.importanceOf(record) !== 'low';
-  return groupBy(traceIndex.sources.trace.filter(isOwn), ({ lane, kind }) => `${lane} ${kind}`)
+  return groupBy(
+    traceIndex.sources.trace.filter(isNotableUserEvent),
+    ({ lane, kind }) => `${lane} ${kind}`,
+  )
     .filter(({ length }) => length <= MAX_RARE_TIMES)
     .flat()
     .map((record) => explainer.linkTo(record));
@@ -86,26 +89,28 @@ async function warningsOf(daemon: HostProgram, sinceUs: number, sources: Symptom
     .map((entry) => ({ ...lastWarning([entry])!, logged: entry[1] }))
     .filter(({ logged }) => !logged.startsWith('\tat '));
 
-  return groupBy(entries, ({ message }) => messageSignature(message)).map((same): CauseLink => {
-    const { time, message, logged } = same.at(-1)!;
-    return {
-      timeMs: time / 1_000,
-      host: hostOfLane(sources.traceIndex.sources.cluster.hosts, daemon.lane)!.name,
-      process: daemon.program,
-      sentence: message,
-      key: undefined,
-      place: placeOf(daemon.lane, logged, time, sources),
-      ...countRepeats(
-        same.map((entry) => entry.message),
-        mayBeTruncated(log),
-      ),
-    };
-  });
+  return groupBy(entries, ({ message }) => messageSignature(message)).map(
+    (occurrences): CauseLink => {
+      const { time, message, logged } = occurrences.at(-1)!;
+      return {
+        timeMs: time / 1_000,
+        host: hostOfLane(sources.traceIndex.sources.cluster.hosts, daemon.lane)!.name,
+        process: daemon.program,
+        sentence: message,
+        key: undefined,
+        place: placeOf(daemon.lane, logged, time, sources),
+        ...countRepeats(
+          occurrences.map((entry) => entry.message),
+          mayBeTruncated(log),
+        ),
+      };
+    },
+  );
 }
 
-function placeOf(lane: number, what: string, timeUs: number, sources: SymptomSources) {
+function placeOf(lane: number, loggedText: string, timeUs: number, sources: SymptomSources) {
   const sites = sources.usage.audits.get(lane)?.sites;
-  const site = sites?.find((other) => other.what === what && other.time === timeUs);
+  const site = sites?.find((other) => other.what === loggedText && other.time === timeUs);
   return site && sources.placeOf(site.stack);
 }
 

@@ -53,7 +53,7 @@ export function stepRecords(explainer: Explainer, sources: SymptomSources): Step
     ...explainer.linkTo(step),
     path: step.data.path,
     ...periodOf(faults.get(step), periodEvents, sources),
-    effects: bounded(effects.get(step) ?? []),
+    effects: limitEffects(effects.get(step) ?? []),
   }));
 
   return latestAndLasting(records);
@@ -62,9 +62,9 @@ export function stepRecords(explainer: Explainer, sources: SymptomSources): Step
 /** Maps each step that injected a fault to the event at which that fault last began. */
 function faultsByStep(trace: readonly TraceRecord[], { origins }: TraceIndex) {
   const faults = new Map<StepEvent, RecordOf<'timeline/fault' | 'fault/fired'>>();
-  for (const begin of trace.filter(isFault)) {
-    const step = origins.stepOfFault(begin.data.id);
-    if (step) faults.set(step, begin);
+  for (const faultStart of trace.filter(isFault)) {
+    const step = origins.stepOfFault(faultStart.data.id);
+    if (step) faults.set(step, faultStart);
   }
   return faults;
 }
@@ -110,7 +110,7 @@ function latestAndLasting(records: readonly StepRecord[]): StepRecord[] {
   return records.filter((step) => kept.has(step));
 }
 
-function bounded(effects: readonly StepEffect[]): StepEffect[] {
+function limitEffects(effects: readonly StepEffect[]): StepEffect[] {
   const distinct = uniqueBy(
     effects,
     ({ host, process, sentence }) => `${host} ${process} ${sentence}`,
@@ -122,16 +122,16 @@ function bounded(effects: readonly StepEffect[]): StepEffect[] {
 
 /**
  * Says when a step's fault fired, if it had a trigger. A lasting fault also gets `endMs`, or `isInForce` if it had not
- * ended by the failure. `begin` is undefined for a step without a fault.
+ * ended by the failure. `faultStart` is undefined for a step without a fault.
  */
 function periodOf(
-  begin: RecordOf<'timeline/fault' | 'fault/fired'> | undefined,
+  faultStart: RecordOf<'timeline/fault' | 'fault/fired'> | undefined,
   trace: readonly TraceRecord[],
   { traceIndex, end: failedUs }: SymptomSources,
 ): Pick<StepRecord, 'isInForce' | 'endMs' | 'firedMs'> {
-  if (!begin) return {};
-  const { id } = begin.data;
-  const fired = begin.kind === EVENT_KIND.fired ? { firedMs: begin.time / 1_000 } : {};
+  if (!faultStart) return {};
+  const { id } = faultStart.data;
+  const fired = faultStart.kind === EVENT_KIND.fired ? { firedMs: faultStart.time / 1_000 } : {};
   if (!lastsUntilHealed(id, traceIndex.sources)) return fired;
   const healed = trace.find(({ kind, data }) => kind === 'timeline/healed' && data.id === id);
   const endUs = Math.min(healed?.time ?? Infinity, endOfPausesUs(id, trace, traceIndex));
@@ -178,10 +178,13 @@ function effectOf(
   }
 
   if (kind === 'zookeeper/session-expired' && typeof data.session === 'bigint') {
-    const held = traceIndex.disturbances.holderOf(hexId(data.session));
+    const holder = traceIndex.disturbances.holderOf(hexId(data.session));
     // A command such as `zkCli.sh` leaves its session behind whenever it ends.
-    if (held && hasEndedByItself(held, record, traceIndex)) return undefined;
-    const owner = held && { host: explainer.linkTo(held).host, role: traceIndex.programOf(held) };
+    if (holder && hasEndedByItself(holder, record, traceIndex)) return undefined;
+    const owner = holder && {
+      host: explainer.linkTo(holder).host,
+      role: traceIndex.programOf(holder),
+    };
     return { ...explainer.linkTo(record), kind: 'session-expired', ...(owner && { owner }) };
   }
   if (isDamage(record, traceIndex)) return { ...explainer.linkTo(record), kind: 'damage' };
@@ -203,8 +206,12 @@ function isDamage({ kind, data }: TraceRecord, { sources }: TraceIndex): boolean
   }
 }
 
-function hasEndedByItself(held: TraceRecord, expiry: TraceRecord, traceIndex: TraceIndex): boolean {
-  const exit = traceIndex.exitOf(held);
+function hasEndedByItself(
+  holder: TraceRecord,
+  expiry: TraceRecord,
+  traceIndex: TraceIndex,
+): boolean {
+  const exit = traceIndex.exitOf(holder);
   return (
     exit !== undefined &&
     exit.time < expiry.time &&

@@ -190,21 +190,23 @@ async function errorAtExit(
 ): Promise<Symptom | undefined> {
   const { traceIndex, usage } = sources;
   const { time } = exit;
-  const about = { kind: 'exit', actor: traceIndex.actorOf(exit), effect: exit } as const;
+  const commonFields = { kind: 'exit', actor: traceIndex.actorOf(exit), effect: exit } as const;
 
   const uncaught = usage.audits.get(exit.lane)?.uncaught.find(({ pid }) => pid === exit.pid);
   if (uncaught) {
     const { text, stack } = uncaught;
     const message = shortened(withMessageBesideClass(text).split('\n')[0] ?? '');
-    return { ...about, time, text, message, place: sources.placeOf(stack) };
+    return { ...commonFields, time, text, message, place: sources.placeOf(stack) };
   }
 
-  const log = (await logOfProcess(exit, time, sources)).filter(([at]) => at >= time - MAX_DELAY_US);
+  const log = (await logOfProcess(exit, time, sources)).filter(
+    ([loggedUs]) => loggedUs >= time - MAX_DELAY_US,
+  );
   // A daemon that is shut down in good order may warn of all sorts of exceptions on its way.
   const hasFailed =
     traceIndex.exitedWithError(exit) || log.some(([, text]) => ERROR_LEVEL.test(text));
-  const error = hasFailed ? lastError(log, editedKeys(about.actor, sources)) : undefined;
-  return error && { ...error, ...about };
+  const error = hasFailed ? lastError(log, editedKeys(commonFields.actor, sources)) : undefined;
+  return error && { ...error, ...commonFields };
 }
 
 /** The error of a running daemon, if it still repeats it or has just logged it. */
@@ -220,14 +222,14 @@ async function errorOfAttempt(
   const log = await logOfProcess(change, end, sources);
   const isCurrent = (error: ErrorText) =>
     isStillRepeated([timesOf(error, log).at(-2) ?? error.time, error.time], end);
-  const about = { kind: 'attempt', actor, effect } as const;
+  const commonFields = { kind: 'attempt', actor, effect } as const;
 
   const error = lastError(log, editedKeys(actor, sources));
   if (error && isCurrent(error))
-    return { ...error, ...about, isVague: isOfSilentPeer(error.message) };
+    return { ...error, ...commonFields, isVague: isOfSilentPeer(error.message) };
 
   const warning = lastWarning(log);
-  return warning && isCurrent(warning) ? { ...warning, ...about, isVague: true } : undefined;
+  return warning && isCurrent(warning) ? { ...warning, ...commonFields, isVague: true } : undefined;
 }
 
 /** Whether an error at these times would be due again at `endUs`, even if the pauses between attempts double. */
@@ -245,9 +247,10 @@ export function unusualEntries(log: readonly LogWarning[], sources: SymptomSourc
 }
 
 /** What the process of this event has logged, without the entries of earlier and later processes. */
-async function logOfProcess(event: TraceRecord, until: number, sources: SymptomSources) {
+async function logOfProcess(event: TraceRecord, untilUs: number, sources: SymptomSources) {
   const actor = sources.traceIndex.actorOf(event);
-  const since = sources.traceIndex.changesOf(actor).find(({ pid }) => pid === event.pid)?.time ?? 0;
+  const sinceUs =
+    sources.traceIndex.changesOf(actor).find(({ pid }) => pid === event.pid)?.time ?? 0;
   const log = unusualEntries(await sources.readLog(actor), sources);
-  return log.filter(([time]) => time >= since && time <= until);
+  return log.filter(([time]) => time >= sinceUs && time <= untilUs);
 }

@@ -156,10 +156,10 @@ export function pendingTimeouts(
 /** Returns a time-out's description and configuration key. A session expiry is attributed to the session's owner. */
 export function describeTimeout(record: RecordOf<'process/timed-out'>, traceIndex: TraceIndex) {
   const { roles, plugins } = traceIndex.sources.registry;
-  const held = traceIndex.disturbances.holderOf(record.awaits[0] ?? '');
-  const holder = held && traceIndex.programOf(held);
-  const owner = plugins.find(({ name }) => name === roles.get(holder ?? '')?.plugin);
-  const key = owner?.service?.sessionKey;
+  const holderEvent = traceIndex.disturbances.holderOf(record.awaits[0] ?? '');
+  const holder = holderEvent && traceIndex.programOf(holderEvent);
+  const holderPlugin = plugins.find(({ name }) => name === roles.get(holder ?? '')?.plugin);
+  const key = holderPlugin?.service?.sessionKey;
   if (holder && key) return { ...describeWaiter(holder, 'waiting for its session to expire'), key };
   // The label, and not its description, because plugins' `cures` match this text.
   const waiter = describeWaiter(traceIndex.programOf(record), record.data.label);

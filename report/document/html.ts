@@ -38,7 +38,7 @@ export async function renderHtml(
   const body = [
     header(document, replays !== undefined),
     ...sections.map(sectionOf),
-    tag('footer', '', ...inline(origin)),
+    tag('footer', '', ...withCodeSpans(origin)),
   ];
   const still = [tag('article', 'report', ...body)];
   if (!replays) return renderHtmlPage(title, { still, assets: HTML_ASSETS });
@@ -54,12 +54,12 @@ function header(
   hasReplays: boolean,
 ): XmlElement {
   const hint = hasReplays ? [tag('span', 'hint', ' Click a figure to replay its run.')] : [];
-  const words = [
+  const headings = [
     tag('h1', '', tag('span', `status is-${status}`, status.toUpperCase()), ' ', name),
-    tag('p', 'verdict', ...inline(`${capitalized(verdict)}.`)),
-    tag('p', 'scope', ...inline(scope), ...hint),
+    tag('p', 'verdict', ...withCodeSpans(`${capitalized(verdict)}.`)),
+    tag('p', 'scope', ...withCodeSpans(scope), ...hint),
   ];
-  return tag('header', '', tag('div', '', ...words), tag('div', 'scores', ...scores.map(gauge)));
+  return tag('header', '', tag('div', '', ...headings), tag('div', 'scores', ...scores.map(gauge)));
 }
 
 function gauge({ label, value, total }: Score): XmlElement {
@@ -79,9 +79,9 @@ function sectionOf({ title, blocks, kind }: Section): XmlElement {
 }
 
 function htmlOf(block: Block): XmlElement {
-  if ('text' in block) return tag('p', '', ...inline(block.text));
+  if ('text' in block) return tag('p', '', ...withCodeSpans(block.text));
   if ('list' in block)
-    return tag('ul', '', ...block.list.map((item) => tag('li', '', ...inline(item))));
+    return tag('ul', '', ...block.list.map((item) => tag('li', '', ...withCodeSpans(item))));
   if ('quote' in block) {
     const text = tag('pre', '', block.quote.join('\n'));
     return block.picture ? tag('div', '', block.picture, text) : text;
@@ -89,7 +89,7 @@ function htmlOf(block: Block): XmlElement {
   if ('pairs' in block) {
     const items = block.pairs.flatMap(([label, text]) => [
       tag('dt', '', label),
-      tag('dd', '', ...inline(text)),
+      tag('dd', '', ...withCodeSpans(text)),
     ]);
     return tag('dl', '', ...items);
   }
@@ -99,8 +99,10 @@ function htmlOf(block: Block): XmlElement {
 }
 
 function panel({ heading, figure, blocks }: Panel): XmlElement {
-  const shown = figure ? [tag('div', `figure is-${figure.tone ?? 'plain'}`, linked(figure))] : [];
-  const top = tag('div', 'top', tag('h3', '', ...inline(heading)), ...shown);
+  const figures = figure
+    ? [tag('div', `figure is-${figure.tone ?? 'plain'}`, replayLink(figure))]
+    : [];
+  const top = tag('div', 'top', tag('h3', '', ...withCodeSpans(heading)), ...figures);
   return tag('div', 'card', top, ...blocks.map(htmlOf));
 }
 
@@ -112,19 +114,19 @@ function table({ head, rows }: Table): XmlElement {
 
 function cell(field: Field, column: number): XmlElement {
   const { tone = 'plain', note, timesLimit } = field;
-  const inside = [linked(field), ...(note ? [tag('small', '', ...inline(note))] : [])];
-  if (column === 0) return element('th', { scope: 'row', class: `is-${tone}` }, '', ...inside);
-  if (timesLimit === undefined) return tag('td', `is-${tone}`, ...inside);
+  const contents = [replayLink(field), ...(note ? [tag('small', '', ...withCodeSpans(note))] : [])];
+  if (column === 0) return element('th', { scope: 'row', class: `is-${tone}` }, '', ...contents);
+  if (timesLimit === undefined) return tag('td', `is-${tone}`, ...contents);
   const share = percent(Math.min(1, timesLimit / MAX_TIMES_LIMIT));
   const attributes = {
     class: timesLimit > MAX_TIMES_LIMIT ? 'meter is-cut' : 'meter',
     style: `--share: ${share}; --limit: ${percent(1 / MAX_TIMES_LIMIT)}`,
   };
-  return tag('td', `metered is-${tone}`, ...inside, element('div', attributes, ''));
+  return tag('td', `metered is-${tone}`, ...contents, element('div', attributes, ''));
 }
 
-function linked({ text, scenario }: Field): XmlElement {
-  if (scenario === undefined) return tag('span', '', ...inline(text));
+function replayLink({ text, scenario }: Field): XmlElement {
+  if (scenario === undefined) return tag('span', '', ...withCodeSpans(text));
   const href = `#/run/${scenario.split('/').map(encodeURIComponent).join('/')}`;
   return element('a', { href, title: 'Replay this run' }, text);
 }
@@ -141,7 +143,7 @@ function stackedBar({ parts }: TimeBreakdown): XmlElement {
 
   const legend = parts.flatMap(({ ms, text }, at) => [
     tag('dt', colour(at), humanDuration(ms)),
-    tag('dd', '', ...inline(text)),
+    tag('dd', '', ...withCodeSpans(text)),
   ]);
   const bar = element('div', { class: 'stack', 'aria-hidden': 'true' }, ...segments);
   return tag('div', 'blocks', bar, tag('dl', 'legend', ...legend));
@@ -168,7 +170,7 @@ function snippet({ file, key, value }: Edit): string {
   return /\.(ya?ml|json)$/.test(file) ? `${key}: ${value}\n` : `${key}=${value}\n`;
 }
 
-function inline(text: string): Child[] {
+function withCodeSpans(text: string): Child[] {
   return text.split(/`([^`]+)`/).map((part, at) => (at % 2 === 1 ? tag('code', '', part) : part));
 }
 

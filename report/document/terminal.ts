@@ -180,9 +180,10 @@ function painted(text: string, field: Field, style: Style): string {
 }
 
 function truncateItems(items: readonly string[][], { maxItems, style }: Layout): string[] {
-  const left = items.length - maxItems;
-  const count = left > 0 ? [style.dim(`… and ${left} more; \`-v\` shows all`)] : [];
-  return [...items.slice(0, maxItems).flat(), ...count];
+  const omittedCount = items.length - maxItems;
+  const omissionLines =
+    omittedCount > 0 ? [style.dim(`… and ${omittedCount} more; \`-v\` shows all`)] : [];
+  return [...items.slice(0, maxItems).flat(), ...omissionLines];
 }
 
 /** Puts `prefix` before the first line, and indents the other lines to match. */

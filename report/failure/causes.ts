@@ -16,17 +16,17 @@ export function formatCauses(
   style: Style,
 ): Text[] {
   const origin = ({ host, process }: CauseLink) => [host, process].filter(Boolean).join(' ');
-  const width = Math.max(...links.map((link) => displayWidth(origin(link))));
-  const digits = Math.max(...links.map(({ timeMs }) => displayWidth(formatTimestamp(timeMs))));
+  const originWidth = Math.max(...links.map((link) => displayWidth(origin(link))));
+  const timeWidth = Math.max(...links.map(({ timeMs }) => displayWidth(formatTimestamp(timeMs))));
 
   return links.map((link, at) => {
     const isLinked = layout === 'chain' && at > 0;
     const arrow = isLinked ? '<- ' : '   ';
     const inferred =
       isLinked && link.isInferred ? styled(style.dim, msg`[link-inferred]  (inferred)`) : '';
-    const time = `${padStart(formatTimestamp(link.timeMs), digits)} s`;
-    const left = style.dim(arrow + padEnd(origin(link), width));
-    return concat`${left}  ${style.dim(time)}  ${messageAt(link, 'sentence')}${inferred}${remarks(link, style)}`;
+    const time = `${padStart(formatTimestamp(link.timeMs), timeWidth)} s`;
+    const originColumn = style.dim(arrow + padEnd(origin(link), originWidth));
+    return concat`${originColumn}  ${style.dim(time)}  ${messageAt(link, 'sentence')}${inferred}${remarks(link, style)}`;
   });
 }
 

@@ -40,15 +40,15 @@ export function experimentParts(failure: Failure, isBrief = false): ExperimentPa
   const { experiment, passesWithout = [], passesWith = [] } = failure;
   if (!experiment) return [];
 
-  const hasFound = passesWithout.length + passesWith.length > 0;
+  const hasConclusion = passesWithout.length + passesWith.length > 0;
   const maxLines = isBrief ? MAX_BRIEF_CONCLUSIONS : Number.POSITIVE_INFINITY;
   const conclusions = compact([
     listPart(msg`[why-passes-without] passes without`, passesWithout.map(lineOfLeftOut), maxLines),
     listPart(msg`[why-passes-with] passes with`, passesWith.map(lineOfLimit), maxLines),
   ]);
-  const doubts = doubtParts(experiment, hasFound, isBrief);
-  const briefDoubts = hasFound ? [] : doubts.slice(0, 1);
-  const notes = summary(experiment, hasFound, isBrief);
+  const doubts = doubtParts(experiment, hasConclusion, isBrief);
+  const briefDoubts = hasConclusion ? [] : doubts.slice(0, 1);
+  const notes = summary(experiment, hasConclusion, isBrief);
 
   return [
     ...conclusions,
@@ -58,7 +58,7 @@ export function experimentParts(failure: Failure, isBrief = false): ExperimentPa
 }
 
 /** Lists the inconclusive results of the experiment, most informative first. */
-function doubtParts(experiment: ExperimentResult, hasFound: boolean, isBrief: boolean) {
+function doubtParts(experiment: ExperimentResult, hasConclusion: boolean, isBrief: boolean) {
   const { unconfirmed, withoutEvidence, failsDifferently = [] } = experiment;
   const maxLines = isBrief ? MAX_BRIEF_DOUBTS : Number.POSITIVE_INFINITY;
   const hasKey = ({ key }: LeftOut) => key !== undefined;
@@ -71,14 +71,14 @@ function doubtParts(experiment: ExperimentResult, hasFound: boolean, isBrief: bo
       maxLines,
       msg`[why-may-be-timing] it passes with this seed if any one of these is removed, but that may be due to timing alone`,
     ),
-    !hasFound &&
+    !hasConclusion &&
       listPart(
         msg`[why-check-value] check the value`,
         failsDifferently.filter(hasKey).map(lineOfLeftOut),
         maxLines,
         msg`[why-fails-differently] removing any one of these makes the check fail differently, so it may need a different value`,
       ),
-    !hasFound &&
+    !hasConclusion &&
       listPart(
         msg`[why-no-evidence] no evidence`,
         stepsFirst.map(lineOfLeftOut),
@@ -111,12 +111,12 @@ function lineOfLimit({ text, conf, was }: RaisedLimit): ExperimentLine {
   return { text, place: msg`[why-limit-now] ${conf}, now ${was}` };
 }
 
-function summary(experiment: ExperimentResult, hasFound: boolean, isBrief: boolean): Text[] {
+function summary(experiment: ExperimentResult, hasConclusion: boolean, isBrief: boolean): Text[] {
   const { end, runs, candidates, untried, unconfirmed, ranOut = [] } = experiment;
   if (end === 'not-repeated')
     return [msg`[why-not-repeated] the failure did not reproduce, so nothing was removed`];
 
-  const isInVain = end === 'done' && !hasFound && unconfirmed.length === 0;
+  const foundNothing = end === 'done' && !hasConclusion && unconfirmed.length === 0;
   const counts = compact([
     untried > 0
       ? msg`[why-counts-untried] runs: ${runs}; steps and properties: ${candidates}; not tested individually: ${untried}`
@@ -127,11 +127,11 @@ function summary(experiment: ExperimentResult, hasFound: boolean, isBrief: boole
   ]);
 
   return compact([
-    isInVain && describeNoConclusion(experiment),
+    foundNothing && describeNoConclusion(experiment),
     end === 'interrupted' && msg`[why-interrupted] the search was interrupted`,
     end === 'budget' && msg`[why-budget] the run budget is exhausted; raise it with --why-runs`,
-    aboutSeeds(experiment, hasFound),
-    ...(isBrief && hasFound ? [] : counts),
+    describeOtherSeeds(experiment, hasConclusion),
+    ...(isBrief && hasConclusion ? [] : counts),
   ]);
 }
 
@@ -146,14 +146,17 @@ function describeNoConclusion({ failsDifferently = [] }: ExperimentResult): Text
   return msg`[why-differs-without] ${nothing}; it fails differently without ${lineOfLeftOut(step).place}`;
 }
 
-function aboutSeeds(experiment: ExperimentResult, hasFound: boolean): Text | undefined {
+function describeOtherSeeds(
+  experiment: ExperimentResult,
+  hasConclusion: boolean,
+): Text | undefined {
   const { failingSeeds, passingSeeds } = experiment;
   const judged = failingSeeds.length + passingSeeds.length;
   if (passingSeeds.length > 0)
     return msg`[why-depends-on-seed] the failure depends on the seed: the check passes with ${passingSeeds.length} of ${judged} other seeds`;
   if (failingSeeds.length === 0) return undefined;
   const seeds = failingSeeds.join(', ');
-  return hasFound
+  return hasConclusion
     ? msg`[why-confirmed] confirmed with other seeds: ${seeds}`
     : msg`[why-fails-too] it also fails with other seeds: ${seeds}`;
 }

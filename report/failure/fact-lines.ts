@@ -20,7 +20,7 @@ export interface FactFormat {
 }
 
 /** The short report omits the timestamp of an effect that follows its step within this time. */
-const MAX_PROMPT_MS = 1_000;
+const MAX_IMMEDIATE_MS = 1_000;
 
 /** Matches a path of at least 55 characters, and captures the start and end that remain when it is shortened. */
 const LONG_PATH = /(?<= )(\/\S{19})\S{20,}(\S{15})/g;
@@ -31,38 +31,43 @@ export function labelOf(section: Section): string {
 
 export function factLines(fact: ReportFact, format: FactFormat): string[] {
   const { style, height } = format;
-  const [head, end] = [headOf(fact, format), endOf(fact, format)];
+  const [prefix, suffix] = [prefixOf(fact, format), suffixOf(fact, format)];
 
   const linesOf = (text: string) =>
     text
       .trimEnd()
       .split('\n')
-      .map((line, at) => (at === 0 ? head : '') + paint(sanitizeLine(line), at, fact.kind, style));
+      .map(
+        (line, lineIndex) =>
+          (lineIndex === 0 ? prefix : '') + paint(sanitizeLine(line), lineIndex, fact.kind, style),
+      );
 
-  const withEnd = (lines: readonly string[]) => lines.with(0, lines[0] + end);
-  const whole = linesOf(english(fact.text));
+  const withSuffix = (lines: readonly string[]) => lines.with(0, lines[0] + suffix);
+  const fullLines = linesOf(english(fact.text));
   // Show the actual output in full if it fits. For other kinds of facts, the short report prefers the gist.
-  if (height === undefined || (fact.kind === 'actual' && fits(whole, height)))
-    return withEnd(whole);
+  if (height === undefined || (fact.kind === 'actual' && fits(fullLines, height)))
+    return withSuffix(fullLines);
 
-  const lines = fact.gist === undefined ? whole : linesOf(fact.gist);
-  if (fits(withEnd(lines), height)) return withEnd(lines);
+  const lines = fact.gist === undefined ? fullLines : linesOf(fact.gist);
+  if (fits(withSuffix(lines), height)) return withSuffix(lines);
 
   // Shorten long paths first, so that truncation is less likely to cut off the end of the sentence.
-  const tight = lines.map((line) => line.replace(LONG_PATH, '$1…$2'));
-  return lines.length === 1 || end ? [clip(tight[0]!, height, end)] : firstLines(tight, height);
+  const shortened = lines.map((line) => line.replace(LONG_PATH, '$1…$2'));
+  return lines.length === 1 || suffix
+    ? [clip(shortened[0]!, height, suffix)]
+    : firstLines(shortened, height);
 }
 
-function headOf({ atMs }: ReportFact, { style, parent, height }: FactFormat): string {
+function prefixOf({ atMs }: ReportFact, { style, parent, height }: FactFormat): string {
   const arrow = parent ? style.dim('→ ') : '';
   if (atMs === undefined) return arrow;
-  const isPrompt = parent?.atMs !== undefined && atMs - parent.atMs < MAX_PROMPT_MS;
-  return isPrompt && height !== undefined
+  const isImmediate = parent?.atMs !== undefined && atMs - parent.atMs < MAX_IMMEDIATE_MS;
+  return isImmediate && height !== undefined
     ? arrow
     : `${arrow}${style.dim(`${formatTimestamp(atMs)} s`)} `;
 }
 
-function endOf({ note, place }: ReportFact, { style, file }: FactFormat): string {
+function suffixOf({ note, place }: ReportFact, { style, file }: FactFormat): string {
   const where = place && (place.file === file ? `line ${place.line}` : formatPlace(place));
   return compact([
     note && ` ${style.yellow(sanitizeLine(english(note)))}`,
@@ -70,11 +75,11 @@ function endOf({ note, place }: ReportFact, { style, file }: FactFormat): string
   ]).join('');
 }
 
-function paint(line: string, at: number, kind: FactKind, style: Style): string {
+function paint(line: string, lineIndex: number, kind: FactKind, style: Style): string {
   if (kind === 'expected') return style.green(line);
   if (kind === 'actual') return style.red(line);
   if (kind === 'step') return style.bold(line);
-  if (kind === 'diff' && at > 0 && !line.startsWith(' '))
+  if (kind === 'diff' && lineIndex > 0 && !line.startsWith(' '))
     return line.startsWith('-') ? style.green(line) : style.red(line);
   return kind === 'diff' || kind === 'attempts' ? style.dim(line) : line;
 }

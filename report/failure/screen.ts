@@ -65,7 +65,12 @@ export function firstLines(lines: readonly string[], height: number): string[] {
     kept.push(line);
   }
 
-  const left = lines.length - kept.length;
-  const room = height - heightOf(kept);
-  return [...kept, left === 1 ? clip(lines.at(-1)!, room) : `… ${pluralize(left, 'more line')}`];
+  const omittedCount = lines.length - kept.length;
+  const rowsLeft = height - heightOf(kept);
+  return [
+    ...kept,
+    omittedCount === 1
+      ? clip(lines.at(-1)!, rowsLeft)
+      : `… ${pluralize(omittedCount, 'more line')}`,
+  ];
 }

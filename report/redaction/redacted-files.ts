@@ -103,9 +103,10 @@ export class ConfFileRedactor {
     for (const [, name = ''] of steps.matchAll(VARIABLE_USE)) this.scripts.used.add(name);
 
     // Iterate to a fixed point: keeping a value also keeps the keys that it refers to, in any file.
-    const count = () => this.referenced.size + this.mentioned.size + this.scripts.used.size;
-    for (let before = -1; before < count(); ) {
-      before = count();
+    const countReferences = () =>
+      this.referenced.size + this.mentioned.size + this.scripts.used.size;
+    for (let previousCount = -1; previousCount < countReferences(); ) {
+      previousCount = countReferences();
       for (const plan of this.plans) this.redactPlan(plan.name, plan);
     }
   }
@@ -116,9 +117,12 @@ export class ConfFileRedactor {
       return this.redactText(name, text).replace(EXTRA_BLANK_LINES, '');
 
     // `keys` already has the properties of included files.
-    const skip: IncludeReader = () => ({ text: '<configuration/>', include: skip });
-    const read = readHadoopXml(text, skip);
-    const finals = 'failure' in read ? [] : read.properties.filter(({ final }) => final);
+    const includeNothing: IncludeReader = () => ({
+      text: '<configuration/>',
+      include: includeNothing,
+    });
+    const parsed = readHadoopXml(text, includeNothing);
+    const finals = 'failure' in parsed ? [] : parsed.properties.filter(({ final }) => final);
 
     return writeHadoopXml(
       Object.entries(keys).map(([key, value]) => [
@@ -181,18 +185,18 @@ export class ConfFileRedactor {
     const file = this.declared.get(name ?? '')?.definition;
     const key = this.currentNameOf(writtenKey);
     const trimmed = value.trim();
-    const isOfSystem = this.prefixes.has(prefixOf(key));
+    const hasSystemPrefix = this.prefixes.has(prefixOf(key));
     // A plugin that does not declare `reads` may read any key.
     const isRead = !file?.reads || this.isRead(key);
 
     if (PLAIN.test(trimmed) || /^(true|false)$/i.test(trimmed)) {
       const names = isRead && !isSecretName(key) ? this.referenced : this.mentioned;
-      if (isRead || isOfSystem) for (const name of referencesIn(value)) names.add(name);
+      if (isRead || hasSystemPrefix) for (const name of referencesIn(value)) names.add(name);
       return value;
     }
 
     const isNumber = NUMBERS.test(trimmed) && !NUMERIC_SECRET.test(key);
-    if (isNumber && (isRead || isOfSystem || this.mentioned.has(key))) return value;
+    if (isNumber && (isRead || hasSystemPrefix || this.mentioned.has(key))) return value;
     if (!isRead && !this.mentioned.has(key)) return UNUSED_VALUE;
     if (!isRead || isSecretValue(key, trimmed)) return this.secrets.hide(trimmed);
 
@@ -246,9 +250,9 @@ export class ConfFileRedactor {
     const name = posix.basename(command);
     if (this.commands.has(name)) return true;
     return this.plans.some(({ path, text }) => {
-      const isCalled = posix.basename(path) === name && ARGUMENT_USE.test(text);
+      const isScriptUsingArguments = posix.basename(path) === name && ARGUMENT_USE.test(text);
       return (
-        isCalled ||
+        isScriptUsingArguments ||
         text.includes(`${name}()`) ||
         text.includes(`${name} ()`) ||
         text.includes(`function ${name}`)
@@ -263,10 +267,11 @@ function redactProperties(text: string, redactValue: ValueRedactor): string {
   const redacted = lines.map(() => '');
   for (const { key, value, line } of readProperties(text)) {
     const kept = redactValue(key, value);
-    const written = lines[line - 1] ?? '';
+    const originalLine = lines[line - 1] ?? '';
     // Copy a line only if it is exactly one property. A final `\` continues it, and a lone `\r` may start another.
-    const isWhole = !CONTINUATION_OR_LONE_CR.test(written);
-    const keptLine = kept === value && isWhole ? written : propertyLine([key, kept]).slice(0, -1);
+    const isOneProperty = !CONTINUATION_OR_LONE_CR.test(originalLine);
+    const keptLine =
+      kept === value && isOneProperty ? originalLine : propertyLine([key, kept]).slice(0, -1);
     const separator = redacted[line - 1] ? '\n' : '';
     redacted[line - 1] += separator + keptLine;
   }

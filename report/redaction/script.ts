@@ -59,7 +59,7 @@ export class ScriptRedactor {
   /** The variables that the retained parts of scripts refer to. Each call of `redact` may add more. */
   readonly used = new Set<string>();
 
-  constructor(private readonly readers: ScriptReadRules) {}
+  constructor(private readonly rules: ScriptReadRules) {}
 
   /**
    * Redacts a script in one pass over its tokens. `command` is the name of the current command: it is undefined until a
@@ -71,17 +71,17 @@ export class ScriptRedactor {
     let command: string | undefined;
     let keepsHeredoc = false;
     /** The name of the array whose items are being read. */
-    let array: string | undefined;
+    let arrayName: string | undefined;
     let previous = '';
     const keepsArguments = (name: string) =>
       (isOutputUsed || !ONLY_OUTPUT.test(name)) &&
-      (BUILTIN.test(name) || name.includes('$') || this.readers.readsArguments(name));
+      (BUILTIN.test(name) || name.includes('$') || this.rules.readsArguments(name));
 
     const redactWord = (word: Word): string => {
-      if (array !== undefined) return this.value(word.parts, this.isRead(array));
+      if (arrayName !== undefined) return this.redactParts(word.parts, this.isRead(arrayName));
       if (REDIRECTION.test(previous)) return this.withoutUnreadOptions(word.parts);
       if (ASSIGNMENT.test(word.raw) && (command === undefined || DECLARES.test(command)))
-        return this.assignment(word);
+        return this.redactAssignment(word);
       if (command === undefined) {
         if (!PREFIX.test(word.raw)) command = word.raw.replace(/["']/g, '');
         return this.withoutUnreadOptions(word.parts);
@@ -93,19 +93,19 @@ export class ScriptRedactor {
 
       // Hide the operand of `-z` and `-n`: they only test for emptiness, which a placeholder preserves.
       const isTested = TEST_COMMAND.test(command) && EMPTINESS_TEST.test(previous);
-      return this.value(word.parts, !isTested && keepsArguments(command));
+      return this.redactParts(word.parts, !isTested && keepsArguments(command));
     };
 
     const redacted = shellTokens(text).map((token) => {
       const { kind, raw } = token;
       if (kind === 'blank') return raw;
       if (kind === 'heredoc')
-        return keepsHeredoc || raw.includes('LoginModule') ? this.markNames(raw, VARIABLE_USE) : '';
+        return keepsHeredoc || raw.includes('LoginModule') ? this.markUsed(raw, VARIABLE_USE) : '';
 
       const result = token.kind === 'word' ? redactWord(token) : raw;
       if (raw.startsWith('<<')) keepsHeredoc = isOutputUsed && keepsArguments(command ?? '');
-      if (raw === '(' && previous.endsWith('=')) array = ASSIGNMENT.exec(previous)?.[1];
-      else if (raw === ')') array = undefined;
+      if (raw === '(' && previous.endsWith('=')) arrayName = ASSIGNMENT.exec(previous)?.[1];
+      else if (raw === ')') arrayName = undefined;
       if (COMMAND_SEPARATOR.test(raw) && command !== '[[') command = undefined;
       previous = raw;
       return result;
@@ -120,24 +120,26 @@ export class ScriptRedactor {
 
   isRead(variable: string): boolean {
     return (
-      !isSecretName(variable) && (this.used.has(variable) || this.readers.readsVariable(variable))
+      !isSecretName(variable) && (this.used.has(variable) || this.rules.readsVariable(variable))
     );
   }
 
-  private assignment({ raw, parts }: Word): string {
+  private redactAssignment({ raw, parts }: Word): string {
     const [start, name = '', index = '', sign = ''] = ASSIGNMENT.exec(raw)!;
     if (this.isRead(name)) return this.withoutUnreadOptions(parts);
     const quote = /^["']?/.exec(start)![0];
-    return name + index + sign + this.value(shellParts(quote + raw.slice(start.length)), false);
+    return (
+      name + index + sign + this.redactParts(shellParts(quote + raw.slice(start.length)), false)
+    );
   }
 
   /**
    * Redacts one word. A word that is read loses only the values of unread options. In any other word, literal text
    * becomes placeholders, while expansions keep their structure.
    */
-  private value(parts: readonly ShellWordPart[], isRead: boolean): string {
+  private redactParts(parts: readonly ShellWordPart[], isRead: boolean): string {
     if (isRead) return this.withoutUnreadOptions(parts);
-    const { secrets } = this.readers;
+    const { secrets } = this.rules;
     if (parts.every(({ kind }) => kind === 'text' || kind === 'quote')) {
       const texts = parts.filter(({ kind }) => kind === 'text').map(({ raw }) => raw);
       return secrets.placeholderOf(texts.join('')) || parts.map(({ raw }) => raw).join('');
@@ -145,7 +147,9 @@ export class ScriptRedactor {
     const hide = (part: ShellWordPart) => {
       if (part.kind === 'text') return secrets.placeholderOf(part.raw);
       // Write `$A` as `${A}`, so that a following placeholder does not become part of the variable name.
-      return part.kind === 'variable' ? `\${${part.raw.slice(1)}}` : this.expansion(part, false);
+      return part.kind === 'variable'
+        ? `\${${part.raw.slice(1)}}`
+        : this.redactExpansion(part, false);
     };
     return parts.map(hide).join('');
   }
@@ -155,21 +159,21 @@ export class ScriptRedactor {
    * `"$OPTS -Dunread=hidden-1"`.
    *
    * An option can span several parts, so the parts are joined, with one marker character for each quote or expansion.
-   * `restore` replaces the markers by taking parts from the front of `others`. It must therefore see every marker
+   * `restore` replaces the markers by taking parts from the front of `nonTextParts`. It must therefore see every marker
    * exactly once, from left to right.
    */
   private withoutUnreadOptions(parts: readonly ShellWordPart[]): string {
     const nonTextParts = parts.filter(({ kind }) => kind !== 'text');
     const text = parts.map(textOrMarker).join('');
     const restore = (piece: string, isRead: boolean) =>
-      piece.replace(MARKER, () => this.expansion(nonTextParts.shift()!, isRead));
+      piece.replace(MARKER, () => this.redactExpansion(nonTextParts.shift()!, isRead));
 
     let result = '';
     let copiedUpTo = 0;
     for (const match of text.matchAll(OPTION)) {
       const { 0: option, 1: head = '', 2: property, 3: value = '', index } = match;
       const isSecret = isSecretName(property ?? head.slice(0, -1));
-      const isRead = property !== undefined && this.readers.readsProperty(property);
+      const isRead = property !== undefined && this.rules.readsProperty(property);
       if (!isSecret && (isRead || PLAIN_VALUE.test(value))) continue;
       if (decidesOutcome(option.replaceAll(QUOTE, ''))) continue;
 
@@ -177,7 +181,7 @@ export class ScriptRedactor {
       const hidden = value.replace(
         TEXT_BETWEEN_MARKERS,
         (literal, at) =>
-          (value[at - 1] === EXPANSION ? '-' : '') + this.readers.secrets.placeholderOf(literal),
+          (value[at - 1] === EXPANSION ? '-' : '') + this.rules.secrets.placeholderOf(literal),
       );
       result += restore(text.slice(copiedUpTo, index) + head, true) + restore(hidden, false);
       copiedUpTo = index + option.length;
@@ -186,9 +190,9 @@ export class ScriptRedactor {
     return result + restore(text.slice(copiedUpTo), true);
   }
 
-  private expansion({ kind, raw }: ShellWordPart, isRead: boolean): string {
+  private redactExpansion({ kind, raw }: ShellWordPart, isRead: boolean): string {
     if (kind === 'arithmetic' || (kind === 'variable' && isRead))
-      return this.markNames(raw, /(\w+)/g);
+      return this.markUsed(raw, /(\w+)/g);
     if (kind === 'command') {
       const [, opening = '', inside = '', closing = ''] = COMMAND_SUBSTITUTION.exec(raw)!;
       return opening + this.redact(inside, isRead) + closing;
@@ -200,16 +204,18 @@ export class ScriptRedactor {
     const [, opening = '', name = '', index = '', operator, word = '', closing = ''] = braces;
     if (isRead) this.used.add(name);
     if (operator === undefined)
-      return opening + name + index + (isRead ? this.markNames(word, VARIABLE_USE) : '') + closing;
+      return opening + name + index + (isRead ? this.markUsed(word, VARIABLE_USE) : '') + closing;
 
     // `${A:=word}` assigns the word, which is thus read if `A` is. In `${A:?word}`, it is only an error message.
     const isWordRead = operator.endsWith('=')
       ? this.isRead(name)
       : isRead && !operator.endsWith('?') && !isSecretName(name);
-    return opening + name + index + operator + this.value(shellParts(word), isWordRead) + closing;
+    return (
+      opening + name + index + operator + this.redactParts(shellParts(word), isWordRead) + closing
+    );
   }
 
-  private markNames(text: string, pattern: RegExp): string {
+  private markUsed(text: string, pattern: RegExp): string {
     for (const [, name = ''] of text.matchAll(pattern)) this.used.add(name);
     return text;
   }

@@ -104,8 +104,8 @@ export class SecretMask {
     );
     this.read = readersFor(new ProgramCommands(programs));
 
-    const unread = inputs.filter((input) => !isKnown(input));
-    const { spellings, names } = findSecrets(unread, this.read);
+    const newInputs = inputs.filter((input) => !isKnown(input));
+    const { spellings, names } = findSecrets(newInputs, this.read);
     this.spellings = new Map([
       ...spellings,
       ...inputs.filter(isKnown).flatMap((known) => [...known.spellings]),
@@ -141,8 +141,8 @@ export class SecretMask {
 
   /** Keeps all lines and columns, so that source locations stay valid. */
   inFile(text: string, name = ''): string {
-    const located = this.replaceParsed(text, name, maskEachCharacter);
-    return this.replaceUnparsed(located, (secret) => secret.replace(/[^\r\n]/g, SECRET_MASK));
+    const partlyMasked = this.replaceParsed(text, name, maskEachCharacter);
+    return this.replaceUnparsed(partlyMasked, (secret) => secret.replace(/[^\r\n]/g, SECRET_MASK));
   }
 
   /**
@@ -173,8 +173,8 @@ export class SecretMask {
       DIGEST,
       (_, user, hash) => `${user}:${this.replayedHash(user, hash)}`,
     );
-    const located = this.replaceParsed(withDigests, name, (secret) => [placeholder(secret)]);
-    return this.replaceUnparsed(located, placeholder, true);
+    const partlyMasked = this.replaceParsed(withDigests, name, (secret) => [placeholder(secret)]);
+    return this.replaceUnparsed(partlyMasked, placeholder, true);
   }
 
   inReplayedFiles(files: ReadonlyMap<string, string>): Map<string, string> {
@@ -219,8 +219,8 @@ export class SecretMask {
     );
     if (isUnchanged) return object;
 
-    const blank = isList ? [] : Object.create(Object.getPrototypeOf(object));
-    return Object.assign(blank, Object.fromEntries(masked));
+    const emptyCopy = isList ? [] : Object.create(Object.getPrototypeOf(object));
+    return Object.assign(emptyCopy, Object.fromEntries(masked));
   }
 
   private inString(text: string, field: string): string {
@@ -229,12 +229,12 @@ export class SecretMask {
     if (isPlainWord && field !== '' && !TEXT_FIELDS.has(field) && !evidenceFromName(field))
       return text;
     // Most secrets are distinctive, which leaves nothing to parse.
-    const located = this.replaceParsed(
+    const partlyMasked = this.replaceParsed(
       this.replaceDistinctive(text, () => SECRET_MASK),
       '',
       maskOnce,
     );
-    return this.withoutTruncatedSecrets(this.replaceUnparsed(located, () => SECRET_MASK));
+    return this.withoutTruncatedSecrets(this.replaceUnparsed(partlyMasked, () => SECRET_MASK));
   }
 
   private inBytes(bytes: Uint8Array): Uint8Array {
@@ -259,21 +259,23 @@ export class SecretMask {
   private replaceUnparsed(text: string, replace: Replacer, isReplayed = false): string {
     if (this.secrets.size === 0) return text;
 
-    const ifSecret = (written: string) => {
-      const value = written.trim().replace(/^(["'])(.*)\1$/s, '$2');
-      return this.secrets.has(value) ? written.replace(value, replace) : written;
+    const replaceIfSecret = (match: string) => {
+      const value = match.trim().replace(/^(["'])(.*)\1$/s, '$2');
+      return this.secrets.has(value) ? match.replace(value, replace) : match;
     };
 
     return (
       this.replaceDistinctive(text, replace)
         .replace(isReplayed ? REPLAYED_WORD : WORD, (word) =>
-          this.common.has(word) ? word : ifSecret(word),
+          this.common.has(word) ? word : replaceIfSecret(word),
         )
         // In a replayed file, keep other properties whose value equals a password, such as a nameservice: the run needs
         // them.
-        .replace(LONE_VALUE, (value) => (isReplayed && value !== text ? value : ifSecret(value)))
-        .replace(SUBSTITUTED, ifSecret)
-        .replace(OUT_OF_CONTEXT, ifSecret)
+        .replace(LONE_VALUE, (value) =>
+          isReplayed && value !== text ? value : replaceIfSecret(value),
+        )
+        .replace(SUBSTITUTED, replaceIfSecret)
+        .replace(OUT_OF_CONTEXT, replaceIfSecret)
     );
   }
 
@@ -286,15 +288,15 @@ export class SecretMask {
   /** Titles and long errors end in an ellipsis, which may fall inside a secret. */
   private withoutTruncatedSecrets(text: string): string {
     const parts = text.split(SECRET_MASK);
-    const cut = parts.slice(0, -1).map((part) => {
-      const end = part.trimEnd();
+    const partsBeforeEllipses = parts.slice(0, -1).map((part) => {
+      const trimmed = part.trimEnd();
       const length = Math.max(
         0,
-        ...[...this.distinctive.keys()].map((secret) => overlap(end, secret)),
+        ...[...this.distinctive.keys()].map((secret) => overlapLength(trimmed, secret)),
       );
-      return length === 0 ? part : end.slice(0, -length);
+      return length === 0 ? part : trimmed.slice(0, -length);
     });
-    return [...cut, parts.at(-1)].join(SECRET_MASK);
+    return [...partsBeforeEllipses, parts.at(-1)].join(SECRET_MASK);
   }
 }
 
@@ -334,7 +336,7 @@ function spellingsOf(secret: string): string[] {
 }
 
 /** The length of the longest start of `secret` with which `text` ends. */
-function overlap(text: string, secret: string): number {
+function overlapLength(text: string, secret: string): number {
   for (let length = secret.length - 1; length >= MIN_PREFIX_LENGTH; length--)
     if (text.endsWith(secret.slice(0, length))) return length;
   return 0;

@@ -43,10 +43,10 @@ class Nesting {
   }
 
   /** Returns whether the token opens or closes something. */
-  track({ raw }: Token, before: Token | undefined): boolean {
+  track({ raw }: Token, previous: Token | undefined): boolean {
     if (raw === '(') this.openParentheses++;
     else if (raw === ')') this.closeParenthesis();
-    else if (raw === 'case' && precedesCommand(before)) this.openCases++;
+    else if (raw === 'case' && precedesCommand(previous)) this.openCases++;
     else if (raw === 'esac') this.openCases--;
     else return false;
     return true;
@@ -63,7 +63,7 @@ function precedesCommand(token: Token | undefined): boolean {
 }
 
 class Scanner {
-  private at = 0;
+  private position = 0;
 
   constructor(private readonly text: string) {}
 
@@ -74,15 +74,15 @@ class Scanner {
     const delimiters: string[] = [];
     const nesting = new Nesting();
 
-    while (this.at < this.text.length && (depth === 0 || !nesting.isClosed)) {
+    while (this.position < this.text.length && (depth === 0 || !nesting.isClosed)) {
       if (this.take(COMMENT)) continue;
 
       const token = this.token(depth);
-      const before = tokens.findLast(({ kind }) => kind !== 'blank');
+      const previous = tokens.findLast(({ kind }) => kind !== 'blank');
       tokens.push(token);
 
-      if (nesting.track(token, before)) continue;
-      if (token.kind === 'word' && HEREDOC_OPERATOR.test(before?.raw ?? ''))
+      if (nesting.track(token, previous)) continue;
+      if (token.kind === 'word' && HEREDOC_OPERATOR.test(previous?.raw ?? ''))
         delimiters.push(token.raw.replace(/["'\\]/g, ''));
       else if (token.raw === '\n')
         for (const delimiter of delimiters.splice(0)) tokens.push(...this.heredoc(delimiter));
@@ -94,7 +94,7 @@ class Scanner {
   private token(depth: number): Token {
     const blank = this.take(BLANK);
     if (blank) return { kind: 'blank', raw: blank[0] };
-    const operator = this.text.startsWith('((', this.at) ? null : this.take(OPERATOR);
+    const operator = this.text.startsWith('((', this.position) ? null : this.take(OPERATOR);
     if (operator) return { kind: 'operator', raw: operator[0] };
     const parts = this.parts(WORD_END, depth);
     return { kind: 'word', raw: parts.map(({ raw }) => raw).join(''), parts };
@@ -102,15 +102,15 @@ class Scanner {
 
   /** Reads the body of a here-document and its delimiter line. */
   private heredoc(delimiter: string): Token[] {
-    const lines = this.text.slice(this.at).split(/(?<=\n)/);
+    const lines = this.text.slice(this.position).split(/(?<=\n)/);
     const end = lines.findIndex((line) => line.trim() === delimiter);
     const bodyLines = end < 0 ? lines : lines.slice(0, end);
     const body = bodyLines.join('');
-    const last = lines[end] ?? '';
-    this.at += body.length + last.length;
+    const delimiterLine = lines[end] ?? '';
+    this.position += body.length + delimiterLine.length;
     return [
       { kind: 'heredoc', raw: body },
-      { kind: 'blank', raw: last },
+      { kind: 'blank', raw: delimiterLine },
     ];
   }
 
@@ -121,39 +121,40 @@ class Scanner {
   parts(end: RegExp | undefined, depth: number): ShellWordPart[] {
     const parts: ShellWordPart[] = [];
     const add = (kind: ShellWordPart['kind'], raw = '') => {
-      const joined = kind === 'text' && parts.at(-1)?.kind === 'text' ? parts.pop()!.raw : '';
-      if (joined + raw !== '') parts.push({ kind, raw: joined + raw });
+      const precedingText =
+        kind === 'text' && parts.at(-1)?.kind === 'text' ? parts.pop()!.raw : '';
+      if (precedingText + raw !== '') parts.push({ kind, raw: precedingText + raw });
     };
 
     let isQuoted = false;
-    while (this.at < this.text.length) {
-      const start = this.at;
-      const letter = this.text[start]!;
+    while (this.position < this.text.length) {
+      const start = this.position;
+      const char = this.text[start]!;
       const isArithmetic = parts.length === 0 && this.text.startsWith('((', start);
-      if (!isQuoted && !isArithmetic && end?.test(letter)) break;
+      if (!isQuoted && !isArithmetic && end?.test(char)) break;
 
-      const single = isQuoted ? null : this.take(SINGLE_QUOTED);
-      if (single) {
-        const [opening, inside, closing] = single.slice(single[1] ? 1 : 4);
+      const singleQuoted = isQuoted ? null : this.take(SINGLE_QUOTED);
+      if (singleQuoted) {
+        const [opening, inside, closing] = singleQuoted.slice(singleQuoted[1] ? 1 : 4);
         add('quote', opening);
         add('text', inside);
         add('quote', closing);
         continue;
       }
 
-      if (letter === '"') isQuoted = !isQuoted;
+      if (char === '"') isQuoted = !isQuoted;
       const kind = this.skipExpansion(isArithmetic, depth);
-      if (!kind) this.at += letter === '\\' ? 2 : 1;
-      add(kind ?? (letter === '"' ? 'quote' : 'text'), this.text.slice(start, this.at));
+      if (!kind) this.position += char === '\\' ? 2 : 1;
+      add(kind ?? (char === '"' ? 'quote' : 'text'), this.text.slice(start, this.position));
     }
 
     return parts;
   }
 
   private skipExpansion(isArithmetic: boolean, depth: number): ShellWordPart['kind'] | undefined {
-    if (isArithmetic || this.text.startsWith('$((', this.at)) {
-      const end = this.text.indexOf('))', this.at);
-      this.at = end < 0 ? this.text.length : end + 2;
+    if (isArithmetic || this.text.startsWith('$((', this.position)) {
+      const end = this.text.indexOf('))', this.position);
+      this.position = end < 0 ? this.text.length : end + 2;
       return 'arithmetic';
     }
     if (this.take(VARIABLE)) return 'variable';
@@ -166,16 +167,16 @@ class Scanner {
     }
     if (opening === '${') {
       this.parts(/\}/, depth + 1);
-      this.at++;
+      this.position++;
       return 'braces';
     }
     return undefined;
   }
 
   private take(pattern: RegExp): RegExpExecArray | null {
-    pattern.lastIndex = this.at;
+    pattern.lastIndex = this.position;
     const match = pattern.exec(this.text);
-    if (match) this.at = pattern.lastIndex;
+    if (match) this.position = pattern.lastIndex;
     return match;
   }
 }

@@ -93,9 +93,9 @@ export function redactSources(
   }
 
   const replacements = [...sourceRedactor.replacements].map(
-    ([text, by]) => [mask?.inData(text) ?? text, by] as const,
+    ([text, replacement]) => [mask?.inData(text) ?? text, replacement] as const,
   );
-  const redact = redactor(new Map(replacements), [...files.values()].join('\n'));
+  const redact = createResultRedactor(new Map(replacements), [...files.values()].join('\n'));
   return { files, isChanged: sourceRedactor.isChanged, redact };
 }
 
@@ -157,8 +157,8 @@ class SourceRedactor implements ConfRedactor {
   redactValue(file: string | undefined, key: string, value: string): string {
     if (this.keeps(value) && !isSecretName(key)) return value;
     if (value.includes(PLACEHOLDER)) return value;
-    const meant = (this.hasExercise && file && this.files.intendedKey(file, key)) || key;
-    const redacted = this.files.redactValue(file, meant, value);
+    const intendedKey = (this.hasExercise && file && this.files.intendedKey(file, key)) || key;
+    const redacted = this.files.redactValue(file, intendedKey, value);
     if (redacted === value) return value;
     this.isChanged = true;
     this.removed.set(value.trim(), redacted.trim());
@@ -171,7 +171,7 @@ class SourceRedactor implements ConfRedactor {
     const redacted = isXml
       ? redactXml(text, {
           redactValue: (key, value) => this.redactValue(format ? file : ANY_SITE_FILE, key, value),
-          keeps: (written) => this.keeps(written),
+          keeps: (sourceText) => this.keeps(sourceText),
           include,
         })
       : this.redactLines(file, text);
@@ -212,10 +212,10 @@ class SourceRedactor implements ConfRedactor {
   }
 
   /** Whether the text must stay unchanged: every line is blank, is quoted by a step, or contains `${{`. */
-  private keeps(written: string): boolean {
+  private keeps(sourceText: string): boolean {
     const isKept = (line: string) =>
       line.trim() === '' || this.quotedLines.has(line.trim()) || line.includes(PLACEHOLDER);
-    return written.split('\n').every(isKept);
+    return sourceText.split('\n').every(isKept);
   }
 }
 
@@ -225,7 +225,7 @@ class SourceRedactor implements ConfRedactor {
  * Texts that still occur in `kept`, the published files, are left alone. Longer texts are tried first, so that a
  * shorter one cannot replace only their beginning.
  */
-function redactor(
+function createResultRedactor(
   replacements: ReadonlyMap<string, string>,
   kept: string,
 ): RedactedSources['redact'] {

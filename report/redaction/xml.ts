@@ -12,11 +12,11 @@ import { applyEdits, keepOnlyNewlines, type TextEdit } from './text-edits.ts';
 export interface XmlRedactor {
   redactValue(key: string, value: string): string;
   /** Whether a comment, description or value may stay as it is written. */
-  keeps(written: string): boolean;
+  keeps(source: string): boolean;
   readonly include: IncludeReader;
 }
 
-const PARTS = ['name', 'value', 'final'];
+const PROPERTY_PARTS = ['name', 'value', 'final'];
 /** Entities and attributes can hold values anywhere, so a file that uses them is regenerated instead of edited. */
 const UNUSUAL_SYNTAX = /<!DOCTYPE|<property\s+\w/;
 const BLANK_OR_DECLARATION = /^(\s*$|<\?xml)/;
@@ -25,26 +25,27 @@ const COMMENTED_OUT = /^<!--\s*(<property>.*<\/property>)\s*-->$/s;
 export function redactXml(text: string, redactor: XmlRedactor): string {
   if (UNUSUAL_SYNTAX.test(text) || 'failure' in readHadoopXml(text)) return rewrite(text, redactor);
 
-  const written = ({ start, end }: XmlNode) => text.slice(start, end);
+  const sourceOf = ({ start, end }: XmlNode) => text.slice(start, end);
   const visit = (node: XmlNode, parent?: XmlElement): TextEdit[] => {
     const { start, end } = node;
 
     // Comments, stray text and elements such as `<description>` are either kept whole or blanked.
-    if (!(node instanceof XmlElement) || (parent?.name === 'property' && !isPart(node))) {
-      const isKept = BLANK_OR_DECLARATION.test(written(node)) || mayStay(written(node), redactor);
-      return isKept ? [] : [{ start, end, text: keepOnlyNewlines(written(node)) }];
+    if (!(node instanceof XmlElement) || (parent?.name === 'property' && !isPropertyPart(node))) {
+      const isKept = BLANK_OR_DECLARATION.test(sourceOf(node)) || mayStay(sourceOf(node), redactor);
+      return isKept ? [] : [{ start, end, text: keepOnlyNewlines(sourceOf(node)) }];
     }
     if (parent?.name !== 'property') return node.children.flatMap((child) => visit(child, node));
 
     // The node is a property's `<name>`, `<value>` or `<final>`. It is rewritten if its value is redacted, and also to
     // drop a comment inside it.
-    const key = parent.children.filter(isPart).findLast(({ name }) => name === 'name')?.text ?? '';
-    const isValue = node.name === 'value' && !redactor.keeps(written(node));
+    const key =
+      parent.children.filter(isPropertyPart).findLast(({ name }) => name === 'name')?.text ?? '';
+    const isValue = node.name === 'value' && !redactor.keeps(sourceOf(node));
     const value = isValue ? redactor.redactValue(key.trim(), node.text) : node.text;
-    const isPlainText = node.children.length <= 1 && !written(node).includes('<!--');
+    const isPlainText = node.children.length <= 1 && !sourceOf(node).includes('<!--');
     if (value === node.text && isPlainText) return [];
 
-    const padding = keepOnlyNewlines(written(node)).slice(keepOnlyNewlines(value).length);
+    const padding = keepOnlyNewlines(sourceOf(node)).slice(keepOnlyNewlines(value).length);
     return [{ start, end, text: `<${node.name}>${escapeXml(value)}</${node.name}>${padding}` }];
   };
 
@@ -53,21 +54,23 @@ export function redactXml(text: string, redactor: XmlRedactor): string {
   return applyEdits(text, edits);
 }
 
-function isPart(node: XmlNode): node is XmlElement {
-  return node instanceof XmlElement && PARTS.includes(node.name);
+function isPropertyPart(node: XmlNode): node is XmlElement {
+  return node instanceof XmlElement && PROPERTY_PARTS.includes(node.name);
 }
 
 /** Whether the text may stay unchanged. A harmless commented-out property stays, as an exercise may uncomment it. */
-function mayStay(written: string, redactor: XmlRedactor): boolean {
-  const [, properties] = COMMENTED_OUT.exec(written) ?? [];
-  const enabled = `<configuration>${properties}</configuration>`;
-  return redactor.keeps(written) || (!!properties && redactXml(enabled, redactor) === enabled);
+function mayStay(source: string, redactor: XmlRedactor): boolean {
+  const [, properties] = COMMENTED_OUT.exec(source) ?? [];
+  const uncommented = `<configuration>${properties}</configuration>`;
+  return (
+    redactor.keeps(source) || (!!properties && redactXml(uncommented, redactor) === uncommented)
+  );
 }
 
 /** Regenerates the file from its properties, which loses the line numbers. An unreadable file loses all properties. */
 function rewrite(text: string, { include, redactValue }: XmlRedactor): string {
-  const read = readHadoopXml(text, include);
-  const properties = 'failure' in read ? [] : read.properties;
+  const parsed = readHadoopXml(text, include);
+  const properties = 'failure' in parsed ? [] : parsed.properties;
   return writeHadoopXml(
     properties.map(({ name, value = '', final }) => [name, redactValue(name, value), final]),
   );

@@ -83,17 +83,17 @@ export class YamlFile {
     const [start, end] = range!;
     if (!type?.startsWith('BLOCK')) return { start, end, text: JSON.stringify(value) };
 
-    const written = this.text.slice(start, end);
+    const oldBlock = this.text.slice(start, end);
     // A block's first non-empty line sets its indentation, so a value that starts with whitespace must be quoted too.
-    if (!LITERAL_BLOCK.test(written) || STARTS_INDENTED.test(value)) {
+    if (!LITERAL_BLOCK.test(oldBlock) || STARTS_INDENTED.test(value)) {
       // Without a newline, the quoted contents of a file would be taken for its path (see `redactLeaf`).
       const text = JSON.stringify(value.includes('\n') ? value : `${value}\n`);
-      return { start, end, text: text + keepOnlyNewlines(written) };
+      return { start, end, text: text + keepOnlyNewlines(oldBlock) };
     }
 
-    const [, indent = ''] = FIRST_INDENT.exec(written) ?? [];
-    const block = `${BLOCK_HEADER.exec(written)}\n${value.replace(START_OF_NONEMPTY_LINE, indent)}`;
-    const padding = keepOnlyNewlines(written).slice(keepOnlyNewlines(block).length);
+    const [, indent = ''] = FIRST_INDENT.exec(oldBlock) ?? [];
+    const block = `${BLOCK_HEADER.exec(oldBlock)}\n${value.replace(START_OF_NONEMPTY_LINE, indent)}`;
+    const padding = keepOnlyNewlines(oldBlock).slice(keepOnlyNewlines(block).length);
     return { start, end, text: block + (padding || (block.endsWith('\n') ? '' : '\n')) };
   }
 

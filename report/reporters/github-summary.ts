@@ -24,29 +24,31 @@ export function summaryMarkdown(
 ): string {
   const { scenarios, problems, errors } = summary;
   const counts = formatOutcomeCounts(summary, styleFor(false)).join(', ');
-  const head = `### Quorate: ${counts || verdict(summary, info)}`;
+  const head = `### Quorate: ${counts || verdictWithoutRuns(summary, info)}`;
   const parts = [head, ''];
   if (scenarios.length > 0) parts.push(table(scenarios).join('\n'), '');
-  for (const scenario of scenarios) if (scenario.failure) parts.push(details(scenario, readFile));
+  for (const scenario of scenarios)
+    if (scenario.failure) parts.push(failureDetails(scenario, readFile));
 
   for (const { at, message, code } of problems) {
-    parts.push(`- \`${at.file}:${at.line}:${at.column}\` ${inline(message)} (\`${code}\`)`);
+    parts.push(`- \`${at.file}:${at.line}:${at.column}\` ${escapeInline(message)} (\`${code}\`)`);
   }
 
-  for (const { message, cure } of errors) parts.push(`- ${inline(message)}. ${inline(cure)}`);
+  for (const { message, cure } of errors)
+    parts.push(`- ${escapeInline(message)}. ${escapeInline(cure)}`);
   return truncatePage(`${parts.join('\n').trimEnd()}\n\n`);
 }
 
 function truncatePage(page: string): string {
   if (page.length <= MAX_CHARACTERS) return page;
 
-  const cut = page.slice(0, MAX_CHARACTERS);
+  const truncated = page.slice(0, MAX_CHARACTERS);
   // An odd number of fences means that the cut fell inside a code block, which must be closed.
-  const open = (cut.match(/^````$/gm) ?? []).length % 2 === 0 ? '' : '\n````\n';
-  return `${cut}${open}\n\n… See the log for the rest.\n\n`;
+  const closingFence = (truncated.match(/^````$/gm) ?? []).length % 2 === 0 ? '' : '\n````\n';
+  return `${truncated}${closingFence}\n\n… See the log for the rest.\n\n`;
 }
 
-function verdict({ passed }: RunSummary, { mode }: RunInfo): string {
+function verdictWithoutRuns({ passed }: RunSummary, { mode }: RunInfo): string {
   if (mode === 'validate') return passed ? 'no problems' : 'problems';
   return 'no scenarios ran';
 }
@@ -85,7 +87,7 @@ function tableRow(scenario: ScenarioReport): string {
   ];
   const cells = [
     MARKS[outcomeOf(scenario)],
-    [name, ...remarks].map(inline).join('<br>'),
+    [name, ...remarks].map(escapeInline).join('<br>'),
     `\`${file}\``,
     String(seed),
     humanDuration(virtualTimeMs),
@@ -96,14 +98,14 @@ function tableRow(scenario: ScenarioReport): string {
 
 const MARKS = { passed: '✅', failed: '❌', broken: '💥', interrupted: '⏸', skipped: '⏭' } as const;
 
-function details(scenario: ScenarioReport, readFile: ReporterOptions['readFile']): string {
+function failureDetails(scenario: ScenarioReport, readFile: ReporterOptions['readFile']): string {
   const drawn = drawFailure(scenario, plainFormat(readFile));
   const text = withoutControls(drawn.join('\n')).replaceAll('````', "'''''");
   const block = ['````', text.trimEnd(), '````'].join('\n');
-  return `<details><summary>${inline(scenario.name)}</summary>\n\n${block}\n\n</details>\n`;
+  return `<details><summary>${escapeInline(scenario.name)}</summary>\n\n${block}\n\n</details>\n`;
 }
 
-function inline(text: string): string {
+function escapeInline(text: string): string {
   return withoutControls(text)
     .replace(/[\r\n]+/g, ' ')
     .replace(/[&<>]/g, (letter) => ({ '&': '&amp;', '<': '&lt;', '>': '&gt;' })[letter]!)

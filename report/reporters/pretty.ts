@@ -34,7 +34,7 @@ export function prettyReporter(options: ReporterOptions): Reporter {
 }
 
 /** Transcripts with more lines than this are abbreviated. */
-const LONG_SESSION = 60;
+const LONG_SESSION_LINES = 60;
 
 class PrettyReporter extends TextReporter {
   private sweep: SweepSummary | undefined;
@@ -54,10 +54,12 @@ class PrettyReporter extends TextReporter {
 
   /** A transcript lists its own hosts. Without transcripts, list the hosts once if all runs share them. */
   private printSharedHosts(info: RunInfo): void {
-    const [roles = [], ...others] = info.scenarios.map((ref) => info.hostsOf?.(ref));
+    const [roles = [], ...rolesOfOtherRuns] = info.scenarios.map((ref) => info.hostsOf?.(ref));
     const isShared =
-      others.length > 0 &&
-      others.every((other) => other === roles || JSON.stringify(other) === JSON.stringify(roles));
+      rolesOfOtherRuns.length > 0 &&
+      rolesOfOtherRuns.every(
+        (other) => other === roles || JSON.stringify(other) === JSON.stringify(roles),
+      );
     if (isShared && !this.options.verbose)
       this.print(formatRoles(roles, this.style, this.options.columns));
   }
@@ -88,8 +90,8 @@ class PrettyReporter extends TextReporter {
     if (this.info?.seeds) return this.print(this.sweepLines(scenario));
 
     this.printedNotes = undefined;
-    const repeated = this.repeatedStart(scenario);
-    if (repeated) return this.print([this.verdict(scenario), repeated]);
+    const repeatedStartLine = this.repeatedStart(scenario);
+    if (repeatedStartLine) return this.print([this.verdict(scenario), repeatedStartLine]);
 
     const { lines, isBrief } = printedNotes
       ? { lines: [], isBrief: false }
@@ -106,9 +108,10 @@ class PrettyReporter extends TextReporter {
       );
     else lines.push(...notes);
 
-    const assumed = options.verbose ? [] : formatAssumptions([scenario]);
-    lines.push(...assumed.map((line) => formatNote(line, style)), this.verdict(scenario));
-    if (this.isAlone && scenario.passed && isBrief) lines.push(...formatNextSteps(scenario, style));
+    const assumptions = options.verbose ? [] : formatAssumptions([scenario]);
+    lines.push(...assumptions.map((line) => formatNote(line, style)), this.verdict(scenario));
+    if (this.hasOneScenario && scenario.passed && isBrief)
+      lines.push(...formatNextSteps(scenario, style));
     this.print(lines);
   }
 
@@ -123,7 +126,7 @@ class PrettyReporter extends TextReporter {
     });
   }
 
-  private get isAlone(): boolean {
+  private get hasOneScenario(): boolean {
     return this.info?.scenarios.length === 1;
   }
 
@@ -131,7 +134,7 @@ class PrettyReporter extends TextReporter {
   private details(scenario: ScenarioReport): { lines: string[]; isBrief: boolean } {
     const { options, style } = this;
     const showsSession =
-      options.verbose || ((this.isAlone || !scenario.passed) && !options.watched);
+      options.verbose || ((this.hasOneScenario || !scenario.passed) && !options.watched);
     if (!showsSession || scenario.skipped !== undefined) return { lines: [], isBrief: false };
     const { lines, isBrief } = this.session(scenario);
     return { lines: [...lines, ...formatMeasureTable(scenario, style, options)], isBrief };
@@ -140,25 +143,25 @@ class PrettyReporter extends TextReporter {
   private session(scenario: ScenarioReport): { lines: string[]; isBrief: boolean } {
     const { style } = this;
     const { columns, verbose } = this.options;
-    const whole = transcript(scenario, { style, columns });
-    const brief = !verbose && whole.length > LONG_SESSION;
+    const fullTranscript = transcript(scenario, { style, columns });
+    const brief = !verbose && fullTranscript.length > LONG_SESSION_LINES;
     const shown = verbose
-      ? whole
+      ? fullTranscript
       : transcript(scenario, { style, columns, brief, cutsOutput: true });
-    const isBrief = brief && shown.length < whole.length;
+    const isBrief = brief && shown.length < fullTranscript.length;
 
-    const after = scenario.passed ? formatTakeovers(scenario) : [];
-    if (after.length > 0) after.unshift('');
+    const takeovers = scenario.passed ? formatTakeovers(scenario) : [];
+    if (takeovers.length > 0) takeovers.unshift('');
 
     const heading = `   ${style.bold(scenario.name)}   ${style.dim(scenario.file)}`;
     const roles = formatRoles(this.info?.hostsOf?.(scenario) ?? [], style, columns);
-    return { lines: ['', heading, ...roles, ...shown, ...after, ''], isBrief };
+    return { lines: ['', heading, ...roles, ...shown, ...takeovers, ''], isBrief };
   }
 
   /** Reports one run of a sweep: the first failure in full, others briefly, then the total. */
   private sweepLines(scenario: ScenarioReport): string[] {
     const { options, style } = this;
-    this.sweep ??= new SweepSummary(this.seedsOf(scenario));
+    this.sweep ??= new SweepSummary(this.countRuns(scenario));
     const outcome = this.sweep.add(scenario);
     const lines: string[] = [];
     if (outcome === 'first failure' && this.repeatedStart(scenario))
@@ -172,7 +175,7 @@ class PrettyReporter extends TextReporter {
   }
 
   /** Counts the selected runs of this scenario. A shard has fewer runs than there are seeds. */
-  private seedsOf({ name, file }: ScenarioRef): number {
+  private countRuns({ name, file }: ScenarioRef): number {
     const runs = this.info?.scenarios ?? [];
     return runs.filter((run) => run.name === name && run.file === file).length;
   }
@@ -194,8 +197,8 @@ class PrettyReporter extends TextReporter {
     if (this.info?.seeds) this.print(formatSeedTable(seedTableRuns, this.style));
     for (const table of tables)
       this.print(formatMatrixTable(table, this.style, this.options.columns));
-    const isOne = this.isAlone && scenarios.length === 1;
-    this.printEnd(summary, isOne && !interrupted && problems.length === 0);
+    const isSingleRun = this.hasOneScenario && scenarios.length === 1;
+    this.printEnd(summary, isSingleRun && !interrupted && problems.length === 0);
   }
 
   /** Formats the verdict line, such as `PASS name  3.2 s of virtual time in 0.21 s  seed 1  trace 7f3a…`. */

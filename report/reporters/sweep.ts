@@ -17,7 +17,7 @@ import { formatNote } from '../text/style.ts';
 import { humanDuration, pluralize } from '../text/units.ts';
 
 /** Maximum number of seeds listed on a line. */
-const MAX_NAMED = 12;
+const MAX_LISTED_SEEDS = 12;
 
 function describeSweepFailure(kind: string, seedCount: string): string {
   if (kind === 'strict') return `has a check that is vacuous with all ${seedCount}`;
@@ -50,19 +50,19 @@ export class SweepSummary {
     const [scenarioReport] = reports;
     if (!scenarioReport) return [];
 
-    const stopped = reports.filter((report) => report.interrupted).length;
-    const withoutFailure = stopped > 0 ? 'interrupted' : 'passed';
+    const interruptedCount = reports.filter((report) => report.interrupted).length;
+    const withoutFailure = interruptedCount > 0 ? 'interrupted' : 'passed';
     const badge = outcomeBadge(failing.length > 0 ? 'failed' : withoutFailure, style);
 
-    const finished = reports.length - stopped;
-    let outcome = this.describeOutcome(pluralize(finished, 'seed'));
-    if (finished < this.size) outcome += `, ${this.size - finished} not finished`;
+    const finishedCount = reports.length - interruptedCount;
+    let outcome = this.describeOutcome(pluralize(finishedCount, 'seed'));
+    if (finishedCount < this.size) outcome += `, ${this.size - finishedCount} not finished`;
     const result = [outcome, ...formatSubstitutions(reports)].join('   ');
 
-    const virtual = reports.reduce((sum, { virtualTimeMs }) => sum + virtualTimeMs, 0);
+    const totalVirtualMs = reports.reduce((sum, { virtualTimeMs }) => sum + virtualTimeMs, 0);
     const { uptimeRange } = scenarioReport;
     const uptime = uptimeRange === undefined ? '' : `   uptime ${uptimeRange}`;
-    const facts = style.dim(`${uptime}   ${humanDuration(virtual)} of virtual time`);
+    const facts = style.dim(`${uptime}   ${humanDuration(totalVirtualMs)} of virtual time`);
 
     return [
       ...this.caveats(style),
@@ -110,10 +110,10 @@ export class SweepSummary {
 
   private cappedTimes(style: Style): string[] {
     const times = this.reports.flatMap(({ capped = [] }) => capped);
-    const chosen = uniqueBy(times, ({ programs: _, ...time }) => JSON.stringify(time)).filter(
-      ({ isDefault }) => !isDefault,
-    );
-    return chosen.map((time) => formatNote(english(describeCapped(time)), style));
+    const configuredTimes = uniqueBy(times, ({ programs: _, ...time }) =>
+      JSON.stringify(time),
+    ).filter(({ isDefault }) => !isDefault);
+    return configuredTimes.map((time) => formatNote(english(describeCapped(time)), style));
   }
 
   /** Lists each sync property that decided a verdict, with one example seed. Only the first seeds are tested for it. */
@@ -143,17 +143,18 @@ export class SweepSummary {
 
 function listSeeds(reports: readonly ScenarioReport[]): string {
   const seeds = reports.map(({ seed }) => seed);
-  const more = seeds.length > MAX_NAMED ? `, and ${seeds.length - MAX_NAMED} more` : '';
-  return seeds.slice(0, MAX_NAMED).join(', ') + more;
+  const more =
+    seeds.length > MAX_LISTED_SEEDS ? `, and ${seeds.length - MAX_LISTED_SEEDS} more` : '';
+  return seeds.slice(0, MAX_LISTED_SEEDS).join(', ') + more;
 }
 
 export function formatSeedFailure(report: ScenarioReport, style: Style): string[] {
   const { failure } = report;
   if (!failure) return [];
   const { file, line } = failure.at;
-  const [first = ''] = failure.message.split('\n');
+  const [headline = ''] = failure.message.split('\n');
   return [
-    `   ${style.red('✗')} ${describeSeed(report)}   ${first}   ${style.dim(`${file}:${line}`)}`,
+    `   ${style.red('✗')} ${describeSeed(report)}   ${headline}   ${style.dim(`${file}:${line}`)}`,
     `     ${style.dim(failure.replay ?? '')}`.trimEnd(),
   ];
 }

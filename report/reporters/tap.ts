@@ -20,15 +20,15 @@ export function tapReporter({ write }: ReporterOptions): Reporter {
 }
 
 class TapReporter implements Reporter {
-  private number = 0;
+  private pointCount = 0;
   private hasHeader = false;
-  private checkedOnly: RunInfo['scenarios'] = [];
+  private validatedScenarios: RunInfo['scenarios'] = [];
 
   constructor(private readonly write: ReporterOptions['write']) {}
 
   async onProblems(problems: readonly Problem[]): Promise<void> {
     for (const fileProblems of groupBy(problems, ({ at }) => at.file)) {
-      await this.point(false, `${fileProblems[0]!.at.file} is valid`, '', {
+      await this.writePoint(false, `${fileProblems[0]!.at.file} is valid`, '', {
         severity: 'error',
         problems: fileProblems.map(({ message, code, hint, at }) => ({
           message,
@@ -41,7 +41,7 @@ class TapReporter implements Reporter {
   }
 
   onRunStart({ mode, scenarios }: RunInfo): void {
-    if (mode === 'validate') this.checkedOnly = scenarios;
+    if (mode === 'validate') this.validatedScenarios = scenarios;
   }
 
   async onScenarioEnd(report: ScenarioReport): Promise<void> {
@@ -52,48 +52,49 @@ class TapReporter implements Reporter {
     const { file, passed, skipped } = scenario;
     if (skipped !== undefined) {
       const why = joinLines(skipped);
-      return this.point(true, `${file} > ${testCaseName(scenario)}`, ` # SKIP ${why}`);
+      return this.writePoint(true, `${file} > ${testCaseName(scenario)}`, ` # SKIP ${why}`);
     }
-    await this.point(passed, `${file} > ${testCaseName(scenario)}`, '', diagnosis(scenario));
+    await this.writePoint(passed, `${file} > ${testCaseName(scenario)}`, '', diagnosis(scenario));
     if (scenario.failureOfSeeds) return;
     const notes = runNotes(scenario).map(placedText);
     for (const line of [formatRunFacts(scenario).join(', '), ...notes]) {
-      this.line(`# ${joinLines(line)}`);
+      this.writeLine(`# ${joinLines(line)}`);
     }
   }
 
   async onRunEnd(summary: RunSummary): Promise<void> {
-    for (const { name, file } of this.checkedOnly) await this.point(true, `${file} > ${name}`);
+    for (const { name, file } of this.validatedScenarios)
+      await this.writePoint(true, `${file} > ${name}`);
     for (const { name, file } of summary.notRun) {
-      await this.point(true, `${file} > ${name}`, ' # SKIP not run');
+      await this.writePoint(true, `${file} > ${name}`, ' # SKIP not run');
     }
     for (const { code, message, cure, detail } of summary.errors) {
-      await this.point(false, message, '', { severity: 'error', code, cure, detail });
+      await this.writePoint(false, message, '', { severity: 'error', code, cure, detail });
     }
-    if (summary.interrupted) this.line(`Bail out! ${summary.interrupted}`);
-    else this.line(`1..${this.number}`);
+    if (summary.interrupted) this.writeLine(`Bail out! ${summary.interrupted}`);
+    else this.writeLine(`1..${this.pointCount}`);
   }
 
   /** Writes one test point, such as `not ok 3 - lab.yaml > the lab`, followed by its YAML block. */
-  private async point(
+  private async writePoint(
     passed: boolean,
     description: string,
     directive = '',
     diagnostic?: Readonly<Record<string, unknown>>,
   ): Promise<void> {
-    this.number++;
+    this.pointCount++;
     const escaped = joinLines(description).replace(/[\\#]/g, '\\$&');
-    this.line(`${passed ? 'ok' : 'not ok'} ${this.number} - ${escaped}${directive}`);
+    this.writeLine(`${passed ? 'ok' : 'not ok'} ${this.pointCount} - ${escaped}${directive}`);
     if (!diagnostic) return;
 
     const { stringify } = await import('yaml');
     const block = stringify(diagnostic, printable, { lineWidth: 0, aliasDuplicateObjects: false });
-    this.line('  ---');
-    for (const line of block.trimEnd().split('\n')) this.line(line === '' ? '' : `  ${line}`);
-    this.line('  ...');
+    this.writeLine('  ---');
+    for (const line of block.trimEnd().split('\n')) this.writeLine(line === '' ? '' : `  ${line}`);
+    this.writeLine('  ...');
   }
 
-  private line(text: string): void {
+  private writeLine(text: string): void {
     if (!this.hasHeader) this.write('TAP version 14\n');
     this.hasHeader = true;
     this.write(`${text}\n`);

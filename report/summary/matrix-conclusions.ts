@@ -54,8 +54,8 @@ export function findDifferences(
           difference: compareRanges(ranges),
         };
       });
-    const kinds = groupBy(conclusions, ({ difference }) => JSON.stringify(difference));
-    return kinds.length === 1 ? { ...conclusions[0]!, where: {} } : conclusions;
+    const byDifference = groupBy(conclusions, ({ difference }) => JSON.stringify(difference));
+    return byDifference.length === 1 ? { ...conclusions[0]!, where: {} } : conclusions;
   });
 }
 
@@ -72,15 +72,15 @@ function compareRanges(
   const completeRanges = cells.flatMap(({ value, range }) =>
     range && !range.isPartial ? { value, ...range } : [],
   );
-  const ended = completeRanges.filter(({ most }) => !most.isOpen);
-  const lowest = maxBy(ended, ({ most }) => -most.value);
+  const closedRanges = completeRanges.filter(({ most }) => !most.isOpen);
+  const lowest = maxBy(closedRanges, ({ most }) => -most.value);
   const higher = completeRanges.filter(({ least }) => lowest && least.value > lowest.most.value);
   if (lowest && higher.length > 0)
     return { is: 'lower', lowest: lowest.value, higher: higher.map(({ value }) => value) };
 
-  const reachesAll = ({ least }: CellMeasureRange) =>
+  const overlapsAll = ({ least }: CellMeasureRange) =>
     !least.isOpen && completeRanges.every(({ most }) => least.value <= most.value);
-  const allOverlap = completeRanges.length === cells.length && completeRanges.every(reachesAll);
+  const allOverlap = completeRanges.length === cells.length && completeRanges.every(overlapsAll);
   return { is: allOverlap ? 'none' : 'unknown' };
 }
 
@@ -101,7 +101,7 @@ export function describeConclusions(
   const alike = groupBy(conclusions, ({ measure: _, ...conclusion }) => JSON.stringify(conclusion));
   // Every pair of cells and every metric is another opportunity for a chance result, so add up their probabilities.
   const mayBeChance =
-    chanceOfSeparation(seeds) * pairsIn(cells) * measures.length > MAX_CHANCE &&
+    chanceOfSeparation(seeds) * countPairs(cells) * measures.length > MAX_CHANCE &&
     conclusions.some(({ difference }) => difference.is === 'lower');
 
   return [
@@ -120,10 +120,10 @@ function chanceOfSeparation(seeds: number): number {
 }
 
 /** The pairs of cells that differ in one variable. */
-function pairsIn(cells: readonly ComparedCell[]): number {
-  const isPair = ({ cell: one }: ComparedCell, { cell: other }: ComparedCell) =>
-    Object.keys(one).filter((variable) => one[variable] !== other[variable]).length === 1;
-  return cells.flatMap((one, at) => cells.slice(0, at).filter((other) => isPair(one, other)))
+function countPairs(cells: readonly ComparedCell[]): number {
+  const differInOneVariable = ({ cell: a }: ComparedCell, { cell: b }: ComparedCell) =>
+    Object.keys(a).filter((variable) => a[variable] !== b[variable]).length === 1;
+  return cells.flatMap((a, at) => cells.slice(0, at).filter((b) => differInOneVariable(a, b)))
     .length;
 }
 

@@ -75,14 +75,16 @@ function tableOf(cells: readonly (readonly ScenarioResult[])[], isVerbose: boole
   const rows = cells.map((runs) => rowOf(runs, lastStep));
   const names = unique(rows.flatMap(({ ranges }) => [...ranges.keys()]));
   const workloads = cells.flat().flatMap((run) => run.workloads);
-  const telling = names.filter((name) => isTelling(name, rows) && !repeatsErrors(name, workloads));
-  const compared = checked.length > 0 ? checked : telling;
+  const informative = names.filter(
+    (name) => isInformative(name, rows) && !repeatsErrors(name, workloads),
+  );
+  const compared = checked.length > 0 ? checked : informative;
 
   return {
     file,
     title: titleOf(file, rows),
     variables: Object.keys(cell),
-    measures: isVerbose ? unique([...compared, ...telling]) : compared,
+    measures: isVerbose ? unique([...compared, ...informative]) : compared,
     showsTime: isVerbose || checked.length === 0,
     rows,
     conclusions: describeConclusions(rows, compared),
@@ -90,8 +92,8 @@ function tableOf(cells: readonly (readonly ScenarioResult[])[], isVerbose: boole
 }
 
 function titleOf(file: string, rows: readonly MatrixRow[]): Text {
-  const counts = rows.map(({ seeds }) => seeds);
-  const [fewest, most] = [Math.min(...counts), Math.max(...counts)];
+  const seedCounts = rows.map(({ seeds }) => seeds);
+  const [fewest, most] = [Math.min(...seedCounts), Math.max(...seedCounts)];
   if (most === 1) return msg`[matrix-title-one] Matrix of ${file}, with one seed`;
   return msg`[matrix-title] Matrix of ${file}, with ${formatRange(`${fewest}`, `${most}`)} seeds`;
 }
@@ -118,13 +120,13 @@ function rangesOf(
   runs: readonly ScenarioResult[],
   lastStep: string | undefined,
 ): ReadonlyMap<string, CellMeasureRange> {
-  const cutShort = runs.filter((run) => isCutShort(run, lastStep)).length;
+  const cutShortCount = runs.filter((run) => isCutShort(run, lastStep)).length;
   const ranges = [...distributions(runs)].map(([name, { least, most }]) => {
     const isPartial =
       seedsWithoutValue(name, runs).length > 0 || !runs.every((run) => isFinal(name, run));
     const range = {
-      least: cutShort === runs.length ? { ...least, isOpen: true } : least,
-      most: cutShort > 0 ? { ...most, isOpen: true } : most,
+      least: cutShortCount === runs.length ? { ...least, isOpen: true } : least,
+      most: cutShortCount > 0 ? { ...most, isOpen: true } : most,
       isPartial,
     };
     return [name, range] as const;
@@ -153,8 +155,10 @@ function isFinal(name: string, { passed, failure, checkedMeasures = [] }: Scenar
 function isCutShort({ failure }: ScenarioResult, lastStep: string | undefined): boolean {
   if (!failure) return false;
   if (MONITORS.includes(failure.kind)) return true;
-  const { step: failed } = failure;
-  return failed !== undefined && lastStep !== undefined && compareStepPaths(lastStep, failed) > 0;
+  const { step: failedStep } = failure;
+  return (
+    failedStep !== undefined && lastStep !== undefined && compareStepPaths(lastStep, failedStep) > 0
+  );
 }
 
 /** The path of the last step that took time in any run. */
@@ -195,7 +199,7 @@ export function repeatsErrors(fullName: string, workloads: readonly WorkloadResu
  * Whether an unchecked metric deserves a column: it is nonzero in some cell or, for `DETAIL_MEASURES`, the cells'
  * maxima differ by more than the factor `MIN_SPREAD`.
  */
-function isTelling(name: string, rows: readonly MatrixRow[]): boolean {
+function isInformative(name: string, rows: readonly MatrixRow[]): boolean {
   const values = rows.map(({ ranges }) => ranges.get(name)?.most.value ?? 0);
   const isDetail = DETAIL_MEASURES.some((detail) => name.endsWith(`.${detail}`));
   return isDetail

@@ -12,17 +12,17 @@ export function formatTotals(summary: RunSummary, info: RunInfo, style: Style): 
   if (scenarios.length + summary.notRun.length === 0)
     return parts.map((errors) => ` ${errors}; nothing was run`);
 
-  const what = info.seeds ? '      runs' : ' scenarios';
-  const lines = parts.length > 0 ? [`${what}  ${parts.join(', ')}`] : [];
+  const label = info.seeds ? '      runs' : ' scenarios';
+  const lines = parts.length > 0 ? [`${label}  ${parts.join(', ')}`] : [];
   if (scenarios.length === 0) return lines;
 
   lines.push(...formatSubstitutions(scenarios).map((phrase) => `  releases  ${phrase}`));
   const { total, skipped } = countSteps(scenarios);
-  const virtual = scenarios.reduce((sum, { virtualTimeMs }) => sum + virtualTimeMs, 0);
+  const totalVirtualMs = scenarios.reduce((sum, { virtualTimeMs }) => sum + virtualTimeMs, 0);
   lines.push(`     steps  ${total}${skipped > 0 ? `, ${skipped} skipped` : ''}`);
   if (interrupted) lines.push(`   stopped  by ${interrupted}; the results above are partial`);
 
-  const time = `${humanDuration(virtual)} of virtual time in ${humanDuration(summary.wallTimeMs)}`;
+  const time = `${humanDuration(totalVirtualMs)} of virtual time in ${humanDuration(summary.wallTimeMs)}`;
   return [...formatFailures(summary, style), '', ...lines, `      time  ${time}`];
 }
 
@@ -77,8 +77,8 @@ export function formatValidationSummary(
   if (problems.length > 0) return ['', style.red(` ${pluralize(problems.length, 'problem')}`)];
   const { scenarios, clusters = 0, stepsFiles = 0 } = info;
   const steps = stepsFiles > 0 ? `, ${stepsFiles} of steps` : '';
-  const what = `${pluralize(scenarios.length, 'scenario')}, ${pluralize(clusters, 'cluster file')}${steps}`;
-  const also =
+  const validated = `${pluralize(scenarios.length, 'scenario')}, ${pluralize(clusters, 'cluster file')}${steps}`;
+  const warningCount =
     warnings.length > 0 ? `, ${style.yellow(pluralize(warnings.length, 'warning'))}` : '';
-  return [`${style.green('✓')} ${what}: no problems${also}`];
+  return [`${style.green('✓')} ${validated}: no problems${warningCount}`];
 }

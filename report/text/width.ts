@@ -22,7 +22,7 @@ export async function prepareWidths(...texts: readonly string[]): Promise<void> 
 export function displayWidth(line: string): number {
   const plain = line.includes('\u001b') ? stripVTControlCharacters(line) : line;
   if (!measure || !MAYBE_WIDE.test(plain)) return plain.length;
-  return slices(plain).reduce((sum, slice) => sum + measure!(slice), 0);
+  return sliceForSegmenting(plain).reduce((sum, slice) => sum + measure!(slice), 0);
 }
 
 export function padEnd(line: string, width: number): string {
@@ -72,30 +72,32 @@ function pieces(line: string, width: number): string[] {
   const lines: string[] = [];
   let piece = '';
   let columns = 0;
-  for (const letter of splitGraphemes(line)) {
-    const wide = displayWidth(letter);
-    if (columns + wide > width) {
+  for (const grapheme of splitGraphemes(line)) {
+    const graphemeWidth = displayWidth(grapheme);
+    if (columns + graphemeWidth > width) {
       lines.push(piece);
       piece = '';
       columns = 0;
     }
-    piece += letter;
-    columns += wide;
+    piece += grapheme;
+    columns += graphemeWidth;
   }
 
   return [...lines, piece];
 }
 
-let graphemes: Intl.Segmenter | undefined;
+let segmenter: Intl.Segmenter | undefined;
 
 /** Splits a text into graphemes, keeping combining marks and emoji whole. */
 export function splitGraphemes(text: string): string[] {
   if (!MAYBE_WIDE.test(text)) return [...text];
-  return slices(text).flatMap((slice) => Array.from(segmentsOf(slice), ({ segment }) => segment));
+  return sliceForSegmenting(text).flatMap((slice) =>
+    Array.from(segmentsOf(slice), ({ segment }) => segment),
+  );
 }
 
 /** Cuts a long text between graphemes, because segmenting takes quadratic time in Node 20. */
-function slices(text: string): string[] {
+function sliceForSegmenting(text: string): string[] {
   const pieces: string[] = [];
   let rest = text;
   while (rest.length > SLICE_LENGTH) {
@@ -108,6 +110,6 @@ function slices(text: string): string[] {
 }
 
 function segmentsOf(text: string): Intl.Segments {
-  graphemes ??= new Intl.Segmenter('en', { granularity: 'grapheme' });
-  return graphemes.segment(text);
+  segmenter ??= new Intl.Segmenter('en', { granularity: 'grapheme' });
+  return segmenter.segment(text);
 }

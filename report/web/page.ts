@@ -101,9 +101,11 @@ export async function buildWebPage(page: WebPage): Promise<string> {
 
   // Paths can be private, so embed the folder's path only if a file refers to it.
   const texts = Object.values(embedded.files);
-  const named = texts.some((text) => folder && text.includes(folder)) ? folder : undefined;
+  const referencedFolder = texts.some((text) => folder && text.includes(folder))
+    ? folder
+    : undefined;
   const pluginSources = mask && maskedSources([...userScripts.values()], mask);
-  const data = pack(JSON.stringify({ ...embedded, pluginSources, folder: named }));
+  const data = pack(JSON.stringify({ ...embedded, pluginSources, folder: referencedFolder }));
   const scripts: readonly Packed[] = [
     { id: 'third-party-licences', type: 'text/plain', packed: licences! },
     { id: 'look', type: 'text/css', packed: css! },
@@ -128,8 +130,11 @@ export function renderHtmlPage(
   { still, assets, language = 'en' }: Pick<WebPage, 'still' | 'assets' | 'language'>,
   scripts: readonly Packed[] = [],
 ): string {
-  const inline = [...(assets ? [assets.script] : []), ...(scripts.length > 0 ? [START] : [])];
-  const policy = { 'http-equiv': 'Content-Security-Policy', content: policyFor(inline) };
+  const inlineScripts = [
+    ...(assets ? [assets.script] : []),
+    ...(scripts.length > 0 ? [START] : []),
+  ];
+  const policy = { 'http-equiv': 'Content-Security-Policy', content: policyFor(inlineScripts) };
 
   return [
     '<!doctype html>',
@@ -152,7 +157,7 @@ export function renderHtmlPage(
       const attributes = { id, type: 'text/plain', 'data-type': type };
       return `${openTag('script', attributes)}${packed}</script>`;
     }),
-    ...inline.map((text) => `<script>${text}</script>`),
+    ...inlineScripts.map((text) => `<script>${text}</script>`),
     '</body>',
     '</html>',
     '',

@@ -51,7 +51,9 @@ export async function staticReport(content: StaticReport): Promise<XmlElement[]>
 
   if (problems.length > 0) {
     await prepareWidths(...problems.map(({ at }) => readFile(at.file) ?? ''));
-    parts.push(text(formatProblems(problems, { ...plainFormat(readFile), hidesValues: true })));
+    parts.push(
+      preformatted(formatProblems(problems, { ...plainFormat(readFile), hidesValues: true })),
+    );
   }
 
   for (const { message, cure } of summary.errors)
@@ -60,12 +62,12 @@ export async function staticReport(content: StaticReport): Promise<XmlElement[]>
 
   const unshownRuns = scenarios.filter((report) => !shown.some((run) => run.report === report));
   if (unshownRuns.length > 0)
-    parts.push(element('h2', {}, 'Other runs'), text(listed(unshownRuns)));
+    parts.push(element('h2', {}, 'Other runs'), preformatted(formatRunList(unshownRuns)));
 
-  const table = info.seeds ? formatSeedTable(scenarios, PLAIN) : [];
+  const seedTable = info.seeds ? formatSeedTable(scenarios, PLAIN) : [];
   const matrices = matrixTables(scenarios).flatMap((matrix) => formatMatrixTable(matrix, PLAIN));
-  const end = [...table, ...matrices, ...formatTotals(summary, info, PLAIN)];
-  if (scenarios.length + notRun.length !== 1) parts.push(text(end));
+  const summaryLines = [...seedTable, ...matrices, ...formatTotals(summary, info, PLAIN)];
+  if (scenarios.length + notRun.length !== 1) parts.push(preformatted(summaryLines));
   return parts;
 }
 
@@ -121,8 +123,8 @@ async function section(
 ): Promise<XmlElement[]> {
   const { name, steps } = report;
   const printed = await prettyText(report, info, readFile);
-  const isOnly = info.scenarios.length === 1;
-  const parts = isOnly ? [] : [element('h2', {}, testCaseName(report))];
+  const isOnlyRun = info.scenarios.length === 1;
+  const parts = isOnlyRun ? [] : [element('h2', {}, testCaseName(report))];
   const { history } = report.failure ?? report.expectedFailure ?? report.brokeAsTold ?? {};
   if (history) parts.push(element('figure', {}, drawHistorySvg(history)));
 
@@ -131,7 +133,7 @@ async function section(
     await prepareWidths(JSON.stringify(marked.hosts), JSON.stringify(steps));
     parts.push(element('figure', {}, drawChart(marked, { title: name, steps })));
   }
-  return [...parts, text(printed.split('\n'))];
+  return [...parts, preformatted(printed.split('\n'))];
 }
 
 /** Returns the text that `quorate run` would print for this run alone. */
@@ -141,7 +143,7 @@ async function prettyText(
   readFile: ReporterOptions['readFile'],
 ): Promise<string> {
   const printed: string[] = [];
-  const write = (more: string) => void printed.push(more);
+  const write = (chunk: string) => void printed.push(chunk);
   const options = { write, colour: false, columns: undefined, verbose: false, readFile };
   const reporter = prettyReporter(options);
   await reporter.onRunStart?.({ ...info, seeds: undefined, notes: [], scenarios: [report] });
@@ -149,7 +151,7 @@ async function prettyText(
   return printed.join('');
 }
 
-function listed(reports: readonly ScenarioReport[]): string[] {
+function formatRunList(reports: readonly ScenarioReport[]): string[] {
   const rows = reports.slice(0, MAX_LISTED).map((report) => {
     const { passed, skipped, name, file, line } = report;
     const mark = passed ? '✓' : '✗';
@@ -160,12 +162,12 @@ function listed(reports: readonly ScenarioReport[]): string[] {
       `${file}:${line}`,
     ];
   });
-  const left = reports.length - MAX_LISTED;
-  return [...formatTable(rows), ...(left > 0 ? [`… and ${left} more`] : [])];
+  const omittedCount = reports.length - MAX_LISTED;
+  return [...formatTable(rows), ...(omittedCount > 0 ? [`… and ${omittedCount} more`] : [])];
 }
 
 const MAX_LISTED = 2_000;
 
-function text(lines: readonly string[]): XmlElement {
+function preformatted(lines: readonly string[]): XmlElement {
   return element('pre', {}, lines.join('\n').replace(/^\n+/, '').trimEnd());
 }

@@ -133,11 +133,11 @@ function historyFact({ history }: CheckSection): ReportFact | undefined {
 }
 
 function attemptsFact({ attempts, atMs, looks }: CheckSection): ReportFact | undefined {
-  const about = { kind: 'attempts', priority: 'detail' } as const;
+  const commonFields = { kind: 'attempts', priority: 'detail' } as const;
   if ((looks?.times ?? attempts) < 2) return undefined;
   if (!looks)
     return {
-      ...about,
+      ...commonFields,
       text: msg`[report-attempts] checked ${attempts} times, last at ${formatTimestamp(atMs)} s`,
     };
 
@@ -149,7 +149,7 @@ function attemptsFact({ attempts, atMs, looks }: CheckSection): ReportFact | und
     looks.how === 'typed'
       ? msg`[report-typed] typed ${looks.times} times from ${first} s to ${last} s, ${result}`
       : msg`[report-checked] checked ${looks.times} times from ${first} s to ${last} s, ${result}`;
-  return { ...about, text };
+  return { ...commonFields, text };
 }
 
 function otherFact(other: OtherFailure): ReportFact {

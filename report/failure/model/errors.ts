@@ -144,8 +144,8 @@ function priorityOfCall(
   at: number,
 ): Priority {
   if (!place && EXISTENCE_ERRORS.includes(error)) return 'detail';
-  const isTelling = place !== undefined || outcome === 'error' || waitedMs !== undefined;
-  const priorities: Priority[] = isTelling ? ['high', 'medium', 'low'] : ['medium', 'low'];
+  const isInformative = place !== undefined || outcome === 'error' || waitedMs !== undefined;
+  const priorities: Priority[] = isInformative ? ['high', 'medium', 'low'] : ['medium', 'low'];
   return priorities[at] ?? 'detail';
 }
 
@@ -154,14 +154,14 @@ function callFact(call: FailingCall, priority: Priority): ReportFact {
   const parties = concat`${describeParty(from, fromHosts)} → ${describeParty(to, toHosts)}`;
   const describe = (request: string) =>
     mapText(concat`${parties}: ${request}: ${describeResult(call)}`, sanitizeLine);
-  const [whole, short] = [formatRequest(call), formatRequest(call, MAX_PATH_LENGTH)];
+  const [fullRequest, shortRequest] = [formatRequest(call), formatRequest(call, MAX_PATH_LENGTH)];
   const isRepeated = count > Math.max(fromHosts?.length ?? 1, toHosts?.length ?? 1);
 
   return {
     kind: 'call',
     priority,
-    text: describe(whole),
-    gist: short === whole ? undefined : String(describe(short)),
+    text: describe(fullRequest),
+    gist: shortRequest === fullRequest ? undefined : String(describe(shortRequest)),
     ...(isRepeated
       ? { note: msg`[report-times-since] (${count} times since ${formatTimestamp(firstMs)} s)` }
       : { atMs: startMs }),

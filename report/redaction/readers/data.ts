@@ -99,16 +99,16 @@ export class DataReader {
     this.visitProgram(record);
     if (parent === 'files') this.visitServiceFiles(record);
 
-    const done = [...this.visitStep(record), ...this.visitHostFile(record)];
-    const [key, given] = [toMappedText(record.name ?? record.key), toMappedText(record.value)];
+    const scannedFields = [...this.visitStep(record), ...this.visitHostFile(record)];
+    const [key, value] = [toMappedText(record.name ?? record.key), toMappedText(record.value)];
     // Kubernetes variables and daemon properties are listed as records with a `name` or `key`, and a `value`.
-    if (key && given) this.candidates.push(inSetting(key.text, given));
+    if (key && value) this.candidates.push(inSetting(key.text, value));
     // For a parameter with a secret name, the value to mask is its `default`.
     if (this.isSuspect(parent)) this.visit(parent, record.default);
 
     const hasSettings = !NAMING_FIELDS.includes(parent);
     for (const name in record) {
-      if (done.includes(name)) continue;
+      if (scannedFields.includes(name)) continue;
       this.visit(hasSettings ? name : '', record[name]);
       if (this.hasKeyword(name)) this.followReference(name, record);
     }
@@ -118,8 +118,9 @@ export class DataReader {
   private followReference(name: string, record: Fields): void {
     const text = toMappedText(record[name])?.text ?? '';
     if (/passw|secret/i.test(name)) this.secretPaths.add(text);
-    const [, other] = /^\$\{(.+)\}$/.exec(text) ?? [];
-    const referenced = other === undefined ? undefined : toMappedText(record[other]);
+    const [, referencedKey] = /^\$\{(.+)\}$/.exec(text) ?? [];
+    const referenced =
+      referencedKey === undefined ? undefined : toMappedText(record[referencedKey]);
     if (referenced) this.candidates.push(inSetting(name, referenced));
   }
 
@@ -188,12 +189,12 @@ export class DataReader {
   }
 
   private visitFile(name: string, text: string | MappedText): void {
-    if (this.isNew(name, text)) this.candidates.push(this.read.file(name, toMappedText(text)!));
+    if (this.markIfNew(name, text)) this.candidates.push(this.read.file(name, toMappedText(text)!));
   }
 
   private visitText(field: string, value: string | MappedText): void {
     const text = typeof value === 'string' ? value : value.text;
-    if (!(this.hasKeyword(text) || this.hasKeyword(field)) || !this.isNew(field, value)) return;
+    if (!(this.hasKeyword(text) || this.hasKeyword(field)) || !this.markIfNew(field, value)) return;
     this.candidates.push(this.inField(field, toMappedText(value)!));
   }
 
@@ -232,7 +233,7 @@ export class DataReader {
   /**
    * Deduplicates strings per field. A `MappedText` always counts as new, since each has its own position in the file.
    */
-  private isNew(field: string, value: string | MappedText): boolean {
+  private markIfNew(field: string, value: string | MappedText): boolean {
     if (value instanceof MappedText) return true;
     const fields = this.fieldsByText.get(value) ?? new Set();
     this.fieldsByText.set(value, fields);

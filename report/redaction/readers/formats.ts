@@ -98,8 +98,8 @@ function inComments(jaas: MappedText, read: FormatReaders): SecretCandidate[] {
  * would open a quote that swallows the following lines.
  */
 function inText(text: MappedText, read: FormatReaders): SecretCandidate[] {
-  const module = text.text.search(LOGIN_MODULE);
-  const entries = module < 0 ? text.matches(JAAS_LINE) : [text.slice(module)];
+  const moduleStart = text.text.search(LOGIN_MODULE);
+  const entries = moduleStart < 0 ? text.matches(JAAS_LINE) : [text.slice(moduleStart)];
   return [
     ...entries.flatMap((entry) => [...inJaas(entry), ...inComments(entry, read)]),
     ...inPlainText(text, { isOneValue: !SPACE_OR_OPENING_SYNTAX.test(text.text) }),

@@ -97,7 +97,7 @@ function inAssignment(name: string, before: string, rest: MappedText): SecretCan
   const isProperty = DOTTED_NAME.test(name);
   const continuation = isProperty ? MORE_THAN_PROPERTY : MORE_THAN_WORD;
   const isAlone = before === '' && !continuation.test(rest.text);
-  const value = isAlone ? rest : leading(rest, isProperty ? PROPERTY_VALUE : OTHER_VALUE);
+  const value = isAlone ? rest : leadingMatch(rest, isProperty ? PROPERTY_VALUE : OTHER_VALUE);
   const isVariable = !isProperty && /^\$\w+$/.test(value.text);
   return isVariable && evidenceFromName(name) === 'named'
     ? asSecret(value, 'opaque')
@@ -105,7 +105,7 @@ function inAssignment(name: string, before: string, rest: MappedText): SecretCan
 }
 
 function inProse(name: string, rest: MappedText): SecretCandidate[] {
-  return asProse(inSetting(name, quotedValue(rest) ?? leading(rest, WORD_IN_SENTENCE)));
+  return asProse(inSetting(name, quotedValue(rest) ?? leadingMatch(rest, WORD_IN_SENTENCE)));
 }
 
 /** The value after `key:`. If it is not valid YAML, the rest of the line may belong to it. */
@@ -121,15 +121,15 @@ function keyedValues(before: string, rest: MappedText): MappedText[] {
 }
 
 function quotedValue(rest: MappedText): MappedText | undefined {
-  const [written] = QUOTED.exec(rest.text) ?? [];
-  if (written === undefined) return undefined;
-  const inside = rest.slice(1, written.length - 1);
-  if (written.startsWith('"'))
+  const [quoted] = QUOTED.exec(rest.text) ?? [];
+  if (quoted === undefined) return undefined;
+  const inside = rest.slice(1, quoted.length - 1);
+  if (quoted.startsWith('"'))
     return inside.decodedAs(inside.text.replace(/\\(["\\/])/g, '$1'), /\\["\\/]/y);
   return inside.decodedAs(inside.text.replaceAll("''", "'"), /''/y);
 }
 
-function leading(text: MappedText, pattern: RegExp): MappedText {
+function leadingMatch(text: MappedText, pattern: RegExp): MappedText {
   return text.slice(0, pattern.exec(text.text)?.[0].length ?? 0);
 }
 
@@ -144,8 +144,11 @@ function inAuthorization(line: MappedText): SecretCandidate[] {
 
 function inDigests(text: MappedText, isOneValue: boolean): SecretCandidate[] {
   const passwords = [...text.text.matchAll(DIGEST_LOGIN)].flatMap(({ 1: user = '', indices }) => {
-    const written = text.slice(...indices![2]!);
-    const candidates = asSecret(isOneValue ? written : leading(written, PROPERTY_VALUE), 'named');
+    const password = text.slice(...indices![2]!);
+    const candidates = asSecret(
+      isOneValue ? password : leadingMatch(password, PROPERTY_VALUE),
+      'named',
+    );
     return candidates.map(
       (candidate): SecretCandidate => ({ ...candidate, login: { user, part: 'password' } }),
     );

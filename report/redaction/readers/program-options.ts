@@ -25,40 +25,45 @@ interface SecretOption {
   readonly read: (value: MappedText) => SecretCandidate[];
 }
 
-const secret = (evidence: SecretEvidence) => (value: MappedText) => asSecret(value, evidence);
+const readAsSecret = (evidence: SecretEvidence) => (value: MappedText) => asSecret(value, evidence);
 
 const SECRET_OPTIONS: readonly SecretOption[] = [
-  { program: /^sshpass$/, until: /^(ssh|scp|sftp|rsync)$/, option: /^-p/, read: secret('named') },
-  { program: /^(fence_\w+|beeline|sqlline)$/, option: /^-p/, read: secret('named') },
-  { program: /^ipmitool$/, option: /^-P/, read: secret('named') },
+  {
+    program: /^sshpass$/,
+    until: /^(ssh|scp|sftp|rsync)$/,
+    option: /^-p/,
+    read: readAsSecret('named'),
+  },
+  { program: /^(fence_\w+|beeline|sqlline)$/, option: /^-p/, read: readAsSecret('named') },
+  { program: /^ipmitool$/, option: /^-P/, read: readAsSecret('named') },
   // With a bare `-p`, mysql prompts for the password, so the next word is not one.
-  { program: /^mysql\w*$/, option: /^-p(?=.)/, read: secret('named') },
-  { program: /^ldap[a-z]+$/, option: /^-w/, read: secret('named') },
-  { program: /^redis-cli$/, option: /^-a$/, read: secret('named') },
-  { option: /^(--)?(requirepass|masterauth|sentinel-pass)$/, read: secret('named') },
+  { program: /^mysql\w*$/, option: /^-p(?=.)/, read: readAsSecret('named') },
+  { program: /^ldap[a-z]+$/, option: /^-w/, read: readAsSecret('named') },
+  { program: /^redis-cli$/, option: /^-a$/, read: readAsSecret('named') },
+  { option: /^(--)?(requirepass|masterauth|sentinel-pass)$/, read: readAsSecret('named') },
   { program: /^etcdctl$/, option: /^--user(=|$)/, read: inCurlLogin },
   // These rules apply to any program, since a wrapper script may hide its name. They inspect the value, because
   // `--user USER:GROUP` and `--auth METHOD` hold no secret.
   { option: /^--(user|username|login)(=|$)/, read: inPossibleLogin },
   { option: /^--(?!no-)([\w-]+-)?auth(=|$)/, read: inAuthValue },
-  { program: /^login$/, option: /^-p$/, read: secret('suspect') },
-  { program: /^credential$/, option: /^-value$/, read: secret('typed') },
+  { program: /^login$/, option: /^-p$/, read: readAsSecret('suspect') },
+  { program: /^credential$/, option: /^-value$/, read: readAsSecret('typed') },
   {
     program: /^curl$/,
     option: /^(-[fgGiIkLnNsSv#46]*[uU]|--(proxy-)?user(=|$))/,
     read: inCurlLogin,
   },
-  { program: /^curl$/, option: /^--oauth2-bearer(=|$)/, read: secret('named') },
+  { program: /^curl$/, option: /^--oauth2-bearer(=|$)/, read: readAsSecret('named') },
   {
     program: /^curl$/,
     option: /^(-[Hdb]|--header|--data[\w-]*|--cookie)$/,
-    read: secret('opaque'),
+    read: readAsSecret('opaque'),
   },
-  { option: /^--passw(or)?d$/, read: secret('named') },
-  { option: /^-(pw|\w*storepass|\w*keypass)$/, read: secret('typed') },
+  { option: /^--passw(or)?d$/, read: readAsSecret('named') },
+  { option: /^-(pw|\w*storepass|\w*keypass)$/, read: readAsSecret('typed') },
   {
     option: /^-pass\w*$/,
-    read: (value) => value.matches(/^pass:(.+)/dgs).flatMap(secret('typed')),
+    read: (value) => value.matches(/^pass:(.+)/dgs).flatMap(readAsSecret('typed')),
   },
 ];
 
@@ -83,11 +88,11 @@ function valuesOf(
   if (start < 0) return [];
 
   const end = words.findIndex(({ text }, at) => at > start && until?.test(posix.basename(text)));
-  return words.slice(start, end < 0 ? undefined : end).flatMap((word, at, own) => {
+  return words.slice(start, end < 0 ? undefined : end).flatMap((word, at, args) => {
     const [flag] = option.exec(word.text) ?? [];
     if (flag === undefined) return [];
     const takesNextWord = flag === word.text && !flag.endsWith('=');
-    return takesNextWord ? (own[at + 1] ?? []) : word.slice(flag.length);
+    return takesNextWord ? (args[at + 1] ?? []) : word.slice(flag.length);
   });
 }
 
@@ -115,8 +120,8 @@ function afterName(word: MappedText, previous = '', beforePrevious = ''): Secret
  * a token in place of the user. The whole login is always an `opaque` candidate too.
  */
 function inCurlLogin(login: MappedText): SecretCandidate[] {
-  const hidden = secretOfLogin(login);
-  return [...asSecret(login, 'opaque'), ...(hidden ? asSecret(hidden, 'named') : [])];
+  const credential = secretOfLogin(login);
+  return [...asSecret(login, 'opaque'), ...(credential ? asSecret(credential, 'named') : [])];
 }
 
 function secretOfLogin(login: MappedText): MappedText | undefined {

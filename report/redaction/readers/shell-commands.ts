@@ -102,19 +102,20 @@ export function decodeWord(written: MappedText): MappedText {
 
 /** Decodes the escapes of `printf` and `echo -e`. */
 export function decodeEscapes(written: MappedText): MappedText {
-  return written.edited(ansiEscapes(written.text));
+  return written.edited(ansiEscapeEdits(written.text));
 }
 
 function readWord(written: MappedText, parts: readonly ShellWordPart[]): DecodedWord {
   const edits: TextEdit[] = [];
   let offset = 0;
-  let quote = '';
+  let openQuote = '';
   for (const { kind, raw } of parts) {
     if (kind === 'quote') {
       edits.push({ start: offset, end: offset + raw.length, text: '' });
-      quote = quote === '' ? raw : '';
+      openQuote = openQuote === '' ? raw : '';
     } else if (kind === 'text') {
-      const partEdits = quote === "$'" ? ansiEscapes(raw) : backslashes(raw, ESCAPED[quote]);
+      const partEdits =
+        openQuote === "$'" ? ansiEscapeEdits(raw) : backslashEdits(raw, ESCAPED[openQuote]);
       for (const edit of partEdits)
         edits.push({ ...edit, start: offset + edit.start, end: offset + edit.end });
     }
@@ -129,10 +130,14 @@ function readHeredoc(body: MappedText, isLiteral: boolean): DecodedWord {
   const parts = body
     .matches(UNESCAPED_VARIABLE)
     .map((written) => ({ kind: 'variable' as const, written }));
-  return { written: body, value: body.edited(backslashes(body.text, ESCAPED_IN_HEREDOC)), parts };
+  return {
+    written: body,
+    value: body.edited(backslashEdits(body.text, ESCAPED_IN_HEREDOC)),
+    parts,
+  };
 }
 
-function backslashes(text: string, escaped: RegExp | undefined): TextEdit[] {
+function backslashEdits(text: string, escaped: RegExp | undefined): TextEdit[] {
   return [...(escaped ? text.matchAll(escaped) : [])].map(({ 0: [, char = ''], index }) => ({
     start: index,
     end: index + 1 + char.length,
@@ -140,7 +145,7 @@ function backslashes(text: string, escaped: RegExp | undefined): TextEdit[] {
   }));
 }
 
-function ansiEscapes(text: string): TextEdit[] {
+function ansiEscapeEdits(text: string): TextEdit[] {
   const edits: TextEdit[] = [];
   for (let start = text.indexOf('\\'); start >= 0; start = text.indexOf('\\', edits.at(-1)!.end)) {
     const decoded = readEscape(text, start + 1, 'quote');

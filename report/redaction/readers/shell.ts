@@ -88,10 +88,10 @@ interface Usage {
 function inCommand(command: ParsedCommand, read: FormatReaders): SecretCandidate[] {
   const { words, inputs, files, piped } = command;
   const usage: Usage = {
-    runsScript: runs(command, RUNS_SCRIPT) && !runs(command, /^(cat|tee)$/),
-    takesSettings: runs(command, TAKES_SETTINGS),
-    isSed: runs(command, /^sed$/),
-    isCurl: runs(command, /^curl$/),
+    runsScript: runsProgram(command, RUNS_SCRIPT) && !runsProgram(command, /^(cat|tee)$/),
+    takesSettings: runsProgram(command, TAKES_SETTINGS),
+    isSed: runsProgram(command, /^sed$/),
+    isCurl: runsProgram(command, /^curl$/),
     printed: new Set(printingWords(command)),
   };
   const answers = [...inputs.map(({ value }) => value), ...(piped ? printedBy(piped) : [])];
@@ -133,11 +133,11 @@ function inWord(word: DecodedWord, usage: Usage, read: FormatReaders): SecretCan
     (usage.isCurl && NEXT_FORM_FIELD.test(value.text)) ||
     (usage.printed.has(word) && value.text.includes('\\n'));
   const assigned = isList ? [] : inAssignment(value);
-  const isWhole = assigned.some(({ evidence }) => evidence === 'named');
+  const isWholeValueSecret = assigned.some(({ evidence }) => evidence === 'named');
 
   return [
     ...assigned,
-    ...(isWhole ? [] : inPlainText(value, { isOneValue: true })),
+    ...(isWholeValueSecret ? [] : inPlainText(value, { isOneValue: true })),
     ...parts.flatMap((part) => inExpansion(part, read)),
   ];
 }
@@ -189,9 +189,9 @@ function sidesOfSubstitution(script: MappedText): MappedText[] {
     const side = script.slice(...range!);
     const escapes = [...side.text.matchAll(/\\(.)/gs)];
     return side.edited(
-      escapes.map(({ 0: all, 1: char = '', index }) => ({
+      escapes.map(({ 0: sequence, 1: char = '', index }) => ({
         start: index,
-        end: index + all.length,
+        end: index + sequence.length,
         text: char === 'n' ? '\n' : char,
       })),
     );
@@ -220,14 +220,14 @@ function printingWords({ words }: ParsedCommand): DecodedWord[] {
 
 /** What `echo` prints, or each operand of `printf`. */
 function printedBy(command: ParsedCommand): MappedText[] {
-  const [program, ...rest] = printingWords(command);
-  const firstOperand = rest.findIndex(({ value }) => !ECHO_OPTIONS.test(value.text));
+  const [program, ...args] = printingWords(command);
+  const firstOperand = args.findIndex(({ value }) => !ECHO_OPTIONS.test(value.text));
   if (!program || firstOperand < 0) return [];
-  const operands = rest.slice(firstOperand);
+  const operands = args.slice(firstOperand);
   if (program.value.text.endsWith('printf'))
     return operands.map(({ value }, at) => (at === 0 ? decodeEscapes(value) : value));
   const line = decodeWord(operands[0]!.written.through(operands.at(-1)!.written));
-  const hasEscapes = rest.slice(0, firstOperand).some(({ value }) => value.text.includes('e'));
+  const hasEscapes = args.slice(0, firstOperand).some(({ value }) => value.text.includes('e'));
   return [hasEscapes ? decodeEscapes(line) : line];
 }
 
@@ -237,18 +237,18 @@ function printedBy(command: ParsedCommand): MappedText[] {
  */
 function inInput(command: ParsedCommand, input: MappedText): SecretCandidate[] {
   const words = command.words.map(({ value }) => value.text);
-  const asks =
+  const asksForPassword =
     words.some((word) => ASKS_FOR_PASSWORD.test(word)) ||
     (words[0] === 'sudo' && words[1] === '-S');
-  const setsLogins = runs(command, /^chpasswd$/);
-  if (!asks && !setsLogins) return [];
+  const setsLogins = runsProgram(command, /^chpasswd$/);
+  if (!asksForPassword && !setsLogins) return [];
   const lines = input.lines().filter(({ text }) => !PRINTF_FORMAT.test(text));
   const passwords = lines.map((line) => (setsLogins ? splitLogin(line).password : line));
   return passwords.flatMap((password) => (password ? asSecret(password, 'typed') : []));
 }
 
 /** Whether any word names the program. It need not be the first word, as after `sudo`. */
-function runs({ words }: ParsedCommand, program: RegExp): boolean {
+function runsProgram({ words }: ParsedCommand, program: RegExp): boolean {
   return words.some(({ value }) => program.test(posix.basename(value.text)));
 }
 
@@ -261,7 +261,7 @@ function isQuotedText({ parts }: DecodedWord): boolean {
 
 /** Drops the candidates that the shell expands, such as `$name`. In single quotes, the same text may be a password. */
 function withoutExpansions(
-  found: readonly SecretCandidate[],
+  candidates: readonly SecretCandidate[],
   command: ParsedCommand,
 ): SecretCandidate[] {
   const words = [...command.words, ...command.inputs, ...(command.piped?.words ?? [])];
@@ -269,5 +269,5 @@ function withoutExpansions(
     .flatMap(({ parts }) => parts)
     .filter(({ kind }) => kind === 'variable' || kind === 'command')
     .map(({ written }) => written.text);
-  return found.filter(({ value }) => !expansions.includes(value.text));
+  return candidates.filter(({ value }) => !expansions.includes(value.text));
 }

@@ -46,8 +46,8 @@ function inElement(element: XmlElement, file: MappedText, read: FormatReaders): 
 }
 
 function textOf({ children, text, start }: XmlElement, file: MappedText): MappedText {
-  const written = file.slice(children[0]?.start ?? start, children.at(-1)?.end ?? start);
-  return written.decodedAs(text, ESCAPE);
+  const content = file.slice(children[0]?.start ?? start, children.at(-1)?.end ?? start);
+  return content.decodedAs(text, ESCAPE);
 }
 
 /** The parser gives no positions for attributes, but keeps their order, so the nth quoted string is the nth value. */
@@ -55,8 +55,8 @@ function attributesOf(
   { attributes, children, start, end }: XmlElement,
   file: MappedText,
 ): [string, MappedText][] {
-  const written = file.slice(start, children[0]?.start ?? end).matches(/"[^"]*"|'[^']*'/dg);
+  const quotedValues = file.slice(start, children[0]?.start ?? end).matches(/"[^"]*"|'[^']*'/dg);
   return Object.entries(attributes).flatMap(([name, value], at) =>
-    written[at] ? [[name, written[at].slice(1).decodedAs(value, ESCAPE)]] : [],
+    quotedValues[at] ? [[name, quotedValues[at].slice(1).decodedAs(value, ESCAPE)]] : [],
   );
 }
