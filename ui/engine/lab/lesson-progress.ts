@@ -59,11 +59,11 @@ export class LessonProgress {
   *review(typed: TypedStepData | undefined): TaskEvaluation {
     if (typed) this.match(typed);
     const previous = this.sections[this.current - 1];
-    if (previous) yield* this.follow(previous, true);
+    if (previous) yield* this.follow(previous, { isDone: true });
     for (const section of this.sections.slice(this.current)) {
-      yield* this.follow(section, false);
+      yield* this.follow(section, { isDone: false });
       if (!(yield* this.isDone(section))) return;
-      yield* this.follow(section, true);
+      yield* this.follow(section, { isDone: true });
       this.current++;
       this.isCurrentBegun = false;
     }
@@ -83,7 +83,7 @@ export class LessonProgress {
   }
 
   /** Binds the variables of the steps that the student has reached, and ticks off `expect` steps that hold. */
-  private *follow({ steps }: LessonSection, isDone: boolean): TaskEvaluation {
+  private *follow({ steps }: LessonSection, { isDone }: { isDone: boolean }): TaskEvaluation {
     let isReached = true;
     for (const step of steps) {
       const bindings = collectBindings(step);

@@ -17,6 +17,8 @@ import {
 } from '../../../features/interactive/shell/shell-io.ts';
 import type { EditedFile, TerminalsState } from '../protocol.ts';
 
+const CLEAR_SCREEN_AND_SCROLLBACK = '\x1b[H\x1b[2J\x1b[3J';
+
 interface QueuedInput {
   readonly host: string;
   readonly typed: ShellInput;
@@ -125,7 +127,7 @@ export class PageShellIO extends ShellIO {
   }
 
   clear(): void {
-    this.options.show(this.at, '\x1b[H\x1b[2J\x1b[3J');
+    this.options.show(this.at, CLEAR_SCREEN_AND_SCROLLBACK);
   }
 
   edit(path: string, text: string): Promise<string | undefined> {

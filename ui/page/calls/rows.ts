@@ -159,8 +159,11 @@ function closingRow(
 
 /** Whether the callee's first action after the start of the call comes before the call's end. */
 function actsMeanwhile({ callee, startMs, endMs }: CallEntry, actions: Actions): boolean {
-  const own = actions.get(callee) ?? [];
-  return endMs !== undefined && (own[countUntil(own, startMs, timeOfRow)]?.timeMs ?? endMs) < endMs;
+  if (endMs === undefined) return false;
+
+  const calleeActions = actions.get(callee) ?? [];
+  const nextAction = calleeActions[countUntil(calleeActions, startMs, timeOfRow)];
+  return nextAction !== undefined && nextAction.timeMs < endMs;
 }
 
 function timeOfRow({ timeMs }: DiagramRow): number {

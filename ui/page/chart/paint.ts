@@ -32,6 +32,7 @@ import { axisTicks } from './ticks.ts';
 const TICK_ROOM = 72;
 const MIN_LABEL_ROOM = 8;
 const MIN_FAULT_WIDTH = 2;
+const MAX_WIDTH_WITHOUT_GAP = 3;
 const FILLS = {
   leads: 'accent',
   follows: 'follows',
@@ -65,7 +66,8 @@ export function paintChart(pen: CanvasPen, scene: ChartScene): void {
 
   context.save();
   context.translate(gutter, 0);
-  paintHeader(pen, scene);
+  paintAxis(pen, scene);
+  paintSteps(pen, scene);
   paintFailureHeader(pen, scene);
   pen.clipped(0, 0, scale.width + RIGHT_MARGIN, height, () => paintOverlay(pen, scene));
   context.restore();
@@ -175,7 +177,7 @@ function paintRole(pen: CanvasPen, row: Row, { scale, events, names }: ChartScen
 function state(pen: CanvasPen, { x0, x1, of }: Mark<ShownSpan>, y: number, height: number): void {
   const { theme } = pen;
   // Leave a gap of one pixel between states, if there is room.
-  const end = x1 - x0 > 3 ? x1 - 1 : x1;
+  const end = x1 - x0 > MAX_WIDTH_WITHOUT_GAP ? x1 - 1 : x1;
   const look = lookOf(of);
   const isSolid = look === 'leads';
   const isImpaired = look === 'paused' || look === 'defect';
@@ -185,8 +187,7 @@ function state(pen: CanvasPen, { x0, x1, of }: Mark<ShownSpan>, y: number, heigh
   pen.textIn(text, x0, end, y + height / 2 + 0.5, isSolid ? theme.onAccent : theme.text);
 }
 
-/** The axis, and the steps of the timeline below it. */
-function paintHeader(pen: CanvasPen, { scale, steps, gutter, names }: ChartScene): void {
+function paintAxis(pen: CanvasPen, { scale }: ChartScene): void {
   const { theme } = pen;
   for (const { x, label } of axisTicks(scale, TICK_ROOM)) {
     pen.vertical(x, AXIS_HEIGHT - 4, AXIS_HEIGHT, theme.line);
@@ -199,15 +200,20 @@ function paintHeader(pen: CanvasPen, { scale, steps, gutter, names }: ChartScene
     pen.box(x0, 2, x1, AXIS_HEIGHT - 4, theme.sunken);
     pen.textIn(`${Math.round((toMs - fromMs) / 1_000)} s`, x0, x1, AXIS_HEIGHT / 2, theme.dim);
   }
+}
 
+function paintSteps(pen: CanvasPen, { scale, steps, gutter, names }: ChartScene): void {
+  const { theme } = pen;
   pen.text(t('steps'), 8 - gutter, AXIS_HEIGHT + STEPS_HEIGHT / 2, theme.dim);
   pen.clipped(0, AXIS_HEIGHT, scale.width, STEPS_HEIGHT, () => {
     for (const { x0, x1, of } of visibleMarks(steps, scale)) {
-      const end = x1 - x0 > 3 ? x1 - 1 : x1;
+      const end = x1 - x0 > MAX_WIDTH_WITHOUT_GAP ? x1 - 1 : x1;
 
-      const colour = !of.passed ? theme.signal : of.isFault ? theme.signalWash : theme.sunken;
+      const passedColour = of.isFault ? theme.signalWash : theme.sunken;
+      const colour = of.passed ? passedColour : theme.signal;
       pen.box(x0, AXIS_HEIGHT + 1, end, STEPS_HEIGHT - 3, colour);
-      if (x1 - x0 > 3) pen.box(x0, AXIS_HEIGHT + 1, x0 + 1, STEPS_HEIGHT - 3, theme.dim);
+      if (x1 - x0 > MAX_WIDTH_WITHOUT_GAP)
+        pen.box(x0, AXIS_HEIGHT + 1, x0 + 1, STEPS_HEIGHT - 3, theme.dim);
       const ink = of.passed ? theme.text : theme.surface;
       pen.textIn(names.inText(translate(of.title)), x0, end, AXIS_HEIGHT + STEPS_HEIGHT / 2, ink);
     }
@@ -216,7 +222,12 @@ function paintHeader(pen: CanvasPen, { scale, steps, gutter, names }: ChartScene
 
 /** Draws the chain of causes, the flags and the cursor on top of the rows. */
 function paintOverlay(pen: CanvasPen, scene: ChartScene): void {
-  const { scale, rows, top, height, chain, flags, momentMs } = scene;
+  paintChain(pen, scene);
+  paintFlags(pen, scene);
+  pen.vertical(scene.scale.x(scene.momentMs), 0, scene.height, pen.theme.text);
+}
+
+function paintChain(pen: CanvasPen, { scale, rows, top, chain }: ChartScene): void {
   const { theme, context } = pen;
   const shift = HEADER_HEIGHT - top;
   const timelineY = HEADER_HEIGHT - 3 - shift;
@@ -230,7 +241,10 @@ function paintOverlay(pen: CanvasPen, scene: ChartScene): void {
     pen.dot(x, y, at === 0 ? 4 : 2.5, theme.text);
   }
   context.restore();
+}
 
+function paintFlags(pen: CanvasPen, { scale, height, flags }: ChartScene): void {
+  const { theme } = pen;
   for (const { timeMs, label, kind } of flags) {
     const x = scale.x(timeMs);
     const colour = kind === 'bad' ? theme.signal : theme.accent;
@@ -242,5 +256,4 @@ function paintOverlay(pen: CanvasPen, scene: ChartScene): void {
     pen.box(left, 0, left + width, AXIS_HEIGHT - 2, colour);
     pen.text(label, left + 5, AXIS_HEIGHT / 2, theme.surface);
   }
-  pen.vertical(scale.x(momentMs), 0, height, theme.text);
 }

@@ -58,6 +58,7 @@ function useNavigation(session: LabSession) {
   const { workspace } = session.options;
   const isNarrow = useNarrowLayout();
   const view = useState<number>(VIEWS.picture);
+  const [currentView, setView] = view;
   const [tab, setTab] = useState(0);
   const tabNames = tabsOfLab(isNarrow, workspace.hasUserPlugins);
   const showTab = (name: LabTab) => setTab(tabNames.indexOf(name));
@@ -68,11 +69,11 @@ function useNavigation(session: LabSession) {
     sources,
     (isAsked) => (isAsked || !isNarrow) && showTab('source'),
   );
-  const isAtCalls = view[0] === VIEWS.calls;
+  const isAtCalls = currentView === VIEWS.calls;
   const isAtConsole = tabNames[tab] === 'console';
 
   const showCalls = () => {
-    view[1](VIEWS.calls);
+    setView(VIEWS.calls);
     if (isNarrow) showTab('cluster');
   };
 

@@ -62,7 +62,7 @@ function Counts({
   const marked = result?.history?.collection?.lost.length ?? 0;
   const lost = Math.max(marked, result?.measures.lost?.value ?? 0);
 
-  const entries = (isFaint: boolean) =>
+  const entries = ({ isFaint }: { isFaint: boolean }) =>
     MARK_ORDER.flatMap((mark) =>
       series
         .filter(
@@ -71,10 +71,10 @@ function Counts({
         .map(({ count }) => <Count key={mark} {...{ mark, count, isFaint }} />),
     );
 
-  const faint = entries(true);
+  const faint = entries({ isFaint: true });
   return (
     <ul class="symbols" aria-label={t('Legend')}>
-      {entries(false)}
+      {entries({ isFaint: false })}
       {lost > 0 && <Count mark="lost" count={lost} />}
       {marked < lost && <li>{t('({count} not marked)', { count: lost - marked })}</li>}
       {faint.length > 0 && <li>{t('Not in the metrics (pinned clients, final reads):')}</li>}

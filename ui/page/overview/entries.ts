@@ -34,11 +34,11 @@ export function buildOverviewEntries(
 
   const perFile = new Map<string, number>();
   for (const info of scenarios) {
-    const { file, line, isCluster, exercise } = info;
+    const { file, line } = info;
     const index = perFile.get(file) ?? 0;
     perFile.set(file, index + 1);
     const name = displayName(info, index === 0 ? findLessonByFile(course, file) : undefined);
-    const kind = isCluster ? 'cluster' : exercise ? 'exercise' : 'scenario';
+    const kind = kindOf(info);
     entries.set(keyOf({ file, index }), { file, index, name, line, kind, runs: [] });
   }
 
@@ -54,6 +54,11 @@ export function buildOverviewEntries(
   }
 
   return [...entries.values()].toSorted((a, b) => byName.compare(a.file, b.file));
+}
+
+function kindOf({ isCluster, exercise }: ScenarioInfo): OverviewEntry['kind'] {
+  if (isCluster) return 'cluster';
+  return exercise ? 'exercise' : 'scenario';
 }
 
 /** Filters the entries, and groups them in the order failed, not yet run, passed. */

@@ -137,7 +137,9 @@ export function networkFaultsAt(chart: RunChart, timeMs: number): NetworkFault[]
   const keys = changes.map(keyOf);
   return changes.flatMap((change, at) => {
     const back = keys.indexOf(keyOf({ ...change, from: change.to, to: change.from }));
-    return back >= 0 && back < at ? [] : { ...change, isMutual: back >= 0 };
+    const isMutual = back >= 0;
+    const isAlreadyListed = isMutual && back < at;
+    return isAlreadyListed ? [] : { ...change, isMutual };
   });
 }
 

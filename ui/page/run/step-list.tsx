@@ -91,7 +91,7 @@ interface StepProps {
 }
 
 function Step({ step, name, isCurrent, isTabStop, onClick }: StepProps) {
-  const { verb, passed, skipped, startMs, endMs, depth } = step;
+  const { verb, startMs, endMs, depth } = step;
   const hostNames = useHostNames();
   const item = useRef<HTMLLIElement>(null);
   useLayoutEffect(() => {
@@ -101,7 +101,7 @@ function Step({ step, name, isCurrent, isTabStop, onClick }: StepProps) {
     if (isCurrent && canScroll) item.current!.scrollIntoView({ block: 'nearest' });
   }, [isCurrent]);
   const isGroup = verb === 'steps' || verb === 'parallel';
-  const mark = skipped !== undefined ? 'skipped' : passed ? '' : 'failed';
+  const mark = markOf(step);
 
   const commands = commandsOf(step, hostNames);
   return (
@@ -136,6 +136,11 @@ function Step({ step, name, isCurrent, isTabStop, onClick }: StepProps) {
       </button>
     </li>
   );
+}
+
+function markOf({ passed, skipped }: StepResult): 'skipped' | 'failed' | '' {
+  if (skipped !== undefined) return 'skipped';
+  return passed ? '' : 'failed';
 }
 
 /** Merges consecutive identical commands into one line with all their hosts. */

@@ -82,5 +82,6 @@ function firstAddress(sites: readonly WebSite[], chart: RunChart, timeMs: number
   const running = sites.filter(spanOf);
   const { role } = running.findLast(({ isMaster }) => isMaster) ?? running[0] ?? {};
   const own = running.filter((site) => site.role === role);
-  return (own.find((site) => spanOf(site)?.standing === 'leads') ?? own[0] ?? sites[0])?.url ?? '';
+  const leader = own.find((site) => spanOf(site)?.standing === 'leads');
+  return (leader ?? own[0] ?? sites[0])?.url ?? '';
 }
