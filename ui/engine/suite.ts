@@ -35,7 +35,7 @@ export class Suite {
       const part =
         line === undefined ? { scenario: whole, cut: undefined } : truncateAtLine(whole, line);
       const seeds = isPlanned ? plannedSeeds(files, whole) : [seed];
-      return seeds.map((own) => ({ ...part, whole, seed: own }));
+      return seeds.map((runSeed) => ({ ...part, whole, seed: runSeed }));
     });
     this.run = this.runs.find((run) => run.whole === scenario && run.seed === seed)!;
   }
@@ -82,9 +82,9 @@ export function plannedSeeds(files: OpenFiles, scenario: ScenarioModel): number[
 }
 
 function reportedRuns(files: OpenFiles, scenario: ScenarioModel) {
-  const at = cellsOf(files, scenario).indexOf(scenario);
+  const cellIndex = cellsOf(files, scenario).indexOf(scenario);
   const { runs = [] } = files.reported ?? {};
-  return runs.filter(({ file, index }) => file === scenario.file && index === at);
+  return runs.filter(({ file, index }) => file === scenario.file && index === cellIndex);
 }
 
 function cellsOf({ loaded }: OpenFiles, { file }: ScenarioModel): ScenarioModel[] {

@@ -31,7 +31,7 @@ export class LessonProgress {
   private isCurrentBegun = false;
   private tasks: readonly Task[] = [];
   private readonly ticked = new Map<Step, Set<number>>();
-  private readonly bound = new Set<Step>();
+  private readonly boundSteps = new Set<Step>();
 
   /** @param source returns what is needed to expand the variables in a line to their current values */
   constructor(
@@ -57,7 +57,7 @@ export class LessonProgress {
    * typed nothing. Each `yield` sends a request to the paused run (see task-evaluator.ts).
    */
   *review(typed: TypedStepData | undefined): TaskEvaluation {
-    if (typed) this.match(typed);
+    if (typed) this.tickTypedLine(typed);
     const previous = this.sections[this.current - 1];
     if (previous) yield* this.follow(previous, { isDone: true });
     for (const section of this.sections.slice(this.current)) {
@@ -70,15 +70,19 @@ export class LessonProgress {
   }
 
   /** Ticks off the typed line. Also tries the previous section, which can complete before its last lines. */
-  private match(typed: TypedStepData): void {
+  private tickTypedLine(typed: TypedStepData): void {
     const previous = this.entriesOf(this.sections[this.current - 1]?.steps ?? []);
     const current = this.entriesOf(this.sections[this.current]?.steps ?? []);
-    const rest = previous.slice(previous.findLastIndex((entry) => this.isTicked(entry)) + 1);
+    const leftoverLines = previous.slice(
+      previous.findLastIndex((entry) => this.isTicked(entry)) + 1,
+    );
     const line = plainStepToLine(typed);
     // Both sections can contain the same line, such as `jps`. Prefer the current section once it has begun.
-    const candidates = this.isCurrentBegun ? [...current, ...rest] : [...rest, ...current];
+    const candidates = this.isCurrentBegun
+      ? [...current, ...leftoverLines]
+      : [...leftoverLines, ...current];
     const entry = candidates.find((entry) => !this.isTicked(entry) && isSameLine(entry.line, line));
-    this.isCurrentBegun ||= !entry || !rest.includes(entry);
+    this.isCurrentBegun ||= !entry || !leftoverLines.includes(entry);
     if (entry && (typed.exit === undefined || mayFail(entry.step))) this.tick(entry);
   }
 
@@ -87,17 +91,17 @@ export class LessonProgress {
     let isReached = true;
     for (const step of steps) {
       const bindings = collectBindings(step);
-      if (bindings.length > 0 && (isReached || isDone) && !this.bound.has(step)) {
+      if (bindings.length > 0 && (isReached || isDone) && !this.boundSteps.has(step)) {
         const [isBound] = yield { kind: 'bind', bindings };
-        if (isBound) this.bound.add(step);
+        if (isBound) this.boundSteps.add(step);
       }
 
       const last = this.entriesOf([step]).at(-1);
       if (!last) continue;
 
       if (isReached && step.verb === 'expect' && !this.isTicked(last)) {
-        const hold = yield { kind: 'tasks', checks: step.checks };
-        if (hold.every(Boolean)) this.tick(last);
+        const checkResults = yield { kind: 'tasks', checks: step.checks };
+        if (checkResults.every(Boolean)) this.tick(last);
       }
       isReached = this.isTicked(last);
     }
@@ -110,12 +114,12 @@ export class LessonProgress {
   private *isDone({ done, steps }: LessonSection): TaskEvaluation<boolean> {
     const entries = this.entriesOf(steps);
     const checks = done.length > 0 ? done : finalChecks(steps);
-    const hold = checks.length === 0 ? [] : yield { kind: 'tasks', checks };
-    this.tasks = checks.map(({ title }, at) => ({ title, done: hold[at]! }));
+    const checkResults = checks.length === 0 ? [] : yield { kind: 'tasks', checks };
+    this.tasks = checks.map(({ title }, at) => ({ title, done: checkResults[at]! }));
     if (checks.length === 0) return entries.every((entry) => this.isTicked(entry));
     // Without `done`, the last `expect` may hold from the start, so the student must type something first.
     const mayEnd = done.length > 0 || this.isCurrentBegun || entries.length === 0;
-    return mayEnd && hold.every(Boolean);
+    return mayEnd && checkResults.every(Boolean);
   }
 
   private entriesOf(steps: readonly Step[]): Entry[] {
@@ -145,10 +149,10 @@ function mayFail(step: Step): boolean {
 
 /** Ignores white space, and the handle that the shell adds to a fault. */
 function isSameLine(wanted: LessonLine, typed: LessonLine): boolean {
-  const words = ({ text }: LessonLine) =>
+  const normalize = ({ text }: LessonLine) =>
     text
       .replace(/, as: \S+$/, '')
       .replace(/\s+/g, ' ')
       .trim();
-  return words(wanted) === words(typed) && (typed.host ?? wanted.host) === wanted.host;
+  return normalize(wanted) === normalize(typed) && (typed.host ?? wanted.host) === wanted.host;
 }

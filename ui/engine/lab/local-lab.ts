@@ -57,7 +57,7 @@ export class LocalLab implements Lab {
   private readonly tutor: Tutor | undefined;
   private progress: LessonProgress | undefined;
   /** Reads the trace so far. `trace` caches the result until the next pause. */
-  private read: (() => TraceReader) | undefined;
+  private readTrace: (() => TraceReader) | undefined;
   private trace: TraceReader | undefined;
   /** Set once the run has ended, when its hosts can no longer be asked. */
   private finalCalls: CallLog | undefined;
@@ -67,7 +67,7 @@ export class LocalLab implements Lab {
   private isClosed = false;
   /** Resumes the loop in `run`, which restarts the run unless the lab is closed. Set only after the run has ended. */
   private restart: (() => void) | undefined;
-  private readonly waiting: (() => void)[] = [];
+  private readonly settleListeners: (() => void)[] = [];
 
   constructor(
     private readonly base: LabSetup,
@@ -157,13 +157,13 @@ export class LocalLab implements Lab {
     if (sections.length > 0) this.progress = new LessonProgress(sections, () => this.lineSource);
 
     const client = new TaskEvaluator(this.live, {
-      review: (typed) => this.review(typed),
+      review: (typedStepIndex) => this.review(typedStepIndex),
       onPlace: (place) => {
         this.io.place = place;
         this.startMs ??= place.timeMs;
       },
       onReader: (read) => {
-        this.read = read;
+        this.readTrace = read;
       },
     });
     this.finalCalls = undefined;
@@ -176,18 +176,20 @@ export class LocalLab implements Lab {
       interrupted: () => signal.aborted || this.isClosed,
       onStep: (step) => this.onStep(step),
     });
-    this.read = () => reader;
+    this.readTrace = () => reader;
     this.finalCalls = calls;
     return { result, lines: [] };
   }
 
-  private *review(typed: number | undefined): TaskEvaluation {
+  private *review(typedStepIndex: number | undefined): TaskEvaluation {
     const { tasks: checks } = this.base;
     if (this.progress)
-      yield* this.progress.review(typed === undefined ? undefined : this.live.plainSteps[typed]);
+      yield* this.progress.review(
+        typedStepIndex === undefined ? undefined : this.live.plainSteps[typedStepIndex],
+      );
     if (checks.length === 0) return;
-    const hold = yield { kind: 'tasks', checks };
-    const tasks = checks.map(({ title }, at) => ({ title, done: hold[at]! }));
+    const checkResults = yield { kind: 'tasks', checks };
+    const tasks = checks.map(({ title }, at) => ({ title, done: checkResults[at]! }));
     this.emit({ kind: 'tasks', tasks });
   }
 
@@ -273,8 +275,10 @@ export class LocalLab implements Lab {
     const chain = explainerOf(await this.traceSoFar()).chain(event);
     if (!this.tutor) return chain;
     // Cut the chain at the exercise's own step, which would reveal the cause. The host '' is the timeline.
-    const own = chain.findIndex(({ host, timeMs }) => host === '' && timeMs < this.startMs!);
-    return own < 0 ? chain : chain.slice(0, own);
+    const exerciseStepIndex = chain.findIndex(
+      ({ host, timeMs }) => host === '' && timeMs < this.startMs!,
+    );
+    return exerciseStepIndex < 0 ? chain : chain.slice(0, exerciseStepIndex);
   }
 
   async inspect(request: InspectRequest): Promise<InspectResult> {
@@ -294,10 +298,10 @@ export class LocalLab implements Lab {
 
   private onStep(step: StepResult): void {
     this.tutor?.onStep(step);
-    const known = this.sentSteps[this.steps.length];
+    const sentStep = this.sentSteps[this.steps.length];
     this.steps.push(step);
-    if (known) {
-      this.isReplaced ||= known.title !== step.title || known.passed !== step.passed;
+    if (sentStep) {
+      this.isReplaced ||= sentStep.title !== step.title || sentStep.passed !== step.passed;
       return;
     }
     this.sentSteps.push(step);
@@ -319,19 +323,19 @@ export class LocalLab implements Lab {
 
   /** Resolves when the session waits for a line again, or has ended. */
   private settled(): Promise<void> {
-    return new Promise((resolve) => this.waiting.push(resolve));
+    return new Promise((resolve) => this.settleListeners.push(resolve));
   }
 
   private settle(): void {
     this.trace = undefined;
     this.hasPaused = true;
-    for (const resolve of this.waiting.splice(0)) resolve();
+    for (const resolve of this.settleListeners.splice(0)) resolve();
   }
 
   /** Returns the trace of the run so far, after waiting for the first pause. */
   private async traceSoFar(): Promise<TraceReader> {
     if (!this.hasPaused) await this.settled();
-    this.trace ??= this.read!();
+    this.trace ??= this.readTrace!();
     return this.trace;
   }
 }

@@ -54,14 +54,14 @@ export class PageShellIO extends ShellIO {
   private earlier: TerminalsState | undefined;
   private typedAt: readonly string[] = [];
   /** The unfinished last line of each terminal's output. */
-  private readonly open: ReadonlyMap<string, LineBuffer>;
+  private readonly partialLines: ReadonlyMap<string, LineBuffer>;
 
   constructor(private readonly options: PageShellIOOptions) {
     super();
     const hosts = [...options.positions.keys()];
     this.at = hosts[0]!;
     this.earlier = options.earlier;
-    this.open = new Map(hosts.map((host) => [host, new LineBuffer()]));
+    this.partialLines = new Map(hosts.map((host) => [host, new LineBuffer()]));
   }
 
   get isReading(): boolean {
@@ -92,20 +92,20 @@ export class PageShellIO extends ShellIO {
   /** During a replay: the terminal in which the running step was typed. */
   private get replayedAt(): string | undefined {
     const terminal = this.earlier?.typedAt[this.options.countSteps() - 1];
-    return terminal !== undefined && this.open.has(terminal) ? terminal : undefined;
+    return terminal !== undefined && this.partialLines.has(terminal) ? terminal : undefined;
   }
 
   /** Sends a line or key from the terminal of a host. */
   type(host: string, typed: ShellInput): void {
     this.queue.push({ host, typed });
-    this.next();
+    this.deliverNextInput();
   }
 
   read(prompt: string): Promise<ShellInput> {
     const read = new Promise<ShellInput>((resolve) => {
       this.receive = resolve;
     });
-    if (this.queue.length > 0) this.next();
+    if (this.queue.length > 0) this.deliverNextInput();
     else this.options.ready(this.prompts(prompt));
     return read;
   }
@@ -117,7 +117,7 @@ export class PageShellIO extends ShellIO {
   override output(text: string, host = this.at): void {
     const { seat } = this.options.positions.get(this.at)!;
     const terminal = this.replayedAt ?? (seat.host === host ? this.at : host);
-    const lines = this.open.get(terminal)!.add(text);
+    const lines = this.partialLines.get(terminal)!.add(text);
     if (lines !== '') this.options.show(terminal, lines);
   }
 
@@ -132,7 +132,7 @@ export class PageShellIO extends ShellIO {
 
   edit(path: string, text: string): Promise<string | undefined> {
     const edited = new Promise<string | undefined>((resolve) => {
-      this.closeEditor = (now) => resolve(now === text ? undefined : now);
+      this.closeEditor = (editedText) => resolve(editedText === text ? undefined : editedText);
     });
     const { host } = this.options.positions.get(this.at)!.seat;
     this.options.edit({ host, path, name: path.slice(path.lastIndexOf('/') + 1), text });
@@ -154,10 +154,10 @@ export class PageShellIO extends ShellIO {
   }
 
   protected override takePartialLine(): string {
-    return this.open.get(this.at)!.take();
+    return this.partialLines.get(this.at)!.take();
   }
 
-  private next(): void {
+  private deliverNextInput(): void {
     const { receive } = this;
     const sent = receive && this.queue.shift();
     if (!sent) return;
@@ -176,23 +176,23 @@ export class PageShellIO extends ShellIO {
    *
    * A terminal's prompt is undefined while its host is powered off (`dark`), or another terminal has a special prompt.
    */
-  private prompts(asked: string): Record<string, string | undefined> {
+  private prompts(requestedPrompt: string): Record<string, string | undefined> {
     const { place } = this;
     if (!place) return {};
 
-    const own = (host: string) => {
+    const usualPromptAt = (host: string) => {
       const seat = currentLocation(this.options.positions.get(host)!.seat, place);
       return place.dark.includes(seat.host) ? undefined : currentPrompt(seat, place);
     };
 
-    const isQuestion = asked !== own(this.at) && !place.dark.includes(this.at);
+    const isQuestion = requestedPrompt !== usualPromptAt(this.at) && !place.dark.includes(this.at);
     const promptAt = (host: string) => {
-      if (isQuestion) return host === this.at ? asked : undefined;
-      return own(host);
+      if (isQuestion) return host === this.at ? requestedPrompt : undefined;
+      return usualPromptAt(host);
     };
 
     return Object.fromEntries(
-      [...this.open].map(([host, { rest }]) => {
+      [...this.partialLines].map(([host, { rest }]) => {
         const prompt = promptAt(host);
         return [host, prompt === undefined ? undefined : joinPrompt(rest, prompt)];
       }),

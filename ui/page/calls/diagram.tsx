@@ -63,7 +63,7 @@ export function Diagram(props: DiagramProps) {
     action();
   };
 
-  const chosen = rows[selected];
+  const selectedRow = rows[selected];
   return (
     <div
       class="diagram"
@@ -73,12 +73,15 @@ export function Diagram(props: DiagramProps) {
       aria-label={t(
         'Calls. Up and down select a row, Space expands repeats, N goes to the next problem',
       )}
-      aria-activedescendant={chosen && `${id}-${selected}`}
+      aria-activedescendant={selectedRow && `${id}-${selected}`}
       onScroll={readScroll}
       onKeyDown={onKeyDown}
     >
       <div style={{ width: `${GUTTER_PX + wholePx}px` }}>
-        <DiagramHead {...{ columns, columnPx }} marked={chosen ? lifelinesOf(chosen.entry) : []} />
+        <DiagramHead
+          {...{ columns, columnPx }}
+          marked={selectedRow ? lifelinesOf(selectedRow.entry) : []}
+        />
         <div class="diagram-rows" style={{ height: `${rows.length * ROW_PX}px` }}>
           <LifelineStripes {...{ columns, first, geometry }} rows={inView} endMs={entries.endMs} />
           {inView.map((row, at) => (
@@ -88,8 +91,8 @@ export function Diagram(props: DiagramProps) {
               {...{ row, geometry }}
               index={first + at}
               count={rows.length}
-              isSelected={row === chosen}
-              isRelated={row.entry === chosen?.entry}
+              isSelected={row === selectedRow}
+              isRelated={row.entry === selectedRow?.entry}
               isInStep={step !== undefined && coversRow(step, row)}
               onSelect={() => onSelect(row)}
               onToggle={(fold) => onToggle(row, fold)}
@@ -147,33 +150,33 @@ function scrollTopFor(index: number, top: number, viewPx: number): number {
 
 function keyAction(key: string, props: DiagramProps, pageRows: number): (() => void) | undefined {
   const { rows, current, selected, onSelect } = props;
-  const go = (index: number) => () =>
+  const moveTo = (index: number) => () =>
     onSelect(rows[Math.max(0, Math.min(rows.length - 1, index))]!);
-  const goToProblem = (index: number) => (index < 0 ? undefined : go(index));
+  const moveToProblem = (index: number) => (index < 0 ? undefined : moveTo(index));
 
   // If the row at the selected time is not selected yet, a key press selects it instead of moving.
-  const by = (distance: number) => go(selected === current ? current + distance : current);
+  const moveBy = (distance: number) => moveTo(selected === current ? current + distance : current);
   const row = rows[selected];
   const fold = row && foldOf(row);
   if (rows.length === 0) return undefined;
 
   switch (key) {
     case 'ArrowDown':
-      return by(1);
+      return moveBy(1);
     case 'ArrowUp':
-      return by(-1);
+      return moveBy(-1);
     case 'PageDown':
-      return by(pageRows);
+      return moveBy(pageRows);
     case 'PageUp':
-      return by(-pageRows);
+      return moveBy(-pageRows);
     case 'Home':
-      return go(0);
+      return moveTo(0);
     case 'End':
-      return go(rows.length);
+      return moveTo(rows.length);
     case 'n':
-      return goToProblem(rows.findIndex((other, at) => at > current && isProblem(other)));
+      return moveToProblem(rows.findIndex((other, at) => at > current && isProblem(other)));
     case 'N':
-      return goToProblem(rows.findLastIndex((other, at) => at < current && isProblem(other)));
+      return moveToProblem(rows.findLastIndex((other, at) => at < current && isProblem(other)));
     case ' ':
       return row && (() => fold && props.onToggle(row, fold));
     case 'Enter':

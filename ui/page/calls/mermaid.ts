@@ -36,13 +36,13 @@ export function toMermaid(
   const idOf = (line: Lifeline) => `P${shown.indexOf(line) + 1}`;
   const labels =
     shown.length > 0 ? shown.map((line) => describeParty(line, names)) : [t('Cluster')];
-  const everyone = labels.length === 1 ? 'P1' : `P1,P${labels.length}`;
+  const allParticipants = labels.length === 1 ? 'P1' : `P1,P${labels.length}`;
   const statements = rows.flatMap((row) => {
     const { entry } = row;
     if (entry.kind === 'call' && entry.members) {
       // A Mermaid message has one sender and one receiver, so a bundle becomes a note across its lifelines.
-      const own = lifelinesOf(entry);
-      const ids = shown.filter((line) => own.includes(line)).map(idOf);
+      const bundleLifelines = lifelinesOf(entry);
+      const ids = shown.filter((line) => bundleLifelines.includes(line)).map(idOf);
       return `Note over ${ids[0]},${ids.at(-1)}: ${escaped(describeRowInFull(row, names), 2 * MAX_TEXT_LENGTH)}`;
     }
     if (entry.kind === 'call')
@@ -50,7 +50,7 @@ export function toMermaid(
 
     const text = compact([describeNote(entry, names), describeRepeats(row)]).join(' ');
     if ('on' in entry) return `Note over ${idOf(entry.on)}: ${escaped(text)}`;
-    return `Note over ${everyone}: ${escaped(`${formatTimestamp(row.timeMs)} s ${text}`)}`;
+    return `Note over ${allParticipants}: ${escaped(`${formatTimestamp(row.timeMs)} s ${text}`)}`;
   });
 
   const participants = labels.map((label, at) => `participant P${at + 1} as ${escaped(label)}`);
@@ -94,10 +94,10 @@ function messagesOf(
 }
 
 function escaped(text: string, maxLength = MAX_TEXT_LENGTH): string {
-  let written = '';
+  let output = '';
   for (const character of text.replace(/\s+/g, ' ').trim()) {
-    if (written.length >= maxLength) return `${written}…`;
-    written += PLAIN.test(character) ? character : `#${character.codePointAt(0)};`;
+    if (output.length >= maxLength) return `${output}…`;
+    output += PLAIN.test(character) ? character : `#${character.codePointAt(0)};`;
   }
-  return written || '-';
+  return output || '-';
 }

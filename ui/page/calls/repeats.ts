@@ -29,12 +29,12 @@ const MIN_PAUSE_MS = 2_000;
 export function findSeries(entries: DiagramEntries): Series[] {
   const { calls, notes, lifelines } = entries;
   const faultsMs = faultTimes(entries);
-  const numbers = new Map(lifelines.map((line, at) => [line, at]));
-  const likeNotes = groupBy(
+  const lifelineIndexes = new Map(lifelines.map((line, at) => [line, at]));
+  const similarNotes = groupBy(
     notes,
-    ({ kind, on, text }) => `${kind} ${numbers.get(on)} ${withoutNumbers(english(text))}`,
+    ({ kind, on, text }) => `${kind} ${lifelineIndexes.get(on)} ${withoutNumbers(english(text))}`,
   );
-  return [...groupCalls(calls), ...likeNotes]
+  return [...groupCalls(calls), ...similarNotes]
     .flatMap((group) => splitAtChanges(group, faultsMs))
     .flatMap((series) =>
       series.length >= MIN_REPEATS ? [series] : series.map((entry) => [entry]),
@@ -87,16 +87,16 @@ function splitAtChanges(group: Series, faultsMs: readonly number[]): Series[] {
   if (group.length < MIN_REPEATS) return [group];
 
   const gapsMs = group.slice(1).map(({ timeMs }, at) => timeMs - group[at]!.timeMs);
-  const usualGapMs = Float64Array.from(gapsMs).sort()[(gapsMs.length - 1) >> 1]!;
-  const pauseMs = Math.max(MIN_PAUSE_MS, PAUSE_FACTOR * usualGapMs);
+  const medianGapMs = Float64Array.from(gapsMs).sort()[(gapsMs.length - 1) >> 1]!;
+  const pauseMs = Math.max(MIN_PAUSE_MS, PAUSE_FACTOR * medianGapMs);
 
   const parts: (CallEntry | NoteEntry)[][] = [];
-  let changes = -1;
+  let previousChangeCount = -1;
   for (const [at, entry] of group.entries()) {
-    const now = countChanges(entry, faultsMs);
-    if (now !== changes || gapsMs[at - 1]! > pauseMs) parts.push([]);
+    const changeCount = countChanges(entry, faultsMs);
+    if (changeCount !== previousChangeCount || gapsMs[at - 1]! > pauseMs) parts.push([]);
     parts.at(-1)!.push(entry);
-    changes = now;
+    previousChangeCount = changeCount;
   }
   return parts;
 }

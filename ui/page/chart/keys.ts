@@ -19,22 +19,22 @@ interface KeyOptions {
 export function useChartKeys(options: KeyOptions) {
   const { scene, viewport, setCurrent, toggle, onMoment, onPick } = options;
   const { chart, rows, current, momentMs } = scene;
-  const at = current ? rows.indexOf(current) : 0;
+  const rowIndex = current ? rows.indexOf(current) : 0;
 
-  const go = (timeMs: number | undefined) => {
+  const selectTime = (timeMs: number | undefined) => {
     if (timeMs === undefined) return;
     onMoment(timeMs);
     viewport.show({ fromMs: timeMs, toMs: timeMs });
   };
 
-  const row = rows[at];
+  const row = rows[rowIndex];
   const actions: Readonly<Record<string, () => void>> = {
-    ArrowLeft: () => go(row && adjacentEventTime(scene, row, momentMs, -1)),
-    ArrowRight: () => go(row && adjacentEventTime(scene, row, momentMs, 1)),
-    ArrowUp: () => setCurrent(Math.max(0, at - 1)),
-    ArrowDown: () => setCurrent(Math.min(rows.length - 1, current ? at + 1 : 0)),
-    Home: () => go(0),
-    End: () => go(chart.endMs),
+    ArrowLeft: () => selectTime(row && adjacentEventTime(scene, row, momentMs, -1)),
+    ArrowRight: () => selectTime(row && adjacentEventTime(scene, row, momentMs, 1)),
+    ArrowUp: () => setCurrent(Math.max(0, rowIndex - 1)),
+    ArrowDown: () => setCurrent(Math.min(rows.length - 1, current ? rowIndex + 1 : 0)),
+    Home: () => selectTime(0),
+    End: () => selectTime(chart.endMs),
     '+': () => viewport.zoom(1 / 2, momentMs),
     '=': () => viewport.zoom(1 / 2, momentMs),
     '-': () => viewport.zoom(2, momentMs),

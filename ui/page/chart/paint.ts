@@ -49,19 +49,19 @@ export function paintChart(pen: CanvasPen, scene: ChartScene): void {
 
   pen.clipped(0, HEADER_HEIGHT, width, height - HEADER_HEIGHT, () => {
     context.translate(0, HEADER_HEIGHT - top);
-    const seen = scene.rows.filter(
+    const visibleRows = scene.rows.filter(
       (row) => bottomOf(row) > top && row.y - HEADING_HEIGHT < top + height,
     );
-    for (const row of seen) paintName(pen, row, scene);
+    for (const row of visibleRows) paintName(pen, row, scene);
     context.translate(gutter, 0);
 
     pen.clipped(0, top, scale.width, height, () => {
       for (const { fromMs, toMs } of scale.folds())
         pen.box(scale.x(fromMs), top, scale.x(toMs), height, theme.sunken);
-      for (const row of seen) (row.band ? paintRole : paintFaults)(pen, row, scene);
+      for (const row of visibleRows) (row.band ? paintRole : paintFaults)(pen, row, scene);
     });
-    for (const row of seen) paintHeading(pen, row, scene);
-    for (const row of seen) paintStateAtFailure(pen, row, scene);
+    for (const row of visibleRows) paintHeading(pen, row, scene);
+    for (const row of visibleRows) paintStateAtFailure(pen, row, scene);
   });
 
   context.save();
@@ -158,7 +158,8 @@ function paintRole(pen: CanvasPen, row: Row, { scale, events, names }: ChartScen
     pen.box(x0, y, x1, height, theme.sunken);
     if (band === host.bands[0]) pen.textIn(t('powered off'), x0, x1, y + height / 2, theme.dim);
   }
-  for (const mark of visibleMarks(shownSpans(band!), scale)) state(pen, mark, y + 1, height - 2);
+  for (const mark of visibleMarks(shownSpans(band!), scale))
+    paintState(pen, mark, y + 1, height - 2);
 
   if (row.outage) {
     const [x0, x1] = [scale.x(row.outage.fromMs), scale.x(row.outage.toMs)];
@@ -174,16 +175,21 @@ function paintRole(pen: CanvasPen, row: Row, { scale, events, names }: ChartScen
     pen.vertical(scale.x(timeMs), y + height - 5, y + height - 1, theme.dim);
 }
 
-function state(pen: CanvasPen, { x0, x1, of }: Mark<ShownSpan>, y: number, height: number): void {
+function paintState(
+  pen: CanvasPen,
+  { x0, x1, of: span }: Mark<ShownSpan>,
+  y: number,
+  height: number,
+): void {
   const { theme } = pen;
   // Leave a gap of one pixel between states, if there is room.
   const end = x1 - x0 > MAX_WIDTH_WITHOUT_GAP ? x1 - 1 : x1;
-  const look = lookOf(of);
+  const look = lookOf(span);
   const isSolid = look === 'leads';
   const isImpaired = look === 'paused' || look === 'defect';
   pen.box(x0, y, end, height, theme[FILLS[look]]);
   if (isImpaired) pen.outline(x0, y, end, height, theme.signal);
-  const text = isImpaired || of.state !== '' ? describeState(of) : '';
+  const text = isImpaired || span.state !== '' ? describeState(span) : '';
   pen.textIn(text, x0, end, y + height / 2 + 0.5, isSolid ? theme.onAccent : theme.text);
 }
 
@@ -206,16 +212,16 @@ function paintSteps(pen: CanvasPen, { scale, steps, gutter, names }: ChartScene)
   const { theme } = pen;
   pen.text(t('steps'), 8 - gutter, AXIS_HEIGHT + STEPS_HEIGHT / 2, theme.dim);
   pen.clipped(0, AXIS_HEIGHT, scale.width, STEPS_HEIGHT, () => {
-    for (const { x0, x1, of } of visibleMarks(steps, scale)) {
+    for (const { x0, x1, of: step } of visibleMarks(steps, scale)) {
       const end = x1 - x0 > MAX_WIDTH_WITHOUT_GAP ? x1 - 1 : x1;
 
-      const passedColour = of.isFault ? theme.signalWash : theme.sunken;
-      const colour = of.passed ? passedColour : theme.signal;
+      const passedColour = step.isFault ? theme.signalWash : theme.sunken;
+      const colour = step.passed ? passedColour : theme.signal;
       pen.box(x0, AXIS_HEIGHT + 1, end, STEPS_HEIGHT - 3, colour);
       if (x1 - x0 > MAX_WIDTH_WITHOUT_GAP)
         pen.box(x0, AXIS_HEIGHT + 1, x0 + 1, STEPS_HEIGHT - 3, theme.dim);
-      const ink = of.passed ? theme.text : theme.surface;
-      pen.textIn(names.inText(translate(of.title)), x0, end, AXIS_HEIGHT + STEPS_HEIGHT / 2, ink);
+      const ink = step.passed ? theme.text : theme.surface;
+      pen.textIn(names.inText(translate(step.title)), x0, end, AXIS_HEIGHT + STEPS_HEIGHT / 2, ink);
     }
   });
 }

@@ -62,28 +62,30 @@ export function describeRow({ chart, events }: ChartData, row: Row, timeMs: numb
     : host.name;
   const since = (what: string, { fromMs }: ChartPeriod) =>
     t('{what} since {time} s', { what, time: formatTimestamp(fromMs) });
-  const dark = periodAt(host.dark, timeMs, chart.endMs);
+  const powerOff = periodAt(host.dark, timeMs, chart.endMs);
 
   if (!band) {
     const faults = faultsOnHost(chart, host.name).filter(
       ({ fromMs, toMs }) => fromMs <= timeMs && timeMs <= toMs,
     );
-    const all = faults.map((fault) => since(`${translateField(fault, 'title')},`, fault));
-    if (dark && all.length === 0) all.push(since(t('powered off'), dark));
-    return `${name}: ${all.join('; ') || t('no fault')}`;
+    const descriptions = faults.map((fault) => since(`${translateField(fault, 'title')},`, fault));
+    if (powerOff && descriptions.length === 0) descriptions.push(since(t('powered off'), powerOff));
+    return `${name}: ${descriptions.join('; ') || t('no fault')}`;
   }
 
-  const who = `${name} ${band.role}`;
-  if (row.outage) return `${who}: ${since(`${outageLabel(row.outage)},`, row.outage)}`;
+  const subject = `${name} ${band.role}`;
+  if (row.outage) return `${subject}: ${since(`${outageLabel(row.outage)},`, row.outage)}`;
 
-  const reasons = conditionsAt(chart, band, timeMs).map((one) => translateField(one, 'message'));
-  if (reasons.length > 0) return `${who} ${reasons.join('; ')}`;
+  const reasons = conditionsAt(chart, band, timeMs).map((condition) =>
+    translateField(condition, 'message'),
+  );
+  if (reasons.length > 0) return `${subject} ${reasons.join('; ')}`;
 
   const event = eventsInRow(events, row).find((chartEvent) => chartEvent.timeMs === timeMs);
-  if (event) return `${who} ${translateField(event, 'sentence')}`;
+  if (event) return `${subject} ${translateField(event, 'sentence')}`;
 
   const span = periodAt(shownSpans(band), timeMs, chart.endMs);
-  return `${who}: ${span ? since(describeState(span), span) : t(dark ? 'powered off' : 'not running')}`;
+  return `${subject}: ${span ? since(describeState(span), span) : t(powerOff ? 'powered off' : 'not running')}`;
 }
 
 export function outageLabel(outage: OutageBar): string {

@@ -80,8 +80,8 @@ function foldRows(hosts: readonly HostChart[], isOpen: boolean): UnplacedRow[] {
 function hostRows(host: HostChart): UnplacedRow[] {
   return [undefined, ...host.bands].map((band) => {
     // A host can have several bands of one role. Their index among those keeps the row names unique.
-    const twin = host.bands.filter(({ role }) => role === band?.role).indexOf(band!);
-    return { name: `${host.name} ${band?.role} ${twin}`, host, band };
+    const indexInRole = host.bands.filter(({ role }) => role === band?.role).indexOf(band!);
+    return { name: `${host.name} ${band?.role} ${indexInRole}`, host, band };
   });
 }
 
@@ -110,8 +110,10 @@ export function findProcessRow(
   host: string,
   process: string,
 ): Row | undefined {
-  const own = rows.filter(({ fold, host: { name } }) =>
+  const candidates = rows.filter(({ fold, host: { name } }) =>
     fold ? !fold.isOpen && fold.hosts.includes(host) : name === host,
   );
-  return own.find(({ band }) => band?.role === process) ?? own.find(({ band }) => !band);
+  return (
+    candidates.find(({ band }) => band?.role === process) ?? candidates.find(({ band }) => !band)
+  );
 }

@@ -16,15 +16,16 @@ const isDone = (lesson: Lesson) => lessonStatus(lesson) === 'done';
 
 export function CourseScreen({ workspace, course }: { workspace: Workspace; course: Course }) {
   const [search, setSearch] = useState('');
-  const unread = useStore(workspace.readErrors);
+  const readErrors = useStore(workspace.readErrors);
   const { title, about } = course[language.value];
   useDocumentTitle(title);
 
-  const all = listLessons(course);
-  const found = all.filter((lesson) => matches(lesson, course, search));
+  const lessons = listLessons(course);
+  const matching = lessons.filter((lesson) => matches(lesson, course, search));
   const next =
-    all.find((lesson) => lessonStatus(lesson) === 'begun') ?? all.find((lesson) => !isDone(lesson));
-  const isNew = all.every((lesson) => lessonStatus(lesson) === 'new');
+    lessons.find((lesson) => lessonStatus(lesson) === 'begun') ??
+    lessons.find((lesson) => !isDone(lesson));
+  const isNew = lessons.every((lesson) => lessonStatus(lesson) === 'new');
 
   return (
     <main class="course">
@@ -55,19 +56,19 @@ export function CourseScreen({ workspace, course }: { workspace: Workspace; cour
           />
         </div>
       </header>
-      {unread.map((sentence) => (
+      {readErrors.map((sentence) => (
         <Paragraph key={sentence} class="problem" text={sentence} />
       ))}
       <div class="chapters">
         {course.chapters.map((chapter, at) => {
-          const isOwn = (lesson: Lesson) => lesson.chapter === at + 1;
-          const shown = found.filter(isOwn);
+          const isInChapter = (lesson: Lesson) => lesson.chapter === at + 1;
+          const shown = matching.filter(isInChapter);
           if (shown.length === 0) return null;
-          const props = { chapter, shown, all: all.filter(isOwn) };
+          const props = { chapter, shown, all: lessons.filter(isInChapter) };
           return <Chapter key={at} number={at + 1} isSearched={search.trim() !== ''} {...props} />;
         })}
       </div>
-      {found.length === 0 && <p class="empty">{t('No results.')}</p>}
+      {matching.length === 0 && <p class="empty">{t('No results.')}</p>}
     </main>
   );
 }
@@ -77,8 +78,10 @@ function matches(lesson: Lesson, { chapters }: Course, search: string): boolean 
   const { en, zh, message = '', chapter } = lesson;
   const wanted = search.toLowerCase();
   if (message !== '' && wanted.includes(message.toLowerCase())) return true;
-  const above = chapters[chapter - 1]![language.value].title;
-  const text = [en.title, en.about, zh.title, zh.about, message, above].join(' ').toLowerCase();
+  const chapterTitle = chapters[chapter - 1]![language.value].title;
+  const text = [en.title, en.about, zh.title, zh.about, message, chapterTitle]
+    .join(' ')
+    .toLowerCase();
   return wanted.split(/\s+/).every((word) => text.includes(word));
 }
 
@@ -93,10 +96,11 @@ interface ChapterProps {
 /** A chapter with more exercises than this shows them collapsed. */
 const MAX_EXPANDED_EXERCISES = 6;
 
-function Chapter({ number, chapter, all, shown, isSearched }: ChapterProps) {
+function Chapter({ number, chapter, all: lessons, shown, isSearched }: ChapterProps) {
   const { title, about } = chapter[language.value];
-  const done = all.filter(isDone).length;
-  const isShort = all.filter(({ level }) => level !== 'lessons').length <= MAX_EXPANDED_EXERCISES;
+  const done = lessons.filter(isDone).length;
+  const isShort =
+    lessons.filter(({ level }) => level !== 'lessons').length <= MAX_EXPANDED_EXERCISES;
 
   return (
     <section class="chapter" aria-labelledby={`chapter-${number}`}>
@@ -104,30 +108,32 @@ function Chapter({ number, chapter, all, shown, isSearched }: ChapterProps) {
         <h2 id={`chapter-${number}`}>
           <i>{number}</i> {title}
         </h2>
-        <small>{t('{done} of {all} done', { done, all: all.length })}</small>
-        <progress value={done} max={all.length} aria-label={title} />
+        <small>{t('{done} of {all} done', { done, all: lessons.length })}</small>
+        <progress value={done} max={lessons.length} aria-label={title} />
         <Paragraph text={about} />
       </header>
       {LESSON_LEVELS.map((level) => {
-        const own = shown.filter((lesson) => lesson.level === level);
-        if (own.length === 0) return null;
+        const levelLessons = shown.filter((lesson) => lesson.level === level);
+        if (levelLessons.length === 0) return null;
 
         const list = (
           <ul key={level}>
-            {own.map((lesson) => (
+            {levelLessons.map((lesson) => (
               <LessonRow key={lesson.number} lesson={lesson} isSearched={isSearched} />
             ))}
           </ul>
         );
         if (level === 'lessons') return list;
 
-        const isBegun = !own.every(isDone) && own.some((lesson) => lessonStatus(lesson) !== 'new');
+        const isBegun =
+          !levelLessons.every(isDone) &&
+          levelLessons.some((lesson) => lessonStatus(lesson) !== 'new');
         return (
           <details key={level} open={isSearched || isShort || isBegun}>
             <summary>
               {t(LEVEL_TITLES[level])}
               <small>
-                {own.filter(isDone).length} / {own.length}
+                {levelLessons.filter(isDone).length} / {levelLessons.length}
               </small>
             </summary>
             {list}

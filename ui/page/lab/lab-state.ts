@@ -127,6 +127,6 @@ function useTarget(session: LabSession) {
 
 function tabsOfLab(isNarrow: boolean, hasUserPlugins: boolean): LabTab[] {
   const panels: LabTab[] = isNarrow ? ['tasks', 'cluster'] : [];
-  const ofPlugins: LabTab[] = hasUserPlugins ? ['source', 'console'] : [];
-  return ['terminals', ...panels, 'inspect', 'web', ...ofPlugins];
+  const pluginTabs: LabTab[] = hasUserPlugins ? ['source', 'console'] : [];
+  return ['terminals', ...panels, 'inspect', 'web', ...pluginTabs];
 }

@@ -57,10 +57,10 @@ export function useScore(session: LabSession): string {
   const tasks = useStore(session.tasks);
   const verdict = useStore(session.verdict);
   const points = session.options.info.exercise?.points;
-  const all = points
+  const achieved = points
     ? points.flatMap((maxPoints, at) => (maxPoints > 0 ? [(verdict?.points[at] ?? 0) > 0] : []))
     : tasks.map(({ done }) => done);
-  return all.length === 0 ? '' : `${all.filter(Boolean).length}/${all.length}`;
+  return achieved.length === 0 ? '' : `${achieved.filter(Boolean).length}/${achieved.length}`;
 }
 
 /** Shows only the titles of the goals, because their checks would give the solution away. */
@@ -116,11 +116,11 @@ export function GradeSummary({ session }: { session: LabSession }) {
     );
   }
 
-  const all = sum(session.options.info.exercise!.points);
+  const maxPoints = sum(session.options.info.exercise!.points);
   return (
     <p class={verdict.solved ? 'standing solved' : 'standing'} role="status">
       <b>{t(verdict.solved ? 'Solved.' : 'Not solved yet.')}</b>{' '}
-      {t('Points: {points} of {all}.', { points: sum(verdict.points), all })}{' '}
+      {t('Points: {points} of {all}.', { points: sum(verdict.points), all: maxPoints })}{' '}
       {verdict.problem && <InlineMarkup text={translateField(verdict, 'problem')} />}
     </p>
   );
@@ -151,9 +151,9 @@ export function TaskList({ tasks }: { tasks: readonly Task[] }) {
 
 /** Reveals hints one by one. The button says what comes next, so nobody sees the solution by mistake. */
 function Hints({ session, texts }: { session: LabSession; texts: LessonTexts }) {
-  const shown = useStore(session.hints);
+  const shownCount = useStore(session.hints);
   const { hints, reason, cure } = texts;
-  const all = [
+  const reveals = [
     ...hints.map((text, at) => ({
       text,
       title: t('Hint {number}', { number: at + 1 }),
@@ -162,20 +162,20 @@ function Hints({ session, texts }: { session: LabSession; texts: LessonTexts }) 
     ...(reason ? [{ text: reason, title: t('Reason'), button: t('Show the reason') }] : []),
     ...(cure ? [{ text: cure, title: t('Solution'), button: t('Show the solution') }] : []),
   ];
-  if (all.length === 0) return null;
+  if (reveals.length === 0) return null;
 
   return (
     <section class="hints">
       <div aria-live="polite">
-        {all.slice(0, shown).map(({ title, text }) => (
+        {reveals.slice(0, shownCount).map(({ title, text }) => (
           <p key={title} class="note">
             <b>{title}</b> <InlineMarkup text={text} />
           </p>
         ))}
       </div>
-      {all[shown] && (
+      {reveals[shownCount] && (
         <button type="button" onClick={() => session.showHint()}>
-          {all[shown].button}
+          {reveals[shownCount].button}
         </button>
       )}
     </section>

@@ -57,12 +57,12 @@ function Counts({
   series: readonly OperationSeries[];
   result: WorkloadResult | undefined;
 }) {
-  const all = series.reduce((sum, { count }) => sum + count, 0);
+  const total = series.reduce((sum, { count }) => sum + count, 0);
   const shown = series.reduce((sum, { points }) => sum + points.length, 0);
   const marked = result?.history?.collection?.lost.length ?? 0;
   const lost = Math.max(marked, result?.measures.lost?.value ?? 0);
 
-  const entries = ({ isFaint }: { isFaint: boolean }) =>
+  const legendEntries = ({ isFaint }: { isFaint: boolean }) =>
     MARK_ORDER.flatMap((mark) =>
       series
         .filter(
@@ -71,17 +71,20 @@ function Counts({
         .map(({ count }) => <Count key={mark} {...{ mark, count, isFaint }} />),
     );
 
-  const faint = entries({ isFaint: true });
+  const faint = legendEntries({ isFaint: true });
   return (
     <ul class="symbols" aria-label={t('Legend')}>
-      {entries({ isFaint: false })}
+      {legendEntries({ isFaint: false })}
       {lost > 0 && <Count mark="lost" count={lost} />}
       {marked < lost && <li>{t('({count} not marked)', { count: lost - marked })}</li>}
       {faint.length > 0 && <li>{t('Not in the metrics (pinned clients, final reads):')}</li>}
       {faint}
-      {shown < all && (
+      {shown < total && (
         <li>
-          {t('Showing {shown} of {all} operations: similar ones share a point.', { shown, all })}
+          {t('Showing {shown} of {all} operations: similar ones share a point.', {
+            shown,
+            all: total,
+          })}
         </li>
       )}
     </ul>

@@ -32,11 +32,11 @@ export function buildOverviewEntries(
   const entries = new Map<string, OverviewEntry>();
   const keyOf = ({ file, index }: ScenarioLocation) => `${index} ${file}`;
 
-  const perFile = new Map<string, number>();
+  const countByFile = new Map<string, number>();
   for (const info of scenarios) {
     const { file, line } = info;
-    const index = perFile.get(file) ?? 0;
-    perFile.set(file, index + 1);
+    const index = countByFile.get(file) ?? 0;
+    countByFile.set(file, index + 1);
     const name = displayName(info, index === 0 ? findLessonByFile(course, file) : undefined);
     const kind = kindOf(info);
     entries.set(keyOf({ file, index }), { file, index, name, line, kind, runs: [] });
@@ -45,12 +45,12 @@ export function buildOverviewEntries(
   for (const run of runs) {
     const { file, index, result } = run;
     const { name, line } = result;
-    const known = entries.get(keyOf(run));
-    const entry = known ?? { file, index, name, line, kind: 'scenario', runs: [] };
-    const all = [...entry.runs, run].toSorted(
+    const existing = entries.get(keyOf(run));
+    const entry = existing ?? { file, index, name, line, kind: 'scenario', runs: [] };
+    const failedFirst = [...entry.runs, run].toSorted(
       (a, b) => Number(a.result.passed) - Number(b.result.passed),
     );
-    entries.set(keyOf(run), { ...entry, runs: all });
+    entries.set(keyOf(run), { ...entry, runs: failedFirst });
   }
 
   return [...entries.values()].toSorted((a, b) => byName.compare(a.file, b.file));
@@ -64,23 +64,24 @@ function kindOf({ isCluster, exercise }: ScenarioInfo): OverviewEntry['kind'] {
 /** Filters the entries, and groups them in the order failed, not yet run, passed. */
 export function groupEntries(entries: readonly OverviewEntry[], filter: string): EntryGroup[] {
   const words = filter.toLowerCase().split(/\s+/);
-  const found = entries.filter((entry) => {
+  const matching = entries.filter((entry) => {
     const text = `${entry.file} ${entry.name}`.toLowerCase();
     return words.every((word) => text.includes(word));
   });
-  const failed = found.filter(({ runs }) => runs.some(({ result }) => !result.passed));
-  const skipped = found.filter(isSkipped);
-  const passed = found.filter(
+  const failed = matching.filter(({ runs }) => runs.some(({ result }) => !result.passed));
+  const skipped = matching.filter(isSkipped);
+  const passed = matching.filter(
     (entry) => entry.runs.length > 0 && !failed.includes(entry) && !skipped.includes(entry),
   );
 
-  const notRun = found.filter(({ runs }) => runs.length === 0);
-  const ofKind = (kind: OverviewEntry['kind']) => notRun.filter((entry) => entry.kind === kind);
+  const notRun = matching.filter(({ runs }) => runs.length === 0);
+  const notRunOfKind = (kind: OverviewEntry['kind']) =>
+    notRun.filter((entry) => entry.kind === kind);
   const groups: EntryGroup[] = [
     { title: t('Failed'), entries: failed, isExpanded: true },
-    { title: t('Clusters to try interactively'), entries: ofKind('cluster') },
-    { title: t('Exercises'), entries: ofKind('exercise') },
-    ...byFolder(ofKind('scenario')),
+    { title: t('Clusters to try interactively'), entries: notRunOfKind('cluster') },
+    { title: t('Exercises'), entries: notRunOfKind('exercise') },
+    ...byFolder(notRunOfKind('scenario')),
     { title: t('Skipped'), entries: skipped },
     { title: t('Passed'), entries: passed },
   ];
@@ -106,18 +107,23 @@ function byFolder(entries: readonly OverviewEntry[]): EntryGroup[] {
 export function summarizeEntries(entries: readonly OverviewEntry[]): string {
   const finished = entries.filter(({ runs }) => runs.length > 0);
   const failed = finished.filter(({ runs }) => runs.some(({ result }) => !result.passed));
-  const all = finished.length || entries.filter(({ kind }) => kind !== 'cluster').length;
-  if (finished.length === 0) return t(all === 1 ? '1 scenario' : '{all} scenarios', { all });
+  const total = finished.length || entries.filter(({ kind }) => kind !== 'cluster').length;
+  if (finished.length === 0)
+    return t(total === 1 ? '1 scenario' : '{all} scenarios', { all: total });
 
   const skipped = finished.filter(isSkipped).length;
   if (skipped > 0 && failed.length === 0) {
-    if (all === 1) return t('The scenario was skipped');
-    const passed = all - skipped;
-    return t('{passed} of {all} scenarios passed, {skipped} skipped', { passed, all, skipped });
+    if (total === 1) return t('The scenario was skipped');
+    const passed = total - skipped;
+    return t('{passed} of {all} scenarios passed, {skipped} skipped', {
+      passed,
+      all: total,
+      skipped,
+    });
   }
-  if (all === 1) return t(failed.length > 0 ? 'The scenario failed' : 'The scenario passed');
+  if (total === 1) return t(failed.length > 0 ? 'The scenario failed' : 'The scenario passed');
 
   const text =
     failed.length > 0 ? '{failed} of {all} scenarios failed' : 'All {all} scenarios passed';
-  return t(text, { failed: failed.length, all });
+  return t(text, { failed: failed.length, all: total });
 }

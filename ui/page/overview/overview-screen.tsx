@@ -176,15 +176,15 @@ function Group(props: { group: EntryGroup; isOpen: boolean; showsMeasures: boole
 
 function RunAllForm({ workspace, entries }: { workspace: Workspace; entries: OverviewEntry[] }) {
   // Kept as a string, because the field can be empty while the user edits it.
-  const [typed, setTyped] = useState<string>();
-  const usual = useStore(workspace.settings)?.seeds?.length ?? 1;
+  const [typedSeedCount, setTyped] = useState<string>();
+  const defaultSeedCount = useStore(workspace.settings)?.seeds?.length ?? 1;
   if (entries.length === 0) return null;
 
   return (
     <form
       onSubmit={(event) => {
         event.preventDefault();
-        workspace.runAll(entries, Number(typed) || undefined);
+        workspace.runAll(entries, Number(typedSeedCount) || undefined);
       }}
     >
       <button type="submit">
@@ -197,8 +197,8 @@ function RunAllForm({ workspace, entries }: { workspace: Workspace; entries: Ove
         <input
           type="number"
           min={1}
-          max={Math.max(1_000, usual)}
-          value={typed ?? usual}
+          max={Math.max(1_000, defaultSeedCount)}
+          value={typedSeedCount ?? defaultSeedCount}
           onInput={({ currentTarget }) => setTyped(currentTarget.value)}
         />
       </label>

@@ -61,10 +61,10 @@ export interface RecentEvent extends Omit<PlaybackEvent, 'host'> {
 /** Equal events on different hosts within this time are merged into one entry. */
 const LIKE_EVENTS_MS = 5_000;
 
-/** The last `most` entries, newest first. With `mayFold`, an event that many hosts had is listed once. */
+/** The last `maxEntries` entries, newest first. With `mayFold`, an event that many hosts had is listed once. */
 export function lastEvents(
   story: readonly PlaybackEvent[],
-  most: number,
+  maxEntries: number,
   mayFold: boolean,
 ): RecentEvent[] {
   const entries: RecentEvent[] = [];
@@ -72,14 +72,16 @@ export function lastEvents(
     const { host, ...event } = story[at]!;
     // The entries that are close enough in time to absorb this event. Even when the list is full, the walk continues
     // until there are none, so that each entry gets all its hosts.
-    const open = entries.filter(({ timeMs }) => mayFold && timeMs - event.timeMs <= LIKE_EVENTS_MS);
-    const like = open.find(
+    const nearbyEntries = entries.filter(
+      ({ timeMs }) => mayFold && timeMs - event.timeMs <= LIKE_EVENTS_MS,
+    );
+    const equalEntry = nearbyEntries.find(
       ({ hosts, role, what }) =>
         role !== '' && role === event.role && what() === event.what() && !hosts.includes(host),
     );
-    if (like) like.hosts.push(host);
-    else if (entries.length < most) entries.push({ ...event, hosts: [host] });
-    else if (open.length === 0) break;
+    if (equalEntry) equalEntry.hosts.push(host);
+    else if (entries.length < maxEntries) entries.push({ ...event, hosts: [host] });
+    else if (nearbyEntries.length === 0) break;
   }
 
   return entries;
@@ -118,22 +120,22 @@ export function playbackTiming(
   story: readonly PlaybackEvent[],
 ): Pick<TimeFolding, 'times' | 'shown'> {
   const edges = flights.flatMap(({ fromMs, toMs }) => [fromMs, toMs]);
-  const all = [0, endMs, ...edges, ...story.map(({ timeMs }) => timeMs)];
-  const times = [...new Set(all)]
+  const boundariesMs = [0, endMs, ...edges, ...story.map(({ timeMs }) => timeMs)];
+  const times = [...new Set(boundariesMs)]
     .filter((time) => time >= 0 && time <= endMs)
     .sort((a, b) => a - b);
   const shown = [0];
 
-  let next = 0;
+  let flightIndex = 0;
   for (let at = 1; at < times.length; at++) {
-    const [fromMs, length] = [times[at - 1]!, times[at]! - times[at - 1]!];
-    while (flights[next] && flights[next]!.toMs <= fromMs) next++;
-    const flight = flights[next];
-    const realMs =
+    const [fromMs, lengthMs] = [times[at - 1]!, times[at]! - times[at - 1]!];
+    while (flights[flightIndex] && flights[flightIndex]!.toMs <= fromMs) flightIndex++;
+    const flight = flights[flightIndex];
+    const playbackMs =
       flight && flight.fromMs <= fromMs
-        ? (FLIGHT_MS * length) / (flight.toMs - flight.fromMs)
-        : Math.min(MAX_GAP_MS, Math.max(MIN_GAP_MS, length / GAP_SPEEDUP));
-    shown.push(shown[at - 1]! + realMs);
+        ? (FLIGHT_MS * lengthMs) / (flight.toMs - flight.fromMs)
+        : Math.min(MAX_GAP_MS, Math.max(MIN_GAP_MS, lengthMs / GAP_SPEEDUP));
+    shown.push(shown[at - 1]! + playbackMs);
   }
 
   return { times, shown };

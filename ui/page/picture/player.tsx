@@ -31,7 +31,7 @@ export function Player(props: PlayerProps) {
   const playButton = usePlayShortcut();
 
   const { times, shown } = timing;
-  const length = shown.at(-1)!;
+  const playbackMs = shown.at(-1)!;
   const back = () => pauseAt(story.findLast(({ timeMs }) => timeMs < momentMs)?.timeMs ?? 0);
   const forward = () =>
     pauseAt(story.find(({ timeMs }) => timeMs > momentMs)?.timeMs ?? chart.endMs);
@@ -57,11 +57,11 @@ export function Player(props: PlayerProps) {
       <input
         type="range"
         max={SLIDER_STEPS}
-        value={(SLIDER_STEPS * interpolate(times, shown, momentMs)) / (length || 1)}
+        value={(SLIDER_STEPS * interpolate(times, shown, momentMs)) / (playbackMs || 1)}
         aria-label={t('Position')}
         aria-valuetext={`${formatTimestamp(momentMs)} s`}
         onInput={({ currentTarget: { valueAsNumber: notch } }) =>
-          pauseAt(interpolate(shown, times, (length * notch) / SLIDER_STEPS))
+          pauseAt(interpolate(shown, times, (playbackMs * notch) / SLIDER_STEPS))
         }
       />
       <time title={t('Simulated time')}>{formatTimestamp(momentMs)} s</time>

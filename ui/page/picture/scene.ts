@@ -136,9 +136,9 @@ export function networkFaultsAt(chart: RunChart, timeMs: number): NetworkFault[]
   const changes = uniqueBy(changesAt(chart, timeMs), keyOf);
   const keys = changes.map(keyOf);
   return changes.flatMap((change, at) => {
-    const back = keys.indexOf(keyOf({ ...change, from: change.to, to: change.from }));
-    const isMutual = back >= 0;
-    const isAlreadyListed = isMutual && back < at;
+    const reverseIndex = keys.indexOf(keyOf({ ...change, from: change.to, to: change.from }));
+    const isMutual = reverseIndex >= 0;
+    const isAlreadyListed = isMutual && reverseIndex < at;
     return isAlreadyListed ? [] : { ...change, isMutual };
   });
 }

@@ -22,11 +22,11 @@ interface StepListProps {
 
 export function StepList({ steps, momentMs, names = {}, onStep }: StepListProps) {
   const setup = steps.filter((step) => step.setup).toSorted(byPath);
-  const own = steps.filter((step) => !step.setup).toSorted(byPath);
+  const timeline = steps.filter((step) => !step.setup).toSorted(byPath);
   // Remembers the clicked step, because the time is ambiguous: one step ends when the next starts.
   const [clicked, setClicked] = useState<StepResult>();
   const isClicked = clicked?.endMs === momentMs && steps.includes(clicked);
-  const current = isClicked ? clicked : stepAt([...setup, ...own], momentMs);
+  const current = isClicked ? clicked : stepAt([...setup, ...timeline], momentMs);
 
   const listOf = (list: readonly StepResult[]) => (
     <ol onKeyDown={moveFocus}>
@@ -60,7 +60,7 @@ export function StepList({ steps, momentMs, names = {}, onStep }: StepListProps)
           {listOf(setup)}
         </details>
       )}
-      {listOf(own)}
+      {listOf(timeline)}
     </nav>
   );
 }
@@ -146,18 +146,18 @@ function markOf({ passed, skipped }: StepResult): 'skipped' | 'failed' | '' {
 /** Merges consecutive identical commands into one line with all their hosts. */
 function commandsOf({ commands }: StepResult, names: ShortHostNames): LessonLine[] {
   const typed = commands.filter(({ text }) => text !== '');
-  return runsOf(typed, ({ text }) => text).map((same) => ({
+  return runsOf(typed, ({ text }) => text).map((equalCommands) => ({
     host: listHosts(
-      same.map(({ host }) => host),
+      equalCommands.map(({ host }) => host),
       names,
     ),
-    text: same[0]!.text,
+    text: equalCommands[0]!.text,
   }));
 }
 
-const numbers = new Intl.Collator('en', { numeric: true });
+const numericCollator = new Intl.Collator('en', { numeric: true });
 
 /** Orders steps by path: `2`, `2.1`, `2.9`, `2.10`. Needed because a run's result lists a group after its steps. */
 function byPath(a: StepResult, b: StepResult): number {
-  return numbers.compare(a.path, b.path);
+  return numericCollator.compare(a.path, b.path);
 }

@@ -22,20 +22,23 @@ export function WebPanel({ replay, sites, chart, momentMs }: WebPanelProps) {
   const names = useHostNames();
   /** The addresses that were opened; the last one is shown. */
   const [history, setHistory] = useState(() => [firstAddress(sites, chart, momentMs)]);
-  const wanted = history.at(-1)!;
-  const go = (address: string) => setHistory((before) => [...before, address]);
+  const requestedAddress = history.at(-1)!;
+  const navigate = (address: string) => setHistory((before) => [...before, address]);
   const [page, error] = useLoaded(
-    () => (wanted === '' ? undefined : replay?.then((opened) => opened.browse(wanted))),
+    () =>
+      requestedAddress === ''
+        ? undefined
+        : replay?.then((opened) => opened.browse(requestedAddress)),
     [replay, history],
   );
-  const address = page?.url ?? wanted;
+  const address = page?.url ?? requestedAddress;
 
   return (
     <div class="web">
       <form
         onSubmit={(event) => {
           event.preventDefault();
-          go(event.currentTarget.querySelector('input')!.value);
+          navigate(event.currentTarget.querySelector('input')!.value);
         }}
       >
         <button
@@ -49,7 +52,7 @@ export function WebPanel({ replay, sites, chart, momentMs }: WebPanelProps) {
         <select
           aria-label={t('Daemon')}
           value={sites.find(({ url }) => address.startsWith(new URL('/', url).href))?.url ?? ''}
-          onChange={({ currentTarget }) => go(currentTarget.value)}
+          onChange={({ currentTarget }) => navigate(currentTarget.value)}
         >
           {sites.map((site) => (
             <option key={site.url} value={site.url}>
@@ -60,13 +63,13 @@ export function WebPanel({ replay, sites, chart, momentMs }: WebPanelProps) {
         <input key={address} aria-label={t('Address')} defaultValue={address} spellcheck={false} />
         {page && <time>{formatTimestamp(page.timeMs)} s</time>}
       </form>
-      {page && <WebFrame page={page} onLink={go} />}
+      {page && <WebFrame page={page} onLink={navigate} />}
       {error && (
         <p class="empty" role="status">
           {t('The page cannot be opened: {why}', { why: translateField(error, 'message') })}
         </p>
       )}
-      {!page && !error && wanted !== '' && (
+      {!page && !error && requestedAddress !== '' && (
         <BusyIndicator title={t('Replaying the run up to this time …')} />
       )}
     </div>
@@ -81,7 +84,7 @@ function firstAddress(sites: readonly WebSite[], chart: RunChart, timeMs: number
       ?.span;
   const running = sites.filter(spanOf);
   const { role } = running.findLast(({ isMaster }) => isMaster) ?? running[0] ?? {};
-  const own = running.filter((site) => site.role === role);
-  const leader = own.find((site) => spanOf(site)?.standing === 'leads');
-  return (leader ?? own[0] ?? sites[0])?.url ?? '';
+  const roleSites = running.filter((site) => site.role === role);
+  const leader = roleSites.find((site) => spanOf(site)?.standing === 'leads');
+  return (leader ?? roleSites[0] ?? sites[0])?.url ?? '';
 }
