@@ -146,7 +146,7 @@ export class TimelineRunner implements StepContext {
   private readonly jobDisruptions: JobDisruptions;
   /** The steps that have no result yet, by path. */
   private readonly running = new Map<string, { step: Step; scope: StepScope; started: number }>();
-  private faults = 0;
+  private faultCount = 0;
 
   constructor(
     readonly timeline: TimelineHost,
@@ -258,8 +258,8 @@ export class TimelineRunner implements StepContext {
 
     const { bindings, workloads, eventually } = scenario;
     const parts = [bindings, workloads, scenario.timeline, monitoredChecks(scenario), eventually];
-    const asking = this.followHolders(parts);
-    if (asking) await asking;
+    const holdersKnown = this.followHolders(parts);
+    if (holdersKnown) await holdersKnown;
     this.supervisor.begin();
     if (endsWithUptime)
       await this.runStep(steps.at(-1)!, { ...scope, path: `${SETUP_PREFIX}${steps.length}` });
@@ -314,14 +314,14 @@ export class TimelineRunner implements StepContext {
   }
 
   /** Hands the step to the implementation of its verb (`dispatchStep`), and records its result. */
-  async runStep(given: Step, scope: StepScope): Promise<StepOutcome> {
+  async runStep(undrawnStep: Step, scope: StepScope): Promise<StepOutcome> {
     // The scenario's own durations were drawn before the run.
-    const step = scope.byHand ? drawStep(given, this.options.seed, scope.path) : given;
+    const step = scope.byHand ? drawStep(undrawnStep, this.options.seed, scope.path) : undrawnStep;
     if (step.skip !== undefined) return this.skip(step, step.skip, scope);
 
     // `runSetup` already follows the holders that the timeline's selectors need. Any other step must ask for its own.
-    const asking = (scope.setup || scope.byHand || scope.outside) && this.followHolders(step);
-    if (asking) await asking;
+    const holdersKnown = (scope.setup || scope.byHand || scope.outside) && this.followHolders(step);
+    if (holdersKnown) await holdersKnown;
     if (step.notBefore !== undefined) await this.waitUntil(step, step.notBefore);
     if (this.replayWatch?.suspension) await this.replayWatch.suspension;
 
@@ -417,7 +417,7 @@ export class TimelineRunner implements StepContext {
   }
 
   nextFaultId(name: string): string {
-    return `${name}-${++this.faults}`;
+    return `${name}-${++this.faultCount}`;
   }
 
   async bind(bindings: ScenarioModel['bindings'], names: BoundNames, path = ''): Promise<void> {
@@ -489,8 +489,8 @@ export class TimelineRunner implements StepContext {
     return true;
   }
 
-  private async waitUntil(step: Step, moment: number): Promise<void> {
-    const time = this.startedAt + moment;
+  private async waitUntil(step: Step, offsetUs: number): Promise<void> {
+    const time = this.startedAt + offsetUs;
     if (time + this.mode.slackUs < this.timeline.now) {
       const elapsed = `${((this.timeline.now - this.startedAt) / 1e6).toFixed(3)} s`;
       const message = msg`[already-past-since] \`at\` is already past: it is ${elapsed} since the start`;
@@ -507,7 +507,7 @@ export class TimelineRunner implements StepContext {
   failed(error: unknown, at: Span, step: string | undefined, remark?: Text): void {
     if (this.failure) return;
 
-    const isBound = error instanceof PlaceholderNumberError;
+    const isNumberError = error instanceof PlaceholderNumberError;
     if (error instanceof QuorateError) {
       const [message, hint] = [messageAt(error, 'message'), messageAt(error, 'hint')];
       this.fail({ kind: error.code, message, hint, at, step, exit: 3 });
@@ -519,7 +519,9 @@ export class TimelineRunner implements StepContext {
     }
 
     const draft =
-      error instanceof StepFailure ? error.draft : { kind: isBound ? 'bound-number' : 'selector' };
+      error instanceof StepFailure
+        ? error.draft
+        : { kind: isNumberError ? 'bound-number' : 'selector' };
     const message = messageAt(error, 'message');
     this.fail({ kind: 'expectation', message, at, step, remark, ...draft });
   }

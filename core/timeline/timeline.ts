@@ -50,7 +50,7 @@ export class TimelineHost implements Timeline {
   private readonly subscribers = new Set<Subscriber>();
   private waiters: Waiter[] = [];
   /** While an event of a host is being observed: resolves the promises that it has settled. */
-  private settled: (() => void)[] | undefined;
+  private deferredWakeUps: (() => void)[] | undefined;
 
   constructor(
     private readonly lanes: ReadonlyMap<string, number>,
@@ -88,14 +88,14 @@ export class TimelineHost implements Timeline {
    * Handles a host's event. Code that awaited the event resumes only after the host's other events of the same instant.
    */
   observe(record: TraceRecord): void {
-    const settled: (() => void)[] = [];
-    this.settled = settled;
+    const deferredWakeUps: (() => void)[] = [];
+    this.deferredWakeUps = deferredWakeUps;
     for (const listener of this.listeners.get(record.kind) ?? []) listener(record);
     this.changed(record);
-    this.settled = undefined;
-    if (settled.length === 0) return;
+    this.deferredWakeUps = undefined;
+    if (deferredWakeUps.length === 0) return;
     this.lane.afterMessagesFrom(record.lane, () => {
-      for (const resolve of settled) resolve();
+      for (const resolve of deferredWakeUps) resolve();
     });
   }
 
@@ -158,26 +158,26 @@ export class TimelineHost implements Timeline {
     deadline = Number.POSITIVE_INFINITY,
     kinds?: ReadonlySet<string>,
   ): Promise<T | undefined> {
-    const now = probe();
-    if (now !== undefined) return Promise.resolve(now);
+    const currentValue = probe();
+    if (currentValue !== undefined) return Promise.resolve(currentValue);
 
     return this.promise<T | undefined>((resolve) => {
-      let over = false;
+      let isSettled = false;
       const settle = (value: T | undefined) => {
-        over = true;
+        isSettled = true;
         resolve(value);
       };
 
       const poll = () => {
-        const value = over ? undefined : probe();
+        const value = isSettled ? undefined : probe();
         if (value !== undefined) settle(value);
-        return over;
+        return isSettled;
       };
 
       this.waiters.push({ kinds, poll });
       if (deadline < Number.POSITIVE_INFINITY) {
         this.lane.at(deadline, () => {
-          if (!over) settle(undefined);
+          if (!isSettled) settle(undefined);
         });
       }
     });
@@ -217,7 +217,7 @@ export class TimelineHost implements Timeline {
           this.lane.markWoken();
           resolve(value);
         };
-        if (this.settled) this.settled.push(wake);
+        if (this.deferredWakeUps) this.deferredWakeUps.push(wake);
         else wake();
       }),
     );

@@ -73,13 +73,20 @@ export function buildChart(trace: readonly TraceRecord[], sources: ChartSources)
       if (!injected) return [];
 
       const { title, hosts } = injected;
-      const isAll = hosts.length === sources.cluster.hosts.length;
+      const hitsAllHosts = hosts.length === sources.cluster.hosts.length;
       const links = sources.faultState.linksOf
         .get(id)
         ?.map(({ from, to, ports, cut }) => ({ from, to, ports, isCut: cut === true }));
 
       return [
-        render({ title, hosts: isAll ? [] : hosts, fromMs, toMs, event, ...(links && { links }) }),
+        render({
+          title,
+          hosts: hitsAllHosts ? [] : hosts,
+          fromMs,
+          toMs,
+          event,
+          ...(links && { links }),
+        }),
       ];
     }),
     screens,
@@ -96,12 +103,13 @@ function appendScreen(
   { terminal, ...data }: { readonly terminal: string } & ScreenPart,
 ): void {
   const last = screens.at(-1);
-  const isSame = last?.host === host && last.terminal === terminal && last.timeMs === timeMs;
+  const isSameScreenAndTime =
+    last?.host === host && last.terminal === terminal && last.timeMs === timeMs;
 
   if (data.stream === 'typed') {
     const { stream, prompt, text } = data;
     screens.push({ timeMs, host, terminal, part: { stream, prompt, text } });
-  } else if (isSame && last.part.stream === data.stream) {
+  } else if (isSameScreenAndTime && last.part.stream === data.stream) {
     const part = { ...last.part, text: last.part.text + data.text };
     screens[screens.length - 1] = { ...last, part };
   } else screens.push({ timeMs, host, terminal, part: { stream: data.stream, text: data.text } });
@@ -134,27 +142,27 @@ class HostHistory {
 
     if (kind === EVENT_KIND.poweredOff) this.offSince = timeMs;
     else if (kind === EVENT_KIND.booted) this.endPowerOff(timeMs);
-    else if (kind === EVENT_KIND.started) this.start(record, timeMs);
+    else if (kind === EVENT_KIND.started) this.onStarted(record, timeMs);
     else {
       const process = this.processes.get(pid);
       if (!process) return;
 
       if (kind === EVENT_KIND.exited) {
-        this.end(process, timeMs);
+        this.endProcess(process, timeMs);
         this.processes.delete(pid);
       } else if (kind === EVENT_KIND.state) {
         const { state } = data;
         const standing = process.standing[state] ?? 'follows';
-        if (state !== process.now.state) change(process, record, timeMs, { state, standing });
-      } else if (kind === EVENT_KIND.stopped) change(process, record, timeMs, { paused: true });
-      else if (kind === EVENT_KIND.continued) change(process, record, timeMs, { paused: false });
+        if (state !== process.now.state) beginSpan(process, record, timeMs, { state, standing });
+      } else if (kind === EVENT_KIND.stopped) beginSpan(process, record, timeMs, { paused: true });
+      else if (kind === EVENT_KIND.continued) beginSpan(process, record, timeMs, { paused: false });
     }
   }
 
   chart(name: string): HostChart {
     const { endMs, cluster } = this.sources;
     this.endPowerOff(endMs);
-    for (const process of this.processes.values()) this.end(process, endMs);
+    for (const process of this.processes.values()) this.endProcess(process, endMs);
 
     const { roles, site, rack } = cluster.hosts.find((host) => host.name === name)!;
     const rank = (role: string) => (roles.includes(role) ? roles.indexOf(role) : roles.length);
@@ -171,8 +179,8 @@ class HostHistory {
     };
   }
 
-  private end(process: TrackedProcess, endMs: number): void {
-    close(process, endMs);
+  private endProcess(process: TrackedProcess, endMs: number): void {
+    closeSpan(process, endMs);
     const { start, defects } = process;
     // Pids are reused after a reboot, so the time must match too.
     const changes = this.sources.defectChanges.filter(
@@ -193,17 +201,17 @@ class HostHistory {
     this.offSince = undefined;
   }
 
-  private start(record: RecordOf<'process/started'>, fromMs: number): void {
+  private onStarted(record: RecordOf<'process/started'>, fromMs: number): void {
     const role = record.data.program;
     const definition = this.sources.registry.roles.get(role)?.definition;
     if (!definition || !isDaemonRole(this.sources.registry, role)) return;
 
-    const busy = new Set([...this.processes.values()].map(({ spans }) => spans));
-    const free = this.bands.find(
-      (candidate) => candidate.role === role && !busy.has(candidate.spans),
+    const spansInUse = new Set([...this.processes.values()].map(({ spans }) => spans));
+    const freeBand = this.bands.find(
+      (candidate) => candidate.role === role && !spansInUse.has(candidate.spans),
     );
-    const band = free ?? { role, spans: [], defects: [] };
-    if (!free) this.bands.push(band);
+    const band = freeBand ?? { role, spans: [], defects: [] };
+    if (!freeBand) this.bands.push(band);
 
     const { states, standing = {} } = definition;
     const hasStates = states.length > 0;
@@ -219,17 +227,17 @@ class HostHistory {
   }
 }
 
-function change(
+function beginSpan(
   process: TrackedProcess,
   record: TraceRecord,
   fromMs: number,
-  to: Partial<TrackedProcess['now']>,
+  changes: Partial<TrackedProcess['now']>,
 ): void {
-  close(process, fromMs);
-  process.now = { ...process.now, ...to, fromMs, event: refOf(record) };
+  closeSpan(process, fromMs);
+  process.now = { ...process.now, ...changes, fromMs, event: refOf(record) };
 }
 
-function close({ now, spans }: TrackedProcess, toMs: number): void {
+function closeSpan({ now, spans }: TrackedProcess, toMs: number): void {
   if (now.fromMs < toMs) spans.push({ ...now, toMs });
 }
 

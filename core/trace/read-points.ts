@@ -29,7 +29,7 @@ export interface PointSources {
   readonly lookaheadUs: number;
 }
 
-interface Running extends PointDaemon {
+interface RunningDaemon extends PointDaemon {
   readonly startedUs: number;
   state: string;
   isPaused: boolean;
@@ -56,7 +56,7 @@ export function readPoints(request: PointsRequest, sources: PointSources): Point
 }
 
 class PointReader {
-  private readonly daemons = new Map<string, Running>();
+  private readonly daemons = new Map<string, RunningDaemon>();
   private readonly windows: readonly PointWindow[];
   /** The requests of the whole run, by method. */
   private readonly requests = new Map<string, HostCall[]>();
@@ -100,8 +100,8 @@ class PointReader {
     const host = hostOfLane(this.sources.hosts, lane)?.name ?? '';
     const key = `${host} ${pid}`;
     if (kind === EVENT_KIND.started && this.request.roles.includes(data.program)) {
-      const fresh = { state: STARTING_STATE, isPaused: false, previous: '' };
-      this.daemons.set(key, { host, role: data.program, startedUs: time, ...fresh });
+      const initial = { state: STARTING_STATE, isPaused: false, previous: '' };
+      this.daemons.set(key, { host, role: data.program, startedUs: time, ...initial });
     }
 
     const daemon = this.daemons.get(key);
@@ -129,9 +129,9 @@ class PointReader {
     const daemon = this.daemons.get(`${host} ${pid}`);
     const window = this.windows.find(({ fromUs, untilUs }) => time > fromUs && time < untilUs);
     if (window && this.canAwait(happening)) {
-      const alike = getOrCreate(window.earlier, `${host} ${kind} ${name}`, () => []);
-      alike.push(happening);
-      if (daemon) this.addPoint(window, daemon, alike);
+      const occurrences = getOrCreate(window.earlier, `${host} ${kind} ${name}`, () => []);
+      occurrences.push(happening);
+      if (daemon) this.addPoint(window, daemon, occurrences);
     }
     // `previous` should identify a place in the daemon's code. `send` does not, since every call and heartbeat makes
     // one.
@@ -144,9 +144,13 @@ class PointReader {
     return getOrCreate(this.knownMethods, name, () => isKnownMethod(name, this.sources.registry));
   }
 
-  /** Adds a point for the latest occurrence in `alike`, unless the window already has an equal point. */
-  private addPoint(window: PointWindow, daemon: Running, alike: readonly Happening[]): void {
-    const happening = alike.at(-1)!;
+  /** Adds a point for the latest occurrence in `occurrences`, unless the window already has an equal point. */
+  private addPoint(
+    window: PointWindow,
+    daemon: RunningDaemon,
+    occurrences: readonly Happening[],
+  ): void {
+    const happening = occurrences.at(-1)!;
     const { time, pid, kind, name, paths, origin } = happening;
     const { host, role, state, previous } = daemon;
     const path = pathPattern(paths.at(-1));
@@ -166,13 +170,13 @@ class PointReader {
           (rival) => rival.origin?.place !== place && !isMadeIn(candidate, rival) && hasPath(rival),
         ),
       ) ?? '';
-    const counted = alike.filter(
+    const counted = occurrences.filter(
       (other) => hasPath(other) && (caller === '' || isMadeIn(caller, other)),
     );
 
     // The step can name the process only if it was already running. `fromUs` is one lookahead after the step's start,
     // so this asks for a process that started more than one lookahead before the step.
-    const isOlder = daemon.startedUs < window.fromUs - 2 * this.sources.lookaheadUs;
+    const predatesStep = daemon.startedUs < window.fromUs - 2 * this.sources.lookaheadUs;
     window.points.set(key, {
       ...{ host, role, state, previous, kind, name, path, place, caller },
       situation: this.situation,
@@ -181,7 +185,7 @@ class PointReader {
       delayMs: (time - window.fromUs) / 1_000,
       atMs: time / 1_000,
       nthOnHost: counted.length,
-      nthOfProcess: isOlder ? counted.filter((other) => other.pid === pid).length : undefined,
+      nthOfProcess: predatesStep ? counted.filter((other) => other.pid === pid).length : undefined,
     });
   }
 
@@ -192,12 +196,12 @@ class PointReader {
       .join();
   }
 
-  private peerOf({ to }: Happening, daemon: Running): PointDaemon | undefined {
+  private peerOf({ to }: Happening, daemon: RunningDaemon): PointDaemon | undefined {
     const { hosts, registry } = this.sources;
     if (to) {
       const [host, port] = to;
       const { listeners = [] } = hosts.find(({ name }) => name === host) ?? {};
-      const [, role = ''] = listeners.find(([open]) => open === port) ?? [];
+      const [, role = ''] = listeners.find(([listeningPort]) => listeningPort === port) ?? [];
       return registry.roles.has(role) ? { host, role } : undefined;
     }
 

@@ -26,32 +26,34 @@ const CLASSES =
   'Object Function Array String Number Map Set Promise Error RegExp Date Symbol Buffer';
 const NAMESPACES = 'globalThis Math JSON Reflect console process';
 /** Node's own properties of these objects look like added ones, since they are enumerable. */
-const OF_NODE = ['process', 'console', 'Error', 'Buffer', 'Buffer.prototype'];
+const WITH_ENUMERABLE_NATIVE_KEYS = ['process', 'console', 'Error', 'Buffer', 'Buffer.prototype'];
 
 let builtIns: readonly BuiltIn[] | undefined;
 
 function listBuiltIns(): BuiltIn[] {
-  const named = (name: string): [string, object] => [name, Reflect.get(globalThis, name)];
-  const classes = CLASSES.split(' ').map(named);
+  const globalEntry = (name: string): [string, object] => [name, Reflect.get(globalThis, name)];
+  const classes = CLASSES.split(' ').map(globalEntry);
   const prototypes = classes.map(([name, holder]): [string, object] => [
     `${name}.prototype`,
     Reflect.get(holder, 'prototype'),
   ]);
 
-  return [...NAMESPACES.split(' ').map(named), ...classes, ...prototypes].map(([name, holder]) => {
-    const isOwn = (key: string | symbol) =>
-      OF_NODE.includes(name) ||
-      key === 'global' ||
-      !Object.prototype.propertyIsEnumerable.call(holder, key) ||
-      // Node loads some globals at their first use, and then replaces the getter.
-      !hasPlainValue(holder, key);
+  return [...NAMESPACES.split(' ').map(globalEntry), ...classes, ...prototypes].map(
+    ([name, holder]) => {
+      const isNative = (key: string | symbol) =>
+        WITH_ENUMERABLE_NATIVE_KEYS.includes(name) ||
+        key === 'global' ||
+        !Object.prototype.propertyIsEnumerable.call(holder, key) ||
+        // Node loads some globals at their first use, and then replaces the getter.
+        !hasPlainValue(holder, key);
 
-    return {
-      nameParts: name.split('.'),
-      holder,
-      ownKeys: new Set(Reflect.ownKeys(holder).filter(isOwn)),
-    };
-  });
+      return {
+        nameParts: name.split('.'),
+        holder,
+        ownKeys: new Set(Reflect.ownKeys(holder).filter(isNative)),
+      };
+    },
+  );
 }
 
 /** Returns the properties with a plain value that the built-in objects do not have by themselves. */

@@ -21,21 +21,26 @@ export function useHostLocale(): void {
   const formats = Object.getOwnPropertyNames(Intl).filter((name) =>
     CONSTRUCTOR_EXCEPT_LOCALE.test(name),
   );
-  for (const name of formats) change(Intl, name, (all) => localized(all));
+  for (const name of formats) wrapArguments(Intl, name, (args) => withHostLocale(args));
 
   for (const { prototype } of [Date, Number, BigInt, String]) {
     for (const name of Object.getOwnPropertyNames(prototype)) {
-      if (name.startsWith('toLocale')) change(prototype, name, (all) => localized(all));
+      if (name.startsWith('toLocale'))
+        wrapArguments(prototype, name, (args) => withHostLocale(args));
     }
   }
 
-  change(String.prototype, 'localeCompare', ([to, locale = LOCALE, how]) => [to, locale, how]);
-  localizeTemporal(globalThis, localized, change);
+  wrapArguments(String.prototype, 'localeCompare', ([other, locale = LOCALE, options]) => [
+    other,
+    locale,
+    options,
+  ]);
+  localizeTemporal(globalThis, withHostLocale, wrapArguments);
   const now = Reflect.get(globalThis, 'Temporal')?.Now ?? {};
   wrapFunction(now, 'timeZoneId', (real) => () => (isSimulated() ? 'UTC' : real()));
 }
 
-function localized([locale = LOCALE, options]: unknown[]): unknown[] {
+function withHostLocale([locale = LOCALE, options]: unknown[]): unknown[] {
   const { timeZone = 'UTC' } = (options ?? {}) as Intl.DateTimeFormatOptions;
   return [locale, { ...(options as object), timeZone }];
 }
@@ -43,49 +48,53 @@ function localized([locale = LOCALE, options]: unknown[]): unknown[] {
 function useUtc(): void {
   const { prototype, UTC } = Date;
 
-  const instead = (name: string, utc: Callable) =>
+  const replaceWhenSimulated = (name: string, utc: Callable) =>
     wrapFunction(prototype, name, (real) => {
-      return function (this: Date, ...all: unknown[]) {
-        return (isSimulated() ? utc : real).apply(this, all);
+      return function (this: Date, ...args: unknown[]) {
+        return (isSimulated() ? utc : real).apply(this, args);
       };
     });
 
   for (const verb of ['get', 'set']) {
     for (const part of PARTS)
-      instead(`${verb}${part}`, Reflect.get(prototype, `${verb}UTC${part}`));
+      replaceWhenSimulated(`${verb}${part}`, Reflect.get(prototype, `${verb}UTC${part}`));
   }
-  instead('getTimezoneOffset', () => 0);
+  replaceWhenSimulated('getTimezoneOffset', () => 0);
 
   // These reorder the parts of `toUTCString()`: `Wed, 01 May 2024` becomes `Wed May 01 2024`.
   const [day, time] = ['$1 $3 $2 $4', '$5 GMT+0000 (Coordinated Universal Time)'];
   const texts = { toString: `${day} ${time}`, toDateString: day, toTimeString: time };
   for (const [name, form] of Object.entries(texts)) {
-    instead(name, function (this: Date) {
+    replaceWhenSimulated(name, function (this: Date) {
       return this.toUTCString().replace(/^(\w+), (\d+) (\w+) (\S+) (\S+) GMT$/, form);
     });
   }
 
-  change(Date, 'parse', ([text]) => [withZone(String(text))]);
-  change(globalThis, 'Date', (all) => {
-    if (all.length > 1) return [UTC(...(all as Parameters<typeof UTC>))];
-    return typeof all[0] === 'string' ? [withZone(all[0])] : all;
+  wrapArguments(Date, 'parse', ([text]) => [withZone(String(text))]);
+  wrapArguments(globalThis, 'Date', (args) => {
+    if (args.length > 1) return [UTC(...(args as Parameters<typeof UTC>))];
+    return typeof args[0] === 'string' ? [withZone(args[0])] : args;
   });
 }
 
 /** Marks a date without a time zone as UTC. Otherwise it would be parsed in the machine's zone. */
-function withZone(given: string): string {
-  const text = given.trim();
+function withZone(date: string): string {
+  const text = date.trim();
   if (ZONE.test(text) || ISO_DAY.test(text)) return text;
   return /\dT\d/.test(text) ? `${text}Z` : `${text} UTC`;
 }
 
 /** Changes the arguments with which a simulated process calls a function or a constructor. */
-function change(holder: object, name: string, to: (all: unknown[]) => unknown[]): void {
-  const given = (all: unknown[]) => (isSimulated() ? to(all) : all);
+function wrapArguments(
+  holder: object,
+  name: string,
+  transform: (args: unknown[]) => unknown[],
+): void {
+  const effectiveArgs = (args: unknown[]) => (isSimulated() ? transform(args) : args);
   wrapFunction(holder, name, (real) => {
     return new Proxy(real, {
-      apply: (_, self, all) => Reflect.apply(real, self, given(all)),
-      construct: (_, all, target) => Reflect.construct(real, given(all), target),
+      apply: (_, self, args) => Reflect.apply(real, self, effectiveArgs(args)),
+      construct: (_, args, target) => Reflect.construct(real, effectiveArgs(args), target),
     });
   });
 }

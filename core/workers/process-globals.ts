@@ -24,15 +24,15 @@ interface ProcessMemory {
 const memories = new WeakMap<object, ProcessMemory>();
 let hosts: InlineExecutor | undefined;
 /** The code of the plugins that have had a process in this run -> the first such program. */
-const started = new Map<PluginCode, string>();
+const firstProgramOfPlugin = new Map<PluginCode, string>();
 let isEnvironmentSeparate = false;
 /** The calls of `keepingEnvironment` in progress, and how to undo them when the last one ends. */
-let borrowed: { calls: number; readonly restore: () => void } | undefined;
+let savedEnvironment: { calls: number; readonly restore: () => void } | undefined;
 
 /** Names the hosts that this thread runs from now on. */
 export function setHostsOfThread(executor: InlineExecutor | undefined): void {
   hosts = executor;
-  started.clear();
+  firstProgramOfPlugin.clear();
 }
 
 /** The host whose process is running in this thread. */
@@ -57,13 +57,13 @@ export function separateRunningProcess(code: PluginCode): void {
     running.context.enter();
   }
   const program = running.program.name;
-  if (!started.has(code)) started.set(code, program);
+  if (!firstProgramOfPlugin.has(code)) firstProgramOfPlugin.set(code, program);
   for (const mistake of sharedProperties(code, program)) annotateMistake(machine.lane, mistake);
 }
 
 /** Reports the properties of built-in objects that this run's processes may have shared despite their separation. */
 export function findSharedProperties(): ProgramMistake[] {
-  return [...started].flatMap(([code, program]) => sharedProperties(code, program));
+  return [...firstProgramOfPlugin].flatMap(([code, program]) => sharedProperties(code, program));
 }
 
 function sharedProperties(code: PluginCode, program: string): ProgramMistake[] {
@@ -91,10 +91,11 @@ export function separateProperty(holder: object, key: string | symbol, shared: u
       const memory = ownMemory();
       return memory ? memory.properties.get(holder)?.get(key) : value;
     },
-    set(to: unknown) {
+    set(newValue: unknown) {
       const properties = ownMemory()?.properties;
-      if (properties) properties.set(holder, (properties.get(holder) ?? new Map()).set(key, to));
-      else value = to;
+      if (properties)
+        properties.set(holder, (properties.get(holder) ?? new Map()).set(key, newValue));
+      else value = newValue;
     },
   });
 }
@@ -106,7 +107,7 @@ export function separateEnvironment(): void {
   isEnvironmentSeparate = true;
   const real = process.env;
 
-  const visible = (): object => {
+  const visibleVariables = (): object => {
     const changes = ownMemory()?.environment;
     if (!changes?.size) return real;
     const variables = Object.entries({ ...real, ...Object.fromEntries(changes) });
@@ -114,15 +115,17 @@ export function separateEnvironment(): void {
   };
 
   // Returns false if no process with its own memory is running. The change then goes to the real environment.
-  const change = (name: string | symbol, value: string | undefined) =>
+  const setForProcess = (name: string | symbol, value: string | undefined) =>
     ownMemory()?.environment.set(name, value) !== undefined;
   process.env = new Proxy(real, {
-    get: (_, name) => Reflect.get(visible(), name),
-    has: (_, name) => Reflect.has(visible(), name),
-    ownKeys: () => Reflect.ownKeys(visible()),
-    getOwnPropertyDescriptor: (_, name) => Reflect.getOwnPropertyDescriptor(visible(), name),
-    set: (_, name, to) => change(name, String(to)) || Reflect.set(real, name, to),
-    deleteProperty: (_, name) => change(name, undefined) || Reflect.deleteProperty(real, name),
+    get: (_, name) => Reflect.get(visibleVariables(), name),
+    has: (_, name) => Reflect.has(visibleVariables(), name),
+    ownKeys: () => Reflect.ownKeys(visibleVariables()),
+    getOwnPropertyDescriptor: (_, name) =>
+      Reflect.getOwnPropertyDescriptor(visibleVariables(), name),
+    set: (_, name, value) => setForProcess(name, String(value)) || Reflect.set(real, name, value),
+    deleteProperty: (_, name) =>
+      setForProcess(name, undefined) || Reflect.deleteProperty(real, name),
   });
 }
 
@@ -133,27 +136,31 @@ export function isOwnVariable(name: string): boolean {
 
 /** Runs `work` in a thread that Quorate does not own, and leaves `process.env` as it was. Calls may overlap. */
 export async function keepingEnvironment<T>(work: () => Promise<T>): Promise<T> {
-  borrowed ??= { calls: 0, restore: saveEnvironment() };
-  const saved = borrowed;
+  savedEnvironment ??= { calls: 0, restore: saveEnvironment() };
+  const saved = savedEnvironment;
   saved.calls++;
   try {
     return await work();
   } finally {
     if (--saved.calls === 0) {
-      borrowed = undefined;
+      savedEnvironment = undefined;
       saved.restore();
     }
   }
 }
 
 function saveEnvironment(): () => void {
-  const [object, values, wasSeparate] = [process.env, { ...process.env }, isEnvironmentSeparate];
+  const [environment, values, wasSeparate] = [
+    process.env,
+    { ...process.env },
+    isEnvironmentSeparate,
+  ];
   return () => {
-    process.env = object;
+    process.env = environment;
     isEnvironmentSeparate = wasSeparate;
-    for (const name of Object.keys({ ...object, ...values })) {
-      if (values[name] === undefined) delete object[name];
-      else if (object[name] !== values[name]) object[name] = values[name];
+    for (const name of Object.keys({ ...environment, ...values })) {
+      if (values[name] === undefined) delete environment[name];
+      else if (environment[name] !== values[name]) environment[name] = values[name];
     }
   };
 }

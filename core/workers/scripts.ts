@@ -24,10 +24,10 @@ type Evaluate = (exports: Exports, require: (id: string) => unknown, __filename:
 
 const BUILD = new URL('../../', import.meta.url).href;
 const SCRIPTS = fileURLToPath(new URL('.', import.meta.url));
-const outside = createRequire(import.meta.url);
+const nodeRequire = createRequire(import.meta.url);
 /** Whether the bytecode cache is enabled. It needs `zlib.crc32`, which Node 21 and 22.0 lack. */
-const isOn = process.env.NODE_DISABLE_COMPILE_CACHE === undefined && crc32 !== undefined;
-const cacheRoot = isOn ? userCacheDirectory('bytecode') : undefined;
+const isCacheEnabled = process.env.NODE_DISABLE_COMPILE_CACHE === undefined && crc32 !== undefined;
+const cacheRoot = isCacheEnabled ? userCacheDirectory('bytecode') : undefined;
 
 /** A cache stops growing after a few runs, so these would keep compiling their code if other subcommands had filled theirs. */
 const SUBCOMMANDS_WITH_OWN_CACHE = ['run', 'validate'];
@@ -47,7 +47,7 @@ export function load(name: string): Exports {
 
   const filename = join(SCRIPTS, name);
   // Use Node's own loader if source maps are enabled, since Node finds them only for modules that it loads.
-  if (process.sourceMapsEnabled) return outside(filename) as Exports;
+  if (process.sourceMapsEnabled) return nodeRequire(filename) as Exports;
 
   // The build emits only ASCII, so decoding as Latin-1 is safe.
   const source = readWithPrefixAndSuffix(
@@ -60,13 +60,13 @@ export function load(name: string): Exports {
   const text = source.toString('latin1');
   const compile = (cachedData?: Buffer) =>
     new Script(text, { filename, ...(cachedData && { cachedData }) });
-  if (cacheRoot) bytecode ??= new BytecodeCache(cacheRoot, SCRIPTS, kindOf(name));
+  if (cacheRoot) bytecode ??= new BytecodeCache(cacheRoot, SCRIPTS, cacheKeyOf(name));
 
   const script = bytecode ? bytecode.use(name, source, compile) : compile();
   const exports: Exports = Object.create(null);
   loaded.set(name, exports);
 
-  const require = (id: string) => (id.startsWith('.') ? load(basename(id)) : outside(id));
+  const require = (id: string) => (id.startsWith('.') ? load(basename(id)) : nodeRequire(id));
   require.importModule = importModule;
   (script.runInThisContext() as Evaluate)(exports, require, filename);
   giveHiddenClass(exports);
@@ -89,10 +89,10 @@ async function importModule(url: string): Promise<unknown> {
 }
 
 /** Returns the thread's bytecode cache key. Threads with the same first script and arguments run the same code. */
-function kindOf(first: string): string {
-  const words = process.argv.slice(2);
-  const subcommand = SUBCOMMANDS_WITH_OWN_CACHE.filter((name) => name === words[0]);
-  return [first, ...(isMainThread ? subcommand : words)].join('-');
+function cacheKeyOf(firstScript: string): string {
+  const args = process.argv.slice(2);
+  const subcommand = SUBCOMMANDS_WITH_OWN_CACHE.filter((name) => name === args[0]);
+  return [firstScript, ...(isMainThread ? subcommand : args)].join('-');
 }
 
 onSaveBytecode(() => bytecode?.keep());

@@ -25,12 +25,12 @@ export interface ThreadsOptions {
 }
 
 /** Idle threads of a finished run, kept because starting threads takes longer than most runs. */
-let idle: Piscina | undefined;
+let idlePool: Piscina | undefined;
 
 function takeThreads(count: number, stateless: boolean): Piscina {
-  if (stateless && idle && idle.maxThreads >= count) {
-    const pool = idle;
-    idle = undefined;
+  if (stateless && idlePool && idlePool.maxThreads >= count) {
+    const pool = idlePool;
+    idlePool = undefined;
     return pool;
   }
 
@@ -49,9 +49,9 @@ function takeThreads(count: number, stateless: boolean): Piscina {
 
 /** Keeps the larger pool for the next run and destroys the other. */
 async function giveBack(pool: Piscina): Promise<void> {
-  const isMore = !idle || idle.maxThreads < pool.maxThreads;
-  const smallerPool = isMore ? idle : pool;
-  if (isMore) idle = pool;
+  const isLarger = !idlePool || idlePool.maxThreads < pool.maxThreads;
+  const smallerPool = isLarger ? idlePool : pool;
+  if (isLarger) idlePool = pool;
   await smallerPool?.destroy();
 }
 
@@ -67,10 +67,10 @@ export class ThreadsExecutor implements Executor {
     const count = Math.ceil(lanes.length / options.perThread);
     this.pool = takeThreads(count, options.stateless);
     for (let at = 0; at < count; at++) {
-      const mine = lanes.slice(at * options.perThread, (at + 1) * options.perThread);
-      const thread = new HostThread(mine, (lane) => options.hosts.get(lane)!);
+      const threadLanes = lanes.slice(at * options.perThread, (at + 1) * options.perThread);
+      const thread = new HostThread(threadLanes, (lane) => options.hosts.get(lane)!);
       this.threads.push(thread);
-      for (const lane of mine) this.threadOf.set(lane, thread);
+      for (const lane of threadLanes) this.threadOf.set(lane, thread);
     }
     this.started = Promise.all(this.threads.map((thread) => thread.start(this.pool, options)));
     // Avoid an unhandled rejection. `start` reports the error if it is called.
@@ -88,27 +88,29 @@ export class ThreadsExecutor implements Executor {
     const byThread = new Map<HostThread, WindowRequest[]>();
     for (const request of requests) {
       const thread = this.threadOf.get(request.lane)!;
-      const mine = byThread.get(thread);
-      if (mine) mine.push(request);
+      const threadRequests = byThread.get(thread);
+      if (threadRequests) threadRequests.push(request);
       else byThread.set(thread, [request]);
     }
 
     // All threads get their requests before the first answer is awaited.
-    const receivers = [...byThread].map(([thread, mine]) => thread.window(mine));
+    const receivers = [...byThread].map(([thread, threadRequests]) =>
+      thread.window(threadRequests),
+    );
     const answers = receivers.map((receive) => receive());
     if (answers.every((answer) => Array.isArray(answer))) return answers.flat();
-    return Promise.all(answers).then((all) => all.flat());
+    return Promise.all(answers).then((results) => results.flat());
   }
 
   async inspect(lane: number, question: PlainValue): Promise<PlainValue> {
-    const receive = this.threadOf.get(lane)!.look({ lane, question });
+    const receive = this.threadOf.get(lane)!.inspect({ lane, question });
     return receive();
   }
 
   async stop(): Promise<void> {
     for (const { mailbox } of this.threads) mailbox.close();
-    const ends = await Promise.all(this.threads.map((thread) => thread.ended));
-    if (this.options.stateless && ends.every(Boolean)) await giveBack(this.pool);
+    const endedNormally = await Promise.all(this.threads.map((thread) => thread.ended));
+    if (this.options.stateless && endedNormally.every(Boolean)) await giveBack(this.pool);
     else await this.pool.destroy();
   }
 }
@@ -127,7 +129,7 @@ class HostThread {
   private exchange: Promise<unknown> | undefined;
   /** Set when the thread has died, which may be between two exchanges. */
   private death: QuorateError | undefined;
-  private failed: (error: Error) => void = () => {};
+  private rejectAnswer: (error: Error) => void = () => {};
 
   constructor(
     private readonly lanes: readonly number[],
@@ -152,7 +154,7 @@ class HostThread {
       () => true,
       (error: unknown) => {
         this.death = this.toDiedError(error);
-        this.failed(this.death);
+        this.rejectAnswer(this.death);
         return false;
       },
     );
@@ -163,7 +165,7 @@ class HostThread {
     return this.ask(this.encoder.requests(requests), (bytes) => this.decoder.results(bytes));
   }
 
-  look(query: HostQuery): Receiver<PlainValue> {
+  inspect(query: HostQuery): Receiver<PlainValue> {
     return this.ask(this.encoder.query(query), (bytes) => this.decoder.plain(bytes));
   }
 
@@ -187,17 +189,17 @@ class HostThread {
   /** Marks the mailbox as busy until `answer` arrives. A failed exchange stays, so that later requests fail too. */
   private awaitExchange<T>(answer: Promise<T>): Promise<T> {
     this.exchange = answer;
-    const over = () => {
+    const release = () => {
       if (this.exchange === answer) this.exchange = undefined;
     };
-    answer.then(over, () => {});
+    answer.then(release, () => {});
     return answer;
   }
 
   private answer(): Promise<Uint8Array> {
     if (this.death) return Promise.reject(this.death);
     return new Promise((resolve, reject) => {
-      this.failed = reject;
+      this.rejectAnswer = reject;
       this.mailbox.answer().then(resolve, reject);
     });
   }

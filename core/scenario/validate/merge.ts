@@ -9,8 +9,8 @@ import { asList, entryOf } from './shape.ts';
 /** The sections whose keys are merged. The value of each key is replaced as a whole. */
 const SECTIONS = /^(network|disk|systemd|limits|startup|restart-times|software|stages)$/;
 
-export function mergeClusters(base: MapNode, over: MapNode): MapNode {
-  return mergeMaps(base, over, (key, below, above) => {
+export function mergeClusters(base: MapNode, override: MapNode): MapNode {
+  return mergeMaps(base, override, (key, below, above) => {
     if (key === 'hosts') return mergeInner(toHostMap(below), toHostMap(above), mergeHosts);
     if (key === 'conf') return mergeConf(below, above);
     if (key === 'programs') return mergeInner(below, above, mergePrograms);
@@ -75,11 +75,13 @@ function mergeInner(below: SourceNode, above: SourceNode, combine: Combine): Sou
 }
 
 function mergeMaps(below: MapNode, above: MapNode, combine: Combine): MapNode {
-  const upper = new Map(above.entries.map((entry) => [entry.key, entry]));
+  const unmergedAbove = new Map(above.entries.map((entry) => [entry.key, entry]));
   const entries = below.entries.map((entry) => {
-    const over = upper.get(entry.key);
-    upper.delete(entry.key);
-    return over ? { ...over, value: combine(entry.key, entry.value, over.value) } : entry;
+    const override = unmergedAbove.get(entry.key);
+    unmergedAbove.delete(entry.key);
+    return override
+      ? { ...override, value: combine(entry.key, entry.value, override.value) }
+      : entry;
   });
-  return { kind: 'map', entries: [...entries, ...upper.values()], at: above.at };
+  return { kind: 'map', entries: [...entries, ...unmergedAbove.values()], at: above.at };
 }

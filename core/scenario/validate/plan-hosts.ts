@@ -64,23 +64,26 @@ export function planHosts(
   const shared = readConf(entryOf(source.root, 'conf'), source);
   const filesByHost = hosts.map((host) => readConf(host.conf, source, host.name));
   const defaults = defaultFiles(hosts, shared, filesByHost, source);
-  const given = filesByHost.map((files) => [defaults, shared, files]);
-  const below = (more: WiredCluster['layers'] = []) =>
-    given.map((stack, at) => [...stack, ...(more[at] ?? [])]);
+  const unwiredLayers = filesByHost.map((files) => [defaults, shared, files]);
+  const withWiring = (wiringLayers: WiredCluster['layers'] = []) =>
+    unwiredLayers.map((stack, at) => [...stack, ...(wiringLayers[at] ?? [])]);
 
   const wired = wireRoles(hosts, {
     ...source,
     name: source.fallbackName,
     at: entryOf(source.root, 'hosts')?.keyAt ?? source.root.at,
-    draft(more) {
+    draft(wiringLayers) {
       // A draft reports no problems, but still records origins, so that an invalid value can be traced to its line.
-      const quiet = { ...source, reporter: SILENT, claims: new Map() };
+      const silentSource = { ...source, reporter: SILENT, claims: new Map() };
       const release = source.release && { release: source.release };
-      const plans = planEach(hosts, below(more), quiet).map((plan) => ({ ...plan, ...release }));
+      const plans = planEach(hosts, withWiring(wiringLayers), silentSource).map((plan) => ({
+        ...plan,
+        ...release,
+      }));
       return { plans, origins: new Map(source.origins) };
     },
   });
-  const layers = below(wired?.layers);
+  const layers = withWiring(wired?.layers);
   const draftPlans = planEach(hosts, layers, source, wired);
   const derived = derivedFiles(draftPlans, source);
   const completeLayers = draftPlans.map((host, at) => [
@@ -106,8 +109,8 @@ function withImpliedRoles(
   const claimed = new Set(hosts.flatMap((host) => host.claims.map(({ role }) => role)));
   let completed = plans;
   for (const [role, { definition }] of registry.roles) {
-    const open = completed.filter((_, at) => !hosts[at]!.isExact);
-    const host = claimed.has(role) ? undefined : definition.impliedOn?.(open);
+    const candidates = completed.filter((_, at) => !hosts[at]!.isExact);
+    const host = claimed.has(role) ? undefined : definition.impliedOn?.(candidates);
     if (host === undefined) continue;
     completed = completed.map((plan) =>
       plan.name === host ? { ...plan, roles: [...plan.roles, role] } : plan,
@@ -140,7 +143,7 @@ function planEach(
   return hosts.map((host, at) => {
     const { name, address, aliases, index, claims, isExact } = host;
     const conf = planFilesOnce(name, layers[at] ?? []);
-    const bare = {
+    const withoutRoles = {
       name,
       address,
       ...(aliases.length > 0 && { aliases }),
@@ -150,11 +153,11 @@ function planEach(
     };
     const roles = [...registry.roles].flatMap(([role, { definition }]) => {
       if (wired?.isLeftOut(role, name)) return [];
-      const decides =
+      const isPlacedByFiles =
         isExact || wired?.isIncomplete
           ? undefined
-          : locateConfErrors([bare], ([plan]) => definition.runsOn?.(plan!));
-      if (decides !== undefined) return decides ? [role] : [];
+          : locateConfErrors([withoutRoles], ([plan]) => definition.runsOn?.(plan!));
+      if (isPlacedByFiles !== undefined) return isPlacedByFiles ? [role] : [];
       return claims.filter((claim) => claim.role === role).map(() => role);
     });
 
@@ -166,7 +169,7 @@ function planEach(
       report(reporter, 'cluster/claim-denied', { role, host: name }, node.at, hint);
     }
 
-    const planned = { ...bare, roles };
+    const planned = { ...withoutRoles, roles };
     // Evaluate each role's ports and id now, so that an invalid value is reported with its source location.
     for (const role of roles) {
       const { definition } = registry.roles.get(role)!;
@@ -194,10 +197,10 @@ function derivedFiles(
 
 /** Selects a host's configuration files: those of plugins that have a role on it, or offer commands or workloads. */
 function filesNeededOn(files: LayeredFiles, host: HostPlan, registry: Registry): LayeredFiles {
-  const anywhere = [...registry.commands.values(), ...registry.workloads.values()];
+  const clientEntries = [...registry.commands.values(), ...registry.workloads.values()];
   const needed = [...files].filter(([name]) => {
     const plugin = registry.configurationFiles.get(name)?.plugin;
-    const isEverywhere = anywhere.some((entry) => entry.plugin === plugin);
+    const isEverywhere = clientEntries.some((entry) => entry.plugin === plugin);
     return isEverywhere || host.roles.some((role) => registry.roles.get(role)?.plugin === plugin);
   });
   return new Map(needed);
@@ -209,13 +212,16 @@ function memoizePlans(source: ClusterSource, hasRoles: boolean) {
   // Numbers the layers by object identity, in the order in which they are first seen.
   const idOf = (layer: Layer) => ids.get(layer) ?? ids.set(layer, ids.size).size - 1;
 
-  const planned = new Map<string, Pick<HostPlan, 'name' | 'conf'>>();
+  const firstHostByLayers = new Map<string, Pick<HostPlan, 'name' | 'conf'>>();
   return (host: string, stack: readonly LayeredFiles[]): HostPlan['conf'] => {
     const files = stack.flatMap((layered) => [...layered]);
     const key = files.map(([name, { layers }]) => `${name} ${layers.map(idOf)}`).join('\n');
-    const representative = planned.get(key) ?? { name: host, conf: planFiles(host, stack, source) };
-    if (!planned.has(key)) checkEnsembleSize(representative, hasRoles, source);
-    planned.set(key, representative);
+    const representative = firstHostByLayers.get(key) ?? {
+      name: host,
+      conf: planFiles(host, stack, source),
+    };
+    if (!firstHostByLayers.has(key)) checkEnsembleSize(representative, hasRoles, source);
+    firstHostByLayers.set(key, representative);
     source.origins.set(host, source.origins.get(representative.name)!);
     return representative.conf;
   };
@@ -259,11 +265,11 @@ function defaultFiles(
       return { name, address, ...location, index, conf, roles: claims.map(({ role }) => role) };
     }),
   };
-  const written = writtenKeys([shared, ...filesByHost]);
+  const userKeys = writtenKeys([shared, ...filesByHost]);
 
   const files = new Map<string, { layers: readonly Layer[]; at: Span }>();
   for (const plugin of registry.plugins) {
-    for (const [name, content] of Object.entries(plugin.conf?.(plan, written) ?? {})) {
+    for (const [name, content] of Object.entries(plugin.conf?.(plan, userKeys) ?? {})) {
       const { at } = root;
       const layer: Layer =
         typeof content === 'string'
@@ -287,11 +293,11 @@ function keysByFile(stack: readonly LayeredFiles[], registry: Registry): HostPla
   return conf;
 }
 
-function writtenKeys(given: readonly LayeredFiles[]): WrittenKeys {
-  const written: Record<string, string[]> = {};
-  for (const [name, { layers }] of given.flatMap((files) => [...files])) {
+function writtenKeys(userFiles: readonly LayeredFiles[]): WrittenKeys {
+  const keysOfFile: Record<string, string[]> = {};
+  for (const [name, { layers }] of userFiles.flatMap((files) => [...files])) {
     const keys = layers.flatMap((layer) => ('keys' in layer ? layer.keys : []));
-    written[name] = [...(written[name] ?? []), ...keys.map(([key]) => key)];
+    keysOfFile[name] = [...(keysOfFile[name] ?? []), ...keys.map(([key]) => key)];
   }
-  return written;
+  return keysOfFile;
 }

@@ -67,14 +67,17 @@ export function readCommand(
     report(context, 'cluster/http-without-port', {}, http.keyAt);
 
   const files = readFiles(entryOf(program, 'files')?.value, context);
-  const node = entryOf(program, 'command')!.value;
-  if (node.kind !== 'scalar') return undefined;
+  const commandNode = entryOf(program, 'command')!.value;
+  if (commandNode.kind !== 'scalar') return undefined;
 
-  const [given] = scalarsIn(entryOf(program, 'cwd')?.value);
-  const cwd = resolve(context.sources.directoryOf((given ?? node).at.file), given?.text ?? '');
-  if (given && context.sources.files.kindOf(cwd) !== 'directory')
-    report(context, 'cluster/no-such-cwd', { path: given.text }, given.at);
-  return { line: node.text, cwd, files, at: node.at };
+  const [cwdNode] = scalarsIn(entryOf(program, 'cwd')?.value);
+  const cwd = resolve(
+    context.sources.directoryOf((cwdNode ?? commandNode).at.file),
+    cwdNode?.text ?? '',
+  );
+  if (cwdNode && context.sources.files.kindOf(cwd) !== 'directory')
+    report(context, 'cluster/no-such-cwd', { path: cwdNode.text }, cwdNode.at);
+  return { line: commandNode.text, cwd, files, at: commandNode.at };
 }
 
 function readFiles(files: SourceNode | undefined, reporter: ProblemSink): CommandPlan['files'] {

@@ -107,7 +107,7 @@ interface Context extends ProblemSink {
 
 /** Whether a program is a real process. Such a cluster need not list the plugin that runs programs. */
 export function hasCommands(cluster: MapNode): boolean {
-  return keysOf(cluster, 'programs').some(
+  return entriesUnder(cluster, 'programs').some(
     ({ value }) => value.kind === 'map' && entryOf(value, 'command'),
   );
 }
@@ -120,9 +120,9 @@ export function readPrograms(context: Context): readonly ProgramPlan[] | undefin
   }
 
   let isValid = true;
-  const problem: ProblemSink['problem'] = (found) => {
+  const problem: ProblemSink['problem'] = (reported) => {
     isValid = false;
-    context.problem(found);
+    context.problem(reported);
   };
 
   const checking = { ...context, problem };
@@ -133,10 +133,11 @@ export function readPrograms(context: Context): readonly ProgramPlan[] | undefin
     return readProgram(entry, checking) ?? [];
   });
 
-  const served = entries.flatMap(
+  const workloadEntries = entries.flatMap(
     ({ value }) => (value.kind === 'map' && entryOf(value, 'workload')) || [],
   );
-  for (const { keyAt } of served.slice(1)) report(checking, 'cluster/second-workload', {}, keyAt);
+  for (const { keyAt } of workloadEntries.slice(1))
+    report(checking, 'cluster/second-workload', {}, keyAt);
   return isValid ? programs : undefined;
 }
 
@@ -151,12 +152,12 @@ function readProgram(
 
   checkStatesAndHosts(name, value, context);
 
-  const written = entryOf(value, 'script')?.value;
-  const script = written && findScript(written, context);
+  const scriptNode = entryOf(value, 'script')?.value;
+  const script = scriptNode && findScript(scriptNode, context);
   const command = isReal ? readCommand(value, context) : undefined;
 
   // A program needs exactly one of `command` and `script`, and only a command may have `files`.
-  if (isReal ? written : !written || entryOf(value, 'files'))
+  if (isReal ? scriptNode : !scriptNode || entryOf(value, 'files'))
     report(context, 'cluster/script-or-command', { name }, keyAt);
   if (isReal) checkPoll(value, context);
   else rejectKeysOfCommands(value, context);
@@ -173,9 +174,9 @@ function readProgram(
     'ready-within': readyWithinUs,
     stop,
     poll,
-    ...others
+    ...plainOptions
   } = values;
-  const plan =
+  const workloadPlan =
     clients &&
     planWorkload(clients, {
       problem: context.problem,
@@ -185,30 +186,35 @@ function readProgram(
     });
 
   return {
-    ...others,
+    ...plainOptions,
     name,
     script,
     ...(formedBy !== undefined && { formedBy }),
     ...(readyWithinUs !== undefined && { readyWithinUs }),
     ...(command && { command: { ...command, writeFiles, stop, poll } }),
-    ...(plan && { workload: plan }),
+    ...(workloadPlan && { workload: workloadPlan }),
   };
 }
 
 function checkStatesAndHosts(name: string, program: MapNode, context: Context): void {
-  const states = keysOf(program, 'states');
+  const states = entriesUnder(program, 'states');
   for (const state of states) checkSelectorName(state, context);
-  const described = [...keysOf(program, 'exclusive'), ...keysOf(program, 'standing')];
+  const described = [...entriesUnder(program, 'exclusive'), ...entriesUnder(program, 'standing')];
   checkDeclared(described, states, msg`[state] a state of \`${name}\``, context);
 
   const hosts = entryOf(context.cluster, 'hosts');
   const declaredHosts = hosts && toHostMap(hosts.value);
   if (declaredHosts?.kind === 'map')
-    checkDeclared(keysOf(program, 'hosts'), declaredHosts.entries, msg`[a-host] a host`, context);
+    checkDeclared(
+      entriesUnder(program, 'hosts'),
+      declaredHosts.entries,
+      msg`[a-host] a host`,
+      context,
+    );
 }
 
 function rejectKeysThatNeedStates(program: MapNode, isReal: boolean, context: Context): void {
-  if (keysOf(program, 'states').length > 0) return;
+  if (entriesUnder(program, 'states').length > 0) return;
 
   for (const { key, keyAt } of program.entries) {
     const needsStates = key === 'formed-by' || (isReal && key === 'ready-within');
@@ -223,7 +229,7 @@ function rejectKeysOfCommands(program: MapNode, reporter: ProblemSink): void {
   }
 }
 
-function keysOf(map: MapNode, key: string): readonly MapEntry[] {
+function entriesUnder(map: MapNode, key: string): readonly MapEntry[] {
   const value = entryOf(map, key)?.value;
   return value?.kind === 'map' ? value.entries : [];
 }
@@ -264,10 +270,11 @@ function checkSelectorName({ key: name, keyAt }: MapEntry, reporter: ProblemSink
 function checkProgramName(entry: MapEntry, earlier: readonly MapEntry[], context: Context): void {
   const { key: name, keyAt } = entry;
   const { roles, commands } = context.registry;
-  const word = name.toLowerCase();
+  const lowerCaseName = name.toLowerCase();
   checkSelectorName(entry, context);
   const isRole =
-    roleIndex(roles).has(word) || earlier.some(({ key }) => key.toLowerCase() === word);
+    roleIndex(roles).has(lowerCaseName) ||
+    earlier.some(({ key }) => key.toLowerCase() === lowerCaseName);
   const command = commands.get(name)?.definition;
   const isCommand = command !== undefined && !(REPLACEABLE in command);
   if (isRole) reportNameTaken(context, name, msg`[role] a role`, keyAt);
@@ -276,11 +283,11 @@ function checkProgramName(entry: MapEntry, earlier: readonly MapEntry[], context
 
 function checkDeclared(
   used: readonly MapEntry[],
-  known: readonly MapEntry[],
+  declared: readonly MapEntry[],
   what: Text,
   reporter: ProblemSink,
 ): void {
-  const names = known.map(({ key }) => key);
+  const names = declared.map(({ key }) => key);
   for (const { key: name, keyAt } of used) {
     if (names.includes(name)) continue;
     const availableHint =

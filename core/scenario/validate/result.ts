@@ -90,12 +90,12 @@ function reportUnknownResult(
   key: string,
   at: MapNode['at'],
   scope: Scope,
-  place: Text | undefined,
+  nestingHint: Text | undefined,
 ): void {
   const isCheck = scope.registry.expectations.has(key);
   const hint = isCheck
     ? msg`[check-about-world] a check on the cluster must be a separate step: \`- expect: { … }\``
-    : (place ??
+    : (nestingHint ??
       didYouMean(key, [...RESULTS, ...MATCHER_KEYS]) ??
       msg`[command-may-expected] a command's \`expect\` accepts ${formatList(RESULTS)}`);
   const where = msg`[expect-command] a command's \`expect\``;

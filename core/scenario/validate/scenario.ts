@@ -86,13 +86,13 @@ export function readScenario(source: ScenarioDocument, problems: Problem[]): Sce
   checkSelectors(source, scope);
 
   const name = read('name') ?? file.replace(/^.*\//, '').replace(/\.ya?ml$/, '');
-  const beginning = readStart(root, stages, scope);
-  if (tooLarge && beginning.image !== 'bare') scope.problem(tooLarge);
+  const startState = readStart(root, stages, scope);
+  if (tooLarge && startState.image !== 'bare') scope.problem(tooLarge);
 
-  for (const problem of listSurprises(source.cluster, beginning.start))
+  for (const problem of listSurprises(source.cluster, startState.start))
     notes.push(noteFromProblem('cluster', problem));
 
-  const uptime = readUptime(source, beginning.start, scope);
+  const uptime = readUptime(source, startState.start, scope);
   const bindings = read('let') ?? [];
   const workloads = readWorkloads(root, scope);
 
@@ -107,7 +107,7 @@ export function readScenario(source: ScenarioDocument, problems: Problem[]): Sce
   checkExercise(root, timeline, scope);
 
   const eventually = read('eventually') ?? [];
-  noteSingleBraces([...files.values()], beginning.setup, scope);
+  noteSingleBraces([...files.values()], startState.setup, scope);
   noteUnusedMatrix(unexpanded, scope);
 
   const givenAt = ({ name, at }: Param) => (source.given.has(name) ? at : undefined);
@@ -129,9 +129,9 @@ export function readScenario(source: ScenarioDocument, problems: Problem[]): Sce
     cluster,
     writtenKeys: listWrittenKeys(source.cluster.origins),
     ...(clusterWarnings.length > 0 && { clusterWarnings }),
-    ...beginning,
+    ...startState,
     ...(cluster.programs && entryOf(source.cluster.root, 'stages') && { hasOwnStages: true }),
-    ...(uptime && { uptime, ...placeOfUptime(stagePath(beginning.start, stages) ?? []) }),
+    ...(uptime && { uptime, ...placeOfUptime(stagePath(startState.start, stages) ?? []) }),
     bindings,
     workloads,
     timeline,
@@ -199,8 +199,8 @@ function readUptime(
 
 function readDisabledInvariants(root: MapNode, scope: Scope): ScenarioModel['without'] {
   const names = [...scope.registry.invariants.keys()];
-  const exceptions = readExemptions(root, 'invariant', 'zookeeper/agreement', scope);
-  return exceptions.flatMap(({ name: { text, at }, because }) => {
+  const exemptions = readExemptions(root, 'invariant', 'zookeeper/agreement', scope);
+  return exemptions.flatMap(({ name: { text, at }, because }) => {
     const matching = expandNamePattern(text, names);
     if (matching.length > 0) return matching.map((invariant) => ({ invariant, because }));
     const hint = unknownNameHint(text, names, 'invariants');
@@ -210,7 +210,7 @@ function readDisabledInvariants(root: MapNode, scope: Scope): ScenarioModel['wit
 
 function listAdvice({ warnings, registry, imported, root }: LoadedCluster): ClusterWarning[] {
   // A warning without a specific location defaults to the `hosts` key. Drop that location, since it would mislead.
-  const nowhere = entryOf(root, 'hosts')?.keyAt;
+  const defaultPlace = entryOf(root, 'hosts')?.keyAt;
   const placeOf = (at: Span) => (imported ? imported.placeInSource(at) : at);
   const advice = warnings.filter(({ code }) => registry.advice.has(code));
   return uniqueBy(advice, ({ message }) => message).map(({ code, facts, message, hint, at }) => ({
@@ -218,6 +218,6 @@ function listAdvice({ warnings, registry, imported, root }: LoadedCluster): Clus
     ...(facts && { facts }),
     message,
     hint,
-    at: at === nowhere ? undefined : placeOf(at),
+    at: at === defaultPlace ? undefined : placeOf(at),
   }));
 }

@@ -44,11 +44,11 @@ export class Scope implements ReadContext {
   /** Captured name -> its wildcard, such as `int`. A name can be captured again only with the same wildcard. */
   #captured = new Map<string, string>();
   /** The names that the current step captures. They are bound only after that step. */
-  readonly #pending = new Map<string, { readonly wildcard: string; readonly at: Span }>();
+  readonly #pendingCaptures = new Map<string, { readonly wildcard: string; readonly at: Span }>();
   /** The names that this scope has bound, as opposed to inherited. `join` passes them to the outer scope. */
   readonly #boundHere = new Map<string, Span>();
   readonly #usedTerminals = new Map<string, Span>();
-  #capturing = true;
+  #allowsCaptures = true;
   #enclosing: Enclosing | undefined;
   /** Names that are bound elsewhere but not available here, with the reason. */
   #outOfScope = new Map<string, Text>();
@@ -144,8 +144,8 @@ export class Scope implements ReadContext {
 
   /** Creates a scope for a file included with `use`. It inherits only `names`. */
   inFile(file: string, names: readonly string[]): Scope {
-    const seen = [...this.#names].filter(([name]) => names.includes(name));
-    return this.#inner(seen, { chain: [...this.context.chain, file], loops: new Map() });
+    const inherited = [...this.#names].filter(([name]) => names.includes(name));
+    return this.#inner(inherited, { chain: [...this.context.chain, file], loops: new Map() });
   }
 
   #inner(names: Iterable<[string, BoundKind]>, changes?: Partial<ScopeContext>): Scope {
@@ -192,11 +192,11 @@ export class Scope implements ReadContext {
 
   /** Like {@link titled}, for a step. `build` returns what follows the verb. */
   titledStep(verb: string, build: Parameters<Scope['titled']>[0]): Titled & StepTitle {
-    const { title: subject, writtenTitle: written } = this.titled(build);
+    const { title: subject, writtenTitle: writtenSubject } = this.titled(build);
     const resolvedTitle = stepTitle(verb, subject);
-    return written === undefined
+    return writtenSubject === undefined
       ? resolvedTitle
-      : { ...resolvedTitle, writtenTitle: stepTitle(verb, written).title };
+      : { ...resolvedTitle, writtenTitle: stepTitle(verb, writtenSubject).title };
   }
 
   #withHosts(node: SourceNode): SourceNode {
@@ -288,33 +288,33 @@ export class Scope implements ReadContext {
 
   /** `<int as token>`: registers a capture, which is bound when the step ends. */
   capture(name: string, wildcard: string, at: Span): boolean {
-    if (!this.#capturing) {
+    if (!this.#allowsCaptures) {
       this.report('language/no-capture', { name }, at);
       return false;
     }
-    if (this.#pending.has(name)) {
+    if (this.#pendingCaptures.has(name)) {
       return reportNameTaken(this, name, msg`[capture-step] a capture of this step`, at);
     }
     if (!this.#isFree(name, this.#captured.get(name) === wildcard, at)) return false;
-    this.#pending.set(name, { wildcard, at });
+    this.#pendingCaptures.set(name, { wildcard, at });
     return true;
   }
 
   bindCaptures(): void {
-    for (const [name, { wildcard, at }] of this.#pending) {
+    for (const [name, { wildcard, at }] of this.#pendingCaptures) {
       this.#names.set(name, 'text');
       this.#captured.set(name, wildcard);
       this.#boundHere.set(name, at);
     }
-    this.#pending.clear();
+    this.#pendingCaptures.clear();
   }
 
   /** Calls `read` with captures forbidden. Used for checks that may match many times or never, so have no one value. */
   withoutCaptures<T>(read: () => T): T {
-    const before = this.#capturing;
-    this.#capturing = false;
+    const before = this.#allowsCaptures;
+    this.#allowsCaptures = false;
     const value = read();
-    this.#capturing = before;
+    this.#allowsCaptures = before;
     return value;
   }
 

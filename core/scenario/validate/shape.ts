@@ -31,9 +31,9 @@ export function expectMap(
 }
 
 /** Returns the map under `key`, or undefined if the key is missing. Reports a value that is not a map. */
-export function mapAt(map: MapNode, key: string, to: ProblemSink, wanted?: Text) {
+export function mapAt(map: MapNode, key: string, reporter: ProblemSink, wanted?: Text) {
   const node = entryOf(map, key)?.value;
-  return node && expectMap(node, `\`${key}\``, to, wanted);
+  return node && expectMap(node, `\`${key}\``, reporter, wanted);
 }
 
 /** Returns the value of `key` as a list, which is empty if the key is missing. */
@@ -59,8 +59,8 @@ export function checkName(name: string, at: Span, reporter: ProblemSink): boolea
 }
 
 /** Reports that a name is already used for `what`, and returns false. */
-export function reportNameTaken(to: ProblemSink, name: string, what: Text, at: Span): false {
-  report(to, 'language/name-taken', { name, what }, at);
+export function reportNameTaken(reporter: ProblemSink, name: string, what: Text, at: Span): false {
+  report(reporter, 'language/name-taken', { name, what }, at);
   return false;
 }
 
@@ -76,7 +76,7 @@ export function checkKeys(
     if (known.includes(key)) continue;
     const hint =
       hintFor(key) ??
-      didYouMean(usualWord(key, known), known) ??
+      didYouMean(resolveSynonym(key, known), known) ??
       msg`[known-keys] valid keys in ${where}: ${formatList(known)}`;
     report(reporter, 'language/unknown-key', { key, where }, keyAt, hint);
   }
@@ -91,7 +91,7 @@ const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
   site: ['zone', 'dc', 'datacenter', 'region'],
 };
 
-function usualWord(key: string, known: readonly string[]): string {
+function resolveSynonym(key: string, known: readonly string[]): string {
   return known.find((word) => SYNONYMS[word]?.includes(key)) ?? key;
 }
 
@@ -101,12 +101,12 @@ export function readExemptions(
   name: string,
   example: string,
   reporter: ProblemSink,
-  word = 'without',
+  listKey = 'without',
 ): { readonly name: ScalarNode; readonly because: string }[] {
-  const where = `\`${word}\``;
+  const where = `\`${listKey}\``;
   const wanted = msg`[map-because] a map, such as \`{ ${name}: ${example}, because: … }\``;
 
-  return itemsAt(root, word).flatMap((item) => {
+  return itemsAt(root, listKey).flatMap((item) => {
     const map = expectMap(item, where, reporter, wanted);
     if (!map) return [];
     const isMisplacedWarning = name === 'invariant' && entryOf(map, 'warning') !== undefined;
@@ -117,11 +117,14 @@ export function readExemptions(
     );
     if (isMisplacedWarning) return [];
 
-    const text = (key: string, sample: string) => {
+    const requiredScalar = (key: string, sample: string) => {
       if (entryOf(map, key)) return scalarsAt(map, key, reporter)[0];
       return report(reporter, 'language/missing-key', { where, key, example: sample }, map.at);
     };
-    const [named, because] = [text(name, example), text('because', 'the reason')];
+    const [named, because] = [
+      requiredScalar(name, example),
+      requiredScalar('because', 'the reason'),
+    ];
     return named && because ? [{ name: named, because: because.text }] : [];
   });
 }
@@ -159,21 +162,22 @@ const TITLE_WIDTH = 100;
 
 /** Formats a value on one line, in flow style: `partition, between: [old, rest]`. */
 export function formatOneLine(node: SourceNode): string {
-  return truncate(flow(node, false), TITLE_WIDTH);
+  return truncate(formatFlow(node, false), TITLE_WIDTH);
 }
 
 export function truncate(text: string, maxLength: number): string {
   return text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text;
 }
 
-function flow(node: SourceNode, nested: boolean): string {
+function formatFlow(node: SourceNode, nested: boolean): string {
   if (node.kind === 'scalar') return firstLine(node.text);
-  if (node.kind === 'list') return `[${node.items.map((item) => flow(item, true)).join(', ')}]`;
+  if (node.kind === 'list')
+    return `[${node.items.map((item) => formatFlow(item, true)).join(', ')}]`;
   // Omit a check's `without`, which only suppresses notes.
-  const said = node.entries.filter(
+  const shownEntries = node.entries.filter(
     ({ key, value }) => key !== 'without' || value.kind === 'scalar',
   );
-  const parts = said.map(({ key, value }) => `${key}: ${flow(value, true)}`);
+  const parts = shownEntries.map(({ key, value }) => `${key}: ${formatFlow(value, true)}`);
   return nested ? `{ ${parts.join(', ')} }` : parts.join(', ');
 }
 

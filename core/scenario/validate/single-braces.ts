@@ -118,8 +118,8 @@ function isSetElsewhere(
 }
 
 /** Whether a script assigns the variable, or a text defines the property. */
-function defines(text: string, written: string): boolean {
-  const name = written.replaceAll('.', '\\.');
+function defines(text: string, variable: string): boolean {
+  const name = variable.replaceAll('.', '\\.');
   // Matches `n=`, `n+=`, `n:=`, `n[0]=` and `-Dn=`, but not `n==`. Nor does it match `count=${count}`, which only
   // passes a value on, as to `dd`.
   const assignment = String.raw`(?:(?<![\w.$-])|-D)${name}(?:\[\w*\])?\s*[+:]?=(?!=|\s*"?\$\{${name}\})`;
@@ -128,8 +128,8 @@ function defines(text: string, written: string): boolean {
   return [assignment, command, `<name>${name}</name>`].some((form) => RegExp(form).test(text));
 }
 
-function isUnder(wanted: readonly string[], { keys }: WrittenText): boolean {
-  return keys.some((key) => wanted.includes(key));
+function isUnder(parentKeys: readonly string[], { keys }: WrittenText): boolean {
+  return keys.some((key) => parentKeys.includes(key));
 }
 
 /** Whether the `${…}` at `index` may be meant to stay as it is. Its note then never fails a run. */

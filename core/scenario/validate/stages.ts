@@ -62,8 +62,8 @@ export function readStages(source: StagesSource, problems: Problem[]): Stages {
   for (const { stage } of writtenStages) stages.set(stage.name, stage);
 
   for (const { stage, fromAt } of writtenStages) {
-    const why = checkReachable(stages, stage, fromAt);
-    if (why) problems.push(why);
+    const unreachable = checkReachable(stages, stage, fromAt);
+    if (unreachable) problems.push(unreachable);
   }
 
   const formed = addReadinessWaits(stages, source, problems);
@@ -91,29 +91,29 @@ function addReadinessWaits(
   problems: Problem[],
 ): string | undefined {
   const scope = new Scope(cluster, registry, problems, { written });
-  let last: string | undefined;
+  let lastFormed: string | undefined;
   for (const { name: program, formedBy: name } of cluster.programs ?? []) {
     if (name === undefined) continue;
 
-    const keys = mapAt(mapAt(root, 'programs', scope)!, program, scope)!;
-    const { at } = entryOf(keys, 'formed-by')!.value;
+    const programMap = mapAt(mapAt(root, 'programs', scope)!, program, scope)!;
+    const { at } = entryOf(programMap, 'formed-by')!.value;
     const stage = stages.get(name);
     if (!stage) scope.problem(unknownStageProblem(name, stages, at));
     // A stage that cannot be reached has already been reported.
     if (!stage || !stagePath(name, stages)) continue;
 
-    const isEarlier = last !== undefined && buildsOn(last, name, stages);
-    const prerequisite = isEarlier ? 'running' : (last ?? 'running');
+    const isEarlier = lastFormed !== undefined && buildsOn(lastFormed, name, stages);
+    const prerequisite = isEarlier ? 'running' : (lastFormed ?? 'running');
     if (!buildsOn(name, prerequisite, stages))
       scope.report('cluster/forming-order', { name, other: prerequisite }, at);
-    else if (!isEarlier) last = name;
+    else if (!isEarlier) lastFormed = name;
 
     const waits = formedSteps(program, registry.roles.get(program)!.definition, cluster);
     const steps = [...stage.steps, ...readSteps(toSourceNode(waits, at), scope)];
     stages.set(name, { ...stage, steps });
   }
 
-  return last;
+  return lastFormed;
 }
 
 /** A stage also builds on itself. */
@@ -129,13 +129,13 @@ export function defaultStage(stages: Iterable<Stage>): string {
 function builtInStages(source: StagesSource, problems: Problem[]): Stage[] {
   const bare: Stage = { name: 'bare', from: undefined, steps: [], at: undefined };
   const configured: Stage = { ...bare, name: 'configured' };
-  const byPlugins = (name: 'formatted' | 'running'): Stage => ({
+  const stageFromPlugins = (name: 'formatted' | 'running'): Stage => ({
     name,
     from: PREVIOUS_STAGE[name],
     steps: source.isBareOnly ? [] : pluginSteps(name, source, problems),
     at: undefined,
   });
-  return [bare, configured, byPlugins('formatted'), byPlugins('running')];
+  return [bare, configured, stageFromPlugins('formatted'), stageFromPlugins('running')];
 }
 
 /** Collects the plugins' steps for a stage, in dependency order. */
@@ -162,7 +162,7 @@ function startOrder(cluster: ClusterModel, { plugins }: Registry): readonly Plug
   return [...sorted.filter(({ roleOf }) => !roleOf), ...sorted.filter(({ roleOf }) => roleOf)];
 }
 
-const KEYS = ['from', 'steps'];
+const STAGE_KEYS = ['from', 'steps'];
 
 function readStage(entry: MapEntry, source: StagesSource, problems: Problem[]) {
   const { key: name, keyAt: at, value } = entry;
@@ -171,19 +171,19 @@ function readStage(entry: MapEntry, source: StagesSource, problems: Problem[]) {
   if (name === 'bare') return scope.report('cluster/fixed-stage', { name }, at);
   if (!checkName(name, at, scope)) return undefined;
 
-  const before = PREVIOUS_STAGE[name] ?? 'running';
+  const defaultFrom = PREVIOUS_STAGE[name] ?? 'running';
   const what = msg`[stage] stage \`${name}\``;
 
   if (value.kind === 'list') {
     const steps = readSteps(value, scope, what);
-    return { stage: { name, from: before, steps, at }, fromAt: at, hasFrom: false };
+    return { stage: { name, from: defaultFrom, steps, at }, fromAt: at, hasFrom: false };
   }
 
   const wanted = msg`[list-steps-map] a list of steps, or a map with \`from\` and \`steps\``;
   const map = expectMap(value, what, scope, wanted);
   if (!map) return undefined;
 
-  checkKeys(map, KEYS, msg`[a-stage] a stage`, scope);
+  checkKeys(map, STAGE_KEYS, msg`[a-stage] a stage`, scope);
   const from = scope.scalarAt(map, 'from', msg`[name-stage] the name of a stage`);
   const body = entryOf(map, 'steps');
   if (!body) {
@@ -192,7 +192,7 @@ function readStage(entry: MapEntry, source: StagesSource, problems: Problem[]) {
   }
 
   const steps = readSteps(body.value, scope);
-  const stage = { name, from: from?.text ?? before, steps, at };
+  const stage = { name, from: from?.text ?? defaultFrom, steps, at };
   return { stage, fromAt: from?.at ?? at, hasFrom: from !== undefined };
 }
 
@@ -243,9 +243,9 @@ export function initialState(path: readonly Stage[]): Pick<ScenarioModel, 'image
  * the timeline began.
  */
 export function placeOfUptime(path: readonly Stage[]): Pick<ScenarioModel, 'stepsUntilRunning'> {
-  const count = (stages: readonly Stage[]) => stages.flatMap(({ steps }) => steps).length;
+  const countSteps = (stages: readonly Stage[]) => stages.flatMap(({ steps }) => steps).length;
   const end = path.findIndex(({ name }) => name === defaultStage(path)) + 1;
-  return end > 0 && count(path.slice(end)) > 0
-    ? { stepsUntilRunning: count(path.slice(0, end)) }
+  return end > 0 && countSteps(path.slice(end)) > 0
+    ? { stepsUntilRunning: countSteps(path.slice(0, end)) }
     : {};
 }

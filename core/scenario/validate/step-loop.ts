@@ -58,8 +58,8 @@ export function readLoop(
   readRound: (step: RawStep, scope: Scope) => Step | undefined,
 ): Step | undefined {
   const repeat = entryOf(map, 'repeat');
-  const word = repeat ?? entryOf(map, 'each')!;
-  const loop = repeat ? readRepeat(repeat, scope) : readEach(word, scope);
+  const loopEntry = repeat ?? entryOf(map, 'each')!;
+  const loop = repeat ? readRepeat(repeat, scope) : readEach(loopEntry, scope);
   if (!loop) return undefined;
 
   const { rounds, over, nested } = loop;
@@ -74,30 +74,31 @@ export function readLoop(
   for (const { title, number, values, forHost } of rounds) {
     if (invalidRounds >= MAX_INVALID_ROUNDS || !scope.hasStepBudget) break;
 
-    const before = scope.problemCount;
-    const filled = new Map<string, SourceNode>(values.map(({ key, value }) => [key, value]));
+    const problemsBefore = scope.problemCount;
+    const loopValues = new Map<string, SourceNode>(values.map(({ key, value }) => [key, value]));
     const fields = values.flatMap((value) => hostFields(value, over, scope));
-    const filledBody = substituteInMap(body, new Map([...filled, ...fields]), scope);
+    const filledBody = substituteInMap(body, new Map([...loopValues, ...fields]), scope);
     const round = {
       verb: entryOf(filledBody, 'steps') ?? verb,
       map: filledBody,
       base: { ...blankStep(base.at, title), note: title, ...(number && { round: number }) },
     };
 
-    const inner = scope.inLoop(filled);
+    const inner = scope.inLoop(loopValues);
     scopes.push(inner);
-    const read = nested ? readLoop(round, inner, readRound) : readRound(round, inner);
+    const parsedRound = nested ? readLoop(round, inner, readRound) : readRound(round, inner);
     // `closed`: the round sees all earlier names, but those that it binds stay local.
-    if (read) steps.push({ ...read, names: 'closed', ...(forHost && { forHost }) } as Step);
+    if (parsedRound)
+      steps.push({ ...parsedRound, names: 'closed', ...(forHost && { forHost }) } as Step);
 
     const why = msg`[round-loop-keeps] names bound in a loop iteration are local to that iteration`;
     scope.hideNamesOf(inner, why);
-    if (scope.problemCount > before) invalidRounds++;
+    if (scope.problemCount > problemsBefore) invalidRounds++;
   }
 
   const isBatched = batch > 1;
   if (isBatched) scope.keepTerminalsApart(scopes.slice(0, 2));
-  const subject = `${word.key}: ${formatOneLine(word.value)}${isBatched ? `, batch: ${batch}` : ''}`;
+  const subject = `${loopEntry.key}: ${formatOneLine(loopEntry.value)}${isBatched ? `, batch: ${batch}` : ''}`;
 
   return {
     ...base,

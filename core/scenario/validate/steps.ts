@@ -64,13 +64,18 @@ export function readStep(node: SourceNode, scope: Scope): Step | undefined {
 function readMap(map: MapNode, scope: Scope): Step | undefined {
   const verbs = map.entries.filter(({ key }) => isVerb(key));
   // In a `run` or `type` step, `expect` is not a second verb but the expected output.
-  const prints = verbs.some(({ key }) => key === 'run' || key === 'type');
-  const actualVerbs = verbs.filter(({ key }) => !(key === 'expect' && prints));
-  const [verb, second] = actualVerbs;
-  if (second) {
-    const written = actualVerbs.map(({ key }) => key);
-    const hint = twoVerbsHint(written);
-    return scope.report('language/two-verbs', { verbs: formatList(written) }, second.keyAt, hint);
+  const isCommand = verbs.some(({ key }) => key === 'run' || key === 'type');
+  const actualVerbs = verbs.filter(({ key }) => !(key === 'expect' && isCommand));
+  const [verb, secondVerb] = actualVerbs;
+  if (secondVerb) {
+    const verbNames = actualVerbs.map(({ key }) => key);
+    const hint = twoVerbsHint(verbNames);
+    return scope.report(
+      'language/two-verbs',
+      { verbs: formatList(verbNames) },
+      secondVerb.keyAt,
+      hint,
+    );
   }
   if (!verb) {
     return reportMissingVerb(map, scope);
@@ -82,7 +87,7 @@ function readMap(map: MapNode, scope: Scope): Step | undefined {
   checkCombinations(verb, map, definition, scope);
 
   const base = readBase(verb, map, scope);
-  const read = isLoop(map)
+  const parsed = isLoop(map)
     ? readLoop({ verb, map, base }, scope, readVerb)
     : readVerb({ verb, map, base }, scope);
   scope.bindCaptures();
@@ -93,7 +98,7 @@ function readMap(map: MapNode, scope: Scope): Step | undefined {
 
   // Read `lesson` last, since its checks can use the names that the step binds.
   const lesson = readKeyword(COMMON_STEP_KEYS, 'lesson', map, scope);
-  const step = read && lesson ? { ...read, lesson } : read;
+  const step = parsed && lesson ? { ...parsed, lesson } : parsed;
   if (step) scope.recordSource(step, map);
   return hasUnknownKeys ? undefined : step;
 }
@@ -171,11 +176,11 @@ function checkKeys(map: MapNode, entry: MapEntry, scope: Scope): boolean {
   const options = faultOptions(entry, scope);
   const beside = [...Object.keys(verbModifiers(verb)), ...(options ?? [])];
   // For a fault, report only step keywords. The fault validates the remaining keys as its options.
-  const reported = map.entries
+  const rejectedEntries = map.entries
     .filter(({ key }) => key !== verb && !beside.includes(key))
     .filter(({ key }) => verb !== 'fault' || (options && isStepKey(key)));
 
-  for (const { key, keyAt } of reported) {
+  for (const { key, keyAt } of rejectedEntries) {
     if (Object.hasOwn(MODIFIERS, key)) {
       const owners = formatList(
         VERB_NAMES.filter((name) => Object.hasOwn(verbModifiers(name), key)),
@@ -194,7 +199,7 @@ function checkKeys(map: MapNode, entry: MapEntry, scope: Scope): boolean {
     scope.report('language/unknown-key', { key, where: `\`${verb}\`` }, keyAt, hint);
   }
 
-  return reported.length > 0;
+  return rejectedEntries.length > 0;
 }
 
 function commandKeyHint(key: string, { entries }: MapNode): Text | undefined {
@@ -235,17 +240,19 @@ function checkCombinations(
   scope: Scope,
 ): void {
   for (const [key, { needs }] of Object.entries(beside)) {
-    const lone = needs === undefined || entryOf(map, needs) ? undefined : entryOf(map, key);
-    if (lone) scope.report('language/needs', { key, other: `\`${needs}\`` }, lone.keyAt);
+    const unaccompanied =
+      needs === undefined || entryOf(map, needs) ? undefined : entryOf(map, key);
+    if (unaccompanied)
+      scope.report('language/needs', { key, other: `\`${needs}\`` }, unaccompanied.keyAt);
   }
   if (!choice) return;
 
-  const given = choice.of.flatMap((key) => entryOf(map, key) ?? []);
-  if (given[1]) {
-    const keys = formatList(given.map(({ key }) => key));
-    scope.report('language/both', { keys }, given[1].keyAt, choice.hint);
+  const chosen = choice.of.flatMap((key) => entryOf(map, key) ?? []);
+  if (chosen[1]) {
+    const keys = formatList(chosen.map(({ key }) => key));
+    scope.report('language/both', { keys }, chosen[1].keyAt, choice.hint);
   }
-  if (given.length === 0 && choice.needed !== undefined) {
+  if (chosen.length === 0 && choice.needed !== undefined) {
     const parameters = { key: verb.key, other: formatList(choice.of, 'or') };
     scope.report('language/needs', parameters, verb.keyAt, choice.needed);
   }
@@ -253,8 +260,8 @@ function checkCombinations(
 
 function readBase(verb: MapEntry, map: MapNode, scope: Scope): StepBase {
   const isGroup = verbDefinition(verb.key as Verb).takes === 'steps';
-  const { lesson: _, ...words } = COMMON_STEP_KEYS;
-  const { at: notBefore, shows = [], ...common } = readKeywords(words, map, scope);
+  const { lesson: _, ...keywords } = COMMON_STEP_KEYS;
+  const { at: notBefore, shows = [], ...common } = readKeywords(keywords, map, scope);
   return {
     at: verb.keyAt,
     firstLine: map.entries[0]?.keyAt.line ?? verb.keyAt.line,

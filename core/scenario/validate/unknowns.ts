@@ -12,11 +12,11 @@ import type { ReadContext } from '../../plugin/values/type.ts';
 import { STAND_IN_OPTIONS, UNKNOWN_OPTIONS } from './sections.ts';
 import { expectMap, itemsAt } from './shape.ts';
 
-const NEED_ROLES = ['services', 'losses', 'silences', 'narrow-passes', 'replacements'];
+const VERDICTS_NEEDING_ROLES = ['services', 'losses', 'silences', 'narrow-passes', 'replacements'];
 const OWNER = '`unknown`';
 
 export function readUnknowns(root: MapNode, context: ReadContext): Assumption[] {
-  return [...readOpen(root, context), ...readStandIns(root, context)];
+  return [...readUnknownEntries(root, context), ...readStandIns(root, context)];
 }
 
 function readStandIns(root: MapNode, context: ReadContext): Assumption[] {
@@ -32,7 +32,7 @@ function readStandIns(root: MapNode, context: ReadContext): Assumption[] {
   });
 }
 
-function readOpen(root: MapNode, context: ReadContext): Assumption[] {
+function readUnknownEntries(root: MapNode, context: ReadContext): Assumption[] {
   return itemsAt(root, 'unknown').flatMap((item) => {
     const map = expectMap(item, OWNER, context);
     const entry =
@@ -45,7 +45,7 @@ function readOpen(root: MapNode, context: ReadContext): Assumption[] {
     const isNarrowed =
       verdicts === 'machine'
         ? hosts?.length
-        : verdicts && (roles?.length || !NEED_ROLES.includes(verdicts));
+        : verdicts && (roles?.length || !VERDICTS_NEEDING_ROLES.includes(verdicts));
     const affects = { verdicts, roles, ...(hosts && { hosts }) } as AffectedVerdicts;
     const statement = statementOf({ why: because, ...(id && { id }) });
     return { ...statement, ...(supply && { supply }), ...(isNarrowed && { affects }) };

@@ -70,8 +70,8 @@ export class WiredHostFiles {
   without(written: WiredSetting, host: HostPlan): HostPlan {
     const value = this.#computedValue(written);
     const file = host.conf[written.file]!;
-    const { [written.key]: _, ...others } = file.keys;
-    const keys = value === undefined ? others : { ...others, [written.key]: value };
+    const { [written.key]: _, ...otherKeys } = file.keys;
+    const keys = value === undefined ? otherKeys : { ...otherKeys, [written.key]: value };
     const changed = written.key === WHOLE_FILE ? { text: value ?? file.text } : { keys };
     return { ...host, conf: { ...host.conf, [written.file]: { ...file, ...changed } } };
   }
@@ -82,9 +82,9 @@ export class WiredHostFiles {
     const files = new Map<string, { layers: Layer[]; at: Span }>();
     for (const name of new Set(settings.map(({ file }) => file))) {
       const fileSettings = settings.filter(({ file }) => file === name);
-      const whole = fileSettings.find(({ key }) => key === WHOLE_FILE);
-      const layer: Layer = whole
-        ? { text: whole.value, at, placeAt: () => at, isComputed: true }
+      const wholeFile = fileSettings.find(({ key }) => key === WHOLE_FILE);
+      const layer: Layer = wholeFile
+        ? { text: wholeFile.value, at, placeAt: () => at, isComputed: true }
         : { keys: fileSettings.map(({ key, value }) => [formerNames[key] ?? key, value]) };
       files.set(name, { layers: [layer], at });
     }
@@ -103,7 +103,7 @@ export class WiredHostFiles {
     return this.computed.find((computed) => this.#replaces(written, computed))?.value;
   }
 
-  /** Whether the user's setting `own` overrides the computed setting for every daemon that loads the computed file. */
+  /** Whether the user's setting `written` overrides the computed setting for every daemon that loads the computed file. */
   #replaces(written: WiredSetting, { file, key }: WiredSetting): boolean {
     if (written.key !== key) return false;
     if (written.file === file) return true;

@@ -67,7 +67,7 @@ function rolesOf({ roles = {} }: PluginDefinition): string[] {
 class ClusterWiring {
   #layers: WiredCluster['layers'];
   /** The hosts with the user's configuration alone. */
-  readonly #given: Draft;
+  readonly #userDraft: Draft;
   /** The hosts with the keys that have been added so far. */
   #plans: readonly HostPlan[];
   /** The roles of the plugins that are wired, or have not been asked yet. */
@@ -75,7 +75,7 @@ class ClusterWiring {
   /** The listed roles of plugins without `wiring`, which the keys of another plugin may place. */
   readonly #helperRoles: readonly string[];
   /** The files of the systems that keep their defaults. Systems that share a file are configured as one. */
-  readonly #ownFiles = new Set<string>();
+  readonly #filesKeepingDefaults = new Set<string>();
   readonly #essentialKeys = new Set<string>();
   readonly #problems: WiringProblems;
 
@@ -86,8 +86,8 @@ class ClusterWiring {
     private readonly context: WiringContext,
   ) {
     this.#layers = hosts.map(() => []);
-    this.#given = context.draft(this.#layers);
-    this.#plans = this.#given.plans;
+    this.#userDraft = context.draft(this.#layers);
+    this.#plans = this.#userDraft.plans;
     this.#wiredRoles = new Set(plugins.flatMap(rolesOf));
     const helpers = context.registry.plugins.filter(({ wiring }) => !wiring);
     this.#helperRoles = helpers.flatMap(rolesOf).filter((role) => listed.has(role));
@@ -95,19 +95,20 @@ class ClusterWiring {
   }
 
   wire(plugin: PluginDefinition): void {
-    const hosts = this.#meantHosts();
+    const hosts = this.#intendedHosts();
     const { name } = this.context;
-    const wiring = locateConfErrors(hosts, (all) => plugin.wiring!({ name, hosts: all }));
+    const wiring = locateConfErrors(hosts, (plans) => plugin.wiring!({ name, hosts: plans }));
     const roles = rolesOf(plugin);
     const isWired = wiring !== undefined && this.#apply(wiring, roles, hosts);
     if (!isWired) for (const role of roles) this.#wiredRoles.delete(role);
   }
 
   result(): WiredCluster {
-    const meant = new Map(this.#meantHosts().map(({ name, roles }) => [name, roles]));
+    const intendedRoles = new Map(this.#intendedHosts().map(({ name, roles }) => [name, roles]));
     return {
       layers: this.#layers,
-      isLeftOut: (role, host) => this.#wiredRoles.has(role) && !meant.get(host)!.includes(role),
+      isLeftOut: (role, host) =>
+        this.#wiredRoles.has(role) && !intendedRoles.get(host)!.includes(role),
       isIncomplete: this.#problems.hasErrors,
       essentialKeys: [...this.#essentialKeys],
     };
@@ -120,13 +121,14 @@ class ClusterWiring {
     const mode = WIRING_MODES[wiringModeOf(this.#describe(wiring, roles, hosts, files))];
     if (mode.adds === 'none') return false;
 
-    const added = this.#addLayers(filesByHost, (setting, own) => {
-      if (!mode.addsToWholeFiles && own.wholeFileAt(setting.file)) return false;
-      const isEssential = own.shared.includes(setting) || wiring.essential?.includes(setting.key);
+    const added = this.#addLayers(filesByHost, (setting, hostFiles) => {
+      if (!mode.addsToWholeFiles && hostFiles.wholeFileAt(setting.file)) return false;
+      const isEssential =
+        hostFiles.shared.includes(setting) || wiring.essential?.includes(setting.key);
       return mode.adds === 'all' || isEssential === true;
     });
     if (mode.adds === 'essential') {
-      for (const file of computedFiles(files)) this.#ownFiles.add(file);
+      for (const file of computedFiles(files)) this.#filesKeepingDefaults.add(file);
       for (const { key } of added) this.#essentialKeys.add(key);
     }
     for (const code of wiring.without ?? []) this.context.reporter.disable?.(code);
@@ -147,7 +149,9 @@ class ClusterWiring {
   ): UserConfiguration {
     const placedIn = wiring.placedIn ?? (this.#placesListed(roles) ? computedFiles(files) : []);
     const namesMasters = placedIn.length > 0;
-    const sharesOwnFiles = computedFiles(files).some((file) => this.#ownFiles.has(file));
+    const sharesOwnFiles = computedFiles(files).some((file) =>
+      this.#filesKeepingDefaults.has(file),
+    );
 
     return {
       namesMasters,
@@ -163,7 +167,7 @@ class ClusterWiring {
     const filesByOrigins = new Map<object, WiredHostFiles>();
     const { registry } = this.context;
     return hosts.map((host) => {
-      const origins = this.#given.origins.get(host.name)!;
+      const origins = this.#userDraft.origins.get(host.name)!;
       const files =
         filesByOrigins.get(origins) ?? new WiredHostFiles(wiring, host, origins, registry);
       filesByOrigins.set(origins, files);
@@ -196,7 +200,7 @@ class ClusterWiring {
    */
   #checkPlacement(roles: readonly string[], filesByHost: readonly WiredHostFiles[]): void {
     const misplacements: Misplacement[] = [];
-    for (const [at, host] of this.#meantHosts().entries()) {
+    for (const [at, host] of this.#intendedHosts().entries()) {
       if (this.hosts[at]!.isExact) continue;
 
       const files = filesByHost[at]!;
@@ -215,21 +219,21 @@ class ClusterWiring {
   }
 
   /** The hosts with the roles that they list. The user's files place only the roles that no host lists. */
-  #meantHosts(): HostPlan[] {
-    return this.#given.plans.map((given, at) => {
+  #intendedHosts(): HostPlan[] {
+    return this.#userDraft.plans.map((userPlan, at) => {
       const claimed = this.hosts[at]!.claims.map(({ role }) => role);
       const isFromFiles = (role: string) => {
         if (claimed.includes(role) || this.#helperRoles.includes(role)) return false;
         if (!this.#wiredRoles.has(role)) return true;
-        return !this.listed.has(role) && !this.#runsAnywhere(role, given);
+        return !this.listed.has(role) && !this.#runsAnywhere(role, userPlan);
       };
-      return { ...this.#plans[at]!, roles: [...claimed, ...given.roles.filter(isFromFiles)] };
+      return { ...this.#plans[at]!, roles: [...claimed, ...userPlan.roles.filter(isFromFiles)] };
     });
   }
 
   /** Whether the user's configuration alone places these roles on every host that lists them. */
   #placesListed(roles: readonly string[]): boolean {
-    return this.#given.plans.every((plan, at) => {
+    return this.#userDraft.plans.every((plan, at) => {
       const { claims, isExact } = this.hosts[at]!;
       const wiredClaims = isExact ? [] : claims.filter(({ role }) => roles.includes(role));
       return wiredClaims.every(({ role }) => this.#runsOn(role, plan));
@@ -239,14 +243,16 @@ class ClusterWiring {
   /** Whether the user's configuration names a host for one of these roles that no host lists. */
   #placesUnlisted(roles: readonly string[]): boolean {
     const unlisted = roles.filter((role) => !this.listed.has(role));
-    return this.#given.plans.some((plan) =>
+    return this.#userDraft.plans.some((plan) =>
       unlisted.some((role) => plan.roles.includes(role) && !this.#runsAnywhere(role, plan)),
     );
   }
 
-  #placesExactly(roles: readonly string[], meant: readonly HostPlan[]): boolean {
-    return this.#given.plans.every((given, at) =>
-      roles.every((role) => given.roles.includes(role) === meant[at]!.roles.includes(role)),
+  #placesExactly(roles: readonly string[], intendedHosts: readonly HostPlan[]): boolean {
+    return this.#userDraft.plans.every((userPlan, at) =>
+      roles.every(
+        (role) => userPlan.roles.includes(role) === intendedHosts[at]!.roles.includes(role),
+      ),
     );
   }
 

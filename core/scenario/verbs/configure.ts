@@ -97,13 +97,20 @@ function changesOf(
   keys: readonly string[],
   scope: Scope,
 ): MapEntry[] {
-  const given = map.entries.filter(({ key }) => [...FILE_KEYS, ...PROGRAM_KEYS].includes(key));
+  const editEntries = map.entries.filter(({ key }) =>
+    [...FILE_KEYS, ...PROGRAM_KEYS].includes(key),
+  );
   const requiredKeys = formatList(keys, 'or');
-  if (given.length === 0)
+  if (editEntries.length === 0)
     scope.report('language/needs', { key: verb.key, other: requiredKeys }, verb.keyAt);
-  for (const { key, keyAt } of given.filter(({ key }) => !keys.includes(key))) {
-    const both = `\`configure: ${formatOneLine(verb.value)}\` and \`${key}\``;
-    scope.report('language/both', { keys: both }, keyAt, msg`[write-one-of] write ${requiredKeys}`);
+  for (const { key, keyAt } of editEntries.filter(({ key }) => !keys.includes(key))) {
+    const conflictingKeys = `\`configure: ${formatOneLine(verb.value)}\` and \`${key}\``;
+    scope.report(
+      'language/both',
+      { keys: conflictingKeys },
+      keyAt,
+      msg`[write-one-of] write ${requiredKeys}`,
+    );
   }
   return keys.flatMap((key) => entryOf(map, key) ?? []);
 }

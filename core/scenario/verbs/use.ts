@@ -34,36 +34,38 @@ export const use = defineVerb({
 
     const { file, root } = used;
     const params = readParams(root, scope);
-    const given = entryOf(map, 'with');
-    const values = readWith(given, params, path.text, verb, scope);
+    const withEntry = entryOf(map, 'with');
+    const values = readWith(withEntry, params, path.text, verb, scope);
     const givenAt = ({ name }: Param) =>
-      given?.value.kind === 'map' ? entryOf(given.value, name)?.keyAt : undefined;
+      withEntry?.value.kind === 'map' ? entryOf(withEntry.value, name)?.keyAt : undefined;
     noteUnusedParams(root, params, givenAt, scope);
 
     const body = entryOf(root, 'steps');
-    const seen = mentionedNames(values, scope);
-    const inner = scope.inFile(file, seen);
+    const inheritedNames = mentionedNames(values, scope);
+    const inner = scope.inFile(file, inheritedNames);
     const steps = body ? readSteps(substituteParams(body.value, values, scope), inner) : [];
     scope.hideNamesOf(inner, msg`[keeps-what-binds] names bound in ${file} are local to it`);
 
-    const text = (key: string) => {
+    const textOfKey = (key: string) => {
       const value = entryOf(root, key)?.value;
       return value?.kind === 'scalar' ? value.text : undefined;
     };
 
-    const title = given ? `use: ${path.text}, ${formatOneLine(given.value)}` : `use: ${path.text}`;
-    const name = base.name ?? text('name');
+    const title = withEntry
+      ? `use: ${path.text}, ${formatOneLine(withEntry.value)}`
+      : `use: ${path.text}`;
+    const name = base.name ?? textOfKey('name');
 
     return {
       verb: 'steps',
       title,
       subject: undefined,
       name,
-      note: base.note ?? text('note') ?? (name === undefined ? title : undefined),
+      note: base.note ?? textOfKey('note') ?? (name === undefined ? title : undefined),
       steps,
       always: [],
       never: [],
-      names: seen as GroupNameScope,
+      names: inheritedNames as GroupNameScope,
     };
   },
 });
@@ -81,20 +83,21 @@ function readWith(
   const owner = `\`${path}\``;
   for (const { key, keyAt } of map?.entries ?? []) {
     if (names.includes(key)) continue;
-    const has =
+    const availableHint =
       names.length === 0
         ? msg`[no-params] it has no \`params:\``
         : msg`[its-parameters-are] available parameters: ${formatList(names)}`;
-    const hint = didYouMean(key, names) ?? has;
+    const hint = didYouMean(key, names) ?? availableHint;
     scope.report('language/unknown-option', { option: key, owner }, keyAt, hint);
   }
 
   return params.map((param): MapEntry => {
     const { name, at } = param;
-    const given = map && entryOf(map, name)?.value;
-    const isValid = !given || isValidArgument(param, given, scope);
-    const value = isValid ? (given ?? param.default) : errorPlaceholder(param);
-    if (value) return { key: name, keyAt: at, value: given ? withLoopValues(value, scope) : value };
+    const argument = map && entryOf(map, name)?.value;
+    const isValid = !argument || isValidArgument(param, argument, scope);
+    const value = isValid ? (argument ?? param.default) : errorPlaceholder(param);
+    if (value)
+      return { key: name, keyAt: at, value: argument ? withLoopValues(value, scope) : value };
 
     const hint = param.about === undefined ? undefined : `\`${name}\`: ${param.about}`;
     const place = entry?.keyAt ?? verb.keyAt;
@@ -109,13 +112,19 @@ function isValidArgument(param: Param, value: SourceNode, scope: Scope): boolean
 }
 
 /** Attaches each loop variable's value to its node, so that a name in the included file cannot shadow the variable. */
-function withLoopValues(node: SourceNode, scope: Scope, seen: readonly string[] = []): SourceNode {
+function withLoopValues(
+  node: SourceNode,
+  scope: Scope,
+  expandedNames: readonly string[] = [],
+): SourceNode {
   if (node.kind === 'list')
-    return { ...node, items: node.items.map((item) => withLoopValues(item, scope, seen)) };
+    return { ...node, items: node.items.map((item) => withLoopValues(item, scope, expandedNames)) };
   if (node.kind === 'map' || node.loopValue) return node;
   const name = node.text.trim();
-  const value = seen.includes(name) ? undefined : scope.loopValue(name);
-  return value ? { ...node, loopValue: withLoopValues(value, scope, [...seen, name]) } : node;
+  const value = expandedNames.includes(name) ? undefined : scope.loopValue(name);
+  return value
+    ? { ...node, loopValue: withLoopValues(value, scope, [...expandedNames, name]) }
+    : node;
 }
 
 /**

@@ -95,7 +95,7 @@ export class Commands {
       const command = this.typed.get(data.id);
       if (!command) return;
       appendOutput(command.output, { ...data, text: onScreen(data.text) });
-      this.remember(command);
+      this.recordState(command);
     });
     timeline.on(EVENT_KIND.waits, (record) => {
       const command = this.typed.get(record.data.id);
@@ -103,7 +103,7 @@ export class Commands {
       const prompt = textIn(command.output).split('\n').at(-1) ?? '';
       command.waits = { program: record.data.program, prompt };
       settle(command, record);
-      this.remember(command);
+      this.recordState(command);
     });
 
     timeline.on(EVENT_KIND.lineEnded, (record) => {
@@ -112,7 +112,7 @@ export class Commands {
       command.exit = record.data.code;
       command.lostPower = !view.isPowered(command.host);
       settle(command, record);
-      this.remember(command);
+      this.recordState(command);
     });
     timeline.on(EVENT_KIND.refused, (record) => this.noteRefusal(record));
     timeline.onGap = (lane, gap) => this.addGap(lane, gap);
@@ -136,7 +136,7 @@ export class Commands {
     }
   }
 
-  private remember({ terminal, history, output, waits, exit }: TypedCommand): void {
+  private recordState({ terminal, history, output, waits, exit }: TypedCommand): void {
     if (originalTerminal(terminal) === MAIN_TERMINAL) return;
     history.push({ time: this.timeline.now, output: [...output], waits, exit });
   }
@@ -145,9 +145,9 @@ export class Commands {
   private noteRefusal({ lane, data }: RecordOf<'process/refused'>): void {
     for (const command of this.typed.values()) {
       if (command.exit !== undefined) continue;
-      const isOwn =
+      const isInSameTerminal =
         data.terminal === command.terminal && lane === this.timeline.laneOf(command.host);
-      if (isOwn || data.terminal === '') command.refused.add(data.name);
+      if (isInSameTerminal || data.terminal === '') command.refused.add(data.name);
     }
   }
 
@@ -166,17 +166,20 @@ export class Commands {
       ...(options.isGenerated && { isGenerated: true as const }),
     };
     this.timeline.send(host, { verb: 'type', ...line });
-    return this.begin({ id, host, terminal, text });
+    return this.track({ id, host, terminal, text });
   }
 
   /** Types the command of a step that names no terminal. In a parallel branch, it does not wait for other commands. */
   typeFor(scope: StepScope, host: string, text: string, options: CommandOptions = {}) {
     const { terminal = MAIN_TERMINAL, branches } = scope;
     if (!branches) return this.type(host, text, terminal, options);
-    let free = terminal;
-    for (let number = 2; this.isBusy(host, free); number++)
-      free = overlappingTerminal(terminal, number);
-    return this.type(host, text, free, { ...options, place: { step: scope.path, branches } });
+    let freeTerminal = terminal;
+    for (let number = 2; this.isBusy(host, freeTerminal); number++)
+      freeTerminal = overlappingTerminal(terminal, number);
+    return this.type(host, text, freeTerminal, {
+      ...options,
+      place: { step: scope.path, branches },
+    });
   }
 
   private isBusy(host: string, terminal: string): boolean {
@@ -187,7 +190,7 @@ export class Commands {
   input(host: string, terminal: string, input: TerminalInput): TypedCommand {
     const id = this.nextId++;
     this.timeline.send(host, { verb: 'input', terminal, id, input });
-    return this.begin({ id, host, terminal, text: 'line' in input ? input.line : input.key });
+    return this.track({ id, host, terminal, text: 'line' in input ? input.line : input.key });
   }
 
   /** Starts a new record that collects any further output of the earlier command `before`. */
@@ -195,14 +198,14 @@ export class Commands {
     const { id, host, terminal, waits, exit, lostPower } = before;
     const prompt = waits?.prompt ?? '';
     const behindPrompt = prompt !== '' && textIn(before.output).endsWith(prompt);
-    const still = before.behindPrompt && before.output.length === 0;
-    const next = this.begin({ id, host, terminal, text: '' }, behindPrompt || still);
+    const isStillBehindPrompt = before.behindPrompt && before.output.length === 0;
+    const next = this.track({ id, host, terminal, text: '' }, behindPrompt || isStillBehindPrompt);
     Object.assign(next, { waits, exit, lostPower, gaps: before.gaps, endedAt: this.timeline.now });
-    this.remember(next);
+    this.recordState(next);
     return next;
   }
 
-  private begin(
+  private track(
     identity: Pick<TypedCommand, 'id' | 'host' | 'terminal' | 'text'>,
     behindPrompt = false,
   ): TypedCommand {
@@ -266,15 +269,15 @@ function textIn(parts: readonly ScreenPart[], stream?: string): string {
 
 function visibleParts({ output, waits, behindPrompt }: TypedCommand): ScreenPart[] {
   const parts = [...output];
-  const cut = (at: number, change: (text: string) => string) => {
+  const editPart = (at: number, change: (text: string) => string) => {
     const part = parts[at];
     if (part && part.stream !== 'typed') parts[at] = { ...part, text: change(part.text) };
   };
   const prompt = waits?.prompt ?? '';
   if (prompt !== '' && parts.at(-1)?.text.endsWith(prompt)) {
-    cut(parts.length - 1, (text) => text.slice(0, -prompt.length));
+    editPart(parts.length - 1, (text) => text.slice(0, -prompt.length));
   }
-  if (behindPrompt) cut(0, (text) => text.replace(/^\n/, ''));
+  if (behindPrompt) editPart(0, (text) => text.replace(/^\n/, ''));
   return parts.filter((part) => part.stream === 'typed' || part.text !== '');
 }
 

@@ -43,19 +43,19 @@ export class Shutdowns {
   /** The shutdowns that commands have asked for at once. */
   private readonly immediate = new Set<Promise<void>>();
   /** Host -> how often it has lost power. */
-  private readonly losses = new Map<string, number>();
+  private readonly powerLossCounts = new Map<string, number>();
   private commandCount = 0;
   /** Host -> when a shutdown first had to assume a stop order there, because the host runs several systems. */
   private readonly orderedAtUs = new Map<string, number>();
 
   constructor(private readonly context: ShutdownContext) {
     const { timeline, view } = context;
-    timeline.on(SHUTDOWN_ASKED, (record) => this.asked(view.hostOf(record.lane), record));
+    timeline.on(SHUTDOWN_ASKED, (record) => this.onShutdownAsked(view.hostOf(record.lane), record));
     timeline.on(POWER_CUT_ASKED, ({ data }) => this.cutPower(data.address));
     timeline.on(EVENT_KIND.poweredOff, ({ lane }) => {
       const host = view.hostOf(lane);
       this.scheduled.delete(host);
-      this.losses.set(host, (this.losses.get(host) ?? 0) + 1);
+      this.powerLossCounts.set(host, (this.powerLossCounts.get(host) ?? 0) + 1);
     });
   }
 
@@ -96,18 +96,22 @@ export class Shutdowns {
     }
   }
 
-  private asked(host: string, record: RecordOf<'linux/shutdown-asked'>): void {
+  private onShutdownAsked(host: string, record: RecordOf<'linux/shutdown-asked'>): void {
     const delayUs = record.data.ms * 1_000;
     this.scheduled.delete(host);
     if (record.data.action === 'cancel') return;
     this.scheduled.set(host, { record, at: this.context.currentAt });
-    const shutdown = this.obey(host, record, delayUs);
+    const shutdown = this.shutDownAfterDelay(host, record, delayUs);
     if (delayUs > 0) return;
     this.immediate.add(shutdown);
     void shutdown.then(() => this.immediate.delete(shutdown));
   }
 
-  private async obey(host: string, record: TraceRecord, delayUs: number): Promise<void> {
+  private async shutDownAfterDelay(
+    host: string,
+    record: TraceRecord,
+    delayUs: number,
+  ): Promise<void> {
     const { timeline } = this.context;
     const isForced = record.data.force === true;
     await timeline.sleepUntil(timeline.now + delayUs + (isForced ? 0 : RETURN_US));
@@ -152,9 +156,9 @@ export class Shutdowns {
   private async stopAndSwitchOff(host: string, isForced: boolean): Promise<void> {
     const { timeline, view, faultState } = this.context;
     const { cause } = timeline.lane;
-    const losses = this.losses.get(host);
+    const lossesAtStart = this.powerLossCounts.get(host);
     // Compare the count too: if the host loses power and boots meanwhile, its new processes must not be stopped.
-    const isUp = () => this.losses.get(host) === losses && view.isPowered(host);
+    const isUp = () => this.powerLossCounts.get(host) === lossesAtStart && view.isPowered(host);
     if (!isForced && !this.orderedAtUs.has(host) && this.runsSeveralSystems(host))
       this.orderedAtUs.set(host, timeline.now);
 
@@ -200,12 +204,12 @@ export class Shutdowns {
     const { timeline, view, registry } = this.context;
     const due = view.processes().filter((process) => process.host === host && isDue(process));
 
-    const left = () =>
+    const stillRunning = () =>
       due.filter(({ program, pid }) =>
         view.running(program).some((other) => other.host === host && other.pid === pid),
       );
 
-    const isDone = () => (left().length === 0 ? true : undefined);
+    const isDone = () => (stillRunning().length === 0 ? true : undefined);
     const send = ({ pid }: ProcessView, signal: Signal) =>
       timeline.send(host, { verb: 'signal', pid, signal });
     for (const process of due) {
@@ -216,7 +220,7 @@ export class Shutdowns {
     }
     if (await timeline.until(isDone, timeline.now + STOP_TIMEOUT_US)) return;
 
-    for (const process of left()) send(process, 'KILL');
+    for (const process of stillRunning()) send(process, 'KILL');
     await timeline.until(isDone);
   }
 }

@@ -81,7 +81,7 @@ export class CheckRun {
   /** What the selectors and `probes` were computed from. */
   private readonly selectionReads: Reads;
   /** The verdict of all checks, until one of them is evaluated again. */
-  private last: Verdict<Truth> | undefined;
+  private combinedVerdict: Verdict<Truth> | undefined;
   /** Caches `ready`. Cleared when a query or its answer changes. */
   private isReady: boolean | undefined;
   private isJudged = false;
@@ -124,16 +124,16 @@ export class CheckRun {
       });
       this.declareSubject(leaf);
     }
-    this.ask();
+    this.updateProbes();
   }
 
   private declareSubject(leaf: Leaf): void {
     const { definition, options, world } = this.prepared.get(leaf)!;
     if (!definition.namedSubject || this.settings.onQuietAnswer) return;
 
-    const written = String(options[unqualifiedName(leaf.expectation)]);
+    const subjectName = String(options[unqualifiedName(leaf.expectation)]);
     const find = () => definition.namedSubject?.(options, world);
-    this.context.notes.namedSubjects.add(leaf, written, find);
+    this.context.notes.namedSubjects.add(leaf, subjectName, find);
   }
 
   get isSelectionCurrent(): boolean {
@@ -149,7 +149,7 @@ export class CheckRun {
         check.world.reselect();
         this.invalidate(check);
       }
-      this.ask();
+      this.updateProbes();
     });
     return this.world.selection !== before;
   }
@@ -178,9 +178,9 @@ export class CheckRun {
 
   /** Whether these checks held in the last evaluation only because of a state that ends by itself. */
   isTransient(checks = this.checks): boolean {
-    const lasting = ({ verdict }: PreparedCheck) =>
+    const lastingTruth = ({ verdict }: PreparedCheck) =>
       verdict!.isTransient ? 'unknown' : verdict!.holds;
-    return this.truthWith(lasting, checks) === 'unknown';
+    return this.truthWith(lastingTruth, checks) === 'unknown';
   }
 
   get showsSetback(): boolean {
@@ -233,11 +233,11 @@ export class CheckRun {
   evaluate(): Verdict<Truth> {
     for (const [leaf, check] of this.prepared)
       if (!check.reads.verdict.areCurrent) this.evaluateLeaf(leaf, check);
-    if (this.last) return this.last;
-    this.last = combineVerdicts(this.checks.map((check) => this.verdictOf(check)));
+    if (this.combinedVerdict) return this.combinedVerdict;
+    this.combinedVerdict = combineVerdicts(this.checks.map((check) => this.verdictOf(check)));
     if (!this.settings.onQuietAnswer && !this.isJudged)
       this.context.clientEvidence.rely(this, this.questionForClients());
-    return this.last;
+    return this.combinedVerdict;
   }
 
   /** Stops asking clients to confirm `cluster: serving`. Later evaluations only describe the verdict. */
@@ -260,11 +260,12 @@ export class CheckRun {
     const truthOf = (check: Check): Truth => {
       if (check.kind !== 'check') return COMBINATORS[check.kind](check.checks.map(truthOf));
       const { definition, options, world, openProbes, probes } = this.prepared.get(check)!;
-      const earlier = Object.create(world, {
+      const earlierWorld = Object.create(world, {
         isPowered: { value: (host: string) => powered.includes(host) },
       });
       const answers = openProbes.map(({ firstAnswer = null }) => firstAnswer);
-      return verdictFrom(check, () => definition.check(options, earlier, answers, probes)).holds;
+      return verdictFrom(check, () => definition.check(options, earlierWorld, answers, probes))
+        .holds;
     };
     return every(this.checks.map(truthOf));
   }
@@ -289,11 +290,13 @@ export class CheckRun {
   private doubtAt(level: number): CheckDoubt | undefined {
     for (const [check, { verdict }] of this.prepared) {
       if (!verdict?.doubt || failingLevel(verdict.doubt) > level) continue;
-      const meant = this.truthWith((leaf) => {
+      const intendedTruth = this.truthWith((leaf) => {
         const { holds, doubt } = leaf.verdict!;
         return doubt && failingLevel(doubt) <= level ? doubt.meant : holds;
       });
-      return meant === this.last?.holds ? undefined : { check, ...verdict.doubt };
+      return intendedTruth === this.combinedVerdict?.holds
+        ? undefined
+        : { check, ...verdict.doubt };
     }
     return undefined;
   }
@@ -330,9 +333,9 @@ export class CheckRun {
    * Resolves each check's selectors, and replaces its probes if they have changed. All selectors are resolved before
    * anything is sent, so an error leaves no new probe open.
    */
-  private ask(): void {
+  private updateProbes(): void {
     const { probes: probeMonitor } = this.context;
-    const asked = [...this.prepared.values()].map((check) => {
+    const wantedProbes = [...this.prepared.values()].map((check) => {
       const { definition, options, world } = check;
       check.unselected = undefined;
 
@@ -341,12 +344,12 @@ export class CheckRun {
           if (selector) world.hosts(selector);
         return { check, probes: definition.probes?.(options, world) ?? [] };
       } catch (error) {
-        check.unselected = this.whileUnselected(error);
+        check.unselected = this.verdictWithoutSelection(error);
         return { check, probes: [] };
       }
     });
 
-    for (const { check, probes } of asked) {
+    for (const { check, probes } of wantedProbes) {
       if (JSON.stringify(probes) === JSON.stringify(check.probes)) continue;
       for (const probe of check.openProbes) probeMonitor.forget(probe);
       check.probes = probes;
@@ -373,7 +376,7 @@ export class CheckRun {
   }
 
   /** A selector that follows the cluster may find nothing for a while, as `leader` in an election. @throws error */
-  private whileUnselected(error: unknown): Verdict<Truth> {
+  private verdictWithoutSelection(error: unknown): Verdict<Truth> {
     if (!this.follows || !(error instanceof SelectionError)) throw error;
     return render({ holds: 'unknown' as const, saw: messageAt(error, 'message') });
   }
@@ -411,7 +414,7 @@ export class CheckRun {
         verdictFrom(leaf, () => definition.check(options, world, answers, probes)),
       );
 
-    this.last = undefined;
+    this.combinedVerdict = undefined;
     try {
       check.verdict = reads.verdict.track(() => {
         const verdict = evaluate();
@@ -420,7 +423,7 @@ export class CheckRun {
         return check.servers ? this.context.clientEvidence.decide(verdict) : verdict;
       });
     } catch (error) {
-      check.verdict = this.whileUnselected(error);
+      check.verdict = this.verdictWithoutSelection(error);
     }
   }
 }

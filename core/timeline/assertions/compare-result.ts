@@ -43,8 +43,8 @@ export function compareResult(
   names: Pick<BoundNames, 'text' | 'bindCaptures'>,
   exit: ExitMatcher = [0],
 ): ResultMismatch | undefined {
-  const wrong = compareExit(command, result, exit) ?? silenceMismatch(command, result);
-  if (wrong) return wrong;
+  const exitMismatch = compareExit(command, result, exit) ?? silenceMismatch(command, result);
+  if (exitMismatch) return exitMismatch;
 
   const took = command.endedAt - command.startedAt;
   const captured: Record<string, string> = {};
@@ -157,15 +157,15 @@ function refusalMismatch(command: TypedCommand): ResultMismatch {
 function compareExit(
   command: TypedCommand,
   result: ExpectedResult,
-  otherwise: ExitMatcher,
+  defaultExit: ExitMatcher,
 ): ResultMismatch | undefined {
-  const exit = result.exit ?? otherwise;
+  const exit = result.exit ?? defaultExit;
   // The shell stops at the first line that fails, so that is the last one typed.
-  const typed = command.text.includes('\n')
+  const lastTyped = command.text.includes('\n')
     ? command.output.findLast(({ stream }) => stream === 'typed')
     : undefined;
-  const [first = ''] = (typed ?? command).text.split('\n');
-  const about = first === '' ? msg`[failure-program] the program` : first;
+  const [commandLine = ''] = (lastTyped ?? command).text.split('\n');
+  const about = commandLine === '' ? msg`[failure-program] the program` : commandLine;
   const expected = msg`[exit] exit ${typeof exit === 'string' ? exit : exit.join(' or ')}`;
 
   if (command.exit !== undefined) {

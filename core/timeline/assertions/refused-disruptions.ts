@@ -29,7 +29,11 @@ export class RefusedDisruptions {
   /** By lane and pid. */
   private readonly possibleDisruptions = new Map<string, CommandDisruption>();
   /** The steps of the timeline that have typed something, oldest first. */
-  private readonly typed: { readonly step: Step; readonly text: string; isRunning: boolean }[] = [];
+  private readonly typingSteps: {
+    readonly step: Step;
+    readonly text: string;
+    isRunning: boolean;
+  }[] = [];
   /** By lane. */
   private readonly pending = new Map<number, PendingRefusal>();
 
@@ -61,7 +65,7 @@ export class RefusedDisruptions {
       const { fallbacks } = disruption;
       this.settle(lane);
 
-      if (fallbacks && this.typed.some(({ isRunning }) => isRunning))
+      if (fallbacks && this.typingSteps.some(({ isRunning }) => isRunning))
         this.pending.set(lane, { fallbacks, addNote });
       else addNote();
     });
@@ -71,7 +75,7 @@ export class RefusedDisruptions {
   begins(step: Step): () => void {
     const text = 'text' in step ? step.text : step.title;
     const entry = { step, text, isRunning: true };
-    this.typed.push(entry);
+    this.typingSteps.push(entry);
     return () => {
       entry.isRunning = false;
       for (const lane of this.pending.keys()) this.settle(lane);
@@ -92,7 +96,7 @@ export class RefusedDisruptions {
     // sshd outlives the step that starts it, and also lets fencers in.
     if (data.program === 'sshd') return;
     const parentOrigin = this.origins.get(`${lane} ${data.ppid}`);
-    const running = this.typed.findLast(({ isRunning }) => isRunning)?.step;
+    const running = this.typingSteps.findLast(({ isRunning }) => isRunning)?.step;
     const origin = data.role === true ? 'daemon' : (parentOrigin ?? running);
     if (origin) this.origins.set(`${lane} ${pid}`, origin);
   }
@@ -106,11 +110,11 @@ export class RefusedDisruptions {
    */
   private stepBehind(command: string, terminal: string, origin?: Origin): Step | undefined {
     if (terminal === SUPERVISOR_TERMINAL || origin === 'daemon') return undefined;
-    const running = this.typed.filter(({ isRunning }) => isRunning);
-    const naming = (running.length > 0 ? running : this.typed).findLast(({ text }) =>
+    const running = this.typingSteps.filter(({ isRunning }) => isRunning);
+    const withCommand = (running.length > 0 ? running : this.typingSteps).findLast(({ text }) =>
       text.includes(command),
     );
-    const typed = naming ?? running.at(-1);
-    return typed?.step ?? (terminal === '' ? origin : this.typed.at(-1)?.step);
+    const responsible = withCommand ?? running.at(-1);
+    return responsible?.step ?? (terminal === '' ? origin : this.typingSteps.at(-1)?.step);
   }
 }

@@ -38,7 +38,7 @@ export class SignalRecording {
   private error: unknown;
   private isStopped = false;
   private isTickDue = false;
-  private readonly unmonitor: () => void;
+  private readonly unsubscribe: () => void;
 
   /** Takes no sample yet, so that the callbacks can refer to the recording. Call `sample` next. */
   constructor(
@@ -46,7 +46,7 @@ export class SignalRecording {
     readonly run: CheckRun,
     private readonly options: RecordingOptions = {},
   ) {
-    this.unmonitor = timeline.subscribe((record) => {
+    this.unsubscribe = timeline.subscribe((record) => {
       if (options.isPolled) return;
       this.sample(record);
       // Resolve the selectors again only after the host's other events of this instant, so that the events of a
@@ -88,7 +88,7 @@ export class SignalRecording {
         this.store(verdict.holds);
         options.onSample?.(verdict, record);
       }
-      if (this.run.world.time.wasRead && !options.isPolled) this.tick();
+      if (this.run.world.time.wasRead && !options.isPolled) this.scheduleTick();
     } catch (error) {
       this.error = error;
       this.close();
@@ -138,7 +138,7 @@ export class SignalRecording {
   stop(): void {
     this.isStopped = true;
     this.run.endJudging();
-    this.unmonitor();
+    this.unsubscribe();
   }
 
   /** Also ends the queries to hosts. */
@@ -168,7 +168,7 @@ export class SignalRecording {
   }
 
   /** Schedules another sample, since a check that reads the clock can change without any event. */
-  private tick(): void {
+  private scheduleTick(): void {
     const { timeline } = this;
     if (this.isTickDue) return;
     this.isTickDue = true;

@@ -84,7 +84,7 @@ export class StepOrder {
    * action, or their `since` names a step in that range.
    *
    * In "kill A (as: hit), kill B, expect X, heal, expect Y since hit, expect Z", the first kill is tested by X and Y.
-   * There, `first` is the index of X, and `end` that of the heal.
+   * There, `afterActions` is the index of X, and `end` that of the heal.
    */
   checksAfter(action: Step): Step<'expect'>[] {
     const { steps } = this;
@@ -92,12 +92,15 @@ export class StepOrder {
     let afterActions = place;
     while (steps[afterActions] && isAction(steps[afterActions]!)) afterActions++;
 
-    const next = untilAction(steps, afterActions);
-    const end = afterActions + next.length;
+    const followingSteps = untilAction(steps, afterActions);
+    const end = afterActions + followingSteps.length;
     const handles = steps.slice(place, end).flatMap((step) => this.handlesOf(step));
 
     // `end + 1` includes the next action: if it opens a group, another round that starts with checks may run first.
-    const adjacent = new Set([...next, ...this.possibleStarts(steps.slice(place + 1, end + 1))]);
+    const adjacent = new Set([
+      ...followingSteps,
+      ...this.possibleStarts(steps.slice(place + 1, end + 1)),
+    ]);
     const candidates = handles.length > 0 ? steps.slice(afterActions) : [];
 
     return unique([...adjacent, ...candidates]).filter((step): step is Step<'expect'> => {

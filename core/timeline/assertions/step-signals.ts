@@ -45,12 +45,12 @@ export class StepSignals {
   /** Opens the signals of later steps whose `since` has come. A step that begins at this instant opens its own. */
   openAhead(scope: StepScope): void {
     const isDue = ({ within }: CheckingStep) => scope.names.timeOf(within!.since!) !== undefined;
-    if (!this.ahead(scope).some(isDue)) return;
+    if (!this.upcomingSteps(scope).some(isDue)) return;
     const { lane } = this.context.timeline;
     const names = scope.names.branch();
     lane.at(lane.now, () => {
       lane.markWoken();
-      for (const step of this.ahead(scope)) this.openStepAhead(step, names);
+      for (const step of this.upcomingSteps(scope)) this.openStepAhead(step, names);
     });
   }
 
@@ -79,10 +79,10 @@ export class StepSignals {
    */
   private withStepBegin(signal: StepSignal): StepSignal {
     const stepBegan = this.context.timeline.now;
-    const decided = signal.decided.then((first) =>
-      first.decision.kind === 'early'
-        ? judge(signal.recording, { ...first.window, stepBegan })
-        : first,
+    const decided = signal.decided.then((judged) =>
+      judged.decision.kind === 'early'
+        ? judge(signal.recording, { ...judged.window, stepBegan })
+        : judged,
     );
     return { ...signal, decided };
   }
@@ -157,7 +157,7 @@ export class StepSignals {
   }
 
   /** The steps with `since` that have not begun, and can see the names of this scope. */
-  private ahead({ position }: StepScope): CheckingStep[] {
+  private upcomingSteps({ position }: StepScope): CheckingStep[] {
     const candidates: CheckingStep[] = [];
     for (let list = position; list; list = list.outer)
       candidates.push(...this.withSince(list.steps));

@@ -38,7 +38,7 @@ const HELD_ACROSS_LISTS: Severity = { rule: 'check/held-before-fault:across-list
 type Owner = object;
 
 /** A recording of an owner's checks that began at an action, before they were due. */
-interface Earlier {
+interface EarlyRecording {
   readonly recording: SignalRecording;
   readonly openedAt: number;
   /** The values of the names in the checks. */
@@ -53,7 +53,7 @@ export class VacuousChecks {
   private readonly outerNames = new Map<Step, BoundNames>();
   /** The running steps that began, and the handles of the groups that ended, while the last action was a fault. */
   private readonly afterFault = new Set<Step | string>();
-  private readonly earlier = new Map<Owner, Earlier>();
+  private readonly earlyRecordings = new Map<Owner, EarlyRecording>();
   private readonly rules = new Map<Owner, QuietChecks>();
   /** A step's `as` name -> when the last action up to that step's end began. */
   private readonly actionAtOf = new Map<string, number | undefined>();
@@ -115,21 +115,21 @@ export class VacuousChecks {
   }
 
   forget(owner: Owner): void {
-    this.earlier.get(owner)?.recording.close();
-    this.earlier.delete(owner);
+    this.earlyRecordings.get(owner)?.recording.close();
+    this.earlyRecordings.delete(owner);
     this.rules.delete(owner);
   }
 
   /** Whether the checks of `run` were true from before the last action, or that of the step `since`, until `time`. */
   wasTrueThroughout(owner: Owner, run: CheckRun, time: number, since?: string): boolean {
-    const earlier = this.earlier.get(owner);
+    const earlier = this.earlyRecordings.get(owner);
     const actionAt = since === undefined ? this.actions.beganUs : this.actionAtOf.get(since);
     if (!earlier || actionAt === undefined || earlier.openedAt > actionAt) return false;
     const { world, checks } = earlier.recording.run;
-    const isSame =
+    const hasSameSubjects =
       earlier.names === namesIn(this.context, checks, run.world.names) &&
       world.selection === run.world.selection;
-    return isSame && isTrueUntil(earlier.recording.signal, time);
+    return hasSameSubjects && isTrueUntil(earlier.recording.signal, time);
   }
 
   /**
@@ -171,14 +171,14 @@ export class VacuousChecks {
 
   /** Records the owner's checks from now on. An earlier recording that has always been true is kept instead. */
   private monitor(owner: Owner, monitored: QuietChecks): void {
-    const previous = this.earlier.get(owner)?.recording;
+    const previous = this.earlyRecordings.get(owner)?.recording;
     if (previous && !previous.hasFailed && previous.samples.every(({ truth }) => truth === true))
       return;
     previous?.close();
     const recording = recordQuietly(this.context, monitored, (holds) => !holds);
     const names = namesIn(this.context, monitored.checks, monitored.names)!;
     if (recording)
-      this.earlier.set(owner, { recording, names, openedAt: this.context.timeline.now });
+      this.earlyRecordings.set(owner, { recording, names, openedAt: this.context.timeline.now });
   }
 
   /**
@@ -188,8 +188,8 @@ export class VacuousChecks {
   private monitorGoals(names: BoundNames): void {
     for (const { points, steps } of this.context.scenario.eventually) {
       const checks = steps.flatMap(checksOf);
-      const isOfChecks = steps.every((step) => checksOf(step).length > 0);
-      if (points === 0 || !isOfChecks || !namesIn(this.context, checks, names)) continue;
+      const hasOnlyChecks = steps.every((step) => checksOf(step).length > 0);
+      if (points === 0 || !hasOnlyChecks || !namesIn(this.context, checks, names)) continue;
       recordQuietly(this.context, { checks, names, isFromNow: false }, (holds) => {
         if (holds) this.context.notes.add('check/goal-already-met', {}, steps[0]!, checks);
         return true;

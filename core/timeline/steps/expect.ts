@@ -23,7 +23,7 @@ export async function runExpect(running: RunningStep<'expect'>): Promise<StepOut
   const beganAt = context.timeline.now;
   try {
     const { window, decision } = await signal.decided;
-    if (decision.kind !== 'held') throw failure(running, signal, decision, window);
+    if (decision.kind !== 'held') throw missFailure(running, signal, decision, window);
 
     // With `since`, the check may have held before this step began, and be false now. Later steps rely on it, so wait
     // until it is true again, at most until the deadline.
@@ -142,7 +142,7 @@ function noteIfVacuous(
   }
 }
 
-function failure(
+function missFailure(
   { step }: RunningStep<'expect'>,
   { recording, attempts }: StepSignal,
   miss: Miss,

@@ -44,7 +44,12 @@ export async function untilSettled(
     : command.startedAt + allowedUs;
   if (await untilExitOrPrompt(context.timeline, command, deadline)) return;
 
-  const failure = await notEnded(context, command, allowedUs, limit ? undefined : hintFor(running));
+  const failure = await hangFailure(
+    context,
+    command,
+    allowedUs,
+    limit ? undefined : hintFor(running),
+  );
   if (commandGraceUs !== undefined) killTerminal(context, command);
   throw failure;
 }
@@ -69,10 +74,10 @@ export async function failOnHungStart(context: StepContext, command: HungStart):
   const hint = msg`[start-hangs] A fault such as a hung disk can block startup on ${command.host}. Heal the fault first, or limit it with \`for\`.`;
   const { active, injected } = context.faultState;
   const isHit = [...active.keys()].some((id) => injected.get(id)?.hosts.includes(command.host));
-  throw await notEnded(context, command, PATIENCE_US, isHit ? hint : undefined);
+  throw await hangFailure(context, command, PATIENCE_US, isHit ? hint : undefined);
 }
 
-async function notEnded(
+async function hangFailure(
   context: StepContext,
   command: TypedCommand,
   allowedUs: number,

@@ -8,10 +8,10 @@ export function affectedHosts(
   id: string,
   { faultState, cluster }: { readonly faultState: FaultState; readonly cluster: ClusterPlan },
 ): readonly string[] {
-  const servers = (names: readonly string[]) =>
+  const countServers = (names: readonly string[]) =>
     cluster.hosts.filter(({ name, roles }) => roles.length > 0 && names.includes(name)).length;
   const sides = faultState.linksOf.get(id)?.flatMap(({ from, to }) => {
-    const more = servers(from) - servers(to);
+    const more = countServers(from) - countServers(to);
     return [...(more <= 0 ? from : []), ...(more >= 0 ? to : [])];
   });
   const { hosts } = faultState.injected.get(id)!;

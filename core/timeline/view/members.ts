@@ -40,14 +40,14 @@ export class Members {
    */
   private readonly joined = new Map<string, Map<string, number | 'ready'>>();
   /** The decommissioned daemons, as `m1 DataNode`. */
-  private readonly left = new Set<string>();
+  private readonly decommissioned = new Set<string>();
   private readonly dismissals = new Dismissals();
   /** The decommissioned daemons that run again, and that no master has accepted or refused in time. */
   private readonly returning = new Set<string>();
   private readonly plannedRoles: ReadonlySet<string>;
   /** By role. Measures need them after each change of a daemon, but they rarely change. */
   private readonly groups = new Map<string, readonly RoleGroup[]>();
-  /** `daemons` is `joined` and `left`. `groups` is by role. */
+  /** `daemons` is `joined` and `decommissioned`. `groups` is by role. */
   private readonly parts: Readonly<Record<'daemons' | 'groups', TrackedPart>>;
   /** Called when a decommissioned daemon is taken back. */
   onReturn: ((host: HostPlan, role: string) => void) | undefined;
@@ -63,10 +63,10 @@ export class Members {
 
     const on: Subscribe = (kind, listener) =>
       timeline.on(kind, (record) => listener(view.event(record)));
-    timeline.on(EVENT_KIND.started, (record) => this.started(view.event(record)));
-    timeline.on(EVENT_KIND.state, (record) => this.changedState(view.event(record)));
+    timeline.on(EVENT_KIND.started, (record) => this.onStarted(view.event(record)));
+    timeline.on(EVENT_KIND.state, (record) => this.onStateChanged(view.event(record)));
     timeline.on(EVENT_KIND.state, (record) => this.awaitReturn(view.event(record), timeline));
-    timeline.on(EVENT_KIND.exited, (record) => this.exited(view.event(record)));
+    timeline.on(EVENT_KIND.exited, (record) => this.onExited(view.event(record)));
     timeline.on(PUBLISHED_KIND, ({ data }) => this.forgetGroups(data.role));
 
     for (const [role, { membership }] of roles) {
@@ -105,7 +105,7 @@ export class Members {
   /** The roles that should run on a host now, a repeated one several times. */
   daemonsOn(host: HostPlan): readonly string[] {
     const installedRoles = this.installedOn(host);
-    if (this.left.size === 0) return installedRoles;
+    if (this.decommissioned.size === 0) return installedRoles;
     return installedRoles.filter(
       (role) => !this.hasLeft(host, role) || this.returning.has(`${host.name} ${role}`),
     );
@@ -120,7 +120,7 @@ export class Members {
 
   hasLeft({ name }: HostPlan, role: string): boolean {
     this.parts.daemons.read();
-    return this.left.has(`${name} ${role}`);
+    return this.decommissioned.has(`${name} ${role}`);
   }
 
   groupsOf(role: string): readonly RoleGroup[] {
@@ -138,13 +138,13 @@ export class Members {
     const { group, electorate } = this.roles.get(role) ?? {};
     const groupOf = (host: HostPlan) => (group ? group(host, cluster) : electorate?.(host));
     const planned = cluster.hosts.filter(({ roles }) => roles.includes(role));
-    const names = unique(planned.map(groupOf));
+    const plannedGroups = unique(planned.map(groupOf));
     const hosts = cluster.hosts
       .filter(({ name, roles }) => roles.includes(role) || view.lastChange(role, name))
       .map((host) => ({
         name: host.name,
         // If the cluster file has only one group, a host on which a step starts the role belongs to that group too.
-        planned: names.length === 1 ? names[0] : groupOf(host),
+        planned: plannedGroups.length === 1 ? plannedGroups[0] : groupOf(host),
         published: view.lastPublished(role, host.name),
         isMember: this.isMember(host, role),
       }));
@@ -156,7 +156,7 @@ export class Members {
     return (host.roles.includes(role) || hasJoined) && !this.hasLeft(host, role);
   }
 
-  private started({
+  private onStarted({
     hostIndex,
     pid,
     process: role,
@@ -175,7 +175,12 @@ export class Members {
     this.parts.daemons.changed();
   }
 
-  private changedState({ host, pid, process: role, data }: TraceEvent<DataOf<'role/state'>>): void {
+  private onStateChanged({
+    host,
+    pid,
+    process: role,
+    data,
+  }: TraceEvent<DataOf<'role/state'>>): void {
     const joined = this.joined.get(host);
     const isReady = this.roles.get(role)?.standing?.[data.state] !== 'seeks';
     if (!isReady || joined?.get(role) !== pid) return;
@@ -186,18 +191,18 @@ export class Members {
   /** A decommissioned daemon that is started again, and neither joins nor exits, is a member that fails to join. */
   private awaitReturn({ host, pid, process: role }: TraceEvent, timeline: TimelineHost): void {
     const key = `${host} ${role}`;
-    if (!this.left.has(key) || !this.roles.get(role)?.membership?.returnsByStart) return;
+    if (!this.decommissioned.has(key) || !this.roles.get(role)?.membership?.returnsByStart) return;
 
     timeline.lane.at(timeline.now + REFUSAL_US, () => {
       const isRunning = this.view.running(role, host).some((process) => process.pid === pid);
-      if (!isRunning || !this.left.has(key)) return;
+      if (!isRunning || !this.decommissioned.has(key)) return;
       this.returning.add(key);
       this.parts.daemons.changed();
       timeline.changed();
     });
   }
 
-  private exited({ host, pid, data }: TraceEvent<DataOf<'process/exited'>>): void {
+  private onExited({ host, pid, data }: TraceEvent<DataOf<'process/exited'>>): void {
     const joined = this.joined.get(host);
     const role = data.program;
     if (this.returning.delete(`${host} ${role}`)) this.parts.daemons.changed();
@@ -216,7 +221,7 @@ export class Members {
     const { joins, membership } = this.roles.get(role)!;
     const groups = joins?.master === event.process ? this.groupsOf(event.process) : [];
     if (groups.length < 2) {
-      if (isMember !== undefined) this.update(role, host, isMember);
+      if (isMember !== undefined) this.setMembership(role, host, isMember);
       return;
     }
 
@@ -234,18 +239,18 @@ export class Members {
     const hasCounted = (masterHost: string) =>
       this.view.liveMembers.hasEverHad(masterHost, role, host.name);
     const concerned = groups.filter(({ hosts }) => hosts.some(hasCounted)).map(({ name }) => name);
-    this.update(role, host, !this.dismissals.isOut(key, concerned));
+    this.setMembership(role, host, !this.dismissals.isOut(key, concerned));
   }
 
-  private update(role: string, host: HostPlan, isMember: boolean): void {
+  private setMembership(role: string, host: HostPlan, isMember: boolean): void {
     if (isMember === !this.hasLeft(host, role)) return;
     this.returning.delete(`${host.name} ${role}`);
     this.parts.daemons.changed();
     this.forgetGroups(role);
     if (isMember) {
-      this.left.delete(`${host.name} ${role}`);
+      this.decommissioned.delete(`${host.name} ${role}`);
       this.onReturn?.(host, role);
-    } else this.left.add(`${host.name} ${role}`);
+    } else this.decommissioned.add(`${host.name} ${role}`);
   }
 }
 

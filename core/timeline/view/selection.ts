@@ -124,13 +124,13 @@ export function resolveProcesses(
   // In a check, a majority is one of all members, and not one of the survivors.
   const isOfMembers = quantifier === 'majority' && selector.state === undefined && !hosts;
   const members = (isOfMembers && world.ofCheck?.hostsOf(selector)) || [];
-  const wanted = quantity(quantifier, Math.max(matches.length, members.length));
-  if (matches.length < wanted || wanted === 0) {
+  const wantedCount = quantity(quantifier, Math.max(matches.length, members.length));
+  if (matches.length < wantedCount || wantedCount === 0) {
     throw new SelectionError(
       msg`[finds-only] \`${words}\` matches only ${matches.length} of ${selector.role}${where}`,
     );
   }
-  return world.shuffle(selector, matches).slice(0, wanted);
+  return world.shuffle(selector, matches).slice(0, wantedCount);
 }
 
 export function matchingProcesses(
@@ -153,9 +153,10 @@ export function matchingProcesses(
  * Picks the only match. If the selector names a state, the highest rank wins, as between an old and a new leader that
  * both claim to lead. A tie is an error.
  */
-function selectOne(found: readonly ProcessView[], words: Text, selector: RoleSelector) {
-  const highest = Math.max(...found.map(({ rank }) => rank));
-  const best = selector.state === undefined ? found : found.filter(({ rank }) => rank === highest);
+function selectOne(matches: readonly ProcessView[], words: Text, selector: RoleSelector) {
+  const highest = Math.max(...matches.map(({ rank }) => rank));
+  const best =
+    selector.state === undefined ? matches : matches.filter(({ rank }) => rank === highest);
   if (best.length === 1) return best[0]!;
   if (best.every(({ host }) => host === best[0]!.host))
     throw new SelectionError(
@@ -186,9 +187,9 @@ function noMatchError(
   );
 }
 
-function quantity(quantifier: Exclude<Quantifier, 'one' | 'each'>, of: number): number {
+function quantity(quantifier: Exclude<Quantifier, 'one' | 'each'>, total: number): number {
   if (quantifier === 'any') return 1;
-  if (quantifier === 'majority') return Math.floor(of / 2) + 1;
-  if (quantifier === 'minority') return Math.ceil(of / 2) - 1;
+  if (quantifier === 'majority') return Math.floor(total / 2) + 1;
+  if (quantifier === 'minority') return Math.ceil(total / 2) - 1;
   return quantifier.count;
 }

@@ -308,7 +308,9 @@ export class StepView implements CheckWorld, SelectorContext {
   }
 
   last(kind: string, which: Which = EVERY): TraceEvent | undefined {
-    return this.named(kind).findLast((event) => event.time >= this.caller.from && which(event));
+    return this.eventsOfPluginKind(kind).findLast(
+      (event) => event.time >= this.caller.from && which(event),
+    );
   }
 
   any(kind: string, which: Which = EVERY): boolean {
@@ -316,7 +318,9 @@ export class StepView implements CheckWorld, SelectorContext {
   }
 
   all(kind: string, which: Which = EVERY): readonly TraceEvent[] {
-    return this.named(kind).filter((event) => event.time >= this.caller.from && which(event));
+    return this.eventsOfPluginKind(kind).filter(
+      (event) => event.time >= this.caller.from && which(event),
+    );
   }
 
   saw(text: Text): Verdict {
@@ -327,7 +331,7 @@ export class StepView implements CheckWorld, SelectorContext {
     return combineVerdicts(verdicts);
   }
 
-  private named(kind: string): readonly TraceEvent[] {
+  private eventsOfPluginKind(kind: string): readonly TraceEvent[] {
     return this.eventsOfRun(eventKind(this.caller.plugin, kind));
   }
 
@@ -483,8 +487,8 @@ export class StepView implements CheckWorld, SelectorContext {
     isLocation: boolean,
   ): readonly ProcessView[] {
     if (process.kind === 'role') {
-      const several = hosts !== undefined && hosts.length > 1 && process.quantifier === 'one';
-      if (!several) return resolveProcesses(process, this, hosts);
+      const isOnePerHost = hosts !== undefined && hosts.length > 1 && process.quantifier === 'one';
+      if (!isOnePerHost) return resolveProcesses(process, this, hosts);
       if (isLocation) return resolveProcesses({ ...process, quantifier: 'each' }, this, hosts);
       return this.hostsToSearch(process, hosts).flatMap((name) =>
         resolveProcesses(process, this, [name]),
@@ -578,9 +582,10 @@ export class StepView implements CheckWorld, SelectorContext {
   }
 
   shuffle<T>(selector: Selector, items: readonly T[]): readonly T[] {
-    const words = describeSelector(selector);
-    if (items.length > 1) this.caller.check?.onUnclear('check/random-hosts', { selector: words });
-    const label = `timeline/${this.label}/${words}`;
+    const selectorText = describeSelector(selector);
+    if (items.length > 1)
+      this.caller.check?.onUnclear('check/random-hosts', { selector: selectorText });
+    const label = `timeline/${this.label}/${selectorText}`;
     return new RandomStream(this.sources.seed, label).shuffle(items);
   }
 

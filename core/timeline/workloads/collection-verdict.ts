@@ -55,10 +55,10 @@ export function judgeCollection(
   if (isViolated) return { result, lost, failure: violation(workload, checked, history) };
   if (!unproven) return { result, lost };
 
-  const needed = history.filter((operation) =>
+  const requiredOperations = history.filter((operation) =>
     checked.vacuous === 'no-write' ? !isRead(operation) : operation.isFinal,
   );
-  return { result, lost, failure: { ...unproven.failure, actual: lastErrors(needed) } };
+  return { result, lost, failure: { ...unproven.failure, actual: lastErrors(requiredOperations) } };
 }
 
 /**
@@ -78,9 +78,10 @@ function summaryOf(
 ): CollectionSummary {
   const finalReads = history.filter(({ isFinal, server }) => isFinal && server !== undefined);
   const writes = history.filter((operation) => !isRead(operation) && isAcknowledged(operation));
-  const keysIn = (reads: readonly RecordedOperation[]) =>
+  const countKeys = (reads: readonly RecordedOperation[]) =>
     unique(reads.map((read) => valueKey(inputOf(read).key))).length;
-  const count = (wanted: Anomaly['kind']) => anomalies.filter(({ kind }) => kind === wanted).length;
+  const countAnomalies = (wanted: Anomaly['kind']) =>
+    anomalies.filter(({ kind }) => kind === wanted).length;
 
   return {
     model: collection,
@@ -88,22 +89,22 @@ function summaryOf(
     valid,
     acknowledgedWrites: writes.length,
     lastWriteMs: maxBy(writes, ({ endMs }) => endMs!)?.endMs,
-    keys: keysIn(history),
+    keys: countKeys(history),
     // After a redirect, the answer says nothing about the server that was asked.
     finalReads: unique(finalReads.flatMap((read) => [read.server!, serverOf(read)!])).map(
       (server) => ({
         server,
-        answeredKeys: keysIn(
+        answeredKeys: countKeys(
           finalReads.filter((read) => isAcknowledged(read) && serverOf(read) === server),
         ),
       }),
     ),
     lost: lost.slice(0, MAX_REPORTED_VALUES).map(lostValue),
     wrongReads: {
-      unexpected: count('unexpected'),
-      duplicated: count('duplicated'),
-      stale: count('stale'),
-      order: count('order'),
+      unexpected: countAnomalies('unexpected'),
+      duplicated: countAnomalies('duplicated'),
+      stale: countAnomalies('stale'),
+      order: countAnomalies('order'),
     },
   };
 }
@@ -125,7 +126,7 @@ function violation(
   { lost, anomalies }: Checked,
   history: readonly RecordedOperation[],
 ): HistoryVerdict['failure'] {
-  const kinds = groupBy(anomalies, ({ kind }) => kind).map(([first, ...more]) => {
+  const anomalyLines = groupBy(anomalies, ({ kind }) => kind).map(([first, ...more]) => {
     const text = describeAnomaly(first!, history);
     return more.length === 0
       ? text
@@ -139,7 +140,7 @@ function violation(
     ...(lost.length > 0
       ? lossHeadline(workload, lost, history)
       : anomalyHeadline(workload, anomalies[0]!)),
-    actual: joinTexts([...describeLosses(lost), ...kinds], '\n'),
+    actual: joinTexts([...describeLosses(lost), ...anomalyLines], '\n'),
     about: end,
     exit: 1,
     time: end.time,
@@ -279,8 +280,8 @@ function describeAnomaly(anomaly: Anomaly, history: readonly RecordedOperation[]
 /** The last error from each server. */
 function lastErrors(operations: readonly RecordedOperation[]): Text | undefined {
   const errors = operations.filter((operation) => operation.end && !isAcknowledged(operation));
-  const lines = groupBy(errors, ({ server = '' }) => server).map((ofServer) => {
-    const { begin, end } = ofServer.at(-1)!;
+  const lines = groupBy(errors, ({ server = '' }) => server).map((serverErrors) => {
+    const { begin, end } = serverErrors.at(-1)!;
     return `${begin.data.what}: ${end!.data.why}`;
   });
   return lines.join('\n') || undefined;

@@ -47,8 +47,8 @@ export class WorkloadHistories {
       if (model) this.histories.set(workload.name, { workload, model, operations: new Map() });
     }
     if (this.histories.size === 0) return;
-    timeline.on(WORKLOAD_KIND.begun, (record) => this.began(record));
-    timeline.on(WORKLOAD_KIND.ended, (record) => this.ended(record));
+    timeline.on(WORKLOAD_KIND.begun, (record) => this.onBegun(record));
+    timeline.on(WORKLOAD_KIND.ended, (record) => this.onEnded(record));
   }
 
   /** Returns the earliest violation, or else a failure for a history without a verdict. `endTime` is in microseconds. */
@@ -106,8 +106,8 @@ export class WorkloadHistories {
     for (const { workload, model, operations } of this.histories.values()) {
       if (!isCollectionModel(model)) continue;
 
-      const final = [...operations.values()].filter(({ isFinal }) => isFinal);
-      const unread = groupBy(final, ({ server, input }) => JSON.stringify([server, input]))
+      const finalReads = [...operations.values()].filter(({ isFinal }) => isFinal);
+      const unread = groupBy(finalReads, ({ server, input }) => JSON.stringify([server, input]))
         .map((attempts) => attempts.at(-1)!)
         .find(({ outcome, server }) => outcome === 'unknown' && this.hasRunningDaemon(server));
       if (!unread) continue;
@@ -132,12 +132,13 @@ export class WorkloadHistories {
     workload,
     options,
   }: WorkloadModel): Promise<History['model'] | undefined> {
-    const given = this.context.registry.workloads.get(workload)!.definition.model;
-    if (given === undefined) return undefined;
-    const named = typeof given === 'function' ? await given(options) : given;
-    if (isCollectionName(named)) return { collection: named };
-    if (isCollectionModel(named)) return named;
-    const model: Model | undefined = typeof named === 'string' ? MODELS[named] : named;
+    const declared = this.context.registry.workloads.get(workload)!.definition.model;
+    if (declared === undefined) return undefined;
+    const modelOrName = typeof declared === 'function' ? await declared(options) : declared;
+    if (isCollectionName(modelOrName)) return { collection: modelOrName };
+    if (isCollectionModel(modelOrName)) return modelOrName;
+    const model: Model | undefined =
+      typeof modelOrName === 'string' ? MODELS[modelOrName] : modelOrName;
     if (typeof model?.init === 'function' && typeof model.step === 'function') return model;
     const builtIn = Object.keys(MODEL_OPERATIONS).join(', ');
     throw new QuorateError('history/no-model', { workload, builtIn });
@@ -161,7 +162,7 @@ export class WorkloadHistories {
     }
   }
 
-  private began(begin: RecordOf<'workload/begun'>): void {
+  private onBegun(begin: RecordOf<'workload/begun'>): void {
     const { data, lane, time } = begin;
     const history = this.histories.get(data.workload);
     if (!history || data.input === undefined) return;
@@ -176,7 +177,7 @@ export class WorkloadHistories {
     });
   }
 
-  private ended(end: RecordOf<'workload/ended'>): void {
+  private onEnded(end: RecordOf<'workload/ended'>): void {
     const history = this.histories.get(end.data.workload);
     const operation = history?.operations.get(idOf(end));
     if (!history || !operation) return;

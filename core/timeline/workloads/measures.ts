@@ -42,9 +42,9 @@ export class Measures {
       this.states.set(name, state);
       for (const [key, handler] of Object.entries(definition.on)) {
         const kind = eventKind(plugin, key);
-        const isOwn = kind.startsWith(`${plugin}/`);
+        const isPluginEvent = kind.startsWith(`${plugin}/`);
         timeline.on(kind, (record) => {
-          if (isOwn) this.activePlugins.add(plugin);
+          if (isPluginEvent) this.activePlugins.add(plugin);
           handler(state, view.event(record));
         });
       }
@@ -56,7 +56,7 @@ export class Measures {
     });
 
     const world = context.stepView(context, 'measures');
-    const monitoring = [...registry.measures]
+    const changeObservers = [...registry.measures]
       .filter(([, { definition }]) => definition.onChange)
       .map(([name, { definition }]) => ({
         definition,
@@ -65,13 +65,13 @@ export class Measures {
       }));
 
     let time = 0;
-    const isOfDaemon = ({ kind, data }: TraceRecord) =>
+    const isDaemonEvent = ({ kind, data }: TraceRecord) =>
       PROCESS_KINDS.includes(kind) && registry.roles.has(String(data.program ?? data.role));
     timeline.subscribe((record) => {
-      if (record && !isOfDaemon(record)) return;
+      if (record && !isDaemonEvent(record)) return;
       // An event that was still on its way must not seem to precede a fault.
       time = Math.max(time, record?.time ?? timeline.now);
-      for (const { definition, state, reads } of monitoring) {
+      for (const { definition, state, reads } of changeObservers) {
         if (!reads) definition.onChange!(state, world, time);
         else if (!reads.areCurrent) reads.track(() => definition.onChange!(state, world, time));
       }
@@ -171,8 +171,9 @@ export class Measures {
 
   get results(): Readonly<Record<string, MeasureResult>> {
     const { measures, roles } = this.context.registry;
-    const withRoles = new Set([...roles.values()].map(({ plugin }) => plugin));
-    const isAbsent = (plugin: string) => withRoles.has(plugin) && !this.activePlugins.has(plugin);
+    const pluginsWithRoles = new Set([...roles.values()].map(({ plugin }) => plugin));
+    const isAbsent = (plugin: string) =>
+      pluginsWithRoles.has(plugin) && !this.activePlugins.has(plugin);
     const names = [...measures].flatMap(([name, { plugin }]) => (isAbsent(plugin) ? [] : name));
     return readMeasureResults(names, (name) => this.read(name));
   }

@@ -139,12 +139,12 @@ export class OperationLog {
   }
 
   get verifications(): number {
-    return this.eventsOf('lost').length;
+    return this.reportsOf('lost').length;
   }
 
   /** The sum of what the processes have reported. */
   get lost(): number {
-    return sum(this.eventsOf('lost').map(numberIn));
+    return sum(this.reportsOf('lost').map(reportedValue));
   }
 
   /** Returns the value of a measure, or a message that explains why it has no value. */
@@ -157,13 +157,13 @@ export class OperationLog {
       // A shorter outage that goes on may still become the longest.
       const failing = [...this.subjects.values()].filter(({ isFailing }) => isFailing);
       const isOpen =
-        goesOn(outage, extent) ||
+        isOngoing(outage, extent) ||
         this.outagesIn(extent, failing).some(
-          (other) => goesOn(other, extent) && periodLength(other) >= MIN_OUTAGE_US,
+          (other) => isOngoing(other, extent) && periodLength(other) >= MIN_OUTAGE_US,
         );
       return isOpen ? { atLeast: periodLength(outage) } : periodLength(outage);
     }
-    if (!isStandardMeasure(name, this.ownMeasures)) return this.ownValue(name);
+    if (!isStandardMeasure(name, this.ownMeasures)) return this.declaredMeasureValue(name);
 
     const { periods } = extent;
     const operations = () => this.operationsIn(extent);
@@ -186,8 +186,8 @@ export class OperationLog {
       case 'longest-gap':
         return periodLength(longestGap(acknowledged, periods));
       case 'rate': {
-        const micros = sum(periods.map(periodLength));
-        return micros === 0 ? 0 : (acknowledged.length * 1_000_000) / micros;
+        const durationUs = sum(periods.map(periodLength));
+        return durationUs === 0 ? 0 : (acknowledged.length * 1_000_000) / durationUs;
       }
       default:
         return percentile(acknowledged, name === 'max' ? 100 : Number(name.slice(1)));
@@ -221,7 +221,7 @@ export class OperationLog {
    */
   evidence(name: string, extent: MeasureExtent): readonly EventRef[] {
     if (name === 'lost' || !isStandardMeasure(name, this.ownMeasures))
-      return this.eventsOf(name).filter(numberIn).slice(0, 1);
+      return this.reportsOf(name).filter(reportedValue).slice(0, 1);
     if (name === 'longest-outage' || name === 'unserved') {
       const subjects = name === 'unserved' ? this.unserved(extent) : undefined;
       const outage = this.longestOutage(extent, subjects);
@@ -283,26 +283,26 @@ export class OperationLog {
     return inExtent(this.operations, extent);
   }
 
-  private eventsOf(name: string): TraceRecord[] {
+  private reportsOf(name: string): TraceRecord[] {
     return [...this.reported].flatMap(([key, record]) =>
       key.endsWith(`/${name}`) ? [record] : [],
     );
   }
 
-  private ownValue(name: string): number | Message {
-    const reports = this.eventsOf(name);
+  private declaredMeasureValue(name: string): number | Message {
+    const reports = this.reportsOf(name);
     return reports.length === 0
       ? msg`[never-told] it never reported its \`${name}\``
-      : sum(reports.map(numberIn));
+      : sum(reports.map(reportedValue));
   }
 }
 
 /** Whether the outage was still in progress when its subject was last observed, so its length is a lower bound. */
-function goesOn({ endedBy, to, subject }: Outage, { now }: MeasureExtent): boolean {
+function isOngoing({ endedBy, to, subject }: Outage, { now }: MeasureExtent): boolean {
   return !endedBy && !subject.wasCutShort && to >= (subject.goneAt ?? now);
 }
 
-function numberIn({ data }: TraceRecord): number {
+function reportedValue({ data }: TraceRecord): number {
   return Number(data.lost ?? data.value);
 }
 
@@ -314,11 +314,11 @@ export function outageEvidence(outage: Outage): readonly EventRef[] {
 function answersIn(
   { from, to }: Period,
   operations: readonly LoggedOperation[],
-  otherwise: LoggedOperation | undefined,
+  fallback: LoggedOperation | undefined,
 ): readonly EventRef[] {
   const ended = operations.filter(({ endedAt = -1 }) => from <= endedAt && endedAt <= to);
   const answers = firstOfEachError(ended);
-  return answers.length === 0 && otherwise?.answer ? [otherwise.answer.event] : answers;
+  return answers.length === 0 && fallback?.answer ? [fallback.answer.event] : answers;
 }
 
 function firstOfEachError(operations: readonly LoggedOperation[]): readonly EventRef[] {
@@ -398,8 +398,10 @@ function longestGap(acknowledged: readonly LoggedOperation[], periods: readonly 
 function percentile(acknowledged: readonly LoggedOperation[], percent: number): number | Message {
   if (acknowledged.length === 0)
     return msg`[no-operation-acknowledged] no operation was acknowledged`;
-  const took = acknowledged.map(({ beganAt, endedAt }) => endedAt! - beganAt).sort((a, b) => a - b);
-  return took[Math.max(0, Math.ceil((took.length * percent) / 100) - 1)]!;
+  const latenciesUs = acknowledged
+    .map(({ beganAt, endedAt }) => endedAt! - beganAt)
+    .sort((a, b) => a - b);
+  return latenciesUs[Math.max(0, Math.ceil((latenciesUs.length * percent) / 100) - 1)]!;
 }
 
 function sum(numbers: readonly number[]): number {

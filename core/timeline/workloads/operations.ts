@@ -70,8 +70,8 @@ export function workloadProgram(name: string, definition: () => WorkloadDefiniti
     startup: STARTUP,
     main(sys) {
       const [, workload = name, options = '{}', share = '1/1'] = sys.argv;
-      const [position = 1, hosts = 1] = share.split('/').map(Number);
-      const operations = new ProcessOperations(sys, workload, position, hosts);
+      const [position = 1, hostCount = 1] = share.split('/').map(Number);
+      const operations = new ProcessOperations(sys, workload, position, hostCount);
 
       const run = () => {
         runtimeTrace(sys).observe(WORKLOAD_KIND.started, { workload });
@@ -95,19 +95,19 @@ class ProcessOperations implements Operations {
   readonly stopped: Promise<void>;
   private readonly onStop = new Set<() => void>();
   /** Measure -> the id of the earliest operation that it counts. */
-  private readonly counted = new Map<string, number>();
+  private readonly firstCountedIds = new Map<string, number>();
   private readonly knownSubjects = new Set<string>();
   stopping = false;
   private isSlow = false;
   private minPauseMs = 0;
   private nextId = 1;
-  private values = 0;
+  private valueCount = 0;
 
   constructor(
     private readonly sys: System,
     private readonly workload: string,
     private readonly position: number,
-    private readonly hosts: number,
+    private readonly hostCount: number,
   ) {
     this.keySuffix = sys.env.get(KEY_SUFFIX_VARIABLE) ?? '';
     this.stopped = sys.promise((resolve) => this.onStop.add(resolve));
@@ -129,30 +129,30 @@ class ProcessOperations implements Operations {
     const ms = random.int(Math.ceil(micros / 2), Math.ceil((micros * 3) / 2)) / 1_000;
 
     return sys.promise((resolve) => {
-      const end = () => {
+      const interrupt = () => {
         timer.cancel();
         resolve(false);
       };
 
       // A slowed workload repeats its normal pause instead of setting one long timer, so that it can speed up promptly.
-      const wait = (times: number): Timer =>
+      const wait = (pauseCount: number): Timer =>
         sys.timer(Math.max(ms, this.minPauseMs), () => {
-          if (this.isSlow && times < SLOW_FACTOR) {
-            timer = wait(times + 1);
+          if (this.isSlow && pauseCount < SLOW_FACTOR) {
+            timer = wait(pauseCount + 1);
             return;
           }
-          this.onStop.delete(end);
+          this.onStop.delete(interrupt);
           resolve(!this.stopping);
         });
 
       let timer = wait(1);
-      this.onStop.add(end);
+      this.onStop.add(interrupt);
     });
   }
 
   /** Unique across the workload's hosts without coordination: host 2 of 3 returns 2, 5, 8 and so on. */
   uniqueValue(): number {
-    return this.position + this.hosts * this.values++;
+    return this.position + this.hostCount * this.valueCount++;
   }
 
   begin(what: string, subject?: string, call?: Call): Operation {
@@ -182,16 +182,16 @@ class ProcessOperations implements Operations {
       call ? [...beginNotes, ...notesOf(call)] : beginNotes,
     );
 
-    let open = true;
-    const end = (how: OperationEnd, why: string, output?: unknown) => {
-      if (!open) return;
-      open = false;
+    let isOpen = true;
+    const end = (outcome: OperationEnd, why: string, output?: unknown) => {
+      if (!isOpen) return;
+      isOpen = false;
       const recorded = call && output !== undefined && { output: toJson(output) };
-      const server = call && how === 'acknowledged' && senderOfLastRead(sys);
+      const server = call && outcome === 'acknowledged' && senderOfLastRead(sys);
       const notes = server ? [`${SERVER_PREFIX}${server}`] : [];
       runtimeTrace(sys).observe(
         WORKLOAD_KIND.ended,
-        { workload, id, end: how, why, ...recorded },
+        { workload, id, end: outcome, why, ...recorded },
         notes,
       );
     };
@@ -206,7 +206,7 @@ class ProcessOperations implements Operations {
   }
 
   private count(id: number, measure: string): void {
-    this.counted.set(measure, Math.min(id, this.counted.get(measure) ?? id));
+    this.firstCountedIds.set(measure, Math.min(id, this.firstCountedIds.get(measure) ?? id));
   }
 
   beginVerification(): void {
@@ -234,7 +234,7 @@ class ProcessOperations implements Operations {
   }
 
   private firstCountedNote(measure: string): string[] {
-    const id = this.counted.get(measure);
+    const id = this.firstCountedIds.get(measure);
     return id === undefined ? [] : [`${COUNTED_OPERATION_PREFIX}${id}`];
   }
 

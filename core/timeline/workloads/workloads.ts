@@ -114,7 +114,7 @@ interface RunningWorkload {
 export class Workloads {
   private readonly running = new Map<string, RunningWorkload>();
   /** By workload: all that its measures are computed from, except for the time. */
-  private readonly part: TrackedPart;
+  private readonly trackedPart: TrackedPart;
 
   /** Whether a check has asked for `lost` before anything failed, and a history could not tell. */
   isLossUnknown = false;
@@ -123,7 +123,7 @@ export class Workloads {
     private readonly context: RunContext,
     private readonly histories: WorkloadHistories,
   ) {
-    this.part = context.view.tracker.part('workloads');
+    this.trackedPart = context.view.tracker.part('workloads');
     if (context.scenario.workloads.length > 0) this.listen();
   }
 
@@ -136,7 +136,7 @@ export class Workloads {
       const hosts = context.stepView({ names }, `workload/${model.name}`).hosts(model.hosts);
       const running: RunningWorkload = {
         model,
-        log: new OperationLog(this.ownMeasures(model)),
+        log: new OperationLog(this.declaredMeasuresOf(model)),
         workers: hosts.map((host) => ({ host })),
         handle: { endedAt: undefined },
         startedAt: timeline.now,
@@ -159,8 +159,9 @@ export class Workloads {
     }
 
     const allWorkers = [...this.running.values()].flatMap(({ workers }) => workers);
-    const hasBegun = ({ start, exitedAt }: Worker) => start !== undefined || exitedAt !== undefined;
-    await timeline.until(() => (allWorkers.every(hasBegun) ? true : undefined));
+    const hasStartedOrExited = ({ start, exitedAt }: Worker) =>
+      start !== undefined || exitedAt !== undefined;
+    await timeline.until(() => (allWorkers.every(hasStartedOrExited) ? true : undefined));
 
     const prepares = ({ workload }: WorkloadModel) =>
       hasPreparation(context.registry.workloads.get(workload)!.definition);
@@ -174,7 +175,7 @@ export class Workloads {
   /** Makes the clients of each workload wait at least this long between two operations. */
   setMinPause(pauseMsOf: (workload: string) => number): void {
     for (const [name, running] of this.running)
-      this.command(running, MIN_PAUSE_COMMAND, pauseMsOf(name));
+      this.sendToWorkers(running, MIN_PAUSE_COMMAND, pauseMsOf(name));
   }
 
   /** 0 until an operation has succeeded. */
@@ -198,15 +199,18 @@ export class Workloads {
       [...this.running.values()].map((running) => this.askToStop(running, mayGoOn)),
     );
 
-    const open = () =>
+    const findUnfinished = () =>
       [...this.running.values()].find(({ workers }) => workers.some((worker) => !worker.exitedAt));
     const deadline = timeline.now + STOP_TIMEOUT_US;
-    const ended = await timeline.until(() => (open() ? undefined : true), deadline);
-    if (ended) return this.announceLosses();
+    const haveAllExited = await timeline.until(
+      () => (findUnfinished() ? undefined : true),
+      deadline,
+    );
+    if (haveAllExited) return this.announceLosses();
 
-    const { model, workers } = open()!;
+    const { model, workers } = findUnfinished()!;
     const endless = workers.find((worker) => !worker.exitedAt && worker.endless)?.endless;
-    if (endless) throw stillWaits(model, endless);
+    if (endless) throw endlessWaitFailure(model, endless);
 
     const where = workers.filter((worker) => !worker.exitedAt).map(({ host }) => host);
     const seconds = STOP_TIMEOUT_US / 1e6;
@@ -288,19 +292,19 @@ export class Workloads {
     const { model, log, workers } = running;
     const limitUs = outageLimitUs(scenario, model.name);
     if (mayGoOn && limitUs !== undefined) {
-      const living = () =>
+      const liveSubjects = () =>
         log.subjectsOf(workers.filter(({ exitedAt }) => !exitedAt).map(sourceOf));
-      const outages = new OpenOutages(timeline, living, limitUs);
+      const outages = new OpenOutages(timeline, liveSubjects, limitUs);
       if (outages.needMoreTime) await outages.decided();
       outages.close();
     }
 
     running.stoppedAt ??= timeline.now;
-    this.part.changed(model.name);
-    this.command(running, STOP_COMMAND, null);
+    this.trackedPart.changed(model.name);
+    this.sendToWorkers(running, STOP_COMMAND, null);
   }
 
-  private command(
+  private sendToWorkers(
     { workers }: RunningWorkload,
     name: string,
     argument: boolean | number | null,
@@ -318,13 +322,13 @@ export class Workloads {
   private adjustPace(): void {
     const workloads = [...this.running.values()];
     if (workloads.every(({ model }) => model.slowAfter === undefined)) return;
-    const waits = workloads.map(({ log }) => log.longestWait(this.context.timeline.now));
+    const longestWaitsUs = workloads.map(({ log }) => log.longestWait(this.context.timeline.now));
     for (const [at, running] of workloads.entries()) {
       const { slowAfter = Infinity } = running.model;
-      const isSlow = Math.max(...waits) > slowAfter && waits[at]! < OWN_WAIT_US;
+      const isSlow = Math.max(...longestWaitsUs) > slowAfter && longestWaitsUs[at]! < OWN_WAIT_US;
       if (isSlow === (running.isSlow ?? false)) continue;
       running.isSlow = isSlow;
-      this.command(running, SLOW_COMMAND, isSlow);
+      this.sendToWorkers(running, SLOW_COMMAND, isSlow);
     }
   }
 
@@ -352,14 +356,14 @@ export class Workloads {
     filter: PeriodFilter | undefined,
     soFar = false,
   ): Measurement {
-    this.part.read(workload);
+    this.trackedPart.read(workload);
     const running = this.running.get(workload);
     if (running && name === 'longest-gap') running.isGapChecked = true;
 
     const measurement = this.measure(workload, name, filter);
     if (running && name === 'lost' && 'missing' in measurement) {
-      const isOver = running.workers.every(({ hasFinished }) => hasFinished);
-      if (isOver && !this.countsLosses(running.model)) {
+      const haveAllFinished = running.workers.every(({ hasFinished }) => hasFinished);
+      if (haveAllFinished && !this.countsLosses(running.model)) {
         const isIdle = running.log.value('acknowledged', this.extentOf(running, filter)) === 0;
         return assumedLosses(running.model, isIdle, this.context);
       }
@@ -396,7 +400,7 @@ export class Workloads {
         .evidence(name, this.extentOf(running, filter))
         .map(({ lane, sequence }) => ({ hostIndex: lane, sequence }));
 
-    const declaredMeasures = this.ownMeasures(model);
+    const declaredMeasures = this.declaredMeasuresOf(model);
     const isStandard = isStandardMeasure(name, declaredMeasures);
     const spec: MeasureSpec | undefined = isStandard
       ? STANDARD_MEASURES[name]
@@ -440,15 +444,18 @@ export class Workloads {
     const { workers, startedAt, stoppedAt = this.context.timeline.now } = running;
     if (!workers.every(wasKilled)) return 0;
     const diedAt = Math.max(startedAt, ...workers.map(({ exitedAt = 0 }) => exitedAt));
-    const dead = { from: diedAt, to: stoppedAt };
-    const periods = filter?.periods(dead) ?? [dead];
+    const withoutClient = { from: diedAt, to: stoppedAt };
+    const periods = filter?.periods(withoutClient) ?? [withoutClient];
     return periods.reduce((total, period) => total + periodLength(period), 0);
   }
 
   get results(): WorkloadResult[] {
     return [...this.running].map(([name, running]) => {
       const { model, workers } = running;
-      const names = [...Object.keys(STANDARD_MEASURES), ...Object.keys(this.ownMeasures(model))];
+      const names = [
+        ...Object.keys(STANDARD_MEASURES),
+        ...Object.keys(this.declaredMeasuresOf(model)),
+      ];
       const measures = readMeasureResults(names, (measure) =>
         this.measure(name, measure, undefined),
       );
@@ -539,15 +546,15 @@ export class Workloads {
       : this.histories.isWrite(begin);
   }
 
-  private ownMeasures({ workload }: WorkloadModel) {
+  private declaredMeasuresOf({ workload }: WorkloadModel) {
     return this.context.registry.workloads.get(workload)!.definition.measures ?? {};
   }
 
   private periodOf({ startedAt, stoppedAt, workers }: RunningWorkload): Period {
     const exits = workers.map(({ exitedAt }) => exitedAt);
-    const allGone = exits.every((at) => at !== undefined) ? Math.max(...(exits as number[])) : 0;
+    const lastExitAt = exits.every((at) => at !== undefined) ? Math.max(...(exits as number[])) : 0;
     const now = this.context.timeline.now;
-    return { from: startedAt, to: Math.max(startedAt, stoppedAt ?? (allGone || now)) };
+    return { from: startedAt, to: Math.max(startedAt, stoppedAt ?? (lastExitAt || now)) };
   }
 
   private listen(): void {
@@ -647,7 +654,7 @@ export class Workloads {
         );
         if (!worker) continue;
         listener(record, worker, running);
-        this.part.changed(running.model.name);
+        this.trackedPart.changed(running.model.name);
       }
     });
   }
@@ -681,7 +688,7 @@ export function readMeasureResults(
 }
 
 /** Builds the failure for a client that is blocked, without a time-out, on an unresponsive server. */
-function stillWaits(
+function endlessWaitFailure(
   { name, at }: WorkloadModel,
   endless: RecordOf<'process/timed-out'>,
 ): StepFailure {

@@ -57,16 +57,16 @@ export function joinRecords(
   options: ReadOptions = {},
 ): CallLog {
   const placeOf = displayedPlaces();
-  const isInTime = ({ timeUs }: { timeUs: number }) => timeUs < endUs;
+  const isBeforeEnd = ({ timeUs }: { timeUs: number }) => timeUs < endUs;
   const prints = hostRecords.flatMap(({ host, prints }) =>
-    prints.filter(isInTime).map(({ timeUs, pid, program, level, text, source }) => {
+    prints.filter(isBeforeEnd).map(({ timeUs, pid, program, level, text, source }) => {
       const place = source && { place: placeOf(source) };
       return { timeMs: timeUs / 1_000, host, role: program, pid, level, text, ...place };
     }),
   );
 
   const events = hostRecords.flatMap(({ host, events }) =>
-    events.filter(isInTime).map(({ timeUs, pid, sequence, kind, source }) => {
+    events.filter(isBeforeEnd).map(({ timeUs, pid, sequence, kind, source }) => {
       return { timeMs: timeUs / 1_000, host, pid, sequence, kind, place: placeOf(source) };
     }),
   );
@@ -91,8 +91,8 @@ export function joinRecords(
 export function withLatestCalls(log: CallLog, maxCalls: number): CallLog {
   if (log.calls.length <= maxCalls) return log;
   const newestFirst = log.calls.toReversed();
-  const telling = newestFirst.filter((call) => isFailed(call) || call.outcome === 'pending');
-  const kept = new Set(telling.slice(0, Math.ceil(maxCalls / 2)));
+  const unanswered = newestFirst.filter((call) => isFailed(call) || call.outcome === 'pending');
+  const kept = new Set(unanswered.slice(0, Math.ceil(maxCalls / 2)));
   for (const call of newestFirst) if (kept.size < maxCalls) kept.add(call);
   const lastDropped = newestFirst.find((call) => !kept.has(call))!;
   const dropped = {
@@ -149,11 +149,12 @@ function asOf(call: RecordedCall, endUs: number): RecordedCall {
 function serverOf(call: RecordedCall, listeners: readonly RecordedListener[]): CallParty {
   const { host, port, sentUs, startUs } = call;
   if (host === '') return { host };
-  const earlier = listeners.findLast(({ sinceUs }) => sinceUs <= (sentUs ?? startUs));
-  const listener = earlier ?? listeners[0];
+  const listenerAtSend = listeners.findLast(({ sinceUs }) => sinceUs <= (sentUs ?? startUs));
+  const listener = listenerAtSend ?? listeners[0];
   if (!listener) return { host, port };
   const hadEnded = listener.untilUs !== null && listener.untilUs <= startUs;
-  const isReached = earlier && (sentUs !== null || (!hadEnded && call.outcome !== 'refused'));
+  const isReached =
+    listenerAtSend && (sentUs !== null || (!hadEnded && call.outcome !== 'refused'));
   return { host, role: listener.program, ...(isReached && { pid: listener.pid }), port };
 }
 

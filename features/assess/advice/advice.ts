@@ -84,7 +84,7 @@ export class Adviser {
   async findRemedies(): Promise<void> {
     const { search, rows } = this;
     let unfixedRows = rows;
-    for (let count = 1; count <= MAX_CONFIRMATIONS && unfixedRows.length > 0; count++) {
+    for (let round = 1; round <= MAX_CONFIRMATIONS && unfixedRows.length > 0; round++) {
       // Nobody knows how many rounds follow, so this phase has no estimate.
       this.options.onPhase('searching for fixes');
       const confirmedCount = search.structuralChanges.length;
@@ -236,22 +236,23 @@ export class Adviser {
     if (!changed) return undefined;
 
     // In the order of the table, so that a row can reuse the runs of a similar one.
-    const before = this.trials.flatMap(({ failure }) =>
+    const originalTrials = this.trials.flatMap(({ failure }) =>
       trials.filter((trial) => trial.failure === failure),
     );
-    const after = createTrials(
-      before.map(({ failure }) => failure),
+    const changedTrials = createTrials(
+      originalTrials.map(({ failure }) => failure),
       changed,
     );
-    for (const [at, trial] of after.entries())
-      if (rows.some((row) => row.trial === before[at])) trial.repeatRunsOf(before[at]!);
-    await Promise.all(after.map((trial) => trial.finish()));
+    for (const [at, trial] of changedTrials.entries())
+      if (rows.some((row) => row.trial === originalTrials[at]))
+        trial.repeatRunsOf(originalTrials[at]!);
+    await Promise.all(changedTrials.map((trial) => trial.finish()));
 
     return {
       plan,
       rows,
       changed,
-      after: new Map(after.map((trial) => [trial.failure.name, trial])),
+      after: new Map(changedTrials.map((trial) => [trial.failure.name, trial])),
     };
   }
 }

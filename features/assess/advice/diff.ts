@@ -46,23 +46,23 @@ export function formatDiff(files: readonly ChangedFile[], cwd: string, mayQuote:
   // `git apply` and `patch` refuse symlinks, so resolve them and list each real file once.
   const changed = new Map(files.map((file) => [followLinks(file.path), file]));
   const paths = [...changed.keys()];
-  const hasAll = (directory: string) => paths.every((path) => isInside(directory, path));
+  const containsAllFiles = (directory: string) => paths.every((path) => isInside(directory, path));
 
   let folder = followLinks(cwd);
-  if (!hasAll(folder)) folder = dirname(paths[0]!);
-  while (!hasAll(folder) && dirname(folder) !== folder) folder = dirname(folder);
+  if (!containsAllFiles(folder)) folder = dirname(paths[0]!);
+  while (!containsAllFiles(folder) && dirname(folder) !== folder) folder = dirname(folder);
 
   let lacksContext = false;
   const diffs = [...changed].flatMap(([path, file]) => {
     const before = readBytes(path);
     const after = Buffer.from(encodeLikeOriginal(file.path, before, file.after)!);
     const name = toPosixPath(relative(folder, path));
-    const names = `--- ${existsSync(path) ? quoteName(`a/${name}`) : '/dev/null'}\n+++ ${quoteName(`b/${name}`)}\n`;
+    const fileHeader = `--- ${existsSync(path) ? quoteName(`a/${name}`) : '/dev/null'}\n+++ ${quoteName(`b/${name}`)}\n`;
 
     // Diff as Latin-1, which round-trips every byte whatever the file's encoding is.
     const hunks = hunksOf(before.toString('latin1'), after.toString('latin1'), mayQuote);
     lacksContext ||= hunks.some((hunk) => hunk.lacksContext);
-    return [Buffer.from(names), ...hunks.map(({ text }) => Buffer.from(text, 'latin1'))];
+    return [Buffer.from(fileHeader), ...hunks.map(({ text }) => Buffer.from(text, 'latin1'))];
   });
 
   const git = lacksContext ? 'git apply --unidiff-zero' : 'git apply';

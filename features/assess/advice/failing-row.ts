@@ -69,7 +69,7 @@ export class FailingRow {
   /** The attempts whose latest run missed an outage target, and those that have not run yet. */
   get openAttempts(): RowAttempt[] {
     const missed = [...this.latest.values()].filter(({ outcome }) =>
-      this.fixable.some((at) => this.misses(outcome.cells[at]!, at)),
+      this.fixable.some((at) => this.missesTarget(outcome.cells[at]!, at)),
     );
     return [...missed.map(({ attempt }) => attempt), ...this.untriedAttempts];
   }
@@ -117,8 +117,10 @@ export class FailingRow {
    * trial may be lower bounds, so the search's full-length runs are then compared too.
    */
   isBetterIn({ cells }: Pick<RowOutcome, 'cells'>, at: number): boolean {
-    const before = this.trial.isFinished ? [] : this.matches.filter((match) => match.at === at);
-    return this.isBetter(cells[at]!, at, [{ cell: this.trial.row.cells[at]! }, ...before]);
+    const earlierMatches = this.trial.isFinished
+      ? []
+      : this.matches.filter((match) => match.at === at);
+    return this.isBetter(cells[at]!, at, [{ cell: this.trial.row.cells[at]! }, ...earlierMatches]);
   }
 
   /** Whether this run is no worse than the latest one of its attempt. */
@@ -126,10 +128,10 @@ export class FailingRow {
     const latest = this.latest.get(attempt.number)!.outcome;
     const isWorse = (at: number) => {
       const [cell, best] = [cells[at]!, latest.cells[at]!];
-      if (this.misses(cell, at) && !this.misses(best, at)) return true;
+      if (this.missesTarget(cell, at) && !this.missesTarget(best, at)) return true;
       // Near the target, even a passing outage must not grow, since another run of the row may then miss the target.
-      const isNear = hasLoss(cell) || outageLengthMs(cell) > this.targetsMs[at]! / 2;
-      return isNear && isClearlyBetter(best, cell);
+      const isNearTarget = hasLoss(cell) || outageLengthMs(cell) > this.targetsMs[at]! / 2;
+      return isNearTarget && isClearlyBetter(best, cell);
     };
     return problems.length <= latest.problems.length && !this.fixable.some(isWorse);
   }
@@ -137,7 +139,9 @@ export class FailingRow {
   matchesIn({ attempt, outcome, evidence }: AttemptResult, modes = this.cluster.modes): Match[] {
     return this.fixable.flatMap((at) => {
       const [cell, facts] = [outcome.cells[at]!, evidence[at]!];
-      const matching = this.misses(cell, at) ? modes.filter((mode) => mode.matches(facts)) : [];
+      const matching = this.missesTarget(cell, at)
+        ? modes.filter((mode) => mode.matches(facts))
+        : [];
       return matching.map((mode) => {
         const isBlocking = cell.needsOperator && isBlocker(mode, facts);
         return { mode, at, cell, attempt, isBlocking, targetMs: this.targetsMs[at]! };
@@ -146,10 +150,12 @@ export class FailingRow {
   }
 
   private isBetter(cell: Cell, at: number, earlier: readonly Pick<Match, 'cell'>[]): boolean {
-    return !this.misses(cell, at) || earlier.some((other) => isClearlyBetter(cell, other.cell));
+    return (
+      !this.missesTarget(cell, at) || earlier.some((other) => isClearlyBetter(cell, other.cell))
+    );
   }
 
-  private misses(cell: Cell, at: number): boolean {
+  private missesTarget(cell: Cell, at: number): boolean {
     return !cell.holds && (hasLoss(cell) || outageLengthMs(cell) > this.targetsMs[at]!);
   }
 }

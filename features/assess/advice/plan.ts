@@ -44,8 +44,10 @@ export function raisedTo(edit: PlannedKeyChange, capMs: number): PlannedKeyChang
   if (!floor) return edit;
   const cap = floor.unit === 'ms' ? capMs : capMs / ATTEMPT_MS;
   if (floor.present <= cap) return undefined;
-  const round = ROUND_VALUES.map((value) => (floor.unit === 'ms' ? value * 1_000 : value));
-  const value = String(Math.max(Number(lowest), ...round.filter((candidate) => candidate <= cap)));
+  const roundValues = ROUND_VALUES.map((value) => (floor.unit === 'ms' ? value * 1_000 : value));
+  const value = String(
+    Math.max(Number(lowest), ...roundValues.filter((candidate) => candidate <= cap)),
+  );
   return { ...edit, keys: edit.keys.map((key) => ({ ...key, value })) };
 }
 

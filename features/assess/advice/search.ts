@@ -52,7 +52,7 @@ export interface SearchOptions {
 export class RemedySearch {
   readonly structuralChanges: StructuralChange[] = [];
   /** The key changes tried so far. None is ever removed, so the search terminates. */
-  private tried: KeyChangePlan = [];
+  private triedChanges: KeyChangePlan = [];
   private readonly triedStructures = new Set<string>();
   private readonly announced = new Set<ResolvedFailureMode>();
   private readonly probed = new Set<FailingRow>();
@@ -75,7 +75,7 @@ export class RemedySearch {
 
   /** Whether the latest runs of this row match a failure mode with an untried remedy. */
   hasRemedyFor(row: FailingRow): boolean {
-    return this.untriedStructure(row) !== undefined || this.stepsFor(row).length > 0;
+    return this.untriedStructure(row) !== undefined || this.nextChangesFor(row).length > 0;
   }
 
   /**
@@ -91,16 +91,18 @@ export class RemedySearch {
       for (const group of groups) await this.fixStructure(group, groups);
       await Promise.all(groups.map((group) => this.completeRuns(group)));
       if (groups.some(([row]) => this.untriedStructure(row))) continue;
-      const improvable = groups.filter(([row]) => this.stepsFor(row).length > 0);
+      const improvable = groups.filter(([row]) => this.nextChangesFor(row).length > 0);
       if (improvable.length === 0) break;
-      this.tried = this.inOrder(
-        improvable.flatMap(([row]) => this.stepsFor(row)).reduce(withChange, this.tried),
+      this.triedChanges = this.sortedByMode(
+        improvable
+          .flatMap(([row]) => this.nextChangesFor(row))
+          .reduce(withChange, this.triedChanges),
       );
       await Promise.all(improvable.map((group) => this.probe(group, group[0].openAttempts)));
     }
 
     return this.withoutNeedless(
-      this.tried.filter(({ mode }) => this.runsHelpedBy(mode).length > 0),
+      this.triedChanges.filter(({ mode }) => this.runsHelpedBy(mode).length > 0),
     );
   }
 
@@ -127,21 +129,21 @@ export class RemedySearch {
       const changed = await baselineWithStructuralFix(this.baseline, mode);
       const sample = await runUntilVerdict(
         attempt,
-        await baselineWithEdits(changed, keyChangesOfPlan(this.tried)),
+        await baselineWithEdits(changed, keyChangesOfPlan(this.triedChanges)),
       );
-      const left = row.matchesIn(sample, changed.modes).map((other) => other.mode.id);
+      const remainingIds = row.matchesIn(sample, changed.modes).map((other) => other.mode.id);
       // The mode may still match only because the fix uncovered a new cause that logs the same line.
-      const isReplaced = left.some(
+      const isReplaced = remainingIds.some(
         (id) => !this.baseline.modes.some((baselineMode) => baselineMode.id === id),
       );
-      if (isHarmful(sample, row) || (left.includes(mode.id) && !isReplaced)) continue;
+      if (isHarmful(sample, row) || (remainingIds.includes(mode.id) && !isReplaced)) continue;
 
-      const needing = allGroups
+      const affectedRows = allGroups
         .flat()
         .filter(({ openMatches }) => openMatches.flat().some((other) => other.mode.id === mode.id));
       const { id, why, fix, saferFix = fix, structuralFix } = mode;
       const firstTest = { row: row.trial.failure.name, cells: cellsOf(sample) };
-      const rows = needing.map(({ trial }) => trial.failure.name);
+      const rows = affectedRows.map(({ trial }) => trial.failure.name);
       this.structuralChanges.push({
         id,
         why,
@@ -155,7 +157,7 @@ export class RemedySearch {
       this.options.onFixTested(saferFix, firstTest.row, firstTest.cells);
       this.baseline = changed;
       this.clusters.clear();
-      for (const affectedGroup of needing) this.outdated.add(affectedGroup);
+      for (const affectedRow of affectedRows) this.outdated.add(affectedRow);
       for (const member of group) member.replaceRuns([sample]);
     }
   }
@@ -179,21 +181,24 @@ export class RemedySearch {
    * Returns the next untried changes for each cell. Fixes that lower no timeout come first, since they may be enough.
    * Then come moderately lowered timeouts, and finally their minimum values.
    */
-  private stepsFor({ openMatches }: FailingRow): KeyChangePlan {
+  private nextChangesFor({ openMatches }: FailingRow): KeyChangePlan {
     // `withChange` returns the same array if it adds nothing, so a different array means an untried change.
-    const adds = (edits: KeyChangePlan) => edits.reduce(withChange, this.tried) !== this.tried;
-    const isUnfixed = ({ mode }: Match) => !this.hasKeyFix(mode) || adds(changesOfMode(mode));
+    const hasUntried = (edits: KeyChangePlan) =>
+      edits.reduce(withChange, this.triedChanges) !== this.triedChanges;
+    const isUnfixed = ({ mode }: Match) => !this.hasKeyFix(mode) || hasUntried(changesOfMode(mode));
     const isBlocked = openMatches.flat().some((match) => match.isBlocking && isUnfixed(match));
 
     return openMatches.flatMap((matches) => {
-      const floors = matches.flatMap(({ mode }) =>
+      const lowestChanges = matches.flatMap(({ mode }) =>
         this.hasKeyFix(mode) ? changesOfMode(mode) : [],
       );
       const capMs = MILD_SHARE_OF_LIMIT * matches[0]!.targetMs;
       const timeouts = isBlocked
         ? []
-        : [floors.flatMap((edit) => raisedTo(edit, capMs) ?? []), floors];
-      return [floors.filter((edit) => !lowersLimit(edit)), ...timeouts].find(adds) ?? [];
+        : [lowestChanges.flatMap((edit) => raisedTo(edit, capMs) ?? []), lowestChanges];
+      return (
+        [lowestChanges.filter((edit) => !lowersLimit(edit)), ...timeouts].find(hasUntried) ?? []
+      );
     });
   }
 
@@ -204,15 +209,15 @@ export class RemedySearch {
   }
 
   /** Drops each of {@link changesToJustify} if the runs that it helped are just as good without it. */
-  private async withoutNeedless(whole: KeyChangePlan): Promise<KeyChangePlan> {
-    let plan = whole;
-    for (const edit of changesToJustify(whole)) {
-      const without = plan.filter((other) => other !== edit);
+  private async withoutNeedless(fullPlan: KeyChangePlan): Promise<KeyChangePlan> {
+    let plan = fullPlan;
+    for (const edit of changesToJustify(fullPlan)) {
+      const reducedPlan = plan.filter((other) => other !== edit);
       // Run sequentially: once one run needs the change, the others can be skipped.
       let isNeeded = false;
       for (const { row, attempt } of this.runsHelpedBy(edit.mode))
-        isNeeded ||= !row.isAsGoodIn(await this.run(attempt, without));
-      if (!isNeeded) plan = without;
+        isNeeded ||= !row.isAsGoodIn(await this.run(attempt, reducedPlan));
+      if (!isNeeded) plan = reducedPlan;
     }
     return plan;
   }
@@ -220,21 +225,23 @@ export class RemedySearch {
   /**
    * Sorts the plan by failure mode, so that equal plans generate equal files and the confirmation reuses cached runs.
    */
-  private inOrder(plan: KeyChangePlan): KeyChangePlan {
+  private sortedByMode(plan: KeyChangePlan): KeyChangePlan {
     const { modes } = this.baseline;
     return plan.toSorted((a, b) => modes.indexOf(a.mode) - modes.indexOf(b.mode));
   }
 
   /** Runs the attempts with all key changes tried so far, and records the results for every row of the group. */
   private async probe(group: RowGroup, attempts: readonly RowAttempt[]): Promise<void> {
-    const samples = await Promise.all(attempts.map((attempt) => this.run(attempt, this.tried)));
+    const samples = await Promise.all(
+      attempts.map((attempt) => this.run(attempt, this.triedChanges)),
+    );
     for (const member of group) member.observe(samples);
     for (const sample of samples) this.announce(group[0], sample);
   }
 
   /** Reports each fix once, with the first run that it has improved. */
   private announce(row: FailingRow, sample: AttemptResult): void {
-    const modes = unique(this.tried.map(({ mode }) => mode)).filter(
+    const modes = unique(this.triedChanges.map(({ mode }) => mode)).filter(
       (mode) => !this.announced.has(mode) && row.attemptsHelpedBy(mode).includes(sample.attempt),
     );
     if (modes.length === 0) return;

@@ -42,32 +42,32 @@ function plannedMatches({ name }: Pick<Row, 'name'>, { plan, rows }: Proposal) {
 
 /** Adds to each failing cell the failure modes that it matched, and for which a solution changes keys. */
 export function withModes(row: Row, solutions: readonly Solution[]): Row {
-  const wanted = solutions.flatMap((solution) => plannedMatches(row, solution));
-  const cells = row.cells.map((cell, at) => {
-    const helped = wanted.flatMap((match) =>
-      match.at === at ? summarizeFailureMode(match.mode) : [],
+  const matches = solutions.flatMap((solution) => plannedMatches(row, solution));
+  const cells = row.cells.map((cell, cellIndex) => {
+    const fixedModes = matches.flatMap((match) =>
+      match.at === cellIndex ? summarizeFailureMode(match.mode) : [],
     );
-    const modes = uniqueBy([...helped, ...(cell.modes ?? [])], ({ id }) => id);
+    const modes = uniqueBy([...fixedModes, ...(cell.modes ?? [])], ({ id }) => id);
     return modes.length > 0 && !cell.holds ? { ...cell, modes } : cell;
   });
   return { ...row, cells };
 }
 
-/** @param numbered the modes in the order in which the report numbers their changes */
+/** @param numberedModes the modes in the order in which the report numbers their changes */
 export function outcomeAfter(
   row: Row,
   solution: Solution,
-  numbered: readonly ResolvedFailureMode[],
+  numberedModes: readonly ResolvedFailureMode[],
 ): Row['after'] {
   const trial = solution.after.get(row.name);
   if (!trial) return undefined;
 
   // A change that another row has put into the plan may match this one without helping it.
   const failing = solution.rows.find((other) => other.trial.failure.name === row.name);
-  const wanted = plannedMatches(row, solution)
+  const helpfulModes = plannedMatches(row, solution)
     .filter(({ at }) => failing?.isBetterIn(trial.row, at))
     .map(({ mode }) => mode);
-  const changes = numbered.flatMap((mode, at) => (wanted.includes(mode) ? at + 1 : []));
+  const changes = numberedModes.flatMap((mode, at) => (helpfulModes.includes(mode) ? at + 1 : []));
   return { ...outcomeOf(trial), changes };
 }
 
@@ -81,13 +81,16 @@ export function decisionsOf(solution: Solution, baseline: Baseline): AdviceDecis
   const { after } = solution;
   return modesOf(solution).flatMap((mode) => {
     if (mode.saferFix === undefined) return [];
-    const wanted = (name: string) => plannedMatches({ name }, solution).map((match) => match.mode);
-    const names = [...after.keys()].filter((name) => wanted(name).includes(mode));
-    const companions = names.flatMap(wanted).filter(({ saferFix }) => saferFix === undefined);
+    const modesOfRow = (name: string) =>
+      plannedMatches({ name }, solution).map((match) => match.mode);
+    const rowNames = [...after.keys()].filter((name) => modesOfRow(name).includes(mode));
+    const companions = rowNames
+      .flatMap(modesOfRow)
+      .filter(({ saferFix }) => saferFix === undefined);
     return {
       ...changeOf([mode, ...new Set(companions)], solution, baseline),
       alternative: mode.saferFix,
-      rows: names.map((name) => ({ name, after: outcomeOf(after.get(name)!) })),
+      rows: rowNames.map((name) => ({ name, after: outcomeOf(after.get(name)!) })),
     };
   });
 }
@@ -114,9 +117,12 @@ function longestWait(mode: ResolvedFailureMode, { rows }: Proposal): AdvisedChan
   const cells = rows.flatMap(({ matches }) =>
     matches.flatMap((match) => (match.mode === mode ? match.cell : [])),
   );
-  const isOwn = (formula = '') => mode.set!.some(({ key }) => keysIn(formula).includes(key));
+  const usesKeyOfMode = (formula = '') =>
+    mode.set!.some(({ key }) => keysIn(formula).includes(key));
   const waits = cells.flatMap(({ service, fault = '', outage }) =>
-    (outage?.spent ?? []).flatMap(({ key, ms }) => (isOwn(key) ? { service, fault, ms } : [])),
+    (outage?.spent ?? []).flatMap(({ key, ms }) =>
+      usesKeyOfMode(key) ? { service, fault, ms } : [],
+    ),
   );
   const outages = cells.flatMap(({ service, fault = '', outageMs: ms = 0, lost }) =>
     !hasLoss({ lost }) ? { service, fault, ms, isWholeOutage: true } : [],
@@ -159,7 +165,7 @@ function changedKey(
 
 /** Returns a function that measures the longest pause a role tolerates before and after the changes, once per role. */
 export function costMeter({ plan, changed }: Proposal, baseline: Baseline) {
-  const measured = new Map<string, Promise<NonNullable<AdvisedChange['pauses']>>>();
+  const pausesByRole = new Map<string, Promise<NonNullable<AdvisedChange['pauses']>>>();
 
   const measure = async (role: string) => {
     const timeouts = plan
@@ -176,8 +182,8 @@ export function costMeter({ plan, changed }: Proposal, baseline: Baseline) {
 
   return async (mode: ResolvedFailureMode): Promise<Pick<AdvisedChange, 'pauses'>> => {
     const roles = [...new Set(keysOf(mode, plan).flatMap(({ floor }) => floor?.pauses ?? []))];
-    for (const role of roles) if (!measured.has(role)) measured.set(role, measure(role));
-    const pauses = (await Promise.all(roles.map((role) => measured.get(role)!))).flat();
+    for (const role of roles) if (!pausesByRole.has(role)) pausesByRole.set(role, measure(role));
+    const pauses = (await Promise.all(roles.map((role) => pausesByRole.get(role)!))).flat();
     return pauses.length > 0 ? { pauses } : {};
   };
 }
@@ -187,8 +193,8 @@ export function limitsThatAreMet(
   trials: readonly RowTrial[],
   { config }: Baseline,
 ): Record<string, number> {
-  const limits = config.services.flatMap(({ name, plugin }, at) => {
-    const cells = trials.map(({ row }) => row.cells[at]!).filter(({ unknown }) => !unknown);
+  const limits = config.services.flatMap(({ name, plugin }, cellIndex) => {
+    const cells = trials.map(({ row }) => row.cells[cellIndex]!).filter(({ unknown }) => !unknown);
     const longestMs = Math.max(0, ...cells.map(outageLengthMs).filter(Number.isFinite));
     if (longestMs <= limitOf(config, name)) return [];
     const stepMs = LIMIT_STEP_MS[plugin.service?.isBatch ? 'batch' : 'interactive'];

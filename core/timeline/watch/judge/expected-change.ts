@@ -44,12 +44,12 @@ export function isExpectedInRun(watched: Recorded, fall: Fall): boolean {
   return laterChecks(watched, fall).some(
     (later) =>
       contradicts(later, watched, fall) ||
-      (mayBePhase && succeeds(later, watched, fall) && isPlainlyRelated(later, check, fall)),
+      (mayBePhase && canBeNextPhase(later, watched, fall) && isPlainlyRelated(later, check, fall)),
   );
 }
 
 /**
- * Applies the rules above. A contradiction is enough. Otherwise a later check must fit in time (`succeeds`), and be
+ * Applies the rules above. A contradiction is enough. Otherwise a later check must fit in time (`canBeNextPhase`), and be
  * related: plainly, or by a common cause, which costs replays and so is tried last. Without replays, it is assumed to
  * be related.
  */
@@ -57,7 +57,7 @@ export function* isExpected(watched: Watched, fall: Fall): Inquiry<boolean> {
   const { check, watch, canReplay } = watched;
   const candidates = yield* withPastOfFall(laterChecks(watched, fall), watched, fall);
   if (candidates.some((later) => contradicts(later, watched, fall))) return true;
-  const successors = candidates.filter((later) => succeeds(later, watched, fall));
+  const successors = candidates.filter((later) => canBeNextPhase(later, watched, fall));
   if (successors.length === 0) return false;
   // A check that comes straight after the fault, and has not reacted to it, describes no phase of the failover.
   if (watch.kind === 'long' && !(yield* hasWaitedForCause(watched, fall))) return false;
@@ -105,8 +105,8 @@ function mayAffect(
     );
     return isOfSameRole || isOnAny(check.subjects, hosts);
   }
-  const involved = actions.slice(0, check.actionCount).flatMap((earlier) => earlier.hosts);
-  return stopped.length > 0 || hosts.some((host) => involved.includes(host));
+  const touchedHosts = actions.slice(0, check.actionCount).flatMap((earlier) => earlier.hosts);
+  return stopped.length > 0 || hosts.some((host) => touchedHosts.includes(host));
 }
 
 /**
@@ -126,7 +126,7 @@ function contradicts(later: RecordedCheck, { check, rules }: Recorded, fall: Fal
  * new state and not a recovery, `later` may also turn true, or complete its `for`, afterwards. If a daemon has crashed,
  * `later` counts only if it is about that daemon, and turned true at the fall.
  */
-function succeeds(later: RecordedCheck, { check, record }: Recorded, fall: Fall): boolean {
+function canBeNextPhase(later: RecordedCheck, { check, record }: Recorded, fall: Fall): boolean {
   const crashed = crashesBefore(fall, record);
   if (turnsTrueAt(fall, later)) return crashed.length === 0 || isAboutAny(later.subjects, crashed);
   const turnedUs = turnedTrueUs(later);
@@ -166,9 +166,9 @@ function* withPastOfFall(
   watched: Watched,
   fall: Fall,
 ): Inquiry<RecordedCheck[]> {
-  const lacking = candidates.filter(({ past }) => (past[0]?.time ?? NEVER) > fall.time);
-  if (lacking.length === 0 || !watched.canReplay) return candidates;
-  const result = yield recordTogether(watched.check, lacking);
+  const withoutPast = candidates.filter(({ past }) => (past[0]?.time ?? NEVER) > fall.time);
+  if (withoutPast.length === 0 || !watched.canReplay) return candidates;
+  const result = yield recordTogether(watched.check, withoutPast);
   return candidates.map((later) => checkIn(result, later.id) ?? later);
 }
 

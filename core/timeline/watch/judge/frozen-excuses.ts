@@ -46,15 +46,15 @@ export function* findFrozenExcuse(
   if (wasUnwatched(watched)) return UNWATCHED;
   if (watch.wasUnknown) return yield* judgeAsIfItHadReacted(watched);
 
-  const ownFall = firstFalse(check, NEVER);
-  if (ownFall && coincidesWithLaterStep(watched, ownFall)) return { kind: 'expected' };
+  const fallInRun = firstFalse(check, NEVER);
+  if (fallInRun && coincidesWithLaterStep(watched, fallInRun)) return { kind: 'expected' };
   if (watch.kind === 'short') {
     const isChanged =
       coincidesWithDisruption(watched) || (yield* followsFaultChange(watched, outcome));
     return isChanged ? { kind: 'changed' } : undefined;
   }
 
-  return repairBefore(ownFall, watched) ?? (yield* lastsWithSlowWorkloads(watched, outcome));
+  return repairBefore(fallInRun, watched) ?? (yield* lastsWithSlowWorkloads(watched, outcome));
 }
 
 /** These levels trust a `for` of the user's own, a group that ends with a wait, and most steps with `since`. */
@@ -130,12 +130,12 @@ function coincidesWithDisruption({ check, record, watch }: Watched): boolean {
   }
   if (crashesBefore(fall, record).length > 0) return false;
 
-  const parallel = record.actions
+  const parallelActions = record.actions
     .slice(0, check.actionCount)
     .filter(({ endedUs }) => endedUs > check.passedUs);
   const laterHits = record.actions.slice(check.actionCount).filter(isHit);
   const sleeps = Object.values(record.steps).filter(({ sleptThroughSignal }) => sleptThroughSignal);
-  return [...parallel, ...laterHits, ...sleeps].some(
+  return [...parallelActions, ...laterHits, ...sleeps].some(
     ({ beganUs, endedUs }) => beganUs <= fall.time && fall.time <= endedUs + DIRECT_EFFECT_US,
   );
 }
@@ -151,16 +151,16 @@ function* followsFaultChange(watched: Watched, outcome: Outcome): Inquiry<boolea
   const hasFault = cluster.isUnsettled || cluster.impairments.some(({ kind }) => kind === 'fault');
   if (!hasFault || (hasLaterStep && !canReplay)) return false;
 
-  const alone = hasLaterStep
+  const withoutLaterSteps = hasLaterStep
     ? yield* watchInReplay(watched, SHORT_WATCH_US)
     : { record, fall: outcome.fall };
-  const { fall } = alone;
-  if (!alone.record || !fall) return false;
+  const { fall } = withoutLaterSteps;
+  if (!withoutLaterSteps.record || !fall) return false;
 
-  const isCrash = crashesBefore(fall, alone.record).some(
+  const isCrash = crashesBefore(fall, withoutLaterSteps.record).some(
     ({ timeUs }) => fall.time <= timeUs + INSTANT_US,
   );
-  const hasChanged = alone.record.faultChangesUs.some(
+  const hasChanged = withoutLaterSteps.record.faultChangesUs.some(
     (timeUs) => timeUs > check.passedUs && timeUs <= fall.time,
   );
   return hasChanged && !isCrash;
@@ -196,8 +196,10 @@ function* lastsWithSlowWorkloads(watched: Watched, outcome: Outcome): Inquiry<Ou
   if (!keptPace || !canReplay || (outcome.kind === 'failed' && outcome.watch === 'short'))
     return undefined;
 
-  const slow = yield* watchInReplay(watched, watch.forUs, { slowsWorkloads: 'always' });
-  return slow.isComplete && !slow.fall ? { kind: 'lasted', isClean: isClean(slow) } : undefined;
+  const slowReplay = yield* watchInReplay(watched, watch.forUs, { slowsWorkloads: 'always' });
+  return slowReplay.isComplete && !slowReplay.fall
+    ? { kind: 'lasted', isClean: isClean(slowReplay) }
+    : undefined;
 }
 
 /** A fault, or a command during which a signal ended or paused a daemon. */

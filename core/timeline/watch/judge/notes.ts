@@ -89,7 +89,7 @@ export function settledNotes(
     ...(replays === 'real-processes' ? noteOnRealProcesses(judged, kept) : []),
   ];
   // The rounds of a loop give one note, which must fail every level that one of them fails.
-  const merged = groupBy(added, noteKey).map((same) => same.reduce(moreSevere));
+  const merged = groupBy(added, noteKey).map((duplicates) => duplicates.reduce(moreSevere));
   return [...kept, ...merged.filter(({ code }) => !silencedNotes.includes(code))];
 }
 
@@ -199,14 +199,14 @@ function withAdviceOnCommands(edit: Text, check: RecordedCheck, { actions }: Wat
 
 /** A run with real processes cannot be replayed. Says so once, at the first note or check that needed a replay. */
 function noteOnRealProcesses(judged: readonly JudgedCheck[], notes: readonly Note[]): Note[] {
-  const open = notes.find(
+  const unsettledNote = notes.find(
     ({ code, isMinor }) => NOTES_FOR_REPLAYS.includes(code) || (code === TOO_SOON && !isMinor),
   );
   const unverified = judged.filter(
     ({ watch, outcome }) => watch.early && outcome.kind === 'unverified',
   );
-  const unexcused = open?.at
-    ? { title: open.subject, at: open.at }
+  const unexcused = unsettledNote?.at
+    ? { title: unsettledNote.subject, at: unsettledNote.at }
     : unverified.find(({ frozenExcuse }) => !frozenExcuse)?.check;
   const noted = unexcused ?? unverified[0]?.check;
   if (!noted) return [];

@@ -51,13 +51,13 @@ export function* repairInReplay(watched: Watched, fall: Fall): Inquiry<Outcome |
   const { check, record } = watched;
   const deadlineUs = Math.min(fall.time, firstFalse(check, NEVER)?.time ?? NEVER);
   // Where a replay could stop: for each impairment that ended in time, the number of actions that had begun by then.
-  const counts = check.cluster.impairments
+  const actionCounts = check.cluster.impairments
     .filter(({ endedUs }) => endedUs < deadlineUs)
     .map(({ endedUs }) => record.actions.filter(({ beganUs }) => beganUs <= endedUs).length)
     .filter((count) => count > check.actionCount);
-  if (counts.length === 0 || !(yield* hasWaitedForCause(watched, fall))) return undefined;
+  if (actionCounts.length === 0 || !(yield* hasWaitedForCause(watched, fall))) return undefined;
 
-  for (const count of unique(counts).sort((a, b) => b - a)) {
+  for (const count of unique(actionCounts).sort((a, b) => b - a)) {
     const replayed = yield* watchUnderLoad(watched, { actionCount: count });
     if (replayed.isComplete && !replayed.fall)
       return { kind: 'repaired', isClean: isClean(replayed) };
@@ -79,13 +79,13 @@ export function repairDueUs(recorded: Recorded): number {
  */
 function impairmentsEndedUs(recorded: Recorded): number | undefined {
   const { check, record } = recorded;
-  const next = record.actions[check.actionCount];
+  const nextAction = record.actions[check.actionCount];
   const impairments = check.cluster.impairments.filter((impairment) =>
     mayStillShow(impairment, check),
   );
-  if (!next || impairments.every(({ kind }) => kind === 'damage') || !hasWaited(recorded))
+  if (!nextAction || impairments.every(({ kind }) => kind === 'damage') || !hasWaited(recorded))
     return undefined;
-  return Math.max(next.beganUs, ...impairments.map(({ endedUs }) => endedUs));
+  return Math.max(nextAction.beganUs, ...impairments.map(({ endedUs }) => endedUs));
 }
 
 /**

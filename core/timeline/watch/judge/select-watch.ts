@@ -111,7 +111,7 @@ function isTrue(truth: Truth): boolean {
 
 /**
  * Disruptive steps in a row count as one: after "kill A, kill B", the check that A is gone has reacted, although it did
- * so before the last step. The row ends where time passes, or where the timeline has already checked this subject.
+ * so before the last step. The series ends where time passes, or where the timeline has already checked this subject.
  */
 function lastDisruption(check: RecordedCheck, { actions, checks }: WatchRecord) {
   let startIndex = actions
@@ -119,11 +119,11 @@ function lastDisruption(check: RecordedCheck, { actions, checks }: WatchRecord) 
     .findLastIndex((action) => isDisruptionBefore(check, action));
   if (startIndex === -1) return undefined;
   const endedUs = Math.max(actions[startIndex]!.endedUs, check.cluster.lastTriggerUs);
-  const continuesRow = (at: number) =>
+  const continuesSeries = (at: number) =>
     actions[at - 1]?.disruptedUs !== undefined &&
     actions[at]!.beganUs <= actions[at - 1]!.endedUs + INSTANT_US &&
     !checks.some((other) => other.actionCount === at && overlap(other.subjects, check.subjects));
-  while (continuesRow(startIndex)) startIndex--;
+  while (continuesSeries(startIndex)) startIndex--;
   return { beganUs: actions[startIndex]!.beganUs, endedUs };
 }
 

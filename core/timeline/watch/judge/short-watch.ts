@@ -50,8 +50,8 @@ export function* judgeShortWatch(watched: Watched): Inquiry<Outcome> {
     watched.canReplay && fellAfterWorkloads(check, record, fall)
       ? yield* judgeInReplay(watched)
       : yield* judgeFall(watched, { check, record }, fall);
-  const isOpen = outcome.kind === 'failed' || outcome.kind === 'unverified';
-  return isOpen && (yield* isExpected(watched, fall)) ? { kind: 'expected' } : outcome;
+  const needsExcuse = outcome.kind === 'failed' || outcome.kind === 'unverified';
+  return needsExcuse && (yield* isExpected(watched, fall)) ? { kind: 'expected' } : outcome;
 }
 
 /** Whether the workloads stopped between the check's pass and its fall. That alone may have made the check false. */

@@ -94,7 +94,7 @@ function endOfElapsedTimeUs(check: RecordedCheck, record: WatchRecord): number {
   ].sort((a, b) => b.endedUs - a.endedUs);
   if (acts.length === 0) return check.passedUs;
 
-  let untilUs = lookedUs(check, record);
+  let untilUs = observedAtUs(check, record);
   for (const { beganUs, endedUs } of acts) {
     if (untilUs - endedUs > INSTANT_US) return untilUs;
     untilUs = Math.min(untilUs, beganUs);
@@ -103,7 +103,7 @@ function endOfElapsedTimeUs(check: RecordedCheck, record: WatchRecord): number {
 }
 
 /** The time that a query takes to answer is no wait, but a `sleep` on its line is. */
-function lookedUs(
+function observedAtUs(
   { owner, actionCount, passedUs }: RecordedCheck,
   { actions }: WatchRecord,
 ): number {
@@ -121,8 +121,8 @@ function periodOfAct(
   const program = programs.find((run) => run.endedUs >= timeUs);
   if (!program) return { beganUs, endedUs };
 
-  const hasDoneIt = program.beganUs <= timeUs + INSTANT_US && !program.isSleep;
-  return { beganUs, endedUs: hasDoneIt ? program.endedUs : timeUs };
+  const isCause = program.beganUs <= timeUs + INSTANT_US && !program.isSleep;
+  return { beganUs, endedUs: isCause ? program.endedUs : timeUs };
 }
 
 function disruptionsBefore(check: RecordedCheck, { actions }: WatchRecord): Action[] {

@@ -31,7 +31,7 @@ export class ImpairmentLog {
   /** By fault id. */
   private readonly faults = new Map<string, OpenImpairment>();
   /** By what will end each: `daemon LANE ROLE`, `data LANE` or `client LANE PID`. */
-  private readonly open = new Map<string, OpenImpairment>();
+  private readonly ongoing = new Map<string, OpenImpairment>();
   /** The workloads and the Java programs that are no roles. */
   private readonly clientPrograms: Set<unknown>;
   private readonly last = {
@@ -51,8 +51,8 @@ export class ImpairmentLog {
     timeline.on(EVENT_KIND.started, (event) => this.onStart(event));
 
     timeline.on(EVENT_KIND.continued, (event) => this.onReturn(event));
-    timeline.on(EVENT_KIND.stopped, (event) => this.onEnd(event));
-    timeline.on(EVENT_KIND.exited, (event) => this.onEnd(event));
+    timeline.on(EVENT_KIND.stopped, (event) => this.onExitOrPause(event));
+    timeline.on(EVENT_KIND.exited, (event) => this.onExitOrPause(event));
     timeline.on(EVENT_KIND.fired, () => {
       this.last.lastTriggerUs = timeline.now;
       this.faultChangesUs.push(timeline.now);
@@ -70,9 +70,12 @@ export class ImpairmentLog {
     const down = daemons
       .filter((daemon) => this.isDown(daemon))
       .map((daemon) =>
-        getOrCreate(this.open, keyOf(daemon), () => ({ kind: 'daemon' as const, endedUs: NEVER })),
+        getOrCreate(this.ongoing, daemonKey(daemon), () => ({
+          kind: 'daemon' as const,
+          endedUs: NEVER,
+        })),
       );
-    const damage = [...this.open.values()].filter(({ kind }) => kind === 'damage');
+    const damage = [...this.ongoing.values()].filter(({ kind }) => kind === 'damage');
 
     return {
       ...this.last,
@@ -104,21 +107,21 @@ export class ImpairmentLog {
     if (!this.daemonOf(event)) return;
     this.daemonStartsUs.push(this.context.timeline.now);
     // A daemon that starts reads its data, so any damage to that shows now.
-    this.end(`data ${event.lane}`);
+    this.endImpairment(`data ${event.lane}`);
     this.onReturn(event);
   }
 
   private onReturn(event: RecordOf<'process/started' | 'process/continued'>): void {
     const daemon = this.daemonOf(event);
-    if (!daemon) this.end(`client ${event.lane} ${event.pid}`);
-    else if (!this.isDown(daemon)) this.end(keyOf(daemon));
+    if (!daemon) this.endImpairment(`client ${event.lane} ${event.pid}`);
+    else if (!this.isDown(daemon)) this.endImpairment(daemonKey(daemon));
   }
 
   /**
    * Handles an exit or a pause. A daemon that exits without a signal has crashed; its impairment is left to `snapshot`.
    * Any other process matters only if it is signalled during an action, which counts as damage.
    */
-  private onEnd(event: RecordOf<'process/exited' | 'process/stopped'>): void {
+  private onExitOrPause(event: RecordOf<'process/exited' | 'process/stopped'>): void {
     const { scenario, timeline } = this.context;
     const daemon = this.daemonOf(event);
     if (daemon && !isSignalEvent(event))
@@ -138,14 +141,14 @@ export class ImpairmentLog {
 
   private addDamage(key: string, timeUs: number): void {
     this.last.lastDamageUs = Math.max(this.last.lastDamageUs, timeUs);
-    getOrCreate(this.open, key, () => ({ kind: 'damage' as const, endedUs: NEVER })).damagedUs =
+    getOrCreate(this.ongoing, key, () => ({ kind: 'damage' as const, endedUs: NEVER })).damagedUs =
       timeUs;
   }
 
-  private end(key: string): void {
-    const impairment = this.open.get(key);
+  private endImpairment(key: string): void {
+    const impairment = this.ongoing.get(key);
     if (impairment) impairment.endedUs = this.context.timeline.now;
-    this.open.delete(key);
+    this.ongoing.delete(key);
   }
 
   private rolesOn(host: HostPlan | undefined): readonly string[] {
@@ -180,6 +183,6 @@ export class ImpairmentLog {
   }
 }
 
-function keyOf({ host, role }: Daemon): string {
+function daemonKey({ host, role }: Daemon): string {
   return `daemon ${host.index} ${role}`;
 }

@@ -115,9 +115,9 @@ function readsPresentState(leaf: Leaf, registry: Registry): boolean {
 
 /** `world` is a quiet copy of the view in which the check has passed. @throws SelectionError */
 export function subjectsOf(check: Check, world: StepView, registry: Registry): RecordedSubject[] {
-  return leaves([check]).flatMap(({ expectation, options: written }) => {
+  return leaves([check]).flatMap(({ expectation, options: unexpanded }) => {
     const { definition, plugin } = registry.expectations.get(expectation)!;
-    const options = expandOptionPlaceholders(written as Values<Options>, world.names.text);
+    const options = expandOptionPlaceholders(unexpanded as Values<Options>, world.names.text);
 
     if (definition.subjects)
       return definition.subjects(
