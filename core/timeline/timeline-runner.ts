@@ -340,7 +340,7 @@ export class TimelineRunner implements StepContext {
       if (goingDown) await goingDown;
     } catch (error) {
       if (error instanceof StepFailure) outcome = { commands: error.commands };
-      this.report(step, scope, started, outcome, false);
+      this.report(step, scope, started, outcome, { passed: false });
       if (error instanceof Error) await this.hooks.onStepFailure?.(step, scope, error);
       const remark = describeTimeLimit(step, scope.names);
       if (!scope.byHand) this.failed(error, step.at, scope.path, remark);
@@ -385,7 +385,7 @@ export class TimelineRunner implements StepContext {
     this.stepTracker.ends(scope.path);
 
     timeline.lane.emit('timeline/passed', { path: scope.path });
-    this.report(step, scope, started, outcome, true);
+    this.report(step, scope, started, outcome, { passed: true });
   }
 
   async runUnrecorded(step: Step, scope: StepScope): Promise<void> {
@@ -408,7 +408,7 @@ export class TimelineRunner implements StepContext {
   private skip(step: Step, why: string, scope: StepScope): StepOutcome {
     this.timeline.lane.cause = undefined;
     this.timeline.lane.emitWorded('timeline/skipped', { path: scope.path }, { why });
-    this.report(step, scope, this.timeline.now, {}, true);
+    this.report(step, scope, this.timeline.now, {}, { passed: true });
     return {};
   }
 
@@ -472,7 +472,7 @@ export class TimelineRunner implements StepContext {
 
   private interruptedSteps(): InterruptedStep[] {
     return [...this.running.values()].map(({ step, scope, started }) => ({
-      ...this.resultOf(step, scope, started, {}, false),
+      ...this.resultOf(step, scope, started, {}, { passed: false }),
       at: step.at,
     }));
   }
@@ -518,10 +518,8 @@ export class TimelineRunner implements StepContext {
       return;
     }
 
-    const draft =
-      error instanceof StepFailure
-        ? error.draft
-        : { kind: isNumberError ? 'bound-number' : 'selector' };
+    const kind = isNumberError ? 'bound-number' : 'selector';
+    const draft = error instanceof StepFailure ? error.draft : { kind };
     const message = messageAt(error, 'message');
     this.fail({ kind: 'expectation', message, at, step, remark, ...draft });
   }
@@ -543,9 +541,9 @@ export class TimelineRunner implements StepContext {
     scope: StepScope,
     started: number,
     outcome: StepOutcome,
-    passed: boolean,
+    { passed }: Pick<StepResult, 'passed'>,
   ): void {
-    const result = this.resultOf(step, scope, started, outcome, passed);
+    const result = this.resultOf(step, scope, started, outcome, { passed });
     for (const details of this.stepDetails) Object.assign(result, details());
     this.running.delete(scope.path);
     this.steps.push(result);
@@ -557,8 +555,11 @@ export class TimelineRunner implements StepContext {
     scope: StepScope,
     started: number,
     outcome: StepOutcome,
-    passed: boolean,
+    { passed }: Pick<StepResult, 'passed'>,
   ): StepResult {
+    const heldForUs = passed && step.verb === 'expect' ? step.throughout : undefined;
+    const editsFiles = step.verb === 'write' || step.verb === 'configure';
+
     return {
       path: scope.path,
       depth: scope.depth,
@@ -576,14 +577,11 @@ export class TimelineRunner implements StepContext {
       passed,
       skipped: step.skip ?? (outcome.skipped && english(outcome.skipped)),
       ...(outcome.heldAfterUs !== undefined && { heldAfterMs: outcome.heldAfterUs / 1_000 }),
-      ...(passed &&
-        step.verb === 'expect' &&
-        step.throughout && { heldForMs: step.throughout / 1_000 }),
+      ...(heldForUs && { heldForMs: heldForUs / 1_000 }),
       ...(step.drawnUs !== undefined && { drawnMs: step.drawnUs / 1_000 }),
       ...(step.messages && { messages: step.messages }),
       commands: outcome.commands ?? [],
-      ...((step.verb === 'write' || step.verb === 'configure') &&
-        outcome.hosts && { hosts: outcome.hosts }),
+      ...(editsFiles && outcome.hosts && { hosts: outcome.hosts }),
       ...(outcome.hit?.length ? { hit: outcome.hit } : {}),
     };
   }

@@ -26,6 +26,12 @@ export interface ChartSources extends DiagramSources {
   readonly outages: () => readonly OutageBar[];
 }
 
+interface FaultPeriod {
+  readonly event: EventRef;
+  readonly fromMs: number;
+  toMs: number | undefined;
+}
+
 const FAULT = { began: 'timeline/fault', ended: 'timeline/healed' } as const;
 
 const CHARTED = new Set<string>([
@@ -45,7 +51,7 @@ export function buildChart(trace: readonly TraceRecord[], sources: ChartSources)
     sources.cluster.hosts.map(({ index }) => [index, new HostHistory(sources)]),
   );
 
-  const faults = new Map<string, { event: EventRef; fromMs: number; toMs: number | undefined }>();
+  const faults = new Map<string, FaultPeriod>();
   const screens: TimedScreen[] = [];
   for (const record of trace) {
     const { kind, data, lane } = record;
@@ -67,32 +73,35 @@ export function buildChart(trace: readonly TraceRecord[], sources: ChartSources)
   return {
     endMs: sources.endMs,
     hosts: sources.cluster.hosts.map(({ index, name }) => hosts.get(index)!.chart(name)),
-    faults: [...faults].flatMap(([id, { event, fromMs, toMs = sources.endMs }]): FaultBar[] => {
-      const injected = sources.faultState.injected.get(id);
-      // Omit a fault that found no target.
-      if (!injected) return [];
-
-      const { title, hosts } = injected;
-      const hitsAllHosts = hosts.length === sources.cluster.hosts.length;
-      const links = sources.faultState.linksOf
-        .get(id)
-        ?.map(({ from, to, ports, cut }) => ({ from, to, ports, isCut: cut === true }));
-
-      return [
-        render({
-          title,
-          hosts: hitsAllHosts ? [] : hosts,
-          fromMs,
-          toMs,
-          event,
-          ...(links && { links }),
-        }),
-      ];
-    }),
+    faults: [...faults].flatMap(([id, period]) => faultBars(id, period, sources)),
     screens,
     outages: sources.outages(),
     ...buildMessagesAndLocks(trace, sources),
   };
+}
+
+function faultBars(id: string, period: FaultPeriod, sources: ChartSources): FaultBar[] {
+  const { event, fromMs, toMs = sources.endMs } = period;
+  const injected = sources.faultState.injected.get(id);
+  // Omit a fault that found no target.
+  if (!injected) return [];
+
+  const { title, hosts } = injected;
+  const hitsAllHosts = hosts.length === sources.cluster.hosts.length;
+  const links = sources.faultState.linksOf
+    .get(id)
+    ?.map(({ from, to, ports, cut }) => ({ from, to, ports, isCut: cut === true }));
+
+  return [
+    render({
+      title,
+      hosts: hitsAllHosts ? [] : hosts,
+      fromMs,
+      toMs,
+      event,
+      ...(links && { links }),
+    }),
+  ];
 }
 
 /** Appends terminal output, merging chunks that have the same stream and timestamp. */

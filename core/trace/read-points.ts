@@ -50,6 +50,9 @@ interface PointWindow {
 /** The system calls that a fault can wait for, and that others can notice. */
 const SYSTEM_CALLS = ['write', 'fsync', 'rename', 'truncate', 'unlink', 'send'];
 
+const VARYING_CHARACTER = /[^\p{L}_.-]/u;
+const WORD_PREFIX = /^\p{L}{2,}[-_]/u;
+
 /** Returns the first occurrence of each point in each window. */
 export function readPoints(request: PointsRequest, sources: PointSources): Point[] {
   return new PointReader(request, sources).read();
@@ -98,7 +101,7 @@ class PointReader {
 
   private onRecord({ kind, data, lane, pid, time }: TraceRecord): void {
     const host = hostOfLane(this.sources.hosts, lane)?.name ?? '';
-    const key = `${host} ${pid}`;
+    const key = processKey(host, pid);
     if (kind === EVENT_KIND.started && this.request.roles.includes(data.program)) {
       const initial = { state: STARTING_STATE, isPaused: false, previous: '' };
       this.daemons.set(key, { host, role: data.program, startedUs: time, ...initial });
@@ -126,7 +129,7 @@ class PointReader {
 
   private onHappening(happening: Happening): void {
     const { time, host, pid, kind, name } = happening;
-    const daemon = this.daemons.get(`${host} ${pid}`);
+    const daemon = this.daemons.get(processKey(host, pid));
     const window = this.windows.find(({ fromUs, untilUs }) => time > fromUs && time < untilUs);
     if (window && this.canAwait(happening)) {
       const occurrences = getOrCreate(window.earlier, `${host} ${kind} ${name}`, () => []);
@@ -164,12 +167,11 @@ class PointReader {
     // Other lines may send the same method to the same path. To tell this call apart, pick the first function on its
     // stack that one such rival does not pass through. '' means that no function narrows it down.
     const rivals = this.requests.get(name) ?? [];
-    const caller =
-      origin?.functions.find((candidate) =>
-        rivals.some(
-          (rival) => rival.origin?.place !== place && !isMadeIn(candidate, rival) && hasPath(rival),
-        ),
-      ) ?? '';
+    const excludesRival = (candidate: string) =>
+      rivals.some(
+        (rival) => rival.origin?.place !== place && !isMadeIn(candidate, rival) && hasPath(rival),
+      );
+    const caller = origin?.functions.find(excludesRival) ?? '';
     const counted = occurrences.filter(
       (other) => hasPath(other) && (caller === '' || isMadeIn(caller, other)),
     );
@@ -217,6 +219,10 @@ class PointReader {
   }
 }
 
+function processKey(host: string, pid: number): string {
+  return `${host} ${pid}`;
+}
+
 function isMadeIn(caller: string, { origin }: Pick<HostCall, 'origin'>): boolean {
   return origin?.functions.includes(caller) ?? false;
 }
@@ -227,10 +233,11 @@ function isMadeIn(caller: string, { origin }: Pick<HostCall, 'origin'>): boolean
  */
 function pathPattern(path = ''): string {
   if (!path.startsWith('/')) return '';
-  return path
-    .split('/')
-    .map((name) =>
-      /[^\p{L}_.-]/u.test(name) ? `${/^\p{L}{2,}[-_]/u.exec(name)?.[0] ?? ''}*` : name,
-    )
-    .join('/');
+  return path.split('/').map(segmentPattern).join('/');
+}
+
+function segmentPattern(segment: string): string {
+  if (!VARYING_CHARACTER.test(segment)) return segment;
+  const prefix = WORD_PREFIX.exec(segment)?.[0] ?? '';
+  return `${prefix}*`;
 }

@@ -14,6 +14,8 @@ const PARTS = ['FullYear', 'Month', 'Date', 'Day', 'Hours', 'Minutes', 'Seconds'
 const ZONE = /(\dZ|\b(GMT|UTC?|Z|[ECMP][SD]T)|(:\d\d(\.\d+)? ?|GMT|UTC)[+-]\d\d:?\d\d)( \(.*\))?$/i;
 /** An ISO date without a time, such as `2024-05-01`, which JavaScript already parses as UTC. */
 const ISO_DAY = /^([+-]\d\d)?\d{4}(-\d\d){0,2}$/;
+const ISO_TIME_SEPARATOR = /\dT\d/;
+const UTC_STRING = /^(?<weekday>\w+), (?<day>\d+) (?<month>\w+) (?<year>\S+) (?<time>\S+) GMT$/;
 
 export function useHostLocale(): void {
   useUtc();
@@ -62,11 +64,12 @@ function useUtc(): void {
   replaceWhenSimulated('getTimezoneOffset', () => 0);
 
   // These reorder the parts of `toUTCString()`: `Wed, 01 May 2024` becomes `Wed May 01 2024`.
-  const [day, time] = ['$1 $3 $2 $4', '$5 GMT+0000 (Coordinated Universal Time)'];
+  const day = '$<weekday> $<month> $<day> $<year>';
+  const time = '$<time> GMT+0000 (Coordinated Universal Time)';
   const texts = { toString: `${day} ${time}`, toDateString: day, toTimeString: time };
   for (const [name, form] of Object.entries(texts)) {
     replaceWhenSimulated(name, function (this: Date) {
-      return this.toUTCString().replace(/^(\w+), (\d+) (\w+) (\S+) (\S+) GMT$/, form);
+      return this.toUTCString().replace(UTC_STRING, form);
     });
   }
 
@@ -81,7 +84,7 @@ function useUtc(): void {
 function withZone(date: string): string {
   const text = date.trim();
   if (ZONE.test(text) || ISO_DAY.test(text)) return text;
-  return /\dT\d/.test(text) ? `${text}Z` : `${text} UTC`;
+  return ISO_TIME_SEPARATOR.test(text) ? `${text}Z` : `${text} UTC`;
 }
 
 /** Changes the arguments with which a simulated process calls a function or a constructor. */

@@ -135,10 +135,8 @@ function planEach(
   wired?: WiredCluster,
 ): HostPlan[] {
   const { registry, reporter } = source;
-  const planFilesOnce = memoizePlans(
-    source,
-    hosts.some(({ claims }) => claims.length > 0),
-  );
+  const hasRoles = hosts.some(({ claims }) => claims.length > 0);
+  const planFilesOnce = memoizePlans(source, hasRoles);
 
   return hosts.map((host, at) => {
     const { name, address, aliases, index, claims, isExact } = host;
@@ -170,15 +168,19 @@ function planEach(
     }
 
     const planned = { ...withoutRoles, roles };
-    // Evaluate each role's ports and id now, so that an invalid value is reported with its source location.
-    for (const role of roles) {
-      const { definition } = registry.roles.get(role)!;
-      locateConfErrors([planned], ([plan]) => {
-        return [definition.port?.(plan!), definition.webPort?.(plan!), definition.id?.(plan!)];
-      });
-    }
+    checkPortsAndIds(planned, registry);
     return planned;
   });
+}
+
+/** Evaluates each role's ports and id now, so that an invalid value is reported with its source location. */
+function checkPortsAndIds(host: HostPlan, registry: Registry): void {
+  for (const role of host.roles) {
+    const { definition } = registry.roles.get(role)!;
+    locateConfErrors([host], ([plan]) => {
+      return [definition.port?.(plan!), definition.webPort?.(plan!), definition.id?.(plan!)];
+    });
+  }
 }
 
 /** Computes default contents from the hosts' roles, for configuration files that plugins declare key by key. */
@@ -210,7 +212,10 @@ function filesNeededOn(files: LayeredFiles, host: HostPlan, registry: Registry):
 function memoizePlans(source: ClusterSource, hasRoles: boolean) {
   const ids = new Map<Layer, number>();
   // Numbers the layers by object identity, in the order in which they are first seen.
-  const idOf = (layer: Layer) => ids.get(layer) ?? ids.set(layer, ids.size).size - 1;
+  const idOf = (layer: Layer) => {
+    if (!ids.has(layer)) ids.set(layer, ids.size);
+    return ids.get(layer);
+  };
 
   const firstHostByLayers = new Map<string, Pick<HostPlan, 'name' | 'conf'>>();
   return (host: string, stack: readonly LayeredFiles[]): HostPlan['conf'] => {

@@ -38,7 +38,8 @@ export function readWithLaunchNames<T>(
   step: ReadContext,
 ): T | undefined {
   const launchPlaceholders = PLACEHOLDERS.filter((name) => !step.bound.has(name));
-  for (const text of scalarsIn(node)) checkPlaceholders(text, true, step, launchPlaceholders);
+  for (const text of scalarsIn(node))
+    checkPlaceholders(text, { isFilled: true }, step, launchPlaceholders);
   return type.read(node, {
     ...plainContext(step),
     bound: new Set([...step.bound, ...launchPlaceholders]),
@@ -52,12 +53,12 @@ export function readCommand(
 ): CommandPlan | undefined {
   const texts = KEYS_WITH_PLACEHOLDERS.flatMap((key) => scalarsIn(entryOf(program, key)?.value));
   const polled = scalarsIn(entryOf(program, 'poll')?.value);
-  for (const text of [...texts, ...polled]) checkPlaceholders(text, true, context);
+  for (const text of [...texts, ...polled]) checkPlaceholders(text, { isFilled: true }, context);
 
   const patterns = ['states', 'exclusive'].flatMap((key) =>
     scalarsIn(entryOf(program, key)?.value),
   );
-  for (const pattern of patterns) checkPlaceholders(pattern, false, context);
+  for (const pattern of patterns) checkPlaceholders(pattern, { isFilled: false }, context);
 
   const http = entryOf(program, 'http');
   const hasPort = texts
@@ -97,7 +98,7 @@ function readFiles(files: SourceNode | undefined, reporter: ProblemSink): Comman
  */
 function checkPlaceholders(
   node: ScalarNode,
-  isFilled: boolean,
+  { isFilled }: { readonly isFilled: boolean },
   reporter: ProblemSink,
   names = PLACEHOLDERS,
 ): void {
@@ -116,8 +117,9 @@ function placeholdersHint(): Text {
 }
 
 function scalarsIn(node: SourceNode | undefined): ScalarNode[] {
-  if (!node || node.kind === 'scalar') return node ? [node] : [];
-  return (node.kind === 'list' ? node.items : node.entries.map(({ value }) => value)).flatMap(
-    scalarsIn,
-  );
+  if (!node) return [];
+  if (node.kind === 'scalar') return [node];
+
+  const children = node.kind === 'list' ? node.items : node.entries.map(({ value }) => value);
+  return children.flatMap(scalarsIn);
 }

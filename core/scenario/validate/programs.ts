@@ -22,6 +22,7 @@ import { checkName, entryOf, mapAt, reportNameTaken } from './shape.ts';
 
 const NON_JAVASCRIPT_SHEBANG = /^#!(?!.*\b(node|nodejs|tsx|bun|deno)\b)/;
 
+const SCRIPT_EXTENSION = /\.[cm]?[jt]sx?$/i;
 const OTHER_LANGUAGES =
   /\.(py|rb|go|rs|java|jar|class|kt|scala|clj|c|cc|cpp|cs|php|pl|lua|erl|exs?|sh|bash|ps1|exe)$/i;
 const HEAD_BYTES = 200;
@@ -156,8 +157,10 @@ function readProgram(
   const script = scriptNode && findScript(scriptNode, context);
   const command = isReal ? readCommand(value, context) : undefined;
 
-  // A program needs exactly one of `command` and `script`, and only a command may have `files`.
-  if (isReal ? scriptNode : !scriptNode || entryOf(value, 'files'))
+  const hasScript = scriptNode !== undefined;
+  const hasBothOrNeither = isReal === hasScript;
+  const hasFilesWithoutCommand = !isReal && entryOf(value, 'files') !== undefined;
+  if (hasBothOrNeither || hasFilesWithoutCommand)
     report(context, 'cluster/script-or-command', { name }, keyAt);
   if (isReal) checkPoll(value, context);
   else rejectKeysOfCommands(value, context);
@@ -247,7 +250,7 @@ function findScript(node: SourceNode, context: Context): string | undefined {
 
 /** Node runs a file with any name, so this is false only if the name or the first bytes show something else. */
 function isJavaScript(path: string, files: Files): boolean {
-  if (/\.[cm]?[jt]sx?$/i.test(path)) return true;
+  if (SCRIPT_EXTENSION.test(path)) return true;
   if (OTHER_LANGUAGES.test(path)) return false;
   try {
     const head = new TextDecoder().decode(files.read(path).subarray(0, HEAD_BYTES));

@@ -12,6 +12,8 @@ import type { ExitMatcher, ExpectedResult, RunExpectation } from '../step-parts.
 import type { Scope } from './scope.ts';
 import { readScalars } from './shape.ts';
 
+const UP_TO_THREE_DIGITS = /^\d{1,3}$/;
+const MAX_EXIT_CODE = 255;
 const RESULTS = Object.keys(RESULT_KEYWORDS);
 
 /** The stream that a text or matcher without a stream name refers to. */
@@ -105,8 +107,9 @@ function reportUnknownResult(
 export function readExit(node: SourceNode, scope: Scope): ExitMatcher | undefined {
   if (node.kind === 'scalar' && (node.text === 'any' || node.text === 'nonzero')) return node.text;
   const codes = readScalars(node, '`exit`', scope).map((scalar) => {
-    const code = /^\d{1,3}$/.test(scalar.text) ? Number(scalar.text) : 256;
-    if (code <= 255) return code;
+    const code = Number(scalar.text);
+    if (UP_TO_THREE_DIGITS.test(scalar.text) && code <= MAX_EXIT_CODE) return code;
+
     const words = ['any', 'nonzero'];
     const hint = words.includes(scalar.text)
       ? msg`[stands-alone-exit] \`${scalar.text}\` cannot be combined with other values: \`exit: ${scalar.text}\``

@@ -37,6 +37,10 @@ import { noteUnusedMatrix, noteUnusedParams } from './unused-values.ts';
 import { readWorkloads } from './workloads.ts';
 import { listWrittenKeys } from './written-keys.ts';
 
+const DEFAULT_SEED = 1;
+const DIRECTORY_PREFIX = /^.*\//;
+const YAML_EXTENSION = /\.ya?ml$/;
+
 export interface ScenarioDocument {
   readonly file: string;
   readonly root: MapNode;
@@ -85,7 +89,7 @@ export function readScenario(source: ScenarioDocument, problems: Problem[]): Sce
   );
   checkSelectors(source, scope);
 
-  const name = read('name') ?? file.replace(/^.*\//, '').replace(/\.ya?ml$/, '');
+  const name = read('name') ?? file.replace(DIRECTORY_PREFIX, '').replace(YAML_EXTENSION, '');
   const startState = readStart(root, stages, scope);
   if (tooLarge && startState.image !== 'bare') scope.problem(tooLarge);
 
@@ -158,8 +162,6 @@ function listSurprises({ stages, warnings }: LoadedCluster, start: string): Prob
   );
   return usesBuiltInStart ? warnings.filter(({ code }) => SURPRISES.includes(code)) : [];
 }
-
-const DEFAULT_SEED = 1;
 
 /** Validates parameters of type `selector`. Unlike other parameters, they need the cluster's hosts. */
 function checkSelectors({ params, values }: ScenarioDocument, scope: Scope): void {

@@ -213,7 +213,7 @@ export class Scope implements ReadContext {
   }
 
   isFreeForLoop(name: string, at: Span): boolean {
-    return this.#isFree(name, false, at, true);
+    return this.#isFree(name, at, { isVariable: true });
   }
 
   get problemCount(): number {
@@ -295,7 +295,8 @@ export class Scope implements ReadContext {
     if (this.#pendingCaptures.has(name)) {
       return reportNameTaken(this, name, msg`[capture-step] a capture of this step`, at);
     }
-    if (!this.#isFree(name, this.#captured.get(name) === wildcard, at)) return false;
+    const rebindable = this.#captured.get(name) === wildcard;
+    if (!this.#isFree(name, at, { rebindable })) return false;
     this.#pendingCaptures.set(name, { wildcard, at });
     return true;
   }
@@ -321,14 +322,15 @@ export class Scope implements ReadContext {
   /** Binds a name. `let` may redefine a name from an earlier `let`; `as` cannot redefine any name. */
   bind(name: string, kind: BoundKind, at: Span): boolean {
     const isBinding = kind === 'selector' || kind === 'text';
-    if (!this.#isFree(name, isBinding && !this.#captured.has(name), at, isBinding)) return false;
+    const rebindable = isBinding && !this.#captured.has(name);
+    if (!this.#isFree(name, at, { rebindable, isVariable: isBinding })) return false;
     this.#names.set(name, kind);
     this.#boundHere.set(name, at);
     return true;
   }
 
   /** A variable may hide the alias of a role, such as `master`, since the role keeps its own name. */
-  #isFree(name: string, rebindable: boolean, at: Span, isVariable = false): boolean {
+  #isFree(name: string, at: Span, { rebindable = false, isVariable = false }): boolean {
     if (!checkName(name, at, this)) return false;
     const what = this.#describeOwner(name, rebindable, isVariable);
     return what === undefined || reportNameTaken(this, name, what, at);

@@ -9,6 +9,8 @@ import { entryOf } from './shape.ts';
 import { entriesUnder, textsIn, type WrittenText } from './written-texts.ts';
 
 const CLOSED_QUOTES = /'[^']*'|"[^"]*"/g;
+const OPEN_SINGLE_QUOTE = /^[^"]*'/;
+const QUOTED_HERE_DOCUMENT = /<<-?\s*['"\\]/;
 
 const SINGLE_BRACES = /(?<!\\)\$\{\s*([\w-]+(?:\.[\w-]+)*)\s*\}/g;
 const CAPTURE = /<\w+ as ([\w-]+)>/g;
@@ -76,8 +78,10 @@ function placeholderPaths(file: MapNode, texts: readonly WrittenText[], scope: S
 
   for (const { key, value } of entriesUnder(file, 'let')) {
     const isSelector = value.kind !== 'scalar' || looksLikeSelector(value.text, scope);
-    if (isSelector) add(`${key}.host`, key).set(`${key}.id`, `${key}.id`);
-    else add(key);
+    if (isSelector) {
+      add(`${key}.host`, key);
+      add(`${key}.id`);
+    } else add(key);
   }
 
   for (const { key, value } of entriesUnder(file, 'each')) {
@@ -139,5 +143,5 @@ function mayBeLiteral(text: WrittenText, index: number): boolean {
   const { node } = text;
   // The shell expands nothing in single quotes or a quoted here-document. Strip closed quotes to find an open one.
   const before = node.text.slice(0, index).replace(CLOSED_QUOTES, '');
-  return /^[^"]*'/.test(before) || /<<-?\s*['"\\]/.test(node.text.slice(0, index));
+  return OPEN_SINGLE_QUOTE.test(before) || QUOTED_HERE_DOCUMENT.test(node.text.slice(0, index));
 }

@@ -34,7 +34,10 @@ export function readSteps(node: SourceNode, scope: Scope, what: Text = '`steps`'
       node.kind === 'map' ? msg`[begin-each-step] start each step with \`- \`` : undefined;
     return reportWrongShape(scope, node, what, msg`[list-steps] a list of steps`, hint) ?? [];
   }
-  return node.items.flatMap((item) => (scope.countStep(item.at) && readStep(item, scope)) || []);
+  return node.items.flatMap((item) => {
+    if (!scope.countStep(item.at)) return [];
+    return readStep(item, scope) ?? [];
+  });
 }
 
 export function readStep(node: SourceNode, scope: Scope): Step | undefined {
@@ -240,17 +243,18 @@ function checkCombinations(
   scope: Scope,
 ): void {
   for (const [key, { needs }] of Object.entries(beside)) {
-    const unaccompanied =
-      needs === undefined || entryOf(map, needs) ? undefined : entryOf(map, key);
+    if (needs === undefined || entryOf(map, needs)) continue;
+    const unaccompanied = entryOf(map, key);
     if (unaccompanied)
       scope.report('language/needs', { key, other: `\`${needs}\`` }, unaccompanied.keyAt);
   }
   if (!choice) return;
 
   const chosen = choice.of.flatMap((key) => entryOf(map, key) ?? []);
-  if (chosen[1]) {
+  const [, secondChoice] = chosen;
+  if (secondChoice) {
     const keys = formatList(chosen.map(({ key }) => key));
-    scope.report('language/both', { keys }, chosen[1].keyAt, choice.hint);
+    scope.report('language/both', { keys }, secondChoice.keyAt, choice.hint);
   }
   if (chosen.length === 0 && choice.needed !== undefined) {
     const parameters = { key: verb.key, other: formatList(choice.of, 'or') };

@@ -42,10 +42,12 @@ function readUnknownEntries(root: MapNode, context: ReadContext): Assumption[] {
 
     const { id, because, supply, verdicts, roles, hosts } = entry;
     // If `verdicts` needs `roles` or `hosts` and has none, ignore it, so that the assumption affects every verdict.
-    const isNarrowed =
-      verdicts === 'machine'
-        ? hosts?.length
-        : verdicts && (roles?.length || !VERDICTS_NEEDING_ROLES.includes(verdicts));
+    const hasHosts = Boolean(hosts?.length);
+    const hasRoles = Boolean(roles?.length);
+    const hasNeededRoles =
+      verdicts !== undefined && (hasRoles || !VERDICTS_NEEDING_ROLES.includes(verdicts));
+    const isNarrowed = verdicts === 'machine' ? hasHosts : hasNeededRoles;
+
     const affects = { verdicts, roles, ...(hosts && { hosts }) } as AffectedVerdicts;
     const statement = statementOf({ why: because, ...(id && { id }) });
     return { ...statement, ...(supply && { supply }), ...(isNarrowed && { affects }) };

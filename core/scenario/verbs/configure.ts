@@ -146,8 +146,10 @@ function findFile({ text, at }: ScalarNode, scope: Scope): string | undefined {
   const declaredFile = files.find(
     ([name, { definition }]) => name === text || definition.path === text,
   );
-  if (declaredFile && hasKeys(declaredFile[1].definition)) return declaredFile[0];
   if (declaredFile) {
+    const [name, { definition }] = declaredFile;
+    if (hasKeys(definition)) return name;
+
     const wanted = msg`[xml-or-properties] an XML or properties file`;
     const parameters = { what: '`configure`', wanted, got: `\`${text}\`` };
     const hint = msg`[change-with-write] change this file with \`write\``;

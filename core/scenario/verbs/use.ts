@@ -13,6 +13,8 @@ import { noteUnusedParams } from '../validate/unused-values.ts';
 import { defineVerb } from './define-verb.ts';
 import type { GroupNameScope } from './steps.ts';
 
+const WORDS = /[\w-]+/g;
+
 export const use = defineVerb({
   about: 'Runs the steps in another file. Pass parameters using `with`',
   takes: 'path',
@@ -138,7 +140,7 @@ function mentionedNames(values: readonly MapEntry[], scope: Scope): string[] {
 
 function wordsOf(node: SourceNode): string[] {
   if (node.kind === 'scalar')
-    return node.loopValue ? wordsOf(node.loopValue) : (node.text.match(/[\w-]+/g) ?? []);
+    return node.loopValue ? wordsOf(node.loopValue) : (node.text.match(WORDS) ?? []);
   const inner = node.kind === 'list' ? node.items : node.entries.map(({ value }) => value);
   return inner.flatMap(wordsOf);
 }

@@ -131,8 +131,9 @@ export class Commands {
       // If the gap's command has exited, the gap is from its background job, and still belongs to it. Otherwise that
       // command may be a nested shell that runs what later steps type, so use the terminal's latest command.
       const starter = this.typed.get(command);
-      const current = this.latest.get(`${this.view.hostOf(origin.lane)}/${owner.terminal}`);
-      (starter?.exit === undefined ? current : starter)?.gaps.add(gap);
+      const current = this.latest.get(terminalKey(this.view.hostOf(origin.lane), owner.terminal));
+      const responsible = starter?.exit === undefined ? current : starter;
+      responsible?.gaps.add(gap);
     }
   }
 
@@ -183,7 +184,7 @@ export class Commands {
   }
 
   private isBusy(host: string, terminal: string): boolean {
-    const command = this.latest.get(`${host}/${terminal}`);
+    const command = this.latest.get(terminalKey(host, terminal));
     return command !== undefined && command.exit === undefined;
   }
 
@@ -224,9 +225,13 @@ export class Commands {
       history: [],
     };
     this.typed.set(command.id, command);
-    this.latest.set(`${command.host}/${command.terminal}`, command);
+    this.latest.set(terminalKey(command.host, command.terminal), command);
     return command;
   }
+}
+
+function terminalKey(host: string, terminal: string): string {
+  return `${host}/${terminal}`;
 }
 
 const SETTLING_KINDS: ReadonlySet<string> = new Set([EVENT_KIND.lineEnded, EVENT_KIND.waits]);

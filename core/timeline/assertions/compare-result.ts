@@ -221,10 +221,8 @@ export function missedWindowFailure(
     const message = msg`[so-after-sooner] it matched after ${after(miss.at)}, sooner than ${after(window.earliest)}`;
     return new StepFailure(message, seen);
   }
-  if (
-    miss.kind === 'unobserved' &&
-    (miss.before <= window.deadline || command.startedAt > window.deadline)
-  ) {
+  const beganTooLate = command.startedAt > window.deadline;
+  if (miss.kind === 'unobserved' && (miss.before <= window.deadline || beganTooLate)) {
     const hint = msg`[move-command-earlier] A command is observed only while its step runs. Move the step earlier, put it in \`parallel\`, or use a check.`;
     return new StepFailure(describeMiss(miss, window), { ...seen, hint });
   }

@@ -9,7 +9,7 @@ import {
 import { acceptsRefusal, HARM_REFUSED } from '../../scenario/disruptive-steps.ts';
 import type { Step } from '../../scenario/model.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
-import type { TraceRecord } from '../../simulator/kernel/trace.ts';
+import type { RecordOf } from '../../simulator/kernel/trace.ts';
 import { SUPERVISOR_TERMINAL } from '../actions/supervisor.ts';
 import type { TimelineHost } from '../timeline.ts';
 import type { NoteLog } from './notes.ts';
@@ -41,22 +41,23 @@ export class RefusedDisruptions {
     timeline.on(EVENT_KIND.started, (record) => this.recordOrigin(record));
     timeline.on(EVENT_KIND.started, ({ lane, pid, data }) => {
       const disruption = possibleDisruptionOf(data.program, data.argv.slice(1));
-      if (disruption) this.possibleDisruptions.set(`${lane} ${pid}`, disruption);
+      if (disruption) this.possibleDisruptions.set(processKey(lane, pid), disruption);
       if (data.program !== 'sudo') this.settle(lane, data.program);
     });
 
     timeline.on(EVENT_KIND.exited, ({ lane, pid }) => {
-      this.origins.delete(`${lane} ${pid}`);
-      this.possibleDisruptions.delete(`${lane} ${pid}`);
+      this.origins.delete(processKey(lane, pid));
+      this.possibleDisruptions.delete(processKey(lane, pid));
     });
     timeline.on(EVENT_KIND.refused, ({ lane, pid, data }) => {
-      const command = data.harm ?? this.possibleDisruptions.get(`${lane} ${pid}`)?.command ?? '';
+      const command =
+        data.harm ?? this.possibleDisruptions.get(processKey(lane, pid))?.command ?? '';
       const disruption = DISRUPTIVE_COMMANDS.find(({ names }) => names.includes(command));
       if (!disruption) return;
 
       // Unless the refusal itself names the disruption, it is only inferred from the program's arguments.
       const rule = data.harm ? HARM_REFUSED : 'check/harm-refused:uncertain';
-      const origin = this.origins.get(`${lane} ${pid}`);
+      const origin = this.origins.get(processKey(lane, pid));
       const step = this.stepBehind(command, data.terminal, origin);
       if (!step || acceptsRefusal(step)) return;
 
@@ -92,13 +93,13 @@ export class RefusedDisruptions {
     if (refusal && !refusal.fallbacks.includes(nextProgram)) refusal.addNote();
   }
 
-  private recordOrigin({ lane, pid, data }: TraceRecord): void {
+  private recordOrigin({ lane, pid, data }: RecordOf<'process/started'>): void {
     // sshd outlives the step that starts it, and also lets fencers in.
     if (data.program === 'sshd') return;
-    const parentOrigin = this.origins.get(`${lane} ${data.ppid}`);
+    const parentOrigin = this.origins.get(processKey(lane, data.ppid));
     const running = this.typingSteps.findLast(({ isRunning }) => isRunning)?.step;
     const origin = data.role === true ? 'daemon' : (parentOrigin ?? running);
-    if (origin) this.origins.set(`${lane} ${pid}`, origin);
+    if (origin) this.origins.set(processKey(lane, pid), origin);
   }
 
   /**
@@ -117,4 +118,8 @@ export class RefusedDisruptions {
     const responsible = withCommand ?? running.at(-1);
     return responsible?.step ?? (terminal === '' ? origin : this.typingSteps.at(-1)?.step);
   }
+}
+
+function processKey(lane: number, pid: number): string {
+  return `${lane} ${pid}`;
 }

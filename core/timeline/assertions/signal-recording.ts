@@ -156,7 +156,8 @@ export class SignalRecording {
       last?.doubt?.rule === doubt?.rule;
     if (last?.truth === truth && isSameDoubt) return;
 
-    const time = (last ? undefined : this.options.from) ?? this.timeline.now;
+    const backdatedTo = last ? undefined : this.options.from;
+    const time = backdatedTo ?? this.timeline.now;
     const isTransient = truth === true && this.run.isTransient();
     this.samples.push({ time, truth, doubt, isTransient });
   }

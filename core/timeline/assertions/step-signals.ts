@@ -146,7 +146,8 @@ export class StepSignals {
     if (step.verb === 'wait') return since ?? timeline.now + 1;
     if (since === undefined) return startedAt;
     const isDeadlineOnly = step.within!.min === 0 && step.throughout === undefined;
-    return (isDeadlineOnly ? names.handle(step.within!.since!)?.typedAt : undefined) ?? since;
+    if (!isDeadlineOnly) return since;
+    return names.handle(step.within!.since!)?.typedAt ?? since;
   }
 
   /** Returns the values of all names that the step uses, or undefined if one is not bound yet. */

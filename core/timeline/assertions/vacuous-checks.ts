@@ -75,12 +75,9 @@ export class VacuousChecks {
   }
 
   begins(step: Step, { names }: StepScope): void {
-    const { timeline } = this.context.scenario;
-    if (
-      this.context.scenario.exercise &&
-      step === timeline[findFixStep(timeline.map(({ as }) => as))]
-    )
-      this.monitorGoals(names);
+    const { timeline, exercise } = this.context.scenario;
+    const isFixStep = exercise && step === timeline[findFixStep(timeline.map(({ as }) => as))];
+    if (isFixStep) this.monitorGoals(names);
 
     if ('steps' in step) this.outerNames.set(step, names);
     if (this.actions.isLastActionFault) this.afterFault.add(step);

@@ -36,8 +36,8 @@ export async function untilSettled(
 ): Promise<void> {
   const { context } = running;
   const { commandGraceUs } = context.mode;
-  const limit =
-    window ?? (commandGraceUs === undefined ? undefined : limitOfTook(running, command));
+  const costsWallClockTime = commandGraceUs !== undefined;
+  const limit = window ?? (costsWallClockTime ? limitOfTook(running, command) : undefined);
   const allowedUs = limit ? limit.deadline - limit.start : patienceUs(running);
   const deadline = limit
     ? Math.max(limit.deadline, command.startedAt) + (commandGraceUs ?? OVERRUN_US)
@@ -50,7 +50,7 @@ export async function untilSettled(
     allowedUs,
     limit ? undefined : hintFor(running),
   );
-  if (commandGraceUs !== undefined) killTerminal(context, command);
+  if (costsWallClockTime) killTerminal(context, command);
   throw failure;
 }
 

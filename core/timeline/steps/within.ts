@@ -29,9 +29,11 @@ export function untilSinceStrikes({
   scope,
 }: RunningStep): Promise<unknown> | undefined {
   const limit = 'within' in step ? step.within : undefined;
-  const fault = limit?.since === undefined ? undefined : scope.names.handle(limit.since);
-  if (!limit || ![...context.armed.values()].some(({ handle }) => handle === fault))
-    return undefined;
+  if (!limit) return undefined;
+
+  const fault = limit.since === undefined ? undefined : scope.names.handle(limit.since);
+  const isArmed = [...context.armed.values()].some(({ handle }) => handle === fault);
+  if (!isArmed) return undefined;
   return context.timeline.until(() => fault!.beganAt, context.timeline.now + limit.max);
 }
 

@@ -10,10 +10,14 @@ export function affectedHosts(
 ): readonly string[] {
   const countServers = (names: readonly string[]) =>
     cluster.hosts.filter(({ name, roles }) => roles.length > 0 && names.includes(name)).length;
-  const sides = faultState.linksOf.get(id)?.flatMap(({ from, to }) => {
-    const more = countServers(from) - countServers(to);
-    return [...(more <= 0 ? from : []), ...(more >= 0 ? to : [])];
+  const smallerSides = faultState.linksOf.get(id)?.flatMap(({ from, to }) => {
+    const fromCount = countServers(from);
+    const toCount = countServers(to);
+    if (fromCount === toCount) return [...from, ...to];
+    return fromCount < toCount ? from : to;
   });
+
   const { hosts } = faultState.injected.get(id)!;
-  return sides ?? (hosts.length > 0 ? hosts : [...(faultState.touchedBy.get(id) ?? [])]);
+  if (smallerSides) return smallerSides;
+  return hosts.length > 0 ? hosts : [...(faultState.touchedBy.get(id) ?? [])];
 }

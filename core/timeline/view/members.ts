@@ -22,10 +22,12 @@ import { PUBLISHED_KIND } from '../../simulator/host/published.ts';
 import type { DataOf } from '../../simulator/kernel/events.ts';
 import { hostOfLane } from '../../simulator/kernel/host-lanes.ts';
 import type { TimelineHost } from '../timeline.ts';
-import { Dismissals } from './dismissals.ts';
+import { type Decision, Dismissals } from './dismissals.ts';
 import type { ObservedCluster } from './observed-cluster.ts';
 import type { TrackedPart } from './reads.ts';
 import { findGroups } from './role-groups.ts';
+
+const COMMAND_OPTION = /^-[a-z]/;
 
 /** A master refuses a daemon that it still excludes as soon as that reports, and the daemon exits. */
 const REFUSAL_US = 10_000_000;
@@ -107,7 +109,7 @@ export class Members {
     const installedRoles = this.installedOn(host);
     if (this.decommissioned.size === 0) return installedRoles;
     return installedRoles.filter(
-      (role) => !this.hasLeft(host, role) || this.returning.has(`${host.name} ${role}`),
+      (role) => !this.hasLeft(host, role) || this.returning.has(daemonKey(host.name, role)),
     );
   }
 
@@ -120,7 +122,7 @@ export class Members {
 
   hasLeft({ name }: HostPlan, role: string): boolean {
     this.parts.daemons.read();
-    return this.decommissioned.has(`${name} ${role}`);
+    return this.decommissioned.has(daemonKey(name, role));
   }
 
   groupsOf(role: string): readonly RoleGroup[] {
@@ -190,7 +192,7 @@ export class Members {
 
   /** A decommissioned daemon that is started again, and neither joins nor exits, is a member that fails to join. */
   private awaitReturn({ host, pid, process: role }: TraceEvent, timeline: TimelineHost): void {
-    const key = `${host} ${role}`;
+    const key = daemonKey(host, role);
     if (!this.decommissioned.has(key) || !this.roles.get(role)?.membership?.returnsByStart) return;
 
     timeline.lane.at(timeline.now + REFUSAL_US, () => {
@@ -205,7 +207,7 @@ export class Members {
   private onExited({ host, pid, data }: TraceEvent<DataOf<'process/exited'>>): void {
     const joined = this.joined.get(host);
     const role = data.program;
-    if (this.returning.delete(`${host} ${role}`)) this.parts.daemons.changed();
+    if (this.returning.delete(daemonKey(host, role))) this.parts.daemons.changed();
     if (joined?.get(role) !== pid) return;
     joined.delete(role);
     this.parts.daemons.changed();
@@ -227,9 +229,8 @@ export class Members {
 
     // A master's list that does not take the daemon back excludes it.
     if (isMember === undefined && !membership?.ofLeader?.includes(event.kind)) return;
-    const decision =
-      isMember === undefined ? 'excludes' : isMember ? 'keeps' : 'has-decommissioned';
-    const key = `${host.name} ${role}`;
+    const decision = decisionOf(isMember);
+    const key = daemonKey(host.name, role);
     this.dismissals.record(
       key,
       groups.find(({ hosts }) => hosts.includes(event.host))?.name,
@@ -244,17 +245,28 @@ export class Members {
 
   private setMembership(role: string, host: HostPlan, isMember: boolean): void {
     if (isMember === !this.hasLeft(host, role)) return;
-    this.returning.delete(`${host.name} ${role}`);
+    this.returning.delete(daemonKey(host.name, role));
     this.parts.daemons.changed();
     this.forgetGroups(role);
     if (isMember) {
-      this.decommissioned.delete(`${host.name} ${role}`);
+      this.decommissioned.delete(daemonKey(host.name, role));
       this.onReturn?.(host, role);
-    } else this.decommissioned.add(`${host.name} ${role}`);
+    } else this.decommissioned.add(daemonKey(host.name, role));
   }
+}
+
+function daemonKey(host: string, role: string): string {
+  return `${host} ${role}`;
+}
+
+function decisionOf(isMember: boolean | undefined): Decision {
+  if (isMember === undefined) return 'excludes';
+  return isMember ? 'keeps' : 'has-decommissioned';
 }
 
 /** Whether `heal` would start the same thing. `hdfs namenode -format` runs the program of a role, but no daemon. */
 function isUsualStart({ startedWith }: RoleDefinition, args: readonly string[]): boolean {
-  return startedWith === undefined ? args.length === 0 : !args.some((arg) => /^-[a-z]/.test(arg));
+  return startedWith === undefined
+    ? args.length === 0
+    : !args.some((arg) => COMMAND_OPTION.test(arg));
 }

@@ -85,14 +85,19 @@ export function resolveHosts(
       );
     }
     case 'role': {
-      const memberHosts = selector.includesDead
-        ? world.membersOf(selector)
-        : (mayIncludeDead(selector) && world.ofCheck?.hostsOf(selector)) || [];
+      const memberHosts = hostsIncludingDead(selector, world);
       return memberHosts.length > 0
         ? memberHosts
         : unique(resolveProcesses(selector, world).map(({ host }) => host));
     }
   }
+}
+
+/** Empty if the selector stands only for running processes. */
+function hostsIncludingDead(selector: RoleSelector, world: SelectorContext): readonly string[] {
+  if (selector.includesDead) return world.membersOf(selector);
+  if (!mayIncludeDead(selector)) return [];
+  return world.ofCheck?.hostsOf(selector) ?? [];
 }
 
 /** Returns undefined if a selector finds nothing. */

@@ -192,13 +192,10 @@ export class StepView implements CheckWorld, SelectorContext {
 
   get systems(): readonly RunningSystem[] {
     const { systems } = this.sources;
-    if (
-      systems.some(
-        ({ name, writes, redundancy }) =>
-          (writes ?? redundancy) && !BUILT_IN_PLUGINS.includes(name),
-      )
-    )
-      this.tracker.untracked();
+    const runsUserCode = systems.some(
+      ({ name, writes, redundancy }) => (writes ?? redundancy) && !BUILT_IN_PLUGINS.includes(name),
+    );
+    if (runsUserCode) this.tracker.untracked();
     return systems;
   }
 

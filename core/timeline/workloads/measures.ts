@@ -36,7 +36,12 @@ export class Measures {
     private readonly context: RunContext,
     private readonly workloads: Workloads,
   ) {
-    const { registry, timeline, view } = context;
+    this.listenForEvents();
+    this.listenForDaemonChanges();
+  }
+
+  private listenForEvents(): void {
+    const { registry, timeline, view } = this.context;
     for (const [name, { plugin, definition }] of registry.measures) {
       const state = definition.start();
       this.states.set(name, state);
@@ -54,7 +59,12 @@ export class Measures {
       const role = registry.roles.get(data.program);
       if (role) this.activePlugins.add(role.plugin);
     });
+  }
 
+  /** Calls each measure's `onChange` after a daemon's event, and after a change without an event, such as a fault. */
+  private listenForDaemonChanges(): void {
+    const { context } = this;
+    const { registry, timeline, view } = context;
     const world = context.stepView(context, 'measures');
     const changeObservers = [...registry.measures]
       .filter(([, { definition }]) => definition.onChange)

@@ -25,6 +25,8 @@ import {
   periodLength,
 } from './subject.ts';
 
+const UNNAMED_SUBJECT = '';
+
 /** The periods of a run over which a measure is computed. */
 export interface MeasureExtent {
   readonly periods: readonly Period[];
@@ -56,7 +58,7 @@ export class OperationLog {
     this.lastChanges.set(source, event);
     this.dueAt.set(source, dueAt);
     // A placeholder subject, so that a process which never begins an operation has an outage too. `began` removes it.
-    this.findOrAddSubject(source, '').waitFrom(dueAt);
+    this.findOrAddSubject(source, UNNAMED_SUBJECT).waitFrom(dueAt);
   }
 
   began(
@@ -66,7 +68,7 @@ export class OperationLog {
     isWrite?: boolean,
   ): void {
     const dueAt = this.dueAt.get(source);
-    if (this.dueAt.delete(source)) this.subjects.delete(`${source}/`);
+    if (this.dueAt.delete(source)) this.subjects.delete(keyInSource(source, UNNAMED_SUBJECT));
     const subject = this.findOrAddSubject(source, name);
 
     // If the client was slow to prepare, count its wait from when its first operation was due.
@@ -74,11 +76,11 @@ export class OperationLog {
     const operation = subject.begin(time, { lane, sequence });
     operation.isWrite = isWrite;
     this.operations.push(operation);
-    this.pending.set(`${source}/${data.id}`, operation);
+    this.pending.set(keyInSource(source, data.id), operation);
   }
 
   beganForHistory(source: string, { time, data }: RecordOf<'workload/begun'>): void {
-    this.historyOnly.set(`${source}/${data.id}`, {
+    this.historyOnly.set(keyInSource(source, data.id), {
       beganAt: time,
       endedAt: undefined,
       end: 'open',
@@ -86,7 +88,7 @@ export class OperationLog {
   }
 
   ended(source: string, { time, data, lane, sequence }: RecordOf<'workload/ended'>): void {
-    const key = `${source}/${data.id}`;
+    const key = keyInSource(source, data.id);
     const operation = this.pending.get(key);
     const { end } = data;
 
@@ -123,7 +125,7 @@ export class OperationLog {
 
   /** Records the value of `lost` or a workload-defined measure. Values from different hosts are summed. */
   measured(source: string, name: string, record: TraceRecord): void {
-    this.reported.set(`${source}/${name}`, record);
+    this.reported.set(keyInSource(source, name), record);
   }
 
   series(endUs: number): OperationSeries[] {
@@ -151,18 +153,7 @@ export class OperationLog {
   value(name: string, extent: MeasureExtent): Exclude<MeasureValue, undefined> | Message {
     if (name === 'lost') return this.lost;
     if (name === 'unserved') return this.unserved(extent).length;
-    if (name === 'longest-outage') {
-      const outage = this.longestOutage(extent);
-      if (!outage) return msg`[no-operation-started] no operation was started`;
-      // A shorter outage that goes on may still become the longest.
-      const failing = [...this.subjects.values()].filter(({ isFailing }) => isFailing);
-      const isOpen =
-        isOngoing(outage, extent) ||
-        this.outagesIn(extent, failing).some(
-          (other) => isOngoing(other, extent) && periodLength(other) >= MIN_OUTAGE_US,
-        );
-      return isOpen ? { atLeast: periodLength(outage) } : periodLength(outage);
-    }
+    if (name === 'longest-outage') return this.longestOutageValue(extent);
     if (!isStandardMeasure(name, this.ownMeasures)) return this.declaredMeasureValue(name);
 
     const { periods } = extent;
@@ -192,6 +183,20 @@ export class OperationLog {
       default:
         return percentile(acknowledged, name === 'max' ? 100 : Number(name.slice(1)));
     }
+  }
+
+  private longestOutageValue(extent: MeasureExtent): Exclude<MeasureValue, undefined> | Message {
+    const outage = this.longestOutage(extent);
+    if (!outage) return msg`[no-operation-started] no operation was started`;
+
+    // A shorter outage that goes on may still become the longest.
+    const failing = [...this.subjects.values()].filter(({ isFailing }) => isFailing);
+    const isOpen =
+      isOngoing(outage, extent) ||
+      this.outagesIn(extent, failing).some(
+        (other) => isOngoing(other, extent) && periodLength(other) >= MIN_OUTAGE_US,
+      );
+    return isOpen ? { atLeast: periodLength(outage) } : periodLength(outage);
   }
 
   /** Whether the workload writes, but only its reads have succeeded in the extent. */
@@ -274,7 +279,7 @@ export class OperationLog {
   private findOrAddSubject(source: string, name: Text): OperationSubject {
     return getOrCreate(
       this.subjects,
-      `${source}/${name}`,
+      keyInSource(source, name),
       () => new OperationSubject(source, name),
     );
   }
@@ -295,6 +300,10 @@ export class OperationLog {
       ? msg`[never-told] it never reported its \`${name}\``
       : sum(reports.map(reportedValue));
   }
+}
+
+function keyInSource(source: string, nameOrId: Text | number): string {
+  return `${source}/${nameOrId}`;
 }
 
 /** Whether the outage was still in progress when its subject was last observed, so its length is a lower bound. */
@@ -322,7 +331,9 @@ function answersIn(
 }
 
 function firstOfEachError(operations: readonly LoggedOperation[]): readonly EventRef[] {
-  const failed = operations.flatMap(({ end, answer }) => (end !== 'acknowledged' && answer) || []);
+  const failed = operations.flatMap(({ end, answer }) =>
+    answer && end !== 'acknowledged' ? [answer] : [],
+  );
   const groups = groupBy(failed, ({ why }) => messageSignature(why));
   return groups.sort((a, b) => a.length - b.length).map(([first]) => first!.event);
 }

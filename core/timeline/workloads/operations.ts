@@ -59,6 +59,7 @@ export const FINAL_READ = 'final read';
 
 type Call = Parameters<Operations['begin']>[2];
 
+const JSON_TYPE_TAG = / (Object|Array|String|Number|Boolean|Null|Undefined)]$/;
 const STARTUP = { minMs: 1, maxMs: 3 };
 
 /** Wraps a workload in a program. Its arguments are the workload's name, its options, and `2/3` for host 2 of 3. */
@@ -270,7 +271,7 @@ function senderOfLastRead(sys: System): string | undefined {
 function toJson(data: unknown): string {
   return JSON.stringify(data ?? null, (_, value: unknown) => {
     const type = Object.prototype.toString.call(value);
-    if (/ (Object|Array|String|Number|Boolean|Null|Undefined)]$/.test(type)) return value;
+    if (JSON_TYPE_TAG.test(type)) return value;
     throw new TypeError(`a history records only JSON data, not ${type}`);
   });
 }

@@ -75,6 +75,7 @@ const MAX_PAUSE_FACTOR = 1.5;
 
 const UNLIMITED_TIMEOUT_MS = 0;
 
+const OUTAGE_MEASURES = ['longest-outage', 'unserved'];
 const ERROR_COUNTS = ['errors', 'failed', 'unknown'];
 /** The standard measures that a dead client does not make look better. */
 const AMOUNTS_OF_WORK = ['ops', 'acknowledged', 'acknowledged-writes', 'rate'];
@@ -369,7 +370,7 @@ export class Workloads {
       }
       this.isLossUnknown ||= this.hasCompleteHistory(running) && !this.context.failure;
     }
-    if (!running || !['longest-outage', 'unserved'].includes(name)) return measurement;
+    if (!running || !OUTAGE_MEASURES.includes(name)) return measurement;
 
     // A check after the first failure must not change the facts of that failure.
     if (!this.context.failure) running.isOutageChecked = true;
@@ -405,11 +406,8 @@ export class Workloads {
     const spec: MeasureSpec | undefined = isStandard
       ? STANDARD_MEASURES[name]
       : declaredMeasures[name];
-    // Nothing can be lost unless it was acknowledged, and nothing can fail unless it was tried.
-    const basis = spec?.isHarm
-      ? 'acknowledged'
-      : isStandard && ERROR_COUNTS.includes(name) && 'ops';
-    const isIdle = value === 0 && basis !== false && log.value(basis, extent) === 0;
+    const basis = basisOf(name, spec, isStandard);
+    const isIdle = value === 0 && basis !== undefined && log.value(basis, extent) === 0;
 
     const isLowerBetter = isStandard ? !AMOUNTS_OF_WORK.includes(name) : spec?.isHarm === true;
     const hadNoClient = isLowerBetter && this.timeWithoutClient(running, filter) >= MIN_OUTAGE_US;
@@ -523,8 +521,8 @@ export class Workloads {
     if (!running.isGapChecked || running.isOutageChecked) return undefined;
     const outage = running.log.longestOutage(this.extentOf(running));
     const gap = measures['longest-gap']?.value ?? 0;
-    if (!outage || periodLength(outage) < Math.max(2 * gap, gap + HIDDEN_OUTAGE_MARGIN_US))
-      return undefined;
+    const minHiddenUs = Math.max(2 * gap, gap + HIDDEN_OUTAGE_MARGIN_US);
+    if (!outage || periodLength(outage) < minHiddenUs) return undefined;
     return msg`[waited] ${outage.subject.name || 'a client'} waited ${measures['longest-outage']?.text}`;
   }
 
@@ -702,6 +700,16 @@ function endlessWaitFailure(
     violations: [{ kind: 'stuck-workload', workload: name }],
     hint: msg`[set-without-client] Set \`${key}\`. Without it, the client waits until the server responds, or until TCP gives up on an unresponsive host after about 15 minutes.`,
   });
+}
+
+/** The count without which a 0 proves nothing: only what was acknowledged can be lost, and only what was tried can fail. */
+function basisOf(
+  name: string,
+  spec: MeasureSpec | undefined,
+  isStandard: boolean,
+): 'acknowledged' | 'ops' | undefined {
+  if (spec?.isHarm) return 'acknowledged';
+  return isStandard && ERROR_COUNTS.includes(name) ? 'ops' : undefined;
 }
 
 function wasKilled({ early, hasEndedByItself }: Worker): boolean {

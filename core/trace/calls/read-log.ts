@@ -111,7 +111,7 @@ function joinCalls(
   const listeners = new Map<string, RecordedListener[]>();
   for (const { host, listeners: hostListeners } of hostRecords) {
     for (const listener of hostListeners.filter(({ sinceUs }) => sinceUs < endUs))
-      getOrCreate(listeners, `${host}:${listener.port}`, () => []).push(listener);
+      getOrCreate(listeners, endpointKey(host, listener.port), () => []).push(listener);
   }
 
   const calls = hostRecords.flatMap(({ host, calls }) =>
@@ -120,7 +120,7 @@ function joinCalls(
       .sort((a, b) => a.number - b.number)
       .map((recorded) => {
         const call = asOf(isUnmasked ? { ...recorded, ...recorded.unmasked } : recorded, endUs);
-        const server = serverOf(call, listeners.get(`${call.host}:${call.port}`) ?? []);
+        const server = serverOf(call, listeners.get(endpointKey(call.host, call.port)) ?? []);
         const logged = toLoggedCall(call, host, server, placeOf);
         if (withRpcArguments && call.protocol === 'rpc' && call.args?.length)
           return { ...logged, args: call.args };
@@ -131,6 +131,10 @@ function joinCalls(
       }),
   );
   return calls.sort((a, b) => a.startMs - b.startMs);
+}
+
+function endpointKey(host: string, port: number): string {
+  return `${host}:${port}`;
 }
 
 /** Rewinds a call to just before `endUs`: if it ended later, it is still pending. */
@@ -153,8 +157,8 @@ function serverOf(call: RecordedCall, listeners: readonly RecordedListener[]): C
   const listener = listenerAtSend ?? listeners[0];
   if (!listener) return { host, port };
   const hadEnded = listener.untilUs !== null && listener.untilUs <= startUs;
-  const isReached =
-    listenerAtSend && (sentUs !== null || (!hadEnded && call.outcome !== 'refused'));
+  const wasAccepting = !hadEnded && call.outcome !== 'refused';
+  const isReached = listenerAtSend && (sentUs !== null || wasAccepting);
   return { host, role: listener.program, ...(isReached && { pid: listener.pid }), port };
 }
 

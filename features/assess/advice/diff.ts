@@ -8,6 +8,9 @@ import { followLinks } from '../../../core/base/output/write-file.ts';
 import { toPosixPath } from '../../../core/base/util/paths.ts';
 import type { ChangedFile } from '../../import/index.ts';
 
+const AFTER_LINE_BREAK = /(?<=\n)/;
+const NEEDS_QUOTES = /["\\\t\n]| $/;
+
 export interface Diff {
   /** The directory to apply the diff in. It contains all changed files, since `git apply` rejects paths with `..`. */
   readonly folder: string;
@@ -45,12 +48,7 @@ export function replacedLines({ before, after }: ChangedFile): string[] {
 export function formatDiff(files: readonly ChangedFile[], cwd: string, mayQuote: LineFilter): Diff {
   // `git apply` and `patch` refuse symlinks, so resolve them and list each real file once.
   const changed = new Map(files.map((file) => [followLinks(file.path), file]));
-  const paths = [...changed.keys()];
-  const containsAllFiles = (directory: string) => paths.every((path) => isInside(directory, path));
-
-  let folder = followLinks(cwd);
-  if (!containsAllFiles(folder)) folder = dirname(paths[0]!);
-  while (!containsAllFiles(folder) && dirname(folder) !== folder) folder = dirname(folder);
+  const folder = commonFolder([...changed.keys()], cwd);
 
   let lacksContext = false;
   const diffs = [...changed].flatMap(([path, file]) => {
@@ -69,6 +67,16 @@ export function formatDiff(files: readonly ChangedFile[], cwd: string, mayQuote:
   const head =
     diffs.length > 0 ? `# Written by \`quorate assess\`, for \`${git}\` or \`patch -p1\`.\n` : '';
   return { folder, bytes: Buffer.concat([Buffer.from(head), ...diffs]), lacksContext };
+}
+
+/** Returns `cwd` if it contains all paths, or else their nearest common directory. */
+function commonFolder(paths: readonly string[], cwd: string): string {
+  const containsAllFiles = (directory: string) => paths.every((path) => isInside(directory, path));
+
+  let folder = followLinks(cwd);
+  if (!containsAllFiles(folder)) folder = dirname(paths[0]!);
+  while (!containsAllFiles(folder) && dirname(folder) !== folder) folder = dirname(folder);
+  return folder;
 }
 
 /** Builds hunks with one line of context on each side. Omits a context line that `mayQuote` rejects. */
@@ -102,8 +110,9 @@ function hunksOf(before: string, after: string, mayQuote: LineFilter): Hunk[] {
 
 function signedLines(before: string, after: string): DiffLine[] {
   return diffLines(before, after).flatMap(({ added, removed, value }) => {
-    const sign = added ? '+' : removed ? '-' : ' ';
-    return value.split(/(?<=\n)/).map((text) => ({ sign, text }));
+    const changeSign = added ? '+' : '-';
+    const sign = added || removed ? changeSign : ' ';
+    return value.split(AFTER_LINE_BREAK).map((text) => ({ sign, text }));
   });
 }
 
@@ -139,6 +148,6 @@ function isInside(directory: string, path: string): boolean {
 
 /** Formats a file name for a diff header. `patch` cuts a name at its first space unless a tab follows it. */
 function quoteName(name: string): string {
-  if (/["\\\t\n]| $/.test(name)) return JSON.stringify(name);
+  if (NEEDS_QUOTES.test(name)) return JSON.stringify(name);
   return name.includes(' ') ? `${name}\t` : name;
 }

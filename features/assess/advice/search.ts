@@ -136,7 +136,8 @@ export class RemedySearch {
       const isReplaced = remainingIds.some(
         (id) => !this.baseline.modes.some((baselineMode) => baselineMode.id === id),
       );
-      if (isHarmful(sample, row) || (remainingIds.includes(mode.id) && !isReplaced)) continue;
+      const causeRemains = remainingIds.includes(mode.id) && !isReplaced;
+      if (isHarmful(sample, row) || causeRemains) continue;
 
       const affectedRows = allGroups
         .flat()
@@ -192,13 +193,13 @@ export class RemedySearch {
       const lowestChanges = matches.flatMap(({ mode }) =>
         this.hasKeyFix(mode) ? changesOfMode(mode) : [],
       );
+      const withoutTimeouts = lowestChanges.filter((edit) => !lowersLimit(edit));
+      if (hasUntried(withoutTimeouts)) return withoutTimeouts;
+      if (isBlocked) return [];
+
       const capMs = MILD_SHARE_OF_LIMIT * matches[0]!.targetMs;
-      const timeouts = isBlocked
-        ? []
-        : [lowestChanges.flatMap((edit) => raisedTo(edit, capMs) ?? []), lowestChanges];
-      return (
-        [lowestChanges.filter((edit) => !lowersLimit(edit)), ...timeouts].find(hasUntried) ?? []
-      );
+      const mildChanges = lowestChanges.flatMap((edit) => raisedTo(edit, capMs) ?? []);
+      return [mildChanges, lowestChanges].find(hasUntried) ?? [];
     });
   }
 
@@ -255,12 +256,12 @@ export class RemedySearch {
 
   private async run(attempt: RowAttempt, plan: KeyChangePlan): Promise<AttemptResult> {
     const edits = keyChangesOfPlan(plan);
-    const changed =
-      edits.length > 0 &&
-      (await getOrCreate(this.clusters, JSON.stringify(edits), () =>
-        baselineWithEdits(this.baseline, edits),
-      ));
-    return runUntilRecovery(attempt, changed || this.baseline);
+    if (edits.length === 0) return runUntilRecovery(attempt, this.baseline);
+
+    const changed = await getOrCreate(this.clusters, JSON.stringify(edits), () =>
+      baselineWithEdits(this.baseline, edits),
+    );
+    return runUntilRecovery(attempt, changed);
   }
 }
 

@@ -141,13 +141,7 @@ function changedKey(
 ): ChangedKey {
   const { file, key, value, readers, restart, floor } = change;
   const { hosts } = config.cluster;
-  // The old value is the one that a host sets, or else the release's default, or else the declared default.
-  const before =
-    hosts.map(({ conf }) => conf[file]?.keys[key]).find((text) => text !== undefined) ??
-    hosts[0]?.release?.defaults[key] ??
-    [...config.registry.configurationFiles.values()]
-      .map(({ definition }) => definition.keys[key]?.default)
-      .find((text) => text !== undefined);
+  const before = presentValue(change, config);
   const lowest = mode.set!.find((declared) => declared.key === key)!.value;
 
   return {
@@ -161,6 +155,21 @@ function changedKey(
     }),
     ...(floor && { floor: { value: lowest, reason: floor.reason, source: floor.source } }),
   };
+}
+
+/** The value that a host sets, or else the release's default, or else the declared default. */
+function presentValue(
+  { file, key }: KeyChange,
+  { cluster, registry }: Baseline['config'],
+): ChangedKey['before'] {
+  const { hosts } = cluster;
+  return (
+    hosts.map(({ conf }) => conf[file]?.keys[key]).find((text) => text !== undefined) ??
+    hosts[0]?.release?.defaults[key] ??
+    [...registry.configurationFiles.values()]
+      .map(({ definition }) => definition.keys[key]?.default)
+      .find((text) => text !== undefined)
+  );
 }
 
 /** Returns a function that measures the longest pause a role tolerates before and after the changes, once per role. */

@@ -66,9 +66,9 @@ export function interferenceWith(
 ): Interference | undefined {
   const { passedUs, actionCount } = check;
   const hasCrashed = showsCrash(check, record, fall);
+  const earlierActions = hasCrashed ? [] : record.actions.slice(0, actionCount);
   // A command that has made the check true, and has then ended, is no interference.
-  const parallel = record.actions
-    .slice(0, hasCrashed ? 0 : actionCount)
+  const parallel = earlierActions
     .filter(({ beganUs, endedUs }) => endedUs > passedUs && beganUs <= fall.time)
     .filter(({ beganUs, endedUs }) => beganUs >= passedUs || fall.time <= endedUs + INSTANT_US);
 

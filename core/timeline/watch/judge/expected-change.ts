@@ -208,11 +208,13 @@ function turnsTrueOnTime(
   result: ExperimentResult,
 ): boolean {
   const replayed = checkIn(result, check.id);
-  const shiftUs = ((replayed && turnedTrueUs(replayed)) ?? NEVER) - turnedTrueUs(check)!;
-  const [inRun, inReplay] = [record, result.record].map(
-    (source) => source?.actions[check.actionCount - 1]?.endedUs ?? NEVER,
-  );
-  const delayUs = inReplay! > inRun! ? inReplay! - inRun! : 0;
+  const turnedInReplayUs = (replayed && turnedTrueUs(replayed)) ?? NEVER;
+  const shiftUs = turnedInReplayUs - turnedTrueUs(check)!;
+
+  const lastActionIndex = check.actionCount - 1;
+  const endInRunUs = record.actions[lastActionIndex]?.endedUs ?? NEVER;
+  const endInReplayUs = result.record?.actions[lastActionIndex]?.endedUs ?? NEVER;
+  const delayUs = endInReplayUs > endInRunUs ? endInReplayUs - endInRunUs : 0;
   return shiftUs !== NEVER && shiftUs >= -REPLAY_JITTER_US && shiftUs <= delayUs + REPLAY_JITTER_US;
 }
 

@@ -184,17 +184,16 @@ function repairBefore(fall: Fall | undefined, watched: Watched): Outcome | undef
   const hasStepEnded = Object.values(record.steps).some(
     ({ endedUs }) => dueUs <= endedUs && endedUs < fall.time,
   );
-  return hasNewDisruption || hasStepEnded || fall.time > record.timelineEnd.timeUs
-    ? repair
-    : undefined;
+  const hadWatchEnded = hasNewDisruption || hasStepEnded || fall.time > record.timelineEnd.timeUs;
+  return hadWatchEnded ? repair : undefined;
 }
 
 /** These levels slow the workloads of a long watch even while they are filling a disk. */
 function* lastsWithSlowWorkloads(watched: Watched, outcome: Outcome): Inquiry<Outcome | undefined> {
   const { check, record, watch, canReplay } = watched;
   const keptPace = record.hasWorkloads && check.cluster.hasFillingDisk === true;
-  if (!keptPace || !canReplay || (outcome.kind === 'failed' && outcome.watch === 'short'))
-    return undefined;
+  const failedShortWatch = outcome.kind === 'failed' && outcome.watch === 'short';
+  if (!keptPace || !canReplay || failedShortWatch) return undefined;
 
   const slowReplay = yield* watchInReplay(watched, watch.forUs, { slowsWorkloads: 'always' });
   return slowReplay.isComplete && !slowReplay.fall

@@ -36,10 +36,12 @@ export function* judgeLongWatch(watched: Watched): Inquiry<Outcome> {
   const { fall } = replayed;
   if (!fall) return outcomeWithoutFall(replayed);
   if (isNormalEnd(watched, fall)) return { kind: 'transient' };
+
   const failed = { kind: 'failed', watch: 'long', fall } as const;
   // At strict levels 1 and 2, the watch can only dismiss a note. None of the outcomes below would, so skip their
   // replays.
   if (watched.rules.longWatch === 'too-soon') return failed;
+
   const ownFall = fallInRun(watched, fall);
   if (ownFall && (yield* isExpected(watched, ownFall))) return { kind: 'expected' };
   if (yield* endedWithItsFault(watched, replayed)) return { kind: 'changed' };
@@ -53,13 +55,11 @@ function* judgeByRun(watched: Watched): Inquiry<Outcome | undefined> {
   if (ownFall && isExpectedInRun(watched, ownFall)) return { kind: 'expected' };
 
   const fall = rules.hasShortWatch ? firstFalseOrLost(check, SHORT_WATCH_US) : undefined;
-  if (
-    !fall ||
-    fall.isProgress ||
-    interferenceWith(check, record, fall) ||
-    fellAfterWorkloads(check, record, fall)
-  )
-    return repairInRun(watched);
+  if (!fall || fall.isProgress) return repairInRun(watched);
+
+  const mayHaveOtherCause =
+    interferenceWith(check, record, fall) !== undefined || fellAfterWorkloads(check, record, fall);
+  if (mayHaveOtherCause) return repairInRun(watched);
 
   return (yield* isExpected(watched, fall))
     ? { kind: 'expected' }
@@ -100,13 +100,17 @@ function fallInRun({ check, record }: Watched, inReplay?: Fall): Fall | undefine
  * leads" also stays true if the pause never ends, but it holds without the pause too: that check came too soon.
  */
 function* endedWithItsFault(watched: Watched, { check, record, fall }: Replayed): Inquiry<boolean> {
-  const interference = check && record && fall && interferenceWith(check, record, fall);
+  if (!check || !record || !fall) return false;
+
+  const interference = interferenceWith(check, record, fall);
   if (!interference || interference.variation.freezesFaultsUs === undefined) return false;
+
   const { freezesFaultsUs } = interference.variation;
   const frozen = yield* watchInReplay(watched, sameFallWithinUs(fall, interference.firstUs), {
     freezesFaultsUs,
   });
   if (frozen.fall || !frozen.isComplete) return false;
+
   const omitted = check.cluster.impairments.flatMap(({ step, endedUs }) =>
     step !== undefined && endedUs <= fall.time ? step : [],
   );

@@ -82,12 +82,13 @@ export function settledNotes(
       : withMeasuredAdvice(note, judged),
   );
 
-  const added = [
-    ...(rules.longWatch === 'too-soon'
-      ? []
-      : judged.flatMap((judgedCheck) => notesOf(judgedCheck, rules, settings))),
-    ...(replays === 'real-processes' ? noteOnRealProcesses(judged, kept) : []),
-  ];
+  const onlyDismisses = rules.longWatch === 'too-soon';
+  const checkNotes = onlyDismisses
+    ? []
+    : judged.flatMap((judgedCheck) => notesOf(judgedCheck, rules, settings));
+  const replayNotes = replays === 'real-processes' ? noteOnRealProcesses(judged, kept) : [];
+  const added = [...checkNotes, ...replayNotes];
+
   // The rounds of a loop give one note, which must fail every level that one of them fails.
   const merged = groupBy(added, noteKey).map((duplicates) => duplicates.reduce(moreSevere));
   return [...kept, ...merged.filter(({ code }) => !silencedNotes.includes(code))];

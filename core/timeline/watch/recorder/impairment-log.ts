@@ -46,7 +46,7 @@ export class ImpairmentLog {
     const { timeline, registry } = context;
     this.clientPrograms = new Set(registry.workloads.keys());
     timeline.onDaemonDataChanged = (lane) => {
-      if (steps.actions.length > 0) this.addDamage(`data ${lane}`, timeline.now);
+      if (steps.actions.length > 0) this.addDamage(dataKey(lane), timeline.now);
     };
     timeline.on(EVENT_KIND.started, (event) => this.onStart(event));
 
@@ -58,7 +58,9 @@ export class ImpairmentLog {
       this.faultChangesUs.push(timeline.now);
     });
     // A fault begins and ends without an event of a host.
-    timeline.subscribe((event) => event ?? this.updateFaults());
+    timeline.subscribe((event) => {
+      if (!event) this.updateFaults();
+    });
   }
 
   /** The impairments in the result are live objects, not copies: their `endedUs` is filled in when they end. */
@@ -107,13 +109,13 @@ export class ImpairmentLog {
     if (!this.daemonOf(event)) return;
     this.daemonStartsUs.push(this.context.timeline.now);
     // A daemon that starts reads its data, so any damage to that shows now.
-    this.endImpairment(`data ${event.lane}`);
+    this.endImpairment(dataKey(event.lane));
     this.onReturn(event);
   }
 
   private onReturn(event: RecordOf<'process/started' | 'process/continued'>): void {
     const daemon = this.daemonOf(event);
-    if (!daemon) this.endImpairment(`client ${event.lane} ${event.pid}`);
+    if (!daemon) this.endImpairment(clientKey(event.lane, event.pid));
     else if (!this.isDown(daemon)) this.endImpairment(daemonKey(daemon));
   }
 
@@ -135,14 +137,17 @@ export class ImpairmentLog {
     const hasDaemons = this.rolesOn(hostOfLane(scenario.cluster.hosts, lane)).length > 0;
     // The session or lease of a killed client outlives it, whatever starts again.
     if (kind === EVENT_KIND.stopped || this.clientPrograms.has(data.program))
-      this.addDamage(`client ${lane} ${pid}`, beganUs);
-    else if (data.signal !== 'POWER' || !hasDaemons) this.addDamage(`data ${lane}`, beganUs);
+      this.addDamage(clientKey(lane, pid), beganUs);
+    else if (data.signal !== 'POWER' || !hasDaemons) this.addDamage(dataKey(lane), beganUs);
   }
 
   private addDamage(key: string, timeUs: number): void {
     this.last.lastDamageUs = Math.max(this.last.lastDamageUs, timeUs);
-    getOrCreate(this.ongoing, key, () => ({ kind: 'damage' as const, endedUs: NEVER })).damagedUs =
-      timeUs;
+    const damage = getOrCreate(this.ongoing, key, () => ({
+      kind: 'damage' as const,
+      endedUs: NEVER,
+    }));
+    damage.damagedUs = timeUs;
   }
 
   private endImpairment(key: string): void {
@@ -185,4 +190,12 @@ export class ImpairmentLog {
 
 function daemonKey({ host, role }: Daemon): string {
   return `daemon ${host.index} ${role}`;
+}
+
+function dataKey(lane: number): string {
+  return `data ${lane}`;
+}
+
+function clientKey(lane: number, pid: number): string {
+  return `client ${lane} ${pid}`;
 }

@@ -211,7 +211,9 @@ export class ReplayWatch {
   }
 
   private openQuery(step: Step, command: RepeatableCommand | undefined): void {
-    const id = this.recorder.commandIds.get(step) ?? -1;
+    const id = this.recorder.commandIds.get(step);
+    if (id === undefined) return;
+
     const request = this.unopenedQueries.get(id);
     this.unopenedQueries.delete(id);
     if (!request || !command) return;
@@ -227,12 +229,10 @@ export class ReplayWatch {
 
   private suspendIfReady(): void {
     const { context, recorder, experiment } = this;
-    if (
-      this.suspension ||
-      this.unopened.size + this.unopenedQueries.size > 0 ||
-      recorder.steps.actions.length < experiment.actionCount
-    )
-      return;
+    if (this.suspension) return;
+
+    const hasUnopened = this.unopened.size + this.unopenedQueries.size > 0;
+    if (hasUnopened || recorder.steps.actions.length < experiment.actionCount) return;
 
     this.suspension = new Promise(() => {});
     const { slowsWorkloads } = experiment;
