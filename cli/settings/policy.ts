@@ -1,5 +1,6 @@
 /** Reads the keys `limits` and `acceptedRisks` of a configuration file. */
 
+import type { Text } from '../../core/base/errors/message.ts';
 import { parseDuration } from '../../core/plugin/values/duration.ts';
 import { didYouMean } from '../../core/plugin/values/names.ts';
 import { describeNodeKind, formatList, problem } from '../../core/plugin/values/problem.ts';
@@ -73,8 +74,10 @@ function partsOf(node: SourceNode, keys: readonly string[], problems: Problem[])
 }
 
 function durationMsOf(node: SourceNode): number | undefined {
-  const parsed = node.kind === 'scalar' ? parseDuration(node.text) : undefined;
-  return !parsed || 'wrong' in parsed || parsed.value <= 0 ? undefined : parsed.value / 1_000;
+  if (node.kind !== 'scalar') return undefined;
+  const parsed = parseDuration(node.text);
+  if ('wrong' in parsed || parsed.value <= 0) return undefined;
+  return parsed.value / 1_000;
 }
 
 function textOf(node: SourceNode): string {
@@ -87,8 +90,13 @@ function placeOf({ keyAt: { file, line, column, length } }: MapEntry): string {
 }
 
 function refuse(key: string, node: SourceNode, wanted: string, problems: Problem[]): never[] {
-  const text = textOf(node);
-  const got = node.kind !== 'scalar' ? describeNodeKind(node) : text ? `\`${text}\`` : 'empty';
+  const got = describeValue(node);
   problems.push(problem('config/wrong-type', { key, file: node.at.file, wanted, got }, node.at));
   return [];
+}
+
+function describeValue(node: SourceNode): Text {
+  if (node.kind !== 'scalar') return describeNodeKind(node);
+  const text = textOf(node);
+  return text ? `\`${text}\`` : 'empty';
 }

@@ -14,6 +14,8 @@ import { HistorySearch } from './history-search.ts';
 import { TerminalKeyboard } from './keyboard.ts';
 import { PipedIO } from './piped-io.ts';
 
+const CLEAR_SCREEN_AND_SCROLLBACK = '\x1b[H\x1b[2J\x1b[3J';
+
 /** Timeout that distinguishes a lone Escape from a key sequence. */
 const ESCAPE_MS = 50;
 
@@ -98,7 +100,7 @@ export class TerminalIO extends ShellIO {
   }
 
   clear(): void {
-    process.stdout.write('\x1b[H\x1b[2J\x1b[3J');
+    process.stdout.write(CLEAR_SCREEN_AND_SCROLLBACK);
   }
 
   async edit(path: string, text: string, editor: string): Promise<string | undefined> {

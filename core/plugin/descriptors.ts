@@ -12,6 +12,10 @@ import {
 } from '../simulator/host/process/streams.ts';
 import type { Connection, Pipe, StreamTarget, System } from '../simulator/host/system.ts';
 
+// For process substitution, bash counts down from 63. The small numbers are those of redirections.
+const FIRST_SUBSTITUTION_FD = 63;
+const LOWEST_SUBSTITUTION_FD = 32;
+
 /** The descriptors with which the process was started. */
 export function descriptorsOf(sys: System): ReadonlyMap<number, OpenFile> {
   const { stdin, stdout, stderr, others = [] } = (sys as ProcessSystem).streams;
@@ -117,9 +121,8 @@ export function createDescriptorFile(
   content: Uint8Array,
 ): { path: string; remove(): void } {
   const { disk } = (sys as ProcessSystem).machine;
-  // bash counts down from 63. The small numbers are those of redirections.
-  let fd = 63;
-  while (disk.exists(`/dev/fd/${fd}`)) fd = fd > 32 && fd < 64 ? fd - 1 : Math.max(64, fd + 1);
+  let fd = FIRST_SUBSTITUTION_FD;
+  while (disk.exists(`/dev/fd/${fd}`)) fd = nextSubstitutionFd(fd);
 
   const path = `/dev/fd/${fd}`;
   disk.mkdir('/dev/fd', true);
@@ -128,4 +131,9 @@ export function createDescriptorFile(
     if (disk.exists(path)) disk.remove(path, false);
   };
   return { path, remove };
+}
+
+function nextSubstitutionFd(fd: number): number {
+  const isCountingDown = fd > LOWEST_SUBSTITUTION_FD && fd <= FIRST_SUBSTITUTION_FD;
+  return isCountingDown ? fd - 1 : Math.max(FIRST_SUBSTITUTION_FD, fd) + 1;
 }

@@ -38,11 +38,13 @@ export function iptablesMayBlock(args: Args): boolean {
 }
 
 export function restoredRulesBlock(args: Args, host?: HostFacts): boolean {
-  return !has(/^(-t|--test)$/)(args) && divertsPackets(rulesOf(host));
+  const isDryRun = has(/^(-t|--test)$/)(args);
+  return !isDryRun && divertsPackets(rulesOf(host));
 }
 
 export function nftBlocks(args: Args, host?: HostFacts): boolean {
-  return !has(/^(-c|--check|delete|list)$/)(args) && dropsPackets([...args, ...rulesOf(host)]);
+  const addsNothing = has(/^(-c|--check|delete|list)$/)(args);
+  return !addsNothing && dropsPackets([...args, ...rulesOf(host)]);
 }
 
 export function ufwBlocks(args: Args): boolean {
@@ -119,6 +121,7 @@ export function unmountsData(args: Args, host?: HostFacts): boolean {
   return operandsOf(args).some((path) => !/^\/(mnt|media)\//.test(path) || host?.exists(path));
 }
 
+const LENGTH_OPTION = /(?:^| )(?:-l|--length)[ =]?([\d.]+)([KMGTPE]?)/i;
 const LARGE_FILE_BYTES = 1024 ** 3;
 
 /**
@@ -126,8 +129,7 @@ const LARGE_FILE_BYTES = 1024 ** 3;
  * of 1024. Without a length, `bytes` is NaN and the result is false.
  */
 export function fillsDisk(args: Args, host?: HostFacts): boolean {
-  const [, count, unit = ''] =
-    /(?:^| )(?:-l|--length)[ =]?([\d.]+)([KMGTPE]?)/i.exec(args.join(' ')) ?? [];
+  const [, count, unit = ''] = LENGTH_OPTION.exec(args.join(' ')) ?? [];
   const bytes = Number(count) * 1024 ** ' KMGTPE'.indexOf(unit.toUpperCase());
   return bytes >= LARGE_FILE_BYTES || (host !== undefined && bytes >= host.freeBytes / 2);
 }

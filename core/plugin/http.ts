@@ -95,6 +95,7 @@ export class HttpError extends ProgramError {
 class NotJson extends ProgramError {}
 
 const ROUTE = /^([A-Z]+) (\/[^\s*?]*\*?)$/;
+const PARAMETER_OR_PUNCTUATION = /(?<=\/):(\w+)|\W/g;
 const REDIRECTS = [301, 302, 303, 307, 308];
 const MAX_REDIRECTS = 20;
 
@@ -227,7 +228,7 @@ function parseRoute(route: string) {
   if (!method || !path)
     throw new TypeError(`the route \`${route}\` is not of the form \`GET /jobs/:id\``);
   const names: string[] = [];
-  const source = path.replace(/(?<=\/):(\w+)|\W/g, (sign, name: string | undefined) => {
+  const source = path.replace(PARAMETER_OR_PUNCTUATION, (sign, name: string | undefined) => {
     if (name === undefined && sign !== '*') return `\\${sign}`;
     names.push(name ?? sign);
     return name ? '([^/]+)' : '(.*)';

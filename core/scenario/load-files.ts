@@ -33,6 +33,8 @@ import type { SourceImporter } from './source.ts';
 import { entryOf, expectMap } from './validate/shape.ts';
 import { checkStepsFile } from './validate-steps-file.ts';
 
+const QUORATE_TOP_LEVEL_KEY = /^["']?(timeline|hosts|cluster|extends|steps)["']?\s*:/m;
+
 /** The paths on a command line, and the files that they expand to. */
 export interface FoundFiles {
   readonly paths: readonly string[];
@@ -227,8 +229,7 @@ async function loadFile(
   const { text } = read;
   // Skip YAML files of other tools in a folder. Quorate's files have at least one of these keys.
   const isProject = /(^|\/)cluster\.yaml$/.test(name) && /^source\s*:/m.test(text);
-  const isOurs =
-    named || isProject || /^["']?(timeline|hosts|cluster|extends|steps)["']?\s*:/m.test(text);
+  const isOurs = named || isProject || QUORATE_TOP_LEVEL_KEY.test(text);
   if (!isOurs && !text.includes('timeline')) return failed();
 
   const yaml = readYaml(name, text);
@@ -267,19 +268,18 @@ function sortProblems(problems: readonly Problem[]): Problem[] {
   const places = new Set<string>();
   for (const { code, at } of problems) {
     if (!code.startsWith('yaml/')) continue;
-    if (SINGLE_PLACE_CODES.has(code)) places.add(`${at.file}:${at.line}:${at.column}`);
-    else lines.add(`${at.file}:${at.line}`);
+    if (SINGLE_PLACE_CODES.has(code)) places.add(columnKey(at));
+    else lines.add(lineKey(at));
   }
 
   const seen = new Set<string>();
   const kept = problems.filter(({ code, message, at }) => {
     if (at.told) return false;
-    const line = `${at.file}:${at.line}`;
-    const place = `${line}:${at.column}`;
-    const identity = `${place} ${code} ${message} ${at.via ?? ''}`;
+    const identity = `${columnKey(at)} ${code} ${message} ${at.via ?? ''}`;
     if (seen.has(identity)) return false;
     seen.add(identity);
-    return code.startsWith('yaml/') || !(lines.has(line) || places.has(place));
+    const isAtYamlError = lines.has(lineKey(at)) || places.has(columnKey(at));
+    return code.startsWith('yaml/') || !isAtYamlError;
   });
   const files = unique(kept.map((problem) => problem.at.file));
 
@@ -289,4 +289,12 @@ function sortProblems(problems: readonly Problem[]): Problem[] {
       a.at.line - b.at.line ||
       a.at.column - b.at.column,
   );
+}
+
+function lineKey({ file, line }: Problem['at']): string {
+  return `${file}:${line}`;
+}
+
+function columnKey(at: Problem['at']): string {
+  return `${lineKey(at)}:${at.column}`;
 }

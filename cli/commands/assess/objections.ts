@@ -183,21 +183,13 @@ async function objectionsToRollout(
       rehearsal.limitMs,
     );
 
-    return regression
-      ? [
-          {
-            ...ROLLOUT,
-            weight: 'risk',
-            why: `the rollout fails in \`rehearse\`: ${regression.reason}`,
-          },
-        ]
-      : [
-          {
-            ...ROLLOUT,
-            weight: 'note',
-            why: `the rollout fails in \`rehearse\`, but so does a plain restart of the old cluster: ${first.reason}`,
-          },
-        ];
+    if (regression) {
+      const why = `the rollout fails in \`rehearse\`: ${regression.reason}`;
+      return [{ ...ROLLOUT, weight: 'risk', why }];
+    }
+
+    const why = `the rollout fails in \`rehearse\`, but so does a plain restart of the old cluster: ${first.reason}`;
+    return [{ ...ROLLOUT, weight: 'note', why }];
   } catch (error) {
     if (error instanceof Interrupted)
       return [{ ...ROLLOUT, weight: 'risk', why: 'the rollout was interrupted' }];

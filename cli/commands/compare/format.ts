@@ -211,6 +211,7 @@ export function formatComparisonTotals(comparisons: readonly ScenarioComparison[
     comparisons.filter((comparison) => comparison.verdict === verdict).length;
   const total = (ms: (real: NonNullable<ScenarioComparison['real']>) => number) =>
     comparisons.reduce((sum, { real }) => sum + (real ? ms(real) : 0), 0);
+
   const faster =
     total(({ outcome }) => outcome.wallTimeMs) / total(({ simulationMs }) => simulationMs);
   const speed = faster > 0 ? `. The simulation was ${Math.round(faster)} times as fast.` : '';

@@ -93,12 +93,15 @@ function formatResult(side: ComparedOutcome, path: string): string {
   const step = begunSteps(side).find((begun) => begun.path === path);
   if (!step) return 'not reached';
   if (!side.steps.includes(step)) return 'interrupted';
-  const exits = [...new Set(step.commands?.map(({ exit }) => exit))];
-  const ended = exits.every((exit) => exit === STILL_RUNNING)
-    ? 'runs on'
-    : `exit ${exits.join(',')}`;
-  const result = exits.length > 0 ? ended : step.passed ? 'ok' : 'failed';
-  return `${result.padEnd(9)}${((step.endMs - step.startMs) / 1_000).toFixed(1).padStart(5)} s`;
+
+  const seconds = (step.endMs - step.startMs) / 1_000;
+  return `${describeEnding(step).padEnd(9)}${seconds.toFixed(1).padStart(5)} s`;
+}
+
+function describeEnding({ commands, passed }: ComparedStep): string {
+  const exits = [...new Set(commands?.map(({ exit }) => exit))];
+  if (exits.length === 0) return passed ? 'ok' : 'failed';
+  return exits.every((exit) => exit === STILL_RUNNING) ? 'runs on' : `exit ${exits.join(',')}`;
 }
 
 function outputOf({ commands = [] }: ComparedStep): string[] {

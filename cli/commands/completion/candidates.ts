@@ -7,6 +7,11 @@ import { completeFiles } from './files.ts';
 import { type CompletionCandidate, NameCompleter } from './names.ts';
 
 const NO_FILE_NAME = /(?!)/;
+const ANY_FILE_NAME = /./;
+const YAML_FILE_NAME = /\.ya?ml$/i;
+const FILE_WITH_LINE = /^(.+\.ya?ml):\d*$/i;
+const FLAG_WITH_VALUE = /^(--[\w-]+)=(.*)$/s;
+const REPORTER_WITH_FILE = /^([\w-]+)=(.*)$/s;
 
 /** Returns the completions of the last of `words`, which may be empty. `words` are the arguments after `quorate`. */
 export async function completionCandidates(
@@ -25,7 +30,7 @@ export async function completionCandidates(
   const sources = new NameCompleter(line.values);
   if (line.open) return withPrefix(current, await valuesOf(line.open, current, sources));
 
-  const [, flag, rest = ''] = /^(--[\w-]+)=(.*)$/s.exec(current) ?? [];
+  const [, flag, rest = ''] = FLAG_WITH_VALUE.exec(current) ?? [];
   if (flag !== undefined) {
     const option = optionOf(command, flag);
     return option ? withPrefix(current, assigned(flag, await valuesOf(option, rest, sources))) : [];
@@ -121,12 +126,14 @@ async function valuesOf(
   const [, placeholder = ''] = /<(.*)>/.exec(option.flags) ?? [];
   if (placeholder === 'host') return names.hosts();
   if (placeholder === 'directory') return completeFiles(current, NO_FILE_NAME);
-  return placeholder === 'file' ? completeFiles(current, /./) : [];
+  return placeholder === 'file' ? completeFiles(current, ANY_FILE_NAME) : [];
 }
 
 function reporters(current: string): CompletionCandidate[] {
-  const [, name, file = ''] = /^([\w-]+)=(.*)$/s.exec(current) ?? [];
-  return name === undefined ? REPORTER_NAMES.map(plain) : assigned(name, completeFiles(file, /./));
+  const [, name, file = ''] = REPORTER_WITH_FILE.exec(current) ?? [];
+  return name === undefined
+    ? REPORTER_NAMES.map(plain)
+    : assigned(name, completeFiles(file, ANY_FILE_NAME));
 }
 
 async function argumentsOf(
@@ -139,12 +146,12 @@ async function argumentsOf(
   const argument = registeredArguments[count] ?? (last?.variadic ? last : undefined);
   if (!argument) return [];
   if (argument.argChoices) return argument.argChoices.map(plain);
-  if (argument.name() === 'directory') return completeFiles(current, /(?!)/);
+  if (argument.name() === 'directory') return completeFiles(current, NO_FILE_NAME);
 
-  const [, file] = /^(.+\.ya?ml):\d*$/i.exec(current) ?? [];
+  const [, file] = FILE_WITH_LINE.exec(current) ?? [];
   if (file !== undefined) return names.lines(file);
 
-  const files = completeFiles(current, /\.ya?ml$/i);
+  const files = completeFiles(current, YAML_FILE_NAME);
   return argument.name().includes('names') ? [...(await names.plugins()), ...files] : files;
 }
 

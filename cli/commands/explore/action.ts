@@ -231,8 +231,8 @@ async function scenariosOf(
   runner: TrialRunner,
 ): Promise<LoadedScenario[]> {
   const [cluster] = loaded.clusters;
-  if (loaded.clusters.length + new Set(loaded.scenarios.map(({ file }) => file)).size !== 1)
-    throw new QuorateError('explore/not-one-file', { path });
+  const fileCount = loaded.clusters.length + new Set(loaded.scenarios.map(({ file }) => file)).size;
+  if (fileCount !== 1) throw new QuorateError('explore/not-one-file', { path });
 
   const text =
     cluster &&

@@ -16,6 +16,13 @@ import type { ExerciseSet } from '../../exercises/open-exercise.ts';
 import { studentNameFromPath } from './assign.ts';
 import { exerciseLocation } from './grade-answer.ts';
 
+// Positions in the rows of `tableOf`.
+const ANSWER_COLUMN = 0;
+const STUDENT_COLUMN = 2;
+
+const NOT_PRINTABLE_ASCII = /[^\n -~]/;
+const NEEDS_CSV_QUOTES = /[",;\t\r\n]/;
+
 /** Makes Excel read the CSV as UTF-8 instead of the system code page. */
 const BYTE_ORDER_MARK = '\ufeff';
 
@@ -37,18 +44,25 @@ function tableOf({ exercises, course }: ExerciseSet, answers: readonly GradedAns
     : [...goalNames(scenario, 'en').filter(counts), 'points'];
   const rows = answers.map((answer) => {
     const { name, solved, points, note, review } = answer;
-    const exercise = exerciseOfAnswer(answer, exercises);
-    const middle = course
-      ? [
-          studentIn(answer),
-          exercise ? exerciseName(exercise.file) : '',
-          sum(points),
-          exercise ? maxPoints(exercise) : '',
-        ]
+    const scoreCells = course
+      ? courseCells(answer, exercises)
       : [...points.filter(counts), sum(points)];
-    return [name, solved, ...middle, note, review].map(String);
+    return [name, solved, ...scoreCells, note, review].map(String);
   });
   return [['answer', 'solved', ...titles, 'note', 'review'], ...rows];
+}
+
+function courseCells(
+  answer: GradedAnswer,
+  exercises: ExerciseSet['exercises'],
+): (string | number)[] {
+  const exercise = exerciseOfAnswer(answer, exercises);
+  return [
+    studentIn(answer),
+    exercise ? exerciseName(exercise.file) : '',
+    sum(answer.points),
+    exercise ? maxPoints(exercise) : '',
+  ];
 }
 
 export function exerciseOfAnswer(
@@ -82,20 +96,20 @@ export function studentTotals(
 }
 
 export function gradesCsv(graded: ExerciseSet, answers: readonly GradedAnswer[]): string {
-  // The columns `answer` and `student` in `tableOf`.
-  const isName = (column: number) => column === 0 || (graded.course !== undefined && column === 2);
+  const isName = (column: number) =>
+    column === ANSWER_COLUMN || (graded.course !== undefined && column === STUDENT_COLUMN);
   const lines = tableOf(graded, answers).map(
     (row) => `${row.map((text, column) => cellOf(text, isName(column))).join(',')}\n`,
   );
   const text = lines.join('');
-  return /[^\n -~]/.test(text) ? BYTE_ORDER_MARK + text : text;
+  return NOT_PRINTABLE_ASCII.test(text) ? BYTE_ORDER_MARK + text : text;
 }
 
 /** Escapes a CSV cell. A leading `'` keeps a spreadsheet from evaluating or converting a student's text. */
 function cellOf(text: string, isName: boolean): string {
   const needsEscape = FORMULA.test(text) || (isName && AUTO_CONVERTED.test(text));
   const escaped = needsEscape ? `'${text}` : text;
-  return /[",;\t\r\n]/.test(escaped) ? `"${escaped.replaceAll('"', '""')}"` : escaped;
+  return NEEDS_CSV_QUOTES.test(escaped) ? `"${escaped.replaceAll('"', '""')}"` : escaped;
 }
 
 export function gradesPage(graded: ExerciseSet, typed: readonly GradedAnswer[]): Promise<string> {

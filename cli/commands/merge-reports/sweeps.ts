@@ -111,8 +111,10 @@ function isRoundRobin(report: RunReportFile, laterReport: RunReportFile): boolea
     ...shardReport.notRun,
   ]);
   const surplus = early.length - late.length;
-  if (!report.interrupted && !laterReport.interrupted && surplus !== 0 && surplus !== 1)
-    return false;
+  const areComplete = !report.interrupted && !laterReport.interrupted;
+  const isEvenSplit = surplus === 0 || surplus === 1;
+  if (areComplete && !isEvenSplit) return false;
+
   const rises = (a: ScenarioRef, b: ScenarioRef | undefined) =>
     !b || keyOf(a) !== keyOf(b) || a.seed <= b.seed;
   return late.every(

@@ -42,7 +42,7 @@ export async function pluginsCommand(
   const page = new CommandOutput(flags.color);
 
   // Report problems only for explicit paths, not for files that happen to be in the current folder.
-  const problems = (paths.length > 0 && loaded?.problems) || [];
+  const problems = paths.length > 0 && loaded ? loaded.problems : [];
   await page.problems({ problems, sources: loaded?.sources ?? new Map() });
   const shown = names.length === 0 ? available : names.map((name) => findPlugin(name, available));
 
@@ -113,10 +113,13 @@ function partInDetail({ kind, pieces }: DefinitionGroup, { style }: CommandOutpu
 }
 
 function fieldRow(field: PluginField): string[] {
-  const { name, type, about, optional } = field;
-  const note =
-    field.default !== undefined ? `(default: ${field.default})` : optional ? '(optional)' : '';
-  return [name, type, [about, note].filter((part) => part !== '').join(' ')];
+  const description = [field.about, defaultNote(field)].filter((part) => part !== '').join(' ');
+  return [field.name, field.type, description];
+}
+
+function defaultNote(field: PluginField): string {
+  if (field.default !== undefined) return `(default: ${field.default})`;
+  return field.optional ? '(optional)' : '';
 }
 
 function toJson({ plugin, from }: KnownPlugin) {

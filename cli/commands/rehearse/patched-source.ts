@@ -16,12 +16,13 @@ import { type ImportProblems, isUrl } from '../../../features/import/index.ts';
 import { readUserCluster, type UserCluster } from '../../../features/trials/target.ts';
 
 const NO_FILE = '/dev/null';
+const UNIFIED_DIFF_HEADER = /^--- .*\n\+\+\+ /m;
 const GIT_NEW_NAME_PREFIX = /^b\//;
 
 export function isPatchFile(path: string): boolean {
   try {
     const text = statSync(path).isFile() ? readText(path) : undefined;
-    return text !== undefined && (/\.(diff|patch)$/.test(path) || /^--- .*\n\+\+\+ /m.test(text));
+    return text !== undefined && (/\.(diff|patch)$/.test(path) || UNIFIED_DIFF_HEADER.test(text));
   } catch {
     // Treat the path as a source, so that the import reports why it is unreadable.
     return false;
@@ -85,10 +86,8 @@ function readDiffs(patch: string): StructuredPatch[] {
     refuse(patch, 'it is not a valid unified diff');
   }
 
-  if (
-    diffs.length === 0 ||
-    diffs.some(({ newFileName, hunks }) => !newFileName || hunks.length === 0)
-  )
+  const hasEmptyPart = diffs.some(({ newFileName, hunks }) => !newFileName || hunks.length === 0);
+  if (diffs.length === 0 || hasEmptyPart)
     refuse(patch, 'it is empty, or has a part that changes no lines');
   return diffs;
 }

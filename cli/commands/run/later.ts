@@ -126,17 +126,14 @@ function withMoreTime(
 
   const hadLimit = step.within !== undefined;
   // A command that hung has already waited longer than the replay would.
-  if (
-    step.verb === 'run' &&
-    !hadLimit &&
-    failed.commands.some(({ exit, endMs }) => exit === undefined && endMs === 0)
-  )
-    return undefined;
+  const hasHung = () =>
+    failed.commands.some(({ exit, endMs }) => exit === undefined && endMs === 0);
+  if (step.verb === 'run' && !hadLimit && hasHung()) return undefined;
 
   // Without `within`, retry a command only if a fault preceded it, and a check only if some action did.
   const actions = step.verb === 'run' ? ['fault', 'heal'] : ['fault', 'heal', 'run', 'type'];
-  if (!hadLimit && !steps.some(({ verb, setup }) => !setup && actions.includes(verb)))
-    return undefined;
+  const followsAction = steps.some(({ verb, setup }) => !setup && actions.includes(verb));
+  if (!hadLimit && !followsAction) return undefined;
 
   const isFrequent = step.verb === 'run' && typed === 'usually';
   const extraUs = isFrequent ? USUAL_EXTRA_US : timeToOutlastUs(failure?.pendingTimeouts);

@@ -69,13 +69,11 @@ function needsGoneDaemon(
   failed: StepResult | undefined,
   staysDown: (daemon: Daemon) => boolean,
 ): boolean {
-  if (
-    violations.some(
-      (violation) =>
-        violation.kind === 'daemon' && violation.state === 'gone' && staysDown(violation),
-    )
-  )
-    return true;
+  const namesGoneDaemon = violations.some(
+    (violation) =>
+      violation.kind === 'daemon' && violation.state === 'gone' && staysDown(violation),
+  );
+  if (namesGoneDaemon) return true;
 
   const [first] = cause.chain;
   const gone = daemons?.broken

@@ -40,10 +40,6 @@ export async function repeatFailed(typed: LoadedRuns, load: Load): Promise<Loade
   }
 
   const { selection } = latest;
-  const countOf = (plannedRuns: readonly PlannedRun[]) =>
-    unique(
-      plannedRuns.map(({ scenario, cut }) => [scenario.file, scenario.name, cut?.line].join('\n')),
-    ).length;
   const total = pluralize(countOf([...selection.runs, ...runs]), 'scenario');
   const note = `${countOf(runs)} of ${total} failed last time; running only those`;
   const repeated = groups.flatMap(({ failed, runs }) =>
@@ -65,6 +61,12 @@ export async function repeatFailed(typed: LoadedRuns, load: Load): Promise<Loade
       notes: [...selection.notes, note],
     },
   };
+}
+
+function countOf(runs: readonly PlannedRun[]): number {
+  const scenarioKeyOf = ({ scenario, cut }: PlannedRun) =>
+    [scenario.file, scenario.name, cut?.line].join('\n');
+  return unique(runs.map(scenarioKeyOf)).length;
 }
 
 async function loadGroups(
@@ -187,12 +189,13 @@ function missingOptions(
 function problemsOf(groups: readonly FailureGroup[], latest: FailureGroup, store: LastFailedStore) {
   const hasFile = ({ failed }: FailureGroup, file: string) =>
     failed.some((entry) => entry.file === store.nameOf(file));
+  const isResponsibleFor = (group: FailureGroup, file: string) => {
+    const hasStoredFailures = groups.some((candidate) => hasFile(candidate, file));
+    return hasStoredFailures ? hasFile(group, file) : group === latest;
+  };
+
   const problems = groups.flatMap((group) =>
-    group.selection.problems.filter(({ at: { file } }) =>
-      groups.some((candidate) => hasFile(candidate, file))
-        ? hasFile(group, file)
-        : group === latest,
-    ),
+    group.selection.problems.filter(({ at }) => isResponsibleFor(group, at.file)),
   );
   return uniqueBy(problems, ({ at, message }) => JSON.stringify([at, message]));
 }

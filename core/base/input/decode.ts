@@ -9,6 +9,7 @@ export type DecodeResult = { readonly text: string } | { readonly why: Text };
 
 /** Matches `<?xml … encoding="GBK"`. The groups are the text before the quote, the quote, and the encoding. */
 const XML_ENCODING = /^(<\?xml[^>]*?\bencoding\s*=\s*)(["'])([\w.:-]+)\2/;
+const MAX_DECLARATION_BYTES = 200;
 const UTF_8 = /^(utf-?8|us-ascii)$/i;
 const LATIN1_EXTENSIONS = /\.(cfg|properties|sh|env|conf)$/;
 
@@ -26,8 +27,8 @@ export function decodeText(name: string, bytes: Uint8Array): DecodeResult {
     return { why: msg`[damaged-utf] it starts as UTF-16, but is damaged or truncated` };
   }
 
-  const head = new TextDecoder('latin1').decode(bytes.subarray(0, 200));
-  const encoding = XML_ENCODING.exec(head)?.[3];
+  const head = headOf(bytes);
+  const encoding = declaredEncodingIn(head);
   const why = encoding
     ? msg`[not-first-line] it is not ${encoding}, although its first line says so`
     : msg`[not-utf] it is not UTF-8`;
@@ -55,15 +56,24 @@ export function encodeLikeOriginal(
   // A zero byte indicates UTF-16.
   if (bytes.includes(0) || 'why' in original) return undefined;
 
-  const head = new TextDecoder('latin1').decode(bytes.subarray(0, 200));
-  const named = XML_ENCODING.exec(head)?.[3];
+  const head = headOf(bytes);
+  const named = declaredEncodingIn(head);
   const isNamed = named !== undefined && !UTF_8.test(named);
   // `head` was decoded as Latin-1, in which the UTF-8 byte order mark reads as `ï»¿`.
   if (!isNamed && decode('utf-8', bytes) !== undefined)
     return new TextEncoder().encode(head.startsWith('ï»¿') ? `\uFEFF${text}` : text);
 
-  // TextEncoder supports only UTF-8, so build a character-to-bytes table from the original file.
-  const decoder = new TextDecoder(isNamed ? named : 'latin1');
+  const codes = bytesByCharacter(bytes, isNamed ? named : 'latin1');
+  const withDeclaration = isNamed ? text.replace(XML_ENCODING, `$1$2${named}$2`) : text;
+  const encoded = [...withDeclaration].map((character) =>
+    character < '\x80' ? character.charCodeAt(0) : codes.get(character),
+  );
+  return encoded.includes(undefined) ? undefined : Uint8Array.from(encoded.flat() as number[]);
+}
+
+/** TextEncoder supports only UTF-8, so this learns another encoding from a file that uses it. */
+function bytesByCharacter(bytes: Uint8Array, encoding: string): Map<string, number[]> {
+  const decoder = new TextDecoder(encoding);
   const codes = new Map<string, number[]>();
   let pending: number[] = [];
   for (const byte of bytes) {
@@ -74,10 +84,15 @@ export function encodeLikeOriginal(
     pending = [];
   }
 
-  const encoded = [...(isNamed ? text.replace(XML_ENCODING, `$1$2${named}$2`) : text)].map(
-    (character) => (character < '\x80' ? character.charCodeAt(0) : codes.get(character)),
-  );
-  return encoded.includes(undefined) ? undefined : Uint8Array.from(encoded.flat() as number[]);
+  return codes;
+}
+
+function headOf(bytes: Uint8Array): string {
+  return new TextDecoder('latin1').decode(bytes.subarray(0, MAX_DECLARATION_BYTES));
+}
+
+function declaredEncodingIn(head: string): string | undefined {
+  return XML_ENCODING.exec(head)?.[3];
 }
 
 /** Undefined if the encoding is unknown, or the bytes are invalid in it. */

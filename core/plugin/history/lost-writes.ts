@@ -87,13 +87,17 @@ function lostFromQueue(operations: readonly Operation[]): number {
   const dequeues = operations.filter(({ input }) => input.op === 'dequeue');
   const empty = lastAnswered(dequeues.filter(({ output }) => (output ?? null) === null));
   if (!empty) return 0;
+
   const missing = new Map<string, number>();
-  const add = (value: unknown, count: number) =>
-    missing.set(valueKey(value ?? null), (missing.get(valueKey(value ?? null)) ?? 0) + count);
+  const add = (value: unknown, count: number) => {
+    const key = valueKey(value ?? null);
+    missing.set(key, (missing.get(key) ?? 0) + count);
+  };
   for (const operation of operations)
     if (operation.input.op === 'enqueue' && precedes(operation, empty))
       add(operation.input.value, 1);
   for (const { output } of dequeues.filter(isComplete)) add(output, -1);
+
   const neverSeen = [...missing.values()].reduce((sum, count) => sum + Math.max(0, count), 0);
   const unanswered = dequeues.filter((operation) => !isComplete(operation)).length;
   return Math.max(0, neverSeen - unanswered);

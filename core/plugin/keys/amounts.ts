@@ -58,7 +58,8 @@ export function judgeAmount(move: Move): ChangeJudgement | undefined {
   const unknown = (why: string, check = `check the unit, then ${TRY_UNDER_LOAD}`) =>
     ({ is: 'unknown', why, check }) as const;
 
-  if (is === was || (safe && is >= safe[0] && is <= safe[1])) return undefined;
+  const isInSafeRange = safe && is >= safe[0] && is <= safe[1];
+  if (is === was || isInSafeRange) return undefined;
   if (Number.isNaN(is)) return unknown(`${what} is unknown, so it may be far from the old one`);
   if (is <= 0) {
     const why = 'it disables a feature or a limit that your users or a later recovery may need';

@@ -116,11 +116,9 @@ class KeyCatalogue {
     const [ruled] = [onChange].flat().flatMap((rule) => rule(update) ?? []);
     if ([was, is].every(Number.isNaN)) return { ruled, ofAmount: undefined };
 
-    const isSwitch = Object.hasOwn(SWITCHES, after?.trim().toLowerCase() ?? '');
-    const isTime = type?.kind === 'duration' || TIME_UNIT.test(type?.unit ?? '');
-    const numberKind = !isTime ? 'number' : TIMEOUT.test(key) ? 'time-out' : 'time';
+    const kind = amountKindOf(key, after, type);
     const move = { was, is, usual: amounts.usual(key), safe, floor, what: 'the value' };
-    return { ruled, ofAmount: judgeAmount({ ...move, kind: isSwitch ? 'switch' : numberKind }) };
+    return { ruled, ofAmount: judgeAmount({ ...move, kind }) };
   }
 
   /**
@@ -172,6 +170,14 @@ class KeyCatalogue {
     const facts = key === '' ? undefined : entry?.definition.factsOf?.(key);
     return { ...facts, type: undefined, plugin, usual, isSimulated: readsEveryKey || isListed };
   }
+}
+
+function amountKindOf(key: string, value: string | undefined, type: Type<unknown> | undefined) {
+  if (Object.hasOwn(SWITCHES, value?.trim().toLowerCase() ?? '')) return 'switch';
+
+  const isTime = type?.kind === 'duration' || TIME_UNIT.test(type?.unit ?? '');
+  if (!isTime) return 'number';
+  return TIMEOUT.test(key) ? 'time-out' : 'time';
 }
 
 type ConfigurationFiles = Registry['configurationFiles'];

@@ -15,10 +15,9 @@ export function whyNotJoined(process: ProcessView, world: CheckWorld): string | 
 
   const countsIt = (master: ProcessView) =>
     world.countsAsLive?.(master, process.program, process.host);
-  const [unaware] =
-    mastersByGroup(process, joins.master, leaders, world).find(
-      (masters) => masters.length > 0 && !masters.some(countsIt),
-    ) ?? [];
+  const groups = mastersByGroup(process, joins.master, leaders, world);
+  const unjoinedGroup = groups.find((masters) => masters.length > 0 && !masters.some(countsIt));
+  const [unaware] = unjoinedGroup ?? [];
   return unaware && `not a live member for the ${unaware.program} on ${unaware.host}`;
 }
 

@@ -152,11 +152,19 @@ function matchSegments(segments: LinePattern[][], lines: readonly string[]): Cap
     const lastStart = lines.length - segment.length;
     const latest = segment === segments[0] ? Math.min(0, lastStart) : lastStart;
     if (segment === segments.at(-1)) at = Math.max(at, lastStart);
-    while (at <= latest && !segment.every(({ pattern }, i) => pattern.test(lines[at + i]!))) at++;
+    while (at <= latest && !matchesAt(segment, lines, at)) at++;
     if (at > latest) return undefined;
     for (const line of segment) Object.assign(captures, captureFrom(lines[at++]!, line));
   }
   return captures;
+}
+
+function matchesAt(
+  segment: readonly LinePattern[],
+  lines: readonly string[],
+  start: number,
+): boolean {
+  return segment.every(({ pattern }, offset) => pattern.test(lines[start + offset]!));
 }
 
 function captureFrom(line: string, { pattern, captures }: LinePattern): Captures | undefined {

@@ -46,13 +46,15 @@ export function updateExpectedScreen(
 ): readonly string[] {
   const fresh = trimmedLines(seen);
   const old = trimmedLines(expected.join('\n'));
-  // Dynamic programming: `plans` maps `at * width + to` to the best alignment of `old.slice(at)` with
-  // `fresh.slice(to)`. It is filled from the end, so entry 0 is the result.
+
+  // Dynamic programming: each cell has the best alignment of the lines from its two indexes on.
+  // The table is filled from the end, so cell 0 is the result.
   const plans = new Map<number, Alignment>();
-  const width = fresh.length + 1;
+  const cellOf = (at: number, to: number) => at * (fresh.length + 1) + to;
   for (let at = old.length; at >= 0; at--) {
-    for (let to = fresh.length; to >= 0; to--) plans.set(at * width + to, best(at, to));
+    for (let to = fresh.length; to >= 0; to--) plans.set(cellOf(at, to), best(at, to));
   }
+
   const lines: string[] = [];
   for (let list = plans.get(0)?.lines; list; list = list.next) lines.push(list.line);
   return lines;
@@ -60,8 +62,8 @@ export function updateExpectedScreen(
   function best(at: number, to: number): Alignment {
     const line = old[at];
     const shown = fresh[to];
-    // The best alignment of what remains after consuming `moved` old lines and `taken` fresh ones.
-    const plan = (moved: number, taken: number) => plans.get((at + moved) * width + to + taken)!;
+    // The best alignment of what remains after consuming that many old and new lines.
+    const plan = (moved: number, taken: number) => plans.get(cellOf(at + moved, to + taken))!;
 
     const options: Alignment[] = [];
     if (line === undefined && shown === undefined) return { score: 0, lines: undefined };

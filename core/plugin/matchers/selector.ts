@@ -33,6 +33,9 @@ import {
   roleWords,
 } from './selector-hints.ts';
 
+const HOST_PLACEHOLDER = /^\$\{\{\s*([\w-]+)(?:\.host)?\s*\}\}$/;
+const POSITIVE_INTEGER = /^[1-9]\d*$/;
+
 export type Quantifier =
   | 'one'
   | 'each'
@@ -99,11 +102,7 @@ export function reportBadSelector(to: ProblemSink, text: Text, at: Span, hint?: 
   report(to, 'language/bad-selector', { text }, at, hint);
 }
 
-/**
- * Parses a selector that is one string. A single word can have several meanings, and the first that applies wins: a
- * host range, an exact host name, `all` or `rest`, a loop variable, a name bound by `let` or `as`, a role, and finally
- * an unambiguous short host name (`findHostByName`). Several words are a location (`rack /r1`) or a role selector.
- */
+/** Parses a selector that is one string. Several words are a location (`rack /r1`) or a role selector. */
 function readScalarSelector(node: ScalarNode, context: ReadContext): Selector | undefined {
   const text = node.text.trim();
   const printed = textPlaceholderIn(text, context);
@@ -114,7 +113,7 @@ function readScalarSelector(node: ScalarNode, context: ReadContext): Selector | 
   }
 
   if (text.includes('${{')) {
-    const [, name = ''] = /^\$\{\{\s*([\w-]+)(?:\.host)?\s*\}\}$/.exec(text) ?? [];
+    const [, name = ''] = HOST_PLACEHOLDER.exec(text) ?? [];
     const hint = context.bound.has(name)
       ? msg`[use-without-braces] use \`${name}\` without braces`
       : name &&
@@ -136,6 +135,18 @@ function readScalarSelector(node: ScalarNode, context: ReadContext): Selector | 
     return group && { ...listOfHosts(group.hosts), name: group.name };
   }
   if (words.length > 1) return readLocatedRole(words, node, context);
+  return readOneWordSelector(text, node, context);
+}
+
+/**
+ * A word can have several meanings, and the first that applies wins: a host range, an exact host name, `all` or `rest`,
+ * a loop variable, a name bound by `let` or `as`, a role, and finally an unambiguous short host name.
+ */
+function readOneWordSelector(
+  text: string,
+  node: ScalarNode,
+  context: ReadContext,
+): Selector | undefined {
   if (hasRange(text)) {
     const hosts = readHostRange(text, node.at, context);
     return hosts && listOfHosts(hosts);
@@ -339,7 +350,7 @@ export function takeQuantifier(words: readonly string[]): {
   if (second === 'of' && (first === 'majority' || first === 'minority')) {
     return { quantifier: first, rest: words.slice(2) };
   }
-  if (second === 'of' && /^[1-9]\d*$/.test(first)) {
+  if (second === 'of' && POSITIVE_INTEGER.test(first)) {
     return { quantifier: { count: Number(first) }, rest: words.slice(2) };
   }
   return { quantifier: 'one', rest: [...words] };
@@ -350,9 +361,7 @@ export function looksLikeSelector(text: string, context: ReadContext): boolean {
   const words = splitLocation(text.trim().split(/\s+/)).role;
   const [only = ''] = words;
   if (isLocation(words)) return context.cluster?.hosts.some((host) => host[words[0]]) ?? false;
-  // A range is judged by its first host: `w[1:3]` by `w1`.
-  if (words.length === 1 && hasRange(only))
-    return context.hosts.includes(only.replace(/\[(\w+):[\w:]+\]/g, '$1'));
+  if (words.length === 1 && hasRange(only)) return context.hosts.includes(firstHostOf(only));
   if (words.length === 1) {
     const bound = context.bound.has(only) && context.boundKind?.(only) !== 'text';
     const word = only === 'all' || only === 'rest';
@@ -369,6 +378,11 @@ export function looksLikeSelector(text: string, context: ReadContext): boolean {
 
   const states = context.roles.get(meant.toLowerCase())?.states ?? [];
   return quantifier !== 'one' || (named.length === 2 && states.includes(named[0] ?? ''));
+}
+
+/** Returns `w1` for `w[1:3]`. */
+function firstHostOf(range: string): string {
+  return range.replace(/\[(\w+):[\w:]+\]/g, '$1');
 }
 
 /** Like {@link looksLikeSelector}, but a loop variable is judged by its value. */
@@ -391,19 +405,22 @@ export function describeSelector(selector: Selector): string {
       return selector.kind;
     case 'list':
       return selector.name ?? `[${selector.items.map(describeSelector).join(', ')}]`;
-    case 'role': {
-      const { quantifier, state, role, among, includesDead } = selector;
-      const group = selector.holds ?? selector.group;
-      const words = [
-        includesDead !== undefined && (includesDead ? 'member of' : 'running'),
-        state,
-        role,
-        group === undefined ? undefined : `of ${group}`,
-        among?.name && `in ${among.name}`,
-      ];
-      return [quantifierWords(quantifier), ...words].filter((word) => word).join(' ');
-    }
+    case 'role':
+      return describeRoleSelector(selector);
   }
+}
+
+function describeRoleSelector(selector: RoleSelector): string {
+  const { quantifier, state, role, among, includesDead } = selector;
+  const group = selector.holds ?? selector.group;
+
+  const words = [quantifierWords(quantifier)];
+  if (includesDead !== undefined) words.push(includesDead ? 'member of' : 'running');
+  if (state) words.push(state);
+  words.push(role);
+  if (group !== undefined) words.push(`of ${group}`);
+  if (among?.name) words.push(`in ${among.name}`);
+  return words.filter((word) => word !== '').join(' ');
 }
 
 /** Whether the selector is `each Role` or `each member of Role`, which can select hosts whose process has died. */

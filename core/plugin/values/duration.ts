@@ -5,6 +5,14 @@
 
 import { msg, type Text } from '../../base/errors/message.ts';
 
+const NUMBER_WITHOUT_UNIT = /^\d+(\.\d+)?$/;
+const RANGE = /\w\s*\.\.\s*\d/;
+const NUMBER_SPACE_UNIT = /^(\d+(?:\.\d+)?)\s+([a-zµ]+)$/;
+const WHOLE_DURATION = /^(\d+(\.\d+)?[a-zµ]+)+$/;
+const NUMBER_AND_UNIT = /(\d+(?:\.\d+)?)([a-zµ]+)/g;
+const MISPLACED_RANGE_DOTS = /^\.\.|\.\.(\.|$)/;
+const ROUNDING_TOLERANCE_US = 1e-3;
+
 /** Unit -> microseconds, largest first. */
 const UNITS: ReadonlyMap<string, number> = new Map([
   ['d', 86_400_000_000],
@@ -44,27 +52,27 @@ export function parseDuration(text: string, signed = false): Parsed<number> {
   const trimmed = text.trim();
   const sign = signed && /^[+-]/.test(trimmed) ? trimmed[0] : undefined;
   const body = sign === undefined ? trimmed : trimmed.slice(1);
-  if (/^\d+(\.\d+)?$/.test(body)) {
+  if (NUMBER_WITHOUT_UNIT.test(body)) {
     const hint = msg`[add-unit-ms] add a unit: \`${trimmed}s\`, \`${trimmed}ms\` or \`${trimmed}m\``;
     return { wrong: msg`[no-unit] has no unit`, hint };
   }
-  if (/\w\s*\.\.\s*\d/.test(body)) {
+  if (RANGE.test(body)) {
     const wrong = msg`[range-not-allowed] is a range, but only a single duration is allowed here`;
     return { wrong, hint: EXAMPLES };
   }
 
-  const [, number, word] = /^(\d+(?:\.\d+)?)\s+([a-zµ]+)$/.exec(body) ?? [];
+  const [, number, word] = NUMBER_SPACE_UNIT.exec(body) ?? [];
   if (number !== undefined && word !== undefined) {
     const unit = UNITS.has(word) ? word : UNIT_MISSPELLINGS.get(word);
     const hint = unit === undefined ? EXAMPLES : msg`[write-with-unit] write \`${number}${unit}\``;
     return { wrong: msg`[space-before-unit] has a space before the unit`, hint };
   }
-  if (!/^(\d+(\.\d+)?[a-zµ]+)+$/.test(body))
+  if (!WHOLE_DURATION.test(body))
     return { wrong: msg`[not-valid-duration] is not a valid duration`, hint: EXAMPLES };
 
   let total = 0;
   let smallest = Number.POSITIVE_INFINITY;
-  for (const [, digits = '', unit = ''] of body.matchAll(/(\d+(?:\.\d+)?)([a-zµ]+)/g)) {
+  for (const [, digits = '', unit = ''] of body.matchAll(NUMBER_AND_UNIT)) {
     const micros = UNITS.get(unit);
     if (micros === undefined) {
       return { wrong: msg`[unknown-unit] has the unknown unit \`${unit}\``, hint: unitHint(unit) };
@@ -78,7 +86,7 @@ export function parseDuration(text: string, signed = false): Parsed<number> {
   const rounded = Math.round(total);
   if (!Number.isSafeInteger(rounded))
     return { wrong: msg`[too-long] is too long`, hint: undefined };
-  if (Math.abs(rounded - total) > 1e-3) {
+  if (Math.abs(rounded - total) > ROUNDING_TOLERANCE_US) {
     return { wrong: msg`[more-precise-than] is more precise than a microsecond`, hint: EXAMPLES };
   }
   return { value: sign === '-' ? -rounded : rounded };
@@ -104,7 +112,7 @@ export function parseDurationRange(
   single: 'zero' | 'same' = 'zero',
 ): Parsed<DurationRange> {
   const parts = text.split('..');
-  if (parts.length > 2 || /^\.\.|\.\.(\.|$)/.test(text))
+  if (parts.length > 2 || MISPLACED_RANGE_DOTS.test(text))
     return {
       wrong: msg`[not-valid-range] is not a valid range`,
       hint: msg`[use-range-such] use a range such as \`1s..6s\``,

@@ -95,7 +95,7 @@ export function checkPlaceholders(node: ScalarNode, context: ReadContext): boole
   let isValid = true;
   for (const match of node.text.matchAll(/\$\{\{/g)) {
     if (placeholders.some((placeholder) => placeholder.start === match.index)) continue;
-    const at = substringSpan(node, match.index, 3);
+    const at = substringSpan(node, match.index, match[0].length);
     report(context, 'language/bad-placeholder', {}, at);
     isValid = false;
   }
@@ -131,7 +131,8 @@ function checkPlaceholder(
   if (kind === undefined) return true;
 
   const fields = PLACEHOLDER_FIELDS[kind];
-  if (field === undefined ? kind === 'text' : fields.includes(field)) return true;
+  const isValidField = field === undefined ? kind === 'text' : fields.includes(field);
+  if (isValidField) return true;
 
   const { where, field: last } = splitResultField(field ?? '');
   if (kind === 'run' && where !== undefined && fields.includes(last))

@@ -103,7 +103,8 @@ async function readCollections(requests: Requests, reads: readonly FinalRead[]):
 async function askAnyServer(requests: Requests, client: Client, read: FinalRead): Promise<void> {
   const { service, servers, everyMs } = requests.settings;
   // More dequeues than operations sent would mean a duplicate, so the loop can stop there.
-  for (let left = service.model === 'queue' ? requests.sent + 1 : 1; left > 0; ) {
+  let left = service.model === 'queue' ? requests.sent + 1 : 1;
+  while (left > 0) {
     // Prefer the server that last responded: each dequeue with an unknown outcome could hide one lost value.
     const answer = await requests.tryServers(
       client,

@@ -18,6 +18,8 @@ import {
 } from '../../simulator/host/records/mistakes.ts';
 import type { Annotation } from '../../simulator/kernel/trace.ts';
 
+const WORD_BOUNDARY = /(?=[A-Z][a-z])|[^A-Za-z]+/;
+
 type StepLookup = (path: string) => Step | undefined;
 
 export function collectMistakes(
@@ -74,8 +76,7 @@ function textOf({ message }: Note): string {
 
 /** The name that is spelt nearly so, or that is longer or shorter by a word: `ttl` for `ttlMs`, `createMode` for `mode`. */
 function meantName(given: string, known: readonly string[]): string | undefined {
-  const words = (name: string) =>
-    name.split(/(?=[A-Z][a-z])|[^A-Za-z]+/).map((word) => word.toLowerCase());
+  const words = (name: string) => name.split(WORD_BOUNDARY).map((word) => word.toLowerCase());
   const isPart = (part: string, whole: string) =>
     words(part).every((word) => word === 'ms' || words(whole).includes(word));
   return (

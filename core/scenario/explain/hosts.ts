@@ -69,11 +69,15 @@ function explainPlacement(role: string, host: HostPlan, cluster: LoadedCluster):
   const keys = Object.values(host.conf).flatMap((file) =>
     decidingKeys(file, host, definition.runsOn!),
   );
-  const by = keys.length > 0 ? `implied by ${formatList(keys)}` : undefined;
-  const files = formatList(Object.keys(host.conf));
-  const why =
-    by ?? (english(files) === 'none' ? 'it needs no configuration' : `of ${files} as a whole`);
+  const why = describeDecidingKeys(keys, host);
   return claimed === undefined ? why : `${why}; ${claimed}`;
+}
+
+function describeDecidingKeys(keys: readonly string[], host: HostPlan): string {
+  if (keys.length > 0) return `implied by ${formatList(keys)}`;
+
+  const files = formatList(Object.keys(host.conf));
+  return english(files) === 'none' ? 'it needs no configuration' : `of ${files} as a whole`;
 }
 
 /** Finds the keys that assign the role to this host, by omitting each in turn. */

@@ -8,6 +8,10 @@ import { msg, type Text } from '../../base/errors/message.ts';
 import { problem } from '../../plugin/values/problem.ts';
 import type { Problem } from '../../plugin/values/source.ts';
 
+const BRACKET_OR_QUOTE_ERROR = /^Flow |quote/;
+const LIST_ITEM = /^-(\s|$)/;
+const MAP_KEY = /^[^{[#]\S*( \w+)?:(\s|$)/;
+
 /** Each attempt parses the whole file. */
 const MAX_CHARACTERS = 100_000;
 /** How many lines before and after the error may have caused it. */
@@ -42,7 +46,7 @@ export function findWrongIndent(
   errors: readonly YAMLError[],
 ): { problem: Problem; corrected: string } | undefined {
   const error = firstOf(errors);
-  if (!error || text.length > MAX_CHARACTERS || /^Flow |quote/.test(error.message))
+  if (!error || text.length > MAX_CHARACTERS || BRACKET_OR_QUOTE_ERROR.test(error.message))
     return undefined;
 
   const lines = readLines(text);
@@ -87,8 +91,8 @@ function readLines(text: string): Line[] {
 }
 
 function kindOf(content: string): Line['kind'] {
-  if (/^-(\s|$)/.test(content)) return 'item';
-  return /^[^{[#]\S*( \w+)?:(\s|$)/.test(content) ? 'key' : 'text';
+  if (LIST_ITEM.test(content)) return 'item';
+  return MAP_KEY.test(content) ? 'key' : 'text';
 }
 
 /** Whether the line parses on its own. If not, indenting it into a block scalar would only hide its real mistake. */
@@ -142,22 +146,25 @@ function placesFor(line: Line, lines: readonly Line[]): Map<number, Line | undef
     for (const neighbour of neighbours.filter(({ hasTab }) => !hasTab)) {
       if (neighbour.indent > outermost) continue;
       outermost = neighbour.indent;
-      const indent = indentBeside(neighbour, line.kind, neighbour.index < line.index);
+      const indent = indentBeside(neighbour, line.kind, { isAfter: neighbour.index < line.index });
       if (indent !== undefined && !places.has(indent)) places.set(indent, neighbour);
     }
   }
 
   const parent = lines[at - 1];
-  const below =
-    parent && opensBlock(parent)
-      ? (indentBeside(parent, 'key', true) ?? parent.indent) + 2
-      : undefined;
-  if (below !== undefined && !places.has(below)) places.set(below, undefined);
+  if (parent && opensBlock(parent)) {
+    const childIndent = (indentBeside(parent, 'key', { isAfter: true }) ?? parent.indent) + 2;
+    if (!places.has(childIndent)) places.set(childIndent, undefined);
+  }
   return places;
 }
 
 /** The indent that makes a line of this kind a sibling of `other`. A key can also align with the `a` in `- a: 1`. */
-function indentBeside(other: Line, kind: Line['kind'], isAfter: boolean): number | undefined {
+function indentBeside(
+  other: Line,
+  kind: Line['kind'],
+  { isAfter }: { isAfter: boolean },
+): number | undefined {
   if (other.kind === kind) return other.indent;
   if (other.kind !== 'item' || kind !== 'key' || !isAfter) return undefined;
   const itemContent = other.content.slice(1).trimStart();

@@ -13,6 +13,16 @@ import type { Problem } from '../../plugin/values/source.ts';
 import { describeYamlError } from '../../stdlib/formats/syntax-errors.ts';
 import type { SpanFinder } from './span-finder.ts';
 
+const TRAILING_COMMENT = /\s+#.*$/;
+const GREATER_THAN_NUMBER = /^>=?\s*\d/;
+const PLAIN_TEXT_WITH_COLON = /^[^'"[{|>].*:(\s|$)/;
+const INDENT_AND_DASHES = /^\s*(?:- +)*/;
+const TEXT_AFTER_BRACKETS = /^\[.*\]\s*\S/;
+const ENDS_BEFORE_VALUE = /[:,[{]\s*$/;
+const STARTS_AFTER_VALUE = /^\s*([,}\]]|$)/;
+const HOST_IN_BRACES = /\bhost:\s*\$?\{\{\s*([\w-]+)(?:\.host)?\s*\}\}/;
+const KEY_WITHOUT_SPACE = /^(\s*(?:- +)*)([a-z]+):(\S.*)$/;
+
 const KEY_THEN_VALUE = /^(\s*(?:- +)*[\w./-]+:\s+)(\S.*?)\s*$/;
 
 export interface SyntaxProblems {
@@ -124,20 +134,20 @@ function diagnoseByLine(
     repair: { from, to },
   });
 
-  if (/^>=?\s*\d/.test(value)) {
+  if (GREATER_THAN_NUMBER.test(value)) {
     const word = value.startsWith('>=') ? 'at least' : 'more than';
-    const number = value.replace(/^>=?\s*/, '').replace(/\s+#.*$/, '');
+    const number = value.replace(/^>=?\s*/, '').replace(TRAILING_COMMENT, '');
     return diagnosis('yaml/comparison', {}, msg`[write-comparison] write \`${word} ${number}\``);
   }
 
-  if (error.code === 'BLOCK_AS_IMPLICIT_KEY' && /^[^'"[{|>].*:(\s|$)/.test(value)) {
-    const key = before.replace(/^\s*(?:- +)*/, '').trimEnd();
-    const text = value.replace(/\s+#.*$/, '').replaceAll(`'`, `''`);
+  if (error.code === 'BLOCK_AS_IMPLICIT_KEY' && PLAIN_TEXT_WITH_COLON.test(value)) {
+    const key = before.replace(INDENT_AND_DASHES, '').trimEnd();
+    const text = value.replace(TRAILING_COMMENT, '').replaceAll(`'`, `''`);
     const hint = msg`[write-quoted] write \`${key} '${quotable(key.slice(0, -1), text)}'\``;
     return diagnosis('yaml/colon-in-text', {}, hint);
   }
 
-  if (error.code === 'UNEXPECTED_TOKEN' && /^\[.*\]\s*\S/.test(value)) {
+  if (error.code === 'UNEXPECTED_TOKEN' && TEXT_AFTER_BRACKETS.test(value)) {
     const hint = value.startsWith('[..]')
       ? msg`[wildcard-any-part] the wildcard for any part of a line is \`<...>\``
       : msg`[write-single-quotes] write it in single quotes, or as a block after \`|\``;
@@ -158,8 +168,8 @@ function diagnoseBraces(line: string, lineStart: number, places: SpanFinder): Di
 
   // Repair only a placeholder that is a whole value, since a quoted filler cannot stand for a part of one.
   const whole =
-    /[:,[{]\s*$/.test(line.slice(0, startColumn)) &&
-    /^\s*([,}\]]|$)/.test(line.slice(startColumn + length));
+    ENDS_BEFORE_VALUE.test(line.slice(0, startColumn)) &&
+    STARTS_AFTER_VALUE.test(line.slice(startColumn + length));
 
   return {
     problem: problem('yaml/braces', {}, at, hint),
@@ -170,7 +180,7 @@ function diagnoseBraces(line: string, lineStart: number, places: SpanFinder): Di
 
 /** The fix for a line with unquoted braces, if it has a usual form. */
 export function bracesHint(line: string): Text | undefined {
-  const [, bound] = /\bhost:\s*\$?\{\{\s*([\w-]+)(?:\.host)?\s*\}\}/.exec(line) ?? [];
+  const [, bound] = HOST_IN_BRACES.exec(line) ?? [];
   if (bound) return msg`[write-host-bound] write \`host: ${bound}\`: a bound name needs no braces`;
   const [bare] = findBarePlaceholders(line);
   const example = bare && `"$${line.slice(bare.start, bare.end)}"`;
@@ -205,30 +215,38 @@ function diagnoseByCode(error: YAMLParseError, places: SpanFinder): Problem | un
 
 /** Finds the bracket or quote that is still open where the library reports its error. */
 function diagnoseUnclosed(error: YAMLParseError, places: SpanFinder): Problem | undefined {
-  const [start] = error.pos;
   if (error.code === 'BAD_INDENT' && /^Flow (map|seq)/.test(error.message)) {
-    const opened = unclosed(places.text, start);
-    if (opened !== undefined) {
-      const bracket = places.text[opened] ?? '';
-      const why = msg`[never-closed] this \`${bracket}\` is never closed`;
-      const written = places.text.slice(opened, places.text.indexOf('\n', opened));
-      const hint = / #/.test(written)
-        ? msg`[begins-comment-quote] \` #\` starts a comment: quote the string`
-        : undefined;
-      return problem('yaml/syntax', { why }, places.span(opened, 1), hint);
-    }
+    return diagnoseOpenBracket(error, places);
   }
-
   if (error.code === 'MISSING_CHAR' && /quote/.test(error.message)) {
-    const quote = error.message.includes('"') ? '"' : `'`;
-    const why = msg`[text-never-closed] a string opened with ${quote} is never closed`;
-    // Matches a quote that starts a value and is not closed on its line. The last one before the error is blamed.
-    const opening = new RegExp(`(^|[:,[{-])[ \\t]+${quote}[^${quote}\\n]*$`, 'gm');
-    const opened = [...places.text.slice(0, start).matchAll(opening)].at(-1);
-    const at = opened ? opened.index + opened[0].indexOf(quote) : start;
-    return problem('yaml/syntax', { why }, places.span(at, 1));
+    return diagnoseOpenQuote(error, places);
   }
   return undefined;
+}
+
+function diagnoseOpenBracket(error: YAMLParseError, places: SpanFinder): Problem | undefined {
+  const [start] = error.pos;
+  const opened = unclosed(places.text, start);
+  if (opened === undefined) return undefined;
+
+  const bracket = places.text[opened] ?? '';
+  const why = msg`[never-closed] this \`${bracket}\` is never closed`;
+  const written = places.text.slice(opened, places.text.indexOf('\n', opened));
+  const hint = / #/.test(written)
+    ? msg`[begins-comment-quote] \` #\` starts a comment: quote the string`
+    : undefined;
+  return problem('yaml/syntax', { why }, places.span(opened, 1), hint);
+}
+
+function diagnoseOpenQuote(error: YAMLParseError, places: SpanFinder): Problem {
+  const [start] = error.pos;
+  const quote = error.message.includes('"') ? '"' : `'`;
+  const why = msg`[text-never-closed] a string opened with ${quote} is never closed`;
+  // Matches a quote that starts a value and is not closed on its line. The last one before the error is blamed.
+  const opening = new RegExp(`(^|[:,[{-])[ \\t]+${quote}[^${quote}\\n]*$`, 'gm');
+  const opened = [...places.text.slice(0, start).matchAll(opening)].at(-1);
+  const at = opened ? opened.index + opened[0].indexOf(quote) : start;
+  return problem('yaml/syntax', { why }, places.span(at, 1));
 }
 
 function diagnoseGluedKey(
@@ -236,7 +254,7 @@ function diagnoseGluedKey(
   line: string,
   places: SpanFinder,
 ): Problem | undefined {
-  const glued = /^(\s*(?:- +)*)([a-z]+):(\S.*)$/.exec(line);
+  const glued = KEY_WITHOUT_SPACE.exec(line);
   if (error.code !== 'MULTILINE_IMPLICIT_KEY' || !glued) return undefined;
   const at = places.span(error.pos[0], line.trim().length);
   const why = msg`[blank-missing-after] a space is missing after the colon`;

@@ -2,6 +2,16 @@
 
 import type { MapEntry, MapNode, SourceNode } from '../../plugin/values/source.ts';
 
+/** `flow` is inside `[…]` or `{…}`. */
+type ScalarContext = 'flow' | 'block';
+
+const CONTROL_CHARACTER = /\p{Cc}/u;
+const YAML_NULL = /^(~|null|Null|NULL)$/;
+const LEADING_INDICATOR = /^([?:!&*#|>@`"'%[\]{},]|-(\s|$)|---|\.\.\.)/;
+const FLOW_PUNCTUATION = /[,[\]{}]/;
+const OUTER_WHITESPACE = /^\s|\s$/;
+const KEY_END_OR_COMMENT = /: |:$| #/;
+
 /** Formats a map as the lines of a YAML list item. The first line starts with `- `. */
 export function formatListItem(map: MapNode, width: number): string[] {
   const flow = formatFlow(map);
@@ -11,7 +21,7 @@ export function formatListItem(map: MapNode, width: number): string[] {
 
 /** Formats a node on one line, as in `{ a: [1, 2] }`. Returns undefined if any value in it needs a block scalar. */
 export function formatFlow(node: SourceNode): string | undefined {
-  if (node.kind === 'scalar') return inline(node.text, true);
+  if (node.kind === 'scalar') return inline(node.text, 'flow');
   const parts =
     node.kind === 'list'
       ? node.items.map(formatFlow)
@@ -24,7 +34,7 @@ export function formatFlow(node: SourceNode): string | undefined {
 
 function flowEntry({ key, value }: MapEntry): string | undefined {
   const text = formatFlow(value);
-  return text === undefined ? undefined : `${inline(key, true)}: ${text}`;
+  return text === undefined ? undefined : `${inline(key, 'flow')}: ${text}`;
 }
 
 function blockLines(map: MapNode, width: number): string[] {
@@ -32,9 +42,9 @@ function blockLines(map: MapNode, width: number): string[] {
 }
 
 export function formatMapEntry({ key, value }: MapEntry, width: number): string[] {
-  const name = inline(key, false) ?? JSON.stringify(key);
+  const name = inline(key, 'block') ?? JSON.stringify(key);
   if (value.kind === 'scalar') {
-    const text = inline(value.text, false);
+    const text = inline(value.text, 'block');
     if (text !== undefined) return [`${name}: ${text}`];
     const lines = value.text.replace(/\n$/, '').split('\n');
     const mark = value.text.endsWith('\n') ? '|' : '|-';
@@ -61,10 +71,10 @@ function indent(line: string): string {
 }
 
 /** Formats a string as a plain or quoted scalar. Returns undefined if it needs a block scalar. */
-function inline(text: string, isFlow: boolean): string | undefined {
+function inline(text: string, context: ScalarContext): string | undefined {
   if (isBlock(text)) return undefined;
-  if (/\p{Cc}/u.test(text)) return JSON.stringify(text);
-  if (isPlain(text, isFlow)) return text;
+  if (CONTROL_CHARACTER.test(text)) return JSON.stringify(text);
+  if (isPlain(text, context)) return text;
   const single = `'${text.replaceAll("'", "''")}'`;
   return text.includes("'") && !/[\\"]/.test(text) ? `"${text}"` : single;
 }
@@ -75,17 +85,13 @@ function inline(text: string, isFlow: boolean): string | undefined {
  */
 function isBlock(text: string): boolean {
   if (!text.includes('\n') || /^\s|\n\n$|[ \t]\n/.test(text)) return false;
-  return !/\p{Cc}/u.test(text.replaceAll('\n', ''));
+  return !CONTROL_CHARACTER.test(text.replaceAll('\n', ''));
 }
 
-/**
- * Whether a string needs no quotes. The four tests reject, in order: what YAML reads as null; outer whitespace, and
- * what would end a key or start a comment; a leading YAML indicator or document marker; and, inside `[…]` or `{…}`,
- * their punctuation.
- */
-function isPlain(text: string, isFlow: boolean): boolean {
-  if (text === '' || /^(~|null|Null|NULL)$/.test(text)) return false;
-  if (/^\s|\s$|: |:$| #/.test(text)) return false;
-  if (/^([?:!&*#|>@`"'%[\]{},]|-(\s|$)|---|\.\.\.)/.test(text)) return false;
-  return !isFlow || !/[,[\]{}]/.test(text);
+/** Whether a string needs no quotes. */
+function isPlain(text: string, context: ScalarContext): boolean {
+  if (text === '' || YAML_NULL.test(text)) return false;
+  if (OUTER_WHITESPACE.test(text) || KEY_END_OR_COMMENT.test(text)) return false;
+  if (LEADING_INDICATOR.test(text)) return false;
+  return context === 'block' || !FLOW_PUNCTUATION.test(text);
 }

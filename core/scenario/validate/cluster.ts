@@ -135,6 +135,8 @@ function readStartup(key: string, root: MapNode, context: ReadContext): ClusterM
   return mapValues(ranges ?? {}, ({ min, max }) => ({ minMs: min / 1000, maxMs: max / 1000 }));
 }
 
+const DATE_TIME_ZONE =
+  /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?)(Z|[+-]\d\d:\d\d)?)?$/;
 const DEFAULT_EPOCH_MS = Date.UTC(2025, 0, 1);
 
 /** Parses `clock: 2025-01-01T00:00:00Z` to epoch milliseconds. A time without a zone is UTC. */
@@ -142,8 +144,8 @@ function readClock(root: MapNode, readContext: ReadContext): number {
   const entry = entryOf(root, 'clock');
   const text = entry && t.text().read(entry.value, readContext);
   if (!entry || text === undefined) return DEFAULT_EPOCH_MS;
-  const form = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?)(Z|[+-]\d\d:\d\d)?)?$/;
-  const [, date = '', time = '00:00:00', zone = 'Z'] = form.exec(text) ?? [];
+
+  const [, date = '', time = '00:00:00', zone = 'Z'] = DATE_TIME_ZONE.exec(text) ?? [];
   const ms = date === '' ? Number.NaN : Date.parse(`${date}T${time}${zone}`);
   if (!Number.isNaN(ms)) return ms;
   report(readContext, 'language/bad-date', { text }, entry.value.at);

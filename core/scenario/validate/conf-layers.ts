@@ -30,6 +30,9 @@ import type { Sources } from '../load/sources.ts';
 import { knownKeyHint, unknownKeyHint } from './misplaced-key.ts';
 import { asList } from './shape.ts';
 
+const KEY_REFERENCE = /\$\{([^}$\s]+)\}/g;
+const MAX_TYPO_EDITS = 2;
+
 /** One layer of a configuration file: either the complete content, or keys that override lower layers. */
 export type Layer = { readonly host?: string | undefined } & (TextLayer | KeyLayer);
 
@@ -177,8 +180,8 @@ function reportUnreadable(
 function readLayer(name: string, node: SourceNode, context: ConfContext): Layer | undefined {
   const format = context.registry.configurationFiles.get(name)?.definition.format ?? 'text';
   if (node.kind === 'scalar') {
-    if (node.block || node.text === '' || node.text.includes('\n'))
-      return textLayer(node.text, node.at, node.origin);
+    const isInlineContent = node.block || node.text === '' || node.text.includes('\n');
+    if (isInlineContent) return textLayer(node.text, node.at, node.origin);
     return readPath(name, context.sources.resolveFrom(node.at.file, node.text), node, context);
   }
 
@@ -243,12 +246,12 @@ export function referencedConfKeys(layers: readonly Layer[]): ReadonlySet<string
   const texts = layers.flatMap((layer) => {
     return 'text' in layer ? [layer.text] : layer.keys.map(([, value]) => value);
   });
-  const references = texts.flatMap((text) => [...text.matchAll(/\$\{([^}$\s]+)\}/g)]);
+  const references = texts.flatMap((text) => [...text.matchAll(KEY_REFERENCE)]);
   return new Set(references.map(([, name = '']) => name));
 }
 
 /** Whether `name` is a typo of `known`. Allows few edits, so that `zoo_sample.cfg` is not taken for `zoo.cfg`. */
 function isMisspelt(name: string, known: string): boolean {
   const stem = (file: string) => file.replace(/(\.(txt|conf|cfg|xml))+$/, '');
-  return stem(name) === stem(known) || distance(name.toLowerCase(), known) <= 2;
+  return stem(name) === stem(known) || distance(name.toLowerCase(), known) <= MAX_TYPO_EDITS;
 }

@@ -12,6 +12,9 @@ import { nearestStrictly } from '../../plugin/values/names.ts';
 import type { Type } from '../../plugin/values/type.ts';
 import { remembered } from '../../stdlib/formats/remembered.ts';
 
+const INDEXED_PREFIX_LENGTH = 6;
+const INDEXED_SUFFIX_LENGTH = 4;
+
 export class KeyNames {
   private readonly known: ReadonlySet<string>;
   private readonly knownPatterns: readonly string[];
@@ -92,7 +95,10 @@ function isPattern(name: string): boolean {
 /** Returns a name's two index keys, its prefix and suffix. A typo rarely changes both, so one still matches. */
 function endsOf(name: string): string[] {
   const letters = lettersOf(name);
-  return [`${letters.slice(0, 6)}<`, `>${letters.slice(-4)}`];
+  return [
+    `${letters.slice(0, INDEXED_PREFIX_LENGTH)}<`,
+    `>${letters.slice(-INDEXED_SUFFIX_LENGTH)}`,
+  ];
 }
 
 function lettersOf(name: string): string {

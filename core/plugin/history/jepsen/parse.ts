@@ -14,6 +14,8 @@ import { isEqual, valueKey } from '../value-key.ts';
 import { type Call, decode, type Form, formOf, isTuple } from './calls.ts';
 import { eventError, type JepsenEvent, readEvents } from './events.ts';
 
+const NANOSECONDS_PER_MS = 1e6;
+
 type Events = ReadonlyMap<number, JepsenEvent>;
 
 interface HistoryFile {
@@ -126,7 +128,7 @@ function timesAgreeWithOrder(events: readonly JepsenEvent[], allowsTies: boolean
 }
 
 function msOf({ time }: JepsenEvent): number {
-  return time! / 1e6;
+  return time! / NANOSECONDS_PER_MS;
 }
 
 /** Marks each server's last answered read of a key, if it begins after the key's last acknowledged write. */
@@ -144,7 +146,8 @@ function withFinalReads(operations: readonly HistoryOperation[]): HistoryOperati
       operation.startMs > (writtenMs.get(keyOf(operation)) ?? -Infinity),
   );
 
-  const last = new Map(late.map((read) => [`${keyOf(read)} ${read.server ?? read.client}`, read]));
+  const keyAndServerOf = (read: HistoryOperation) => `${keyOf(read)} ${read.server ?? read.client}`;
+  const last = new Map(late.map((read) => [keyAndServerOf(read), read]));
   const final = new Set(last.values());
   return operations.map((operation) => ({ ...operation, isFinal: final.has(operation) }));
 }
