@@ -96,10 +96,12 @@ function explainFailure(
   imported: ImportedCluster,
 ): FailedBoot {
   const log = logOf({ result }, undefined, cluster.registry).slice(-MAX_ERROR_LINES);
-  const named = standInsNamedIn(log.join('\n'), imported.assumed, imported.assumed).filter(
-    ({ touches }) => touches?.length,
-  );
-  const guessLines = uniqueBy(named, idOf).map(
+  const suspectAssumptions = standInsNamedIn(
+    log.join('\n'),
+    imported.assumed,
+    imported.assumed,
+  ).filter(({ touches }) => touches?.length);
+  const guessLines = uniqueBy(suspectAssumptions, idOf).map(
     ({ why }) => `This assumption may be the cause: ${why}`,
   );
 

@@ -2,7 +2,7 @@
  * Condenses the warnings about files to one note for each kind. A probable misspelling always has its own.
  *
  * A key is a configuration property. It is accepted if the project lists it in `ignored-keys.txt`; accepted keys are
- * counted, but not named. All other warnings are `fresh`.
+ * counted, but not named. All other warnings are `unaccepted`.
  */
 
 import { compact, groupBy, unique } from '../../core/base/util/lists.ts';
@@ -27,21 +27,21 @@ export interface WarningNotes {
   isNoted(caveat: CaveatResult, scenario?: ScenarioRef): boolean;
 }
 
-/** With `isWhole`, the notes name every property, including those in `ignored-keys.txt`. */
+/** With `namesEveryKey`, the notes name every property, including those in `ignored-keys.txt`. */
 export function warningNotes(
   warnings: readonly Problem[],
   loaded: LoadedFiles['loaded'],
-  isWhole = false,
+  namesEveryKey = false,
 ): WarningNotes {
   const scenarios = loaded.filter((item) => 'cluster' in item);
-  const accepted = acceptedKeys(warnings, scenarios, isWhole);
-  const fresh = warnings.filter((warning) => !accepted.covers(warning));
+  const accepted = acceptedKeys(warnings, scenarios, namesEveryKey);
+  const unaccepted = warnings.filter((warning) => !accepted.covers(warning));
   const notes = [
-    ...condenseWarnings(fresh, isWhole ? Infinity : MAX_NAMED_KEYS),
+    ...condenseWarnings(unaccepted, namesEveryKey ? Infinity : MAX_NAMED_KEYS),
     ...accepted.notes,
   ];
 
-  const notedKeys = memoize((scenario: LoadedScenario) => keysNotedFor(scenario, isWhole));
+  const notedKeys = memoize((scenario: LoadedScenario) => keysNotedFor(scenario, namesEveryKey));
   const isNoted = (caveat: CaveatResult, scenario?: ScenarioRef) =>
     scenarios
       .filter(({ model }) => !scenario || model.file === scenario.file)
@@ -84,14 +84,14 @@ function repeatsNote(caveat: CaveatResult, { accepted, affectingRecovery }: Note
  * Returns the keys that the notes already cover, so that a run's caveats need not repeat them. A key that the scenario
  * itself sets is under test, so it never counts as accepted.
  */
-function keysNotedFor(scenario: LoadedScenario, isWhole: boolean): NotedKeys {
+function keysNotedFor(scenario: LoadedScenario, namesEveryKey: boolean): NotedKeys {
   const warnings = warningsOf(scenario);
-  const { covers } = acceptedKeys(warnings, [scenario], isWhole);
-  const fresh = warnings.filter((warning) => !covers(warning));
-  const named = keysOf(fresh);
+  const { covers } = acceptedKeys(warnings, [scenario], namesEveryKey);
+  const unaccepted = warnings.filter((warning) => !covers(warning));
+  const named = keysOf(unaccepted);
   return {
     accepted: new Set(keysOf(warnings).filter((key) => !named.includes(key))),
-    affectingRecovery: new Set(fresh.flatMap(({ recoveryKey }) => recoveryKey ?? [])),
+    affectingRecovery: new Set(unaccepted.flatMap(({ recoveryKey }) => recoveryKey ?? [])),
   };
 }
 
@@ -101,13 +101,13 @@ interface AcceptedKeys {
   covers(warning: Problem): boolean;
 }
 
-/** The keys that the project has accepted as having no effect. With `isWhole`, none counts as accepted. */
+/** The keys that the project has accepted as having no effect. With `namesEveryKey`, none counts as accepted. */
 export function acceptedKeys(
   warnings: readonly Problem[],
   loaded: LoadedFiles['loaded'],
-  isWhole = false,
+  namesEveryKey = false,
 ): AcceptedKeys {
-  const accepted = isWhole ? new Set<string>() : acceptedWarnings(loaded);
+  const accepted = namesEveryKey ? new Set<string>() : acceptedWarnings(loaded);
   const covers = (warning: Problem) => accepted.has(identityOf(warning));
   const count = unique(keysOf(warnings.filter(covers))).length;
   const note = `the simulation ignores ${pluralize(count, 'setting')} listed in ${IGNORED_KEYS_FILE}`;
@@ -122,11 +122,12 @@ function acceptedWarnings(loaded: LoadedFiles['loaded']): Set<string> {
   const listed = new Set<string>();
   const unlisted = new Set<string>();
   const scenarios = loaded.filter((item) => 'cluster' in item);
-  const tested = new Set(scenarios.flatMap(({ model }) => filesOfScenario(model)));
+  const scenarioFiles = new Set(scenarios.flatMap(({ model }) => filesOfScenario(model)));
   for (const cluster of unique(loaded.map((item) => ('cluster' in item ? item.cluster : item)))) {
-    const list = readIgnoredKeys(cluster);
+    const ignoredKeys = readIgnoredKeys(cluster);
     for (const warning of warningsOf(cluster)) {
-      const isListed = list.has(ignoredKeyOf(warning) ?? '') && !tested.has(warning.at.file);
+      const isListed =
+        ignoredKeys.has(ignoredKeyOf(warning) ?? '') && !scenarioFiles.has(warning.at.file);
       (isListed ? listed : unlisted).add(identityOf(warning));
     }
   }
@@ -146,9 +147,9 @@ function filesOfScenario({ file, timeline }: ScenarioModel): string[] {
   return [file, ...allSteps(timeline).map(({ at }) => at.file)];
 }
 
-function listKeys(keys: readonly string[], most: number): string {
-  const named = keys.slice(0, most).map((key) => `\`${key}\``);
-  const more = keys.length > most ? ` and ${keys.length - most} more ${SEE_VALIDATE}` : '';
+function listKeys(keys: readonly string[], maxKeys: number): string {
+  const named = keys.slice(0, maxKeys).map((key) => `\`${key}\``);
+  const more = keys.length > maxKeys ? ` and ${keys.length - maxKeys} more ${SEE_VALIDATE}` : '';
   return named.join(', ') + more;
 }
 

@@ -46,18 +46,18 @@ export function selectRuns(loaded: LoadedFiles, criteria: SelectionCriteria): Se
   }
 
   const mask = maskOfFiles(loaded);
-  const selected = filter(scenarios, criteria, mask);
+  const selected = filterScenarios(scenarios, criteria, mask);
   if (selected instanceof QuorateError)
     return { runs: [], problems, errors: [toReportedError(selected)], notes: [] };
 
   const runs: PlannedRun[] = [];
   const errors: ReportedError[] = [];
   for (const scenario of selected) {
-    const { scenario: named, nameFlag, index } = identify(scenario, scenarios, mask);
+    const { scenario: maskedScenario, nameFlag, index } = identify(scenario, scenarios, mask);
 
     for (const line of targets.lines.get(scenario.file) ?? [undefined]) {
       try {
-        const part = partUpTo(named, line);
+        const part = partUpTo(maskedScenario, line);
         for (const run of planRuns({ ...part, nameFlag, index }, criteria)) runs.push(run);
       } catch (thrown) {
         if (!(thrown instanceof QuorateError)) throw thrown;
@@ -121,7 +121,7 @@ function planRuns(
 }
 
 /** Returns the matching scenarios, or an error if there are none. */
-function filter(
+function filterScenarios(
   scenarios: readonly ScenarioModel[],
   { name, tag: tags = [] }: SelectionCriteria,
   mask: SecretMask,

@@ -11,15 +11,21 @@ const LIMIT_KEYS = ['limit', 'reason'];
 const RISK_KEYS = ['service', 'limit', 'reason'];
 
 export function readLimits({ key, value }: MapEntry, problems: Problem[]): GivenLimit[] {
-  if (value.kind !== 'map') return refuse(key, value, 'a map, such as `{ YARN: 20m }`', problems);
+  if (value.kind !== 'map')
+    return reportWrongType(key, value, 'a map, such as `{ YARN: 20m }`', problems);
 
   return value.entries.flatMap((entry) => {
     // In the short form, `YARN: 20m`, the whole value is the limit.
-    const [limit = entry.value, reason] = partsOf(entry.value, LIMIT_KEYS, problems);
+    const [limit = entry.value, reason] = valuesOfKeys(entry.value, LIMIT_KEYS, problems);
     const limitMs = durationMsOf(limit);
     if (!limitMs)
-      return refuse(entry.key, limit, 'a duration, or `{ limit: 20m, reason: TEXT }`', problems);
-    if (reason && !textOf(reason)) return refuse('reason', reason, 'a string', problems);
+      return reportWrongType(
+        entry.key,
+        limit,
+        'a duration, or `{ limit: 20m, reason: TEXT }`',
+        problems,
+      );
+    if (reason && !textOf(reason)) return reportWrongType('reason', reason, 'a string', problems);
 
     return {
       ...(entry.key !== 'default' && { service: entry.key }),
@@ -32,7 +38,7 @@ export function readLimits({ key, value }: MapEntry, problems: Problem[]): Given
 
 export function readAcceptedRisks({ key, value }: MapEntry, problems: Problem[]): AcceptedRisk[] {
   if (value.kind !== 'map')
-    return refuse(key, value, 'a map, such as `{ m1 loses power: REASON }`', problems);
+    return reportWrongType(key, value, 'a map, such as `{ m1 loses power: REASON }`', problems);
   return value.entries.flatMap((entry) => {
     const isList = entry.value.kind === 'list' && entry.value.items.length > 0;
     return (isList ? entry.value.items : [entry.value]).flatMap((node) =>
@@ -43,13 +49,15 @@ export function readAcceptedRisks({ key, value }: MapEntry, problems: Problem[])
 
 function readRisk(entry: MapEntry, node: SourceNode, problems: Problem[]): AcceptedRisk[] {
   // In the short form, `m1 loses power: REASON`, the whole value is the reason.
-  const [service, limit, reason = node] = partsOf(node, RISK_KEYS, problems);
+  const [service, limit, reason = node] = valuesOfKeys(node, RISK_KEYS, problems);
   const isUnlimited = limit && textOf(limit).toLowerCase() === 'none';
   const limitMs = limit && durationMsOf(limit);
   const wanted = 'the reason, or `{ service: YARN, limit: 20m, reason: TEXT }`';
-  if (!textOf(reason)) refuse(entry.key, reason, wanted, problems);
-  if (service && !textOf(service)) refuse('service', service, 'the name of one service', problems);
-  if (limit && !limitMs && !isUnlimited) refuse('limit', limit, 'a duration, or `none`', problems);
+  if (!textOf(reason)) reportWrongType(entry.key, reason, wanted, problems);
+  if (service && !textOf(service))
+    reportWrongType('service', service, 'the name of one service', problems);
+  if (limit && !limitMs && !isUnlimited)
+    reportWrongType('limit', limit, 'a duration, or `none`', problems);
 
   return [
     {
@@ -64,7 +72,7 @@ function readRisk(entry: MapEntry, node: SourceNode, problems: Problem[]): Accep
 }
 
 /** The values of these keys, if the node is a map. Any other key is a problem. */
-function partsOf(node: SourceNode, keys: readonly string[], problems: Problem[]) {
+function valuesOfKeys(node: SourceNode, keys: readonly string[], problems: Problem[]) {
   const parts = node.kind === 'map' ? node.entries : [];
   for (const { key, keyAt } of parts.filter((part) => !keys.includes(part.key))) {
     const hint = didYouMean(key, keys) ?? `valid keys: ${formatList(keys, 'and')}`;
@@ -89,7 +97,12 @@ function placeOf({ keyAt: { file, line, column, length } }: MapEntry): string {
   return length > 0 ? `${file}:${line}:${column}` : file;
 }
 
-function refuse(key: string, node: SourceNode, wanted: string, problems: Problem[]): never[] {
+function reportWrongType(
+  key: string,
+  node: SourceNode,
+  wanted: string,
+  problems: Problem[],
+): never[] {
   const got = describeValue(node);
   problems.push(problem('config/wrong-type', { key, file: node.at.file, wanted, got }, node.at));
   return [];

@@ -118,9 +118,9 @@ export class TerminalIO extends ShellIO {
 
   private async complete(line: string): Promise<[string[], string]> {
     const lastWord = line.startsWith(':') ? /\S*$/ : /[^\s=:'"]*$/;
-    const start = lastWord.exec(line)?.[0] ?? '';
+    const prefix = lastWord.exec(line)?.[0] ?? '';
     const matches = await this.session().complete(line);
-    return [matches.filter((candidate) => candidate.startsWith(start)), start];
+    return [matches.filter((candidate) => candidate.startsWith(prefix)), prefix];
   }
 
   private draw(text: string): void {

@@ -133,19 +133,23 @@ export async function request(
   options: RequestOptions = {},
 ): Promise<ClientResponse> {
   const hasBody = options.body !== undefined || options.json !== undefined;
-  let sent = { ...options, method: options.method?.toUpperCase() ?? (hasBody ? 'POST' : 'GET') };
+  let nextRequest = {
+    ...options,
+    method: options.method?.toUpperCase() ?? (hasBody ? 'POST' : 'GET'),
+  };
   let target = parseUrl(url);
   let mayHaveRun = false;
   for (let redirects = 0; redirects <= MAX_REDIRECTS; redirects++) {
-    const response = await send(sys, target, sent, mayHaveRun);
+    const response = await send(sys, target, nextRequest, mayHaveRun);
     const { status, headers } = response;
     const location = REDIRECTS.includes(status) ? headers.get('location') : undefined;
     if (location === undefined || options.followRedirects === false) return response;
     target = parseUrl(location, target);
-    const becomesGet = status === 303 || (status < 303 && sent.method === 'POST');
+    const becomesGet = status === 303 || (status < 303 && nextRequest.method === 'POST');
     // The server may have executed the request before it redirected to the result.
     mayHaveRun ||= becomesGet;
-    if (becomesGet) sent = { ...sent, method: 'GET', body: undefined, json: undefined };
+    if (becomesGet)
+      nextRequest = { ...nextRequest, method: 'GET', body: undefined, json: undefined };
   }
 
   throw new HttpError(`${url}: more than ${MAX_REDIRECTS} redirects`, true);
@@ -228,9 +232,9 @@ function parseRoute(route: string) {
   if (!method || !path)
     throw new TypeError(`the route \`${route}\` is not of the form \`GET /jobs/:id\``);
   const names: string[] = [];
-  const source = path.replace(PARAMETER_OR_PUNCTUATION, (sign, name: string | undefined) => {
-    if (name === undefined && sign !== '*') return `\\${sign}`;
-    names.push(name ?? sign);
+  const source = path.replace(PARAMETER_OR_PUNCTUATION, (token, name: string | undefined) => {
+    if (name === undefined && token !== '*') return `\\${token}`;
+    names.push(name ?? token);
     return name ? '([^/]+)' : '(.*)';
   });
   return { method, names, pattern: new RegExp(`^${source}$`) };
@@ -244,7 +248,7 @@ function requestOf(
   const [, ...parts] = pattern.exec(path)!;
   // Escape `+` before decoding, because it means a space only in a query string, not in a path.
   const decoded = parts.map((part) => urlDecoded(part.replaceAll('+', '%2B')));
-  const params = Object.fromEntries(names.map((name, at) => [name, decoded[at]!]));
+  const params = Object.fromEntries(names.map((name, index) => [name, decoded[index]!]));
   return { method, path, params, query, address, ...contentOf(received) };
 }
 
@@ -263,8 +267,9 @@ function contentOf({ headers, body }: Pick<Content, 'headers' | 'body'>): Conten
 
 function encodeContent({ headers = {}, body = '', json }: OutgoingContent) {
   const names = Object.keys(headers);
-  const broken = names.find((name) => /[\r\n]/.test(`${name}${headers[name]}`));
-  if (broken !== undefined) throw new ProgramError(`the header \`${broken}\` has a line break`);
+  const multilineHeader = names.find((name) => /[\r\n]/.test(`${name}${headers[name]}`));
+  if (multilineHeader !== undefined)
+    throw new ProgramError(`the header \`${multilineHeader}\` has a line break`);
   const needsType = json !== undefined && !names.some((name) => /^content-type$/i.test(name));
   const content = json === undefined ? body : JSON.stringify(json);
   return {

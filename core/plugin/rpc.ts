@@ -58,7 +58,7 @@ export class StandbyError extends ProgramError {
   }
 }
 
-const TYPE = 'application/x-quorate-rpc';
+const CONTENT_TYPE = 'application/x-quorate-rpc';
 const STATUS = { done: 200, refused: 409, standby: 503 } as const;
 const RETRY_PAUSE_MS = 500;
 const HOST_AND_PORT = /^[\w.-]+:\d+$/;
@@ -71,7 +71,7 @@ export function serveRpc<P>(sys: System, port: number, methods: Methods<P>): Lis
   const reply = (status: number, value: unknown): Reply => ({ status, ...encodeValues([value]) });
   return serveHttp(sys, port, {
     async 'POST /rpc/:name'({ params: { name = '' }, headers, body }) {
-      if (headers.get('content-type') !== TYPE)
+      if (headers.get('content-type') !== CONTENT_TYPE)
         return { status: 400, body: 'this port is for RPC\n' };
 
       const method: unknown = name in Object.prototype ? undefined : Reflect.get(methods, name);
@@ -151,7 +151,7 @@ class FailoverClient {
   async call(name: string, args: readonly unknown[]): Promise<unknown> {
     const { sys, servers } = this;
     const { waitMs, idempotent } = this.settings;
-    const sent = encodeCall(name, args, sys.callOrigin());
+    const encodedCall = encodeCall(name, args, sys.callOrigin());
     const deadlineMs = sys.clock.monotonic() + waitMs;
 
     let outcome: RpcError['outcome'] = 'unserved';
@@ -162,7 +162,11 @@ class FailoverClient {
         reasons.length < servers.length;
         index = this.indexAfter(index)
       ) {
-        const { why, value, mayHaveRun } = await this.callServer(servers[index]!, name, sent);
+        const { why, value, mayHaveRun } = await this.callServer(
+          servers[index]!,
+          name,
+          encodedCall,
+        );
         if (why === undefined) {
           this.active = index;
           return value;
@@ -183,18 +187,23 @@ class FailoverClient {
     return (index + 1) % this.servers.length;
   }
 
-  private async callServer(server: string, name: string, sent: RequestOptions): Promise<Attempt> {
+  private async callServer(
+    server: string,
+    name: string,
+    encodedCall: RequestOptions,
+  ): Promise<Attempt> {
     const { timeoutMs, timeoutKey } = this.settings;
     try {
       const url = `http://${server}/rpc/${encodeURIComponent(name)}`;
       const { status, headers, body } = await request(this.sys, url, {
-        ...sent,
+        ...encodedCall,
         timeoutMs,
         timeoutKey,
         followRedirects: false,
         errorOf,
       });
-      if (headers.get('content-type') !== TYPE) return { why: `${server}: is no RPC server` };
+      if (headers.get('content-type') !== CONTENT_TYPE)
+        return { why: `${server}: is no RPC server` };
 
       const value = resultIn(body);
       if (status === STATUS.refused) throw new RpcError(String(value), 'refused');
@@ -217,7 +226,7 @@ function encodeCall(
 }
 
 function errorOf({ status, headers, body }: ClientResponse): string | undefined {
-  if (headers.get('content-type') !== TYPE) return 'is no RPC server';
+  if (headers.get('content-type') !== CONTENT_TYPE) return 'is no RPC server';
   return status === STATUS.done ? undefined : String(resultIn(body));
 }
 
@@ -229,7 +238,7 @@ function resultIn(body: Uint8Array): unknown {
 function encodeValues(values: readonly unknown[]) {
   const encoder = new Encoder();
   encoder.value(values.map((value) => (value === undefined ? [] : [toPlainValue(value)])));
-  return { headers: { 'Content-Type': TYPE }, body: encoder.take() };
+  return { headers: { 'Content-Type': CONTENT_TYPE }, body: encoder.take() };
 }
 
 function decodeValues(body: Uint8Array): unknown[] {

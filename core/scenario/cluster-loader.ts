@@ -226,9 +226,10 @@ export class ClusterLoader {
     if (!entryOf(map, 'extends')) return layers.add(map) ? { map } : undefined;
 
     const [path] = scalarsAt(map, 'extends', this);
-    const below = path && this.#clusterFile(path, chain);
+    const baseFile = path && this.#clusterFile(path, chain);
     const base =
-      below && (await this.#extended([below.root, ...maps], [...chain, below.file], layers));
+      baseFile &&
+      (await this.#extended([baseFile.root, ...maps], [...chain, baseFile.file], layers));
     if (!base || !layers.add(map)) return undefined;
     return { ...base, map: mergeClusters(base.map, map) };
   }
@@ -359,11 +360,11 @@ export class ClusterLoader {
   ): Promise<Map<PluginDefinition, Span> | undefined> {
     const written = scalarsAt(root, 'plugins', this);
     const defaults = entryOf(root, 'plugins') ? [] : DEFAULT_PLUGINS;
-    const unwritten = [...defaults, ...(this.context.plugins.added ?? [])];
+    const implicit = [...defaults, ...(this.context.plugins.added ?? [])];
     const requested = [
       { text: BASE_PLUGIN, at: root.at },
       ...written,
-      ...unwritten.map((text) => ({ text, at: listAt })),
+      ...implicit.map((text) => ({ text, at: listAt })),
     ];
 
     const locations = new Map<PluginDefinition, Span>();
@@ -419,7 +420,7 @@ function suggestCluster(name: string, known: readonly string[]): Text {
 
 /** Derives a cluster name: the folder name for a `cluster.yaml`, otherwise the file name without its extension. */
 function nameFrom(file: string): string {
-  const [own = '', directory] = file.split('/').reverse();
-  const name = own.replace(/\.ya?ml$/, '');
+  const [fileName = '', directory] = file.split('/').reverse();
+  const name = fileName.replace(/\.ya?ml$/, '');
   return name === 'cluster' && directory !== undefined ? directory : name;
 }

@@ -109,7 +109,7 @@ export async function loadFiles(
 
   const scenarios = details.flatMap((loaded) => ('cluster' in loaded ? loaded.model : []));
   const clusters = details.flatMap((loaded) => ('cluster' in loaded ? [] : loaded.model));
-  const used = details.map((loaded) => ('cluster' in loaded ? loaded.cluster : loaded));
+  const usedClusters = details.map((loaded) => ('cluster' in loaded ? loaded.cluster : loaded));
 
   const loadedCount = details.length + stepsFiles.length + problems.length;
   if (loadedCount + unread.length === 0) problems.push(nothingMatched(paths));
@@ -128,7 +128,7 @@ export async function loadFiles(
     problems: sortProblems(problems).map((found) => withDollarHint(found, sources.texts)),
     warnings: sortProblems(details.flatMap(warningsOf)),
     sources: sources.texts,
-    registries: new Map(used.map(({ model, registry }) => [model, registry])),
+    registries: new Map(usedClusters.map(({ model, registry }) => [model, registry])),
   };
 }
 
@@ -175,7 +175,7 @@ export function warningsOf(loaded: LoadedScenario | LoadedCluster): readonly Pro
 function placedWarnings({ warnings, imported, root }: LoadedCluster): readonly Problem[] {
   if (!imported) return warnings;
   const { at } = entryOf(root, 'source')!.value;
-  return warnings.map((found) => ({ ...found, at: imported.placeInSource(found.at) ?? at }));
+  return warnings.map((warning) => ({ ...warning, at: imported.placeInSource(warning.at) ?? at }));
 }
 
 function keyWarnings({ model, cluster }: LoadedScenario): Problem[] {
@@ -211,7 +211,7 @@ interface LoadedFile extends LoadedScenarioFile {
 
 /**
  * Loads a file as a scenario if it has `timeline` or `cluster`, or else as a steps file or a cluster. `named` means
- * that the user gave this file's path, rather than its directory; such a file is never skipped silently. `failed()`
+ * that the user gave this file's path, rather than its directory; such a file is never skipped silently. `nothingLoaded()`
  * without problems skips the file.
  */
 async function loadFile(
@@ -219,28 +219,29 @@ async function loadFile(
   context: LoadContext,
   checkSteps: boolean,
 ): Promise<LoadedFile> {
-  const failed = (...problems: Problem[]) => ({ params: [], scenarios: [], problems });
+  const nothingLoaded = (...problems: Problem[]) => ({ params: [], scenarios: [], problems });
   const read = context.sources.read(name);
   if (!read || 'why' in read) {
     const why = read?.why ?? msg`[gone] it no longer exists`;
-    return failed(problem('input/unreadable', { path: name, why }, syntheticSpan(name)));
+    return nothingLoaded(problem('input/unreadable', { path: name, why }, syntheticSpan(name)));
   }
 
   const { text } = read;
   // Skip YAML files of other tools in a folder. Quorate's files have at least one of these keys.
   const isProject = /(^|\/)cluster\.yaml$/.test(name) && /^source\s*:/m.test(text);
   const isOurs = named || isProject || QUORATE_TOP_LEVEL_KEY.test(text);
-  if (!isOurs && !text.includes('timeline')) return failed();
+  if (!isOurs && !text.includes('timeline')) return nothingLoaded();
 
   const yaml = readYaml(name, text);
   // A scenario may also be indented, or written as JSON.
-  if (!isOurs && !(yaml.root?.kind === 'map' && entryOf(yaml.root, 'timeline'))) return failed();
+  if (!isOurs && !(yaml.root?.kind === 'map' && entryOf(yaml.root, 'timeline')))
+    return nothingLoaded();
 
   const problems = [...yaml.problems];
   const wanted = msg`[map-timeline-hosts] a map with \`timeline:\` or \`hosts:\``;
   const root =
     yaml.root && expectMap(yaml.root, msg`[a-file] a file`, collectInto(problems), wanted);
-  if (!root) return failed(...problems);
+  if (!root) return nothingLoaded(...problems);
   if (entryOf(root, 'timeline') || entryOf(root, 'cluster')) {
     const loaded = await loadScenarioFile(name, root, context);
     const scenarios = problems.length > 0 ? [] : loaded.scenarios;
@@ -250,9 +251,11 @@ async function loadFile(
   if (isStepsFile(root)) {
     if (checkSteps && (named || isQuorateStepsFile(root))) {
       const stepProblems = await checkStepsFile(name, root, context);
-      return { ...failed(...problems, ...stepProblems), isSteps: true };
+      return { ...nothingLoaded(...problems, ...stepProblems), isSteps: true };
     }
-    return named ? failed(problem('input/only-steps', { path: name }, root.at)) : failed();
+    return named
+      ? nothingLoaded(problem('input/only-steps', { path: name }, root.at))
+      : nothingLoaded();
   }
 
   const cluster = await new ClusterLoader(context, problems).loadCluster(name, root, [name]);
@@ -264,12 +267,12 @@ const SINGLE_PLACE_CODES = new Set(['yaml/empty', 'yaml/duplicate-key', 'yaml/ta
 
 /** Sorts problems by location, and removes duplicates and cascading errors. */
 function sortProblems(problems: readonly Problem[]): Problem[] {
-  const lines = new Set<string>();
-  const places = new Set<string>();
+  const brokenLines = new Set<string>();
+  const brokenColumns = new Set<string>();
   for (const { code, at } of problems) {
     if (!code.startsWith('yaml/')) continue;
-    if (SINGLE_PLACE_CODES.has(code)) places.add(columnKey(at));
-    else lines.add(lineKey(at));
+    if (SINGLE_PLACE_CODES.has(code)) brokenColumns.add(columnKey(at));
+    else brokenLines.add(lineKey(at));
   }
 
   const seen = new Set<string>();
@@ -278,7 +281,7 @@ function sortProblems(problems: readonly Problem[]): Problem[] {
     const identity = `${columnKey(at)} ${code} ${message} ${at.via ?? ''}`;
     if (seen.has(identity)) return false;
     seen.add(identity);
-    const isAtYamlError = lines.has(lineKey(at)) || places.has(columnKey(at));
+    const isAtYamlError = brokenLines.has(lineKey(at)) || brokenColumns.has(columnKey(at));
     return code.startsWith('yaml/') || !isAtYamlError;
   });
   const files = unique(kept.map((problem) => problem.at.file));

@@ -63,8 +63,9 @@ function samplesOf(measure: string, runs: readonly Measured[]): Sample[] {
 }
 
 function resultOf(measure: string, { workloads, measures }: Measured): MeasureResult | undefined {
-  for (const { name, measures: own } of workloads) {
-    const result = measure.startsWith(`${name}.`) && own[measure.slice(name.length + 1)];
+  for (const { name, measures: workloadMeasures } of workloads) {
+    const result =
+      measure.startsWith(`${name}.`) && workloadMeasures[measure.slice(name.length + 1)];
     if (result) return result;
   }
   return measures[measure];
@@ -114,14 +115,16 @@ function nearestRank<T>(sorted: readonly T[], share: number): T {
  */
 function distribution(samples: readonly Sample[]): Distribution {
   const soFar = samples.toSorted((a, b) => a.value - b.value || a.seed - b.seed);
-  const open = soFar.filter(({ isOpen }) => isOpen);
-  const atWorst = [...soFar.filter(({ isOpen }) => !isOpen), ...open];
+  const openSamples = soFar.filter(({ isOpen }) => isOpen);
+  const atWorst = [...soFar.filter(({ isOpen }) => !isOpen), ...openSamples];
 
   return mapValues(STATISTICS, (share) => {
     const { value, unit } = nearestRank(soFar, share);
     const worst = nearestRank(atWorst, share);
     const isOpen = worst.isOpen === true || worst.value > value;
-    const { seed, uptimeMs } = isOpen ? open.findLast((sample) => sample.value <= value)! : worst;
+    const { seed, uptimeMs } = isOpen
+      ? openSamples.findLast((sample) => sample.value <= value)!
+      : worst;
     const text = formatValueOrLowerBound(value, unit, isOpen);
 
     return render({

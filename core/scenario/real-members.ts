@@ -69,10 +69,10 @@ export class RealMembers {
     const names = hosts
       .filter(({ roles }) => roles.includes(selector.role))
       .map(({ name }) => name);
-    const kinds = new Set(
+    const processMixes = new Set(
       names.map((name) => `${this.hasMember(name)} ${this.hasOnlyMembers(name)}`),
     );
-    return kinds.size === 1 ? names : undefined;
+    return processMixes.size === 1 ? names : undefined;
   }
 
   /**
@@ -97,13 +97,16 @@ export class RealMembers {
     if (this.cluster.network.isolated) return undefined;
 
     const serverPorts = this.serverPorts();
-    const simulated = [...serverPorts, ...commandPrograms(this.cluster).map(({ http }) => http)];
+    const simulatedPorts = [
+      ...serverPorts,
+      ...commandPrograms(this.cluster).map(({ http }) => http),
+    ];
     const hasRealTraffic = ({ ends, ports }: LinkEffect) =>
       ends.every((end) => this.hasMember(end)) &&
       (ports.length === 0 || ports.some((port) => !serverPorts.includes(port)));
     const hasSimulatedTraffic = ({ ends, ports }: LinkEffect) =>
       ends.some((end) => !this.hasOnlyMembers(end)) &&
-      (ports.length === 0 || ports.some((port) => simulated.includes(port)));
+      (ports.length === 0 || ports.some((port) => simulatedPorts.includes(port)));
 
     const [host] = links.find(hasRealTraffic)?.ends ?? [];
     if (host === undefined) return undefined;

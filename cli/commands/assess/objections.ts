@@ -150,8 +150,8 @@ export async function findObjectionsToReport(
   ).map((objection) => asConfigured(objection, context));
 
   if (unrecorded.length > 0) objections.push(notRecorded(unrecorded));
-  const isSame = (recorded ?? []).every(({ file }) => isScript(file));
-  if (!isSame || objections.some(({ isGeneral }) => !isGeneral)) return { objections };
+  const changesOnlyScripts = (recorded ?? []).every(({ file }) => isScript(file));
+  if (!changesOnlyScripts || objections.some(({ isGeneral }) => !isGeneral)) return { objections };
 
   const services = assessment.broken.map(({ service }) => service);
   return { objections, untouched: { failures: true, services }, isClearOfAssumptions: true };
@@ -174,8 +174,8 @@ async function objectionsToRollout(
 ): Promise<Objection[]> {
   try {
     const rollout = await measurePlan(rehearsal);
-    const [first] = rollout.problems;
-    if (!first) return [];
+    const [firstProblem] = rollout.problems;
+    if (!firstProblem) return [];
 
     const regression = findRegression(
       rollout,
@@ -188,7 +188,7 @@ async function objectionsToRollout(
       return [{ ...ROLLOUT, weight: 'risk', why }];
     }
 
-    const why = `the rollout fails in \`rehearse\`, but so does a plain restart of the old cluster: ${first.reason}`;
+    const why = `the rollout fails in \`rehearse\`, but so does a plain restart of the old cluster: ${firstProblem.reason}`;
     return [{ ...ROLLOUT, weight: 'note', why }];
   } catch (error) {
     if (error instanceof Interrupted)
@@ -230,13 +230,13 @@ function reportedCluster({
   ignoredKeys,
   withoutFault,
 }: Assessment): ReportedCluster {
-  const named = releases
+  const knownVersions = releases
     ?.filter(({ isAssumed }) => !isAssumed)
     .map(({ product, version }) => [product, version]);
 
   return {
     hosts,
-    software: named && Object.fromEntries(named),
+    software: knownVersions && Object.fromEntries(knownVersions),
     sources,
     unmodelledKeys: [
       ...ignoredKeys.ofRecovery.map(({ key }) => key),

@@ -140,13 +140,13 @@ export async function compareScenario(
   const { scenario, part, uptimeMs, first, saved } = plan;
   if (saved) return compareWith(saved, plan, context);
 
-  const { result: second, load } = await measureLoad(() => runOnRealHosts(plan, context));
-  if (isBrokenRun(second)) return brokenComparison(scenario, second);
+  const { result: realResult, load } = await measureLoad(() => runOnRealHosts(plan, context));
+  if (isBrokenRun(realResult)) return brokenComparison(scenario, realResult);
 
-  const unsupported = unsupportedIn(second);
+  const unsupported = unsupportedIn(realResult);
   if (unsupported) return inconclusive(scenario, unsupported);
 
-  const { versions, slackMs, logs } = second.real!;
+  const { versions, slackMs, logs } = realResult.real!;
   const real = {
     versions,
     slackMs,
@@ -155,7 +155,7 @@ export async function compareScenario(
     simulationMs: Math.round(first.wallTimeMs),
     ...load,
     ...leftOutOf(part),
-    outcome: outcomeOf(second),
+    outcome: outcomeOf(realResult),
   };
   return { ...(await compareWith(real, plan, context)), logs };
 }
@@ -227,11 +227,12 @@ async function compareWith(
     return { ...compared, ...inconclusive(scenario, why) };
   }
 
-  const late = lateOnBusyMachine(compared.differences, real) ?? endedBySlowClients(finalComparison);
+  const whyInconclusive =
+    lateOnBusyMachine(compared.differences, real) ?? endedBySlowClients(finalComparison);
   // If the machine was too busy or too slow for a conclusive run, keep any outcome that was saved on an idle machine.
-  const isSaved = context.save && !(late && hasOutcomeOfIdleMachine(scenario));
+  const isSaved = context.save && !(whyInconclusive && hasOutcomeOfIdleMachine(scenario));
   const savedAs = isSaved ? saveOutcome(scenario, real) : undefined;
-  return { ...compared, ...(late && inconclusive(scenario, late)), savedAs };
+  return { ...compared, ...(whyInconclusive && inconclusive(scenario, whyInconclusive)), savedAs };
 }
 
 function verdictOf(
@@ -277,8 +278,8 @@ async function compareOutcomes(
   pool: RunPool,
 ) {
   const simulate = async (seed: number) => {
-    const plain = seed === scenario.seed ? firstResult : await runOnce(scenario, pool, seed);
-    return { seed, ...(await retryWithSlack(scenario, plain, slackMs, pool)) };
+    const withoutSlack = seed === scenario.seed ? firstResult : await runOnce(scenario, pool, seed);
+    return { seed, ...(await retryWithSlack(scenario, withoutSlack, slackMs, pool)) };
   };
 
   const withScenarioSeed = await simulate(scenario.seed);
@@ -291,9 +292,9 @@ async function compareOutcomes(
           async (seed) => (await simulate(seed)).outcome,
         );
 
-  const [agreeing] = resultSeeds?.agreeing ?? [];
+  const [agreeingSeed] = resultSeeds?.agreeing ?? [];
   const { seed, outcome, model, needsSlack } =
-    agreeing === undefined ? withScenarioSeed : await simulate(agreeing);
+    agreeingSeed === undefined ? withScenarioSeed : await simulate(agreeingSeed);
   const rerun = async (otherSeed: number) => outcomeOf(await runOnce(model, pool, otherSeed));
   const sides = { simulated: outcome, real, slackMs, rerun, simulate: simulatorOf(pool, slackMs) };
   const compared = await compareRuns({ ...scenario, seed }, sides);
@@ -316,12 +317,17 @@ async function compareAtOtherUptimes(
   const triedMs: number[] = [];
   for (const uptimeMs of uptimesAfter(realUptimeMs)) {
     triedMs.push(uptimeMs);
-    const older = withFixedUptime(scenario, uptimeMs);
-    const plain = await runOnce(older, pool, scenario.seed);
-    if (isBrokenRun(plain)) continue;
+    const withLongerUptime = withFixedUptime(scenario, uptimeMs);
+    const withoutSlack = await runOnce(withLongerUptime, pool, scenario.seed);
+    if (isBrokenRun(withoutSlack)) continue;
 
-    const { outcome: simulated, needsSlack } = await retryWithSlack(older, plain, slackMs, pool);
-    const compared = await compareRuns(older, {
+    const { outcome: simulated, needsSlack } = await retryWithSlack(
+      withLongerUptime,
+      withoutSlack,
+      slackMs,
+      pool,
+    );
+    const compared = await compareRuns(withLongerUptime, {
       simulated,
       real,
       slackMs,
@@ -338,21 +344,22 @@ async function compareAtOtherUptimes(
 
 function simulatorOf(pool: RunPool, slackMs: number) {
   return async (variant: ScenarioModel): Promise<ComparedOutcome> => {
-    const plain = await runOnce(variant, pool, variant.seed);
-    return (await retryWithSlack(variant, plain, slackMs, pool)).outcome;
+    const withoutSlack = await runOnce(variant, pool, variant.seed);
+    return (await retryWithSlack(variant, withoutSlack, slackMs, pool)).outcome;
   };
 }
 
 /** A simulation that fails runs again, with the extra time that real runs get. */
 async function retryWithSlack(
   scenario: ScenarioModel,
-  plain: ScenarioResult,
+  withoutSlack: ScenarioResult,
   slackMs: number,
   pool: RunPool,
 ) {
-  if (plain.passed) return { outcome: outcomeOf(plain), model: scenario, needsSlack: false };
+  if (withoutSlack.passed)
+    return { outcome: outcomeOf(withoutSlack), model: scenario, needsSlack: false };
   const model = withSlack(scenario, slackMs, await loadClusterRegistry(scenario, IMPORT_SOURCE));
-  const outcome = outcomeOf(await runOnce(model, pool, plain.seed));
+  const outcome = outcomeOf(await runOnce(model, pool, withoutSlack.seed));
   return { outcome, model, needsSlack: outcome.passed };
 }
 

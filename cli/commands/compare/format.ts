@@ -184,13 +184,13 @@ function formatUptime(ms: number): string {
 function formatErrors(
   simulated: ComparedOutcome,
   real: ComparedOutcome,
-  isAll: boolean,
+  showsEveryDaemon: boolean,
   style: Style,
 ): string[] {
   const daemons = errorsByConcern(simulated, real);
   if (daemons.length === 0) return [];
 
-  const shown = isAll ? daemons : daemons.slice(0, MAX_DAEMONS);
+  const shown = showsEveryDaemon ? daemons : daemons.slice(0, MAX_DAEMONS);
   const lines = shown.flatMap(({ host, program, entries }) => [
     `     ${host} ${program}`,
     ...entries.map(
@@ -199,24 +199,26 @@ function formatErrors(
     ),
   ]);
 
-  const more = daemons.length - shown.length;
+  const omittedCount = daemons.length - shown.length;
   const omissionNote =
-    more > 0 ? [style.dim(`     -v shows ${more} more, and --keep-logs keeps all logs`)] : [];
+    omittedCount > 0
+      ? [style.dim(`     -v shows ${omittedCount} more, and --keep-logs keeps all logs`)]
+      : [];
   return [style.bold('   the last errors of the real daemons'), ...lines, ...omissionNote, ''];
 }
 
 export function formatComparisonTotals(comparisons: readonly ScenarioComparison[]): string[] {
   if (comparisons.length === 1) return [];
-  const times = (verdict: ScenarioComparison['verdict']) =>
+  const countOf = (verdict: ScenarioComparison['verdict']) =>
     comparisons.filter((comparison) => comparison.verdict === verdict).length;
-  const total = (ms: (real: NonNullable<ScenarioComparison['real']>) => number) =>
+  const totalMs = (ms: (real: NonNullable<ScenarioComparison['real']>) => number) =>
     comparisons.reduce((sum, { real }) => sum + (real ? ms(real) : 0), 0);
 
-  const faster =
-    total(({ outcome }) => outcome.wallTimeMs) / total(({ simulationMs }) => simulationMs);
-  const speed = faster > 0 ? `. The simulation was ${Math.round(faster)} times as fast.` : '';
-  const partly = times('partly same') > 0 ? `${times('partly same')} partly same, ` : '';
-  const counts = `${times('same')} same, ${partly}${times('differs')} differ${formatAspectCounts(comparisons)}, ${times('cannot be played')} not compared`;
+  const speedup =
+    totalMs(({ outcome }) => outcome.wallTimeMs) / totalMs(({ simulationMs }) => simulationMs);
+  const speed = speedup > 0 ? `. The simulation was ${Math.round(speedup)} times as fast.` : '';
+  const partly = countOf('partly same') > 0 ? `${countOf('partly same')} partly same, ` : '';
+  const counts = `${countOf('same')} same, ${partly}${countOf('differs')} differ${formatAspectCounts(comparisons)}, ${countOf('cannot be played')} not compared`;
   return ['', ` ${counts}${speed}`];
 }
 

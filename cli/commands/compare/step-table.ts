@@ -15,7 +15,7 @@ export const TITLE_WIDTH = 64;
 const SIDE_WIDTH = 20;
 const MAX_LINES = 8;
 /** The metrics that the table shows even if both sides agree on them. */
-const MEASURES = /\.(acknowledged|lost|longest-\w+)$/;
+const ALWAYS_SHOWN_MEASURES = /\.(acknowledged|lost|longest-\w+)$/;
 
 interface Sides {
   readonly simulated: ComparedOutcome;
@@ -64,7 +64,7 @@ function stepDetails(side: ComparedOutcome, path: string, withOutput: boolean): 
   if (!step) return [];
 
   const output = withOutput ? outputOf(step) : [];
-  return [...output, ...changesIn(side, step)];
+  return [...output, ...stateChangesIn(side, step)];
 }
 
 function finishedStep({ steps }: ComparedOutcome, path: string): ComparedStep | undefined {
@@ -81,7 +81,7 @@ function formatMeasure(
   const row = formatRow(mark, name, simulated.measures[name]!, real.measures[name] ?? '');
 
   if (difference) return [row, ...formatDifference(difference, style)];
-  return MEASURES.test(name) ? [row] : [];
+  return ALWAYS_SHOWN_MEASURES.test(name) ? [row] : [];
 }
 
 function formatRow(mark: string, title: string, simulated: string, real: string): string {
@@ -109,10 +109,10 @@ function outputOf({ commands = [] }: ComparedStep): string[] {
 }
 
 /** Lists the state changes of a step: `m1 NameNode gone, m2 NameNode active`. None for the start stage. */
-function changesIn(side: ComparedOutcome, step: ComparedStep): string[] {
-  const at = side.steps.indexOf(step);
-  if (!step.states || at === 0) return [];
-  const before = statesAfter(side, at);
+function stateChangesIn(side: ComparedOutcome, step: ComparedStep): string[] {
+  const index = side.steps.indexOf(step);
+  if (!step.states || index === 0) return [];
+  const before = statesAfter(side, index);
   const daemonOf = (line: string) => line.replace(/ \S+$/, '');
   const living = step.states.map(daemonOf);
   const gone = before.map(daemonOf).filter((daemon) => !living.includes(daemon));
@@ -122,8 +122,9 @@ function changesIn(side: ComparedOutcome, step: ComparedStep): string[] {
 }
 
 function formatDifference({ what, simulated, real }: OutcomeDifference, style: Style): string[] {
-  const shown = (lines: readonly string[]) => (lines.length > 0 ? lines : ['(nothing more)']);
-  const sides = bothSides(shown(simulated), shown(real), MAX_LINES);
+  const orPlaceholder = (lines: readonly string[]) =>
+    lines.length > 0 ? lines : ['(nothing more)'];
+  const sides = bothSides(orPlaceholder(simulated), orPlaceholder(real), MAX_LINES);
   return [style.red(`     different ${what}:`), ...sides];
 }
 
@@ -132,11 +133,11 @@ function bothSides(
   real: readonly string[],
   maxLines: number,
 ): string[] {
-  const side = (label: string, lines: readonly string[]) => {
+  const labelLines = (label: string, lines: readonly string[]) => {
     const more = lines.length > maxLines ? [`… ${lines.length - maxLines} more lines`] : [];
     const shown = [...lines.slice(0, maxLines), ...more];
-    return shown.map((line, at) => `     ${(at === 0 ? label : '').padEnd(9)} │ ${line}`);
+    return shown.map((line, index) => `     ${(index === 0 ? label : '').padEnd(9)} │ ${line}`);
   };
-  if (String(simulated) === String(real)) return side('both', real);
-  return [...side('simulated', simulated), ...side('real', real)];
+  if (String(simulated) === String(real)) return labelLines('both', real);
+  return [...labelLines('simulated', simulated), ...labelLines('real', real)];
 }

@@ -27,16 +27,18 @@ export async function completionCandidates(
   }
 
   const line = readLine(command, typed.slice(1));
-  const sources = new NameCompleter(line.values);
-  if (line.open) return withPrefix(current, await valuesOf(line.open, current, sources));
+  const completer = new NameCompleter(line.values);
+  if (line.open) return withPrefix(current, await valuesOf(line.open, current, completer));
 
-  const [, flag, rest = ''] = FLAG_WITH_VALUE.exec(current) ?? [];
+  const [, flag, typedValue = ''] = FLAG_WITH_VALUE.exec(current) ?? [];
   if (flag !== undefined) {
     const option = optionOf(command, flag);
-    return option ? withPrefix(current, assigned(flag, await valuesOf(option, rest, sources))) : [];
+    return option
+      ? withPrefix(current, assigned(flag, await valuesOf(option, typedValue, completer)))
+      : [];
   }
   if (current.startsWith('-')) return withPrefix(current, flagsOf(command, typed));
-  return withPrefix(current, await argumentsOf(command, line.values.length, current, sources));
+  return withPrefix(current, await argumentsOf(command, line.values.length, current, completer));
 }
 
 function withPrefix(
@@ -82,16 +84,16 @@ interface TypedLine {
 
 function readLine(command: Command, typed: readonly string[]): TypedLine {
   const values: string[] = [];
-  let open: Option | undefined;
+  let pendingOption: Option | undefined;
   for (const word of typed) {
-    if (open) open = undefined;
+    if (pendingOption) pendingOption = undefined;
     else if (!word.startsWith('-')) values.push(word);
     else if (!word.includes('=')) {
       const option = optionOf(command, word);
-      open = option?.required || option?.optional ? option : undefined;
+      pendingOption = option?.required || option?.optional ? option : undefined;
     }
   }
-  return { values, open };
+  return { values, open: pendingOption };
 }
 
 function optionOf({ options }: Command, word: string): Option | undefined {
@@ -104,7 +106,7 @@ async function valuesOf(
   current: string,
   names: NameCompleter,
 ): Promise<CompletionCandidate[]> {
-  if (option.argChoices) return option.argChoices.map(plain);
+  if (option.argChoices) return option.argChoices.map(toCandidate);
 
   switch (option.attributeName()) {
     case 'name':
@@ -115,12 +117,12 @@ async function valuesOf(
       return names.params(current);
     case 'executor':
       return ['threads', 'inline', ...(option.parseArg === readRunExecutor ? ['real'] : [])].map(
-        plain,
+        toCandidate,
       );
     case 'reporter':
       return reporters(current);
     case 'start':
-      return ['bare', 'configured', 'formatted', 'running'].map(plain);
+      return ['bare', 'configured', 'formatted', 'running'].map(toCandidate);
   }
 
   const [, placeholder = ''] = /<(.*)>/.exec(option.flags) ?? [];
@@ -132,20 +134,20 @@ async function valuesOf(
 function reporters(current: string): CompletionCandidate[] {
   const [, name, file = ''] = REPORTER_WITH_FILE.exec(current) ?? [];
   return name === undefined
-    ? REPORTER_NAMES.map(plain)
+    ? REPORTER_NAMES.map(toCandidate)
     : assigned(name, completeFiles(file, ANY_FILE_NAME));
 }
 
 async function argumentsOf(
   { registeredArguments }: Command,
-  count: number,
+  position: number,
   current: string,
   names: NameCompleter,
 ): Promise<CompletionCandidate[]> {
   const last = registeredArguments.at(-1);
-  const argument = registeredArguments[count] ?? (last?.variadic ? last : undefined);
+  const argument = registeredArguments[position] ?? (last?.variadic ? last : undefined);
   if (!argument) return [];
-  if (argument.argChoices) return argument.argChoices.map(plain);
+  if (argument.argChoices) return argument.argChoices.map(toCandidate);
   if (argument.name() === 'directory') return completeFiles(current, NO_FILE_NAME);
 
   const [, file] = FILE_WITH_LINE.exec(current) ?? [];
@@ -155,6 +157,6 @@ async function argumentsOf(
   return argument.name().includes('names') ? [...(await names.plugins()), ...files] : files;
 }
 
-function plain(value: string): CompletionCandidate {
+function toCandidate(value: string): CompletionCandidate {
   return { value, about: '' };
 }

@@ -67,7 +67,7 @@ export async function exploreCommand(
   flags: ExploreFlags,
   command: Command,
 ): Promise<number> {
-  const begun = performance.now();
+  const startedAtMs = performance.now();
   if (statSync(path, { throwIfNoEntry: false })?.isDirectory())
     throw new QuorateError('explore/not-one-file', { path });
 
@@ -85,7 +85,8 @@ export async function exploreCommand(
   const pool = new RunPool(settings.jobs, 'inline');
   const interruption = new SignalHandler(() => pool.stopAll());
   const durationMs = (flags.for ?? Infinity) / 1_000;
-  const isOver = () => interruption.signal !== undefined || performance.now() - begun > durationMs;
+  const isOver = () =>
+    interruption.signal !== undefined || performance.now() - startedAtMs > durationMs;
   const id = explorationId(loaded, settings, flags);
 
   const progress = new Progress(shard || runs === Infinity ? undefined : runs);
@@ -98,7 +99,7 @@ export async function exploreCommand(
     );
 
     const { signal } = interruption;
-    const hasFound = explored.findings.some(({ accepted }) => accepted === undefined);
+    const hasUnacceptedFinding = explored.findings.some(({ accepted }) => accepted === undefined);
     const exploration = {
       path,
       cluster: (loaded.clusters[0] ?? loaded.scenarios[0]?.cluster)?.name,
@@ -107,14 +108,14 @@ export async function exploreCommand(
       shard,
       id,
       interrupted: Boolean(signal),
-      wallTimeMs: performance.now() - begun,
+      wallTimeMs: performance.now() - startedAtMs,
       ...explored,
       passed: explored.passed && !signal,
       ...redacted(explored, loaded),
     };
     await report(explorationDocument(exploration, maskOfFiles(loaded)));
 
-    if (signal && !hasFound) return SIGNAL_EXIT[signal];
+    if (signal && !hasUnacceptedFinding) return SIGNAL_EXIT[signal];
     return exploration.passed ? 0 : 1;
   } finally {
     pool.stopAll();
@@ -250,16 +251,19 @@ function redacted({ findings, otherHarms }: ExploreResult, loaded: LoadedFiles) 
 
   const mask = maskOfFiles(loaded);
   const { redact } = redactSources(loaded, { mask });
-  const clean = <H extends Harm>(harm: H): H => ({ ...harm, text: redact([harm.text]).join(' ') });
+  const redactHarm = <H extends Harm>(harm: H): H => ({
+    ...harm,
+    text: redact([harm.text]).join(' '),
+  });
 
   return {
-    findings: mask.inData(findings).map((finding, at) => ({
+    findings: mask.inData(findings).map((finding, index) => ({
       ...finding,
       // Leave the scenario unmasked, since it must still reproduce the failure.
-      scenario: findings[at]!.scenario,
+      scenario: findings[index]!.scenario,
       reasons: redact(finding.reasons),
-      harms: finding.harms?.map(clean),
+      harms: finding.harms?.map(redactHarm),
     })),
-    otherHarms: mask.inData(otherHarms)?.map(clean),
+    otherHarms: mask.inData(otherHarms)?.map(redactHarm),
   };
 }

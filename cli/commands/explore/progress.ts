@@ -7,15 +7,15 @@ import type { Trial } from '../../../features/explore/trial.ts';
 import { sanitizeLine } from '../../../report/text/clean.ts';
 import { humanDuration, pluralize } from '../../../report/text/units.ts';
 
-const WIPE = '\r\u001b[2K';
+const CLEAR_LINE = '\r\u001b[2K';
 const LOGGED_EVERY_MS = 10_000;
 const REDRAWN_EVERY_MS = 1_000;
 
 export class Progress {
-  private readonly begun = performance.now();
+  private readonly startedAtMs = performance.now();
   private readonly timer: NodeJS.Timeout;
   private state = 'observing the cluster before the first storm';
-  private shrinking = '';
+  private failureStatus = '';
 
   /** `runs` is the total number of storms, if known. */
   constructor(private readonly runs: number | undefined) {
@@ -29,38 +29,38 @@ export class Progress {
       this.runs === undefined ? pluralize(storms, 'storm') : `${storms} of ${this.runs} storms`;
     const pairs = pluralize(Object.keys(coverage.pairs).length, 'fault/state pair');
     this.state = `${done}, ${failed} failed, ${pairs} covered`;
-    this.shrinking = '';
+    this.failureStatus = '';
     if (process.stderr.isTTY) this.show();
   }
 
   /** Prints a storm and its steps. Skipped steps are marked with `-`. */
   list(number: number, trial: Trial): void {
     const lines = [formatHeading(number, trial), ...formatSteps(trial)];
-    this.wipe();
+    this.clearLine();
     process.stderr.write(`${lines.map(sanitizeLine).join('\n   ')}\n`);
   }
 
   /** `draft` is the saved scenario of a storm with real processes, whose reruns take minutes. */
   onFailure(number: number, title: string, draft?: string): void {
-    this.shrinking = `; storm ${number} failed and is being ${draft ? 'rerun' : 'shrunk'}`;
-    this.wipe();
+    this.failureStatus = `; storm ${number} failed and is being ${draft ? 'rerun' : 'shrunk'}`;
+    this.clearLine();
     const next = draft ? `rerunning ${draft}` : 'shrinking it';
     process.stderr.write(` storm ${number} failed; ${sanitizeLine(`${next}: ${title}`)}\n`);
   }
 
   end(): void {
     clearInterval(this.timer);
-    this.wipe();
+    this.clearLine();
   }
 
   private show(): void {
     const { isTTY, columns } = process.stderr;
-    const line = ` ${this.state}${this.shrinking}, ${humanDuration(performance.now() - this.begun)}`;
-    process.stderr.write(isTTY ? WIPE + line.slice(0, (columns || 80) - 1) : `${line}\n`);
+    const line = ` ${this.state}${this.failureStatus}, ${humanDuration(performance.now() - this.startedAtMs)}`;
+    process.stderr.write(isTTY ? CLEAR_LINE + line.slice(0, (columns || 80) - 1) : `${line}\n`);
   }
 
-  private wipe(): void {
-    if (process.stderr.isTTY) process.stderr.write(WIPE);
+  private clearLine(): void {
+    if (process.stderr.isTTY) process.stderr.write(CLEAR_LINE);
   }
 }
 

@@ -138,7 +138,7 @@ async function runSubmission(
 ) {
   const { scenario, pool, timeoutMs } = grading;
   const seed = submission.saved?.seed ?? scenario.seed;
-  const io = new ScriptedIO(within(limit, submission.lines));
+  const io = new ScriptedIO(linesWithin(limit, submission.lines));
   const live = silentSession(grading, io);
   const run = createPoolRunner(pool, scenario, seed, {
     timeoutMs: WALL_TIMEOUT_FACTOR * timeoutMs,
@@ -155,14 +155,14 @@ async function runSubmission(
   const verdict = client.checker.verdict(result);
   const { solved, hold, points } = verdict;
   const problem = messageAt(verdict, 'problem');
-  const isLate = limit.signal.aborted || result.failure?.kind === 'executor/timed-out';
+  const hasTimedOut = limit.signal.aborted || result.failure?.kind === 'executor/timed-out';
   const fatalStep = client.isTyping ? live.plainSteps.at(-1) : undefined;
 
   const notes: Text[] = [];
   if (problem === undefined) {
     notes.push(...brokenGoalNotes(scenario, hold));
   } else {
-    const why = isLate
+    const why = hasTimedOut
       ? msg`[does-not-end] it does not end within ${humanDuration(timeoutMs)}`
       : problem;
     notes.push(concat`${stepPrefix(fatalStep, io)}${why}`);
@@ -224,12 +224,14 @@ function unmodelledFeatures(
   { rejectedLines }: LiveSession,
 ): string[] {
   const commands = steps.filter(({ byHand }) => byHand).flatMap(({ commands }) => commands);
-  const met = caveats.filter((caveat) => needsReview(caveat) && caveat.atMs >= arrivedMs);
+  const caveatsOfAnswer = caveats.filter(
+    (caveat) => needsReview(caveat) && caveat.atMs >= arrivedMs,
+  );
   // Count interactive editors as unmodelled, since a list of commands does not record what was edited.
   const editors = rejectedLines.filter(({ code }) => code === 'shell/needs-terminal');
   const names = [
     ...commands.flatMap(({ notModelled = [] }) => notModelled),
-    ...met.map(({ name }) => name),
+    ...caveatsOfAnswer.map(({ name }) => name),
     ...notFound,
     ...editors.map(({ line = '' }) => line),
   ];
@@ -237,7 +239,7 @@ function unmodelledFeatures(
 }
 
 /** Yields the lines, checking the CPU limit before each. A timer would not fire, since parsing blocks the thread. */
-function* within(limit: CpuLimit, lines: readonly string[]): Generator<string> {
+function* linesWithin(limit: CpuLimit, lines: readonly string[]): Generator<string> {
   for (const line of lines) {
     if (limit.isExceeded())
       throw new TranslatableError(msg`[too-long-read] it is too long to be read in time`);
@@ -291,8 +293,8 @@ class GradingClient implements InteractiveClient {
 function brokenGoalNotes(scenario: ScenarioModel, hold: readonly boolean[]): Text[] {
   const chinese = goalNames(scenario, 'zh');
   return goalNames(scenario, 'en')
-    .map((goal, at) => bilingual(goal, chinese[at]!))
-    .filter((_, at) => scenario.eventually[at]!.points === 0 && !hold[at])
+    .map((goal, index) => bilingual(goal, chinese[index]!))
+    .filter((_, index) => scenario.eventually[index]!.points === 0 && !hold[index])
     .map((goal) => msg`[not-kept] not kept: ${goal}`);
 }
 

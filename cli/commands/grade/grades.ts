@@ -38,15 +38,15 @@ export const maxPoints = ({ eventually }: ScenarioModel): number =>
 /** Builds the table with its header row. Goals without points get no column. */
 function tableOf({ exercises, course }: ExerciseSet, answers: readonly GradedAnswer[]): string[][] {
   const [{ scenario }] = exercises;
-  const counts = (_: unknown, at: number) => scenario.eventually[at]!.points > 0;
+  const hasPoints = (_: unknown, index: number) => scenario.eventually[index]!.points > 0;
   const titles = course
     ? ['student', 'exercise', 'points', 'possible']
-    : [...goalNames(scenario, 'en').filter(counts), 'points'];
+    : [...goalNames(scenario, 'en').filter(hasPoints), 'points'];
   const rows = answers.map((answer) => {
     const { name, solved, points, note, review } = answer;
     const scoreCells = course
       ? courseCells(answer, exercises)
-      : [...points.filter(counts), sum(points)];
+      : [...points.filter(hasPoints), sum(points)];
     return [name, solved, ...scoreCells, note, review].map(String);
   });
   return [['answer', 'solved', ...titles, 'note', 'review'], ...rows];
@@ -112,23 +112,34 @@ function cellOf(text: string, isName: boolean): string {
   return NEEDS_CSV_QUOTES.test(escaped) ? `"${escaped.replaceAll('"', '""')}"` : escaped;
 }
 
-export function gradesPage(graded: ExerciseSet, typed: readonly GradedAnswer[]): Promise<string> {
+export function gradesPage(
+  graded: ExerciseSet,
+  unmaskedAnswers: readonly GradedAnswer[],
+): Promise<string> {
   const { exercises, course } = graded;
   const [{ scenario, loaded }] = exercises;
   const mask = new SecretMask(
     loaded.sources,
     loaded.scenarios,
-    typed.map(({ steps }) => steps),
+    unmaskedAnswers.map(({ steps }) => steps),
   );
-  const answers = typed.map((answer) => ({ ...answer, steps: mask.inReplayedSteps(answer.steps) }));
+  const answers = unmaskedAnswers.map((answer) => ({
+    ...answer,
+    steps: mask.inReplayedSteps(answer.steps),
+  }));
   const title = msg`[grades] Grades: ${course?.en.title ?? scenario.name}`;
 
   const table = tableOf(graded, answers);
-  const sums = studentTotals(graded, answers).map(({ student, points, possible }) =>
+  const totalRows = studentTotals(graded, answers).map(({ student, points, possible }) =>
     [student, points, possible].map(String),
   );
   const grades: Grades = course
-    ? { exercise: undefined, table, answers, totals: [['student', 'points', 'possible'], ...sums] }
+    ? {
+        exercise: undefined,
+        table,
+        answers,
+        totals: [['student', 'points', 'possible'], ...totalRows],
+      }
     : { exercise: exerciseLocation(exercises[0]), table, answers };
   const folder = process.cwd();
   const tables = [table, ...(grades.totals ? [grades.totals] : [])].map(tableElement);
@@ -152,8 +163,8 @@ export function gradesPage(graded: ExerciseSet, typed: readonly GradedAnswer[]):
 }
 
 function tableElement(table: Grades['table']) {
-  const rows = table.map((row, at) =>
-    element('tr', {}, ...row.map((cell) => element(at === 0 ? 'th' : 'td', {}, cell || ' '))),
+  const rows = table.map((row, index) =>
+    element('tr', {}, ...row.map((cell) => element(index === 0 ? 'th' : 'td', {}, cell || ' '))),
   );
   return element('table', {}, ...rows);
 }

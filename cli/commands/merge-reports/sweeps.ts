@@ -24,18 +24,18 @@ export function groupIntoSweeps(
   reports: readonly RunReportFile[],
 ): readonly (readonly ScenarioReport[])[] {
   const [first, ...others] = reports.filter(({ shard }) => shard);
-  checkSameSweep(first!, others, difference);
+  checkSameSweep(first!, others, sweepDifference);
   checkSameInputs(reports);
 
-  const sharded = reports.flatMap((report, number) =>
-    report.scenarios.map((run, at): ShardedRun => {
+  const sharded = reports.flatMap((report, reportIndex) =>
+    report.scenarios.map((run, position): ShardedRun => {
       const { shard } = report;
-      return { run, report, place: shard ? at * shard.count + shard.index : number };
+      return { run, report, place: shard ? position * shard.count + shard.index : reportIndex };
     }),
   );
   const inOrder = sharded.toSorted((a, b) => a.place - b.place);
 
-  return groupBy(inOrder, ({ run }) => keyOf(run)).map((sweep) =>
+  return groupBy(inOrder, ({ run }) => scenarioKeyOf(run)).map((sweep) =>
     groupBy(sweep, ({ run }) => String(run.seed))
       .map((duplicates) => duplicates.reduce(resolveDuplicate).run)
       .sort((a, b) => a.seed - b.seed),
@@ -76,7 +76,7 @@ function checkSameInputs(reports: readonly RunReportFile[]): void {
 export function missingShards(reports: readonly ReportFile[]): readonly QuorateError[] {
   const present = new Set(reports.flatMap(({ shard }) => shard?.index ?? []));
   const count = Math.max(0, ...reports.map(({ shard }) => shard?.count ?? 0));
-  const missing = Array.from({ length: count }, (_, at) => at + 1).filter(
+  const missing = Array.from({ length: count }, (_, position) => position + 1).filter(
     (index) => !present.has(index),
   );
   if (missing.length === 0) return [];
@@ -90,7 +90,7 @@ export function shardDifference(a: ReportFile, b: ReportFile): string | undefine
   return a.quorate === b.quorate ? undefined : `Quorate ${a.quorate} and ${b.quorate} wrote them`;
 }
 
-function difference(a: RunReportFile, b: RunReportFile): string | undefined {
+function sweepDifference(a: RunReportFile, b: RunReportFile): string | undefined {
   const isSame = a.sweepId === b.sweepId && (a.sweepId || isRoundRobin(a, b));
   const why = isSame
     ? undefined
@@ -115,10 +115,12 @@ function isRoundRobin(report: RunReportFile, laterReport: RunReportFile): boolea
   const isEvenSplit = surplus === 0 || surplus === 1;
   if (areComplete && !isEvenSplit) return false;
 
-  const rises = (a: ScenarioRef, b: ScenarioRef | undefined) =>
-    !b || keyOf(a) !== keyOf(b) || a.seed <= b.seed;
+  const areInSeedOrder = (a: ScenarioRef, b: ScenarioRef | undefined) =>
+    !b || scenarioKeyOf(a) !== scenarioKeyOf(b) || a.seed <= b.seed;
   return late.every(
-    (run, at) => (!early[at] || rises(early[at], run)) && rises(run, early[at + 1]),
+    (run, position) =>
+      (!early[position] || areInSeedOrder(early[position], run)) &&
+      areInSeedOrder(run, early[position + 1]),
   );
 }
 
@@ -133,7 +135,7 @@ function resolveDuplicate(a: ShardedRun, b: ShardedRun): ShardedRun {
   return a.run.passed && b.run.failure ? b : a;
 }
 
-function keyOf({ file, name }: ScenarioRef): string {
+function scenarioKeyOf({ file, name }: ScenarioRef): string {
   return `${file} ${name}`;
 }
 

@@ -22,9 +22,9 @@ interface KnownPlugin {
   readonly from: string;
 }
 
-const COLUMNS = 80;
+const DEFAULT_COLUMNS = 80;
 /** The width of the label column to the left of each list. */
-const MARGIN = 20;
+const LABEL_WIDTH = 20;
 
 /** Returns the exit code. @throws QuorateError command-line/no-such-plugin */
 export async function pluginsCommand(
@@ -62,8 +62,8 @@ async function knownPlugins(registries: LoadedFiles['registries']): Promise<Know
   for (const [cluster, { plugins }] of registries) {
     // Specifiers and plugins are paired by position. `linux` is loaded first, without being listed.
     const specifiers = ['linux', ...cluster.plugins];
-    for (const [at, plugin] of plugins.entries()) {
-      const from = specifiers[at] ?? '';
+    for (const [index, plugin] of plugins.entries()) {
+      const from = specifiers[index] ?? '';
       if (!pluginsByName.has(plugin.name))
         pluginsByName.set(plugin.name, { plugin, from: relativeToCwd(from) });
     }
@@ -91,9 +91,9 @@ function summaryLines(entry: KnownPlugin, page: CommandOutput): string[] {
     const names = pieces.map(({ name, facts }) =>
       facts.states === undefined ? name : `${name} (${facts.states})`,
     );
-    const items = names.map((name, at) => (at < names.length - 1 ? `${name},` : name));
-    const lines = packLines(items, ' ', (process.stdout.columns || COLUMNS) - MARGIN);
-    return lines.map((line, at) => [`  ${style.dim(at === 0 ? kind : '')}`, line]);
+    const items = names.map((name, index) => (index < names.length - 1 ? `${name},` : name));
+    const lines = packLines(items, ' ', (process.stdout.columns || DEFAULT_COLUMNS) - LABEL_WIDTH);
+    return lines.map((line, index) => [`  ${style.dim(index === 0 ? kind : '')}`, line]);
   });
   return [heading(entry, page), `  ${entry.plugin.summary}`, ...formatTable(rows), ''];
 }

@@ -23,7 +23,7 @@ const HORIZON_MS = 420_000;
 /** The extra time that the cluster gets to recover after a pending timeout has expired. */
 const RECOVERY_US = 60 * SECOND_US;
 /** The minimum retry interval for a command while the replay waits for a pending timeout. */
-const RARELY_US = 30 * SECOND_US;
+const RARE_RETRY_US = 30 * SECOND_US;
 /** Limits the replay to a few seconds of CPU, in case daemons retry in a tight loop. */
 const BUDGET_EVENTS = 200_000;
 
@@ -36,17 +36,17 @@ export async function withLaterOutcome(
 ): Promise<ScenarioResult> {
   const { failure } = result;
   const { scenario } = request;
-  const patient = failure?.kind === 'expectation' && withMoreTime(scenario, result, 'usually');
-  if (!patient || isPastWaiting(failure, scenario, result.steps)) return result;
+  const extended = failure?.kind === 'expectation' && withMoreTime(scenario, result, 'usually');
+  if (!extended || isPastWaiting(failure, scenario, result.steps)) return result;
 
   onRepeat();
   const beganMs = performance.now();
 
-  let later = await repeat(failure, patient, request, pool);
-  const wasInVain = later && later.heldAfterMs === undefined && !later.wasStopped;
-  const longer = wasInVain && withMoreTime(scenario, result, 'rarely');
-  if (longer && longer.limitMs > patient.limitMs) {
-    const muchLater = await repeat(failure, longer, request, pool);
+  let later = await replayExtended(failure, extended, request, pool);
+  const hasFailedAgain = later && later.heldAfterMs === undefined && !later.wasStopped;
+  const longer = hasFailedAgain && withMoreTime(scenario, result, 'rarely');
+  if (longer && longer.limitMs > extended.limitMs) {
+    const muchLater = await replayExtended(failure, longer, request, pool);
     // Infrequent retries can miss a short period in which the check holds, so use this result only if it passed.
     if (muchLater?.heldAfterMs !== undefined) later = muchLater;
   }
@@ -55,15 +55,18 @@ export async function withLaterOutcome(
   return { ...result, wallTimeMs, failure: { ...failure, ...(later && { later }) } };
 }
 
-async function repeat(
+async function replayExtended(
   failure: Failure,
-  patient: PatientRun,
+  extended: PatientRun,
   request: RunRequest,
   pool: RunPool,
 ): Promise<Failure['later']> {
   const budget = { fromUs: failure.atMs * 1_000, events: BUDGET_EVENTS };
-  const again = await pool.replay(request, patient.replay, { collect: { timeouts: true }, budget });
-  return laterOutcome(failure, patient, again);
+  const replayed = await pool.replay(request, extended.replay, {
+    collect: { timeouts: true },
+    budget,
+  });
+  return laterOutcome(failure, extended, replayed);
 }
 
 /** A replay in which the failed step may take `limitMs`. `hadLimit` says whether the step had its own `within`. */
@@ -76,28 +79,28 @@ interface PatientRun {
 }
 
 /**
- * Interprets the replay `again`. The result has `heldAfterMs` if the step passed, `wasStopped` if the replay was cut
+ * Interprets the replay. The result has `heldAfterMs` if the step passed, `wasStopped` if the replay was cut
  * short while it waited, and neither if the step failed again. It is undefined if the replay shows nothing new.
  */
 function laterOutcome(
   failure: Failure,
   { limitMs, hadLimit, earliestEndMs }: PatientRun,
-  again: ScenarioResult,
+  replayed: ScenarioResult,
 ): Failure['later'] {
-  const step = again.steps.find(({ path }) => path === failure.step);
+  const step = replayed.steps.find(({ path }) => path === failure.step);
   if (!step) {
     const hasGoneOn =
-      again.interrupted && again.virtualTimeMs > Math.max(failure.atMs, earliestEndMs);
+      replayed.interrupted && replayed.virtualTimeMs > Math.max(failure.atMs, earliestEndMs);
     if (!hasGoneOn) return undefined;
-    return { limitMs: again.virtualTimeMs - earliestEndMs, hadLimit, wasStopped: true };
+    return { limitMs: replayed.virtualTimeMs - earliestEndMs, hadLimit, wasStopped: true };
   }
 
   // The replay is inconclusive if it failed at another step, or no later than the original run.
-  const hasWaited = step.endMs > failure.atMs && again.failure?.step === failure.step;
+  const hasWaited = step.endMs > failure.atMs && replayed.failure?.step === failure.step;
   if (!step.passed && !hasWaited) return undefined;
 
   const heldAfterMs = step.heldAfterMs ?? step.endMs - step.startMs - (step.heldForMs ?? 0);
-  const timeOuts = runningTimeouts(failure, again);
+  const timeOuts = runningTimeouts(failure, replayed);
   // `attempts` counts only the earlier attempts, so add the last one.
   const timesTyped = Math.max(0, ...step.commands.map(({ attempts }) => attempts)) + 1;
 
@@ -114,7 +117,7 @@ function laterOutcome(
 function withMoreTime(
   scenario: ScenarioModel,
   { steps, failure }: ScenarioResult,
-  typed: 'usually' | 'rarely',
+  retryRate: 'usually' | 'rarely',
 ): PatientRun | undefined {
   const failed = steps.find(({ path, setup }) => path === failure?.step && !setup);
   if (!failed) return undefined;
@@ -135,14 +138,21 @@ function withMoreTime(
   const followsAction = steps.some(({ verb, setup }) => !setup && actions.includes(verb));
   if (!hadLimit && !followsAction) return undefined;
 
-  const isFrequent = step.verb === 'run' && typed === 'usually';
+  const isFrequent = step.verb === 'run' && retryRate === 'usually';
   const extraUs = isFrequent ? USUAL_EXTRA_US : timeToOutlastUs(failure?.pendingTimeouts);
-  const usual = step.within ?? { min: 0, max: 0, every: SECOND_US, since: undefined, at: step.at };
-  const every = typed === 'rarely' ? Math.max(usual.every, RARELY_US) : usual.every;
-  const within = { ...usual, every, max: usual.max + extraUs };
+  const originalWindow = step.within ?? {
+    min: 0,
+    max: 0,
+    every: SECOND_US,
+    since: undefined,
+    at: step.at,
+  };
+  const every =
+    retryRate === 'rarely' ? Math.max(originalWindow.every, RARE_RETRY_US) : originalWindow.every;
+  const within = { ...originalWindow, every, max: originalWindow.max + extraUs };
   const replay: KeepWaiting = { until: failed, next: 'wait', within };
-  const lastsUs = (step.verb === 'expect' && step.throughout) || 0;
-  const earliestEndMs = failed.startMs + lastsUs / 1_000;
+  const throughoutUs = (step.verb === 'expect' && step.throughout) || 0;
+  const earliestEndMs = failed.startMs + throughoutUs / 1_000;
   return { replay, limitMs: within.max / 1_000, hadLimit, earliestEndMs };
 }
 

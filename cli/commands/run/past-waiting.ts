@@ -75,13 +75,13 @@ function needsGoneDaemon(
   );
   if (namesGoneDaemon) return true;
 
-  const [first] = cause.chain;
+  const [rootCause] = cause.chain;
   const gone = daemons?.broken
-    .filter(({ role, state }) => role === first?.process && state === 'gone')
+    .filter(({ role, state }) => role === rootCause?.process && state === 'gone')
     .filter(staysDown);
-  if (!gone?.some(({ host }) => host === first?.host)) return false;
+  if (!gone?.some(({ host }) => host === rootCause?.host)) return false;
 
-  const hosts = cluster.hosts.filter(({ roles }) => roles.includes(first!.process));
+  const hosts = cluster.hosts.filter(({ roles }) => roles.includes(rootCause!.process));
   if (gone.length === hosts.length && gone.every(({ error }) => error)) return true;
 
   const checks = allSteps(timeline).filter(

@@ -40,8 +40,8 @@ export async function repeatFailed(typed: LoadedRuns, load: Load): Promise<Loade
   }
 
   const { selection } = latest;
-  const total = pluralize(countOf([...selection.runs, ...runs]), 'scenario');
-  const note = `${countOf(runs)} of ${total} failed last time; running only those`;
+  const total = pluralize(countScenarios([...selection.runs, ...runs]), 'scenario');
+  const note = `${countScenarios(runs)} of ${total} failed last time; running only those`;
   const repeated = groups.flatMap(({ failed, runs }) =>
     failed.filter((entry) => runs.some((run) => store.matches(entry, run))),
   );
@@ -63,7 +63,7 @@ export async function repeatFailed(typed: LoadedRuns, load: Load): Promise<Loade
   };
 }
 
-function countOf(runs: readonly PlannedRun[]): number {
+function countScenarios(runs: readonly PlannedRun[]): number {
   const scenarioKeyOf = ({ scenario, cut }: PlannedRun) =>
     [scenario.file, scenario.name, cut?.line].join('\n');
   return unique(runs.map(scenarioKeyOf)).length;
@@ -91,12 +91,12 @@ async function loadGroups(
   for (const failed of groupBy(stored, (entry) => identityOf(optionsOf(entry)))) {
     const options = optionsOf(failed[0]!);
     const groupArguments = withStrictestChecks(withOptions(given, options), failed);
-    const ownFiles =
+    const groupFiles =
       identityOf(options) === identityOf(given.typed) ? loaded : await load(groupArguments);
     const group = {
       given: groupArguments,
-      loaded: ownFiles,
-      selection: selectAll(ownFiles, groupArguments),
+      loaded: groupFiles,
+      selection: selectAll(groupFiles, groupArguments),
       failed,
     };
     groups.push({ ...group, runs: runsOf(group, store, given.typed) });

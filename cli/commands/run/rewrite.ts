@@ -34,7 +34,7 @@ export class TranscriptUpdates {
 
     // The reporters' mask knows neither what real processes inherit nor what they print.
     const inherited = realProcesses ? inheritedSecrets() : new SecretMask();
-    const printed = new SecretMask(inherited, realProcesses && rewrites);
+    const outputMask = new SecretMask(inherited, realProcesses && rewrites);
 
     // Output that only looks like a secret, as `fencing_token=…` does, must not prevent an update.
     const secrets = [...inherited.secrets].filter(
@@ -45,7 +45,7 @@ export class TranscriptUpdates {
     this.accepted.push(...accepted);
     this.declined.push(...declined);
 
-    const shown = { ...report, rewrites: printed.inData(accepted) };
+    const shown = { ...report, rewrites: outputMask.inData(accepted) };
     const [first] = declined;
     return first && report.passed ? conclude(shown, { failure: failureOf(first, report) }) : shown;
   }
@@ -101,13 +101,13 @@ function rewriteFile(
   rewrites: readonly Rewrite[],
   sources: ReadonlyMap<string, string>,
 ): readonly number[] | string {
-  const places = new Map<number, Rewrite>();
+  const rewritesByLine = new Map<number, Rewrite>();
   for (const rewrite of rewrites) {
-    const earlier = places.get(rewrite.line);
+    const earlier = rewritesByLine.get(rewrite.line);
     if (earlier && earlier.after.join('\n') !== rewrite.after.join('\n')) {
       return `two runs printed different output at line ${rewrite.line}`;
     }
-    places.set(rewrite.line, rewrite);
+    rewritesByLine.set(rewrite.line, rewrite);
   }
 
   const text = sources.get(file);
@@ -115,15 +115,16 @@ function rewriteFile(
 
   try {
     if (readFileSync(file, 'utf8') !== text) return 'it changed during the run';
-    const fresh = rewriteText(text, [...places.values()]);
-    if (fresh === undefined) return 'its lines contain substituted values';
-    if (readYaml(file, fresh).problems.length > 0) return 'the result would not be valid YAML';
-    replaceFile(file, fresh);
+    const updatedText = rewriteText(text, [...rewritesByLine.values()]);
+    if (updatedText === undefined) return 'its lines contain substituted values';
+    if (readYaml(file, updatedText).problems.length > 0)
+      return 'the result would not be valid YAML';
+    replaceFile(file, updatedText);
   } catch (error) {
     return describeFileError(error);
   }
 
-  return [...places.keys()].sort((a, b) => a - b);
+  return [...rewritesByLine.keys()].sort((a, b) => a - b);
 }
 
 /** Replaces the expected command output in a scenario's text. Returns undefined if the old output is not found. */
@@ -134,14 +135,18 @@ export function rewriteText(text: string, rewrites: readonly Rewrite[]): string 
   // Edit from the bottom up, so that earlier line numbers stay valid.
   for (const { line, indent, before, after } of [...rewrites].sort((a, b) => b.line - a.line)) {
     // `line` is the command's line, counted from 1. As an index, it therefore points at the first line of output.
-    const blanks = (lines[line - 1] ?? '').slice(0, indent);
-    if (blanks.trim() !== '') return undefined;
-    const old = lines.slice(line, line + before.length);
-    const isThere = before.every((row, at) => old[at]?.trimEnd() === `${blanks}${row}`.trimEnd());
-    if (!isThere) return undefined;
-    const fresh = after.map((row) => (row === '' ? ending : `${blanks}${row}${ending}`));
+    const indentation = (lines[line - 1] ?? '').slice(0, indent);
+    if (indentation.trim() !== '') return undefined;
+    const oldLines = lines.slice(line, line + before.length);
+    const hasOldOutput = before.every(
+      (row, at) => oldLines[at]?.trimEnd() === `${indentation}${row}`.trimEnd(),
+    );
+    if (!hasOldOutput) return undefined;
+    const newLines = after.map((row) => (row === '' ? ending : `${indentation}${row}${ending}`));
     // Unchanged lines keep their bytes, including trailing spaces.
-    const kept = fresh.map((row) => old.find((was) => was.trimEnd() === row.trimEnd()) ?? row);
+    const kept = newLines.map(
+      (row) => oldLines.find((oldLine) => oldLine.trimEnd() === row.trimEnd()) ?? row,
+    );
     lines.splice(line, before.length, ...kept);
   }
 

@@ -115,7 +115,7 @@ export function jobsFor(runs: readonly PlannedRun[], settings: RunSettings): num
 }
 
 function checkConflicts(flags: RunFlags, command: Command): void {
-  const typed = (flag: keyof RunFlags) => command.getOptionValueSource(flag) === 'cli';
+  const isOnCommandLine = (flag: keyof RunFlags) => command.getOptionValueSource(flag) === 'cli';
   const { seeds = [], jobs = 1, trace, update, verifyDeterminism } = flags;
 
   const rejectAny = (givenFlag: string, incompatible: readonly (keyof RunFlags)[], why: string) => {
@@ -123,16 +123,25 @@ function checkConflicts(flags: RunFlags, command: Command): void {
     if (conflicting) throwConflict(givenFlag, toFlagName(conflicting), why);
   };
 
-  const interactive = flags.break !== undefined ? '--break' : flags.pause && '--pause';
-  if (interactive) {
-    rejectAny(interactive, REPEATING, 'an interactive run cannot be repeated');
-    rejectAny(interactive, ['watch'], 'an interactive run cannot be restarted by a file change');
+  const interactiveFlag = flags.break !== undefined ? '--break' : flags.pause && '--pause';
+  if (interactiveFlag) {
+    rejectAny(interactiveFlag, REPEATING_FLAGS, 'an interactive run cannot be repeated');
+    rejectAny(
+      interactiveFlag,
+      ['watch'],
+      'an interactive run cannot be restarted by a file change',
+    );
   }
   if (flags.executor === 'real') {
-    rejectAny('--executor real', NOT_REAL, 'real software cannot be paused or repeated exactly');
+    rejectAny(
+      '--executor real',
+      CONFLICTS_WITH_REAL,
+      'real software cannot be paused or repeated exactly',
+    );
   }
 
-  const notReplayed = flags.replay === undefined ? undefined : NOT_REPLAYED.find(typed);
+  const notReplayed =
+    flags.replay === undefined ? undefined : CONFLICTS_WITH_REPLAY.find(isOnCommandLine);
   if (notReplayed) {
     throwConflict('--replay', toFlagName(notReplayed), 'the recording determines what runs');
   }
@@ -147,9 +156,10 @@ function checkConflicts(flags: RunFlags, command: Command): void {
     const why = 'transcripts are updated from a single run';
     throwConflict('--update', '--verify-determinism', why, 'Run them one after the other.');
   }
-  if (typed('seed') && typed('seeds')) throwConflict('--seed', '--seeds', 'both choose the seeds');
+  if (isOnCommandLine('seed') && isOnCommandLine('seeds'))
+    throwConflict('--seed', '--seeds', 'both choose the seeds');
 
-  if (trace !== undefined && typed('jobs') && jobs > 1) {
+  if (trace !== undefined && isOnCommandLine('jobs') && jobs > 1) {
     const why = 'a trace is written one run at a time';
     throwConflict('--trace', '--jobs', why, 'Omit `--jobs`.');
   }
@@ -159,15 +169,15 @@ function checkConflicts(flags: RunFlags, command: Command): void {
   }
   if (flags.watch) rejectAny('--watch', ['list', 'printConfig'], 'nothing would run');
 
-  if (verifyDeterminism && typed('executor')) {
+  if (verifyDeterminism && isOnCommandLine('executor')) {
     const why = 'every kind of executor is tried';
     throwConflict('--verify-determinism', '--executor', why, 'Omit `--executor`.');
   }
 }
 
-const REPEATING = ['verifyDeterminism', 'why', 'whyRuns'] as const;
-const NOT_REAL = ['break', 'pause', 'replay', 'update', ...REPEATING] as const;
-const NOT_REPLAYED = [
+const REPEATING_FLAGS = ['verifyDeterminism', 'why', 'whyRuns'] as const;
+const CONFLICTS_WITH_REAL = ['break', 'pause', 'replay', 'update', ...REPEATING_FLAGS] as const;
+const CONFLICTS_WITH_REPLAY = [
   'keepLogs',
   'name',
   'tag',
@@ -183,7 +193,7 @@ const NOT_REPLAYED = [
   'watch',
   'list',
   'lastFailed',
-  ...REPEATING,
+  ...REPEATING_FLAGS,
 ] as const;
 
 /** Converts `maxTime` to `--max-time`. */

@@ -113,9 +113,9 @@ function hostRows(
   return strings.map(([host, connect]) => [labelOf(host), connect]);
 }
 
-function describeDisabled(same: readonly DisabledInvariant[]): string {
-  const names = same.map(({ invariant }) => invariant).join(', ');
-  return `These invariants are off, because ${same[0]!.because}: ${names}`;
+function describeDisabled(withSameReason: readonly DisabledInvariant[]): string {
+  const names = withSameReason.map(({ invariant }) => invariant).join(', ');
+  return `These invariants are off, because ${withSameReason[0]!.because}: ${names}`;
 }
 
 /** Formats a row such as `NameNode m1   http://127.0.0.1:40123`. */

@@ -14,7 +14,7 @@ import { searchTroubles } from './search.ts';
 
 const NOTHING_FOUND = 1;
 const MAX_LINE_LENGTH = 400;
-const UNKNOWN =
+const UNKNOWN_ERROR_ADVICE =
   'Quorate does not know this error. Search for its words, without your names and paths.';
 
 /** Returns 1 if no known message matches the text or the logs. */
@@ -26,30 +26,30 @@ export async function troublesCommand(
   const printResults = (
     results: readonly (FoundTrouble | TroubleAnswer)[],
     report: readonly string[],
-    nothing: string,
+    noMatchMessage: string,
   ) => {
     if (flags.json) page.json(results);
     else if (results.length > 0) page.print(report);
-    else page.print([...report, `${nothing} \`quorate troubles\` lists all.`]);
+    else page.print([...report, `${noMatchMessage} \`quorate troubles\` lists all.`]);
     return results.length > 0 ? 0 : NOTHING_FOUND;
   };
-  const shown = new Set<string>();
+  const explainedCauses = new Set<string>();
   const logs = openLogs(words);
   const {
-    found: inLogs,
+    found: matches,
     unknown,
-    lines,
-  } = masked(await scanLogs(logs, logs.length > 0 ? allTroubles() : []));
+    lines: lineCount,
+  } = maskSecrets(await scanLogs(logs, logs.length > 0 ? allTroubles() : []));
   // Ignore an empty stdin, which scripts and CI often redirect by default.
-  if (logs.length > 0 && (lines > 0 || words.length > 0)) {
-    const report = inLogs.flatMap((match, at) =>
-      formatLogMatch(match, inLogs[at - 1], page, shown),
+  if (logs.length > 0 && (lineCount > 0 || words.length > 0)) {
+    const report = matches.flatMap((match, index) =>
+      formatLogMatch(match, matches[index - 1], page, explainedCauses),
     );
     report.push(...unknown.flatMap((error) => formatUnknown(error, page)));
     return printResults(
-      inLogs,
+      matches,
       report,
-      `No known error message was found in ${pluralize(lines, 'line')}.`,
+      `No known error message was found in ${pluralize(lineCount, 'line')}.`,
     );
   }
 
@@ -61,7 +61,7 @@ export async function troublesCommand(
     return 0;
   }
   const answers = searchTroubles(text);
-  const report = answers.flatMap((answer) => formatSearchResult(answer, page, shown));
+  const report = answers.flatMap((answer) => formatSearchResult(answer, page, explainedCauses));
   return printResults(answers, report, 'No known error message matches.');
 }
 
@@ -69,7 +69,7 @@ export async function troublesCommand(
  * Masks secrets in the quoted log lines. Looks for them word by word, so that a log prefix such as
  * `SecretManager: some text` is not mistaken for a secret setting.
  */
-function masked(scan: Scan): Scan {
+function maskSecrets(scan: Scan): Scan {
   const quotes = scan.found.flatMap(({ first, unknownError, causes = [] }) => [
     first.text,
     unknownError,
@@ -84,16 +84,16 @@ function formatLogMatch(
   match: FoundTrouble,
   previous: FoundTrouble | undefined,
   page: CommandOutput,
-  shown: Set<string>,
+  explainedCauses: Set<string>,
 ): string[] {
   const { log, line } = match.first;
-  const explanation = explain(match, page, shown);
+  const explanation = explain(match, page, explainedCauses);
   if (previous?.first.log === log && previous.first.line === line) return explanation;
   return [...heading(match.first, page, pluralize(match.count, 'time')), ...explanation];
 }
 
 function formatUnknown(error: LogOccurrence, page: CommandOutput): string[] {
-  return [...heading(error, page), `  ${UNKNOWN}`, ''];
+  return [...heading(error, page), `  ${UNKNOWN_ERROR_ADVICE}`, ''];
 }
 
 function heading(occurrence: LogOccurrence, page: CommandOutput, times?: string): string[] {
@@ -111,32 +111,38 @@ function quoted(text: string): string {
 function formatSearchResult(
   answer: TroubleAnswer,
   page: CommandOutput,
-  shown: Set<string>,
+  explainedCauses: Set<string>,
 ): readonly string[] {
   const messages = answer.message.split('\n').map((line) => page.style.bold(line));
-  return [...messages, ...explain(answer, page, shown)];
+  return [...messages, ...explain(answer, page, explainedCauses)];
 }
 
-/** `shown` collects the ids of the causes, since the lines of one incident share many. */
-function explain(answer: TroubleAnswer, page: CommandOutput, shown: Set<string>): string[] {
+/** `explainedCauses` collects the ids of the causes, since the lines of one incident share many. */
+function explain(
+  answer: TroubleAnswer,
+  page: CommandOutput,
+  explainedCauses: Set<string>,
+): string[] {
   const { reason, cure, causes, isCandidate, when = 'your log has this message' } = answer;
   const { unknownError, general } = answer;
-  const unknown = unknownError ? [`  inner ${quoted(unknownError)}`, `        ${UNKNOWN}`] : [];
+  const unknown = unknownError
+    ? [`  inner ${quoted(unknownError)}`, `        ${UNKNOWN_ERROR_ADVICE}`]
+    : [];
   // The advice for a general message would only say to read the error inside it.
   if (general && unknownError) return [`  why   ${reason}`, ...unknown, ''];
 
-  const more = pointers(answer).map((line) => page.style.dim(line));
-  const advice = causes?.flatMap((cause, at) =>
-    shown.has(cause.id) && !cause.hasExercise
-      ? `${at + 1}. ${cause.reason} See above.`
-      : formatCause(cause, at + 1, more),
+  const exerciseLines = exerciseLinesOf(answer).map((line) => page.style.dim(line));
+  const advice = causes?.flatMap((cause, index) =>
+    explainedCauses.has(cause.id) && !cause.hasExercise
+      ? `${index + 1}. ${cause.reason} See above.`
+      : formatCause(cause, index + 1, exerciseLines),
   );
-  for (const { id } of causes ?? []) shown.add(id);
+  for (const { id } of causes ?? []) explainedCauses.add(id);
 
   return [
     ...(isCandidate ? [`  only if ${when}:`] : []),
     `  why   ${reason}${causes ? ' Possible causes:' : ''}`,
-    ...(advice ?? [`fix   ${cure}`, ...more]).map((line) => `  ${line}`),
+    ...(advice ?? [`fix   ${cure}`, ...exerciseLines]).map((line) => `  ${line}`),
     ...unknown,
     '',
   ];
@@ -154,7 +160,7 @@ function formatCause(
   return [`${number}. ${reason}`, ...below.map((line) => `   ${line}`)];
 }
 
-function pointers({ mode, file, name, hasExercise = true }: TroubleAnswer): string[] {
+function exerciseLinesOf({ mode, file, name, hasExercise = true }: TroubleAnswer): string[] {
   return [
     ...(mode ? [`known to assess and explore as ${mode}`] : []),
     ...(hasExercise ? [`see it    quorate run ${file}`, `practise  quorate practise ${name}`] : []),

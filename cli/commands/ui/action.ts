@@ -86,7 +86,7 @@ async function exportSite(
   if (keepsPasswords)
     page.print([formatNote('the page keeps the passwords that exercises use', page.style)]);
   page.print([
-    ...notes(exported, page),
+    ...problemNotes(exported, page),
     `wrote ${file}: ${pluralize(scenarios.length, 'scenario')}`,
   ]);
   return 0;
@@ -98,13 +98,13 @@ function maskOfSite({ loaded: { sources, scenarios, clusters } }: PageFiles) {
   const exercises = scenarios.flatMap(
     ({ exercise, file }) => (exercise && sources.get(file)) || [],
   );
-  const used = new Set(
+  const usedSecrets = new Set(
     [...fullMask.spellings]
       .filter(([spelling]) => exercises.some((text) => text.includes(spelling)))
       .map(([, secret]) => secret),
   );
-  const unusedSpellings = [...fullMask.spellings].filter(([, secret]) => !used.has(secret));
-  const keepsPasswords = used.size > 0;
+  const unusedSpellings = [...fullMask.spellings].filter(([, secret]) => !usedSecrets.has(secret));
+  const keepsPasswords = usedSecrets.size > 0;
   return { mask: keepsPasswords ? SecretMask.of(unusedSpellings) : fullMask, keepsPasswords };
 }
 
@@ -124,9 +124,9 @@ async function serve(
     }),
   );
   const link = await server.open(port);
-  let reading = Promise.resolve();
+  let lastReload = Promise.resolve();
 
-  const read = async () => {
+  const reload = async () => {
     const errors: string[] = [];
     try {
       project = await loadProjectSettings(config);
@@ -136,16 +136,16 @@ async function serve(
     }
 
     currentFiles = await directory.read(project.settings);
-    follow();
+    updateWatchList();
     const { files, settings, course, problems } = currentFiles;
     server.broadcast({ files, settings, course, problems: [...errors, ...problems] });
   };
 
   const monitored = new WatchedFiles([directory.target], () => {
-    reading = reading.then(read);
+    lastReload = lastReload.then(reload);
   });
 
-  const follow = () =>
+  const updateWatchList = () =>
     monitored.setFiles({
       files: compact([...currentFiles.loaded.sources.keys(), project.file]).map((file) =>
         resolve(directory.directory, file),
@@ -154,10 +154,10 @@ async function serve(
       codeDirectories: [],
     });
 
-  follow();
+  updateWatchList();
   await monitored.ready();
   page.print([
-    ...notes(currentFiles, page),
+    ...problemNotes(currentFiles, page),
     page.style.bold(link),
     page.style.dim('Open this link in a browser. Changed files are loaded again. Ctrl-C ends it.'),
   ]);
@@ -171,6 +171,6 @@ async function serve(
   });
 }
 
-function notes({ problems }: PageFiles, { style }: CommandOutput): string[] {
+function problemNotes({ problems }: PageFiles, { style }: CommandOutput): string[] {
   return problems.map((problem) => formatNote(problem, style));
 }

@@ -57,14 +57,16 @@ export function encodeLikeOriginal(
   if (bytes.includes(0) || 'why' in original) return undefined;
 
   const head = headOf(bytes);
-  const named = declaredEncodingIn(head);
-  const isNamed = named !== undefined && !UTF_8.test(named);
+  const declared = declaredEncodingIn(head);
+  const declaresOtherEncoding = declared !== undefined && !UTF_8.test(declared);
   // `head` was decoded as Latin-1, in which the UTF-8 byte order mark reads as `ï»¿`.
-  if (!isNamed && decode('utf-8', bytes) !== undefined)
+  if (!declaresOtherEncoding && decode('utf-8', bytes) !== undefined)
     return new TextEncoder().encode(head.startsWith('ï»¿') ? `\uFEFF${text}` : text);
 
-  const codes = bytesByCharacter(bytes, isNamed ? named : 'latin1');
-  const withDeclaration = isNamed ? text.replace(XML_ENCODING, `$1$2${named}$2`) : text;
+  const codes = bytesByCharacter(bytes, declaresOtherEncoding ? declared : 'latin1');
+  const withDeclaration = declaresOtherEncoding
+    ? text.replace(XML_ENCODING, `$1$2${declared}$2`)
+    : text;
   const encoded = [...withDeclaration].map((character) =>
     character < '\x80' ? character.charCodeAt(0) : codes.get(character),
   );

@@ -28,10 +28,12 @@ export function findCounterexample(
   const changes = [...order.keys()].filter((i) => !isEqual(states[i], states[i + 1]));
   // The position in `changes` of the last write that left a state in which `stuckAt` is valid. `chosen` is that write
   // and the one before it: after writes of 1, 2 and 3, a stale read of 1 chooses the writes of 1 and 2.
-  const left = changes.findLastIndex(
+  const invalidatingChange = changes.findLastIndex(
     (i) => model.step(states[i], stuckAt.input, stuckAt.output) !== undefined,
   );
-  const chosen = (left === -1 ? changes : changes.slice(0, left + 1)).slice(-2);
+  const chosen = (
+    invalidatingChange === -1 ? changes : changes.slice(0, invalidatingChange + 1)
+  ).slice(-2);
   const shown = new Set(chosen.flatMap((i) => [i, firstToEnd(order, i)]));
   return { operation: stuckAt, before: order.filter((_, i) => shown.has(i)) };
 }

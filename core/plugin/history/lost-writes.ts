@@ -26,8 +26,11 @@ export function countLostWrites(
 }
 
 function lostFromKeys(operations: readonly Operation[]): number {
-  const keys = groupBy(operations, ({ input }) => valueKey(input.key));
-  return keys.reduce((total, ofKey) => total + lostFromRegister(ofKey), 0);
+  const operationsByKey = groupBy(operations, ({ input }) => valueKey(input.key));
+  return operationsByKey.reduce(
+    (total, keyOperations) => total + lostFromRegister(keyOperations),
+    0,
+  );
 }
 
 /**
@@ -85,8 +88,8 @@ function overlookedAdditions(read: Operation, additions: readonly Operation[]): 
 /** A value is lost if the queue was later found empty, and no dequeue can have taken it. */
 function lostFromQueue(operations: readonly Operation[]): number {
   const dequeues = operations.filter(({ input }) => input.op === 'dequeue');
-  const empty = lastAnswered(dequeues.filter(({ output }) => (output ?? null) === null));
-  if (!empty) return 0;
+  const lastEmptyDequeue = lastAnswered(dequeues.filter(({ output }) => (output ?? null) === null));
+  if (!lastEmptyDequeue) return 0;
 
   const missing = new Map<string, number>();
   const add = (value: unknown, count: number) => {
@@ -94,7 +97,7 @@ function lostFromQueue(operations: readonly Operation[]): number {
     missing.set(key, (missing.get(key) ?? 0) + count);
   };
   for (const operation of operations)
-    if (operation.input.op === 'enqueue' && precedes(operation, empty))
+    if (operation.input.op === 'enqueue' && precedes(operation, lastEmptyDequeue))
       add(operation.input.value, 1);
   for (const { output } of dequeues.filter(isComplete)) add(output, -1);
 

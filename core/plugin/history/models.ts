@@ -57,13 +57,13 @@ function groupUnreadWrites(
   model: Model,
   operations: readonly HistoryOperation<ModelInput>[],
 ): SearchModel {
-  const seen = new Set(
+  const observedValues = new Set(
     operations.flatMap(({ input, output }) => [valueKey(output), valueKey(input.expected ?? null)]),
   );
   return {
     ...model,
     groupOf: (input: ModelInput) =>
-      seen.has(valueKey(input.value ?? null)) ? input : [input.op, input.expected],
+      observedValues.has(valueKey(input.value ?? null)) ? input : [input.op, input.expected],
   };
 }
 

@@ -108,11 +108,11 @@ export class Search {
     const initial = { ...this.advance(0, []), state, stateKey: valueKey(state), used: 0n };
     let furthest: Configuration = initial;
     const stack: { readonly from: Configuration; readonly tries: 'completed' | 'timed out' }[] = [];
-    const push = (found: Configuration[]) => {
-      found.reverse();
-      for (const from of this.groups.length > 0 ? found : [])
+    const push = (successors: Configuration[]) => {
+      successors.reverse();
+      for (const from of this.groups.length > 0 ? successors : [])
         stack.push({ from, tries: 'timed out' });
-      for (const from of found) stack.push({ from, tries: 'completed' });
+      for (const from of successors) stack.push({ from, tries: 'completed' });
     };
 
     push([initial]);

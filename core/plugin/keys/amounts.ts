@@ -32,7 +32,7 @@ interface Move extends Pick<KeyFacts, 'safe' | 'floor'> {
   readonly what: string;
 }
 
-const FAR = {
+const CONSEQUENCES_OF_LARGE_CHANGE = {
   time: {
     below: 'slow but healthy operations may exceed it, or it may fire too often',
     above: 'a failure may be detected late, or work may pile up in the meantime',
@@ -54,48 +54,56 @@ const FAR = {
  * 5. Anything else is unknown. A number that is raised by at most `MAX_TUNING_FACTOR` is also marked `isTuning`.
  */
 export function judgeAmount(move: Move): ChangeJudgement | undefined {
-  const { was, is, usual, kind, what, safe, floor } = move;
+  const { was: oldAmount, is: newAmount, usual: defaultAmount, kind, what, safe, floor } = move;
   const unknown = (why: string, check = `check the unit, then ${TRY_UNDER_LOAD}`) =>
     ({ is: 'unknown', why, check }) as const;
 
-  const isInSafeRange = safe && is >= safe[0] && is <= safe[1];
-  if (is === was || isInSafeRange) return undefined;
-  if (Number.isNaN(is)) return unknown(`${what} is unknown, so it may be far from the old one`);
-  if (is <= 0) {
+  const isInSafeRange = safe && newAmount >= safe[0] && newAmount <= safe[1];
+  if (newAmount === oldAmount || isInSafeRange) return undefined;
+  if (Number.isNaN(newAmount))
+    return unknown(`${what} is unknown, so it may be far from the old one`);
+  if (newAmount <= 0) {
     const why = 'it disables a feature or a limit that your users or a later recovery may need';
     return unknown(why, `find out why it was enabled, then ${TRY_UNDER_LOAD}`);
   }
   if (kind === 'switch') return undefined;
 
   // An old value of zero or less means unlimited, so any new limit counts as lower.
-  const isLower = !(was > 0 && was < is);
+  const isLower = !(oldAmount > 0 && oldAmount < newAmount);
   // `slice` drops the full stop of the floor's reason, since `why` is a clause.
-  if (floor && isLower && is < floor.value)
+  if (floor && isLower && newAmount < floor.value)
     return unknown(`${what} is below the recommended minimum. ${floor.reason.slice(0, -1)}`);
-  if (kind === 'time-out' && isLower && is < PAUSE_MS)
+  if (kind === 'time-out' && isLower && newAmount < PAUSE_MS)
     return unknown(
-      `a garbage collection pause can exceed a timeout of ${is} ms, and such pauses are not simulated`,
+      `a garbage collection pause can exceed a timeout of ${newAmount} ms, and such pauses are not simulated`,
     );
 
-  const isNear = (known: number) => is <= known * MAX_FACTOR && known <= is * MAX_FACTOR;
+  const isNear = (reference: number) =>
+    newAmount <= reference * MAX_FACTOR && reference <= newAmount * MAX_FACTOR;
   // Accept a limit that is lowered as far as its floor, since `assess` itself proposes such changes.
   const isProposed =
-    floor && isLower && (was > 0 || is <= FIRST_LIMIT_FACTOR * Math.max(floor.value, usual || 0));
-  if (isProposed || isNear(was) || isNear(usual)) return undefined;
+    floor &&
+    isLower &&
+    (oldAmount > 0 || newAmount <= FIRST_LIMIT_FACTOR * Math.max(floor.value, defaultAmount || 0));
+  if (isProposed || isNear(oldAmount) || isNear(defaultAmount)) return undefined;
 
-  const baseline = [was, usual].find((amount) => amount > 0);
+  const baseline = [oldAmount, defaultAmount].find((amount) => amount > 0);
   if (baseline === undefined)
     return unknown(
       `${what} enables a limit or a feature, and there is no earlier value to compare it with`,
     );
 
-  const side = is < baseline ? 'below' : 'above';
-  const consequence = FAR[kind === 'number' ? kind : 'time'][side];
-  const far = unknown(
+  const side = newAmount < baseline ? 'below' : 'above';
+  const consequence = CONSEQUENCES_OF_LARGE_CHANGE[kind === 'number' ? kind : 'time'][side];
+  const largeChange = unknown(
     `${what} is more than a factor of four ${side} the old one, and far from the default: ${consequence}`,
   );
-  const isTuning = kind === 'number' && was > 0 && is > was && is <= MAX_TUNING_FACTOR * was;
-  return isTuning ? { ...far, isTuning } : far;
+  const isTuning =
+    kind === 'number' &&
+    oldAmount > 0 &&
+    newAmount > oldAmount &&
+    newAmount <= MAX_TUNING_FACTOR * oldAmount;
+  return isTuning ? { ...largeChange, isTuning } : largeChange;
 }
 
 interface CombinedLimit extends Pick<KeyFacts, 'safe' | 'floor'> {

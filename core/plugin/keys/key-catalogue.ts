@@ -32,12 +32,12 @@ const TIMEOUT = /^(?!min).*(timeout|expiry)/i;
 export const keyCatalogue = memoize((registry: Registry) => new KeyCatalogue(registry));
 
 class KeyCatalogue {
-  private readonly known = new Map<string, KnownKey>();
+  private readonly cache = new Map<string, KnownKey>();
 
   constructor(private readonly registry: Registry) {}
 
   about({ file, key = '' }: Setting): KnownKey {
-    return getOrCreate(this.known, `${file} ${key}`, () => this.lookUp(file, key));
+    return getOrCreate(this.cache, `${file} ${key}`, () => this.lookUp(file, key));
   }
 
   defaultOf(setting: Setting, host: HostPlan): string | undefined {
@@ -127,12 +127,15 @@ class KeyCatalogue {
    */
   private amountOf(setting: Setting, text: string | undefined, host: HostPlan): number {
     const { type, ifNegative } = this.about(setting);
-    const written = (text ?? this.defaultOf(setting, host) ?? type?.default)?.trim() ?? '';
-    if (Object.hasOwn(SWITCHES, written.toLowerCase())) return SWITCHES[written.toLowerCase()]!;
-    if (!type) return /^-?[\d.]+f?$/.test(written) ? Number.parseFloat(written) : Number.NaN;
-    const read = type.read(createScalarNode(written, NO_LOCATION), plainContext(collectInto([])));
-    if (typeof read !== 'number') return Number.NaN;
-    return read < 0 && ifNegative ? ifNegative : Number(convertDurationToMillis(type, read));
+    const valueText = (text ?? this.defaultOf(setting, host) ?? type?.default)?.trim() ?? '';
+    if (Object.hasOwn(SWITCHES, valueText.toLowerCase())) return SWITCHES[valueText.toLowerCase()]!;
+    if (!type) return /^-?[\d.]+f?$/.test(valueText) ? Number.parseFloat(valueText) : Number.NaN;
+    const parsed = type.read(
+      createScalarNode(valueText, NO_LOCATION),
+      plainContext(collectInto([])),
+    );
+    if (typeof parsed !== 'number') return Number.NaN;
+    return parsed < 0 && ifNegative ? ifNegative : Number(convertDurationToMillis(type, parsed));
   }
 
   private inRelease({ file, key = '' }: Setting, { release }: HostPlan): KeyInRelease | undefined {
@@ -148,9 +151,9 @@ class KeyCatalogue {
     return files.map((name) => conf[name]?.keys[key]).find((value) => value !== undefined);
   }
 
-  private lookUp(file: string, written: string): KnownKey {
+  private lookUp(file: string, writtenKey: string): KnownKey {
     const files = this.registry.configurationFiles;
-    const key = currentNameOf(written, files);
+    const key = currentNameOf(writtenKey, files);
     const usual = declaredDefaultOf(key, files);
     const entry = files.get(file);
     // A file that declares no `reads` counts every key as simulated.
@@ -183,12 +186,12 @@ function amountKindOf(key: string, value: string | undefined, type: Type<unknown
 type ConfigurationFiles = Registry['configurationFiles'];
 
 /** Advice for an earlier release uses that release's name for a property. */
-function currentNameOf(written: string, files: ConfigurationFiles): string {
+function currentNameOf(writtenKey: string, files: ConfigurationFiles): string {
   for (const { definition } of files.values()) {
     const { renamed = {} } = definition;
-    if (Object.hasOwn(renamed, written)) return renamed[written]!;
+    if (Object.hasOwn(renamed, writtenKey)) return renamed[writtenKey]!;
   }
-  return written;
+  return writtenKey;
 }
 
 function declaredDefaultOf(key: string, files: ConfigurationFiles): string | undefined {

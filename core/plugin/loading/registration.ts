@@ -22,7 +22,7 @@ export function registrationErrors(
   checked = plugins.filter((plugin) => !isCompleteBuiltIn(plugin, plugins)),
 ): readonly QuorateError[] {
   const names = plugins.map((plugin) => plugin.name);
-  const duplicates = names.filter((name, at) => names.indexOf(name) !== at);
+  const duplicates = names.filter((name, index) => names.indexOf(name) !== index);
   const kinds = new Set(
     plugins.flatMap(({ name, events }) =>
       Object.keys(events ?? {}).map((key) => eventKind(name, key)),
@@ -82,17 +82,17 @@ function checkRequirements(
 function* checkOptionNames(definition: PluginDefinition): Errors {
   const { name: plugin, faults = {}, expectations = {}, workloads = {} } = definition;
 
-  const reserved = (owner: string, options: Options, words: readonly string[]) =>
+  const reservedNameErrors = (owner: string, options: Options, words: readonly string[]) =>
     Object.keys(options)
       .filter((option) => words.includes(option))
       .map((option) => new QuorateError('plugin/reserved', { plugin, owner, option }));
 
   for (const [name, { options }] of Object.entries(faults)) {
-    yield* reserved(`fault \`${name}\``, options, STEP_KEYS);
+    yield* reservedNameErrors(`fault \`${name}\``, options, STEP_KEYS);
   }
 
   for (const [name, { options }] of Object.entries(workloads)) {
-    yield* reserved(`workload \`${name}\``, options, ['workload', 'host']);
+    yield* reservedNameErrors(`workload \`${name}\``, options, ['workload', 'host']);
   }
 
   for (const [key, { options }] of Object.entries(expectations)) {
@@ -126,8 +126,8 @@ function* checkExamples({
   faults = {},
   expectations = {},
 }: PluginDefinition): Errors {
-  function* check(what: string, options: Options, example: object, others: readonly string[]) {
-    const validKeys = [...Object.keys(options), ...others];
+  function* check(what: string, options: Options, example: object, extraKeys: readonly string[]) {
+    const validKeys = [...Object.keys(options), ...extraKeys];
     for (const option of Object.keys(example).filter((key) => !validKeys.includes(key))) {
       const hint = didYouMean(option, validKeys);
       yield new QuorateError('plugin/bad-example', { plugin, what, option }, hint);
@@ -160,7 +160,7 @@ function* checkDefaults(plugin: string, what: string, options: Options): Errors 
 
 function* checkStates({ name: plugin, roles = {} }: PluginDefinition): Errors {
   for (const [role, { states, standing = {} }] of Object.entries(roles)) {
-    for (const state of states.filter((state, at) => states.indexOf(state) !== at)) {
+    for (const state of states.filter((state, index) => states.indexOf(state) !== index)) {
       yield new QuorateError('plugin/doubled-state', { plugin, role, state });
     }
     for (const [state, is] of Object.entries(standing)) {
@@ -202,15 +202,15 @@ function* checkFiles({ name: plugin, configuration = {} }: PluginDefinition): Er
 /** Checks that no alias refers to more than one role. */
 function* checkAliases(plugins: readonly PluginDefinition[]): Errors {
   const owners = new Map<string, string>();
-  for (const { name: second, roles = {} } of plugins) {
+  for (const { name: plugin, roles = {} } of plugins) {
     for (const [role, { aliases = [] }] of Object.entries(roles)) {
       for (const name of new Set([role.toLowerCase(), ...aliases])) {
         const firstOwner = owners.get(name);
-        if (firstOwner === undefined) owners.set(name, second);
+        if (firstOwner === undefined) owners.set(name, plugin);
         else
           yield new QuorateError('plugin/clash', {
             first: firstOwner,
-            second,
+            second: plugin,
             what: 'the role name',
             name,
           });

@@ -167,11 +167,11 @@ function collectEntries(
   kind: Kind,
   errors: QuorateError[],
 ): Entries<unknown> {
-  const pieces = new Map<string, RegistryEntry<unknown>>();
+  const entries = new Map<string, RegistryEntry<unknown>>();
   for (const plugin of plugins) {
     for (const [key, definition] of Object.entries(plugin[kind] ?? {})) {
       const name = qualifiedName(plugin.name, kind, key);
-      const registered = pieces.get(name);
+      const registered = entries.get(name);
       // A plugin that is loaded twice is reported as `plugin/same-name`, and not again for each definition.
       if (registered?.plugin === plugin.name) continue;
 
@@ -192,19 +192,20 @@ function collectEntries(
         continue;
       }
 
-      pieces.set(name, { plugin: rootPluginOf(plugin.name), definition });
+      entries.set(name, { plugin: rootPluginOf(plugin.name), definition });
     }
   }
 
-  return pieces;
+  return entries;
 }
 
 /** Returns the name by which scenarios refer to a definition. A key that contains `/` is already qualified. */
 export function qualifiedName(plugin: string, kind: Kind, key: string): string {
   if (kind === 'roles' || kind === 'commands') return key;
   if (kind === 'measures') return `${rootPluginOf(plugin)}.${key}`;
-  const bare = (kind === 'faults' || kind === 'expectations') && BUILT_IN_PLUGINS.includes(plugin);
-  return bare || key.includes('/') ? key : `${rootPluginOf(plugin)}/${key}`;
+  const isUnprefixed =
+    (kind === 'faults' || kind === 'expectations') && BUILT_IN_PLUGINS.includes(plugin);
+  return isUnprefixed || key.includes('/') ? key : `${rootPluginOf(plugin)}/${key}`;
 }
 
 /** Returns `leader` for `scheduler/leader`. An expectation's subject is the option with this name. */
@@ -219,7 +220,7 @@ export function isDaemonRole({ roles, plugins }: Registry, program: string): boo
 
 /** Returns the event kinds of a plugin, with their prefix. */
 export function eventKindsOfPlugin(registry: Registry, plugin: string): readonly string[] {
-  return [...registry.events].flatMap(([kind, piece]) => (piece.plugin === plugin ? [kind] : []));
+  return [...registry.events].flatMap(([kind, entry]) => (entry.plugin === plugin ? [kind] : []));
 }
 
 /** Indexes the roles by lower-case name and alias, for selectors. */

@@ -13,10 +13,12 @@ export function whyNotJoined(process: ProcessView, world: CheckWorld): string | 
   const leaders = leadersOf(joins.master, world);
   if (joins.by === 'rank') return whyBehind(process, leaders, world);
 
-  const countsIt = (master: ProcessView) =>
+  const countsProcess = (master: ProcessView) =>
     world.countsAsLive?.(master, process.program, process.host);
   const groups = mastersByGroup(process, joins.master, leaders, world);
-  const unjoinedGroup = groups.find((masters) => masters.length > 0 && !masters.some(countsIt));
+  const unjoinedGroup = groups.find(
+    (masters) => masters.length > 0 && !masters.some(countsProcess),
+  );
   const [unaware] = unjoinedGroup ?? [];
   return unaware && `not a live member for the ${unaware.program} on ${unaware.host}`;
 }
@@ -81,8 +83,8 @@ function mastersByGroup(
   );
   if (groups.length === 0) return [leaders];
 
-  const former = leaders.filter((leader) => world.hasCounted?.(leader, program, host));
-  const required = new Set([...groups, ...former.map((leader) => leader.published.group)]);
+  const formerMasters = leaders.filter((leader) => world.hasCounted?.(leader, program, host));
+  const required = new Set([...groups, ...formerMasters.map((leader) => leader.published.group)]);
   return [...required].map((group) => leaders.filter((leader) => leader.published.group === group));
 }
 

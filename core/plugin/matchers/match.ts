@@ -21,59 +21,61 @@ const UNBOUND: NameResolver = (name) => {
   throw new TranslatableError(msg`[not-bound] \`${name}\` is not bound`);
 };
 
-/** Whether the observed value `seen` satisfies the matcher. `value` resolves `${{ … }}` placeholders. */
+/** Whether the observed value `seen` satisfies the matcher. `resolveName` resolves `${{ … }}` placeholders. */
 export function testMatcher(
   matcher: Matcher,
   seen: TraceValue,
-  value: NameResolver = UNBOUND,
+  resolveName: NameResolver = UNBOUND,
 ): boolean {
-  return matchValue(matcher, seen, value) !== undefined;
+  return matchValue(matcher, seen, resolveName) !== undefined;
 }
 
 /** Returns the captures of `<… as name>` if `seen` matches, else undefined. */
 export function matchValue(
   matcher: Matcher,
   seen: TraceValue,
-  value: NameResolver = UNBOUND,
+  resolveName: NameResolver = UNBOUND,
 ): Captures | undefined {
   switch (matcher.kind) {
     case 'text':
-      return matchText(matcher.text, textOf(seen), value);
+      return matchText(matcher.text, textOf(seen), resolveName);
     case 'contains': {
       const text = textOf(seen);
-      return mergeCaptures(matcher.parts.map((part) => containsPart(text, part, value)));
+      return mergeCaptures(matcher.parts.map((part) => containsPart(text, part, resolveName)));
     }
     case 'matches':
       return new RegExp(matcher.pattern, 'mu').test(textOf(seen)) ? {} : undefined;
     case 'lines':
-      return matchSet(matcher, trimmedLines(textOf(seen)), value);
+      return matchSet(matcher, trimmedLines(textOf(seen)), resolveName);
     case 'not':
-      return matchValue(matcher.matcher, seen, value) === undefined ? {} : undefined;
+      return matchValue(matcher.matcher, seen, resolveName) === undefined ? {} : undefined;
     case 'quantity': {
       const number = numberOf(seen);
       return number >= matcher.min && number <= matcher.max ? {} : undefined;
     }
     case 'comparison':
-      return matchValue(resolveComparison(matcher, value), seen, value);
+      return matchValue(resolveComparison(matcher, resolveName), seen, resolveName);
     case 'every':
-      return mergeCaptures(matcher.matchers.map((part) => matchValue(part, seen, value)));
+      return mergeCaptures(matcher.matchers.map((part) => matchValue(part, seen, resolveName)));
   }
 }
 
 /** Merges the captures of several matchers, or returns undefined if any matcher failed. */
-function mergeCaptures(all: readonly (Captures | undefined)[]): Captures | undefined {
-  return all.every((captures) => captures !== undefined) ? Object.assign({}, ...all) : undefined;
+function mergeCaptures(results: readonly (Captures | undefined)[]): Captures | undefined {
+  return results.every((captures) => captures !== undefined)
+    ? Object.assign({}, ...results)
+    : undefined;
 }
 
 /** Finds `part` in the text and returns its captures. Multi-line wildcard patterns must match whole lines. */
-function containsPart(text: string, part: string, value: NameResolver): Captures | undefined {
-  const filled = expandPlaceholders(part, value).trimEnd();
+function containsPart(text: string, part: string, resolveName: NameResolver): Captures | undefined {
+  const filled = expandPlaceholders(part, resolveName).trimEnd();
   if (text.includes(filled)) return {};
-  if (part.includes('\n')) return matchText(`...\n${part.trimEnd()}\n...`, text, value);
+  if (part.includes('\n')) return matchText(`...\n${part.trimEnd()}\n...`, text, resolveName);
   // Without a wildcard, only the literal search above can match.
   if (!part.includes('<')) return undefined;
   for (const line of trimmedLines(text)) {
-    const captures = matchLine(`<...>${part}<...>`, line, value);
+    const captures = matchLine(`<...>${part}<...>`, line, resolveName);
     if (captures) return captures;
   }
   return undefined;
@@ -83,20 +85,23 @@ function containsPart(text: string, part: string, value: NameResolver): Captures
 function matchSet(
   matcher: Extract<Matcher, { kind: 'lines' }>,
   lines: readonly string[],
-  value: NameResolver,
+  resolveName: NameResolver,
 ): Captures | undefined {
   const wanted = [...(matcher.all ?? []), ...matcher.some];
   if (matcher.all && matcher.all.length !== lines.length) return undefined;
 
-  const isForbidden = (line: string) => matcher.none.some((none) => matchLine(none, line, value));
+  const isForbidden = (line: string) =>
+    matcher.none.some((none) => matchLine(none, line, resolveName));
   if (lines.some(isForbidden)) return undefined;
 
-  const owner = assign(wanted, lines, value);
-  if (!owner) return undefined;
+  const ownerByLine = assign(wanted, lines, resolveName);
+  if (!ownerByLine) return undefined;
 
   return Object.assign(
     {},
-    ...wanted.map((expected, i) => matchLine(expected, lines[owner.indexOf(i)] ?? '', value)),
+    ...wanted.map((expected, i) =>
+      matchLine(expected, lines[ownerByLine.indexOf(i)] ?? '', resolveName),
+    ),
   );
 }
 
@@ -107,23 +112,23 @@ function matchSet(
  * search would not do: with `<int>` and `1` against the lines `1` and `2`, `<int>` takes the only line that `1` fits.
  * So `place` may take a line whose owner can move to another.
  */
-function assign(wanted: readonly string[], lines: readonly string[], value: NameResolver) {
+function assign(wanted: readonly string[], lines: readonly string[], resolveName: NameResolver) {
   const fits = wanted.map((expected) =>
-    lines.map((line) => matchLine(expected, line, value) !== undefined),
+    lines.map((line) => matchLine(expected, line, resolveName) !== undefined),
   );
-  const owner: number[] = lines.map(() => -1);
+  const ownerByLine: number[] = lines.map(() => -1);
 
-  const place = (want: number, tried: boolean[]): boolean =>
+  const place = (wantedIndex: number, tried: boolean[]): boolean =>
     lines.some((_, line) => {
-      if (!fits[want]?.[line] || tried[line]) return false;
+      if (!fits[wantedIndex]?.[line] || tried[line]) return false;
       tried[line] = true;
-      const before = owner[line] ?? -1;
-      if (before >= 0 && !place(before, tried)) return false;
-      owner[line] = want;
+      const currentOwner = ownerByLine[line] ?? -1;
+      if (currentOwner >= 0 && !place(currentOwner, tried)) return false;
+      ownerByLine[line] = wantedIndex;
       return true;
     });
 
-  return wanted.every((_, want) => place(want, [])) ? owner : undefined;
+  return wanted.every((_, wantedIndex) => place(wantedIndex, [])) ? ownerByLine : undefined;
 }
 
 /** Converts a value to text for comparison: lists as lines, bytes as UTF-8. */

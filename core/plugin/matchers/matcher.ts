@@ -148,8 +148,9 @@ export class MatcherReader {
 
   private text(node: ScalarNode): Matcher | undefined {
     if (!this.checkTemplate(node)) return undefined;
-    const plain = findWildcards(node.text).length === 0 && !node.text.includes('${{');
-    if (this.inner && plain && this.inner.read(node, this.context) === undefined) return undefined;
+    const isLiteral = findWildcards(node.text).length === 0 && !node.text.includes('${{');
+    if (this.inner && isLiteral && this.inner.read(node, this.context) === undefined)
+      return undefined;
     return { kind: 'text', text: node.text };
   }
 
@@ -247,6 +248,11 @@ function acceptsEverything(matcher: Matcher): boolean {
   }
 }
 
-export function reportBadMatcher(to: ProblemSink, what: Text, at: Span, hint?: Text): undefined {
-  report(to, 'language/bad-matcher', { what }, at, hint);
+export function reportBadMatcher(
+  reporter: ProblemSink,
+  what: Text,
+  at: Span,
+  hint?: Text,
+): undefined {
+  report(reporter, 'language/bad-matcher', { what }, at, hint);
 }

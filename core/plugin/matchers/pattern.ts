@@ -71,18 +71,18 @@ export type NameResolver = (name: string, field?: string) => string;
 export function matchText(
   expected: string,
   seen: string,
-  value: NameResolver,
+  resolveName: NameResolver,
 ): Captures | undefined {
   if (LITERAL.test(expected)) return expected.trimEnd() === seen.trimEnd() ? {} : undefined;
-  return matchSegments(compileSegments(expected, value), trimmedLines(seen));
+  return matchSegments(compileSegments(expected, resolveName), trimmedLines(seen));
 }
 
 export function matchLine(
   expected: string,
   seen: string,
-  value: NameResolver,
+  resolveName: NameResolver,
 ): Captures | undefined {
-  return captureFrom(seen.trimEnd(), compileLine(expected, value));
+  return captureFrom(seen.trimEnd(), compileLine(expected, resolveName));
 }
 
 /** Returns the lines without trailing spaces and trailing empty lines. */
@@ -99,14 +99,14 @@ interface LinePattern {
 }
 
 /** Splits an expected text at its `...` lines, and compiles the other lines. */
-function compileSegments(expected: string, value: NameResolver): LinePattern[][] {
+function compileSegments(expected: string, resolveName: NameResolver): LinePattern[][] {
   const segments: LinePattern[][] = [[]];
   for (const line of trimmedLines(expected)) {
     // A placeholder that fills the whole line can expand to several lines.
     const isPlaceholder = /^\$\{\{[^}]*\}\}$/.test(line);
-    const filled = isPlaceholder ? trimmedLines(expandPlaceholders(line, value)) : [];
+    const filled = isPlaceholder ? trimmedLines(expandPlaceholders(line, resolveName)) : [];
     if (line.trim() === '...') segments.push([]);
-    else if (filled.length <= 1) segments.at(-1)!.push(compileLine(line, value));
+    else if (filled.length <= 1) segments.at(-1)!.push(compileLine(line, resolveName));
     else for (const part of filled) segments.at(-1)!.push(literalLine(part));
   }
   return segments;
@@ -116,16 +116,16 @@ function literalLine(line: string): LinePattern {
   return { pattern: new RegExp(`^${escapeRegExp(line)}$`, 'u'), captures: [] };
 }
 
-function compileLine(line: string, value: NameResolver): LinePattern {
-  return line.includes('$') ? compileFilledLine(line, value) : compileFixedLine(line);
+function compileLine(line: string, resolveName: NameResolver): LinePattern {
+  return line.includes('$') ? compileFilledLine(line, resolveName) : compileFixedLine(line);
 }
 
 /** Cached, because a check under `never` matches against the same pattern at every event. */
 const compileFixedLine = remembered((line) => compileFilledLine(line, () => ''));
 
-function compileFilledLine(line: string, value: NameResolver): LinePattern {
+function compileFilledLine(line: string, resolveName: NameResolver): LinePattern {
   const captures: string[] = [];
-  const literal = (text: string) => escapeRegExp(expandPlaceholders(text, value));
+  const literal = (text: string) => escapeRegExp(expandPlaceholders(text, resolveName));
   let source = '';
   let from = 0;
   for (const wildcard of findWildcards(line)) {
@@ -141,20 +141,20 @@ function compileFilledLine(line: string, value: NameResolver): LinePattern {
 /**
  * Matches each segment as early as possible. The first segment is anchored at the start, and the last at the end.
  *
- * A segment is the lines between two `...`, and may start at any line from `at` to `latest`. A leading or trailing
+ * A segment is the lines between two `...`, and may start at any line from `lineIndex` to `latestStart`. A leading or trailing
  * `...` gives an empty segment, which absorbs the anchor. No backtracking is needed, because the earliest match leaves
  * the most lines for the later segments.
  */
 function matchSegments(segments: LinePattern[][], lines: readonly string[]): Captures | undefined {
   const captures = {};
-  let at = 0;
+  let lineIndex = 0;
   for (const segment of segments) {
     const lastStart = lines.length - segment.length;
-    const latest = segment === segments[0] ? Math.min(0, lastStart) : lastStart;
-    if (segment === segments.at(-1)) at = Math.max(at, lastStart);
-    while (at <= latest && !matchesAt(segment, lines, at)) at++;
-    if (at > latest) return undefined;
-    for (const line of segment) Object.assign(captures, captureFrom(lines[at++]!, line));
+    const latestStart = segment === segments[0] ? Math.min(0, lastStart) : lastStart;
+    if (segment === segments.at(-1)) lineIndex = Math.max(lineIndex, lastStart);
+    while (lineIndex <= latestStart && !matchesAt(segment, lines, lineIndex)) lineIndex++;
+    if (lineIndex > latestStart) return undefined;
+    for (const line of segment) Object.assign(captures, captureFrom(lines[lineIndex++]!, line));
   }
   return captures;
 }

@@ -7,16 +7,16 @@ import { matchLine, matchText, type NameResolver, trimmedLines } from './pattern
 export function firstDifference(
   expected: readonly string[],
   seen: string,
-  value: NameResolver,
+  resolveName: NameResolver,
 ): number | undefined {
-  if (matchText(expected.join('\n'), seen, value)) return undefined;
-  let fits = 0;
+  if (matchText(expected.join('\n'), seen, resolveName)) return undefined;
+  let matchingLines = 0;
   for (let count = 1; count <= expected.length; count++) {
-    const begin = [...expected.slice(0, count), '...'].join('\n');
-    if (!matchText(begin, seen, value)) break;
-    fits = count;
+    const prefixPattern = [...expected.slice(0, count), '...'].join('\n');
+    if (!matchText(prefixPattern, seen, resolveName)) break;
+    matchingLines = count;
   }
-  return fits;
+  return matchingLines;
 }
 
 /** An alignment of the remaining old and new lines, as in a diff, and its score. */
@@ -42,47 +42,51 @@ const INSERT_SCORE = -10;
 export function updateExpectedScreen(
   expected: readonly string[],
   seen: string,
-  value: NameResolver,
+  resolveName: NameResolver,
 ): readonly string[] {
-  const fresh = trimmedLines(seen);
-  const old = trimmedLines(expected.join('\n'));
+  const newLines = trimmedLines(seen);
+  const oldLines = trimmedLines(expected.join('\n'));
 
   // Dynamic programming: each cell has the best alignment of the lines from its two indexes on.
   // The table is filled from the end, so cell 0 is the result.
-  const plans = new Map<number, Alignment>();
-  const cellOf = (at: number, to: number) => at * (fresh.length + 1) + to;
-  for (let at = old.length; at >= 0; at--) {
-    for (let to = fresh.length; to >= 0; to--) plans.set(cellOf(at, to), best(at, to));
+  const alignments = new Map<number, Alignment>();
+  const cellOf = (oldIndex: number, newIndex: number) =>
+    oldIndex * (newLines.length + 1) + newIndex;
+  for (let oldIndex = oldLines.length; oldIndex >= 0; oldIndex--) {
+    for (let newIndex = newLines.length; newIndex >= 0; newIndex--)
+      alignments.set(cellOf(oldIndex, newIndex), bestAlignment(oldIndex, newIndex));
   }
 
   const lines: string[] = [];
-  for (let list = plans.get(0)?.lines; list; list = list.next) lines.push(list.line);
+  for (let list = alignments.get(0)?.lines; list; list = list.next) lines.push(list.line);
   return lines;
 
-  function best(at: number, to: number): Alignment {
-    const line = old[at];
-    const shown = fresh[to];
+  function bestAlignment(oldIndex: number, newIndex: number): Alignment {
+    const oldLine = oldLines[oldIndex];
+    const newLine = newLines[newIndex];
     // The best alignment of what remains after consuming that many old and new lines.
-    const plan = (moved: number, taken: number) => plans.get(cellOf(at + moved, to + taken))!;
+    const alignmentAfter = (oldCount: number, newCount: number) =>
+      alignments.get(cellOf(oldIndex + oldCount, newIndex + newCount))!;
 
-    const options: Alignment[] = [];
-    if (line === undefined && shown === undefined) return { score: 0, lines: undefined };
+    const candidates: Alignment[] = [];
+    if (oldLine === undefined && newLine === undefined) return { score: 0, lines: undefined };
 
-    if (line !== undefined) {
-      const isAny = line.trim() === '...';
+    if (oldLine !== undefined) {
+      const isEllipsis = oldLine.trim() === '...';
       // Advance in the old text only: an ordinary line is dropped, and `...` is kept but matches no more lines.
-      options.push(isAny ? keep(line, plan(1, 0)) : plan(1, 0));
-      if (shown !== undefined && isAny) {
-        const later = plan(0, 1);
-        options.push({ score: later.score + ELLIPSIS_SCORE, lines: later.lines });
-      } else if (shown !== undefined) {
-        if (matchLine(line, shown, value)) options.push(keep(line, plan(1, 1)));
-        else options.push(add(shown, plan(1, 1), REPLACE_SCORE));
+      candidates.push(isEllipsis ? keep(oldLine, alignmentAfter(1, 0)) : alignmentAfter(1, 0));
+      if (newLine !== undefined && isEllipsis) {
+        const later = alignmentAfter(0, 1);
+        candidates.push({ score: later.score + ELLIPSIS_SCORE, lines: later.lines });
+      } else if (newLine !== undefined) {
+        if (matchLine(oldLine, newLine, resolveName))
+          candidates.push(keep(oldLine, alignmentAfter(1, 1)));
+        else candidates.push(add(newLine, alignmentAfter(1, 1), REPLACE_SCORE));
       }
     }
 
-    if (shown !== undefined) options.push(add(shown, plan(0, 1), INSERT_SCORE));
-    return maxBy(options, ({ score }) => score)!;
+    if (newLine !== undefined) candidates.push(add(newLine, alignmentAfter(0, 1), INSERT_SCORE));
+    return maxBy(candidates, ({ score }) => score)!;
   }
 
   function keep(line: string, rest: Alignment): Alignment {
@@ -96,8 +100,8 @@ export function updateExpectedScreen(
 
 /** Returns `<...>` for a line that would be misread as a pattern, or that YAML cannot contain. */
 function toPattern(line: string): string {
-  const plain = () => '';
+  const resolveToEmpty = () => '';
   // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for
   if (/[\x00-\x08\x0b-\x1f\x7f]/.test(line) || line.includes('${{')) return '<...>';
-  return matchLine(line, line, plain) ? line : '<...>';
+  return matchLine(line, line, resolveToEmpty) ? line : '<...>';
 }

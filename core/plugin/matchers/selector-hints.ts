@@ -35,10 +35,13 @@ export function hostHint(text: string, context: ReadContext): Text {
   const words = [...context.hosts, ...context.bound, ...roleWords(context), 'all', 'rest'];
   const meant = text === 'others' ? 'rest' : nearest(text, words);
   const isNearName = meant !== undefined && !context.roles.has(meant.toLowerCase());
-  const roleHint = isNearName ? undefined : misplacedRoleHint(text, context);
-  if (roleHint) return roleHint;
-  const bare = (name: string) => name.replace(/\d+/g, '');
-  if (meant === undefined || (context.hosts.includes(meant) && bare(meant) === bare(text))) {
+  const misplacedHint = isNearName ? undefined : misplacedRoleHint(text, context);
+  if (misplacedHint) return misplacedHint;
+  const withoutDigits = (name: string) => name.replace(/\d+/g, '');
+  if (
+    meant === undefined ||
+    (context.hosts.includes(meant) && withoutDigits(meant) === withoutDigits(text))
+  ) {
     return msg`[hosts] available hosts: ${formatList(context.hosts)}`;
   }
   return formatSuggestion(meant)!;

@@ -98,16 +98,21 @@ export function readSelector(node: SourceNode, context: ReadContext): Selector |
   return items.every((item) => item !== undefined) ? { kind: 'list', items } : undefined;
 }
 
-export function reportBadSelector(to: ProblemSink, text: Text, at: Span, hint?: Text): undefined {
-  report(to, 'language/bad-selector', { text }, at, hint);
+export function reportBadSelector(
+  reporter: ProblemSink,
+  text: Text,
+  at: Span,
+  hint?: Text,
+): undefined {
+  report(reporter, 'language/bad-selector', { text }, at, hint);
 }
 
 /** Parses a selector that is one string. Several words are a location (`rack /r1`) or a role selector. */
 function readScalarSelector(node: ScalarNode, context: ReadContext): Selector | undefined {
   const text = node.text.trim();
-  const printed = textPlaceholderIn(text, context);
-  if (printed) {
-    const { name, field } = printed;
+  const textPlaceholder = textPlaceholderIn(text, context);
+  if (textPlaceholder) {
+    const { name, field } = textPlaceholder;
     if (!checkPlaceholders(node, context)) return undefined;
     return { kind: 'bound', name, isText: true, ...(field !== undefined && { field }) };
   }
@@ -121,9 +126,14 @@ function readScalarSelector(node: ScalarNode, context: ReadContext): Selector | 
     return reportBadSelector(context, `\`${text}\``, node.at, hint || undefined);
   }
 
-  const [bare] = findBarePlaceholders(text);
-  if (bare)
-    return reportBadSelector(context, `\`${text}\``, node.at, bracesHint(text, bare, context));
+  const [withoutDollar] = findBarePlaceholders(text);
+  if (withoutDollar)
+    return reportBadSelector(
+      context,
+      `\`${text}\``,
+      node.at,
+      bracesHint(text, withoutDollar, context),
+    );
   if (text.includes(',')) {
     const hint = msg`[use-list-several] use a list for several hosts: \`[${text.split(/\s*,\s*/).join(', ')}]\``;
     return reportBadSelector(context, `\`${text}\``, node.at, hint);
@@ -179,20 +189,20 @@ function bracesHint(
   { start, end, name, field }: Placeholder,
   context: ReadContext,
 ): Text {
-  const isWhole = end - start === text.length;
+  const isWholeText = end - start === text.length;
   const isHosts =
     context.boundKind?.(name) === 'selector' || (field === undefined && context.loopValue?.(name));
-  return isWhole && isHosts
+  return isWholeText && isHosts
     ? msg`[use-without-braces] use \`${name}\` without braces`
     : missingDollarHint(text.slice(start, end));
 }
 
 /** Returns the placeholder if the text is nothing but `${{ name }}` of a text, or `${{ step.stdout }}`. */
 export function textPlaceholderIn(text: string, context: ReadContext) {
-  const [only] = findPlaceholders(text);
-  if (only?.start !== 0 || only.end !== text.length) return undefined;
-  const kind = context.boundKind?.(only.name);
-  return kind === 'text' || kind === 'run' ? only : undefined;
+  const [placeholder] = findPlaceholders(text);
+  if (placeholder?.start !== 0 || placeholder.end !== text.length) return undefined;
+  const kind = context.boundKind?.(placeholder.name);
+  return kind === 'text' || kind === 'run' ? placeholder : undefined;
 }
 
 function listOfHosts(hosts: readonly string[]): Extract<Selector, { kind: 'list' }> {
@@ -217,8 +227,8 @@ function readLocatedRole(
   context: ReadContext,
 ): Selector | undefined {
   const { role, location } = splitLocation(words);
-  const written = readRole(role, node, context);
-  const selector = written?.kind === 'role' ? withSubject(written, node.at, context) : undefined;
+  const parsed = readRole(role, node, context);
+  const selector = parsed?.kind === 'role' ? withSubject(parsed, node.at, context) : undefined;
   const among = location && readLocation(location, node.at, context);
   if (!selector || (location && !among)) return undefined;
 
@@ -243,10 +253,10 @@ function withSubject(
   // A word with `/` or `:` cannot be a group name. Reject it, since a role with one group would silently ignore it.
   if (!/[/:]/.test(group)) return selector;
 
-  const meant = roleNames(context).find((name) => holdersOf(name)?.accepts(group));
+  const holderRole = roleNames(context).find((name) => holdersOf(name)?.accepts(group));
   const text = msg`[role-holds-no] \`${role} of ${group}\`, since a ${role} holds no such thing,`;
   const hint =
-    formatSuggestion(meant && `${meant} of ${group}`) ??
+    formatSuggestion(holderRole && `${holderRole} of ${group}`) ??
     formsHint(context.roles.get(role.toLowerCase())!);
   return reportBadSelector(context, text, at, hint);
 }
@@ -266,18 +276,20 @@ function readBound(name: string, node: ScalarNode, context: ReadContext): Select
 
 /** Removes an optional `of`: `leader of zookeeper` means `leader zookeeper`. */
 function withoutOf(words: readonly string[], context: ReadContext): readonly string[] {
-  const [state = '', of, role = '', ...more] = words;
+  const [state = '', of, role = '', ...extraWords] = words;
   const isRole = (word: string) => context.roles.has(word.toLowerCase());
   const states = [...context.roles.values()].flatMap((entry) => entry.states);
   const isState = states.some((candidate) => candidate.toLowerCase() === state.toLowerCase());
   const isStateOfRole = !isRole(state) && (isRole(role) || isState);
-  return of === 'of' && role !== '' && more.length === 0 && isStateOfRole ? [state, role] : words;
+  return of === 'of' && role !== '' && extraWords.length === 0 && isStateOfRole
+    ? [state, role]
+    : words;
 }
 
 /** Splits `[each | any | majority of | minority of | 2 of] [state [of]] Role [of group]`. */
 function splitRoleSelector(words: readonly string[], context: ReadContext) {
-  const { quantifier, rest: written } = takeQuantifier(words);
-  const remainingWords = withoutOf(written, context);
+  const { quantifier, rest: afterQuantifier } = takeQuantifier(words);
+  const remainingWords = withoutOf(afterQuantifier, context);
   const ofIndex = remainingWords.indexOf('of');
   const group = ofIndex > 0 ? remainingWords.slice(ofIndex + 1).join(' ') : undefined;
   return {
@@ -294,12 +306,12 @@ function readRole(words: string[], node: ScalarNode, context: ReadContext): Sele
 
   const role = context.roles.get(roleWord.toLowerCase());
   if (!role || group === '') {
-    const meant =
+    const suggestion =
       misplacedRoleHint(node.text, context) ??
       roleHint(roleWord, context) ??
       didYouMean(roleWord, roleWords(context));
     const hint =
-      meant ?? msg`[roles] available roles: ${formatList(roleNames(context), 'and', 20)}`;
+      suggestion ?? msg`[roles] available roles: ${formatList(roleNames(context), 'and', 20)}`;
     return report(context, 'language/unknown-role', { role: roleWord }, node.at, hint);
   }
   if (state === undefined) return { kind: 'role', quantifier, state, role: role.role, group };
@@ -322,22 +334,22 @@ function readRole(words: string[], node: ScalarNode, context: ReadContext): Sele
 }
 
 export function reportUnknownState(
-  to: ProblemSink,
+  reporter: ProblemSink,
   { role, states }: { readonly role: string; readonly states: readonly string[] },
   state: string,
   at: Span,
   otherWords: readonly string[] = [],
   forms?: Text,
 ): undefined {
-  const meant = didYouMean(state, [...states, ...otherWords]);
+  const suggestion = didYouMean(state, [...states, ...otherWords]);
   const statesHint = msg`[states] valid states: ${formatList(states)}`;
   const list = forms ? concat`${statesHint}; ${forms}` : statesHint;
   report(
-    to,
+    reporter,
     'language/unknown-state',
     { role, state },
     at,
-    meant ? concat`${meant} ${list}` : list,
+    suggestion ? concat`${suggestion} ${list}` : list,
   );
 }
 
@@ -359,13 +371,19 @@ export function takeQuantifier(words: readonly string[]): {
 /** Whether `let` treats the text as a selector. Also true for a misspelt role after a state or quantifier. */
 export function looksLikeSelector(text: string, context: ReadContext): boolean {
   const words = splitLocation(text.trim().split(/\s+/)).role;
-  const [only = ''] = words;
+  const [firstWord = ''] = words;
   if (isLocation(words)) return context.cluster?.hosts.some((host) => host[words[0]]) ?? false;
-  if (words.length === 1 && hasRange(only)) return context.hosts.includes(firstHostOf(only));
+  if (words.length === 1 && hasRange(firstWord))
+    return context.hosts.includes(firstHostOf(firstWord));
   if (words.length === 1) {
-    const bound = context.bound.has(only) && context.boundKind?.(only) !== 'text';
-    const word = only === 'all' || only === 'rest';
-    return context.hosts.includes(only) || word || bound || context.roles.has(only.toLowerCase());
+    const isBound = context.bound.has(firstWord) && context.boundKind?.(firstWord) !== 'text';
+    const isKeyword = firstWord === 'all' || firstWord === 'rest';
+    return (
+      context.hosts.includes(firstWord) ||
+      isKeyword ||
+      isBound ||
+      context.roles.has(firstWord.toLowerCase())
+    );
   }
 
   const { quantifier, named } = splitRoleSelector(words, context);
@@ -373,10 +391,10 @@ export function looksLikeSelector(text: string, context: ReadContext): boolean {
   if (context.roles.has(role.toLowerCase())) return true;
   if (named.length > 2) return false;
 
-  const meant = nearest(role, roleWords(context));
-  if (meant === undefined) return false;
+  const nearestRole = nearest(role, roleWords(context));
+  if (nearestRole === undefined) return false;
 
-  const states = context.roles.get(meant.toLowerCase())?.states ?? [];
+  const states = context.roles.get(nearestRole.toLowerCase())?.states ?? [];
   return quantifier !== 'one' || (named.length === 2 && states.includes(named[0] ?? ''));
 }
 

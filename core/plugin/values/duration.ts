@@ -70,23 +70,23 @@ export function parseDuration(text: string, signed = false): Parsed<number> {
   if (!WHOLE_DURATION.test(body))
     return { wrong: msg`[not-valid-duration] is not a valid duration`, hint: EXAMPLES };
 
-  let total = 0;
-  let smallest = Number.POSITIVE_INFINITY;
+  let totalUs = 0;
+  let previousUnitUs = Number.POSITIVE_INFINITY;
   for (const [, digits = '', unit = ''] of body.matchAll(NUMBER_AND_UNIT)) {
     const micros = UNITS.get(unit);
     if (micros === undefined) {
       return { wrong: msg`[unknown-unit] has the unknown unit \`${unit}\``, hint: unitHint(unit) };
     }
-    if (micros >= smallest)
+    if (micros >= previousUnitUs)
       return { wrong: msg`[units-wrong-order] has units in the wrong order`, hint: EXAMPLES };
-    smallest = micros;
-    total += Number(digits) * micros;
+    previousUnitUs = micros;
+    totalUs += Number(digits) * micros;
   }
 
-  const rounded = Math.round(total);
+  const rounded = Math.round(totalUs);
   if (!Number.isSafeInteger(rounded))
     return { wrong: msg`[too-long] is too long`, hint: undefined };
-  if (Math.abs(rounded - total) > ROUNDING_TOLERANCE_US) {
+  if (Math.abs(rounded - totalUs) > ROUNDING_TOLERANCE_US) {
     return { wrong: msg`[more-precise-than] is more precise than a microsecond`, hint: EXAMPLES };
   }
   return { value: sign === '-' ? -rounded : rounded };
@@ -118,10 +118,10 @@ export function parseDurationRange(
       hint: msg`[use-range-such] use a range such as \`1s..6s\``,
     };
 
-  const read = parts.map((part) => parseDuration(part));
-  for (const part of read) if ('wrong' in part) return part;
+  const bounds = parts.map((part) => parseDuration(part));
+  for (const part of bounds) if ('wrong' in part) return part;
 
-  const [first = 0, second] = read.map((part) => ('value' in part ? part.value : 0));
+  const [first = 0, second] = bounds.map((part) => ('value' in part ? part.value : 0));
   if (second === undefined) return { value: { min: single === 'zero' ? 0 : first, max: first } };
   if (second < first) {
     const swapped = `${parts[1]?.trim()}..${parts[0]?.trim()}`;

@@ -112,18 +112,19 @@ export function choiceSchema(
     return BOOL_SCHEMA;
   if (choices.length === 0) return { ...PLACEHOLDER_TEXT, errorMessage: 'There are none.' };
 
-  const native = choices.map(toYamlScalar);
+  const yamlValues = choices.map(toYamlScalar);
   const hasDescriptions = descriptions.some((about) => about !== undefined);
   const words = {
-    enum: native,
+    enum: yamlValues,
     ...(message !== undefined && { errorMessage: message }),
     ...(hasDescriptions && {
-      markdownEnumDescriptions: choices.map((_, at) => descriptions[at] ?? ''),
+      markdownEnumDescriptions: choices.map((_, index) => descriptions[index] ?? ''),
     }),
   };
 
-  const changed = choices.filter((choice, at) => choice !== native[at]);
-  const quoted = changed.length > 0 ? [{ description: 'Quoted.', enum: changed }] : [];
+  const nonStringChoices = choices.filter((choice, index) => choice !== yamlValues[index]);
+  const quoted =
+    nonStringChoices.length > 0 ? [{ description: 'Quoted.', enum: nonStringChoices }] : [];
   return { anyOf: [words, ...quoted, PLACEHOLDER_TEXT] };
 }
 
@@ -139,11 +140,11 @@ export function quantitySchema(unit: JsonSchema): JsonSchema {
   const pattern = unit.pattern as string;
   // `unit` must come from `patternSchema`: this strips the anchors and the placeholder alternative that it adds.
   const operand = pattern.slice(1, pattern.lastIndexOf('$|'));
-  const word = '(at least|at most|more than|less than|exactly)\\s';
+  const comparison = '(at least|at most|more than|less than|exactly)\\s';
 
   return {
     type: [...new Set(['string', ...types, 'object'])],
-    pattern: `^\\s*(${word})?${operand}(\\.\\.${operand})?$|${PLACEHOLDER_PATTERN}`,
+    pattern: `^\\s*(${comparison})?${operand}(\\.\\.${operand})?$|${PLACEHOLDER_PATTERN}`,
     allOf: [
       {
         properties: { not: { ...TEXT_SCHEMA, description: 'Anything but this.' } },

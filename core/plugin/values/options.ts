@@ -97,13 +97,15 @@ function guessOptionByValue(
   value: SourceNode,
   { hosts, bound, roles }: ReadContext,
 ): string | undefined {
-  const reads = (name: string): boolean => {
+  const acceptsValue = (name: string): boolean => {
     const problems: Problem[] = [];
     const silent: ReadContext = { hosts, bound, roles, ...collectInto(problems) };
     return options[name]?.read(value, silent) !== undefined && problems.length === 0;
   };
 
   // Try the required options first. The others are candidates only if the value is a list or a map.
-  const needed = names.filter((name) => !options[name]?.optional && !options[name]?.default);
-  return needed.find(reads) ?? (value.kind === 'scalar' ? undefined : names.find(reads));
+  const required = names.filter((name) => !options[name]?.optional && !options[name]?.default);
+  return (
+    required.find(acceptsValue) ?? (value.kind === 'scalar' ? undefined : names.find(acceptsValue))
+  );
 }

@@ -102,8 +102,8 @@ export function checkPlaceholders(node: ScalarNode, context: ReadContext): boole
 
   for (const placeholder of placeholders)
     isValid = checkPlaceholder(node, placeholder, context) && isValid;
-  for (const bare of findMissingDollars(node.text, context))
-    noteMissingDollar(node, bare, context, true);
+  for (const withoutDollar of findMissingDollars(node.text, context))
+    noteMissingDollar(node, withoutDollar, context, true);
   return isValid;
 }
 
@@ -134,8 +134,8 @@ function checkPlaceholder(
   const isValidField = field === undefined ? kind === 'text' : fields.includes(field);
   if (isValidField) return true;
 
-  const { where, field: last } = splitResultField(field ?? '');
-  if (kind === 'run' && where !== undefined && fields.includes(last))
+  const { where, field: resultField } = splitResultField(field ?? '');
+  if (kind === 'run' && where !== undefined && fields.includes(resultField))
     return checkResultHost(where, at, context);
 
   const written = `${name}${field === undefined ? '' : `.${field}`}`;

@@ -92,8 +92,8 @@ const BOOL_CHOICES = msg`[true-false] \`true\` or \`false\``;
 const bool = scalarType('bool', schemas.BOOL_SCHEMA, BOOL_CHOICES, ({ text, at }, context) => {
   if (text === 'true' || text === 'false') return text === 'true';
   const meant = /^(yes|on|1|true|y)$/i.test(text) ? 'true' : 'false';
-  const near = /^(yes|on|1|true|y|no|off|0|false|n)$/i.test(text);
-  const hint = near ? msg`[write] write \`${meant}\`` : undefined;
+  const looksBoolean = /^(yes|on|1|true|y|no|off|0|false|n)$/i.test(text);
+  const hint = looksBoolean ? msg`[write] write \`${meant}\`` : undefined;
   return report(context, 'language/bad-choice', { text, choices: BOOL_CHOICES }, at, hint);
 });
 
@@ -104,9 +104,9 @@ function oneOf<const C extends readonly string[], const S extends TypeSpec>(
   spec: S,
 ): Declared<C[number], S>;
 function oneOf(...given: readonly unknown[]): Declared<string, TypeSpec> {
-  const listed = Array.isArray(given[0]);
-  const choices = (listed ? given[0] : given) as readonly string[];
-  const spec = listed ? (given[1] as TypeSpec | undefined) : undefined;
+  const hasChoiceList = Array.isArray(given[0]);
+  const choices = (hasChoiceList ? given[0] : given) as readonly string[];
+  const spec = hasChoiceList ? (given[1] as TypeSpec | undefined) : undefined;
   const wanted = formatList(choices, 'or');
   return scalarType('choice', schemas.choiceSchema(choices), wanted, (scalar, context) =>
     choices.includes(scalar.text)
@@ -150,8 +150,8 @@ function duration<const S extends DurationSpec = DurationSpec>(spec?: S): Declar
     const { maxSeconds = Infinity } = spec ?? {};
     if ('value' in parsed && parsed.value > maxSeconds * 1e6)
       return { wrong: msg`[at-most-seconds] must be at most ${maxSeconds} s`, hint: undefined };
-    const zero = spec?.positive === true && 'value' in parsed && parsed.value <= 0;
-    return zero ? NOT_POSITIVE : parsed;
+    const violatesPositive = spec?.positive === true && 'value' in parsed && parsed.value <= 0;
+    return violatesPositive ? NOT_POSITIVE : parsed;
   };
   const schema = schemas.durationSchema(spec?.signed);
   return unitType('duration', schema, 'duration such as 1m30s', parse)(spec);

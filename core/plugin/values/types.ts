@@ -86,8 +86,8 @@ function matcherSchema(inner: Type<unknown> | undefined): JsonSchema {
 
 function readHostMatcher(node: SourceNode, context: ReadContext): Matcher | undefined {
   if (node.kind === 'map') {
-    const [entry, more] = node.entries;
-    if (entry?.key === 'not' && more === undefined) {
+    const [entry, extraEntry] = node.entries;
+    if (entry?.key === 'not' && extraEntry === undefined) {
       const inner = readHostMatcher(entry.value, context);
       return inner && { kind: 'not', matcher: inner };
     }

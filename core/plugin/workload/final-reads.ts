@@ -7,12 +7,12 @@ import type { Client, Requests, Task } from './requests.ts';
 import { withTimeout } from './timeout.ts';
 
 /** The clients give up on a server after this long without an answer. */
-const SILENCE_MS = 30_000;
+const MAX_SILENCE_MS = 30_000;
 /** How many times a refused read is tried, since the server may be in the middle of an election. */
 const ATTEMPTS = 3;
 const RETRY_MS = 500;
 /** How long the clients go on asking for a set or list that no server has returned. */
-const PATIENCE_MS = 60_000;
+const COLLECTION_RETRY_LIMIT_MS = 60_000;
 /** Slow servers must not keep the workload from ending within the five minutes that it has. */
 const LIMIT_MS = 240_000;
 
@@ -59,17 +59,17 @@ async function askBriefly(
   // Do not retry a dequeue whose outcome is unknown: each such attempt could hide one lost value from the checker.
   const mayRetry = (outcome: Exclude<Outcome, { end: 'acknowledged' }>) =>
     outcome.isUnsent || (outcome.end === 'unknown' && settings.service.model !== 'queue');
-  const open = reads.filter(({ answeredBy }) => !answeredBy.has(server));
+  const unanswered = reads.filter(({ answeredBy }) => !answeredBy.has(server));
 
   let wastedMs = 0;
-  while (open.length > 0 && wastedMs < settings.timeoutMs) {
-    const read = open.shift()!;
+  while (unanswered.length > 0 && wastedMs < settings.timeoutMs) {
+    const read = unanswered.shift()!;
     const startMs = sys.clock.monotonic();
     const outcome = await requests.attempt(client, read, server);
     if (outcome.end === 'acknowledged') continue;
     wastedMs += Math.ceil(sys.clock.monotonic() - startMs);
     if (!mayRetry(outcome) || wastedMs + RETRY_MS >= settings.timeoutMs) continue;
-    open.push(read);
+    unanswered.push(read);
     wastedMs += RETRY_MS;
     await sys.sleep(RETRY_MS);
   }
@@ -85,14 +85,14 @@ async function readCollections(requests: Requests, reads: readonly FinalRead[]):
   requests.operations.beginVerification?.();
   await sys.sleep(settings.catchUpMs);
 
-  const deadlineMs = sys.clock.monotonic() + PATIENCE_MS;
-  let isLate = await askEveryServer(requests, reads);
+  const deadlineMs = sys.clock.monotonic() + COLLECTION_RETRY_LIMIT_MS;
+  let neededRetry = await askEveryServer(requests, reads);
   while (reads.some(({ answeredBy }) => answeredBy.size === 0)) {
     if (sys.clock.monotonic() > deadlineMs) return;
-    isLate = true;
+    neededRetry = true;
     await askEveryServer(requests, reads);
   }
-  if (!isLate) return;
+  if (!neededRetry) return;
 
   await sys.sleep(settings.catchUpMs);
   for (const { answeredBy } of reads) answeredBy.clear();
@@ -103,8 +103,8 @@ async function readCollections(requests: Requests, reads: readonly FinalRead[]):
 async function askAnyServer(requests: Requests, client: Client, read: FinalRead): Promise<void> {
   const { service, servers, everyMs } = requests.settings;
   // More dequeues than operations sent would mean a duplicate, so the loop can stop there.
-  let left = service.model === 'queue' ? requests.sent + 1 : 1;
-  while (left > 0) {
+  let readsLeft = service.model === 'queue' ? requests.sent + 1 : 1;
+  while (readsLeft > 0) {
     // Prefer the server that last responded: each dequeue with an unknown outcome could hide one lost value.
     const answer = await requests.tryServers(
       client,
@@ -114,7 +114,7 @@ async function askAnyServer(requests: Requests, client: Client, read: FinalRead)
     if (answer) {
       read.answeredBy.clear();
       read.answeredBy.add(answer.server);
-      left = answer.output === null ? 0 : left - 1;
+      readsLeft = answer.output === null ? 0 : readsLeft - 1;
     } else await requests.sys.sleep(everyMs);
   }
 }
@@ -136,25 +136,25 @@ async function askServer(
 ): Promise<boolean> {
   const { sys } = requests;
   const client = requests.addClient({ isPinned: true });
-  const open = () => reads.filter(({ answeredBy }) => !answeredBy.has(server));
+  const unanswered = () => reads.filter(({ answeredBy }) => !answeredBy.has(server));
 
-  let answeredMs = sys.clock.monotonic();
-  let isLate = false;
+  let lastAnswerMs = sys.clock.monotonic();
+  let neededRetry = false;
   let hasUnknown = false;
-  for (let round = 0; (round < ATTEMPTS || hasUnknown) && open().length > 0; round++) {
+  for (let round = 0; (round < ATTEMPTS || hasUnknown) && unanswered().length > 0; round++) {
     hasUnknown = false;
     if (round > 0) await sys.sleep(RETRY_MS);
 
-    for (const read of open()) {
+    for (const read of unanswered()) {
       const { end } = await requests.attempt(client, read, server);
       hasUnknown ||= end === 'unknown';
       if (end === 'acknowledged') {
         read.answeredBy.add(server);
-        isLate ||= round > 0;
-        answeredMs = sys.clock.monotonic();
-      } else if (sys.clock.monotonic() - answeredMs > SILENCE_MS) return isLate;
+        neededRetry ||= round > 0;
+        lastAnswerMs = sys.clock.monotonic();
+      } else if (sys.clock.monotonic() - lastAnswerMs > MAX_SILENCE_MS) return neededRetry;
     }
   }
 
-  return isLate;
+  return neededRetry;
 }

@@ -96,7 +96,7 @@ export class ServedRunController {
   readonly programs = new Map<string, string>();
   /** True if the run was stopped before the end of a timeline that had no check left. */
   wasStoppedEarly = false;
-  private requests = 0;
+  private requestCount = 0;
   private isTimelineOver = false;
   private runningSteps = 0;
   /** True if a stop is waiting for requested steps. The last of them to finish ends the run. */
@@ -135,7 +135,7 @@ export class ServedRunController {
     }
     timeline.lane.markWoken();
     // Not awaited, so that a waiting step does not block the next one.
-    this.runStep(++this.requests, input[1]).catch(this.onError);
+    this.runStep(++this.requestCount, input[1]).catch(this.onError);
   }
 
   /** Schedules the end after `micros` plus one microsecond, so that the events due after exactly `micros` still run. */
@@ -159,9 +159,9 @@ export class ServedRunController {
     context.timeline.end();
   }
 
-  private async runStep(asked: number, step: Step): Promise<void> {
+  private async runStep(requestNumber: number, step: Step): Promise<void> {
     const { context } = this;
-    const path = `+${asked}`;
+    const path = `+${requestNumber}`;
     const scope: StepScope = {
       names: context.names,
       path,
@@ -184,7 +184,7 @@ export class ServedRunController {
     }
 
     if (--this.runningSteps === 0 && this.isStopping) this.endAfter(0);
-    this.live?.onAnswer(asked, {
+    this.live?.onAnswer(requestNumber, {
       passed: error === undefined,
       step: context.steps.findLast((result) => result.path === path),
       hosts: outcome.hosts ?? [],

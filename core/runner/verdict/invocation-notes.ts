@@ -47,8 +47,13 @@ function checksNothing(scenario: ScenarioModel): boolean {
   // Without a fault, this is -1, so the slice below covers all steps.
   const firstFaultIndex = steps.findIndex(({ verb }) => verb === 'fault');
   const finalChecks = allSteps(eventually.flatMap((goal) => goal.steps)).filter(canFail);
-  const hasOther = fails || monitors.length + finalChecks.length + seedLimits.length > 0;
-  return timeline.length > 0 && !hasOther && !steps.slice(firstFaultIndex + 1).some(canFail);
+  const hasChecksOutsideTimeline =
+    fails || monitors.length + finalChecks.length + seedLimits.length > 0;
+  return (
+    timeline.length > 0 &&
+    !hasChecksOutsideTimeline &&
+    !steps.slice(firstFaultIndex + 1).some(canFail)
+  );
 }
 
 function canFail(step: Step): boolean {

@@ -36,7 +36,7 @@ export function substitute(
   if (node.kind === 'scalar') return substituteInScalar(node, values, reporter);
   if (node.kind === 'map') return substituteInMap(node, values, reporter);
   const items = node.items.map((item) => substitute(item, values, reporter));
-  return items.every((item, at) => item === node.items[at]) ? node : { ...node, items };
+  return items.every((item, index) => item === node.items[index]) ? node : { ...node, items };
 }
 
 /** The names after `params.` or `matrix.` in the placeholders of a text. */
@@ -58,16 +58,16 @@ export function substituteInMap(
   reporter: ProblemSink,
 ): MapNode {
   const entries = node.entries.map((entry) => substituteInEntry(entry, values, reporter));
-  if (entries.every((entry, at) => entry === node.entries[at])) return node;
+  if (entries.every((entry, index) => entry === node.entries[index])) return node;
 
-  const kept = entries.filter(({ key, keyAt }, at) => {
+  const uniqueEntries = entries.filter(({ key, keyAt }, index) => {
     const firstIndex = entries.findIndex((other) => other.key === key);
-    if (firstIndex === at) return true;
+    if (firstIndex === index) return true;
     const line = entries[firstIndex]?.keyAt.line ?? 0;
     report(reporter, 'yaml/duplicate-key', { key, line }, keyAt);
     return false;
   });
-  return { ...node, entries: kept };
+  return { ...node, entries: uniqueEntries };
 }
 
 function substituteInEntry(
@@ -76,9 +76,9 @@ function substituteInEntry(
   reporter: ProblemSink,
 ): MapEntry {
   const value = substitute(entry.value, values, reporter);
-  const written: ScalarNode = { kind: 'scalar', text: entry.key, at: entry.keyAt };
-  const key = substituteInScalar(written, values, reporter);
-  if (key === written) return value === entry.value ? entry : { ...entry, value };
+  const originalKey: ScalarNode = { kind: 'scalar', text: entry.key, at: entry.keyAt };
+  const key = substituteInScalar(originalKey, values, reporter);
+  if (key === originalKey) return value === entry.value ? entry : { ...entry, value };
   if (key.kind === 'scalar') return { key: key.text, keyAt: key.at, value };
   reporter.problem(notAStringProblem(entry.key, key, entry.keyAt));
   return { ...entry, value };
@@ -101,30 +101,30 @@ function substituteInScalar(
 
   const notes: string[] = [];
   let text = '';
-  let from = 0;
+  let copiedUntil = 0;
   let hasError = false;
 
   for (const match of placeholders) {
-    const [written] = match;
-    const place = substringSpan(node, match.index, written.length);
+    const [placeholder] = match;
+    const place = substringSpan(node, match.index, placeholder.length);
     const value = valueAt(values, match, place, reporter);
-    if (value && written === node.text.trim()) return relocate(value, written, node.at);
+    if (value && placeholder === node.text.trim()) return relocate(value, placeholder, node.at);
 
-    text += node.text.slice(from, match.index);
-    from = match.index + written.length;
+    text += node.text.slice(copiedUntil, match.index);
+    copiedUntil = match.index + placeholder.length;
 
     if (value?.kind === 'scalar') {
       hasError ||= value.at.told === true;
       text += value.text;
-      notes.push(describeSubstitution(written, value, node.at));
+      notes.push(describeSubstitution(placeholder, value, node.at));
       continue;
     }
 
-    if (value) reporter.problem(notAStringProblem(written, value, place));
+    if (value) reporter.problem(notAStringProblem(placeholder, value, place));
     hasError = true;
-    text += written;
+    text += placeholder;
   }
-  text += node.text.slice(from);
+  text += node.text.slice(copiedUntil);
 
   const via = notes.length > 0 ? notes.join(', ') : undefined;
   const at = {
@@ -136,11 +136,11 @@ function substituteInScalar(
 }
 
 /** Gives a substituted scalar the location of its placeholder. A map or list keeps its original location. */
-function relocate(value: SourceNode, written: string, at: Span): SourceNode {
+function relocate(value: SourceNode, placeholder: string, at: Span): SourceNode {
   if (value.kind !== 'scalar') return value;
   const { text, block, loopValue } = value;
-  const hasError = value.at.told && { told: value.at.told };
-  const place = { ...at, via: describeSubstitution(written, value, at), ...hasError };
+  const errorMark = value.at.told && { told: value.at.told };
+  const place = { ...at, via: describeSubstitution(placeholder, value, at), ...errorMark };
   return {
     kind: 'scalar',
     text,
@@ -150,20 +150,20 @@ function relocate(value: SourceNode, written: string, at: Span): SourceNode {
   };
 }
 
-function describeSubstitution(written: string, value: SourceNode, usedAt: Span): string {
+function describeSubstitution(placeholder: string, value: SourceNode, usedAt: Span): string {
   const { file, line } = value.at;
   const isFromCaller = file !== usedAt.file && /\.ya?ml$/.test(file);
   const origin = isFromCaller ? ` (${file}:${line})` : '';
-  return `\`${written}\` is \`${formatOneLine(value)}\`${origin}`;
+  return `\`${placeholder}\` is \`${formatOneLine(value)}\`${origin}`;
 }
 
-function notAStringProblem(written: string, value: SourceNode, at: Span) {
-  return problem('language/no-text', { written, got: describeNodeKind(value) }, at);
+function notAStringProblem(placeholder: string, value: SourceNode, at: Span) {
+  return problem('language/no-text', { written: placeholder, got: describeNodeKind(value) }, at);
 }
 
 function valueAt(
   values: PlaceholderValues,
-  [written, name = '', path = '']: RegExpExecArray,
+  [placeholder, name = '', path = '']: RegExpExecArray,
   at: Span,
   reporter: ProblemSink,
 ): SourceNode | undefined {
@@ -177,7 +177,7 @@ function valueAt(
     if (!next) {
       const names = fields.map((entry) => entry.key);
       const hint = didYouMean(field, names) ?? describeFields(resolvedPath, names);
-      return report(reporter, 'language/unknown-value', { written }, at, hint);
+      return report(reporter, 'language/unknown-value', { written: placeholder }, at, hint);
     }
     value = next.value;
     resolvedPath = `${resolvedPath}.${field}`;
@@ -185,7 +185,7 @@ function valueAt(
   if (path !== '' || !isNamespace(name)) return value;
 
   const hint = msg`[write-one] specify which one: \`\${{ ${name}.… }}\``;
-  return report(reporter, 'language/unknown-value', { written }, at, hint);
+  return report(reporter, 'language/unknown-value', { written: placeholder }, at, hint);
 }
 
 function isNamespace(name: string): boolean {

@@ -126,10 +126,10 @@ function checksOf(model: ScenarioModel): ExplainedCheck[] {
     .map((step) => ({ title: entryTitle(step), at: step.at }));
 
   const whenever = (model.whenever ?? []).map(({ when, answer, within, at }) => {
-    const [first, second] = [when, answer].map((checks) =>
+    const [trigger, response] = [when, answer].map((checks) =>
       checks.map(({ title }) => title).join('; '),
     );
-    return { title: `${first}, then within ${formatDuration(within.max)}: ${second}`, at };
+    return { title: `${trigger}, then within ${formatDuration(within.max)}: ${response}`, at };
   });
   const checksByKeyword = { ...model, eventually, whenever };
 
@@ -148,7 +148,7 @@ function invariantsOf(
   without: ScenarioModel['without'],
 ): ExplainedInvariant[] {
   return [...registry.invariants].map(([name, { definition }]) => {
-    const off = without.find(({ invariant }) => invariant === name);
-    return { name, summary: definition.summary, on: !off, because: off?.because };
+    const exemption = without.find(({ invariant }) => invariant === name);
+    return { name, summary: definition.summary, on: !exemption, because: exemption?.because };
   });
 }

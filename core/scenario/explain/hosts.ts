@@ -27,8 +27,14 @@ function explainFile(file: ConfPlan, host: HostPlan, cluster: LoadedCluster): Ex
   keys.push(...defaultKeys(file, host, cluster));
   if (keys.length > 0) return { name, path, keys, text: undefined, origin: undefined };
   // A file without keys is shown as text. Its origin is stored under the key ''.
-  const whole = origins?.get(WHOLE_FILE);
-  return { name, path, keys, text, origin: whole && describeOrigin(whole, name, cluster) };
+  const fileOrigin = origins?.get(WHOLE_FILE);
+  return {
+    name,
+    path,
+    keys,
+    text,
+    origin: fileOrigin && describeOrigin(fileOrigin, name, cluster),
+  };
 }
 
 /** Lists the declared keys that the file does not set, with their defaults. */
@@ -37,14 +43,16 @@ function defaultKeys(
   { release }: HostPlan,
   { registry }: LoadedCluster,
 ): ExplainedKey[] {
-  const piece = registry.configurationFiles.get(file.name);
-  return Object.entries(piece?.definition.keys ?? {}).flatMap(([key, type]): ExplainedKey[] => {
-    const releaseDefault = release?.defaults[key];
-    const value = releaseDefault ?? type.default;
-    if (value === undefined || key.includes('*') || key in file.keys) return [];
-    const owner = releaseDefault === undefined ? piece?.plugin : 'this release';
-    return [{ key, value, kind: 'unwritten', origin: `default of ${owner}, in no file` }];
-  });
+  const declaration = registry.configurationFiles.get(file.name);
+  return Object.entries(declaration?.definition.keys ?? {}).flatMap(
+    ([key, type]): ExplainedKey[] => {
+      const releaseDefault = release?.defaults[key];
+      const value = releaseDefault ?? type.default;
+      if (value === undefined || key.includes('*') || key in file.keys) return [];
+      const owner = releaseDefault === undefined ? declaration?.plugin : 'this release';
+      return [{ key, value, kind: 'unwritten', origin: `default of ${owner}, in no file` }];
+    },
+  );
 }
 
 function describeOrigin(origin: KeyOrigin, file: string, { registry }: LoadedCluster): string {
@@ -86,8 +94,8 @@ function decidingKeys(
   host: HostPlan,
   runsOn: (host: Omit<HostPlan, 'roles'>) => boolean | undefined,
 ): string[] {
-  const runsWith = (other: Partial<ConfPlan>) =>
-    runsOn({ ...host, conf: { ...host.conf, [file.name]: { ...file, ...other } } });
+  const runsWith = (changes: Partial<ConfPlan>) =>
+    runsOn({ ...host, conf: { ...host.conf, [file.name]: { ...file, ...changes } } });
   const names = Object.keys(file.keys);
   // A host list such as `workers` has no keys to omit, so test with a dummy content instead.
   if (names.length === 0) return runsWith({ text: '-' }) ? [] : [file.name];

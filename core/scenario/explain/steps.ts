@@ -12,27 +12,27 @@ import type { ExplainedStep } from './explanation.ts';
 const WIDTH = 70;
 
 /** The keys shown above a group's steps. Other keys appear in the nested steps or in the heading. */
-const HEAD: readonly string[] = [
+const GROUP_HEADER_KEYS: readonly string[] = [
   ...GROUP_MONITOR_KEYWORDS,
   'choose',
   ...Object.keys(COMMON_STEP_KEYS),
 ];
 
-/** @param above the path of the enclosing group with a trailing dot, such as `2.`; empty at the top level */
+/** @param pathPrefix the path of the enclosing group with a trailing dot, such as `2.`; empty at the top level */
 export function explainSteps(
   steps: readonly Step[],
-  written: StepSources,
-  above = '',
+  stepSources: StepSources,
+  pathPrefix = '',
 ): ExplainedStep[] {
-  return steps.map((step, at) => {
-    const path = `${above}${at + 1}`;
-    const map = written.get(step);
+  return steps.map((step, index) => {
+    const path = `${pathPrefix}${index + 1}`;
+    const map = stepSources.get(step);
     const isGroup = step.verb === 'steps' || step.verb === 'parallel';
     const { file, line } = step.at;
     const yaml = isGroup
       ? groupYaml(step, map)
       : formatListItem(map ?? sourceFromTitle(step), WIDTH);
-    const inner = isGroup ? explainSteps(step.steps, written, `${path}.`) : [];
+    const inner = isGroup ? explainSteps(step.steps, stepSources, `${path}.`) : [];
     return { path, file, line, heading: headingOf(step), yaml, steps: inner };
   });
 }
@@ -43,19 +43,21 @@ function headingOf(step: Step): string | undefined {
   return step.forHost ? `${heading}, if ${step.forHost} is selected` : heading;
 }
 
-/** Returns the YAML lines above a group's steps. Empty if the group has a heading and no `HEAD` keys. */
+/** Returns the YAML lines above a group's steps. Empty if the group has a heading and no `GROUP_HEADER_KEYS`. */
 function groupYaml(step: Step<'steps'> | Step<'parallel'>, map: MapNode | undefined): string[] {
-  const beside = (map?.entries ?? []).filter(({ key }) => HEAD.includes(key));
-  const named = beside.some(({ key }) => key === 'name');
+  const headerEntries = (map?.entries ?? []).filter(({ key }) => GROUP_HEADER_KEYS.includes(key));
+  const hasNameEntry = headerEntries.some(({ key }) => key === 'name');
   const { name, at } = step;
   // Add the group's name if the step's map lacks it, as when it comes from an included file.
   const nameEntries: MapEntry[] =
-    name === undefined || named
+    name === undefined || hasNameEntry
       ? []
       : [{ key: 'name', keyAt: at, value: { kind: 'scalar', text: name, at } }];
-  const head = [...nameEntries, ...beside].flatMap((entry) => formatMapEntry(entry, WIDTH));
-  const isBare = head.length === 0 && headingOf(step) !== undefined;
-  return isBare ? [] : [...head, `${step.verb}:`];
+  const headerLines = [...nameEntries, ...headerEntries].flatMap((entry) =>
+    formatMapEntry(entry, WIDTH),
+  );
+  const isHeadingEnough = headerLines.length === 0 && headingOf(step) !== undefined;
+  return isHeadingEnough ? [] : [...headerLines, `${step.verb}:`];
 }
 
 /** Builds a YAML node from the title of a generated step, such as the step for `eventually`. */

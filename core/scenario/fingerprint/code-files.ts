@@ -40,7 +40,7 @@ export class CodeFiles {
   read(entry: string, settings = ''): [name: string, content: string][] {
     const main = attempt(() => realpathSync(entry)) ?? entry;
     const contents = new Map<string, string>();
-    const sourceOf = (file: string): string => {
+    const recordAndRead = (file: string): string => {
       const bytes = attempt(() => readFileSync(file));
       contents.set(file, bytes?.toString('latin1') ?? '');
       return bytes && (file === main || CODE_FILE.test(file)) ? bytes.toString() : '';
@@ -51,7 +51,7 @@ export class CodeFiles {
     const named = new Set([main, ...this.namedIn(settings, main)]);
     const possible = new Set<string>();
     for (const file of named) {
-      const source = sourceOf(file);
+      const source = recordAndRead(file);
       addAll(named, this.referencesOf(source, file));
       addAll(possible, this.computedImportsOf(source, file));
     }
@@ -61,7 +61,7 @@ export class CodeFiles {
     const manifests = new Set<string>();
     for (const file of possible) {
       if (named.has(file)) continue;
-      const source = sourceOf(file);
+      const source = recordAndRead(file);
       addAll(possible, this.computedImportsOf(source, file));
       for (const reference of this.referencesOf(source, file)) {
         const [installed] = INSTALLED_PACKAGE.exec(reference) ?? [];
@@ -71,7 +71,7 @@ export class CodeFiles {
     }
 
     for (const manifest of manifests) {
-      sourceOf(manifest);
+      recordAndRead(manifest);
       addAll(manifests, dependencyManifests(manifest));
     }
     return [...contents].map(([file, content]) => [basename(file), content]);

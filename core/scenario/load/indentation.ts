@@ -15,7 +15,7 @@ const MAP_KEY = /^[^{[#]\S*( \w+)?:(\s|$)/;
 /** Each attempt parses the whole file. */
 const MAX_CHARACTERS = 100_000;
 /** How many lines before and after the error may have caused it. */
-const REACH = 2;
+const SUSPECT_LINE_RADIUS = 2;
 /** The most columns by which a line is moved. A larger difference is unlikely to be a slip. */
 const MAX_SHIFT = 4;
 
@@ -45,15 +45,20 @@ export function findWrongIndent(
   text: string,
   errors: readonly YAMLError[],
 ): { problem: Problem; corrected: string } | undefined {
-  const error = firstOf(errors);
+  const error = firstSyntaxError(errors);
   if (!error || text.length > MAX_CHARACTERS || BRACKET_OR_QUOTE_ERROR.test(error.message))
     return undefined;
 
   const lines = readLines(text);
   const errorIndex = lineIndexAt(text, error);
-  const at = lines.findLastIndex(({ index }) => index <= errorIndex);
-  const near = lines.slice(Math.max(0, at - REACH), at + REACH + 1).filter(isValidAlone);
-  const [best, ...others] = near
+  const errorPosition = lines.findLastIndex(({ index }) => index <= errorIndex);
+  const suspects = lines
+    .slice(
+      Math.max(0, errorPosition - SUSPECT_LINE_RADIUS),
+      errorPosition + SUSPECT_LINE_RADIUS + 1,
+    )
+    .filter(isValidAlone);
+  const [best, ...others] = suspects
     .flatMap((line) => movesOf(line, lines, text))
     .filter(({ line, nextErrorIndex }) => nextErrorIndex > Math.max(errorIndex, line.index))
     .sort(byLikelihood);
@@ -63,10 +68,10 @@ export function findWrongIndent(
     (move) =>
       move.line === best.line && move.indent !== best.indent && byLikelihood(move, best) === 0,
   );
-  return { problem: describe(best, equal, file), corrected: best.text };
+  return { problem: indentProblem(best, equal, file), corrected: best.text };
 }
 
-function firstOf(errors: readonly YAMLError[]): YAMLError | undefined {
+function firstSyntaxError(errors: readonly YAMLError[]): YAMLError | undefined {
   const syntaxErrors = errors.filter(({ code }) => code !== 'MULTIPLE_DOCS');
   return syntaxErrors.sort((a, b) => a.pos[0] - b.pos[0])[0];
 }
@@ -81,11 +86,11 @@ function lineIndexAt(text: string, { pos }: YAMLError): number {
 
 /** Leaves out empty lines and comments. */
 function readLines(text: string): Line[] {
-  return text.split('\n').flatMap((written, index) => {
-    const content = written.trimStart();
+  return text.split('\n').flatMap((rawLine, index) => {
+    const content = rawLine.trimStart();
     if (content === '' || content.startsWith('#')) return [];
-    const indent = written.length - content.length;
-    const hasTab = written.slice(0, indent).includes('\t');
+    const indent = rawLine.length - content.length;
+    const hasTab = rawLine.slice(0, indent).includes('\t');
     return { index, indent, hasTab, content, kind: kindOf(content) };
   });
 }
@@ -108,7 +113,7 @@ function movesOf(line: Line, lines: readonly Line[], text: string): Move[] {
   const inner = linesInside(line, lines);
   const groups = inner.length > 0 ? [[line], [line, ...inner]] : [[line]];
 
-  return [...placesFor(line, lines)].flatMap(([indent, like]) => {
+  return [...candidateIndents(line, lines)].flatMap(([indent, like]) => {
     const shift = indent - line.indent;
     const isSmallShift = shift !== 0 && Math.abs(shift) <= MAX_SHIFT;
     const isPlausible = line.hasTab ? indent !== 0 : isSmallShift;
@@ -116,7 +121,7 @@ function movesOf(line: Line, lines: readonly Line[], text: string): Move[] {
 
     return groups.map((group) => {
       const moved = shifted(text, group, shift);
-      const error = firstOf(errorsIn(moved));
+      const error = firstSyntaxError(errorsIn(moved));
       const nextErrorIndex = error ? lineIndexAt(moved, error) : Number.POSITIVE_INFINITY;
       return { line, indent, like, text: moved, nextErrorIndex, emptyKeys: countEmptyKeys(moved) };
     });
@@ -138,25 +143,26 @@ function linesInside(line: Line, lines: readonly Line[]): Line[] {
  * another block, and are skipped. The nearest sibling at each indent wins. If the previous line opens a block, the line
  * may also be its first child, two columns deeper and without a sibling.
  */
-function placesFor(line: Line, lines: readonly Line[]): Map<number, Line | undefined> {
-  const at = lines.indexOf(line);
-  const places = new Map<number, Line | undefined>();
-  for (const neighbours of [lines.slice(0, at).reverse(), lines.slice(at + 1)]) {
+function candidateIndents(line: Line, lines: readonly Line[]): Map<number, Line | undefined> {
+  const position = lines.indexOf(line);
+  const siblingByIndent = new Map<number, Line | undefined>();
+  for (const neighbours of [lines.slice(0, position).reverse(), lines.slice(position + 1)]) {
     let outermost = Number.POSITIVE_INFINITY;
     for (const neighbour of neighbours.filter(({ hasTab }) => !hasTab)) {
       if (neighbour.indent > outermost) continue;
       outermost = neighbour.indent;
       const indent = indentBeside(neighbour, line.kind, { isAfter: neighbour.index < line.index });
-      if (indent !== undefined && !places.has(indent)) places.set(indent, neighbour);
+      if (indent !== undefined && !siblingByIndent.has(indent))
+        siblingByIndent.set(indent, neighbour);
     }
   }
 
-  const parent = lines[at - 1];
+  const parent = lines[position - 1];
   if (parent && opensBlock(parent)) {
     const childIndent = (indentBeside(parent, 'key', { isAfter: true }) ?? parent.indent) + 2;
-    if (!places.has(childIndent)) places.set(childIndent, undefined);
+    if (!siblingByIndent.has(childIndent)) siblingByIndent.set(childIndent, undefined);
   }
-  return places;
+  return siblingByIndent;
 }
 
 /** The indent that makes a line of this kind a sibling of `other`. A key can also align with the `a` in `- a: 1`. */
@@ -186,8 +192,9 @@ function opensBlock({ content }: Line): boolean {
 
 function countEmptyKeys(text: string): number {
   const lines = readLines(text);
-  return lines.filter((line, at) => opensBlock(line) && (lines[at + 1]?.indent ?? 0) <= line.indent)
-    .length;
+  return lines.filter(
+    (line, position) => opensBlock(line) && (lines[position + 1]?.indent ?? 0) <= line.indent,
+  ).length;
 }
 
 /**
@@ -207,7 +214,7 @@ function byLikelihood(a: Move, b: Move): number {
 }
 
 /** Only the author knows which of two equally good moves was meant. */
-function describe(move: Move, equal: Move | undefined, file: string): Problem {
+function indentProblem(move: Move, equal: Move | undefined, file: string): Problem {
   const { line } = move;
   const at = { file, line: line.index + 1, column: 1, length: Math.max(1, line.indent) };
   const hint = equal

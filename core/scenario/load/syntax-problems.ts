@@ -55,17 +55,17 @@ export function syntaxProblems(
   const repairedLines: number[] = [];
   let repaired = places.text;
   let trustworthy = true;
-  const seen = new Set<number>();
+  const reportedLines = new Set<number>();
 
   for (const error of [...errors].sort((a, b) => a.pos[0] - b.pos[0])) {
     if (error.code === 'MULTIPLE_DOCS') continue;
 
     const diagnosis = diagnose(error, places);
     const { line } = diagnosis.problem.at;
-    const follows = !trustworthy && /token in YAML stream/.test(error.message);
-    if (seen.has(line) || follows) continue;
+    const isCascading = !trustworthy && /token in YAML stream/.test(error.message);
+    if (reportedLines.has(line) || isCascading) continue;
 
-    seen.add(line);
+    reportedLines.add(line);
     problems.push(diagnosis.problem);
     if (!diagnosis.harmless) trustworthy = false;
     if (diagnosis.isUnclosed) break;
@@ -95,7 +95,7 @@ function diagnose(error: YAMLParseError, places: SpanFinder): Diagnosis {
     problem:
       diagnoseByCode(error, places) ??
       diagnoseGluedKey(error, line, places) ??
-      fallback(error, places.span(start, end - start)),
+      genericProblem(error, places.span(start, end - start)),
     harmless: error.code === 'BAD_DQ_ESCAPE' || error.code === 'BAD_SCALAR_START',
   };
 }
@@ -167,14 +167,14 @@ function diagnoseBraces(line: string, lineStart: number, places: SpanFinder): Di
   const at = places.span(from, length);
 
   // Repair only a placeholder that is a whole value, since a quoted filler cannot stand for a part of one.
-  const whole =
+  const isWholeValue =
     ENDS_BEFORE_VALUE.test(line.slice(0, startColumn)) &&
     STARTS_AFTER_VALUE.test(line.slice(startColumn + length));
 
   return {
     problem: problem('yaml/braces', {}, at, hint),
     harmless: false,
-    ...(whole && close >= 0 && { repair: { from, to: from + length } }),
+    ...(isWholeValue && close >= 0 && { repair: { from, to: from + length } }),
   };
 }
 
@@ -182,8 +182,8 @@ function diagnoseBraces(line: string, lineStart: number, places: SpanFinder): Di
 export function bracesHint(line: string): Text | undefined {
   const [, bound] = HOST_IN_BRACES.exec(line) ?? [];
   if (bound) return msg`[write-host-bound] write \`host: ${bound}\`: a bound name needs no braces`;
-  const [bare] = findBarePlaceholders(line);
-  const example = bare && `"$${line.slice(bare.start, bare.end)}"`;
+  const [withoutDollar] = findBarePlaceholders(line);
+  const example = withoutDollar && `"$${line.slice(withoutDollar.start, withoutDollar.end)}"`;
   return (
     example &&
     msg`[dollar-and-quotes] Start a placeholder with \`$\`, and quote the whole string, as in \`${example}\`.`
@@ -198,8 +198,8 @@ function diagnoseByCode(error: YAMLParseError, places: SpanFinder): Problem | un
     case 'TAB_AS_INDENT':
       return problem('yaml/tab', {}, at);
     case 'BAD_DQ_ESCAPE': {
-      const written = places.text.slice(start, start + 2);
-      return problem('yaml/escape', { escape: `\`${written}\`` }, places.span(start, 2));
+      const sequence = places.text.slice(start, start + 2);
+      return problem('yaml/escape', { escape: `\`${sequence}\`` }, places.span(start, 2));
     }
     case 'BAD_SCALAR_START': {
       const character =
@@ -226,13 +226,13 @@ function diagnoseUnclosed(error: YAMLParseError, places: SpanFinder): Problem | 
 
 function diagnoseOpenBracket(error: YAMLParseError, places: SpanFinder): Problem | undefined {
   const [start] = error.pos;
-  const opened = unclosed(places.text, start);
+  const opened = findOpenBracket(places.text, start);
   if (opened === undefined) return undefined;
 
   const bracket = places.text[opened] ?? '';
   const why = msg`[never-closed] this \`${bracket}\` is never closed`;
-  const written = places.text.slice(opened, places.text.indexOf('\n', opened));
-  const hint = / #/.test(written)
+  const restOfLine = places.text.slice(opened, places.text.indexOf('\n', opened));
+  const hint = / #/.test(restOfLine)
     ? msg`[begins-comment-quote] \` #\` starts a comment: quote the string`
     : undefined;
   return problem('yaml/syntax', { why }, places.span(opened, 1), hint);
@@ -270,21 +270,21 @@ function quotable(key: string, value: string): string {
 const QUOTED = /(^|[:,[{-]\s*)('(?:[^'\n]|'')*'|"(?:[^"\\\n]|\\.)*")/gm;
 
 /** Returns the innermost open bracket before `offset`, ignoring quotes and comments. */
-function unclosed(text: string, offset: number): number | undefined {
-  const open: number[] = [];
-  const plain = text
+function findOpenBracket(text: string, offset: number): number | undefined {
+  const openOffsets: number[] = [];
+  const blanked = text
     .slice(0, offset)
     // Blank out quoted values and comments. A quote counts only at the start of a value.
     .replace(QUOTED, (_, before, quoted) => before + ' '.repeat(quoted.length))
     .replace(/(^|\s)#.*$/gm, (comment) => ' '.repeat(comment.length));
-  for (let i = 0; i < plain.length; i++) {
-    if (plain[i] === '{' || plain[i] === '[') open.push(i);
-    else if (plain[i] === '}' || plain[i] === ']') open.pop();
+  for (let i = 0; i < blanked.length; i++) {
+    if (blanked[i] === '{' || blanked[i] === '[') openOffsets.push(i);
+    else if (blanked[i] === '}' || blanked[i] === ']') openOffsets.pop();
   }
-  return open.at(-1);
+  return openOffsets.at(-1);
 }
 
-function fallback(error: YAMLParseError, at: Problem['at']): Problem {
+function genericProblem(error: YAMLParseError, at: Problem['at']): Problem {
   const sentence = describeYamlError(error.message);
   const why = `${sentence.slice(0, 1).toLowerCase()}${sentence.slice(1)}`;
   return problem('yaml/syntax', { why }, at);

@@ -16,7 +16,9 @@ const KEY_END_OR_COMMENT = /: |:$| #/;
 export function formatListItem(map: MapNode, width: number): string[] {
   const flow = formatFlow(map);
   if (flow !== undefined && flow.length + 2 <= width) return [`- ${flow}`];
-  return blockLines(map, width - 2).map((line, at) => (at === 0 ? `- ${line}` : indent(line)));
+  return blockLines(map, width - 2).map((line, index) =>
+    index === 0 ? `- ${line}` : indent(line),
+  );
 }
 
 /** Formats a node on one line, as in `{ a: [1, 2] }`. Returns undefined if any value in it needs a block scalar. */
@@ -47,18 +49,21 @@ export function formatMapEntry({ key, value }: MapEntry, width: number): string[
     const text = inline(value.text, 'block');
     if (text !== undefined) return [`${name}: ${text}`];
     const lines = value.text.replace(/\n$/, '').split('\n');
-    const mark = value.text.endsWith('\n') ? '|' : '|-';
-    return [`${name}: ${mark}`, ...lines.map((line) => (line === '' ? '' : indent(line)))];
+    const blockIndicator = value.text.endsWith('\n') ? '|' : '|-';
+    return [
+      `${name}: ${blockIndicator}`,
+      ...lines.map((line) => (line === '' ? '' : indent(line))),
+    ];
   }
 
   const flow = formatFlow(value);
   if (flow !== undefined && name.length + 2 + flow.length <= width) return [`${name}: ${flow}`];
 
-  const below =
+  const nestedLines =
     value.kind === 'map'
       ? blockLines(value, width - 2)
       : value.items.flatMap((item) => itemLines(item, width - 2));
-  return [`${name}:`, ...below.map(indent)];
+  return [`${name}:`, ...nestedLines.map(indent)];
 }
 
 function itemLines(item: SourceNode, width: number): string[] {

@@ -38,10 +38,10 @@ export function describeDamage(
   const descriptions = checks.get(name)!(value).map(
     ({ path, why }) => `${formatPath(path)} ${why}`,
   );
-  const more = descriptions.length - MAX_NAMED_FIELDS;
+  const omittedCount = descriptions.length - MAX_NAMED_FIELDS;
   const named = [
     ...descriptions.slice(0, MAX_NAMED_FIELDS),
-    ...(more > 0 ? [`and ${more} more`] : []),
+    ...(omittedCount > 0 ? [`and ${omittedCount} more`] : []),
   ];
   return descriptions.length > 0 ? named.join('; ') : undefined;
 }
@@ -108,12 +108,12 @@ function mismatchesOf(errors: readonly ErrorObject[]): readonly SchemaMismatch[]
     )
     .filter(({ keyword }) => !/^(anyOf|oneOf|allOf|if)$/.test(keyword))
     .map(toMismatch);
-  const above = new Set(
+  const ancestorPaths = new Set(
     mismatches.flatMap(({ path }) =>
       path.map((_, length) => JSON.stringify(path.slice(0, length))),
     ),
   );
-  const deepest = mismatches.filter(({ path }) => !above.has(JSON.stringify(path)));
+  const deepest = mismatches.filter(({ path }) => !ancestorPaths.has(JSON.stringify(path)));
   const onePerPath = uniqueBy(deepest, ({ path }) => JSON.stringify(path));
   return onePerPath.length > 0 ? onePerPath : [{ path: [], why: 'is not allowed' }];
 }

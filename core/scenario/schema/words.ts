@@ -22,9 +22,9 @@ export function shapeName(shape: ValueShape): string {
 
 export function keywordSchema(name: string, word: Keyword): JsonSchema {
   const { about, takes, example } = word;
-  const usual = word.default === undefined ? [] : [`Default: \`${word.default}\`.`];
+  const defaultNote = word.default === undefined ? [] : [`Default: \`${word.default}\`.`];
   const value = typeof takes === 'string' ? schemaRef(shapeName(takes)) : takes.schema();
-  return { title: name, ...value, ...descriptionSchema(about, example, usual) };
+  return { title: name, ...value, ...descriptionSchema(about, example, defaultNote) };
 }
 
 export function keywordsSchema(words: Keywords): Record<string, JsonSchema> {
@@ -36,9 +36,13 @@ export function withDescription(schema: JsonSchema, about: string): JsonSchema {
   return { ...schema, ...descriptionSchema(about) };
 }
 
-export function descriptionSchema(about: string, example?: string, more: readonly string[] = []) {
+export function descriptionSchema(
+  about: string,
+  example?: string,
+  paragraphs: readonly string[] = [],
+) {
   const sentence = asSentence(about);
-  const parts = [sentence, ...more];
+  const parts = [sentence, ...paragraphs];
   if (example !== undefined) parts.push(`\`\`\`yaml\n${example}\n\`\`\``);
   return {
     description: sentence.replaceAll('`', ''),
@@ -48,9 +52,9 @@ export function descriptionSchema(about: string, example?: string, more: readonl
 
 export function optionSchema(name: string, type: Type<unknown>): JsonSchema {
   const unit = type.unit === undefined ? [] : [`In ${type.unit}.`];
-  const usual = type.default === undefined ? [] : [`Default: \`${type.default}\`.`];
-  const more = [[...unit, ...usual].join(' ')].filter((line) => line !== '');
-  return { title: name, ...type.schema(), ...descriptionSchema(type.about, undefined, more) };
+  const defaultNote = type.default === undefined ? [] : [`Default: \`${type.default}\`.`];
+  const paragraphs = [[...unit, ...defaultNote].join(' ')].filter((line) => line !== '');
+  return { title: name, ...type.schema(), ...descriptionSchema(type.about, undefined, paragraphs) };
 }
 
 export function optionsSchema(options: Options): Record<string, JsonSchema> {
@@ -78,10 +82,10 @@ export function requiredKeySchema(key: string): JsonSchema {
 
 /** Returns rules that validate a map against the definition `nameFor(key)`, for the first of `keys` that it has. */
 export function dispatchOnFirstKey(keys: readonly string[], nameFor: (key: string) => string) {
-  return keys.map((key, at) => {
+  return keys.map((key, index) => {
     const condition = {
       ...requiredKeySchema(key),
-      ...(at > 0 && { not: { anyOf: keys.slice(0, at).map(requiredKeySchema) } }),
+      ...(index > 0 && { not: { anyOf: keys.slice(0, index).map(requiredKeySchema) } }),
     };
     return ifThenElse(condition, schemaRef(nameFor(key)));
   });
@@ -97,8 +101,10 @@ export const NAME_KEYS = {
 export function asSentence(text: Text): string {
   const about = english(text);
   if (about === '') return '';
-  const upper = about.startsWith('`') ? about : `${about.charAt(0).toUpperCase()}${about.slice(1)}`;
-  return /[.!?:]$/.test(upper) ? upper : `${upper}.`;
+  const capitalized = about.startsWith('`')
+    ? about
+    : `${about.charAt(0).toUpperCase()}${about.slice(1)}`;
+  return /[.!?:]$/.test(capitalized) ? capitalized : `${capitalized}.`;
 }
 
 /** Rejects these keys. Editors show the message at each offending key. */
@@ -125,8 +131,8 @@ export function closedObject(
   };
 }
 
-export function allOfRules(all: readonly JsonSchema[]): JsonSchema {
-  return all.length === 0 ? {} : { allOf: all };
+export function allOfRules(rules: readonly JsonSchema[]): JsonSchema {
+  return rules.length === 0 ? {} : { allOf: rules };
 }
 
 /** The schema of an entry of `without` or `accept`: a name under `key`, and the reason under `because`. */
@@ -151,22 +157,22 @@ export function exemptionsSchema(key: string, definition: string): JsonSchema {
 export function mapOrPlaceholderSchema(
   rule: JsonSchema,
   message: string,
-  more: JsonSchema = {},
+  extraKeywords: JsonSchema = {},
 ): JsonSchema {
   return {
     type: ['object', 'string'],
     pattern: PLACEHOLDER_PATTERN,
     errorMessage: message,
-    ...more,
+    ...extraKeywords,
     allOf: [ifThenElse({ type: 'object' }, rule)],
   };
 }
 
 /** Formats names as a list: "`a`, `b` and `c`". */
-export function quotedList(names: readonly string[], word = 'and'): string {
+export function quotedList(names: readonly string[], conjunction = 'and'): string {
   const quoted = names.map((name) => `\`${name}\``);
   const last = quoted.pop() ?? 'nothing';
-  return quoted.length === 0 ? last : `${quoted.join(', ')} ${word} ${last}`;
+  return quoted.length === 0 ? last : `${quoted.join(', ')} ${conjunction} ${last}`;
 }
 
 /** Returns the names plus a wildcard for each plugin, such as `zookeeper/*`, as `without` accepts them. */

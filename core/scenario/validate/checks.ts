@@ -71,7 +71,7 @@ function excuse(check: Check, codes: readonly string[]): Check {
  * - `measure`: the options depend on the measure (`measureOptions`).
  */
 function readCheck(map: MapNode, scope: Scope): Check | undefined {
-  const [subject, ...others] = map.entries;
+  const [subject, ...optionEntries] = map.entries;
   if (!subject) {
     const wanted = msg`[map-subject] a map with a subject`;
     return reportEmpty(scope, map.at, msg`[check] a check`, wanted);
@@ -79,11 +79,11 @@ function readCheck(map: MapNode, scope: Scope): Check | undefined {
 
   const { key, keyAt } = subject;
   const combinator = COMBINATORS.find((candidate) => candidate === key);
-  if (combinator) return combine(combinator, subject, others, scope);
+  if (combinator) return combine(combinator, subject, optionEntries, scope);
 
   const registered = scope.registry.expectations.get(key);
   if (!registered) {
-    const hint = unknownHint(key, others, scope);
+    const hint = unknownHint(key, optionEntries, scope);
     return scope.report('language/unknown-expectation', { name: key }, keyAt, hint);
   }
 
@@ -91,13 +91,19 @@ function readCheck(map: MapNode, scope: Scope): Check | undefined {
   const fields = option === 'event' ? readEvent(subject.value, scope)?.fields : {};
   if (fields === undefined) return undefined;
 
-  const { options: plain } = registered.definition;
-  const beside = Object.keys(fields).filter((name) => !(name in plain));
-  const declared = option === 'measure' ? measureOptions(subject, others, plain, scope) : plain;
+  const { options: definedOptions } = registered.definition;
+  const filterNames = Object.keys(fields).filter((name) => !(name in definedOptions));
+  const declared =
+    option === 'measure'
+      ? measureOptions(subject, optionEntries, definedOptions, scope)
+      : definedOptions;
   if (!declared) return undefined;
 
-  const isField = (entry: MapEntry) => beside.includes(entry.key);
-  const entries = [{ ...subject, key: option }, ...others.filter((entry) => !isField(entry))];
+  const isField = (entry: MapEntry) => filterNames.includes(entry.key);
+  const entries = [
+    { ...subject, key: option },
+    ...optionEntries.filter((entry) => !isField(entry)),
+  ];
 
   const placeOf = (name: string) =>
     declared.is?.kind === 'matcher' && MATCHER_KEYS.includes(name)
@@ -106,10 +112,10 @@ function readCheck(map: MapNode, scope: Scope): Check | undefined {
 
   const values = readOptions(
     declared,
-    { owner: `\`${key}\``, entries, at: keyAt, beside, placeOf },
+    { owner: `\`${key}\``, entries, at: keyAt, beside: filterNames, placeOf },
     scope,
   );
-  const filters = readEventFilters(others.filter(isField), fields, map, scope);
+  const filters = readEventFilters(optionEntries.filter(isField), fields, map, scope);
   if (!values || !filters) return undefined;
 
   const why = registered.definition.conflict?.(values) ?? ambiguousCount(subject, scope);
@@ -178,9 +184,9 @@ function ambiguousCount({ key, value }: MapEntry, scope: Scope): Text | undefine
 
 const isBlank = (part: unknown): boolean => typeof part === 'string' && part.trim() === '';
 
-function unknownHint(key: string, others: readonly MapEntry[], scope: Scope): Text {
+function unknownHint(key: string, optionEntries: readonly MapEntry[], scope: Scope): Text {
   const expectations = scope.registry.expectations;
-  const misplaced = others.find((entry) => expectations.has(entry.key));
+  const misplaced = optionEntries.find((entry) => expectations.has(entry.key));
   if (misplaced)
     return msg`[first-key-subject] the first key is the check's subject, so put \`${misplaced.key}\` first`;
   const names = [...expectations.keys(), ...COMBINATORS];
@@ -190,10 +196,10 @@ function unknownHint(key: string, others: readonly MapEntry[], scope: Scope): Te
 function combine(
   kind: 'not' | 'any' | 'all',
   subject: MapEntry,
-  others: readonly MapEntry[],
+  optionEntries: readonly MapEntry[],
   scope: Scope,
 ): Check | undefined {
-  for (const { key, keyAt } of others) {
+  for (const { key, keyAt } of optionEntries) {
     const hint =
       tooDeepHint(key, scope.enclosing) ??
       checkOptionHint(key, subject.value, scope.registry) ??
@@ -204,7 +210,7 @@ function combine(
   const read = () => readChecks(subject.value, scope);
   // Allow captures only under `all`: the other combinators do not guarantee that every nested check held.
   const checks = kind === 'all' ? read() : scope.withoutCaptures(read);
-  if (checks.length === 0 || others.length > 0) return undefined;
+  if (checks.length === 0 || optionEntries.length > 0) return undefined;
 
   const titled = scope.titled((format) => `${kind}: ${format(subject.value)}`);
   return { kind, checks, ...titled, at: subject.keyAt };

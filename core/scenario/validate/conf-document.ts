@@ -42,11 +42,11 @@ export function buildDocumentFile(
   context: ConfContext,
 ): ConfPlan {
   const { reporter } = context;
-  const start = layers.findLastIndex((layer) => 'text' in layer);
+  const topTextIndex = layers.findLastIndex((layer) => 'text' in layer);
 
   const finders: Finder[] = [];
   let data: unknown = file.contents ?? {};
-  for (const layer of layers.slice(Math.max(start, 0))) {
+  for (const layer of layers.slice(Math.max(topTextIndex, 0))) {
     if ('text' in layer) {
       const read = readText(layer);
       if ('why' in read) report(reporter, 'cluster/conf-value', { name, why: read.why }, read.at);
@@ -66,10 +66,10 @@ export function buildDocumentFile(
     report(reporter, 'cluster/conf-value', { name, why }, place, hint);
   }
 
-  const last = layers.at(-1);
-  const isAsWritten = last !== undefined && 'text' in last;
+  const topLayer = layers.at(-1);
+  const isAsWritten = topLayer !== undefined && 'text' in topLayer;
   const text = /\.json$/i.test(name) ? `${JSON.stringify(data, undefined, 2)}\n` : stringify(data);
-  return { name, path: file.path, text: isAsWritten ? last.text : text, keys: {} };
+  return { name, path: file.path, text: isAsWritten ? topLayer.text : text, keys: {} };
 }
 
 interface SchemaError {
@@ -118,8 +118,8 @@ function readText({ text, placeAt }: TextLayer): ParsedText {
   const spanOf = (range: readonly number[] | null | undefined): Span | undefined => {
     if (!range) return undefined;
     const { line, col } = lines.linePos(range[0] ?? 0);
-    const [first = ''] = text.slice(range[0], range[1]).split('\n');
-    return placeAt(line, col, Math.max(1, first.length));
+    const [firstLine = ''] = text.slice(range[0], range[1]).split('\n');
+    return placeAt(line, col, Math.max(1, firstLine.length));
   };
 
   if (error) {

@@ -131,7 +131,7 @@ function readDirectory(node: SourceNode, context: ConfContext, host: string | un
   const names = [...registry.configurationFiles.keys()];
 
   // A folder often has one copy of a file per product. Track the first copy, since all copies must be identical.
-  const firsts = new Map<string, { path: string; text: string }>();
+  const firstCopies = new Map<string, { path: string; text: string }>();
   for (const path of listing.files) {
     const name = path.slice(path.lastIndexOf('/') + 1);
     if (!registry.configurationFiles.has(name)) {
@@ -144,9 +144,9 @@ function readDirectory(node: SourceNode, context: ConfContext, host: string | un
     const layer = readPath(name, path, node, context);
     if (!layer || !('text' in layer)) continue;
 
-    const firstCopy = firsts.get(name);
+    const firstCopy = firstCopies.get(name);
     if (!firstCopy) {
-      firsts.set(name, { path, text: layer.text });
+      firstCopies.set(name, { path, text: layer.text });
       files.set(name, { layers: [{ ...layer, host }], at: node.at });
     } else if (firstCopy.text !== layer.text) {
       const parameters = { name, folder: node.text, first: firstCopy.path, other: path };
@@ -236,10 +236,15 @@ function readPath(
 
 /** Returns the topmost text layer and the keys that override it. Starts from `base` if there is no text layer. */
 export function flattenLayers(layers: readonly Layer[], base: ConfigurationFile['base'] = {}) {
-  const start = layers.findLastIndex((layer) => 'text' in layer);
-  const text = (layers[start] as TextLayer | undefined)?.text;
-  const above = layers.slice(start + 1).flatMap((layer) => ('keys' in layer ? layer.keys : []));
-  return { text, keys: new Map([...(text === undefined ? Object.entries(base) : []), ...above]) };
+  const topTextIndex = layers.findLastIndex((layer) => 'text' in layer);
+  const text = (layers[topTextIndex] as TextLayer | undefined)?.text;
+  const overrides = layers
+    .slice(topTextIndex + 1)
+    .flatMap((layer) => ('keys' in layer ? layer.keys : []));
+  return {
+    text,
+    keys: new Map([...(text === undefined ? Object.entries(base) : []), ...overrides]),
+  };
 }
 
 export function referencedConfKeys(layers: readonly Layer[]): ReadonlySet<string> {

@@ -35,12 +35,16 @@ export function buildXmlFile(
     return includesBeside(sources, from, declared.path, includes);
   };
 
-  const written = layers.flatMap((layer) => propertiesIn(name, layer, includeFor(layer), reporter));
-  checkXmlKeys(name, declared, written, context);
+  const properties = layers.flatMap((layer) =>
+    propertiesIn(name, layer, includeFor(layer), reporter),
+  );
+  checkXmlKeys(name, declared, properties, context);
 
-  const top = flattenLayers(layers, declared.base);
+  const flattened = flattenLayers(layers, declared.base);
   const text =
-    top.text === undefined ? writeHadoopXml(top.keys) : addToHadoopXml(top.text, top.keys);
+    flattened.text === undefined
+      ? writeHadoopXml(flattened.keys)
+      : addToHadoopXml(flattened.text, flattened.keys);
   const textLayer = layers.findLast((layer) => 'text' in layer);
   const read = readHadoopXml(text, includeFor(textLayer));
   const keys = 'failure' in read ? {} : effectiveKeys(declared, read.properties);
@@ -48,28 +52,28 @@ export function buildXmlFile(
   return { name, path: declared.path, text, keys, ...(hasIncludes && { includes }) };
 }
 
-/** Returns an XInclude reader that resolves paths relative to `from`, and records contents in `placed` by host path. */
+/** Returns an XInclude reader that resolves paths relative to `from`, and records contents in `contentsByHostPath` by host path. */
 function includesBeside(
   sources: Sources,
   from: string,
   path: string,
-  placed: Record<string, string>,
+  contentsByHostPath: Record<string, string>,
 ): IncludeReader {
   return (href) => {
     if (href.includes('..')) return undefined;
 
-    const named = href.replace(/^file:(\/\/)?/, '');
+    const hrefPath = href.replace(/^file:(\/\/)?/, '');
     // An absolute path refers to the real host, not to this machine, so look for the file next to `from`.
-    const isAbsolute = named.startsWith('/');
-    const file = sources.resolveFrom(from, isAbsolute ? named.replace(/.*[/\\]/, '') : named);
+    const isAbsolute = hrefPath.startsWith('/');
+    const file = sources.resolveFrom(from, isAbsolute ? hrefPath.replace(/.*[/\\]/, '') : hrefPath);
     if (isAbsolute && file === from) return undefined;
 
     const read = sources.read(file);
     if (!read || 'why' in read) return undefined;
 
-    const target = isAbsolute ? named : `${path.slice(0, path.lastIndexOf('/'))}/${named}`;
-    placed[target] = read.text;
-    return { text: read.text, include: includesBeside(sources, file, target, placed) };
+    const target = isAbsolute ? hrefPath : `${path.slice(0, path.lastIndexOf('/'))}/${hrefPath}`;
+    contentsByHostPath[target] = read.text;
+    return { text: read.text, include: includesBeside(sources, file, target, contentsByHostPath) };
   };
 }
 
@@ -142,8 +146,8 @@ function propertiesIn(
 
   return read.properties.map(({ name, value, final, nameAt, valueAt }) => {
     const keyAt = layer.placeAt(nameAt.line, nameAt.column, name.length);
-    const [first = ''] = (value ?? '').trim().split('\n');
-    const at = layer.placeAt(valueAt.line, valueAt.column, first.length || undefined);
+    const [firstLine = ''] = (value ?? '').trim().split('\n');
+    const at = layer.placeAt(valueAt.line, valueAt.column, firstLine.length || undefined);
     return { name, value, final, keyAt, at };
   });
 }
@@ -169,7 +173,7 @@ function effectiveKeys(
 export function checkXmlKeys(
   name: string,
   declared: ConfigurationFile,
-  written: readonly LocatedProperty[],
+  properties: readonly LocatedProperty[],
   { registry, reporter, placeholders, release }: Omit<ConfContext, 'sources'>,
 ): void {
   const releaseKeys = new KeysOfRelease(name, registry, release);
@@ -178,12 +182,12 @@ export function checkXmlKeys(
   const context = { name, file, names, releaseKeys, registry, reporter };
 
   const finals = new Map<string, string | undefined>();
-  for (const property of written) {
-    const { name: old, value, final, keyAt } = property;
-    const isRenamed = Object.hasOwn(renamed, old);
-    const key = isRenamed ? renamed[old]! : old;
+  for (const property of properties) {
+    const { name: writtenKey, value, final, keyAt } = property;
+    const isRenamed = Object.hasOwn(renamed, writtenKey);
+    const key = isRenamed ? renamed[writtenKey]! : writtenKey;
     if (isRenamed && !releaseKeys.lacks(key))
-      reporter.warning(warning('conf/deprecated', { old, current: key }, keyAt));
+      reporter.warning(warning('conf/deprecated', { old: writtenKey, current: key }, keyAt));
 
     if (finals.has(key) && finals.get(key) !== value) {
       reporter.warning(warning('conf/final', { name, key }, keyAt));
@@ -191,7 +195,7 @@ export function checkXmlKeys(
     if (final && !finals.has(key)) finals.set(key, value);
 
     // A key that some value refers to with `${…}` may have any name and value.
-    const isVariable = placeholders?.has(old);
+    const isVariable = placeholders?.has(writtenKey);
     if (!isVariable) checkProperty(property, key, context);
   }
 }

@@ -45,11 +45,13 @@ export function buildConfFile(
 
 /** Builds a properties file: the user's text, or else the base keys, followed by the overriding keys. */
 function propertiesText(file: ConfigurationFile, layers: readonly Layer[]): string {
-  const { text: own, keys } = flattenLayers(layers, file.base);
+  const { text: userText, keys } = flattenLayers(layers, file.base);
   // Append overriding keys after the file's text, because Java uses the last occurrence of a duplicate key.
   const lines =
-    file.closed && own === undefined ? commentedLines(file, keys) : [...keys].map(propertyLine);
-  const text = own ?? '';
+    file.closed && userText === undefined
+      ? commentedLines(file, keys)
+      : [...keys].map(propertyLine);
+  const text = userText ?? '';
   const gap = text === '' || text.endsWith('\n') || lines.length === 0 ? '' : '\n';
   return `${text}${gap}${lines.join('')}`;
 }
@@ -99,11 +101,11 @@ export function checkChangedKeys(
   const literal = changes.filter(({ key }) => !key.text.includes('${{'));
 
   if (file.format === 'hadoop-xml') {
-    const written = literal.map(({ key, value }) => {
+    const properties = literal.map(({ key, value }) => {
       const { at } = value ?? key;
       return { name: key.text, value: value?.text, final: false, keyAt: key.at, at };
     });
-    checkXmlKeys(name, file, written, { registry, reporter, release });
+    checkXmlKeys(name, file, properties, { registry, reporter, release });
     return;
   }
 
@@ -152,13 +154,14 @@ function intendedKey(file: ConfigurationFile, key: string): string | undefined {
   const parts = key.split('.');
   const names = Object.keys(file.keys).map((name) => name.replace(/\*$/, parts.at(-1)!));
   const letters = (name: string) => name.toLowerCase().replace(/[^a-z\d]/g, '');
-  const same = names.find((name) => letters(name) === letters(key));
+  const sameLetters = names.find((name) => letters(name) === letters(key));
   // Compare part by part, so that a long common prefix does not make two keys alike.
   const isAlike = (name: string) => {
     const nameParts = name.split('.');
-    const differing = nameParts.filter((part, at) => part !== parts[at]);
-    const isTypo = (part: string, at: number) => nearestStrictly(parts[at]!, [part]) !== undefined;
+    const differing = nameParts.filter((part, index) => part !== parts[index]);
+    const isTypo = (part: string, index: number) =>
+      nearestStrictly(parts[index]!, [part]) !== undefined;
     return nameParts.length === parts.length && differing.length === 1 && nameParts.every(isTypo);
   };
-  return same ?? nearestStrictly(key, names.filter(isAlike));
+  return sameLetters ?? nearestStrictly(key, names.filter(isAlike));
 }

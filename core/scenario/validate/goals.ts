@@ -26,7 +26,7 @@ export const goalsType: ValueType<readonly Goal[]> = {
     scope.withoutCaptures(() => itemsOf(node).map((item) => readGoal(item, scope))),
   schema() {
     const text = (description: string) => ({ ...TEXT_SCHEMA, description });
-    const both = {
+    const sharedProperties = {
       zh: text('The same in Chinese.'),
       holds: {
         ...oneOrMore(CHECK_OR_COMMAND),
@@ -34,31 +34,39 @@ export const goalsType: ValueType<readonly Goal[]> = {
       },
     };
 
-    const named = (key: string, own: JsonSchema): JsonSchema => ({
-      properties: { ...own, ...both },
+    const entrySchema = (key: string, specificProperties: JsonSchema): JsonSchema => ({
+      properties: { ...specificProperties, ...sharedProperties },
       required: [key, 'holds'],
       additionalProperties: false,
     });
 
-    const goal = named('goal', {
+    const goal = entrySchema('goal', {
       goal: text('What a learner has to reach.'),
       points: { ...POINTS.schema(), description: 'The points for reaching it. Default: 1.' },
     });
-    const keep = named('keep', { keep: text('What a learner must not break.') });
+    const keep = entrySchema('keep', { keep: text('What a learner must not break.') });
 
     return oneOrMore(
-      ifThenElse(has('goal'), goal, ifThenElse(has('keep'), keep, CHECK_OR_COMMAND)),
+      ifThenElse(
+        objectWithKey('goal'),
+        goal,
+        ifThenElse(objectWithKey('keep'), keep, CHECK_OR_COMMAND),
+      ),
     );
   },
 };
 
-const has = (key: string): JsonSchema => ({ type: 'object', required: [key] });
+const objectWithKey = (key: string): JsonSchema => ({ type: 'object', required: [key] });
 const CHECK = ifThenElse(
-  { anyOf: LABEL_KEYS.map(has) },
+  { anyOf: LABEL_KEYS.map(objectWithKey) },
   schemaRef('named-check'),
   schemaRef('check'),
 );
-const CHECK_OR_COMMAND = ifThenElse({ anyOf: FINAL_VERBS.map(has) }, schemaRef('step'), CHECK);
+const CHECK_OR_COMMAND = ifThenElse(
+  { anyOf: FINAL_VERBS.map(objectWithKey) },
+  schemaRef('step'),
+  CHECK,
+);
 
 function oneOrMore(item: JsonSchema): JsonSchema {
   const single = ifThenElse({ type: 'string' }, { pattern: PLACEHOLDER_PATTERN }, item);
@@ -82,19 +90,23 @@ function readGoal(node: SourceNode, scope: Scope): Goal {
   if (!map)
     return { name: undefined, zh: undefined, points: 1, steps: readFinalSteps(node, scope) };
 
-  const word = entryOf(map, 'goal') ? 'goal' : 'keep';
-  checkKeys(map, word === 'goal' ? GOAL_KEYS : KEEP_KEYS, `\`${word}\``, scope);
+  const keyword = entryOf(map, 'goal') ? 'goal' : 'keep';
+  checkKeys(map, keyword === 'goal' ? GOAL_KEYS : KEEP_KEYS, `\`${keyword}\``, scope);
 
   const [holds, points] = [entryOf(map, 'holds')?.value, entryOf(map, 'points')?.value];
   if (!holds) {
-    const parameters = { where: `\`${word}\``, key: 'holds', example: '{ znode: /a, is: alice }' };
+    const parameters = {
+      where: `\`${keyword}\``,
+      key: 'holds',
+      example: '{ znode: /a, is: alice }',
+    };
     scope.report('language/missing-key', parameters, map.at);
   }
 
   return {
-    name: scope.textAt(map, word),
+    name: scope.textAt(map, keyword),
     zh: scope.textAt(map, 'zh'),
-    points: word === 'keep' ? 0 : ((points && POINTS.read(points, scope)) ?? 1),
+    points: keyword === 'keep' ? 0 : ((points && POINTS.read(points, scope)) ?? 1),
     steps: holds ? itemsOf(holds).flatMap((item) => readFinalSteps(item, scope)) : [],
   };
 }

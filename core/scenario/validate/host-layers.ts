@@ -69,12 +69,12 @@ export class HostLayers {
 
     const limit = SIZE_LIMITS.hosts.most;
     let isComplete = true;
-    for (const written of hostEntries(cluster)) {
-      const entries = this.expand(written);
+    for (const hostOrRange of hostEntries(cluster)) {
+      const entries = this.expand(hostOrRange);
       isComplete &&= entries.length > 0;
       if (isComplete) for (const entry of entries) addHost(entry);
       if (this.hosts.size <= limit) continue;
-      report(this.reporter, 'cluster/too-many-hosts', { limit }, written.keyAt);
+      report(this.reporter, 'cluster/too-many-hosts', { limit }, hostOrRange.keyAt);
       return false;
     }
 
@@ -101,9 +101,9 @@ export class HostLayers {
   private correctOwnFiles(cluster: MapNode): void {
     const conf = entryOf(cluster, 'conf');
     if (!conf) return;
-    const over: MapNode = { kind: 'map', entries: [conf], at: conf.keyAt };
+    const override: MapNode = { kind: 'map', entries: [conf], at: conf.keyAt };
     for (const entry of this.withOwnFiles.flatMap((name) => this.hosts.get(name) ?? []))
-      this.hosts.set(entry.key, { ...entry, value: mergeHost(entry.value, over) });
+      this.hosts.set(entry.key, { ...entry, value: mergeHost(entry.value, override) });
   }
 
   /** Reports a correction for a host that the source lacks. An empty entry changes nothing, and is allowed. */
@@ -130,8 +130,9 @@ export class HostLayers {
     const roles = fieldOf(value, 'roles');
     if (roles) this.replaced.push({ host, earlier: writtenRoles(earlier.value), at: roles.keyAt });
     // If the import wrote `daemons`, treat the user's `roles` as `daemons`. Otherwise the imported list would win.
-    const over = this.isImported && fieldOf(earlier.value, 'daemons') ? asDaemons(value) : value;
-    this.hosts.set(host, { ...entry, value: withRoleList(mergeHost(earlier.value, over)) });
+    const override =
+      this.isImported && fieldOf(earlier.value, 'daemons') ? asDaemons(value) : value;
+    this.hosts.set(host, { ...entry, value: withRoleList(mergeHost(earlier.value, override)) });
   }
 
   /** Reports a change of a host that does not exist, since its name is probably misspelt. */

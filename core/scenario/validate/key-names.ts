@@ -75,17 +75,17 @@ function nearestKey(key: string, byEnds: ReadonlyMap<string, string[]>): string 
   const meant = nearestStrictly(key, candidates);
   if (meant === undefined) return undefined;
 
-  const [written, known] = [key.split('.'), meant.split('.')];
-  while (written.length > 1 && known.length > 1 && written[0] === known[0]) {
-    written.shift();
-    known.shift();
+  const [keyParts, meantParts] = [key.split('.'), meant.split('.')];
+  while (keyParts.length > 1 && meantParts.length > 1 && keyParts[0] === meantParts[0]) {
+    keyParts.shift();
+    meantParts.shift();
   }
 
-  while (written.length > 1 && known.length > 1 && written.at(-1) === known.at(-1)) {
-    written.pop();
-    known.pop();
+  while (keyParts.length > 1 && meantParts.length > 1 && keyParts.at(-1) === meantParts.at(-1)) {
+    keyParts.pop();
+    meantParts.pop();
   }
-  return nearestStrictly(written.join('.'), [known.join('.')]) && meant;
+  return nearestStrictly(keyParts.join('.'), [meantParts.join('.')]) && meant;
 }
 
 function isPattern(name: string): boolean {
@@ -127,8 +127,8 @@ function instantiate(pattern: string, key: string): readonly string[] {
 /** Drops as many dotted parts from each end of `key` as the pattern has there, and puts the rest in for the `*`. */
 function fillByPosition(before: string, after: string, key: string): string[] {
   const parts = key.split('.');
-  const behind = after.split('.').length - 1;
-  const wildcardParts = parts.slice(before.split('.').length - 1, parts.length - behind);
+  const suffixPartCount = after.split('.').length - 1;
+  const wildcardParts = parts.slice(before.split('.').length - 1, parts.length - suffixPartCount);
   if (wildcardParts.length === 0) return [];
   const name = `${before}${wildcardParts.join('.')}${after}`;
   // What fills the `*` always matches, so each other part must be a plausible typo by itself.

@@ -39,11 +39,11 @@ export class WatchedFiles {
   }
 
   setFiles({ files, code, codeDirectories }: WatchList): void {
-    const fresh = [...files, ...codeDirectories].filter((file) => !this.files.has(file));
+    const unwatched = [...files, ...codeDirectories].filter((file) => !this.files.has(file));
     this.files = new Set([...files, ...codeDirectories]);
     this.code = code;
     this.codeDirectories = codeDirectories;
-    this.watcher.add(fresh);
+    this.watcher.add(unwatched);
   }
 
   get count(): number {

@@ -35,13 +35,17 @@ export function checkCollection<Operation extends HistoryOperation>(
   model: CollectionModel,
   operations: readonly Operation[],
 ): CollectionResult<Operation> {
-  const keys = groupBy(wellFormed(model, operations), ({ input }) => valueKey(input.key)).map(
-    (ofKey) => new KeyHistory(ofKey),
-  );
-  const results = keys.map((history) => checkKey(model, history));
-  const lost = results.flatMap((key) => key.lost).sort((a, b) => byEnd(a.write, b.write));
-  const anomalies = results.flatMap((key) => key.anomalies).sort((a, b) => byEnd(a.read, b.read));
-  const vacuous = findMissingEvidence(keys);
+  const keyHistories = groupBy(wellFormed(model, operations), ({ input }) =>
+    valueKey(input.key),
+  ).map((keyOperations) => new KeyHistory(keyOperations));
+  const results = keyHistories.map((history) => checkKey(model, history));
+  const lost = results
+    .flatMap((keyResult) => keyResult.lost)
+    .sort((a, b) => byEnd(a.write, b.write));
+  const anomalies = results
+    .flatMap((keyResult) => keyResult.anomalies)
+    .sort((a, b) => byEnd(a.read, b.read));
+  const vacuous = findMissingEvidence(keyHistories);
   const valid = !vacuous && lost.length === 0 && anomalies.length === 0;
   const result: CollectionResult = { valid, ...(vacuous && { vacuous }), lost, anomalies };
   return result as CollectionResult<Operation>;
@@ -82,12 +86,12 @@ function checkKey(
   };
 }
 
-function findMissingEvidence(keys: readonly KeyHistory[]): CollectionResult['vacuous'] {
+function findMissingEvidence(keyHistories: readonly KeyHistory[]): CollectionResult['vacuous'] {
   // A value that was only read does not count, since it cannot be lost.
-  if (keys.every(({ acknowledged }) => acknowledged.length === 0)) return 'no-write';
+  if (keyHistories.every(({ acknowledged }) => acknowledged.length === 0)) return 'no-write';
   const isReadBack = ({ acknowledged, finalReads }: KeyHistory) =>
     acknowledged.every(({ write }) =>
       finalReads.some(({ operation }) => precedes(write, operation)),
     );
-  return keys.every(isReadBack) ? undefined : 'no-final-read';
+  return keyHistories.every(isReadBack) ? undefined : 'no-final-read';
 }

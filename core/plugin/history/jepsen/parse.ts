@@ -44,8 +44,8 @@ export function parseJepsenHistory<Input = unknown, Output = unknown>(
     ([start, end]) => operationOf(file, start, end) ?? [],
   );
 
-  const needsMarks = isCollectionName(form) && !eventList.some((event) => 'final?' in event);
-  const history = needsMarks ? withFinalReads(operations) : operations;
+  const needsFinalMarks = isCollectionName(form) && !eventList.some((event) => 'final?' in event);
+  const history = needsFinalMarks ? withFinalReads(operations) : operations;
   return history as HistoryOperation<Input, Output>[];
 }
 
@@ -77,21 +77,21 @@ function operationOf(
 /** Maps the position of each invocation to that of its completion. */
 function pairsOf(events: Events): Map<number, number | undefined> {
   const pairs = new Map<number, number | undefined>();
-  const open = new Map<unknown, number>();
+  const pendingByProcess = new Map<unknown, number>();
   for (const [index, { type, process, f }] of events) {
-    const start = open.get(process);
+    const start = pendingByProcess.get(process);
     if (type === 'invoke') {
       if (start !== undefined)
         throw eventError(
           index,
           `is an invocation, but process ${process} has not completed event ${start}`,
         );
-      open.set(process, index);
+      pendingByProcess.set(process, index);
       pairs.set(index, undefined);
     } else {
       if (start === undefined || events.get(start)!.f !== f)
         throw eventError(index, `completes an operation that process ${process} has not invoked`);
-      open.delete(process);
+      pendingByProcess.delete(process);
       pairs.set(start, index);
     }
   }
@@ -136,18 +136,18 @@ function withFinalReads(operations: readonly HistoryOperation[]): HistoryOperati
   const keyOf = ({ input }: HistoryOperation) => valueKey((input as ModelInput).key);
   const isRead = ({ input }: HistoryOperation) => (input as ModelInput).op === 'read';
   const writes = operations.filter((operation) => !isRead(operation) && isComplete(operation));
-  const writtenMs = new Map(
+  const lastWriteEndMs = new Map(
     writes.sort((a, b) => a.endMs! - b.endMs!).map((write) => [keyOf(write), write.endMs!]),
   );
-  const late = operations.filter(
+  const readsAfterWrites = operations.filter(
     (operation) =>
       isRead(operation) &&
       isComplete(operation) &&
-      operation.startMs > (writtenMs.get(keyOf(operation)) ?? -Infinity),
+      operation.startMs > (lastWriteEndMs.get(keyOf(operation)) ?? -Infinity),
   );
 
   const keyAndServerOf = (read: HistoryOperation) => `${keyOf(read)} ${read.server ?? read.client}`;
-  const last = new Map(late.map((read) => [keyAndServerOf(read), read]));
-  const final = new Set(last.values());
-  return operations.map((operation) => ({ ...operation, isFinal: final.has(operation) }));
+  const lastReads = new Map(readsAfterWrites.map((read) => [keyAndServerOf(read), read]));
+  const finalReads = new Set(lastReads.values());
+  return operations.map((operation) => ({ ...operation, isFinal: finalReads.has(operation) }));
 }
