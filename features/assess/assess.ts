@@ -235,7 +235,8 @@ async function runFailures(
     : [];
 
   // If only rows of a broken service are selected, the report says why it is broken.
-  const failures = selectFailures(candidates, options.only, broken.length > 0);
+  const mayBeEmpty = broken.length > 0;
+  const failures = selectFailures(candidates, options.only, mayBeEmpty);
   const trials = baseline
     ? await runRows(createTrials(failures, baseline), baseline, setup, progress)
     : [];
@@ -375,19 +376,19 @@ function conclude(setup: Setup, measurements: Measurements): Assessment {
   const notRun = [...withMasters].filter((name) => !services.includes(name));
   const unfinishedRuns = describeUnfinishedRuns(context.record);
   const risks = baseline ? listRisks(table.failures, baseline.config) : [];
+  const fixes = [
+    ...changes,
+    ...(advice?.followUpChanges ?? []),
+    ...(advice?.structuralChanges ?? []),
+  ];
+  const isAdviceIncomplete = interrupted && options.givesAdvice && !measurements.isAdviceComplete;
 
   return {
     passed: status === 'pass',
     interrupted,
     ...reportedOptions(options),
     ...findings,
-    ...(causes && {
-      causes: withConfirmations(causes, [
-        ...changes,
-        ...(advice?.followUpChanges ?? []),
-        ...(advice?.structuralChanges ?? []),
-      ]),
-    }),
+    ...(causes && { causes: withConfirmations(causes, fixes) }),
     changes,
     ...otherAdvice,
     ...(options.isQuick && { isQuick: true }),
@@ -395,9 +396,7 @@ function conclude(setup: Setup, measurements: Measurements): Assessment {
     ...warningFields(listImportantWarnings(draft)),
     ...(options.only && { only: { text: options.only.text, skipped: table.skipped } }),
     ...(notRun.length > 0 && { notRun }),
-    ...(interrupted &&
-      options.givesAdvice &&
-      !measurements.isAdviceComplete && { isAdviceIncomplete: true }),
+    ...(isAdviceIncomplete && { isAdviceIncomplete: true }),
     ...(margins && { margins }),
     ...(baseline && { settings: settingsOfHosts(baseline.config.cluster.hosts) }),
     ...(otherHarms.length > 0 && { otherHarms }),
@@ -484,9 +483,13 @@ async function runRows(
       isLast: (isDecided) => isDecided === undefined,
     });
 
-    for (const [at, trial] of undecided.entries())
-      if (await inFlight.take(at)?.report)
-        progress.onRow(trial.reportedRow, done.add(trial).size, trials.length);
+    for (const [at, trial] of undecided.entries()) {
+      const isDecided = await inFlight.take(at)?.report;
+      if (!isDecided) continue;
+
+      done.add(trial);
+      progress.onRow(trial.reportedRow, done.size, trials.length);
+    }
   };
 
   progress.onPhase('testing each failure', MIN_RUNS * trials.length);
@@ -494,14 +497,8 @@ async function runRows(
 
   if (!options.isInterrupted()) {
     const failed = [...done].filter(({ row }) => risksOf(row, setup).length === 0);
-    await progress.onCauses(
-      tableOf(
-        failed.map((trial) => trial.reportedRow),
-        failed,
-        baseline,
-        options,
-      ),
-    );
+    const failedRows = failed.map((trial) => trial.reportedRow);
+    await progress.onCauses(tableOf(failedRows, failed, baseline, options));
     await decideWith((trial) => trial.decide().then(() => true));
   }
 

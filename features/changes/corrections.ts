@@ -42,11 +42,8 @@ function changedCorrections(old: UserCluster, next: UserCluster): ConfigDifferen
   return unique([...oldCorrections.keys(), ...newCorrections.keys()]).flatMap(
     (path): ConfigDifference[] => {
       const [section, host = ''] = path.split(' ');
-      if (
-        oldCorrections.get(path) === newCorrections.get(path) ||
-        (section === 'hosts' && !stays(host))
-      )
-        return [];
+      if (oldCorrections.get(path) === newCorrections.get(path)) return [];
+      if (section === 'hosts' && !stays(host)) return [];
 
       const change = changeOf(oldCorrections.get(path), newCorrections.get(path));
       const judgement = {

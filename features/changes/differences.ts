@@ -67,6 +67,8 @@ const AFFECTS_ROLLOUT: DifferenceJudgement = {
   isOutOfScope: true,
   why: 'only `rehearse` replaces the pods as NEW says',
 };
+const LIST_SEPARATOR = /[\s,;]+/;
+const RESTART_ON_FAILURE = /^on-failure(:\d+)?$/;
 /** These patterns match a value's space-separated field path. */
 const ROLLOUT_FIELD =
   / (readinessProbe|livenessProbe|startupProbe|updateStrategy|minReadySeconds|terminationGracePeriodSeconds|stop_grace_period)\b/;
@@ -97,11 +99,8 @@ export function listOtherDifferences(
     const { place: _, paths: __, ...first } = group[0]!;
     const places = unique(group.flatMap(({ place }) => place || []));
     const judgement = worstJudgement(group.map((difference) => difference.account));
-    const paths = unique(
-      group.flatMap(
-        (difference) => (difference.account.is === judgement.is && difference.paths) || [],
-      ),
-    );
+    const worstDifferences = group.filter(({ account }) => account.is === judgement.is);
+    const paths = unique(worstDifferences.flatMap((difference) => difference.paths ?? []));
     return { ...first, places, ...(paths.length > 0 && { paths }), account: judgement };
   });
 }
@@ -147,12 +146,9 @@ class DifferenceJudge {
     const isApart = !this.concernsDaemons(value);
     return this.differencesOf(value).map((difference) => {
       const { isOutOfScope } = difference.account;
-      if (
-        isApart &&
-        (isOutOfScope || objectOf(value.path)) &&
-        difference.account !== IMAGE_OF_CLIENT
-      )
-        return asNote(difference);
+      const canBeNote =
+        (isOutOfScope || objectOf(value.path)) && difference.account !== IMAGE_OF_CLIENT;
+      if (isApart && canBeNote) return asNote(difference);
       return isOutOfScope ? { ...difference, paths: this.pathsOf(value) } : difference;
     });
   }
@@ -161,7 +157,9 @@ class DifferenceJudge {
   private concernsDaemons(change: ValueChange): boolean {
     const { kind, path, before = '', after = '' } = change;
     if (this.scope.has(change)) return true;
-    const lost = before.split(/[\s,;]+/).filter((word) => !after.split(/[\s,;]+/).includes(word));
+
+    const newWords = after.split(LIST_SEPARATOR);
+    const lost = before.split(LIST_SEPARATOR).filter((word) => !newWords.includes(word));
     const isClientVariable = kind === 'variable' && this.sidesWith(path) === 2;
     return (
       isClientVariable && this.scope.isNamedBy([{ ...change, path: [], value: lost.join(' ') }])
@@ -172,7 +170,9 @@ class DifferenceJudge {
   private pathsOf({ kind, name, file, path }: ValueChange): string[] {
     if (this.sidesWith(path) === 1) return [objectOf(path)!];
     if (path.length === 0) return [kind === 'file' ? file : `${file}:${name}`];
-    return [[...path, ...(kind === 'flag' || kind === 'key' ? [name] : [])].join('.')];
+
+    const fields = kind === 'flag' || kind === 'key' ? [...path, name] : path;
+    return [fields.join('.')];
   }
 
   /** Counts how many of OLD and NEW contain the object at this path. Returns 0 if the path is not inside an object. */
@@ -452,7 +452,7 @@ function asNote(difference: PlacedDifference): PlacedDifference {
 function judgeRestartPolicy(before = 'no', after = 'no'): DifferenceJudgement {
   const isNoWeaker =
     ['always', 'unless-stopped', before].includes(after) ||
-    (before === 'no' && /^on-failure(:\d+)?$/.test(after));
+    (before === 'no' && RESTART_ON_FAILURE.test(after));
   return isNoWeaker
     ? {
         is: 'harmless',

@@ -39,6 +39,8 @@ import { isScript } from './source-values.ts';
 import { hostNamed, type RolloutClusters } from './subject.ts';
 import { describeLowerTolerance, dropsRunningMaster, listLowerTolerances } from './tolerance.ts';
 
+const SECRET_PLACEHOLDER = /hidden-\d+/g;
+
 export interface Objection {
   /** The name for `--accept`. */
   readonly name: string;
@@ -209,7 +211,7 @@ export function listUntouched(
   // A change touches the plugin that owns its file, and all plugins that require that one. A file without an owner
   // touches every plugin.
   const isTouched = (name: string): boolean =>
-    owners.some((owner = name) => owner === name) ||
+    owners.some((owner) => owner === undefined || owner === name) ||
     Object.keys(plugins.find((plugin) => plugin.name === name)?.requires ?? {}).some(isTouched);
 
   return {
@@ -316,7 +318,7 @@ export function notRecorded(changes: readonly SettingChange[]): Objection {
 
 /** Whether a script's code has changed. Ignores the placeholders of secrets, since each report numbers them anew. */
 function isEditedScript({ file, before = '', after = '' }: SettingChange): boolean {
-  const [oldText, newText] = [before, after].map((text) => text.replace(/hidden-\d+/g, ''));
+  const [oldText, newText] = [before, after].map((text) => text.replace(SECRET_PLACEHOLDER, ''));
   return isScript(file) && normalizedScript(oldText!) !== normalizedScript(newText!);
 }
 

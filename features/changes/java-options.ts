@@ -29,6 +29,12 @@ const HEAP_SHARE = 0.85;
  * The JVM's default heap fraction for the young generation. The rest must hold long-lived data, such as a namespace.
  */
 const YOUNG_SHARE = 1 / 3;
+const SMALL_HEAP_BYTES = 2 ** 30;
+const SIZE_OPTION = /^(-X(?:m[sxn]|ss))(.*)$/s;
+const NAMED_OPTION = /^(-XX:[+-]?\w+|-D[\w.-]+|--?[a-zA-Z][\w-]*)(?:[:=](.*))?$/s;
+const SWITCH_OPTION = /^-XX:([+-])(.*)$/s;
+/** Such a part belongs to its word, even if it has spaces. */
+const COMMAND_OR_QUOTED_VALUE = /`[^`]*`|\$\([^()]*\)|="[^"]*"|='[^']*'/g;
 const HEAP = /^-Xm[sx]$/;
 /** A size of any other form may be a secret. */
 const PLAIN_SIZE = /^\w{0,12}$/;
@@ -191,7 +197,7 @@ function judgeInitialHeap(
 ): DifferenceJudgement | undefined {
   if (javaBytes(size) <= javaBytes(limit))
     return { is: 'harmless', why: 'the initial heap size is within the maximum' };
-  return isPartial || javaBytes(size) <= 2 ** 30 ? undefined : UNKNOWN_HEAP;
+  return isPartial || javaBytes(size) <= SMALL_HEAP_BYTES ? undefined : UNKNOWN_HEAP;
 }
 
 function judgeProtection(name: string, isAdded: boolean): DifferenceJudgement {
@@ -284,11 +290,10 @@ function judgeLogging(
     .flatMap(({ commandOptions = [] }) => commandOptions)
     .flatMap((variable) => wordsOf(variables[variable] ?? ''))
     .filter((word) => next.includes(word));
-  if (
-    !optionsOfCommands.some((word) => GC_LOGGING.test(word)) ||
-    optionsOfCommands.some(logDirectoryOf)
-  )
-    return { is: 'harmless', why: 'it changes only GC logging' };
+  const commandsPrintLog =
+    optionsOfCommands.some((word) => GC_LOGGING.test(word)) &&
+    !optionsOfCommands.some(logDirectoryOf);
+  if (!commandsPrintLog) return { is: 'harmless', why: 'it changes only GC logging' };
 
   const why =
     'it also applies to commands, which then print the log into output that scripts parse';
@@ -335,14 +340,11 @@ export function judgeHeap(
 function optionsIn(text: string): Map<string, string> {
   const options = new Map<string, string>();
   for (const word of wordsOf(text)) {
-    const [, name, value = ''] =
-      /^(-X(?:m[sxn]|ss))(.*)$/s.exec(word) ??
-      /^(-XX:[+-]?\w+|-D[\w.-]+|--?[a-zA-Z][\w-]*)(?:[:=](.*))?$/s.exec(word) ??
-      [];
+    const [, name, value = ''] = SIZE_OPTION.exec(word) ?? NAMED_OPTION.exec(word) ?? [];
 
     // Of `-XX:+A` and `-XX:-A`, the last counts.
-    if (/^-XX:[+-]/.test(word))
-      options.delete(`-XX:${word[4] === '+' ? '-' : '+'}${word.slice(5)}`);
+    const [, sign, switchName] = SWITCH_OPTION.exec(word) ?? [];
+    if (sign) options.delete(`-XX:${sign === '+' ? '-' : '+'}${switchName}`);
 
     const key = name ?? OTHER_WORDS_NAME;
     const accumulates = name === undefined || REPEATED.includes(name);
@@ -353,9 +355,6 @@ function optionsIn(text: string): Map<string, string> {
 }
 
 export function wordsOf(text: string): string[] {
-  // A command such as `date`, or a quoted value, belongs to its word.
-  const joined = text.replace(/`[^`]*`|\$\([^()]*\)|="[^"]*"|='[^']*'/g, (part) =>
-    part.replaceAll(' ', '_'),
-  );
+  const joined = text.replace(COMMAND_OR_QUOTED_VALUE, (part) => part.replaceAll(' ', '_'));
   return joined.split(/[ \t\n]+/).filter((word) => word !== '' && word !== '\\');
 }

@@ -16,6 +16,12 @@ const SETS_SIZE = /max(filesize|backupindex)$/i;
 /** Matches a logger for a single class. A whole package logs too much at DEBUG. */
 const CLASS = /(\.[a-z]\w*){3,}\.[A-Z][\w$]*( |$)/;
 const AUDIT = /audit|security\.?_?logger/i;
+/** Log4j 2 gives each logger an id, and names it in a key of its own. */
+const LOGGER_NAME_KEY = /^logger\.[^.]+\.name$/;
+const XML_COMMENT = /<!--.*?-->/gs;
+const LOGGER_ELEMENT = /<logger\s+name="([^"]+)"\s+level="(\w+)"\s*\/>/g;
+const ROOT_LEVEL = /<root\s+level="(\w+)"/g;
+const PROPERTY_ELEMENT = /<property\s+name="([^"]+)"\s+value="([^"]*)"\s*\/>/g;
 
 const unknown = (why: string, check: string): DifferenceJudgement => ({
   is: 'unknown',
@@ -104,13 +110,13 @@ export function judgeLogFile(
   after = '',
   logging: readonly Logging[] = [],
 ): DifferenceJudgement {
-  const [oldSettings, newSettings] = [before, after].map(
-    name.endsWith('.xml') ? logbackSettings : log4jSettings,
-  ) as [Settings, Settings];
+  const readSettings = name.endsWith('.xml') ? logbackSettings : log4jSettings;
+  const oldSettings = readSettings(before);
+  const newSettings = readSettings(after);
+
   const judgements = unique([...oldSettings.keys(), ...newSettings.keys()]).flatMap((key) => {
     const [from, to] = [oldSettings.get(key), newSettings.get(key)];
-    // Log4j 2 gives each logger an id, and names it in a key of its own.
-    const isName = /^logger\.[^.]+\.name$/.test(key) && (from === undefined || to === undefined);
+    const isName = LOGGER_NAME_KEY.test(key) && (from === undefined || to === undefined);
     if (from === to || isName) return [];
     const logger = newSettings.get(key.replace(/\.level$/, '.name'));
     return judgeLogSetting(key, from, to, logging, key.endsWith('.level') ? logger : key) ?? OTHER;
@@ -136,13 +142,9 @@ function logbackSettings(text: string): Settings {
   };
 
   const otherText = text
-    .replace(/<!--.*?-->/gs, '')
-    .replace(/<logger\s+name="([^"]+)"\s+level="(\w+)"\s*\/>/g, (_, name, level) =>
-      keep(`log4j.logger.${name}`, level),
-    )
-    .replace(/<root\s+level="(\w+)"/g, (_, level) => keep('log4j.rootLogger', level, '<root'))
-    .replace(/<property\s+name="([^"]+)"\s+value="([^"]*)"\s*\/>/g, (_, name, value) =>
-      keep(name, value),
-    );
+    .replace(XML_COMMENT, '')
+    .replace(LOGGER_ELEMENT, (_, name, level) => keep(`log4j.logger.${name}`, level))
+    .replace(ROOT_LEVEL, (_, level) => keep('log4j.rootLogger', level, '<root'))
+    .replace(PROPERTY_ELEMENT, (_, name, value) => keep(name, value));
   return settings.set('', otherText.replace(/\s+/g, ' ').trim());
 }

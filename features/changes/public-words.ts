@@ -15,6 +15,11 @@ const PLAIN_PROGRAM =
   /^(rm|rmdir|mv|cp|ln|mkdir|touch|chmod|chown|cd|source|\.|unset|ulimit|umask|sleep|kill|pkill|test|\[\[?)$/;
 const BEFORE_PROGRAM = /^(!|exec|command|sudo|env|nohup|time|\w+\+?=.*)$/s;
 const SHELL = /(^|\/)(ba|da|a|z)?sh$/;
+const INLINE_SCRIPT_FLAG = /^-[a-z]*c$/;
+const PASSWORD_FLAG = /^-[pPw]$/;
+const OUTPUT_REDIRECTION = /^\d?>+$/;
+const ESCAPED_QUOTE = /\\(["'])/g;
+const SUBSTITUTION_DELIMITERS = /^(`|\$\()|[`)]$/g;
 const SWITCH = /^(true|false|yes|no|need|want|none)$/;
 const NAME_AND_VALUE = /^(-XX:\w+|[\w.-]+\+?)=(.*)$/s;
 /** A flag with its value is recorded by its own name. */
@@ -71,13 +76,15 @@ function publicCommand(words: readonly string[], hasFlags: boolean): string {
   // Keep only the targets of redirections: messages may change, and the keys that a script writes are compared one by
   // one.
   if (program === 'echo' || program === 'printf')
-    return [program, ...words.filter((_, at) => /^\d?>+$/.test(words[at - 1] ?? ''))].join(' ');
+    return [program, ...words.filter((_, at) => OUTPUT_REDIRECTION.test(words[at - 1] ?? ''))].join(
+      ' ',
+    );
 
   const isPlain = PLAIN_PROGRAM.test(program) && !words.some(isSuspect);
   const hasShell = program.startsWith('-') || words.some((word) => SHELL.test(word));
   const kept = words.map((word, at) => {
     const previous = words[at - 1] ?? '';
-    if (hasShell && /^-[a-z]*c$/.test(previous)) return publicScript(word, hasFlags);
+    if (hasShell && INLINE_SCRIPT_FLAG.test(previous)) return publicScript(word, hasFlags);
     const isKept = at === start || (at > start && isPlain);
     return isKept ? publicValue('', word) : publicArgument(word, previous);
   });
@@ -86,7 +93,7 @@ function publicCommand(words: readonly string[], hasFlags: boolean): string {
 
 function publicArgument(word: string, previous = ''): string {
   const isAfterFlag = /^-[\w.-]+$/.test(previous);
-  if (isAfterFlag && (isSuspect(previous) || /^-[pPw]$/.test(previous))) return SECRET_MASK;
+  if (isAfterFlag && (isSuspect(previous) || PASSWORD_FLAG.test(previous))) return SECRET_MASK;
   const [, name, value = ''] = NAME_AND_VALUE.exec(word) ?? [];
   // Base64 may end with `=`. Reading `c2VjcmV0cw==` as `name=value` would expose the secret as the name.
   if (name !== undefined && /[^=]/.test(value)) return `${name}=${publicOptions(name, value)}`;
@@ -103,11 +110,11 @@ function unquoted(token: Token): string {
   if (token.kind !== 'word') return token.raw;
   const parts = token.parts.filter(({ kind }) => kind !== 'quote');
   const texts = parts.map(({ kind, raw }) => (kind === 'command' ? '$OUTPUT' : raw));
-  return texts.join('').replace(/\\(["'])/g, '$1');
+  return texts.join('').replace(ESCAPED_QUOTE, '$1');
 }
 
 function substitutionsIn(token: Token): string[] {
   if (token.kind !== 'word') return [];
   const commands = token.parts.filter(({ kind }) => kind === 'command');
-  return commands.map(({ raw }) => raw.replace(/^(`|\$\()|[`)]$/g, ''));
+  return commands.map(({ raw }) => raw.replace(SUBSTITUTION_DELIMITERS, ''));
 }

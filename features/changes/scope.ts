@@ -25,6 +25,8 @@ const KINDS = {
 const NAME_FIELDS = ['hostname', 'container_name', 'aliases', 'ipv4_address'];
 const SHARING_FIELDS = ['volumes_from', 'network_mode', 'pid', 'privileged', 'extends'];
 const PATH_FIELDS = /^(volumes|source|device|env_file|file|path|build|context|dockerfile)$/;
+const LABEL_SELECTOR = /^spec (selector|podSelector)( matchLabels)?$/;
+const LIST_INDEX = /^\d+$/;
 /** Compose, Kustomize and Helm read these by themselves. */
 const IMPLICIT_FILE = /^(\.env|(kustomization|values)\.ya?ml)$/;
 /** Project files that sit next to the configuration, and that no daemon reads by default. */
@@ -40,8 +42,8 @@ export class DaemonScope {
 
   constructor(private readonly subject: RolloutClusters) {
     const { old, next } = subject.sourceChanges;
-    this.members = [...subject.pods.values()].map(
-      ({ workload: { kind, name } }) => `${kind === 'service' ? 'services.' : `${kind}/`}${name}`,
+    this.members = [...subject.pods.values()].map(({ workload: { kind, name } }) =>
+      kind === 'service' ? `services.${name}` : `${kind}/${name}`,
     );
 
     let outside = groupBy([...old, ...next], unitOf);
@@ -189,7 +191,7 @@ function isNamed(names: readonly string[], words: ReadonlySet<string>): boolean 
 
 /** Whether the value names the file or a directory above it, as a mount or as the context of a build. */
 function mountsFile({ name, value, file: declaringFile }: SourceValue, file: string): boolean {
-  if (!PATH_FIELDS.test(name) && !/^\d+$/.test(name)) return false;
+  if (!PATH_FIELDS.test(name) && !LIST_INDEX.test(name)) return false;
   return value.split(' ').some((mount) => {
     const source = mount.split(':')[0]!.replace('$PWD', '.');
     // `/in/` is an arbitrary root, which keeps the working directory out of the comparison.
@@ -220,9 +222,7 @@ function resourcesOf(values: Values): string[] {
 
 /** Whether the object may select one of the pods. Without labels to match, as with expressions, it may select all. */
 function selects(object: Values, pods: Values): boolean {
-  const wanted = object.filter(({ path }) =>
-    /^spec (selector|podSelector)( matchLabels)?$/.test(path.slice(1, -1).join(' ')),
-  );
+  const wanted = object.filter(({ path }) => LABEL_SELECTOR.test(path.slice(1, -1).join(' ')));
   const labels = pods.filter(({ path }) => path.at(-2) === 'labels');
   return wanted.every(
     ({ name, value }) =>

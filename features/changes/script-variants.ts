@@ -23,6 +23,11 @@ const OUTPUT = 'QUORATE_OUTPUT';
 const TESTS = ['[', '[[', 'test'];
 /** Commands whose arguments can affect nothing except which branch is taken. */
 const ONLY_READS = [...TESTS, 'echo', ':'];
+const NAME = /[A-Za-z_]\w*/g;
+const NAME_AFTER_DOLLAR = /(?<=\$\{?)[A-Za-z_]\w*/g;
+const NAME_WITH_DEFAULT = /(?<=\$\{)\w+(?=:?[-=])/g;
+const NUMBER_ASSIGNMENT = /^\w+="?\d+"?$/;
+const ARITHMETIC = /\(\(.*?\)\)/gs;
 
 export class ScriptVariants {
   private readonly pieces: readonly Piece[];
@@ -55,10 +60,8 @@ export class ScriptVariants {
       const effects = statement.filter(({ kind }) => kind === 'assignment' || kind === 'source');
       if (effects.length === 0 || definesFunction(statement)) continue;
 
-      for (const branch of uniqueBy(
-        statement.map((piece) => piece.branch),
-        String,
-      )) {
+      const branches = statement.map((piece) => piece.branch);
+      for (const branch of uniqueBy(branches, String)) {
         const taken = effects
           .filter((piece) => leadsTo(piece.branch, branch))
           .map((piece) => `${this.textOf(piece)}\n`);
@@ -99,7 +102,7 @@ export class ScriptVariants {
   /** The variables that get a placeholder. One that gets a default, by `${HEAP:-1g}` or after a test, stays unset. */
   inheritedNames(): string[] {
     const text = this.pieces.flatMap(({ words }) => words).join(' ');
-    const withDefault: readonly string[] = text.match(/(?<=\$\{)\w+(?=:?[-=])/g) ?? [];
+    const withDefault: readonly string[] = text.match(NAME_WITH_DEFAULT) ?? [];
     const tests = this.pieces.filter(({ words: [name = ''] }) => TESTS.includes(name));
     const tested = tests.flatMap(({ words }) => referencesIn(words.join(' ')));
     // Keep a placeholder for `JAVA_HOME`, since scripts exit if it is unset.
@@ -161,7 +164,8 @@ export class ScriptVariants {
   private isNumber(name: string): boolean {
     const assignmentsToName = this.assignments.filter((word) => assignedName(word) === name);
     return (
-      assignmentsToName.length > 0 && assignmentsToName.every((word) => /^\w+="?\d+"?$/.test(word))
+      assignmentsToName.length > 0 &&
+      assignmentsToName.every((word) => NUMBER_ASSIGNMENT.test(word))
     );
   }
 }
@@ -177,9 +181,6 @@ function leadsTo(outer: Branch, inner: Branch): boolean {
 
 /** The variables that the text refers to, also without a `$` in arithmetic. */
 function referencesIn(text: string): string[] {
-  const arithmetic = text.match(/\(\(.*?\)\)/gs)?.join() ?? '';
-  return [
-    ...(text.match(/(?<=\$\{?)[A-Za-z_]\w*/g) ?? []),
-    ...(arithmetic.match(/[A-Za-z_]\w*/g) ?? []),
-  ];
+  const arithmetic = text.match(ARITHMETIC)?.join() ?? '';
+  return [...(text.match(NAME_AFTER_DOLLAR) ?? []), ...(arithmetic.match(NAME) ?? [])];
 }

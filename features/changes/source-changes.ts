@@ -224,10 +224,8 @@ function readSide(user: UserCluster): Side {
     .map((value) => {
       const { file, path, kind, name, conf } = value;
       const isInAnyFile = isManifestPath(path) || (conf !== undefined && layers.includes(file));
-      return [
-        JSON.stringify([isInAnyFile ? '' : fileIds.get(file), path, kind, name]),
-        value,
-      ] as const;
+      const id = JSON.stringify([isInAnyFile ? '' : fileIds.get(file), path, kind, name]);
+      return [id, value] as const;
     });
   return { user, values: new Map(values), fileIds };
 }

@@ -50,6 +50,8 @@ const SIZE = /^(-X(m[sxn]|ss))?[\d.]+[a-z]{0,2}$/i;
 /** Captures the Java release in a path: 8 in `jdk1.8.0_292`, or 11 in `java-11-openjdk`. */
 const JAVA_IN_PATH = /(?:java|jdk|jre)-?(?:1\.)?(8|[12]\d)(?!\d)/i;
 const SWITCH = /^(true|false|yes|no)$/;
+const SIZE_OPTION = /^-X(m[sxn]|ss)/;
+const LAUNCHER_OPTION = /^-(X[a-z]+|verbose|javaagent|server|-add-\w+)\b/;
 const NAMED_OPTION = /^(-XX:[+-]?\w+|-D[\w.-]+)(?:=(.*))?$/s;
 /** Do not change these patterns: the checksums in stored reports cover exactly what they match. */
 const RISKY_FIELD =
@@ -80,12 +82,14 @@ export function listSecretNames({ cluster }: UserCluster, { launches }: SourceRe
   const variables = launches.flatMap(({ variants }) => Object.values(variants));
   const options = wordsOf(variables.flatMap((variant) => Object.values(variant)).join(' '));
   const secrets = [...keys, ...options.map((option) => option.split('='))].filter(
-    ([name = '', value = '']) =>
-      (isSecretName(name) || /digest$/i.test(name) || value.includes('digest:')) &&
-      value !== '' &&
-      !SWITCH.test(value),
+    ([name = '', value = '']) => holdsSecret(name, value),
   );
   return unique(secrets.map(([name]) => name!));
+}
+
+function holdsSecret(name: string, value: string): boolean {
+  if (value === '' || SWITCH.test(value)) return false;
+  return isSecretName(name) || /digest$/i.test(name) || value.includes('digest:');
 }
 
 function ownerOrFile({ path, file }: SourceValue): string {
@@ -103,7 +107,9 @@ function riskyKeys({ cluster }: UserCluster): OwnedValue[] {
     const owners = hosts.filter(({ conf }) => Object.values(conf).includes(file));
     for (const [key, written] of Object.entries(file.keys)) {
       const { isSimulated, onChange } = catalogue.about({ file: file.name, key });
-      if (!recoveryKeys.includes(key) && (isSimulated || !onChange)) continue;
+      const isRisky = recoveryKeys.includes(key) || (!isSimulated && onChange);
+      if (!isRisky) continue;
+
       const value = publicValue(key, written);
       riskyEntries.push(...owners.map((host) => ({ owner: host.name, name: key, value })));
     }
@@ -235,13 +241,14 @@ function publicSize(size: string): string {
  */
 function publicOption(word: string, launch: JavaLaunch): string {
   if (word === SOURCED || javaVariablesOf(launch).map(inherited).includes(word)) return word;
-  if (/^-X(m[sxn]|ss)/.test(word)) return word.slice(0, 4) + publicSize(word.slice(4));
+
+  const sizeOption = SIZE_OPTION.exec(word)?.[0];
+  if (sizeOption) return sizeOption + publicSize(word.slice(sizeOption.length));
+
   const [, name, value] = NAMED_OPTION.exec(word) ?? [];
-  if (name === undefined)
-    return /^-(X[a-z]+|verbose|javaagent|server|-add-\w+)\b/.exec(word)?.[0] ?? '…';
+  if (name === undefined) return LAUNCHER_OPTION.exec(word)?.[0] ?? '…';
   if (value === undefined) return name;
   const isRead = name.startsWith('-XX') || launch.settingOfProperty?.(name.slice(2));
-  return isRead && !isSecretName(name) && (SIZE.test(value) || SWITCH.test(value))
-    ? word
-    : `${name}=…`;
+  const isPublic = isRead && !isSecretName(name) && (SIZE.test(value) || SWITCH.test(value));
+  return isPublic ? word : `${name}=…`;
 }

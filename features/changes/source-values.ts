@@ -39,6 +39,11 @@ const XML_CONFIGURATION = /^\s*<.*?configuration\b/s;
 const COMMENT_OR_BLANK = /^\s*(#|$)/;
 const FLAG_WITH_VALUE = /(?<!\S)(--[\w-]+|-D[\w.-]+)=(\S*)/g;
 const ASSIGNMENT = /^([A-Za-z_][\w.-]*)\+?=(.*)$/s;
+const QUOTED = /^(["'])(.*)\1$/;
+const KUBERNETES_OBJECT = /^[A-Z]\w+\//;
+const COMPOSE_SECTION = /^(services|volumes|networks|configs|secrets)$/;
+const SELECTOR_OR_LIST_INDEX = /Selector$|^\d+$/;
+const QUALIFYING_PARENT = /^(limits|requests|\w+Probe|rollingUpdate|updateStrategy)$/;
 const COMMAND_FIELDS = ['command', 'args', 'entrypoint'];
 
 export function isScript(name: string): boolean {
@@ -46,7 +51,7 @@ export function isScript(name: string): boolean {
 }
 
 export function isManifestPath([first = '']: readonly string[]): boolean {
-  return /^[A-Z]\w+\//.test(first);
+  return KUBERNETES_OBJECT.test(first);
 }
 
 /** Matches paths such as `['StatefulSet/zk', 'spec', 'template', …]`. */
@@ -63,7 +68,7 @@ export function ownerOf(path: readonly string[]): string | undefined {
 /** The Kubernetes object, or the service or other resource of Compose, such as `Service/zk` or `volumes.data`. */
 export function objectOf(path: readonly string[]): string | undefined {
   if (isManifestPath(path)) return path[0];
-  const isResource = /^(services|volumes|networks|configs|secrets)$/.test(path[0] ?? '');
+  const isResource = COMPOSE_SECTION.test(path[0] ?? '');
   return isResource && path.length > 1 ? `${path[0]}.${path[1]}` : undefined;
 }
 
@@ -162,18 +167,8 @@ export class SourceSplitter {
 
     const { kind, metadata, data } = document;
     const path = [`${kind}/${isRecord(metadata) ? metadata.name : ''}`];
-    const decoded =
-      kind === 'Secret' && isRecord(data)
-        ? Object.entries(data).map(([key, value]) => [
-            key,
-            Buffer.from(String(value), 'base64').toString(),
-          ])
-        : undefined;
-
-    return this.splitNode(
-      { ...document, ...(decoded && { data: Object.fromEntries(decoded) }) },
-      { file, path },
-    );
+    const decoded = kind === 'Secret' && isRecord(data) && { data: decodeSecretData(data) };
+    return this.splitNode({ ...document, ...decoded }, { file, path });
   }
 
   /**
@@ -189,7 +184,7 @@ export class SourceSplitter {
       this.splitNode(child, { file, path: [...path, key] });
 
     // An empty selector or rule selects everything.
-    if (isRecord(node) && Object.keys(node).length === 0 && /Selector$|^\d+$/.test(name))
+    if (isRecord(node) && Object.keys(node).length === 0 && SELECTOR_OR_LIST_INDEX.test(name))
       return [{ kind: 'field', name, value: '{}', file, path }];
     if (isRecord(node)) return Object.entries(node).flatMap(([key, child]) => below(key, child));
 
@@ -206,8 +201,9 @@ export class SourceSplitter {
 
     const value = texts.join(' ');
     const isEntry = isManifestPath(path) && /^(data|stringData)$/.test(parent) && path.length === 3;
-    if ((isEntry || parent === 'conf') && name.includes('.') && value.includes('\n'))
-      return this.splitFile(name, value, { file, path });
+    const isEmbeddedFile =
+      (isEntry || parent === 'conf') && name.includes('.') && value.includes('\n');
+    if (isEmbeddedFile) return this.splitFile(name, value, { file, path });
     if (isEntry || parent === 'environment' || parent === 'env')
       return [{ kind: 'variable', name, value, file, path }];
     if (!COMMAND_FIELDS.includes(name) || path.some((key) => key.endsWith('Probe')))
@@ -224,13 +220,19 @@ export class SourceSplitter {
     if (path[0] !== 'services') return text;
     const lookup = (name: string) => {
       this.filledIn.add(name);
-      return (
-        this.dotEnv.get(name) ??
-        (new RegExp(`\\{${name}:?[-+]`).test(text) ? undefined : `$${name}`)
-      );
+      const value = this.dotEnv.get(name);
+      if (value !== undefined) return value;
+
+      const handlesUnset = new RegExp(`\\{${name}:?[-+]`).test(text);
+      return handlesUnset ? undefined : `$${name}`;
     };
     return interpolate(text, lookup, () => {});
   }
+}
+
+function decodeSecretData(data: Readonly<Record<string, unknown>>): Record<string, string> {
+  const decode = (value: unknown) => Buffer.from(String(value), 'base64').toString();
+  return Object.fromEntries(Object.entries(data).map(([key, value]) => [key, decode(value)]));
 }
 
 /** If a name occurs more than once, its last value counts. */
@@ -283,10 +285,8 @@ function isFirstComposeFormat(document: unknown): boolean {
 
 /** The last one or two fields, such as `image` or `limits.memory`. */
 function fieldName(path: readonly string[]): string {
-  const parent = /^(limits|requests|\w+Probe|rollingUpdate|updateStrategy)$/.test(
-    path.at(-2) ?? '',
-  );
-  return path.slice(parent ? -2 : -1).join('.');
+  const includesParent = QUALIFYING_PARENT.test(path.at(-2) ?? '');
+  return path.slice(includesParent ? -2 : -1).join('.');
 }
 
 /** Names the items of a list by their field `name`, so that an inserted item does not change the later ones. */
@@ -318,6 +318,6 @@ function parseDocuments(text: string): unknown[] | undefined {
 function envLines(text: string): Pair[] {
   return text.split(/\r?\n/).flatMap((line) => {
     const [, name, value = ''] = ASSIGNMENT.exec(line.trim().replace(/^export\s+/, '')) ?? [];
-    return name === undefined ? [] : [[name, value.replace(/^(["'])(.*)\1$/, '$2')] as const];
+    return name === undefined ? [] : [[name, value.replace(QUOTED, '$2')] as const];
   });
 }

@@ -21,6 +21,10 @@ const LOG = 'the log';
 const NOT_KNOWN = '';
 /** Matches the words before an inline script, such as `sh -c` or `/bin/bash -e -xc`. */
 const SHELL = /^(\S*\/)?(ba)?sh( -[a-z]+)* -[a-z]*c$/;
+const UNCHAINED_ECHO = /^echo [^&|;]*$/;
+/** A known `echo` that logs or appends to a file. `& &` is `&&`, which is two pieces. */
+const REPEATABLE_ECHO = /^echo … (>> \S+ )?(& & )?$/;
+const REDIRECTION_TO_PATH = /^>>? ([\w./-]+)$/;
 
 /** Returns undefined unless only the script's comments, layout, messages or written lines have changed. */
 export function judgeStartCommand(
@@ -81,9 +85,8 @@ function withoutRepeatedEchoes(texts: readonly string[]): string[] {
   }
   return lines.filter((line, at) => {
     const previous = lines[at - 1] ?? '';
-    if (line === 'echo … ') return !/^echo [^&|;]*$/.test(previous);
-    // Drop a repeated `echo …` that logs or appends to the same file. `& &` is `&&`, which is two pieces.
-    return line !== previous || !/^echo … (>> \S+ )?(& & )?$/.test(line);
+    if (line === 'echo … ') return !UNCHAINED_ECHO.test(previous);
+    return line !== previous || !REPEATABLE_ECHO.test(line);
   });
 }
 
@@ -126,8 +129,10 @@ function targetOf(statement: Statement, at: number): string {
   // The redirection of a block is the piece after its last word.
   const isOfBlock = piece.kind === 'syntax' && following?.kind === 'command';
   const redirection = redirectionOf(isOfBlock ? following : piece).join(' ');
-  if (redirection !== '') return /^>>? ([\w./-]+)$/.exec(redirection)?.[1] ?? NOT_KNOWN;
-  if (following?.words[0] === '|' && second?.words[0] !== '|') return NOT_KNOWN;
+  if (redirection !== '') return REDIRECTION_TO_PATH.exec(redirection)?.[1] ?? NOT_KNOWN;
+
+  const isPiped = following?.words[0] === '|' && second?.words[0] !== '|';
+  if (isPiped) return NOT_KNOWN;
 
   let depth = 0;
   for (let end = at + 1; end < statement.length; end++) {

@@ -116,13 +116,16 @@ function hostsIn(list: string, { hosts }: ClusterPlan): HostPlan[] {
  * 4. Voters without a group form a single group.
  */
 function failuresToEndQuorum(votes: readonly Vote[]): number {
-  const failuresPerGroup = groupBy(votes, ({ group = '' }) => group).map((members) => {
-    const weights = members.map(({ weight }) => weight).sort((a, b) => b - a);
-    return weights.findIndex((_, at) => 2 * sum(weights.slice(0, at + 1)) >= sum(weights)) + 1;
-  });
-  return sum(
-    failuresPerGroup.sort((a, b) => a - b).slice(0, Math.ceil(failuresPerGroup.length / 2)),
-  );
+  const failuresPerGroup = groupBy(votes, ({ group = '' }) => group).map(failuresToBreakGroup);
+  const groupsToBreak = Math.ceil(failuresPerGroup.length / 2);
+  return sum(failuresPerGroup.sort((a, b) => a - b).slice(0, groupsToBreak));
+}
+
+function failuresToBreakGroup(members: readonly Vote[]): number {
+  const heaviestFirst = members.map(({ weight }) => weight).sort((a, b) => b - a);
+  const losesHalf = (failures: number) =>
+    2 * sum(heaviestFirst.slice(0, failures)) >= sum(heaviestFirst);
+  return heaviestFirst.findIndex((_, at) => losesHalf(at + 1)) + 1;
 }
 
 /** The hosts of each ensemble or nameservice. */

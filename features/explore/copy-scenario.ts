@@ -20,19 +20,23 @@ import type { Plain, StormAction } from './storm/storm.ts';
 const PATH =
   /^cluster( extends| source)?$|^cluster( hosts \S+)? conf( \S+)?$|^cluster programs \S+ (script|cwd)$| use$/;
 
-/** Returns `path` as it should be written in a file in `folder`. */
+/** Returns `path` as it should be written in a file in `directory`. */
 export function portablePath(directory: string, path: string): string {
   if (isClusterName(path)) return path;
   const relativePath = toPosixPath(relative(directory, path));
-  const [, top] = toPosixPath(resolve(path)).split('/');
+
   // Use an absolute path if the two share only `/`. A relative one would be no shorter, and break if the file moves.
-  if (top !== toPosixPath(resolve(directory)).split('/')[1]) return toPosixPath(resolve(path));
+  if (topDirectoryOf(path) !== topDirectoryOf(directory)) return toPosixPath(resolve(path));
   return isAbsolute(relativePath) || relativePath.startsWith('../')
     ? relativePath
     : `./${relativePath}`;
 }
 
-/** Converts the value of a scenario's top-level key `section` to plain data, with paths relative to `folder`. */
+function topDirectoryOf(path: string): string | undefined {
+  return toPosixPath(resolve(path)).split('/')[1];
+}
+
+/** Converts the value of a scenario's top-level key `section` to plain data, with paths relative to `directory`. */
 export function copyScenarioSection(directory: string, node: SourceNode, section: string): unknown {
   return toPlainData(node, ({ text, block, at }, keys) => {
     const place = [section, ...keys].join(' ');

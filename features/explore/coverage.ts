@@ -21,10 +21,12 @@ export function emptyCoverage({ cluster, registry, kinds }: ScenarioUnderTest): 
   );
   const transitions = roles.map(([role, { definition }]) => {
     const { states, next } = definition;
-    const from = (state: string) =>
-      [...(next ? (next[state] ?? []) : states), ENDED_STATE].flatMap((to) =>
-        to === state ? [] : `${state} → ${to}`,
-      );
+    const from = (state: string) => {
+      const successors = next ? (next[state] ?? []) : states;
+      return [...successors, ENDED_STATE]
+        .filter((to) => to !== state)
+        .map((to) => `${state} → ${to}`);
+    };
     return [role, zeros([`${STARTING_STATE} → ${ENDED_STATE}`, ...states.flatMap(from)])];
   });
 

@@ -74,6 +74,8 @@ export type ExploreResult = StormTotals &
   Pick<Exploration, 'passed' | 'findings' | 'notes' | 'codedNotes' | 'untested' | 'otherHarms'> &
   Pick<Exploration, 'longestFaultMs' | 'longestTimeout' | 'substitutedReleases' | 'inconclusive'>;
 
+/** The number of the run without a fault. */
+const CALM_RUN = 0;
 const VERIFIED_EVERY = 20;
 /** A search that cannot judge its runs should not go on saving their logs for hours. */
 const MAX_INCONCLUSIVE = 10;
@@ -147,7 +149,7 @@ class Explorer {
       const { isReal, firstRuns } = trials.subjects[index]!;
       const { storm, output } = firstRuns[0]!;
       const trial = isReal ? trials.trialOf(storm, output) : await trials.run(guide.calm());
-      await this.judge(0, await this.diagnose(trial));
+      await this.judge(CALM_RUN, await this.diagnose(trial));
       // Only the run shows whether there is a call for a fault to hit.
       const { passed, interrupted } = trial.result;
       if (passed && !interrupted && !guide.canInject)
@@ -186,10 +188,9 @@ class Explorer {
     const { runs, shard } = this.options;
 
     // With more shards than storms, some shards are empty. Do not report those as untested.
-    const isEmptyShard = shard !== undefined && shard.index > runs;
-    const untested = isEmptyShard
-      ? undefined
-      : untestedReason(storms, coverage, shard !== undefined);
+    const isShard = shard !== undefined;
+    const isEmptyShard = isShard && shard.index > runs;
+    const untested = isEmptyShard ? undefined : untestedReason(storms, coverage, isShard);
     const findings = this.findings.all;
     const { status, otherHarms } = decideVerdict(this.trials.runner.record, [
       { holds: (untested === undefined && inconclusive === 0) || 'unknown' },
@@ -329,18 +330,31 @@ class Explorer {
   private async record(number: number, { trial, diagnoses }: Outcome): Promise<void> {
     const { storm, result, coverage } = trial;
     const guide = this.guides[storm.subject]!;
-    if (number > 0) this.judged.add(number);
-    if (number > 0 && this.coverage.scenarios)
+    const isStorm = number > CALM_RUN;
+    if (isStorm) this.judged.add(number);
+    if (isStorm && this.coverage.scenarios)
       this.coverage = withStormIn(storm.subject, this.coverage);
     if (!result.passed) this.failed++;
     if (coverage)
       this.coverage = addCoverage(this.coverage, stormCoverage(storm, result, coverage));
     this.longestFaultMs = Math.max(this.longestFaultMs, coverage?.longestFaultMs ?? 0);
 
-    const teaches = number === 0 || this.options.isGuided;
+    const teaches = number === CALM_RUN || this.options.isGuided;
     if (coverage && result.passed)
       guide.learn(storm, teaches ? coverage : { ...coverage, points: [] });
 
+    this.addNotes(number, { trial, diagnoses });
+
+    for (const diagnosis of diagnoses) {
+      const group = await this.findings.add(diagnosis, number);
+      // Apply a fix that worked to later storms. An accepted cause gets none, since the user runs the cluster unfixed.
+      if (group?.cause?.set && group.finding.isCured) guide.addFix(fixAsConfLayer(group.cause));
+      if (diagnosis.trial.symptom!.detail === 'during-fault') guide.avoidLossOf(storm);
+    }
+  }
+
+  private addNotes(number: number, { trial, diagnoses }: Outcome): void {
+    const { result } = trial;
     for (const caveat of result.caveats ?? []) {
       if (this.caveats.has(caveat.name)) continue;
       this.caveats.add(caveat.name);
@@ -356,13 +370,6 @@ class Explorer {
           `Storm ${number} failed, but its cause has not been analysed yet: ${trial.symptom.title}.`,
         ),
       );
-
-    for (const diagnosis of diagnoses) {
-      const group = await this.findings.add(diagnosis, number);
-      // Apply a fix that worked to later storms. An accepted cause gets none, since the user runs the cluster unfixed.
-      if (group?.cause?.set && group.finding.isCured) guide.addFix(fixAsConfLayer(group.cause));
-      if (diagnosis.trial.symptom!.detail === 'during-fault') guide.avoidLossOf(storm);
-    }
   }
 
   /** Returns a note for each entry of `accept` that looks like a misspelt cause. */

@@ -301,7 +301,7 @@ function compareRows(
     },
   ];
 
-  const truth = !after.isUnfinished ? truthOfOutcome(after) : 'unknown';
+  const truth = after.isUnfinished ? 'unknown' : truthOfOutcome(after);
   if (!before) return difference('new', truth);
 
   const { trend, isAcceptable } = compareMeasurements(
@@ -311,7 +311,9 @@ function compareRows(
   if (trend === 'same') return [];
   if (trend === 'worse' && failsOnlyInRepaired(after, old)) return difference('new', 'unknown');
   if (trend === 'worse') return difference(trend, every([isAcceptable, truth]));
-  return difference(trend === 'unknown' && isAcceptable === true ? 'known' : trend, isAcceptable);
+
+  const hasBecomeKnown = trend === 'unknown' && isAcceptable === true;
+  return difference(hasBecomeKnown ? 'known' : trend, isAcceptable);
 }
 
 /** Whether a row is unknown for the same reasons on both sides, and its measurements do not differ. */
@@ -354,9 +356,8 @@ function failsOnlyInRepaired(
 function isCoveredByAcceptedRisk(before: Row | undefined, after: Row): boolean {
   if (after.accepted === undefined) return false;
   const isMeasured = after.cells.every(({ unknown }) => !unknown);
-  return (
-    isWithinStatedLength(after) || (before?.holds !== false && isMeasured && !neverRecovers(after))
-  );
+  const isNewFailure = before?.holds !== false;
+  return isWithinStatedLength(after) || (isNewFailure && isMeasured && !neverRecovers(after));
 }
 
 function problemId({ phase, kind, of }: RowProblem, assessment: Assessment): string {

@@ -6,7 +6,7 @@ import { didYouMean } from '../../../core/plugin/values/names.ts';
 import { formatList } from '../../../core/plugin/values/problem.ts';
 import { diagnostic, noteFields, notesOf } from '../../trials/diagnostic.ts';
 import type { OutageLimits } from '../../trials/limits.ts';
-import type { Acceptance, Row, StatedLimit } from '../assessment.ts';
+import type { Acceptance, Cell, Row, StatedLimit } from '../assessment.ts';
 import { hasLoss, outageLengthMs } from '../rows/outcome.ts';
 
 export const DEFAULT_OUTAGE_LIMIT_MS = 90_000;
@@ -140,11 +140,11 @@ function isCovered({ cells, singlePoints }: Row, acceptances: readonly Acceptanc
     );
   // A master without a standby has no cell if its service has no clients.
   const isInCells = (point: string) => cells.some((cell) => cell.singlePoints?.includes(point));
-  return (
-    cells.every(
-      (cell) => cell.holds || covers(cell.service, cell.unknown ? Infinity : outageLengthMs(cell)),
-    ) && singlePoints.every((point) => isInCells(point) || covers(undefined, Infinity))
-  );
+  const isPointCovered = (point: string) => isInCells(point) || covers(undefined, Infinity);
+  const isCellCovered = (cell: Cell) =>
+    cell.holds || covers(cell.service, cell.unknown ? Infinity : outageLengthMs(cell));
+
+  return cells.every(isCellCovered) && singlePoints.every(isPointCovered);
 }
 
 function requireName(

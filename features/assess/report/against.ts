@@ -186,7 +186,9 @@ function keyText({ setting, before, after }: KeyDifference): string {
   return `\`${setting}\`: ${shown(before)} → ${shown(after)}`;
 }
 
-function rowFields({ name, change, isAcceptable, before, after }: RowDifference): Field[] {
+function rowFields(difference: RowDifference): Field[] {
+  const { before, after } = difference;
+
   // Show the services whose figure changed.
   const differs = (service: string) =>
     new Set([before, after].map((row) => figureOf(row, service))).size > 1;
@@ -202,6 +204,10 @@ function rowFields({ name, change, isAcceptable, before, after }: RowDifference)
     return { text: `${STATUS_MARKS[outcomeStatus(row)]} ${figures.join(', ')}`.trim() };
   };
 
+  return [titleField(difference), side(before), side(after)];
+}
+
+function titleField({ name, change, isAcceptable, before, after }: RowDifference): Field {
   const tone = ({ pass: undefined, fail: 'bad', unknown: 'unknown' } as const)[
     statusOf(isAcceptable)
   ];
@@ -214,17 +220,13 @@ function rowFields({ name, change, isAcceptable, before, after }: RowDifference)
       (needsLength ? 'its accepted risk needs a `limit` that covers this' : 'an accepted risk'),
   ]).join('; ');
 
-  return [
-    { text: `${CHANGES[change]}: ${name}`, tone, note: note || undefined, isNoteNeeded: true },
-    side(before),
-    side(after),
-  ];
+  return { text: `${CHANGES[change]}: ${name}`, tone, note: note || undefined, isNoteNeeded: true };
 }
 
 function figureOf(row: Row | undefined, service: string): string | undefined {
   const cell = row?.cells.find((candidate) => candidate.service === service);
-  return (
-    cell &&
-    `${formatCellOutage(cell)}${hasLoss(cell) ? ` (${describeLosses(cell, row!).join(', ')})` : ''}`
-  );
+  if (!cell) return undefined;
+
+  const losses = hasLoss(cell) ? ` (${describeLosses(cell, row!).join(', ')})` : '';
+  return `${formatCellOutage(cell)}${losses}`;
 }

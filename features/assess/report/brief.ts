@@ -53,18 +53,18 @@ export function briefSections(assessment: Assessment, options: ExplainOptions): 
     ...lossSection(rows.filter((row) => !withoutCause.includes(row))),
     ...sessionsSection(rows),
     ...unknownSection(assessment),
-    // The table already shows a row's first problem.
-    ...problemsSection(
-      rows.filter(
-        ({ problems, holds, accepted }) => problems.length > 1 || holds || accepted !== undefined,
-      ),
-    ),
+    ...problemsSection(rows.filter(mayHaveProblemsBeyondTable)),
     ...otherHarmsSection(otherHarms?.filter((harm) => !isAbortWithChanges(harm))),
     ...section('Properties with no effect in the simulation', ignored),
     ...limitReasonsSection(assessment),
     ...section('Warnings', list(warningsBeyondCauses(assessment))),
     ...section('Assumptions and notes', list(briefNotes(assessment))),
   ];
+}
+
+/** The table shows only the first problem of a row that fails and is not accepted. */
+function mayHaveProblemsBeyondTable({ problems, holds, accepted }: Row): boolean {
+  return problems.length > 1 || holds || accepted !== undefined;
 }
 
 function rowsSection(assessment: Assessment): Section[] {
@@ -132,10 +132,8 @@ function describeRestarts(rows: readonly Row[]): string | undefined {
   const affected = rows.filter(({ down }) => down?.length);
   if (affected.length === 0) return undefined;
 
-  const roles = groupBy(
-    affected.flatMap(({ down = [] }) => down),
-    ({ role }) => role,
-  ).map((daemons) => ({
+  const downDaemons = affected.flatMap(({ down = [] }) => down);
+  const roles = groupBy(downDaemons, ({ role }) => role).map((daemons) => ({
     role: daemons[0]!.role,
     hosts: joinNames(unique(daemons.map(({ host }) => host)).toSorted(), MAX_NAMED_HOSTS),
   }));

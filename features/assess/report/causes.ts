@@ -108,10 +108,9 @@ function describeOutages(rows: readonly Row[], hasTestedFix: boolean, limitMs: n
   const share =
     rerun.length < rows.length ? ` (only ${rerun.length} of ${rows.length} rows retested)` : '';
   const hasProblem = rerun.some((row) => fixedOutcome(row)!.problems.length > 0);
-  return (
-    figures &&
-    `${figures} with ${hasTestedFix ? 'all' : 'only the other'} fixes${share}${hasProblem ? ', but another problem remains' : ''}`
-  );
+  const fixes = hasTestedFix ? 'all fixes' : 'only the other fixes';
+  const caveat = hasProblem ? ', but another problem remains' : '';
+  return figures && `${figures} with ${fixes}${share}${caveat}`;
 }
 
 function headingOf({ why, isSuspected }: FailureCause): string {

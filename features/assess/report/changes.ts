@@ -48,6 +48,7 @@ import {
 
 const MAX_NAMED_ROWS = 4;
 const MAX_NAMED_KEYS = 2;
+const TOLERANCE_SECONDS_FROM_MS = 2_000;
 const READERS = { clients: 'clients', daemons: 'daemons', both: 'clients and daemons' };
 
 /** Returns the changes in the order in which the report numbers them. */
@@ -57,7 +58,10 @@ export function allPropertyChanges({ changes, followUpChanges = [] }: Assessment
 
 export function beforeAndAfterSection(assessment: Assessment): Section[] {
   const table = beforeAndAfterTable(assessment);
-  const legend = `Outages before and after all changes${assessment.structuralChanges?.length ? ', including the structural ones, which are not in the patch' : ''}. In the HTML report, each bar shows the outage after the changes, and the line marks the service's limit.`;
+  const structuralClause = assessment.structuralChanges?.length
+    ? ', including the structural ones, which are not in the patch'
+    : '';
+  const legend = `Outages before and after all changes${structuralClause}. In the HTML report, each bar shows the outage after the changes, and the line marks the service's limit.`;
   return section('Before and after', table.rows.length > 0 ? [table, { text: legend }] : []);
 }
 
@@ -260,21 +264,10 @@ function isCutShort({ interrupted, isAdviceIncomplete }: Assessment): boolean {
 
 /** Returns the report's caveats about the proposed changes. */
 function caveats(assessment: Assessment): { text: string }[] {
-  const { rows, decisions = [] } = assessment;
+  const { rows } = assessment;
   if (assessment.isAdviceSkipped) return [];
 
-  const decided = decisions.flatMap((decision) => decision.rows.map(({ name }) => name));
-  const unhelped = rows.filter(
-    (row) =>
-      outcomeStatus(row) === 'fail' &&
-      row.accepted === undefined &&
-      row.singlePoints.length === 0 &&
-      !fixedOutcome(row)?.holds &&
-      !fixedOutcome(row)?.changes.length &&
-      structuralChangesFor(row, assessment).length === 0 &&
-      !decided.includes(row.name),
-  );
-  const names = unhelped.map(({ name }) => name);
+  const names = failingRowsWithoutFix(assessment).map(({ name }) => name);
   const hasUntried = rows.some(fixedOutcome) && rows.some((row) => row.holds && !fixedOutcome(row));
 
   const search = isCutShort(assessment)
@@ -287,6 +280,21 @@ function caveats(assessment: Assessment): { text: string }[] {
     hasUntried && 'Some passing rows were not retested; `--patch` retests them.',
   ]);
   return sentences.map((text) => ({ text }));
+}
+
+function failingRowsWithoutFix(assessment: Assessment): Row[] {
+  const { rows, decisions = [] } = assessment;
+  const namesWithUnsafeFix = decisions.flatMap((decision) => decision.rows.map(({ name }) => name));
+
+  return rows.filter((row) => {
+    if (outcomeStatus(row) !== 'fail' || row.accepted !== undefined) return false;
+    if (row.singlePoints.length > 0) return false;
+
+    const after = fixedOutcome(row);
+    const hasSafeFix =
+      after?.holds || after?.changes.length || structuralChangesFor(row, assessment).length > 0;
+    return !hasSafeFix && !namesWithUnsafeFix.includes(row.name);
+  });
 }
 
 function describePatchAlone({
@@ -393,6 +401,9 @@ function marginsSection({ margins = [] }: Assessment): Section[] {
 
 /** Formats a tolerance, rounded down so that it is never overstated. */
 function toleranceText({ value, unit, isLowerBound }: Tolerance): string {
-  const time = value < 2_000 ? `${Math.floor(value)} ms` : formatWholeDuration(value, Math.floor);
+  const time =
+    value < TOLERANCE_SECONDS_FROM_MS
+      ? `${Math.floor(value)} ms`
+      : formatWholeDuration(value, Math.floor);
   return `${isLowerBound ? '≥ ' : ''}${unit === 'percent' ? `${value} %` : time}`;
 }

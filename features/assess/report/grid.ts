@@ -31,6 +31,7 @@ const MAX_SECONDS = 600;
 const OPERATOR_MINUTES_FROM_MS = 110_000;
 /** A shorter outage that ends by itself is printed as `< 1 s`. */
 const MIN_PRINTED_OUTAGE_MS = 1_000;
+const MAX_NAMED_HOSTS = 2;
 /** `briefFailureTable` recognizes this object by identity, and keeps no column for its sake. Do not copy it. */
 const NOT_MEASURED: Field = { text: 'not measured', tone: 'unknown' };
 
@@ -55,7 +56,7 @@ export function outcomeStatus(outcome: RowOutcome): Status {
 /** Formats a row's name with its equivalent hosts, such as `m1 loses power (or m2)`. */
 export function rowTitle({ name, alike }: Row): string {
   if (alike.length === 0) return name;
-  return `${name} (or ${alike.length > 2 ? `${alike.length} more` : alike.join(', ')})`;
+  return `${name} (or ${alike.length > MAX_NAMED_HOSTS ? `${alike.length} more` : alike.join(', ')})`;
 }
 
 /** A figure that rests on an assumption has a `?`. */
@@ -103,8 +104,16 @@ function toneOf(cell: Cell, limitMs: number): Tone {
 
 /** Returns the worst cell. Ranks lost data first, then other failures, then unknown results, then by outage. */
 export function worstCell({ cells }: Pick<RowOutcome, 'cells'>): Cell {
-  const rank = (cell: Cell) => (cell.holds ? 0 : cell.unknown ? 1 : hasLoss(cell) ? 3 : 2);
-  return cells.toSorted((a, b) => rank(b) - rank(a) || (b.outageMs ?? 0) - (a.outageMs ?? 0))[0]!;
+  const worstFirst = cells.toSorted(
+    (a, b) => severityOf(b) - severityOf(a) || (b.outageMs ?? 0) - (a.outageMs ?? 0),
+  );
+  return worstFirst[0]!;
+}
+
+function severityOf(cell: Cell): number {
+  if (cell.holds) return 0;
+  if (cell.unknown) return 1;
+  return hasLoss(cell) ? 3 : 2;
 }
 
 /** Formats the worst cell of an outcome as a table field. */
@@ -150,13 +159,9 @@ export function describeWorstOutages(rows: readonly Row[], limitMs: number): str
     const [before, after] = [worstOf(rows), worstOf(rows.map((row) => fixedOutcome(row) ?? row))];
     if (before.holds && after.holds) return [];
 
+    const isPartial = rows.some((row) => row.isPartial);
     const field = rows.some(fixedOutcome)
-      ? changeField(
-          before,
-          after,
-          limitMs,
-          rows.some(({ isPartial }) => isPartial),
-        )
+      ? changeField(before, after, limitMs, isPartial)
       : outageField(before, limitMs);
     return `${service} ${field.text}`;
   });
@@ -243,12 +248,14 @@ function withChangedCells(
 function describePatchDamage(row: Row, limitMs: number): string | undefined {
   const { cells, problems, after, afterAll } = row;
   if (!after || !afterAll) return undefined;
+  const hasNewProblem = after.problems.some((problem) => !problems.includes(problem));
   const isWorse =
-    after.problems.some((problem) => !problems.includes(problem)) ||
-    after.cells.some(
-      (cell, at) => (cells[at]!.holds && !cell.holds) || (hasLoss(cell) && !hasLoss(cells[at]!)),
-    );
+    hasNewProblem || after.cells.some((cell, at) => hasNewFailureOrLoss(cells[at]!, cell));
   return isWorse ? `with the patch alone: ${describeWithChanges(row, after, limitMs)}` : undefined;
+}
+
+function hasNewFailureOrLoss(before: Cell, after: Cell): boolean {
+  return (before.holds && !after.holds) || (hasLoss(after) && !hasLoss(before));
 }
 
 /**
@@ -265,14 +272,15 @@ function changeField(before: Cell, after: Cell, limitMs: number, isPartial = fal
     (before.outageMs ?? 0) >= MIN_PRINTED_OUTAGE_MS;
 
   const isFixed = after.holds && !before.holds;
-  const mark = isFixed
-    ? `${STATUS_MARKS.pass} `
-    : after.holds || after.unknown
-      ? ''
-      : `${STATUS_MARKS.fail} `;
+  const mark = changeMark(before, after);
   const { tone, ...field } = outageField(after, limitMs);
   const text = `${isAtLeast ? '≥ ' : ''}${outageField(before, limitMs).text} → ${mark}${field.text}`;
   return { ...field, text, tone: isFixed && tone !== 'near' ? 'fixed' : tone };
+}
+
+function changeMark(before: Cell, after: Cell): string {
+  if (after.holds) return before.holds ? '' : `${STATUS_MARKS.pass} `;
+  return after.unknown ? '' : `${STATUS_MARKS.fail} `;
 }
 
 function titleField(row: Row): Field {
@@ -310,12 +318,8 @@ function lossField({ cells, scenarios, isPartial }: Row): Field {
  * daemons have exited and stay down. A partial row has not had enough runs to rule out either.
  */
 function operatorField(row: Row): Field {
-  const { cells, singlePoints, problems, down = [] } = row;
-  const hosts = [...new Set(down.map(({ host }) => host))];
-  const note =
-    down.length > 1
-      ? `${down.length} daemons on ${joinNames(hosts, 2)} need a restart`
-      : down[0] && `${downDaemonNames(row)[0]} needs a restart`;
+  const { cells, singlePoints, problems } = row;
+  const note = describeNeededRestarts(row);
 
   const isUnknown = outcomeStatus(row) === 'unknown';
   const mustAct =
@@ -328,6 +332,15 @@ function operatorField(row: Row): Field {
   return isUnknown || problems.length > 0
     ? { text: 'unknown', tone: 'unknown' }
     : { text: 'no', tone: 'quiet' };
+}
+
+function describeNeededRestarts(row: Row): string | undefined {
+  const { down = [] } = row;
+  if (down.length === 0) return undefined;
+  if (down.length === 1) return `${downDaemonNames(row)[0]} needs a restart`;
+
+  const hosts = [...new Set(down.map(({ host }) => host))];
+  return `${down.length} daemons on ${joinNames(hosts, MAX_NAMED_HOSTS)} need a restart`;
 }
 
 export function downDaemonNames({ down = [] }: RowOutcome): string[] {

@@ -24,16 +24,19 @@ export function describeReleases({ releases = [], rows }: Assessment): string[] 
   return [
     `Simulated: ${joinNames(releases.map(releaseText), releases.length)}.${hint}`,
     // List the affected rows here too, since the summary drops the table's notes when it runs out of space.
-    ...changes.map((group) => {
-      const { entry } = group[0]!;
-      const rowNames = group.map(({ name }) => name);
-      const differs = `\`${entry.key}\` defaults to ${entry.value}, so the result differs ${whenAny(rowNames, MAX_NAMED_ROWS)}`;
-      const flag = `\`--software ${entry.product}=${releaseLine(entry.version)}\``;
-      return entry.isOfBundledClient
-        ? `${entry.title} is simulated with your cluster's client libraries. In the libraries bundled with the Apache build, ${differs}. If you run that build, pass ${flag}.`
-        : `${capitalized(whereOf(entry))}, ${differs}. Try ${flag}.`;
-    }),
+    ...changes.map(describeNewerDefault),
   ];
+}
+
+/** @param group the rows that one default affects */
+function describeNewerDefault(group: readonly { name: string; entry: NewerDefault }[]): string {
+  const { entry } = group[0]!;
+  const rowNames = group.map(({ name }) => name);
+  const differs = `\`${entry.key}\` defaults to ${entry.value}, so the result differs ${whenAny(rowNames, MAX_NAMED_ROWS)}`;
+  const flag = `\`--software ${entry.product}=${releaseLine(entry.version)}\``;
+  return entry.isOfBundledClient
+    ? `${entry.title} is simulated with your cluster's client libraries. In the libraries bundled with the Apache build, ${differs}. If you run that build, pass ${flag}.`
+    : `${capitalized(whereOf(entry))}, ${differs}. Try ${flag}.`;
 }
 
 export function substitutedReleasesOf({ releases = [] }: Assessment): SubstitutedRelease[] {

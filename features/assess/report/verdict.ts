@@ -33,6 +33,7 @@ import {
 } from './grid.ts';
 
 const MAX_RISKS = 3;
+const MIN_NOTICED_OUTAGE_MS = 1_000;
 
 export function overallStatus(assessment: Assessment): Status {
   const isHarmed = assessment.otherHarms?.some(({ fails }) => fails);
@@ -159,8 +160,10 @@ export function describeAssessmentScope(assessment: Assessment): string {
     ([name, ms]) => `${name}: ${roundDuration(ms)}`,
   );
   const servers = hosts.filter(({ daemons }) => daemons.length > 0).length;
-  const cluster = `${services.length > 0 ? `${joinNames(services)} on ` : ''}${pluralize(servers, 'host')}, seed ${seed}.`;
-  return `${cluster} Pass criteria: no outage over ${roundDuration(limitMs)}${serviceLimits.length > 0 ? ` (${serviceLimits.join(', ')})` : ''}, no data loss, no invariant violation.`;
+  const servicesPrefix = services.length > 0 ? `${joinNames(services)} on ` : '';
+  const cluster = `${servicesPrefix}${pluralize(servers, 'host')}, seed ${seed}.`;
+  const exceptions = serviceLimits.length > 0 ? ` (${serviceLimits.join(', ')})` : '';
+  return `${cluster} Pass criteria: no outage over ${roundDuration(limitMs)}${exceptions}, no data loss, no invariant violation.`;
 }
 
 export function assessmentScores(assessment: Assessment): Score[] {
@@ -183,9 +186,19 @@ export function assessmentScores(assessment: Assessment): Score[] {
 
 /** The top failing rows, distinct causes first. If all pass, the rows with the longest outages. */
 export function risksSection(assessment: Assessment): Section[] {
-  const { broken, rows, limitMs } = assessment;
+  const { broken, rows } = assessment;
   const failing = allRows(assessment).filter(({ holds }) => !holds);
 
+  const isPass = failing.length + broken.length === 0;
+  const noticed = rows.filter((row) => (worstCell(row)?.outageMs ?? 0) >= MIN_NOTICED_OUTAGE_MS);
+  const shownRows = isPass ? noticed : distinctCausesFirst(failing);
+
+  const panels = [...broken.map(brokenPanel), ...shownRows.map((row) => rowPanel(row, assessment))];
+  const title = isPass ? 'Longest outages' : 'Largest risks';
+  return section(title, panels.slice(0, MAX_RISKS), 'highlights');
+}
+
+function distinctCausesFirst(failing: readonly Row[]): Row[] {
   const seen = new Set<string>();
   const distinct = failing.filter(({ cells, problems }) => {
     const causes = [...cells.filter(({ holds }) => !holds).map(causeGroupingKey), ...problems];
@@ -193,21 +206,16 @@ export function risksSection(assessment: Assessment): Section[] {
     for (const cause of causes) seen.add(cause);
     return isNew;
   });
+  return [...new Set([...distinct, ...failing])];
+}
 
-  const isPass = failing.length + broken.length === 0;
-  const noticed = rows.filter((row) => (worstCell(row)?.outageMs ?? 0) >= 1_000);
-  const panels: Panel[] = [
-    ...broken.map(brokenPanel),
-    ...(isPass ? noticed : [...new Set([...distinct, ...failing])]).map((row) => ({
-      heading: rowTitle(row).replace(/^(the|one) /, capitalized),
-      figure: worstField(row, limitMs),
-      blocks: compact([consequences(row), !row.holds && describeFixes(row, assessment)]).map(
-        (text) => ({ text }),
-      ),
-    })),
-  ];
-  const title = isPass ? 'Longest outages' : 'Largest risks';
-  return section(title, panels.slice(0, MAX_RISKS), 'highlights');
+function rowPanel(row: Row, assessment: Assessment): Panel {
+  const texts = compact([consequences(row), !row.holds && describeFixes(row, assessment)]);
+  return {
+    heading: rowTitle(row).replace(/^(the|one) /, capitalized),
+    figure: worstField(row, assessment.limitMs),
+    blocks: texts.map((text) => ({ text })),
+  };
 }
 
 function brokenPanel(broken: BrokenService): Panel {

@@ -279,9 +279,8 @@ function uncertaintyOfFailure(
   if (points.length > 0) {
     const guesses = points.map(({ role }) => countGuess(role, config));
     // The loss of the only daemon is the same on any host.
-    return guesses.some((guess) => !guess || (guess.isCounted && injection.role))
-      ? undefined
-      : uncertainCount(points[0]!.role, guesses[0]!);
+    const isCertain = guesses.some((guess) => !guess || (guess.isCounted && injection.role));
+    return isCertain ? undefined : uncertainCount(points[0]!.role, guesses[0]!);
   }
 
   for (const { tooFew } of modes) {
@@ -301,6 +300,17 @@ function uncertaintyOfPass(
   injection: Injection,
   config: TrialConfig,
 ): Statement | undefined {
+  return (
+    uncertaintyOfStandby(plugin, injection, config) ??
+    uncertaintyOfNarrowPass(cell, plugin, injection, config)
+  );
+}
+
+function uncertaintyOfStandby(
+  plugin: PluginDefinition,
+  injection: Injection,
+  config: TrialConfig,
+): Statement | undefined {
   const masters = masterRoleQuorums(config.registry.plugins);
   for (const guess of config.guesses.filter(({ kind }) => kind === 'hosts')) {
     // The importer guessed the number of hosts, so assume the worst: the failing hosts are the only ones.
@@ -316,6 +326,15 @@ function uncertaintyOfPass(
     );
     if (point && injection.fault.fault !== 'disk') return uncertainCount(point.role, guess);
   }
+  return undefined;
+}
+
+function uncertaintyOfNarrowPass(
+  cell: Cell,
+  plugin: PluginDefinition,
+  injection: Injection,
+  config: TrialConfig,
+): Statement | undefined {
   if (GUESS_FACTOR * (cell.outageMs ?? 0) <= limitOf(config, cell.service)) return undefined;
 
   const lost = injection.role ? [injection.role] : injection.hosts.flatMap(({ roles }) => roles);

@@ -231,12 +231,9 @@ export class RowTrial {
     for (const [at, cell] of outcome.cells.entries()) {
       const assumptions = relevantAssumptions(at, injection, outcome, baseline.config);
       const key = assumptionsKey(assumptions);
-      if (
-        assumptions.length === 0 ||
-        this.others.has(key) ||
-        untestableAssumption(assumptions, cell, injection, baseline.config)
-      )
-        continue;
+      if (assumptions.length === 0 || this.others.has(key)) continue;
+      if (untestableAssumption(assumptions, cell, injection, baseline.config)) continue;
+
       const clusters = await otherClusters(assumptions, baseline);
       this.others.set(key, await Promise.all(clusters.map(runOn)));
     }
@@ -273,6 +270,10 @@ export class RowTrial {
 
   private get worstFirst(): AttemptResult[] {
     return sortWorstFirst(this.samples);
+  }
+
+  private worstCell(at: number): Cell {
+    return this.worstSample(at).outcome.cells[at]!;
   }
 
   private samplesOf(injection: Injection): AttemptResult[] {
@@ -369,9 +370,12 @@ export class RowTrial {
       const limitMs = limitOf(config, name);
       const outages = outagesOf(samples, at);
       const [minMs, maxMs] = [Math.min(...outages), Math.max(...outages)];
-      if (this.worstSample(at).outcome.cells[at]!.needsOperator || maxMs > 2 * limitMs) return 1;
-      if (maxMs > NEAR_SHARE_OF_LIMIT * limitMs || maxMs + 2 * (maxMs - minMs) > limitMs)
-        return this.allPass ? RUNS.nearPassing : RUNS.nearFailing;
+      const isFarAboveLimit = this.worstCell(at).needsOperator || maxMs > 2 * limitMs;
+      if (isFarAboveLimit) return 1;
+
+      const spreadMs = maxMs - minMs;
+      const isNearLimit = maxMs > NEAR_SHARE_OF_LIMIT * limitMs || maxMs + 2 * spreadMs > limitMs;
+      if (isNearLimit) return this.allPass ? RUNS.nearPassing : RUNS.nearFailing;
       return maxMs > NOTICEABLE_SHARE_OF_LIMIT * limitMs ? RUNS.noticeable : 1;
     });
     return Math.max(1, ...needed);
@@ -394,14 +398,17 @@ export class RowTrial {
   private nextAttemptLike(similar: RowTrial): RowAttempt | undefined {
     const injectionFor = ({ injection }: RowAttempt) =>
       this.failure.injections[similar.failure.injections.indexOf(injection)]!;
+
     const next = sortWorstFirst(similar.shortSamples ?? similar.samples).find(
-      ({ attempt, outcome }) =>
-        !this.sampleNumbered(attempt.number) &&
-        (this.samples.length < MIN_RUNS ||
-          this.samplesOf(injectionFor(attempt)).length === 0 ||
-          outcome.cells.some((cell, at) =>
-            isClearlyWorse(cell, this.worstSample(at).outcome.cells[at]!),
-          )),
+      ({ attempt, outcome }) => {
+        if (this.sampleNumbered(attempt.number)) return false;
+        if (this.samples.length < MIN_RUNS) return true;
+
+        const isUntried = this.samplesOf(injectionFor(attempt)).length === 0;
+        return (
+          isUntried || outcome.cells.some((cell, at) => isClearlyWorse(cell, this.worstCell(at)))
+        );
+      },
     );
     return next && { ...next.attempt, injection: injectionFor(next.attempt) };
   }

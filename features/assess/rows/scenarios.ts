@@ -135,10 +135,11 @@ export function repairScenario(
   const config = configForAttempt(attempt, rowConfig);
   const { injection } = attempt;
   const { stage, steps } = untilFault(attempt, config, leaders);
+  const needsHealing = injection.fault.fault !== 'kill' && !injection.followUp;
   const timeline = [
     ...steps,
     { wait: durationOf(REPAIR_AFTER_MS) },
-    ...(injection.fault.fault === 'kill' || injection.followUp ? [] : [{ heal: 'failure' }]),
+    ...(needsHealing ? [{ heal: 'failure' }] : []),
     { wait: '10s' },
     ...ended.map(({ host, role }) => start(role, [host], config)),
     ...clientsRecoverSteps(config.services, {

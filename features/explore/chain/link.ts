@@ -165,19 +165,24 @@ export class Link {
     for (const [at, action] of this.actions.slice(0, end).entries()) {
       const { step, isOwn } = action;
       const kind = String(step.fault);
-      if (at < healed || isOwn || step.for || step.as || !LASTING.includes(kind)) continue;
+      const needsHealing = at >= healed && !step.for && !step.as && LASTING.includes(kind);
+      if (isOwn || !needsHealing) continue;
+
       const as = unusedName(`${kind}-${at + 1}`, this.subject.takenNames);
       this.actions[at] = { ...action, step: { ...step, as } };
       this.actions.push({ step: { heal: as } });
     }
-    if (this.actions.slice(healed + 1).some(({ kind }) => kind === 'kill' || kind === 'power-off'))
-      this.actions.push(RESTART_DAEMONS_ACTION);
+
+    const sinceHealing = this.actions.slice(healed + 1);
+    const needsRestart = sinceHealing.some(({ kind }) => kind === 'kill' || kind === 'power-off');
+    if (needsRestart) this.actions.push(RESTART_DAEMONS_ACTION);
   }
 
   /** Cuts the power only for a moment, and starts the daemons again. */
   reboot(options: Plain = {}): void {
     const off = this.powerOff([this.point.host], { ...options, for: `${OFF_MS}ms` });
-    this.strikeInside(off, options.torn ? 100 : undefined);
+    const beforePercent = options.torn ? 100 : undefined;
+    this.strikeInside(off, beforePercent);
     this.actions.push(createWaitAction(2 * OFF_MS));
     this.endEarlierFaults();
   }

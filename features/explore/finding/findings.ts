@@ -123,8 +123,9 @@ export class FindingCollector {
         ? reproduce(failed, trials, { isOver, onSmaller, onOtherFailure })
         : shrink(failed, trials, onSmaller);
 
-    const { trial, ...reduction } =
-      accepted !== undefined && (isNamed || isReal) ? { trial: failed } : await reduce();
+    const skipsReduction = accepted !== undefined && (isNamed || isReal);
+    const { trial, ...reduction } = skipsReduction ? { trial: failed } : await reduce();
+
     const { cause: name } = this.findingOf({ trial, cause }, number);
     const same = this.groups.find((group) => group.finding.cause === name);
     const saved = same ? undefined : this.save({ trial, cause }, number, reduction);
@@ -276,10 +277,8 @@ export class FindingCollector {
       fixed && this.trials.attempt(fixed),
     ]);
 
-    const [ran] =
-      model && (!again || again.result.interrupted)
-        ? (await this.trials.load(storm)).scenarios
-        : [];
+    const needsRelocation = model && (!again || again.result.interrupted);
+    const [ran] = needsRelocation ? (await this.trials.load(storm)).scenarios : [];
     const failure = ran ? relocateFailure(result.failure!, ran, model!) : again?.result.failure;
 
     return {
@@ -311,9 +310,8 @@ function lengthUs(fault: StormAction, storm: Storm): number {
   if (!fault.isUntimed || fault.step.for || drawnFaults(storm).length > 1) return 0;
   const later = actions.slice(actions.indexOf(fault) + 1);
   const [wait, ...more] = later.filter(({ link, phase }) => !link && !phase);
-  return more.length === 0 && (storm.outageMs || storm.opening)
-    ? parseMicrosOrZero(wait?.step.wait)
-    : 0;
+  const hasOneFixedWait = more.length === 0 && (storm.outageMs || storm.opening);
+  return hasOneFixedWait ? parseMicrosOrZero(wait?.step.wait) : 0;
 }
 
 /** A known cause explains all harm of its storm. Otherwise a finding stands only for the harm that failed the run. */

@@ -4,6 +4,7 @@ import type { RunCoverage } from '../../../core/trace/coverage.ts';
 import type { Plain, Storm, StormAction } from '../storm/storm.ts';
 
 const RANDOM_SELECTOR = /^\s*(?:any|(?:majority|minority|\d+) of)\s+/;
+const FREE_TEXT_KEYS = ['run', 'note', 'name'];
 
 export function pinRandomSelectors(storm: Storm, { choices }: RunCoverage): Storm {
   const actions = storm.actions.map((action, at): StormAction => {
@@ -33,7 +34,7 @@ function withHosts(step: Plain, choices: RunCoverage['choices']): Plain {
     if (key === 'process' && typeof value === 'string' && RANDOM_SELECTOR.test(value))
       return Object.entries({ process: value.replace(RANDOM_SELECTOR, ''), host: hostsOf(value) });
     if (key === 'host' && RANDOM_SELECTOR.test(String(step.process))) return [];
-    return [[key, ['run', 'note', 'name'].includes(key) ? value : named(value)]];
+    return [[key, FREE_TEXT_KEYS.includes(key) ? value : named(value)]];
   });
   return Object.fromEntries(entries);
 }

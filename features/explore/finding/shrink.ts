@@ -49,6 +49,7 @@ const OPTIONAL_KEYS = ['before', 'after', 'ports', 'jitter', 'roles', 'torn'];
 /** A user's service that has not recovered after this many failovers and answers is unlikely to do so later. */
 const SHORT_LIMIT_FAILOVERS = 3;
 const MIN_SHORT_LIMIT_SECONDS = 30;
+const US_PER_SECOND = 1e6;
 
 interface Shrunk {
   readonly trial: Trial;
@@ -83,7 +84,7 @@ async function shrinkWithShortLimit(
   const { failoverMs, answerMs = 0 } = own.pace;
   const paced = Math.ceil((SHORT_LIMIT_FAILOVERS * (failoverMs + answerMs)) / 1_000);
   const seconds = Math.max(MIN_SHORT_LIMIT_SECONDS, paced);
-  if (seconds * 1e6 >= nemesis.within) return undefined;
+  if (seconds * US_PER_SECOND >= nemesis.within) return undefined;
 
   const storm = { ...failed.storm, shortLimit: formatStormDuration(seconds * 1_000) };
   const shrinker = new Shrinker({ ...failed, storm }, trials, () => {});
@@ -148,15 +149,20 @@ class Shrinker {
     // Try the held call without the pause, unless the service is checked during the fault: it must survive a paused
     // daemon, but need not survive a call that never ends.
     const isChecked = this.storm.actions.some(({ loss }) => loss);
-    for (const { link } of isChecked ? [] : this.storm.actions.filter(isLongHold))
+    const longHolds = isChecked ? [] : this.storm.actions.filter(isLongHold);
+    for (const { link } of longHolds)
       await this.tryChange({ actions: withOnlyHold(this.storm.actions, link) });
     await this.dropKeys();
     await this.dropEach(
       (action) => !isFault(action) && !action.isWarmUp && action.phase !== 'before-faults',
     );
     await this.dropClients();
-    for (let before = withAllSteps; before !== this.storm; await this.dropEach(isFault))
+
+    let before = withAllSteps;
+    while (before !== this.storm) {
       before = this.storm;
+      await this.dropEach(isFault);
+    }
   }
 
   private async shrinkLong(): Promise<void> {
@@ -261,8 +267,8 @@ class Shrinker {
     for (const key of ['for', 'wait']) {
       for (let before: Storm | undefined; before !== this.storm; ) {
         before = this.storm;
-        const seconds = Math.ceil(parseMicrosOrZero(current().step[key]) / 2e6);
-        if (seconds >= MIN_SECONDS) await change({ [key]: `${seconds}s` });
+        const halfSeconds = Math.ceil(parseMicrosOrZero(current().step[key]) / 2 / US_PER_SECOND);
+        if (halfSeconds >= MIN_SECONDS) await change({ [key]: `${halfSeconds}s` });
       }
     }
     for (const key of OPTIONAL_KEYS) await replace(withoutKey(current(), key));
@@ -294,8 +300,9 @@ class Shrinker {
   private async tryChange(change: Partial<Storm>): Promise<void> {
     const storm = { ...this.storm, ...change };
     const { nemesis, cluster } = this.trials.subjects[storm.subject]!;
-    if (keyOf(storm) === keyOf(this.storm) || !isWithinBudget(storm, nemesis.spare ?? [], cluster))
-      return;
+    if (keyOf(storm) === keyOf(this.storm)) return;
+    if (!isWithinBudget(storm, nemesis.spare ?? [], cluster)) return;
+
     const trial = await this.attempt(storm);
     if (!trial || !isSameSymptom(trial.symptom, this.symptom)) return;
     if (await this.failsWithoutFaults(storm)) return;

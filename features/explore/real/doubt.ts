@@ -30,24 +30,22 @@ const STEP_GAP = 'check/script-incomplete:in-step';
 export function doubtAbout(result: ScenarioResult, load: number): Doubt | undefined {
   const { failure, interrupted, realProcesses, virtualTimeMs } = result;
   if (interrupted) return undefined;
-  if (!failure) {
-    const note = readNotes(result).find(
-      ({ code, rule, isMinor }) => UNCHECKED.includes(code) && rule !== STEP_GAP && !isMinor,
-    );
-    return (
-      note && {
-        kind: 'no-verdict',
-        why: english(note.message),
-        hint: note.hint && english(note.hint),
-      }
-    );
-  }
+  if (!failure) return doubtAboutPass(result);
   if (failure.kind === 'machine/program-threw') return undefined;
   if (failure.exit !== 1) return { kind: 'no-verdict', why: failure.message, hint: failure.cure };
 
   const lagMs = realProcesses?.lagMs ?? 0;
   const isSlow = lagMs > MAX_LAG_MS || (load > MAX_LOAD && virtualTimeMs >= MIN_MEASURED_MS);
   return isSlow && !isWrongAtAnySpeed(result) ? { kind: 'slow-machine', load, lagMs } : undefined;
+}
+
+function doubtAboutPass(result: ScenarioResult): Doubt | undefined {
+  const note = readNotes(result).find(
+    ({ code, rule, isMinor }) => UNCHECKED.includes(code) && rule !== STEP_GAP && !isMinor,
+  );
+  if (!note) return undefined;
+
+  return { kind: 'no-verdict', why: english(note.message), hint: note.hint && english(note.hint) };
 }
 
 /**

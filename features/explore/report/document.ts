@@ -193,20 +193,26 @@ function verdictOf(exploration: Exploration): string {
   const { findings, storms, interrupted, untested, wallTimeMs } = exploration;
   const open = findings.filter(({ accepted }) => accepted === undefined);
   const accepted = findings.length - open.length;
-  const fixed = open.filter(({ isCured }) => isCured).length;
-  const findingCount = `${open.length > 0 ? pluralize(open.length, 'finding') : 'no findings'} in ${pluralize(storms, 'storm')}`;
   const harm = exploration.otherHarms?.find(({ fails }) => fails);
   const clauses = [
     harm && describeOtherHarm(harm),
     interrupted && `stopped after ${humanDuration(wallTimeMs)}`,
     describeInconclusive(exploration),
     untested?.replace(/\.$/, ''),
-    fixed > 0
-      ? `${findingCount}, ${open.length > 1 ? `${fixed} ` : ''}with a tested fix`
-      : findingCount,
+    describeFindingCount(open, storms),
     accepted > 0 && `${pluralize(accepted, 'cause')} accepted`,
   ];
   return clauses.filter(Boolean).join('; ');
+}
+
+function describeFindingCount(findings: readonly StormFinding[], storms: number): string {
+  const count = findings.length > 0 ? pluralize(findings.length, 'finding') : 'no findings';
+  const summary = `${count} in ${pluralize(storms, 'storm')}`;
+
+  const fixedCount = findings.filter(({ isCured }) => isCured).length;
+  if (fixedCount === 0) return summary;
+  if (findings.length === 1) return `${summary}, with a tested fix`;
+  return `${summary}, ${fixedCount} with a tested fix`;
 }
 
 function describeInconclusive({ inconclusive, codedNotes = [] }: Exploration): string | undefined {

@@ -68,8 +68,8 @@ export function isWithinBudget(
     const isTimed = !(step.before || step.after || isUntimed);
     const faultEndsAt = isTimed ? now + parseMicrosOrZero(step.for) : Infinity;
     downtimes.push({ victims, faultEndsAt, endsAt: Infinity });
-    if (!fits(downtimes.flatMap((downtime) => (downtime.endsAt > now ? downtime.victims : []))))
-      return false;
+    const ongoing = downtimes.filter(({ endsAt }) => endsAt > now);
+    if (!fits(ongoing.flatMap((downtime) => downtime.victims))) return false;
   }
 
   // `lasting` is injected after healing, so it overlaps with no other fault.

@@ -40,6 +40,9 @@ const LONG: Range = [70_000, 150_000];
 const DURATIONS = [BRIEF, SESSION, SESSION, SESSION, CALL, CALL, CALL, LONG];
 const GAPS = [BRIEF, BRIEF, BRIEF, SESSION, SESSION, CALL];
 const LAST_GAPS = [BRIEF, SESSION, SESSION, CALL, CALL];
+/** An overlapping fault begins within this share of the previous fault's duration. */
+const LATEST_OVERLAP_SHARE = 0.7;
+const PPM_PER_PERCENT = 10_000;
 
 /** Faults that can be triggered by a system call or an event. They get double weight, like partitions. */
 const SEVERE: readonly string[] = ['kill', 'power-off', 'pause'];
@@ -189,8 +192,8 @@ export class FaultGenerator {
     const near = losses.filter(({ victims }) => roles.includes(victims![0]!.role ?? ''));
     // Hit only leaders during an undoable command such as a decommission, which may already remove the spare worker.
     const leaderLosses = near.filter(hitsLeader);
-    const pool =
-      command.undo || (leaderLosses.length > 0 && random.int(0, 2) > 0) ? leaderLosses : near;
+    const hitsOnlyLeaders = command.undo || (leaderLosses.length > 0 && random.int(0, 2) > 0);
+    const pool = hitsOnlyLeaders ? leaderLosses : near;
     if (pool.length === 0) return undefined;
 
     const loss = random.pick(pool);
@@ -229,7 +232,7 @@ export class FaultGenerator {
     // Start most faults before the previous one ends, since overlapping faults find the most bugs.
     const lastsMs = parseMicrosOrZero(before?.step.for) / 1_000;
     const overlaps = lastsMs > 0 && percentChance(60, random);
-    const gaps: Range[] = overlaps ? [[1, Math.ceil(lastsMs * 0.7)]] : GAPS;
+    const gaps: Range[] = overlaps ? [[1, Math.ceil(lastsMs * LATEST_OVERLAP_SHARE)]] : GAPS;
 
     const isOff = before?.kind === 'power-off';
     const restartPercent = lastsMs > 0 && !isOff ? 15 : 50;
@@ -345,7 +348,7 @@ function drawRepeatedTarget(
 }
 
 function percentChance(percent: number, random: RandomStream): boolean {
-  return random.chance(percent * 10_000);
+  return random.chance(percent * PPM_PER_PERCENT);
 }
 
 /** Returns a fault's victim as a preferred target: by host, or by state if the host is chosen during the run. */

@@ -140,7 +140,8 @@ function survivableLoss(
   const { role, hosts } = victims![0]!;
   const alike = lasting.filter((loss) => loss.kind === kind && loss.victims![0]!.role === role);
   const losses = hosts.map((host) => alike.find((loss) => loss.victims![0]!.hosts.includes(host)));
-  return (kind !== 'partition' || isReal) && !losses.includes(undefined) ? losses[0] : undefined;
+  const mustBeSurvived = (kind !== 'partition' || isReal) && !losses.includes(undefined);
+  return mustBeSurvived ? losses[0] : undefined;
 }
 
 function rounds({ subject, random, baseStorm }: OpeningContext): OpeningStorm[] {

@@ -145,7 +145,8 @@ export class Round {
 
   /** Delays the packets between a daemon and its peers, by so little that their calls still succeed. */
   slowLinks(target: PreferredTarget): void {
-    const [peers, by] = [this.hostsWith({ daemons: true }), `${this.drawMs(0.02, 0.15)}ms`];
+    const peers = this.hostsWith({ daemons: true });
+    const by = `${this.drawMs(0.02, 0.15)}ms`;
     this.inject('delay', target, (random) => ({ between: [random.host(), peers], by }));
   }
 
@@ -160,7 +161,10 @@ export class Round {
 
   private hostsWith({ daemons }: { readonly daemons: boolean }): string[] {
     const { hosts } = this.subject.cluster;
-    return hosts.flatMap(({ name, roles }) => (roles.length > 0 === daemons ? name : []));
+    return hosts.flatMap(({ name, roles }) => {
+      const hasDaemons = roles.length > 0;
+      return hasDaemons === daemons ? name : [];
+    });
   }
 
   private fault(kind: string, target: PreferredTarget, draw?: (random: FaultRandom) => Plain) {

@@ -66,6 +66,8 @@ const CHAIN_TURN = { every: 4, at: 2 };
 const ROUND_EVERY = { alone: 2, withStorage: 4 };
 /** Every nth round begins after an uptime, which multiplies its cost. No chain builds on such a round. */
 const UPTIME_EVERY = 20;
+/** How a long storm ends. An item that is listed twice is drawn twice as often. */
+const ENDINGS = ['no-loss', 'loss', 'repeated-loss', 'repeated-loss'] as const;
 const CALM_MS = 30_000;
 const WARM_UP_ANSWERS = 6;
 
@@ -128,8 +130,18 @@ export class StormGenerator {
     if (!this.subject.own || !storm.uptimeUs) this.chains.learn(storm, points);
     if (storm.paced || stormFaults(storm).every(isUserAction)) return;
 
-    const isNew = (feature: string) => !this.seen.has(feature) && Boolean(this.seen.add(feature));
-    let newFeatures = [...pairs, ...transitions.map(String)].filter(isNew).length;
+    const seenBefore = this.seen.size;
+    for (const feature of [...pairs, ...transitions.map(String)]) this.seen.add(feature);
+    const newWays = this.learnPoints(storm, moments);
+    if (this.seen.size === seenBefore && newWays === 0) return;
+
+    this.corpus.push(storm);
+    if (this.corpus.length > MAX_CORPUS) this.corpus.shift();
+  }
+
+  /** Records the injection points that the storm reached. Returns the number of new ways to reach one. */
+  private learnPoints(storm: Storm, moments: RunCoverage['moments']): number {
+    let newWays = 0;
     for (const moment of moments) {
       const action = storm.actions[stepOf(moment) - 1];
       // The step after the last action is the healing that `stormToScenario` appends.
@@ -142,11 +154,11 @@ export class StormGenerator {
       this.points.set(name, point);
 
       const earliest = point.reachedBy.get(action?.kind)?.moment;
-      if (!earliest) newFeatures++;
+      if (!earliest) newWays++;
       if (!earliest || stepOf(moment) <= stepOf(earliest))
         point.reachedBy.set(action?.kind, { storm, moment });
     }
-    if (newFeatures > 0 && this.corpus.push(storm) > MAX_CORPUS) this.corpus.shift();
+    return newWays;
   }
 
   /** Records that the cluster did not survive the storm's loss. Such runs are slow, so it is retried only once. */
@@ -174,10 +186,7 @@ export class StormGenerator {
     if (aimed && obeysRules(aimed, this.subject)) return aimed;
 
     for (let draws = 0; draws < MAX_DRAWS; draws++) {
-      const choice = isGuided && this.corpus.length > 0 ? random.int(0, 2) : 0;
-      const storm =
-        (random.int(0, 7) === 0 && this.duringCommand(random)) ||
-        [this.fresh, this.targeted, this.mutated][choice]!.call(this, random);
+      const storm = this.nextLong(random, isGuided);
       if (obeysRules(storm, this.subject)) return storm;
     }
     return this.subject.baseStorm(random);
@@ -205,6 +214,16 @@ export class StormGenerator {
       }
     }
     return undefined;
+  }
+
+  private nextLong(random: RandomStream, isGuided: boolean): Storm {
+    const strategies = [this.fresh, this.targeted, this.mutated];
+    const canBeGuided = isGuided && this.corpus.length > 0;
+    const strategy = canBeGuided ? strategies[random.int(0, strategies.length - 1)]! : this.fresh;
+
+    const triesCommand = random.int(0, 7) === 0;
+    const commandStorm = triesCommand ? this.duringCommand(random) : undefined;
+    return commandStorm ?? strategy.call(this, random);
   }
 
   /** The first rounds only run one command each, so that chains can start from it. */
@@ -328,12 +347,9 @@ export class StormGenerator {
     const at = random.int(earliest, actions.length);
     const before = actions.slice(0, at).findLast(({ victims }) => victims);
     const more = generator.next(generator.pickKinds(random), before, random);
-    actions.splice(
-      at,
-      random.int(0, 1),
-      ...more,
-      ...random.pick([[], [], [generator.restart(random)]]),
-    );
+    const replacedCount = random.int(0, 1);
+    const restarts = random.pick([[], [], [generator.restart(random)]]);
+    actions.splice(at, replacedCount, ...more, ...restarts);
 
     const end = 'wait' in actions.at(-1)!.step ? [] : [generator.gap(random, true)];
     return { ...storm, actions: [...actions, ...end], ...this.drawLasting(random) };
@@ -341,11 +357,11 @@ export class StormGenerator {
 
   /** Draws an optional final fault, since hidden damage often shows only at the next failover or failback. */
   private drawLasting(random: RandomStream): Pick<Storm, 'lasting' | 'isRepeated'> {
-    const choice = random.int(0, 3);
-    const isRepeated = choice > 1;
+    const ending = ENDINGS[random.int(0, ENDINGS.length - 1)];
+    const isRepeated = ending === 'repeated-loss';
     const isFailover = (action: StormAction) => action.kind === 'kill' && hitsLeader(action);
     const losses =
-      choice === 0 ? [] : this.losses.filter((loss) => !isRepeated || isFailover(loss));
+      ending === 'no-loss' ? [] : this.losses.filter((loss) => !isRepeated || isFailover(loss));
     return losses.length > 0
       ? { lasting: random.pick(losses), isRepeated }
       : { lasting: undefined, isRepeated: false };

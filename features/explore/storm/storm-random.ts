@@ -149,14 +149,15 @@ export class StormRandom implements FaultRandom {
     const state = isPreferred ? this.preferred.state : this.pick([leads, undefined]);
     if (state === undefined || !states.includes(state)) return undefined;
 
-    const { count = state === leads && hasOneLeader ? undefined : 'any' } = this.preferred;
+    const isSoleLeader = state === leads && hasOneLeader;
+    const { count = isSoleLeader ? undefined : 'any' } = this.preferred;
     this.victims.push({
       hosts,
       hitsOne: count !== 'each',
       role: only,
       selectedBy: { role, state },
     });
-    return `${count ? `${count} ` : ''}${state} ${role}`;
+    return count ? `${count} ${state} ${role}` : `${state} ${role}`;
   }
 
   /** Returns one or all of these hosts, if the preference is a count without a state. */
