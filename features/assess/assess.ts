@@ -131,8 +131,8 @@ interface Results {
 }
 
 interface Measurements extends Results {
-  readonly start: FaultFreeResult;
-  readonly table: TestedFailures;
+  readonly faultFree: FaultFreeResult;
+  readonly tested: TestedFailures;
   readonly margins: Assessment['margins'];
   readonly unknownWithoutFault: string | undefined;
 }
@@ -146,18 +146,24 @@ export async function assess(
 ): Promise<AssessResult> {
   requireDaemons(target);
   const setup = prepare(target, context, options);
-  const start = await runWithoutFault(setup, progress);
-  const { baseline } = start;
-  const table = await runFailures(setup, start, progress);
+  const faultFree = await runWithoutFault(setup, progress);
+  const { baseline } = faultFree;
+  const tested = await runFailures(setup, faultFree, progress);
   const results: Results = baseline
-    ? await examineFailedRows(setup, baseline, table.trials, progress)
+    ? await examineFailedRows(setup, baseline, tested.trials, progress)
     : { rows: [], isAdviceComplete: false };
 
   const margins = baseline && (await findMargins(baseline, options, progress));
-  const unknownWithoutFault = await findAssumptionBehindBaselineFailure(setup, start);
-  const assessment = conclude(setup, { ...results, start, table, margins, unknownWithoutFault });
+  const unknownWithoutFault = await findAssumptionBehindBaselineFailure(setup, faultFree);
+  const assessment = conclude(setup, {
+    ...results,
+    faultFree,
+    tested,
+    margins,
+    unknownWithoutFault,
+  });
   const generated = new Map([
-    ...start.files,
+    ...faultFree.files,
     ...(baseline?.variant.files ?? []),
     ...(results.advice?.files ?? []),
   ]);
@@ -223,14 +229,14 @@ async function runFailures(
   progress: AssessProgress,
 ): Promise<TestedFailures> {
   const { layout, options } = setup;
-  const working = layout.registry.plugins.filter(
+  const workingPlugins = layout.registry.plugins.filter(
     (plugin) => !broken.some(({ service }) => service === serviceNameOf(plugin)),
   );
   const candidates = baseline
     ? singleFailures({
         ...layout,
         leaders: await baseline.leaders(options.seed),
-        masters: [...masterRoleQuorums(working).keys()],
+        masters: [...masterRoleQuorums(workingPlugins).keys()],
       })
     : [];
 
@@ -328,12 +334,12 @@ async function findAssumptionBehindBaselineFailure(
   if (broken.length === 0 && !baselineFails) return undefined;
 
   const unverified = openAssumptions(target.assumed, BROKEN_WITHOUT_FAULT);
-  const isSure =
+  const isBrokenRegardless =
     broken.some(({ isNotSimulated }) => !isNotSimulated) &&
     (await isBrokenInAllAlternatives(unverified, { context, draft }, baselineOptions).catch(
       unlessInterrupted,
     ));
-  if (isSure) return undefined;
+  if (isBrokenRegardless) return undefined;
 
   const assumed = unverified[0] ?? (baselineFails ? undefined : standInOfAll(broken));
   return assumed && draft.secrets.inMessage(describeOpenAssumption(assumed));
@@ -342,18 +348,18 @@ async function findAssumptionBehindBaselineFailure(
 /** Decides the verdict, and assembles the report. */
 function conclude(setup: Setup, measurements: Measurements): Assessment {
   const { target, context, options, draft } = setup;
-  const { start, table, advice, margins, unknownWithoutFault } = measurements;
-  const { baseline, broken, detected } = start;
+  const { faultFree, tested, advice, margins, unknownWithoutFault } = measurements;
+  const { baseline, broken, detected } = faultFree;
 
   const {
-    rows: advised = measurements.rows,
+    rows: advisedRows = measurements.rows,
     changes = [],
     files: _,
     ...otherAdvice
   } = advice ?? {};
   const { services, withoutFault, rows, causes } = tableOf(
-    advised,
-    table.trials,
+    advisedRows,
+    tested.trials,
     baseline,
     options,
   );
@@ -372,10 +378,10 @@ function conclude(setup: Setup, measurements: Measurements): Assessment {
   const { status, otherHarms } =
     baseline?.variant.verdict(claims) ?? decideVerdict(context.record, claims);
 
-  const withMasters = new Set(pluginsWithMasters(target.cluster).map(serviceNameOf));
-  const notRun = [...withMasters].filter((name) => !services.includes(name));
+  const servicesWithMasters = new Set(pluginsWithMasters(target.cluster).map(serviceNameOf));
+  const notRun = [...servicesWithMasters].filter((name) => !services.includes(name));
   const unfinishedRuns = describeUnfinishedRuns(context.record);
-  const risks = baseline ? listRisks(table.failures, baseline.config) : [];
+  const risks = baseline ? listRisks(tested.failures, baseline.config) : [];
   const fixes = [
     ...changes,
     ...(advice?.followUpChanges ?? []),
@@ -394,7 +400,7 @@ function conclude(setup: Setup, measurements: Measurements): Assessment {
     ...(options.isQuick && { isQuick: true }),
     ignoredKeys: ignoredKeys(target.cluster),
     ...warningFields(listImportantWarnings(draft)),
-    ...(options.only && { only: { text: options.only.text, skipped: table.skipped } }),
+    ...(options.only && { only: { text: options.only.text, skipped: tested.skipped } }),
     ...(notRun.length > 0 && { notRun }),
     ...(isAdviceIncomplete && { isAdviceIncomplete: true }),
     ...(margins && { margins }),
@@ -475,7 +481,7 @@ async function runRows(
   // false if it needs more runs, and undefined if it was interrupted.
   const decideWith = async (decides: (trial: RowTrial) => Promise<boolean>) => {
     const undecided = trials.filter((trial) => !done.has(trial));
-    const inFlight = new OrderedScheduler({
+    const scheduler = new OrderedScheduler({
       count: undecided.length,
       // Queue one more job than there are threads, so that no thread idles while a scenario loads.
       jobs: options.jobs + 1,
@@ -484,7 +490,7 @@ async function runRows(
     });
 
     for (const [at, trial] of undecided.entries()) {
-      const isDecided = await inFlight.take(at)?.report;
+      const isDecided = await scheduler.take(at)?.report;
       if (!isDecided) continue;
 
       done.add(trial);

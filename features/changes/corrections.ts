@@ -36,14 +36,14 @@ function changedCorrections(old: UserCluster, next: UserCluster): ConfigDifferen
   if (!old.project || !next.project) return [];
 
   const [oldCorrections, newCorrections] = [correctionsOf(old), correctionsOf(next)];
-  const stays = (host: string) =>
+  const isOnBothSides = (host: string) =>
     [old, next].every(({ hosts }) => hosts.some(({ name }) => name === host));
 
   return unique([...oldCorrections.keys(), ...newCorrections.keys()]).flatMap(
     (path): ConfigDifference[] => {
       const [section, host = ''] = path.split(' ');
       if (oldCorrections.get(path) === newCorrections.get(path)) return [];
-      if (section === 'hosts' && !stays(host)) return [];
+      if (section === 'hosts' && !isOnBothSides(host)) return [];
 
       const change = changeOf(oldCorrections.get(path), newCorrections.get(path));
       const judgement = {
@@ -71,22 +71,22 @@ function hiddenChanges(old: UserCluster, next: UserCluster): ConfigDifference[] 
   if (!before || !uncorrected || !project) return [];
 
   const why = `\`${project}\` overrides it, so the new value of the source is not simulated`;
-  const releases = ({ software = {} }: ClusterModel): Facts =>
+  const releasesOf = ({ software = {} }: ClusterModel): Facts =>
     new Map(Object.entries(software).map(([product, release]) => [`software.${product}`, release]));
   const sides = [before, uncorrected].map(
     ({ hosts }) => new Map(hosts.map((host) => [host.name, host])),
   );
   const hostDifferences = cluster.model.hosts.flatMap((host) => {
     const [oldHost, newHost] = sides.map((hosts) => hosts.get(host.name));
-    const daemons = hidden(daemonsOf(oldHost), daemonsOf(newHost), daemonsOf(host));
+    const daemons = overriddenNames(daemonsOf(oldHost), daemonsOf(newHost), daemonsOf(host));
     // For an added or removed host, compare only its daemons, since its files are added or removed with it.
     return oldHost && newHost
-      ? [...daemons, ...hidden(settingsOf(oldHost), settingsOf(newHost), settingsOf(host))]
+      ? [...daemons, ...overriddenNames(settingsOf(oldHost), settingsOf(newHost), settingsOf(host))]
       : daemons;
   });
 
   const names = [
-    ...hidden(releases(before), releases(uncorrected), releases(cluster.model)),
+    ...overriddenNames(releasesOf(before), releasesOf(uncorrected), releasesOf(cluster.model)),
     ...hostDifferences,
   ];
   return unique(names).map((name) => risk(name, project, why));
@@ -96,7 +96,7 @@ function hiddenChanges(old: UserCluster, next: UserCluster): ConfigDifference[] 
 type Facts = ReadonlyMap<string, string | undefined>;
 
 /** Names the facts that differ between the sources of OLD and NEW, but whose new value is overridden. */
-function hidden(oldFacts: Facts, newFacts: Facts, simulated: Facts): string[] {
+function overriddenNames(oldFacts: Facts, newFacts: Facts, simulated: Facts): string[] {
   return [...oldFacts.keys(), ...newFacts.keys()]
     .filter((id) => oldFacts.get(id) !== newFacts.get(id) && newFacts.get(id) !== simulated.get(id))
     .map((id) => id.split('\n')[0]!);

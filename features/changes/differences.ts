@@ -87,27 +87,27 @@ export function listOtherDifferences(
   settings: readonly ChangedSetting[],
 ): ConfigDifference[] {
   const judge = new DifferenceJudge(subject, roles, settings);
-  const { values: changed, launches } = subject.sourceChanges;
+  const { values: valueChanges, launches } = subject.sourceChanges;
   const differences = [
     ...launches.flatMap((change) => judge.judgeLaunch(change)),
-    ...changed.flatMap((value) => judge.judgeValue(value)),
+    ...valueChanges.flatMap((value) => judge.judgeValue(value)),
   ];
   const groupingKey = ({ kind, name, change, values }: PlacedDifference) =>
     JSON.stringify([kind, name, change, values]);
 
   return groupBy(differences, groupingKey).map((group) => {
-    const { place: _, paths: __, ...first } = group[0]!;
+    const { place: _, paths: __, ...sharedFields } = group[0]!;
     const places = unique(group.flatMap(({ place }) => place || []));
     const judgement = worstJudgement(group.map((difference) => difference.account));
     const worstDifferences = group.filter(({ account }) => account.is === judgement.is);
     const paths = unique(worstDifferences.flatMap((difference) => difference.paths ?? []));
-    return { ...first, places, ...(paths.length > 0 && { paths }), account: judgement };
+    return { ...sharedFields, places, ...(paths.length > 0 && { paths }), account: judgement };
   });
 }
 
 class DifferenceJudge {
   /** The hosts that gain or lose a daemon. */
-  private readonly moved: readonly string[];
+  private readonly hostsWithDaemonChanges: readonly string[];
   private readonly logging: readonly Logging[];
   private readonly scope: DaemonScope;
 
@@ -119,7 +119,7 @@ class DifferenceJudge {
     const { added, removed } = daemonChanges(subject);
     this.logging = roles.order.flatMap((role) => roles.procedureOf(role)?.logging ?? []);
     this.scope = new DaemonScope(subject);
-    this.moved = [...added, ...removed].map(({ host }) => host);
+    this.hostsWithDaemonChanges = [...added, ...removed].map(({ host }) => host);
   }
 
   judgeLaunch(change: LaunchChange): PlacedDifference[] {
@@ -159,16 +159,17 @@ class DifferenceJudge {
     if (this.scope.has(change)) return true;
 
     const newWords = after.split(LIST_SEPARATOR);
-    const lost = before.split(LIST_SEPARATOR).filter((word) => !newWords.includes(word));
-    const isClientVariable = kind === 'variable' && this.sidesWith(path) === 2;
+    const removedWords = before.split(LIST_SEPARATOR).filter((word) => !newWords.includes(word));
+    const isClientVariable = kind === 'variable' && this.countSidesWith(path) === 2;
     return (
-      isClientVariable && this.scope.isNamedBy([{ ...change, path: [], value: lost.join(' ') }])
+      isClientVariable &&
+      this.scope.isNamedBy([{ ...change, path: [], value: removedWords.join(' ') }])
     );
   }
 
   /** Returns the path by which `--accept` can name this change. An added or removed object is named as a whole. */
   private pathsOf({ kind, name, file, path }: ValueChange): string[] {
-    if (this.sidesWith(path) === 1) return [objectOf(path)!];
+    if (this.countSidesWith(path) === 1) return [objectOf(path)!];
     if (path.length === 0) return [kind === 'file' ? file : `${file}:${name}`];
 
     const fields = kind === 'flag' || kind === 'key' ? [...path, name] : path;
@@ -176,11 +177,11 @@ class DifferenceJudge {
   }
 
   /** Counts how many of OLD and NEW contain the object at this path. Returns 0 if the path is not inside an object. */
-  private sidesWith(path: readonly string[]): number {
+  private countSidesWith(path: readonly string[]): number {
     const { old, next } = this.subject.sourceChanges;
     const object = objectOf(path);
-    const has = (side: typeof old) => side.some((value) => objectOf(value.path) === object);
-    return object === undefined ? 0 : [old, next].filter(has).length;
+    const hasObject = (side: typeof old) => side.some((value) => objectOf(value.path) === object);
+    return object === undefined ? 0 : [old, next].filter(hasObject).length;
   }
 
   private differencesOf(value: ValueChange): PlacedDifference[] {
@@ -247,7 +248,8 @@ class DifferenceJudge {
     const isIn = (side: UserCluster) =>
       [...side.pods.values()].some(({ workload }) => workload.name === name);
     return (
-      isIn(old) !== isIn(next) && this.moved.some((host) => pods.get(host)?.workload.name === name)
+      isIn(old) !== isIn(next) &&
+      this.hostsWithDaemonChanges.some((host) => pods.get(host)?.workload.name === name)
     );
   }
 
@@ -304,7 +306,11 @@ class DifferenceJudge {
     if (key !== undefined) return { is: 'simulated', why: `it sets \`${key}\`` };
 
     const isHostField = this.subject.old.isClusterFile && path[0] === 'hosts';
-    if (this.moved.length > 0 && !isHostField && MEMBERS.test(kind === 'field' ? fields : name))
+    if (
+      this.hostsWithDaemonChanges.length > 0 &&
+      !isHostField &&
+      MEMBERS.test(kind === 'field' ? fields : name)
+    )
       return { is: 'simulated', why: 'it says where daemons run' };
     if (kind === 'field') return outOfScope();
 
@@ -409,19 +415,19 @@ class DifferenceJudge {
     const place = sourceChanges.next.find(
       ({ name, path }) => name === 'image' && ownerOf(path) === owner,
     )?.value;
-    const of = ({ cluster }: UserCluster) => ({ named: cluster.model.software?.java, place });
-    return { old: of(old), next: of(next) };
+    const javaIn = ({ cluster }: UserCluster) => ({ named: cluster.model.software?.java, place });
+    return { old: javaIn(old), next: javaIn(next) };
   }
 
   /** The variables of the same container or file in NEW. */
   private variablesBeside({ file, path }: ValueChange): Variables {
-    const beside = this.subject.sourceChanges.next.filter(
+    const siblings = this.subject.sourceChanges.next.filter(
       (other) =>
         other.kind === 'variable' &&
         other.file === file &&
         String(other.path.slice(0, -1)) === String(path.slice(0, -1)),
     );
-    return Object.fromEntries(beside.map(({ name, value }) => [name, value]));
+    return Object.fromEntries(siblings.map(({ name, value }) => [name, value]));
   }
 
   /** The lowest memory limit in NEW of these services or workloads, or else of all. */

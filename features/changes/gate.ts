@@ -133,10 +133,12 @@ function objectionsToTolerance(
   );
   const why =
     'it no longer lists a daemon that is still running, so fewer failures can be tolerated';
-  const lists = changes.filter((change) => dropsRunningMaster(change, old, next, registry));
+  const shortenedLists = changes.filter((change) =>
+    dropsRunningMaster(change, old, next, registry),
+  );
   return [
     ...roleObjections,
-    ...lists.map(({ key }): Objection => ({ name: key!, weight: 'risk', why })),
+    ...shortenedLists.map(({ key }): Objection => ({ name: key!, weight: 'risk', why })),
   ];
 }
 
@@ -180,11 +182,17 @@ export function isClearOfAssumptions(
     ({ account: judgement }) => judgement.is === 'harmless',
   );
   if (!isHarmless || added.length + removed.length > 0) return false;
-  const hit = others.every(({ account: judgement }) => judgement === IMAGE_OF_CLIENT)
+  const affectedRoles = others.every(({ account: judgement }) => judgement === IMAGE_OF_CLIENT)
     ? settings.flatMap(({ restart, refresh }) => [...restart, ...refresh])
     : allRoles;
   // As for a narrow pass, assumptions about defaults count, since a key's real old value may have been different.
-  const evidence = { ...BROKEN_WITHOUT_FAULT, hit, holds: true, isSilent: true, shareOfLimit: 1 };
+  const evidence = {
+    ...BROKEN_WITHOUT_FAULT,
+    hit: affectedRoles,
+    holds: true,
+    isSilent: true,
+    shareOfLimit: 1,
+  };
   return openAssumption(assumed, evidence) === undefined;
 }
 
@@ -259,7 +267,7 @@ export function listObjectionsToReport(
   subject: RolloutClusters,
   roles: Roles,
 ): Objection[] {
-  if (!changes) return [tooOld('its properties')];
+  if (!changes) return [noteOnOldReport('its properties')];
 
   const refusals = [
     ...listUpgrades(old.software ?? next.software, next.software),
@@ -292,8 +300,8 @@ export function listObjectionsToReport(
   const scripts = changes.filter((change) => subject.pods.size === 0 && isEditedScript(change));
   return [
     ...objections,
-    ...scripts.map(({ file }) => notKept(file)),
-    tooOld('its Java options, mounts and unread properties'),
+    ...scripts.map(({ file }) => objectionToUnstoredValue(file)),
+    noteOnOldReport('its Java options, mounts and unread properties'),
   ];
 }
 
@@ -311,7 +319,7 @@ export function isMissingFromReport(
 }
 
 export function notRecorded(changes: readonly SettingChange[]): Objection {
-  return tooOld(
+  return noteOnOldReport(
     `your values of ${joinNames(changes.map(({ file, key }) => `\`${key ?? file}\``))}`,
   );
 }
@@ -328,12 +336,12 @@ function unseenSecrets([first]: readonly string[]): Objection[] {
   return [{ name: 'secrets', weight: 'note', isGeneral: true, why }];
 }
 
-function tooOld(what: string): Objection {
+function noteOnOldReport(what: string): Objection {
   const why = `the old report does not include ${what}, so changes to them are not detected`;
   return { name: 'report', weight: 'note', isGeneral: true, why };
 }
 
-function notKept(name: string): Objection {
+function objectionToUnstoredValue(name: string): Objection {
   const why = 'reports do not store its value; pass the old files to evaluate it';
   return { name, weight: 'risk', why };
 }
@@ -353,7 +361,7 @@ function objectionsToSources(
     ...differences.flatMap(({ name, account: judgement }) =>
       weigh(name, judgement, judgement.isRisk === true),
     ),
-    ...changed.map(notKept),
+    ...changed.map(objectionToUnstoredValue),
   ];
 }
 

@@ -19,8 +19,11 @@ interface Growth {
 
 const GIB = 2 ** 30;
 const NO_LIMIT = Number.POSITIVE_INFINITY;
-const DESCRIBES: DifferenceJudgement = { is: 'harmless', why: 'it only describes the object' };
-const MORE: DifferenceJudgement = {
+const ONLY_DESCRIPTIVE: DifferenceJudgement = {
+  is: 'harmless',
+  why: 'it only describes the object',
+};
+const MORE_RESOURCES: DifferenceJudgement = {
   is: 'harmless',
   why: 'it only increases; check that the nodes have enough capacity',
 };
@@ -28,7 +31,7 @@ const MORE_TIME: DifferenceJudgement = {
   is: 'simulated',
   why: 'it only gives a container more time',
 };
-const LOGS: DifferenceJudgement = {
+const ONLY_LOGGING: DifferenceJudgement = {
   is: 'harmless',
   why: 'it changes only how much is logged or kept',
 };
@@ -36,16 +39,26 @@ const UNUSED: DifferenceJudgement = { is: 'harmless', why: 'nothing in the files
 
 export const MEMORY_LIMIT = /(limits memory|mem_limit)$/;
 const GROWTHS: readonly Growth[] = [
-  { fields: MEMORY_LIMIT, unset: NO_LIMIT, small: 2 * GIB, judgement: MORE },
-  { fields: /( limits cpus?|^services \S+ cpus)$/, unset: NO_LIMIT, small: 1, judgement: MORE },
+  { fields: MEMORY_LIMIT, unset: NO_LIMIT, small: 2 * GIB, judgement: MORE_RESOURCES },
+  {
+    fields: /( limits cpus?|^services \S+ cpus)$/,
+    unset: NO_LIMIT,
+    small: 1,
+    judgement: MORE_RESOURCES,
+  },
   {
     fields: /((requests|reservations) memory|mem_reservation)$/,
     unset: 0,
     small: 2 * GIB,
-    judgement: MORE,
+    judgement: MORE_RESOURCES,
   },
-  { fields: / (requests|reservations) cpus?$/, unset: 0, small: 1, judgement: MORE },
-  { fields: / ulimits nofile( soft| hard)?$/, unset: 65_535, small: 2 ** 18, judgement: MORE },
+  { fields: / (requests|reservations) cpus?$/, unset: 0, small: 1, judgement: MORE_RESOURCES },
+  {
+    fields: / ulimits nofile( soft| hard)?$/,
+    unset: 65_535,
+    small: 2 ** 18,
+    judgement: MORE_RESOURCES,
+  },
   { fields: / terminationGracePeriodSeconds$/, unset: 30, small: 150, judgement: MORE_TIME },
   { fields: / stop_grace_period$/, unset: 10, small: 150, judgement: MORE_TIME },
   { fields: /(Probe initialDelay| minReady)Seconds$/, unset: 0, small: 30, judgement: MORE_TIME },
@@ -93,9 +106,10 @@ export function judgeHarmlessField(
   const assignment = `${fields}=${after}`;
   const isAdded = before === undefined;
 
-  if (DESCRIPTIONS.test(fields)) return DESCRIBES;
-  if (isAdded && NAMED_PORT.test(assignment)) return DESCRIBES;
-  if (isInServiceField(path, 'labels')) return next.some(controlsDocker) ? undefined : DESCRIBES;
+  if (DESCRIPTIONS.test(fields)) return ONLY_DESCRIPTIVE;
+  if (isAdded && NAMED_PORT.test(assignment)) return ONLY_DESCRIPTIVE;
+  if (isInServiceField(path, 'labels'))
+    return next.some(controlsDocker) ? undefined : ONLY_DESCRIPTIVE;
   if (METADATA.test(fields) && PLAIN_NAME.test(name)) return judgeLabel(change, sources);
 
   if (COLLECTION.test(name) && !before && !after) return UNUSED;
@@ -119,7 +133,7 @@ function judgeLabel(
   { old, next }: SourceChanges,
 ): DifferenceJudgement | undefined {
   const isInSelector = [...old, ...next].some((value) => selectsBy(value, label));
-  return isInSelector ? undefined : DESCRIBES;
+  return isInSelector ? undefined : ONLY_DESCRIPTIVE;
 }
 
 function judgeLogRotation(
@@ -128,7 +142,7 @@ function judgeLogRotation(
 ): DifferenceJudgement | undefined {
   const driverPath = [...path.slice(0, 3), 'driver'].join();
   const drivers = [...old, ...next].filter((value) => value.path.join() === driverPath);
-  return drivers.every(({ value }) => ROTATING_DRIVERS.includes(value)) ? LOGS : undefined;
+  return drivers.every(({ value }) => ROTATING_DRIVERS.includes(value)) ? ONLY_LOGGING : undefined;
 }
 
 /** Reads a size in bytes, a number, or a duration in seconds. */
@@ -153,11 +167,11 @@ function isModestGrowth(
   const newAmount = after === undefined ? unset : amountOf(path, after);
   const upperPath = path.map((field) => UPPER_FIELDS.get(field) ?? field).join();
   const upper = next.find((value) => value.path.join() === upperPath);
-  const most = Math.min(
+  const maxAmount = Math.min(
     MAX_FACTOR * Math.max(oldAmount, small),
     upper && upper.value !== '-1' ? amountOf(path, upper.value) : NO_LIMIT,
   );
-  return newAmount >= oldAmount && newAmount <= most;
+  return newAmount >= oldAmount && newAmount <= maxAmount;
 }
 
 /** Whether the value is a part of a selector, or of a reference to a field, that has this label. */

@@ -264,13 +264,13 @@ const UNREAD_PROPERTY: DifferenceJudgement = {
   check: `look up what reads it, then ${TRY_UNDER_LOAD}`,
 };
 
-function judgeYoung(bytes: number, oldBytes: number, heap: number): DifferenceJudgement {
-  const least = (oldBytes || heap / 8) / MAX_FACTOR;
-  if (bytes >= least && bytes <= YOUNG_SHARE * heap)
+function judgeYoung(bytes: number, oldBytes: number, heapBytes: number): DifferenceJudgement {
+  const minBytes = (oldBytes || heapBytes / 8) / MAX_FACTOR;
+  if (bytes >= minBytes && bytes <= YOUNG_SHARE * heapBytes)
     return { is: 'harmless', why: 'the young generation takes at most a third of the heap' };
   const why =
     'a young generation can cause long pauses if it is tiny, exceeds a third of the heap, or the heap size is unknown';
-  return { is: 'unknown', why, check: CHECK_HEAP_USE, isRisk: bytes >= heap };
+  return { is: 'unknown', why, check: CHECK_HEAP_USE, isRisk: bytes >= heapBytes };
 }
 
 /** Returns undefined unless every added or removed option with this name is for GC logging. */
@@ -309,11 +309,11 @@ export function judgeHeap(
   before: string | undefined,
   after: string | undefined,
   limitBytes: number,
-  bareUnit = '',
+  defaultUnit = '',
 ): DifferenceJudgement {
   const hasUnit = (size = '') => /\D$/.test(size);
   const [oldBytes, newBytes] = [before, after].map((size = '') =>
-    javaBytes(hasUnit(size) ? size : size + bareUnit),
+    javaBytes(hasUnit(size) ? size : size + defaultUnit),
   ) as [number, number];
   if (newBytes > HEAP_SHARE * limitBytes)
     return {
@@ -324,7 +324,7 @@ export function judgeHeap(
     };
 
   // A script that appends the unit to a bare number breaks if the value has one.
-  const isSameForm = bareUnit === '' || hasUnit(before) === hasUnit(after);
+  const isSameForm = defaultUnit === '' || hasUnit(before) === hasUnit(after);
   if (newBytes >= oldBytes && newBytes <= MAX_FACTOR * oldBytes && isSameForm)
     return { is: 'harmless', why: 'the heap only grows; check that the hosts have the memory' };
 

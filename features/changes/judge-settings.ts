@@ -124,27 +124,27 @@ export function judgeValues(
   const [before, after] = [change.before, change.after].map(
     (value) => value ?? catalogue.defaultOf(change, host),
   );
-  const filled = { ...change, before, after };
+  const withDefaults = { ...change, before, after };
 
   // For releases other than the modelled one, only some defaults are known.
-  const isModelled = Object.keys(host.release?.versions ?? {}).every(
+  const isModelledRelease = Object.keys(host.release?.versions ?? {}).every(
     (name) => name === JAVA_PRODUCT,
   );
-  if (key !== undefined && before === after && (isModelled || catalogue.isSimulated(change)))
+  if (key !== undefined && before === after && (isModelledRelease || catalogue.isSimulated(change)))
     return { is: 'harmless', why: 'it has the default value on both sides' };
   if (catalogue.isMissing(change, host)) return UNKNOWN.missing;
 
   const { ruled, ofAmount } =
-    key === undefined ? {} : catalogue.judge({ ...filled, key }, host, next);
+    key === undefined ? {} : catalogue.judge({ ...withDefaults, key }, host, next);
   if (ruled)
     return ruled.is === 'harmless' || ruled.is === 'simulated' ? (ofAmount ?? ruled) : ruled;
 
   // The key that names a new file may be new too.
   const owner = key === undefined && !host.conf[file] ? next : host;
-  const [judged] = roles.order.flatMap(
-    (role) => roles.procedureOf(role)?.judges?.(filled, owner) ?? [],
+  const [procedureJudgement] = roles.order.flatMap(
+    (role) => roles.procedureOf(role)?.judges?.(withDefaults, owner) ?? [],
   );
-  return judged ?? judgeByReaders(filled, ofAmount, roles);
+  return procedureJudgement ?? judgeByReaders(withDefaults, ofAmount, roles);
 }
 
 /** Judges a change for which no plugin has a rule. Unset values in `change` must be replaced by their defaults. */

@@ -65,7 +65,7 @@ export function compareLaunches(
 ): LaunchChange[] {
   const pairs = next.flatMap((daemons) => pairsOf(daemons, old, cluster));
   const javaVariables = new Set(pairs.flatMap(({ launch }) => javaVariablesOf(launch)));
-  const counted = new Set(pairs.flatMap(countedVariables));
+  const effectiveVariables = new Set(pairs.flatMap(countedVariables));
   const changes: LaunchChange[] = [];
 
   for (const pair of pairs) {
@@ -75,7 +75,7 @@ export function compareLaunches(
       if (!javaVariables.has(name)) {
         const isForOtherPrograms = pair.launch.otherVariables?.test(name);
         changes.push({ ...change, daemons: isForOtherPrograms ? undefined : pair });
-      } else if (after !== undefined && !counted.has(name) && hasOwnWords(name, after)) {
+      } else if (after !== undefined && !effectiveVariables.has(name) && hasOwnWords(name, after)) {
         changes.push({ ...change, kind: 'overridden' });
       } else if (dropsInheritedOptions(change, pair.launch)) {
         changes.push({ ...change, before: inherited(name), after: '', daemons: pair });
@@ -154,23 +154,23 @@ function mayChangeEnvironment(
  */
 function pairsOf(
   next: DaemonLaunch,
-  olds: readonly DaemonLaunch[],
+  oldLaunches: readonly DaemonLaunch[],
   cluster: LoadedCluster,
 ): Pair[] {
   const { role } = next;
-  const peers = olds.filter((old) => old.role === role);
+  const peers = oldLaunches.filter((old) => old.role === role);
   const nearest =
     peers.find(({ variants }) => isDeepStrictEqual(variants, next.variants)) ?? peers[0];
   const launch = launchOf(next, cluster);
   if (!nearest || !launch) return [];
 
-  const oldOf = (name = '') => peers.find(({ hosts }) => hosts.includes(name)) ?? nearest;
-  return groupBy(next.hosts, (name) => String(peers.indexOf(oldOf(name)))).map((hosts) => ({
+  const oldLaunchOn = (name = '') => peers.find(({ hosts }) => hosts.includes(name)) ?? nearest;
+  return groupBy(next.hosts, (name) => String(peers.indexOf(oldLaunchOn(name)))).map((hosts) => ({
     role,
     hosts,
     launch,
     next,
-    old: oldOf(hosts[0]),
+    old: oldLaunchOn(hosts[0]),
   }));
 }
 
@@ -228,7 +228,7 @@ function countedVariables({ launch, next }: Pair): string[] {
  */
 function optionsOf(launch: JavaLaunch, variables: Variables): LaunchOptions {
   const placeholders = [SOURCED, ...javaVariablesOf(launch).map(inherited)];
-  const get = (name: string) => without(placeholders, variables[name] ?? '');
+  const get = (name: string) => withoutWords(placeholders, variables[name] ?? '');
   const options = launchOptions(launch, { get });
   const sourced = launch.options.filter((names) =>
     names.every((name) => variables[name]?.includes(SOURCED)),
@@ -237,10 +237,10 @@ function optionsOf(launch: JavaLaunch, variables: Variables): LaunchOptions {
 }
 
 function hasOwnWords(name: string, value: string): boolean {
-  return without([SOURCED, inherited(name)], value) !== '';
+  return withoutWords([SOURCED, inherited(name)], value) !== '';
 }
 
-function without(words: readonly string[], value: string): string {
+function withoutWords(words: readonly string[], value: string): string {
   return value
     .split(/[ \t\n]+/)
     .filter((word) => word !== '' && !words.includes(word))

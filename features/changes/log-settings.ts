@@ -14,7 +14,7 @@ const UNKNOWN_RANK = -1;
 const SETS_LEVEL = /^log4j\.(logger|category)\.|(logger|\.level|loglevel|threshold)$/i;
 const SETS_SIZE = /max(filesize|backupindex)$/i;
 /** Matches a logger for a single class. A whole package logs too much at DEBUG. */
-const CLASS = /(\.[a-z]\w*){3,}\.[A-Z][\w$]*( |$)/;
+const CLASS_LOGGER = /(\.[a-z]\w*){3,}\.[A-Z][\w$]*( |$)/;
 const AUDIT = /audit|security\.?_?logger/i;
 /** Log4j 2 gives each logger an id, and names it in a key of its own. */
 const LOGGER_NAME_KEY = /^logger\.[^.]+\.name$/;
@@ -32,7 +32,7 @@ const HARMLESS: DifferenceJudgement = {
   is: 'harmless',
   why: 'it changes only how much is logged or kept',
 };
-const OTHER = unknown(
+const MORE_THAN_LEVEL = unknown(
   'more than a log level changes, and a daemon with a wrong appender or path runs without a log',
   'restart one daemon with it, and look at its log files',
 );
@@ -73,7 +73,7 @@ export function judgeLogSetting(
 
   const old = parseLoggerValue(before ?? rootDefault);
   const next = parseLoggerValue(after);
-  if (next.rank === UNKNOWN_RANK || next.appenders !== old.appenders) return OTHER;
+  if (next.rank === UNKNOWN_RANK || next.appenders !== old.appenders) return MORE_THAN_LEVEL;
 
   const mayLogMore = old.rank === UNKNOWN_RANK || next.rank < old.rank;
   if (mayLogMore && isTooVerbose(next.rank, logger, logging)) return TOO_VERBOSE;
@@ -95,7 +95,7 @@ function parseLoggerValue(value = 'INFO'): { rank: number; appenders: string } {
 
 function isTooVerbose(rank: number, logger: string, logging: readonly Logging[]): boolean {
   const isQuietClass =
-    CLASS.test(logger) && !logging.some(({ busyLoggers }) => busyLoggers?.test(logger));
+    CLASS_LOGGER.test(logger) && !logging.some(({ busyLoggers }) => busyLoggers?.test(logger));
   return rank < LEVELS.indexOf(isQuietClass ? 'DEBUG' : 'INFO');
 }
 
@@ -119,10 +119,15 @@ export function judgeLogFile(
     const isName = LOGGER_NAME_KEY.test(key) && (from === undefined || to === undefined);
     if (from === to || isName) return [];
     const logger = newSettings.get(key.replace(/\.level$/, '.name'));
-    return judgeLogSetting(key, from, to, logging, key.endsWith('.level') ? logger : key) ?? OTHER;
+    return (
+      judgeLogSetting(key, from, to, logging, key.endsWith('.level') ? logger : key) ??
+      MORE_THAN_LEVEL
+    );
   });
   // Adding or removing the whole file is never harmless.
-  return before && after ? (judgements.find(({ is }) => is === 'unknown') ?? HARMLESS) : OTHER;
+  return before && after
+    ? (judgements.find(({ is }) => is === 'unknown') ?? HARMLESS)
+    : MORE_THAN_LEVEL;
 }
 
 type Settings = ReadonlyMap<string, string>;
@@ -136,15 +141,15 @@ function log4jSettings(text: string): Settings {
 /** The levels and properties under the names that Log4j would give them, and all other text under the empty name. */
 function logbackSettings(text: string): Settings {
   const settings = new Map<string, string>();
-  const keep = (key: string, value: string, rest = '') => {
+  const extractSetting = (key: string, value: string, remainingText = '') => {
     settings.set(key, value);
-    return rest;
+    return remainingText;
   };
 
   const otherText = text
     .replace(XML_COMMENT, '')
-    .replace(LOGGER_ELEMENT, (_, name, level) => keep(`log4j.logger.${name}`, level))
-    .replace(ROOT_LEVEL, (_, level) => keep('log4j.rootLogger', level, '<root'))
-    .replace(PROPERTY_ELEMENT, (_, name, value) => keep(name, value));
+    .replace(LOGGER_ELEMENT, (_, name, level) => extractSetting(`log4j.logger.${name}`, level))
+    .replace(ROOT_LEVEL, (_, level) => extractSetting('log4j.rootLogger', level, '<root'))
+    .replace(PROPERTY_ELEMENT, (_, name, value) => extractSetting(name, value));
   return settings.set('', otherText.replace(/\s+/g, ' ').trim());
 }

@@ -52,16 +52,18 @@ export function publicOptions(name: string, value: string): string {
   return words.map((word, at) => publicArgument(word, words[at - 1])).join(' ');
 }
 
-/** @param hasFlags false to leave out each `--flag=value` */
-export function publicScript(script: string, hasFlags = true): string {
+/** @param keepsFlags false to leave out each `--flag=value` */
+export function publicScript(script: string, keepsFlags = true): string {
   const pieces = outlineScript(script, () => undefined).flat();
   const lines = pieces.flatMap(({ tokens }) => {
     const words = tokens
       .filter(({ kind }) => kind !== 'blank' && kind !== 'heredoc')
       .map(unquoted)
-      .filter((word) => hasFlags || !FLAG_WITH_VALUE.test(word));
-    const inner = tokens.flatMap(substitutionsIn).map((text) => publicScript(text, hasFlags));
-    return [publicCommand(words, hasFlags), ...inner];
+      .filter((word) => keepsFlags || !FLAG_WITH_VALUE.test(word));
+    const substitutions = tokens
+      .flatMap(substitutionsIn)
+      .map((text) => publicScript(text, keepsFlags));
+    return [publicCommand(words, keepsFlags), ...substitutions];
   });
   return lines.filter((line) => line.trim() !== '').join('\n');
 }
@@ -70,9 +72,9 @@ export function publicScript(script: string, hasFlags = true): string {
  * Keeps the program's name and the arguments of a `PLAIN_PROGRAM`, unless they look secret. Other arguments need one of
  * the `PUBLIC_FORMS`. The text after `sh -c` is treated as a script.
  */
-function publicCommand(words: readonly string[], hasFlags: boolean): string {
-  const start = words.findIndex((word) => !BEFORE_PROGRAM.test(word));
-  const program = posix.basename(words[start] ?? '');
+function publicCommand(words: readonly string[], keepsFlags: boolean): string {
+  const programIndex = words.findIndex((word) => !BEFORE_PROGRAM.test(word));
+  const program = posix.basename(words[programIndex] ?? '');
   // Keep only the targets of redirections: messages may change, and the keys that a script writes are compared one by
   // one.
   if (program === 'echo' || program === 'printf')
@@ -84,8 +86,8 @@ function publicCommand(words: readonly string[], hasFlags: boolean): string {
   const hasShell = program.startsWith('-') || words.some((word) => SHELL.test(word));
   const kept = words.map((word, at) => {
     const previous = words[at - 1] ?? '';
-    if (hasShell && INLINE_SCRIPT_FLAG.test(previous)) return publicScript(word, hasFlags);
-    const isKept = at === start || (at > start && isPlain);
+    if (hasShell && INLINE_SCRIPT_FLAG.test(previous)) return publicScript(word, keepsFlags);
+    const isKept = at === programIndex || (at > programIndex && isPlain);
     return isKept ? publicValue('', word) : publicArgument(word, previous);
   });
   return kept.join(' ');

@@ -37,7 +37,7 @@ export class DaemonScope {
   /** The Compose services or the workloads that run daemons. */
   private readonly members: readonly string[];
   /** The values of both sides that belong to the daemons. */
-  private readonly inside: SourceValue[] = [];
+  private readonly valuesInScope: SourceValue[] = [];
   private readonly units = new Set<string>();
 
   constructor(private readonly subject: RolloutClusters) {
@@ -46,16 +46,16 @@ export class DaemonScope {
       kind === 'service' ? `services.${name}` : `${kind}/${name}`,
     );
 
-    let outside = groupBy([...old, ...next], unitOf);
+    let unitsOutside = groupBy([...old, ...next], unitOf);
     // Iterate to a fixed point, since an object in scope can refer to others, as a volume refers to a claim.
-    for (let count = -1; count < this.units.size; ) {
-      count = this.units.size;
-      const words = wordsOf(this.inside);
-      for (const unitValues of outside.filter((values) => this.belongs(values, words))) {
+    for (let previousSize = -1; previousSize < this.units.size; ) {
+      previousSize = this.units.size;
+      const words = wordsOf(this.valuesInScope);
+      for (const unitValues of unitsOutside.filter((values) => this.belongs(values, words))) {
         this.units.add(unitOf(unitValues[0]!));
-        this.inside.push(...unitValues);
+        this.valuesInScope.push(...unitValues);
       }
-      outside = outside.filter(([first]) => !this.has(first!));
+      unitsOutside = unitsOutside.filter(([first]) => !this.has(first!));
     }
   }
 
@@ -69,7 +69,7 @@ export class DaemonScope {
 
   /** Whether one of these values has the name or the address of a container of the daemons. */
   isNamedBy(values: Values): boolean {
-    const members = this.inside.filter((value) => this.isMember(value));
+    const members = this.valuesInScope.filter((value) => this.isMember(value));
     return isNamed(namesOf(members), wordsOf(values));
   }
 
@@ -87,12 +87,12 @@ export class DaemonScope {
     if (KINDS.monitoring.test(object)) return false;
     if (isNamed(namesOf(unitValues), words) || object === 'networks.default') return true;
     if (firstValue.path[0] === 'services')
-      return this.runsProduct(unitValues) || this.shares(unitValues);
+      return this.runsProduct(unitValues) || this.sharesResource(unitValues);
     if (KINDS.selecting.test(object)) return this.selectsDaemons(unitValues);
     if (KINDS.workload.test(object))
       return (
         this.runsProduct(unitValues) ||
-        this.shares(unitValues) ||
+        this.sharesResource(unitValues) ||
         this.isSelectedWithDaemons(unitValues)
       );
     return isManifestPath(firstValue.path) && (!KINDS.passive.test(object) || this.isClaim(object));
@@ -108,11 +108,11 @@ export class DaemonScope {
 
   private isFileOfDaemons({ file, conf }: Place, words: ReadonlySet<string>): boolean {
     const name = posix.basename(file);
-    const isCompose = this.inside.some((value) => value.path[0] === 'services');
+    const isCompose = this.valuesInScope.some((value) => value.path[0] === 'services');
     if (IMPLICIT_FILE.test(name) || words.has(name.toLowerCase())) return true;
     if (isCompose)
-      return this.inside.some((value) => value.file === file || mountsFile(value, file));
-    const isBeside = this.inside.some(
+      return this.valuesInScope.some((value) => value.file === file || mountsFile(value, file));
+    const isBeside = this.valuesInScope.some(
       (value) => value.conf !== undefined && posix.dirname(value.file) === posix.dirname(file),
     );
     // Without `conf`, it is a field of a cluster file or of an export.
@@ -131,13 +131,13 @@ export class DaemonScope {
   }
 
   /** Whether a container has one of `SHARING_FIELDS`, or a claim, mount or published port that overlaps the scope's. */
-  private shares(unitValues: Values): boolean {
-    const theirs = resourcesOf(this.inside);
+  private sharesResource(unitValues: Values): boolean {
+    const daemonResources = resourcesOf(this.valuesInScope);
     return (
       unitValues.some(({ path }) => SHARING_FIELDS.includes(path[2] ?? '')) ||
       unitValues.some(({ name, value }) => name === 'claimName' && this.isClaim(value)) ||
       resourcesOf(unitValues).some((resource) =>
-        theirs.some((other) => resource.startsWith(other) || other.startsWith(resource)),
+        daemonResources.some((other) => resource.startsWith(other) || other.startsWith(resource)),
       )
     );
   }
@@ -148,7 +148,7 @@ export class DaemonScope {
   }
 
   private selectsDaemons(unitValues: Values): boolean {
-    const members = this.inside.filter((value) => this.isMember(value));
+    const members = this.valuesInScope.filter((value) => this.isMember(value));
     const { old, next } = this.subject.sourceChanges;
     const sides = [old, next].map((side) => unitValues.filter((value) => side.includes(value)));
     return sides.some((side) => side.length > 0 && selects(side, members));
@@ -159,7 +159,7 @@ export class DaemonScope {
    * of them.
    */
   private isSelectedWithDaemons(unitValues: Values): boolean {
-    const selectors = this.inside.filter(({ path }) => KINDS.selecting.test(path[0] ?? ''));
+    const selectors = this.valuesInScope.filter(({ path }) => KINDS.selecting.test(path[0] ?? ''));
     return groupBy(selectors, unitOf).some((object) => selects(object, unitValues));
   }
 }
@@ -195,11 +195,11 @@ function mountsFile({ name, value, file: declaringFile }: SourceValue, file: str
   return value.split(' ').some((mount) => {
     const source = mount.split(':')[0]!.replace('$PWD', '.');
     // `/in/` is an arbitrary root, which keeps the working directory out of the comparison.
-    const from = posix.relative(
+    const pathFromSource = posix.relative(
       posix.resolve('/in/', posix.dirname(declaringFile), source),
       posix.resolve('/in/', file),
     );
-    return source !== '' && !from.startsWith('..');
+    return source !== '' && !pathFromSource.startsWith('..');
   });
 }
 
@@ -222,9 +222,11 @@ function resourcesOf(values: Values): string[] {
 
 /** Whether the object may select one of the pods. Without labels to match, as with expressions, it may select all. */
 function selects(object: Values, pods: Values): boolean {
-  const wanted = object.filter(({ path }) => LABEL_SELECTOR.test(path.slice(1, -1).join(' ')));
+  const requiredLabels = object.filter(({ path }) =>
+    LABEL_SELECTOR.test(path.slice(1, -1).join(' ')),
+  );
   const labels = pods.filter(({ path }) => path.at(-2) === 'labels');
-  return wanted.every(
+  return requiredLabels.every(
     ({ name, value }) =>
       name === 'matchLabels' ||
       labels.some((label) => label.name === name && label.value === value),

@@ -110,10 +110,10 @@ function withSourced(
     // The path stays, as the argument of a command that does nothing, so that its change is seen.
     const body = ` ${text}\n: ${path}`;
     // After `&&` or `||`, braces keep the whole inlined script under that condition.
-    const inner = piecesOf(isChain(pieces[at - 1]) ? `{${body}; }` : body);
+    const sourcedPieces = piecesOf(isChain(pieces[at - 1]) ? `{${body}; }` : body);
     // Drop the newline that `piecesOf` appends.
-    if (inner.at(-1)?.kind === 'syntax') inner.pop();
-    return withSourced(inner, read, depth + 1);
+    if (sourcedPieces.at(-1)?.kind === 'syntax') sourcedPieces.pop();
+    return withSourced(sourcedPieces, read, depth + 1);
   });
 }
 
@@ -133,7 +133,7 @@ function statementsOf(pieces: readonly Piece[]): Statement[] {
   const statements: Statement[] = [];
   const blocks: { readonly opener: string; branch: number }[] = [];
   let statement: Statement[number][] = [];
-  let branches = 0;
+  let branchCount = 0;
   let previous: Piece | undefined;
 
   for (const piece of pieces) {
@@ -142,12 +142,12 @@ function statementsOf(pieces: readonly Piece[]): Statement[] {
 
     const closesBlock = CLOSES.includes(word) || (word === ')' && block?.opener === '(');
     const endsCaseArm = word === ';' && previous?.words[0] === ';';
-    if (OPENS.includes(word)) blocks.push({ opener: word, branch: ++branches });
+    if (OPENS.includes(word)) blocks.push({ opener: word, branch: ++branchCount });
     else if (closesBlock) blocks.pop();
-    else if (block && (CONTINUES.includes(word) || endsCaseArm)) block.branch = ++branches;
+    else if (block && (CONTINUES.includes(word) || endsCaseArm)) block.branch = ++branchCount;
 
-    const branch = blocks.map((open) => open.branch);
-    if (word === '' && isChain(previous)) branch.push(++branches);
+    const branch = blocks.map((openBlock) => openBlock.branch);
+    if (word === '' && isChain(previous)) branch.push(++branchCount);
     statement.push({ ...piece, branch });
 
     const isTerminator = word === '\n' || word === ';';
@@ -155,7 +155,7 @@ function statementsOf(pieces: readonly Piece[]): Statement[] {
     if (isTerminator && !isIncomplete) {
       statements.push(statement);
       statement = [];
-      branches = 0;
+      branchCount = 0;
     }
     if (word !== '\n') previous = piece;
   }

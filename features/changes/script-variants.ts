@@ -22,7 +22,7 @@ export const MISSING_SOURCE = 'quorate_missing_source';
 const OUTPUT = 'QUORATE_OUTPUT';
 const TESTS = ['[', '[[', 'test'];
 /** Commands whose arguments can affect nothing except which branch is taken. */
-const ONLY_READS = [...TESTS, 'echo', ':'];
+const READ_ONLY_COMMANDS = [...TESTS, 'echo', ':'];
 const NAME = /[A-Za-z_]\w*/g;
 const NAME_AFTER_DOLLAR = /(?<=\$\{?)[A-Za-z_]\w*/g;
 const NAME_WITH_DEFAULT = /(?<=\$\{)\w+(?=:?[-=])/g;
@@ -33,13 +33,16 @@ export class ScriptVariants {
   private readonly pieces: readonly Piece[];
   private readonly assignments: readonly string[];
   /** The variables that commands such as `ulimit` get. */
-  private readonly ofCommands: readonly string[];
+  private readonly variablesUsedByCommands: readonly string[];
 
   constructor(private readonly statements: readonly Statement[]) {
     this.pieces = statements.flat();
     this.assignments = this.pieces.flatMap(({ words }) => words.filter(assignedName));
-    this.ofCommands = this.pieces
-      .filter(({ kind, words: [name = ''] }) => kind !== 'assignment' && !ONLY_READS.includes(name))
+    this.variablesUsedByCommands = this.pieces
+      .filter(
+        ({ kind, words: [name = ''] }) =>
+          kind !== 'assignment' && !READ_ONLY_COMMANDS.includes(name),
+      )
       .flatMap(({ words }) => referencesIn(words.join(' ')));
   }
 
@@ -51,10 +54,10 @@ export class ScriptVariants {
    * first branching statement, variant `0:2` has `X=1` in its place, `0:3` has `X=2`, and `0:1` has nothing.
    */
   texts(): Map<string, string> {
-    const written = this.statements.map((statement) =>
+    const statementTexts = this.statements.map((statement) =>
       statement.map((piece) => this.textOf(piece)).join(''),
     );
-    const texts = new Map([[AS_WRITTEN, written.join('')]]);
+    const texts = new Map([[AS_WRITTEN, statementTexts.join('')]]);
 
     for (const [number, statement] of this.statements.filter(hasBranches).entries()) {
       const effects = statement.filter(({ kind }) => kind === 'assignment' || kind === 'source');
@@ -62,12 +65,12 @@ export class ScriptVariants {
 
       const branches = statement.map((piece) => piece.branch);
       for (const branch of uniqueBy(branches, String)) {
-        const taken = effects
+        const branchLines = effects
           .filter((piece) => leadsTo(piece.branch, branch))
           .map((piece) => `${this.textOf(piece)}\n`);
         texts.set(
           `${number}:${branch}`,
-          written.with(this.statements.indexOf(statement), taken.join('')).join(''),
+          statementTexts.with(this.statements.indexOf(statement), branchLines.join('')).join(''),
         );
       }
     }
@@ -77,7 +80,8 @@ export class ScriptVariants {
 
   /** Returns the parts of these statements whose effect does not show in the final variables. */
   commandsOf(statements: readonly Statement[]): string {
-    const feedsCommand = (word: string) => this.ofCommands.includes(assignedName(word) ?? '');
+    const feedsCommand = (word: string) =>
+      this.variablesUsedByCommands.includes(assignedName(word) ?? '');
     const pieces = statements.flatMap((statement) =>
       statement.filter(
         ({ kind, words }) =>
@@ -119,13 +123,13 @@ export class ScriptVariants {
    */
   helperNames(): string[] {
     const exported = this.exportedNames();
-    const conditional = this.statements
+    const branchingStatements = this.statements
       .filter(hasBranches)
       .map((statement) => statement.flatMap(({ words }) => words));
     return this.assignedNames().filter((name) => {
       const uses = (word: string) =>
         assignedName(word) !== name && referencesIn(word).includes(name);
-      const mentions = conditional.filter((words) =>
+      const mentions = branchingStatements.filter((words) =>
         words.some((word) => uses(word) || assignedName(word) === name),
       );
       return !exported.includes(name) && this.assignments.some(uses) && mentions.length <= 1;

@@ -32,7 +32,7 @@ export interface ScriptEffect {
 /** Stands for the options that a missing script may set. */
 export const SOURCED = inherited('sourced');
 const SEPARATOR = '<next variable>';
-const CALL = 'the script runs';
+const CALL_STEP_NAME = 'the script runs';
 const MAX_VARIANTS = 100;
 /** Matches Jinja or ERB logic, where the shell would run both branches of a condition. */
 const TEMPLATE_LOGIC = /\{%|<%/;
@@ -82,12 +82,16 @@ async function runVariants(
 ): Promise<ScriptEffect['variants'] | undefined> {
   const { environment = {}, optionVariables = [] } = run;
   const texts = scriptVariants.texts();
-  const written = texts.get(AS_WRITTEN) ?? '';
-  if (written.replaceAll('\n', '') === '') return { [AS_WRITTEN]: environment };
+  const originalText = texts.get(AS_WRITTEN) ?? '';
+  if (originalText.replaceAll('\n', '') === '') return { [AS_WRITTEN]: environment };
 
-  const distinct = unique([...texts.values()]);
+  const distinctTexts = unique([...texts.values()]);
   // A shell keeps a carriage return as a part of the last word, which breaks paths and options.
-  if (written.includes('\r') || TEMPLATE_LOGIC.test(written) || distinct.length > MAX_VARIANTS)
+  if (
+    originalText.includes('\r') ||
+    TEMPLATE_LOGIC.test(originalText) ||
+    distinctTexts.length > MAX_VARIANTS
+  )
     return undefined;
 
   const names = unique([
@@ -95,17 +99,21 @@ async function runVariants(
     ...optionVariables,
     ...Object.keys(environment),
   ]);
-  const outputs = await runEach(distinct, callerOf(scriptVariants, run, names), runner);
+  const outputs = await runEach(distinctTexts, callerOf(scriptVariants, run, names), runner);
 
   const variants: Record<string, Variables> = {};
   for (const [id, text] of texts) {
     // Each variable prints `=VALUE`, or nothing if it is unset, and then a separator. So complete output splits into
     // one more part than there are names. A variable that still holds its placeholder counts as unset.
-    const printed = outputs[distinct.indexOf(text)]?.split(SEPARATOR);
+    const printed = outputs[distinctTexts.indexOf(text)]?.split(SEPARATOR);
     if (printed?.length !== names.length + 1) return undefined;
     const values = names.map((name, at) => [name, printed[at] ?? ''] as const);
-    const set = values.filter(([name, value]) => value !== '' && value !== `=${inherited(name)}`);
-    variants[id] = Object.fromEntries(set.map(([name, value]) => [name, value.slice(1)]));
+    const assignedValues = values.filter(
+      ([name, value]) => value !== '' && value !== `=${inherited(name)}`,
+    );
+    variants[id] = Object.fromEntries(
+      assignedValues.map(([name, value]) => [name, value.slice(1)]),
+    );
   }
 
   return variants;
@@ -144,7 +152,7 @@ async function runEach(
   const host = 'host';
   const runs = scripts.flatMap((text) => [
     { write: '/tmp/script', host, content: `${text}\n\nQUORATE_END=reached\n` },
-    { name: CALL, run: 'bash /tmp/caller', host },
+    { name: CALL_STEP_NAME, run: 'bash /tmp/caller', host },
   ]);
   const timeline = [{ write: '/tmp/caller', host, content: caller }, ...runs];
   const {
@@ -154,7 +162,7 @@ async function runEach(
 
   const { result } = await runner.run(scenario);
   const commands = result.steps
-    .filter(({ name }) => name === CALL)
+    .filter(({ name }) => name === CALL_STEP_NAME)
     .flatMap((step) => step.commands);
 
   return commands.map(({ output, notModelled = [] }) =>

@@ -210,11 +210,11 @@ function readSide(user: UserCluster): Side {
       ([name]) => !NOT_CONFIGURATION.test(name) && !PROJECT_FILE.test(name),
     ),
   );
-  const named = posix.basename(toPosixPath(source));
+  const sourceName = posix.basename(toPosixPath(source));
 
-  const fileIds = identifyFiles([...texts.keys()], named);
+  const fileIds = identifyFiles([...texts.keys()], sourceName);
   const allValues = new SourceSplitter(texts, cluster.registry).values();
-  const layers = isClusterFile ? layersOf(named, dirname(source), allValues) : [];
+  const layers = isClusterFile ? layersOf(sourceName, dirname(source), allValues) : [];
   for (const [at, name] of layers.entries()) fileIds.set(name, '+'.repeat(at));
 
   const values = allValues
@@ -250,9 +250,9 @@ function layersOf(name: string, directory: string, values: readonly SourceValue[
   const base = values.find(({ file, path }) => file === name && path.join() === 'extends');
   if (!base) return [name];
   if (isClusterName(base.value)) return [base.value, name];
-  const from = resolve(directory, dirname(name));
-  const packaged = findPackagedCluster(base.value, from, DISK_FILES);
-  const path = relative(directory, packaged ?? resolve(from, base.value));
+  const layerDirectory = resolve(directory, dirname(name));
+  const packaged = findPackagedCluster(base.value, layerDirectory, DISK_FILES);
+  const path = relative(directory, packaged ?? resolve(layerDirectory, base.value));
   return [...layersOf(toPosixPath(path), directory, values), name];
 }
 
@@ -263,8 +263,10 @@ function isReplaced(
   values: readonly SourceValue[],
 ): boolean {
   if (conf === undefined || !layers.includes(file)) return false;
-  const later = layers.slice(layers.indexOf(file) + 1);
-  return values.some((other) => later.includes(other.file) && other.path.join() === path.join());
+  const laterLayers = layers.slice(layers.indexOf(file) + 1);
+  return values.some(
+    (other) => laterLayers.includes(other.file) && other.path.join() === path.join(),
+  );
 }
 
 /**

@@ -58,12 +58,12 @@ const RISKY_FIELD =
   / (volumes|volumeMounts|volumeClaimTemplates|tmpfs)\b|^services \S+ (user$|read_only$|restart$|deploy restart_policy )|( securityContext (runAsUser|readOnlyRootFilesystem)|limits memory|mem_limit)$/;
 const START_FIELD =
   /^(services|.* (containers|initContainers)) \S+ (image|command|args|entrypoint)$/;
-const PLACE_OF_FILES = /(DATA\w*DIR|CONF_?DIR|CFG|CFGDIR)$/;
+const FILE_LOCATION_VARIABLE = /(DATA\w*DIR|CONF_?DIR|CFG|CFGDIR)$/;
 
 export async function recordSources(user: UserCluster, runner: TrialRunner): Promise<SourceRecord> {
   const values = readSourceValues(user);
   const launches = await readLaunches(user, values, runner);
-  const named = [...riskyKeys(user), ...riskyValues(values, launches, user)].filter(
+  const recordedValues = [...riskyKeys(user), ...riskyValues(values, launches, user)].filter(
     ({ name }) => !isSecretName(name),
   );
   const owners = [...user.cluster.model.hosts.map(({ name }) => name), ...values.map(ownerOrFile)];
@@ -71,7 +71,7 @@ export async function recordSources(user: UserCluster, runner: TrialRunner): Pro
     launches: launches.daemons.map((daemons) =>
       withoutSecrets(daemons, launchOf(daemons, user.cluster)!),
     ),
-    checksums: checksumsOf(named, owners),
+    checksums: checksumsOf(recordedValues, owners),
   };
 }
 
@@ -105,12 +105,12 @@ function riskyKeys({ cluster }: UserCluster): OwnedValue[] {
   const riskyEntries: OwnedValue[] = [];
   for (const file of unique(hosts.flatMap(({ conf }) => Object.values(conf)))) {
     const owners = hosts.filter(({ conf }) => Object.values(conf).includes(file));
-    for (const [key, written] of Object.entries(file.keys)) {
+    for (const [key, rawValue] of Object.entries(file.keys)) {
       const { isSimulated, onChange } = catalogue.about({ file: file.name, key });
       const isRisky = recoveryKeys.includes(key) || (!isSimulated && onChange);
       if (!isRisky) continue;
 
-      const value = publicValue(key, written);
+      const value = publicValue(key, rawValue);
       riskyEntries.push(...owners.map((host) => ({ owner: host.name, name: key, value })));
     }
   }
@@ -173,7 +173,7 @@ function isSimulatedFlag(flag: string, simulatedKeys: readonly string[]): boolea
 function isRiskyVariable(name: string, after: string | undefined): boolean {
   const isEmptiedHome = name.endsWith('_HOME') && after === '';
   const dropsPath = name === 'PATH' && after !== undefined && !after.includes(inherited(name));
-  return PLACE_OF_FILES.test(name) || isEmptiedHome || dropsPath;
+  return FILE_LOCATION_VARIABLE.test(name) || isEmptiedHome || dropsPath;
 }
 
 /**
@@ -185,10 +185,11 @@ function commandLine(
   values: readonly SourceValue[],
 ): string {
   const field = isManifestPath(path) ? 'command' : 'entrypoint';
-  const place = path.with(-1, field).join();
-  const entry = name !== field && values.find((value) => value.argv && value.path.join() === place);
+  const entryPointPath = path.with(-1, field).join();
+  const entryPoint =
+    name !== field && values.find((value) => value.argv && value.path.join() === entryPointPath);
   const quoted = argv.map(singleQuoted).join(' ');
-  if (entry) return `${commandLine(entry, values)} ${quoted}`;
+  if (entryPoint) return `${commandLine(entryPoint, values)} ${quoted}`;
   return argv.length === 1 ? argv.join() : quoted;
 }
 

@@ -82,7 +82,7 @@ export class SourceSplitter {
   /** The variables of `.env`, which Compose fills in. */
   private readonly dotEnv: ReadonlyMap<string, string>;
   /** The variables that were interpolated. They are compared where they are used, so their `.env` lines are omitted. */
-  private readonly filledIn = new Set<string>();
+  private readonly interpolatedNames = new Set<string>();
 
   constructor(
     private readonly texts: ReadonlyMap<string, string>,
@@ -95,7 +95,7 @@ export class SourceSplitter {
     const values = [...this.texts].flatMap(([file, text]) =>
       this.splitFile(posix.basename(file), text, { file, path: [] }),
     );
-    return values.filter(({ file, name }) => file !== DOT_ENV || !this.filledIn.has(name));
+    return values.filter(({ file, name }) => file !== DOT_ENV || !this.interpolatedNames.has(name));
   }
 
   /**
@@ -180,31 +180,34 @@ export class SourceSplitter {
    */
   private splitNode(node: unknown, { file, path }: Place): SourceValue[] {
     const [parent = '', name = ''] = [path.at(-2), path.at(-1)];
-    const below = (key: string, child: unknown) =>
+    const splitChild = (key: string, child: unknown) =>
       this.splitNode(child, { file, path: [...path, key] });
 
     // An empty selector or rule selects everything.
     if (isRecord(node) && Object.keys(node).length === 0 && SELECTOR_OR_LIST_INDEX.test(name))
       return [{ kind: 'field', name, value: '{}', file, path }];
-    if (isRecord(node)) return Object.entries(node).flatMap(([key, child]) => below(key, child));
+    if (isRecord(node))
+      return Object.entries(node).flatMap(([key, child]) => splitChild(key, child));
 
     const items: readonly unknown[] = Array.isArray(node) ? node : [node];
-    if (items.some(isRecord)) return namedItems(items).flatMap(([key, item]) => below(key, item));
-    const texts = items.map((item) => this.filled(String(item ?? ''), path));
+    if (items.some(isRecord))
+      return namedItems(items).flatMap(([key, item]) => splitChild(key, item));
+    const texts = items.map((item) => this.withDotEnv(String(item ?? ''), path));
 
-    // Treat a list of `NAME=value` like a map. `below` interpolates the value again, so escape each `$` as `$$`, which
-    // a replacement string spells `$$$$`.
+    // Treat a list of `NAME=value` like a map. `splitChild` interpolates the value again, so escape each `$` as `$$`,
+    // which a replacement string spells `$$$$`.
     if (name === 'environment')
       return texts.flatMap((text) =>
-        below(text.split('=')[0]!, text.replace(/^[^=]*=?/, '').replaceAll('$', '$$$$')),
+        splitChild(text.split('=')[0]!, text.replace(/^[^=]*=?/, '').replaceAll('$', '$$$$')),
       );
 
     const value = texts.join(' ');
-    const isEntry = isManifestPath(path) && /^(data|stringData)$/.test(parent) && path.length === 3;
+    const isDataEntry =
+      isManifestPath(path) && /^(data|stringData)$/.test(parent) && path.length === 3;
     const isEmbeddedFile =
-      (isEntry || parent === 'conf') && name.includes('.') && value.includes('\n');
+      (isDataEntry || parent === 'conf') && name.includes('.') && value.includes('\n');
     if (isEmbeddedFile) return this.splitFile(name, value, { file, path });
-    if (isEntry || parent === 'environment' || parent === 'env')
+    if (isDataEntry || parent === 'environment' || parent === 'env')
       return [{ kind: 'variable', name, value, file, path }];
     if (!COMMAND_FIELDS.includes(name) || path.some((key) => key.endsWith('Probe')))
       return [{ kind: 'field', name: fieldName(path), value, file, path }];
@@ -216,10 +219,10 @@ export class SourceSplitter {
    * Interpolates `.env` into a Compose service's value. A variable that `.env` lacks stays as `$NAME`, unless the text
    * handles the unset case, as `${NAME:-default}` does.
    */
-  private filled(text: string, path: readonly string[]): string {
+  private withDotEnv(text: string, path: readonly string[]): string {
     if (path[0] !== 'services') return text;
     const lookup = (name: string) => {
-      this.filledIn.add(name);
+      this.interpolatedNames.add(name);
       const value = this.dotEnv.get(name);
       if (value !== undefined) return value;
 

@@ -35,8 +35,8 @@ export function judgeStartCommand(
 
   const isSame = (inOld: HasLine, inNew: HasLine) =>
     withoutKnownOutput(commands.before, inOld) === withoutKnownOutput(commands.after, inNew);
-  const never = () => false;
-  if (isSame(never, never))
+  const hasNoLine = () => false;
+  if (isSame(hasNoLine, hasNoLine))
     return {
       is: 'harmless',
       why: 'only the comments, the layout or the messages of its script change',
@@ -125,13 +125,13 @@ function targetOf(statement: Statement, at: number): string {
   const piece = statement[at]!;
   if (definesFunction(statement) || piece.words[0] === ')') return NOT_KNOWN;
 
-  const [following, second] = statement.slice(at + 1);
+  const [following, afterFollowing] = statement.slice(at + 1);
   // The redirection of a block is the piece after its last word.
   const isOfBlock = piece.kind === 'syntax' && following?.kind === 'command';
   const redirection = redirectionOf(isOfBlock ? following : piece).join(' ');
   if (redirection !== '') return REDIRECTION_TO_PATH.exec(redirection)?.[1] ?? NOT_KNOWN;
 
-  const isPiped = following?.words[0] === '|' && second?.words[0] !== '|';
+  const isPiped = following?.words[0] === '|' && afterFollowing?.words[0] !== '|';
   if (isPiped) return NOT_KNOWN;
 
   let depth = 0;

@@ -85,26 +85,26 @@ export async function loadRolloutClusters(
   const leftOut = allHosts ? [] : workersToOmit(before, after, old);
 
   const skipped = new Set(leftOut.flatMap(({ hosts }) => hosts));
-  const isRun = ({ name }: HostPlan) => !skipped.has(name);
+  const isSimulated = ({ name }: HostPlan) => !skipped.has(name);
   const hosts = initialHosts(before, after);
 
   const prerequisites = isPlanned ? listPrerequisites(from, to) : [];
   const edits = prerequisites.flatMap(({ keys = [] }) => keys);
-  const shared = { secrets: new Secrets(), edits, startTimes };
-  const draft = { ...shared, original: from, hosts: hosts.filter(isRun) };
+  const draftDefaults = { secrets: new Secrets(), edits, startTimes };
+  const draft = { ...draftDefaults, original: from, hosts: hosts.filter(isSimulated) };
   const variant = new ClusterVariant(context, draft, '');
   const cluster = await variant.cluster();
 
-  const nextDraft = { ...shared, original: to, hosts: after.filter(isRun) };
+  const nextDraft = { ...draftDefaults, original: to, hosts: after.filter(isSimulated) };
   const redacted = next ? await new ClusterVariant(context, nextDraft, 'new/').cluster() : cluster;
   const targetHosts = cluster.model.hosts.flatMap((host) => {
-    const wanted = hostNamed(redacted.model.hosts, host.name);
-    if (!wanted) return [];
+    const newHost = hostNamed(redacted.model.hosts, host.name);
+    if (!newHost) return [];
 
     const oldConf = hostNamed(hosts, host.name)!.conf;
     const newConf = hostNamed(after, host.name)!.conf;
-    const conf = markUnreadChanges(wanted.conf, changesBetween(oldConf, newConf, from.registry));
-    return { ...host, roles: rolesAfter(host, wanted, old, next), conf };
+    const conf = markUnreadChanges(newHost.conf, changesBetween(oldConf, newConf, from.registry));
+    return { ...host, roles: rolesAfter(host, newHost, old, next), conf };
   });
 
   const pods = new Map([...old.pods, ...(next?.pods ?? [])]);
@@ -169,15 +169,15 @@ function listPrerequisites(from: LoadedCluster, to: LoadedCluster): Prerequisite
 }
 
 /** Returns the host's roles after the rollout. A master stays put if its host was only guessed in both clusters. */
-function rolesAfter(host: HostPlan, wanted: HostPlan, old: UserCluster, next = old): string[] {
+function rolesAfter(host: HostPlan, newHost: HostPlan, old: UserCluster, next = old): string[] {
   const masters = masterRoleQuorums(old.cluster.registry.plugins);
   const guessedHosts = ({ hosts }: UserCluster, role: string) =>
     hosts.flatMap(({ name, daemons }) =>
       daemons.some((daemon) => daemon.role === role && daemon.isGuessed) ? name : [],
     );
-  return [...new Set([...wanted.roles, ...host.roles])].filter((role) => {
+  return [...new Set([...newHost.roles, ...host.roles])].filter((role) => {
     const [oldGuesses, newGuesses] = [guessedHosts(old, role), guessedHosts(next, role)];
-    const isWanted = wanted.roles.includes(role);
+    const isWanted = newHost.roles.includes(role);
     if (!masters.has(role) || oldGuesses.length !== newGuesses.length) return isWanted;
     return oldGuesses.includes(host.name) || (isWanted && !newGuesses.includes(host.name));
   });

@@ -98,11 +98,11 @@ export function dropsRunningMaster(
   const [oldHosts, newHosts] = [hostsIn(before, old), hostsIn(after, next)];
   if (newHosts.length === 0 || newHosts.length >= oldHosts.length) return false;
 
-  const listed = [...masterRoleQuorums(plugins).keys()].filter((role) =>
+  const listedRoles = [...masterRoleQuorums(plugins).keys()].filter((role) =>
     oldHosts.every(({ roles }) => roles.includes(role)),
   );
   const stays = (role: string) => oldHosts.every((host) => hasHost(hostsOf(role, next), host));
-  return listed.length > 0 && listed.every(stays);
+  return listedRoles.length > 0 && listedRoles.every(stays);
 }
 
 function hostsIn(list: string, { hosts }: ClusterPlan): HostPlan[] {

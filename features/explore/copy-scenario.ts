@@ -17,7 +17,7 @@ import { phaseOfCheck } from './check-phase.ts';
 import type { Plain, StormAction } from './storm/storm.ts';
 
 /** Matches the space-joined YAML key paths in a scenario whose single-line values are file paths. */
-const PATH =
+const KEY_WITH_PATH =
   /^cluster( extends| source)?$|^cluster( hosts \S+)? conf( \S+)?$|^cluster programs \S+ (script|cwd)$| use$/;
 
 /** Returns `path` as it should be written in a file in `directory`. */
@@ -39,10 +39,12 @@ function topDirectoryOf(path: string): string | undefined {
 /** Converts the value of a scenario's top-level key `section` to plain data, with paths relative to `directory`. */
 export function copyScenarioSection(directory: string, node: SourceNode, section: string): unknown {
   return toPlainData(node, ({ text, block, at }, keys) => {
-    const place = [section, ...keys].join(' ');
-    const isModelFile = /^cluster programs \S+ workload model$/.test(place) && /[./]/.test(text);
+    const keyPath = [section, ...keys].join(' ');
+    const isModelFile = /^cluster programs \S+ workload model$/.test(keyPath) && /[./]/.test(text);
     const isPath =
-      PATH.test(place) || isModelFile || (place === 'cluster plugins' && text.startsWith('.'));
+      KEY_WITH_PATH.test(keyPath) ||
+      isModelFile ||
+      (keyPath === 'cluster plugins' && text.startsWith('.'));
     if (!isPath || text.includes('\n') || isClusterName(text)) return text;
     if (block) return `${text}\n`;
     const packaged = findPackagedCluster(text, dirname(at.file), DISK_FILES);
@@ -63,8 +65,8 @@ export function timelineToActions(
     if (step.skip !== undefined) return [];
     if (random && step.verb === 'steps' && isPlainGroup(step)) {
       const chosen = random.shuffle(step.steps).slice(0, step.choose);
-      const inner = step.steps.filter((candidate) => chosen.includes(candidate));
-      return timelineToActions(inner, { written, directory }, random);
+      const chosenInOrder = step.steps.filter((candidate) => chosen.includes(candidate));
+      return timelineToActions(chosenInOrder, { written, directory }, random);
     }
 
     const plain = copyScenarioSection(directory, written.get(step)!, 'timeline') as Plain;
@@ -87,11 +89,13 @@ function drawnDuration(step: Step, random: RandomStream): Plain {
 
 /** Whether the group can be replaced by its steps without changing their meaning. */
 function isPlainGroup(group: Step<'steps'>): boolean {
-  const binds = (step: Step): boolean =>
-    step.as !== undefined || step.verb === 'let' || ('steps' in step && step.steps.some(binds));
+  const bindsName = (step: Step): boolean =>
+    step.as !== undefined || step.verb === 'let' || ('steps' in step && step.steps.some(bindsName));
   const isMonitored = (step: Step): boolean =>
     step.verb === 'steps' && (monitoredChecks(step).length > 0 || step.steps.some(isMonitored));
   const selects = (step: Step): boolean =>
     step.verb === 'steps' && (step.over !== undefined || step.steps.some(selects));
-  return !binds(group) && !selects(group) && !isMonitored(group) && group.notBefore === undefined;
+  return (
+    !bindsName(group) && !selects(group) && !isMonitored(group) && group.notBefore === undefined
+  );
 }

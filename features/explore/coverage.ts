@@ -21,13 +21,16 @@ export function emptyCoverage({ cluster, registry, kinds }: ScenarioUnderTest): 
   );
   const transitions = roles.map(([role, { definition }]) => {
     const { states, next } = definition;
-    const from = (state: string) => {
+    const transitionsFrom = (state: string) => {
       const successors = next ? (next[state] ?? []) : states;
       return [...successors, ENDED_STATE]
         .filter((to) => to !== state)
         .map((to) => `${state} → ${to}`);
     };
-    return [role, zeros([`${STARTING_STATE} → ${ENDED_STATE}`, ...states.flatMap(from)])];
+    return [
+      role,
+      zeros([`${STARTING_STATE} → ${ENDED_STATE}`, ...states.flatMap(transitionsFrom)]),
+    ];
   });
 
   return {

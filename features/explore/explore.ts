@@ -105,12 +105,12 @@ class Explorer {
   private readonly findings: FindingCollector;
   private readonly notes: Diagnostic[];
   /** The names of the caveats that have already been added to `notes`. */
-  private readonly caveats = new Set<string>();
+  private readonly notedCaveats = new Set<string>();
   private opening: readonly OpeningStorm[] = [];
   private coverage: Coverage;
   private longestFaultMs = 0;
   /** The numbers of the storms that have a verdict. */
-  private readonly judged = new Set<number>();
+  private readonly judgedStorms = new Set<number>();
   private failed = 0;
   private inconclusive = 0;
 
@@ -133,10 +133,10 @@ class Explorer {
       this.notes.push(diagnostic('explore/fails-without-storm', {}, text));
     }
     const worksWithoutFaults = this.failed + this.inconclusive === 0;
-    const earlier = await this.judgeRealFailovers();
+    const earlierStorms = await this.judgeRealFailovers();
     if (worksWithoutFaults) {
       if (this.options.hasOpening) this.opening = this.listOpening(calmTrials);
-      await this.runStorms(earlier);
+      await this.runStorms(earlierStorms);
     }
     return this.summarize();
   }
@@ -198,7 +198,7 @@ class Explorer {
     ]);
 
     // With an open finding, `otherHarms` would depend on which storms were still running, and would add little.
-    const isListed =
+    const listsOtherHarms =
       otherHarms.length > 0 && findings.every(({ accepted }) => accepted !== undefined);
     const totals = { storms, failed, findings, coverage, ...notes, untested };
 
@@ -209,7 +209,7 @@ class Explorer {
       longestFaultMs: this.longestFaultMs,
       longestTimeout: longestTimeout(this.trials.subjects.flatMap(configuredTimeouts)),
       ...this.substitutedReleases(),
-      ...(isListed && { otherHarms }),
+      ...(listsOtherHarms && { otherHarms }),
     };
   }
 
@@ -241,7 +241,7 @@ class Explorer {
   }
 
   private get storms(): number {
-    return this.judged.size;
+    return this.judgedStorms.size;
   }
 
   private get hasBailed(): boolean {
@@ -251,11 +251,16 @@ class Explorer {
   /**
    * Runs storms in parallel and judges them in order. While a storm is being shrunk, one thread is left free for that.
    */
-  private async runStorms(earlier: number): Promise<void> {
+  private async runStorms(earlierStorms: number): Promise<void> {
     const { jobs, isOver, verifiesDeterminism } = this.options;
     const hasOwnService = this.trials.subjects.some(({ own }) => own);
     const { guides, opening } = this;
-    const queue = new StormQueue(guides, { ...this.options, hasOwnService, opening, earlier });
+    const queue = new StormQueue(guides, {
+      ...this.options,
+      hasOwnService,
+      opening,
+      earlier: earlierStorms,
+    });
 
     let running = 0;
     let unjudgedFailures = 0;
@@ -331,7 +336,7 @@ class Explorer {
     const { storm, result, coverage } = trial;
     const guide = this.guides[storm.subject]!;
     const isStorm = number > CALM_RUN;
-    if (isStorm) this.judged.add(number);
+    if (isStorm) this.judgedStorms.add(number);
     if (isStorm && this.coverage.scenarios)
       this.coverage = withStormIn(storm.subject, this.coverage);
     if (!result.passed) this.failed++;
@@ -339,9 +344,9 @@ class Explorer {
       this.coverage = addCoverage(this.coverage, stormCoverage(storm, result, coverage));
     this.longestFaultMs = Math.max(this.longestFaultMs, coverage?.longestFaultMs ?? 0);
 
-    const teaches = number === CALM_RUN || this.options.isGuided;
+    const learnsPoints = number === CALM_RUN || this.options.isGuided;
     if (coverage && result.passed)
-      guide.learn(storm, teaches ? coverage : { ...coverage, points: [] });
+      guide.learn(storm, learnsPoints ? coverage : { ...coverage, points: [] });
 
     this.addNotes(number, { trial, diagnoses });
 
@@ -356,8 +361,8 @@ class Explorer {
   private addNotes(number: number, { trial, diagnoses }: Outcome): void {
     const { result } = trial;
     for (const caveat of result.caveats ?? []) {
-      if (this.caveats.has(caveat.name)) continue;
-      this.caveats.add(caveat.name);
+      if (this.notedCaveats.has(caveat.name)) continue;
+      this.notedCaveats.add(caveat.name);
       this.notes.push(diagnosticOfCaveat(caveat, `${caveat.text} (first in storm ${number}).`));
     }
     if (result.passed) this.notes.push(...notesOnExits(result));
@@ -375,8 +380,8 @@ class Explorer {
   /** Returns a note for each entry of `accept` that looks like a misspelt cause. */
   private misspeltCauses(): Diagnostic[] {
     const names = this.findings.all.flatMap(({ cause, accepted }) => (accepted ? [] : cause));
-    const wanted = new Set(this.trials.subjects.flatMap(({ nemesis }) => nemesis.accept));
-    return [...wanted].flatMap(({ cause }) => {
+    const acceptEntries = new Set(this.trials.subjects.flatMap(({ nemesis }) => nemesis.accept));
+    return [...acceptEntries].flatMap(({ cause }) => {
       const hint = didYouMean(cause, names);
       return hint
         ? diagnostic('explore/misspelt-cause', { cause }, `\`accept\` lists \`${cause}\`: ${hint}`)

@@ -33,10 +33,10 @@ export async function withOwnService(
   const usersTargets = targets.roles.filter(({ role }) =>
     isUsersPlugin(registry.roles.get(role)!.plugin),
   );
-  const main = usersTargets.find(({ leads }) => leads) ?? usersTargets[0];
-  if (!main || !calm.result.passed || !calm.coverage) return subject;
+  const mainRole = usersTargets.find(({ leads }) => leads) ?? usersTargets[0];
+  if (!mainRole || !calm.result.passed || !calm.coverage) return subject;
 
-  const failover = await runFailover(subject, main, runner);
+  const failover = await runFailover(subject, mainRole, runner);
   const runs = { calm: calm.coverage, failover: failover?.output.coverage };
   const roles = usersTargets.map((target) => {
     const use = readRoleUse(target.role, runs, registry);
@@ -47,7 +47,11 @@ export async function withOwnService(
     return { ...target, use: { ...use, usesDisk } };
   });
 
-  const pace = readPace(main, calm.result, failover && { ...failover.output, step: failover.step });
+  const pace = readPace(
+    mainRole,
+    calm.result,
+    failover && { ...failover.output, step: failover.step },
+  );
   const firstRuns = compact([...subject.firstRuns, failover]);
   const observed = { ...withoutUnused(subject, roles, runs), own: { roles, pace }, firstRuns };
   return subject.isReal ? withRealPace(observed, pace) : observed;
@@ -64,8 +68,8 @@ async function runFailover(
 
   const base = withoutLongWait(subject.baseStorm(new RandomStream(0, 'calm')));
   const storm = { ...base, actions: [...base.actions, ...actions], skipsWaits: true };
-  const written = buildStormCluster(storm, subject, true);
-  const loaded = await runner.load(written, stormToScenario(storm, subject));
+  const stormCluster = buildStormCluster(storm, subject, true);
+  const loaded = await runner.load(stormCluster, stormToScenario(storm, subject));
   const output = await runner.run(requireFirstScenario(loaded), {
     collect: { coverage: { footprints: true } },
   });

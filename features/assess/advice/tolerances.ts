@@ -45,7 +45,7 @@ export function measurePauseTolerance(
   baseline: Baseline,
   timeoutsMs: readonly number[] = [],
 ): Promise<Tolerance | undefined> {
-  return tolerance(role, baseline, {
+  return findTolerance(role, baseline, {
     values: PAUSES_MS,
     unit: 'ms',
     guess: timeoutsMs.length > 0 ? Math.min(...timeoutsMs) : USUAL_TIMEOUT_MS,
@@ -85,8 +85,8 @@ export async function measureMargins(baseline: Baseline): Promise<Margin[]> {
     const isMaster = masters.has(role);
     const [pause, fsync, packetLoss] = await Promise.all([
       measurePauseTolerance(role, baseline),
-      isMaster && fsyncMs > 0 && tolerance(role, baseline, slowDisk, role),
-      isMaster && cluster.hosts.length > 1 && tolerance(role, baseline, lossyLink, role),
+      isMaster && fsyncMs > 0 && findTolerance(role, baseline, slowDisk, role),
+      isMaster && cluster.hosts.length > 1 && findTolerance(role, baseline, lossyLink, role),
     ]);
 
     return pause
@@ -97,38 +97,40 @@ export async function measureMargins(baseline: Baseline): Promise<Margin[]> {
 }
 
 /**
- * Searches for the largest tolerated value. For a host-wide fault, `only` limits the check to one role.
+ * Searches for the largest tolerated value. For a host-wide fault, `onlyRole` limits the check to one role.
  *
  * Only the first fault time gets a full search. Each further one starts from that result and steps down until a run
  * passes. The value is 0 if even the smallest candidate does harm (`at` is then -1). Returns undefined if no run got as
  * far as the fault.
  */
-async function tolerance(
+async function findTolerance(
   role: string,
   baseline: Baseline,
   { values, unit, guess, fault }: Scale,
-  only?: string,
+  onlyRole?: string,
 ): Promise<Tolerance | undefined> {
   const config = configForRole(role, baseline.config);
   const hosts = config.cluster.hosts.filter(({ roles }) => roles.includes(role));
 
   let wasInjected = false;
-  const survives = async (at: number, number: number) => {
-    const leaders = await baseline.leaders(attemptSeed({ number }, config));
+  const survives = async (at: number, runNumber: number) => {
+    const leaders = await baseline.leaders(attemptSeed({ number: runNumber }, config));
     const leader = leaders.get(role)?.[0];
     // The last run targets a follower, since a slow disk that a leader survives may get a follower dropped.
     const follower = hosts.find(({ name }) => name !== leader)?.name;
-    const host = number === FAULT_TIMES - 1 ? (follower ?? leader) : (leader ?? follower);
+    const host = runNumber === FAULT_TIMES - 1 ? (follower ?? leader) : (leader ?? follower);
     const { step, forMs } = fault(values[at]!, host);
-    const run = await baseline.variant.run(disturbanceScenario(role, step, forMs, number, config));
+    const run = await baseline.variant.run(
+      disturbanceScenario(role, step, forMs, runNumber, config),
+    );
     wasInjected ||= faultTimeMs(run.result) !== undefined;
-    return isUnharmed(run, role, config, only);
+    return isUnharmed(run, role, config, onlyRole);
   };
 
   const guessIndex = values.findLastIndex((value) => value <= guess);
   let at = await findLastPassingIndex(values.length, guessIndex, (index) => survives(index, 0));
-  for (let number = 1; number < FAULT_TIMES; number++)
-    while (at >= 0 && !(await survives(at, number))) at--;
+  for (let runNumber = 1; runNumber < FAULT_TIMES; runNumber++)
+    while (at >= 0 && !(await survives(at, runNumber))) at--;
   if (!wasInjected) return undefined;
   return { value: values[at] ?? 0, unit, isLowerBound: at === values.length - 1 };
 }
@@ -142,17 +144,23 @@ function configForRole(role: string, config: TrialConfig): TrialConfig {
 }
 
 /** Whether the run had no harm, no failover and no lost work. */
-function isUnharmed(run: TrialOutput, role: string, config: TrialConfig, only?: string): boolean {
+function isUnharmed(
+  run: TrialOutput,
+  role: string,
+  config: TrialConfig,
+  onlyRole?: string,
+): boolean {
   const { result, chart } = run;
   const faultMs = faultTimeMs(result);
   if (faultMs === undefined || !chart || !result.passed || run.harms.some(isSevere)) return false;
 
-  const counts = (daemon: { readonly role: string }) => (only ?? daemon.role) === daemon.role;
-  const bands = chart.hosts.flatMap((host) => host.bands).filter(counts);
+  const isChecked = (daemon: { readonly role: string }) =>
+    (onlyRole ?? daemon.role) === daemon.role;
+  const bands = chart.hosts.flatMap((host) => host.bands).filter(isChecked);
   if (bands.some((band) => stepsDownOrRejoins(band, faultMs, role) || endsPaused(band)))
     return false;
-  if (daemonsDownAt(result.virtualTimeMs, run, config).some(counts)) return false;
-  if (only !== undefined) return true;
+  if (daemonsDownAt(result.virtualTimeMs, run, config).some(isChecked)) return false;
+  if (onlyRole !== undefined) return true;
 
   // Count failed operations only for worker roles, since clients retry a master by design.
   const failsWork = config.services.some(({ plugin, handle }) => {
@@ -164,11 +172,15 @@ function isUnharmed(run: TrialOutput, role: string, config: TrialConfig, only?: 
 }
 
 /** Whether a leader steps down, or a process of the disturbed role has to rejoin. */
-function stepsDownOrRejoins({ role, spans }: Band, faultMs: number, disturbed: string): boolean {
+function stepsDownOrRejoins(
+  { role, spans }: Band,
+  faultMs: number,
+  disturbedRole: string,
+): boolean {
   // Start 1 ms early, so that `before` is the process's state just before the fault.
   const [before, ...later] = spans.filter(({ toMs }) => toMs >= faultMs - 1);
   if (before?.standing === 'leads') return later.some(({ standing }) => standing !== 'leads');
-  const wasReady = role === disturbed && before?.standing !== 'seeks';
+  const wasReady = role === disturbedRole && before?.standing !== 'seeks';
   return wasReady && later.some(({ standing }) => standing === 'seeks');
 }
 

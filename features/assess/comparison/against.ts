@@ -82,15 +82,15 @@ export function compareAssessments(
 ): AssessmentComparison {
   const { path, notes, objections = [], accepted = {}, isClearOfAssumptions } = context;
   const rowDifferences = listRowDifferences(old, now);
-  const untouched = rowDifferences.filter(
+  const equallyUnknownRows = rowDifferences.filter(
     (row) => isClearOfAssumptions && isEquallyUnknown(row, old, now),
   );
-  const differences = rowDifferences.filter((row) => !untouched.includes(row));
+  const differences = rowDifferences.filter((row) => !equallyUnknownRows.includes(row));
 
   const gaps = describeGaps(old, now, context.untouched);
-  const judged = describeObjections(objections, accepted);
+  const objectionTexts = describeObjections(objections, accepted);
   const problems = [
-    ...judged.problems,
+    ...objectionTexts.problems,
     ...serviceProblems(old, now),
     ...describeNewHarms(old, now),
   ];
@@ -100,7 +100,7 @@ export function compareAssessments(
     ...describeDroppedFailures(differences),
     ...gaps.doubts,
     ...serviceDoubts(old, now),
-    ...judged.doubts,
+    ...objectionTexts.doubts,
     now.unfinishedRuns?.length && 'the simulator aborted a run',
   ]);
 
@@ -120,9 +120,9 @@ export function compareAssessments(
     doubts,
     notes: [
       ...notes,
-      ...judged.notes,
+      ...objectionTexts.notes,
       ...gaps.notes,
-      ...untouched.map(
+      ...equallyUnknownRows.map(
         ({ name }) =>
           `\`${name}\` is unknown both before and after the change, for an unrelated reason.`,
       ),
@@ -174,11 +174,11 @@ function describeObjections(
 
   // Report a new Compose or Kubernetes object once, not once per field.
   const unaccepted = objections.filter((objection) => reasonFor(objection, accepted) === undefined);
-  const lines = uniqueBy([...unaccepted, ...objections], (objection) =>
+  const distinctObjections = uniqueBy([...unaccepted, ...objections], (objection) =>
     objection.isOutOfScope ? labelsOf(objection).shown : JSON.stringify(objection),
   );
 
-  for (const objection of lines) {
+  for (const objection of distinctObjections) {
     const [kind, text] = describeObjection(objection, reasonFor(objection, accepted));
     texts[kind].push(text);
   }
@@ -323,11 +323,14 @@ function isEquallyUnknown(
   now: Assessment,
 ): boolean {
   if (!before || !after) return false;
-  const asRun = (row: Row) => ({ ...row, cells: row.cells.map(({ unknown: _, ...cell }) => cell) });
+  const withoutUnknowns = (row: Row) => ({
+    ...row,
+    cells: row.cells.map(({ unknown: _, ...cell }) => cell),
+  });
   return (
     before.cells.length === after.cells.length &&
     before.cells.every((cell, at) => hasSameUnknownReasons(cell, after.cells[at]!)) &&
-    compareRows(asRun(before), asRun(after), old, now).length === 0
+    compareRows(withoutUnknowns(before), withoutUnknowns(after), old, now).length === 0
   );
 }
 

@@ -34,11 +34,11 @@ export function resolveLimits(
   given: readonly GivenLimit[],
   services: readonly string[],
 ): ResolvedLimits {
-  const named = given.map(({ from, service, ...limit }): StatedLimit => {
+  const resolvedLimits = given.map(({ from, service, ...limit }): StatedLimit => {
     if (service === undefined) return limit;
     return { service: requireName(service, services, from, 'assess/no-such-service'), ...limit };
   });
-  const latest = uniqueBy(named.toReversed(), ({ service }) => service ?? '').toReversed();
+  const latest = uniqueBy(resolvedLimits.toReversed(), ({ service }) => service ?? '').toReversed();
   const serviceLimits = latest.flatMap(({ service, limitMs }) =>
     service ? [[service, limitMs]] : [],
   );
@@ -117,8 +117,10 @@ export function withAcceptance(row: Row, risks: readonly AcceptedRisk[]): Row {
 
 /** Whether the accepted risks with an explicit `limit` are enough to cover the row. */
 export function isWithinStatedLength(row: Row): boolean {
-  const stated = row.acceptances?.filter(({ limitMs, isUnlimited }) => limitMs || isUnlimited);
-  return isCovered(row, stated ?? []);
+  const acceptancesWithLimit = row.acceptances?.filter(
+    ({ limitMs, isUnlimited }) => limitMs || isUnlimited,
+  );
+  return isCovered(row, acceptancesWithLimit ?? []);
 }
 
 export function neverRecovers({ cells, singlePoints }: Row): boolean {

@@ -72,18 +72,22 @@ function fileLines(files: readonly SourceFile[]): [string, string][] {
 }
 
 function clusterBlocks({ path, source, hosts }: DetectedCluster): Block[] {
-  const marked = (name: string, isGuessed: boolean) => (isGuessed ? `${name}?` : name);
-  const groups = new Map<string, string[]>();
+  const markIfGuessed = (name: string, isGuessed: boolean) => (isGuessed ? `${name}?` : name);
+  const hostsByDescription = new Map<string, string[]>();
   for (const { name, rack, site, isGuessed, daemons } of hosts) {
     const roles =
-      daemons.map((daemon) => marked(daemon.role, daemon.isGuessed)).join(', ') || 'no daemons';
+      daemons.map((daemon) => markIfGuessed(daemon.role, daemon.isGuessed)).join(', ') ||
+      'no daemons';
     const place = [rack, site].filter(Boolean).join(', ');
-    const what = place === '' ? roles : `${roles}; in ${place}`;
-    groups.set(what, [...(groups.get(what) ?? []), marked(name, isGuessed && daemons.length > 0)]);
+    const description = place === '' ? roles : `${roles}; in ${place}`;
+    hostsByDescription.set(description, [
+      ...(hostsByDescription.get(description) ?? []),
+      markIfGuessed(name, isGuessed && daemons.length > 0),
+    ]);
   }
 
-  const pairs = [...groups].map(
-    ([what, names]) => [joinNames(names, MAX_NAMED_HOSTS), what] as const,
+  const pairs = [...hostsByDescription].map(
+    ([description, names]) => [joinNames(names, MAX_NAMED_HOSTS), description] as const,
   );
   const hasGuess = hosts.some((host) =>
     host.daemons.some((daemon) => daemon.isGuessed || host.isGuessed),

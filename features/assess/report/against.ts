@@ -26,7 +26,7 @@ import { substitutedReleasesOf } from './releases.ts';
 
 const MAX_NAMED_ROWS = 3;
 const MAX_UNKNOWNS = 2;
-const CHANGES: Readonly<Record<RowDifference['change'], string>> = {
+const CHANGE_LABELS: Readonly<Record<RowDifference['change'], string>> = {
   worse: 'worse',
   better: 'better',
   new: 'new',
@@ -36,19 +36,19 @@ const CHANGES: Readonly<Record<RowDifference['change'], string>> = {
 };
 
 /**
- * `whole` is the normal report for the new files. Its JSON data is kept, so that it can serve as OLD in a later
+ * `fullReport` is the normal report for the new files. Its JSON data is kept, so that it can serve as OLD in a later
  * comparison.
  */
 export function comparisonDocument(
   comparison: AssessmentComparison,
   now: Assessment,
-  whole: ReportDocument,
+  fullReport: ReportDocument,
 ): ReportDocument {
   const { old, status } = comparison;
   const sections = sectionsOf(comparison, now);
 
   return {
-    ...whole,
+    ...fullReport,
     status,
     verdict: verdictWithSubstitutions(verdictOf(comparison, now), substitutedReleasesOf(now)),
     scope: `Compared with \`${old}\`, using the same seeds. To pass, everything the change can affect must be measured, no row may start failing beyond an accepted risk, and no failing row may get clearly worse.`,
@@ -56,7 +56,7 @@ export function comparisonDocument(
     sections,
     brief: { details: [], summary: sections },
     checks: checksOf(comparison, now),
-    json: { ...whole.json, data: { ...now, against: comparison } },
+    json: { ...fullReport.json, data: { ...now, against: comparison } },
   };
 }
 
@@ -152,7 +152,7 @@ function verdictOf(
 ): string {
   const counts = groupBy(rows, ({ change }) => change).map(
     (group) =>
-      `${pluralize(group.length, 'row')} ${group.length === 1 ? 'is' : 'are'} ${CHANGES[group[0]!.change]}`,
+      `${pluralize(group.length, 'row')} ${group.length === 1 ? 'is' : 'are'} ${CHANGE_LABELS[group[0]!.change]}`,
   );
   const undecidedClause =
     undecided.length > 0 && `${pluralize(undecided.length, 'row')} unknown both before and after`;
@@ -181,9 +181,9 @@ function unknownReasonsOf({ cells }: Row): string[] {
 }
 
 function keyText({ setting, before, after }: KeyDifference): string {
-  const shown = (value?: string) =>
+  const formatValue = (value?: string) =>
     value === undefined ? 'not set' : `\`${singleLineValue(value)}\``;
-  return `\`${setting}\`: ${shown(before)} → ${shown(after)}`;
+  return `\`${setting}\`: ${formatValue(before)} → ${formatValue(after)}`;
 }
 
 function rowFields(difference: RowDifference): Field[] {
@@ -196,7 +196,7 @@ function rowFields(difference: RowDifference): Field[] {
     [before, after].flatMap((row) => row?.cells.map(({ service }) => service) ?? []),
   );
 
-  const side = (row: Row | undefined): Field => {
+  const sideField = (row: Row | undefined): Field => {
     if (!row) return { text: '–', tone: 'quiet' };
     const figures = services
       .filter(differs)
@@ -204,7 +204,7 @@ function rowFields(difference: RowDifference): Field[] {
     return { text: `${STATUS_MARKS[outcomeStatus(row)]} ${figures.join(', ')}`.trim() };
   };
 
-  return [titleField(difference), side(before), side(after)];
+  return [titleField(difference), sideField(before), sideField(after)];
 }
 
 function titleField({ name, change, isAcceptable, before, after }: RowDifference): Field {
@@ -212,15 +212,20 @@ function titleField({ name, change, isAcceptable, before, after }: RowDifference
     statusOf(isAcceptable)
   ];
   const reason = isAcceptable !== true && (after?.problems[0] ?? after?.singlePoints[0]);
-  const needsLength = isAcceptable !== true && after?.accepted !== undefined;
+  const needsLimit = isAcceptable !== true && after?.accepted !== undefined;
   const note = compact([
     before && after && before.name !== name && `before: ${before.name}`,
     reason,
     after?.accepted !== undefined &&
-      (needsLength ? 'its accepted risk needs a `limit` that covers this' : 'an accepted risk'),
+      (needsLimit ? 'its accepted risk needs a `limit` that covers this' : 'an accepted risk'),
   ]).join('; ');
 
-  return { text: `${CHANGES[change]}: ${name}`, tone, note: note || undefined, isNoteNeeded: true };
+  return {
+    text: `${CHANGE_LABELS[change]}: ${name}`,
+    tone,
+    note: note || undefined,
+    isNoteNeeded: true,
+  };
 }
 
 function figureOf(row: Row | undefined, service: string): string | undefined {

@@ -268,16 +268,17 @@ function caveats(assessment: Assessment): { text: string }[] {
   if (assessment.isAdviceSkipped) return [];
 
   const names = failingRowsWithoutFix(assessment).map(({ name }) => name);
-  const hasUntried = rows.some(fixedOutcome) && rows.some((row) => row.holds && !fixedOutcome(row));
+  const hasUntestedPasses =
+    rows.some(fixedOutcome) && rows.some((row) => row.holds && !fixedOutcome(row));
 
-  const search = isCutShort(assessment)
+  const searchCaveat = isCutShort(assessment)
     ? 'The search for fixes was interrupted, so there may be other or less drastic ones.'
     : names.length > 0 && `${noFixFound(assessment)} ${whenAny(names, MAX_NAMED_ROWS)}.`;
   const sentences = compact([
-    rows.some(({ holds }) => !holds) && search,
+    rows.some(({ holds }) => !holds) && searchCaveat,
     describePatchAlone(assessment),
     describeProposedLimits(assessment),
-    hasUntried && 'Some passing rows were not retested; `--patch` retests them.',
+    hasUntestedPasses && 'Some passing rows were not retested; `--patch` retests them.',
   ]);
   return sentences.map((text) => ({ text }));
 }
@@ -364,8 +365,8 @@ function decisionsSection({ decisions = [], rows, limitMs }: Assessment): Sectio
 
 function readersOf({ set }: AdvisedChange): string {
   const readerKinds = new Set(set.flatMap(({ readers }) => readers ?? []));
-  const [only] = readerKinds;
-  return only ? READERS[readerKinds.size > 1 ? 'both' : only] : '';
+  const [firstKind] = readerKinds;
+  return firstKind ? READERS[readerKinds.size > 1 ? 'both' : firstKind] : '';
 }
 
 function restartsOf(changes: readonly AdvisedChange[]): string {

@@ -185,22 +185,24 @@ export function failureTable(
 /** The grid for a terminal: only rows that fail before or after the changes, and only columns with a problem. */
 export function briefFailureTable(assessment: FailureTable): Table {
   const { rows, withoutFault, limitMs } = assessment;
-  const shown = [...rows, ...(withoutFault ? [withoutFault] : [])].filter(
+  const shownRows = [...rows, ...(withoutFault ? [withoutFault] : [])].filter(
     (row) => !row.holds || isBrokenByFixes(row),
   );
-  const whole = failureTable(shown, assessment);
-  const lines = whole.rows.map((fields, at) => withChangedCells(fields, shown[at]!, limitMs));
+  const fullTable = failureTable(shownRows, assessment);
+  const lines = fullTable.rows.map((fields, at) =>
+    withChangedCells(fields, shownRows[at]!, limitMs),
+  );
   const hasAlarmOrNote = (field: Field) =>
     field !== NOT_MEASURED && (isAlarming(field) || field.note);
 
   // Column 0 has the row titles. Any other needs an alarm or a note, before or after the changes.
   const isColumnKept = (_: unknown, at: number) =>
-    at === 0 || [...whole.rows, ...lines].some((row) => hasAlarmOrNote(row[at]!));
+    at === 0 || [...fullTable.rows, ...lines].some((row) => hasAlarmOrNote(row[at]!));
   // The report's notes name restarts and newer releases once for all rows.
   const shorten = (field: Field) => (field.isNoteNeeded ? field : { ...field, note: undefined });
 
   return {
-    head: whole.head.filter(isColumnKept),
+    head: fullTable.head.filter(isColumnKept),
     rows: lines.map((row) => row.filter(isColumnKept).map(shorten)),
   };
 }
@@ -290,11 +292,11 @@ function titleField(row: Row): Field {
   const reason =
     reasonBeyondCells(row) ??
     (row.cells.every(({ holds }) => holds) ? row.singlePoints[0] : undefined);
-  const needed =
+  const neededNote =
     compact([row.accepted === undefined && reason, describeAcceptance(row)]).join('; ') ||
     undefined;
-  const note = needed ?? newerReleaseNote(row);
-  return { text, tone, note, isNoteNeeded: needed !== undefined, scenario: row.scenarios[0] };
+  const note = neededNote ?? newerReleaseNote(row);
+  return { text, tone, note, isNoteNeeded: neededNote !== undefined, scenario: row.scenarios[0] };
 }
 
 /** Returns the reason of a failure that no figure in the row shows. */
@@ -303,10 +305,14 @@ function reasonBeyondCells({ problems: [first, ...others] }: RowOutcome): string
 }
 
 function lossField({ cells, scenarios, isPartial }: Row): Field {
-  const losing = cells.filter((cell) => hasLoss(cell) && !cell.unknown);
+  const cellsWithLoss = cells.filter((cell) => hasLoss(cell) && !cell.unknown);
   const scenario = scenarios.at(-1);
-  if (losing.length > 0)
-    return { text: losing.map(({ service }) => service).join(', '), tone: 'severe', scenario };
+  if (cellsWithLoss.length > 0)
+    return {
+      text: cellsWithLoss.map(({ service }) => service).join(', '),
+      tone: 'severe',
+      scenario,
+    };
   if (isPartial) return NOT_MEASURED;
   return cells.every((cell) => cell.lost && !hasLoss(cell))
     ? { text: 'no', tone: 'quiet' }

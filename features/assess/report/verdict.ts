@@ -45,10 +45,10 @@ export function overallStatus(assessment: Assessment): Status {
 
 export function formatAssessmentVerdict(assessment: Assessment): string {
   const { interrupted, rows, broken, withoutFault, only, notRun = [] } = assessment;
-  const down = broken.map(({ service }) => service);
-  const unmeasured = notRun.filter((service) => !down.includes(service));
+  const brokenServices = broken.map(({ service }) => service);
+  const unmeasured = notRun.filter((service) => !brokenServices.includes(service));
   const harm = assessment.otherHarms?.find(({ fails }) => fails);
-  const accepted = rows.length - unaccepted(rows).length;
+  const acceptedCount = rows.length - unaccepted(rows).length;
   const clauses = [
     interrupted && 'the run was interrupted',
     assessment.unfinishedRuns && 'the simulator aborted a run',
@@ -57,7 +57,7 @@ export function formatAssessmentVerdict(assessment: Assessment): string {
       outcomeStatus(withoutFault) === 'fail' &&
       'the cluster fails even without a fault',
     harm && describeOtherHarm(harm),
-    rows.length > accepted && survivalText(assessment),
+    rows.length > acceptedCount && survivalText(assessment),
     hasConfirmedFixes(assessment) && changesText(assessment),
     ...missingFailures(assessment.account).map(
       ({ kind }) => `no ${kind} failure was tested, although the files configure ${kind}s`,
@@ -159,9 +159,9 @@ export function describeAssessmentScope(assessment: Assessment): string {
   const serviceLimits = Object.entries(serviceLimitsMs).map(
     ([name, ms]) => `${name}: ${roundDuration(ms)}`,
   );
-  const servers = hosts.filter(({ daemons }) => daemons.length > 0).length;
+  const serverCount = hosts.filter(({ daemons }) => daemons.length > 0).length;
   const servicesPrefix = services.length > 0 ? `${joinNames(services)} on ` : '';
-  const cluster = `${servicesPrefix}${pluralize(servers, 'host')}, seed ${seed}.`;
+  const cluster = `${servicesPrefix}${pluralize(serverCount, 'host')}, seed ${seed}.`;
   const exceptions = serviceLimits.length > 0 ? ` (${serviceLimits.join(', ')})` : '';
   return `${cluster} Pass criteria: no outage over ${roundDuration(limitMs)}${exceptions}, no data loss, no invariant violation.`;
 }
@@ -210,7 +210,7 @@ function distinctCausesFirst(failing: readonly Row[]): Row[] {
 }
 
 function rowPanel(row: Row, assessment: Assessment): Panel {
-  const texts = compact([consequences(row), !row.holds && describeFixes(row, assessment)]);
+  const texts = compact([describeConsequences(row), !row.holds && describeFixes(row, assessment)]);
   return {
     heading: rowTitle(row).replace(/^(the|one) /, capitalized),
     figure: worstField(row, assessment.limitMs),
@@ -229,7 +229,7 @@ function brokenPanel(broken: BrokenService): Panel {
   };
 }
 
-function consequences(row: Row): string {
+function describeConsequences(row: Row): string {
   const affected = row.holds ? [worstCell(row)] : row.cells.filter(({ holds }) => !holds);
   const sentences = groupBy(affected, effectOn).map(
     (cells) => `${joinNames(cells.map(({ service }) => service))}: ${effectOn(cells[0]!)}.`,

@@ -149,11 +149,15 @@ async function withSourceTexts(
   texts: ReadonlyMap<string, string>,
   { reread }: BaselineOptions,
 ): Promise<ClusterDraft | undefined> {
-  const original = await reread?.(texts);
-  if (!original || layoutOf(original) !== layoutOf(draft.original)) return undefined;
-  if (hasNewAssumption(original, draft.original)) return undefined;
-  const byName = new Map(original.model.hosts.map((host) => [host.name, host]));
-  return { ...draft, original, hosts: draft.hosts.map((host) => byName.get(host.name) ?? host) };
+  const reimported = await reread?.(texts);
+  if (!reimported || layoutOf(reimported) !== layoutOf(draft.original)) return undefined;
+  if (hasNewAssumption(reimported, draft.original)) return undefined;
+  const byName = new Map(reimported.model.hosts.map((host) => [host.name, host]));
+  return {
+    ...draft,
+    original: reimported,
+    hosts: draft.hosts.map((host) => byName.get(host.name) ?? host),
+  };
 }
 
 function layoutOf({ model: { hosts }, registry }: LoadedCluster): string {
@@ -163,9 +167,9 @@ function layoutOf({ model: { hosts }, registry }: LoadedCluster): string {
 
 function hasNewAssumption(
   { model: { assumed = [] } }: LoadedCluster,
-  first: LoadedCluster,
+  original: LoadedCluster,
 ): boolean {
-  const originalIds = new Set(first.model.assumed?.map(idOf));
+  const originalIds = new Set(original.model.assumed?.map(idOf));
   return assumed.some(
     (assumption) => assumption.affects?.verdicts !== 'none' && !originalIds.has(idOf(assumption)),
   );

@@ -61,7 +61,7 @@ export function explainRow(
   otherOutcomes: OtherOutcomes = new Map(),
 ): Row {
   const injection = failure.injections[0]!;
-  const points = pointsOf(injection, config);
+  const points = singlePointsHitBy(injection, config);
   const context = { injection, outcome, otherOutcomes, points, modes, config };
 
   const cells = outcome.cells.map((_, at) => explainCell(at, evidence[at]!, context));
@@ -176,7 +176,7 @@ export function relevantAssumptions(
   const cell = outcome.cells[at]!;
   const isNeeded = (role: string) => dependsOn(config.services[at]!.plugin, role, config);
   const hasSinglePoint =
-    cell.needsOperator && pointsOf(injection, config).some(({ role }) => isNeeded(role));
+    cell.needsOperator && singlePointsHitBy(injection, config).some(({ role }) => isNeeded(role));
   const unverified = openAssumptions(config.assumed, {
     ...serviceEvidenceOf(cell, injection, outcome, config),
     dependsOn: isNeeded,
@@ -234,12 +234,12 @@ export function summarizeFailureMode({
   return { id, why, fix };
 }
 
-function pointsOf(
+function singlePointsHitBy(
   { hosts, role }: Injection,
   { cluster, registry }: TrialConfig,
 ): SinglePointOfFailure[] {
-  const isLost = (host: string, lost: string) =>
-    hosts.some(({ name }) => name === host) && (role ?? lost) === lost;
+  const isLost = (host: string, candidateRole: string) =>
+    hosts.some(({ name }) => name === host) && (role ?? candidateRole) === candidateRole;
   return findSinglePoints(cluster, registry, isLost);
 }
 
@@ -250,12 +250,12 @@ function ownerOf(role: string, { registry }: TrialConfig): PluginDefinition | un
 }
 
 /** Returns the import's guess about how many daemons of this role there are, or where they run. */
-function countGuess(role: string, { guesses }: TrialConfig): Guess | undefined {
+function guessAboutDaemons(role: string, { guesses }: TrialConfig): Guess | undefined {
   return guesses.find(({ kind, roles }) => kind !== 'keys' && roles.includes(role));
 }
 
 function formatSinglePoint({ role, advice }: SinglePointOfFailure, config: TrialConfig): string {
-  const guess = countGuess(role, config);
+  const guess = guessAboutDaemons(role, config);
   if (!guess) return advice;
   if (guess.isCounted)
     return `The files start no other ${role}, but its host is a guess: ${advice}`;
@@ -277,14 +277,14 @@ function uncertaintyOfFailure(
   config: TrialConfig,
 ): Statement | undefined {
   if (points.length > 0) {
-    const guesses = points.map(({ role }) => countGuess(role, config));
+    const guesses = points.map(({ role }) => guessAboutDaemons(role, config));
     // The loss of the only daemon is the same on any host.
     const isCertain = guesses.some((guess) => !guess || (guess.isCounted && injection.role));
     return isCertain ? undefined : uncertainCount(points[0]!.role, guesses[0]!);
   }
 
   for (const { tooFew } of modes) {
-    const guess = tooFew && countGuess(tooFew, config);
+    const guess = tooFew && guessAboutDaemons(tooFew, config);
     if (guess) return uncertainCount(tooFew, guess);
   }
   return cell.needsOperator ? undefined : uncertaintyOfKeys(cell, config);
@@ -318,7 +318,10 @@ function uncertaintyOfStandby(
       ({ name }) =>
         !guess.hosts.includes(name) || injection.hosts.some((lost) => lost.name === name),
     );
-    const point = pointsOf(injection, { ...config, cluster: { ...config.cluster, hosts } }).find(
+    const point = singlePointsHitBy(injection, {
+      ...config,
+      cluster: { ...config.cluster, hosts },
+    }).find(
       (candidate) =>
         masters.has(candidate.role) &&
         guess.roles.includes(candidate.role) &&
@@ -337,10 +340,12 @@ function uncertaintyOfNarrowPass(
 ): Statement | undefined {
   if (GUESS_FACTOR * (cell.outageMs ?? 0) <= limitOf(config, cell.service)) return undefined;
 
-  const lost = injection.role ? [injection.role] : injection.hosts.flatMap(({ roles }) => roles);
+  const lostRoles = injection.role
+    ? [injection.role]
+    : injection.hosts.flatMap(({ roles }) => roles);
   const guess = config.guesses.find(
     ({ kind, roles }) =>
-      kind === 'keys' && roles.some((role) => lost.includes(role) && plugin.roles?.[role]),
+      kind === 'keys' && roles.some((role) => lostRoles.includes(role) && plugin.roles?.[role]),
   );
   return guess && unknownReason('guessed-timeouts', { roles: guess.roles, detail: guess.supply });
 }
@@ -356,8 +361,8 @@ function uncertaintyOfKeys(cell: Cell, config: TrialConfig): Statement | undefin
     const spent = (outage?.spent ?? []).filter(({ key: formula = '' }) =>
       keys.some(({ key }) => formula.split(' ').includes(key)),
     );
-    const otherMs = spent.reduce((sum, { ms }) => sum - ms, outageMs);
-    if (otherMs > limitOf(config, cell.service) || outageMs <= limitOf(config, cell.service))
+    const unguessedMs = spent.reduce((sum, { ms }) => sum - ms, outageMs);
+    if (unguessedMs > limitOf(config, cell.service) || outageMs <= limitOf(config, cell.service))
       continue;
     const names = [...new Set(spent.map(({ key }) => key!))];
     return unknownReason('guessed-values', { keys: names, detail: supply });

@@ -128,10 +128,10 @@ function withOwnSeeds(failure: SingleFailure): SingleFailure {
 /** All rows that the cluster can have, for any choice of leaders. */
 export function possibleFailures(layout: Omit<ClusterLayout, 'leaders'>): SingleFailure[] {
   const { cluster, masters } = layout;
-  const led = (host: string): Leaders => new Map(masters.map((role) => [role, [host]]));
+  const allLedBy = (host: string): Leaders => new Map(masters.map((role) => [role, [host]]));
   const leaderFailures = cluster.hosts
     .filter(({ roles }) => roles.some((role) => masters.includes(role)))
-    .flatMap(({ name }) => daemonFailures({ ...layout, leaders: led(name) }));
+    .flatMap(({ name }) => daemonFailures({ ...layout, leaders: allLedBy(name) }));
   const failures = [...leaderFailures, ...singleFailures({ ...layout, leaders: new Map() })];
   return uniqueBy(failures, ({ name }) => name);
 }
@@ -173,7 +173,7 @@ function hostGroups(layout: ClusterLayout): HostGroup[] {
     const equivalentTargets = everyHost
       .filter((host) => host.name !== target.name && equivalence.of(host) === kind)
       .map(({ name }) => name);
-    return { hosts, equivalentTargets, electedRoles: elected(target, layout) };
+    return { hosts, equivalentTargets, electedRoles: electedRolesOf(target, layout) };
   });
 }
 
@@ -285,7 +285,7 @@ function targetDaemon(role: string, host: HostPlan, layout: ClusterLayout) {
   const isVoter = voteOf(host, role, plugins).weight > 0;
   const state = isVoter ? leadingStates(definition)[0] : undefined;
   const isInSamePlugin = (electedRole: string) => roles.get(electedRole)!.plugin === plugin;
-  const leads = state ? elected(host, layout).filter(isInSamePlugin) : [];
+  const leads = state ? electedRolesOf(host, layout).filter(isInSamePlugin) : [];
 
   const isRepeated = host.roles.indexOf(role) !== host.roles.lastIndexOf(role);
   return { state, leads, process: isRepeated ? `any ${state ?? ''} ${role}` : role };
@@ -389,12 +389,12 @@ function groupInjections(injection: Omit<Injection, 'leads'>, layout: ClusterLay
   const untried = new Set(survivors.flatMap(({ roles }) => roles));
   const injections: Injection[] = [];
   for (const host of hosts) {
-    const leads = elected(host, layout).filter((role) => untried.has(role));
+    const leads = electedRolesOf(host, layout).filter((role) => untried.has(role));
     if (leads.length === 0) continue;
 
     for (const role of leads) untried.delete(role);
     const peers = hosts.filter((peer) =>
-      leads.every((role) => elected(peer, layout).includes(role)),
+      leads.every((role) => electedRolesOf(peer, layout).includes(role)),
     );
     injections.push(
       onFirstOf(peers, (leader) => {
@@ -419,7 +419,7 @@ function onFirstOf(
 }
 
 /** Returns the host's roles that elect a leader and also run on another host. */
-function elected(host: HostPlan, { cluster, registry, masters }: ClusterLayout): string[] {
+function electedRolesOf(host: HostPlan, { cluster, registry, masters }: ClusterLayout): string[] {
   return masters.filter(
     (role) =>
       host.roles.includes(role) &&

@@ -52,7 +52,7 @@ export function outcomeFromResult(
   const cells = config.services.map((service) => cellOf(service, result, config, file));
   const severeHarms = harms.filter(isSevere);
   const sessions = readSessions(result, config.sessionsMs);
-  const undeclared = caveats.filter((caveat) => !isDeclaredBug(caveat, config));
+  const undeclaredCaveats = caveats.filter((caveat) => !isDeclaredBug(caveat, config));
 
   const harmsToReport = severeHarms.filter(
     (harm) => !isRunFailure(harm, result) && !isInCells(harm, cells, config),
@@ -61,11 +61,11 @@ export function outcomeFromResult(
     ...sessionProblems(sessions),
     ...failureProblems(result, cells, config),
     ...harmsToReport.map(problemOfHarm),
-    ...bugProblems(undeclared),
+    ...bugProblems(undeclaredCaveats),
   ];
 
-  const noted = undeclared.filter((caveat) => needsNote(caveat, config));
-  const notModelled = noted
+  const notedCaveats = undeclaredCaveats.filter((caveat) => needsNote(caveat, config));
+  const notModelled = notedCaveats
     .filter(({ kind }) => kind === 'not-modelled')
     .flatMap(({ name }) => name.split('=', 1));
 
@@ -73,7 +73,10 @@ export function outcomeFromResult(
     holds: passed && problems.length === 0 && severeHarms.length === 0,
     cells,
     ...problemFields(problems),
-    ...noteFields([...noted.map((caveat) => diagnosticOfCaveat(caveat)), ...scriptNotes(result)]),
+    ...noteFields([
+      ...notedCaveats.map((caveat) => diagnosticOfCaveat(caveat)),
+      ...scriptNotes(result),
+    ]),
     ...(notModelled.length > 0 && { notModelled }),
     scenarios: [file],
     ...(unfinishedReason(result) !== undefined && { isUnfinished: true }),
@@ -102,7 +105,7 @@ function failureProblems(
   if (!failure || isUndecided(failure) || failedByExpiry(result, config.sessionsMs)) return [];
 
   const isFailedCheck = failure.kind === 'expectation';
-  if (isFailedCheck && failure.step !== undefined && cells.some(isBad)) return [];
+  if (isFailedCheck && failure.step !== undefined && cells.some(isMeasuredFailure)) return [];
 
   // All failed checks have the same message, so only the step tells them apart.
   const step = steps.find(({ path }) => path === failure.step);
@@ -177,19 +180,19 @@ function cellOf(
   const limitMs = limitOf(config, service.name);
   const { 'longest-outage': measure, 'longest-gap': gap } = measuresOf(service, result);
   const outageMs = measure && measure.value / 1_000;
-  const isLong = outageMs === undefined || outageMs > limitMs;
+  const missesLimit = outageMs === undefined || outageMs > limitMs;
   const lost = countLosses(service, result);
   const unknown =
-    !isLong && !lost && isUndecided(result.failure) && describeUndecided(result.failure!);
+    !missesLimit && !lost && isUndecided(result.failure) && describeUndecided(result.failure!);
 
   return {
     service: service.name,
-    holds: !isLong && !hasLoss({ lost }) && !unknown,
+    holds: !missesLimit && !hasLoss({ lost }) && !unknown,
     ...unknown,
     outageMs,
     ...(gap && !gap.isOpen && { gapMs: gap.value / 1_000 }),
     ...(limitMs !== config.limitMs && { limitMs }),
-    needsOperator: isLong && measure?.isOpen === true,
+    needsOperator: missesLimit && measure?.isOpen === true,
     lost,
     outage: result.failure?.outages?.find(({ workload }) => workload === service.handle),
     scenario: file,
@@ -210,7 +213,7 @@ export function outageLengthMs({ needsOperator, outageMs = Infinity }: Cell): nu
   return needsOperator ? Infinity : outageMs;
 }
 
-function isBad({ holds, outageMs }: Cell): boolean {
+function isMeasuredFailure({ holds, outageMs }: Cell): boolean {
   return !holds && outageMs !== undefined;
 }
 
@@ -308,7 +311,9 @@ export function daemonsDownAt(
     ),
   );
 
-  const among = (daemons: readonly TrialDaemon[], { host, role }: TrialDaemon) =>
+  const includesDaemon = (daemons: readonly TrialDaemon[], { host, role }: TrialDaemon) =>
     daemons.some((daemon) => daemon.host === host && daemon.role === role);
-  return planned.filter((daemon) => among(before, daemon) && !among(after, daemon));
+  return planned.filter(
+    (daemon) => includesDaemon(before, daemon) && !includesDaemon(after, daemon),
+  );
 }

@@ -54,15 +54,15 @@ export function createTrials(failures: readonly SingleFailure[], baseline: Basel
 export class RowTrial {
   private samples: AttemptResult[] = [];
   /** Attempts to run before any new ones. */
-  private readonly queued: RowAttempt[] = [];
+  private readonly queuedAttempts: RowAttempt[] = [];
   /** The original truncated runs, saved before {@link waitForRecovery} replaces some with full-length runs. */
   private shortSamples: readonly AttemptResult[] | undefined;
   private screening: Promise<boolean> | undefined;
   private deciding: Promise<this> | undefined;
   private sampling: Promise<void> | undefined;
-  private finished: Row | undefined;
+  private finishedRow: Row | undefined;
   /** The outcomes of this failure on the alternative clusters, by `assumptionsKey`. */
-  private readonly others = new Map<string, readonly OtherOutcome[]>();
+  private readonly alternativeOutcomes = new Map<string, readonly OtherOutcome[]>();
 
   /**
    * @param similar the trial of a failure that looks the same to other hosts. This trial repeats only its worst
@@ -77,7 +77,7 @@ export class RowTrial {
   /** The result so far. Until {@link finish} completes, an ongoing outage is only a lower bound. */
   get row(): Row {
     return (
-      this.finished ?? this.toRow(mergeWorstOutcomes(this.samples.map(({ outcome }) => outcome)))
+      this.finishedRow ?? this.toRow(mergeWorstOutcomes(this.samples.map(({ outcome }) => outcome)))
     );
   }
 
@@ -86,7 +86,7 @@ export class RowTrial {
   }
 
   get isFinished(): boolean {
-    return this.finished !== undefined;
+    return this.finishedRow !== undefined;
   }
 
   /** Returns the run in which the cell at index `at` is worst. */
@@ -109,8 +109,8 @@ export class RowTrial {
 
   /** The attempts so far, the worst first, and those that {@link finish} is going to add. */
   get plannedAttempts(): RowAttempt[] {
-    const done = this.worstFirst.map(({ attempt }) => attempt);
-    return this.isFinished ? done : [...done, ...this.newAttempts()];
+    const pastAttempts = this.worstFirst.map(({ attempt }) => attempt);
+    return this.isFinished ? pastAttempts : [...pastAttempts, ...this.newAttempts()];
   }
 
   /** Returns the row of an unfinished trial, and saves its worst run. */
@@ -135,7 +135,7 @@ export class RowTrial {
   /** Queues the attempts of `other`, a trial of the same failure on another cluster. */
   repeatRunsOf(other: RowTrial): void {
     if (this.similar && other.similar && other.endsLike(other.similar)) return;
-    this.queued.push(...other.plannedAttempts);
+    this.queuedAttempts.push(...other.plannedAttempts);
   }
 
   /** Runs the attempts side by side. @throws Interrupted */
@@ -214,7 +214,7 @@ export class RowTrial {
     });
 
     await this.runAlternatives(worst);
-    this.finished = this.toRow({ ...worst, cells });
+    this.finishedRow = this.toRow({ ...worst, cells });
     return this;
   }
 
@@ -223,19 +223,19 @@ export class RowTrial {
     const { failure, baseline } = this;
     const injection = failure.injections[0]!;
 
-    const runOn = async ({ condition, hasSameDaemons, baseline: other }: OtherCluster) => {
-      const trial = other && (await new RowTrial(failure, other, undefined).finish());
+    const runOn = async ({ condition, hasSameDaemons, baseline: alternative }: OtherCluster) => {
+      const trial = alternative && (await new RowTrial(failure, alternative, undefined).finish());
       return { condition, hasSameDaemons, outcome: trial?.row };
     };
 
     for (const [at, cell] of outcome.cells.entries()) {
       const assumptions = relevantAssumptions(at, injection, outcome, baseline.config);
       const key = assumptionsKey(assumptions);
-      if (assumptions.length === 0 || this.others.has(key)) continue;
+      if (assumptions.length === 0 || this.alternativeOutcomes.has(key)) continue;
       if (untestableAssumption(assumptions, cell, injection, baseline.config)) continue;
 
       const clusters = await otherClusters(assumptions, baseline);
-      this.others.set(key, await Promise.all(clusters.map(runOn)));
+      this.alternativeOutcomes.set(key, await Promise.all(clusters.map(runOn)));
     }
   }
 
@@ -243,8 +243,8 @@ export class RowTrial {
     this.sampling ??= (async () => {
       await this.followToEnd();
       // The worst run comes first, and tells whether the others must be cut short.
-      await this.run(...this.queued.slice(0, 1));
-      await Promise.all([this.run(...this.queued.slice(1)), this.similar?.sampleAll()]);
+      await this.run(...this.queuedAttempts.slice(0, 1));
+      await Promise.all([this.run(...this.queuedAttempts.slice(1)), this.similar?.sampleAll()]);
       while (await this.runNext());
       this.shortSamples = this.samples;
     })();
@@ -252,7 +252,13 @@ export class RowTrial {
   }
 
   private toRow(outcome: RowOutcome): Row {
-    const row = explainRow(this.failure, outcome, this.evidence, this.baseline, this.others);
+    const row = explainRow(
+      this.failure,
+      outcome,
+      this.evidence,
+      this.baseline,
+      this.alternativeOutcomes,
+    );
     return withMissedLeaders(row, this.missedRoles, this.baseline.config);
   }
 
@@ -335,9 +341,9 @@ export class RowTrial {
     let number = 0;
     while (earlier.some((attempt) => attempt.number === number)) number++;
 
-    const done = countOf(injection);
-    const worstMomentOf = this.servicesWithWorstMoment(injection)[done - 1];
-    return { injection, number, isWorstCase: done % 2 === 0, worstMomentOf };
+    const runCount = countOf(injection);
+    const worstMomentOf = this.servicesWithWorstMoment(injection)[runCount - 1];
+    return { injection, number, isWorstCase: runCount % 2 === 0, worstMomentOf };
   }
 
   /** The timeouts of the long outages that were followed to their end, each with its service. */
@@ -415,18 +421,18 @@ export class RowTrial {
 
   /** Reruns truncated runs at full length, but only one per service and timeout, since the rest would match it. */
   private async waitForRecovery(): Promise<void> {
-    const seen = this.longCauses;
+    const followedCauses = this.longCauses;
 
-    const isNew = (sample: AttemptResult) => {
-      const size = seen.size;
+    const addsNewCause = (sample: AttemptResult) => {
+      const sizeBefore = followedCauses.size;
       for (const { service, needsOperator, outage } of sample.outcome.cells)
-        if (needsOperator) seen.add(`${service} ${timeoutsOf(outage).at(-1)}`);
-      return seen.size > size;
+        if (needsOperator) followedCauses.add(`${service} ${timeoutsOf(outage).at(-1)}`);
+      return followedCauses.size > sizeBefore;
     };
 
     const samples = await Promise.all(
       this.samples.map((sample) =>
-        sample.isCutShort && isNew(sample)
+        sample.isCutShort && addsNewCause(sample)
           ? runUntilRecovery(sample.attempt, this.baseline)
           : sample,
       ),

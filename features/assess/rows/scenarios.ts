@@ -112,7 +112,7 @@ export function faultScenario(
   const { stage, steps } = untilFault(attempt, config, leaders);
   const timeline = [
     ...steps,
-    ...takeovers(injection, rowConfig),
+    ...takeoverChecks(injection, rowConfig),
     ...clientsRecoverSteps(services, { after: 'fault', within, since: 'failure' }),
     ...(isTemporaryFault(injection) ? healingSteps : []),
   ];
@@ -130,7 +130,7 @@ export function repairScenario(
   attempt: RowAttempt,
   rowConfig: TrialConfig,
   leaders: Leaders | undefined,
-  ended: readonly TrialDaemon[],
+  downDaemons: readonly TrialDaemon[],
 ): ScenarioText {
   const config = configForAttempt(attempt, rowConfig);
   const { injection } = attempt;
@@ -141,7 +141,7 @@ export function repairScenario(
     { wait: durationOf(REPAIR_AFTER_MS) },
     ...(needsHealing ? [{ heal: 'failure' }] : []),
     { wait: '10s' },
-    ...ended.map(({ host, role }) => start(role, [host], config)),
+    ...downDaemons.map(({ host, role }) => startRoleStep(role, [host], config)),
     ...clientsRecoverSteps(config.services, {
       after: 'fault',
       within: durationOf(recoveryWaitMs(config)),
@@ -217,7 +217,7 @@ export function dependsOn(plugin: PluginDefinition, role: string, config: TrialC
 }
 
 /** Returns checks that another host takes over within the outage limit, for roles that no workload exercises. */
-function takeovers({ hosts, leads, fault }: Injection, config: TrialConfig): object[] {
+function takeoverChecks({ hosts, leads, fault }: Injection, config: TrialConfig): object[] {
   const { cluster, registry, services } = config;
   return leads.flatMap((role) => {
     const { plugin, definition } = registry.roles.get(role)!;
@@ -227,12 +227,16 @@ function takeovers({ hosts, leads, fault }: Injection, config: TrialConfig): obj
     const survivors = cluster.hosts.filter(
       ({ name, roles }) => roles.includes(role) && !hosts.some((lost) => lost.name === name),
     );
-    const any = survivors.flatMap(({ name }) =>
+    const leaderChecks = survivors.flatMap(({ name }) =>
       leadingStates(definition).map((state) => ({ role, host: name, is: state })),
     );
     const owner = registry.plugins.find(({ name }) => name === plugin)!;
     const limitMs = limitOf(config, serviceNameOf(owner));
-    return { name: STEP_NAMES.takeover(role), expect: { any }, within: durationOf(limitMs) };
+    return {
+      name: STEP_NAMES.takeover(role),
+      expect: { any: leaderChecks },
+      within: durationOf(limitMs),
+    };
   });
 }
 
@@ -338,10 +342,10 @@ function untilOperation(
   isBusy: boolean,
 ): object[] {
   const roles = role === undefined ? hosts.flatMap((host) => host.roles) : [role];
-  const hit = services.filter(
+  const affectedServices = services.filter(
     ({ plugin }) => roles.some((candidate) => plugin.roles?.[candidate]) && !plugin.service?.busy,
   );
-  const service = hit.toReversed()[number % hit.length];
+  const service = affectedServices.toReversed()[number % affectedServices.length];
   if (!service) return [];
 
   // Keep this wait short, or the activity that the `busy` steps waited for would end before the fault.
@@ -369,16 +373,20 @@ function handOver(role: string, to: HostPlan, leaders: Leaders, config: TrialCon
   );
   // Several leading states give the pattern `<a|b>`. A single one is written without the brackets.
   const statePattern = `<${leadingStates(definition).join('|')}>`.replace(/^<([^|]*)>$/, '$1');
-  const leads = { role, host: to.name, is: statePattern };
+  const leaderCheck = { role, host: to.name, is: statePattern };
 
   return [
     { fault: 'stop', process: `each ${role}`, host: peers },
-    { expect: [leads, { process: role, host: peers, is: 'gone' }], within: '5m' },
-    start(role, peers, config),
+    { expect: [leaderCheck, { process: role, host: peers, is: 'gone' }], within: '5m' },
+    startRoleStep(role, peers, config),
   ];
 }
 
-function start(role: string, host: readonly string[], { registry, cluster }: TrialConfig): object {
+function startRoleStep(
+  role: string,
+  host: readonly string[],
+  { registry, cluster }: TrialConfig,
+): object {
   return {
     host,
     run: startCommand(role, registry.roles.get(role)!.definition, cluster),

@@ -25,10 +25,10 @@ import {
 import { hostsWithRole, type ScenarioUnderTest } from '../subject.ts';
 
 /** How long a call is held: long enough for the timeline to inject a fault, but too short to cause a timeout. */
-const HOLD = '10ms';
+const HOLD_DURATION = '10ms';
 const OFF_MS = 100;
 /** The faults that last until a step ends them. */
-const LASTING: readonly string[] = ['pause', 'partition', 'power-off', 'hold-call'];
+const LASTING_KINDS: readonly string[] = ['pause', 'partition', 'power-off', 'hold-call'];
 
 /** What happens at a point, without its host and state. */
 export function pointName({ kind, name, path, place }: Point): string {
@@ -105,10 +105,10 @@ export class Link {
     const nth = fault.step.process ? nthOfProcess : nthOnHost;
     if (nth === undefined || (kind !== 'event' && kind !== 'system-call'))
       return this.strike(fault);
-    const place = { [kind === 'event' ? 'event' : 'call']: name, ...(nth > 1 && { nth }) };
+    const trigger = { [kind === 'event' ? 'event' : 'call']: name, ...(nth > 1 && { nth }) };
     // Both sides of a sync matter: before it the data is not durable, and just after it nothing is acknowledged yet.
     const isBefore = kind === 'system-call' && name !== 'send' && this.chance(beforePercent);
-    const step = { ...fault.step, [isBefore ? 'before' : 'after']: place };
+    const step = { ...fault.step, [isBefore ? 'before' : 'after']: trigger };
     this.add({ ...fault, step }, this.untilFired);
   }
 
@@ -116,7 +116,9 @@ export class Link {
   strike(fault: StormAction): void {
     const { kind, name, host, role, nthOnHost } = this.point;
     if (kind === 'request')
-      return this.mayHoldCall ? this.holdCall(fault, { for: HOLD }) : this.strikeAtTime(fault);
+      return this.mayHoldCall
+        ? this.holdCall(fault, { for: HOLD_DURATION })
+        : this.strikeAtTime(fault);
     const event =
       kind === 'state' ? { event: EVENT_KIND.state, role, state: name } : { event: name };
     const times = nthOnHost > 1 && { times: `at least ${nthOnHost}` };
@@ -161,11 +163,12 @@ export class Link {
    * which keeps a second call from healing it again.
    */
   private endFaultsBefore(end: number): void {
-    const healed = this.lastHealing;
+    const healingIndex = this.lastHealing;
     for (const [at, action] of this.actions.slice(0, end).entries()) {
       const { step, isOwn } = action;
       const kind = String(step.fault);
-      const needsHealing = at >= healed && !step.for && !step.as && LASTING.includes(kind);
+      const needsHealing =
+        at >= healingIndex && !step.for && !step.as && LASTING_KINDS.includes(kind);
       if (isOwn || !needsHealing) continue;
 
       const as = unusedName(`${kind}-${at + 1}`, this.subject.takenNames);
@@ -173,16 +176,16 @@ export class Link {
       this.actions.push({ step: { heal: as } });
     }
 
-    const sinceHealing = this.actions.slice(healed + 1);
+    const sinceHealing = this.actions.slice(healingIndex + 1);
     const needsRestart = sinceHealing.some(({ kind }) => kind === 'kill' || kind === 'power-off');
     if (needsRestart) this.actions.push(RESTART_DAEMONS_ACTION);
   }
 
   /** Cuts the power only for a moment, and starts the daemons again. */
   reboot(options: Plain = {}): void {
-    const off = this.powerOff([this.point.host], { ...options, for: `${OFF_MS}ms` });
+    const powerLoss = this.powerOff([this.point.host], { ...options, for: `${OFF_MS}ms` });
     const beforePercent = options.torn ? 100 : undefined;
-    this.strikeInside(off, beforePercent);
+    this.strikeInside(powerLoss, beforePercent);
     this.actions.push(createWaitAction(2 * OFF_MS));
     this.endEarlierFaults();
   }
@@ -207,8 +210,8 @@ export class Link {
     return mayInject(hold, this.subject) && obeysRules({ actions: [hold] }, this.subject);
   }
 
-  private holdCall(fault: StormAction, lasts: Plain): void {
-    const hold = { fault: 'hold-call', ...this.callOptions, ...lasts, [IF_POSSIBLE]: true };
+  private holdCall(fault: StormAction, durationField: Plain): void {
+    const hold = { fault: 'hold-call', ...this.callOptions, ...durationField, [IF_POSSIBLE]: true };
     this.add({ step: hold }, this.untilFired, fault);
   }
 

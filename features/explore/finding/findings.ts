@@ -110,9 +110,9 @@ export class FindingCollector {
 
     let draftLogs: string | undefined;
     const onSmaller = (trial: Trial) => {
-      const older = draftLogs;
+      const previousLogs = draftLogs;
       draftLogs = this.save({ trial, cause }, number, {}, draft).logs;
-      removeLogs(older);
+      removeLogs(previousLogs);
     };
 
     onSmaller(failed);
@@ -127,11 +127,11 @@ export class FindingCollector {
     const { trial, ...reduction } = skipsReduction ? { trial: failed } : await reduce();
 
     const { cause: name } = this.findingOf({ trial, cause }, number);
-    const same = this.groups.find((group) => group.finding.cause === name);
-    const saved = same ? undefined : this.save({ trial, cause }, number, reduction);
+    const groupWithSameName = this.groups.find((group) => group.finding.cause === name);
+    const saved = groupWithSameName ? undefined : this.save({ trial, cause }, number, reduction);
     listener.onFile(draft, undefined);
     removeLogs(draftLogs);
-    if (!saved) return void countStorm(same!, diagnosis);
+    if (!saved) return void countStorm(groupWithSameName!, diagnosis);
 
     const finding = await this.withReplay(withHarmsOf(saved, diagnosis), trial, cause);
     this.groups.push({ trial, cause, finding });
@@ -168,15 +168,20 @@ export class FindingCollector {
   private groupOf({ trial, cause }: StormDiagnosis): FindingGroup | undefined {
     if (cause) return this.groups.find((group) => group.cause?.id === cause.id);
     const { symptom, storm } = trial;
-    const alike = this.groups.filter(
+    const groupsWithSymptom = this.groups.filter(
       (group) => !group.cause && isSameSymptom(symptom, group.trial.symptom!),
     );
     const variants = stormFaults(storm).map(describeFaultVariant);
-    const open = alike.filter(({ finding }) => finding.accepted === undefined);
+    const unacceptedGroups = groupsWithSymptom.filter(
+      ({ finding }) => finding.accepted === undefined,
+    );
     const explains = ({ trial }: FindingGroup) =>
       symptom!.isExact ||
       stormFaults(trial.storm).every((action) => variants.includes(describeFaultVariant(action)));
-    return alike.find(explains) ?? (open.length >= MAX_PER_SYMPTOM ? open[0] : undefined);
+    return (
+      groupsWithSymptom.find(explains) ??
+      (unacceptedGroups.length >= MAX_PER_SYMPTOM ? unacceptedGroups[0] : undefined)
+    );
   }
 
   /** Builds a finding without saving it. */
@@ -271,20 +276,23 @@ export class FindingCollector {
     const { isReal } = this.trials.subjects[storm.subject]!;
     const name = posix.basename(scenario.file);
     const [model] = (await runner.read([[name, scenario.text]])).scenarios;
-    const fixed = cause?.set && applyFixToStorm(storm, cause);
-    const [again, after] = await Promise.all([
+    const fixedStorm = cause?.set && applyFixToStorm(storm, cause);
+    const [replay, trialWithFix] = await Promise.all([
       model && !isDetailed && !isReal ? runner.run(model) : undefined,
-      fixed && this.trials.attempt(fixed),
+      fixedStorm && this.trials.attempt(fixedStorm),
     ]);
 
-    const needsRelocation = model && (!again || again.result.interrupted);
-    const [ran] = needsRelocation ? (await this.trials.load(storm)).scenarios : [];
-    const failure = ran ? relocateFailure(result.failure!, ran, model!) : again?.result.failure;
+    const needsRelocation = model && (!replay || replay.result.interrupted);
+    const [stormModel] = needsRelocation ? (await this.trials.load(storm)).scenarios : [];
+    const failure = stormModel
+      ? relocateFailure(result.failure!, stormModel, model!)
+      : replay?.result.failure;
 
     return {
       ...finding,
       ...(failure && { reasons: failureReasons(failure), history: failure.history }),
-      ...(after && !after.result.interrupted && { isCured: after.result.passed }),
+      ...(trialWithFix &&
+        !trialWithFix.result.interrupted && { isCured: trialWithFix.result.passed }),
     };
   }
 }
@@ -308,19 +316,19 @@ export function faultSteps(storm: Storm, failedPhase?: Phase): string[] {
 function lengthUs(fault: StormAction, storm: Storm): number {
   const { actions } = storm;
   if (!fault.isUntimed || fault.step.for || drawnFaults(storm).length > 1) return 0;
-  const later = actions.slice(actions.indexOf(fault) + 1);
-  const [wait, ...more] = later.filter(({ link, phase }) => !link && !phase);
-  const hasOneFixedWait = more.length === 0 && (storm.outageMs || storm.opening);
+  const laterActions = actions.slice(actions.indexOf(fault) + 1);
+  const [wait, ...otherSteps] = laterActions.filter(({ link, phase }) => !link && !phase);
+  const hasOneFixedWait = otherSteps.length === 0 && (storm.outageMs || storm.opening);
   return hasOneFixedWait ? parseMicrosOrZero(wait?.step.wait) : 0;
 }
 
 /** A known cause explains all harm of its storm. Otherwise a finding stands only for the harm that failed the run. */
 function harmsOf({ trial: { harms, result }, cause }: StormDiagnosis): Harm[] {
-  const failed = violationsOfKind(result.failure?.violations ?? [], 'measure').map(
+  const failedMeasures = violationsOfKind(result.failure?.violations ?? [], 'measure').map(
     ({ measure }) => measure,
   );
   return harms.filter(
-    (harm) => isSevere(harm) && (cause || harm.kind !== 'loss' || failed.includes(harm.of)),
+    (harm) => isSevere(harm) && (cause || harm.kind !== 'loss' || failedMeasures.includes(harm.of)),
   );
 }
 

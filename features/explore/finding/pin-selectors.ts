@@ -25,8 +25,8 @@ function withHosts(step: Plain, choices: RunCoverage['choices']): Plain {
     return hosts.length === 1 ? hosts[0] : hosts;
   };
 
-  const named = (value: unknown): unknown => {
-    if (Array.isArray(value)) return value.map(named);
+  const pinHosts = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.map(pinHosts);
     return typeof value === 'string' && RANDOM_SELECTOR.test(value) ? hostsOf(value) : value;
   };
 
@@ -34,7 +34,7 @@ function withHosts(step: Plain, choices: RunCoverage['choices']): Plain {
     if (key === 'process' && typeof value === 'string' && RANDOM_SELECTOR.test(value))
       return Object.entries({ process: value.replace(RANDOM_SELECTOR, ''), host: hostsOf(value) });
     if (key === 'host' && RANDOM_SELECTOR.test(String(step.process))) return [];
-    return [[key, FREE_TEXT_KEYS.includes(key) ? value : named(value)]];
+    return [[key, FREE_TEXT_KEYS.includes(key) ? value : pinHosts(value)]];
   });
   return Object.fromEntries(entries);
 }

@@ -62,8 +62,8 @@ export async function shrink(
   trials: StormRunner,
   onSmaller: (trial: Trial) => void,
 ): Promise<Shrunk> {
-  const quick = await shrinkWithShortLimit(failed, trials);
-  if (quick) return quick;
+  const quickResult = await shrinkWithShortLimit(failed, trials);
+  if (quickResult) return quickResult;
   const shrinker = new Shrinker(failed, trials, onSmaller);
   // A determinism failure cannot be reproduced reliably, so it is not shrunk.
   if (failed.result.failure?.kind !== 'executor/not-deterministic') await shrinker.run();
@@ -82,8 +82,8 @@ async function shrinkWithShortLimit(
   if (!own || !failed.phase || failed.symptom!.isExact) return undefined;
 
   const { failoverMs, answerMs = 0 } = own.pace;
-  const paced = Math.ceil((SHORT_LIMIT_FAILOVERS * (failoverMs + answerMs)) / 1_000);
-  const seconds = Math.max(MIN_SHORT_LIMIT_SECONDS, paced);
+  const pacedSeconds = Math.ceil((SHORT_LIMIT_FAILOVERS * (failoverMs + answerMs)) / 1_000);
+  const seconds = Math.max(MIN_SHORT_LIMIT_SECONDS, pacedSeconds);
   if (seconds * US_PER_SECOND >= nemesis.within) return undefined;
 
   const storm = { ...failed.storm, shortLimit: formatStormDuration(seconds * 1_000) };
@@ -136,9 +136,9 @@ class Shrinker {
     // Drop the handles that no `heal` uses. Keep `if possible`, since an awaited event may not occur once the bug is
     // fixed.
     const { actions } = this.storm;
-    const named = (action: StormAction) =>
+    const withoutUnusedHandle = (action: StormAction) =>
       actions.some(({ step }) => step.heal === action.step.as) ? action : withoutKey(action, 'as');
-    await this.tryChange({ actions: actions.map(named) });
+    await this.tryChange({ actions: actions.map(withoutUnusedHandle) });
   }
 
   /** A round or a chain has few steps, and its times matter. So only whole steps are tried. */
@@ -202,8 +202,8 @@ class Shrinker {
     const { storm, result } = this.best;
     const { atMs } = result.failure!;
     const ended = result.steps.filter(({ setup, endMs }) => !setup && endMs <= atMs);
-    const count = Math.max(0, ...ended.map(({ path }) => Number.parseInt(path, 10)));
-    const actions = storm.actions.filter((action, at) => action.isOwn || at <= count);
+    const lastEndedStep = Math.max(0, ...ended.map(({ path }) => Number.parseInt(path, 10)));
+    const actions = storm.actions.filter((action, at) => action.isOwn || at <= lastEndedStep);
     if (actions.length < storm.actions.length)
       await this.tryChange({ actions, skipsWaits: true, lasting: undefined });
   }
@@ -218,9 +218,9 @@ class Shrinker {
     ranges.pop();
 
     const drop = async (batch: readonly StormAction[][]): Promise<void> => {
-      const gone = new Set(batch.flat());
+      const droppedActions = new Set(batch.flat());
       const before = this.storm;
-      await this.tryChange(withoutActions(before, (action) => gone.has(action)));
+      await this.tryChange(withoutActions(before, (action) => droppedActions.has(action)));
       if (this.storm === before) await dropHalves(batch);
     };
 
@@ -234,10 +234,10 @@ class Shrinker {
   private async dropStepsNotRun(): Promise<void> {
     const { storm, result } = this.best;
     const actions = storm.actions.flatMap((action, at) => {
-      const ran = result.steps.find(({ path }) => path === `${at + 1}`);
-      const isRunning = result.steps.some(({ path }) => path === `${at}`);
-      if (!ran) return at === 0 || isRunning ? action : [];
-      if (ran.skipped === undefined) return action;
+      const stepResult = result.steps.find(({ path }) => path === `${at + 1}`);
+      const hasPreviousStepRun = result.steps.some(({ path }) => path === `${at}`);
+      if (!stepResult) return at === 0 || hasPreviousStepRun ? action : [];
+      if (stepResult.skipped === undefined) return action;
       return 'wait' in action.step
         ? createWaitAction(parseMicrosOrZero(action.step.within) / 1_000)
         : [];
@@ -320,11 +320,14 @@ class Shrinker {
     const { idle, skipsWaits } = this.storm;
     const lacksStep = countUserSteps(storm) < countUserSteps(this.storm);
     if (!lacksStep && storm.idle === idle && storm.skipsWaits === skipsWaits) return false;
-    const calmSymptom = async (candidate: Storm) =>
+    const symptomWithoutFaults = async (candidate: Storm) =>
       (await this.attempt(withoutActions(candidate, isFault)))?.symptom;
-    const symptom = await calmSymptom(storm);
+    const symptom = await symptomWithoutFaults(storm);
     if (!symptom) return this.isInterrupted;
-    return (lacksStep && isSameSymptom(symptom, this.symptom)) || !(await calmSymptom(this.storm));
+    return (
+      (lacksStep && isSameSymptom(symptom, this.symptom)) ||
+      !(await symptomWithoutFaults(this.storm))
+    );
   }
 
   private async attempt(storm: Storm): Promise<Trial | undefined> {
@@ -357,13 +360,13 @@ function withOnlyHold(actions: readonly StormAction[], link: StormAction['link']
  * Removes a step with its dependants. Removing a fault also removes the steps that time and heal it. Removing one
  * timing step removes the other timing steps of that link.
  */
-function withoutStep(actions: readonly StormAction[], gone: number): StormAction[] {
-  const { link, step, kind } = actions[gone]!;
+function withoutStep(actions: readonly StormAction[], droppedIndex: number): StormAction[] {
+  const { link, step, kind } = actions[droppedIndex]!;
   const isOfLink = (action: StormAction) =>
     link !== undefined && action.link === link && (kind !== undefined || !isFault(action));
   const heals = (action: StormAction) => step.as !== undefined && action.step.heal === step.as;
   return actions
-    .filter((action, at) => at !== gone && !isOfLink(action) && !heals(action))
+    .filter((action, at) => at !== droppedIndex && !isOfLink(action) && !heals(action))
     .map((action) => (link && action.link === link ? { ...action, link: undefined } : action));
 }
 
@@ -377,14 +380,14 @@ function withoutKey(action: StormAction, key: string): StormAction {
 }
 
 function withJoinedWaits(actions: readonly StormAction[]): StormAction[] {
-  const plainWait = (action: StormAction | undefined) =>
+  const plainWaitMs = (action: StormAction | undefined) =>
     action && Object.keys(action.step).length === 1
       ? parseMicrosOrZero(action.step.wait) / 1_000
       : 0;
   return actions.reduce<StormAction[]>((joined, action) => {
-    const [before, own] = [plainWait(joined.at(-1)), plainWait(action)];
-    return before > 0 && own > 0
-      ? joined.with(-1, createWaitAction(before + own))
+    const [previousWaitMs, waitMs] = [plainWaitMs(joined.at(-1)), plainWaitMs(action)];
+    return previousWaitMs > 0 && waitMs > 0
+      ? joined.with(-1, createWaitAction(previousWaitMs + waitMs))
       : joined.concat(action);
   }, []);
 }

@@ -17,15 +17,15 @@ export function rolesWithSpares(
   const victim = loss?.victims?.[0];
   if (phase !== 'during-fault' || !victim) return undefined;
 
-  const hit = cluster.hosts.filter(({ name }) => victim.hosts.includes(name));
-  const lost = victim.role ? [victim.role] : unique(hit.flatMap(({ roles }) => roles));
+  const hitHosts = cluster.hosts.filter(({ name }) => victim.hosts.includes(name));
+  const lostRoles = victim.role ? [victim.role] : unique(hitHosts.flatMap(({ roles }) => roles));
   const quorums = masterRoleQuorums(registry.plugins);
-  const declared = registry.plugins.flatMap(({ service }) => [
+  const declaredRoles = registry.plugins.flatMap(({ service }) => [
     ...Object.keys(service?.masters ?? {}),
     ...(service?.workers ?? []),
   ]);
 
-  return lost.map((role) => {
+  return lostRoles.map((role) => {
     const { plugin } = registry.roles.get(role)!;
     // A cluster file cannot say how many members a program needs.
     const isProgram = plugin === NODE_ONLY_PLUGIN;
@@ -34,7 +34,7 @@ export function rolesWithSpares(
       role,
       daemons: cluster.hosts.flatMap(({ roles }) => roles.filter((name) => name === role)).length,
       needs: quorums.get(role) === 'majority' ? 'majority' : 'one',
-      isAssumed: isProgram || (!declared.includes(role) && isUsersPlugin(plugin)),
+      isAssumed: isProgram || (!declaredRoles.includes(role) && isUsersPlugin(plugin)),
       ...(isProgram && { isProgram }),
     };
   });

@@ -57,8 +57,10 @@ function isWrongAtAnySpeed({ failure, workloads }: ScenarioResult): boolean {
   if (failure!.by !== LOST_WRITES) return failure!.by === 'linearizability';
   return workloads.some(({ history }) => {
     const { lost = [], finalReads = [] } = history?.collection ?? {};
-    const read = finalReads.filter(({ answeredKeys }) => answeredKeys > 0);
-    return lost.some(({ missingOn }) => read.every(({ server }) => missingOn.includes(server)));
+    const answeredReads = finalReads.filter(({ answeredKeys }) => answeredKeys > 0);
+    return lost.some(({ missingOn }) =>
+      answeredReads.every(({ server }) => missingOn.includes(server)),
+    );
   });
 }
 
@@ -70,21 +72,21 @@ interface DoubtedStorm {
 
 export function noteOnDoubt(doubt: Doubt, { number, result, logs }: DoubtedStorm): Diagnostic {
   const run = number === 0 ? 'The run without a storm' : `Storm ${number}`;
-  const where = logs === undefined ? '' : ` Its logs are in \`${logs}\`.`;
+  const logsHint = logs === undefined ? '' : ` Its logs are in \`${logs}\`.`;
 
   if (doubt.kind === 'no-verdict') {
     const text = `${run} is inconclusive: ${doubt.why}.${doubt.hint ? ` ${doubt.hint}` : ''}`;
-    return diagnostic('explore/no-verdict', { storm: number }, text + where);
+    return diagnostic('explore/no-verdict', { storm: number }, text + logsHint);
   }
 
   const { load, lagMs } = doubt;
-  const sign =
+  const evidence =
     lagMs > MAX_LAG_MS
       ? `Quorate fell ${humanDuration(lagMs)} behind the members`
       : `its processors were ${Math.round(load * 100)}% busy`;
   const { actual, message } = result.failure!;
-  const text = `${run} is inconclusive, because the machine was too slow: ${sign}. That may be why it failed (${(actual ?? message).split('\n')[0]}). Search again on an idle machine, or with fewer clients.`;
-  return diagnostic('explore/machine-too-slow', { storm: number }, text + where);
+  const text = `${run} is inconclusive, because the machine was too slow: ${evidence}. That may be why it failed (${(actual ?? message).split('\n')[0]}). Search again on an idle machine, or with fewer clients.`;
+  return diagnostic('explore/machine-too-slow', { storm: number }, text + logsHint);
 }
 
 /**

@@ -36,9 +36,9 @@ export function explorationDocument(
   mask = new SecretMask(),
 ): ReportDocument {
   const { path, cluster, findings, failed } = exploration;
-  const masked = findings.map((finding) => withMaskedScenario(finding, mask));
-  const notes = [...exploration.notes, ...masked.flatMap(warnOfSecrets)];
-  const open = findings.filter(({ accepted }) => accepted === undefined);
+  const maskedFindings = findings.map((finding) => withMaskedScenario(finding, mask));
+  const notes = [...exploration.notes, ...maskedFindings.flatMap(warnOfSecrets)];
+  const unaccepted = findings.filter(({ accepted }) => accepted === undefined);
   const { overview, missed, reached } = coverageBlocks(exploration.coverage);
 
   const progress = section(
@@ -50,16 +50,20 @@ export function explorationDocument(
     ]),
   );
   const table = section('Findings', findings.length > 0 ? [tableOf(findings)] : []);
-  const explanations = section('Details', open.map(findingPanel));
+  const explanations = section('Details', unaccepted.map(findingPanel));
   const harms = [
     ...otherHarmsSection(exploration.otherHarms),
     ...section('Accepted damage', list(findings.flatMap(describeAcceptedHarms))),
   ];
 
-  const safeFixes = open.filter(({ saferFix }) => saferFix === undefined).flatMap(describeFix);
-  const unsafeFixes = open.filter(({ saferFix }) => saferFix !== undefined).flatMap(describeFix);
+  const safeFixes = unaccepted
+    .filter(({ saferFix }) => saferFix === undefined)
+    .flatMap(describeFix);
+  const unsafeFixes = unaccepted
+    .filter(({ saferFix }) => saferFix !== undefined)
+    .flatMap(describeFix);
   const harmChecks = otherHarmChecks(exploration.otherHarms);
-  const hasFailure = open.length > 0 || harmChecks.length > 0;
+  const hasFailure = unaccepted.length > 0 || harmChecks.length > 0;
 
   return {
     command: 'explore',
@@ -70,7 +74,7 @@ export function explorationDocument(
     scope: `A storm is a run with one or more faults. ${pluralize(failed, 'run')} failed. Seed ${exploration.seed}, took ${humanDuration(exploration.wallTimeMs)}.`,
     scores: scoresOf(exploration),
     sections: [
-      ...section('Largest risks', risks(open), 'highlights'),
+      ...section('Largest risks', riskPanels(unaccepted), 'highlights'),
       ...table,
       ...explanations,
       ...harms,
@@ -99,7 +103,7 @@ export function explorationDocument(
       schema: EXPLORATION_SCHEMA,
       data: {
         ...exploration,
-        findings: masked,
+        findings: maskedFindings,
       },
     },
     replays: () => replaysOf(findings, mask),
@@ -191,16 +195,16 @@ async function replaysOf(
 
 function verdictOf(exploration: Exploration): string {
   const { findings, storms, interrupted, untested, wallTimeMs } = exploration;
-  const open = findings.filter(({ accepted }) => accepted === undefined);
-  const accepted = findings.length - open.length;
+  const unaccepted = findings.filter(({ accepted }) => accepted === undefined);
+  const acceptedCount = findings.length - unaccepted.length;
   const harm = exploration.otherHarms?.find(({ fails }) => fails);
   const clauses = [
     harm && describeOtherHarm(harm),
     interrupted && `stopped after ${humanDuration(wallTimeMs)}`,
     describeInconclusive(exploration),
     untested?.replace(/\.$/, ''),
-    describeFindingCount(open, storms),
-    accepted > 0 && `${pluralize(accepted, 'cause')} accepted`,
+    describeFindingCount(unaccepted, storms),
+    acceptedCount > 0 && `${pluralize(acceptedCount, 'cause')} accepted`,
   ];
   return clauses.filter(Boolean).join('; ');
 }
@@ -251,8 +255,8 @@ function describeLongestFault({ longestFaultMs, longestTimeout }: Exploration): 
 }
 
 /** Returns panels for the findings that occurred in the most storms. */
-function risks(open: readonly StormFinding[]): Panel[] {
-  const frequent = open.toSorted((a, b) => b.storms - a.storms).slice(0, MAX_RISKS);
+function riskPanels(unaccepted: readonly StormFinding[]): Panel[] {
+  const frequent = unaccepted.toSorted((a, b) => b.storms - a.storms).slice(0, MAX_RISKS);
   return frequent.map(({ cause, title, why, cure, storms, first, ...finding }) => ({
     heading: cause,
     figure: {
@@ -290,7 +294,7 @@ function fixField(isCured: boolean | undefined): Field {
 function findingPanel(finding: StormFinding): Panel {
   const { cause, title, faults, reasons, why, cure, saferFix, isCured, scenario } = finding;
   const flags = finding.reproduction ? ' --allow-commands' : '';
-  const tried = isCured
+  const fixResult = isCured
     ? ' The scenario passes with this fix.'
     : ' With this fix, the scenario fails in a different way.';
 
@@ -302,7 +306,7 @@ function findingPanel(finding: StormFinding): Panel {
       finding.spares && { text: describeSpares(finding.spares) },
       { text: why ?? 'The failure report:' },
       { quote: reasons, picture: finding.history && drawHistorySvg(finding.history) },
-      cure && { text: `Fix: ${cure}${isCured === undefined ? '' : tried}` },
+      cure && { text: `Fix: ${cure}${isCured === undefined ? '' : fixResult}` },
       finding.set?.length && { edits: finding.set },
       saferFix && { text: `This change weakens safety. Safe alternative: ${saferFix}` },
       ...pairsBlock([

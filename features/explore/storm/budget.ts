@@ -41,8 +41,8 @@ export function obeysRules(
   { nemesis, cluster }: ScenarioUnderTest,
 ): boolean {
   const { faults, spare = [] } = nemesis;
-  const drawn = drawnFaults(storm).length;
-  return drawn > 0 && drawn <= faults && isWithinBudget(storm, spare, cluster);
+  const faultCount = drawnFaults(storm).length;
+  return faultCount > 0 && faultCount <= faults && isWithinBudget(storm, spare, cluster);
 }
 
 /** Whether the storm respects `nemesis.spare`. A victim counts as down until the first restart after its fault ends. */
@@ -51,29 +51,29 @@ export function isWithinBudget(
   spare: readonly Selector[],
   cluster: ClusterPlan,
 ): boolean {
-  const fits = (victims: readonly Victim[]) =>
+  const leavesSpares = (victims: readonly Victim[]) =>
     spare.every((selector) => isSpared(selector, victims, cluster));
 
   const downtimes: Downtime[] = [];
-  let now = 0;
+  let nowMicros = 0;
   for (const { step, victims, isUntimed } of actions) {
-    now += parseMicrosOrZero(step.wait);
+    nowMicros += parseMicrosOrZero(step.wait);
     if (step === RESTART_DAEMONS_ACTION.step) {
-      for (const downtime of downtimes.filter(({ faultEndsAt }) => faultEndsAt < now))
-        downtime.endsAt = Math.min(downtime.endsAt, now + START_MICROS);
+      for (const downtime of downtimes.filter(({ faultEndsAt }) => faultEndsAt < nowMicros))
+        downtime.endsAt = Math.min(downtime.endsAt, nowMicros + START_MICROS);
     }
     if (!victims) continue;
 
     // Treat a fault as never ending if its times are not known in advance.
     const isTimed = !(step.before || step.after || isUntimed);
-    const faultEndsAt = isTimed ? now + parseMicrosOrZero(step.for) : Infinity;
+    const faultEndsAt = isTimed ? nowMicros + parseMicrosOrZero(step.for) : Infinity;
     downtimes.push({ victims, faultEndsAt, endsAt: Infinity });
-    const ongoing = downtimes.filter(({ endsAt }) => endsAt > now);
-    if (!fits(ongoing.flatMap((downtime) => downtime.victims))) return false;
+    const ongoing = downtimes.filter(({ endsAt }) => endsAt > nowMicros);
+    if (!leavesSpares(ongoing.flatMap((downtime) => downtime.victims))) return false;
   }
 
   // `lasting` is injected after healing, so it overlaps with no other fault.
-  return fits(lasting?.victims ?? []);
+  return leavesSpares(lasting?.victims ?? []);
 }
 
 /**
@@ -90,18 +90,20 @@ function isSpared(selector: Selector, victims: readonly Victim[], cluster: Clust
     (victim) =>
       (victim.role ?? role) === role && victim.hosts.some((host) => roleHosts.includes(host)),
   );
-  const named = roleHosts.filter((host) =>
+  const namedHosts = roleHosts.filter((host) =>
     relevant.some((victim) => !victim.hitsOne && victim.hosts.includes(host)),
   );
-  const down = Math.min(
+  const downCount = Math.min(
     roleHosts.length,
-    named.length + relevant.filter(({ hitsOne }) => hitsOne).length,
+    namedHosts.length + relevant.filter(({ hitsOne }) => hitsOne).length,
   );
-  return down === 0 || roleHosts.length - down >= minCountOf(quantifier, roleHosts.length);
+  return (
+    downCount === 0 || roleHosts.length - downCount >= minCountOf(quantifier, roleHosts.length)
+  );
 }
 
-function minCountOf(quantifier: Quantifier, of: number): number {
+function minCountOf(quantifier: Quantifier, total: number): number {
   if (typeof quantifier === 'object') return quantifier.count;
-  const majority = Math.floor(of / 2) + 1;
-  return { any: 1, majority, minority: of - majority, one: of, each: of }[quantifier];
+  const majority = Math.floor(total / 2) + 1;
+  return { any: 1, majority, minority: total - majority, one: total, each: total }[quantifier];
 }

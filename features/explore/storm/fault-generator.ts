@@ -45,10 +45,10 @@ const LATEST_OVERLAP_SHARE = 0.7;
 const PPM_PER_PERCENT = 10_000;
 
 /** Faults that can be triggered by a system call or an event. They get double weight, like partitions. */
-const SEVERE: readonly string[] = ['kill', 'power-off', 'pause'];
+const SEVERE_KINDS: readonly string[] = ['kill', 'power-off', 'pause'];
 /** Faults that rarely change the state of a healthy cluster. */
-const MILD: readonly string[] = ['delay', 'loss', 'clock'];
-const CALLS = ['fsync', 'fsync', 'rename', 'write', 'send'];
+const MILD_KINDS: readonly string[] = ['delay', 'loss', 'clock'];
+const SYSTEM_CALLS = ['fsync', 'fsync', 'rename', 'write', 'send'];
 
 type KindRules = Pick<Nemesis, 'kinds' | 'except'>;
 
@@ -106,8 +106,10 @@ export class FaultGenerator {
   pickKinds(random: RandomStream): readonly string[] {
     const weighted = this.kinds.flatMap((kind) => {
       const plugin = this.registry.faults.get(kind)?.plugin;
-      const isUsers = plugin !== undefined && !areBuiltIn([plugin]);
-      return isUsers || SEVERE.includes(kind) || kind === 'partition' ? [kind, kind] : kind;
+      const isFromUser = plugin !== undefined && !areBuiltIn([plugin]);
+      return isFromUser || SEVERE_KINDS.includes(kind) || kind === 'partition'
+        ? [kind, kind]
+        : kind;
     });
     return [...new Set(random.shuffle(weighted))].slice(0, random.int(2, 4));
   }
@@ -130,14 +132,14 @@ export class FaultGenerator {
     const faultRandom = new StormRandom(random, targets, preferred);
     const roles = this.rolesOf(plugin);
     try {
-      const drawOwn = () =>
+      const drawByDefinition = () =>
         definition.draw
           ? definition.draw(faultRandom)
           : drawFromExample(definition, faultRandom, roles);
-      const options = draw ? draw(faultRandom) : drawOwn();
+      const options = draw ? draw(faultRandom) : drawByDefinition();
       if (!options) return undefined;
-      const lasts = faultLasts(definition) && { for: drawDuration(random) };
-      const step = { fault: kind, ...options, ...lasts, [IF_POSSIBLE]: true };
+      const durationField = faultLasts(definition) && { for: drawDuration(random) };
+      const step = { fault: kind, ...options, ...durationField, [IF_POSSIBLE]: true };
       return this.adapt({ kind, step, victims: faultRandom.victims });
     } catch (error) {
       if (error instanceof NoTargetError) return undefined;
@@ -171,8 +173,8 @@ export class FaultGenerator {
   restart(random: RandomStream): StormAction {
     const targetRoles = this.targets.roles.map(({ role }) => role);
     const roles = targetRoles.filter(() => random.int(0, 1));
-    const isPart = roles.length > 0 && roles.length < targetRoles.length && random.int(0, 1);
-    return isPart ? { step: { ...RESTART_DAEMONS_ACTION.step, roles } } : RESTART_DAEMONS_ACTION;
+    const isPartial = roles.length > 0 && roles.length < targetRoles.length && random.int(0, 1);
+    return isPartial ? { step: { ...RESTART_DAEMONS_ACTION.step, roles } } : RESTART_DAEMONS_ACTION;
   }
 
   /**
@@ -189,14 +191,14 @@ export class FaultGenerator {
     const kind = random.pick(kinds);
     const command = random.pick(this.commands.filter((candidate) => candidate.kind === kind));
     const roles = this.rolesOf(command.plugin);
-    const near = losses.filter(({ victims }) => roles.includes(victims![0]!.role ?? ''));
+    const pluginLosses = losses.filter(({ victims }) => roles.includes(victims![0]!.role ?? ''));
     // Hit only leaders during an undoable command such as a decommission, which may already remove the spare worker.
-    const leaderLosses = near.filter(hitsLeader);
+    const leaderLosses = pluginLosses.filter(hitsLeader);
     const hitsOnlyLeaders = command.undo || (leaderLosses.length > 0 && random.int(0, 2) > 0);
-    const pool = hitsOnlyLeaders ? leaderLosses : near;
-    if (pool.length === 0) return undefined;
+    const candidateLosses = hitsOnlyLeaders ? leaderLosses : pluginLosses;
+    if (candidateLosses.length === 0) return undefined;
 
-    const loss = random.pick(pool);
+    const loss = random.pick(candidateLosses);
     const { role, states } = this.targets.roles.find(
       ({ role }) => role === loss.victims![0]!.role,
     )!;
@@ -278,16 +280,16 @@ export class FaultGenerator {
     { kind = '', victims = [] }: StormAction,
     restart: StormAction | undefined,
   ): TargetRole[] {
-    if (MILD.includes(kind)) return [];
+    if (MILD_KINDS.includes(kind)) return [];
 
-    const started = restart?.step.roles as readonly string[] | undefined;
+    const restartedRoles = restart?.step.roles as readonly string[] | undefined;
     return this.targets.roles.filter((target) => {
       const { role, states, leads } = target;
       const isHit = victims.some((victim) => mayHit(victim, target));
-      const changes = restart
-        ? isHit && (started?.includes(role) ?? true)
+      const mayChangeState = restart
+        ? isHit && (restartedRoles?.includes(role) ?? true)
         : leads && (isHit || victims.length === 0);
-      return changes && states.length > 0;
+      return mayChangeState && states.length > 0;
     });
   }
 
@@ -326,12 +328,12 @@ export function untilEvent(wait: Plain, withinMs: number): Plain {
 /** Makes a fault fire on a system call or event. Undefined if its kind does not allow that or it hits several hosts. */
 export function withTrigger(fault: StormAction, trigger: Plain): StormAction | undefined {
   const { [IF_POSSIBLE]: _, ...step } = fault.step;
-  if (!SEVERE.includes(fault.kind ?? '') || Array.isArray(step.host)) return undefined;
+  if (!SEVERE_KINDS.includes(fault.kind ?? '') || Array.isArray(step.host)) return undefined;
   return { ...fault, step: { ...step, ...trigger, [IF_POSSIBLE]: true } };
 }
 
 function sometimesAtCall(fault: StormAction, random: RandomStream): StormAction {
-  const call = { call: random.pick(CALLS), nth: random.int(1, 6) };
+  const call = { call: random.pick(SYSTEM_CALLS), nth: random.int(1, 6) };
   if (!percentChance(20, random)) return fault;
   return withTrigger(fault, { [random.pick(['before', 'after'])]: call }) ?? fault;
 }

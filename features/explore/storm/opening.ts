@@ -54,12 +54,12 @@ interface NamedFault {
 /** The seed decides only the details, such as which follower is hit. Storms that the rules forbid are left out. */
 export function listOpening(context: OpeningContext): OpeningStorm[] {
   const { subject, random } = context;
-  const singles = membersOf(subject).flatMap((member) =>
+  const singleFaultStorms = membersOf(subject).flatMap((member) =>
     SINGLE_FAULTS.flatMap((kind) => drawFaults(kind, member, subject, random)).map((fault) =>
       singleFault(fault, context),
     ),
   );
-  const candidates = [...singles, ...rounds(context), ...outagesAtEvents(context)];
+  const candidates = [...singleFaultStorms, ...rounds(context), ...outagesAtEvents(context)];
   const allowed = candidates.filter((storm) => obeysRules(storm, subject));
   return uniqueBy(allowed, ({ opening }) => opening);
 }
@@ -85,9 +85,9 @@ function singleFault(
   // After a fault in the user's timeline, the service may have no member to spare.
   const loss = stormFaults(base).length === 0 ? survivableLoss(fault, subject) : undefined;
   // A real member can crash some time after its restart, and the other storms end too soon to see that.
-  const watch = subject.isReal &&
+  const longerWatch = subject.isReal &&
     fault.kind === 'kill' && { paced: { repair: formatDuration(SHORT_WATCH_US) } };
-  return { ...withEndingAfter(loss, storm, subject), ...watch, opening };
+  return { ...withEndingAfter(loss, storm, subject), ...longerWatch, opening };
 }
 
 /** Returns one fault, or one for each allowed host if the members differ and no state may select among them. */
@@ -104,8 +104,8 @@ function drawFaults(
   if (!generator.kinds.includes(kind) || (isCut && peers.length < 2)) return [];
 
   const draw = (preferred: PreferredTarget, opening: string): NamedFault[] => {
-    const fault = generator.fault(kind, random, preferred, (dice) =>
-      isCut ? { between: [dice.host(), peers] } : dice.process(),
+    const fault = generator.fault(kind, random, preferred, (faultRandom) =>
+      isCut ? { between: [faultRandom.host(), peers] } : faultRandom.process(),
     );
     return fault && obeysRules({ actions: [fault] }, subject)
       ? [{ fault: untimed(fault), opening }]
@@ -138,8 +138,12 @@ function survivableLoss(
   { lasting, isReal }: ScenarioUnderTest,
 ): StormAction | undefined {
   const { role, hosts } = victims![0]!;
-  const alike = lasting.filter((loss) => loss.kind === kind && loss.victims![0]!.role === role);
-  const losses = hosts.map((host) => alike.find((loss) => loss.victims![0]!.hosts.includes(host)));
+  const similarLosses = lasting.filter(
+    (loss) => loss.kind === kind && loss.victims![0]!.role === role,
+  );
+  const losses = hosts.map((host) =>
+    similarLosses.find((loss) => loss.victims![0]!.hosts.includes(host)),
+  );
   const mustBeSurvived = (kind !== 'partition' || isReal) && !losses.includes(undefined);
   return mustBeSurvived ? losses[0] : undefined;
 }

@@ -53,16 +53,20 @@ export class Round {
   ) {
     const { role, hosts, states, leads } = target;
     const { standing, rankIs } = subject.registry.roles.get(role)!.definition;
-    const [first, second = first] = random.shuffle(hosts);
-    const led = leads !== undefined && states.includes(leads);
-    const following = led ? states.filter((state) => standing?.[state] === undefined) : [];
-    this.leader = led ? { role, state: leads } : { role, host: first };
+    const [firstHost, secondHost = firstHost] = random.shuffle(hosts);
+    const hasLeader = leads !== undefined && states.includes(leads);
+    const followerStates = hasLeader
+      ? states.filter((state) => standing?.[state] === undefined)
+      : [];
+    this.leader = hasLeader ? { role, state: leads } : { role, host: firstHost };
 
     // A partitioned leader still claims to lead. Without a rank to tell it from its successor, select any leader.
     const successor = { ...this.leader, ...(rankIs === undefined && { count: 'any' as const }) };
-    this.successor = led ? successor : { role, host: second };
+    this.successor = hasLeader ? successor : { role, host: secondHost };
     this.follower =
-      following.length > 0 ? { role, state: random.pick(following) } : { role, host: second };
+      followerStates.length > 0
+        ? { role, state: random.pick(followerStates) }
+        : { role, host: secondHost };
     this.followers = { ...this.follower, count: 'each' };
     this.all = { role, count: 'each' };
   }
@@ -146,8 +150,8 @@ export class Round {
   /** Delays the packets between a daemon and its peers, by so little that their calls still succeed. */
   slowLinks(target: PreferredTarget): void {
     const peers = this.hostsWith({ daemons: true });
-    const by = `${this.drawMs(0.02, 0.15)}ms`;
-    this.inject('delay', target, (random) => ({ between: [random.host(), peers], by }));
+    const delay = `${this.drawMs(0.02, 0.15)}ms`;
+    this.inject('delay', target, (random) => ({ between: [random.host(), peers], by: delay }));
   }
 
   heal(): void {

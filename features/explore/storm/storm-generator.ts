@@ -54,10 +54,10 @@ const MAX_DELAY_MS = 120_000;
  * Random faults rarely lose data, so the storms that aim at it come at fixed intervals: often at first, and then
  * rarely.
  */
-const AIMED = { earlyStorms: 20, everyEarly: 4, everyLater: 16 };
+const BLACKOUT_TURN = { earlyStorms: 20, everyEarly: 4, everyLater: 16 };
 /** Lost data is noticed only if it is read before the next write, so a blackout storm repeats its fault this often. */
 const MAX_REPEATS = 4;
-/** For built-in roles, every fourth storm is a chain, offset so that it does not coincide with the `AIMED` storms. */
+/** For built-in roles, every fourth storm is a chain, offset so that it does not coincide with the blackout storms. */
 const CHAIN_TURN = { every: 4, at: 2 };
 /**
  * Every nth storm is a round. A service without dependencies gets more rounds, since it offers chains few kinds of
@@ -72,7 +72,7 @@ const CALM_MS = 30_000;
 const WARM_UP_ANSWERS = 6;
 
 export class StormGenerator {
-  private readonly seen = new Set<string>();
+  private readonly seenFeatures = new Set<string>();
   /** Storms that reached new coverage. */
   private readonly corpus: Storm[] = [];
   private readonly points = new Map<string, InjectionPoint>();
@@ -83,7 +83,7 @@ export class StormGenerator {
   private readonly rounds: Rounds | undefined;
   /** The kinds of commands that have not yet started a chain. */
   private readonly commandsLeft: string[];
-  private drawn = 0;
+  private drawnStorms = 0;
   private drawnRounds = 0;
 
   constructor(private readonly subject: ScenarioUnderTest) {
@@ -130,10 +130,10 @@ export class StormGenerator {
     if (!this.subject.own || !storm.uptimeUs) this.chains.learn(storm, points);
     if (storm.paced || stormFaults(storm).every(isUserAction)) return;
 
-    const seenBefore = this.seen.size;
-    for (const feature of [...pairs, ...transitions.map(String)]) this.seen.add(feature);
+    const seenBefore = this.seenFeatures.size;
+    for (const feature of [...pairs, ...transitions.map(String)]) this.seenFeatures.add(feature);
     const newWays = this.learnPoints(storm, moments);
-    if (this.seen.size === seenBefore && newWays === 0) return;
+    if (this.seenFeatures.size === seenBefore && newWays === 0) return;
 
     this.corpus.push(storm);
     if (this.corpus.length > MAX_CORPUS) this.corpus.shift();
@@ -177,13 +177,13 @@ export class StormGenerator {
    * storm. One long storm in eight tries a fault during a command. The last resort is a storm with no added fault.
    */
   next(random: RandomStream, isGuided: boolean): Storm {
-    const short = this.nextShort(++this.drawn, random);
+    const short = this.nextShort(++this.drawnStorms, random);
     if (short) return short;
     // Faults at calls need a chain, and the rules have forbidden each one that was drawn.
     if (this.subject.generator.kinds.length === 0) return this.subject.baseStorm(random);
 
-    const aimed = this.blackouts(this.drawn, random);
-    if (aimed && obeysRules(aimed, this.subject)) return aimed;
+    const blackoutStorm = this.blackouts(this.drawnStorms, random);
+    if (blackoutStorm && obeysRules(blackoutStorm, this.subject)) return blackoutStorm;
 
     for (let draws = 0; draws < MAX_DRAWS; draws++) {
       const storm = this.nextLong(random, isGuided);
@@ -242,7 +242,8 @@ export class StormGenerator {
 
   private blackouts(number: number, random: RandomStream): Storm | undefined {
     const { generator, nemesis, workloads } = this.subject;
-    const interval = number <= AIMED.earlyStorms ? AIMED.everyEarly : AIMED.everyLater;
+    const interval =
+      number <= BLACKOUT_TURN.earlyStorms ? BLACKOUT_TURN.everyEarly : BLACKOUT_TURN.everyLater;
     if (number % interval !== 0) return undefined;
     const baseStorm = this.baseStorm(random);
     const count = Math.min(MAX_REPEATS, nemesis.faults);
@@ -276,17 +277,17 @@ export class StormGenerator {
     const { generator, isWhole } = this.subject;
     const drawn = generator.faultDuringCommand(this.losses, random);
     if (!drawn || (stormFaults(baseStorm).length > 0 && !isWhole)) return undefined;
-    const { command, ...end } = drawn;
+    const { command, ...triggeredLoss } = drawn;
     const actions = [...baseStorm.actions, ...this.healingAfter(baseStorm), command];
-    return { ...baseStorm, actions, ...end };
+    return { ...baseStorm, actions, ...triggeredLoss };
   }
 
   /** Heals the faults of the user's timeline, so that the next fault is the only active one. */
   private healingAfter(baseStorm: Storm): StormAction[] {
     if (stormFaults(baseStorm).length === 0 || !this.subject.isWhole) return [];
     const within = formatDuration(this.subject.nemesis.within);
-    const whole = { name: CHECK_NAMES['after-healing'], expect: { cluster: 'whole' }, within };
-    return [HEAL_EVERYTHING_ACTION, { step: whole, phase: 'after-healing' }];
+    const wholeCheck = { name: CHECK_NAMES['after-healing'], expect: { cluster: 'whole' }, within };
+    return [HEAL_EVERYTHING_ACTION, { step: wholeCheck, phase: 'after-healing' }];
   }
 
   private baseStorm(random: RandomStream): Storm {
@@ -346,13 +347,13 @@ export class StormGenerator {
     const earliest = Math.min(actions.findLastIndex(isUserAction) + 2, actions.length);
     const at = random.int(earliest, actions.length);
     const before = actions.slice(0, at).findLast(({ victims }) => victims);
-    const more = generator.next(generator.pickKinds(random), before, random);
+    const addedActions = generator.next(generator.pickKinds(random), before, random);
     const replacedCount = random.int(0, 1);
     const restarts = random.pick([[], [], [generator.restart(random)]]);
-    actions.splice(at, replacedCount, ...more, ...restarts);
+    actions.splice(at, replacedCount, ...addedActions, ...restarts);
 
-    const end = 'wait' in actions.at(-1)!.step ? [] : [generator.gap(random, true)];
-    return { ...storm, actions: [...actions, ...end], ...this.drawLasting(random) };
+    const finalGap = 'wait' in actions.at(-1)!.step ? [] : [generator.gap(random, true)];
+    return { ...storm, actions: [...actions, ...finalGap], ...this.drawLasting(random) };
   }
 
   /** Draws an optional final fault, since hidden damage often shows only at the next failover or failback. */

@@ -62,9 +62,13 @@ export class StormRandom implements FaultRandom {
   /** Once a victim is drawn, only the ports that it uses, as far as they are known. */
   get ports(): readonly number[] {
     const { roles, ports } = this.targets;
-    const hit = roles.filter((target) => this.victims.some((victim) => mayHit(victim, target)));
-    const uses = hit.flatMap(({ use }) => use ?? []);
-    return hit.length > 0 && uses.length === hit.length ? uses.flatMap((use) => use.ports) : ports;
+    const hitRoles = roles.filter((target) =>
+      this.victims.some((victim) => mayHit(victim, target)),
+    );
+    const uses = hitRoles.flatMap(({ use }) => use ?? []);
+    return hitRoles.length > 0 && uses.length === hitRoles.length
+      ? uses.flatMap((use) => use.ports)
+      : ports;
   }
 
   int(min: number, max: number): number {
@@ -84,9 +88,9 @@ export class StormRandom implements FaultRandom {
   host(): string | readonly string[] {
     const { hosts, roles } = this.targets;
     const { host, role } = this.preferred;
-    const together = this.preferred.hosts?.filter((name) => hosts.includes(name));
-    if (together?.length === 0) throw new NoTargetError();
-    if (together) return this.recordVictims(together);
+    const preferredHosts = this.preferred.hosts?.filter((name) => hosts.includes(name));
+    if (preferredHosts?.length === 0) throw new NoTargetError();
+    if (preferredHosts) return this.recordVictims(preferredHosts);
     if (host !== undefined && hosts.includes(host)) return this.recordVictims([host]);
 
     const roleHosts = roles.find((targetRole) => targetRole.role === role)?.hosts ?? [];
@@ -102,8 +106,9 @@ export class StormRandom implements FaultRandom {
       targetRole.hosts.every((name) => hosts.includes(name)),
     );
     const matching = selectable.filter((targetRole) => targetRole.role === role);
-    const leaders = matching.length > 0 ? matching : selectable.filter(({ leads }) => leads);
-    const selector = leaders.length > 0 && this.byState(this.pick(leaders), undefined);
+    const candidateRoles = matching.length > 0 ? matching : selectable.filter(({ leads }) => leads);
+    const selector =
+      candidateRoles.length > 0 && this.selectByState(this.pick(candidateRoles), undefined);
     return selector || this.recordVictims(this.drawHosts(hosts));
   }
 
@@ -121,13 +126,13 @@ export class StormRandom implements FaultRandom {
         (role ?? targetRole.role) === targetRole.role &&
         (host === undefined || targetRole.hosts.includes(host)),
     );
-    const possible = matching.length > 0 ? matching : allowed;
+    const candidateRoles = matching.length > 0 ? matching : allowed;
 
     // Give double weight to roles that elect a leader, since they have the most bugs.
-    const target = this.pick([...possible, ...possible.filter(({ leads }) => leads)]);
+    const target = this.pick([...candidateRoles, ...candidateRoles.filter(({ leads }) => leads)]);
     const isPreferred = host !== undefined && target.hosts.includes(host);
     const named = isPreferred ? [host] : this.countedHosts(target.hosts);
-    const process = !named && this.byState(target, target.role);
+    const process = !named && this.selectByState(target, target.role);
     if (process) return { process };
 
     const hosts = named ?? this.drawHosts(target.hosts);
@@ -138,12 +143,12 @@ export class StormRandom implements FaultRandom {
   /**
    * Builds a selector from the preferred state. If there is no preference, selects the leader half of the time.
    *
-   * Records the victim, unless it returns undefined. `only` is the role that the fault hits, or undefined for a fault
+   * Records the victim, unless it returns undefined. `victimRole` is the role that the fault hits, or undefined for a fault
    * of the whole host.
    */
-  private byState(
+  private selectByState(
     { role, hosts, states, leads, hasOneLeader }: TargetRole,
-    only: string | undefined,
+    victimRole: string | undefined,
   ) {
     const isPreferred = this.preferred.role === role && this.preferred.state !== undefined;
     const state = isPreferred ? this.preferred.state : this.pick([leads, undefined]);
@@ -154,7 +159,7 @@ export class StormRandom implements FaultRandom {
     this.victims.push({
       hosts,
       hitsOne: count !== 'each',
-      role: only,
+      role: victimRole,
       selectedBy: { role, state },
     });
     return count ? `${count} ${state} ${role}` : `${state} ${role}`;
