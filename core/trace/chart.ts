@@ -160,7 +160,7 @@ class HostHistory {
         this.endProcess(process, timeMs);
         this.processes.delete(pid);
       } else if (kind === EVENT_KIND.state) {
-        const { state } = data;
+        const state = String(data.state);
         const standing = process.standing[state] ?? 'follows';
         if (state !== process.now.state) beginSpan(process, record, timeMs, { state, standing });
       } else if (kind === EVENT_KIND.stopped) beginSpan(process, record, timeMs, { paused: true });

@@ -114,7 +114,7 @@ export class CoverageReader {
   private apply(record: TraceRecord): void {
     const { kind, data, lane, pid, time } = record;
     if (kind === 'timeline/step') {
-      const { path } = data;
+      const path = String(data.path);
       if (!isSetupPath(path) && this.sources.stepAt(path)?.verb !== 'wait')
         this.step = { path, time };
     } else if (kind === 'timeline/resolved' && this.step) {
@@ -140,7 +140,7 @@ export class CoverageReader {
 
   private onDaemonEvent(daemon: Daemon, { kind, data, lane, pid, time }: TraceRecord): void {
     const { host, role, state: before } = daemon;
-    const state = kind === EVENT_KIND.state ? data.state : undefined;
+    const state = kind === EVENT_KIND.state ? String(data.state) : undefined;
     const next = kind === EVENT_KIND.exited ? ENDED_STATE : state;
 
     // Record the state even if unchanged: a role may itself report a state named `starting` or `ended`.

@@ -115,8 +115,8 @@ class PointReader {
     else if (kind === EVENT_KIND.stopped) daemon.isPaused = true;
     else if (kind === EVENT_KIND.continued) daemon.isPaused = false;
     else if (kind === EVENT_KIND.state) {
-      this.onHappening({ ...place, kind: 'state', name: data.state });
-      daemon.state = data.state;
+      this.onHappening({ ...place, kind: 'state', name: String(data.state) });
+      daemon.state = String(data.state);
     } else if (this.isOwnEvent(kind, daemon))
       this.onHappening({ ...place, kind: 'event', name: kind });
   }

@@ -54,7 +54,7 @@ function linksTo(
   timeouts: readonly RecordOf<'process/timed-out'>[],
   explainer: Explainer,
 ): CauseLink[] {
-  const links = groupBy(timeouts, ({ data }) => data.key || data.label).map((expiries) => {
+  const links = groupBy(timeouts, ({ data }) => String(data.key || data.label)).map((expiries) => {
     const last = expiries.at(-1)!;
     const link = explainer.linkTo(last);
     // A session expires on the server, but its owner has the property that sets the timeout.
@@ -62,7 +62,7 @@ function linksTo(
 
     return {
       ...link,
-      key: link.key?.replace(last.data.key, key),
+      key: link.key?.replace(String(last.data.key), key),
       ...(key !== last.data.key && { property: key }),
       ...(expiries.length > 1 && { times: expiries.length }),
     };

@@ -129,7 +129,7 @@ export class CauseAnalyzer {
     const root = events.at(-1);
     if (events.some((event) => this.traceIndex.failed(event))) return true;
     if (root?.kind !== STEP_KIND) return false;
-    const { path } = root.data;
+    const path = String(root.data.path);
     return !isSetupPath(path) && this.traceIndex.sources.stepAt(path)?.verb !== 'heal';
   }
 

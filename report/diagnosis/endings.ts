@@ -20,7 +20,7 @@ export function endingOf(
 ): DaemonEnding {
   const code = Number(exit.data.code);
   // The signal that killed the process, or '' if it exited by itself, possibly because a signal asked it to.
-  const fatalSignal = exit.data.signal;
+  const fatalSignal = String(exit.data.signal);
   const possibleSignals = fatalSignal === '' ? SHUTDOWN_SIGNALS : [fatalSignal];
   const sent = usage.audits
     .get(exit.lane)
@@ -74,7 +74,7 @@ function lineageOf(
   start: RecordOf<'process/started'>,
   traceIndex: TraceIndex,
 ): RecordOf<'process/started'>[] {
-  const parent = traceIndex.startOf(start.lane, start.data.ppid);
+  const parent = traceIndex.startOf(start.lane, Number(start.data.ppid));
   return parent ? [start, ...lineageOf(parent, traceIndex)] : [start];
 }
 

@@ -337,8 +337,8 @@ export class Explainer {
     if (definition) return this.eventSentence(record, definition);
     if (kind === 'timeline/step') {
       const step = this.sources.stepAt(data.path);
-      const title = step ? translatableTitle(step) : data.title;
-      return isSetupPath(data.path) ? msg`[start] start: ${title}` : title;
+      const title = step ? translatableTitle(step) : String(data.title);
+      return isSetupPath(String(data.path)) ? msg`[start] start: ${title}` : title;
     }
     if (kind === 'timeline/healed') return msg`[fault-ends] the fault \`${data.fault}\` ends`;
     return kind === 'timeline/failed' ? data.message : kind;

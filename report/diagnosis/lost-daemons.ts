@@ -59,7 +59,7 @@ function stepBehind(
   if (!isDown && !isFreshlyStarted(event, sources)) return undefined;
   const origin = isDown ? event : traceIndex.startOf(event.lane, event.pid);
   const root = traceIndex.origins.reactions(origin).at(-1);
-  const isOfTimeline = root?.kind === STEP_KIND && !isSetupPath(root.data.path);
+  const isOfTimeline = root?.kind === STEP_KIND && !isSetupPath(String(root.data.path));
   return isOfTimeline ? root : undefined;
 }
 

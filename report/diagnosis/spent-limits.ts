@@ -32,7 +32,7 @@ function limitsOfTimeout(
   { roles, plugins }: Registry,
 ): SpentLimit[] {
   const amount = limitMsOf(record);
-  const keys = record.data.key.split(' ');
+  const keys = String(record.data.key).split(' ');
   if (!keys.includes(SESSION_TIMEOUT))
     return keys.map((key) => ({ key, lane: record.lane, amount }));
 

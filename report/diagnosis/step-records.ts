@@ -47,11 +47,11 @@ export function stepRecords(explainer: Explainer, sources: SymptomSources): Step
   const effects = effectsByStep(trace, explainer, sources);
 
   const steps = unique([...faults.keys(), ...effects.keys()])
-    .filter(({ data }) => !isSetupPath(data.path))
+    .filter(({ data }) => !isSetupPath(String(data.path)))
     .sort((a, b) => a.sequence - b.sequence);
   const records = steps.map((step) => ({
     ...explainer.linkTo(step),
-    path: step.data.path,
+    path: String(step.data.path),
     ...periodOf(faults.get(step), periodEvents, sources),
     effects: limitEffects(effects.get(step) ?? []),
   }));

@@ -162,8 +162,8 @@ export function describeTimeout(record: RecordOf<'process/timed-out'>, traceInde
   const key = holderPlugin?.service?.sessionKey;
   if (holder && key) return { ...describeWaiter(holder, 'waiting for its session to expire'), key };
   // The label, and not its description, because plugins' `cures` match this text.
-  const waiter = describeWaiter(traceIndex.programOf(record), record.data.label);
-  return { ...waiter, key: record.data.key || undefined };
+  const waiter = describeWaiter(traceIndex.programOf(record), String(record.data.label));
+  return { ...waiter, key: String(record.data.key) || undefined };
 }
 
 function describeWaiter(program: string, awaited: string) {

@@ -73,7 +73,7 @@ export class TraceIndex {
 
   /** Returns '' for an event that belongs to no process, such as a step. */
   programOf({ lane, pid }: TraceRecord): string {
-    return this.startOf(lane, pid)?.data.program ?? '';
+    return String(this.startOf(lane, pid)?.data.program ?? '');
   }
 
   startOf(lane: number, pid: number): RecordOf<'process/started'> | undefined {

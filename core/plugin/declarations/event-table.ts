@@ -4,6 +4,9 @@
  *
  * The types describe simulated events. With `--executor real`, an event has only the fields of its log line, and a
  * field of digits is a number (see `RealEvent`). Invariants do not run there, but checks and measures do.
+ *
+ * A user's plugin may also emit a built-in event, and nothing checks its fields. So a `String` or `Number` around a
+ * typed field is not redundant: without it, `'10' < '9'` would satisfy a limit.
  */
 
 import type { Text } from '../../base/errors/message.ts';

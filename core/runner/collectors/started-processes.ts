@@ -28,7 +28,7 @@ export function startedProcesses(
       const remote = cause && byEvent.get(`${cause.lane}/${cause.sequence}`);
       const process: StartedProcess = {
         host: hosts[lane]!,
-        program: data.program,
+        program: String(data.program),
         args: data.argv.slice(1),
         isJvm: data.jvm === true,
         hasTerminal: data.terminal !== '',

@@ -43,9 +43,10 @@ interface HostEvents {
   'process/stopped': { program: string };
   'process/continued': { program: string };
   /** Its cause is the event that armed the timeout. An `ms` of 0 means no limit. */
-  'process/timed-out': { label: string; key: string; ms: Unchecked };
+  'process/timed-out': { label: string; key: Unchecked; ms: Unchecked };
   /** A program rejected an unmodelled feature. `terminal` is empty for a daemon. */
   'process/refused': { name: string; terminal: string; harm?: string };
+  /** A JavaScript plugin may pass a number as its `state`, so charts and coverage convert it. */
   'role/state': { role: string; state: string; rank: number };
   'terminal/output': TerminalLine & TerminalOutput;
   /** A program is blocked waiting for keyboard input. */
@@ -130,7 +131,7 @@ interface ClientEvents {
 
 /** What commands ask the timeline to do. */
 interface CommandRequests {
-  'linux/shutdown-asked': { action: string; ms: number; force: boolean };
+  'linux/shutdown-asked': { action: string; ms: Unchecked; force: boolean };
   'linux/power-cut-asked': { address: string };
   'linux/unit-controlled': { role: string; action: string };
 }

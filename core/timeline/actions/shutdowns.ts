@@ -97,7 +97,7 @@ export class Shutdowns {
   }
 
   private onShutdownAsked(host: string, record: RecordOf<'linux/shutdown-asked'>): void {
-    const delayUs = record.data.ms * 1_000;
+    const delayUs = Number(record.data.ms) * 1_000;
     this.scheduled.delete(host);
     if (record.data.action === 'cancel') return;
     this.scheduled.set(host, { record, at: this.context.currentAt });

@@ -58,7 +58,7 @@ export class RefusedDisruptions {
       // Unless the refusal itself names the disruption, it is only inferred from the program's arguments.
       const rule = data.harm ? HARM_REFUSED : 'check/harm-refused:uncertain';
       const origin = this.origins.get(processKey(lane, pid));
-      const step = this.stepBehind(command, data.terminal, origin);
+      const step = this.stepBehind(command, String(data.terminal), origin);
       if (!step || acceptsRefusal(step)) return;
 
       const addNote = () =>

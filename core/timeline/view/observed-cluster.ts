@@ -171,7 +171,7 @@ export class ObservedCluster {
   private started(record: RecordOf<'process/started'>): void {
     const host = this.names[record.lane]!;
     const { ppid } = record.data;
-    const terminal = originalTerminal(record.data.terminal);
+    const terminal = originalTerminal(String(record.data.terminal ?? ''));
     const parent = this.living.find(record.lane, ppid);
     const namedTerminal = terminal === '' || terminal === MAIN_TERMINAL ? undefined : terminal;
     const key = `${record.lane}/${record.pid}`;

@@ -92,28 +92,28 @@ export const acknowledgedSurvive = defineInvariant({
   },
   on: {
     'edit-acknowledged': ({ last, deletions }, { data }) => {
-      const { region } = data;
+      const region = String(data.region);
       const { flushedSeq = 0, unflushed = [] } = last.get(region) ?? {};
-      unflushed.push({ seq: data.seq, log: data.log });
+      unflushed.push({ seq: Number(data.seq), log: String(data.log) });
       last.set(region, { flushedSeq, unflushed, deletionsBefore: deletions.length });
     },
     flushed: ({ last }, { data }) => {
-      const edits = last.get(data.region);
+      const edits = last.get(String(data.region));
       if (!edits) return;
-      const isFlushed = ({ seq }: Edit) => seq <= data.seq;
+      const isFlushed = ({ seq }: Edit) => seq <= Number(data.seq);
       edits.flushedSeq = highestSeq(edits.unflushed.filter(isFlushed), edits.flushedSeq);
       edits.unflushed = edits.unflushed.filter((edit) => !isFlushed(edit));
     },
     'log-skipped': (state, { data }) => {
-      const { path } = data;
+      const path = String(data.path);
       if (data.why === 'corrupt' && wasReplaced(state, path)) state.abandoned.add(fileName(path));
       else state.skippedLog = path;
     },
     'replay-gap': (state, event, fail) => {
       const { region, first, last } = event.data;
-      const isLost = ({ seq }: Edit) => seq >= first && seq <= last;
+      const isLost = ({ seq }: Edit) => seq >= Number(first) && seq <= Number(last);
       excuseAbandoned(state, event, isLost);
-      const seq = state.last.get(region)?.unflushed.find(isLost)?.seq;
+      const seq = state.last.get(String(region))?.unflushed.find(isLost)?.seq;
       if (seq === undefined) return;
       fail(
         msg`[region-opens-without] region ${region} opens without edit ${seq}, which was acknowledged`,
@@ -136,8 +136,8 @@ export const acknowledgedSurvive = defineInvariant({
       // This is only a note, since starting afresh beside the old data is a common repair.
       if (left)
         state.leftBehind = msg`[starts-without-table] HBase started afresh in ${root}, without table ${left.table}, whose data was in ${left.folder}`;
-      if (root !== undefined) state.roots.set(region, root);
-      if (!table.startsWith('hbase:')) state.usedRoots.add(lastRootOf(state, event));
+      if (root !== undefined) state.roots.set(String(region), String(root));
+      if (!String(table).startsWith('hbase:')) state.usedRoots.add(lastRootOf(state, event));
     },
   },
 });
@@ -145,7 +145,8 @@ export const acknowledgedSurvive = defineInvariant({
 /** The sequence id of the last acknowledged edit, if the region opens without it and nothing excuses that. */
 function missingEdit(state: State, event: EventOf<'region-opened'>): number | undefined {
   const { last } = state;
-  const { region, seq: openedSeq } = event.data;
+  const region = String(event.data.region);
+  const openedSeq = Number(event.data.seq);
   if (state.restoring.delete(region))
     last.set(region, {
       flushedSeq: openedSeq - 1,
@@ -193,7 +194,7 @@ function excuseAbandoned(
   { data }: EventOf<'region-opened' | 'replay-gap'>,
   isLost: (edit: Edit) => boolean,
 ): void {
-  const edits = state.last.get(data.region);
+  const edits = state.last.get(String(data.region));
   if (!edits) return;
   const kept = edits.unflushed.filter((edit) => !(isLost(edit) && state.abandoned.has(edit.log)));
   state.excusedEdits += edits.unflushed.length - kept.length;
@@ -206,7 +207,7 @@ function deletionsSinceEdit(
   event: EventOf<'region-opened' | 'replay-gap'>,
 ): Deletion[] {
   const { last, deletions } = state;
-  const since = deletions.slice(last.get(event.data.region)?.deletionsBefore);
+  const since = deletions.slice(last.get(String(event.data.region))?.deletionsBefore);
   return since.filter((deletion) => touchesFolder(deletion, lastRootOf(state, event)));
 }
 
@@ -223,5 +224,5 @@ function lossHint(state: State, event: EventOf<'region-opened' | 'replay-gap'>) 
 }
 
 function lastRootOf({ roots }: State, { data }: EventOf<'region-opened' | 'replay-gap'>): string {
-  return roots.get(data.region) ?? '/hbase';
+  return roots.get(String(data.region)) ?? '/hbase';
 }

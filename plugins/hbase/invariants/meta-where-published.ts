@@ -9,7 +9,7 @@ export const metaWherePublished = defineInvariant({
   start: () => new Map<string, string>(),
   on: {
     'region-state': (servers, { host, pid, data }) => {
-      if (data.table === 'hbase:meta') servers.set(`${host} ${pid}`, data.server);
+      if (data.table === 'hbase:meta') servers.set(`${host} ${pid}`, String(data.server));
     },
     'meta-published': (servers, { host, pid, data }, fail) => {
       const server = servers.get(`${host} ${pid}`);

@@ -8,10 +8,10 @@ export const oneMasterDecides = defineInvariant({
   /** Maps each replaced master to the number of its WAL entries that the next master replayed. */
   start: () => new Map<string, number>(),
   on: {
-    'store-taken-over': (read, { data }) => void read.set(data.from, data.entries),
+    'store-taken-over': (read, { data }) => void read.set(String(data.from), Number(data.entries)),
     'procedures-stored': (read, { data }, fail) => {
-      const entries = read.get(data.master);
-      if (entries === undefined || data.entry <= entries) return;
+      const entries = read.get(String(data.master));
+      if (entries === undefined || Number(data.entry) <= entries) return;
       fail(
         msg`[stores-procedures-after] ${data.master} stores procedures after another master has taken over`,
       );

@@ -20,7 +20,7 @@ export const oneRegionPerKey = defineInvariant({
       for (const region of data.regions) replaced.delete(region);
     },
     'region-opened': (replaced, { data }, fail) => {
-      if (!replaced.has(data.region)) return;
+      if (!replaced.has(String(data.region))) return;
       fail(
         msg`[region-opens-again] region ${data.region} of ${data.table} opens again, and others have its keys`,
       );

@@ -23,7 +23,8 @@ export const openOnce = defineInvariant({
   start: (): State => ({ regions: new Map(), servers: new Map(), harmless: new Set() }),
   on: {
     'region-opened': ({ regions, servers, harmless }, { host, pid, data }, fail) => {
-      const { region, server } = data;
+      const region = String(String(data.region));
+      const server = String(data.server);
       const old = regions.get(region);
       if (old && old.server !== server && !harmless.has(old.server)) {
         fail(
@@ -32,22 +33,22 @@ export const openOnce = defineInvariant({
       }
       const process = `${host} ${pid}`;
       servers.set(process, server);
-      regions.set(region, { process, server, seq: data.seq });
+      regions.set(region, { process, server, seq: Number(data.seq) });
     },
     'region-closed': ({ regions }, { data }) => {
-      if (regions.get(data.region)?.server === data.server) {
-        regions.delete(data.region);
+      if (regions.get(String(data.region))?.server === data.server) {
+        regions.delete(String(data.region));
       }
     },
-    'server-fenced': ({ harmless }, { data }) => void harmless.add(data.server),
+    'server-fenced': ({ harmless }, { data }) => void harmless.add(String(data.server)),
     'process/exited': ({ servers, harmless }, { host, pid }) => {
       const server = servers.get(`${host} ${pid}`);
       if (server !== undefined) harmless.add(server);
     },
     // Tolerate a late acknowledgement from a paused server if the new server has already replayed that edit.
     'edit-acknowledged': ({ regions }, { host, pid, data }, fail) => {
-      const opened = regions.get(data.region);
-      if (!opened || opened.process === `${host} ${pid}` || data.seq < opened.seq) return;
+      const opened = regions.get(String(data.region));
+      if (!opened || opened.process === `${host} ${pid}` || Number(data.seq) < opened.seq) return;
       fail(
         msg`[accepts-write-open] ${host} accepts a write for ${data.region}, which is open on ${opened.server}`,
       );

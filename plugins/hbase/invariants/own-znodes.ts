@@ -8,7 +8,7 @@ export const ownZnodes = defineInvariant({
   start: () => undefined,
   on: {
     'znode-written': (_, { host, process, data }, fail) => {
-      const { path } = data;
+      const path = String(data.path);
       if (path === data.parent || path.startsWith(`${data.parent}/`)) return;
       fail(
         msg`[writes-cluster] the ${process} on ${host} writes to ${path}, and its cluster is at ${data.parent}`,

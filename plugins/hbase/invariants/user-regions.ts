@@ -24,8 +24,9 @@ export class UserRegions {
 
   private opened({ data }: EventOf<'region-opened'>): void {
     if (data.root === undefined) return;
-    const { region, table } = data;
-    const folder = `${layoutBelow(data.root).table(table)}/${region}`;
+    const region = String(data.region);
+    const table = String(data.table);
+    const folder = `${layoutBelow(String(data.root)).table(table)}/${region}`;
     if (!table.startsWith('hbase:')) this.wanted.set(region, { table, folder });
   }
 

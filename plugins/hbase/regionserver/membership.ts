@@ -17,5 +17,5 @@ export const membership = defineMembership({
 });
 
 function isAbout({ data }: EventWith<'server'>, host: HostPlan): boolean {
-  return isNamed(host, serverAddress(data.server).host);
+  return isNamed(host, serverAddress(String(data.server)).host);
 }

@@ -17,7 +17,7 @@ export const dataNodeEvents = {
       digest: t.text({ about: 'CRC32C of the contents of a finalized one, else empty' }),
     },
     (data) =>
-      `has ${blockName({ id: data.block, stamp: data.stamp })} as ${data.state}, ${data.bytes} ${data.bytes === 1 ? 'byte' : 'bytes'}`,
+      `has ${blockName({ id: Number(data.block), stamp: Number(data.stamp) })} as ${data.state}, ${data.bytes} ${data.bytes === 1 ? 'byte' : 'bytes'}`,
     { importance: 'low' },
   ),
   'active-claim': t.event(

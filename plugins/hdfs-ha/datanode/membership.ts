@@ -6,9 +6,10 @@ import { defineMembership } from '../trace.ts';
 export const membership = defineMembership({
   ofLeader: ['hdfs-ha/exclusions-read'],
   on: {
-    'hdfs-ha/decommissioned': ({ data }, host) => (isNamed(host, data.node) ? false : undefined),
+    'hdfs-ha/decommissioned': ({ data }, host) =>
+      isNamed(host, String(data.node)) ? false : undefined,
     'hdfs-ha/exclusions-read': ({ data }, host) => {
-      const excluded = data.nodes.split(',');
+      const excluded = String(data.nodes).split(',');
       return excluded.some((node) => isNamed(host, node)) ? undefined : true;
     },
   },

@@ -32,7 +32,7 @@ export const lastReplicaKept = defineInvariant({
   },
   background: {
     'storage-ids': ({ pools }, { host, process, data }) => {
-      if (process === 'NameNode') pools.set(host, data.poolId);
+      if (process === 'NameNode') pools.set(host, String(data.poolId));
     },
   },
   on: {

@@ -56,9 +56,9 @@ export function adapterInvariant({ name }: ProgramPlan) {
     summary: 'The adapter runs for as long as a workload needs it',
     start: () => new Map(),
     on: {
-      printed: (output, event) => keep(output, event, event.data.text),
+      printed: (output, event) => keep(output, event, String(event.data.text)),
       // A long stack trace would otherwise push out the error itself.
-      crashed: (output, event) => keep(output, event, event.data.error),
+      crashed: (output, event) => keep(output, event, String(event.data.error)),
       'adapter-failed'(output, { host, data }, fail) {
         const lines = output.get(host);
         const last = lines ? `Its last output: ${quote(lines)}` : 'It printed nothing';

@@ -105,8 +105,8 @@ function newestApplication(
   const lastChange = history.at(-1);
   if (!lastChange || id === undefined) return undefined;
 
-  const { state } = lastChange.data;
-  const finalStatus = lastChange.data.status || usualStatus(state);
+  const state = String(lastChange.data.state);
+  const finalStatus = String(lastChange.data.status || usualStatus(state));
   return {
     manager,
     id: String(id),
@@ -214,7 +214,7 @@ function latestAttempt(
   const all = traceIn(world)
     .eventsOfRun(ATTEMPT)
     .flatMap((event) => {
-      const id = parseAttemptId(event.data.attempt);
+      const id = parseAttemptId(String(event.data.attempt));
       return applicationIdText(id) === applicationId ? { number: id.attempt, event } : [];
     });
   const activeSince = lastActivation(manager, world)?.time ?? 0;

@@ -19,7 +19,7 @@ export const applicationsSurvive = defineInvariant<Applications>({
   background: TRACK_DELETIONS,
   on: {
     application({ known }, { host, data }, fail) {
-      const id = data.application;
+      const id = String(data.application);
       const isEnd = ENDS.includes(data.state);
       if (known.get(id) && !isEnd)
         fail(msg`[runs-again-had] ${host} runs ${id} again, which had ended`);

@@ -8,7 +8,7 @@ export const attemptsLimited = defineInvariant({
   start: () => undefined,
   on: {
     'attempt-begun'(_, { data }, fail) {
-      if (data.failures < data.most) return;
+      if (Number(data.failures) < Number(data.most)) return;
       fail(
         msg`[begins-after-failures] ${data.attempt} begins after ${data.failures} failures, and ${data.most} are allowed`,
       );

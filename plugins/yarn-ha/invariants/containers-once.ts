@@ -18,7 +18,7 @@ export const containersOnce = defineInvariant({
   },
   on: {
     'container-allocated'({ byAttempt }, { host, data }, fail) {
-      const attempt = attemptIdText(parseContainerId(data.container));
+      const attempt = attemptIdText(parseContainerId(String(data.container)));
       const allocated = byAttempt.get(attempt) ?? new Set();
       if (allocated.has(data.container))
         fail(msg`[gave-out-second] ${host} gave out ${data.container} a second time`);

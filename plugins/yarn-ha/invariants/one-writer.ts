@@ -41,7 +41,7 @@ export const oneWriter = defineInvariant<Writers>({
       const { host, data } = event;
       if (writers.deletions.take(event).isNewStore) writers.newest = -1;
       writers.hasStore.set(host, Boolean(data.recovers));
-      if (data.recovers) writers.newest = Math.max(writers.newest, data.epoch);
+      if (data.recovers) writers.newest = Math.max(writers.newest, Number(data.epoch));
     },
     'write-begun'(writers, { host }) {
       writers.begun.set(host, writers.newest);

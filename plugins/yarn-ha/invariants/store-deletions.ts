@@ -23,7 +23,8 @@ export class StoreDeletions {
     const { deletions } = this;
     this.deletions = [];
     const isGone = (entry: string) => deletions.some((deletion) => this.covers(deletion, entry));
-    const isNewStore = data.epoch === 0 && (isGone('EpochNode') || deletions.some(emptiesServer));
+    const isNewStore =
+      Number(data.epoch) === 0 && (isGone('EpochNode') || deletions.some(emptiesServer));
     const wasDeleted = (application: string) =>
       isNewStore || isGone('RMAppRoot') || isGone(`RMAppRoot/${application}`);
     return { isNewStore, wasDeleted };

@@ -9,5 +9,5 @@ export const membership = defineMembership({
   on: {
     'yarn-ha/node': ({ data }) => IS_MEMBER[data.state],
   },
-  hostOf: { 'yarn-ha/node': ({ data }) => data.node.split(':')[0]! },
+  hostOf: { 'yarn-ha/node': ({ data }) => String(data.node).split(':')[0]! },
 });

@@ -17,7 +17,7 @@ import type { AwaitedPeer, TimerOrigin } from '../system.ts';
 /** A time-out, as the trace has it. */
 export type Timeout = {
   readonly pid: number;
-  readonly data: DataOf<'process/timed-out'> & { readonly ms: number };
+  readonly data: DataOf<'process/timed-out'> & { readonly key: string; readonly ms: number };
   readonly awaits: string[];
 };
 
