@@ -16,7 +16,7 @@ export function fitLines(lines: readonly string[], columns: number | undefined):
   if (columns === undefined) return [...lines];
   return lines.flatMap(splitLines).flatMap((line) => {
     if (displayWidth(line) <= columns || TO_COPY.test(line)) return [line];
-    return new LineWrapper(columns, indentOf(line, columns)).fold(line);
+    return new LineWrapper(columns, indentOf(line, columns)).wrap(line);
   });
 }
 
@@ -40,9 +40,9 @@ function indentOf(line: string, columns: number): string {
   if (margin !== undefined && displayWidth(margin) <= columns - MIN_ROOM) {
     return `${' '.repeat(displayWidth(margin) - 2)}│ `;
   }
-  const label = LABEL.exec(plain)?.[0].length;
+  const labelWidth = LABEL.exec(plain)?.[0].length;
   const blanks = /^ */.exec(plain)![0].length;
-  return ' '.repeat(Math.max(0, Math.min(label ?? blanks + 2, columns - MIN_ROOM)));
+  return ' '.repeat(Math.max(0, Math.min(labelWidth ?? blanks + 2, columns - MIN_ROOM)));
 }
 
 /** A colour sequence, a run of spaces, or a run of other characters. */
@@ -54,80 +54,80 @@ class LineWrapper {
   private readonly lines: string[] = [];
   private line = '';
   /** The display width of `line` so far. */
-  private columns = 0;
+  private lineWidth = 0;
   /** The spaces and colour sequences since the last word. The spaces are dropped if the line breaks here. */
   private gap: string[] = [];
   /** The colour sequences in effect, which are emitted again after a line break. */
-  private open: string[] = [];
+  private activeColours: string[] = [];
 
   constructor(
     private readonly maxWidth: number,
     private readonly indent: string,
   ) {}
 
-  fold(line: string): string[] {
+  wrap(line: string): string[] {
     for (const piece of line.matchAll(PIECES)) {
       const [text] = piece;
       if (text.startsWith('\u001b') || text.startsWith(' ')) this.gap.push(text);
-      else this.word(text, line.slice(piece.index));
+      else this.appendWord(text, line.slice(piece.index));
     }
     this.lines.push(this.line + this.gap.filter(isColour).join(''));
     return this.lines;
   }
 
   /**
-   * Appends a word, after a line break if it does not fit. Also breaks before a table column that fits whole on the
-   * next row (`below`), but not on this one (`room`). `rest` is the input from this word on.
+   * Appends a word, after a line break if it does not fit. Also breaks before a table cell that fits whole on the
+   * next row, but not on this one. `rest` is the input from this word on.
    */
-  private word(word: string, rest: string): void {
+  private appendWord(word: string, rest: string): void {
     const blanks = this.gap.filter((piece) => !isColour(piece)).join('').length;
-    const room = this.maxWidth - this.columns - blanks;
-    const below = this.maxWidth - displayWidth(this.indent);
-    // The width of the column that starts here, up to the next two spaces.
-    const column = blanks > 1 ? displayWidth(rest.split('  ', 1)[0]!) : 0;
-    const isFirst = this.columns === 0;
-    const isTooLong = displayWidth(word) > below;
+    const room = this.maxWidth - this.lineWidth - blanks;
+    const nextRowRoom = this.maxWidth - displayWidth(this.indent);
+    // The width of the cell that starts here, up to the next two spaces.
+    const cellWidth = blanks > 1 ? displayWidth(rest.split('  ', 1)[0]!) : 0;
+    const isFirstWord = this.lineWidth === 0;
+    const isTooLong = displayWidth(word) > nextRowRoom;
     const fits = isTooLong ? room >= MIN_BEGINNING : displayWidth(word) <= room;
-    const breaks = !fits || (column > room && column <= below);
-    if (breaks && !isFirst) this.break();
-    else this.takeGap(blanks);
+    const breaks = !fits || (cellWidth > room && cellWidth <= nextRowRoom);
+    if (breaks && !isFirstWord) this.break();
+    else this.writeGap(blanks);
     this.write(word);
   }
 
   private write(word: string): void {
-    if (this.columns + displayWidth(word) <= this.maxWidth) {
+    if (this.lineWidth + displayWidth(word) <= this.maxWidth) {
       this.line += word;
-      this.columns += displayWidth(word);
+      this.lineWidth += displayWidth(word);
       return;
     }
     for (const letter of splitGraphemes(word)) {
-      const wide = displayWidth(letter);
-      if (this.columns + wide > this.maxWidth) this.break();
+      const letterWidth = displayWidth(letter);
+      if (this.lineWidth + letterWidth > this.maxWidth) this.break();
       this.line += letter;
-      this.columns += wide;
+      this.lineWidth += letterWidth;
     }
   }
 
-  private takeGap(blanks: number): void {
+  private writeGap(blanks: number): void {
     for (const piece of this.gap) if (isColour(piece)) this.trackColour(piece);
     this.line += this.gap.join('');
-    this.columns += blanks;
+    this.lineWidth += blanks;
     this.gap = [];
   }
 
   /** Ends the line. Active colours are reset at its end and restored on the next line. */
   private break(): void {
-    const isOpen = this.open.length > 0;
+    const isColoured = this.activeColours.length > 0;
     for (const piece of this.gap.filter(isColour)) this.trackColour(piece);
-    this.lines.push(this.line + (isOpen ? RESET : ''));
-    this.line = this.indent + this.open.join('');
-    this.columns = displayWidth(this.indent);
+    this.lines.push(this.line + (isColoured ? RESET : ''));
+    this.line = this.indent + this.activeColours.join('');
+    this.lineWidth = displayWidth(this.indent);
     this.gap = [];
   }
 
   private trackColour(colour: string): void {
-    if (RESET_SEQUENCES.has(colour)) this.open.pop();
-    else this.open.push(colour);
+    if (RESET_SEQUENCES.has(colour)) this.activeColours.pop();
+    else this.activeColours.push(colour);
   }
 }
 

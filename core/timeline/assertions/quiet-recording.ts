@@ -15,6 +15,7 @@ export interface QuietChecks {
   readonly isFromNow: boolean;
   /** Selectors such as `leader Role` follow the cluster, instead of keeping their first hosts. */
   readonly follows?: boolean;
+  /** Takes no sample while brief routine work, such as the move of a region, makes the checks untrue. */
   readonly overlooksRoutine?: boolean;
 }
 
@@ -43,8 +44,8 @@ export function recordQuietly(
   }
 }
 
-/** Returns the values of the names that the checks use, or undefined if one is not bound. */
-export function namesIn(
+/** Returns the values of the names that the checks use as a text to compare, or undefined if one is not bound. */
+export function boundValuesKey(
   { registry }: RunContext,
   checks: readonly Check[],
   names: BoundNames,

@@ -17,7 +17,7 @@ import type { BoundNames } from '../view/names.ts';
 import { type ActionLog, isPassive } from './action-log.ts';
 import { checksOf } from './check-needs.ts';
 import type { CheckRun } from './check-run.ts';
-import { namesIn, type QuietChecks, recordQuietly } from './quiet-recording.ts';
+import { boundValuesKey, type QuietChecks, recordQuietly } from './quiet-recording.ts';
 import type { SignalRecording } from './signal-recording.ts';
 import { isAction } from './step-order.ts';
 
@@ -87,7 +87,9 @@ export class VacuousChecks {
     const scopes = [names, ...[...this.outerNames.values()].reverse()];
     for (const next of this.waitingAfter(step)) {
       const checks = checksOf(next);
-      const bindingScope = scopes.find((candidate) => namesIn(this.context, checks, candidate));
+      const bindingScope = scopes.find((candidate) =>
+        boundValuesKey(this.context, checks, candidate),
+      );
       if (bindingScope)
         this.monitor(next, { checks, names: bindingScope, isFromNow: !!next.within?.since });
     }
@@ -124,7 +126,7 @@ export class VacuousChecks {
     if (!earlier || actionAt === undefined || earlier.openedAt > actionAt) return false;
     const { world, checks } = earlier.recording.run;
     const hasSameSubjects =
-      earlier.names === namesIn(this.context, checks, run.world.names) &&
+      earlier.names === boundValuesKey(this.context, checks, run.world.names) &&
       world.selection === run.world.selection;
     return hasSameSubjects && isTrueUntil(earlier.recording.signal, time);
   }
@@ -173,7 +175,7 @@ export class VacuousChecks {
       return;
     previous?.close();
     const recording = recordQuietly(this.context, monitored, (holds) => !holds);
-    const names = namesIn(this.context, monitored.checks, monitored.names)!;
+    const names = boundValuesKey(this.context, monitored.checks, monitored.names)!;
     if (recording)
       this.earlyRecordings.set(owner, { recording, names, openedAt: this.context.timeline.now });
   }
@@ -186,7 +188,7 @@ export class VacuousChecks {
     for (const { points, steps } of this.context.scenario.eventually) {
       const checks = steps.flatMap(checksOf);
       const hasOnlyChecks = steps.every((step) => checksOf(step).length > 0);
-      if (points === 0 || !hasOnlyChecks || !namesIn(this.context, checks, names)) continue;
+      if (points === 0 || !hasOnlyChecks || !boundValuesKey(this.context, checks, names)) continue;
       recordQuietly(this.context, { checks, names, isFromNow: false }, (holds) => {
         if (holds) this.context.notes.add('check/goal-already-met', {}, steps[0]!, checks);
         return true;

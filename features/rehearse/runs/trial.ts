@@ -55,7 +55,7 @@ export interface RehearsalTrial extends TrialOutput {
 }
 
 /**
- * The number of timeline steps that `scenarioOf` puts before the script's steps. `stepTimes` finds steps by position,
+ * The number of timeline steps that `scenarioOf` puts before the spec's steps. `stepTimes` finds steps by position,
  * so change both together.
  */
 export const LEAD_IN_STEP_COUNT = 2;
@@ -107,29 +107,35 @@ export function planEndSteps(context: RehearsalContext, plan: Plan, handle?: str
 /** @throws Interrupted */
 export async function runTrial(
   context: RehearsalContext,
-  script: RehearsalTrialSpec,
+  spec: RehearsalTrialSpec,
 ): Promise<RehearsalTrial> {
   const { variant } = context.subject;
-  const services = servicesForTrial(context.subject, script.hasNewClients ?? false).map(
-    (service) => (context.unverified?.includes(service.name) ? { ...service, harms: [] } : service),
+  const services = servicesForTrial(context.subject, spec.hasNewClients ?? false).map((service) =>
+    context.unverified?.includes(service.name) ? { ...service, harms: [] } : service,
   );
-  const scenario = scenarioOf(context, script, services);
+  const scenario = scenarioOf(context, spec, services);
   const output = await variant.run(scenario, {
     withOutages: true,
-    subject: script.isOld ? 'old' : 'judged',
+    subject: spec.isOld ? 'old' : 'judged',
   });
 
   let file: string | undefined;
   const sessions = readSessions(output.result, context.sessionsMs);
-  return { ...output, script, services, sessions, save: () => (file ??= variant.save(scenario)) };
+  return {
+    ...output,
+    script: spec,
+    services,
+    sessions,
+    save: () => (file ??= variant.save(scenario)),
+  };
 }
 
 function scenarioOf(
   context: RehearsalContext,
-  script: RehearsalTrialSpec,
+  spec: RehearsalTrialSpec,
   services: readonly TestedService[],
 ): ScenarioText {
-  const { name, plan, stage = [], steps, ending = [], isTolerant, seed = context.seed } = script;
+  const { name, plan, stage = [], steps, ending = [], isTolerant, seed = context.seed } = spec;
   const { subject, limitMs } = context;
   const groups = [...stage, ...steps].map(({ title, commands }, at) => ({
     name: `(${at + 1}) ${title.replaceAll('${{', '{{')}`,
@@ -173,25 +179,25 @@ function scenarioOf(
 }
 
 /**
- * Returns the services and their workloads. Clients are configured with old and new daemons, unless `areNew`.
+ * Returns the services and their workloads. Clients are configured with old and new daemons, unless `hasNewClients`.
  *
  * A workload derives its default options from the scenario's cluster, which is the old one. If the daemons that the
  * clients should know lead to other options, those are written into the workload's entry.
  */
 export function servicesForTrial(
   { cluster, target }: RolloutClusters,
-  areNew: boolean,
+  hasNewClients: boolean,
 ): TestedService[] {
   const { model, registry } = cluster;
   const hostsWithAllRoles = model.hosts.map((host) => {
-    const next = hostNamed(target.hosts, host.name);
-    return next?.roles.some((role) => !host.roles.includes(role))
-      ? { ...next, roles: [...new Set([...host.roles, ...next.roles])] }
+    const newHost = hostNamed(target.hosts, host.name);
+    return newHost?.roles.some((role) => !host.roles.includes(role))
+      ? { ...newHost, roles: [...new Set([...host.roles, ...newHost.roles])] }
       : host;
   });
-  const clientView = areNew ? target : { ...model, hosts: hostsWithAllRoles };
+  const clientView = hasNewClients ? target : { ...model, hosts: hostsWithAllRoles };
 
-  return listServices(registry.plugins, areNew ? target : model).map((service) => {
+  return listServices(registry.plugins, hasNewClients ? target : model).map((service) => {
     const { definition } = registry.workloads.get(String(service.workload.workload)) ?? {};
     const [defaultOptions, clientOptions] = [model, clientView].map((plan) =>
       definition?.fromCluster?.({}, plan),

@@ -7,7 +7,7 @@
 
 import { getOrCreate } from '../../../base/util/maps.ts';
 import { allSteps, type Step } from '../../../scenario/model.ts';
-import { namesIn } from '../../assertions/quiet-recording.ts';
+import { boundValuesKey } from '../../assertions/quiet-recording.ts';
 import { isStepError, type PassedChecks, type RepeatableCommand } from '../../outcome.ts';
 import type { Sample } from '../../temporal/signal.ts';
 import type { BoundNames } from '../../view/names.ts';
@@ -123,7 +123,8 @@ export class Recorder {
       stepEndedUs: context.timeline.now,
       actionCount: this.steps.actions.length,
       isFinal:
-        this.timelineEnd !== undefined && namesIn(context, [check], context.names) !== undefined,
+        this.timelineEnd !== undefined &&
+        boundValuesKey(context, [check], context.names) !== undefined,
       isTransient: lapse?.wasTransient ?? passed.isTransient?.(check) ?? false,
       isTooSoon: passed.isTooSoon ?? false,
       hasLapsed: lapse !== undefined,
