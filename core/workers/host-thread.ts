@@ -66,21 +66,30 @@ async function serve(mailbox: HostsMailbox, executor: InlineExecutor): Promise<v
   const answerLater = async (results: Promise<readonly WindowResult[]>) =>
     mailbox.answer(encoder.results(await results));
 
-  // Outside a microtask, a lane runs its programs' continuations without awaiting a promise for each event.
+  /**
+   * Answers a batch of requests. It stops early if the mailbox closes, if microtasks cannot be drained here, or if a
+   * window is asynchronous. Only in the last case does it return a promise, which resolves once that is answered.
+   */
   const serveRequests = (): Promise<void> | undefined => {
     for (let left = REQUESTS_PER_TURN; left > 0; left--) {
       const message = mailbox.next();
-      isClosed = !message;
-      if (!message) break;
+      if (!message) {
+        isClosed = true;
+        break;
+      }
 
       const request = decoder.request(message);
-      if (Array.isArray(request)) {
+      const isWindow = Array.isArray(request);
+      if (isWindow) {
         const results = executor.window(request);
         if (results instanceof Promise) return answerLater(results);
         mailbox.answer(encoder.results(results));
-      } else mailbox.answer(encoder.plain(executor.inspect(request.lane, request.question)));
-      if (!canDrainNow()) break;
+      } else {
+        const answer = executor.inspect(request.lane, request.question);
+        mailbox.answer(encoder.plain(answer));
+      }
 
+      if (!canDrainNow()) break;
       drainNow();
     }
 
@@ -91,6 +100,7 @@ async function serve(mailbox: HostsMailbox, executor: InlineExecutor): Promise<v
   while (!isClosed) {
     // Node reports unhandled rejections only when the microtask queue is drained.
     await drainMicrotasks();
+    // Outside a microtask, a lane runs its programs' continuations without awaiting a promise for each event.
     await outsideMicrotasks(serveRequests);
   }
 }

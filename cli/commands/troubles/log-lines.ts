@@ -24,6 +24,9 @@ interface Row
   readonly exerciseShows?: string;
 }
 
+type ResolvedRow = Omit<Row, 'causes' | 'exerciseShows'> & Pick<Trouble, 'causes'>;
+type StoredCause = Omit<TroubleCause, 'id'>;
+
 /** Returns all known error messages: the individually written entries, then the generated start-up errors. */
 export function allTroubles(): readonly Trouble[] {
   return [...writtenTroubles(), ...troublesIn('start-refusals', [])];
@@ -43,38 +46,33 @@ export function troublesWithExercises(): readonly Trouble[] {
  * Otherwise there is no translation, so the Chinese texts (`zh`) repeat the English ones.
  */
 function troublesIn(table: string, exercises: readonly Trouble[]): Trouble[] {
-  const causeTable = readTable<Omit<TroubleCause, 'id'>>('causes');
+  const causeTable = readTable<StoredCause>('causes');
   const file = relativeToCwd(pathOf(table));
 
-  return Object.entries(readTable<Row>(table)).map(
-    ([id, { causes: ids, exerciseShows, ...row }]) => {
-      const exercise = exercises.find(({ name }) => name === `troubles/${id}`);
-      const causes = ids?.map((cause) => ({
-        id: cause,
-        ...causeTable[cause]!,
-        hasExercise: cause === exerciseShows,
-      }));
-      const rowWithCauses = {
-        ...row,
-        ...(causes && { causes, cure: causes.map(asAdvice).join('\n') }),
-      };
-      if (exercise)
-        return { ...exercise, ...rowWithCauses, ...(causes && asOneOfSeveral(exercise)) };
+  return Object.entries(readTable<Row>(table)).map(([id, row]) => {
+    const fields = resolveCauses(row, causeTable);
+    const exercise = exercises.find(({ name }) => name === `troubles/${id}`);
+    if (exercise && fields.causes) return { ...exercise, ...fields, ...asOneOfSeveral(exercise) };
+    if (exercise) return { ...exercise, ...fields };
 
-      const texts = { reason: rowWithCauses.reason ?? '', cure: rowWithCauses.cure ?? '' };
-      const title = row.message.split('\n')[0]!;
+    const name = `${table}/${id}`;
+    const title = row.message.split('\n')[0]!;
+    const texts = { reason: fields.reason ?? '', cure: fields.cure ?? '' };
+    return { name, file, title, ...fields, ...texts, zh: texts, hasExercise: false };
+  });
+}
 
-      return {
-        name: `${table}/${id}`,
-        file,
-        title,
-        ...rowWithCauses,
-        ...texts,
-        zh: texts,
-        hasExercise: false,
-      };
-    },
-  );
+/** Replaces the ids of a row's causes with the causes themselves, whose advice becomes the row's `cure`. */
+function resolveCauses(row: Row, causeTable: Record<string, StoredCause>): ResolvedRow {
+  const { causes: causeIds, exerciseShows, ...fields } = row;
+  if (!causeIds) return fields;
+
+  const causes = causeIds.map((id) => ({
+    id,
+    ...causeTable[id]!,
+    hasExercise: id === exerciseShows,
+  }));
+  return { ...fields, causes, cure: causes.map(asAdvice).join('\n') };
 }
 
 export function nameOfCause({ id }: TroubleCause): string {

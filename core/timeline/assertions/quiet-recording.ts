@@ -34,7 +34,9 @@ export function recordQuietly(
     const run = new CheckRun(context, checks, world, { onQuietAnswer, follows });
     const recording: SignalRecording = new SignalRecording(context.timeline, run, {
       overlooksRoutine,
-      onSample: ({ holds }) => isOver(holds === true) && recording.close(),
+      onSample: ({ holds }) => {
+        if (isOver(holds === true)) recording.close();
+      },
     });
     recording.sample();
     return recording;

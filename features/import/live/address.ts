@@ -24,6 +24,11 @@ const CONNECT_TO = /^(\[[^\]]*\]|[^:]*):(\d*):(\[[^\]]*\]|[^:]*):(\d*)$/;
 const SCHEME_AND_LOGIN = /^([a-z]+[:;]?\/+)?.*@/is;
 const QUERY = /\?.*/s;
 const COMMA_BEFORE_URL = /,(?=[a-z]+:\/\/)/i;
+const HOST_AND_PORT = /^[\w.-]+:\d+([/,]|$)/;
+const LOGIN_PREFIX = /^[^/\\]{2,}:.*@/;
+const MISTYPED_SCHEME = /^(https?|zk)[:;/]\//i;
+const ZOOKEEPER_SERVERS = /^zk:\/\/([^/@]*)(\/|$)/i;
+const USER_NAME_PARAMETER = /\buser\.name=[^&]*/;
 const MAX_PORT = 65_535;
 
 /** Link-local addresses, where clouds serve credentials. No daemon of a cluster is there. */
@@ -37,7 +42,7 @@ export function isUrl(text: string): boolean {
 
 /** Whether an argument that is no file was meant as a URL: `nn1:9870`, `user:password@nn1`, `http//nn1`. */
 export function isMistypedUrl(text: string): boolean {
-  return /^[\w.-]+:\d+([/,]|$)|^[^/\\]{2,}:.*@|^(https?|zk)[:;/]\//i.test(text);
+  return [HOST_AND_PORT, LOGIN_PREFIX, MISTYPED_SCHEME].some((pattern) => pattern.test(text));
 }
 
 /** An argument for a message. Drops all that may be a password or a token, however the URL is mistyped. */
@@ -49,8 +54,9 @@ export function withoutCredentials(text: string): string {
 /** Reads URLs that commas separate. In `zk://a:2181,b:2181`, the second has the scheme of the first. */
 export function parseAddresses(text: string): GivenAddress[] {
   return text.split(COMMA_BEFORE_URL).flatMap((url) => {
-    const [, servers] = /^zk:\/\/([^/@]*)(\/|$)/i.exec(url) ?? [];
-    return (servers?.split(',').map((server) => `zk://${server}`) ?? [url]).map(parseAddress);
+    const servers = ZOOKEEPER_SERVERS.exec(url)?.[1];
+    if (servers === undefined) return [parseAddress(url)];
+    return servers.split(',').map((server) => parseAddress(`zk://${server}`));
   });
 }
 
@@ -58,25 +64,33 @@ export function parseAddresses(text: string): GivenAddress[] {
 function parseAddress(text: string): GivenAddress {
   const url = URL.canParse(text.trim()) ? new URL(text.trim()) : undefined;
   const scheme = url?.protocol.slice(0, -1) ?? '';
-  // A `#`, `?` or `/` in a password ends the host early, and a part of the password would pass for the port.
-  const afterHost = url && url.pathname + url.search.replace(/\buser\.name=[^&]*/, '') + url.hash;
-  if (!url?.hostname || !Object.hasOwn(DEFAULT_PORTS, scheme) || afterHost?.includes('@'))
+  if (!url?.hostname || !Object.hasOwn(DEFAULT_PORTS, scheme) || hasAtSignAfterHost(url))
     throw new QuorateError('import/bad-url', { url: withoutCredentials(text) });
 
   const path = scheme === 'zk' ? '' : url.pathname.replace(/\/+$/, '');
   const validScheme = scheme as DaemonAddress['scheme'];
   const userName = url.searchParams.get('user.name');
-  const decoded = (part: string) =>
-    new URLSearchParams(`v=${part.replace(/[+&]/g, encodeURIComponent)}`).get('v');
 
   return {
     scheme: validScheme,
     host: withoutBrackets(url.hostname),
     port: url.port === '' ? DEFAULT_PORTS[validScheme] : Number(url.port),
     ...(path && { path }),
-    ...(url.username && { login: `${decoded(url.username)}:${decoded(url.password)}` }),
+    ...(url.username && { login: `${percentDecode(url.username)}:${percentDecode(url.password)}` }),
     ...(userName && { userName }),
   };
+}
+
+/** A `#`, `?` or `/` in a password ends the host early, and a part of the password would pass for the port. */
+function hasAtSignAfterHost({ pathname, search, hash }: URL): boolean {
+  const afterHost = pathname + search.replace(USER_NAME_PARAMETER, '') + hash;
+  return afterHost.includes('@');
+}
+
+/** Decodes the text as the value of a query parameter, because `decodeURIComponent` throws on a stray `%`. */
+function percentDecode(text: string): string {
+  const queryValue = text.replace(/[+&]/g, encodeURIComponent);
+  return new URLSearchParams(`v=${queryValue}`).get('v')!;
 }
 
 /** The address as a URL, without credentials. */

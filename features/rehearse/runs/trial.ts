@@ -1,6 +1,6 @@
 /** Turns plan steps into an ordinary scenario with client workloads, and runs that scenario. */
 
-import type { ClusterPlan } from '../../../core/plugin/cluster-plan.ts';
+import type { ClusterPlan, HostPlan } from '../../../core/plugin/cluster-plan.ts';
 import { hostNamed, type RolloutClusters } from '../../changes/subject.ts';
 import type { TrialOutput } from '../../trials/runner.ts';
 import { type ScenarioText, trialScenario } from '../../trials/scenario.ts';
@@ -143,11 +143,7 @@ function scenarioOf(
   }));
   const preparationSteps = [...(plan?.setup ?? []), ...groups.slice(0, stage.length)];
 
-  const roles = new Set(listDaemons(subject.target.hosts).map(({ role }) => role));
-  // Several roles become a pattern with alternatives, such as `<NameNode|DataNode>`. A single name stays as it is.
-  const alternatives = [...roles].join('|');
-  const program = alternatives.includes('|') ? `<${alternatives}>` : alternatives;
-  const crashes = CRASH_CODES.map((code) => ({ event: 'process/exited', program, code }));
+  const crashes = crashChecks(subject.target);
   const clients = {
     services,
     cluster: subject.cluster.model,
@@ -178,6 +174,15 @@ function scenarioOf(
   );
 }
 
+/** Returns checks that match the crash of any of the cluster's daemons. */
+function crashChecks({ hosts }: ClusterPlan) {
+  const roles = new Set(listDaemons(hosts).map(({ role }) => role));
+  // Several roles become a pattern with alternatives, such as `<NameNode|DataNode>`. A single name stays as it is.
+  const alternatives = [...roles].join('|');
+  const program = alternatives.includes('|') ? `<${alternatives}>` : alternatives;
+  return CRASH_CODES.map((code) => ({ event: 'process/exited', program, code }));
+}
+
 /**
  * Returns the services and their workloads. Clients are configured with old and new daemons, unless `hasNewClients`.
  *
@@ -189,20 +194,23 @@ export function servicesForTrial(
   hasNewClients: boolean,
 ): TestedService[] {
   const { model, registry } = cluster;
-  const hostsWithAllRoles = model.hosts.map((host) => {
-    const newHost = hostNamed(target.hosts, host.name);
-    return newHost?.roles.some((role) => !host.roles.includes(role))
-      ? { ...newHost, roles: [...new Set([...host.roles, ...newHost.roles])] }
-      : host;
-  });
+  const hostsWithAllRoles = model.hosts.map((host) => withAddedRoles(host, target));
   const clientView = hasNewClients ? target : { ...model, hosts: hostsWithAllRoles };
 
   return listServices(registry.plugins, hasNewClients ? target : model).map((service) => {
     const { definition } = registry.workloads.get(String(service.workload.workload)) ?? {};
-    const [defaultOptions, clientOptions] = [model, clientView].map((plan) =>
-      definition?.fromCluster?.({}, plan),
-    );
+    const defaultOptions = definition?.fromCluster?.({}, model);
+    const clientOptions = definition?.fromCluster?.({}, clientView);
     const isSame = JSON.stringify(defaultOptions) === JSON.stringify(clientOptions);
     return isSame ? service : { ...service, workload: { ...clientOptions, ...service.workload } };
   });
+}
+
+/** A host that gains a role in `target` is returned as it is there, but keeps its old roles too. */
+function withAddedRoles(host: HostPlan, target: ClusterPlan): HostPlan {
+  const newHost = hostNamed(target.hosts, host.name);
+  if (!newHost) return host;
+
+  const gainsRole = newHost.roles.some((role) => !host.roles.includes(role));
+  return gainsRole ? { ...newHost, roles: [...new Set([...host.roles, ...newHost.roles])] } : host;
 }

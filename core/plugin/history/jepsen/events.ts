@@ -62,19 +62,36 @@ function parseArray(json: string): JepsenEvent[] {
     return JSON.parse(json);
   } catch {
     // Not every error of `JSON.parse` has a position, so look for the first event that is not intact.
-    // `count` is the number of intact events. `start` is where the current event, or the gap before the next, begins.
-    // That gap must be `[` before the first event, and a comma before the others.
-    let [count, depth, start] = [0, 0, 0];
-    for (const { 0: token, index } of json.matchAll(STRING_OR_BRACE)) {
-      if (token === '{' && depth++ === 0) {
-        if (json.slice(start, index).trim() !== (count === 0 ? '[' : ',')) break;
-        start = index;
-      } else if (token === '}' && --depth === 0) {
-        parseEvent(json.slice(start, index + 1), count++);
-        start = index + 1;
-      }
+    let intactCount = 0;
+    for (const { separator, objectText } of outermostObjects(json)) {
+      const expectedSeparator = intactCount === 0 ? '[' : ',';
+      if (separator !== expectedSeparator) break;
+
+      parseEvent(objectText, intactCount);
+      intactCount++;
     }
 
-    throw eventError(count, 'is truncated or is not JSON');
+    throw eventError(intactCount, 'is truncated or is not JSON');
+  }
+}
+
+/** Yields each outermost `{…}` of a text that may be invalid JSON, with the text between it and the previous one. */
+function* outermostObjects(json: string): Generator<{ separator: string; objectText: string }> {
+  let depth = 0;
+  let objectStart = 0;
+  let previousEnd = 0;
+
+  for (const { 0: token, index } of json.matchAll(STRING_OR_BRACE)) {
+    if (token === '{') {
+      if (depth === 0) objectStart = index;
+      depth++;
+    } else if (token === '}') {
+      depth--;
+      if (depth !== 0) continue;
+
+      const separator = json.slice(previousEnd, objectStart).trim();
+      yield { separator, objectText: json.slice(objectStart, index + 1) };
+      previousEnd = index + 1;
+    }
   }
 }
