@@ -23,7 +23,7 @@ export const openOnce = defineInvariant({
   start: (): State => ({ regions: new Map(), servers: new Map(), harmless: new Set() }),
   on: {
     'region-opened': ({ regions, servers, harmless }, { host, pid, data }, fail) => {
-      const region = String(String(data.region));
+      const region = String(data.region);
       const server = String(data.server);
       const old = regions.get(region);
       if (old && old.server !== server && !harmless.has(old.server)) {
