@@ -38,8 +38,8 @@ test.each<[plugin: string, ...Emitted]>([
   ['hbase', 'hbase/region-opened', { region: 'r', server: 's', seq: 2 }],
   ['hbase', 'hbase/region-opened', { region: 'r', table: 2024, seq: 2, root: '/hbase' }],
   ['hbase', 'hbase/log-skipped', { why: 'corrupt' }],
-  ['hbase', 'hbase/server-expired', { server: 1 }],
-  ['hdfs-ha', 'hdfs-ha/exclusions-read', { nodes: ['w1', 'w2'] }],
+  ['hbase', 'hbase/server-decommissioned', { server: 1 }],
+  ['hdfs-ha', 'hdfs-ha/decommissioned', { node: 1 }],
   ['yarn-ha', 'yarn-ha/node', { node: 1, state: 'RUNNING' }],
 ])('%s accepts %s with %o', async (plugin, ...event) => {
   (await playEvents([plugin], [event])).expectPassed();
