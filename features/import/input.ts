@@ -45,7 +45,7 @@ export class ImportInput {
   readonly sources: Sources;
   /** The project's files that containers mount, also those that no reader asks for. */
   readonly mounted = new Set<string>();
-  readonly #outside = new Map<string, readonly string[]>();
+  readonly #filesByUnlistedDirectory = new Map<string, readonly string[]>();
   /** Path -> why it cannot be read. */
   readonly #brokenLinks = new Map<string, string>();
 
@@ -92,8 +92,9 @@ export class ImportInput {
     const listed = this.paths.filter((path) => path.startsWith(directory + sep));
     // A folder with several names is listed under one of them only.
     if (!this.isOutside(directory) && listed.length > 0) return listed;
-    if (!this.#outside.has(directory)) this.#outside.set(directory, this.#list(directory).files);
-    return this.#outside.get(directory)!;
+    if (!this.#filesByUnlistedDirectory.has(directory))
+      this.#filesByUnlistedDirectory.set(directory, this.#list(directory).files);
+    return this.#filesByUnlistedDirectory.get(directory)!;
   }
 
   /** Broken links count as files, so that a source which needs one reports it. */
@@ -122,7 +123,7 @@ export class ImportInput {
 
   /** Returns the texts of all input files by name. A binary or oversized file is represented by its hash or size. */
   allTexts(): Map<string, string> {
-    const standIn = (path: string) => {
+    const hashOrSize = (path: string) => {
       const { size = 0 } = statSync(path, { throwIfNoEntry: false }) ?? {};
       try {
         if (size > MAX_FILE_BYTES) return `${size} bytes`;
@@ -135,7 +136,7 @@ export class ImportInput {
     return new Map(
       [...this.directoryFiles, ...this.readPaths, ...this.mounted].map((path) => [
         this.nameOf(path),
-        this.text(path) ?? this.#brokenLinks.get(path) ?? standIn(path),
+        this.text(path) ?? this.#brokenLinks.get(path) ?? hashOrSize(path),
       ]),
     );
   }

@@ -187,16 +187,16 @@ export interface LocatedValue {
   at?(): Span;
 }
 
-/** Builds the configuration file that a tool would generate by appending these keys to the base text `below`. */
+/** Builds the configuration file that a tool would generate by appending these keys to `baseText`. */
 export function confFileFromKeys(
   systems: PluginCatalog,
   name: string,
   keys: ReadonlyMap<string, LocatedValue>,
   edit: KeySetter,
-  below?: string,
+  baseText?: string,
 ): ConfFile {
   const values = [...keys].map(([key, { value }]) => [key, value] as const);
-  const text = systems.formatFile(name, values, below);
+  const text = systems.formatFile(name, values, baseText);
   return { name, text, edit, locate: (_at, key) => keys.get(key ?? '')?.at?.() };
 }
 
@@ -244,14 +244,15 @@ export function listSmallFiles(
   input: ImportInput,
   { foreign = [], machines = [] }: SourceContents,
 ): (readonly [path: string, text: string])[] {
-  const usable =
+  const scriptOrTableName =
     /^[^.]+$|\.(sh|py|map|data|txt|conf|cfg|env|include|exclude|hosts|table|list|properties|dynamic|\d+)$/;
   // If the user names a Compose file, the images that it builds still tell their releases.
-  const builds = machines.some(({ kind }) => kind?.startsWith('./'));
-  const isBuilt = (path: string) => builds && isDockerfile(path);
-  const paths = (input.file ? input.paths.filter(isBuilt) : input.paths).filter(
+  const buildsImages = machines.some(({ kind }) => kind?.startsWith('./'));
+  const isBuiltDockerfile = (path: string) => buildsImages && isDockerfile(path);
+  const paths = (input.file ? input.paths.filter(isBuiltDockerfile) : input.paths).filter(
     (path) =>
-      (usable.test(basename(path)) || isDockerfile(path)) && !foreign.includes(dirname(path)),
+      (scriptOrTableName.test(basename(path)) || isDockerfile(path)) &&
+      !foreign.includes(dirname(path)),
   );
 
   return paths

@@ -50,9 +50,9 @@ export function scriptFiles(
 
   const code = text.replace(/^\s*#.*/gm, '');
   for (const name of new Set(code.match(/\w[\w.-]*/g))) {
-    const named = read(name);
-    if (named === undefined) continue;
-    for (const place of likelyPaths(name, path, code)) files.set(place, named);
+    const namedFileText = read(name);
+    if (namedFileText === undefined) continue;
+    for (const place of likelyPaths(name, path, code)) files.set(place, namedFileText);
   }
   return files;
 }
@@ -80,31 +80,37 @@ export async function racksOfScript(
   files: TopologyScript['files'],
   hosts: readonly AskedHost[],
 ): Promise<ScriptRacks> {
-  const none = (statement: Statement) => ({ racks: new Map(), assumptions: [outside(statement)] });
+  const withoutRacks = (statement: Statement) => ({
+    racks: new Map(),
+    assumptions: [outside(statement)],
+  });
   if (hosts.length > MAX_HOSTS)
-    return none(assume('topology-too-many-hosts', { script, limit: MAX_HOSTS }));
+    return withoutRacks(assume('topology-too-many-hosts', { script, limit: MAX_HOSTS }));
 
-  const lines = hosts.flatMap(({ name, address }) => (address ? `${address} ${name}\n` : []));
+  const hostsFileLines = hosts.flatMap(({ name, address }) =>
+    address ? `${address} ${name}\n` : [],
+  );
   const runnable = {
     path: posix.resolve('/', script),
     variables,
-    files: new Map([['/etc/hosts', lines.join('')], ...files]),
+    files: new Map([['/etc/hosts', hostsFileLines.join('')], ...files]),
   };
-  const questions = [hosts.map(({ name, address = name }) => address)];
-  if (lines.length > 0) questions.push(hosts.map(({ name }) => name));
+  const argumentLists = [hosts.map(({ name, address = name }) => address)];
+  if (hostsFileLines.length > 0) argumentLists.push(hosts.map(({ name }) => name));
 
-  for (const args of questions) {
+  for (const args of argumentLists) {
     const answers = await runTopologyScript(runnable, [...args, UNKNOWN_ADDRESS]);
     if ('obstacle' in answers)
-      return none(assume('topology-not-run', { script, obstacle: answers.obstacle }));
+      return withoutRacks(assume('topology-not-run', { script, obstacle: answers.obstacle }));
     const racks = knownRacks(hosts, answers);
     if (new Set(racks.values()).size < 2) continue;
     const isByName = hosts.some(({ address }, at) => address !== args[at]);
     return { racks, hasRun: true, assumptions: isByName ? [askedByName(script)] : [] };
   }
 
-  const code = lines.length < hosts.length ? 'topology-needs-addresses' : 'topology-one-rack';
-  return { ...none(assume(code, { script })), hasRun: true };
+  const code =
+    hostsFileLines.length < hosts.length ? 'topology-needs-addresses' : 'topology-one-rack';
+  return { ...withoutRacks(assume(code, { script })), hasRun: true };
 }
 
 /**

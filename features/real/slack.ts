@@ -20,20 +20,20 @@ export function withSlack(
 ): ScenarioModel {
   const isDuration = (measure: string) =>
     findMeasureSpec(measure, scenario, registry)?.unit === 'duration';
-  const faults = allSteps(scenario.timeline).flatMap((step) =>
+  const faultHandles = allSteps(scenario.timeline).flatMap((step) =>
     step.verb === 'fault' ? [step.as] : [],
   );
-  const slack = new Slack(slackMs * 1_000, new Set(faults), isDuration);
+  const slack = new Slack(slackMs * 1_000, new Set(faultHandles), isDuration);
   const stageSlack = new Slack(slackMs * 1_000 * STAGE_SLACK_FACTOR, new Set(), isDuration);
 
   return {
     ...scenario,
-    setup: scenario.setup.map((step) => stageSlack.step(step)),
-    timeline: scenario.timeline.map((step) => slack.step(step)),
-    whenever: slack.rules(scenario.whenever),
+    setup: scenario.setup.map((step) => stageSlack.widenStep(step)),
+    timeline: scenario.timeline.map((step) => slack.widenStep(step)),
+    whenever: slack.widenRules(scenario.whenever),
     eventually: scenario.eventually.map((goal) => ({
       ...goal,
-      steps: goal.steps.map((step) => slack.finalStep(step)),
+      steps: goal.steps.map((step) => slack.widenFinalStep(step)),
     })),
   };
 }
@@ -47,65 +47,69 @@ class Slack {
   ) {}
 
   /** Widens a final step's limits. Unlike in the timeline, a check without `within` stays immediate. */
-  finalStep(step: Step): Step {
+  widenFinalStep(step: Step): Step {
     if (step.verb === 'steps')
-      return { ...step, steps: step.steps.map((inner) => this.finalStep(inner)) };
-    if (step.verb !== 'expect' || step.within) return this.step(step);
-    return { ...step, checks: step.checks.map((check) => this.check(check)) };
+      return { ...step, steps: step.steps.map((inner) => this.widenFinalStep(inner)) };
+    if (step.verb !== 'expect' || step.within) return this.widenStep(step);
+    return { ...step, checks: step.checks.map((check) => this.widenCheck(check)) };
   }
 
-  step(step: Step): Step {
+  widenStep(step: Step): Step {
     switch (step.verb) {
       case 'steps': {
-        const steps = step.steps.map((inner) => this.step(inner));
-        return { ...step, steps, whenever: this.rules(step.whenever) };
+        const steps = step.steps.map((inner) => this.widenStep(inner));
+        return { ...step, steps, whenever: this.widenRules(step.whenever) };
       }
       case 'parallel':
-        return { ...step, steps: step.steps.map((inner) => this.step(inner)) };
+        return { ...step, steps: step.steps.map((inner) => this.widenStep(inner)) };
       case 'expect': {
         // Give immediate checks a time limit too, since states are read from logs shortly after they change.
-        const now = { min: 0, max: 0, every: 0, since: undefined, at: step.at };
-        const checks = step.checks.map((check) => this.check(check));
-        return { ...step, checks, within: this.within(step.within ?? now) };
+        const immediateLimit = { min: 0, max: 0, every: 0, since: undefined, at: step.at };
+        const checks = step.checks.map((check) => this.widenCheck(check));
+        return { ...step, checks, within: this.widenLimit(step.within ?? immediateLimit) };
       }
       case 'wait':
-        return { ...step, within: step.within && this.within(step.within) };
+        return { ...step, within: step.within && this.widenLimit(step.within) };
       case 'run': {
         const { result, within } = step;
-        const took = result.took && { took: this.duration(result.took) };
-        return { ...step, result: { ...result, ...took }, within: within && this.within(within) };
+        const took = result.took && { took: this.widenDuration(result.took) };
+        return {
+          ...step,
+          result: { ...result, ...took },
+          within: within && this.widenLimit(within),
+        };
       }
       default:
         return step;
     }
   }
 
-  rules(rules: readonly Whenever[] | undefined): readonly Whenever[] | undefined {
+  widenRules(rules: readonly Whenever[] | undefined): readonly Whenever[] | undefined {
     return rules?.map((rule) => ({
       ...rule,
-      answer: rule.answer.map((check) => this.check(check)),
+      answer: rule.answer.map((check) => this.widenCheck(check)),
       within: { ...rule.within, max: rule.within.max + this.micros },
     }));
   }
 
-  check(check: Check): Check {
+  widenCheck(check: Check): Check {
     if (check.kind === 'not') return check;
     if (check.kind !== 'check')
-      return { ...check, checks: check.checks.map((inner) => this.check(inner)) };
+      return { ...check, checks: check.checks.map((inner) => this.widenCheck(inner)) };
     const { expectation, options } = check;
     if (expectation !== 'measure') return check;
     const [measure, matcher] = [String(options.measure), options.is as Matcher];
     if (!this.isDuration(measure)) return check;
-    return { ...check, options: { ...options, is: this.duration(matcher) } };
+    return { ...check, options: { ...options, is: this.widenDuration(matcher) } };
   }
 
-  private within(within: TimeLimit): TimeLimit {
+  private widenLimit(within: TimeLimit): TimeLimit {
     const isSinceFault = within.since !== undefined && this.faults.has(within.since);
     const min = isSinceFault ? within.min : Math.max(0, within.min - this.micros);
     return { ...within, min, max: within.max + this.micros };
   }
 
-  private duration(matcher: Matcher): Matcher {
+  private widenDuration(matcher: Matcher): Matcher {
     if (matcher.kind !== 'quantity') return matcher;
     const text = `${matcher.text}, with a slack of ${formatDuration(this.micros)}`;
     return { ...matcher, max: matcher.max + this.micros, text };

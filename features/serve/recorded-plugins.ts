@@ -8,13 +8,13 @@ import { BUILT_IN_PLUGINS } from '../../core/plugin/loading/reserved.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 
 export function withRelativePlugins(recording: string, scenario: ScenarioModel): ScenarioModel {
-  return withPlugins(scenario, (path) => relativeReference(dirname(resolve(recording)), path));
+  return mapPluginPaths(scenario, (path) => relativeReference(dirname(resolve(recording)), path));
 }
 
 /** @throws QuorateError serve/plugin-moved */
 export function withResolvedPlugins(recording: string, scenario: ScenarioModel): ScenarioModel {
   const directory = dirname(resolve(recording));
-  return withPlugins(scenario, (plugin) => {
+  return mapPluginPaths(scenario, (plugin) => {
     // Also try suffixes of the path: only one file may have moved, and old recordings store absolute paths.
     const moved = pathSuffixes(plugin).flatMap((path) => [resolve(directory, path), resolve(path)]);
     const existingPath = [resolve(directory, plugin), ...moved].find((path) => existsSync(path));
@@ -33,7 +33,7 @@ function pathSuffixes(path: string): string[] {
   );
 }
 
-function withPlugins(scenario: ScenarioModel, change: (path: string) => string): ScenarioModel {
+function mapPluginPaths(scenario: ScenarioModel, change: (path: string) => string): ScenarioModel {
   const { cluster } = scenario;
   const plugins = cluster.plugins.map((plugin) =>
     BUILT_IN_PLUGINS.includes(plugin) ? plugin : change(plugin),

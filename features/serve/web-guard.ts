@@ -36,19 +36,19 @@ export class WebGuard {
     this.buffered = EMPTY;
     const text = received.toString('latin1', 0, MAX_HEAD_BYTES);
     if (!REQUEST_LINE.test(text) && !UNFINISHED_LINE.test(text)) return received;
-    const end = text.search(/\n\r?\n/);
-    if (end < 0) {
+    const headEnd = text.search(/\n\r?\n/);
+    if (headEnd < 0) {
       this.buffered = received;
       return received.length < MAX_HEAD_BYTES ? EMPTY : undefined;
     }
     this.expectsHead = false;
-    return this.isAllowed(text.slice(0, end)) ? received : undefined;
+    return this.isAllowed(text.slice(0, headEnd)) ? received : undefined;
   }
 
   /**
    * Must be called with all bytes that the server sends. The guard does not track the length of bodies, so a response
    * is its only sign that a request is over. A lone `100 Continue` is the exception, since the body is still to come.
-   * More than 64 bytes are taken to include the final response too.
+   * Anything longer is taken to include the final response too.
    */
   onResponse(bytes: Uint8Array): void {
     const start = Buffer.from(bytes.subarray(0, 16)).toString('latin1');

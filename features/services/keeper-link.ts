@@ -34,9 +34,9 @@ const spawnDirectly: KeeperSpawner = ([program, ...args], stdio) =>
 type CallResult = (NetworkAnswer & { readonly handle: SendHandle }) | undefined;
 
 export class KeeperLink {
-  private readonly run = randomBytes(8).toString('hex');
+  private readonly runId = randomBytes(8).toString('hex');
   /** Contains the scratch directories of the run. */
-  readonly directory = join(tmpdir(), `quorate-${this.run}`);
+  readonly directory = join(tmpdir(), `quorate-${this.runId}`);
   /** Resolves when the keeper has ended. */
   readonly ended: Promise<void>;
   /** Resolves with the keeper's error output if it fails. */
@@ -45,16 +45,16 @@ export class KeeperLink {
   isClosed = false;
   private readonly keeper: ChildProcess;
   /** Resolves the pending `request` calls, oldest first. The keeper confirms them in order, so they need no ids. */
-  private readonly waiting: (() => void)[] = [];
+  private readonly pendingRequests: (() => void)[] = [];
   /** The pending network calls, by number. Their answers may come in any order. */
   private readonly openCalls = new Map<number, (result: CallResult) => void>();
-  private calls = 0;
+  private nextCallNumber = 0;
 
   constructor(onEvent: (event: KeeperEvent) => void, spawner = spawnDirectly) {
-    const command = [process.execPath, keeperScript(), this.run, this.directory];
+    const command = [process.execPath, keeperScript(), this.runId, this.directory];
     this.keeper = spawner(command, ['ignore', 'ignore', 'pipe', 'ipc']);
     this.keeper.on('message', (message: KeeperMessage, handle) => {
-      if (message.kind === 'done') this.waiting.shift()!();
+      if (message.kind === 'done') this.pendingRequests.shift()!();
       else if (message.kind === 'network') this.settle(message.call, { ...message, handle });
       else onEvent(message);
     });
@@ -82,7 +82,7 @@ export class KeeperLink {
   }
 
   call(request: NetworkRequest): Promise<CallResult> {
-    const call = this.calls++;
+    const call = this.nextCallNumber++;
     return new Promise((resolve) => {
       this.openCalls.set(call, resolve);
       this.keeper.send({ kind: 'network', call, request } satisfies NetworkCall, (error) => {
@@ -99,7 +99,10 @@ export class KeeperLink {
   /** Resolves when the keeper has carried out the request, or has ended. */
   request(request: KeeperRequest): Promise<void> {
     this.keeper.send(request, () => {});
-    return Promise.race([new Promise<void>((resolve) => this.waiting.push(resolve)), this.ended]);
+    return Promise.race([
+      new Promise<void>((resolve) => this.pendingRequests.push(resolve)),
+      this.ended,
+    ]);
   }
 
   /** Resolves when no process of the run is left, even if somebody has killed the keeper. */
@@ -108,7 +111,7 @@ export class KeeperLink {
     this.keeper.send({ kind: 'close' } satisfies CloseRequest, () => {});
     this.isClosed = true;
     await this.ended;
-    await new ProcessTree(`${this.run}/`).kill();
+    await new ProcessTree(`${this.runId}/`).kill();
     await rm(this.directory, { recursive: true, force: true }).catch(() => {});
   }
 }

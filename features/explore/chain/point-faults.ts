@@ -42,9 +42,9 @@ function isSeenFromOutside({ kind }: Point): boolean {
   return kind !== 'system-call' && kind !== 'answer';
 }
 
-/** Waits long enough for the other daemons to fail over. With a chance of `returnPercent`, earlier faults end first. */
-function outlast(link: Link, returnPercent: number): void {
-  if (link.chance(returnPercent)) link.endEarlierFaults();
+/** Waits long enough for the other daemons to fail over. With a chance of `healPercent`, earlier faults end first. */
+function waitForFailover(link: Link, healPercent: number): void {
+  if (link.chance(healPercent)) link.endEarlierFaults();
   link.wait(1.3, 1.8);
   // A custom fault usually switches a code path, which has an effect only while its daemon runs. So bring the daemon
   // back.
@@ -70,18 +70,18 @@ function failedCall(kind: 'lose-answer' | 'fail-call', isReplaced: boolean): Poi
   };
 }
 
-function signal(name: string, kind: 'kill' | 'pause', returnPercent: number): PointFault {
+function signalFault(name: string, kind: 'kill' | 'pause', healPercent: number): PointFault {
   return {
     name,
     fits: canSignal,
     add(link) {
       link.strikeInside(link.ofProcess(kind, link.point));
-      outlast(link, returnPercent);
+      waitForFailover(link, healPercent);
     },
   };
 }
 
-const OF_CALLS: readonly PointFault[] = [
+const CALL_FAULTS: readonly PointFault[] = [
   failedCall('lose-answer', false),
   failedCall('lose-answer', true),
   failedCall('fail-call', false),
@@ -91,23 +91,23 @@ const OF_CALLS: readonly PointFault[] = [
     fits: isRequest,
     add(link) {
       link.disturbCall('hold-call');
-      outlast(link, 50);
+      waitForFailover(link, 50);
     },
   },
 ];
 
-const OF_DAEMON: readonly PointFault[] = [
-  signal('kill', 'kill', 0),
+const DAEMON_FAULTS: readonly PointFault[] = [
+  signalFault('kill', 'kill', 0),
   // The daemon restarts before its peers notice, and finds the state that its previous process left behind.
-  signal(COMBINATION_NAMES.withRestart('kill'), 'kill', 100),
+  signalFault(COMBINATION_NAMES.withRestart('kill'), 'kill', 100),
   // At a call, the request goes out, and its answer is stale when the daemon reads it.
-  signal('pause', 'pause', 80),
+  signalFault('pause', 'pause', 80),
   {
     name: COMBINATION_NAMES.pauseBeforeSending,
     fits: isRequest,
     add(link) {
       link.strikeBeforeSending(link.ofProcess('pause', link.point));
-      outlast(link, 80);
+      waitForFailover(link, 80);
     },
   },
   // Partitions the daemon from other daemons, but not from its clients.
@@ -119,7 +119,7 @@ const OF_DAEMON: readonly PointFault[] = [
       const onlyPeers = peer !== undefined && link.chance(50);
       const farSide = hostsWithRole(link.subject, (role) => !onlyPeers || role === peer.role);
       link.strike(link.cut(host, farSide));
-      outlast(link, 80);
+      waitForFailover(link, 80);
     },
   },
   {
@@ -128,7 +128,7 @@ const OF_DAEMON: readonly PointFault[] = [
     add(link) {
       if (link.chance(50)) link.reboot();
       else link.strikeInside(link.powerOff([link.point.host]));
-      outlast(link, 0);
+      waitForFailover(link, 0);
     },
   },
   // A daemon may start despite a torn record, and fail only when it rereads what it appended after that record.
@@ -157,7 +157,7 @@ const OF_DAEMON: readonly PointFault[] = [
     add(link) {
       const step = link.pick([{ behind: '1h' }, { behind: '1m' }, { offset: '1m' }]);
       link.strike(link.ofHosts('clock', [link.point.host], step));
-      outlast(link, 0);
+      waitForFailover(link, 0);
     },
   },
   {
@@ -170,18 +170,18 @@ const OF_DAEMON: readonly PointFault[] = [
   },
 ];
 
-const OF_OTHERS: readonly PointFault[] = [
+const PEER_FAULTS: readonly PointFault[] = [
   {
     name: COMBINATION_NAMES.lostPeer,
     fits: (point) => point.peer !== undefined && isSeenFromOutside(point),
     add(link) {
       const peer = link.point.peer!;
-      const daemons = hostsWithRole(link.subject, () => true);
+      const daemonHosts = hostsWithRole(link.subject, () => true);
       const kill = link.ofProcess('kill', peer);
       const pause = link.ofProcess('pause', peer);
-      const hostFaults = [link.cut(peer.host, daemons), link.powerOff([peer.host])];
+      const hostFaults = [link.cut(peer.host, daemonHosts), link.powerOff([peer.host])];
       link.strikeWithAny([kill, kill, pause, ...hostFaults]);
-      outlast(link, 40);
+      waitForFailover(link, 40);
     },
   },
   // Takes down the whole system that the daemon is calling: ZooKeeper, or HDFS with its DataNodes.
@@ -192,26 +192,31 @@ const OF_OTHERS: readonly PointFault[] = [
       const { role } = link.point.peer!;
       const system = (name: string) => systemOf(name, link.subject.registry);
       const hosts = hostsWithRole(link.subject, (candidate) => system(candidate) === system(role));
-      const off = link.powerOff(hosts);
-      link.strikeWithAny([off, off, link.ofRole('kill', role), link.ofRole('pause', role)]);
+      const powerOff = link.powerOff(hosts);
+      link.strikeWithAny([
+        powerOff,
+        powerOff,
+        link.ofRole('kill', role),
+        link.ofRole('pause', role),
+      ]);
       link.wait(0.1, 1.5);
     },
   },
 ];
 
 /** A fault or command of a user's plugin draws its own options, with the daemon of the point as its preferred target. */
-function ofUser(kind: string): PointFault {
+function userFault(kind: string): PointFault {
   return {
     name: kind,
     fits: isSeenFromOutside,
     add(link) {
       const fault = link.drawn(kind);
       if (fault) link.strike(fault);
-      outlast(link, 30);
+      waitForFailover(link, 30);
     },
   };
 }
 
 export function pointFaultsOf({ generator }: ScenarioUnderTest): PointFault[] {
-  return [...OF_CALLS, ...OF_DAEMON, ...OF_OTHERS, ...generator.usersKinds.map(ofUser)];
+  return [...CALL_FAULTS, ...DAEMON_FAULTS, ...PEER_FAULTS, ...generator.usersKinds.map(userFault)];
 }

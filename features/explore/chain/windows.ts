@@ -26,12 +26,19 @@ export function pointsRequestOf(storm: Storm, subject: ScenarioUnderTest): Point
 
   // Stop at a triggered fault that no step waits for, since a later chain could mistake its firing for that of its own
   // fault.
-  const armed = actions.findIndex(({ step, link }) => !link && (step.before ?? step.after));
+  const triggeredFaultIndex = actions.findIndex(
+    ({ step, link }) => !link && (step.before ?? step.after),
+  );
   // The last index at which a window may start. The timeline begins with the actions, so if a final healing follows
   // them, `actions.length + 1` is the step after it.
-  const last = armed >= 0 ? armed : isHealed ? actions.length + 1 : actions.length - 1;
+  const lastWindowStart =
+    triggeredFaultIndex >= 0
+      ? triggeredFaultIndex
+      : isHealed
+        ? actions.length + 1
+        : actions.length - 1;
   const windows = [...timeline.keys()]
-    .filter((at) => at <= last && isIdle(at) && !isIdle(at - 1))
+    .filter((at) => at <= lastWindowStart && isIdle(at) && !isIdle(at - 1))
     .map((at) => {
       const end = timeline.findIndex((_, later) => later > at && !isIdle(later));
       // Step paths count from 1. `until` is the first step after the window.

@@ -50,15 +50,19 @@ export function withEnding(
   if (pace.answerMs === undefined) return { ...storm, actions, paced: {} };
 
   const leastMs = timeForAnswersMs(pace.answerMs);
-  const time = (min: number, max: number) =>
+  const drawDuration = (min: number, max: number) =>
     formatStormDuration(Math.max(leastMs, drawFailovers(pace, min, max, random)));
-  if (storm.combination) return { ...storm, actions, paced: { repair: time(0.3, 0.3) } };
+  if (storm.combination) return { ...storm, actions, paced: { repair: drawDuration(0.3, 0.3) } };
 
   if (!loss && losses.length > 0 && random.int(1, 100) <= LASTING_PERCENT) {
-    const longer = { ...storm, lasting: random.pick(losses), paced: { fault: time(1.3, 1.8) } };
-    if (obeysRules(longer, subject)) return longer;
+    const withFinalFault = {
+      ...storm,
+      lasting: random.pick(losses),
+      paced: { fault: drawDuration(1.3, 1.8) },
+    };
+    if (obeysRules(withFinalFault, subject)) return withFinalFault;
   }
-  return { ...storm, actions, paced: { repair: time(0.3, 1) } };
+  return { ...storm, actions, paced: { repair: drawDuration(0.3, 1) } };
 }
 
 /** Ends a storm whose last steps are a single fault and its wait. `loss` is set if the service should survive that fault. */
@@ -69,8 +73,8 @@ export function withEndingAfter(
 ): Storm {
   const [fault, wait] = storm.actions.slice(-2) as [StormAction, StormAction];
   const untilFault = { ...storm, actions: storm.actions.slice(0, -1) };
-  const isShort = subject.nemesis.within < SHORT_LIMIT_MICROS;
-  const beforeWait = withCheckDuring(isShort ? loss : undefined, fault, untilFault, subject);
+  const hasShortLimit = subject.nemesis.within < SHORT_LIMIT_MICROS;
+  const beforeWait = withCheckDuring(hasShortLimit ? loss : undefined, fault, untilFault, subject);
   const actions = withCheckDuring(
     loss,
     wait,
@@ -86,20 +90,20 @@ export function withEndingAfter(
 }
 
 /**
- * Replaces the storm's last step with `last`, then checks that the service works while `loss` is still active. Changes
- * nothing without a survivable fault, or if neither clients nor cluster health can be checked.
+ * Replaces the storm's last step with `lastAction`, then checks that the service works while `loss` is still active.
+ * Changes nothing without a survivable fault, or if neither clients nor cluster health can be checked.
  */
 function withCheckDuring(
   loss: StormAction | undefined,
-  last: StormAction,
+  lastAction: StormAction,
   { actions }: Storm,
   subject: ScenarioUnderTest,
 ): readonly StormAction[] {
   if (!loss || (!subject.isWhole && paceOf(subject).answerMs === undefined)) return actions;
-  const since = unusedName(`${last.kind ?? 'wait'}-${actions.length}`, subject.takenNames);
+  const since = unusedName(`${lastAction.kind ?? 'wait'}-${actions.length}`, subject.takenNames);
   return [
     ...actions.slice(0, -1),
-    { ...last, step: { ...last.step, as: since } },
+    { ...lastAction, step: { ...lastAction.step, as: since } },
     { step: { name: CHECK_NAMES['during-fault'], since }, loss, phase: 'during-fault' },
   ];
 }

@@ -46,14 +46,14 @@ export function asPlainCommands(command: string): string[] {
   }
 
   // The container's command follows the image, and changes a mounted file under its other name.
-  const outside = (word: string) =>
+  const toHostPath = (word: string) =>
     mounts.find(({ target }) => target === unquoted(word))?.source ?? word;
-  const [image = '', ...inside] = words.map(outside);
+  const [image = '', ...containerCommand] = words.map(toHostPath);
 
   return [
     ...assignments,
     ...mounts.map(({ source, target }) => `cp ${source} ${target}`),
-    asCommand(image, inside),
+    asCommand(image, containerCommand),
   ];
 }
 
@@ -68,8 +68,8 @@ function asCommand(image: string, words: readonly string[]): string {
 
 function takeOption(words: string[]): [name: string, value: string] {
   const word = unquoted(words.shift());
-  const joined = /^([\w-]+)[= ](.*)$/.exec(word);
-  if (joined) return [joined[1]!, joined[2]!];
+  const nameWithValue = /^([\w-]+)[= ](.*)$/.exec(word);
+  if (nameWithValue) return [nameWithValue[1]!, nameWithValue[2]!];
   return [word, SWITCHES.test(word) ? '' : unquoted(words.shift())];
 }
 

@@ -28,31 +28,34 @@ export function withExecutedDaemons(
 ): SourceContents {
   const { machines = [], documents = [], assumptions = [] } = reading;
   // Only hosts with a fixed role list need this. The others get their roles from the configuration anyway.
-  const exact = machines.filter(({ start, isExact }) => start && isExact);
-  if (exact.length === 0) return reading;
+  const exactHosts = machines.filter(({ start, isExact }) => start && isExact);
+  if (exactHosts.length === 0) return reading;
 
-  const shown = new Set(machines.flatMap(({ roles }) => roles));
+  const startedRoles = new Set(machines.flatMap(({ roles }) => roles));
   const added = input.directoryFiles
     .filter((path) => isScriptName(basename(path)) || basename(path) === 'Makefile')
     .flatMap((path) => daemonsIn(input.nameOf(path), plainScript(input.text(path) ?? ''), systems))
-    .filter((daemon) => !shown.has(daemon.role) && exact.some((host) => runsOn(daemon, host)));
+    .filter(
+      (daemon) => !startedRoles.has(daemon.role) && exactHosts.some((host) => runsOn(daemon, host)),
+    );
   if (added.length === 0) return reading;
 
-  const listed = (field: keyof StartedDaemon) => unique(added.map((daemon) => daemon[field]));
+  const distinctValues = (field: keyof StartedDaemon) =>
+    unique(added.map((daemon) => daemon[field]));
   const statement = assume('started-by-script', {
-    roles: listed('role'),
-    containers: listed('container'),
-    scripts: listed('script'),
+    roles: distinctValues('role'),
+    containers: distinctValues('container'),
+    scripts: distinctValues('script'),
   });
 
-  const withAdded = (host: SourceHost) => {
+  const withAddedRoles = (host: SourceHost) => {
     const addedRoles = added.filter((daemon) => runsOn(daemon, host)).map(({ role }) => role);
     return { ...host, roles: unique([...host.roles, ...addedRoles]) };
   };
 
   return {
     ...reading,
-    machines: machines.map(withAdded),
+    machines: machines.map(withAddedRoles),
     documents: [...documents, ...added.map(({ script }) => resolve(input.directory, script))],
     assumptions: [...assumptions, stated(statement)],
   };
@@ -78,12 +81,12 @@ function daemonsIn(script: string, text: string, systems: PluginCatalog): Starte
 }
 
 /** The word itself or, for a variable, the words of the last `for` loop or assignment before it. */
-function valuesOf(written: string, before: string): string[] {
-  const word = written.replace(/["'{}]/g, '');
+function valuesOf(rawWord: string, precedingText: string): string[] {
+  const word = rawWord.replace(/["'{}]/g, '');
   const [, name] = /^\$(\w+)$/.exec(word) ?? [];
   if (name === undefined) return [word];
   const settings = [
-    ...before.matchAll(new RegExp(`\\b(?:for ${name} in |${name}=)([^;\\n]*)`, 'g')),
+    ...precedingText.matchAll(new RegExp(`\\b(?:for ${name} in |${name}=)([^;\\n]*)`, 'g')),
   ];
   return settings.at(-1)?.[1]?.match(/[^\s"']+/g) ?? [];
 }

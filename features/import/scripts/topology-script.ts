@@ -12,7 +12,7 @@ export interface TopologyScript {
   readonly files: ReadonlyMap<string, string>;
 }
 
-const ANSWERS = '/answers';
+const ANSWERS_DIRECTORY = '/answers';
 const ABSOLUTE_PATH = /(?<![\w./}])\/[\w./-]+/g;
 
 /** Returns the rack for each argument. It is undefined where the script fails, or prints anything but one path. */
@@ -25,7 +25,8 @@ export async function runTopologyScript(
   if (!isShellScript(path, text)) return { obstacle: assume('not-a-shell-script') };
 
   const calls = args.map(
-    (arg, at) => `${argvToShellLine([path, arg])} >${ANSWERS}/${at} || rm ${ANSWERS}/${at}`,
+    (arg, at) =>
+      `${argvToShellLine([path, arg])} >${ANSWERS_DIRECTORY}/${at} || rm ${ANSWERS_DIRECTORY}/${at}`,
   );
   const outcome = await runInSandbox({
     hostName: 'master',
@@ -33,15 +34,15 @@ export async function runTopologyScript(
     command: ['bash', '-c', [argvToShellLine(['cd', posix.dirname(path)]), ...calls].join('\n')],
     variables: new Map(Object.entries(variables)),
     files,
-    directories: [ANSWERS],
+    directories: [ANSWERS_DIRECTORY],
     launchers: [],
-    keep: { directories: [ANSWERS], names: [] },
+    keep: { directories: [ANSWERS_DIRECTORY], names: [] },
   });
   if ('obstacle' in outcome) return outcome;
   if (outcome.exit === undefined) return { obstacle: assume('does-not-end') };
 
   return args.map(
-    (_, at) => /^\s*(\/\S+)\s*$/.exec(outcome.files.get(`${ANSWERS}/${at}`) ?? '')?.[1],
+    (_, at) => /^\s*(\/\S+)\s*$/.exec(outcome.files.get(`${ANSWERS_DIRECTORY}/${at}`) ?? '')?.[1],
   );
 }
 

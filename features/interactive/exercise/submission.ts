@@ -53,7 +53,10 @@ function commandsInLog(lines: readonly string[], otherPrompt: RegExp): string[] 
   if (prompts.every((match) => match === null)) return undefined;
 
   // Accept only the least indented prompts. Indented ones belong to the exercise's description, not to the student.
-  const indent = prompts.reduce((min, match) => Math.min(min, match?.[1]?.length ?? min), Infinity);
+  const minIndent = prompts.reduce(
+    (min, match) => Math.min(min, match?.[1]?.length ?? min),
+    Infinity,
+  );
   return lines.flatMap((line, at) => {
     const match = prompts[at];
     if (!match) {
@@ -61,10 +64,10 @@ function commandsInLog(lines: readonly string[], otherPrompt: RegExp): string[] 
       return atProgram ? [atProgram.groups!.input ?? ''] : [];
     }
 
-    const [, blanks, debian, redHat, command = ''] = match;
-    if (blanks!.length > indent) return [];
+    const [, indent, debianHost, redHatHost, command = ''] = match;
+    if (indent!.length > minIndent) return [];
 
-    const host = debian ?? redHat;
+    const host = debianHost ?? redHatHost;
     if (host === undefined) return [command];
     // Each prompt already names the current host.
     return LOGOUT_COMMAND.test(command) ? [] : [`:host ${host}`, command];

@@ -38,46 +38,46 @@ export function formatScenarioHeader(
   saved: { readonly path: string; readonly name: string },
   files?: Files,
 ): string {
-  const head = buildHeader(file, source, overrides);
-  rebasePaths(head, dirname(resolve(file)), dirname(resolve(saved.path)), files);
-  return formatHeader(head, saved.name);
+  const header = buildHeader(file, source, overrides);
+  rebasePaths(header, dirname(resolve(file)), dirname(resolve(saved.path)), files);
+  return formatHeader(header, saved.name);
 }
 
 function buildHeader(file: string, source: string, { start, seed }: BaseOverrides): YAMLMap {
   const document = parseDocument(source);
   const map = document.contents as unknown as YAMLMap;
   const isScenario = map.has('timeline') || map.has('cluster');
-  const head = new Document({}).contents as unknown as YAMLMap;
+  const header = new Document({}).contents as unknown as YAMLMap;
   const pairs = isScenario ? (map.items as Pair<Scalar, Node>[]) : [];
-  head.items = pairs.filter((pair) => rank(pair) >= 0);
+  header.items = pairs.filter((pair) => indexInHeader(pair) >= 0);
   if (!isScenario)
-    head.set('cluster', new Scalar(isClusterName(file) ? file : `./${basename(file)}`));
-  if (start !== undefined) head.set('start', start);
-  if (start !== undefined && STAGES_BEFORE_RUNNING.includes(start)) head.delete('uptime');
+    header.set('cluster', new Scalar(isClusterName(file) ? file : `./${basename(file)}`));
+  if (start !== undefined) header.set('start', start);
+  if (start !== undefined && STAGES_BEFORE_RUNNING.includes(start)) header.delete('uptime');
 
   if (seed !== undefined) {
-    head.delete('seed');
-    if (seed !== 1) head.set('seed', seed);
+    header.delete('seed');
+    if (seed !== 1) header.set('seed', seed);
   }
 
-  head.items.sort((a, b) => rank(a) - rank(b));
-  return head;
+  header.items.sort((a, b) => indexInHeader(a) - indexInHeader(b));
+  return header;
 }
 
-function rank({ key }: { readonly key: unknown }): number {
+function indexInHeader({ key }: { readonly key: unknown }): number {
   return HEADER_KEYS.indexOf(String((key as Scalar).value ?? key));
 }
 
-function formatHeader(head: YAMLMap, name?: string): string {
+function formatHeader(header: YAMLMap, name?: string): string {
   const document = new Document(name === undefined ? {} : { name });
-  (document.contents as unknown as YAMLMap).items.push(...head.items);
+  (document.contents as unknown as YAMLMap).items.push(...header.items);
   return document.toString({ lineWidth: 0 });
 }
 
-function rebasePaths(head: YAMLMap, from: string, to: string, files?: Files): void {
+function rebasePaths(header: YAMLMap, from: string, to: string, files?: Files): void {
   if (from === to) return;
 
-  const cluster = head.get('cluster', true) as Node | undefined;
+  const cluster = header.get('cluster', true) as Node | undefined;
   const base = isMap(cluster) ? cluster.get('extends', true) : cluster;
   const isPackaged =
     files && isScalar(base) && findPackagedCluster(String(base.value), from, files);

@@ -10,16 +10,17 @@ const EDITORS = ['vi', 'vim', 'nano', 'emacs'];
 
 /** Parses a built-in command. Returns undefined for any line that the simulated bash should run. */
 export function parseBuiltin(line: string, { hosts }: ColonContext): ShellAction | undefined {
-  const [word = '', first, ...more] = line.split(/\s+/);
-  if (first === undefined) {
-    if (word === 'help' || word === 'clear' || word === 'history') return { kind: word };
-    if (word === 'exit' || word === 'logout') return { kind: 'exit' };
+  const [command = '', argument, ...extraArguments] = line.split(/\s+/);
+  if (argument === undefined) {
+    if (command === 'help' || command === 'clear' || command === 'history')
+      return { kind: command };
+    if (command === 'exit' || command === 'logout') return { kind: 'exit' };
     return undefined;
   }
-  if (more.length > 0 || /[|<>;&$*]/.test(first)) return undefined;
-  if (EDITORS.includes(word) && !first.startsWith('-')) {
-    return { kind: 'edit', editor: word, path: first };
+  if (extraArguments.length > 0 || /[|<>;&$*]/.test(argument)) return undefined;
+  if (EDITORS.includes(command) && !argument.startsWith('-')) {
+    return { kind: 'edit', editor: command, path: argument };
   }
-  const host = findHostByName(first.replace(/^.*@/, ''), hosts);
-  return word === 'ssh' && host !== undefined ? { kind: 'login', host, line } : undefined;
+  const host = findHostByName(argument.replace(/^.*@/, ''), hosts);
+  return command === 'ssh' && host !== undefined ? { kind: 'login', host, line } : undefined;
 }

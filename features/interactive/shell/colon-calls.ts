@@ -27,10 +27,10 @@ export const CALLS_COMMAND: ColonCommand = {
   about: msg`[show-last-calls] Show the last calls, optionally of a host, role, method, /path or outcome`,
   read(argument, context) {
     const words = argument === '' ? [] : argument.split(/\s+/);
-    const digits = words.find((word) => /^\d+$/.test(word));
+    const countWord = words.find((word) => /^\d+$/.test(word));
 
     let filter: CallFilter = {};
-    for (const word of words.filter((candidate) => candidate !== digits)) {
+    for (const word of words.filter((candidate) => candidate !== countWord)) {
       const part = filterOf(word, context);
       if (Object.keys(part).some((field) => field in filter))
         throwUsage(
@@ -42,7 +42,7 @@ export const CALLS_COMMAND: ColonCommand = {
 
     return {
       kind: 'request',
-      request: { kind: 'calls', filter, count: Number(digits ?? DEFAULT_ROWS) },
+      request: { kind: 'calls', filter, count: Number(countWord ?? DEFAULT_ROWS) },
     };
   },
 };
@@ -81,15 +81,15 @@ export function formatRecentCalls(
     notes.push(msg`[no-call-matches] no call matches; the methods so far are ${methodList}`);
   }
 
-  const digits = Math.max(...folds.map(({ last }) => formatTimestamp(last.startMs).length));
+  const timeWidth = Math.max(...folds.map(({ last }) => formatTimestamp(last.startMs).length));
   return [
     ...notes.map((note) => styled(style.dim, note)),
-    ...folds.map((fold) => formatFold(fold, digits, style)),
+    ...folds.map((fold) => formatFold(fold, timeWidth, style)),
   ];
 }
 
-function formatFold({ call, last, count }: FoldedCall, digits: number, style: Style): Text {
-  const time = style.dim(`${padStart(formatTimestamp(last.startMs), digits)} s`);
+function formatFold({ call, last, count }: FoldedCall, timeWidth: number, style: Style): Text {
+  const time = style.dim(`${padStart(formatTimestamp(last.startMs), timeWidth)} s`);
   const request = sanitizeLine(
     `${formatParty(last.from)} → ${formatParty(last.to)}: ${formatRequest(last)}`,
   );
@@ -99,10 +99,10 @@ function formatFold({ call, last, count }: FoldedCall, digits: number, style: St
   const outcome = last.isNotification ? '' : concat`: ${styled(colour, text)}`;
 
   const since = formatTimestamp(call.startMs);
-  const times =
+  const repetitions =
     count > 1
       ? concat` ${styled(style.dim, msg`[times-since] (${count} times since ${since} s)`)}`
       : '';
   const place = last.place ? `   ${style.dim(formatPlace(last.place))}` : '';
-  return concat`${time}  ${request}${outcome}${times}${place}`;
+  return concat`${time}  ${request}${outcome}${repetitions}${place}`;
 }

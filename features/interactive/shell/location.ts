@@ -36,37 +36,43 @@ export function findTerminalState(
   return place.terminals.find(({ name }) => name === terminal);
 }
 
-/** Returns `seat`, or the host's default terminal if the program that `seat` was opened for has exited. */
-export function currentLocation(seat: ShellLocation, place: PauseState): ShellLocation {
-  const ended = seat.forProgram && findTerminalState(seat, place)?.program === undefined;
-  return ended ? locationAtHost(seat.host) : seat;
+/** Returns `location`, or the host's default terminal if the program that `location` was opened for has exited. */
+export function currentLocation(location: ShellLocation, place: PauseState): ShellLocation {
+  const ended = location.forProgram && findTerminalState(location, place)?.program === undefined;
+  return ended ? locationAtHost(location.host) : location;
 }
 
 /** Whether input at this location goes to a running program's stdin rather than to the shell. */
-export function isProgramReadingInput(seat: ShellLocation, place: PauseState): boolean {
-  return seat.terminal !== undefined && findTerminalState(seat, place)?.program !== undefined;
+export function isProgramReadingInput(location: ShellLocation, place: PauseState): boolean {
+  return (
+    location.terminal !== undefined && findTerminalState(location, place)?.program !== undefined
+  );
 }
 
-export function currentPrompt(seat: ShellLocation, place: PauseState): string {
-  const { host, terminal } = seat;
+export function currentPrompt(location: ShellLocation, place: PauseState): string {
+  const { host, terminal } = location;
   const reportedPrompt =
-    terminal === undefined ? place.prompts[host] : findTerminalState(seat, place)?.prompt;
+    terminal === undefined ? place.prompts[host] : findTerminalState(location, place)?.prompt;
   return reportedPrompt || `root@${host}:~# `;
 }
 
 /** Converts a line typed at this location to a step. @throws QuorateError shell/no-power */
-export function lineToStep(line: string, seat: ShellLocation, place: PauseState): TypedStepData {
-  const { host, terminal } = seat;
+export function lineToStep(
+  line: string,
+  location: ShellLocation,
+  place: PauseState,
+): TypedStepData {
+  const { host, terminal } = location;
   if (place.dark.includes(host)) throw new QuorateError('shell/no-power', { host });
   if (terminal === undefined) return { host, run: line };
-  const terminalState = findTerminalState(seat, place);
+  const terminalState = findTerminalState(location, place);
   if (!terminalState) return { host, terminal, run: line };
   return terminalState.program === undefined ? { terminal, run: line } : { terminal, type: line };
 }
 
 /** Moves a command that waits for keyboard input to a separate terminal. */
 export function moveToOwnTerminal(step: TypedStepData, place: PauseState): TypedStepData {
-  const { host, run, ...more } = step;
+  const { host, run, ...modifiers } = step;
   const [program = 'program'] = String(run).split(/\s+/);
   const base = program
     .replace(/^.*\//, '')
@@ -75,7 +81,7 @@ export function moveToOwnTerminal(step: TypedStepData, place: PauseState): Typed
   const word = /^[A-Za-z]/.test(base) ? base : 'program';
   const terminal = unusedName(word, place, ['main']);
   const dir = DIRECTORY_IN_PROMPT.exec(place.prompts[String(host)] ?? '')?.[1];
-  return { host: host!, terminal, ...(dir !== undefined && { dir }), run: run!, ...more };
+  return { host: host!, terminal, ...(dir !== undefined && { dir }), run: run!, ...modifiers };
 }
 
 /** Returns `word`, with a numeric suffix if that name is taken. */

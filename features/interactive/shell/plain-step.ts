@@ -58,9 +58,9 @@ export function takeModifiers(
   words: readonly string[],
 ): { readonly rest: string; readonly modifiers: Readonly<Record<string, string>> } {
   const modifiers: Record<string, string> = {};
-  const pattern = new RegExp(`^(|.*\\s)(${words.join('|')})\\s+(\\S+)$`, 's');
+  const trailingModifier = new RegExp(`^(|.*\\s)(${words.join('|')})\\s+(\\S+)$`, 's');
   let rest = text.trim();
-  for (let match = pattern.exec(rest); match; match = pattern.exec(rest)) {
+  for (let match = trailingModifier.exec(rest); match; match = trailingModifier.exec(rest)) {
     modifiers[match[2]!] = match[3]!;
     rest = match[1]!.trim();
   }

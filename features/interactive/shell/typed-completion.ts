@@ -19,25 +19,25 @@ export type ProbeHost = (host: string, probe: HostProbe) => Promise<PlainValue>;
  */
 export async function completeCommandLine(
   line: string,
-  seat: ShellLocation,
+  location: ShellLocation,
   context: ColonContext,
   { commands }: Registry,
   probe: ProbeHost,
 ): Promise<readonly string[]> {
   const word = /[^\s=:'"]*$/.exec(line)?.[0] ?? '';
-  const isFirst = /(^|[|;&]\s*)$/.test(line.slice(0, line.length - word.length));
-  const program = findTerminalState(seat, context.place)?.program;
+  const isFirstWord = /(^|[|;&]\s*)$/.test(line.slice(0, line.length - word.length));
+  const program = findTerminalState(location, context.place)?.program;
   const replOf = (name: string) => commands.get(name)?.definition.repl;
 
   if (program !== undefined) {
     const { commands = [], paths } = replOf(program) ?? {};
-    if (isFirst) return withSpace(commands);
+    if (isFirstWord) return withSpace(commands);
     return paths ? replPaths(word, paths, context.hosts, probe) : [];
   }
 
-  const { folder, names } = await entries(word, seat, context, probe);
+  const { folder, names } = await listFolderOfWord(word, location, context, probe);
   const files = names.map((name) => (name.endsWith('/') ? folder + name : `${folder + name} `));
-  if (isFirst && !word.includes('/')) return [...withSpace(context.words.commands), ...files];
+  if (isFirstWord && !word.includes('/')) return [...withSpace(context.words.commands), ...files];
 
   // If the line names a program that has its own paths, an absolute path is taken as one of those, not as a file.
   const paths = line
@@ -53,10 +53,15 @@ function withSpace(words: readonly string[]): string[] {
 }
 
 /** Lists the directory that `word` points into. The path may be relative or start with `~`. */
-async function entries(word: string, seat: ShellLocation, context: ColonContext, probe: ProbeHost) {
+async function listFolderOfWord(
+  word: string,
+  location: ShellLocation,
+  context: ColonContext,
+  probe: ProbeHost,
+) {
   const folder = word.slice(0, word.lastIndexOf('/') + 1);
-  const path = absoluteHostPath(folder, seat, context);
-  const names = await probe(seat.host, { kind: 'names', path });
+  const path = absoluteHostPath(folder, location, context);
+  const names = await probe(location.host, { kind: 'names', path });
   const isHidden = (name: string) => name.startsWith('.') && !word.endsWith('.');
   return {
     folder,
@@ -67,10 +72,10 @@ async function entries(word: string, seat: ShellLocation, context: ColonContext,
 /** Makes a typed path absolute. The working directory is parsed from the prompt. */
 export function absoluteHostPath(
   path: string,
-  seat: ShellLocation,
+  location: ShellLocation,
   { place }: ColonContext,
 ): string {
-  const cwd = /:([/~][^\s#$]*)[#$] ?$/.exec(currentPrompt(seat, place))?.[1] ?? '~';
+  const cwd = /:([/~][^\s#$]*)[#$] ?$/.exec(currentPrompt(location, place))?.[1] ?? '~';
   const full = /^[/~]/.test(path) ? path : `${cwd}/${path}`;
   const parts: string[] = [];
   for (const part of full.replace(/^~/, '/root').split('/')) {

@@ -10,7 +10,7 @@ import { SANDBOX_PATHS, type SendReport } from './protocol.ts';
 /** How long the launcher of a daemon may take to write its exit code. */
 const EXIT_CODE_TIMEOUT_MS = 300;
 const SIGNAL_TIMEOUT_MS = 5_000;
-const KILLED = 137;
+const KILLED_EXIT_CODE = 137;
 /** JVM exit code -> the signal that caused the exit. */
 const SIGNALS: Readonly<Record<number, string>> = {
   129: 'HUP',
@@ -64,7 +64,10 @@ export class DaemonMonitor {
     daemon.killed = signal === 'KILL';
     const isDone = () =>
       !this.living.has(pid) || (!daemon.killed && daemon.stopped === (signal === 'STOP'));
-    for (const end = Date.now() + SIGNAL_TIMEOUT_MS; !isDone() && Date.now() < end; ) {
+    for (
+      const deadlineMs = Date.now() + SIGNAL_TIMEOUT_MS;
+      !isDone() && Date.now() < deadlineMs;
+    ) {
       await setTimeout(5);
       this.pollDaemon(daemon);
     }
@@ -112,7 +115,7 @@ export class DaemonMonitor {
   private reportExit(daemon: Daemon, isZombie: boolean): void {
     const { pid, program, killed } = daemon;
     const file = `${SANDBOX_PATHS.run}/exits/${pid}`;
-    const exitText = killed ? `${KILLED}` : readTextIfExists(file);
+    const exitText = killed ? `${KILLED_EXIT_CODE}` : readTextIfExists(file);
     daemon.goneAtMs ??= Date.now();
     // Start scripts mistake a zombie for a running daemon, so wait until it is reaped.
     if (isZombie && Date.now() - daemon.goneAtMs < SIGNAL_TIMEOUT_MS) return;
@@ -126,8 +129,8 @@ export class DaemonMonitor {
 }
 
 function propertyIn(argv: readonly string[], name: string): string | undefined {
-  const start = `-D${name}=`;
-  return argv.find((word) => word.startsWith(start))?.slice(start.length);
+  const prefix = `-D${name}=`;
+  return argv.find((word) => word.startsWith(prefix))?.slice(prefix.length);
 }
 
 function isClass(word: string, role: string): boolean {

@@ -24,7 +24,7 @@ function legacyFingerprint(scenario: ScenarioModel, ignoredKeys: readonly string
   const { cluster, start, workloads, timeline, always, never, whenever, eventually } = scenario;
   const hosts = cluster.hosts.map(({ name, address, roles, conf }) => [
     ...[name, address, roles.toSorted()],
-    sorted(conf).flatMap(([file, plan]) =>
+    sortedEntries(conf).flatMap(([file, plan]) =>
       settingsIn(plan, ignoredKeys).map((line) => `${file} ${line}`),
     ),
   ]);
@@ -32,22 +32,22 @@ function legacyFingerprint(scenario: ScenarioModel, ignoredKeys: readonly string
   const clients = workloads.map((workload) => [
     workload.workload,
     describeSelector(workload.hosts),
-    sorted(countedOptions(workload.workload, workload)),
+    sortedEntries(countedOptions(workload.workload, workload)),
   ]);
-  const last = eventually.flatMap(({ steps }) => steps);
-  const checks = [always, never, last, ...(whenever ? [whenever] : [])].map((group) =>
+  const finalSteps = eventually.flatMap(({ steps }) => steps);
+  const checks = [always, never, finalSteps, ...(whenever ? [whenever] : [])].map((group) =>
     group.map(entryTitle),
   );
 
   // The title of such a final step does not say what it checks.
-  const detailed = last.filter(
+  const detailedFinalSteps = finalSteps.filter(
     (step) => step.verb === 'steps' || (step.verb === 'expect' && step.throughout),
   );
   const hashedParts = [
     hosts,
     start,
     clients,
-    [...timeline, ...detailed].map(stepFingerprint),
+    [...timeline, ...detailedFinalSteps].map(stepFingerprint),
     checks,
   ];
   return createHash('sha256').update(JSON.stringify(hashedParts)).digest('hex').slice(0, DIGITS);
@@ -55,7 +55,7 @@ function legacyFingerprint(scenario: ScenarioModel, ignoredKeys: readonly string
 
 function settingsIn({ keys, text }: ConfPlan, ignoredKeys: readonly string[]): string[] {
   if (Object.keys(keys).length > 0) {
-    const counted = sorted(keys).filter(([key]) => !ignoredKeys.includes(key));
+    const counted = sortedEntries(keys).filter(([key]) => !ignoredKeys.includes(key));
     return counted.map(([key, value]) => `${key}=${value}`);
   }
   const lines = text.split('\n').map((line) => line.trim());
@@ -71,11 +71,17 @@ function stepFingerprint(step: Step): unknown {
     case 'parallel':
       return [step.verb, step.steps.map(stepFingerprint)];
     case 'run':
-      return [step.text, describeSelector(step.host), step.stdin, step.dir, sorted(step.env)];
+      return [
+        step.text,
+        describeSelector(step.host),
+        step.stdin,
+        step.dir,
+        sortedEntries(step.env),
+      ];
     case 'write':
       return [step.targets, describeSelector(step.host), step.source.content, step.source.append];
     case 'configure':
-      return [step.file, describeSelector(step.host), sorted(step.set), step.unset];
+      return [step.file, describeSelector(step.host), sortedEntries(step.set), step.unset];
     case 'fault':
       return [titleInFile(step), step.lasts];
     case 'expect':
@@ -89,7 +95,7 @@ function titleInFile({ title, writtenTitle = title }: Titled): string {
   return writtenTitle;
 }
 
-function sorted<T>(record: Readonly<Record<string, T>>): [string, T][] {
+function sortedEntries<T>(record: Readonly<Record<string, T>>): [string, T][] {
   const entries = Object.entries(record).filter(([, value]) => value !== undefined);
   return entries.sort(([a], [b]) => (a < b ? -1 : 1));
 }

@@ -25,27 +25,32 @@ export function complaintsIn(lines: readonly string[]): string[] {
 export class LastErrors {
   private kept: readonly LoggedError[] = [];
   /** The entry whose exception may follow in the next line. */
-  private open: LoggedError | undefined;
+  private pendingEntry: LoggedError | undefined;
 
   get entries(): readonly LoggedError[] {
-    return this.open ? withEntry(this.kept, this.open) : this.kept;
+    return this.pendingEntry ? withEntry(this.kept, this.pendingEntry) : this.kept;
   }
 
   read(line: string, atMs: number): void {
-    if (this.open && EXCEPTION.test(line))
-      this.open = { ...this.open, text: `${this.open.text}: ${line}` };
+    if (this.pendingEntry && EXCEPTION.test(line))
+      this.pendingEntry = { ...this.pendingEntry, text: `${this.pendingEntry.text}: ${line}` };
     this.kept = this.entries;
     const [head = '', level] = ENTRY.exec(line) ?? [];
     const isWanted = level === 'WARN' || level === 'ERROR' || level === 'FATAL';
-    this.open = isWanted ? { atMs, level, text: line.slice(head.length).trim() } : undefined;
+    this.pendingEntry = isWanted
+      ? { atMs, level, text: line.slice(head.length).trim() }
+      : undefined;
   }
 }
 
-function withEntry(earlier: readonly LoggedError[], whole: LoggedError): LoggedError[] {
-  const entry = { ...whole, text: maskSecrets(whole.text.slice(0, MAX_TEXT_LENGTH)) };
+function withEntry(earlier: readonly LoggedError[], rawEntry: LoggedError): LoggedError[] {
+  const entry = { ...rawEntry, text: maskSecrets(rawEntry.text.slice(0, MAX_TEXT_LENGTH)) };
   // Retries differ only in their numbers.
-  const shapeOf = ({ text }: LoggedError) => text.replace(/\d+/g, '');
-  const entries = [...earlier.filter((other) => shapeOf(other) !== shapeOf(entry)), entry];
+  const withoutNumbers = ({ text }: LoggedError) => text.replace(/\d+/g, '');
+  const entries = [
+    ...earlier.filter((other) => withoutNumbers(other) !== withoutNumbers(entry)),
+    entry,
+  ];
   const warnings = entries.filter(({ level }) => level === 'WARN').slice(-MAX_KEPT);
   const errors = entries.filter(({ level }) => level !== 'WARN').slice(-MAX_KEPT);
   return entries.filter((logged) => warnings.includes(logged) || errors.includes(logged));

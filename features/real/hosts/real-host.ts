@@ -75,7 +75,7 @@ export class RealHost {
   private readonly network: HostNetwork;
   private readonly pending: PendingActions;
   /** Maps the id of each running command line to its terminal. */
-  private readonly typed = new Map<number, string>();
+  private readonly runningLines = new Map<number, string>();
   private readonly probes = new Map<number, Extract<HostCommand, { verb: 'probe' }>>();
   private readonly programs = new Map<number, string>();
   private readonly starts = new Map<number, { role: string; event: EventRef }>();
@@ -86,7 +86,7 @@ export class RealHost {
   /** Only in a run with a fault of a disk. */
   private disks: Disks | undefined;
   /** Chains the command lines, so that they reach the agent in order even if one has to wait before it may run. */
-  private typing = Promise.resolve();
+  private lineQueue = Promise.resolve();
 
   constructor(
     plan: HostPlan,
@@ -234,18 +234,21 @@ export class RealHost {
   }
 
   private type(line: Extract<HostCommand, { verb: 'type' }>): undefined {
-    this.typed.set(line.id, line.terminal);
+    this.runningLines.set(line.id, line.terminal);
     if (!this.agent) return void this.endLines();
-    const ready = Promise.all([this.typing, this.context.untilCommandMayRun(line.text)]);
-    this.typing = ready.then(() => (this.typed.has(line.id) ? this.send(line) : undefined));
+    const ready = Promise.all([this.lineQueue, this.context.untilCommandMayRun(line.text)]);
+    this.lineQueue = ready.then(() =>
+      this.runningLines.has(line.id) ? this.send(line) : undefined,
+    );
   }
 
   private input(control: Extract<HostCommand, { verb: 'input' }>): undefined {
     const { id, terminal } = control;
     // The running command now ends under the id of this input.
-    const [running] = [...this.typed].find(([, other]) => other === terminal) ?? [];
-    if (running !== undefined) this.typed.delete(running);
-    this.typed.set(id, terminal);
+    const [runningId] =
+      [...this.runningLines].find(([, lineTerminal]) => lineTerminal === terminal) ?? [];
+    if (runningId !== undefined) this.runningLines.delete(runningId);
+    this.runningLines.set(id, terminal);
     return this.agent ? this.send(control) : void this.endLines();
   }
 
@@ -276,10 +279,10 @@ export class RealHost {
 
   /** Ends all running command lines with exit code 255, because the host is off. */
   private endLines(): void {
-    for (const [id, terminal] of this.typed) {
+    for (const [id, terminal] of this.runningLines) {
       this.emit({ kind: EVENT_KIND.lineEnded, data: { terminal, id, code: 255, prompt: '' } });
     }
-    this.typed.clear();
+    this.runningLines.clear();
   }
 
   private async changeAddress(change: AddressChange): Promise<void> {
@@ -330,7 +333,7 @@ export class RealHost {
 
     const { kind, data } = report;
     if (kind === EVENT_KIND.started) this.programs.set(pid, data.program);
-    if (kind === EVENT_KIND.lineEnded) this.typed.delete(data.id);
+    if (kind === EVENT_KIND.lineEnded) this.runningLines.delete(data.id);
 
     const events = this.daemons.handleEvent(report);
     if (kind === EVENT_KIND.lineEnded && this.context.equipment.followsHolders)
@@ -360,7 +363,7 @@ export class RealHost {
     const { role, event } = this.starts.get(pid)!;
     const planned = this.daemons.roles.get(role)?.published?.(this.plan);
     const published = (planned ?? logged) && { ...planned, ...logged };
-    const nameOf = (written: string) => this.nameOf(written);
+    const nameOf = (nameOrAddress: string) => this.nameOf(nameOrAddress);
     if (published) sendPublished(this.lane, { pid, role, event }, withHostNames(published, nameOf));
   }
 
@@ -370,9 +373,12 @@ export class RealHost {
   }
 
   /** Returns the cluster's name for a name or address that a daemon of this host uses. */
-  private nameOf(written: string): string {
-    if (written === 'localhost' || written.startsWith('127.')) return this.plan.name;
-    return this.network.cluster.hosts.find(({ address }) => address === written)?.name ?? written;
+  private nameOf(nameOrAddress: string): string {
+    if (nameOrAddress === 'localhost' || nameOrAddress.startsWith('127.')) return this.plan.name;
+    return (
+      this.network.cluster.hosts.find(({ address }) => address === nameOrAddress)?.name ??
+      nameOrAddress
+    );
   }
 
   private reportLost({ message }: Error): void {

@@ -89,7 +89,7 @@ function planAdditions(planner: Planner, roles: RoleCatalog, edits: Edits): void
     planner.edit(`Change the files of ${daemon.host}`, (host, wanted) =>
       host.name === daemon.host ? edits(host, wanted) : [],
     );
-    add(daemon, surplusDaemons(planner, roles), planner, roles);
+    planAdditionOrMove(daemon, surplusDaemons(planner, roles), planner, roles);
   }
 }
 
@@ -135,7 +135,7 @@ function describeRemoval({ host, role }: TrialDaemon): string {
 }
 
 /** Plans the addition of a daemon. If a daemon that is being removed has the same id, plans a move instead. */
-function add(
+function planAdditionOrMove(
   { host, role }: TrialDaemon,
   surplus: readonly TrialDaemon[],
   planner: Planner,

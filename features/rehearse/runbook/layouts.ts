@@ -15,17 +15,17 @@ interface Format {
 
 /**
  * The parts of a file that make its layout. All else is a word, which may be a secret. Keep exactly one capturing
- * group: `withLayout` relies on `split` putting the layout at odd indexes, and the words at even ones.
+ * group: `maskWords` relies on `split` putting the layout at odd indexes, and the words at even ones.
  */
 const LAYOUT =
   /(<\?xml [\w\s="'.-]*\?>|<!--|-->|<!\[CDATA\[|\]\]>|<\/?(?:configuration|property|name|value|final|description)\s*\/?>|(?<=^[ \t]*)[#!]|\\(?=\r?$)|\s+|=)/m;
 
 /**
- * Returns `written` with the simulated file's values, and `x` for each word that is in neither that file nor `keys`.
+ * Returns `userText` with the simulated file's values, and `x` for each word that is in neither that file nor `keys`.
  * Returns undefined if the result parses to different properties, as it does with an include.
  */
 export function withLayout(
-  written: string,
+  userText: string,
   simulated: Pick<ConfPlan, 'text' | 'keys'>,
   keys: readonly string[],
   file: Format,
@@ -35,18 +35,18 @@ export function withLayout(
     ...keys,
     ...Object.keys(file.renamed ?? {}),
   ]);
-  let text = written
+  let text = userText
     .replace(/<(\?xml-stylesheet|configuration )[^>]*>/g, (tag) =>
       tag[1] === '?' ? '' : '<configuration>',
     )
     .split(LAYOUT)
     .map((part, at) => (at % 2 === 1 || part === '' || publicWords.has(part) ? part : 'x'))
     .join('');
-  const masked = keysIn(text, file);
-  if (!masked) return undefined;
+  const maskedKeys = keysIn(text, file);
+  if (!maskedKeys) return undefined;
 
   for (const [key, value] of Object.entries(simulated.keys))
-    if (masked.get(key) !== value) text = setKey(text, file, key, value);
+    if (maskedKeys.get(key) !== value) text = setKey(text, file, key, value);
 
   const parsedKeys = keysIn(text, file);
   const wanted = Object.entries(simulated.keys);
