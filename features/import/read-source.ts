@@ -33,6 +33,7 @@ const PLAIN_FILE_READERS: readonly SourceReader[] = [
 
 const HELM_ACTION = /\.(Values|Release|Chart)\b|include "/;
 const ARCHIVE = /\.(zip|tar|tgz|gz)$/i;
+const ANY_NAME = /./;
 
 /**
  * Reads the input with the first format that matches. Returns undefined if the input has problems.
@@ -67,8 +68,8 @@ function unreadableSourceError(
     .find((path) => isUnrenderedHelmManifest(input.text(path) ?? ''));
   const usesHelm = HELM_ACTION.test(input.text(manifest ?? '') ?? '');
   if (chart !== undefined || usesHelm) {
-    const near = chart === undefined ? '' : input.sources.nameOf(chart);
-    const directory = chart === process.cwd() ? '.' : near || '<chart>';
+    const chartPath = chart === undefined ? '' : input.sources.nameOf(chart);
+    const directory = chart === process.cwd() ? '.' : chartPath || '<chart>';
     return new QuorateError('import/chart-not-rendered', { path: input.path, chart: directory });
   }
 
@@ -77,14 +78,14 @@ function unreadableSourceError(
 
   const template =
     manifest ??
-    input.candidates(/./).find((path) => fileGeneratedFromTemplate(systems, basename(path)));
+    input.candidates(ANY_NAME).find((path) => fileGeneratedFromTemplate(systems, basename(path)));
   if (template !== undefined)
     return new QuorateError('import/only-templates', {
       path: input.path,
       template: input.nameOf(template),
     });
 
-  const [archive] = input.candidates(/./).filter((path) => ARCHIVE.test(path));
+  const [archive] = input.candidates(ANY_NAME).filter((path) => ARCHIVE.test(path));
   if (archive !== undefined)
     return new QuorateError('import/archive', { path: input.sources.nameOf(archive) });
 
@@ -101,6 +102,6 @@ function unreadableSourceError(
 
 function hasOnlyCharts(input: ImportInput, systems: PluginCatalog): boolean {
   const charts = findHelmCharts(input);
-  const confPaths = systems.confFilesAmong(input.candidates(/./));
+  const confPaths = systems.confFilesAmong(input.candidates(ANY_NAME));
   return confPaths.every((path) => charts.some((chart) => path.startsWith(chart + sep)));
 }

@@ -249,7 +249,8 @@ export function listSmallFiles(
   // If the user names a Compose file, the images that it builds still tell their releases.
   const buildsImages = machines.some(({ kind }) => kind?.startsWith('./'));
   const isBuiltDockerfile = (path: string) => buildsImages && isDockerfile(path);
-  const paths = (input.file ? input.paths.filter(isBuiltDockerfile) : input.paths).filter(
+  const candidates = input.file ? input.paths.filter(isBuiltDockerfile) : input.paths;
+  const paths = candidates.filter(
     (path) =>
       (scriptOrTableName.test(basename(path)) || isDockerfile(path)) &&
       !foreign.includes(dirname(path)),

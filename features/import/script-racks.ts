@@ -124,7 +124,10 @@ function knownRacks(
   const racks = new Map<string, string>();
   for (const [at, { name }] of hosts.entries()) {
     const rack = answers[at];
-    if (rack && !(rack === answers.at(-1) && /default|unknown/i.test(rack))) racks.set(name, rack);
+    if (!rack) continue;
+
+    const isFallback = rack === answers.at(-1) && /default|unknown/i.test(rack);
+    if (!isFallback) racks.set(name, rack);
   }
   return racks;
 }

@@ -7,6 +7,9 @@ import { relativeReference } from '../../core/base/util/paths.ts';
 import { BUILT_IN_PLUGINS } from '../../core/plugin/loading/reserved.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 
+const ROOT_DOTS_OR_DRIVE = /^(\.{0,2}|\w:)$/;
+const GENERIC_ENTRY_POINT = /^((src|dist|lib)\/)?index\.\w+$/;
+
 export function withRelativePlugins(recording: string, scenario: ScenarioModel): ScenarioModel {
   return mapPluginPaths(scenario, (path) => relativeReference(dirname(resolve(recording)), path));
 }
@@ -26,11 +29,9 @@ export function withResolvedPlugins(recording: string, scenario: ScenarioModel):
 
 /** Returns the suffixes of a path, longest first, except ambiguous ones such as `index.ts`. */
 function pathSuffixes(path: string): string[] {
-  const parts = path.split(/[/\\]/).filter((part) => !/^(\.{0,2}|\w:)$/.test(part));
+  const parts = path.split(/[/\\]/).filter((part) => !ROOT_DOTS_OR_DRIVE.test(part));
   const suffixes = parts.map((_, at) => parts.slice(at).join('/'));
-  return suffixes.filter(
-    (suffix, at) => at === 0 || !/^((src|dist|lib)\/)?index\.\w+$/.test(suffix),
-  );
+  return suffixes.filter((suffix, at) => at === 0 || !GENERIC_ENTRY_POINT.test(suffix));
 }
 
 function mapPluginPaths(scenario: ScenarioModel, change: (path: string) => string): ScenarioModel {

@@ -9,6 +9,8 @@ const REQUEST_LINE = /^[A-Z]+ \S+ HTTP\/1\.\d\r?\n/;
 /** Matches a prefix of a request line. */
 const UNFINISHED_LINE = /^[A-Z]+( [^\n]*)?$/;
 const MAX_HEAD_BYTES = 256 * 1024;
+const MAX_CONTINUE_BYTES = 64;
+const SCHEME_OR_PORT = /^https?:\/\/|:\d+$/g;
 const LOCAL_NAME = /^(127\.0\.0\.1|\[::1\]|([\w-]+\.)*localhost)$/;
 /** The names by which a container, such as Prometheus, reaches this machine. */
 const CONTAINER_GATEWAY = /^host\.(docker|containers)\.internal$/;
@@ -32,10 +34,12 @@ export class WebGuard {
    */
   filterRequest(bytes: Buffer): Buffer | undefined {
     if (!this.expectsHead) return bytes;
+
     const received = Buffer.concat([this.buffered, bytes]);
     this.buffered = EMPTY;
     const text = received.toString('latin1', 0, MAX_HEAD_BYTES);
     if (!REQUEST_LINE.test(text) && !UNFINISHED_LINE.test(text)) return received;
+
     const headEnd = text.search(/\n\r?\n/);
     if (headEnd < 0) {
       this.buffered = received;
@@ -52,20 +56,25 @@ export class WebGuard {
    */
   onResponse(bytes: Uint8Array): void {
     const start = Buffer.from(bytes.subarray(0, 16)).toString('latin1');
-    if (!start.startsWith('HTTP/1.1 100') || bytes.length > 64) this.expectsHead = true;
+    const isLoneContinue = start.startsWith('HTTP/1.1 100') && bytes.length <= MAX_CONTINUE_BYTES;
+    if (!isLoneContinue) this.expectsHead = true;
   }
 
   /** Checks `Host` and `Origin`, ignoring ports (tunnels change them). An IP in `Host` is safe from DNS rebinding. */
   private isAllowed(head: string): boolean {
-    const valuesOf = (header: string) =>
-      [...head.matchAll(new RegExp(`^${header}:[ \\t]*(\\S*)`, 'gim'))].map(([, value = '']) =>
-        value.toLowerCase().replace(/^https?:\/\/|:\d+$/g, ''),
-      );
     const isOurs = (name: string) => LOCAL_NAME.test(name) || this.isSimulatedHost(name);
+    const isAllowedHost = (name: string) =>
+      isOurs(name) || isIP(name) || CONTAINER_GATEWAY.test(name);
     return (
-      valuesOf('host').every(
-        (name) => isOurs(name) || isIP(name) || CONTAINER_GATEWAY.test(name),
-      ) && valuesOf('origin').every(isOurs)
+      hostNamesInHeader(head, 'host').every(isAllowedHost) &&
+      hostNamesInHeader(head, 'origin').every(isOurs)
     );
   }
+}
+
+function hostNamesInHeader(head: string, header: string): string[] {
+  const headerLine = new RegExp(`^${header}:[ \\t]*(\\S*)`, 'gim');
+  return [...head.matchAll(headerLine)].map(([, value = '']) =>
+    value.toLowerCase().replace(SCHEME_OR_PORT, ''),
+  );
 }

@@ -43,7 +43,7 @@ function isSeenFromOutside({ kind }: Point): boolean {
 }
 
 /** Waits long enough for the other daemons to fail over. With a chance of `healPercent`, earlier faults end first. */
-function waitForFailover(link: Link, healPercent: number): void {
+function waitForFailover(link: Link, { healPercent }: { healPercent: number }): void {
   if (link.chance(healPercent)) link.endEarlierFaults();
   link.wait(1.3, 1.8);
   // A custom fault usually switches a code path, which has an effect only while its daemon runs. So bring the daemon
@@ -57,7 +57,10 @@ function waitForFailover(link: Link, healPercent: number): void {
  * The daemon's next write often repairs the damage of a failed call. With `isReplaced`, the daemon is replaced first,
  * so that its successor reads the damaged state.
  */
-function failedCall(kind: 'lose-answer' | 'fail-call', isReplaced: boolean): PointFault {
+function failedCall(
+  kind: 'lose-answer' | 'fail-call',
+  { isReplaced }: { isReplaced: boolean },
+): PointFault {
   return {
     name: isReplaced ? COMBINATION_NAMES.withRestart(kind) : kind,
     fits: (point) => point.kind === (kind === 'lose-answer' ? 'answer' : 'request'),
@@ -70,44 +73,48 @@ function failedCall(kind: 'lose-answer' | 'fail-call', isReplaced: boolean): Poi
   };
 }
 
-function signalFault(name: string, kind: 'kill' | 'pause', healPercent: number): PointFault {
+function signalFault(
+  name: string,
+  kind: 'kill' | 'pause',
+  { healPercent }: { healPercent: number },
+): PointFault {
   return {
     name,
     fits: canSignal,
     add(link) {
       link.strikeInside(link.ofProcess(kind, link.point));
-      waitForFailover(link, healPercent);
+      waitForFailover(link, { healPercent });
     },
   };
 }
 
 const CALL_FAULTS: readonly PointFault[] = [
-  failedCall('lose-answer', false),
-  failedCall('lose-answer', true),
-  failedCall('fail-call', false),
-  failedCall('fail-call', true),
+  failedCall('lose-answer', { isReplaced: false }),
+  failedCall('lose-answer', { isReplaced: true }),
+  failedCall('fail-call', { isReplaced: false }),
+  failedCall('fail-call', { isReplaced: true }),
   {
     name: 'hold-call',
     fits: isRequest,
     add(link) {
       link.disturbCall('hold-call');
-      waitForFailover(link, 50);
+      waitForFailover(link, { healPercent: 50 });
     },
   },
 ];
 
 const DAEMON_FAULTS: readonly PointFault[] = [
-  signalFault('kill', 'kill', 0),
+  signalFault('kill', 'kill', { healPercent: 0 }),
   // The daemon restarts before its peers notice, and finds the state that its previous process left behind.
-  signalFault(COMBINATION_NAMES.withRestart('kill'), 'kill', 100),
+  signalFault(COMBINATION_NAMES.withRestart('kill'), 'kill', { healPercent: 100 }),
   // At a call, the request goes out, and its answer is stale when the daemon reads it.
-  signalFault('pause', 'pause', 80),
+  signalFault('pause', 'pause', { healPercent: 80 }),
   {
     name: COMBINATION_NAMES.pauseBeforeSending,
     fits: isRequest,
     add(link) {
       link.strikeBeforeSending(link.ofProcess('pause', link.point));
-      waitForFailover(link, 80);
+      waitForFailover(link, { healPercent: 80 });
     },
   },
   // Partitions the daemon from other daemons, but not from its clients.
@@ -119,7 +126,7 @@ const DAEMON_FAULTS: readonly PointFault[] = [
       const onlyPeers = peer !== undefined && link.chance(50);
       const farSide = hostsWithRole(link.subject, (role) => !onlyPeers || role === peer.role);
       link.strike(link.cut(host, farSide));
-      waitForFailover(link, 80);
+      waitForFailover(link, { healPercent: 80 });
     },
   },
   {
@@ -128,7 +135,7 @@ const DAEMON_FAULTS: readonly PointFault[] = [
     add(link) {
       if (link.chance(50)) link.reboot();
       else link.strikeInside(link.powerOff([link.point.host]));
-      waitForFailover(link, 0);
+      waitForFailover(link, { healPercent: 0 });
     },
   },
   // A daemon may start despite a torn record, and fail only when it rereads what it appended after that record.
@@ -157,7 +164,7 @@ const DAEMON_FAULTS: readonly PointFault[] = [
     add(link) {
       const step = link.pick([{ behind: '1h' }, { behind: '1m' }, { offset: '1m' }]);
       link.strike(link.ofHosts('clock', [link.point.host], step));
-      waitForFailover(link, 0);
+      waitForFailover(link, { healPercent: 0 });
     },
   },
   {
@@ -181,7 +188,7 @@ const PEER_FAULTS: readonly PointFault[] = [
       const pause = link.ofProcess('pause', peer);
       const hostFaults = [link.cut(peer.host, daemonHosts), link.powerOff([peer.host])];
       link.strikeWithAny([kill, kill, pause, ...hostFaults]);
-      waitForFailover(link, 40);
+      waitForFailover(link, { healPercent: 40 });
     },
   },
   // Takes down the whole system that the daemon is calling: ZooKeeper, or HDFS with its DataNodes.
@@ -212,7 +219,7 @@ function userFault(kind: string): PointFault {
     add(link) {
       const fault = link.drawn(kind);
       if (fault) link.strike(fault);
-      waitForFailover(link, 30);
+      waitForFailover(link, { healPercent: 30 });
     },
   };
 }

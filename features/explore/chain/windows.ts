@@ -29,14 +29,10 @@ export function pointsRequestOf(storm: Storm, subject: ScenarioUnderTest): Point
   const triggeredFaultIndex = actions.findIndex(
     ({ step, link }) => !link && (step.before ?? step.after),
   );
-  // The last index at which a window may start. The timeline begins with the actions, so if a final healing follows
-  // them, `actions.length + 1` is the step after it.
-  const lastWindowStart =
-    triggeredFaultIndex >= 0
-      ? triggeredFaultIndex
-      : isHealed
-        ? actions.length + 1
-        : actions.length - 1;
+  // The timeline begins with the actions, so if a final healing follows them, `actions.length + 1` is the step after it.
+  const lastStormIndex = isHealed ? actions.length + 1 : actions.length - 1;
+  const lastWindowStart = triggeredFaultIndex >= 0 ? triggeredFaultIndex : lastStormIndex;
+
   const windows = [...timeline.keys()]
     .filter((at) => at <= lastWindowStart && isIdle(at) && !isIdle(at - 1))
     .map((at) => {

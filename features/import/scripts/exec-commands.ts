@@ -72,7 +72,8 @@ function daemonsIn(script: string, text: string, systems: PluginCatalog): Starte
   const daemons: StartedDaemon[] = [];
   for (const { 1: target = '', 2: line = '', index } of text.matchAll(EXEC)) {
     // Without quotes, only the first command of the line runs in the container.
-    const commands = line.split(/[;&|]+/, /["']/.test(line) ? undefined : 1).filter(isStart);
+    const maxCommands = /["']/.test(line) ? undefined : 1;
+    const commands = line.split(/[;&|]+/, maxCommands).filter(isStart);
     for (const role of startedBy(commands.join(';'), systems))
       for (const container of valuesOf(target, text.slice(0, index)))
         daemons.push({ script, container, role });
@@ -85,8 +86,8 @@ function valuesOf(rawWord: string, precedingText: string): string[] {
   const word = rawWord.replace(/["'{}]/g, '');
   const [, name] = /^\$(\w+)$/.exec(word) ?? [];
   if (name === undefined) return [word];
-  const settings = [
-    ...precedingText.matchAll(new RegExp(`\\b(?:for ${name} in |${name}=)([^;\\n]*)`, 'g')),
-  ];
-  return settings.at(-1)?.[1]?.match(/[^\s"']+/g) ?? [];
+
+  const loopOrAssignment = new RegExp(`\\b(?:for ${name} in |${name}=)([^;\\n]*)`, 'g');
+  const lastValue = [...precedingText.matchAll(loopOrAssignment)].at(-1)?.[1];
+  return lastValue?.match(/[^\s"']+/g) ?? [];
 }

@@ -14,6 +14,9 @@ export interface TopologyScript {
 
 const ANSWERS_DIRECTORY = '/answers';
 const ABSOLUTE_PATH = /(?<![\w./}])\/[\w./-]+/g;
+const SINGLE_RACK_PATH = /^\s*(\/\S+)\s*$/;
+const SHELL_SHEBANG = /^#!.*\b(ba|da)?sh\b/;
+const PROGRAM_DEVICE_OR_FILE = /\/(s?bin|dev)(\/|$)|\.[a-z]+$|\/hosts$/;
 
 /** Returns the rack for each argument. It is undefined where the script fails, or prints anything but one path. */
 export async function runTopologyScript(
@@ -42,22 +45,22 @@ export async function runTopologyScript(
   if (outcome.exit === undefined) return { obstacle: assume('does-not-end') };
 
   return args.map(
-    (_, at) => /^\s*(\/\S+)\s*$/.exec(outcome.files.get(`${ANSWERS_DIRECTORY}/${at}`) ?? '')?.[1],
+    (_, at) => SINGLE_RACK_PATH.exec(outcome.files.get(`${ANSWERS_DIRECTORY}/${at}`) ?? '')?.[1],
   );
 }
 
 export function isShellScript(path: string, text: string): boolean {
-  return text.startsWith('#!') ? /^#!.*\b(ba|da)?sh\b/.test(text) : path.endsWith('.sh');
+  return text.startsWith('#!') ? SHELL_SHEBANG.test(text) : path.endsWith('.sh');
 }
 
 /** The paths at which a script may look for a file: beside itself, and in each folder that it names. */
 export function likelyPaths(name: string, scriptPath: string, script: string): string[] {
   const paths = [...script.matchAll(ABSOLUTE_PATH)].map(([path]) => path);
-  const directories = paths.filter((path) => !/\/(s?bin|dev)(\/|$)|\.[a-z]+$|\/hosts$/.test(path));
-  return [
-    ...directories,
-    ...[scriptPath, ...paths.filter((path) => path.endsWith(`/${name}`))].map(posix.dirname),
-  ]
+  const directories = paths.filter((path) => !PROGRAM_DEVICE_OR_FILE.test(path));
+  const pathsToFile = paths.filter((path) => path.endsWith(`/${name}`));
+  const parents = [scriptPath, ...pathsToFile].map(posix.dirname);
+
+  return [...directories, ...parents]
     .filter((directory) => posix.basename(directory) !== name && directory !== scriptPath)
     .map((directory) => posix.join(directory, name));
 }

@@ -15,15 +15,18 @@ export interface Submission {
 /** Matches a shell prompt: Debian's `root@m1:~# `, Red Hat's `[root@m1 ~]# `, or a bare `$ `. */
 const SHELL_PROMPT = /^( *)(?:\w+@([\w.-]+):\S*[#$]|\[\w+@([\w.-]+) [^\]]*\][#$]|\$)(?: (.*)|$)/;
 const HISTORY_NUMBER = /^ *\d+ {2}/;
+const BINARY_PDF_OR_RTF = /\0|^%PDF|^\{\\rtf/;
 
 /** @throws QuorateError exercise/bad-answer, InputError */
 export function parseSubmission(bytes: Uint8Array, registries: readonly Registry[]): Submission {
   const text = decodeSubmittedText(bytes);
-  if (/\0|^%PDF|^\{\\rtf/.test(text)) throwBadAnswer(msg`[not-plain-text] it is not plain text`);
+  if (BINARY_PDF_OR_RTF.test(text)) throwBadAnswer(msg`[not-plain-text] it is not plain text`);
+
   const saved = readAnswer(text);
   if (saved) return { saved, lines: saved.steps.map((step) => `:step ${JSON.stringify(step)}`) };
   if (/^timeline:/m.test(text))
     throwBadAnswer(msg`[scenario-not-answer] it is a scenario, not an answer`);
+
   const lines = text
     .replaceAll('\u00a0', ' ')
     .split(/\r\n?|\n/)

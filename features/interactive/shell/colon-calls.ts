@@ -94,8 +94,7 @@ function formatFold({ call, last, count }: FoldedCall, timeWidth: number, style:
     `${formatParty(last.from)} → ${formatParty(last.to)}: ${formatRequest(last)}`,
   );
   const text = formatOutcome({ ...last, ...(last.error && { error: sanitizeLine(last.error) }) });
-  const colour =
-    last.outcome === 'answered' ? style.dim : last.outcome === 'pending' ? style.yellow : style.red;
+  const colour = outcomeColour(last, style);
   const outcome = last.isNotification ? '' : concat`: ${styled(colour, text)}`;
 
   const since = formatTimestamp(call.startMs);
@@ -105,4 +104,9 @@ function formatFold({ call, last, count }: FoldedCall, timeWidth: number, style:
       : '';
   const place = last.place ? `   ${style.dim(formatPlace(last.place))}` : '';
   return concat`${time}  ${request}${outcome}${repetitions}${place}`;
+}
+
+function outcomeColour({ outcome }: FoldedCall['last'], style: Style) {
+  if (outcome === 'answered') return style.dim;
+  return outcome === 'pending' ? style.yellow : style.red;
 }

@@ -73,15 +73,18 @@ export function lineToStep(
 /** Moves a command that waits for keyboard input to a separate terminal. */
 export function moveToOwnTerminal(step: TypedStepData, place: PauseState): TypedStepData {
   const { host, run, ...modifiers } = step;
-  const [program = 'program'] = String(run).split(/\s+/);
-  const base = program
-    .replace(/^.*\//, '')
-    .replace(/\.\w+$/, '')
-    .replace(/[^\w-]/g, '');
-  const word = /^[A-Za-z]/.test(base) ? base : 'program';
-  const terminal = unusedName(word, place, ['main']);
+  const terminal = unusedName(terminalNameFor(String(run)), place, ['main']);
   const dir = DIRECTORY_IN_PROMPT.exec(place.prompts[String(host)] ?? '')?.[1];
   return { host: host!, terminal, ...(dir !== undefined && { dir }), run: run!, ...modifiers };
+}
+
+/** For example, `zkCli` for `bin/zkCli.sh -server m1`. */
+function terminalNameFor(commandLine: string): string {
+  const [programPath = 'program'] = commandLine.split(/\s+/);
+  const fileName = programPath.replace(/^.*\//, '');
+  const withoutExtension = fileName.replace(/\.\w+$/, '');
+  const name = withoutExtension.replace(/[^\w-]/g, '');
+  return /^[A-Za-z]/.test(name) ? name : 'program';
 }
 
 /** Returns `word`, with a numeric suffix if that name is taken. */

@@ -61,8 +61,9 @@ export function takeModifiers(
   const trailingModifier = new RegExp(`^(|.*\\s)(${words.join('|')})\\s+(\\S+)$`, 's');
   let rest = text.trim();
   for (let match = trailingModifier.exec(rest); match; match = trailingModifier.exec(rest)) {
-    modifiers[match[2]!] = match[3]!;
-    rest = match[1]!.trim();
+    const [, precedingText, modifier, value] = match;
+    modifiers[modifier!] = value!;
+    rest = precedingText!.trim();
   }
   return { rest, modifiers };
 }

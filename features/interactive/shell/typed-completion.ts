@@ -7,6 +7,10 @@ import type { PlainValue } from '../../../core/simulator/kernel/codec.ts';
 import type { ColonContext } from './colon-command.ts';
 import { currentPrompt, findTerminalState, type ShellLocation } from './location.ts';
 
+const LAST_WORD = /[^\s=:'"]*$/;
+const ENDS_AT_COMMAND_START = /(^|[|;&]\s*)$/;
+const DIRECTORY_IN_PROMPT = /:([/~][^\s#$]*)[#$] ?$/;
+
 /** Reads the state of a host without advancing virtual time. */
 export type ProbeHost = (host: string, probe: HostProbe) => Promise<PlainValue>;
 
@@ -24,8 +28,8 @@ export async function completeCommandLine(
   { commands }: Registry,
   probe: ProbeHost,
 ): Promise<readonly string[]> {
-  const word = /[^\s=:'"]*$/.exec(line)?.[0] ?? '';
-  const isFirstWord = /(^|[|;&]\s*)$/.test(line.slice(0, line.length - word.length));
+  const word = LAST_WORD.exec(line)?.[0] ?? '';
+  const isFirstWord = ENDS_AT_COMMAND_START.test(line.slice(0, line.length - word.length));
   const program = findTerminalState(location, context.place)?.program;
   const replOf = (name: string) => commands.get(name)?.definition.repl;
 
@@ -75,7 +79,7 @@ export function absoluteHostPath(
   location: ShellLocation,
   { place }: ColonContext,
 ): string {
-  const cwd = /:([/~][^\s#$]*)[#$] ?$/.exec(currentPrompt(location, place))?.[1] ?? '~';
+  const cwd = DIRECTORY_IN_PROMPT.exec(currentPrompt(location, place))?.[1] ?? '~';
   const full = /^[/~]/.test(path) ? path : `${cwd}/${path}`;
   const parts: string[] = [];
   for (const part of full.replace(/^~/, '/root').split('/')) {

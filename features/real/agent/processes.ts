@@ -101,9 +101,13 @@ export class DaemonMonitor {
     const state = statusOf(pid)?.state;
     const lines = daemon.log.newLines();
     if (lines.length > 0) this.sendReport({ pid, lines });
-    if (state === undefined || state === 'Z') return this.reportExit(daemon, state === 'Z');
-    if (daemon.stopped === (state === 'T')) return;
-    daemon.stopped = state === 'T';
+
+    const isZombie = state === 'Z';
+    if (state === undefined || isZombie) return this.reportExit(daemon, isZombie);
+
+    const isStopped = state === 'T';
+    if (daemon.stopped === isStopped) return;
+    daemon.stopped = isStopped;
     const kind = daemon.stopped ? EVENT_KIND.stopped : EVENT_KIND.continued;
     this.sendReport({ kind, data: { program: daemon.program }, pid });
   }

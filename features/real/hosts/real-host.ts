@@ -138,7 +138,9 @@ export class RealHost {
       if (this.agent === agent) this.onReport(report);
     });
     this.agent = agent;
-    void agent.ended.then((why) => this.agent === agent && this.reportLost(new Error(why)));
+    void agent.ended.then((why) => {
+      if (this.agent === agent) this.reportLost(new Error(why));
+    });
     await agent.execute({ verb: 'place', files: image ?? {} });
 
     const pid = await agent.pid;
@@ -302,36 +304,9 @@ export class RealHost {
   }
 
   private onReport(report: Exclude<AgentReport, { done: number }>): void {
-    const { pid } = report;
-    if ('lines' in report) {
-      const program = this.programs.get(pid) ?? '';
-      const errors = this.lastErrors.get(program) ?? new LastErrors();
-      this.lastErrors.set(program, errors);
+    if ('lines' in report) return this.onLogLines(report.pid, report.lines);
 
-      for (const line of report.lines) {
-        errors.read(line, this.context.nowMs());
-        const before = this.daemons.publishedBy(pid);
-        const events = this.daemons.handleLogLine(pid, line);
-        this.emitAll(events);
-
-        const logged = this.daemons.publishedBy(pid);
-        if (logged !== before) this.enqueue(() => this.publish(pid, logged));
-        for (const member of this.daemons.memberReportsIn(pid, line))
-          this.enqueue(() => this.reportMember(pid, member));
-        // Log lines arrive in batches. If their events shared one instant, the second of two `wait` steps would miss
-        // its event.
-        if (events.length > 0) this.pending.addPause();
-      }
-
-      // Log lines do not wake the lane, so they are timestamped with its next event.
-      this.pending.add(() => {
-        for (const entry of complaintsIn(report.lines))
-          this.complaints.recordOutput(program, this.lane.now, entry);
-      });
-      return;
-    }
-
-    const { kind, data } = report;
+    const { pid, kind, data } = report;
     if (kind === EVENT_KIND.started) this.programs.set(pid, data.program);
     if (kind === EVENT_KIND.lineEnded) this.runningLines.delete(data.id);
 
@@ -339,6 +314,37 @@ export class RealHost {
     if (kind === EVENT_KIND.lineEnded && this.context.equipment.followsHolders)
       setTimeout(() => this.emitAll(events), VIEW_DELAY_MS);
     else this.emitAll(events);
+  }
+
+  private onLogLines(pid: number, lines: readonly string[]): void {
+    const program = this.programs.get(pid) ?? '';
+    const errors = this.lastErrors.get(program) ?? new LastErrors();
+    this.lastErrors.set(program, errors);
+
+    for (const line of lines) {
+      errors.read(line, this.context.nowMs());
+      this.emitEventsOfLogLine(pid, line);
+    }
+
+    // Log lines do not wake the lane, so they are timestamped with its next event.
+    this.pending.add(() => {
+      for (const entry of complaintsIn(lines))
+        this.complaints.recordOutput(program, this.lane.now, entry);
+    });
+  }
+
+  private emitEventsOfLogLine(pid: number, line: string): void {
+    const publishedBefore = this.daemons.publishedBy(pid);
+    const events = this.daemons.handleLogLine(pid, line);
+    this.emitAll(events);
+
+    const published = this.daemons.publishedBy(pid);
+    if (published !== publishedBefore) this.enqueue(() => this.publish(pid, published));
+    for (const member of this.daemons.memberReportsIn(pid, line))
+      this.enqueue(() => this.reportMember(pid, member));
+    // Log lines arrive in batches. If their events shared one instant, the second of two `wait` steps would miss
+    // its event.
+    if (events.length > 0) this.pending.addPause();
   }
 
   private emit(event: KindAndData): void {

@@ -35,13 +35,7 @@ export function withLayout(
     ...keys,
     ...Object.keys(file.renamed ?? {}),
   ]);
-  let text = userText
-    .replace(/<(\?xml-stylesheet|configuration )[^>]*>/g, (tag) =>
-      tag[1] === '?' ? '' : '<configuration>',
-    )
-    .split(LAYOUT)
-    .map((part, at) => (at % 2 === 1 || part === '' || publicWords.has(part) ? part : 'x'))
-    .join('');
+  let text = maskWords(withPlainXmlHeader(userText), publicWords);
   const maskedKeys = keysIn(text, file);
   if (!maskedKeys) return undefined;
 
@@ -55,6 +49,21 @@ export function withLayout(
     wanted.every(([key, value]) => parsedKeys.get(key) === value);
   // The text goes into a scenario, where `${{` would begin an expression.
   return isEquivalent && !text.includes('${{') ? text : undefined;
+}
+
+/** Drops the stylesheet, and the attributes of the root element. */
+function withPlainXmlHeader(text: string): string {
+  return text.replace(/<(\?xml-stylesheet|configuration )[^>]*>/g, (tag) =>
+    tag.startsWith('<?') ? '' : '<configuration>',
+  );
+}
+
+function maskWords(text: string, publicWords: ReadonlySet<string>): string {
+  const parts = text.split(LAYOUT).map((part, index) => {
+    const isLayout = index % 2 === 1;
+    return isLayout || part === '' || publicWords.has(part) ? part : 'x';
+  });
+  return parts.join('');
 }
 
 function keysIn(text: string, { format, renamed = {} }: Format): Map<string, string> | undefined {
