@@ -2,22 +2,23 @@
 
 const PREFIXES = 'kmgtpe';
 
-const binary = (prefix = '') => 1_024 ** (prefix ? PREFIXES.indexOf(prefix.toLowerCase()) + 1 : 0);
+const binaryMultiplier = (prefix = '') =>
+  1_024 ** (prefix ? PREFIXES.indexOf(prefix.toLowerCase()) + 1 : 0);
 
 /** Like the other readers, it returns NaN for a text that its format refuses. */
 export function javaBytes(size = ''): number {
   const [, digits, prefix] = /^(\d+)([kmgt]?)$/i.exec(size.trim()) ?? [];
-  return Number(digits) * binary(prefix);
+  return Number(digits) * binaryMultiplier(prefix);
 }
 
 export function dockerBytes(size = ''): number {
   const [, digits, prefix] = /^(\d+(?:\.\d+)?) ?([kmgtp]?)i?b?$/i.exec(size.trim()) ?? [];
-  return Number(digits) * binary(prefix);
+  return Number(digits) * binaryMultiplier(prefix);
 }
 
 export function kubernetesBytes(size = ''): number {
   const [, digits, suffix = ''] =
     /^(\d+(?:\.\d+)?(?:[eE]\d+)?)([KMGTPE]i|[mkMGTPE])?$/.exec(size.trim()) ?? [];
-  if (suffix.endsWith('i')) return Number(digits) * binary(suffix[0]);
+  if (suffix.endsWith('i')) return Number(digits) * binaryMultiplier(suffix[0]);
   return Number(digits) * 1_000 ** (suffix === 'm' ? -1 : ' kMGTPE'.indexOf(suffix));
 }

@@ -4,15 +4,15 @@ import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { readText } from '../../core/base/input/text.ts';
 
-const CODE = ['ts', 'mts', 'js', 'mjs', 'cjs'];
-const DATA = ['yaml', 'yml', 'json'];
+const CODE_EXTENSIONS = ['ts', 'mts', 'js', 'mjs', 'cjs'];
+const DATA_EXTENSIONS = ['yaml', 'yml', 'json'];
 
 /** The names of configuration files, in order of precedence within a folder. */
 export const CONFIG_FILE_NAMES: readonly string[] = [
   'package.json',
-  ...[...CODE, ...DATA].map((ending) => `quorate.config.${ending}`),
+  ...[...CODE_EXTENSIONS, ...DATA_EXTENSIONS].map((ending) => `quorate.config.${ending}`),
   '.quoraterc',
-  ...[...DATA, ...CODE].map((ending) => `.quoraterc.${ending}`),
+  ...[...DATA_EXTENSIONS, ...CODE_EXTENSIONS].map((ending) => `.quoraterc.${ending}`),
 ];
 
 /** Whether a configuration file exists in this folder or a parent, up to the nearest `package.json`. */
@@ -20,8 +20,8 @@ export function hasConfig(directory: string): boolean {
   const names = new Set(listDirectory(directory));
   const isConfig = (name: string) => name !== 'package.json' || hasPackageKey(directory);
   if (CONFIG_FILE_NAMES.some((name) => names.has(name) && isConfig(name))) return true;
-  const above = dirname(directory);
-  return !names.has('package.json') && above !== directory && hasConfig(above);
+  const parent = dirname(directory);
+  return !names.has('package.json') && parent !== directory && hasConfig(parent);
 }
 
 /** Returns the first of these files in the folder, or else in the nearest parent folder. */

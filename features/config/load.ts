@@ -37,7 +37,9 @@ export async function loadConfig(
   const reader = new ConfigReader(directory);
   const explorer = createExplorer(reader.loaders());
   const result =
-    named === undefined ? await explorer.search(directory) : await load(explorer, named, directory);
+    named === undefined
+      ? await explorer.search(directory)
+      : await loadNamedFile(explorer, named, directory);
   if (!result || result.isEmpty) return undefined;
 
   const { config, filepath: file } = result;
@@ -68,7 +70,7 @@ function createExplorer(loaders: Record<string, Loader>): PublicExplorer {
   }
 }
 
-async function load(explorer: PublicExplorer, named: string, directory: string) {
+async function loadNamedFile(explorer: PublicExplorer, named: string, directory: string) {
   try {
     return await explorer.load(resolve(directory, named));
   } catch (error) {
@@ -89,20 +91,20 @@ class ConfigReader {
   }
 
   loaders(): Record<string, Loader> {
-    const data: Loader = (file) => this.data(file, readText(file));
-    const script: Loader = (file) => this.code(file, importPlain);
-    const typed: Loader = (file) => this.code(file, importTyped);
+    const data: Loader = (file) => this.parseData(file, readText(file));
+    const javaScript: Loader = (file) => this.importCode(file, importJavaScript);
+    const typeScript: Loader = (file) => this.importCode(file, importTypeScript);
 
     return {
       noExt: data,
       '.yaml': data,
       '.yml': data,
       '.json': data,
-      '.js': script,
-      '.mjs': script,
-      '.cjs': script,
-      '.ts': typed,
-      '.mts': typed,
+      '.js': javaScript,
+      '.mjs': javaScript,
+      '.cjs': javaScript,
+      '.ts': typeScript,
+      '.mts': typeScript,
       default: (file) => {
         const why = `\`${extname(file)}\` is not a supported format`;
         throw new QuorateError('config/unreadable', { path: this.names.nameOf(file), why });
@@ -111,7 +113,7 @@ class ConfigReader {
   }
 
   /** Parses JSON as YAML. In a package.json, only the key `quorate` is used. */
-  private data(file: string, text: string): unknown {
+  private parseData(file: string, text: string): unknown {
     const name = this.names.nameOf(file);
     this.texts.set(name, text);
     const isPackage = basename(file) === 'package.json';
@@ -125,7 +127,10 @@ class ConfigReader {
     return quorateEntry ? { quorate: quorateEntry.value } : {};
   }
 
-  private async code(file: string, load: (file: string) => Promise<unknown>): Promise<unknown> {
+  private async importCode(
+    file: string,
+    load: (file: string) => Promise<unknown>,
+  ): Promise<unknown> {
     const name = this.names.nameOf(file);
     let value: unknown;
     try {
@@ -142,13 +147,13 @@ class ConfigReader {
 }
 
 /** Gets past Node's two caches if the file has been edited, as under `quorate ui`. */
-async function importPlain(file: string): Promise<unknown> {
+async function importJavaScript(file: string): Promise<unknown> {
   delete createRequire(import.meta.url).cache[realpathSync(file)];
   const version = createHash('sha256').update(readText(file)).digest('hex').slice(0, 8);
   return (await import(/* @vite-ignore */ `${pathToFileURL(file).href}?${version}`)).default;
 }
 
-async function importTyped(file: string): Promise<unknown> {
+async function importTypeScript(file: string): Promise<unknown> {
   const { createJiti } = await import('jiti');
   const definePath = fileURLToPath(compiledModule('cli/settings/define.js'));
   const jiti = createJiti(import.meta.url, {

@@ -11,19 +11,24 @@ import type { Phase } from '../trials/facts.ts';
 export function phaseOfCheck(steps: readonly Step[], at: number): Phase | undefined {
   const step = steps[at]!;
   if (step.verb !== 'expect' || step.checks.length === 0) return undefined;
-  if (step.checks.every((check) => isOfClients(check) && !optionsOf(check).since))
+  if (step.checks.every((check) => checksClients(check) && !optionsOf(check).since))
     return 'before-faults';
-  if (!step.checks.every((check) => isOfClients(check) || optionsOf(check).cluster))
+  if (!step.checks.every((check) => checksClients(check) || optionsOf(check).cluster))
     return undefined;
-  const last = steps.slice(0, at).findLast(({ verb }) => verb !== 'wait' && verb !== 'expect');
-  if (last?.verb === 'heal' && last.word === 'everything') return 'after-healing';
-  return last?.verb === 'fault' && last.lasts === undefined ? 'during-fault' : undefined;
+  const previousAction = steps
+    .slice(0, at)
+    .findLast(({ verb }) => verb !== 'wait' && verb !== 'expect');
+  if (previousAction?.verb === 'heal' && previousAction.word === 'everything')
+    return 'after-healing';
+  return previousAction?.verb === 'fault' && previousAction.lasts === undefined
+    ? 'during-fault'
+    : undefined;
 }
 
 function optionsOf(check: Check): Readonly<Record<string, unknown>> {
   return check.kind === 'check' ? check.options : {};
 }
 
-function isOfClients(check: Check): boolean {
+function checksClients(check: Check): boolean {
   return String(optionsOf(check).measure).endsWith('.unserved');
 }

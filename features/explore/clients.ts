@@ -35,7 +35,7 @@ export function planClients(
   const workloads = defaultWorkloads(tested, cluster.model, usersNames);
   const workloadNames = Object.keys(workloads);
   const takenNames = [...usersNames, ...workloadNames];
-  const host = clientOf(cluster.model, workloadNames.length > 0, takenNames);
+  const host = chooseClientHost(cluster.model, workloadNames.length > 0, takenNames);
 
   const hasIdleServices = idle.length > 0;
   const notes = hasIdleServices ? [idleServicesNote(idle)] : [];
@@ -80,10 +80,14 @@ function defaultWorkloads(
 
 /**
  * Picks the host that runs the workloads: one without daemons, or else a new host. Uses the last existing host
- * instead of a new one if the cluster has only one host, or if no workloads are added (`isNeeded` is false).
+ * instead of a new one if the cluster has only one host, or if no workloads are added.
  */
-function clientOf({ hosts }: ClusterPlan, isNeeded: boolean, taken: readonly string[]): string {
+function chooseClientHost(
+  { hosts }: ClusterPlan,
+  addsWorkloads: boolean,
+  taken: readonly string[],
+): string {
   const idle = hosts.findLast(({ roles }) => roles.length === 0);
-  if (idle || hosts.length === 1 || !isNeeded) return (idle ?? hosts.at(-1)!).name;
+  if (idle || hosts.length === 1 || !addsWorkloads) return (idle ?? hosts.at(-1)!).name;
   return taken.includes('client') ? unusedName('explore-client', taken) : 'client';
 }

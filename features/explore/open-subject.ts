@@ -66,12 +66,12 @@ async function observeSubject(
     return { subject: { ...built, firstRuns: [{ storm, output }] }, result, coverage };
   };
 
-  const hasOwn = loaded.model.workloads.length > 0;
-  const firstRun = await runWithoutStorm(!hasOwn);
+  const hasOwnWorkloads = loaded.model.workloads.length > 0;
+  const firstRun = await runWithoutStorm(!hasOwnWorkloads);
   // With real processes, a second run could pass by chance, and would not show that the clients are the cause.
   if (
     firstRun.result.passed ||
-    hasOwn ||
+    hasOwnWorkloads ||
     firstRun.subject.isReal ||
     loaded.model.timeline.length === 0
   )
@@ -115,14 +115,14 @@ function withPassingChecks(
     if (definition.isHarm && name in result.measures) harms.push(name);
   }
 
-  const [whole] = result.sightings;
-  const isWhole = whole?.seenMs !== undefined;
+  const [wholeSighting] = result.sightings;
+  const isWhole = wholeSighting?.seenMs !== undefined;
   if (result.passed && !isWhole)
     notes.push(
       diagnostic(
         'explore/daemons-not-checked',
         {},
-        `Daemons are not checked after a storm, because even without a fault ${whole?.saw}.`,
+        `Daemons are not checked after a storm, because even without a fault ${wholeSighting?.saw}.`,
       ),
     );
 
@@ -137,7 +137,7 @@ function withPassingChecks(
 
   const startMs = result.steps.findLast(({ setup }) => setup)?.endMs ?? 0;
   // If no workload waits for the daemons, delay the first fault until they are up.
-  const isEarly = result.workloads.length === 0 && (whole?.seenMs ?? 0) > startMs;
+  const isEarly = result.workloads.length === 0 && (wholeSighting?.seenMs ?? 0) > startMs;
   const baseStorm = isEarly
     ? (random: RandomStream) => afterStartup(subject.baseStorm(random))
     : subject.baseStorm;

@@ -11,7 +11,7 @@ import { assume } from './wordings.ts';
 /** Matches an unresolved variable, which a Secret or a script may set in the real container. */
 const REFERENCE = /\$[({A-Z]/;
 
-interface Options {
+interface JavaOptions {
   readonly variable: string;
   readonly script: string;
   readonly name: string;
@@ -23,7 +23,7 @@ export function addContainerOptions(
   plugins: readonly PluginDefinition[],
   layers: ConfLayers,
 ): Assumption[] {
-  const addedOptions: Options[] = [];
+  const addedOptions: JavaOptions[] = [];
   for (const host of hosts) {
     for (const options of optionsOf(host, plugins)) {
       const value = options.words.filter((word) => !REFERENCE.test(word)).join(' ');
@@ -37,7 +37,7 @@ export function addContainerOptions(
   }
 
   const incomplete = addedOptions.filter(({ words }) => words.some((word) => REFERENCE.test(word)));
-  const names = (selection: readonly Options[], part: 'variable' | 'script') =>
+  const names = (selection: readonly JavaOptions[], part: 'variable' | 'script') =>
     unique(selection.map((options) => options[part]));
 
   return compact<Assumption>([
@@ -57,11 +57,14 @@ export function addContainerOptions(
 }
 
 /** Sorted, so that the order of the variables in the source makes no difference. */
-function optionsOf({ machine }: DiscoveredHost, plugins: readonly PluginDefinition[]): Options[] {
+function optionsOf(
+  { machine }: DiscoveredHost,
+  plugins: readonly PluginDefinition[],
+): JavaOptions[] {
   const containers = machine?.start?.containers.filter(({ isInit }) => !isInit) ?? [];
   const withDaemons = containers.filter(({ roles }) => roles.length > 0);
 
-  const containerOptions: Options[] = [];
+  const containerOptions: JavaOptions[] = [];
   for (const { image, variables } of withDaemons.length > 0 ? withDaemons : containers) {
     for (const variable of [...variables.keys()].sort()) {
       const [place] = compact(

@@ -71,8 +71,8 @@ export function beginImport(request: ImportRequest): ImportContext {
   const { input, systems, reading, into, corrections, onProgress } = request;
   const texts = new TrackedTexts(readSmallFiles(input, reading));
   const releases = findReleases(systems.plugins, reading, texts);
-  const simulated = { ...versionsByProduct(releases), ...corrections.software };
-  const source = { ...sourceOf(texts, reading), releases: simulated };
+  const simulatedReleases = { ...versionsByProduct(releases), ...corrections.software };
+  const source = { ...sourceOf(texts, reading), releases: simulatedReleases };
   const choice = choosePlugins(input.path, systems, reading, source);
   const hosts = hostsOf(reading, systems, source);
   const announce = (step: string) => {
@@ -96,16 +96,20 @@ export async function completeFiles(context: ImportContext): Promise<ImportedFil
   const { loaded } = draft.choice;
   const containerAssumptions = addContainerOptions(hosts.all, loaded, layers);
   const namedFiles = new NamedFiles(input, reading, hosts, loaded, systems);
-  const written = await namedFiles.addTo(draft, context.source);
+  const usersFiles = await namedFiles.addTo(draft, context.source);
 
-  let completed = written;
+  let completed = usersFiles;
   for (const plugin of loaded) {
     const source = { ...context.source, named: completed.named };
     const missing = plugin.missingConf?.(completed.anywhere, source.texts, source) ?? [];
     layers.assumed.push(...withTouched(missing, plugin, loaded));
     if (missing.some(({ conf }) => Object.keys(conf).length > 0)) completed = await draft.files();
   }
-  return { written, completed, assumptions: [...containerAssumptions, ...namedFiles.assumptions] };
+  return {
+    written: usersFiles,
+    completed,
+    assumptions: [...containerAssumptions, ...namedFiles.assumptions],
+  };
 }
 
 export async function placeDaemons(context: ImportContext, files: ImportedFiles): Promise<Layout> {
@@ -114,24 +118,24 @@ export async function placeDaemons(context: ImportContext, files: ImportedFiles)
   const { layers } = draft;
   const { loaded } = draft.choice;
   const source = { ...context.source, named: completed.named };
-  const racked = loaded.flatMap(
+  const rackedHosts = loaded.flatMap(
     ({ importing }) => importing?.racks?.(completed.anywhere, source) ?? [],
   );
-  const hostAssumptions = findHosts(context, files, racked);
+  const hostAssumptions = findHosts(context, files, rackedHosts);
   const standIns = layers.assumed.flatMap(({ affects }) =>
     affects?.verdicts === 'machine' ? affects.hosts : [],
   );
   context.announce('placing daemons on');
   const placement = new RolePlacer(loaded, hosts, source, written, completed, standIns);
   checkNodeNames(hosts, completed.named, placement);
-  const [first, second] = placement.hosts;
-  if (!first) throw new QuorateError('command-line/no-hosts-in-conf', { folder: input.path });
+  const [firstHost, secondHost] = placement.hosts;
+  if (!firstHost) throw new QuorateError('command-line/no-hosts-in-conf', { folder: input.path });
   const racks = await importRacks(placement.hosts, {
     input,
     texts,
     plugins: loaded,
     known: hosts,
-    racked,
+    racked: rackedHosts,
     isPublished: reading.usesRacks === true,
     corrections,
     filesOf: completed.of,
@@ -143,7 +147,7 @@ export async function placeDaemons(context: ImportContext, files: ImportedFiles)
   }
 
   // A single host that the files call `localhost` runs its own clients, since that name works from nowhere else.
-  const client = hosts.local && !second ? first.name : freeName(hosts);
+  const client = hosts.local && !secondHost ? firstHost.name : unusedClientName(hosts);
   const assumptions = [...hostAssumptions, ...placement.assumptions, ...racks.assumptions];
   return { placement, racks, standIns, client, assumptions };
 }
@@ -152,17 +156,17 @@ export async function placeDaemons(context: ImportContext, files: ImportedFiles)
 function findHosts(
   { hosts, source, corrections }: ImportContext,
   { written, completed }: ImportedFiles,
-  racked: readonly RackedHost[],
+  rackedHosts: readonly RackedHost[],
 ): Assumption[] {
-  const joined = addNamedHosts(hosts, completed.named, racked);
+  const joined = addNamedHosts(hosts, completed.named, rackedHosts);
   correctHosts(hosts, corrections, 'address');
 
   // Skip hosts that a plugin invented, since no IP address in the user's files can refer to them.
-  const writtenNames = new Set(written.named.map(({ name }) => name));
-  const isWritten = (name: string) => writtenNames.has(name) || isInTexts({ name }, source);
+  const usersNames = new Set(written.named.map(({ name }) => name));
+  const isNamedByUser = (name: string) => usersNames.has(name) || isInTexts({ name }, source);
   const unmatched = unmatchedAddresses(
     hosts,
-    unique(completed.named.map(({ name }) => name)).filter(isWritten),
+    unique(completed.named.map(({ name }) => name)).filter(isNamedByUser),
   );
   return [...joined, ...unmatched];
 }
@@ -223,7 +227,7 @@ function checkNodeNames(
     throw new QuorateError('import/unknown-nodes', { names: formatList(names) });
 }
 
-function freeName(hosts: HostRegistry): string {
+function unusedClientName(hosts: HostRegistry): string {
   let name = CLIENT;
   while (hosts.find(name)) name = `test-${name}`;
   return name;

@@ -24,8 +24,12 @@ export interface ForwardingOptions {
 }
 
 /** Maps forwarded ports to their local addresses: `m1:3888` -> `127.0.0.1:40123`. */
-export function addressesByHostPort(doors: readonly Endpoint[]): Readonly<Record<string, string>> {
-  return Object.fromEntries(doors.map(({ host, port, address }) => [`${host}:${port}`, address]));
+export function addressesByHostPort(
+  endpoints: readonly Endpoint[],
+): Readonly<Record<string, string>> {
+  return Object.fromEntries(
+    endpoints.map(({ host, port, address }) => [`${host}:${port}`, address]),
+  );
 }
 
 /** @throws QuorateError serve/no-such-door, serve/bad-neighbour, serve/bad-port */
@@ -34,9 +38,9 @@ export function parseForwarding(
   options: ForwardingOptions,
 ): { readonly doors: readonly PortForward[]; readonly neighbours: readonly Neighbour[] } {
   const { neighbours = {} } = options;
-  const doors = { ...options.doors, ...options.forward };
+  const portsByHost = { ...options.doors, ...options.forward };
   const names = hosts.map(({ name }) => name);
-  const unknown = Object.keys(doors).find((host) => !names.includes(host));
+  const unknown = Object.keys(portsByHost).find((host) => !names.includes(host));
   if (unknown !== undefined)
     throw new QuorateError('serve/no-such-door', { host: unknown, hosts: formatList(names) });
 
@@ -47,7 +51,7 @@ export function parseForwarding(
   }
 
   return {
-    doors: Object.entries(doors).flatMap(([host, ports]) =>
+    doors: Object.entries(portsByHost).flatMap(([host, ports]) =>
       portPairs(ports, 0).map(([port, at]) => ({ host, port, at })),
     ),
     neighbours: Object.entries(neighbours).map(([name, ports]) => {
@@ -58,9 +62,9 @@ export function parseForwarding(
 }
 
 function portPairs(ports: PortMap, minLocalPort: number): [number, number][] {
-  return Object.entries(ports).map(([port, at]) => [
+  return Object.entries(ports).map(([port, localPort]) => [
     checkPort(Number(port), 1),
-    checkPort(at, minLocalPort),
+    checkPort(localPort, minLocalPort),
   ]);
 }
 

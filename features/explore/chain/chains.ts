@@ -47,7 +47,7 @@ export class Chains {
   /** How often each combination, fault, point and so on was chosen. The sweep and deep chains count separately. */
   private readonly draws = { sweep: new Map<string, number>(), deep: new Map<string, number>() };
   private readonly faults: readonly PointFault[];
-  private drawn = 0;
+  private chainsDrawn = 0;
 
   constructor(private readonly subject: ScenarioUnderTest) {
     this.faults = pointFaultsOf(subject);
@@ -60,17 +60,22 @@ export class Chains {
 
   learn(storm: Storm, points: readonly Point[]): void {
     const { usersKinds } = this.subject.generator;
-    const random = new RandomStream(this.drawn, 'rules');
+    const random = new RandomStream(this.chainsDrawn, 'rules');
     for (const point of points) {
-      const earlier = drawnFaults({ actions: actionsBefore(storm, point) });
-      if (earlier.length >= Math.min(MAX_CHAIN_FAULTS, this.subject.nemesis.faults)) continue;
+      const earlierFaults = drawnFaults({ actions: actionsBefore(storm, point) });
+      if (earlierFaults.length >= Math.min(MAX_CHAIN_FAULTS, this.subject.nemesis.faults)) continue;
 
       // A command or a custom fault can change what routine code does, so the points after it count separately.
-      const { kind = '', victims } = earlier[0] ?? {};
-      const isSeparate = earlier.length === 1 && (!victims || usersKinds.includes(kind));
+      const { kind = '', victims } = earlierFaults[0] ?? {};
+      const isSeparate = earlierFaults.length === 1 && (!victims || usersKinds.includes(kind));
       const place = COMBINATION_NAMES.site(pointName(point), point.state, point.role);
       const site = isSeparate ? COMBINATION_NAMES.afterFault(place, kind) : place;
-      const route = { point, storm, depth: earlier.length, lastFault: earlier.at(-1)?.kind };
+      const route = {
+        point,
+        storm,
+        depth: earlierFaults.length,
+        lastFault: earlierFaults.at(-1)?.kind,
+      };
       this.addRoute(site, route);
 
       for (const fault of this.faults) {
@@ -92,7 +97,7 @@ export class Chains {
    * The combination is counted even if no route allows it, so that the next call moves on to another.
    */
   next(random: RandomStream): Storm | undefined {
-    const search = ++this.drawn % DEEP_EVERY === 0 ? 'deep' : 'sweep';
+    const search = ++this.chainsDrawn % DEEP_EVERY === 0 ? 'deep' : 'sweep';
     const [combination] = this.rankCombinations(search, random);
     if (!combination) return undefined;
 
@@ -150,8 +155,8 @@ export class Chains {
     const keptRoute = routes.get(context);
     if (keptRoute && this.failoversUntil(route) > this.failoversUntil(keptRoute)) return;
     routes.set(context, route);
-    const alike = [...routes].filter(([, { depth }]) => depth === route.depth);
-    if (alike.length > MAX_ROUTES) routes.delete(alike[0]![0]);
+    const routesOfSameDepth = [...routes].filter(([, { depth }]) => depth === route.depth);
+    if (routesOfSameDepth.length > MAX_ROUTES) routes.delete(routesOfSameDepth[0]![0]);
   }
 
   private failoversUntil({ point }: Route): number {

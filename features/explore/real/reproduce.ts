@@ -30,35 +30,35 @@ export async function reproduce(
   { isOver, onSmaller, onOtherFailure }: Hooks,
 ): Promise<{ readonly trial: Trial; readonly reproduction: Reproduction }> {
   const subject = trials.subjects[failed.storm.subject]!;
-  const isSame = ({ symptom }: Trial) => isSameSymptom(symptom, failed.symptom!);
-  let best = failed;
-  let leftMs = BUDGET_MS.shrinking;
-  const hasTime = () => leftMs > 0 && !isOver();
+  const hasSameSymptom = ({ symptom }: Trial) => isSameSymptom(symptom, failed.symptom!);
+  let smallest = failed;
+  let remainingMs = BUDGET_MS.shrinking;
+  const hasTime = () => remainingMs > 0 && !isOver();
 
   async function run(storm: Storm): Promise<Trial | undefined> {
     const trial = await trials.attempt(storm);
-    leftMs -= trial?.result.wallTimeMs ?? 0;
-    if (trial?.symptom && !isSame(trial)) onOtherFailure(trial);
+    remainingMs -= trial?.result.wallTimeMs ?? 0;
+    if (trial?.symptom && !hasSameSymptom(trial)) onOtherFailure(trial);
     return trial?.doubt || trial?.result.interrupted ? undefined : trial;
   }
 
   async function trySmaller(storm: Storm): Promise<void> {
-    if (drawnFaults(best.storm).length < 2 || !hasTime() || !obeysRules(storm, subject)) return;
+    if (drawnFaults(smallest.storm).length < 2 || !hasTime() || !obeysRules(storm, subject)) return;
     const trial = await run(storm);
-    if (!trial || !isSame(trial)) return;
-    best = trial;
+    if (!trial || !hasSameSymptom(trial)) return;
+    smallest = trial;
     onSmaller(trial);
   }
 
   for (const fault of drawnFaults(failed.storm).reverse())
-    await trySmaller(withoutActions(best.storm, (action) => action === fault));
-  for (const storm of withOneLongerFault(best, subject)) await trySmaller(storm);
+    await trySmaller(withoutActions(smallest.storm, (action) => action === fault));
+  for (const storm of withOneLongerFault(smallest, subject)) await trySmaller(storm);
 
-  leftMs = BUDGET_MS.reruns;
+  remainingMs = BUDGET_MS.reruns;
   const reruns: (Trial | undefined)[] = [];
-  do reruns.push(await run(best.storm));
+  do reruns.push(await run(smallest.storm));
   while (reruns.length < RERUNS && hasTime());
   const decided = reruns.filter((trial) => trial !== undefined);
-  const reproduction = { reruns: decided.length, failed: decided.filter(isSame).length };
-  return { trial: best, reproduction };
+  const reproduction = { reruns: decided.length, failed: decided.filter(hasSameSymptom).length };
+  return { trial: smallest, reproduction };
 }

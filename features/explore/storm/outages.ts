@@ -21,7 +21,7 @@ const MAX_CHECK_INTERVAL_MS = 5 * MINUTE_MS;
 const DETECTION_MS = 30_000;
 
 /** The kinds of outage. Each is tried on every role before the next kind, so the most dissimilar kinds come first. */
-const WAYS = [
+const OUTAGE_TYPES = [
   { kind: 'kill', count: 'each' },
   { kind: 'partition', count: 'any' },
   { kind: 'pause', count: 'each' },
@@ -32,7 +32,7 @@ const WAYS = [
   { kind: 'kill', count: 'any' },
 ] as const;
 
-type Way = (typeof WAYS)[number];
+type OutageType = (typeof OUTAGE_TYPES)[number];
 
 /** Adds the outage whose turn it is. Undefined if the rules allow none. */
 export function withOutage(
@@ -43,9 +43,11 @@ export function withOutage(
 ): Storm | undefined {
   const outageMs = outageLengthMs(subject);
   const { roles } = subject.targets;
-  const ownFirst = [...roles.filter(({ use }) => use), ...roles.filter(({ use }) => !use)];
-  const faults = allowedWays(subject)
-    .flatMap((way) => ownFirst.flatMap((role) => drawFault(way, role, subject, random) ?? []))
+  const usersRolesFirst = [...roles.filter(({ use }) => use), ...roles.filter(({ use }) => !use)];
+  const faults = allowedOutageTypes(subject)
+    .flatMap((type) =>
+      usersRolesFirst.flatMap((role) => drawFault(type, role, subject, random) ?? []),
+    )
     .filter((fault) => obeysRules({ actions: [fault] }, subject));
   if (outageMs === 0 || faults.length === 0) return undefined;
 
@@ -71,26 +73,26 @@ export function singleFaultMs(subject: ScenarioUnderTest, leastMs = 0): number {
   return subject.nemesis.outage ? Math.min(ms, outageLengthMs(subject)) : ms;
 }
 
-function allowedWays({
+function allowedOutageTypes({
   cluster: { systemd, restartPolicies },
   generator,
-}: ScenarioUnderTest): Way[] {
+}: ScenarioUnderTest): OutageType[] {
   // A supervisor would end the outage of a killed daemon within seconds.
   const isSupervised = (systemd && systemd.restart !== 'no') || restartPolicies !== undefined;
-  return WAYS.filter(
+  return OUTAGE_TYPES.filter(
     ({ kind }) => generator.kinds.includes(kind) && !(kind === 'kill' && isSupervised),
   );
 }
 
 function drawFault(
-  { kind, count }: Way,
+  { kind, count }: OutageType,
   target: TargetRole,
   { generator }: ScenarioUnderTest,
   random: RandomStream,
 ): StormAction | undefined {
-  const drawOptions = (dice: FaultRandom) => {
-    if (kind === 'partition') return { between: [dice.host(), 'rest'] };
-    return kind === 'power-off' ? { host: dice.host() } : dice.process();
+  const drawOptions = (faultRandom: FaultRandom) => {
+    if (kind === 'partition') return { between: [faultRandom.host(), 'rest'] };
+    return kind === 'power-off' ? { host: faultRandom.host() } : faultRandom.process();
   };
   const fault = generator.fault(kind, random, { role: target.role, count }, drawOptions);
   return fault?.victims?.some((victim) => mayHit(victim, target)) ? untimed(fault) : undefined;

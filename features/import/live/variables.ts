@@ -23,18 +23,22 @@ export async function withVariablesFilled(
   ask: (question: Question) => Promise<string | NoAnswer>,
 ): Promise<readonly PublishedKey[]> {
   const names = new Set(keys.map(({ key }) => key));
-  const properties = valuesByKey(runtime.SystemProperties);
+  const systemProperties = valuesByKey(runtime.SystemProperties);
   const needsDaemon = (value: string) =>
-    [...value.matchAll(VARIABLE)].some(([, name = '']) => properties.has(name) || !names.has(name));
-  const open = keys.filter(({ from, value }) => !DEFAULTS_FILE.test(from) && needsDaemon(value));
-  if (open.length === 0) return keys;
+    [...value.matchAll(VARIABLE)].some(
+      ([, name = '']) => systemProperties.has(name) || !names.has(name),
+    );
+  const unresolvedKeys = keys.filter(
+    ({ from, value }) => !DEFAULTS_FILE.test(from) && needsDaemon(value),
+  );
+  if (unresolvedKeys.length === 0) return keys;
 
-  const filled = valuesIn(await ask(FILLED_PAGE));
+  const expandedValues = valuesIn(await ask(FILLED_PAGE));
   return keys.map((key) => {
-    if (!open.includes(key)) return key;
+    if (!unresolvedKeys.includes(key)) return key;
     const value =
-      filled.get(key.key) ??
-      key.value.replace(VARIABLE, (reference, name) => properties.get(name) ?? reference);
+      expandedValues.get(key.key) ??
+      key.value.replace(VARIABLE, (reference, name) => systemProperties.get(name) ?? reference);
     return { ...key, value, isUnfilled: needsDaemon(value) };
   });
 }

@@ -25,19 +25,19 @@ function processFault(name: string, about: Text): ColonCommand {
     about,
     read(argument, context) {
       const { rest: words, modifiers } = takeModifiers(argument, ['for']);
-      const [first = '', ...others] = words.split(/\s+/);
+      const [first = '', ...laterWords] = words.split(/\s+/);
       if (first === '')
         throwUsage(this, msg`[needs-process-jps] needs a process, as \`jps\` prints it`);
 
       const isHost =
         findHostByName(first, context.hosts) !== undefined ||
         context.place.names.some(([bound, kind]) => bound === first && kind === 'selector');
-      if (!isHost) return fault({ fault: name, process: words, ...modifiers }, context);
+      if (!isHost) return faultAction({ fault: name, process: words, ...modifiers }, context);
 
-      if (others.length === 0)
+      if (laterWords.length === 0)
         throwUsage(this, msg`[needs-process] needs a process of \`${first}\``);
-      const process = others.join(' ');
-      return fault({ fault: name, process, host: first, ...modifiers }, context);
+      const process = laterWords.join(' ');
+      return faultAction({ fault: name, process, host: first, ...modifiers }, context);
     },
   };
 }
@@ -54,7 +54,7 @@ export const FAULT_COMMANDS: readonly ColonCommand[] = [
     read(argument, context) {
       const { rest: host, modifiers } = takeModifiers(argument, ['for']);
       if (host === '') throwUsage(this, msg`[needs-host] needs a host`);
-      return fault({ fault: 'power-off', host: parseHostList(host), ...modifiers }, context);
+      return faultAction({ fault: 'power-off', host: parseHostList(host), ...modifiers }, context);
     },
   },
   {
@@ -63,10 +63,10 @@ export const FAULT_COMMANDS: readonly ColonCommand[] = [
     about: msg`[power-host] Power on a host`,
     needs: msg`[needs-host] needs a host`,
     read(host, { steps, place }) {
-      const off = steps.filter(
+      const activePowerOffs = steps.filter(
         (step) => step.fault === 'power-off' && place.lasting.includes(String(step.as)),
       );
-      const active = off.findLast((step) => step.host === host);
+      const active = activePowerOffs.findLast((step) => step.host === host);
       if (!active) throw new QuorateError('shell/has-power', { host });
       return { kind: 'step', step: { heal: active.as! } };
     },
@@ -80,7 +80,7 @@ export const FAULT_COMMANDS: readonly ColonCommand[] = [
       const groups = hosts.split(/\s+from\s+/);
       if (groups.length < 2 || groups.includes(''))
         throwUsage(this, msg`[needs-two-sides] needs two sides`);
-      return fault(
+      return faultAction(
         { fault: 'partition', between: groups.map(parseHostList), ...modifiers },
         context,
       );
@@ -113,13 +113,13 @@ export const FAULT_COMMANDS: readonly ColonCommand[] = [
       const [, name = argument, options = ''] =
         /^(\S+?)(?:\s*,\s*|\s+)(\S.*)$/s.exec(argument) ?? [];
       const map = readPlainMap(`fault: ${name}${options === '' ? '' : `, ${options}`}`);
-      return fault(map, context);
+      return faultAction(map, context);
     },
   },
 ];
 
 /** Builds a fault step. A fault that persists gets a handle, by which `:heal` can refer to it. */
-function fault(step: TypedStepData, { words, place, hosts }: ColonContext): ShellAction {
+function faultAction(step: TypedStepData, { words, place, hosts }: ColonContext): ShellAction {
   const name = String(step.fault);
   const lasts = Object.hasOwn(words.faults, name) && words.faults[name]!.lasts;
   if (!lasts || step.as !== undefined) return { kind: 'step', step };

@@ -14,28 +14,30 @@ export function formatStep(step: TypedStepData, indent = INDENT): string {
   );
   if (line.length <= MAX_LINE_LENGTH && !hasBlock) return line;
   const entries = Object.entries(step).map(([key, value]) =>
-    typeof value === 'string' ? block(key, value) : `${key}: ${toFlowYaml(value)}\n`,
+    typeof value === 'string' ? formatBlockEntry(key, value) : `${key}: ${toFlowYaml(value)}\n`,
   );
   const lines = entries.join('').replace(/\n(?=.)/g, `\n${indent}  `);
   return `${indent}- ${lines}`;
 }
 
 export function toFlowYaml(value: PlainYaml): string {
-  if (typeof value === 'string') return scalar(value);
+  if (typeof value === 'string') return formatFlowScalar(value);
   if (Array.isArray(value)) return `[${value.map(toFlowYaml).join(', ')}]`;
-  const entries = Object.entries(value).map(([key, item]) => `${scalar(key)}: ${toFlowYaml(item)}`);
+  const entries = Object.entries(value).map(
+    ([key, item]) => `${formatFlowScalar(key)}: ${toFlowYaml(item)}`,
+  );
   return `{ ${entries.join(', ')} }`;
 }
 
 /** Adds quotes where flow style requires them. It formats a one-item list, and strips the brackets. */
-function scalar(text: string): string {
+function formatFlowScalar(text: string): string {
   const options = { collectionStyle: 'flow', flowCollectionPadding: false, lineWidth: 0 } as const;
   return stringify([toYamlScalar(text)], options)
     .trimEnd()
     .slice(1, -1);
 }
 
-function block(key: string, text: string): string {
+function formatBlockEntry(key: string, text: string): string {
   return stringify({ [key]: toYamlScalar(text) }, { lineWidth: 0 });
 }
 

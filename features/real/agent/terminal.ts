@@ -12,7 +12,7 @@ import { changesBetween, type StateChanges, updatesVariable } from './shell-stat
 interface OverlappingCommand {
   readonly text: string;
   /** The state of its shell when the command began. */
-  readonly before: string;
+  readonly stateBefore: string;
   /** The variables that other commands have changed since this one began. */
   readonly outdated: Set<string>;
 }
@@ -26,7 +26,9 @@ export class AgentTerminal {
    * Set while the main shell is busy: its state when the command began, and other shells' changes to apply to it
    * afterwards.
    */
-  private busy: { readonly before: string | undefined; readonly missed: string[] } | undefined;
+  private busy:
+    | { readonly stateBefore: string | undefined; readonly missedChanges: string[] }
+    | undefined;
   /** States are read and changed one at a time, in the order of the requests. */
   private queue: Promise<unknown> = Promise.resolve();
 
@@ -38,13 +40,13 @@ export class AgentTerminal {
   }
 
   type(line: AgentLine): Promise<void> {
-    return this.inTurn(() =>
+    return this.enqueue(() =>
       line.terminal === this.name ? this.typeInMain(line) : this.typeInGuest(line),
     );
   }
 
   input({ terminal, id, input }: Extract<AgentRequest, { verb: 'input' }>): Promise<void> {
-    return this.inTurn(async () => (this.guests.get(terminal) ?? this.main).input(id, input));
+    return this.enqueue(async () => (this.guests.get(terminal) ?? this.main).input(id, input));
   }
 
   poll(): void {
@@ -54,18 +56,18 @@ export class AgentTerminal {
   private async typeInMain(line: AgentLine): Promise<void> {
     const { main } = this;
     // Only a command in a parallel branch can overlap with others, so the state is not tracked for any other.
-    const before = line.isInBranch ? await main.readState() : undefined;
-    const command = this.begin(line, before);
-    const busy = { before, missed: [] };
+    const stateBefore = line.isInBranch ? await main.readState() : undefined;
+    const command = this.startTracking(line, stateBefore);
+    const busy = { stateBefore, missedChanges: [] };
     this.busy = busy;
     main.type(line, () =>
-      this.inTurn(async () => {
-        const { error } = await this.end(command, main);
+      this.enqueue(async () => {
+        const { error } = await this.collectChanges(command, main);
         if (this.busy === busy) this.busy = undefined;
         // If the command exited the main shell, restore its earlier state, which overlapping commands still need.
-        const hasOverlapped = this.running.size + busy.missed.length > 0;
-        if (before !== undefined && !main.isOpen && hasOverlapped) main.loadState(before);
-        for (const script of busy.missed) await main.applyChanges(script);
+        const hasOverlapped = this.running.size + busy.missedChanges.length > 0;
+        if (stateBefore !== undefined && !main.isOpen && hasOverlapped) main.loadState(stateBefore);
+        for (const script of busy.missedChanges) await main.applyChanges(script);
         return error;
       }),
     );
@@ -75,15 +77,15 @@ export class AgentTerminal {
     const guest = this.openShell(line.terminal);
     this.guests.set(line.terminal, guest);
 
-    const state = this.busy ? this.busy.before : await this.main.readState();
+    const state = this.busy ? this.busy.stateBefore : await this.main.readState();
     if (state !== undefined) guest.loadState(state);
-    for (const script of this.busy?.missed ?? []) await guest.applyChanges(script);
+    for (const script of this.busy?.missedChanges ?? []) await guest.applyChanges(script);
 
-    const command = this.begin(line, await guest.readState());
+    const command = this.startTracking(line, await guest.readState());
     guest.type(line, () =>
-      this.inTurn(async () => {
-        const { script = '', error } = await this.end(command, guest);
-        if (this.busy) this.busy.missed.push(script);
+      this.enqueue(async () => {
+        const { script = '', error } = await this.collectChanges(command, guest);
+        if (this.busy) this.busy.missedChanges.push(script);
         else await this.main.applyChanges(script);
         guest.close();
         return error;
@@ -91,14 +93,17 @@ export class AgentTerminal {
     );
   }
 
-  private begin({ text }: AgentLine, before: string | undefined): OverlappingCommand | undefined {
-    if (before === undefined) return undefined;
-    const command = { text, before, outdated: new Set<string>() };
+  private startTracking(
+    { text }: AgentLine,
+    stateBefore: string | undefined,
+  ): OverlappingCommand | undefined {
+    if (stateBefore === undefined) return undefined;
+    const command = { text, stateBefore, outdated: new Set<string>() };
     this.running.add(command);
     return command;
   }
 
-  private async end(
+  private async collectChanges(
     command: OverlappingCommand | undefined,
     shell: Shell,
   ): Promise<{ script?: string; error?: string | undefined }> {
@@ -106,13 +111,13 @@ export class AgentTerminal {
     this.running.delete(command);
     const after = shell.isOpen ? await shell.readState() : undefined;
     if (after === undefined) return {};
-    const changes = changesBetween(command.before, after);
+    const changes = changesBetween(command.stateBefore, after);
     for (const { outdated } of this.running)
       for (const name of changes.variables) outdated.add(name);
     return { script: changes.script, error: lostUpdate(command, changes) };
   }
 
-  private inTurn<T>(task: () => Promise<T>): Promise<T> {
+  private enqueue<T>(task: () => Promise<T>): Promise<T> {
     const result = this.queue.then(task);
     this.queue = result.catch(() => {});
     return result;
@@ -124,7 +129,7 @@ export class AgentTerminal {
  */
 function lostUpdate(command: OverlappingCommand, { variables }: StateChanges): string | undefined {
   // The saved state has the functions that the command may have called.
-  const text = `${command.text}\n${command.before}`;
+  const text = `${command.text}\n${command.stateBefore}`;
   const lost = variables.find((name) => command.outdated.has(name) && updatesVariable(text, name));
   return (
     lost &&

@@ -8,19 +8,19 @@ import { type ComparedOutcome, statesAfter } from './outcome.ts';
  * only, then those with errors, and last those with warnings. Within each group, the latest entry comes first.
  */
 export function errorsByConcern(simulated: ComparedOutcome, real: ComparedOutcome): DaemonErrors[] {
-  const running = (outcome: ComparedOutcome, program: string) =>
+  const statesOfProgram = (outcome: ComparedOutcome, program: string) =>
     statesAfter(outcome).filter((line) => line.split(' ')[1] === program);
   // A daemon ended on the real side only if fewer of its program run there, and none on its host. The two sides are
   // compared by count rather than by host, since the winners of elections vary.
-  const hasEndedAlone = ({ host, program }: DaemonErrors) =>
-    running(real, program).length < running(simulated, program).length &&
-    !running(real, program).some((line) => line.split(' ')[0] === host);
+  const endedOnlyInRealRun = ({ host, program }: DaemonErrors) =>
+    statesOfProgram(real, program).length < statesOfProgram(simulated, program).length &&
+    !statesOfProgram(real, program).some((line) => line.split(' ')[0] === host);
 
-  const groupOf = (daemon: DaemonErrors) => {
-    if (hasEndedAlone(daemon)) return 0;
+  const rankOf = (daemon: DaemonErrors) => {
+    if (endedOnlyInRealRun(daemon)) return 0;
     return daemon.entries.some(({ level }) => level !== 'WARN') ? 1 : 2;
   };
 
   const lastMs = ({ entries }: DaemonErrors) => entries.at(-1)?.atMs ?? 0;
-  return (real.errors ?? []).toSorted((a, b) => groupOf(a) - groupOf(b) || lastMs(b) - lastMs(a));
+  return (real.errors ?? []).toSorted((a, b) => rankOf(a) - rankOf(b) || lastMs(b) - lastMs(a));
 }

@@ -37,7 +37,7 @@ export class RealExecutor implements Executor {
   private hosts: readonly RealHost[] = [];
   private isolation: IsolatedNetwork | undefined;
   /** The latest command, and its wait for starting daemons. */
-  private last = { text: '', turn: Promise.resolve() };
+  private lastCommand = { text: '', daemonsUp: Promise.resolve() };
 
   constructor(private readonly options: RealHostsOptions) {}
 
@@ -106,8 +106,8 @@ export class RealExecutor implements Executor {
    * Consecutive identical commands, as from one step on several hosts, share a single wait.
    */
   private untilDaemonsUp(text: string): Promise<void> {
-    if (text !== this.last.text) this.last = { text, turn: this.allUp() };
-    return this.last.turn;
+    if (text !== this.lastCommand.text) this.lastCommand = { text, daemonsUp: this.allUp() };
+    return this.lastCommand.daemonsUp;
   }
 
   private async allUp(): Promise<void> {

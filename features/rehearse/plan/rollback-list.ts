@@ -8,44 +8,46 @@
  */
 export function mergeRollbacks<T>(rollbacks: readonly (readonly T[])[], idOf: (item: T) => string) {
   const list: { readonly item: T; readonly id: string }[] = [];
-  const entries = rollbacks.map((rollback) => {
+  const entriesByRollback = rollbacks.map((rollback) => {
     const ids = rollback.map(idOf);
     // Hold entries rather than indexes, which later insertions would shift. An item without a match gets undefined.
-    const places = align(
+    const entries = align(
       ids,
       list.map(({ id }) => id),
     ).map((at) => list[at]);
 
     for (const [at, item] of rollback.entries()) {
-      if (places[at]) continue;
-      places[at] = { item, id: ids[at]! };
+      if (entries[at]) continue;
+      entries[at] = { item, id: ids[at]! };
       // The first item has no predecessor, so `indexOf` gives -1 and it goes to the front.
-      list.splice(list.indexOf(places[at - 1]!) + 1, 0, places[at]);
+      list.splice(list.indexOf(entries[at - 1]!) + 1, 0, entries[at]);
     }
-    return places;
+    return entries;
   });
 
   return {
     items: list.map(({ item }) => item),
-    positions: entries.map((rollback) => rollback.map((entry) => list.indexOf(entry!))),
+    positions: entriesByRollback.map((rollback) => rollback.map((entry) => list.indexOf(entry!))),
   };
 }
 
 /** Returns the position in `list` of each id that is in a longest common subsequence, and else -1. */
 function align(ids: readonly string[], list: readonly string[]): number[] {
-  // `common[i][j]` is the length of the longest common subsequence of the first i ids and the first j of `list`.
-  const common = Array.from({ length: ids.length + 1 }, () => Array(list.length + 1).fill(0));
+  // `commonLength[i][j]` is the length of the longest common subsequence of the first i ids and the first j of `list`.
+  const commonLength = Array.from({ length: ids.length + 1 }, () => Array(list.length + 1).fill(0));
   for (const [i, id] of ids.entries())
-    for (const [j, other] of list.entries())
-      common[i + 1]![j + 1] =
-        id === other ? common[i]![j] + 1 : Math.max(common[i]![j + 1], common[i + 1]![j]);
+    for (const [j, listedId] of list.entries())
+      commonLength[i + 1]![j + 1] =
+        id === listedId
+          ? commonLength[i]![j] + 1
+          : Math.max(commonLength[i]![j + 1], commonLength[i + 1]![j]);
 
   // Match from the end, since the rollback from an earlier step is a suffix of the rollbacks from later steps.
-  const places = ids.map(() => -1);
+  const positions = ids.map(() => -1);
   for (let [i, j] = [ids.length, list.length]; i > 0 && j > 0; ) {
-    if (ids[i - 1] === list[j - 1]) places[--i] = --j;
-    else if (common[i - 1]![j] >= common[i]![j - 1]) i--;
+    if (ids[i - 1] === list[j - 1]) positions[--i] = --j;
+    else if (commonLength[i - 1]![j] >= commonLength[i]![j - 1]) i--;
     else j--;
   }
-  return places;
+  return positions;
 }

@@ -51,7 +51,7 @@ export async function readUserPlan(
     path,
     params,
     setup: subject.next ? stagingSteps(subject.target.hosts) : [],
-    endChecks: deployedKeys(subject, roles),
+    endChecks: deployedKeyChecks(subject, roles),
   };
 }
 
@@ -67,7 +67,7 @@ function titleOf(command: Plain): string {
  * Returns checks that the changed keys have their new values, so that a plan that deploys nothing fails.
  * Member lists are skipped, since daemons may rewrite them.
  */
-function deployedKeys(subject: RolloutClusters, roles: RoleCatalog): Plain[] {
+function deployedKeyChecks(subject: RolloutClusters, roles: RoleCatalog): Plain[] {
   const isMemberList = createMemberListTest(subject, roles);
   const escaped = (text: string) => text.trim().replace(/[^\w\s]/g, '\\$&');
 

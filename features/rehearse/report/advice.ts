@@ -19,9 +19,9 @@ export function adviceTexts(
     }))
     .filter(({ set }) => set.length > 0);
 
-  return groupBy(fixes, ({ set }) => String(set.map(({ key }) => key))).map((same) => {
-    const { set, why } = same[0]!;
-    const costs = unique(compact(same.map(({ cost }) => cost)));
+  return groupBy(fixes, ({ set }) => String(set.map(({ key }) => key))).map((modes) => {
+    const { set, why } = modes[0]!;
+    const costs = unique(compact(modes.map(({ cost }) => cost)));
     return compact([
       `Why change ${joinNames(set.map(({ key }) => `\`${key}\``))}: ${why}`,
       costs.length > 0 && `Cost: ${costs.join(' ')}`,

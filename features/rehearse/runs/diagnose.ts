@@ -38,8 +38,15 @@ export async function findDataLossStep(
     const ending = restartAllSteps(context, daemonsRunningAt(trial, toMs));
     const steps = splitAtClientStart(plan.steps.slice(0, number));
     const name = TRIAL_NAMES.partOfPlan;
-    const part = await runTrial(context, { name, plan, ...steps, ending, isTolerant: true, seed });
-    return !findTrialProblems(part, context.limitMs).some(isDataProblem);
+    const partialTrial = await runTrial(context, {
+      name,
+      plan,
+      ...steps,
+      ending,
+      isTolerant: true,
+      seed,
+    });
+    return !findTrialProblems(partialTrial, context.limitMs).some(isDataProblem);
   });
   return times[lastSafe + 1]?.number;
 }
@@ -66,7 +73,7 @@ export async function findBreakingSetting(
     ordinary.some(({ restart }) => restart.includes(role)),
   );
 
-  const without = (dropped: readonly string[]): ClusterPlan => ({
+  const targetWithout = (dropped: readonly string[]): ClusterPlan => ({
     ...subject.target,
     hosts: subject.target.hosts.map((host) => {
       const undone = changesBetween(host.conf, hostNamed(hosts, host.name)!.conf, roles.registry);
@@ -76,7 +83,7 @@ export async function findBreakingSetting(
   });
 
   const tryWithout = (dropped: readonly string[], test: PlanTest) => {
-    const partial = { ...subject, target: without(dropped) };
+    const partial = { ...subject, target: targetWithout(dropped) };
     return test({ ...context, subject: partial }, makePlan(partial, roles, readers));
   };
 

@@ -26,7 +26,7 @@ interface RunningProcess {
 
 export class ProcessTree {
   /** The start times of the members found so far, by pid, since a pid alone can be reused. */
-  private readonly known = new Map<number, number>();
+  private readonly startTimeByPid = new Map<number, number>();
 
   /**
    * @param marker the beginning of the marker's value in this tree
@@ -89,7 +89,7 @@ export class ProcessTree {
     // Iterating a Set also visits what is added meanwhile, so this finds descendants at any depth.
     for (const parent of members)
       for (const child of processes) if (child.ppid === parent.pid) members.add(child);
-    for (const { pid, startTime } of members) this.known.set(pid, startTime);
+    for (const { pid, startTime } of members) this.startTimeByPid.set(pid, startTime);
     return [...members].map(({ pid }) => pid);
   }
 
@@ -101,7 +101,7 @@ export class ProcessTree {
   }
 
   private isMember({ pid, session, startTime }: RunningProcess): boolean {
-    if (session === this.leader || this.known.get(pid) === startTime) return true;
+    if (session === this.leader || this.startTimeByPid.get(pid) === startTime) return true;
     return hasMarker(this.marker, (file) => readProc(pid, file));
   }
 }
