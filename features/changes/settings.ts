@@ -52,10 +52,15 @@ export function withEdits(
   const edited = { ...files };
   for (const { file, key, after } of edits) {
     const plan = edited[file] ?? { name: file, path: pathOf(file), text: '', keys: {} };
+    if (key === undefined) {
+      edited[file] = { ...plan, text: after ?? '' };
+      continue;
+    }
+
     const keys = { ...plan.keys };
-    if (key !== undefined && after !== undefined) keys[key] = after;
-    else if (key !== undefined) delete keys[key];
-    edited[file] = key === undefined ? { ...plan, text: after ?? '' } : { ...plan, keys };
+    if (after === undefined) delete keys[key];
+    else keys[key] = after;
+    edited[file] = { ...plan, keys };
   }
   return edited;
 }

@@ -2,8 +2,16 @@
 
 const PREFIXES = 'kmgtpe';
 
-const binaryMultiplier = (prefix = '') =>
-  1_024 ** (prefix ? PREFIXES.indexOf(prefix.toLowerCase()) + 1 : 0);
+function binaryMultiplier(prefix = ''): number {
+  const exponent = prefix ? PREFIXES.indexOf(prefix.toLowerCase()) + 1 : 0;
+  return 1_024 ** exponent;
+}
+
+function decimalMultiplier(prefix: string): number {
+  const isMilli = prefix === 'm';
+  const exponent = isMilli ? -1 : ['', 'k', 'M', 'G', 'T', 'P', 'E'].indexOf(prefix);
+  return 1_000 ** exponent;
+}
 
 /** Like the other readers, it returns NaN for a text that its format refuses. */
 export function javaBytes(size = ''): number {
@@ -20,5 +28,5 @@ export function kubernetesBytes(size = ''): number {
   const [, digits, suffix = ''] =
     /^(\d+(?:\.\d+)?(?:[eE]\d+)?)([KMGTPE]i|[mkMGTPE])?$/.exec(size.trim()) ?? [];
   if (suffix.endsWith('i')) return Number(digits) * binaryMultiplier(suffix[0]);
-  return Number(digits) * 1_000 ** (suffix === 'm' ? -1 : ' kMGTPE'.indexOf(suffix));
+  return Number(digits) * decimalMultiplier(suffix);
 }

@@ -30,9 +30,10 @@ export function findUpwards(
   directory = process.cwd(),
 ): string | undefined {
   const path = names.map((name) => join(directory, name)).find(existsSync);
-  return (
-    path ?? (dirname(directory) === directory ? undefined : findUpwards(names, dirname(directory)))
-  );
+  if (path !== undefined) return path;
+
+  const parent = dirname(directory);
+  return parent === directory ? undefined : findUpwards(names, parent);
 }
 
 /** Lists a folder's entries. Returns an empty list if the folder cannot be read. */

@@ -11,10 +11,12 @@ import type { Phase } from '../trials/facts.ts';
 export function phaseOfCheck(steps: readonly Step[], at: number): Phase | undefined {
   const step = steps[at]!;
   if (step.verb !== 'expect' || step.checks.length === 0) return undefined;
+
   if (step.checks.every((check) => checksClients(check) && !optionsOf(check).since))
     return 'before-faults';
   if (!step.checks.every((check) => checksClients(check) || optionsOf(check).cluster))
     return undefined;
+
   const previousAction = steps
     .slice(0, at)
     .findLast(({ verb }) => verb !== 'wait' && verb !== 'expect');

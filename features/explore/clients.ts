@@ -71,10 +71,9 @@ function defaultWorkloads(
   const entries = services.flatMap(({ plugin, handle, workload }) =>
     Object.entries(plugin.storms?.workloads?.(model) ?? { [handle]: workload }),
   );
+  const freeName = (name: string) => (taken.includes(name) ? unusedName(`${name}-1`, taken) : name);
   return Object.fromEntries(
-    entries.flatMap(([key, workload]) =>
-      workload ? [[taken.includes(key) ? unusedName(`${key}-1`, taken) : key, workload]] : [],
-    ),
+    entries.flatMap(([key, workload]) => (workload ? [[freeName(key), workload]] : [])),
   );
 }
 
@@ -88,6 +87,7 @@ function chooseClientHost(
   taken: readonly string[],
 ): string {
   const idle = hosts.findLast(({ roles }) => roles.length === 0);
-  if (idle || hosts.length === 1 || !addsWorkloads) return (idle ?? hosts.at(-1)!).name;
+  if (idle) return idle.name;
+  if (hosts.length === 1 || !addsWorkloads) return hosts.at(-1)!.name;
   return taken.includes('client') ? unusedName('explore-client', taken) : 'client';
 }

@@ -69,13 +69,12 @@ async function observeSubject(
   const hasOwnWorkloads = loaded.model.workloads.length > 0;
   const firstRun = await runWithoutStorm(!hasOwnWorkloads);
   // With real processes, a second run could pass by chance, and would not show that the clients are the cause.
-  if (
-    firstRun.result.passed ||
-    hasOwnWorkloads ||
-    firstRun.subject.isReal ||
-    loaded.model.timeline.length === 0
-  )
-    return withOwnService(withPassingChecks(firstRun), firstRun, runner);
+  const mayBlameClients =
+    !firstRun.result.passed &&
+    !hasOwnWorkloads &&
+    !firstRun.subject.isReal &&
+    loaded.model.timeline.length > 0;
+  if (!mayBlameClients) return withOwnService(withPassingChecks(firstRun), firstRun, runner);
 
   const withoutClients = await runWithoutStorm(false);
   const note = diagnostic(

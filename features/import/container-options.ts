@@ -36,24 +36,31 @@ export function addContainerOptions(
     }
   }
 
+  return assumptionsAbout(addedOptions);
+}
+
+function assumptionsAbout(addedOptions: readonly JavaOptions[]): Assumption[] {
   const incomplete = addedOptions.filter(({ words }) => words.some((word) => REFERENCE.test(word)));
   const names = (selection: readonly JavaOptions[], part: 'variable' | 'script') =>
     unique(selection.map((options) => options[part]));
 
-  return compact<Assumption>([
-    addedOptions.length > 0 &&
+  const assumptions: Assumption[] = [];
+  if (addedOptions.length > 0)
+    assumptions.push(
       stated(
         assume('container-java-options', {
           variables: names(addedOptions, 'variable'),
           scripts: names(addedOptions, 'script'),
         }),
       ),
-    incomplete.length > 0 && {
+    );
+  if (incomplete.length > 0)
+    assumptions.push({
       ...assume('java-options-omitted', { variables: names(incomplete, 'variable') }),
       affects: { verdicts: 'defaults' },
       supply: 'these options with their values',
-    },
-  ]);
+    });
+  return assumptions;
 }
 
 /** Sorted, so that the order of the variables in the source makes no difference. */

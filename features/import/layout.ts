@@ -125,11 +125,13 @@ export async function placeDaemons(context: ImportContext, files: ImportedFiles)
   const standIns = layers.assumed.flatMap(({ affects }) =>
     affects?.verdicts === 'machine' ? affects.hosts : [],
   );
+
   context.announce('placing daemons on');
   const placement = new RolePlacer(loaded, hosts, source, written, completed, standIns);
   checkNodeNames(hosts, completed.named, placement);
   const [firstHost, secondHost] = placement.hosts;
   if (!firstHost) throw new QuorateError('command-line/no-hosts-in-conf', { folder: input.path });
+
   const racks = await importRacks(placement.hosts, {
     input,
     texts,

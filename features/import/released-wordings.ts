@@ -20,12 +20,13 @@ const RELEASES: readonly Templates[] = Object.values(RELEASED.templates).map((_,
 
 /** Stands for `{detail}`, which is not a fact and so may be any text. */
 const ANY_TEXT = '\0';
+const SENTENCE_END = /\.(?= |$)/g;
 
 /** Whether an entry of `settled` is the statement, or its leading sentences, as some release worded it. */
 export function isReleasedEntry(entry: string, statement: StatementData): boolean {
   if (!entry.endsWith('.')) return false;
   return releasedTexts([statement]).some((text) =>
-    [...text.matchAll(/\.(?= |$)/g)].some(({ index }) => matches(entry, text.slice(0, index + 1))),
+    [...text.matchAll(SENTENCE_END)].some(({ index }) => matches(entry, text.slice(0, index + 1))),
   );
 }
 

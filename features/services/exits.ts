@@ -32,7 +32,8 @@ export function noteUnusableClients({ timeline, scenario, view, notes }: Timelin
   timeline.on('node/quit', (record) => exitedMembers.add(processOf(record)));
   timeline.on(EVENT_KIND.exited, (record) => {
     const status = Number(record.data.code);
-    if (exitedMembers.delete(processOf(record)) || !CANNOT_RUN.includes(status)) return;
+    const isMember = exitedMembers.delete(processOf(record));
+    if (isMember || !CANNOT_RUN.includes(status)) return;
 
     const program = commandPrograms(scenario.cluster).find(
       ({ name }) => name === record.data.program,

@@ -97,7 +97,8 @@ export class Chains {
    * The combination is counted even if no route allows it, so that the next call moves on to another.
    */
   next(random: RandomStream): Storm | undefined {
-    const search = ++this.chainsDrawn % DEEP_EVERY === 0 ? 'deep' : 'sweep';
+    this.chainsDrawn++;
+    const search = this.chainsDrawn % DEEP_EVERY === 0 ? 'deep' : 'sweep';
     const [combination] = this.rankCombinations(search, random);
     if (!combination) return undefined;
 
@@ -156,7 +157,10 @@ export class Chains {
     if (keptRoute && this.failoversUntil(route) > this.failoversUntil(keptRoute)) return;
     routes.set(context, route);
     const routesOfSameDepth = [...routes].filter(([, { depth }]) => depth === route.depth);
-    if (routesOfSameDepth.length > MAX_ROUTES) routes.delete(routesOfSameDepth[0]![0]);
+    if (routesOfSameDepth.length <= MAX_ROUTES) return;
+
+    const [oldestContext] = routesOfSameDepth[0]!;
+    routes.delete(oldestContext);
   }
 
   private failoversUntil({ point }: Route): number {

@@ -36,11 +36,15 @@ export async function diagnose(trial: Trial, trials: StormRunner): Promise<Storm
   );
 
   for (const cause of trials.subjects[storm.subject]!.causes) {
-    const isMatch = reports.some((report) => cause.matches({ facts, report }));
-    const fixed = isMatch && applyFixToStorm(storm, cause);
-    const after = fixed && (await trials.attempt(fixed));
-    if (after && !isSameSymptom(after.symptom, symptom))
-      return after.result.interrupted ? [] : [{ trial, cause }, ...(await diagnose(after, trials))];
+    if (!reports.some((report) => cause.matches({ facts, report }))) continue;
+
+    const fixedStorm = applyFixToStorm(storm, cause);
+    if (!fixedStorm) continue;
+
+    const rerun = await trials.attempt(fixedStorm);
+    if (!rerun || isSameSymptom(rerun.symptom, symptom)) continue;
+
+    return rerun.result.interrupted ? [] : [{ trial, cause }, ...(await diagnose(rerun, trials))];
   }
   return [{ trial, cause: undefined }];
 }

@@ -17,6 +17,8 @@ import { parseHostList, readPlainMap, type TypedStepData, takeModifiers } from '
 
 /** The default handle of a fault, by fault type. Types that are not listed use the type itself. */
 const HANDLES: Readonly<Record<string, string>> = { partition: 'cut', 'power-off': 'off' };
+const NAME_AND_OPTIONS = /^(\S+?)(?:\s*,\s*|\s+)(\S.*)$/s;
+const PLUGIN_PREFIX = /^.*\//;
 
 function processFault(name: string, about: Text): ColonCommand {
   return {
@@ -110,8 +112,7 @@ export const FAULT_COMMANDS: readonly ColonCommand[] = [
       const faults = Object.keys(context.words.faults);
       if (argument === '')
         throwUsage(this, msg`[needs-fault] needs a fault: ${formatList(faults, 'or')}`);
-      const [, name = argument, options = ''] =
-        /^(\S+?)(?:\s*,\s*|\s+)(\S.*)$/s.exec(argument) ?? [];
+      const [, name = argument, options = ''] = NAME_AND_OPTIONS.exec(argument) ?? [];
       const map = readPlainMap(`fault: ${name}${options === '' ? '' : `, ${options}`}`);
       return faultAction(map, context);
     },
@@ -123,6 +124,6 @@ function faultAction(step: TypedStepData, { words, place, hosts }: ColonContext)
   const name = String(step.fault);
   const lasts = Object.hasOwn(words.faults, name) && words.faults[name]!.lasts;
   if (!lasts || step.as !== undefined) return { kind: 'step', step };
-  const handle = unusedName(HANDLES[name] ?? name.replace(/^.*\//, ''), place, hosts);
+  const handle = unusedName(HANDLES[name] ?? name.replace(PLUGIN_PREFIX, ''), place, hosts);
   return { kind: 'step', step: { ...step, as: handle } };
 }

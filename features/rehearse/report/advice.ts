@@ -22,11 +22,10 @@ export function adviceTexts(
   return groupBy(fixes, ({ set }) => String(set.map(({ key }) => key))).map((modes) => {
     const { set, why } = modes[0]!;
     const costs = unique(compact(modes.map(({ cost }) => cost)));
-    return compact([
-      `Why change ${joinNames(set.map(({ key }) => `\`${key}\``))}: ${why}`,
-      costs.length > 0 && `Cost: ${costs.join(' ')}`,
-      set.some(({ floor }) => floor) && UNDER_LOAD,
-    ]).join(' ');
+    const sentences = [`Why change ${joinNames(set.map(({ key }) => `\`${key}\``))}: ${why}`];
+    if (costs.length > 0) sentences.push(`Cost: ${costs.join(' ')}`);
+    if (set.some(({ floor }) => floor)) sentences.push(UNDER_LOAD);
+    return sentences.join(' ');
   });
 }
 

@@ -81,16 +81,26 @@ export class ProcessTree {
 
   /** Returns the arguments for `kill(2)`. Without `/proc`, that is only the process group. */
   find(): number[] {
-    if (!HAS_PROC) return this.leader !== undefined && send(-this.leader, 0) ? [-this.leader] : [];
+    if (!HAS_PROC) return this.findProcessGroup();
+
     const processes = listProcesses();
     // Forget the session once it is empty, since the kernel may reuse its id for an unrelated process.
     if (!processes.some(({ session }) => session === this.leader)) this.leader = undefined;
+
     const members = new Set(processes.filter((candidate) => this.isMember(candidate)));
     // Iterating a Set also visits what is added meanwhile, so this finds descendants at any depth.
     for (const parent of members)
       for (const child of processes) if (child.ppid === parent.pid) members.add(child);
     for (const { pid, startTime } of members) this.startTimeByPid.set(pid, startTime);
     return [...members].map(({ pid }) => pid);
+  }
+
+  private findProcessGroup(): number[] {
+    if (this.leader === undefined) return [];
+
+    const group = -this.leader;
+    const exists = send(group, 0);
+    return exists ? [group] : [];
   }
 
   /**

@@ -5,6 +5,8 @@ import { type ProcessTree, readProc } from './process-tree.ts';
 
 export type ProcessesById = ReadonlyMap<number, { readonly tree: ProcessTree }>;
 
+const INODE_COLUMN = 9;
+
 /** A connection that is closed already, or that belongs to a poll, counts as the oldest process's. */
 export function findOwner(
   processes: ProcessesById,
@@ -28,7 +30,7 @@ function findSockets(localPort: number, remotePort: number): string[] {
     .flatMap((table) => readProc(process.pid, table).split('\n'))
     .map((line) => line.trim().split(/\s+/))
     .filter(([, local, remote]) => portOf(local) === localPort && portOf(remote) === remotePort)
-    .map((fields) => `socket:[${fields[9]}]`);
+    .map((fields) => `socket:[${fields[INODE_COLUMN]}]`);
 }
 
 function openFiles(pid: number): string[] {
