@@ -48,10 +48,10 @@ export async function loadSettingsForPlay(
   if (!config) return { settings };
 
   const { entries } = config.root;
-  const asked = entries.find(({ key }) => key === 'applyToPlay')?.value;
-  if (asked?.kind === 'scalar' && asked.text === 'false') return { settings };
-  if (asked) return { settings: readSettings(config) };
+  const applyToPlay = entries.find(({ key }) => key === 'applyToPlay')?.value;
+  if (applyToPlay?.kind === 'scalar' && applyToPlay.text === 'false') return { settings };
+  if (applyToPlay) return { settings: readSettings(config) };
 
-  const decides = entries.some(({ key }) => CONFIG_KEYS[key as DecidingKey]?.decides);
-  return decides ? { settings, ignored: config.file } : { settings };
+  const hasDecidingKey = entries.some(({ key }) => CONFIG_KEYS[key as DecidingKey]?.decides);
+  return hasDecidingKey ? { settings, ignored: config.file } : { settings };
 }

@@ -43,8 +43,10 @@ export function buildStormCluster(
   subject: ScenarioUnderTest,
   isLimited: boolean,
 ): unknown {
-  const needed = new Set(actions.flatMap(({ conf }) => (conf ? JSON.stringify(conf) : [])));
-  const layers = [...[...needed].map((text) => JSON.parse(text)), ...keys];
+  const distinctConfTexts = new Set(
+    actions.flatMap(({ conf }) => (conf ? JSON.stringify(conf) : [])),
+  );
+  const layers = [...[...distinctConfTexts].map((text) => JSON.parse(text)), ...keys];
   const events = Math.ceil(subject.maxEvents * Math.max(1, outageMs / USUAL_STORM_MS));
   const limits = isLimited ? [{ limits: { events } }] : [];
   return applyClusterLayers(subject.written, [...layers.map((conf) => ({ conf })), ...limits]);
@@ -82,11 +84,11 @@ export class StormRunner {
       return this.run({ ...storm, paced: { ...storm.paced, repair: LONG_TAIL } }, verifies);
     if (!verifies || !result.passed) return trial;
 
-    const { result: other } = await this.runner.run(scenario, { executor: 'threads' });
-    if (other.interrupted || other.traceHash === result.traceHash) return trial;
+    const { result: threadsResult } = await this.runner.run(scenario, { executor: 'threads' });
+    if (threadsResult.interrupted || threadsResult.traceHash === result.traceHash) return trial;
     // A terminated thread leaves a shorter trace, so report its failure instead of comparing the traces.
-    if (other.failure?.exit === 3)
-      return { ...trial, result: other, symptom: classifyFailure(other) };
+    if (threadsResult.failure?.exit === 3)
+      return { ...trial, result: threadsResult, symptom: classifyFailure(threadsResult) };
 
     const parameters = { seed: storm.seed, first: '`inline`', second: '`threads`' };
     const { code, message, hint } = new QuorateError('executor/not-deterministic', parameters);

@@ -78,8 +78,8 @@ export function withLostDirectories(
 ): Pod {
   const isKept = ({ path, isDefault }: DataFolder) => {
     if (isDefault) return mounts.some(({ isPersistent }) => isPersistent);
-    const above = mounts.filter(({ target }) => `${path}/`.startsWith(`${target}/`));
-    return above.toSorted((a, b) => b.target.length - a.target.length)[0]?.isPersistent;
+    const enclosingMounts = mounts.filter(({ target }) => `${path}/`.startsWith(`${target}/`));
+    return enclosingMounts.toSorted((a, b) => b.target.length - a.target.length)[0]?.isPersistent;
   };
 
   const lostFolders = [

@@ -12,7 +12,7 @@ export function restartPoliciesOf(
   pods: ReadonlyMap<string, Pod>,
 ): { policies: RestartPolicy[]; assumptions: Assumption[] } {
   const hostPolicies: RestartPolicy[] = [];
-  const doubted: string[] = [];
+  const uncertainHosts: string[] = [];
   for (const { name, roles: hostRoles } of hosts) {
     const { restart, kind, lostFolders } = pods.get(name) ?? {};
     if (!restart || hostRoles.length === 0) continue;
@@ -21,7 +21,7 @@ export function restartPoliciesOf(
     const mayLoseData = kind === 'pod' && lostFolders !== undefined;
     const roles = hostRoles.filter((role) => !mayLoseData && restart.roles.includes(role));
     const runtime = kind === 'pod' ? 'kubernetes' : 'docker';
-    if (roles.length < hostRoles.length) doubted.push(name);
+    if (roles.length < hostRoles.length) uncertainHosts.push(name);
 
     if (roles.length > 0)
       hostPolicies.push({
@@ -36,19 +36,22 @@ export function restartPoliciesOf(
   const policies = groupBy(hostPolicies, (policy) => JSON.stringify({ ...policy, hosts: [] })).map(
     (alike) => ({ ...alike[0]!, hosts: hostsOf(alike) }),
   );
-  return { policies, assumptions: describe(hostsOf(hostPolicies), doubted) };
+  return { policies, assumptions: restartAssumptions(hostsOf(hostPolicies), uncertainHosts) };
 }
 
 function hostsOf(policies: readonly RestartPolicy[]): string[] {
   return policies.flatMap(({ hosts }) => hosts);
 }
 
-function describe(hostsWithPolicy: readonly string[], doubted: readonly string[]): Assumption[] {
+function restartAssumptions(
+  hostsWithPolicy: readonly string[],
+  uncertainHosts: readonly string[],
+): Assumption[] {
   return compact<Assumption>([
     hostsWithPolicy.length > 0 && stated(assume('restart-policy', { hosts: hostsWithPolicy })),
-    doubted.length > 0 && {
-      ...assume('unknown-restart', { hosts: doubted }),
-      affects: { verdicts: 'restarts', hosts: doubted },
+    uncertainHosts.length > 0 && {
+      ...assume('unknown-restart', { hosts: uncertainHosts }),
+      affects: { verdicts: 'restarts', hosts: uncertainHosts },
       supply: '`restart-policies`, in the cluster file that `quorate init --conf` writes',
     },
   ]);

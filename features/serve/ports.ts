@@ -60,9 +60,9 @@ export function planPorts(
 
 function checkClientHosts({ hosts }: ClusterModel, wanted: readonly string[]): string[] {
   const names = hosts.map(({ name }) => name);
-  const host = [wanted].flat().find((name) => !names.includes(name));
-  if (host === undefined) return unique([wanted].flat());
-  throw new QuorateError('serve/no-client-host', { host, hosts: formatList(names) });
+  const unknownHost = [wanted].flat().find((name) => !names.includes(name));
+  if (unknownHost === undefined) return unique([wanted].flat());
+  throw new QuorateError('serve/no-client-host', { host: unknownHost, hosts: formatList(names) });
 }
 
 /** Returns the local port for each server's host. */
@@ -71,18 +71,21 @@ function assignClientPorts(
   registry: Registry,
   { first, byHost = {}, web }: PortOptions,
 ): Readonly<Record<string, number>> {
-  const server = servedRole(registry);
-  const names = hosts.flatMap(({ name, roles }) =>
-    roles.some((role) => role === server) ? [name] : [],
+  const serverRole = servedRole(registry);
+  const serverHosts = hosts.flatMap(({ name, roles }) =>
+    roles.some((role) => role === serverRole) ? [name] : [],
   );
   const hasWeb = web && [...registry.roles.values()].some(({ definition }) => definition.webPort);
-  if (names.length === 0 && !hasWeb) throw new QuorateError('serve/no-client-port', { file });
+  if (serverHosts.length === 0 && !hasWeb) throw new QuorateError('serve/no-client-port', { file });
 
-  const host = Object.keys(byHost).find((name) => !names.includes(name));
-  if (host !== undefined)
-    throw new QuorateError('serve/no-such-host', { host, hosts: formatList(names) });
+  const unknownHost = Object.keys(byHost).find((name) => !serverHosts.includes(name));
+  if (unknownHost !== undefined)
+    throw new QuorateError('serve/no-such-host', {
+      host: unknownHost,
+      hosts: formatList(serverHosts),
+    });
 
   return Object.fromEntries(
-    names.map((name, at) => [name, checkPort(byHost[name] ?? (first ? first + at : 0), 0)]),
+    serverHosts.map((name, at) => [name, checkPort(byHost[name] ?? (first ? first + at : 0), 0)]),
   );
 }

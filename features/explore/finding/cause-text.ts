@@ -19,14 +19,14 @@ export function textForCauses(failure: Failure): string[] {
   const { log, detail } = errors;
 
   const style = styleFor(false);
-  const events = (links: readonly CauseLink[]) =>
+  const eventLines = (links: readonly CauseLink[]) =>
     formatCauses(links, 'side by side', style).map(english);
-  const more = checkFacts(sections, []).saw.flatMap(({ kind, text }) =>
+  const otherObservations = checkFacts(sections, []).saw.flatMap(({ kind, text }) =>
     kind === 'history' || english(text) === actual ? [] : english(text).split('\n'),
   );
   const rows: LabelledRow[] = [
     ['expected', expected?.split('\n') ?? []],
-    ['last saw', [...(actual?.split('\n') ?? []), ...more]],
+    ['last saw', [...(actual?.split('\n') ?? []), ...otherObservations]],
     [
       'fails too',
       otherFailures.map(
@@ -35,15 +35,15 @@ export function textForCauses(failure: Failure): string[] {
       ),
     ],
     ['history', history ? formatHistory(history) : []],
-    ['evidence', events(check.evidence)],
+    ['evidence', eventLines(check.evidence)],
     ['outage', longOutages(sections).flatMap(formatOutage)],
     ['waited', waited.commandWaits.map(({ what, key }) => compact([what, key]).join('; '))],
-    ['changed', events(compact([check.znodeChange]))],
-    ['errors', events(errors.operations)],
+    ['changed', eventLines(compact([check.znodeChange]))],
+    ['errors', eventLines(errors.operations)],
     ['why', formatCauses(cause.chain, 'chain', style).map(english)],
-    ['also', events(cause.otherFaults)],
-    ['edits', events(cause.suspectedEdits)],
-    ['earlier', events(timeline.ineffectiveActions)],
+    ['also', eventLines(cause.otherFaults)],
+    ['edits', eventLines(cause.suspectedEdits)],
+    ['earlier', eventLines(timeline.ineffectiveActions)],
     ['log', log ? [`last warnings from ${log.process} on ${log.host}:`, ...log.lines] : []],
   ];
 

@@ -8,8 +8,8 @@ import { isPluginDeployed } from '../../trials/services.ts';
 import type { StormAction, Victim } from '../storm/storm.ts';
 
 /** Real processes use the machine's own disks and clock. */
-const UNFELT = ['disk', 'clock'];
-const OF_LINKS = ['partition', 'delay', 'loss'];
+const FAULTS_WITHOUT_EFFECT = ['disk', 'clock'];
+const NETWORK_FAULTS = ['partition', 'delay', 'loss'];
 
 /** Returns the fault in a form that reaches real processes, or undefined if it has none. */
 export function forRealProcesses(
@@ -18,9 +18,10 @@ export function forRealProcesses(
   registry: Registry,
 ): StormAction | undefined {
   const { kind = '', step, victims = [] } = fault;
-  if (UNFELT.includes(kind) || needsAbsentSystem(kind, cluster, registry)) return undefined;
+  if (FAULTS_WITHOUT_EFFECT.includes(kind) || needsAbsentSystem(kind, cluster, registry))
+    return undefined;
   if (kind === 'power-off') return { ...fault, step: { ...step, synced: true } };
-  if (!OF_LINKS.includes(kind) || cluster.network.isolated) return fault;
+  if (!NETWORK_FAULTS.includes(kind) || cluster.network.isolated) return fault;
 
   // On the machine's own network, only the links to simulated daemons can fail.
   const servers = simulatedServers(cluster);
@@ -38,9 +39,10 @@ function needsAbsentSystem(kind: string, cluster: ClusterModel, registry: Regist
 
 /** The hosts with simulated daemons. Empty unless a real program gets their address through `${{ zookeeper }}`. */
 function simulatedServers(cluster: ClusterModel): string[] {
-  const real = commandPrograms(cluster);
-  if (!findPlaceholders(JSON.stringify(real)).some(({ name }) => name === 'zookeeper')) return [];
-  const isSimulated = (role: string) => !real.some(({ name }) => name === role);
+  const realPrograms = commandPrograms(cluster);
+  if (!findPlaceholders(JSON.stringify(realPrograms)).some(({ name }) => name === 'zookeeper'))
+    return [];
+  const isSimulated = (role: string) => !realPrograms.some(({ name }) => name === role);
   return cluster.hosts.filter(({ roles }) => roles.some(isSimulated)).map(({ name }) => name);
 }
 

@@ -53,7 +53,7 @@ export async function gradeSteps(
 export class GoalChecker implements InteractiveClient {
   readonly stops: Breakpoints;
   readonly over = new AbortController();
-  private readonly hold: boolean[] = [];
+  private readonly goalResults: boolean[] = [];
   private problem: Text | undefined;
   private submitted = 0;
   private readonly finalRequests: InteractiveRequest[];
@@ -72,11 +72,11 @@ export class GoalChecker implements InteractiveClient {
 
   async ask(place: PauseState): Promise<InteractiveRequest> {
     const { scenario, registry } = this.exercise;
-    const plain = this.steps[this.submitted++];
-    if (!plain) return this.finalRequests.shift() ?? this.leave();
+    const typedStep = this.steps[this.submitted++];
+    if (!typedStep) return this.finalRequests.shift() ?? this.leave();
     try {
-      assertStepAllowed(plain, scenario);
-      return { kind: 'step', step: parseTypedStep(plain, place, scenario.cluster, registry) };
+      assertStepAllowed(typedStep, scenario);
+      return { kind: 'step', step: parseTypedStep(typedStep, place, scenario.cluster, registry) };
     } catch (error) {
       this.problem = msg`[grade-step] step ${this.submitted}: ${messageAt(error as Error, 'message')}`;
       return this.leave();
@@ -84,17 +84,17 @@ export class GoalChecker implements InteractiveClient {
   }
 
   notify(event: InteractiveEvent): void {
-    if (event.kind === 'goal') this.hold.push(event.holds);
+    if (event.kind === 'goal') this.goalResults.push(event.holds);
   }
 
   /** Returns the verdict. If grading stopped early, no goal counts as met. */
   verdict({ failure }: ScenarioResult): ExerciseVerdict {
     const goals = this.exercise.scenario.eventually;
-    const isComplete = this.hold.length === goals.length;
+    const isComplete = this.goalResults.length === goals.length;
     const why =
       this.problem ?? (failure && messageAt(failure, 'message')) ?? msg`[stopped] it was stopped`;
     const problem = isComplete ? undefined : why;
-    const hold = goals.map((_, at) => isComplete && this.hold[at] === true);
+    const hold = goals.map((_, at) => isComplete && this.goalResults[at] === true);
     // A goal without points is mandatory: if it is not met, the whole answer scores nothing.
     const keptRequiredGoals = goals.every(({ points }, at) => points > 0 || hold[at]);
     const points = goals.map((goal, at) => (keptRequiredGoals && hold[at] ? goal.points : 0));

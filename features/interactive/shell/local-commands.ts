@@ -27,7 +27,11 @@ export interface LocalCommandOptions {
   /** Describes where in the scenario file the run is paused. */
   readonly describe?: (place: PauseState) => readonly Text[];
   /** Writes the steps to a file and returns a confirmation. @throws QuorateError */
-  readonly save: (path: string, over: boolean, steps: readonly TypedStep[]) => readonly string[];
+  readonly save: (
+    path: string,
+    overwrite: boolean,
+    steps: readonly TypedStep[],
+  ) => readonly string[];
 }
 
 const NOT_IN_EXERCISES = ['let', 'step', ...FAULT_COMMANDS.map(({ name }) => name)];

@@ -38,24 +38,24 @@ export class ProbeQueue {
   /** Returns the completions for the last word of the line. */
   async complete(
     line: string,
-    seat: ShellLocation,
+    location: ShellLocation,
     context: ColonContext,
     registry: Registry,
   ): Promise<readonly string[]> {
     return line.startsWith(':')
       ? colonCandidates(line, context)
-      : completeCommandLine(line, seat, context, registry, this.probe);
+      : completeCommandLine(line, location, context, registry, this.probe);
   }
 
   /** Opens a host's file in the user's editor. Returns a step that writes it, if it changed. @throws QuorateError */
   async edit(
     { path: typedPath, editor }: Extract<ShellAction, { kind: 'edit' }>,
-    seat: ShellLocation,
+    location: ShellLocation,
     context: ColonContext,
     io: ShellIO,
   ): Promise<TypedStepData | undefined> {
-    const { host } = seat;
-    const path = absoluteHostPath(typedPath, seat, context);
+    const { host } = location;
+    const path = absoluteHostPath(typedPath, location, context);
     const file = (await this.probe(host, { kind: 'file', path })) as {
       content?: Uint8Array;
     } | null;

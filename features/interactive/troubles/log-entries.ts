@@ -45,20 +45,22 @@ export class LogEntryReader {
    * Whether the current entry began with a log level. It then takes all lines up to the next level or timestamp. Other
    * text, such as a command's output, is continued only by the lines of an error or a stack trace.
    */
-  private isLogged = false;
+  private beganWithLevel = false;
 
   /** If the line starts a new entry, returns the completed previous one. */
   add(line: string): LogEntry | undefined {
     const text = line.slice(0, MAX_LINE_LENGTH);
     const isHead = startsLogEntry(text);
     const time = timeIn(text);
-    const isBelow = this.isLogged || STACK_TRACE.test(text) || continuesError(this.lines, text);
-    const continues = !isHead && time === undefined && isBelow;
-    const ended = continues && this.lines.length < MAX_ENTRY_LINES ? undefined : this.end();
-    if (this.lines.length === 0) this.isLogged = isHead;
+    const mayContinueEntry =
+      this.beganWithLevel || STACK_TRACE.test(text) || continuesError(this.lines, text);
+    const continues = !isHead && time === undefined && mayContinueEntry;
+    const completedEntry =
+      continues && this.lines.length < MAX_ENTRY_LINES ? undefined : this.end();
+    if (this.lines.length === 0) this.beganWithLevel = isHead;
     this.time = time ?? this.time;
     this.lines.push({ number: ++this.lineCount, text, time: this.time });
-    return ended;
+    return completedEntry;
   }
 
   end(): LogEntry {

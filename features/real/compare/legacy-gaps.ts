@@ -17,21 +17,22 @@ export function checksOutsideLegacyFingerprint(scenario: ScenarioModel): Unconfi
     ...sometimes,
   ];
   // These were hashed by their titles, which end after one line or 100 columns.
-  const byTitle = [...steps.flatMap(checksOf), ...monitoredChecks(scenario), ...finalSteps];
-  const truncated = byTitle.filter((part) => writtenText(part).includes('…'));
+  const hashedByTitle = [...steps.flatMap(checksOf), ...monitoredChecks(scenario), ...finalSteps];
+  const truncated = hashedByTitle.filter((part) => writtenText(part).includes('…'));
   return listUnconfirmed([...ignored, ...truncated]);
 }
 
 /** Whether the real run began a step before its `at`, which must then have been added or raised since. */
 export function hasEarlyStep(
   { timeline }: ScenarioModel,
-  { steps: ran }: ComparedOutcome,
+  { steps: realSteps }: ComparedOutcome,
 ): boolean {
   const isAnyEarly = (steps: readonly Step[], prefix: string): boolean =>
     steps.some((step, index) => {
       const path = `${prefix}${index + 1}`;
-      const real = ran.find((other) => other.path === path && other.title === step.title);
-      if (real && step.notBefore && real.startMs < Math.floor(step.notBefore / 1_000)) return true;
+      const realStep = realSteps.find((other) => other.path === path && other.title === step.title);
+      if (realStep && step.notBefore && realStep.startMs < Math.floor(step.notBefore / 1_000))
+        return true;
       return 'steps' in step && isAnyEarly(step.steps, `${path}.`);
     });
   return isAnyEarly(timeline, '');

@@ -21,8 +21,8 @@ export function buildRealImage(
   plugins: readonly RealPlugin[],
 ): FileTree {
   const files: Record<string, FileContent> = {};
-  for (const [simulated, content] of trees.flatMap((tree) => Object.entries(tree))) {
-    const path = simulated.replace(ARCHIVES, REAL_ARCHIVES);
+  for (const [simulatedPath, content] of trees.flatMap((tree) => Object.entries(tree))) {
+    const path = simulatedPath.replace(ARCHIVES, REAL_ARCHIVES);
     if (isReadOnly(path)) continue;
     const program =
       typeof content === 'object' && 'text' in content && parseProgramHeader(content.text);
@@ -30,8 +30,8 @@ export function buildRealImage(
   }
 
   for (const path of ['/etc/passwd', '/etc/group']) {
-    const ids = (root: string) => root.replaceAll(':0', `:${ROOT_ID}`);
-    files[path] = String(files[path]).replace(/^root:x(:0)+/m, ids);
+    const withSandboxIds = (rootEntry: string) => rootEntry.replaceAll(':0', `:${ROOT_ID}`);
+    files[path] = String(files[path]).replace(/^root:x(:0)+/m, withSandboxIds);
   }
   return files;
 }

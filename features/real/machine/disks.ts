@@ -65,17 +65,17 @@ export class Disks {
   async apply(command: Extract<HostCommand, { verb: 'disk' }>): Promise<void> {
     const { fault, id } = command;
     const directory = posix.resolve('/', command.directory ?? '/');
-    const before = this.limits();
+    const freeBytesBefore = this.freeBytesByDevice();
     const isEnded = (other: FullDisk) =>
       other.directory === directory && (id === undefined || other.id === id);
-    const begun = fault?.kind === 'full' ? [{ id, directory, freeBytes: fault.freeBytes }] : [];
-    this.faults = [...this.faults.filter((other) => !isEnded(other)), ...begun];
-    for (const [device, freeBytes] of this.limits())
-      if (freeBytes !== before.get(device)) await this.resize(device, freeBytes);
+    const newFaults = fault?.kind === 'full' ? [{ id, directory, freeBytes: fault.freeBytes }] : [];
+    this.faults = [...this.faults.filter((other) => !isEnded(other)), ...newFaults];
+    for (const [device, freeBytes] of this.freeBytesByDevice())
+      if (freeBytes !== freeBytesBefore.get(device)) await this.resize(device, freeBytes);
   }
 
   /** The free bytes of each device. A fault of the whole host fills the disks of its directories too. */
-  private limits(): Map<string, number> {
+  private freeBytesByDevice(): Map<string, number> {
     const freeIn = (path: string) =>
       this.faults.findLast(({ directory }) => directory === path)?.freeBytes ?? Infinity;
     return new Map(
@@ -89,10 +89,10 @@ export class Disks {
     for (let attempt = 1; ; attempt++) {
       const { blocks, bfree, bsize } = statfsSync(isolation.seenFromOutside(device));
       const usedBytes = (blocks - bfree) * bsize;
-      const wanted = Number.isFinite(freeBytes)
+      const wantedBytes = Number.isFinite(freeBytes)
         ? usedBytes + freeBytes
         : Math.max(usedBytes, capacityBytes);
-      const size = Math.max(MIN_SIZE_BYTES, wanted);
+      const size = Math.max(MIN_SIZE_BYTES, wantedBytes);
 
       try {
         return await isolation.mount('mount --options-mode ignore -o "remount,size=$2" "$1"', [

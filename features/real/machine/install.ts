@@ -60,8 +60,8 @@ export async function install(options: InstallOptions): Promise<Installation> {
 
   const software = softwareOf(plugins, versions);
   const needsMaven = software.some(({ directory }) => !existsSync(directory));
-  const onHosts = Object.assign({}, ...plugins.map((real) => real.needs), programs);
-  const isolation = await openCheckedIsolation(missingSoftware(plugins, onHosts, needsMaven));
+  const hostPrograms = Object.assign({}, ...plugins.map((real) => real.needs), programs);
+  const isolation = await openCheckedIsolation(missingSoftware(plugins, hostPrograms, needsMaven));
   const jdk = findJdk(plugins)!;
   const mounts: Record<string, string> = {
     [SANDBOX_PATHS.node]: process.execPath,
@@ -93,11 +93,11 @@ export async function install(options: InstallOptions): Promise<Installation> {
 
 function softwareSteps(software: CachedSoftware, tools: BuildTools): InstallStep[] {
   const { name, directory, ...jars } = software;
-  const inside = `${SANDBOX_PATHS.software}/${name}`;
+  const sandboxPath = `${SANDBOX_PATHS.software}/${name}`;
   const fetch: InstallStep = {
     title: `fetching ${name} with Maven, into ${directory}`,
     directory,
-    mounts: { [inside]: directory },
+    mounts: { [sandboxPath]: directory },
     isOptional: jars.isOptional,
     make: (draft) => fetchJars(name, jars, draft, tools.onProgress),
   };
@@ -108,11 +108,11 @@ function softwareSteps(software: CachedSoftware, tools: BuildTools): InstallStep
   const archive: InstallStep = {
     title: `archiving the classes of ${name}, so that JVMs start sooner`,
     directory: classes,
-    mounts: { [`${inside}.jsa`]: join(classes, 'classes.jsa') },
+    mounts: { [`${sandboxPath}.jsa`]: join(classes, 'classes.jsa') },
     make(draft) {
       // If this JDK cannot make an archive, JVMs start without one.
       writeFileSync(join(draft, 'classes.jsa'), '');
-      return tools.build(name, draft, ['bash', '-c', ARCHIVE_SCRIPT, inside, packages]);
+      return tools.build(name, draft, ['bash', '-c', ARCHIVE_SCRIPT, sandboxPath, packages]);
     },
   };
   return [fetch, archive];
@@ -127,14 +127,14 @@ function helperSteps(
     if (!existsSync(join(real.directory, 'build.sh'))) return [];
 
     const { plugin } = real;
-    const declared = plugins
+    const softwareNames = plugins
       .slice(0, at + 1)
       .flatMap((earlier) => Object.keys(earlier.software ?? {}));
-    const before = software.flatMap(({ name, directory }) =>
-      declared.includes(name) ? directory : [],
+    const softwareDirectories = software.flatMap(({ name, directory }) =>
+      softwareNames.includes(name) ? directory : [],
     );
     // The cache key covers the sources of this plugin and of `linux`, and the software that they compile against.
-    const inputs = [sourcesOf(plugins[0]!), sourcesOf(real), before, jdk];
+    const inputs = [sourcesOf(plugins[0]!), sourcesOf(real), softwareDirectories, jdk];
     const directory = cacheDirectory(`${plugin}-built`, inputs);
     const script = `${SANDBOX_PATHS.plugins}/${plugin}/build.sh`;
 

@@ -44,20 +44,20 @@ export async function fetchJars(
 }
 
 async function optionalLibrariesOf(artifact: string, download: Download): Promise<string[]> {
-  const [empty, effective] = [
+  const [emptyPom, effectivePom] = [
     join(download.directory, 'pom.xml'),
     join(download.directory, 'effective.xml'),
   ];
 
   // The Maven goal needs a project in its directory, even when it describes another artifact.
-  writeFileSync(empty, pomOf({ artifacts: [] }));
+  writeFileSync(emptyPom, pomOf({ artifacts: [] }));
   await runMaven(
-    [WRITE_EFFECTIVE_POM, `-Dartifact=${artifact}`, `-Doutput=${effective}`],
+    [WRITE_EFFECTIVE_POM, `-Dartifact=${artifact}`, `-Doutput=${effectivePom}`],
     download,
   );
 
-  const libraries = optionalLibrariesIn(readFileSync(effective, 'utf8'));
-  rmSync(effective);
+  const libraries = optionalLibrariesIn(readFileSync(effectivePom, 'utf8'));
+  rmSync(effectivePom);
   return libraries;
 }
 
@@ -70,11 +70,11 @@ async function runMaven(
     stdio: ['ignore', 'pipe', 'pipe'],
   });
 
-  let files = 0;
+  let downloadedFiles = 0;
   let error: string | undefined;
   createInterface({ input: maven.stdout }).on('line', (line) => {
-    if (line.includes('Downloaded') && ++files % FILES_PER_PROGRESS_LINE === 0)
-      onProgress(`    ${files} files so far`);
+    if (line.includes('Downloaded') && ++downloadedFiles % FILES_PER_PROGRESS_LINE === 0)
+      onProgress(`    ${downloadedFiles} files so far`);
     error ??= /\[ERROR\] (\S.*)/.exec(line)?.[1];
   });
 

@@ -54,18 +54,18 @@ export function sandboxArguments(
   readable: Mounts,
   writable: Mounts = {},
 ): string[] {
-  const within = (directory: string) =>
+  const pathsIn = (directory: string) =>
     readdirSync(directory).map((entry) => join(directory, entry));
   const exposed = [
     ...TOP_DIRECTORIES.filter((path) => !isLink(path)),
     ...PROGRAMS,
     // Leave out /usr/lib/jvm, because clusters put their own files there.
-    ...within('/usr/lib').filter((path) => path !== '/usr/lib/jvm'),
-    ...within('/etc').filter((path) => IN_ETC.test(path.slice('/etc/'.length))),
+    ...pathsIn('/usr/lib').filter((path) => path !== '/usr/lib/jvm'),
+    ...pathsIn('/etc').filter((path) => IN_ETC.test(path.slice('/etc/'.length))),
     ...CERTIFICATES,
   ].filter((path) => existsSync(path));
-  const mounts = (how: string, paths: Mounts) =>
-    Object.entries(paths).flatMap(([inside, outside]) => [how, outside, inside]);
+  const bindArguments = (option: string, paths: Mounts) =>
+    Object.entries(paths).flatMap(([inside, outside]) => [option, outside, inside]);
 
   return [
     ...['--unshare-user', '--unshare-pid', '--unshare-net', '--unshare-ipc', '--unshare-uts'],
@@ -82,7 +82,12 @@ export function sandboxArguments(
       `fd/${fd}`,
       `/dev/${entry}`,
     ]),
-    ...['--tmpfs', '/quorate', ...mounts('--ro-bind', readable), ...mounts('--bind', writable)],
+    ...[
+      '--tmpfs',
+      '/quorate',
+      ...bindArguments('--ro-bind', readable),
+      ...bindArguments('--bind', writable),
+    ],
     ...['--tmpfs', SANDBOX_PATHS.run, '--remount-ro', '/quorate', '--chdir', '/'],
   ];
 }

@@ -41,19 +41,19 @@ export function findFatalDifferences(
     if (judgement.is !== 'must-agree') return [];
 
     const affectedStarts = starts.filter(({ role }) => judgement.roles.includes(role));
-    const [first] = affectedStarts;
-    if (!first) return [];
+    const [firstStart] = affectedStarts;
+    if (!firstStart) return [];
 
-    const running = daemonsRunningAt(trial, first.atMs).filter(({ role }) =>
+    const running = daemonsRunningAt(trial, firstStart.atMs).filter(({ role }) =>
       judgement.roles.includes(role),
     );
-    const [other] = subtractDaemons(
+    const [outdated] = subtractDaemons(
       running,
-      affectedStarts.filter(({ atMs }) => atMs <= first.atMs),
+      affectedStarts.filter(({ atMs }) => atMs <= firstStart.atMs),
     );
-    if (!other) return [];
+    if (!outdated) return [];
 
-    const mixed = `${first.role} on ${first.host} gets the new \`${name}\` while ${other.role} on ${other.host} has the old one`;
-    return problemAt(first.atMs, `${mixed}: ${judgement.why}`);
+    const mixed = `${firstStart.role} on ${firstStart.host} gets the new \`${name}\` while ${outdated.role} on ${outdated.host} has the old one`;
+    return problemAt(firstStart.atMs, `${mixed}: ${judgement.why}`);
   });
 }

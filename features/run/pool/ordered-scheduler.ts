@@ -42,12 +42,12 @@ export interface SchedulerOptions<T> {
 export class OrderedScheduler<T> {
   /** Tasks that have started but have not been collected with `take` yet. */
   private readonly tasks = new Map<number, RunningTask<T>>();
-  private started = 0;
-  private running = 0;
-  private end: number;
+  private nextIndex = 0;
+  private runningCount = 0;
+  private endIndex: number;
 
   constructor(private readonly options: SchedulerOptions<T>) {
-    this.end = options.count;
+    this.endIndex = options.count;
     this.fill();
   }
 
@@ -60,34 +60,35 @@ export class OrderedScheduler<T> {
 
   /** Prevents any more tasks from starting. */
   close(): void {
-    this.end = Math.min(this.end, this.started);
+    this.endIndex = Math.min(this.endIndex, this.nextIndex);
   }
 
   /** Starts tasks until the concurrency limit is reached. */
   fill(): void {
     const { jobs, isReady = () => true } = this.options;
-    while (this.running < jobs && this.started < this.end && isReady(this.started)) this.begin();
+    while (this.runningCount < jobs && this.nextIndex < this.endIndex && isReady(this.nextIndex))
+      this.startNextTask();
   }
 
-  private begin(): void {
-    const index = this.started++;
+  private startNextTask(): void {
+    const index = this.nextIndex++;
     const task = new RunningTask<T>((hooks) => this.options.begin(index, hooks));
     this.tasks.set(index, task);
-    this.running++;
+    this.runningCount++;
     task.report.then(
-      (report) => this.ended(index, report),
-      () => this.endAfter(index),
+      (report) => this.onTaskEnded(index, report),
+      () => this.cancelTasksAfter(index),
     );
   }
 
-  private ended(index: number, report: T): void {
-    this.running--;
-    if (this.options.isLast?.(report)) this.endAfter(index);
+  private onTaskEnded(index: number, report: T): void {
+    this.runningCount--;
+    if (this.options.isLast?.(report)) this.cancelTasksAfter(index);
     this.fill();
   }
 
-  private endAfter(index: number): void {
-    this.end = Math.min(this.end, index + 1);
-    for (const [at, task] of this.tasks) if (at >= this.end) task.controller.abort();
+  private cancelTasksAfter(index: number): void {
+    this.endIndex = Math.min(this.endIndex, index + 1);
+    for (const [at, task] of this.tasks) if (at >= this.endIndex) task.controller.abort();
   }
 }

@@ -34,31 +34,31 @@ export function readJks(bytes: Buffer, password: string): JavaStore | undefined 
   const digest = sha1(secret, Buffer.from(WHITENER), bytes.subarray(0, digestOffset));
   if (!digest.equals(bytes.subarray(digestOffset))) return undefined;
 
-  const input = new Input(bytes);
-  const version = input.skip(MAGIC_BYTES).int();
+  const input = new ByteReader(bytes);
+  const version = input.skip(MAGIC_BYTES).readInt();
 
   const readCertificate = () => {
     // Skip the certificate's type, such as `X.509`.
-    if (version > 1) input.skip(input.short());
-    return input.take(input.int());
+    if (version > 1) input.skip(input.readShort());
+    return input.readBytes(input.readInt());
   };
 
   let key: Uint8Array | undefined;
   let chain: readonly Uint8Array[] = [];
   const trusted: Uint8Array[] = [];
 
-  for (let entriesLeft = input.int(); entriesLeft > 0; entriesLeft--) {
-    const kind = input.int();
+  for (let entriesLeft = input.readInt(); entriesLeft > 0; entriesLeft--) {
+    const kind = input.readInt();
     // Skip the alias and the date.
-    input.skip(input.short()).skip(DATE_BYTES);
+    input.skip(input.readShort()).skip(DATE_BYTES);
 
     if (kind !== PRIVATE_KEY) {
       trusted.push(readCertificate());
       continue;
     }
 
-    const encrypted = input.take(input.int());
-    const certificates = Array.from({ length: input.int() }, readCertificate);
+    const encrypted = input.readBytes(input.readInt());
+    const certificates = Array.from({ length: input.readInt() }, readCertificate);
     if (key !== undefined) continue;
 
     const [_algorithm, encryptedData] = partsOf(encrypted);
@@ -89,7 +89,7 @@ function sha1(...parts: readonly Uint8Array[]): Buffer {
   return hash.digest();
 }
 
-class Input {
+class ByteReader {
   private at = 0;
 
   constructor(private readonly bytes: Buffer) {}
@@ -99,15 +99,15 @@ class Input {
     return this;
   }
 
-  short(): number {
+  readShort(): number {
     return this.skip(2).bytes.readUInt16BE(this.at - 2);
   }
 
-  int(): number {
+  readInt(): number {
     return this.skip(4).bytes.readInt32BE(this.at - 4);
   }
 
-  take(count: number): Uint8Array {
+  readBytes(count: number): Uint8Array {
     return this.bytes.subarray(this.at, this.skip(count).at);
   }
 }

@@ -13,8 +13,8 @@ const LOOPBACK = '127.0.0.1';
 /** The kernel grants at most `net.core.rmem_max`, and drops the rest of a larger burst. */
 const BUFFER_BYTES = 8 * 1024 * 1024;
 const VXLAN_AND_ETHERNET_BYTES = 8 + 14;
-const SOURCE_ADDRESS_AT = 12;
-const SOURCE_MAC_AT = 8 + 6;
+const SOURCE_ADDRESS_OFFSET = 12;
+const SOURCE_MAC_OFFSET = 8 + 6;
 /** Written here, since some kernels do not let `nft` change packets in a user namespace. */
 const DELAYED_MARK = Buffer.from(DELAYED_SOURCE_MAC.replaceAll(':', ''), 'hex');
 
@@ -26,7 +26,7 @@ export class DelayLine {
     this.delays = delays;
     if (this.socket) return;
     const socket = createSocket({ type: 'udp4', recvBufferSize: BUFFER_BYTES }, (datagram) => {
-      DELAYED_MARK.copy(datagram, SOURCE_MAC_AT);
+      DELAYED_MARK.copy(datagram, SOURCE_MAC_OFFSET);
       const sendBack = () => socket.send(datagram, TUNNEL_PORTS.kernel, LOOPBACK);
       setTimeout(sendBack, this.delayMsOf(datagram.subarray(VXLAN_AND_ETHERNET_BYTES)));
     });
@@ -35,11 +35,11 @@ export class DelayLine {
   }
 
   private delayMsOf(packet: Buffer): number {
-    const source = packet.subarray(SOURCE_ADDRESS_AT, SOURCE_ADDRESS_AT + 4).join('.');
-    const ends = portsOf(packet);
+    const source = packet.subarray(SOURCE_ADDRESS_OFFSET, SOURCE_ADDRESS_OFFSET + 4).join('.');
+    const packetPorts = portsOf(packet);
     return this.delays
       .filter(({ sources }) => sources.includes(source))
-      .filter(({ ports }) => ports.length === 0 || ends.some((port) => ports.includes(port)))
+      .filter(({ ports }) => ports.length === 0 || packetPorts.some((port) => ports.includes(port)))
       .reduce((sum, { delayMs, jitterMs }) => sum + delayMs + Math.random() * jitterMs, 0);
   }
 }
