@@ -8,27 +8,35 @@ import { JAVA_PRODUCT } from '../../core/stdlib/java/index.ts';
 import type { Refusal } from './judgement.ts';
 
 export function listSoftwareChanges(from: LoadedCluster, to: LoadedCluster): Refusal[] {
+  return [
+    ...listUpgrades(from.model.software, to.model.software),
+    ...listNewSystems(from, to),
+    ...listProgramChanges(from, to),
+  ];
+}
+
+function listNewSystems(from: LoadedCluster, to: LoadedCluster): Refusal[] {
   const oldPlugins = new Set(from.registry.plugins.map(({ name }) => name));
-  const systems = to.registry.plugins
+  return to.registry.plugins
     .filter(({ name, service }) => service && !oldPlugins.has(name))
     .map(({ name }) => ({
       name,
       what: `the new plugin ${name}`,
       why: 'OLD does not have that system',
     }));
+}
 
-  const programs =
-    JSON.stringify(from.model.programs) === JSON.stringify(to.model.programs)
-      ? []
-      : [
-          {
-            name: 'programs',
-            what: 'the change of `programs`',
-            why: 'one run has one version of each program',
-            isLimitOfRunbook: true,
-          },
-        ];
-  return [...listUpgrades(from.model.software, to.model.software), ...systems, ...programs];
+function listProgramChanges(from: LoadedCluster, to: LoadedCluster): Refusal[] {
+  if (JSON.stringify(from.model.programs) === JSON.stringify(to.model.programs)) return [];
+
+  return [
+    {
+      name: 'programs',
+      what: 'the change of `programs`',
+      why: 'one run has one version of each program',
+      isLimitOfRunbook: true,
+    },
+  ];
 }
 
 export function listUpgrades(oldVersions: Versions = {}, newVersions: Versions = {}): Refusal[] {

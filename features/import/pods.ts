@@ -79,7 +79,8 @@ export function withLostDirectories(
   const isKept = ({ path, isDefault }: DataFolder) => {
     if (isDefault) return mounts.some(({ isPersistent }) => isPersistent);
     const enclosingMounts = mounts.filter(({ target }) => `${path}/`.startsWith(`${target}/`));
-    return enclosingMounts.toSorted((a, b) => b.target.length - a.target.length)[0]?.isPersistent;
+    const [innermost] = enclosingMounts.toSorted((a, b) => b.target.length - a.target.length);
+    return innermost?.isPersistent;
   };
 
   const lostFolders = [

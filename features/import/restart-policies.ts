@@ -1,6 +1,6 @@
 /** Converts container restart policies for the cluster file. Records an assumption where their effect is unknown. */
 
-import { compact, groupBy } from '../../core/base/util/lists.ts';
+import { groupBy } from '../../core/base/util/lists.ts';
 import { type Assumption, stated } from '../../core/plugin/declarations/assumption.ts';
 import type { HostPlan } from '../../core/plugin/declarations/define.ts';
 import type { RestartPolicy } from '../../core/scenario/cluster-model.ts';
@@ -47,12 +47,14 @@ function restartAssumptions(
   hostsWithPolicy: readonly string[],
   uncertainHosts: readonly string[],
 ): Assumption[] {
-  return compact<Assumption>([
-    hostsWithPolicy.length > 0 && stated(assume('restart-policy', { hosts: hostsWithPolicy })),
-    uncertainHosts.length > 0 && {
+  const assumptions: Assumption[] = [];
+  if (hostsWithPolicy.length > 0)
+    assumptions.push(stated(assume('restart-policy', { hosts: hostsWithPolicy })));
+  if (uncertainHosts.length > 0)
+    assumptions.push({
       ...assume('unknown-restart', { hosts: uncertainHosts }),
       affects: { verdicts: 'restarts', hosts: uncertainHosts },
       supply: '`restart-policies`, in the cluster file that `quorate init --conf` writes',
-    },
-  ]);
+    });
+  return assumptions;
 }

@@ -10,6 +10,8 @@ import type { Neighbour, PortForward } from './endpoints.ts';
 import { checkPort, type ForwardingOptions, parseForwarding } from './forwarding.ts';
 import { planTlsPorts, type ServedTls, type UserStores } from './tls/served-tls.ts';
 
+const ANY_FREE_PORT = 0;
+
 export interface PortPlan {
   /** The local port for each host's client port. A free port is picked if the entry is 0 or missing. */
   readonly ports: Readonly<Record<string, number>>;
@@ -85,7 +87,11 @@ function assignClientPorts(
       hosts: formatList(serverHosts),
     });
 
+  const defaultPort = (index: number) => (first ? first + index : ANY_FREE_PORT);
   return Object.fromEntries(
-    serverHosts.map((name, at) => [name, checkPort(byHost[name] ?? (first ? first + at : 0), 0)]),
+    serverHosts.map((name, index) => [
+      name,
+      checkPort(byHost[name] ?? defaultPort(index), ANY_FREE_PORT),
+    ]),
   );
 }

@@ -32,8 +32,9 @@ export function znodeAnswer({ kind }: Question, received: Buffer): string | NoAn
   // Skip the response to the handshake: a 4-byte length, and that many bytes.
   const reply = received.subarray(4 + received.readInt32BE(0));
   const error = reply.readInt32BE(REPLY_HEADER_BYTES - 4);
-  if (error !== 0)
-    return { failure: error === NO_NODE ? 'missing' : error === NO_AUTH ? 'login' : 'invalid' };
+  if (error === NO_NODE) return { failure: 'missing' };
+  if (error === NO_AUTH) return { failure: 'login' };
+  if (error !== 0) return { failure: 'invalid' };
 
   let at = REPLY_HEADER_BYTES;
   const nextLength = () => {

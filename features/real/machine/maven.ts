@@ -73,8 +73,11 @@ async function runMaven(
   let downloadedFiles = 0;
   let error: string | undefined;
   createInterface({ input: maven.stdout }).on('line', (line) => {
-    if (line.includes('Downloaded') && ++downloadedFiles % FILES_PER_PROGRESS_LINE === 0)
-      onProgress(`    ${downloadedFiles} files so far`);
+    if (line.includes('Downloaded')) {
+      downloadedFiles++;
+      if (downloadedFiles % FILES_PER_PROGRESS_LINE === 0)
+        onProgress(`    ${downloadedFiles} files so far`);
+    }
     error ??= /\[ERROR\] (\S.*)/.exec(line)?.[1];
   });
 

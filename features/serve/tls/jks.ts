@@ -100,14 +100,22 @@ class ByteReader {
   }
 
   readShort(): number {
-    return this.skip(2).bytes.readUInt16BE(this.at - 2);
+    return this.bytes.readUInt16BE(this.advance(2));
   }
 
   readInt(): number {
-    return this.skip(4).bytes.readInt32BE(this.at - 4);
+    return this.bytes.readInt32BE(this.advance(4));
   }
 
   readBytes(count: number): Uint8Array {
-    return this.bytes.subarray(this.at, this.skip(count).at);
+    const start = this.advance(count);
+    return this.bytes.subarray(start, start + count);
+  }
+
+  /** Moves past `count` bytes, and returns the offset at which they start. */
+  private advance(count: number): number {
+    const start = this.at;
+    this.skip(count);
+    return start;
   }
 }
