@@ -26,7 +26,8 @@ export function installation(
   const isInstalled = !isNew && declared !== undefined;
   const source = declared ?? installSpecifier(project);
   const path = source.startsWith('file:') ? source.slice('file:'.length) : undefined;
-  const plain = isInstalled ? [] : [declared ? 'npm install' : `npm install ${quoted(source)}`];
+  const installCommand = declared ? 'npm install' : `npm install ${quoted(source)}`;
+  const plain = isInstalled ? [] : [installCommand];
   if (path === undefined) return { commands: plain, notes: [] };
   if (isPackedInside(path)) return { commands: plain, notes: [commitNote(posix.normalize(path))] };
 

@@ -18,11 +18,16 @@ export function findExerciseFile(name: string): string {
   const files = [join(directory, `${path}.yaml`), join(directory, `troubles/${path}.yaml`)];
   const existingFile = files.find(existsSync);
   if (existingFile !== undefined) return relativeToCwd(existingFile);
-  const names = builtInExercises().map((trouble) => basename(trouble.name));
-  const query = basename(path).toLowerCase();
-  const suggestion = names.find((candidate) => candidate.includes(query)) ?? nearest(query, names);
+
+  const suggestion = nearestExerciseName(path);
   const hint = suggestion === undefined ? undefined : `Did you mean \`${suggestion}\`?`;
   throw new QuorateError('exercise/unknown', { name }, hint);
+}
+
+function nearestExerciseName(path: string): string | undefined {
+  const names = builtInExercises().map((trouble) => basename(trouble.name));
+  const query = basename(path).toLowerCase();
+  return names.find((candidate) => candidate.includes(query)) ?? nearest(query, names);
 }
 
 /** Reads the exercises that ship with Quorate, each as the one trouble that it shows, sorted by name. */

@@ -31,17 +31,25 @@ export async function openExercises(
     return undefined;
   }
 
-  const lessons = course?.chapters.flatMap(({ lessons }) => lessons.map(({ file }) => file));
-  // Take the first exercise of each lesson file. Without a course, the single lesson `undefined` matches any file.
-  const [first, ...others] = [...new Set(lessons ?? [undefined])].flatMap((lesson) => {
-    const scenario = loaded.scenarios.find(
-      ({ exercise, file }) => exercise !== undefined && file === (lesson ?? file),
-    );
-    return scenario ? { scenario, registry: loaded.registries.get(scenario.cluster)!, loaded } : [];
-  });
+  const [first, ...others] = firstExercises(loaded, course).map((scenario) => ({
+    scenario,
+    registry: loaded.registries.get(scenario.cluster)!,
+    loaded,
+  }));
   if (!first)
     throw new QuorateError(course ? 'exercise/none-in-course' : 'exercise/none', { file });
   return { exercises: [first, ...others], course };
+}
+
+/** The first exercise of each lesson or, without a course, the first of all. */
+function firstExercises({ scenarios }: LoadedFiles, course: Course | undefined): ScenarioModel[] {
+  const exercises = scenarios.filter(({ exercise }) => exercise !== undefined);
+  if (!course) return exercises.slice(0, 1);
+
+  const lessonFiles = course.chapters.flatMap(({ lessons }) => lessons.map(({ file }) => file));
+  return [...new Set(lessonFiles)].flatMap(
+    (lessonFile) => exercises.find(({ file }) => file === lessonFile) ?? [],
+  );
 }
 
 export function createPoolRunner(

@@ -10,6 +10,10 @@ import type { PortMap } from '../../features/serve/forwarding.ts';
 import type { PortOptions } from '../../features/serve/ports.ts';
 import type { JunitFormat, Shard } from '../../report/reporter.ts';
 
+const POSITIVE_INTEGER = /^[1-9]\d{0,8}$/;
+
+const HTTP_HEADER_VALUE = /^[\x21-\x7e]([\x20-\x7e]*[\x21-\x7e])?$/;
+
 export interface ReporterChoice {
   /** A built-in reporter, a path to a module, or a package. */
   readonly name: string;
@@ -86,7 +90,7 @@ export function readRunBudget(text: string): number {
 }
 
 function readCount(text: string, what: string): number {
-  if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
+  if (POSITIVE_INTEGER.test(text)) return Number(text);
   throwBadChoice(text, what, 'a whole number of at least 1');
 }
 
@@ -138,7 +142,7 @@ export function readPorts(text: string, before: PortOptions = {}): PortOptions {
 
 /** Accepts only characters that are valid in an HTTP header. Rejects an empty token, which would let anyone in. */
 export function readToken(text: string): string {
-  if (/^[\x21-\x7e]([\x20-\x7e]*[\x21-\x7e])?$/.test(text)) return text;
+  if (HTTP_HEADER_VALUE.test(text)) return text;
   return throwInvalidValue('serve/bad-token', { text });
 }
 
@@ -157,7 +161,7 @@ export function readPortMap(
 
 /** Parses `--break`: a step's line number, or `failure`. */
 export function readBreakpoint(text: string): number | 'failure' {
-  if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
+  if (POSITIVE_INTEGER.test(text)) return Number(text);
   if (text === 'failure') return text;
   throwBadChoice(text, 'breakpoint', 'the line of a step, or `failure`');
 }

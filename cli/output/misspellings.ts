@@ -21,7 +21,8 @@ export function misspellingNotes(
     const places = group.flatMap(({ at }) => placeInSource(at) ?? []);
     const [first, ...others] = unique(places.map(({ file, line }) => `${file}:${line}`));
     const more = others.length > 0 ? ` and ${pluralize(others.length, 'other place')}` : '';
-    return `${first ? `${first}${more}: ` : ''}${describe(group[0]!)}`;
+    const prefix = first ? `${first}${more}: ` : '';
+    return `${prefix}${describe(group[0]!)}`;
   });
 }
 

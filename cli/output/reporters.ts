@@ -111,8 +111,10 @@ export class ReporterGroup {
     const parts = { scenarios, notRun, interrupted, ...results, problems, warnings, errors };
     const summary = { passed: exitCode === 0, exitCode, ...parts };
     await this.emit('onRunEnd', summary);
+
     const files = this.members.flatMap(({ file }) => file ?? []);
-    if (files.length > 0 && files.length === this.members.length) this.page.verdict(summary, files);
+    const writesOnlyFiles = files.length > 0 && files.length === this.members.length;
+    if (writesOnlyFiles) this.page.verdict(summary, files);
     if (!this.hasBuiltIn()) this.page.errors(errors);
     this.page.errors(this.errors);
     return this.errors.length === 0 || interrupted ? exitCode : REPORTER_EXIT;

@@ -2,6 +2,8 @@
 
 import { throwInvalidValue } from '../../features/config/values.ts';
 
+const STATEFUL_FLAGS = /[gy]/g;
+
 export interface NameFilter {
   readonly text: string;
   test(name: string): boolean;
@@ -11,8 +13,10 @@ export interface NameFilter {
 export function readName(text: string): NameFilter {
   const expression = /^\/(.*)\/([a-z]*)$/s.exec(text);
   if (!expression) return { text, test: (name) => name.includes(text) };
+
+  const [, source = '', flags = ''] = expression;
   try {
-    const pattern = new RegExp(expression[1]!, expression[2]!.replace(/[gy]/g, ''));
+    const pattern = new RegExp(source, flags.replace(STATEFUL_FLAGS, ''));
     return { text, test: (name) => pattern.test(name) };
   } catch (error) {
     const why = (error as Error).message;

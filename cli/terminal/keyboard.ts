@@ -2,6 +2,8 @@
 
 import { PassThrough } from 'node:stream';
 
+const FIRST_LINE = /^[^\r\n]*(\r\n|\r|\n)?/;
+
 const CTRL_C = '\x03';
 /** Matches complete lines before a Ctrl-C. Both arrive in one chunk if the process reads slowly. */
 const LINES_BEFORE_CTRL_C = new RegExp(`^.*[\\r\\n](?=[^\\r\\n]*${CTRL_C})`, 's');
@@ -65,7 +67,7 @@ export class TerminalKeyboard {
   private feed(chunk: string): void {
     // As with a real terminal, Ctrl-C drops what no program has read yet.
     const text = (this.typeAhead + this.filter(chunk)).replace(LINES_BEFORE_CTRL_C, '');
-    const [line = ''] = /^[^\r\n]*(\r\n|\r|\n)?/.exec(text) ?? [];
+    const [line = ''] = FIRST_LINE.exec(text) ?? [];
     this.typeAhead = text.slice(line.length);
     if (/[\r\n]$/.test(line)) this.hold();
     if (line !== '') this.input.write(line.replace(/[\r\n]+$/, '\r'));

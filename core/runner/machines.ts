@@ -76,18 +76,25 @@ export async function buildMachines(
         ...registry.plugins.flatMap((plugin) => plugin.services ?? []),
         ...(spec.clientHosts?.includes(host.name) ? [CLIENT_STAND_IN.name] : []),
       ],
-      standIns: spec.outside[0] && {
-        outsideLane: spec.outside[0].lane,
-        assignedRoles: new Set(spec.cluster.hosts.flatMap(({ roles }) => roles)),
-        hasRealNetwork: spec.cluster.network.isolated,
-        createRelay: servingDeclaration(registry)?.createRelay,
-      },
+      standIns: standInOptions(spec, registry),
     };
     const trees = systemd ? [...image, unitFiles(systemd, host, registry, image)] : image;
     machines.push(new Machine({ ...options, passesEventFilter }, trees));
   }
 
   return machines;
+}
+
+function standInOptions(spec: RunSpecification, registry: Registry): MachineOptions['standIns'] {
+  const [outsideHost] = spec.outside;
+  if (!outsideHost) return undefined;
+
+  return {
+    outsideLane: outsideHost.lane,
+    assignedRoles: new Set(spec.cluster.hosts.flatMap(({ roles }) => roles)),
+    hasRealNetwork: spec.cluster.network.isolated,
+    createRelay: servingDeclaration(registry)?.createRelay,
+  };
 }
 
 type Images = Map<string, readonly FileTree[]>;

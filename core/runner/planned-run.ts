@@ -7,6 +7,8 @@ import type { ExternalPeers } from './modes/served-controller.ts';
 import type { ScenarioRef } from './scenario-report.ts';
 import { HARM_PENDING } from './verdict/pending-jobs.ts';
 
+const REGEXP_SYNTAX = /[.*+?^${}()|[\]\\/]/g;
+
 /** The line at which `file.yaml:42` truncates a timeline, and the number of steps cut off. */
 export interface Truncation {
   readonly line: number;
@@ -83,10 +85,11 @@ export function whyOffer(run: PlannedRun, failure: Failure): Pick<Failure, 'whyC
 export function uniqueNameFilter(name: string, others: readonly string[]): string | undefined {
   if (others.length === 0) return undefined;
   const unique = !name.startsWith('/') && !others.some((other) => other.includes(name));
-  return unique ? name : `/^${name.replace(/[.*+?^${}()|[\]\\/]/g, '\\$&')}$/`;
+  return unique ? name : `/^${name.replace(REGEXP_SYNTAX, '\\$&')}$/`;
 }
 
 function quoted(word: string): string {
   if (/^[\w./@+:=-]+$/.test(word)) return word;
-  return /["$`\\!]/.test(word) ? `'${word.replaceAll("'", `'\\''`)}'` : `"${word}"`;
+  const needsSingleQuotes = /["$`\\!]/.test(word);
+  return needsSingleQuotes ? `'${word.replaceAll("'", `'\\''`)}'` : `"${word}"`;
 }

@@ -63,25 +63,7 @@ export function checkComparable(
   old: OldReport,
   now: Omit<AssessOptions, 'acceptedRisks'>,
 ): string[] {
-  const services = Object.keys({ ...old.serviceLimitsMs, ...now.serviceLimitsMs });
-  const oldSessionsMs = old.withoutFault?.sessions?.map(({ requestedMs }) => requestedMs) ?? [];
-  const isOtherSessions = !isDeepStrictEqual(new Set(oldSessionsMs), new Set(now.sessionsMs));
-
-  // The old report's flags that differ from the current ones. Any difference rules out a comparison.
-  const differingFlags = compact([
-    old.seed !== now.seed && `--seed ${old.seed}`,
-    old.limitMs !== now.limitMs && `--limit ${formatDuration(old.limitMs * 1_000)}`,
-    ...services.map(
-      (service) =>
-        limitOf(old, service) !== limitOf(now, service) &&
-        `--limit ${service}=${formatDuration(limitOf(old, service) * 1_000)}`,
-    ),
-    waitBeyond(old, old.waitMs) !== now.waitMs && `--wait ${formatDuration(old.waitMs * 1_000)}`,
-    isOtherSessions &&
-      (oldSessionsMs.map((ms) => `--session ${formatDuration(ms * 1_000)}`).join(' ') ||
-        'no --session'),
-    old.only && old.only.text !== now.only?.text && `--only ${old.only.text}`,
-  ]);
+  const differingFlags = differingOldFlags(old, now);
   if (differingFlags.length > 0) {
     const why = `it was generated with \`${differingFlags.join('` and `')}\``;
     throw new QuorateError('assess/bad-old-report', { path, why });
@@ -93,4 +75,28 @@ export function checkComparable(
     old.quorate !== packageVersion() &&
       `The old report was written by Quorate ${old.quorate}, so a row may differ even if you changed nothing.`,
   ]);
+}
+
+/** The old report's flags that differ from the current ones. Any difference rules out a comparison. */
+function differingOldFlags(old: OldReport, now: Omit<AssessOptions, 'acceptedRisks'>): string[] {
+  const formatMs = (ms: number) => formatDuration(ms * 1_000);
+  const flags: string[] = [];
+
+  if (old.seed !== now.seed) flags.push(`--seed ${old.seed}`);
+  if (old.limitMs !== now.limitMs) flags.push(`--limit ${formatMs(old.limitMs)}`);
+  for (const service of Object.keys({ ...old.serviceLimitsMs, ...now.serviceLimitsMs })) {
+    const oldLimitMs = limitOf(old, service);
+    if (oldLimitMs !== limitOf(now, service))
+      flags.push(`--limit ${service}=${formatMs(oldLimitMs)}`);
+  }
+  if (waitBeyond(old, old.waitMs) !== now.waitMs) flags.push(`--wait ${formatMs(old.waitMs)}`);
+
+  const oldSessionsMs = old.withoutFault?.sessions?.map(({ requestedMs }) => requestedMs) ?? [];
+  if (!isDeepStrictEqual(new Set(oldSessionsMs), new Set(now.sessionsMs))) {
+    const sessionFlags = oldSessionsMs.map((ms) => `--session ${formatMs(ms)}`);
+    flags.push(sessionFlags.join(' ') || 'no --session');
+  }
+
+  if (old.only && old.only.text !== now.only?.text) flags.push(`--only ${old.only.text}`);
+  return flags;
 }

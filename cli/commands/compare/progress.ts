@@ -4,6 +4,8 @@ import type { ScenarioResult } from '../../../core/result/result.ts';
 import type { StepResult } from '../../../core/result/step.ts';
 import { humanDuration, pluralize } from '../../../report/text/units.ts';
 
+const MINUTES_FROM_MS = 100_000;
+
 const TICK_MS = 10_000;
 /** A step that is still running is reported again after this long. */
 const REPEAT_MS = 60_000;
@@ -54,10 +56,10 @@ export class RealProgress {
 }
 
 function roughly(ms: number): string {
-  const unitMs = ms < 100_000 ? 10_000 : 60_000;
+  const unitMs = ms < MINUTES_FROM_MS ? 10_000 : 60_000;
   return `about ${wholeUnits(Math.max(1, Math.round(ms / unitMs)) * unitMs)}`;
 }
 
 function wholeUnits(ms: number): string {
-  return ms < 100_000 ? `${ms / 1_000} s` : humanDuration(ms);
+  return ms < MINUTES_FROM_MS ? `${ms / 1_000} s` : humanDuration(ms);
 }

@@ -3,6 +3,10 @@
  * inserts. Bash splits words at `=` and `:`, and treats an open quote as part of the word.
  */
 
+const SPECIAL_IN_DOUBLE_QUOTES = /["$`\\]/g;
+
+const SPECIAL_OUTSIDE_QUOTES = /[\s"'$`\\!&|;()<>*?[\]{}#~]/g;
+
 export interface BashLine {
   /** The words without quotes. The last one is being typed. */
   readonly words: readonly string[];
@@ -16,13 +20,17 @@ export function splitBashLine(line: string): BashLine {
   let quote = '';
   for (let at = 0; at < line.length; at++) {
     const letter = line[at]!;
-    if (quote === "'" ? letter === "'" : quote === '"' && letter === '"') quote = '';
-    else if (quote === '' && (letter === "'" || letter === '"')) {
+    const isQuoted = quote !== '';
+    const escapesNext = letter === '\\' && quote !== "'" && at + 1 < line.length;
+
+    if (letter === quote) quote = '';
+    else if (!isQuoted && (letter === "'" || letter === '"')) {
       quote = letter;
       word ??= '';
-    } else if (quote !== "'" && letter === '\\' && at + 1 < line.length) {
-      word = (word ?? '') + line[++at]!;
-    } else if (quote === '' && /\s/.test(letter)) {
+    } else if (escapesNext) {
+      at++;
+      word = (word ?? '') + line[at]!;
+    } else if (!isQuoted && /\s/.test(letter)) {
       if (word !== undefined) words.push(word);
       word = undefined;
     } else word = (word ?? '') + letter;
@@ -39,6 +47,6 @@ export function bashInsertion(value: string, current: string, { words, quote }: 
   const prefix = unquoted === '=' || unquoted === ':' ? '' : unquoted;
   const remainder = value.slice(whole.length - prefix.length);
   if (quote === "'") return remainder;
-  if (quote === '"') return remainder.replace(/["$`\\]/g, '\\$&');
-  return remainder.replace(/[\s"'$`\\!&|;()<>*?[\]{}#~]/g, '\\$&');
+  if (quote === '"') return remainder.replace(SPECIAL_IN_DOUBLE_QUOTES, '\\$&');
+  return remainder.replace(SPECIAL_OUTSIDE_QUOTES, '\\$&');
 }

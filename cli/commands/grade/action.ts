@@ -181,15 +181,19 @@ function formatGrade(
   { exercises, course }: ExerciseSet,
   style: Style,
 ): string {
-  const { name, solved, points, note, review } = answer;
+  const { name, points, note, review } = answer;
   const scenario = exerciseOfAnswer(answer, exercises);
-  const sign = solved ? style.green('✓') : review ? style.yellow('?') : style.red('✗');
   const columns = [
-    `${sign} ${sum(points)}/${scenario ? maxPoints(scenario) : 0}`,
+    `${gradeSign(answer, style)} ${sum(points)}/${scenario ? maxPoints(scenario) : 0}`,
     singleLine(name),
     course && scenario && exerciseName(scenario.file),
     review && style.yellow(singleLine(review)),
     note && style.dim(singleLine(note)),
   ];
   return columns.filter(Boolean).join('  ');
+}
+
+function gradeSign({ solved, review }: GradedAnswer, style: Style): string {
+  if (solved) return style.green('✓');
+  return review ? style.yellow('?') : style.red('✗');
 }

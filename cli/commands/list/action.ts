@@ -47,12 +47,9 @@ function lines(runs: readonly PlannedRun[], { style }: CommandOutput): string[] 
 
   const rows = runs.map((run) => {
     const { name, tags, start, skip } = run.scenario;
-    const facts = [
-      start,
-      `seed ${run.seed}`,
-      ...(tags.length > 0 ? [`tags ${tags.join(', ')}`] : []),
-      ...(skip === undefined ? [] : [`skipped: ${skip}`]),
-    ];
+    const facts = [start, `seed ${run.seed}`];
+    if (tags.length > 0) facts.push(`tags ${tags.join(', ')}`);
+    if (skip !== undefined) facts.push(`skipped: ${skip}`);
     return [location(run), style.bold(name), style.dim(facts.join('   '))];
   });
 

@@ -18,31 +18,47 @@ export async function mergeExplorations(
   const explorations = reports.filter((report) => 'findings' in report);
   checkSameSweep(explorations[0]!, reports, difference);
 
-  // If a shard was retried and has two reports, keep the report with more storms.
-  const longestLast = explorations.toSorted((a, b) => a.storms - b.storms);
-  const shards = [
-    ...new Map(longestLast.map((exploration) => [exploration.shard?.index, exploration])).values(),
-  ];
-  const inOrder = shards.toSorted((a, b) => (a.shard?.index ?? 0) - (b.shard?.index ?? 0));
-  const combined = combineShardExplorations(inOrder) as ExplorationReportFile;
+  const combined = combineShardExplorations(
+    oneReportPerShard(explorations),
+  ) as ExplorationReportFile;
   const { file: _file, quorate: _version, ...whole } = combined;
   const missing = missingShards(explorations);
 
-  // Reports are untrusted input, so findings are only written below the current folder.
-  const isBelow = !isAbsolute(whole.folder) && !whole.folder.split(/[\\/]/).includes('..');
-  for (const { scenario } of isBelow ? whole.findings : []) {
-    if (!scenario) continue;
-    const path = join(whole.folder, `${basename(scenario.file, '.yaml')}.yaml`);
-    // The file that a shard saved has the real passwords, so it is not overwritten.
-    if (!scenario.isMasked) saveFinding(path, scenario.text);
-    else if (!existsSync(path))
-      saveFinding(path, `${scenario.text}# Replace each \`masked-N\` above with its password.\n`);
-  }
+  saveFindings(whole);
 
   const passed = whole.passed && missing.length === 0;
   await openDocument(flags)(explorationDocument({ ...whole, passed }));
   throwAll(missing);
   return whole.passed ? 0 : 1;
+}
+
+function oneReportPerShard(
+  explorations: readonly ExplorationReportFile[],
+): ExplorationReportFile[] {
+  // If a shard was retried and has two reports, keep the report with more storms.
+  const longestLast = explorations.toSorted((a, b) => a.storms - b.storms);
+  const shards = [
+    ...new Map(longestLast.map((exploration) => [exploration.shard?.index, exploration])).values(),
+  ];
+  return shards.toSorted((a, b) => (a.shard?.index ?? 0) - (b.shard?.index ?? 0));
+}
+
+function saveFindings({
+  folder,
+  findings,
+}: Pick<ExplorationReportFile, 'folder' | 'findings'>): void {
+  // Reports are untrusted input, so findings are only written below the current folder.
+  const isBelow = !isAbsolute(folder) && !folder.split(/[\\/]/).includes('..');
+  if (!isBelow) return;
+
+  for (const { scenario } of findings) {
+    if (!scenario) continue;
+    const path = join(folder, `${basename(scenario.file, '.yaml')}.yaml`);
+    // The file that a shard saved has the real passwords, so it is not overwritten.
+    if (!scenario.isMasked) saveFinding(path, scenario.text);
+    else if (!existsSync(path))
+      saveFinding(path, `${scenario.text}# Replace each \`masked-N\` above with its password.\n`);
+  }
 }
 
 function difference(a: ExplorationReportFile, b: ReportFile): string | undefined {

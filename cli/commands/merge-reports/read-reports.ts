@@ -61,15 +61,7 @@ function filesOf(path: string): readonly string[] {
 
 function readReport(file: string): ReportFile {
   registerInputFile(file);
-  const text = readText(file);
-
-  let report: Readonly<Record<string, unknown>> | null;
-  try {
-    report = JSON.parse(text);
-  } catch {
-    throw new InvalidReport(text.trim() === '' ? 'it is empty' : 'it is not JSON, or not complete');
-  }
-
+  let report = parseJson(readText(file));
   if (report?.blob !== undefined) report = unpacked(report);
   const { schema, schemaVersion = JSON_SCHEMA_VERSION, mode, scenarios } = report ?? {};
   const isExploration = schema === EXPLORATION_SCHEMA;
@@ -90,6 +82,14 @@ function readReport(file: string): ReportFile {
     describeContradiction(read);
   if (damage) throw new InvalidReport(`it is damaged: ${damage}`);
   return 'scenarios' in read ? { ...read, scenarios: read.scenarios.map(withSubjects) } : read;
+}
+
+function parseJson(text: string): Readonly<Record<string, unknown>> | null {
+  try {
+    return JSON.parse(text);
+  } catch {
+    throw new InvalidReport(text.trim() === '' ? 'it is empty' : 'it is not JSON, or not complete');
+  }
 }
 
 function withSubjects<Run extends ScenarioReport>(run: Run): Run {

@@ -69,7 +69,7 @@ export async function verifyDeterminism(
   const { traceHash } = firstResult;
   const hashes = [{ name: 'threads', traceHash }];
   for (const variant of variants(run.scenario, run.seed)) {
-    const { result: other } = await runVariant(run, variant.execution, pool, false);
+    const { result: other } = await runVariant(run, variant.execution, pool, { withTrace: false });
     if (other.interrupted) return conclude(firstResult, { interrupted: true });
     // If the run crashed, report its error, which is more useful than a trace mismatch.
     if (other.traceHash === NO_TRACE) return conclude(firstResult, { failure: other.failure });
@@ -92,7 +92,7 @@ function runVariant(
   run: PlannedRun,
   execution: Variant['execution'],
   pool: RunPool,
-  withTrace: boolean,
+  { withTrace }: { readonly withTrace: boolean },
 ): Promise<VariantRun> {
   if (!execution) return inSecondProcess(run, withTrace);
   return pool.run({
@@ -127,8 +127,8 @@ async function firstDifference(
   { name, execution }: Variant,
   pool: RunPool,
 ): Promise<string> {
-  const { lines: left } = await runVariant(run, { executor: 'threads' }, pool, true);
-  const { lines: right } = await runVariant(run, execution, pool, true);
+  const { lines: left } = await runVariant(run, { executor: 'threads' }, pool, { withTrace: true });
+  const { lines: right } = await runVariant(run, execution, pool, { withTrace: true });
   const longer = left.length > right.length ? left : right;
   const at = longer.findIndex((_, index) => left[index] !== right[index]);
   if (at < 0) return 'The traces did not differ when both runs were repeated.';

@@ -102,6 +102,7 @@ function requestFor(
   const { scenario, seed, recording, sweep = settings.sweep } = planned;
   const ref = scenarioRef(planned);
   const isCell = Object.keys(scenario.cell).length > 0;
+  const collectsWaits = isCell || sweep.length === 1 || (sweep.length === 0 && settings.verbose);
 
   return {
     scenario: preparedForLevel(scenario, settings.strictLevel),
@@ -114,7 +115,7 @@ function requestFor(
       collect: {
         trace: traceFile !== undefined,
         chart: reporter.wantsCharts,
-        waits: isCell || sweep.length === 1 || (sweep.length === 0 && settings.verbose),
+        waits: collectsWaits,
         aborts: isCell,
       },
       outside: recording?.peers,

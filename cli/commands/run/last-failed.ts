@@ -55,7 +55,7 @@ export class LastFailedStore {
    * Stores the results of these runs. The file is written only if something changed.
    *
    * `reports[i]` must belong to `runs[i]`, and a scenario's seeds must be adjacent, since that is how a sweep is
-   * recognised. If a sweep or a file failed as a whole (`isOfAll`), even its passing runs are stored, because the
+   * recognised. If a sweep or a file failed as a whole, even its passing runs are stored, because the
    * failure can only be reproduced by running them together.
    */
   record(
@@ -66,11 +66,7 @@ export class LastFailedStore {
     const before = this.read();
     const { strictLevel, verifyDeterminism } = context.settings;
 
-    const stored = new Map<PlannedRun['scenario'], StoredOptions>();
-    for (const { scenario, options = context.typed } of runs)
-      if (!stored.has(scenario))
-        stored.set(scenario, optionsToStore(options, scenario, context.mask));
-
+    const stored = storedOptionsByScenario(runs, context);
     const failed = new Map(before.map((entry) => [keyOf(entry), entry]));
     const failedSweeps = reports.flatMap(({ failureOfSeeds }, at) =>
       failureOfSeeds ? runs[at]!.scenario : [],
@@ -89,8 +85,11 @@ export class LastFailedStore {
       const entry = { file: this.nameOf(file), name, seed, options };
       const earlierFailure = run.repeats ?? failed.get(keyOf(entry));
       if (earlierFailure && isLessStrict(options, earlierFailure.options)) continue;
-      // None of these shows that the scenario passes: an interrupted run, a truncated one, and one seed of a sweep.
-      if (interrupted || (passed && run.cut) || (earlierFailure?.isOfSweep && !isSweep)) continue;
+
+      const isTruncatedPass = passed && run.cut;
+      const isOneSeedOfSweep = earlierFailure?.isOfSweep && !isSweep;
+      const isInconclusive = interrupted || isTruncatedPass || isOneSeedOfSweep;
+      if (isInconclusive) continue;
 
       const isOfAll = failedSweeps.includes(run.scenario) || failedFiles.includes(file);
       failed.delete(keyOf(earlierFailure ?? entry));
@@ -129,6 +128,15 @@ export class LastFailedStore {
       // Ignore the write error. In a read-only project, only `--last-failed` stops working.
     }
   }
+}
+
+function storedOptionsByScenario(runs: readonly RepeatedRun[], context: RecordContext) {
+  const stored = new Map<PlannedRun['scenario'], StoredOptions>();
+  for (const { scenario, options = context.typed } of runs)
+    if (!stored.has(scenario))
+      stored.set(scenario, optionsToStore(options, scenario, context.mask));
+
+  return stored;
 }
 
 function keyOf({ file, name, seed, options = {} }: FailedRun): string {

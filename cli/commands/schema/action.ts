@@ -34,8 +34,8 @@ export async function schemaCommand(
   const { out } = flags;
   const kind = SCHEMA_KINDS.find((schemaKind) => schemaKind === firstArgument);
   const isPath = firstArgument !== undefined && kind === undefined && existsSync(firstArgument);
-  // The kind may be omitted only with `--out`. A first argument that is not a kind must then be an existing path.
-  if (kind === undefined && (out === undefined || (firstArgument !== undefined && !isPath))) {
+  const mayOmitKind = out !== undefined && (firstArgument === undefined || isPath);
+  if (kind === undefined && !mayOmitKind) {
     throw noKind(isPath ? undefined : firstArgument);
   }
 
@@ -83,7 +83,8 @@ async function loadRegistry(
   flags: SchemaFlags,
 ): Promise<Registry | undefined> {
   const nearest = findUpwards(['cluster.yaml', 'cluster.yml']);
-  const named = paths.length > 0 ? paths : nearest === undefined ? [] : [nearest];
+  const defaultPaths = nearest === undefined ? [] : [nearest];
+  const named = paths.length > 0 ? paths : defaultPaths;
   const loaded = await loadProject(named);
   const loadedPlugins = [...loaded.registries.values()].flatMap((registry) => registry.plugins);
   const plugins = new Map(loadedPlugins.map((plugin) => [plugin.name, plugin]));

@@ -10,6 +10,7 @@ import {
 import {
   answerTo,
   type TroubleAnswer,
+  type TroubleMatch,
   TroubleMatcher,
 } from '../../../features/interactive/troubles/match.ts';
 import { Signs } from './signs.ts';
@@ -64,21 +65,7 @@ export async function scanLogs(logs: readonly Log[], troubles: readonly Trouble[
     const matches = signs.complete(entry.lines, matcher.inEntry(entry));
     if (matches.length === 0) recordUnknown(log, entry);
 
-    for (const match of matches) {
-      const { trouble, line, isCandidate, unknownError = '' } = match;
-      const key = `${trouble.name} ${kindOf(unknownError)}`;
-      const earlier = troublesByKey.get(key);
-      // Skip an ambiguous match if the same trouble already has a confirmed match.
-      if (isCandidate && earlier?.isCandidate === false) continue;
-
-      const here = { log, line: line.number, time: line.time, text: line.text.trim() };
-      // Only equally certain matches are counted together, so the first confirmed match restarts the count. The
-      // occurrence with the earliest timestamp is kept, even if it is in a later log.
-      const same = earlier?.isCandidate === isCandidate ? earlier : undefined;
-      const isEarlier = here.time !== undefined && here.time < (same?.first.time ?? '');
-      const earliest = same && !isEarlier ? same : { ...answerTo(match), first: here };
-      troublesByKey.set(key, { ...earliest, count: (same?.count ?? 0) + 1 });
-    }
+    for (const match of matches) countMatch(troublesByKey, log, match);
   };
 
   let lineCount = 0;
@@ -98,6 +85,26 @@ export async function scanLogs(logs: readonly Log[], troubles: readonly Trouble[
   if (withSigns.every(({ first }) => first.time !== undefined))
     withSigns.sort((a, b) => timeOf(a) - timeOf(b));
   return { found: withSigns, unknown: [...unknown.values()], lines: lineCount };
+}
+
+function countMatch(
+  troublesByKey: Map<string, FoundTrouble>,
+  log: string,
+  match: TroubleMatch,
+): void {
+  const { trouble, line, isCandidate, unknownError = '' } = match;
+  const key = `${trouble.name} ${kindOf(unknownError)}`;
+  const earlier = troublesByKey.get(key);
+  // Skip an ambiguous match if the same trouble already has a confirmed match.
+  if (isCandidate && earlier?.isCandidate === false) return;
+
+  const here = { log, line: line.number, time: line.time, text: line.text.trim() };
+  // Only equally certain matches are counted together, so the first confirmed match restarts the count. The
+  // occurrence with the earliest timestamp is kept, even if it is in a later log.
+  const same = earlier?.isCandidate === isCandidate ? earlier : undefined;
+  const isEarlier = here.time !== undefined && here.time < (same?.first.time ?? '');
+  const earliest = same && !isEarlier ? same : { ...answerTo(match), first: here };
+  troublesByKey.set(key, { ...earliest, count: (same?.count ?? 0) + 1 });
 }
 
 /** Errors of one class count as one, so that memory stays bounded whatever their messages are. */

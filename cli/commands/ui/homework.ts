@@ -1,6 +1,6 @@
 /** Removes the solutions from exercises, for a site that is given to students. */
 
-import { isMap, isSeq, parseDocument, visit } from 'yaml';
+import { type Document, isMap, isSeq, parseDocument, visit } from 'yaml';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { formatDurationRange } from '../../../core/plugin/values/duration.ts';
 import { findFixStep, HIDDEN_SOLUTION_NOTE } from '../../../core/scenario/exercise.ts';
@@ -30,15 +30,9 @@ function withoutSolution(scenario: ScenarioModel, text: string): string {
   // This placeholder never runs. It marks where students take over, and whether they may use faults.
   const verb = allowsFaults(scenario) ? { heal: 'all' } : { wait: '0s' };
   const mark = { as: handles[solutionIndex], ...verb, note: HIDDEN_SOLUTION_NOTE };
-  const wait = finalWait(scenario);
-  const last = wait?.verb === 'wait' && 'duration' in wait.until ? wait.until : undefined;
-  const waits =
-    last === undefined
-      ? []
-      : [{ wait: last.range ? formatDurationRange(last.range) : `${last.duration}us` }];
 
   // Replace the solution and all later steps. Only the final wait survives, and only if it waits for a duration.
-  steps.splice(solutionIndex, steps.length, mark, ...waits);
+  steps.splice(solutionIndex, steps.length, mark, ...finalWaitSteps(scenario));
   for (const key of ['reason', 'fix', 'cure']) {
     document.deleteIn(['exercise', key]);
     if (document.hasIn(['exercise', 'zh', key])) document.deleteIn(['exercise', 'zh', key]);
@@ -48,6 +42,19 @@ function withoutSolution(scenario: ScenarioModel, text: string): string {
   // Rename the scenario after its error message or task, since the original name would usually reveal the answer.
   const { message, task } = scenario.exercise!;
   document.set('name', message?.split('\n')[0] ?? task);
+  removeComments(document);
+  return document.toString({ lineWidth: 0 });
+}
+
+function finalWaitSteps(scenario: ScenarioModel): { wait: string }[] {
+  const step = finalWait(scenario);
+  if (step?.verb !== 'wait' || !('duration' in step.until)) return [];
+
+  const { range, duration } = step.until;
+  return [{ wait: range ? formatDurationRange(range) : `${duration}us` }];
+}
+
+function removeComments(document: Document): void {
   document.commentBefore = null;
   document.comment = null;
   visit(document, {
@@ -56,5 +63,4 @@ function withoutSolution(scenario: ScenarioModel, text: string): string {
       node.comment = null;
     },
   });
-  return document.toString({ lineWidth: 0 });
 }

@@ -18,6 +18,8 @@ import { isImportedFile } from '../../../core/scenario/source.ts';
 import { loadCourse } from '../../../features/interactive/course/load-course.ts';
 import type { Course } from '../../../report/web/embedded.ts';
 
+const HIDDEN_SEGMENT = /(^|[/\\])\./;
+
 export interface PageFiles {
   readonly loaded: LoadedFiles;
   readonly settings: DecidingSettings;
@@ -80,7 +82,7 @@ export class PageDirectory {
     try {
       const real = realpathSync(resolve(this.directory, name));
       const directory = realpathSync(this.directory);
-      return isBelow(real, directory) && !/(^|[/\\])\./.test(relative(directory, real));
+      return isBelow(real, directory) && !HIDDEN_SEGMENT.test(relative(directory, real));
     } catch {
       // A named or imported cluster has no file. Any other was removed after the loader read it.
       return isClusterName(name) || isImportedFile(name);

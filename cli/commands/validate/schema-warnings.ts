@@ -23,6 +23,8 @@ import {
 } from '../../../core/scenario/schema/published.ts';
 import type { LoadedCourse } from '../../../features/interactive/course/load-course.ts';
 
+const YAML_OR_JSON_CONFIG = /(rc|\.ya?ml|(?<!package)\.json)$/;
+
 interface CheckedFile {
   readonly kind: SchemaKind | 'course' | 'config';
   readonly text: string | undefined;
@@ -127,7 +129,7 @@ function filesOf({ loaded, courseFiles }: LoadedCourse, configFile: string | und
   for (const file of loaded.stepsFiles) add(file, 'steps');
   for (const file of courseFiles) add(file, 'course');
 
-  if (configFile && /(rc|\.ya?ml|(?<!package)\.json)$/.test(configFile)) {
+  if (configFile && YAML_OR_JSON_CONFIG.test(configFile)) {
     const text = readText(configFile);
     files.set(toPosixPath(relative('', configFile)), { kind: 'config', text });
   }

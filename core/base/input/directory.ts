@@ -94,11 +94,16 @@ class Walk {
   #add(path: string, entry: Dirent): void {
     const isSkipped = SKIPPED.test(entry.name);
     if (entry.isSymbolicLink() || (isSkipped && entry.name !== '.git')) this.isPlain = false;
-    if (isSkipped) this.skipped.push(path);
-    const kind = isSkipped ? undefined : kindOf(path);
+    if (isSkipped) {
+      this.skipped.push(path);
+      return;
+    }
+
+    const kind = kindOf(path);
     if (!kind) return;
     if (this.skips?.(path, kind)) this.isPlain = false;
-    else (kind === 'file' ? this.files : this.directories).push(path);
+    else if (kind === 'file') this.files.push(path);
+    else this.directories.push(path);
   }
 }
 

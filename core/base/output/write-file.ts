@@ -42,7 +42,8 @@ export function replaceFile(path: string, content: string | Uint8Array): void {
 /** Whether `path` is a pipe, device or open descriptor. Write these directly: a rename would replace them. */
 export function isStream(path: string): boolean {
   const status = statSync(path, { throwIfNoEntry: false });
-  return DESCRIPTOR.test(resolve(path)) || (!!status && !status.isFile() && !status.isDirectory());
+  const isSpecialFile = !!status && !status.isFile() && !status.isDirectory();
+  return DESCRIPTOR.test(resolve(path)) || isSpecialFile;
 }
 
 /** Creates an empty temporary file with the target's folder and mode, and returns its path. */
@@ -78,10 +79,14 @@ export function retryWhileLocked(rename: () => void, platform = process.platform
       return;
     } catch (error) {
       if (!['EPERM', 'EACCES'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, pauseMs);
+      sleepSync(pauseMs);
     }
   }
   rename();
+}
+
+function sleepSync(pauseMs: number): void {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, pauseMs);
 }
 
 /** Creates the folder of a file. @throws QuorateError command-line/unwritable */

@@ -1,15 +1,19 @@
 /** Finds whole names and paths in a text. */
 
+const TOKEN_CONTINUES = /^([\w-]|[./]\w)/;
+
+const SEGMENT_CONTINUES = /^([\w-]|\.\w)/;
+
 const NAME_BEFORE = /[\w.-]/;
 
 /** Whether the text has this token, and not only a longer name or path that contains it. */
 export function hasToken(text: string, token: string): boolean {
-  return token !== '' && occurs(text, token, /^([\w-]|[./]\w)/);
+  return token !== '' && occurs(text, token, TOKEN_CONTINUES);
 }
 
 /** Whether the text has this path, or one below it. */
 export function hasPath(text: string, path: string): boolean {
-  return path.length > 1 && occurs(text, path.replace(/\/$/, ''), /^([\w-]|\.\w)/);
+  return path.length > 1 && occurs(text, path.replace(/\/$/, ''), SEGMENT_CONTINUES);
 }
 
 function occurs(text: string, part: string, notAfter: RegExp): boolean {

@@ -12,6 +12,11 @@ export interface ModuleState {
   readonly what: string;
 }
 
+interface Declaration {
+  readonly offset: number;
+  readonly what: string;
+}
+
 export function findModuleState(source: string): readonly ModuleState[] {
   const code = blankNonCode(source);
   const depths = depthsOf(code);
@@ -21,13 +26,23 @@ export function findModuleState(source: string): readonly ModuleState[] {
     return { line: before.length, column: (before.at(-1) ?? '').length + 1, what };
   };
 
-  const findings: { readonly offset: number; readonly what: string }[] = [];
+  return [...topLevelVariables(code, depths), ...mutatedContainers(code, depths)]
+    .sort((a, b) => a.offset - b.offset)
+    .map(({ offset, what }) => place(offset, what));
+}
+
+function topLevelVariables(code: string, depths: readonly number[]): Declaration[] {
+  const declarations: Declaration[] = [];
   for (const match of code.matchAll(/(?<![\w$.])(let|var)\s+([\w$]+)/g)) {
     const declared = /\bdeclare\s+$/.test(code.slice(0, match.index));
     if (depths[match.index] !== 0 || declared) continue;
-    findings.push({ offset: match.index, what: `\`${match[1]} ${match[2]}\`` });
+    declarations.push({ offset: match.index, what: `\`${match[1]} ${match[2]}\`` });
   }
+  return declarations;
+}
 
+function mutatedContainers(code: string, depths: readonly number[]): Declaration[] {
+  const declarations: Declaration[] = [];
   // `const NAME`, an optional type, and a value that starts with `[`, `{`, `new Map` or the like.
   const containers =
     /(?<![\w$.])const\s+([\w$]+)\s*(?::[^=;]*)?=\s*(new\s+(Map|Set|WeakMap|WeakSet|Array)\b|\[|\{)/g;
@@ -35,11 +50,9 @@ export function findModuleState(source: string): readonly ModuleState[] {
     const [, name = '', start = '', className] = match;
     if (depths[match.index] !== 0 || !isMutated(code, depths, name)) continue;
     const kind = { '[': 'list', '{': 'object' }[start] ?? `\`${className}\``;
-    findings.push({ offset: match.index, what: `the ${kind} \`${name}\`` });
+    declarations.push({ offset: match.index, what: `the ${kind} \`${name}\`` });
   }
-  return findings
-    .sort((a, b) => a.offset - b.offset)
-    .map(({ offset, what }) => place(offset, what));
+  return declarations;
 }
 
 const MUTATING_METHODS = 'set|add|delete|clear|push|pop|shift|unshift|splice|fill';
@@ -73,6 +86,7 @@ function depthsOf(code: string): readonly number[] {
 
 /** Matches the tokens after which `/` starts a regular expression rather than a division. */
 const BEFORE_PATTERN = /(^|[=(,[{;:!&|?+\-*%<>~^]|\breturn|\btypeof|\bcase|=>)\s*$/;
+const LOOKBEHIND_CHARS = 40;
 
 /** Replaces comments, strings and regular expressions with spaces, preserving all offsets and line numbers. */
 function blankNonCode(source: string): string {
@@ -86,7 +100,7 @@ function blankNonCode(source: string): string {
     const [token] = match;
     const before = code + source.slice(last, match.index);
     const isPattern = /^\/(?![/*])/.test(token);
-    if (isPattern && !BEFORE_PATTERN.test(before.slice(-40))) {
+    if (isPattern && !BEFORE_PATTERN.test(before.slice(-LOOKBEHIND_CHARS))) {
       // The slash was a division, so scan again from the character after it.
       tokens.lastIndex = match.index + 1;
       continue;

@@ -27,9 +27,8 @@ function search(matcher: Matcher, text: string, holds: MatchTest): string[] {
       return search(matcher.matcher, text, holds);
     case 'every': {
       const failed = matcher.matchers.filter((part) => !holds(part, text));
-      return (failed.length > 0 ? failed : matcher.matchers).flatMap((part) =>
-        search(part, text, holds),
-      );
+      const decidingParts = failed.length > 0 ? failed : matcher.matchers;
+      return decidingParts.flatMap((part) => search(part, text, holds));
     }
     case 'contains':
       if (!holds(matcher, text)) return [];

@@ -50,7 +50,8 @@ export function parseBytes(text: string): Parsed<number> {
 
   // Use exact arithmetic, since `4.1 * 1e6` is not a whole number in floating point.
   const [whole, fraction = ''] = digits.split('.');
-  const [scaled, scale] = [BigInt(whole + fraction) * BigInt(size), 10n ** BigInt(fraction.length)];
+  const scaled = BigInt(whole + fraction) * BigInt(size);
+  const scale = 10n ** BigInt(fraction.length);
   const value = scaled % scale === 0n ? Number(scaled / scale) : Number(digits) * size;
 
   return Number.isSafeInteger(value)
@@ -106,19 +107,20 @@ const COMPARISON_SYNONYMS: ReadonlyMap<string, QuantityComparison['word']> = new
   ['over', 'more than'],
 ]);
 
+const WORDS_BY_SYMBOL: Readonly<Record<string, string>> = {
+  '>=': 'at least',
+  '<=': 'at most',
+  '>': 'more than',
+  '<': 'less than',
+  '!=': 'not:',
+};
+
 /** Splits a quantity such as `at least 2` into its comparison and operands. The operands are left unparsed. */
 export function splitComparison(text: string): QuantityComparison | { wrong: Text; hint: Text } {
   const trimmed = text.trim();
-  const symbol = /^(>=|<=|>|<|==?|!=)\s*(.*)$/.exec(trimmed);
+  const [, symbol, afterSymbol] = /^(>=|<=|>|<|==?|!=)\s*(.*)$/.exec(trimmed) ?? [];
   if (symbol) {
-    const words: Readonly<Record<string, string>> = {
-      '>=': 'at least',
-      '<=': 'at most',
-      '>': 'more than',
-      '<': 'less than',
-      '!=': 'not:',
-    };
-    const suggestion = `${words[symbol[1] ?? ''] ?? ''} ${symbol[2]}`.trim();
+    const suggestion = `${WORDS_BY_SYMBOL[symbol] ?? ''} ${afterSymbol}`.trim();
 
     return {
       wrong: msg`[uses-symbol-comparison] uses a symbol for a comparison`,

@@ -36,13 +36,17 @@ const NEEDS_ESCAPE = /\p{Cc}|~(?=~~)|\$(?=\{\{)/gu;
 /** Quotes a text as one word of bash, on one line. */
 export function quoted(text: string): string {
   if (/^[\w@%+=:,./-]+$/.test(text)) return text;
-  if (text.search(NEEDS_ESCAPE) >= 0) {
-    const escapeOf = (char: string) =>
-      [...new TextEncoder().encode(char)].map((byte) => `\\${byte.toString(8).padStart(3, '0')}`);
-    const body = text.replace(/['\\]/g, '\\$&');
-    return `$'${body.replace(NEEDS_ESCAPE, (char) => escapeOf(char).join(''))}'`;
-  }
-  return singleQuoted(text);
+  return text.search(NEEDS_ESCAPE) >= 0 ? ansiCQuoted(text) : singleQuoted(text);
+}
+
+function ansiCQuoted(text: string): string {
+  const body = text.replace(/['\\]/g, '\\$&');
+  return `$'${body.replace(NEEDS_ESCAPE, octalEscapes)}'`;
+}
+
+function octalEscapes(char: string): string {
+  const bytes = [...new TextEncoder().encode(char)];
+  return bytes.map((byte) => `\\${byte.toString(8).padStart(3, '0')}`).join('');
 }
 
 /** Quotes a text that may have several lines. */

@@ -20,6 +20,8 @@ import { OPTIONAL_SYNC_TAG } from '../../simulator/host/records/optional-syncs.t
 import { RAN_OUT_TAG } from '../../simulator/host/records/timeout.ts';
 import type { Annotation } from '../../simulator/kernel/trace.ts';
 
+const WORD_INDEX = { program: 3, certainty: 4 };
+
 /** Every annotation that starts with none of these tags is read as a caveat, so a new tag must be added here. */
 const OTHER_TAGS = [
   CAPPED_TAG,
@@ -51,7 +53,7 @@ function merge(occurrences: readonly Annotation[], lanes: readonly string[]): Ca
   const { time, words } = occurrences[0]!;
   const [kind, name, text, program] = words as [CaveatResult['kind'], string, string, string];
   const hostsOf = (reports: readonly Annotation[]) => reports.map(({ lane }) => lanes[lane]!);
-  const programOf = (report: Annotation) => report.words[3]!;
+  const programOf = (report: Annotation) => report.words[WORD_INDEX.program]!;
   const programs = groupBy(occurrences, programOf).map((reports) => ({
     program: programOf(reports[0]!),
     hosts: hostsOf(reports),
@@ -67,7 +69,9 @@ function merge(occurrences: readonly Annotation[], lanes: readonly string[]): Ca
       atMs: time / 1_000,
       hosts: hostsOf(occurrences),
     }),
-    ...(occurrences.some((report) => report.words[4] === CERTAIN_BUG) && { isCertain: true }),
+    ...(occurrences.some((report) => report.words[WORD_INDEX.certainty] === CERTAIN_BUG) && {
+      isCertain: true,
+    }),
     ...(programs.length > 1 && { programs }),
   };
 }

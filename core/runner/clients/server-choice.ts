@@ -24,8 +24,11 @@ export function steerServerChoice(
     runtimeTrace(sys).observe(SERVER_CHOSEN, { system, servers });
     return firstServer === undefined ? undefined : firstServer % servers;
   };
-  const chooseIfFirst = (servers: number) =>
-    draws++ === 0 && servers <= MAX_SERVERS ? choose(servers) : undefined;
+  const chooseIfFirst = (servers: number) => {
+    const isFirstDraw = draws === 0;
+    draws++;
+    return isFirstDraw && servers <= MAX_SERVERS ? choose(servers) : undefined;
+  };
 
   sys.random = (label): Random => {
     const stream = streamOf(label);

@@ -28,6 +28,9 @@ export class RunInspector {
 
   hosts(): HostState[] {
     const { scenario, view, registry } = this.context;
+    const initialState = (role: string) =>
+      registry.roles.get(role)!.definition.states?.length ? 'starting' : undefined;
+
     return scenario.cluster.hosts.map(({ name }) => ({
       host: name,
       powered: view.isPowered(name),
@@ -37,9 +40,7 @@ export class RunInspector {
         .map(({ program, pid, state, stopped }) => ({
           role: program,
           pid,
-          state:
-            state ??
-            (registry.roles.get(program)!.definition.states?.length ? 'starting' : undefined),
+          state: state ?? initialState(program),
           paused: stopped,
         })),
     }));

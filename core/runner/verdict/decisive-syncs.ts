@@ -6,6 +6,11 @@ import type { DecisiveSync, ScenarioResult } from '../../result/result.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
 import type { Replayer } from '../replay/replay.ts';
 
+interface SyncVariant {
+  readonly isSynced: boolean;
+  readonly losesNothing?: boolean;
+}
+
 /** The experiment can double the time of a run, so a sweep makes it only for this many seeds. */
 const EXPLAINED_SEEDS = 3;
 
@@ -42,19 +47,20 @@ async function hostsOfDecisiveLoss(
   passesIfSynced: boolean,
   replay: Replayer,
 ): Promise<string[]> {
-  const vary = (isSynced: boolean, losesNothing = false) =>
+  const replayWith = ({ isSynced, losesNothing = false }: SyncVariant) =>
     replay({ until: 'start', next: 'switch-sync', key, isSynced, losesNothing });
   // `passesIfSynced` is true if the original run has already shown that. Otherwise, a replay must show it.
-  if (!passesIfSynced && !(await vary(true)).passed) return [];
+  if (!passesIfSynced && !(await replayWith({ isSynced: true })).passed) return [];
 
-  const unsynced = await vary(false);
+  const unsynced = await replayWith({ isSynced: false });
   const hosts = (unsynced.syncEffects ?? []).flatMap((sync) =>
     sync.key === key && sync.effect === 'lost' ? sync.host : [],
   );
   if (!hasFailedCheck(unsynced) || hosts.length === 0) return [];
   // Skipping the syncs also changes the timing, which alone can change a verdict. As a control, run without the syncs
   // again, but let the power failure lose nothing.
-  return (await vary(false, true)).passed ? hosts.sort() : [];
+  const control = await replayWith({ isSynced: false, losesNothing: true });
+  return control.passed ? hosts.sort() : [];
 }
 
 /** Whether a check has failed in a way that replays can be compared on. They do not judge `sometimes`. */

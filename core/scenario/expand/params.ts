@@ -18,6 +18,8 @@ import { type Type, t } from '../../plugin/values/types.ts';
 import { syntheticSpan } from '../load/plain.ts';
 import { checkKeys, checkName, entryOf, expectMap, mapAt, scalarsAt } from '../validate/shape.ts';
 
+const PLACEHOLDER = /\$\{\{.*?\}\}/;
+
 const TYPES = {
   text: t.text(),
   int: t.int(),
@@ -78,7 +80,7 @@ function readType(node: ScalarNode | undefined, reporter: ProblemSink): ParamTyp
 
 function validateDefault(param: Param, reporter: ProblemSink): Param {
   const { default: node } = param;
-  const [filled] = node?.kind === 'scalar' ? (/\$\{\{.*?\}\}/.exec(node.text) ?? []) : [];
+  const [filled] = node?.kind === 'scalar' ? (PLACEHOLDER.exec(node.text) ?? []) : [];
   if (node && filled !== undefined) {
     const hint = msg`[default-fixed-write] a default cannot contain placeholders: write the value itself`;
     report(reporter, 'language/unknown-value', { written: filled }, node.at, hint);
@@ -135,7 +137,8 @@ export function errorPlaceholder({ at }: Param): ScalarNode {
 /** Parses `--param cut=5s`. For a selector, `m1,m2` is a list. */
 export function parseParamFlag(param: Param, text: string): SourceNode {
   const at = { ...param.at, via: `\`--param ${param.name}=${text}\`` };
-  if (param.type !== 'selector' || !/^\[.*\]$|,/.test(text)) return { kind: 'scalar', text, at };
+  const looksLikeList = /^\[.*\]$|,/.test(text);
+  if (param.type !== 'selector' || !looksLikeList) return { kind: 'scalar', text, at };
   const names = text.replace(/^\[|\]$/g, '').split(',');
   const items = names.map((name): SourceNode => ({ kind: 'scalar', text: name.trim(), at }));
   return { kind: 'list', items, at };

@@ -12,7 +12,8 @@ export function uniqueValueNames(values: readonly SourceNode[]): string[] {
   const names = short.map((name, at) => (isUnique(name, short) ? name : long[at]!));
   return names.map((name, at) => {
     if (isUnique(name, names)) return name;
-    return `${name} (${names.slice(0, at + 1).filter((candidate) => candidate === name).length})`;
+    const ordinal = names.slice(0, at + 1).filter((candidate) => candidate === name).length;
+    return `${name} (${ordinal})`;
   });
 }
 

@@ -32,7 +32,7 @@ const CTRL_C = '\u0003';
  * original arguments, and `words` holds the latest round's.
  */
 class Watch {
-  private readonly base = withoutFlag(process.argv.slice(2), ['--watch'], []);
+  private readonly base = withoutFlag(process.argv.slice(2), ['--watch']);
   private readonly style: Style;
   private readonly files: WatchedFiles;
   private round: WatchRun | undefined;
@@ -126,7 +126,7 @@ class Watch {
       case 'a':
         return this.restart(this.base);
       case 'f':
-        return this.restart([...withoutFlag(this.base, ['--last-failed'], []), '--last-failed']);
+        return this.restart([...withoutFlag(this.base, ['--last-failed']), '--last-failed']);
       case 'r':
       case '\r':
       case '\n':
@@ -151,11 +151,12 @@ class Watch {
 function withoutFlag(
   words: readonly string[],
   switches: readonly string[],
-  withValue: readonly string[],
+  withValue: readonly string[] = [],
 ): string[] {
   return words.filter((word, at) => {
     const isFlag = switches.includes(word) || withValue.includes(word);
     const isValue = withValue.includes(words[at - 1] ?? '');
-    return !isFlag && !isValue && !withValue.some((flag) => word.startsWith(`${flag}=`));
+    const isFlagWithValue = withValue.some((flag) => word.startsWith(`${flag}=`));
+    return !isFlag && !isValue && !isFlagWithValue;
   });
 }

@@ -28,21 +28,31 @@ export function formatJepsenHistory(
   model: Model | CollectionModel,
 ): string {
   const form = formOf(model);
-  const latest = new Map<unknown, { process: number; freeAtMs: number }>();
-  let processes = 0;
+  const assignProcess = createProcessAssigner();
   const events = operations
     .toSorted((a, b) => a.startMs - b.startMs)
     .flatMap((operation) => {
-      const { client, startMs, completion } = operation;
-      // A process does one thing at a time, and an operation with an unknown outcome never ends.
-      const last = latest.get(client);
-      const process = last && last.freeAtMs <= startMs ? last.process : processes++;
-      const freeAtMs = completion && completion.outcome !== 'unknown' ? completion.atMs : Infinity;
-      latest.set(client, { process, freeAtMs });
+      const process = assignProcess(operation);
       return eventsOf(form, operation).map((event) => ({ process, ...event }));
     })
     .sort((a, b) => a.time - b.time);
-  return `[${events.map((event, index) => `\n${JSON.stringify({ index, ...event })}`).join()}\n]\n`;
+  const lines = events.map((event, index) => `\n${JSON.stringify({ index, ...event })}`);
+  return `[${lines.join()}\n]\n`;
+}
+
+function createProcessAssigner(): (operation: SavedOperation) => number {
+  const latestByClient = new Map<unknown, { process: number; freeAtMs: number }>();
+  let processCount = 0;
+
+  return (operation) => {
+    const { client, startMs, completion } = operation;
+    // A process does one thing at a time, and an operation with an unknown outcome never ends.
+    const last = latestByClient.get(client);
+    const process = last && last.freeAtMs <= startMs ? last.process : processCount++;
+    const freeAtMs = completion && completion.outcome !== 'unknown' ? completion.atMs : Infinity;
+    latestByClient.set(client, { process, freeAtMs });
+    return process;
+  };
 }
 
 function eventsOf(form: Form, operation: SavedOperation): ClientEvent[] {
