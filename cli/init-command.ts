@@ -100,14 +100,14 @@ function startingFiles(
   plugin: string | undefined,
   flags: InitFlags,
 ): Map<string, string> {
-  const words: Replacement[] = [
+  const replacements: Replacement[] = [
     [VERSION_PLACEHOLDER, packageVersion()],
     [INSTALL_SOURCE_PLACEHOLDER, installSpecifier(resolve(into))],
   ];
-  if (flags.conf !== undefined) words.push([/\bfirst\.yaml\b/g, STARTER_SCENARIO_FILE]);
+  if (flags.conf !== undefined) replacements.push([/\bfirst\.yaml\b/g, STARTER_SCENARIO_FILE]);
 
-  if (plugin !== undefined) return pluginFiles(plugin, flags.template, words);
-  return projectFiles(clusterName(flags.cluster), words);
+  if (plugin !== undefined) return pluginFiles(plugin, flags.template, replacements);
+  return projectFiles(clusterName(flags.cluster), replacements);
 }
 
 function skipExistingFiles({ into, files, isPlugin }: Scaffold): void {
@@ -156,13 +156,13 @@ function clusterName(text = 'zookeeper'): string {
   throw new QuorateError('command-line/no-such-cluster', facts, didYouMean(name, names));
 }
 
-function projectFiles(cluster: string, words: readonly Replacement[]): Map<string, string> {
-  const files = templateFiles('project', words);
-  const named = namedClusterText(NAME_PREFIX + cluster)!;
-  const hosts: Record<string, { roles?: string[] }> = parse(named).hosts;
+function projectFiles(cluster: string, replacements: readonly Replacement[]): Map<string, string> {
+  const files = templateFiles('project', replacements);
+  const builtInClusterText = namedClusterText(NAME_PREFIX + cluster)!;
+  const hosts: Record<string, { roles?: string[] }> = parse(builtInClusterText).hosts;
   const roles = unique(Object.values(hosts).flatMap(({ roles = [] }) => roles));
-  files.set(CLUSTER_FILE, files.get(CLUSTER_FILE) + named + formatRestartTimes(roles));
-  const firstScenario = templateFiles('first', words).get(`${cluster}.yaml`);
+  files.set(CLUSTER_FILE, files.get(CLUSTER_FILE) + builtInClusterText + formatRestartTimes(roles));
+  const firstScenario = templateFiles('first', replacements).get(`${cluster}.yaml`);
   files.set('first.yaml', files.get('first.yaml') + firstScenario!);
   return files;
 }
@@ -171,14 +171,14 @@ function projectFiles(cluster: string, words: readonly Replacement[]): Map<strin
 function pluginFiles(
   name: string,
   template: InitFlags['template'],
-  words: readonly Replacement[],
+  replacements: readonly Replacement[],
 ): Map<string, string> {
-  const roleFiles = templateFiles('plugin', [...words, ...renaming('beacon', name)]);
+  const roleFiles = templateFiles('plugin', [...replacements, ...renaming('beacon', name)]);
   if (template !== 'service') return roleFiles;
   const settings = [...roleFiles].filter(([path]) => !/^(src|test|scenarios)\//.test(path));
   return new Map([
     ...settings,
-    ...templateFiles('service', [...words, ...renaming('bulletin', name)]),
+    ...templateFiles('service', [...replacements, ...renaming('bulletin', name)]),
   ]);
 }
 

@@ -27,9 +27,10 @@ export function installation(
   const source = declared ?? installSpecifier(project);
   const path = source.startsWith('file:') ? source.slice('file:'.length) : undefined;
   const installCommand = declared ? 'npm install' : `npm install ${quoted(source)}`;
-  const plain = isInstalled ? [] : [installCommand];
-  if (path === undefined) return { commands: plain, notes: [] };
-  if (isPackedInside(path)) return { commands: plain, notes: [commitNote(posix.normalize(path))] };
+  const directInstall = isInstalled ? [] : [installCommand];
+  if (path === undefined) return { commands: directInstall, notes: [] };
+  if (isPackedInside(path))
+    return { commands: directInstall, notes: [commitNote(posix.normalize(path))] };
 
   const file = `quorate-${packageVersion()}.tgz`;
   const install = `npm install ${isPlugin ? '--save-dev ' : ''}./${file}`;
@@ -39,11 +40,11 @@ export function installation(
       'This refers to a local installation directory that other machines do not have.',
       `For CI, copy ${file} into the project, run \`${install}\`, and commit it.`,
     ];
-    return { commands: plain, notes };
+    return { commands: directInstall, notes };
   }
-  const portable = [`npm pack --quiet ${quoted(path)}`, install];
-  if (!isInstalled) return { commands: portable, notes: [commitNote(file)] };
-  const note = `CI cannot access ${path}. Run \`${portable.join(' && ')}\`, and commit that file.`;
+  const packAndInstall = [`npm pack --quiet ${quoted(path)}`, install];
+  if (!isInstalled) return { commands: packAndInstall, notes: [commitNote(file)] };
+  const note = `CI cannot access ${path}. Run \`${packAndInstall.join(' && ')}\`, and commit that file.`;
   return { commands: [], notes: [note] };
 }
 

@@ -19,8 +19,8 @@ A run depends only on its files and its seed (default: 1). The same seed gives
 the same trace.
 `;
 
-/** Builds the Commander program. Calls `end` once with the exit code when a subcommand finishes. */
-export function makeProgram(version: string, end: (exitCode: number) => void): Command {
+/** Builds the Commander program. Calls `onExit` once with the exit code when a subcommand finishes. */
+export function makeProgram(version: string, onExit: (exitCode: number) => void): Command {
   const program = new Command('quorate');
   program
     .description('Runs cluster scenarios written in YAML on a deterministic simulated data centre.')
@@ -31,11 +31,11 @@ export function makeProgram(version: string, end: (exitCode: number) => void): C
     .configureOutput({ outputError: () => {} });
 
   /** Set by the `preAction` hook below. Each lazy action gets it as an extra argument, after Commander's. */
-  let applied: AppliedConfig | undefined;
+  let appliedConfig: AppliedConfig | undefined;
   const lazy: LazyAction = (load) => {
     return async (...parameters: unknown[]) => {
       const action = await load();
-      end(await action(...([...parameters, applied] as never[])));
+      onExit(await action(...([...parameters, appliedConfig] as never[])));
     };
   };
 
@@ -51,15 +51,15 @@ export function makeProgram(version: string, end: (exitCode: number) => void): C
     const { config } = command.opts<{ config?: string | boolean }>();
     if (config === false || !command.options.some(({ long }) => long === '--config')) return;
 
-    const named = typeof config === 'string' ? config : undefined;
-    if (named === undefined && !hasConfig(process.cwd())) return;
+    const configFile = typeof config === 'string' ? config : undefined;
+    if (configFile === undefined && !hasConfig(process.cwd())) return;
 
     const [{ loadConfig }, { applyConfig }] = await Promise.all([
       import('../features/config/load.ts'),
       import('./settings/apply.ts'),
     ]);
-    const loaded = await loadConfig(named);
-    if (loaded) applied = { file: loaded.file, places: applyConfig(command, loaded) };
+    const loaded = await loadConfig(configFile);
+    if (loaded) appliedConfig = { file: loaded.file, places: applyConfig(command, loaded) };
   });
   return program;
 }

@@ -12,14 +12,14 @@ export function tolerateWriteErrors(
   stream: Writable & { fd: number },
   name: string,
 ): () => boolean {
-  let lost = false;
-  let isMissing = false;
+  let hasFailed = false;
+  let isOutputLost = false;
   const onError = (error: NodeJS.ErrnoException) => {
-    if (lost) return;
-    lost = true;
+    if (hasFailed) return;
+    hasFailed = true;
     // A closed pipe, as in `quorate run … | head`, needs no warning.
-    isMissing = error.code !== 'EPIPE';
-    if (isMissing)
+    isOutputLost = error.code !== 'EPIPE';
+    if (isOutputLost)
       process.stderr.write(`warning: ${name} cannot be written: ${describeFileError(error)}\n`);
   };
 
@@ -36,7 +36,7 @@ export function tolerateWriteErrors(
   const write = stream.write.bind(stream) as (...args: unknown[]) => boolean;
   stream.write = (...args: unknown[]) => {
     try {
-      if (!lost) return write(...args);
+      if (!hasFailed) return write(...args);
     } catch (error) {
       onError(error as NodeJS.ErrnoException);
     }
@@ -45,5 +45,5 @@ export function tolerateWriteErrors(
     if (typeof done === 'function') process.nextTick(done);
     return true;
   };
-  return () => isMissing;
+  return () => isOutputLost;
 }

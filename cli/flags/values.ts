@@ -36,13 +36,13 @@ export function readJunitFormat(text: string): JunitFormat {
 /** Parses a repeatable `--reporter`, such as `pretty` or `json=report.json`. The name is validated later. */
 export function readReporter(
   text: string,
-  before: readonly ReporterChoice[] | undefined,
+  previous: readonly ReporterChoice[] | undefined,
 ): readonly ReporterChoice[] {
   const [name = '', ...rest] = text.split('=');
   const file = rest.length > 0 ? rest.join('=') : undefined;
   if (name === '' || file === '') throwBadChoice(text, 'reporter', '`json=file`');
 
-  const choices = [...(before ?? []), { name, file }];
+  const choices = [...(previous ?? []), { name, file }];
   const onStdout = choices.filter((choice) => choice.file === undefined);
   if (onStdout.length > 1) {
     const names = onStdout.map((choice) => `\`${choice.name}\``).join(' and ');
@@ -50,7 +50,7 @@ export function readReporter(
   }
 
   const withSameFile =
-    file && before?.find((choice) => choice.file && resolve(choice.file) === resolve(file));
+    file && previous?.find((choice) => choice.file && resolve(choice.file) === resolve(file));
   if (withSameFile && !file.startsWith('/dev/')) {
     throwInvalidValue('command-line/together', {
       first: `\`${withSameFile.name}\``,
@@ -66,12 +66,12 @@ export function readReporter(
 /** Parses a repeatable `--param`, such as `cut=90s`. */
 export function readParam(
   text: string,
-  before: Readonly<Record<string, string>> | undefined,
+  previous: Readonly<Record<string, string>> | undefined,
 ): Readonly<Record<string, string>> {
   const [, name, value] = /^([A-Za-z][\w-]*)=(.*)$/s.exec(text) ?? [];
   if (name === undefined || value === undefined)
     return throwInvalidValue('command-line/bad-param', { text });
-  return { ...before, [name]: value };
+  return { ...previous, [name]: value };
 }
 
 /** Parses a shard, such as `2/8` for the second of eight. */
@@ -103,26 +103,26 @@ export function readJobs(text: string): number {
 }
 
 /** Parses start-up times by role, such as `NameNode=10m,DataNode=1m`, into milliseconds. */
-export function readStartTimes(texts: string, before: Readonly<Record<string, number>> = {}) {
+export function readStartTimes(texts: string, previous: Readonly<Record<string, number>> = {}) {
   const pairs = texts.split(',').map((text) => {
     const [, role, time] = /^\s*([^=\s]+)\s*=\s*(\S+)\s*$/.exec(text) ?? [];
     if (role !== undefined && time !== undefined) return [role, readDuration(time) / 1_000];
     return throwBadChoice(text, 'start-up time', 'a role and a duration, such as NameNode=10m');
   });
-  return { ...before, ...Object.fromEntries(pairs) };
+  return { ...previous, ...Object.fromEntries(pairs) };
 }
 
 /** Parses a repeatable outage limit: `90s`, or `YARN=20m` for one service. */
-export function readLimit(text: string, before: readonly GivenLimit[] = []): GivenLimit[] {
+export function readLimit(text: string, previous: readonly GivenLimit[] = []): GivenLimit[] {
   const [, service, time = text] = /^\s*([^=]*[^=\s])\s*=(.*)$/.exec(text) ?? [];
   const limit = { limitMs: readDuration(time) / 1_000, from: '`--limit`' };
-  return [...before, service === undefined ? limit : { service, ...limit }];
+  return [...previous, service === undefined ? limit : { service, ...limit }];
 }
 
 /** Parses a repeatable `name=reason`. */
-export function readAcceptance(text: string, before: Readonly<Record<string, string>> = {}) {
+export function readAcceptance(text: string, previous: Readonly<Record<string, string>> = {}) {
   const [, name, reason] = /^\s*([^=]*[^=\s])\s*=\s*(\S.*)$/s.exec(text) ?? [];
-  if (name !== undefined && reason !== undefined) return { ...before, [name]: reason.trim() };
+  if (name !== undefined && reason !== undefined) return { ...previous, [name]: reason.trim() };
   return throwBadChoice(text, 'acceptance', 'the name of a difference, `=`, and your reason');
 }
 
@@ -133,11 +133,11 @@ export function readPort(text: string): number {
 }
 
 /** Parses a repeatable port option, such as `2181` or `m1=2181`. */
-export function readPorts(text: string, before: PortOptions = {}): PortOptions {
+export function readPorts(text: string, previous: PortOptions = {}): PortOptions {
   const [, host, port = ''] = /^(?:([^=\s]+)=)?(\d{1,5})$/.exec(text) ?? [];
   if (port === '' || Number(port) > MAX_PORT) throwInvalidValue('serve/bad-port', { text });
-  if (host === undefined) return { ...before, first: Number(port) };
-  return { ...before, byHost: { ...before.byHost, [host]: Number(port) } };
+  if (host === undefined) return { ...previous, first: Number(port) };
+  return { ...previous, byHost: { ...previous.byHost, [host]: Number(port) } };
 }
 
 /** Accepts only characters that are valid in an HTTP header. Rejects an empty token, which would let anyone in. */
@@ -149,14 +149,15 @@ export function readToken(text: string): string {
 /** Parses a repeatable port mapping: `m1:3888`, or `m1:3888=23888` to choose the local port. */
 export function readPortMap(
   text: string,
-  before: Readonly<Record<string, PortMap>> = {},
+  previous: Readonly<Record<string, PortMap>> = {},
 ): Readonly<Record<string, PortMap>> {
-  const [, name = '', port, at = port] = /^([^:=\s]+):(\d{1,5})(?:=(\d{1,5}))?$/.exec(text) ?? [];
+  const [, name = '', port, localPort = port] =
+    /^([^:=\s]+):(\d{1,5})(?:=(\d{1,5}))?$/.exec(text) ?? [];
   if (port === undefined) {
     const choices = 'a name and a port, optionally with a local port: `m1:3888`, `m1:3888=23888`';
     throwBadChoice(text, 'port of a host', choices);
   }
-  return { ...before, [name]: { ...before[name], [Number(port)]: Number(at) } };
+  return { ...previous, [name]: { ...previous[name], [Number(port)]: Number(localPort) } };
 }
 
 /** Parses `--break`: a step's line number, or `failure`. */

@@ -19,9 +19,10 @@ export function misspellingNotes(
 ): string[] {
   return groupBy(warnings.filter(isProbableMisspelling), describe).map((group) => {
     const places = group.flatMap(({ at }) => placeInSource(at) ?? []);
-    const [first, ...others] = unique(places.map(({ file, line }) => `${file}:${line}`));
-    const more = others.length > 0 ? ` and ${pluralize(others.length, 'other place')}` : '';
-    const prefix = first ? `${first}${more}: ` : '';
+    const [firstPlace, ...otherPlaces] = unique(places.map(({ file, line }) => `${file}:${line}`));
+    const more =
+      otherPlaces.length > 0 ? ` and ${pluralize(otherPlaces.length, 'other place')}` : '';
+    const prefix = firstPlace ? `${firstPlace}${more}: ` : '';
     return `${prefix}${describe(group[0]!)}`;
   });
 }

@@ -53,9 +53,9 @@ export function applyConfig(command: Command, config: LoadedConfig): AppliedConf
 
 /** Uses the configured `paths`, relative to the configuration file, if the command line has no path arguments. */
 function applyPaths(command: Command, paths: readonly string[], file: string): boolean {
-  const [given] = command.processedArgs as [unknown];
-  const takes = command.registeredArguments[0]?.name() === 'paths';
-  if (!takes || !Array.isArray(given) || given.length > 0) return false;
+  const [givenPaths] = command.processedArgs as [unknown];
+  const takesPaths = command.registeredArguments[0]?.name() === 'paths';
+  if (!takesPaths || !Array.isArray(givenPaths) || givenPaths.length > 0) return false;
   const directory = dirname(file);
   command.processedArgs[0] = paths.map((path) => relative('', resolve(directory, path)) || '.');
   return true;

@@ -54,12 +54,12 @@ export class TerminalKeyboard {
 
   private readonly onData = (chunk: string): void => {
     if (this.isReading) return this.feed(chunk);
-    const interrupt = chunk.lastIndexOf(CTRL_C);
-    if (interrupt < 0) {
+    const ctrlCIndex = chunk.lastIndexOf(CTRL_C);
+    if (ctrlCIndex < 0) {
       this.typeAhead += chunk;
       return;
     }
-    this.typeAhead = chunk.slice(interrupt + 1);
+    this.typeAhead = chunk.slice(ctrlCIndex + 1);
     this.onInterrupt();
   };
 

@@ -55,10 +55,10 @@ const valueAfter = (option: RegExp) => (args: readonly string[]) =>
 export const SYSRQ_TRIGGER = '/proc/sysrq-trigger';
 
 /** Matches wrappers, shell keywords and assignments, after which any later word may be a command. */
-const RUNS_ANOTHER =
+const COMMAND_WRAPPER =
   /^(sudo|su|ssh|bash|sh|nohup|nice|setsid|flock|timeout|exec|env|xargs|time|if|then|else|do|while|until|!|\{|\w+=.*)$/;
 /** The commands whose arguments may name a command that they do not run. */
-const NAMES_ANOTHER = ['echo', 'printf', 'grep', 'which', 'man'];
+const NON_EXECUTING_COMMANDS = ['echo', 'printf', 'grep', 'which', 'man'];
 
 const POWER_COMMANDS = ['reboot', 'poweroff', 'halt', 'shutdown'];
 
@@ -254,13 +254,13 @@ export function possibleDisruptionOf(
  * root reboot` is found, but `sudo echo reboot` is not.
  */
 export function disruptionsInScript(script: string): CommandDisruption[] {
-  const simple = script.replace(/(^|\s)#.*/g, '').split(/[;&|()`\n]/);
-  return simple.flatMap((text) => {
+  const simpleCommands = script.replace(/(^|\s)#.*/g, '').split(/[;&|()`\n]/);
+  return simpleCommands.flatMap((text) => {
     const words = text.match(/[^\s'"]+/g) ?? [];
-    const candidates = RUNS_ANOTHER.test(words[0] ?? '') ? words : words.slice(0, 1);
+    const candidates = COMMAND_WRAPPER.test(words[0] ?? '') ? words : words.slice(0, 1);
     for (const [at, word] of candidates.entries()) {
       const command = word.slice(word.lastIndexOf('/') + 1);
-      if (NAMES_ANOTHER.includes(command)) break;
+      if (NON_EXECUTING_COMMANDS.includes(command)) break;
       const declared = disruptionOf(command, words.slice(at + 1));
       if (declared) return [{ command, declared }];
     }
@@ -275,7 +275,7 @@ export function disruptionOfRefused(
 ): CommandDisruption | undefined {
   const declared = disruptionOf(name, args);
   if (declared) return { command: name, declared };
-  return RUNS_ANOTHER.test(name) ? disruptionsInScript([name, ...args].join(' '))[0] : undefined;
+  return COMMAND_WRAPPER.test(name) ? disruptionsInScript([name, ...args].join(' '))[0] : undefined;
 }
 
 /** `` `fault: delay` or `fault: loss` `` */

@@ -58,9 +58,9 @@ export function checkLinearizable<State, Input, Output>(
   let steps = 0;
   let isDecided = true;
   let counterexample: Counterexample | undefined;
-  for (const part of groupBy(history, ({ input }) => valueKey(model.keyOf?.(input)))) {
-    const specialized: Model = model.specialize?.(part) ?? model;
-    const result = new Search(specialized, part).run(budget);
+  for (const keyHistory of groupBy(history, ({ input }) => valueKey(model.keyOf?.(input)))) {
+    const specialized: Model = model.specialize?.(keyHistory) ?? model;
+    const result = new Search(specialized, keyHistory).run(budget);
     steps += result.steps;
     if (result.linearizable === undefined) isDecided = false;
     if (result.linearizable !== false) continue;

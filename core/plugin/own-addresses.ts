@@ -25,21 +25,21 @@ export function deriveOwnAddress(
   if (hosts.length < 2 || cluster.source.listsHosts) return [];
 
   return Object.values(hosts[0]!.conf).flatMap(({ name: file, keys }) => {
-    const written = keys[key] ?? '';
-    const [, named] = ADDRESS.exec(written.trim()) ?? [];
-    if (named === undefined || isLocal(named)) return [];
-    if (hosts.some(({ conf }) => conf[file]?.keys[key] !== written)) return [];
+    const address = keys[key] ?? '';
+    const [, addressHost] = ADDRESS.exec(address.trim()) ?? [];
+    if (addressHost === undefined || isLocal(addressHost)) return [];
+    if (hosts.some(({ conf }) => conf[file]?.keys[key] !== address)) return [];
 
     return hosts
-      .filter((host) => nameOf(host) !== named)
+      .filter((host) => nameOf(host) !== addressHost)
       .map(
         (host): MissingConf => ({
-          ...assume('own-addresses', { key, host: named, role }),
+          ...assume('own-addresses', { key, host: addressHost, role }),
           summary: "each host's own addresses",
           affects: { verdicts: 'losses', roles: [role] },
           supply: `a directory for each host, or the files without \`${key}\``,
           host: host.name,
-          conf: { [file]: { [key]: written.replace(named, nameOf(host)) } },
+          conf: { [file]: { [key]: address.replace(addressHost, nameOf(host)) } },
         }),
       );
   });

@@ -29,20 +29,20 @@ export function splitList(text: string): readonly string[] {
 
 /** Wraps commands or roles, so that they exit with an error if given an unmodelled option. */
 export function rejectUnmodelledOptions<T extends Readonly<Record<string, Runnable>>>(
-  absent: readonly UnmodelledOptions[],
+  unmodelled: readonly UnmodelledOptions[],
   programs: T,
 ): T {
   return mapValues(programs, (program, name) => {
-    const absentOptions = absent.filter((entry) => entry.program === name);
+    const programEntries = unmodelled.filter((entry) => entry.program === name);
     const main: Runnable['main'] = (sys, args) =>
-      rejectIfUnmodelled(sys, absentOptions, args) ?? program.main(sys, args);
-    return absentOptions.length === 0 ? program : { ...program, main };
+      rejectIfUnmodelled(sys, programEntries, args) ?? program.main(sys, args);
+    return programEntries.length === 0 ? program : { ...program, main };
   }) as T;
 }
 
 function rejectIfUnmodelled(
   sys: System,
-  absent: readonly UnmodelledOptions[],
+  unmodelled: readonly UnmodelledOptions[],
   args: readonly string[],
 ): number | undefined {
   if (HELP_FLAG.test(args[0] ?? '')) return undefined;
@@ -50,7 +50,7 @@ function rejectIfUnmodelled(
   const normalizedArgs = new Set(args.map(normalizeOption));
   const isGiven = (option: string) =>
     option.split(' ').every((word) => normalizedArgs.has(normalizeOption(word)));
-  for (const { tool, options, exitCode = 2 } of absent) {
+  for (const { tool, options, exitCode = 2 } of unmodelled) {
     const option = splitList(options).find(isGiven);
     if (option !== undefined) return sys.fail(exitCode, recordRefusal(sys, tool, option));
   }

@@ -35,9 +35,9 @@ export interface UserModule {
 class NotImported extends Error {}
 
 /** jiti loads its translator lazily, in the middle of an evaluation. Those files must not be listed as the user's. */
-const OF_JITI = /node_modules.jiti.dist/;
+const JITI_FILE = /node_modules.jiti.dist/;
 
-const imported = new Map<string, unknown>();
+const importedPublicModules = new Map<string, unknown>();
 const { cache: nodeCache } = createRequire(import.meta.url);
 /** The CommonJS and JSON files that jiti delegates to Node. They must be evicted from Node's cache on each reload. */
 const leftToNode = new Set<string>();
@@ -46,20 +46,20 @@ const leftToNode = new Set<string>();
  * Caches imports by URL, because under module hooks, as in a test runner, even a repeated `import()` waits for another
  * thread.
  */
-const ownModules = new Map<string, Promise<Exports>>();
+const packageModules = new Map<string, Promise<Exports>>();
 
 /** Imports a file of this package, given by its path without the extension. */
 export function importFromPackage(path: string): Promise<Exports> {
   // The import is dynamic because core must not import plugins. The sources end in `.ts`, the build in `.js`.
   const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
   const { href } = new URL(`../../${path}.${extension}`, import.meta.url);
-  if (!ownModules.has(href)) ownModules.set(href, import(/* @vite-ignore */ href));
-  return ownModules.get(href)!;
+  if (!packageModules.has(href)) packageModules.set(href, import(/* @vite-ignore */ href));
+  return packageModules.get(href)!;
 }
 
 /** Imports a user's module. `quorate/plugin` resolves to this package, so that `instanceof SystemError` works. */
 export async function importUserModule(
-  given: string,
+  specifier: string,
   { isCovered = true }: { readonly isCovered?: boolean } = {},
 ): Promise<UserModule> {
   const { createJiti } = await import('jiti');
@@ -68,9 +68,9 @@ export async function importUserModule(
     moduleCache: false,
     virtualModules: publicModules(),
     ...(sourceMaps && { sourceMaps }),
-    ...(await coverageOptions(() => createJiti(import.meta.url), given, isCovered)),
+    ...(await coverageOptions(() => createJiti(import.meta.url), specifier, isCovered)),
   });
-  const path = jiti.resolve(given);
+  const path = jiti.resolve(specifier);
   const source = readText(path);
 
   let cache: ModuleCache = {};
@@ -80,15 +80,15 @@ export async function importUserModule(
     for (const file of leftToNode) delete nodeCache[file];
     const testFiles = takeUserFilesFromNode();
 
-    const before = new Set(Object.keys(nodeCache));
+    const cachedBefore = new Set(Object.keys(nodeCache));
     try {
       return jiti.evalModule(source, { filename: path, cache, async }) as Exports;
     } finally {
       // Leave native add-ons in the cache, because they can be loaded only once.
       for (const file of Object.keys(nodeCache)) {
-        if (before.has(file) || file.endsWith('.node')) continue;
+        if (cachedBefore.has(file) || file.endsWith('.node')) continue;
         leftToNode.add(file);
-        if (!OF_JITI.test(file)) filesOfNode.add(file);
+        if (!JITI_FILE.test(file)) filesOfNode.add(file);
       }
       Object.assign(nodeCache, testFiles);
       for (const file of Object.keys(testFiles)) leftToNode.delete(file);
@@ -114,11 +114,11 @@ export async function importUserModule(
  * plugin's CommonJS or JSON files, and simulated processes must not share that instance.
  */
 function takeUserFilesFromNode(): typeof nodeCache {
-  const build = fileURLToPath(compiledModule(''));
-  const isOfUser = (file: string) =>
-    !file.startsWith(build) && !/node_modules|\.(node|pnp\.cjs)$/.test(file);
+  const buildDirectory = fileURLToPath(compiledModule(''));
+  const isUserFile = (file: string) =>
+    !file.startsWith(buildDirectory) && !/node_modules|\.(node|pnp\.cjs)$/.test(file);
   const taken = Object.keys(nodeCache)
-    .filter(isOfUser)
+    .filter(isUserFile)
     .map((file) => [file, nodeCache[file]] as const);
   for (const [file] of taken) delete nodeCache[file];
   return Object.fromEntries(taken);
@@ -126,14 +126,14 @@ function takeUserFilesFromNode(): typeof nodeCache {
 
 async function coverageOptions(
   createTranslator: () => Jiti,
-  given: string,
+  specifier: string,
   isCovered: boolean,
 ): Promise<JitiOptions> {
   if (isCovered && !isVitestCoverageOn()) return {};
   const translator = createTranslator();
   const hidden = hiddenFromCoverage(translator);
   if (!isCovered) return hidden;
-  const transform = await createVitestTransform(translator.resolve(given), hidden.transform!);
+  const transform = await createVitestTransform(translator.resolve(specifier), hidden.transform!);
   return { ...hidden, transform };
 }
 
@@ -147,8 +147,8 @@ function publicModules(): Record<string, unknown> {
           didYouMean(id, Object.keys(PUBLIC_MODULES)) ?? 'see docs/reference/plugin-api.md';
         throw new Error(`there is no module \`${id}\`; ${hint}`);
       }
-      if (!imported.has(id)) throw new NotImported(id);
-      return imported.get(id);
+      if (!importedPublicModules.has(id)) throw new NotImported(id);
+      return importedPublicModules.get(id);
     },
   });
 }
@@ -163,7 +163,10 @@ async function evaluateWithImports(evaluate: () => Exports): Promise<Exports> {
       return await evaluate();
     } catch (error) {
       if (!(error instanceof NotImported)) throw error;
-      imported.set(error.message, await importFromPackage(PUBLIC_MODULES[error.message]!));
+      importedPublicModules.set(
+        error.message,
+        await importFromPackage(PUBLIC_MODULES[error.message]!),
+      );
     }
   }
 }

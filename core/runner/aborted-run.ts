@@ -43,11 +43,12 @@ export function abortedFailure(
   { steps, seed }: Pick<ScenarioResult, 'steps' | 'seed'>,
   timeMs: number,
 ): Failure {
-  const ended = new Set(steps.map(({ path }) => path));
+  const endedPaths = new Set(steps.map(({ path }) => path));
   const setup = setupWithUptime(scenario, pickUptimeUs(scenario.uptime, seed));
   // Blame the innermost step that had not ended. Setup steps have the paths `0.1`, `0.2`, and timeline steps `1`, `2`.
   const current =
-    firstUnfinished(setup, SETUP_PREFIX, ended) ?? firstUnfinished(scenario.timeline, '', ended);
+    firstUnfinished(setup, SETUP_PREFIX, endedPaths) ??
+    firstUnfinished(scenario.timeline, '', endedPaths);
   const { code, message, exit, detail } = error;
   const { at } = placeInUsersFile(scenario, { at: current?.step.at ?? scenario.at });
 
@@ -65,13 +66,14 @@ export function abortedFailure(
 function firstUnfinished(
   steps: readonly Step[],
   prefix: string,
-  ended: ReadonlySet<string>,
+  endedPaths: ReadonlySet<string>,
 ): { readonly step: Step; readonly path: string } | undefined {
   for (const [at, step] of steps.entries()) {
     const path = `${prefix}${at + 1}`;
-    if (ended.has(path)) continue;
-    const inside = 'steps' in step ? firstUnfinished(step.steps, `${path}.`, ended) : undefined;
-    return inside ?? { step, path };
+    if (endedPaths.has(path)) continue;
+    const innerStep =
+      'steps' in step ? firstUnfinished(step.steps, `${path}.`, endedPaths) : undefined;
+    return innerStep ?? { step, path };
   }
   return undefined;
 }
@@ -101,8 +103,8 @@ export function threadDiedError(
   reason: unknown,
 ): QuorateError {
   const error = reason instanceof Error ? reason : new Error(String(reason));
-  const [inside] = board.positions();
-  const host = inside ? `${hostOf(scenario, inside.lane)}, in ${inside.process}` : 'the run';
+  const [position] = board.positions();
+  const host = position ? `${hostOf(scenario, position.lane)}, in ${position.process}` : 'the run';
   return new QuorateError('executor/thread-died', { host, error: error.message }, error.stack);
 }
 

@@ -65,14 +65,14 @@ export function replayArguments(run: PlannedRun, line = run.cut?.line): string[]
 export function replayCommand(run: PlannedRun, failedAt: { file: string; line: number }): string {
   const { first, last } = run.scenario.timelineLines;
   const { file, line } = failedAt;
-  const inside = file === run.scenario.file && line >= first && line <= last;
-  const words = inside ? replayArguments(run, line) : replayArguments(run);
+  const isInTimeline = file === run.scenario.file && line >= first && line <= last;
+  const words = isInTimeline ? replayArguments(run, line) : replayArguments(run);
   return ['npx', 'quorate', ...words].map(quoted).join(' ');
 }
 
-export function commandForFailure(run: PlannedRun, { by, at }: Failure): string {
+export function commandForFailure(run: PlannedRun, { by: failedRule, at }: Failure): string {
   // Only the end of the whole timeline shows that a job is still pending.
-  return replayCommand(run, by === HARM_PENDING ? run.scenario.at : at);
+  return replayCommand(run, failedRule === HARM_PENDING ? run.scenario.at : at);
 }
 
 /** Returns the command that finds the cause of a failure, if `--why` can do so. */
@@ -82,10 +82,10 @@ export function whyOffer(run: PlannedRun, failure: Failure): Pick<Failure, 'whyC
 }
 
 /** The value of `-t` that matches only this scenario in its file. */
-export function uniqueNameFilter(name: string, others: readonly string[]): string | undefined {
-  if (others.length === 0) return undefined;
-  const unique = !name.startsWith('/') && !others.some((other) => other.includes(name));
-  return unique ? name : `/^${name.replace(REGEXP_SYNTAX, '\\$&')}$/`;
+export function uniqueNameFilter(name: string, otherNames: readonly string[]): string | undefined {
+  if (otherNames.length === 0) return undefined;
+  const isUnambiguous = !name.startsWith('/') && !otherNames.some((other) => other.includes(name));
+  return isUnambiguous ? name : `/^${name.replace(REGEXP_SYNTAX, '\\$&')}$/`;
 }
 
 function quoted(word: string): string {

@@ -24,10 +24,10 @@ export interface ConsoleOptions {
 /** Built-in plugins never use the console, so their threads need no mask. */
 export function secretsToMask(
   scenario: ScenarioModel,
-  known: SecretSource = { scenario },
+  source: SecretSource = { scenario },
 ): SecretSource | undefined {
-  const isEmpty = 'spellings' in known && known.spellings.size === 0;
-  return isEmpty || areBuiltIn(scenario.cluster.plugins) ? undefined : known;
+  const isEmpty = 'spellings' in source && source.spellings.size === 0;
+  return isEmpty || areBuiltIn(scenario.cluster.plugins) ? undefined : source;
 }
 
 /** Applies to the calling thread, until its next run. */

@@ -46,28 +46,33 @@ export function createRunSpecification(
   const { cluster, image } = scenario;
   const { latency } = cluster.network;
   const firstOutsideLane = cluster.hosts.length + 1;
-  const outside = neighbours ? outsideOf(neighbours, firstOutsideLane) : [];
+  const outside = neighbours ? planOutsideHosts(neighbours, firstOutsideLane) : [];
   const lookahead =
     cluster.hosts.length + outside.length > 1
       ? Math.min(latency, MAX_LOOKAHEAD_US)
       : MAX_LOOKAHEAD_US;
 
   const limits = { ...cluster.limits, events: Number.MAX_SAFE_INTEGER };
-  const unlimited = neighbours ? { ...cluster, limits } : cluster;
-  return { seed, image, cluster: unlimited, lookahead, outside };
+  const effectiveCluster = neighbours ? { ...cluster, limits } : cluster;
+  return { seed, image, cluster: effectiveCluster, lookahead, outside };
 }
 
 const CLIENTS: NeighbourPlan = { name: 'outside', ports: [] };
 
-function outsideOf(neighbours: readonly NeighbourPlan[], first: number): OutsidePlan[] {
+function planOutsideHosts(neighbours: readonly NeighbourPlan[], firstLane: number): OutsidePlan[] {
   const taken = new Set(neighbours.map(({ name }) => name));
-  let last = 0;
-  const free = (): string => {
-    const address = `127.0.0.${++last}`;
-    return taken.has(address) ? free() : address;
+  let lastOctet = 0;
+  const nextFreeAddress = (): string => {
+    const address = `127.0.0.${++lastOctet}`;
+    return taken.has(address) ? nextFreeAddress() : address;
   };
   return [CLIENTS, ...neighbours].map(({ name, ports }, at) => {
-    return { lane: first + at, name, ports, address: isLoopback(name) ? name : free() };
+    return {
+      lane: firstLane + at,
+      name,
+      ports,
+      address: isLoopback(name) ? name : nextFreeAddress(),
+    };
   });
 }
 

@@ -29,10 +29,10 @@ export function truncateAtLine(scenario: ScenarioModel, line: number): Truncated
   if (notPlayed === 0) return { scenario, cut: undefined };
 
   // Drop the end-of-run checks, since they assume that the whole timeline ran.
-  const part = { ...scenario, timeline, eventually: [], sometimes: [], fails: undefined };
+  const truncated = { ...scenario, timeline, eventually: [], sometimes: [], fails: undefined };
   // The dropped steps may be the ones that wait for a background job.
   const silencedNotes = [...(scenario.silencedNotes ?? []), JOB_RUNNING];
-  return { scenario: { ...part, silencedNotes }, cut: { line, notPlayed } };
+  return { scenario: { ...truncated, silencedNotes }, cut: { line, notPlayed } };
 }
 
 /** A check of `eventually` needs the whole timeline. */
@@ -45,16 +45,16 @@ function isFinalCheck({ file, eventually }: ScenarioModel, line: number): boolea
 /** Returns the index path of the last step that begins at or before the line. */
 function stepAt({ file, timeline }: ScenarioModel, line: number): readonly number[] {
   let path: readonly number[] = [timeline.length - 1];
-  let nearest = 0;
-  const search = (steps: readonly Step[], above: readonly number[]) => {
+  let nearestLine = 0;
+  const search = (steps: readonly Step[], parentPath: readonly number[]) => {
     for (const [at, step] of steps.entries()) {
-      const begins = step.firstLine ?? step.at.line;
+      const startLine = step.firstLine ?? step.at.line;
       // Steps included from another file have no line in this file.
-      if (step.at.file === file && begins <= line && begins >= nearest) {
-        nearest = begins;
-        path = [...above, at];
+      if (step.at.file === file && startLine <= line && startLine >= nearestLine) {
+        nearestLine = startLine;
+        path = [...parentPath, at];
       }
-      if (step.verb === 'steps') search(step.steps, [...above, at]);
+      if (step.verb === 'steps') search(step.steps, [...parentPath, at]);
     }
   };
 
@@ -62,14 +62,14 @@ function stepAt({ file, timeline }: ScenarioModel, line: number): readonly numbe
   return path;
 }
 
-function stepsUpTo(steps: readonly Step[], [at, ...below]: readonly number[]): readonly Step[] {
+function stepsUpTo(steps: readonly Step[], [at, ...innerPath]: readonly number[]): readonly Step[] {
   if (at === undefined) return steps;
   const before = steps.slice(0, at);
   const step = steps[at];
   if (!step) return before;
   // A loop over a selector is kept whole, because only the run can tell which round is the last.
   if (step.verb !== 'steps' || step.over) return [...before, step];
-  return [...before, { ...step, steps: stepsUpTo(step.steps, below) }];
+  return [...before, { ...step, steps: stepsUpTo(step.steps, innerPath) }];
 }
 
 /** Counts the leaf steps, descending into groups. */

@@ -63,6 +63,6 @@ function schemaOf({ schema }: ConfigurationFile, directory: string, sources: Sou
 
 /** Drops errors that only summarize others, such as those of `anyOf`. */
 function leafErrors(errors: readonly ErrorObject[]): readonly ErrorObject[] {
-  const plain = errors.filter(({ keyword }) => !/^(anyOf|oneOf|allOf|if|not)$/.test(keyword));
-  return plain.length > 0 ? plain : errors;
+  const leaves = errors.filter(({ keyword }) => !/^(anyOf|oneOf|allOf|if|not)$/.test(keyword));
+  return leaves.length > 0 ? leaves : errors;
 }

@@ -29,8 +29,9 @@ export function readOldReport(path: string): OldReport | undefined {
   const refusal = (why: string) => new QuorateError('assess/bad-old-report', { path, why });
 
   // Detect a report by pattern, since a tool may have sorted its keys or truncated it.
-  const isOurs = /^\s*\{/.test(text) && /"(schema":\s*"quorate-|withoutFault":)/.test(text);
-  if (!isOurs) return undefined;
+  const isQuorateReport =
+    /^\s*\{/.test(text) && /"(schema":\s*"quorate-|withoutFault":)/.test(text);
+  if (!isQuorateReport) return undefined;
 
   let stored: { readonly schema?: string };
   try {
@@ -61,9 +62,9 @@ export function uptimeOfReport({ uptime }: OldReport): DurationRange | undefined
 export function checkComparable(
   path: string,
   old: OldReport,
-  now: Omit<AssessOptions, 'acceptedRisks'>,
+  current: Omit<AssessOptions, 'acceptedRisks'>,
 ): string[] {
-  const differingFlags = differingOldFlags(old, now);
+  const differingFlags = differingOldFlags(old, current);
   if (differingFlags.length > 0) {
     const why = `it was generated with \`${differingFlags.join('` and `')}\``;
     throw new QuorateError('assess/bad-old-report', { path, why });
@@ -78,25 +79,28 @@ export function checkComparable(
 }
 
 /** The old report's flags that differ from the current ones. Any difference rules out a comparison. */
-function differingOldFlags(old: OldReport, now: Omit<AssessOptions, 'acceptedRisks'>): string[] {
+function differingOldFlags(
+  old: OldReport,
+  current: Omit<AssessOptions, 'acceptedRisks'>,
+): string[] {
   const formatMs = (ms: number) => formatDuration(ms * 1_000);
   const flags: string[] = [];
 
-  if (old.seed !== now.seed) flags.push(`--seed ${old.seed}`);
-  if (old.limitMs !== now.limitMs) flags.push(`--limit ${formatMs(old.limitMs)}`);
-  for (const service of Object.keys({ ...old.serviceLimitsMs, ...now.serviceLimitsMs })) {
+  if (old.seed !== current.seed) flags.push(`--seed ${old.seed}`);
+  if (old.limitMs !== current.limitMs) flags.push(`--limit ${formatMs(old.limitMs)}`);
+  for (const service of Object.keys({ ...old.serviceLimitsMs, ...current.serviceLimitsMs })) {
     const oldLimitMs = limitOf(old, service);
-    if (oldLimitMs !== limitOf(now, service))
+    if (oldLimitMs !== limitOf(current, service))
       flags.push(`--limit ${service}=${formatMs(oldLimitMs)}`);
   }
-  if (waitBeyond(old, old.waitMs) !== now.waitMs) flags.push(`--wait ${formatMs(old.waitMs)}`);
+  if (waitBeyond(old, old.waitMs) !== current.waitMs) flags.push(`--wait ${formatMs(old.waitMs)}`);
 
   const oldSessionsMs = old.withoutFault?.sessions?.map(({ requestedMs }) => requestedMs) ?? [];
-  if (!isDeepStrictEqual(new Set(oldSessionsMs), new Set(now.sessionsMs))) {
+  if (!isDeepStrictEqual(new Set(oldSessionsMs), new Set(current.sessionsMs))) {
     const sessionFlags = oldSessionsMs.map((ms) => `--session ${formatMs(ms)}`);
     flags.push(sessionFlags.join(' ') || 'no --session');
   }
 
-  if (old.only && old.only.text !== now.only?.text) flags.push(`--only ${old.only.text}`);
+  if (old.only && old.only.text !== current.only?.text) flags.push(`--only ${old.only.text}`);
   return flags;
 }

@@ -71,13 +71,13 @@ export async function compareCommand(
 
   const comparisons: ScenarioComparison[] = [];
   try {
-    const ahead = flags.saved ? undefined : await planRealRuns(scenarios, pool, options);
+    const realRuns = flags.saved ? undefined : await planRealRuns(scenarios, pool, options);
     const interruption = new SignalHandler(() => pool.stopAll());
-    const context = { pool, real: ahead?.real, save: flags.save ?? false, onProgress };
+    const context = { pool, real: realRuns?.real, save: flags.save ?? false, onProgress };
 
     for (const [at, scenario] of scenarios.entries()) {
       const loadFormer = async () => (await loadOnFormerClusters())[at];
-      const planned = ahead?.planned[at] ?? (await planSavedRun(scenario, loadFormer, pool));
+      const planned = realRuns?.planned[at] ?? (await planSavedRun(scenario, loadFormer, pool));
       const comparison = mask.inData(
         isPlan(planned) ? await compareScenario(planned, context) : planned,
       );

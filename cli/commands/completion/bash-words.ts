@@ -19,21 +19,21 @@ export function splitBashLine(line: string): BashLine {
   let word: string | undefined;
   let quote = '';
   for (let at = 0; at < line.length; at++) {
-    const letter = line[at]!;
+    const char = line[at]!;
     const isQuoted = quote !== '';
-    const escapesNext = letter === '\\' && quote !== "'" && at + 1 < line.length;
+    const escapesNext = char === '\\' && quote !== "'" && at + 1 < line.length;
 
-    if (letter === quote) quote = '';
-    else if (!isQuoted && (letter === "'" || letter === '"')) {
-      quote = letter;
+    if (char === quote) quote = '';
+    else if (!isQuoted && (char === "'" || char === '"')) {
+      quote = char;
       word ??= '';
     } else if (escapesNext) {
       at++;
       word = (word ?? '') + line[at]!;
-    } else if (!isQuoted && /\s/.test(letter)) {
+    } else if (!isQuoted && /\s/.test(char)) {
       if (word !== undefined) words.push(word);
       word = undefined;
-    } else word = (word ?? '') + letter;
+    } else word = (word ?? '') + char;
   }
 
   return { words: [...words, word ?? ''], quote };
@@ -41,11 +41,11 @@ export function splitBashLine(line: string): BashLine {
 
 /** Returns the text for bash to insert. It replaces `current`, the last word as bash split it. */
 export function bashInsertion(value: string, current: string, { words, quote }: BashLine): string {
-  const whole = words.at(-1) ?? '';
+  const lastWord = words.at(-1) ?? '';
   const unquoted = splitBashLine(current).words.at(-1) ?? '';
   // Bash passes a lone `=` or `:` as a separate word.
   const prefix = unquoted === '=' || unquoted === ':' ? '' : unquoted;
-  const remainder = value.slice(whole.length - prefix.length);
+  const remainder = value.slice(lastWord.length - prefix.length);
   if (quote === "'") return remainder;
   if (quote === '"') return remainder.replace(SPECIAL_IN_DOUBLE_QUOTES, '\\$&');
   return remainder.replace(SPECIAL_OUTSIDE_QUOTES, '\\$&');

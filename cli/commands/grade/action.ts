@@ -50,34 +50,34 @@ export async function gradeCommand(
   target: string,
   flags: GradeFlags,
 ): Promise<number> {
-  const page = new CommandOutput(flags.color);
-  const opened = await openExercises(findExerciseFile(name), page);
-  if (!opened) return USAGE_EXIT;
+  const output = new CommandOutput(flags.color);
+  const exerciseSet = await openExercises(findExerciseFile(name), output);
+  if (!exerciseSet) return USAGE_EXIT;
 
-  const { exercises } = opened;
+  const { exercises } = exerciseSet;
   // Earlier CSV and HTML results may be in the answers' folder, and must not be graded.
-  const outputs = [flags.csv ?? '', flags.html ?? ''].filter(isResult);
-  const files = answersIn(target, [...outputs, ...exercises[0].loaded.sources.keys()]);
+  const earlierResults = [flags.csv ?? '', flags.html ?? ''].filter(isResult);
+  const files = answersIn(target, [...earlierResults, ...exercises[0].loaded.sources.keys()]);
   for (const { path } of files) registerInputFile(path);
 
   const writeCsv = flags.csv === undefined ? undefined : openOutput(flags.csv);
-  const writePage = flags.html === undefined ? undefined : openOutput(flags.html);
-  const graded = await gradeFiles(files, opened, flags, page);
+  const writeHtml = flags.html === undefined ? undefined : openOutput(flags.html);
+  const graded = await gradeFiles(files, exerciseSet, flags, output);
 
-  writeCsv?.(gradesCsv(opened, graded));
-  writePage?.(await gradesPage(opened, graded));
-  page.print(formatTotals(opened, graded));
+  writeCsv?.(gradesCsv(exerciseSet, graded));
+  writeHtml?.(await gradesPage(exerciseSet, graded));
+  output.print(formatTotals(exerciseSet, graded));
   return 0;
 }
 
 /** Prints each grade as soon as it is known, and then the warnings about the exercises. */
 async function gradeFiles(
   files: readonly AnswerFile[],
-  opened: ExerciseSet,
+  exerciseSet: ExerciseSet,
   flags: GradeFlags,
-  page: CommandOutput,
+  output: CommandOutput,
 ): Promise<GradedAnswer[]> {
-  const { exercises } = opened;
+  const { exercises } = exerciseSet;
   const sizes = exercises.map(({ scenario }) => inlineSize(scenario.cluster));
   const maxJobs = files.length;
   const jobs = Math.min(maxJobs, flags.jobs ?? defaultJobs({ sizes, maxJobs }));
@@ -92,11 +92,11 @@ async function gradeFiles(
       const { name, steps, ...grade } = await scheduler.take(at)!.report;
       const mask = new SecretMask(exercises[0].loaded.sources, steps);
       graded.push({ name, ...mask.inData(grade), steps });
-      page.print([formatGrade(graded[at]!, opened, page.style)]);
+      output.print([formatGrade(graded[at]!, exerciseSet, output.style)]);
     }
 
-    for (const exercise of answeredExercises(opened, graded))
-      page.print(await unearnedPointsWarnings(exercise, pool, page.style));
+    for (const exercise of answeredExercises(exerciseSet, graded))
+      output.print(await unearnedPointsWarnings(exercise, pool, output.style));
     return graded;
   } finally {
     await pool.close();
@@ -111,11 +111,11 @@ function answeredExercises(
   return scenarios.map((scenario) => exercises.find((exercise) => exercise.scenario === scenario)!);
 }
 
-function formatTotals(opened: ExerciseSet, graded: readonly GradedAnswer[]): string[] {
+function formatTotals(exerciseSet: ExerciseSet, graded: readonly GradedAnswer[]): string[] {
   const lines = [''];
-  if (opened.course) {
+  if (exerciseSet.course) {
     lines.push('Points of each student:');
-    for (const { student, points, possible } of studentTotals(opened, graded))
+    for (const { student, points, possible } of studentTotals(exerciseSet, graded))
       lines.push(`  ${points}/${possible}  ${singleLine(student)}`);
     lines.push('');
   }

@@ -37,12 +37,12 @@ export async function printSelection(
   else {
     await prepareWidths(...runs.map(({ scenario }) => scenario.name));
     page.print(notes.map((note) => formatNote(note, page.style)));
-    page.print(lines(runs, page));
+    page.print(formatRuns(runs, page));
   }
   return problems.length + errors.length > 0 ? 2 : 0;
 }
 
-function lines(runs: readonly PlannedRun[], { style }: CommandOutput): string[] {
+function formatRuns(runs: readonly PlannedRun[], { style }: CommandOutput): string[] {
   if (runs.length === 0) return [];
 
   const rows = runs.map((run) => {
@@ -53,9 +53,9 @@ function lines(runs: readonly PlannedRun[], { style }: CommandOutput): string[] 
     return [location(run), style.bold(name), style.dim(facts.join('   '))];
   });
 
-  const files = new Set(runs.map(({ scenario }) => scenario.file)).size;
-  const what = `${pluralize(runs.length, 'scenario')} in ${pluralize(files, 'file')}`;
-  return [...formatTable(rows), '', what];
+  const fileCount = new Set(runs.map(({ scenario }) => scenario.file)).size;
+  const summary = `${pluralize(runs.length, 'scenario')} in ${pluralize(fileCount, 'file')}`;
+  return [...formatTable(rows), '', summary];
 }
 
 /** Returns the run's `file` or `file:line`, as `quorate run` accepts it. */

@@ -21,15 +21,15 @@ export async function mergeExplorations(
   const combined = combineShardExplorations(
     oneReportPerShard(explorations),
   ) as ExplorationReportFile;
-  const { file: _file, quorate: _version, ...whole } = combined;
+  const { file: _file, quorate: _version, ...merged } = combined;
   const missing = missingShards(explorations);
 
-  saveFindings(whole);
+  saveFindings(merged);
 
-  const passed = whole.passed && missing.length === 0;
-  await openDocument(flags)(explorationDocument({ ...whole, passed }));
+  const passed = merged.passed && missing.length === 0;
+  await openDocument(flags)(explorationDocument({ ...merged, passed }));
   throwAll(missing);
-  return whole.passed ? 0 : 1;
+  return merged.passed ? 0 : 1;
 }
 
 function oneReportPerShard(
@@ -48,8 +48,8 @@ function saveFindings({
   findings,
 }: Pick<ExplorationReportFile, 'folder' | 'findings'>): void {
   // Reports are untrusted input, so findings are only written below the current folder.
-  const isBelow = !isAbsolute(folder) && !folder.split(/[\\/]/).includes('..');
-  if (!isBelow) return;
+  const isBelowCwd = !isAbsolute(folder) && !folder.split(/[\\/]/).includes('..');
+  if (!isBelowCwd) return;
 
   for (const { scenario } of findings) {
     if (!scenario) continue;

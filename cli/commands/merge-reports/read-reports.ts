@@ -26,7 +26,7 @@ export type ReportFile = RunReportFile | ExplorationReportFile;
 export function readReports(paths: readonly string[]): readonly ReportFile[] {
   const reports: ReportFile[] = [];
   const errors: QuorateError[] = [];
-  const attempt = (file: string, read: () => void) => {
+  const collectErrors = (file: string, read: () => void) => {
     try {
       read();
     } catch (error) {
@@ -36,8 +36,9 @@ export function readReports(paths: readonly string[]): readonly ReportFile[] {
   };
 
   for (const path of expandGlobs(paths)) {
-    attempt(path, () => {
-      for (const file of filesOf(path)) attempt(file, () => void reports.push(readReport(file)));
+    collectErrors(path, () => {
+      for (const file of filesOf(path))
+        collectErrors(file, () => void reports.push(readReport(file)));
     });
   }
 
@@ -52,8 +53,9 @@ function filesOf(path: string): readonly string[] {
   const { files, unreadable } = listFilesBelow(path);
   const listedPaths = [...files, ...unreadable.map((entry) => entry.path)];
   // A folder that cannot be listed may hold the report that failed, so it is an error too.
-  const closed = unreadable.find((entry) => existsSync(entry.path));
-  if (closed) throw new InvalidReport(`\`${closed.path}\`: ${closed.why}`);
+  const unlistableFolder = unreadable.find((entry) => existsSync(entry.path));
+  if (unlistableFolder)
+    throw new InvalidReport(`\`${unlistableFolder.path}\`: ${unlistableFolder.why}`);
   const reports = listedPaths.filter((file) => file.endsWith('.json')).sort();
   if (reports.length === 0) throw new InvalidReport('the folder has no `.json` files');
   return reports;
@@ -76,12 +78,14 @@ function readReport(file: string): ReportFile {
     );
   }
 
-  const read = { ...report, file } as ReportFile;
+  const reportFile = { ...report, file } as ReportFile;
   const damage =
     describeDamage(isExploration ? 'exploration' : 'run-report', report) ??
-    describeContradiction(read);
+    describeContradiction(reportFile);
   if (damage) throw new InvalidReport(`it is damaged: ${damage}`);
-  return 'scenarios' in read ? { ...read, scenarios: read.scenarios.map(withSubjects) } : read;
+  return 'scenarios' in reportFile
+    ? { ...reportFile, scenarios: reportFile.scenarios.map(withSubjects) }
+    : reportFile;
 }
 
 function parseJson(text: string): Readonly<Record<string, unknown>> | null {

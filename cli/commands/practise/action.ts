@@ -184,7 +184,7 @@ class SolutionMonitor {
 
   follow(steps: readonly TypedStepData[]): void {
     this.pending = steps;
-    if (!this.isBusy) void this.work();
+    if (!this.isBusy) void this.gradePending();
   }
 
   stop(): void {
@@ -192,7 +192,7 @@ class SolutionMonitor {
   }
 
   /** Grades one list of steps at a time. If newer steps arrive meanwhile, drops the verdict and grades the newest. */
-  private async work(): Promise<void> {
+  private async gradePending(): Promise<void> {
     this.isBusy = true;
     for (let steps = this.pending; steps && !this.isStopped; steps = this.pending) {
       this.pending = undefined;

@@ -49,9 +49,9 @@ function variants(scenario: ScenarioModel, seed: number): Variant[] {
   return [
     { name: 'inline', execution: inline('reach') },
     { name: 'two hosts to a thread', execution: { executor: 'threads', perThread: 2 } },
-    ...[1, 2, 7].map((part) => ({
-      name: part === 1 ? 'windows of L' : `windows of L/${part}`,
-      execution: inline(Math.max(1, Math.floor(lookahead / part))),
+    ...[1, 2, 7].map((divisor) => ({
+      name: divisor === 1 ? 'windows of L' : `windows of L/${divisor}`,
+      execution: inline(Math.max(1, Math.floor(lookahead / divisor))),
     })),
     { name: 'one heap', execution: inline('heap') },
     { name: SECOND_PROCESS, execution: undefined },
@@ -69,12 +69,15 @@ export async function verifyDeterminism(
   const { traceHash } = firstResult;
   const hashes = [{ name: 'threads', traceHash }];
   for (const variant of variants(run.scenario, run.seed)) {
-    const { result: other } = await runVariant(run, variant.execution, pool, { withTrace: false });
-    if (other.interrupted) return conclude(firstResult, { interrupted: true });
+    const { result: variantResult } = await runVariant(run, variant.execution, pool, {
+      withTrace: false,
+    });
+    if (variantResult.interrupted) return conclude(firstResult, { interrupted: true });
     // If the run crashed, report its error, which is more useful than a trace mismatch.
-    if (other.traceHash === NO_TRACE) return conclude(firstResult, { failure: other.failure });
-    hashes.push({ name: variant.name, traceHash: other.traceHash });
-    if (other.traceHash === traceHash) continue;
+    if (variantResult.traceHash === NO_TRACE)
+      return conclude(firstResult, { failure: variantResult.failure });
+    hashes.push({ name: variant.name, traceHash: variantResult.traceHash });
+    if (variantResult.traceHash === traceHash) continue;
     const determinism: DeterminismReport = { variants: hashes, same: false };
     const detail = await firstDifference(run, variant, pool);
     return nondeterminismReport(firstResult, determinism, variant.name, detail);
@@ -127,25 +130,29 @@ async function firstDifference(
   { name, execution }: Variant,
   pool: RunPool,
 ): Promise<string> {
-  const { lines: left } = await runVariant(run, { executor: 'threads' }, pool, { withTrace: true });
-  const { lines: right } = await runVariant(run, execution, pool, { withTrace: true });
-  const longer = left.length > right.length ? left : right;
-  const at = longer.findIndex((_, index) => left[index] !== right[index]);
+  const { lines: baselineTrace } = await runVariant(run, { executor: 'threads' }, pool, {
+    withTrace: true,
+  });
+  const { lines: variantTrace } = await runVariant(run, execution, pool, { withTrace: true });
+  const longer = baselineTrace.length > variantTrace.length ? baselineTrace : variantTrace;
+  const at = longer.findIndex((_, index) => baselineTrace[index] !== variantTrace[index]);
   if (at < 0) return 'The traces did not differ when both runs were repeated.';
 
-  const programs = await ownersOf(run.scenario);
-  const origin = originOfEvent(left, at, programs) ?? originOfEvent(right, at, programs);
-  const from = origin === undefined ? '' : ` It comes from ${origin}.`;
-  const none = '(its trace has ended)';
-  const heading = `The first difference is event ${at + 1} of the merged trace.${from}`;
-  return `${heading}\nthreads: ${left[at] ?? none}\n${name}: ${right[at] ?? none}`;
+  const pluginByProgram = await pluginsByProgram(run.scenario);
+  const origin =
+    originOfEvent(baselineTrace, at, pluginByProgram) ??
+    originOfEvent(variantTrace, at, pluginByProgram);
+  const originSentence = origin === undefined ? '' : ` It comes from ${origin}.`;
+  const endOfTrace = '(its trace has ended)';
+  const heading = `The first difference is event ${at + 1} of the merged trace.${originSentence}`;
+  return `${heading}\nthreads: ${baselineTrace[at] ?? endOfTrace}\n${name}: ${variantTrace[at] ?? endOfTrace}`;
 }
 
 /** Returns the process of an event, or else the process of its nearest cause. */
 function originOfEvent(
   lines: readonly string[],
   at: number,
-  programs: ReadonlyMap<string, string>,
+  pluginByProgram: ReadonlyMap<string, string>,
 ): string | undefined {
   const events = lines.slice(0, at + 1).map((line) => JSON.parse(line) as TraceLine);
   let event = events[at];
@@ -157,13 +164,13 @@ function originOfEvent(
   }
   if (!event) return undefined;
 
-  const plugin = programs.get(event.process);
-  const of = plugin === undefined ? '' : `, a program of the plugin \`${plugin}\`,`;
-  return `\`${event.process}\`${of} on ${event.host}`;
+  const plugin = pluginByProgram.get(event.process);
+  const pluginClause = plugin === undefined ? '' : `, a program of the plugin \`${plugin}\`,`;
+  return `\`${event.process}\`${pluginClause} on ${event.host}`;
 }
 
 /** Maps each role and command to the plugin that provides it. */
-async function ownersOf({ cluster }: ScenarioModel): Promise<ReadonlyMap<string, string>> {
+async function pluginsByProgram({ cluster }: ScenarioModel): Promise<ReadonlyMap<string, string>> {
   const { roles, commands } = await loadClusterRegistry({ cluster }, IMPORT_SOURCE);
   const owners = [...roles, ...commands].map(([name, { plugin }]) => [name, plugin] as const);
   return new Map(owners);

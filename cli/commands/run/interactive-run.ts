@@ -42,8 +42,8 @@ export function openInteractiveRun(
   pool: RunPool,
   flags: InteractiveFlags,
 ): InteractiveRun {
-  const [run, another] = runs;
-  if (!run || another) {
+  const [run, secondRun] = runs;
+  if (!run || secondRun) {
     throw new QuorateError('shell/one-scenario', { flag: flagOf(flags), count: runs.length });
   }
 

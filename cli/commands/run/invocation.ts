@@ -33,9 +33,9 @@ export interface Invocation extends RunArguments {
 }
 
 /** @throws QuorateError shell/needs-terminal, command-line/unwritable */
-export async function openInvocation(asked: RunArguments): Promise<Invocation> {
+export async function openInvocation(commandLineArguments: RunArguments): Promise<Invocation> {
   const startedAtMs = performance.now();
-  const { flags, settings } = asked;
+  const { flags, settings } = commandLineArguments;
   const isInteractive = flags.break !== undefined || flags.pause;
   const interactive = isInteractive ? await import('./interactive-run.ts') : undefined;
   interactive?.assertTerminal(flags);
@@ -45,7 +45,7 @@ export async function openInvocation(asked: RunArguments): Promise<Invocation> {
   const interruption = new SignalHandler(() => pool.stopAll());
   const { plugins } = pool;
   const stopped = () => interruption.isSignalled();
-  const { given, loaded, selection } = await loadRuns(asked, { plugins, stopped });
+  const { given, loaded, selection } = await loadRuns(commandLineArguments, { plugins, stopped });
   const options = { ...loadOptionsOf(given), plugins };
 
   // An invalid scenario has no model to take its parameters from, so pass the `--param` values to the mask too.
@@ -83,8 +83,8 @@ export async function loadRuns(
   const load = (runArguments: RunArguments) =>
     loadProject(runArguments.targets.paths, { ...loadOptionsOf(runArguments), ...options });
   const loaded = await load(given);
-  const invocation = { given, loaded, selection: selectAll(loaded, given) };
-  return given.flags.lastFailed ? repeatFailed(invocation, load) : invocation;
+  const loadedRuns = { given, loaded, selection: selectAll(loaded, given) };
+  return given.flags.lastFailed ? repeatFailed(loadedRuns, load) : loadedRuns;
 }
 
 function loadOptionsOf(given: RunArguments): LoadOptions {

@@ -66,7 +66,7 @@ export class LastFailedStore {
     const before = this.read();
     const { strictLevel, verifyDeterminism } = context.settings;
 
-    const stored = storedOptionsByScenario(runs, context);
+    const optionsByScenario = storedOptionsByScenario(runs, context);
     const failed = new Map(before.map((entry) => [keyOf(entry), entry]));
     const failedSweeps = reports.flatMap(({ failureOfSeeds }, at) =>
       failureOfSeeds ? runs[at]!.scenario : [],
@@ -81,7 +81,7 @@ export class LastFailedStore {
       const isSweep = [runs[at - 1], runs[at + 1]].some(
         (planned) => planned?.scenario === run.scenario,
       );
-      const options = { ...stored.get(run.scenario), strictLevel, verifyDeterminism };
+      const options = { ...optionsByScenario.get(run.scenario), strictLevel, verifyDeterminism };
       const entry = { file: this.nameOf(file), name, seed, options };
       const earlierFailure = run.repeats ?? failed.get(keyOf(entry));
       if (earlierFailure && isLessStrict(options, earlierFailure.options)) continue;
@@ -91,10 +91,13 @@ export class LastFailedStore {
       const isInconclusive = interrupted || isTruncatedPass || isOneSeedOfSweep;
       if (isInconclusive) continue;
 
-      const isOfAll = failedSweeps.includes(run.scenario) || failedFiles.includes(file);
+      const hasGroupFailed = failedSweeps.includes(run.scenario) || failedFiles.includes(file);
       failed.delete(keyOf(earlierFailure ?? entry));
-      if (!passed || isOfAll)
-        failed.set(keyOf(entry), { ...entry, ...(isOfAll && isSweep && { isOfSweep: true }) });
+      if (!passed || hasGroupFailed)
+        failed.set(keyOf(entry), {
+          ...entry,
+          ...(hasGroupFailed && isSweep && { isOfSweep: true }),
+        });
     }
 
     const after = [...failed.values()];
@@ -131,12 +134,12 @@ export class LastFailedStore {
 }
 
 function storedOptionsByScenario(runs: readonly RepeatedRun[], context: RecordContext) {
-  const stored = new Map<PlannedRun['scenario'], StoredOptions>();
+  const optionsByScenario = new Map<PlannedRun['scenario'], StoredOptions>();
   for (const { scenario, options = context.typed } of runs)
-    if (!stored.has(scenario))
-      stored.set(scenario, optionsToStore(options, scenario, context.mask));
+    if (!optionsByScenario.has(scenario))
+      optionsByScenario.set(scenario, optionsToStore(options, scenario, context.mask));
 
-  return stored;
+  return optionsByScenario;
 }
 
 function keyOf({ file, name, seed, options = {} }: FailedRun): string {

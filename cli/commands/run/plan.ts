@@ -27,11 +27,11 @@ export async function planRuns(invocation: Invocation): Promise<RunPlan> {
   const watch = stateOfWatch();
   if (watch) sendToWatch({ list: watchList(loaded, config) });
 
-  const chosen = narrowSelection(invocation.selection, loaded, flags);
+  const narrowed = narrowSelection(invocation.selection, loaded, flags);
   checkKeepLogs(invocation.selection, flags);
 
-  const affected = watch && new AffectedRuns(chosen, watch);
-  const selected = checkCommands(affected?.selection ?? chosen, flags);
+  const affected = watch && new AffectedRuns(narrowed, watch);
+  const selected = checkCommands(affected?.selection ?? narrowed, flags);
   const prepared =
     settings.executor === 'real'
       ? await (await import('./real.ts')).prepareRealSelection(selected, flags)
@@ -42,10 +42,16 @@ export async function planRuns(invocation: Invocation): Promise<RunPlan> {
 }
 
 /** Applies `--shard` and `--pass-with-no-tests`. */
-export function narrowSelection(whole: Selection, loaded: LoadedFiles, flags: RunFlags): Selection {
-  const chosen = flags.shard ? selectShard(whole, flags.shard, loaded) : whole;
+export function narrowSelection(
+  fullSelection: Selection,
+  loaded: LoadedFiles,
+  flags: RunFlags,
+): Selection {
+  const narrowed = flags.shard ? selectShard(fullSelection, flags.shard, loaded) : fullSelection;
   // Allow an empty selection if loading was interrupted, since the unread files might have matched.
-  return flags.passWithNoTests || loaded.unread.length > 0 ? allowEmptySelection(chosen) : chosen;
+  return flags.passWithNoTests || loaded.unread.length > 0
+    ? allowEmptySelection(narrowed)
+    : narrowed;
 }
 
 /** The files that affect the run, for `--watch`. */

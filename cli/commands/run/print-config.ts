@@ -13,30 +13,31 @@ import type { RunSettings } from './settings.ts';
 import { toFlagName } from './settings.ts';
 
 export function printConfig(
-  words: readonly string[],
+  paths: readonly string[],
   flags: RunFlags,
   settings: RunSettings,
   command: Command,
   config: AppliedConfig | undefined,
 ): number {
-  const page = new CommandOutput(flags.color);
+  const output = new CommandOutput(flags.color);
   const keys = Object.entries(CONFIG_KEYS).filter(
     ([key, { shape }]) => !isMapShape(shape) && key !== 'outOfScope',
   );
   const rows = keys.map(([key, { option }]) => {
     if (option === undefined) {
-      const from = config?.places.get('paths') ?? (words.length > 0 ? 'the arguments' : 'default');
-      return [key, words.join(', ') || '.', page.style.dim(from)];
+      const source =
+        config?.places.get('paths') ?? (paths.length > 0 ? 'the arguments' : 'default');
+      return [key, paths.join(', ') || '.', output.style.dim(source)];
     }
 
     const flag = option as keyof RunFlags;
     // A level implies `strict`.
     const setBy = flag === 'strict' && flags.strict === undefined ? 'strictLevel' : flag;
-    const from =
+    const source =
       config?.places.get(setBy) ?? describeSource(setBy, command.getOptionValueSource(setBy));
-    return [key, formatValue(flag, flags, settings), page.style.dim(from)];
+    return [key, formatValue(flag, flags, settings), output.style.dim(source)];
   });
-  page.print([`configuration  ${config?.file ?? 'no file'}`, '', ...formatTable(rows)]);
+  output.print([`configuration  ${config?.file ?? 'no file'}`, '', ...formatTable(rows)]);
   return 0;
 }
 

@@ -104,12 +104,12 @@ export class ProgressLine {
   private show(): void {
     const [oldest] = this.active.values();
     if (!oldest || this.isLineTaken) return;
-    const ran = performance.now() - oldest.startedAt;
-    if (ran < FIRST_AFTER_MS) return;
+    const elapsedMs = performance.now() - oldest.startedAt;
+    if (elapsedMs < FIRST_AFTER_MS) return;
     this.shown = true;
     const columns = this.terminal.columns || DEFAULT_COLUMNS;
-    const done = this.count > 1 ? `${this.ended} of ${this.count}   ` : '';
-    const line = ` ${done}${humanDuration(ran)}   ${oldest.text.replaceAll('\n', ' ')}`;
+    const counter = this.count > 1 ? `${this.ended} of ${this.count}   ` : '';
+    const line = ` ${counter}${humanDuration(elapsedMs)}   ${oldest.text.replaceAll('\n', ' ')}`;
     this.draw(CLEAR_LINE + truncate(sanitizeLine(line), columns - 1));
   }
 }

@@ -47,10 +47,10 @@ export async function executeRuns(
     await reporter.emit('onScenarioStart', ref);
     task.follow((step) => reporter.notify('onStep', step, ref));
 
-    // If a replay delays the report of a failed run, tell the reporters about the failure now. `failed` is undefined if
+    // If a replay delays the report of a failed run, tell the reporters about it now. The result is undefined if
     // the final report comes first.
-    const failed = await Promise.race([failures.of(at), task.report.then(() => undefined)]);
-    if (failed) await reporter.emit('onScenarioRepeat', failed);
+    const earlyFailure = await Promise.race([failures.of(at), task.report.then(() => undefined)]);
+    if (earlyFailure) await reporter.emit('onScenarioRepeat', earlyFailure);
 
     const executed = await task.report;
     const rules = { strictLevel: settings.strictLevel, seeds: planned.sweep ?? settings.sweep };
@@ -58,7 +58,7 @@ export async function executeRuns(
     const judged = judge.judge(unjudged, placeOfRun(runs, at, rules));
     let report = judged.failure?.replay ? judged : withCommands(judged, planned, session);
     if (experiments?.isDue(planned, report)) {
-      if (!failed) await reporter.emit('onScenarioRepeat', report);
+      if (!earlyFailure) await reporter.emit('onScenarioRepeat', report);
       report = await experiments.explain(planned, report, jobs);
     }
 

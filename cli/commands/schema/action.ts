@@ -36,19 +36,19 @@ export async function schemaCommand(
   const isPath = firstArgument !== undefined && kind === undefined && existsSync(firstArgument);
   const mayOmitKind = out !== undefined && (firstArgument === undefined || isPath);
   if (kind === undefined && !mayOmitKind) {
-    throw noKind(isPath ? undefined : firstArgument);
+    throw invalidKindError(isPath ? undefined : firstArgument);
   }
 
   const registry = await loadRegistry(isPath ? [firstArgument, ...morePaths] : morePaths, flags);
   if (!registry) return USAGE_EXIT;
   if (out === undefined) {
-    process.stdout.write(text(kind ?? 'scenario', registry));
+    process.stdout.write(schemaText(kind ?? 'scenario', registry));
     return 0;
   }
 
   for (const name of kind ? [kind] : SCHEMA_KINDS) {
     const file = join(out, `${name}.json`);
-    writeOutput(file, text(name, registry));
+    writeOutput(file, schemaText(name, registry));
     process.stdout.write(`wrote ${file}\n`);
   }
 
@@ -62,11 +62,11 @@ export async function schemaCommand(
   return 0;
 }
 
-function text(kind: SchemaKind, registry: Registry): string {
+function schemaText(kind: SchemaKind, registry: Registry): string {
   return `${JSON.stringify(buildSchema(kind, registry), undefined, 2)}\n`;
 }
 
-function noKind(word: string | undefined): QuorateError {
+function invalidKindError(word: string | undefined): QuorateError {
   const kinds = formatList(SCHEMA_KINDS, 'or');
   if (word === undefined) {
     const why = `name a schema (${kinds}), or write all of them with \`--out <directory>\``;
@@ -82,14 +82,15 @@ async function loadRegistry(
   paths: readonly string[],
   flags: SchemaFlags,
 ): Promise<Registry | undefined> {
-  const nearest = findUpwards(['cluster.yaml', 'cluster.yml']);
-  const defaultPaths = nearest === undefined ? [] : [nearest];
-  const named = paths.length > 0 ? paths : defaultPaths;
-  const loaded = await loadProject(named);
+  const clusterFile = findUpwards(['cluster.yaml', 'cluster.yml']);
+  const defaultPaths = clusterFile === undefined ? [] : [clusterFile];
+  const pathsToLoad = paths.length > 0 ? paths : defaultPaths;
+  const loaded = await loadProject(pathsToLoad);
   const loadedPlugins = [...loaded.registries.values()].flatMap((registry) => registry.plugins);
   const plugins = new Map(loadedPlugins.map((plugin) => [plugin.name, plugin]));
   if (plugins.size > 0) return makeRegistry([...plugins.values()]);
-  if (named.length === 0) return makeRegistry(await loadPlugins(BUILT_IN_PLUGINS, process.cwd()));
+  if (pathsToLoad.length === 0)
+    return makeRegistry(await loadPlugins(BUILT_IN_PLUGINS, process.cwd()));
   await new CommandOutput(flags.color).problems(loaded);
   return undefined;
 }

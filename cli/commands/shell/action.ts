@@ -142,8 +142,9 @@ class Session {
     const { style, saved, seed } = this;
     const steps = this.live.steps.length;
     const facts = `${pluralize(steps, 'step')}, ${formatTimestamp(virtualTimeMs)} s of virtual time   seed ${seed}`;
-    const more = steps - (saved?.steps ?? steps);
-    const warnings = more > 0 ? [`${saved!.path} lacks the last ${pluralize(more, 'step')}`] : [];
+    const unsavedSteps = steps - (saved?.steps ?? steps);
+    const warnings =
+      unsavedSteps > 0 ? [`${saved!.path} lacks the last ${pluralize(unsavedSteps, 'step')}`] : [];
     return [style.dim(facts), style.dim(`trace ${traceHash}`), ...warnings.map(style.yellow)];
   }
 }

@@ -94,17 +94,19 @@ function countMatch(
 ): void {
   const { trouble, line, isCandidate, unknownError = '' } = match;
   const key = `${trouble.name} ${kindOf(unknownError)}`;
-  const earlier = troublesByKey.get(key);
+  const recorded = troublesByKey.get(key);
   // Skip an ambiguous match if the same trouble already has a confirmed match.
-  if (isCandidate && earlier?.isCandidate === false) return;
+  if (isCandidate && recorded?.isCandidate === false) return;
 
-  const here = { log, line: line.number, time: line.time, text: line.text.trim() };
+  const occurrence = { log, line: line.number, time: line.time, text: line.text.trim() };
   // Only equally certain matches are counted together, so the first confirmed match restarts the count. The
   // occurrence with the earliest timestamp is kept, even if it is in a later log.
-  const same = earlier?.isCandidate === isCandidate ? earlier : undefined;
-  const isEarlier = here.time !== undefined && here.time < (same?.first.time ?? '');
-  const earliest = same && !isEarlier ? same : { ...answerTo(match), first: here };
-  troublesByKey.set(key, { ...earliest, count: (same?.count ?? 0) + 1 });
+  const equallyCertain = recorded?.isCandidate === isCandidate ? recorded : undefined;
+  const isEarlier =
+    occurrence.time !== undefined && occurrence.time < (equallyCertain?.first.time ?? '');
+  const earliest =
+    equallyCertain && !isEarlier ? equallyCertain : { ...answerTo(match), first: occurrence };
+  troublesByKey.set(key, { ...earliest, count: (equallyCertain?.count ?? 0) + 1 });
 }
 
 /** Errors of one class count as one, so that memory stays bounded whatever their messages are. */

@@ -36,15 +36,15 @@ export class Signs {
     this.index = new PatternIndex(this.patterns.map((pattern) => new RegExp(pattern)));
   }
 
-  read(whole: string): void {
-    const line = whole.slice(0, MAX_LINE_LENGTH);
+  read(fullLine: string): void {
+    const line = fullLine.slice(0, MAX_LINE_LENGTH);
     for (const pattern of this.index.matching(line).map((at) => this.patterns[at]!))
       if (!this.seen.has(pattern)) this.seen.set(pattern, line.trim());
   }
 
   /** Adds a match for each line that is evidence of a cause, but matches no known error message. */
   complete(lines: readonly LogLine[], messageMatches: readonly TroubleMatch[]): TroubleMatch[] {
-    const decisive = lines.flatMap((line) => {
+    const signMatches = lines.flatMap((line) => {
       const signIndexes = this.index.matching(line.text);
       if (signIndexes.length === 0 || this.matcher.inText(line.text).length > 0) return [];
 
@@ -61,7 +61,7 @@ export class Signs {
       const { unknownError = '', ...explained } = match;
       return this.index.matching(unknownError).length > 0 ? explained : match;
     });
-    return [...updated, ...decisive];
+    return [...updated, ...signMatches];
   }
 
   /** Attaches the evidence found to each result's causes. Drops a standalone cause that another result lists. */

@@ -29,10 +29,10 @@ function withoutSolution(scenario: ScenarioModel, text: string): string {
 
   // This placeholder never runs. It marks where students take over, and whether they may use faults.
   const verb = allowsFaults(scenario) ? { heal: 'all' } : { wait: '0s' };
-  const mark = { as: handles[solutionIndex], ...verb, note: HIDDEN_SOLUTION_NOTE };
+  const placeholderStep = { as: handles[solutionIndex], ...verb, note: HIDDEN_SOLUTION_NOTE };
 
   // Replace the solution and all later steps. Only the final wait survives, and only if it waits for a duration.
-  steps.splice(solutionIndex, steps.length, mark, ...finalWaitSteps(scenario));
+  steps.splice(solutionIndex, steps.length, placeholderStep, ...finalWaitSteps(scenario));
   for (const key of ['reason', 'fix', 'cure']) {
     document.deleteIn(['exercise', key]);
     if (document.hasIn(['exercise', 'zh', key])) document.deleteIn(['exercise', 'zh', key]);

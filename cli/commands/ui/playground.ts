@@ -18,7 +18,7 @@ type PlaygroundOptions = Pick<PageData, 'mode' | 'live' | 'links' | 'isReduced'>
 
 export function buildPlaygroundPage(
   { loaded, settings, course, files, opened, folder, targetName }: PageFiles,
-  { title, isHomework, ...more }: PlaygroundOptions,
+  { title, isHomework, ...pageOptions }: PlaygroundOptions,
 ): WebPage {
   const { scenarios, registries } = loaded;
   const heading = title ?? course?.en.title ?? subjectName(loaded, opened) ?? targetName;
@@ -31,12 +31,12 @@ export function buildPlaygroundPage(
       settings,
       course,
       runs: [],
-      ...more,
+      ...pageOptions,
       open: opened === undefined ? undefined : { file: opened, index: 0, lessonStart },
       troubles: isHomework ? [] : troublesWithExercises(),
     },
     // The local page needs all plugins, since the user may edit the cluster.
-    plugins: more.live ? undefined : pluginNames(registries.values()),
+    plugins: pageOptions.live ? undefined : pluginNames(registries.values()),
     ownPlugins: collectUserPlugins(registries.keys(), folder),
     folder,
     still: contentWithoutScripts(heading, scenarios),

@@ -142,9 +142,9 @@ function readSchemaFile(path: string): JsonSchema | undefined {
     const read = (file: string): JsonSchema => JSON.parse(readText(file));
     const schema = read(path);
     if (!/\b[Qq]uorate\b/.test(String(schema.title))) return undefined;
-    const [other, pointer] = String(schema.$ref ?? '').split('#');
-    if (!other) return schema;
-    const { definitions } = read(resolve(dirname(path), basename(other)));
+    const [referencedFile, pointer] = String(schema.$ref ?? '').split('#');
+    if (!referencedFile) return schema;
+    const { definitions } = read(resolve(dirname(path), basename(referencedFile)));
     return { $ref: `#${pointer}`, definitions };
   } catch {
     return undefined;
@@ -152,10 +152,10 @@ function readSchemaFile(path: string): JsonSchema | undefined {
 }
 
 /** The location of the deepest part of the path that the file has. */
-function spanOf(node: SourceNode, [first, ...rest]: readonly string[]): Span {
-  if (node.kind === 'scalar' || first === undefined) return node.at;
-  if (node.kind === 'list') return spanOf(node.items[Number(first)] ?? node, rest);
-  const entry = node.entries.find(({ key }) => key === first);
+function spanOf(node: SourceNode, [segment, ...rest]: readonly string[]): Span {
+  if (node.kind === 'scalar' || segment === undefined) return node.at;
+  if (node.kind === 'list') return spanOf(node.items[Number(segment)] ?? node, rest);
+  const entry = node.entries.find(({ key }) => key === segment);
   if (!entry) return node.at;
   return rest.length === 0 && entry.value.kind !== 'scalar'
     ? entry.keyAt

@@ -11,7 +11,7 @@ export function expandGlobs(paths: readonly string[]): string[] {
     const pattern = toPosixPath(path);
     if (existsSync(path) || !/[*?]/.test(pattern)) return [path];
     const options = { absolute: isAbsolute(path), onlyFiles: false, expandDirectories: false };
-    const paths = globSync(pattern, options);
-    return paths.length > 0 ? paths.sort() : [path];
+    const matches = globSync(pattern, options);
+    return matches.length > 0 ? matches.sort() : [path];
   });
 }

@@ -37,7 +37,7 @@ export function checkOutputDirectory(directory: string): void {
   if (status?.isDirectory() && !isOutputDirectory(directory) && readdirSync(directory).length > 0)
     throw new QuorateError('assess/folder-in-use', { path: directory });
   checkOutput(join(directory, MANIFEST));
-  for (const name of ownFiles(directory)) {
+  for (const name of generatedFiles(directory)) {
     const path = join(directory, name);
     if (isInput(path)) throw new QuorateError('command-line/output-is-input', { path });
   }
@@ -49,7 +49,7 @@ export function checkOutputDirectory(directory: string): void {
  * @throws QuorateError command-line/not-our-file, command-line/unwritable
  */
 export function writeOutputDirectory(directory: string, files: ReadonlyMap<string, string>): void {
-  const earlier = ownFiles(directory);
+  const earlier = generatedFiles(directory);
   const added = [...files.keys()].filter((name) => !earlier.includes(name));
   for (const name of added) checkOutput(join(directory, name));
   // Write the manifest first, so that the folder is marked even if a later write fails.
@@ -70,7 +70,7 @@ function writeManifest(directory: string, names: readonly string[]): void {
  * Returns the existing files that an earlier run wrote, and that may thus be replaced or removed. Without a manifest,
  * these are the files below any `conf/` and those that have Quorate's mark.
  */
-function ownFiles(directory: string): string[] {
+function generatedFiles(directory: string): string[] {
   if (!isOutputDirectory(directory)) return [];
   const present = filesBelow(directory);
   if (!present.includes(MANIFEST))

@@ -76,10 +76,10 @@ export function checkOutput(path: string, { isCustom = false }: OutputOptions = 
   if (withWriteErrors(path, () => isStream(path))) return;
   if (isInput(path)) throw new QuorateError('command-line/output-is-input', { path });
   const head = readFileHead(path);
-  const isUsers = isCustom
+  const looksLikeUserFile = isCustom
     ? SOURCE_NAME.test(path) && !/\.ya?ml$/i.test(path)
     : SOURCE_NAME.test(path) || DOCUMENT.test(head);
-  if (isUsers && head !== '' && !hasOutputMark(head))
+  if (looksLikeUserFile && head !== '' && !hasOutputMark(head))
     throw new QuorateError('command-line/not-our-file', { path });
   createParentDirectory(path);
   withWriteErrors(path, () => rmSync(createTempFile(path)));

@@ -29,12 +29,12 @@ const LOCK_PAUSES_MS = [1, 10, 50, 200, 500, 1_000, 3_000];
 export function replaceFile(path: string, content: string | Uint8Array): void {
   withWriteErrors(path, () => {
     if (isStream(path)) return writeFileSync(path, content, { flag: 'a' });
-    const draft = createTempFile(path);
+    const tempFile = createTempFile(path);
     try {
-      writeFileSync(draft, content);
-      commitTempFile(draft, path);
+      writeFileSync(tempFile, content);
+      commitTempFile(tempFile, path);
     } finally {
-      rmSync(draft, { force: true });
+      rmSync(tempFile, { force: true });
     }
   });
 }
@@ -49,25 +49,25 @@ export function isStream(path: string): boolean {
 /** Creates an empty temporary file with the target's folder and mode, and returns its path. */
 export function createTempFile(path: string): string {
   const target = followLinks(path);
-  const earlier = statSync(target, { throwIfNoEntry: false });
-  if (earlier?.isDirectory()) throw new Error('it is a directory');
+  const existing = statSync(target, { throwIfNoEntry: false });
+  if (existing?.isDirectory()) throw new Error('it is a directory');
   // Check write permission explicitly, because a rename would replace a read-only file.
-  if (earlier) accessSync(target, constants.W_OK);
-  const draft = join(dirname(target), `.${basename(target).slice(0, 60)}.${process.pid}.tmp`);
-  rmSync(draft, { force: true });
-  writeFileSync(draft, '', { flag: 'wx' });
-  if (earlier) chmodSync(draft, earlier.mode);
-  return draft;
+  if (existing) accessSync(target, constants.W_OK);
+  const tempFile = join(dirname(target), `.${basename(target).slice(0, 60)}.${process.pid}.tmp`);
+  rmSync(tempFile, { force: true });
+  writeFileSync(tempFile, '', { flag: 'wx' });
+  if (existing) chmodSync(tempFile, existing.mode);
+  return tempFile;
 }
 
-export function commitTempFile(draft: string, path: string): void {
+export function commitTempFile(tempFile: string, path: string): void {
   const target = followLinks(path);
   try {
-    retryWhileLocked(() => renameSync(draft, target));
+    retryWhileLocked(() => renameSync(tempFile, target));
   } catch (error) {
     // Renaming over a file that is bind-mounted into a container fails with EBUSY, so fall back to copying.
     if ((error as NodeJS.ErrnoException).code !== 'EBUSY') throw error;
-    copyFileSync(draft, target);
+    copyFileSync(tempFile, target);
   }
 }
 

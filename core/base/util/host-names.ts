@@ -15,14 +15,22 @@ export interface ShortHostNames {
 
 /** `hosts` are all hosts of a cluster. A name without a domain, or an address, stays as it is. */
 export function hostNames(hosts: readonly string[]): ShortHostNames {
-  const full = hosts.filter((host) => host.includes('.') && !IP_ADDRESS.test(host));
+  const qualifiedHosts = hosts.filter((host) => host.includes('.') && !IP_ADDRESS.test(host));
   const shorten = (host: string, domain: string) => host.slice(0, -domain.length - 1);
-  const fits = (domain: string) =>
-    full.every((host) => host.endsWith(`.${domain}`) && !hosts.includes(shorten(host, domain)));
-  const domain = domainsOf(full[0] ?? '').find(fits) ?? '';
-  const short = new Map(domain === '' ? [] : full.map((host) => [host, shorten(host, domain)]));
-  const of = (host: string) => short.get(host) ?? host;
-  return { domain, of, inText: (text) => (domain === '' ? text : text.replace(NAME_IN_TEXT, of)) };
+  const canOmit = (domain: string) =>
+    qualifiedHosts.every(
+      (host) => host.endsWith(`.${domain}`) && !hosts.includes(shorten(host, domain)),
+    );
+  const domain = domainsOf(qualifiedHosts[0] ?? '').find(canOmit) ?? '';
+  const shortNames = new Map(
+    domain === '' ? [] : qualifiedHosts.map((host) => [host, shorten(host, domain)]),
+  );
+  const displayName = (host: string) => shortNames.get(host) ?? host;
+  return {
+    domain,
+    of: displayName,
+    inText: (text) => (domain === '' ? text : text.replace(NAME_IN_TEXT, displayName)),
+  };
 }
 
 /** The domains of a host, the longest first. */

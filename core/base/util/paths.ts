@@ -3,21 +3,21 @@
  * `path.win32` as the last parameter.
  */
 
-import * as own from 'node:path';
+import * as nativePaths from 'node:path';
 
-type Paths = Pick<typeof own, 'isAbsolute' | 'relative' | 'resolve' | 'sep'>;
+type Paths = Pick<typeof nativePaths, 'isAbsolute' | 'relative' | 'resolve' | 'sep'>;
 
-export function toPosixPath(path: string, { sep }: Paths = own): string {
+export function toPosixPath(path: string, { sep }: Paths = nativePaths): string {
   return path.replaceAll(sep, '/');
 }
 
 /** Whether a plugin or reporter is given as a path, and not as a package name. */
-export function isPath(name: string, paths: Paths = own): boolean {
+export function isPath(name: string, paths: Paths = nativePaths): boolean {
   return /^\.\.?\//.test(toPosixPath(name, paths)) || paths.isAbsolute(name);
 }
 
 /** For display: relative to `folder` if the path is inside it, and absolute otherwise. */
-export function displayPath(directory: string, path: string, paths: Paths = own): string {
+export function displayPath(directory: string, path: string, paths: Paths = nativePaths): string {
   const absolute = paths.resolve(directory, path);
   const relative = toPosixPath(paths.relative(directory, absolute), paths);
   return isOutside(relative) || paths.isAbsolute(relative)
@@ -26,7 +26,11 @@ export function displayPath(directory: string, path: string, paths: Paths = own)
 }
 
 /** Returns `path` relative to `folder`, as `./a` or `../a`. A path on another drive stays absolute. */
-export function relativeReference(directory: string, path: string, paths: Paths = own): string {
+export function relativeReference(
+  directory: string,
+  path: string,
+  paths: Paths = nativePaths,
+): string {
   const relative = toPosixPath(paths.relative(directory, path), paths);
   return isOutside(relative) || paths.isAbsolute(relative) ? relative : `./${relative}`;
 }

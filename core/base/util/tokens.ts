@@ -16,10 +16,10 @@ export function hasPath(text: string, path: string): boolean {
   return path.length > 1 && occurs(text, path.replace(/\/$/, ''), SEGMENT_CONTINUES);
 }
 
-function occurs(text: string, part: string, notAfter: RegExp): boolean {
+function occurs(text: string, part: string, continuation: RegExp): boolean {
   for (let at = text.indexOf(part); at >= 0; at = text.indexOf(part, at + 1)) {
     const end = at + part.length;
-    if (!NAME_BEFORE.test(text.charAt(at - 1)) && !notAfter.test(text.slice(end, end + 2)))
+    if (!NAME_BEFORE.test(text.charAt(at - 1)) && !continuation.test(text.slice(end, end + 2)))
       return true;
   }
   return false;

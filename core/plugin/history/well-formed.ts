@@ -42,11 +42,11 @@ export function withEmptyAnswers<Input, Output>(
   const answered = operations.filter(
     (operation) => isComplete(operation) && operation.output !== undefined,
   );
-  const kinds = new Set(answered.map(({ input }) => kindOf(input)));
+  const answeredKinds = new Set(answered.map(({ input }) => kindOf(input)));
   return operations.map((operation) => {
     const { input, output } = operation;
     if (output !== undefined || !isComplete(operation)) return operation;
-    const isRead = model.isRead?.(input) ?? kinds.has(kindOf(input));
+    const isRead = model.isRead?.(input) ?? answeredKinds.has(kindOf(input));
     return isRead ? { ...operation, output: null as Output } : operation;
   });
 }

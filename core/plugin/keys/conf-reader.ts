@@ -16,11 +16,11 @@ import { readDocument } from './document.ts';
  */
 export function createConfReader(registry: Registry, plugin: string, hosts: readonly string[]) {
   return (name: string, read: (path: string) => string | undefined) => {
-    const piece = registry.configurationFiles.get(name);
-    if (piece?.plugin !== plugin) {
+    const declaration = registry.configurationFiles.get(name);
+    if (declaration?.plugin !== plugin) {
       throw new Error(`the plugin \`${plugin}\` declares no configuration file \`${name}\``);
     }
-    const { definition: file } = piece;
+    const { definition: file } = declaration;
     const text = read(file.path);
     const values =
       file.format === 'document' ? readDocument(name, file, text) : readKeys(file, text, hosts);
@@ -33,17 +33,17 @@ function readKeys(file: ConfigurationFile, text: string | undefined, hosts: read
   const given = lastOfEach(readProperties(text ?? ''));
 
   const values: Record<string, unknown> = {};
-  const plain = Object.keys(file.keys).filter((key) => !key.includes('*'));
-  const patterned = [...given.keys()].filter((key) => !Object.hasOwn(file.keys, key));
-  for (const key of [...plain, ...patterned]) {
+  const exactKeys = Object.keys(file.keys).filter((key) => !key.includes('*'));
+  const otherGivenKeys = [...given.keys()].filter((key) => !Object.hasOwn(file.keys, key));
+  for (const key of [...exactKeys, ...otherGivenKeys]) {
     const type = typeOfKey(file, key);
     if (!type) continue;
 
-    const written = given.get(key)?.value ?? type.default;
-    if (written !== undefined) {
+    const rawValue = given.get(key)?.value ?? type.default;
+    if (rawValue !== undefined) {
       const problems: Problem[] = [];
       const context = plainContext(collectInto(problems), hosts);
-      const value = type.read(createScalarNode(written.trim(), NO_LOCATION), context);
+      const value = type.read(createScalarNode(rawValue.trim(), NO_LOCATION), context);
       if (problems[0]) throw new ProgramError(`${path}: \`${key}\`: ${problems[0].message}`);
       values[key] = convertDurationToMillis(type, value);
     } else if (!type.optional) {

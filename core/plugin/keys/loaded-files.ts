@@ -41,10 +41,12 @@ function isRepeated(files: readonly LoadedFile[], at: number): boolean {
 function isFinal({ text, includes = {} }: ConfPlan, key: string): boolean {
   if (![text, ...Object.values(includes)].some((part) => part.includes('final'))) return false;
   const include: IncludeReader = (href) => {
-    const end = href.slice(href.lastIndexOf('/') + 1);
-    const path = Object.keys(includes).find((included) => included.endsWith(`/${end}`));
+    const baseName = href.slice(href.lastIndexOf('/') + 1);
+    const path = Object.keys(includes).find((included) => included.endsWith(`/${baseName}`));
     return path === undefined ? undefined : { text: includes[path]!, include };
   };
-  const read = readHadoopXml(text, include);
-  return 'properties' in read && read.properties.some(({ name, final }) => final && name === key);
+  const parsed = readHadoopXml(text, include);
+  return (
+    'properties' in parsed && parsed.properties.some(({ name, final }) => final && name === key)
+  );
 }

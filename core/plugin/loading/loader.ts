@@ -59,11 +59,11 @@ export async function importPlugin(
     return freezeBuiltIn(module.default as PluginDefinition);
   }
 
-  checkModule(resolved);
+  rejectModuleState(resolved);
   separateEnvironment();
   trapAllNodeApis();
 
-  const before = allAdditions();
+  const earlierAdditions = allAdditions();
   const { exports, reload, files, filesOfNode } = await wrapLoadError(
     resolved,
     importUserModule(resolved, { isCovered }),
@@ -72,7 +72,7 @@ export async function importPlugin(
   const code = readPluginCode(resolved, unique([resolved, ...files, ...filesOfNode]));
 
   if (reload) {
-    separateAdditions(code, before);
+    separateAdditions(code, earlierAdditions);
     return registerReloader(plugin, () => {
       separateRunningProcess(code);
       return whileLoading(reload);
@@ -80,7 +80,7 @@ export async function importPlugin(
   }
 
   // The plugin cannot be reloaded, so its processes share every module. None of the modules may hold state.
-  for (const file of files) checkModule(file);
+  for (const file of files) rejectModuleState(file);
   return registerStart(plugin, () => separateRunningProcess(code));
 }
 
@@ -88,11 +88,11 @@ export async function importPlugin(
  * Isolates the properties that a plugin added to built-in objects while loading. Each simulated process evaluates the
  * plugin again, and must get its own values. Polyfills stay shared.
  */
-function separateAdditions(code: PluginCode, before: readonly Addition[]): void {
+function separateAdditions(code: PluginCode, earlierAdditions: readonly Addition[]): void {
   for (const { holder, key, name } of additionsToBuiltIns(code)) {
     const value: unknown = Reflect.get(holder, key);
     const isPolyfill = holder !== globalThis && ['function', 'symbol'].includes(typeof value);
-    if (!isPolyfill && !before.some((old) => old.name === name))
+    if (!isPolyfill && !earlierAdditions.some((old) => old.name === name))
       separateProperty(holder, key, value);
   }
 }
@@ -115,14 +115,14 @@ function placesInUserFiles(stack: string, plugin: string): string[] {
   const frames = [...stack.matchAll(STACK_PLACE)]
     .map(([, script = '', position]) => ({ file: toPosixPath(userFilePath(script)), position }))
     .filter(({ file }) => file === entry || (file !== '' && !file.includes('/node_modules/')));
-  const last = frames.findLastIndex(({ file }) => file === entry);
+  const outermostEntryIndex = frames.findLastIndex(({ file }) => file === entry);
   return frames
-    .slice(0, Math.min(Math.max(last, 0) + 1, MAX_PLACES))
+    .slice(0, Math.min(Math.max(outermostEntryIndex, 0) + 1, MAX_PLACES))
     .map(({ file, position }) => `${displayPath('.', file)}:${position}`);
 }
 
 /** Rejects a module that has module-level state. Skips `node_modules`, where packages may bundle third-party code. */
-function checkModule(path: string): void {
+function rejectModuleState(path: string): void {
   if (toPosixPath(path).includes('/node_modules/')) return;
 
   let source: string;

@@ -21,21 +21,21 @@ export function findModuleState(source: string): readonly ModuleState[] {
   const code = blankNonCode(source);
   const depths = depthsOf(code);
 
-  const place = (offset: number, what: string): ModuleState => {
+  const locate = (offset: number, what: string): ModuleState => {
     const before = code.slice(0, offset).split('\n');
     return { line: before.length, column: (before.at(-1) ?? '').length + 1, what };
   };
 
   return [...topLevelVariables(code, depths), ...mutatedContainers(code, depths)]
     .sort((a, b) => a.offset - b.offset)
-    .map(({ offset, what }) => place(offset, what));
+    .map(({ offset, what }) => locate(offset, what));
 }
 
 function topLevelVariables(code: string, depths: readonly number[]): Declaration[] {
   const declarations: Declaration[] = [];
   for (const match of code.matchAll(/(?<![\w$.])(let|var)\s+([\w$]+)/g)) {
-    const declared = /\bdeclare\s+$/.test(code.slice(0, match.index));
-    if (depths[match.index] !== 0 || declared) continue;
+    const isAmbient = /\bdeclare\s+$/.test(code.slice(0, match.index));
+    if (depths[match.index] !== 0 || isAmbient) continue;
     declarations.push({ offset: match.index, what: `\`${match[1]} ${match[2]}\`` });
   }
   return declarations;
@@ -65,12 +65,12 @@ function isMutated(code: string, depths: readonly number[], name: string): boole
   const parameter = new RegExp(`[(,]\\s*${escaped}\\s*(:[^,()]*)?[,)][^;{]*(=>|\\{)`);
   if (declarations.length > 1 || parameter.test(code)) return false;
   // A mutating call (`name.push(`), or a write to a direct member (`name.x = 1`, `name[i] += 1`, `name.x++`).
-  const changes = new RegExp(
+  const mutations = new RegExp(
     `(?<![\\w$.])${escaped}(\\.(${MUTATING_METHODS})\\s*\\(|(\\.[\\w$]+|\\[[^\\]]*\\])\\s*([-+*/|&^]?=(?![=>])|\\+\\+|--))`,
     'g',
   );
   // Any code inside brackets is assumed to be in a function.
-  return [...code.matchAll(changes)].some(({ index }) => (depths[index] ?? 0) > 0);
+  return [...code.matchAll(mutations)].some(({ index }) => (depths[index] ?? 0) > 0);
 }
 
 /** Returns the bracket nesting depth at each character. */
@@ -85,7 +85,7 @@ function depthsOf(code: string): readonly number[] {
 }
 
 /** Matches the tokens after which `/` starts a regular expression rather than a division. */
-const BEFORE_PATTERN = /(^|[=(,[{;:!&|?+\-*%<>~^]|\breturn|\btypeof|\bcase|=>)\s*$/;
+const BEFORE_REGEXP = /(^|[=(,[{;:!&|?+\-*%<>~^]|\breturn|\btypeof|\bcase|=>)\s*$/;
 const LOOKBEHIND_CHARS = 40;
 
 /** Replaces comments, strings and regular expressions with spaces, preserving all offsets and line numbers. */
@@ -95,19 +95,19 @@ function blankNonCode(source: string): string {
     /\/\/[^\n]*|\/\*[\s\S]*?\*\/|'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\.|\$\{(?:[^{}]|\{[^{}]*\})*\}|[^`\\])*`|\/(?![*/])(?:\\.|\[(?:\\.|[^\]\\\n])*\]|[^/\\[\n])+\/[a-z]*/g;
 
   let code = '';
-  let last = 0;
+  let copiedUpTo = 0;
   for (let match = tokens.exec(source); match; match = tokens.exec(source)) {
     const [token] = match;
-    const before = code + source.slice(last, match.index);
-    const isPattern = /^\/(?![/*])/.test(token);
-    if (isPattern && !BEFORE_PATTERN.test(before.slice(-LOOKBEHIND_CHARS))) {
+    const before = code + source.slice(copiedUpTo, match.index);
+    const looksLikeRegExp = /^\/(?![/*])/.test(token);
+    if (looksLikeRegExp && !BEFORE_REGEXP.test(before.slice(-LOOKBEHIND_CHARS))) {
       // The slash was a division, so scan again from the character after it.
       tokens.lastIndex = match.index + 1;
       continue;
     }
     code = before + token.replace(/[^\n]/g, ' ');
-    last = match.index + token.length;
+    copiedUpTo = match.index + token.length;
   }
 
-  return code + source.slice(last);
+  return code + source.slice(copiedUpTo);
 }

@@ -40,7 +40,8 @@ export async function loadPluginsFrom(
     for (const needed of requiredBuiltIns(plugin)) if (isMissing(needed)) await load(needed);
     // Avoid a duplicate: a sub-plugin requires its parent, and loading the parent also loads the sub-plugin.
     if (!plugins.includes(plugin)) plugins.push(plugin);
-    for (const part of subPluginsOf(plugin.name)) if (isMissing(part)) await load(part);
+    for (const subPlugin of subPluginsOf(plugin.name))
+      if (isMissing(subPlugin)) await load(subPlugin);
   };
 
   for (const specifier of wanted) await load(specifier);
@@ -54,7 +55,7 @@ export function requiredBuiltIns({ requires = {} }: PluginDefinition): readonly 
 }
 
 /** Plugins that have already passed validation. Cached because every run loads its plugins again. */
-const valid = new WeakSet<object>();
+const validatedPlugins = new WeakSet<object>();
 
 /**
  * Validates and freezes a plugin. `label` names the plugin's source in errors.
@@ -64,11 +65,11 @@ export function validatePlugin(value: unknown, label: string): PluginDefinition 
   const why = whyNoPlugin(value);
   if (why !== undefined) throw new QuorateError('plugin/no-plugin', { name: label, why });
   const plugin = value as PluginDefinition;
-  if (!valid.has(plugin)) throwAll(validatePluginShape(plugin, plugin.name));
+  if (!validatedPlugins.has(plugin)) throwAll(validatePluginShape(plugin, plugin.name));
   if (BUILT_IN_PLUGINS.includes(plugin.name) && plugin.name !== label) {
     throw new QuorateError('plugin/same-name', { name: plugin.name });
   }
-  valid.add(plugin);
+  validatedPlugins.add(plugin);
   return deepFreeze(plugin);
 }
 

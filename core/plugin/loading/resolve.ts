@@ -19,12 +19,13 @@ export function resolveSpecifier(specifier: string, baseDir: string): string {
   if (isPath(specifier)) {
     const path = resolve(baseDir, specifier);
     if (existsSync(path)) return path;
-    throw unknown(specifier, `there is no file ${path}`);
+    throw unknownPluginError(specifier, `there is no file ${path}`);
   }
   const directory = findPluginPackage(specifier, baseDir);
-  if (directory === undefined) throw unknown(specifier, hintFor(specifier, baseDir));
+  if (directory === undefined) throw unknownPluginError(specifier, hintFor(specifier, baseDir));
   const entry = entryOf(directory);
-  if (entry === undefined) throw unknown(specifier, `${directory} has no file that it exports`);
+  if (entry === undefined)
+    throw unknownPluginError(specifier, `${directory} has no file that it exports`);
   return entry;
 }
 
@@ -40,8 +41,8 @@ export function findPluginPackage(specifier: string, baseDir: string): string | 
 /** `scheduler` -> `quorate-plugin-scheduler`; `@me/scheduler` -> `@me/quorate-plugin-scheduler`. */
 function packageNames(specifier: string): readonly string[] {
   const [, scope = '', name = specifier] = /^(@[^/]+\/)?(.+)$/.exec(specifier) ?? [];
-  const long = name.startsWith(PREFIX) ? [] : [`${scope}${PREFIX}${name}`];
-  return [...long, specifier];
+  const prefixedNames = name.startsWith(PREFIX) ? [] : [`${scope}${PREFIX}${name}`];
+  return [...prefixedNames, specifier];
 }
 
 /** Searches `node_modules` in this folder and its parents, as Node does. */
@@ -103,7 +104,7 @@ function hintFor(specifier: string, baseDir: string): string | undefined {
   return meant === undefined ? undefined : `did you mean \`${meant}\`?`;
 }
 
-function unknown(name: string, detail: string | undefined): QuorateError {
+function unknownPluginError(name: string, detail: string | undefined): QuorateError {
   const builtIn = BUILT_IN_PLUGINS.map((plugin) => `\`${plugin}\``).join(', ');
   return new QuorateError('plugin/unknown', { name, builtIn }, detail);
 }

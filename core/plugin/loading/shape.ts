@@ -8,8 +8,8 @@ import { formatList } from '../values/problem.ts';
 const isText = (value: unknown) => typeof value === 'string';
 const isFunction = (value: unknown) => typeof value === 'function';
 const isType = (value: unknown) => isRecord(value) && isFunction(value.read);
-const isRecordOf = (fits: (item: unknown) => boolean) => (value: unknown) =>
-  isRecord(value) && Object.values(value).every(fits);
+const isRecordOf = (isValid: (item: unknown) => boolean) => (value: unknown) =>
+  isRecord(value) && Object.values(value).every(isValid);
 
 /** For each kind of value: its description in error messages, and a predicate that checks it. */
 const KINDS = {
@@ -337,9 +337,9 @@ function checkShape(value: object, shape: Shape, plugin: string, where = 'it'): 
     }
 
     missing.delete(key);
-    const [wanted, fits] = kindOf(key);
+    const [wanted, isValid] = kindOf(key);
     const what = where === 'it' ? `\`${key}\`` : `\`${key}\` of ${where}`;
-    if (!fits(field)) errors.push(wrongShape(plugin, what, wanted, field));
+    if (!isValid(field)) errors.push(wrongShape(plugin, what, wanted, field));
   }
 
   for (const key of missing) {

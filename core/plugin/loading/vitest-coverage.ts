@@ -36,11 +36,8 @@ export function isVitestCoverageOn(): boolean {
   return vitest.__vitest_worker__?.config?.coverage?.enabled === true;
 }
 
-/** Has Vitest translate a module and its imports. `otherwise` translates the files that Vitest leaves to Node. */
-export async function createVitestTransform(
-  path: string,
-  otherwise: Transform,
-): Promise<Transform> {
+/** Has Vitest translate a module and its imports. `fallback` translates the files that Vitest leaves to Node. */
+export async function createVitestTransform(path: string, fallback: Transform): Promise<Transform> {
   const worker = vitest.__vitest_worker__!;
   // If the module throws, jiti meets the same error, and reports it.
   await vitest.__vitest_mocker__?.importActual?.(path, worker.filepath).catch(() => {});
@@ -51,13 +48,15 @@ export async function createVitestTransform(
     const offset = worker.moduleExecutionInfo?.get(file)?.startOffset ?? 0;
     const isAsync = options.async === true;
     // `offset` is where the code starts in Vitest's wrapper. `HEAD` is padded so that it starts there in jiti's too.
-    const room = offset - wrapperOf(isAsync).length;
-    if (code === undefined || room < HEAD.length) return otherwise(options);
+    const headLength = offset - wrapperOf(isAsync).length;
+    if (code === undefined || headLength < HEAD.length) return fallback(options);
 
     // A synchronous module cannot await its imports. Spaces replace the keyword, so that no offset moves.
     const body = isAsync ? code : code.replace(IMPORT, (call) => call.replace('await', '     '));
     const imports = importsOf(code, worker.config!.root);
-    return { code: `${HEAD.padEnd(room)}${body}\n}\n${viteFunctions(file, imports, isAsync)}` };
+    return {
+      code: `${HEAD.padEnd(headLength)}${body}\n}\n${viteFunctions(file, imports, isAsync)}`,
+    };
   };
 }
 
@@ -70,8 +69,8 @@ function importsOf(code: string, root: string): Record<string, string> {
 
 function specifierOf(url: string, root: string): string {
   const [path = url] = url.split('?');
-  const isIt = ([, file]: [string, string]) => path.endsWith(`/dist/${file}.js`);
-  const [publicName] = Object.entries(PUBLIC_MODULES).find(isIt) ?? [];
+  const isBuiltAtPath = ([, file]: [string, string]) => path.endsWith(`/dist/${file}.js`);
+  const [publicName] = Object.entries(PUBLIC_MODULES).find(isBuiltAtPath) ?? [];
   if (publicName !== undefined) return publicName;
   // On Windows, a drive follows the prefix.
   if (path.startsWith('/@fs/')) return path.replace(/^\/@fs(\/(?=\w:))?/, '');

@@ -20,8 +20,8 @@ export class Absence {
     this.pastGaps.push(gap);
     this.since = undefined;
     const { lastHolder } = this;
-    const isOther = lastHolder !== undefined && lastHolder !== who;
-    this.takeover = isOther ? { ...gap, before: lastHolder, after: who } : undefined;
+    const hasChangedHands = lastHolder !== undefined && lastHolder !== who;
+    this.takeover = hasChangedHands ? { ...gap, before: lastHolder, after: who } : undefined;
   }
 
   /** Records that `who` has lost the role. Does nothing if `who` was not a holder. */
@@ -39,14 +39,14 @@ export class Absence {
 
   /** The longest time without a holder within these periods, in microseconds. */
   longest(periods: readonly Period[]): number {
-    const open =
+    const openGaps =
       this.since === undefined ? [] : [{ from: this.since, to: Number.POSITIVE_INFINITY }];
-    const parts = periods.flatMap((period) =>
-      [...this.pastGaps, ...open].map(
+    const overlapsUs = periods.flatMap((period) =>
+      [...this.pastGaps, ...openGaps].map(
         ({ from, to }) => Math.min(to, period.to) - Math.max(from, period.from),
       ),
     );
-    return Math.max(0, ...parts);
+    return Math.max(0, ...overlapsUs);
   }
 
   /** Returns {@link longest} as a measure value, marked as a lower bound while a gap is open. */

@@ -23,19 +23,21 @@ export function isLocation(words: readonly string[]): words is LocationWords {
 
 /** A rack includes those below it: `rack /east` has the hosts of `/east/r1`. */
 export function readLocation(
-  [word, written]: LocationWords,
+  [locationKind, givenName]: LocationWords,
   at: Span,
   context: ReadContext,
 ): HostGroup | undefined {
-  const name = word === 'rack' ? rackPath(written) : written;
+  const name = locationKind === 'rack' ? rackPath(givenName) : givenName;
   const clusterHosts = context.cluster?.hosts ?? [];
-  const inside = clusterHosts.filter(
-    (host) => host[word] === name || host[word]?.startsWith(`${name}/`),
+  const members = clusterHosts.filter(
+    (host) => host[locationKind] === name || host[locationKind]?.startsWith(`${name}/`),
   );
-  if (inside.length > 0) return { name: `${word} ${name}`, hosts: inside.map((host) => host.name) };
-  const groupNames = unique(clusterHosts.flatMap((host) => host[word] ?? []));
-  const hint = groupNames.length > 0 ? unknownNameHint(name, groupNames, `${word}s`) : undefined;
-  return report(context, 'language/unknown-location', { word, name }, at, hint);
+  if (members.length > 0)
+    return { name: `${locationKind} ${name}`, hosts: members.map((host) => host.name) };
+  const groupNames = unique(clusterHosts.flatMap((host) => host[locationKind] ?? []));
+  const hint =
+    groupNames.length > 0 ? unknownNameHint(name, groupNames, `${locationKind}s`) : undefined;
+  return report(context, 'language/unknown-location', { word: locationKind, name }, at, hint);
 }
 
 /** The hosts of `NameNode of ns2`. Undefined if the role has only one group, or after reporting an unknown one. */

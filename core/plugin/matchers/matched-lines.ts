@@ -9,7 +9,7 @@ type MatchTest = (matcher: Matcher, text: string) => boolean;
 /** Returns no lines if the result depends on something missing from the text, or on the text as a whole. */
 export function matchedLines(matcher: Matcher, text: string, test: MatchTest): string[] {
   // Nothing is captured under `not`, so the search cannot change what a check has captured.
-  const holds: MatchTest = (part, seen) => !test({ kind: 'not', matcher: part }, seen);
+  const holds: MatchTest = (part, excerpt) => !test({ kind: 'not', matcher: part }, excerpt);
   const lines = search(matcher, text, holds).filter((line) => line.trim() !== '');
   return unique(lines).slice(0, MAX_SHOWN_LINES);
 }

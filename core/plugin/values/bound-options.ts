@@ -17,25 +17,27 @@ export class PlaceholderNumberError extends UnavailableValueError {}
 type ComparisonMatcher = Extract<Matcher, { kind: 'comparison' }>;
 
 /** Returns a comparison with its number filled in. @throws PlaceholderNumberError */
-export function resolveComparison(matcher: ComparisonMatcher, value: NameResolver): Matcher {
+export function resolveComparison(matcher: ComparisonMatcher, resolveName: NameResolver): Matcher {
   const { comparison, unit, text } = matcher;
-  const filled = comparison.operands.map((operand) => expandPlaceholders(operand, value).trim());
+  const expandedOperands = comparison.operands.map((operand) =>
+    expandPlaceholders(operand, resolveName).trim(),
+  );
   const [first = 0, second = first] = comparison.operands.map((operand, at) => {
-    const parsed = parse(filled[at] ?? '', unit);
+    const parsed = parse(expandedOperands[at] ?? '', unit);
     if ('value' in parsed) return parsed.value;
-    const seen = filled[at] === '' ? term('nothing') : `\`${filled[at]}\``;
+    const seen = expandedOperands[at] === '' ? term('nothing') : `\`${expandedOperands[at]}\``;
     throw new PlaceholderNumberError(
       msg`[is-which] \`${operand}\` is ${seen}, which ${parsed.wrong}`,
     );
   });
   if (second < first) {
     throw new PlaceholderNumberError(
-      `\`${text}\` is ${filled.join('..')}, which ends before it starts`,
+      `\`${text}\` is ${expandedOperands.join('..')}, which ends before it starts`,
     );
   }
 
-  const shown = filled.reduce(
-    (shown, operand, at) => shown.replace(comparison.operands[at]!, operand),
+  const shown = expandedOperands.reduce(
+    (partlyExpanded, operand, at) => partlyExpanded.replace(comparison.operands[at]!, operand),
     text,
   );
   return { kind: 'quantity', ...comparisonBounds(comparison.word, first, second), text: shown };
@@ -47,24 +49,25 @@ export function resolveComparison(matcher: ComparisonMatcher, value: NameResolve
  */
 export function expandOptionPlaceholders<T extends Readonly<Record<string, unknown>>>(
   options: T,
-  value: NameResolver,
+  resolveName: NameResolver,
 ): T {
-  return mapValues(options, (option) => fillOption(option, value)) as T;
+  return mapValues(options, (option) => fillOption(option, resolveName)) as T;
 }
 
-function fillOption(option: unknown, value: NameResolver): unknown {
-  if (typeof option === 'string') return expandPlaceholders(option, value);
-  if (Array.isArray(option)) return option.map((item) => fillOption(item, value));
-  return fillNumbers(option, value);
+function fillOption(option: unknown, resolveName: NameResolver): unknown {
+  if (typeof option === 'string') return expandPlaceholders(option, resolveName);
+  if (Array.isArray(option)) return option.map((item) => fillOption(item, resolveName));
+  return fillNumbers(option, resolveName);
 }
 
 /** Recursively expands the placeholders in every comparison within an option. @throws PlaceholderNumberError */
-function fillNumbers(option: unknown, value: NameResolver): unknown {
-  if (Array.isArray(option)) return option.map((item) => fillNumbers(item, value));
+function fillNumbers(option: unknown, resolveName: NameResolver): unknown {
+  if (Array.isArray(option)) return option.map((item) => fillNumbers(item, resolveName));
   if (!option || Object.getPrototypeOf(option) !== Object.prototype) return option;
   const fields = option as Record<string, unknown>;
-  if (fields.kind === 'comparison') return resolveComparison(option as ComparisonMatcher, value);
-  return mapValues(fields, (item) => fillNumbers(item, value));
+  if (fields.kind === 'comparison')
+    return resolveComparison(option as ComparisonMatcher, resolveName);
+  return mapValues(fields, (item) => fillNumbers(item, resolveName));
 }
 
 function parse(text: string, unit: string): Parsed<number> {

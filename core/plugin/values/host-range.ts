@@ -20,24 +20,30 @@ export function hasRange(text: string): boolean {
 }
 
 /** Lists the names in order; the last range varies fastest. Returns undefined after reporting a problem. */
-export function expandRanges(text: string, at: Span, to: ProblemSink): string[] | undefined {
+export function expandRanges(text: string, at: Span, reporter: ProblemSink): string[] | undefined {
   // `split` keeps the captured group, so fixed text and ranges alternate: `w[1:3].lab` gives `w`, `1:3` and `.lab`.
   const parts = text
     .split(/\[([^\]]*)\]/)
     .map((piece, index) => (index % 2 === 0 ? fixedPart(piece) : rangePart(piece)));
   if (!parts.every((part) => part !== undefined))
-    return report(to, 'cluster/bad-range', { text }, at);
+    return report(reporter, 'cluster/bad-range', { text }, at);
 
   const count = parts.reduce((product, part) => product * part.count, 1);
   const limit = SIZE_LIMITS.hostRange.most;
   if (count > limit) {
     const facts = { what: `\`${text}\``, count, things: 'hosts', limit };
-    return report(to, 'language/too-many', facts, at, msg`[shorten-range] Shorten the range.`);
+    return report(
+      reporter,
+      'language/too-many',
+      facts,
+      at,
+      msg`[shorten-range] Shorten the range.`,
+    );
   }
 
   let names = [''];
   for (const { count: length, textAt } of parts)
-    names = names.flatMap((start) => Array.from({ length }, (_, index) => start + textAt(index)));
+    names = names.flatMap((prefix) => Array.from({ length }, (_, index) => prefix + textAt(index)));
   return names;
 }
 
@@ -45,8 +51,8 @@ function fixedPart(text: string): Part | undefined {
   return hasRange(text) ? undefined : { count: 1, textAt: () => text };
 }
 
-function rangePart(written: string): Part | undefined {
-  const text = written.replaceAll(' ', '');
+function rangePart(range: string): Part | undefined {
+  const text = range.replaceAll(' ', '');
   const [, first, last = '', step = '1'] = NUMBERS.exec(text) ?? LETTERS.exec(text) ?? [];
   if (first === undefined) return undefined;
   if (LETTERS.test(text))

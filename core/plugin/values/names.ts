@@ -8,8 +8,10 @@ import type { ScalarNode } from './source.ts';
 /** Finds a host by its full name, or by an unambiguous short name: `m1` for `m1.example.com`. */
 export function findHostByName(text: string, hosts: readonly string[]): string | undefined {
   if (hosts.includes(text)) return text;
-  const [found, other] = hosts.filter((host) => host.startsWith(`${text}.`) && !text.includes('.'));
-  return other === undefined ? found : undefined;
+  const [match, secondMatch] = hosts.filter(
+    (host) => host.startsWith(`${text}.`) && !text.includes('.'),
+  );
+  return secondMatch === undefined ? match : undefined;
 }
 
 /** Returns the candidate nearest to `word`, ignoring case, if at most half of the letters differ. */
@@ -36,9 +38,9 @@ export function nearestStrictly(word: string, candidates: Iterable<string>): str
 
 /** Edit distance in which swapped letters count as one edit, as in `rnu` for `run`. */
 function spellingDistance(a: string, b: string): number {
-  const letters = (word: string) => [...word].sort().join('');
+  const sortedLetters = (word: string) => [...word].sort().join('');
   const edits = distance(a, b);
-  return edits === 2 && letters(a) === letters(b) ? 1 : edits;
+  return edits === 2 && sortedLetters(a) === sortedLetters(b) ? 1 : edits;
 }
 
 /** Returns ``did you mean `run`?``, or undefined if no candidate is near. */
@@ -53,13 +55,13 @@ export function formatSuggestion(name: string | undefined): Text | undefined {
 
 /** Reports a word that is not among `choices`. `listed`: the choices as formatted for the message. */
 export function reportInvalidChoice(
-  to: ProblemSink,
+  reporter: ProblemSink,
   { text, at }: Pick<ScalarNode, 'text' | 'at'>,
   choices: readonly string[],
   listed = formatList(choices, 'or'),
 ): undefined {
   const hint = didYouMean(text, choices);
-  return report(to, 'language/bad-choice', { text, choices: listed }, at, hint);
+  return report(reporter, 'language/bad-choice', { text, choices: listed }, at, hint);
 }
 
 /** Suggests a similar name, with or without its plugin prefix. If there is no similar name, lists all names. */

@@ -33,24 +33,30 @@ export function collectInto(problems: Problem[]): ProblemSink {
 }
 
 /** Reports a problem and returns undefined, so that a parser can write `return report(…)`. */
-export function report(to: ProblemSink, ...args: Parameters<typeof problem>): undefined {
-  to.problem(problem(...args));
+export function report(sink: ProblemSink, ...args: Parameters<typeof problem>): undefined {
+  sink.problem(problem(...args));
 }
 
 /** Reports a node of the wrong kind: "`what` must be `wanted`, not a list". */
 export function reportWrongShape(
-  to: ProblemSink,
+  sink: ProblemSink,
   node: SourceNode,
   what: Text,
   wanted: Text,
   hint?: Text,
 ): undefined {
-  report(to, 'language/wrong-shape', { what, wanted, got: describeNodeKind(node) }, node.at, hint);
+  report(
+    sink,
+    'language/wrong-shape',
+    { what, wanted, got: describeNodeKind(node) },
+    node.at,
+    hint,
+  );
 }
 
 /** Reports an empty value where `what` must be `wanted`. */
-export function reportEmpty(to: ProblemSink, at: Span, what: Text, wanted: Text): undefined {
-  report(to, 'language/wrong-shape', { what, wanted, got: 'empty' }, at);
+export function reportEmpty(sink: ProblemSink, at: Span, what: Text, wanted: Text): undefined {
+  report(sink, 'language/wrong-shape', { what, wanted, got: 'empty' }, at);
 }
 
 export function warning(code: WarningCode, facts: Facts, at: Span, hint?: Text): Problem {
@@ -86,12 +92,16 @@ function quotedIn(text: string): string[] {
 }
 
 /** Formats `a`, `b` and `c` for a sentence, with at most `limit` names. */
-export function formatList(names: readonly string[], word: 'and' | 'or' = 'and', limit = 12): Text {
+export function formatList(
+  names: readonly string[],
+  conjunction: 'and' | 'or' = 'and',
+  limit = 12,
+): Text {
   if (names.length === 0) return msg`[none] none`;
   const shown = names.slice(0, limit).map((name) => `\`${name}\``);
   if (names.length > limit) return `${shown.join(', ')}, …`;
   const last = shown.pop()!;
-  return shown.length === 0 ? last : concat`${shown.join(', ')} ${term(word)} ${last}`;
+  return shown.length === 0 ? last : concat`${shown.join(', ')} ${term(conjunction)} ${last}`;
 }
 
 /** Describes the type of a node, for messages such as "must be a map, not a list". */
@@ -114,6 +124,6 @@ export function substringSpan(node: SourceNode, offset: number, length: number):
   const before = node.text.slice(0, offset).split('\n');
   const row = before.length - 1;
   const column = (before[row] ?? '').length;
-  const { line, column: first } = node.origin;
-  return { file: node.at.file, line: line + row, column: first + column, length };
+  const { line, column: originColumn } = node.origin;
+  return { file: node.at.file, line: line + row, column: originColumn + column, length };
 }

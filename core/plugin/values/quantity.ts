@@ -78,8 +78,8 @@ export function parseBandwidth(text: string): Parsed<number> {
 export function parsePercent(text: string): Parsed<number> {
   const [, digits] = /^(\d+(?:\.\d+)?)\s*%$/.exec(text.trim()) ?? [];
   if (digits === undefined) {
-    const bare = /^\d+(\.\d+)?$/.test(text.trim());
-    return bare
+    const lacksUnit = /^\d+(\.\d+)?$/.test(text.trim());
+    return lacksUnit
       ? { wrong: msg`[no-unit] has no unit`, hint: msg`[add-unit] add a unit: \`${text.trim()}%\`` }
       : {
           wrong: msg`[not-valid-percentage] is not a valid percentage`,
@@ -128,8 +128,8 @@ export function splitComparison(text: string): QuantityComparison | { wrong: Tex
     };
   }
 
-  const [first = '', ...operand] = trimmed.split(' ');
-  const meant = COMPARISON_SYNONYMS.get(first);
+  const [firstWord = '', ...operand] = trimmed.split(' ');
+  const meant = COMPARISON_SYNONYMS.get(firstWord);
   if (meant !== undefined && operand.length > 0) {
     return {
       wrong: msg`[unknown-comparison] uses an unknown comparison`,

@@ -19,13 +19,13 @@ export type ShellWord = ShellLine | string | number | readonly ShellWord[];
 export function sh(code: TemplateStringsArray, ...values: readonly ShellWord[]): ShellLine {
   const wordOf = (value: ShellWord): string => {
     if (value instanceof ShellLine) return String(value);
-    return typeof value === 'object' ? value.map(wordOf).join(' ') : inCommand(String(value));
+    return typeof value === 'object' ? value.map(wordOf).join(' ') : quoteReadably(String(value));
   };
   return new ShellLine(String.raw({ raw: code }, ...values.map(wordOf)));
 }
 
 /** Quotes a word, preferring double quotes: they stay readable if the whole command is quoted again, as checks are. */
-function inCommand(text: string): string {
+function quoteReadably(text: string): string {
   const word = quoted(text);
   return word.startsWith("'") && !SPECIAL_IN_DOUBLE_QUOTES.test(text) ? `"${text}"` : word;
 }

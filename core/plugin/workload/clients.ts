@@ -15,14 +15,16 @@ export async function runClients(
   count: number,
   pinnedTo: readonly string[],
 ): Promise<void> {
-  const free = Array.from({ length: count }, () => requests.addClient({ isPinned: false }));
+  const unpinnedClients = Array.from({ length: count }, () =>
+    requests.addClient({ isPinned: false }),
+  );
   await Promise.all([
-    ...free.map((client) => runClient(requests, client, requests.settings.servers)),
+    ...unpinnedClients.map((client) => runClient(requests, client, requests.settings.servers)),
     ...pinnedTo.map((server) =>
       runClient(requests, requests.addClient({ isPinned: true }), [server]),
     ),
   ]);
-  await readBack(requests, free[0]!);
+  await readBack(requests, unpinnedClients[0]!);
 }
 
 async function runClient(

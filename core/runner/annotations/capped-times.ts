@@ -18,7 +18,7 @@ export function collectCappedTimes(
   registry: Registry,
   { timeline }: ScenarioModel,
 ): Pick<ScenarioResult, 'capped'> {
-  const configured = allSteps(timeline).flatMap((step) =>
+  const configuredKeys = allSteps(timeline).flatMap((step) =>
     step.verb === 'configure' ? Object.keys(step.set) : [],
   );
   const reports = annotations
@@ -26,7 +26,7 @@ export function collectCappedTimes(
     .map(({ words }) => fromCappedAnnotation(words))
     .map(({ program, ...time }) => ({
       program,
-      time: withKey(time, program, registry, configured),
+      time: withKey(time, program, registry, configuredKeys),
     }));
 
   const capped = groupBy(reports, ({ time }) => JSON.stringify(time)).map((group) => ({
@@ -41,7 +41,7 @@ function withKey(
   time: CappedTime,
   program: string,
   registry: Registry,
-  configured: readonly string[],
+  configuredKeys: readonly string[],
 ) {
   if (time.what !== SESSION_TIMEOUT) return time;
 
@@ -52,6 +52,10 @@ function withKey(
     return { ...time, isDefault: commands.has(program) && time.askedMs === DEFAULT_TIMEOUT_MS };
 
   const files = [...configurationFiles.values()];
-  const [usual] = files.flatMap(({ definition }) => definition.keys[key]?.default ?? []);
-  return { ...time, key, isDefault: Number(usual) === time.askedMs && !configured.includes(key) };
+  const [defaultMs] = files.flatMap(({ definition }) => definition.keys[key]?.default ?? []);
+  return {
+    ...time,
+    key,
+    isDefault: Number(defaultMs) === time.askedMs && !configuredKeys.includes(key),
+  };
 }

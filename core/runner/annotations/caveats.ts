@@ -35,13 +35,13 @@ const OTHER_TAGS = [
 export function collectCaveats(
   annotations: readonly Annotation[],
   lanes: readonly string[],
-  ofTimeline: readonly CaveatResult[],
+  timelineCaveats: readonly CaveatResult[],
 ): Pick<ScenarioResult, 'caveats'> {
   const caveatReports = annotations.filter(({ words }) => !OTHER_TAGS.includes(words[0]!));
   const hostCaveats = groupBy(caveatReports, ({ words: [, name] }) => name!).map((reports) =>
     merge(reports, lanes),
   );
-  const caveats = [...hostCaveats, ...ofTimeline].sort((a, b) => a.atMs - b.atMs);
+  const caveats = [...hostCaveats, ...timelineCaveats].sort((a, b) => a.atMs - b.atMs);
   return caveats.length > 0 ? { caveats } : {};
 }
 

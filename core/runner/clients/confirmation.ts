@@ -51,8 +51,8 @@ export class Confirmation {
     // leaves all of them open, including one at time 0.
     const { atUs: settledUs, ...assumed } = this.changes.at(-1) ?? { ...NO_CLIENT_ASKED, atUs: -1 };
     const outcomes = new Map<string, Promise<ClientOutcome>>();
-    const open = claims.filter(({ atUs }) => atUs > settledUs);
-    for (const claim of this.affordable(open, maxMoments)) {
+    const unsettledClaims = claims.filter(({ atUs }) => atUs > settledUs);
+    for (const claim of this.sampleClaims(unsettledClaims, maxMoments)) {
       const { check, servers, atUs, sinceUs, actionsBefore = 0 } = claim;
       const outcomeAt = (timeUs: number) => {
         const instant = { atUs: timeUs, actionsBefore: timeUs === atUs ? actionsBefore : 0 };
@@ -85,7 +85,7 @@ export class Confirmation {
    * Samples about `count` claims to test. Always keeps each check's last claim, and every claim for which the servers'
    * answer is unknown. The rounds of a loop count as one check.
    */
-  private affordable(claims: readonly ServingClaim[], count: number): readonly ServingClaim[] {
+  private sampleClaims(claims: readonly ServingClaim[], count: number): readonly ServingClaim[] {
     const lastByCheck = new Map(claims.map((claim) => [noteKey(claim.check), claim]));
     const chosen = new Set([
       ...spread(

@@ -41,7 +41,7 @@ export class InteractiveSession {
   /** Resolves when the client continues after a pause at a virtual time. */
   private timedPause: Promise<void> | undefined;
   /** The names in scope plus those added by `bind` requests. Interactive steps cannot use the added names. */
-  private ownNames: BoundNames | undefined;
+  private extendedNames: BoundNames | undefined;
   /** The programs that have exited with an error since the last interactive step began. */
   private readonly failedPrograms = new Map<string, { host: string; program: string }>();
 
@@ -93,9 +93,9 @@ export class InteractiveSession {
   }
 
   private stopsAt(step: Step, path: string): boolean {
-    const { at, every, path: wanted } = this.client.stops;
-    if (wanted === path) return true;
-    if (step.verb === 'parallel' && wanted?.startsWith(`${path}.`)) return true;
+    const { at, every, path: breakpointPath } = this.client.stops;
+    if (breakpointPath === path) return true;
+    if (step.verb === 'parallel' && breakpointPath?.startsWith(`${path}.`)) return true;
     const { file, line, column } = step.at;
     if (at && at.file === file && at.line === line && at.column === column) return true;
     // Do not stop at a group itself, only at its first step.
@@ -119,8 +119,11 @@ export class InteractiveSession {
       // Never resume if a monitor or invariant has already ended the run at this event.
       if (timeline.endedAt !== undefined) return neverSettles();
 
-      const seen = { ...this.inspector.place(scope.names), values: this.namesIn(scope).values() };
-      const state = { ...seen, why, step: step && refOf(step, scope), failure };
+      const snapshot = {
+        ...this.inspector.place(scope.names),
+        values: this.namesIn(scope).values(),
+      };
+      const state = { ...snapshot, why, step: step && refOf(step, scope), failure };
       const request = await timeline.lane.hold(this.client.ask(state));
 
       switch (request.kind) {
@@ -168,9 +171,9 @@ export class InteractiveSession {
     this.failedPrograms.clear();
     try {
       const { commands } = await this.context.runStep(step, { ...scope, byHand: true });
-      const last = commands?.at(-1);
-      const errors = last?.exit ? { errors: await this.errorsOf(last) } : {};
-      this.client.notify({ kind: 'done', exit: last?.exit, ...errors });
+      const lastCommand = commands?.at(-1);
+      const errors = lastCommand?.exit ? { errors: await this.errorsOf(lastCommand) } : {};
+      this.client.notify({ kind: 'done', exit: lastCommand?.exit, ...errors });
     } catch (error) {
       if (!isStepError(error)) throw error;
       const why = error instanceof StepFailure ? error.draft.kind : undefined;
@@ -192,10 +195,10 @@ export class InteractiveSession {
     const { registry, view, notes, clientEvidence, startedAt } = this.context;
     const world = this.context.stepView({ names: this.namesIn(scope) }, scope.path, startedAt);
 
-    const asked: MonitoredProbe[] = [];
+    const askedProbes: MonitoredProbe[] = [];
     const ask = ({ host, ...probe }: Probe) => {
-      asked.push({ id: asked.length, host, probe, answered: false, answer: null });
-      return asked.at(-1)!;
+      askedProbes.push({ id: askedProbes.length, host, probe, answered: false, answer: null });
+      return askedProbes.at(-1)!;
     };
 
     return passes(async () => {
@@ -206,10 +209,10 @@ export class InteractiveSession {
         { onQuietAnswer() {} },
       );
 
-      for (const probe of asked) {
+      for (const probe of askedProbes) {
         probe.answer = (await this.read(probe.host, probe.probe)) as TraceValue;
         probe.answered = true;
-        // This can add to `asked`.
+        // This can add to `askedProbes`.
         run.askFurther();
       }
 
@@ -222,12 +225,12 @@ export class InteractiveSession {
   private async bind(bindings: readonly Binding[], scope: StepScope): Promise<boolean> {
     const names = this.namesIn(scope).branch();
     const isBound = await passes(() => this.context.bind(bindings, names, scope.path));
-    if (isBound) this.ownNames = names;
+    if (isBound) this.extendedNames = names;
     return isBound;
   }
 
   private namesIn(scope: StepScope): BoundNames {
-    return this.ownNames ?? scope.names;
+    return this.extendedNames ?? scope.names;
   }
 
   private async read(host: string, probe: HostProbe): Promise<PlainValue> {

@@ -55,8 +55,13 @@ export class RunInspector {
       dark: this.hosts().flatMap(({ host, powered }) => (powered ? [] : [host])),
       terminals: [...this.context.terminals.open.values()].map(
         ({ name, host, waiting, prompt }) => {
-          const shell = this.prompts[terminalKey(host, name)] ?? '';
-          return { name, host, program: waiting, prompt: waiting === undefined ? shell : prompt };
+          const shellPrompt = this.prompts[terminalKey(host, name)] ?? '';
+          return {
+            name,
+            host,
+            program: waiting,
+            prompt: waiting === undefined ? shellPrompt : prompt,
+          };
         },
       ),
     };

@@ -28,11 +28,11 @@ function stepBefore(
   { steps }: ScenarioResult,
   { timeline }: ScenarioModel,
 ) {
-  const written = allSteps(timeline).filter((step) => !('steps' in step));
+  const leafSteps = allSteps(timeline).filter((step) => !('steps' in step));
   return steps
     .filter(({ startMs, setup }) => !setup && startMs <= atMs)
     .flatMap(
-      ({ file, line }) => written.find(({ at }) => at.file === file && at.line === line) ?? [],
+      ({ file, line }) => leafSteps.find(({ at }) => at.file === file && at.line === line) ?? [],
     )
     .at(-1);
 }

@@ -21,11 +21,13 @@ export class NotesOfFile {
     if (!isLastOfFile || runs.some(endedEarly)) return withNotes(result, runNotes);
 
     const exercised = new Set(runs.flatMap((run) => run.exercised ?? []));
-    const empty = runs
+    const unrefuted = runs
       .flatMap(readNotes)
       .filter((note) => isAboutAllRuns(note.code) && !exercised.has(noteKey(note)));
-    const kept = groupBy(empty, noteKey).map((duplicates) => duplicates.reduce(moreSevere));
-    return withNotes(result, [...runNotes, ...kept]);
+    const fileNotes = groupBy(unrefuted, noteKey).map((duplicates) =>
+      duplicates.reduce(moreSevere),
+    );
+    return withNotes(result, [...runNotes, ...fileNotes]);
   }
 }
 

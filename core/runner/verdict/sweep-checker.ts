@@ -39,9 +39,9 @@ export class SweepChecker {
     return failure && { failure, failureOfSeeds: runs.length };
   }
 
-  private neverSeen(runs: readonly ScenarioReport[], last: ScenarioReport): Failure | undefined {
+  private neverSeen(runs: readonly ScenarioReport[], lastRun: ScenarioReport): Failure | undefined {
     const passed = runs.filter((run) => run.passed);
-    const missed = last.sightings.find(({ check }) =>
+    const missed = lastRun.sightings.find(({ check }) =>
       passed.every(({ sightings }) =>
         sightings.some((sighting) => sighting.check === check && sighting.seenMs === undefined),
       ),
@@ -55,12 +55,12 @@ export class SweepChecker {
       ...blankFailure({ kind: 'sometimes', by: 'sometimes', message, at }),
       expected: `once: ${check}`,
       actual: saw,
-      atMs: last.virtualTimeMs,
-      replay: `npx quorate run ${last.file} --seeds ${this.range()}${uptimeFlag(last)}`,
+      atMs: lastRun.virtualTimeMs,
+      replay: `npx quorate run ${lastRun.file} --seeds ${this.formatSeeds()}${uptimeFlag(lastRun)}`,
     };
   }
 
-  private range(): string {
+  private formatSeeds(): string {
     const [first, last] = [this.seeds[0], this.seeds.at(-1)];
     const isRange = this.seeds.length === Number(last) - Number(first) + 1;
     return isRange ? `${first}..${last}` : this.seeds.join(',');

@@ -56,12 +56,12 @@ export function matrixAxisValues(
 
 export function readAxis(
   { key, keyAt, value }: MapEntry,
-  word: string,
+  keyword: string,
   reporter: ProblemSink,
 ): Axis | undefined {
   if (!checkName(key, keyAt, reporter)) return undefined;
 
-  const what = `\`${word}.${key}\``;
+  const what = `\`${keyword}.${key}\``;
   const wanted = msg`[list-values] a list of values`;
 
   if (value.kind !== 'list') {
@@ -89,23 +89,23 @@ function listHint(key: string, text: string): Text | undefined {
 export function mergeProblems(
   cells: readonly { readonly cell: MatrixCell; readonly problems: readonly Problem[] }[],
 ): Problem[] {
-  const identity = ({ code, message, at }: Problem) =>
+  const problemKey = ({ code, message, at }: Problem) =>
     `${at.file}:${at.line}:${at.column} ${code} ${message} ${at.via ?? ''}`;
 
-  const owners = new Map<string, { problem: Problem; cells: MatrixCell[] }>();
+  const occurrences = new Map<string, { problem: Problem; cells: MatrixCell[] }>();
   for (const { cell, problems } of cells) {
     for (const problem of problems) {
-      const occurrence = owners.get(identity(problem));
-      if (!occurrence) owners.set(identity(problem), { problem, cells: [cell] });
+      const occurrence = occurrences.get(problemKey(problem));
+      if (!occurrence) occurrences.set(problemKey(problem), { problem, cells: [cell] });
       else if (!occurrence.cells.includes(cell)) occurrence.cells.push(cell);
     }
   }
 
-  return [...owners.values()].map((owner) => {
-    if (owner.cells.length === cells.length) return owner.problem;
-    const message = messageAt(owner.problem, 'message');
-    const cellNames = describeCells(owner.cells);
-    return render({ ...owner.problem, message: msg`[with] ${message}, with ${cellNames}` });
+  return [...occurrences.values()].map((occurrence) => {
+    if (occurrence.cells.length === cells.length) return occurrence.problem;
+    const message = messageAt(occurrence.problem, 'message');
+    const cellNames = describeCells(occurrence.cells);
+    return render({ ...occurrence.problem, message: msg`[with] ${message}, with ${cellNames}` });
   });
 }
 

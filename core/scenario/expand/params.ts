@@ -55,9 +55,9 @@ function readParam(entry: MapEntry, reporter: ProblemSink): Param | undefined {
   const { key: name, keyAt, value } = entry;
   if (!checkName(name, keyAt, reporter)) return undefined;
 
-  const bare = { name, about: undefined, choices: undefined, at: keyAt };
+  const baseParam = { name, about: undefined, choices: undefined, at: keyAt };
   if (value.kind === 'scalar')
-    return validateDefault({ ...bare, type: 'text', default: value }, reporter);
+    return validateDefault({ ...baseParam, type: 'text', default: value }, reporter);
 
   const wanted = msg`[default-map-type] a default, or a map with \`type\` and \`default\``;
   const map = expectMap(value, msg`[parameter] the parameter \`${name}\``, reporter, wanted);
@@ -69,7 +69,7 @@ function readParam(entry: MapEntry, reporter: ProblemSink): Param | undefined {
   const choices =
     entryOf(map, 'choices') && scalarsAt(map, 'choices', reporter).map(({ text }) => text);
   const fallback = entryOf(map, 'default')?.value;
-  return validateDefault({ ...bare, type, about, default: fallback, choices }, reporter);
+  return validateDefault({ ...baseParam, type, about, default: fallback, choices }, reporter);
 }
 
 function readType(node: ScalarNode | undefined, reporter: ProblemSink): ParamType {
@@ -80,10 +80,10 @@ function readType(node: ScalarNode | undefined, reporter: ProblemSink): ParamTyp
 
 function validateDefault(param: Param, reporter: ProblemSink): Param {
   const { default: node } = param;
-  const [filled] = node?.kind === 'scalar' ? (PLACEHOLDER.exec(node.text) ?? []) : [];
-  if (node && filled !== undefined) {
+  const [placeholder] = node?.kind === 'scalar' ? (PLACEHOLDER.exec(node.text) ?? []) : [];
+  if (node && placeholder !== undefined) {
     const hint = msg`[default-fixed-write] a default cannot contain placeholders: write the value itself`;
-    report(reporter, 'language/unknown-value', { written: filled }, node.at, hint);
+    report(reporter, 'language/unknown-value', { written: placeholder }, node.at, hint);
     return { ...param, default: errorPlaceholder(param) };
   }
   if (!node || checkParamValue(param, node, reporter)) return param;

@@ -7,9 +7,9 @@ import { isVerb } from '../verbs/index.ts';
 const MAX_NAME_LENGTH = 40;
 
 export function uniqueValueNames(values: readonly SourceNode[]): string[] {
-  const short = values.map((value) => truncate(shortName(value), MAX_NAME_LENGTH));
-  const long = values.map((value) => truncate(formatOneLine(value), MAX_NAME_LENGTH));
-  const names = short.map((name, at) => (isUnique(name, short) ? name : long[at]!));
+  const shortNames = values.map((value) => truncate(shortName(value), MAX_NAME_LENGTH));
+  const longNames = values.map((value) => truncate(formatOneLine(value), MAX_NAME_LENGTH));
+  const names = shortNames.map((name, at) => (isUnique(name, shortNames) ? name : longNames[at]!));
   return names.map((name, at) => {
     if (isUnique(name, names)) return name;
     const ordinal = names.slice(0, at + 1).filter((candidate) => candidate === name).length;
@@ -18,8 +18,8 @@ export function uniqueValueNames(values: readonly SourceNode[]): string[] {
 }
 
 function shortName(value: SourceNode): string {
-  const shortName = value.kind === 'map' ? (scalarAt(value, 'name') ?? verbOf(value)) : undefined;
-  return shortName ?? formatOneLine(value);
+  const nameOrVerb = value.kind === 'map' ? (scalarAt(value, 'name') ?? verbOf(value)) : undefined;
+  return nameOrVerb ?? formatOneLine(value);
 }
 
 /** Returns `pause` for `{ fault: pause, host: old }`. */

@@ -50,15 +50,14 @@ export class AffectedRuns {
 
   get selection(): Selection {
     const { fullSelection, files, state } = this;
-    const same = files.filter(({ fingerprint }) => fingerprint in state.verdicts);
-    if (same.length === 0) return fullSelection;
-    const failing = same
+    const unchanged = files.filter(({ fingerprint }) => fingerprint in state.verdicts);
+    if (unchanged.length === 0) return fullSelection;
+    const failing = unchanged
       .filter(({ fingerprint }) => !state.verdicts[fingerprint])
       .map(({ name }) => name);
-    const affected = `the change affects ${files.length - same.length} of ${pluralize(files.length, 'scenario file')}`;
-    const note =
-      failing.length > 0 ? `${affected}; still failing: ${failing.join(', ')}` : affected;
-    const runs = files.filter((file) => !same.includes(file)).flatMap((file) => file.runs);
+    const summary = `the change affects ${files.length - unchanged.length} of ${pluralize(files.length, 'scenario file')}`;
+    const note = failing.length > 0 ? `${summary}; still failing: ${failing.join(', ')}` : summary;
+    const runs = files.filter((file) => !unchanged.includes(file)).flatMap((file) => file.runs);
     return { ...fullSelection, runs, notes: [...fullSelection.notes, note] };
   }
 

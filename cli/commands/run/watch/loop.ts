@@ -13,12 +13,12 @@ import { WatchRun } from './round.ts';
 
 /** Returns the exit code. @throws QuorateError command-line/watch-in-ci, command-line/bad-line */
 export async function watchCommand(
-  words: readonly string[],
+  args: readonly string[],
   flags: RunFlags,
   configFile: string | undefined,
 ): Promise<number> {
   if (process.env.CI) throw new QuorateError('command-line/watch-in-ci');
-  const { paths } = readTargets(words);
+  const { paths } = readTargets(args);
   return new Watch(paths, flags, configFile && resolve(configFile)).run();
 }
 
@@ -28,16 +28,16 @@ const CTRL_C = '\u0003';
 
 /**
  * Runs one round (a child process) at a time. A file change or key press puts the next round's arguments in
- * `requested`, and stops the current round or wakes the idle loop. Setting `exitCode` ends the loop. `base` holds the
- * original arguments, and `words` holds the latest round's.
+ * `requestedArgs`, and stops the current round or wakes the idle loop. Setting `exitCode` ends the loop.
+ * `args` holds the arguments of the latest round.
  */
 class Watch {
-  private readonly base = withoutFlag(process.argv.slice(2), ['--watch']);
+  private readonly originalArgs = withoutFlag(process.argv.slice(2), ['--watch']);
   private readonly style: Style;
   private readonly files: WatchedFiles;
   private round: WatchRun | undefined;
-  private words: readonly string[] = this.base;
-  private requested: readonly string[] | undefined;
+  private args: readonly string[] = this.originalArgs;
+  private requestedArgs: readonly string[] | undefined;
   private readonly state = { verdicts: {} as Verdicts, restarts: 0, codeChanges: 0 };
   private seed: number;
   private exitCode: number | undefined;
@@ -50,7 +50,7 @@ class Watch {
   ) {
     this.style = styleForStream(flags.color, process.stderr);
     this.seed = flags.seed ?? flags.seeds?.at(-1) ?? 1;
-    this.files = new WatchedFiles(paths, (changed) => this.changed(changed));
+    this.files = new WatchedFiles(paths, (changed) => this.onFilesChanged(changed));
     for (const signal of ['SIGINT', 'SIGTERM'] as const) {
       process.on(signal, () => this.stop(SIGNAL_EXIT[signal]));
     }
@@ -60,23 +60,23 @@ class Watch {
   async run(): Promise<number> {
     const { stdin } = process;
     const onKeys = (keys: string) => {
-      for (const key of keys) this.pressed(key);
+      for (const key of keys) this.onKey(key);
     };
     if (stdin.isTTY) stdin.setRawMode(true);
     stdin.setEncoding('utf8').on('data', onKeys);
     await this.files.ready();
-    this.requested = this.base;
+    this.requestedArgs = this.originalArgs;
 
     while (this.exitCode === undefined) {
-      this.words = this.requested ?? this.words;
-      this.requested = undefined;
-      this.round = new WatchRun(this.words, this.state, (message) => {
+      this.args = this.requestedArgs ?? this.args;
+      this.requestedArgs = undefined;
+      this.round = new WatchRun(this.args, this.state, (message) => {
         if ('list' in message) this.files.setFiles(message.list);
         else this.state.verdicts = message.verdicts;
       });
       await this.round.ended;
       this.round = undefined;
-      if (this.exitCode === undefined && this.requested === undefined) await this.idle();
+      if (this.exitCode === undefined && this.requestedArgs === undefined) await this.idle();
     }
 
     if (stdin.isTTY) stdin.setRawMode(false);
@@ -94,13 +94,13 @@ class Watch {
   }
 
   /** Reruns unchanged files too: `restarts` is part of each file's fingerprint, so no earlier verdict matches. */
-  private restart(words: readonly string[]): void {
+  private restart(args: readonly string[]): void {
     this.state.restarts++;
-    this.runAffected(words);
+    this.runAffected(args);
   }
 
-  private runAffected(words: readonly string[]): void {
-    this.requested = words;
+  private runAffected(args: readonly string[]): void {
+    this.requestedArgs = args;
     this.round?.stop();
     this.wake();
   }
@@ -111,30 +111,33 @@ class Watch {
     this.wake();
   }
 
-  private changed(files: readonly string[]): void {
+  private onFilesChanged(files: readonly string[]): void {
     const names = files.map((file) => relative('', file)).sort();
     this.printStatus(`changed ${names.join(', ')}`);
     const isConfig = (file: string) =>
       file === this.configFile || basename(file).startsWith('quorate.config.');
     if (files.some(isConfig)) this.state.restarts++;
     if (files.some((file) => this.files.isCode(file))) this.state.codeChanges++;
-    this.runAffected(this.requested ?? this.words);
+    this.runAffected(this.requestedArgs ?? this.args);
   }
 
-  private pressed(key: string): void {
+  private onKey(key: string): void {
     switch (key) {
       case 'a':
-        return this.restart(this.base);
+        return this.restart(this.originalArgs);
       case 'f':
-        return this.restart([...withoutFlag(this.base, ['--last-failed']), '--last-failed']);
+        return this.restart([
+          ...withoutFlag(this.originalArgs, ['--last-failed']),
+          '--last-failed',
+        ]);
       case 'r':
       case '\r':
       case '\n':
-        return this.restart(this.words);
+        return this.restart(this.args);
       case 's': {
         this.seed++;
-        const words = withoutFlag(this.base, ['--last-failed'], ['--seed', '--seeds']);
-        return this.restart([...words, '--seed', String(this.seed)]);
+        const args = withoutFlag(this.originalArgs, ['--last-failed'], ['--seed', '--seeds']);
+        return this.restart([...args, '--seed', String(this.seed)]);
       }
       case 'q':
         return this.stop(0);
@@ -149,13 +152,13 @@ class Watch {
 }
 
 function withoutFlag(
-  words: readonly string[],
+  args: readonly string[],
   switches: readonly string[],
   withValue: readonly string[] = [],
 ): string[] {
-  return words.filter((word, at) => {
+  return args.filter((word, at) => {
     const isFlag = switches.includes(word) || withValue.includes(word);
-    const isValue = withValue.includes(words[at - 1] ?? '');
+    const isValue = withValue.includes(args[at - 1] ?? '');
     const isFlagWithValue = withValue.some((flag) => word.startsWith(`${flag}=`));
     return !isFlag && !isValue && !isFlagWithValue;
   });
