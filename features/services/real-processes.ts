@@ -28,6 +28,9 @@ import { RealOutput } from './output.ts';
 import { OutputFlow } from './output-flow.ts';
 import { ProcessPacer } from './pace.ts';
 
+/** The key of `${{ port }}`: the real port that is exposed as the simulated `http` port. */
+const UNNAMED_PORT = '';
+
 export class RealProcesses {
   private readonly clock: RealTimeClock;
   readonly output = new RealOutput((error) => this.pace.holdFor(() => Promise.reject(error)));
@@ -120,6 +123,7 @@ export class RealProcesses {
     const { name, host } = request;
     const program = this.cluster.programs!.find(({ name }) => name === request.program)!;
     const id = this.started.push(request) - 1;
+    const isFirstProcess = id === 0;
     if (!this.gateway.standIns.has(name)) this.gateway.createStandInGate(name, host);
     this.pace.holdFor(async () => {
       const member = this.members.get(name) ?? (await this.createMember(request));
@@ -134,9 +138,9 @@ export class RealProcesses {
       // Virtual time waits for the start of a member, and of the run's first process. It does not wait for other
       // clients, whose start is part of their response time. Later signals still find them, since the keeper works in
       // order.
-      if (id === 0 || this.isMember(request)) await starting;
+      if (isFirstProcess || this.isMember(request)) await starting;
       // Until its first real process, the cluster runs as fast as it can.
-      if (id === 0) this.clock.begin(nowUs);
+      if (isFirstProcess) this.clock.begin(nowUs);
     });
   }
 
@@ -165,10 +169,11 @@ export class RealProcesses {
   ): Promise<void> {
     // With a network of its own, a member can listen on the port that simulated clients know.
     if (this.cluster.network.isolated && program.http !== undefined)
-      member.ports = new Map(member.ports).set('', program.http);
+      member.ports = new Map(member.ports).set(UNNAMED_PORT, program.http);
     member.ports = await choosePorts(program, request, this.takenPorts, member.ports);
-    // The key '' is the unnamed `${{ port }}`: the real port that is exposed as the simulated `http` port.
-    const [port, at] = [program.http, member.ports.get('')];
+
+    const port = program.http;
+    const at = member.ports.get(UNNAMED_PORT);
     if (port !== undefined && at !== undefined) this.network.expose(request, port, at);
   }
 

@@ -36,8 +36,8 @@ export class GivenPlugins {
     );
     this.objects = given.filter((plugin) => typeof plugin !== 'function');
     const names = this.definitions.map(({ name }) => name);
-    const name = names.find((name, at) => names.indexOf(name) < at);
-    if (name) throw wrongScenario(new QuorateError('plugin/same-name', { name }));
+    const duplicate = names.find((name, at) => names.indexOf(name) < at);
+    if (duplicate) throw wrongScenario(new QuorateError('plugin/same-name', { name: duplicate }));
   }
 
   /**

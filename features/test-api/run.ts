@@ -176,7 +176,8 @@ export class PlayedRun<P extends readonly GivenPlugin[] = readonly []> {
       );
     }
 
-    if (by === undefined && (failure.exit !== 1 || failure.by === NOT_MODELLED_FAILURE)) {
+    const hasNoVerdict = failure.exit !== 1 || failure.by === NOT_MODELLED_FAILURE;
+    if (by === undefined && hasNoVerdict) {
       const message = `${this.name} should have failed, but ended without a verdict, by \`${failure.by}\``;
       throw this.#unexpected(`${message}\n\n${this.#failureText()}\n`);
     }

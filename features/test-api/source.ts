@@ -12,7 +12,7 @@ export type ScenarioSource = string | URL | Readonly<Record<string, unknown>>;
 /** The file name in reports for a scenario without a file. */
 export const INLINE_NAME = 'inline.yaml';
 
-/** Reads a scenario source. `cluster`, if given, overrides its `cluster:` key. Paths are relative to `folder`. */
+/** Reads a scenario source. `cluster`, if given, overrides its `cluster:` key. Paths are relative to `directory`. */
 export async function readSource(
   source: ScenarioSource,
   cluster: unknown,
@@ -60,6 +60,10 @@ function dedented(text: string): string {
   const lines = text.replace(/^[ \t]*\n/, '').split('\n');
   const filled = lines.filter((line) => line.trim() !== '');
   if (filled.length === 0) throw new WrongScenario('the scenario is empty');
-  const indent = Math.min(...filled.map((line) => /^ */.exec(line)![0].length));
-  return lines.map((line) => line.slice(Math.min(indent, /^ */.exec(line)![0].length))).join('\n');
+  const indent = Math.min(...filled.map(indentOf));
+  return lines.map((line) => line.slice(Math.min(indent, indentOf(line)))).join('\n');
+}
+
+function indentOf(line: string): number {
+  return /^ */.exec(line)![0].length;
 }

@@ -7,6 +7,8 @@
 import type { ClusterPlan, PluginDefinition } from '../../core/plugin/declarations/define.ts';
 import { SELECTOR_KEYWORDS } from '../../core/plugin/matchers/selector.ts';
 
+const NAMED_CAPTURE = /\sas\s+([\w-]+)\s*>/g;
+
 /** The keys whose value can be a handle. */
 const HANDLE_KEYS = ['as', 'since', 'during', 'outside', 'heal', 'wait'];
 
@@ -26,7 +28,7 @@ export function namesOfCluster(
 /** The names that a part of a scenario binds, given as plain data. */
 export function namesBoundIn(data: unknown): string[] {
   if (typeof data === 'string')
-    return [...data.matchAll(/\sas\s+([\w-]+)\s*>/g)].map(([, captured]) => captured!);
+    return [...data.matchAll(NAMED_CAPTURE)].map(([, captured]) => captured!);
   if (typeof data !== 'object' || data === null) return [];
   return Object.entries(data).flatMap(([key, value]) => {
     if (key === 'as' || key === 'terminal') return String(value);

@@ -46,13 +46,19 @@ export function withOwnProject(path: string): ClusterPaths {
   if (isUrl(path) || !existsSync(path) || isOurs(path)) return { path };
   const inside = join(path, CLUSTER_FILE);
   if (sourceOf(inside)) return { path: displayPath('.', inside) };
-  const directories = [];
-  for (let below = resolve(path); below !== dirname(below); below = dirname(below))
-    directories.push(dirname(below));
-  const file = [...directories, '.']
+
+  const file = [...ancestorsOf(path), '.']
     .map((directory) => join(directory, CLUSTER_FILE))
     .find((candidate) => sourceOf(candidate) === resolve(path));
   return { path: file === undefined ? path : displayPath('.', file) };
+}
+
+/** The directories above a path, the nearest first. */
+function ancestorsOf(path: string): string[] {
+  const directories = [];
+  for (let below = resolve(path); below !== dirname(below); below = dirname(below))
+    directories.push(dirname(below));
+  return directories;
 }
 
 /** Resolves the path of OLD or NEW. A side without corrections of its own uses the other side's cluster file. */

@@ -15,13 +15,16 @@ export async function findLastPassingIndex(
   first: number,
   passes: (index: number) => Promise<boolean>,
 ): Promise<number> {
-  let [good, bad] = [-1, count];
+  let good = -1;
+  let bad = count;
   for (let at = first, step = 1; bad - good > 1; step *= 2) {
     at = Math.min(Math.max(at, good + 1), bad - 1);
     if (await passes(at)) good = at;
     else bad = at;
+
     if (bad === count) at += step;
-    else at = good === -1 ? at - step : Math.floor((good + bad) / 2);
+    else if (good === -1) at -= step;
+    else at = Math.floor((good + bad) / 2);
   }
   return good;
 }

@@ -90,8 +90,9 @@ function variables(text: string): FileKey[] {
   const keys: FileKey[] = [];
   for (const [at, line] of text.split('\n').entries()) {
     const key = VARIABLE.exec(line)?.[1];
-    // An even number of parts means an unclosed quote. Removing one line of a longer value would break the script.
-    const isContinued = line.trimEnd().endsWith('\\') || line.split('"').length % 2 === 0;
+    const hasUnclosedQuote = line.split('"').length % 2 === 0;
+    // Removing one line of a longer value would break the script.
+    const isContinued = line.trimEnd().endsWith('\\') || hasUnclosedQuote;
     // A line of Base64 that ends with `=` looks like an assignment. Skip it, or its data would be shown as a key's
     // name.
     if (key === undefined || isContinued || line.trimEnd().endsWith('=')) continue;

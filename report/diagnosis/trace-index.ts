@@ -47,9 +47,10 @@ export class TraceIndex {
     const { trace, faultState } = sources;
     for (const record of trace) {
       const { kind, lane, pid, data } = record;
-      if (kind === EVENT_KIND.started) this.starts.set(`${lane}/${pid}`, record);
-      else if (kind === EVENT_KIND.exited) this.exits.set(`${lane}/${pid}`, record);
-      else if (kind === WORKLOAD_KIND.begun) this.begins.set(`${lane}/${pid}/${data.id}`, record);
+      if (kind === EVENT_KIND.started) this.starts.set(processKey(lane, pid), record);
+      else if (kind === EVENT_KIND.exited) this.exits.set(processKey(lane, pid), record);
+      else if (kind === WORKLOAD_KIND.begun)
+        this.begins.set(operationKey(lane, pid, data.id), record);
     }
 
     this.disturbances = new TimeoutCauseFinder({
@@ -60,15 +61,19 @@ export class TraceIndex {
       this.failed(record),
     );
 
+    this.changes = this.findStateChanges(trace);
+  }
+
+  private findStateChanges(trace: readonly TraceRecord[]): Set<TraceRecord> {
     const states = new Map<string, unknown>();
     const changes = trace.filter((record) => {
       if (!CHANGES.has(record.kind) || !this.isDaemon(record)) return false;
-      const process = `${record.lane}/${record.pid}`;
+      const process = processKey(record.lane, record.pid);
       const before = states.get(process);
       states.set(process, record.data.state);
       return record.kind !== EVENT_KIND.state || record.data.state !== before;
     });
-    this.changes = new Set(changes);
+    return new Set(changes);
   }
 
   /** Returns '' for an event that belongs to no process, such as a step. */
@@ -77,11 +82,11 @@ export class TraceIndex {
   }
 
   startOf(lane: number, pid: number): RecordOf<'process/started'> | undefined {
-    return this.starts.get(`${lane}/${pid}`);
+    return this.starts.get(processKey(lane, pid));
   }
 
   exitOf({ lane, pid }: TraceRecord): RecordOf<'process/exited'> | undefined {
-    return this.exits.get(`${lane}/${pid}`);
+    return this.exits.get(processKey(lane, pid));
   }
 
   /** Whether this is the clean exit of a built-in role that has run as a command, such as a format, and not as a daemon. */
@@ -125,7 +130,9 @@ export class TraceIndex {
 
   /** Given the end event of an operation, returns its start event. */
   beginOf({ kind, lane, pid, data }: TraceRecord): RecordOf<'workload/begun'> | undefined {
-    return kind === WORKLOAD_KIND.ended ? this.begins.get(`${lane}/${pid}/${data.id}`) : undefined;
+    return kind === WORKLOAD_KIND.ended
+      ? this.begins.get(operationKey(lane, pid, data.id))
+      : undefined;
   }
 
   /** Given an event that reports a count of operations, returns the end event of the first operation counted. */
@@ -162,4 +169,12 @@ export class TraceIndex {
     const code = Number(record.data.code);
     return this.failed(record) && (code < FIRST_SIGNAL || code > LAST_SIGNAL);
   }
+}
+
+function processKey(lane: number, pid: number): string {
+  return `${lane}/${pid}`;
+}
+
+function operationKey(lane: number, pid: number, id: unknown): string {
+  return `${lane}/${pid}/${id}`;
 }

@@ -11,6 +11,8 @@ import {
 } from './document.ts';
 import { toTextBlock } from './wording.ts';
 
+const MARKUP_CHARACTER = /[\\`*_[\]<>&~!#]/g;
+
 const CODE_SPAN = /(`[^`]+`)/;
 
 export function renderMarkdown({ name, status, verdict, scope, sections }: ReportDocument): string {
@@ -58,7 +60,7 @@ function inline(text: string): string {
   const parts = joinLines(text.replace(/\s*\n\s*/g, ' ')).split(CODE_SPAN);
   return parts
     .map((part, at) =>
-      at % 2 === 1 ? part : part.replace(/[\\`*_[\]<>&~!#]/g, '\\$&').replaceAll('@', '@<!-- -->'),
+      at % 2 === 1 ? part : part.replace(MARKUP_CHARACTER, '\\$&').replaceAll('@', '@<!-- -->'),
     )
     .join('');
 }

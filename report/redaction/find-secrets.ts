@@ -4,13 +4,16 @@ import type { FormatReaders, SecretCandidate, SecretEvidence } from './readers/c
 import { DataReader } from './readers/data.ts';
 import { MappedText } from './readers/mapped-text.ts';
 
+const MIN_DISTINCTIVE_LENGTH = 6;
+const PLAIN_WORD_OR_NUMBER = /^([A-Z]?[a-z]{1,11}|\d{1,9})$/;
+
 /** Switches, references, paths and class names, which settings with a secret-like name often hold. */
 const NOT_SECRET =
   /^(\W{0,3}|…+|true|false|yes|no|none|PASSWORD|(hidden|masked)-\d+|not-read|\$[A-Z_\d]+|(@|\.{1,2})?\/[a-z\d./_-]+|org\.apache\.[\w.]+)$/s;
 
 /** Whether a value is unlikely to appear by chance. Short values, numbers and plain words do, as in a host name. */
 export function isDistinctive(secret: string): boolean {
-  return secret.length >= 6 && !/^([A-Z]?[a-z]{1,11}|\d{1,9})$/.test(secret);
+  return secret.length >= MIN_DISTINCTIVE_LENGTH && !PLAIN_WORD_OR_NUMBER.test(secret);
 }
 
 export interface FoundSecrets {

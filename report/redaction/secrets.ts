@@ -11,6 +11,11 @@ import { READERS } from './readers/formats.ts';
 import { MappedText } from './readers/mapped-text.ts';
 import { applyEdits, keepOnlyNewlines } from './text-edits.ts';
 
+const QUOTED = /^(["'])(.*)\1$/s;
+const EMPTY_OR_PLACEHOLDER = /^(hidden-\d+)?$/;
+const KEY_OR_VARIABLE_NAME =
+  /<name>\s*([\w.-]+)|^[\s+-]*(?:export )?["']?([\w.-]+)["']?\s*[=:]|-D([\w.-]+)=/gm;
+
 export { isSecretName };
 
 /** Trivial values, references to variables or keys, and values that already have a placeholder. */
@@ -19,6 +24,7 @@ const NO_SECRET = /^(|true|false|yes|no|\$[A-Z_]+|\$\{[\w.-]+\}|.*hidden-\d.*|\$
 const LOGIN = /([\w.-]+):(?=([^\s:,"'<\\]+))/g;
 /** Matches the text that can precede a credential, including either side of a `sed` substitution. */
 const BEFORE_CREDENTIAL = /([:="'`>]|\bs\/([^/\s]+\/)?|(\becho|pass\w*:?) | -(p|pw) )$/;
+const CREDENTIAL_CONTEXT_LENGTH = 40;
 const COMMENT = /^[ \t]*(#(?!!)|\/\/).*|^[ \t]*\/\*[\s\S]*?\*\//gm;
 
 export class Secrets {
@@ -116,7 +122,7 @@ export class Secrets {
 
   /** Returns the placeholder for a secret, in the same quotes. */
   hide(written: string): string {
-    const [, quote = '', secret = written] = /^(["'])(.*)\1$/s.exec(written) ?? [];
+    const [, quote = '', secret = written] = QUOTED.exec(written) ?? [];
     if (hasCredential(this.otherFiles, secret)) return written;
     this.declared.add(secret);
     return quote + this.placeholderOf(secret) + quote;
@@ -132,7 +138,7 @@ export class Secrets {
    * credential that the steps quote are returned unchanged.
    */
   placeholderOf(value: string): string {
-    if (/^(hidden-\d+)?$/.test(value) || hasCredential(this.steps, value)) return value;
+    if (EMPTY_OR_PLACEHOLDER.test(value) || hasCredential(this.steps, value)) return value;
     if (!this.placeholders.has(value))
       this.placeholders.set(value, `hidden-${this.placeholders.size + 1}`);
     return this.placeholders.get(value)!;
@@ -149,19 +155,18 @@ function isHidden({ evidence }: SecretCandidate): boolean {
 
 /** Returns the keys and variables in `text` whose names suggest a secret. */
 export function secretNamesIn(text: string): string[] {
-  const names = text.matchAll(
-    /<name>\s*([\w.-]+)|^[\s+-]*(?:export )?["']?([\w.-]+)["']?\s*[=:]|-D([\w.-]+)=/gm,
-  );
+  const names = text.matchAll(KEY_OR_VARIABLE_NAME);
   return [...new Set([...names].map(([, ...found]) => found.join('')).filter(isSecretName))];
 }
 
 /** Whether `value` appears in `text` where a credential would. A weak password may also occur as an ordinary word. */
 function hasCredential(text: string, value: string): boolean {
   const parts = value === '' ? [] : text.split(value);
-  return parts.some(
-    (after, at) =>
-      at > 0 && BEFORE_CREDENTIAL.test(parts[at - 1]!.slice(-40)) && !/^[\w-]/.test(after),
-  );
+  return parts.slice(1).some((after, index) => {
+    const before = parts[index]!.slice(-CREDENTIAL_CONTEXT_LENGTH);
+    const continuesWord = /^[\w-]/.test(after);
+    return BEFORE_CREDENTIAL.test(before) && !continuesWord;
+  });
 }
 
 export function digestOf(user: string, password: string): string {

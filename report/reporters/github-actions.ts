@@ -25,23 +25,26 @@ import { TextReporter } from './text-reporter.ts';
 type Environment = Readonly<Record<string, string | undefined>>;
 
 export function githubActionsReporter(options: ReporterOptions): Reporter {
-  return new GitHubActionsReporter(options, process.env, false);
+  return new GitHubActionsReporter(options, process.env, { isSecondary: false });
 }
 
 export function githubAnnotations(options: ReporterOptions, environment: Environment): Reporter {
-  return new GitHubActionsReporter(options, environment, true);
+  return new GitHubActionsReporter(options, environment, { isSecondary: true });
 }
 
 type Level = 'error' | 'warning' | 'notice';
 
 class GitHubActionsReporter extends TextReporter {
-  /** @param isSecondary true if another reporter prints the run, so only annotations and the summary are needed */
+  /** True if another reporter prints the run, so only annotations and the summary are needed. */
+  private readonly isSecondary: boolean;
+
   constructor(
     options: ReporterOptions,
     private readonly environment: Environment,
-    private readonly isSecondary: boolean,
+    { isSecondary }: { isSecondary: boolean },
   ) {
     super(options);
+    this.isSecondary = isSecondary;
   }
 
   override async onProblems(problems: readonly Problem[]): Promise<void> {
@@ -81,13 +84,7 @@ class GitHubActionsReporter extends TextReporter {
       this.annotate('error', undefined, code, `${message}\n${cure}`);
     }
 
-    // GitHub shows only the first ten warnings of a step, so single warnings go before groups.
-    const groups = [...groupWarnings(summary.warnings)];
-    for (const group of groups.sort((a, b) => Math.min(a.length, 2) - Math.min(b.length, 2))) {
-      const [{ at, code, hint }] = group as readonly [Problem];
-      const texts = [...group.map(({ message }) => message), ...(hint === undefined ? [] : [hint])];
-      this.annotate('warning', at, code, texts.join('\n'));
-    }
+    this.annotateWarnings(summary.warnings);
     if (!info) return;
 
     const format = info.mode === 'run' ? formatTotals : formatValidationSummary;
@@ -100,6 +97,16 @@ class GitHubActionsReporter extends TextReporter {
       appendFileSync(page, markdown);
     } catch (error) {
       process.stderr.write(`warning: ${page} cannot be written: ${describeFileError(error)}\n`);
+    }
+  }
+
+  private annotateWarnings(warnings: readonly Problem[]): void {
+    // GitHub shows only the first ten warnings of a step, so single warnings go before groups.
+    const groups = [...groupWarnings(warnings)];
+    for (const group of groups.sort((a, b) => Math.min(a.length, 2) - Math.min(b.length, 2))) {
+      const [{ at, code, hint }] = group as readonly [Problem];
+      const texts = [...group.map(({ message }) => message), ...(hint === undefined ? [] : [hint])];
+      this.annotate('warning', at, code, texts.join('\n'));
     }
   }
 

@@ -19,21 +19,19 @@ export function formatTakeovers(scenario: ScenarioReport): string[] {
 }
 
 export function formatNextSteps(scenario: ScenarioReport, style: Style): string[] {
-  const hints = [['-v', 'show every command and its full output']];
+  const hints = [{ flag: '-v', effect: 'show every command and its full output' }];
   if (scenario.real || scenario.realProcesses) return [];
 
   const step = breakpointStep(scenario);
   const command = step?.commands[0]?.text.split('\n')[0];
   if (step && command !== undefined) {
-    const what = `open a shell before \`${truncate(command, COMMAND_WIDTH)}\``;
-    hints.push([`--break ${step.line}`, what]);
+    const effect = `open a shell before \`${truncate(command, COMMAND_WIDTH)}\``;
+    hints.push({ flag: `--break ${step.line}`, effect });
   }
-  hints.push([`--seed ${scenario.seed + 1}`, 'rerun with different random delays']);
+  hints.push({ flag: `--seed ${scenario.seed + 1}`, effect: 'rerun with different random delays' });
 
-  const width = Math.max(...hints.map(([flag = '']) => flag.length));
-  const lines = hints.map(
-    ([flag = '', what = '']) => `   ${flag.padEnd(width)}  ${style.dim(what)}`,
-  );
+  const width = Math.max(...hints.map(({ flag }) => flag.length));
+  const lines = hints.map(({ flag, effect }) => `   ${flag.padEnd(width)}  ${style.dim(effect)}`);
   return ['', ' Try next, with the same command:', ...lines];
 }
 

@@ -6,6 +6,8 @@ import type { Style } from './style.ts';
 import { displayWidth, padStart, truncate } from './width.ts';
 
 const CONTEXT = 2;
+/** The columns that a row reserves besides its line number and text. */
+const MARGIN_WIDTH = 6;
 /** When a long line is cut, at least this many columns of the marked text, and of the text before it, stay visible. */
 const MIN_MARKED = 8;
 
@@ -25,7 +27,7 @@ export function formatExcerpt(text: string, at: Span, options: ExcerptOptions): 
   if (at.line < 1 || at.line > lines.length) return [];
 
   const numbers = String(at.line).length;
-  const room = (options.columns ?? Number.POSITIVE_INFINITY) - numbers - 6;
+  const room = (options.columns ?? Number.POSITIVE_INFINITY) - numbers - MARGIN_WIDTH;
 
   const numbered = (line: number, content: string) => {
     const mark = line === at.line ? style.red('>') : ' ';

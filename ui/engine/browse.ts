@@ -6,6 +6,9 @@ import type { CommandResult } from '../../core/result/step.ts';
 import type { PauseState } from '../../core/runner/modes/interactive-client.ts';
 import type { WebResponse } from './protocol.ts';
 
+const SCHEME = /^[a-z]+:\/\//i;
+const HEAD_AND_BODY = /^(.*?)\r?\n\r?\n(.*)$/s;
+
 type RunCommand = (host: string, line: string) => Promise<CommandResult | undefined>;
 
 const MAX_REDIRECTS = 8;
@@ -18,7 +21,7 @@ export async function browse(
   { dark, timeMs }: PauseState,
   type: RunCommand,
 ): Promise<WebResponse> {
-  let url = urlOf(/^[a-z]+:\/\//i.test(address.trim()) ? address : `http://${address.trim()}`);
+  let url = urlOf(SCHEME.test(address.trim()) ? address : `http://${address.trim()}`);
   for (let redirects = 0; redirects < MAX_REDIRECTS; redirects++) {
     const host = hosts.find((plan) => [plan.name, plan.address].includes(url.hostname));
     if (host && dark.includes(host.name))
@@ -36,18 +39,25 @@ export async function browse(
     if (command?.exit !== 0)
       throw new TranslatableError(text.trim() || msg`[engine-no-answer] there was no response`);
 
-    const [, head = '', body = ''] = /^(.*?)\r?\n\r?\n(.*)$/s.exec(text) ?? [];
-    const header = (name: string) => new RegExp(`^${name}: *(.*?)\r?$`, 'im').exec(head)?.[1];
-    const status = Number(head.split(' ')[1]);
-    const isHtml = header('content-type')?.includes('html') ?? body.startsWith('<');
-    const isRedirect = status >= 300 && status < 400;
-    const next = isRedirect ? header('location') : isHtml ? REFRESH.exec(body)?.[1] : undefined;
-    if (next === undefined) return { url: url.href, status, isHtml, body, timeMs };
+    const { status, isHtml, body, redirect } = parseResponse(text);
+    if (redirect === undefined) return { url: url.href, status, isHtml, body, timeMs };
 
-    url = urlOf(next, url);
+    url = urlOf(redirect, url);
   }
 
   throw new TranslatableError(msg`[page-redirects-too] the page redirects too often`);
+}
+
+/** Parses the output of `curl -i`. */
+function parseResponse(text: string) {
+  const [, head = '', body = ''] = HEAD_AND_BODY.exec(text) ?? [];
+  const header = (name: string) => new RegExp(`^${name}: *(.*?)\r?$`, 'im').exec(head)?.[1];
+  const status = Number(head.split(' ')[1]);
+  const isHtml = header('content-type')?.includes('html') ?? body.startsWith('<');
+
+  const isRedirect = status >= 300 && status < 400;
+  if (isRedirect) return { status, isHtml, body, redirect: header('location') };
+  return { status, isHtml, body, redirect: isHtml ? REFRESH.exec(body)?.[1] : undefined };
 }
 
 function urlOf(text: string, base?: URL): URL {

@@ -136,10 +136,13 @@ class PausedRun implements InteractiveClient {
    * pending request without running more of the timeline.
    */
   async ask(place: PauseState): Promise<InteractiveRequest> {
-    const typed = this.first || place.why === 'moment' ? undefined : this.earlier.shift();
+    const hasArrived = this.first !== undefined || place.why === 'moment';
+    const typed = hasArrived ? undefined : this.earlier.shift();
     if (typed) return this.step(typed, place);
+
     this.first ??= place;
     if (place.why !== this.first.why) return this.step({ wait: '1h' }, place);
+
     this.place = place;
     this.onPause();
     return new Promise((resolve) => {

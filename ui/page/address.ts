@@ -2,6 +2,8 @@
 
 import type { ScenarioLocation } from '../../report/web/embedded.ts';
 
+const SCREEN_PATH_AND_QUERY = /^#\/(?:(run|lab|carried)\/([^?]+)(?:\?(.*))?)?$/;
+
 export type Address =
   | { readonly screen: 'overview' }
   /** The list of all scenarios, even if the start page is a course. */
@@ -41,7 +43,7 @@ export function fromFragment(fragment: string): Address | undefined {
   const [, chapter, number] = /^#\/lesson\/(\d+)\.(\d+)$/.exec(fragment) ?? [];
   if (chapter) return { screen: 'lesson', chapter: Number(chapter), number: Number(number) };
 
-  const match = /^#\/(?:(run|lab|carried)\/([^?]+)(?:\?(.*))?)?$/.exec(fragment);
+  const match = SCREEN_PATH_AND_QUERY.exec(fragment);
   if (!match) return undefined;
 
   const [, screen, path = '', search] = match;

@@ -3,6 +3,8 @@
 import { msg, TranslatableError } from '../../core/base/errors/message.ts';
 import type { ScenarioLocation } from '../../report/web/embedded.ts';
 
+const POSSIBLE_PATH = /[^\s'"`,:{}[\]]+/g;
+
 export interface SharedScenario {
   readonly files: Readonly<Record<string, string>>;
   readonly open: ScenarioLocation;
@@ -14,8 +16,7 @@ const VERSION = 1;
 export async function packScenario(carried: SharedScenario): Promise<string> {
   const bytes = new TextEncoder().encode(JSON.stringify({ version: VERSION, ...carried }));
   const packed = await transformBytes(bytes, new CompressionStream('deflate-raw'));
-  const letters = Array.from(packed, (byte) => String.fromCharCode(byte)).join('');
-  return btoa(letters).replace(/\+/g, '-').replace(/\//g, '_').replace(/=+$/, '');
+  return toBase64Url(packed);
 }
 
 /** @throws Error if the link is truncated, corrupt, or from a newer version */
@@ -34,13 +35,22 @@ async function contentOf(
   packed: string,
 ): Promise<Partial<SharedScenario & { version: number }> | null> {
   try {
-    const letters = atob(packed.replace(/-/g, '+').replace(/_/g, '/'));
-    const bytes = Uint8Array.from(letters, (letter) => letter.charCodeAt(0));
+    const bytes = fromBase64Url(packed);
     const text = await transformBytes(bytes, new DecompressionStream('deflate-raw'));
     return JSON.parse(new TextDecoder().decode(text));
   } catch {
     return null;
   }
+}
+
+function toBase64Url(bytes: Uint8Array): string {
+  const letters = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
+  return btoa(letters).replace(/\+/g, '-').replace(/\//g, '_').replace(/=+$/, '');
+}
+
+function fromBase64Url(text: string): Uint8Array<ArrayBuffer> {
+  const letters = atob(text.replace(/-/g, '+').replace(/_/g, '/'));
+  return Uint8Array.from(letters, (letter) => letter.charCodeAt(0));
 }
 
 async function transformBytes(
@@ -62,7 +72,7 @@ export function collectReferencedFiles(
     const text = files[next];
     if (text === undefined || next in found) continue;
     found[next] = text;
-    for (const [word] of text.matchAll(/[^\s'"`,:{}[\]]+/g)) {
+    for (const [word] of text.matchAll(POSSIBLE_PATH)) {
       const path = resolveRelativeTo(next, word);
       if (path in files) waiting.push(path);
       else if (word.startsWith('.'))

@@ -140,7 +140,8 @@ export class Workspace {
     const reported = this.embedded.runs.find(
       (one) => one.file === file && one.index === index && one.seed === seed,
     )?.result;
-    if (reported && !reported.interrupted && this.files.value === this.embedded.files) {
+    const hasReportedFiles = this.files.value === this.embedded.files;
+    if (reported && !reported.interrupted && hasReportedFiles) {
       if (result.interrupted) return;
       if (reported.passed !== result.passed || !this.isSameRun(reported, result))
         throw this.replayError();
@@ -174,7 +175,9 @@ export class Workspace {
 
     let isFinished = false;
     // Progress updates use a separate message port, and can arrive after the result.
-    const onEvent = (progress: RunProgress) => isFinished || this.progress.set(progress);
+    const onEvent = (progress: RunProgress) => {
+      if (!isFinished) this.progress.set(progress);
+    };
     onEvent({ timeMs: 0, step: '', share: 0 });
 
     try {

@@ -72,14 +72,20 @@ export async function checkAccess(
 /** Replaces the error of a failed network tool. Other errors are returned as they are. */
 export function withRemedy(error: unknown, read = readSysctl): unknown {
   if (!(error instanceof QuorateError) || error.code !== 'real/no-isolation') return error;
-  const blocking = SYSCTLS.filter(({ name, forbids }) => read(name) === forbids);
-  const settings = blocking.map(({ name, allows }) => `${name}=${allows}`).join(' ');
   const why = String(error.parameters.why);
-  const remedy =
-    blocking.length > 0 && (FORBIDDEN.test(why) || NAMESPACE_LIMIT.test(why))
-      ? `Run \`sudo sysctl -w ${settings}\`.`
-      : (REMEDIES.find(([symptom]) => symptom.test(why))?.[1] ?? NO_REMEDY);
-  return new QuorateError('services/no-isolation', { why, remedy });
+  return new QuorateError('services/no-isolation', { why, remedy: remedyFor(why, read) });
+}
+
+function remedyFor(why: string, read: typeof readSysctl): string {
+  const blocking = SYSCTLS.filter(({ name, forbids }) => read(name) === forbids);
+  const isRefusedByKernel = FORBIDDEN.test(why) || NAMESPACE_LIMIT.test(why);
+  if (blocking.length > 0 && isRefusedByKernel) {
+    const settings = blocking.map(({ name, allows }) => `${name}=${allows}`).join(' ');
+    return `Run \`sudo sysctl -w ${settings}\`.`;
+  }
+
+  const [, remedy = NO_REMEDY] = REMEDIES.find(([symptom]) => symptom.test(why)) ?? [];
+  return remedy;
 }
 
 export function delayError(why: string, kernelRelease = release()): QuorateError {

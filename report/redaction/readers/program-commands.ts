@@ -33,16 +33,25 @@ export class ProgramCommands implements KnownPrograms {
 
   private visit(input: unknown): void {
     if (input instanceof ProgramCommands) {
-      for (const [name, lines] of input.linesByName) for (const line of lines) this.add(name, line);
-    } else if (Array.isArray(input)) for (const item of input) this.visit(item);
-    else if (input instanceof Map) for (const text of input.values()) this.visitFile(text);
-    else if (typeof input === 'object' && input !== null) {
-      const { programs, cluster } = input as Fields;
-      // A model lists its programs, and a file maps their names to them.
-      for (const [key, program] of Object.entries(programs ?? {}))
-        this.visitProgram(key, Object(program));
-      this.visit(cluster);
+      this.addAllFrom(input);
+    } else if (Array.isArray(input)) {
+      for (const item of input) this.visit(item);
+    } else if (input instanceof Map) {
+      for (const text of input.values()) this.visitFile(text);
+    } else if (typeof input === 'object' && input !== null) {
+      this.visitModel(input as Fields);
     }
+  }
+
+  private addAllFrom(source: ProgramCommands): void {
+    for (const [name, lines] of source.linesByName) for (const line of lines) this.add(name, line);
+  }
+
+  private visitModel({ programs, cluster }: Fields): void {
+    // A model lists its programs, and a file maps their names to them.
+    for (const [key, program] of Object.entries(programs ?? {}))
+      this.visitProgram(key, Object(program));
+    this.visit(cluster);
   }
 
   /** Reads `programs` from the YAML text too, because an invalid file yields no model. */

@@ -7,6 +7,8 @@ import type { SecretCandidate } from './candidate.ts';
 import type { MappedText } from './mapped-text.ts';
 import { asSecret, inSetting, looksRandom } from './settings.ts';
 
+const ASCII_PERCENT_ESCAPE = /%([2-7][\da-f])/gi;
+
 /** Up to the first colon outside `${…}`. There is no user if a path, a query or an IPv6 address starts before it. */
 const USER_AND_COLON = /^(?:\$\{[^}]*\}|[^:/?[])*:/;
 /** A path, an option such as `;name=`, or the end of a quoted list item. */
@@ -28,16 +30,26 @@ const SIGNATURE = /([?&]|&amp;|(?<![\w.-]))(?:sig|delegation|x-amz-signature)=([
 /** @param isOneValue if true, a quote does not end a URL */
 export function inUrls(text: MappedText, isOneValue: boolean): SecretCandidate[] {
   const words = text.matches(/\S+/dg).filter((word) => /:\/\/|jdbc:/.test(word.text));
-  const inWords = words.flatMap((word) => [
-    ...[...word.text.matchAll(AFTER_SCHEME)].flatMap(({ 0: head, 1: scheme = '', index }) => {
-      const password = passwordOf(word.slice(index + head.length), scheme);
-      return password ? withDecoded(password).flatMap((value) => asSecret(value, 'named')) : [];
-    }),
-    ...word.matches(ORACLE_PASSWORD).flatMap((password) => asSecret(password, 'named')),
-    ...word.matches(isOneValue ? /.+/dg : /[^"'`<]+/dg).flatMap((url) => inOptions(url, OPTION)),
-  ]);
+  const inWords = words.flatMap((word) => inWord(word, isOneValue));
   const inBraces = words.length > 0 ? inOptions(text, BRACED_OPTION) : [];
   return [...inWords, ...inBraces, ...inSignatures(text)];
+}
+
+function inWord(word: MappedText, isOneValue: boolean): SecretCandidate[] {
+  const urls = word.matches(isOneValue ? /.+/dg : /[^"'`<]+/dg);
+  return [
+    ...inLogins(word),
+    ...word.matches(ORACLE_PASSWORD).flatMap((password) => asSecret(password, 'named')),
+    ...urls.flatMap((url) => inOptions(url, OPTION)),
+  ];
+}
+
+function inLogins(word: MappedText): SecretCandidate[] {
+  return [...word.text.matchAll(AFTER_SCHEME)].flatMap((match) => {
+    const [prefix, scheme = ''] = match;
+    const password = passwordOf(word.slice(match.index + prefix.length), scheme);
+    return password ? withDecoded(password).flatMap((value) => asSecret(value, 'named')) : [];
+  });
 }
 
 function inSignatures(text: MappedText): SecretCandidate[] {
@@ -77,7 +89,7 @@ function inOptions(url: MappedText, option: RegExp): SecretCandidate[] {
 
 /** Returns the value as written and, if it has percent escapes, decoded too, since a program may print either form. */
 function withDecoded(value: MappedText): MappedText[] {
-  const edits = [...value.text.matchAll(/%([2-7][\da-f])/gi)].map(({ 1: code = '', index }) => ({
+  const edits = [...value.text.matchAll(ASCII_PERCENT_ESCAPE)].map(({ 1: code = '', index }) => ({
     start: index,
     end: index + 3,
     text: String.fromCharCode(Number.parseInt(code, 16)),

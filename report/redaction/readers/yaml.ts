@@ -63,18 +63,22 @@ class MappedYamlConverter {
     if (isSeq(node)) return node.items.map((item) => this.convert(item));
     if (!isMap(node)) return undefined;
 
-    const entries = node.items.map(({ key, value }) => {
-      // Called for its side effects: it records the key's anchor, and keeps the key out of `gaps`.
-      this.convert(key);
-      const [name, data] = [isScalar(key) ? String(key.value) : '', this.convert(value)];
-      // A password that starts with `*`, `&`, `!` or `#` is read as syntax, and a comma ends it inside braces.
-      const isLost = data === undefined || (isNode(value) && value.tag !== undefined);
-      if (isLost && (value === null || evidenceFromName(name))) this.hasLostValue = true;
-      // Text such as `curl -H "a: b"` is read as a key and its value.
-      if (/[\s=]/.test(name) && mayContainSecret(name)) this.hasLostValue = true;
-      return [name.includes('=') ? '' : name, data];
-    });
+    const entries = node.items.map(({ key, value }) => this.convertEntry(key, value));
     return Object.fromEntries(entries);
+  }
+
+  private convertEntry(key: unknown, value: unknown): [name: string, data: unknown] {
+    // Called for its side effects: it records the key's anchor, and keeps the key out of `gaps`.
+    this.convert(key);
+    const name = isScalar(key) ? String(key.value) : '';
+    const data = this.convert(value);
+
+    // A password that starts with `*`, `&`, `!` or `#` is read as syntax, and a comma ends it inside braces.
+    const isLost = data === undefined || (isNode(value) && value.tag !== undefined);
+    if (isLost && (value === null || evidenceFromName(name))) this.hasLostValue = true;
+    // Text such as `curl -H "a: b"` is read as a key and its value.
+    if (/[\s=]/.test(name) && mayContainSecret(name)) this.hasLostValue = true;
+    return [name.includes('=') ? '' : name, data];
   }
 
   private scalar({ range, type = 'PLAIN', value }: Scalar): MappedText | undefined {

@@ -101,15 +101,24 @@ async function logOf(host: HostPlan, path: string, look: ProbeHost): Promise<Ins
   return { ...EMPTY, text: decodeOrHexDump(log.content), facts: { size } };
 }
 
+const DUMP_LINE_BYTES = 16;
+const DUMP_HEX_WIDTH = DUMP_LINE_BYTES * 'ff '.length - 1;
+
 /** Decodes text. Binary data becomes a hex dump like that of `xxd`. */
 function decodeOrHexDump(bytes: Uint8Array): string {
   if (!bytes.includes(0)) return new TextDecoder().decode(bytes);
   const lines: string[] = [];
-  for (let at = 0; at < bytes.length; at += 16) {
-    const part = [...bytes.subarray(at, at + 16)];
+  for (let at = 0; at < bytes.length; at += DUMP_LINE_BYTES) {
+    const part = [...bytes.subarray(at, at + DUMP_LINE_BYTES)];
     const hex = part.map((byte) => byte.toString(16).padStart(2, '0')).join(' ');
-    const text = part.map((byte) => (byte > 31 && byte < 127 ? String.fromCharCode(byte) : '.'));
-    lines.push(`${at.toString(16).padStart(8, '0')}: ${hex.padEnd(47)}  ${text.join('')}`);
+    const text = part.map((byte) => (isPrintableAscii(byte) ? String.fromCharCode(byte) : '.'));
+    lines.push(
+      `${at.toString(16).padStart(8, '0')}: ${hex.padEnd(DUMP_HEX_WIDTH)}  ${text.join('')}`,
+    );
   }
   return lines.join('\n');
+}
+
+function isPrintableAscii(byte: number): boolean {
+  return byte > 31 && byte < 127;
 }

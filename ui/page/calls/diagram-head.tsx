@@ -7,6 +7,8 @@ import { type DiagramGeometry, GUTTER_PX, NARROW_COLUMN_PX, ROW_PX } from './geo
 import { countStates, type Lifeline } from './lifelines.ts';
 import type { DiagramRow } from './rows.ts';
 
+const BETWEEN_WORDS = /(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])|(?<=\/)/;
+
 interface DiagramHeadProps {
   readonly columns: readonly Lifeline[];
   readonly columnPx: number;
@@ -46,9 +48,7 @@ export function DiagramHead({ columns, columnPx, marked }: DiagramHeadProps) {
 
 /** Lets a name such as `QuorumPeerMain` wrap between its words. */
 function withBreaks(role: string) {
-  return role
-    .split(/(?<=[a-z])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])|(?<=\/)/)
-    .flatMap((word, at) => [word, <wbr key={at} />]);
+  return role.split(BETWEEN_WORDS).flatMap((word, at) => [word, <wbr key={at} />]);
 }
 
 interface LifelineStripesProps {

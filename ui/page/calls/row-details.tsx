@@ -29,15 +29,7 @@ interface RowDetailsProps {
 
 export function RowDetails({ row, onCauses, onClose }: RowDetailsProps) {
   const names = useHostNames();
-  const { entry, series, isFolded } = row;
-  const repeats =
-    isFolded &&
-    series &&
-    t('{count} times, {from} s to {to} s', {
-      count: series.length,
-      from: formatTimestamp(series[0]!.timeMs),
-      to: formatTimestamp(series.at(-1)!.timeMs),
-    });
+  const { entry } = row;
 
   return (
     <section class="row-details" aria-label={t('Selected row')}>
@@ -50,7 +42,7 @@ export function RowDetails({ row, onCauses, onClose }: RowDetailsProps) {
         <p>
           {entry.kind === 'call' && <Parties call={entry} />}
           {'on' in entry && <small>{describeParty(entry.on, names)}</small>}
-          <small>{repeats || describeTimes(row)}</small>
+          <small>{describeRepeats(row) || describeTimes(row)}</small>
           <SourceLink place={entry.place} />
           {onCauses && (
             <button type="button" class="link" onClick={onCauses}>
@@ -95,6 +87,15 @@ function Parties({ call }: { call: CallEntry }) {
     return describeParty(party, names) + (numbers && ` (${numbers})`);
   };
   return <small>{`${describe(call.from)} → ${describe(call.to)}`}</small>;
+}
+
+function describeRepeats({ series, isFolded }: DiagramRow): string | undefined {
+  if (!isFolded || !series) return undefined;
+  return t('{count} times, {from} s to {to} s', {
+    count: series.length,
+    from: formatTimestamp(series[0]!.timeMs),
+    to: formatTimestamp(series.at(-1)!.timeMs),
+  });
 }
 
 function describeTimes({ entry }: DiagramRow): string {

@@ -24,8 +24,12 @@ export function useCalls(
 
     let isCurrent = true;
     load().then(
-      (calls) => isCurrent && setLoaded({ calls, version }),
-      (error: Error) => isCurrent && setLoaded({ error }),
+      (calls) => {
+        if (isCurrent) setLoaded({ calls, version });
+      },
+      (error: Error) => {
+        if (isCurrent) setLoaded({ error });
+      },
     );
 
     return () => {

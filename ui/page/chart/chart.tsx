@@ -52,7 +52,9 @@ export interface ChartProps {
 
 /** A click selects an event within this distance. */
 const REACH_PX = 5;
+const GUTTER_SHARE = 0.27;
 const MAX_GUTTER_PX = 220;
+const FAILURE_MARGIN_SHARE = 0.2;
 const MAX_FAILURE_MARGIN_PX = 104;
 
 const LEGEND: readonly LegendEntry[] = [
@@ -78,7 +80,7 @@ export function Chart(props: ChartProps) {
   const { rows, current, select, toggle } = useRows(chart, props.setupEndMs);
   const viewport = useChartView(chart, steps, props.start);
 
-  const gutter = Math.round(Math.min(MAX_GUTTER_PX, width * 0.27));
+  const gutter = Math.round(Math.min(MAX_GUTTER_PX, width * GUTTER_SHARE));
   const margin = rightMarginPx(chart, width);
   const plotWidth = Math.max(1, width - gutter - margin);
   const scale = new TimeScale(viewport.folding, viewport.view, plotWidth);
@@ -200,7 +202,7 @@ function usePaintedCanvas(frame: RefObject<HTMLElement | null>, width: number, s
 
 function rightMarginPx({ failedAtMs }: RunChart, width: number): number {
   if (failedAtMs === undefined) return RIGHT_MARGIN;
-  return Math.round(Math.min(MAX_FAILURE_MARGIN_PX, width * 0.2));
+  return Math.round(Math.min(MAX_FAILURE_MARGIN_PX, width * FAILURE_MARGIN_SHARE));
 }
 
 /** Skips a row that stands for several hosts (a fold), since their events differ. */

@@ -13,13 +13,15 @@ interface GestureOptions {
 
 /** A pointer that moves less than this counts as a click. */
 const CLICK_PX = 4;
+const MIN_PINCH_PX = 20;
+const ZOOM_PER_WHEEL_UNIT = 1.0015;
 
 export function useGestures({ viewport, scale, gutter, onClick }: GestureOptions) {
   // The pointers that are down. `startX` becomes infinite once a pointer drags, so that it can no longer click, even if
   // it returns to where it started.
   const pointers = useRef(new Map<number, { x: number; startX: number }>()).current;
   const xs = () => [...pointers.values()].map(({ x }) => x) as [number, number];
-  const spread = () => Math.max(20, Math.abs(xs()[0] - xs()[1]));
+  const spread = () => Math.max(MIN_PINCH_PX, Math.abs(xs()[0] - xs()[1]));
 
   return {
     onPointerDown(event: PointerEvent) {
@@ -60,7 +62,7 @@ export function useGestures({ viewport, scale, gutter, onClick }: GestureOptions
       // If the rows overflow, the plain wheel is left to scroll them, and zooming needs Ctrl or Cmd.
       if (sideways) viewport.pan((event.deltaX || event.deltaY) / scale.width);
       else if (scrolls && !event.ctrlKey && !event.metaKey) return;
-      else viewport.zoom(1.0015 ** event.deltaY, timeMs);
+      else viewport.zoom(ZOOM_PER_WHEEL_UNIT ** event.deltaY, timeMs);
       event.preventDefault();
     },
   };

@@ -57,15 +57,14 @@ function Branch({ path, name, isOpen: startsOpen = false, ...tree }: BranchProps
       {isOpen && names.length > 0 && (
         <ul>
           {names.map((child) => (
-            <Branch
-              key={child}
-              {...tree}
-              path={`${path === '/' ? '' : path}/${child.replace(/\/$/, '')}`}
-              name={child}
-            />
+            <Branch key={child} {...tree} path={childPath(path, child)} name={child} />
           ))}
         </ul>
       )}
     </li>
   );
+}
+
+function childPath(path: string, child: string): string {
+  return `${path === '/' ? '' : path}/${child.replace(/\/$/, '')}`;
 }

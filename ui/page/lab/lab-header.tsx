@@ -26,6 +26,10 @@ export function LabHeader({ session, answer, onAgain }: LabHeaderProps) {
   const place =
     step === undefined || session.isLesson ? file : t('{file}, before step {step}', { file, step });
 
+  const confirmRestart = () => {
+    if (confirm(t('Discard all your steps?'))) onAgain();
+  };
+
   return (
     <Title
       workspace={workspace}
@@ -34,11 +38,7 @@ export function LabHeader({ session, answer, onAgain }: LabHeaderProps) {
       // Hides an exercise's file name, which often gives the solution away.
       place={exercise ? '' : place}
     >
-      <button
-        type="button"
-        disabled={typed.length === 0}
-        onClick={() => confirm(t('Discard all your steps?')) && onAgain()}
-      >
+      <button type="button" disabled={typed.length === 0} onClick={confirmRestart}>
         {t('Start again')}
       </button>
       <button type="button" disabled={!isReady && !result} onClick={() => setSaving(true)}>

@@ -28,19 +28,20 @@ export function drawLine(
 
   // After a full row the cursor does not wrap yet. A space and a backspace force it to.
   const full = all > 0 && all % columns === 0 ? ' \b' : '';
-  const up = lastRow - atRow;
-  const text = [
-    eraseLine(row),
-    prompt,
-    line.text,
-    full,
-    up > 0 ? `\x1b[${up}A` : '',
-    `\r${before % columns > 0 ? `\x1b[${before % columns}C` : ''}`,
-  ];
+  const moveToCursor = `${cursorUp(lastRow - atRow)}\r${cursorRight(before % columns)}`;
+  const text = [eraseLine(row), prompt, line.text, full, moveToCursor];
   return { text: text.join(''), row: atRow };
 }
 
 /** Moves the cursor to the start of the input line, and erases from there. */
 export function eraseLine(row: number): string {
-  return `${row > 0 ? `\x1b[${row}A` : ''}\r\x1b[J`;
+  return `${cursorUp(row)}\r\x1b[J`;
+}
+
+function cursorUp(rows: number): string {
+  return rows > 0 ? `\x1b[${rows}A` : '';
+}
+
+function cursorRight(columns: number): string {
+  return columns > 0 ? `\x1b[${columns}C` : '';
 }

@@ -44,24 +44,7 @@ export function LiveTerminal({ state, host, isFocused, onFocus }: LiveTerminalPr
       // Clear with an escape sequence, because `terminal.reset` would overtake queued writes.
       clear: () => terminal.write('\x1bc'),
     });
-    terminal.onData((data) => state.receive(data));
-
-    let isKeyDown = false;
-    terminal.attachCustomKeyEventHandler(({ type, key, shiftKey }) => {
-      isKeyDown = type !== 'keyup';
-      // Tab completes the line. On an empty line it moves the focus out, as Shift-Tab always does.
-      return key !== 'Tab' || !(shiftKey || state.isEmpty);
-    });
-
-    // Reset on blur, because the keyup event can go elsewhere, such as to an editor that the key opened.
-    terminal.textarea?.addEventListener('blur', () => {
-      isKeyDown = false;
-    });
-    // Forwards input without a key event, such as dictation, which xterm drops in screen reader mode.
-    terminal.textarea?.addEventListener('input', (event) => {
-      const { inputType, data } = event as InputEvent;
-      if (inputType === 'insertText' && data && !isKeyDown) state.receive(data);
-    });
+    forwardInput(terminal, state);
 
     const observer = new ResizeObserver(() => {
       fit.fit();
@@ -86,6 +69,27 @@ export function LiveTerminal({ state, host, isFocused, onFocus }: LiveTerminalPr
   }, [isFocused]);
 
   return <div class="live-terminal" ref={frame} onFocusCapture={onFocus} />;
+}
+
+function forwardInput(terminal: Terminal, state: TerminalState): void {
+  terminal.onData((data) => state.receive(data));
+
+  let isKeyDown = false;
+  terminal.attachCustomKeyEventHandler(({ type, key, shiftKey }) => {
+    isKeyDown = type !== 'keyup';
+    // Tab completes the line. On an empty line it moves the focus out, as Shift-Tab always does.
+    return key !== 'Tab' || !(shiftKey || state.isEmpty);
+  });
+
+  // Reset on blur, because the keyup event can go elsewhere, such as to an editor that the key opened.
+  terminal.textarea?.addEventListener('blur', () => {
+    isKeyDown = false;
+  });
+  // Forwards input without a key event, such as dictation, which xterm drops in screen reader mode.
+  terminal.textarea?.addEventListener('input', (event) => {
+    const { inputType, data } = event as InputEvent;
+    if (inputType === 'insertText' && data && !isKeyDown) state.receive(data);
+  });
 }
 
 function themeOf(element: Element) {

@@ -43,8 +43,8 @@ export function loadWork(lab: Address): SavedWork {
   const work = (readStored(storageKey(lab)) ?? {}) as Partial<SavedWork>;
   const { steps, desk } = work;
   if (!Array.isArray(steps) || !steps.every(isObject)) return EMPTY_SAVED_WORK;
-  const texts = [work.draft?.host, work.draft?.line, work.draft?.before, work.draft?.text];
-  const draft = texts.every((text) => typeof text === 'string') ? work.draft : undefined;
+
+  const draft = isValidDraft(work.draft) ? work.draft : undefined;
   return {
     steps,
     desk: isTerminalsState(desk) ? desk : draft && inferTerminals(draft, steps),
@@ -55,6 +55,11 @@ export function loadWork(lab: Address): SavedWork {
 }
 
 const isObject = (value: unknown) => typeof value === 'object' && value !== null;
+
+function isValidDraft(draft: EditorDraft | undefined): boolean {
+  const requiredFields = [draft?.host, draft?.line, draft?.before, draft?.text];
+  return requiredFields.every((field) => typeof field === 'string');
+}
 
 function isTerminalsState(desk: TerminalsState | undefined): desk is TerminalsState {
   const areSeats = (seats: unknown) => Array.isArray(seats) && seats.every(isObject);

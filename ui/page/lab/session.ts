@@ -85,17 +85,17 @@ export class LabSession {
     this.draft = work.draft;
     this.lab = workspace.openLab(place, labRequest, (event) => this.onEvent(event));
     this.lab.catch(this.fail);
-    this.terminals = new Map(
-      info.hosts.map((host) => {
-        const enter = (line: string) => {
-          this.entered = { host, line };
-          this.send((lab) => lab.type(host, line));
-        };
-        const interrupt = () => this.send((lab) => lab.interrupt(host));
-        const complete = async (line: string) => (await this.lab).complete(host, line);
-        return [host, new TerminalState({ enter, interrupt, complete }, history)];
-      }),
-    );
+    this.terminals = new Map(info.hosts.map((host) => [host, this.createTerminal(host, history)]));
+  }
+
+  private createTerminal(host: string, history: string[]): TerminalState {
+    const enter = (line: string) => {
+      this.entered = { host, line };
+      this.send((lab) => lab.type(host, line));
+    };
+    const interrupt = () => this.send((lab) => lab.interrupt(host));
+    const complete = async (line: string) => (await this.lab).complete(host, line);
+    return new TerminalState({ enter, interrupt, complete }, history);
   }
 
   /** Types a line in a host's terminal. If the host has no power, uses the terminal of another host. */
@@ -176,13 +176,8 @@ export class LabSession {
       case 'lesson':
         this.sections.set(event.sections);
         return this.keep({ isDone: event.sections.every(({ isDone }) => isDone) });
-      case 'edit': {
-        const { file } = event;
-        // Restore the unsaved text only if it belongs to this file, and the file has not changed since.
-        const { before, text, file: place = placeOf(file) } = this.draft ?? {};
-        const isSame = before === file.text && place === placeOf(file);
-        return this.editing.set({ ...file, draft: isSame ? text! : file.text });
-      }
+      case 'edit':
+        return this.openEditor(event.file);
       case 'undone':
         return this.steps.set(event.steps);
       case 'ended':
@@ -190,6 +185,13 @@ export class LabSession {
       case 'broken':
         return this.problem.set(event.message);
     }
+  }
+
+  private openEditor(file: EditedFile): void {
+    // Restore the unsaved text only if it belongs to this file, and the file has not changed since.
+    const { before, text, file: draftFile = placeOf(file) } = this.draft ?? {};
+    const canRestoreDraft = before === file.text && draftFile === placeOf(file);
+    this.editing.set({ ...file, draft: canRestoreDraft ? text! : file.text });
   }
 
   private async onReady({ timeMs, prompts }: LabEvent & { kind: 'ready' }): Promise<void> {

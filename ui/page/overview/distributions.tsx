@@ -9,6 +9,8 @@ import { seedLabel } from '../run/seed-label.ts';
 import { histogram } from './histogram.ts';
 
 const BINS = 40;
+const BIN_WIDTH = 4;
+const BAR_WIDTH = 3;
 const HEIGHT = 18;
 const LABELS = { least: 'min', median: 'median', p99: '99 %', most: 'max' } as const;
 
@@ -72,14 +74,19 @@ function Bars({ measure, runs }: { measure: string; runs: readonly Run[] }) {
   const tall = (count: number) => (count === 0 ? 0 : Math.max(2, (count / most) * HEIGHT));
 
   return (
-    <svg class="bars" viewBox={`0 0 ${BINS * 4} ${HEIGHT}`} aria-hidden="true">
+    <svg class="bars" viewBox={`0 0 ${BINS * BIN_WIDTH} ${HEIGHT}`} aria-hidden="true">
       {bins.map(({ count, failed }, at) => (
         <g key={at}>
-          <rect x={at * 4} width={3} y={HEIGHT - tall(count)} height={tall(count)} />
+          <rect
+            x={at * BIN_WIDTH}
+            width={BAR_WIDTH}
+            y={HEIGHT - tall(count)}
+            height={tall(count)}
+          />
           <rect
             class="failed"
-            x={at * 4}
-            width={3}
+            x={at * BIN_WIDTH}
+            width={BAR_WIDTH}
             y={HEIGHT - tall(failed)}
             height={tall(failed)}
           />

@@ -17,9 +17,8 @@ interface TitleProps {
 }
 
 export function Title({ workspace, badge, name, place, children }: TitleProps) {
-  const { mode, title, grades, isReduced } = workspace.embedded;
+  const { title, isReduced } = workspace.embedded;
   const course = useStore(workspace.course);
-  const list = grades ? 'Grades' : mode === 'report' ? 'All runs' : 'All scenarios';
   useDocumentTitle(`${name} · ${course?.[language.value].title ?? title}`);
 
   return (
@@ -27,7 +26,7 @@ export function Title({ workspace, badge, name, place, children }: TitleProps) {
       <Brand />
       <a class="home" href="#/">
         <span aria-hidden="true">‹ </span>
-        {t(course ? 'Course' : list)}
+        {t(course ? 'Course' : overviewName(workspace))}
       </a>
       {badge}
       <h1>{name}</h1>
@@ -44,6 +43,11 @@ export function Title({ workspace, badge, name, place, children }: TitleProps) {
       <LanguageSwitch />
     </header>
   );
+}
+
+function overviewName({ embedded }: Workspace) {
+  if (embedded.grades) return 'Grades';
+  return embedded.mode === 'report' ? 'All runs' : 'All scenarios';
 }
 
 export function useDocumentTitle(title: string): void {

@@ -28,11 +28,8 @@ export function RecentEvents(props: RecentEventsProps) {
   const end = firstAfter(momentMs);
   if (end <= start) return null;
 
-  const last = lastEvents(
-    story.slice(start, end),
-    MAX_SHOWN,
-    chart.hosts.length > MAX_UNFOLDED_HOSTS,
-  );
+  const isLargeCluster = chart.hosts.length > MAX_UNFOLDED_HOSTS;
+  const last = lastEvents(story.slice(start, end), MAX_SHOWN, isLargeCluster);
   const order = chart.hosts.map(({ name }) => name);
 
   const who = (hosts: readonly string[]) =>

@@ -16,14 +16,7 @@ import { SourceLink } from '../source/source-link.tsx';
 const MAX_OPEN_CAVEATS = 3;
 
 export function Summary({ result }: { result: ScenarioResult }) {
-  const { measures, workloads, takeovers = [], skipped, brokeAsTold } = result;
-  const names = useHostNames();
-  const measured = [
-    ...Object.entries(measures),
-    ...workloads.flatMap(({ name, measures }) =>
-      Object.entries(measures).map(([key, measure]) => [`${name}.${key}`, measure] as const),
-    ),
-  ].filter(([, { value }]) => value !== 0);
+  const { skipped, brokeAsTold } = result;
   const verdict = skipped === undefined ? 'All checks passed' : 'Skipped';
 
   return (
@@ -50,6 +43,18 @@ export function Summary({ result }: { result: ScenarioResult }) {
             </p>
           ),
       )}
+      <Takeovers result={result} />
+      <Metrics result={result} />
+    </section>
+  );
+}
+
+function Takeovers({ result }: { result: ScenarioResult }) {
+  const { takeovers = [] } = result;
+  const names = useHostNames();
+
+  return (
+    <>
       {takeovers.length > 0 && <h3>{t('Takeovers')}</h3>}
       <ul class="plain">
         {takeovers.map(({ of, before, after, fromMs, toMs }) => (
@@ -63,6 +68,21 @@ export function Summary({ result }: { result: ScenarioResult }) {
           </li>
         ))}
       </ul>
+    </>
+  );
+}
+
+function Metrics({ result }: { result: ScenarioResult }) {
+  const { measures, workloads } = result;
+  const measured = [
+    ...Object.entries(measures),
+    ...workloads.flatMap(({ name, measures }) =>
+      Object.entries(measures).map(([key, measure]) => [`${name}.${key}`, measure] as const),
+    ),
+  ].filter(([, { value }]) => value !== 0);
+
+  return (
+    <>
       {measured.length > 0 && <h3>{t('Metrics')}</h3>}
       <dl class="facts">
         {measured.map(([name, measure]) => (
@@ -72,7 +92,7 @@ export function Summary({ result }: { result: ScenarioResult }) {
           </>
         ))}
       </dl>
-    </section>
+    </>
   );
 }
 

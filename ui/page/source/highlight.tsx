@@ -2,10 +2,11 @@
 
 const KEYWORDS =
   'async await break case catch class const continue default else export extends finally for from function if import interface let new of return switch throw try type while';
+const COMMENT = /\/\/.*|\/\*.*?\*\/|^\s*\/?\*.*/.source;
+const STRING = /'[^']*'|"[^"]*"|`[^`]*`/.source;
+const KEYWORD = `(?<!\\.)\\b(?:${KEYWORDS.replaceAll(' ', '|')})\\b(?!:)`;
 /** Each group is one of `CLASSES`. */
-const SCRIPT_TOKEN = new RegExp(
-  `(//.*|/\\*.*?\\*/|^\\s*/?\\*.*)|('[^']*'|"[^"]*"|\`[^\`]*\`)|(?<!\\.)\\b(${KEYWORDS.replaceAll(' ', '|')})\\b(?!:)`,
-);
+const SCRIPT_TOKEN = new RegExp(`(${COMMENT})|(${STRING})|(${KEYWORD})`);
 const CLASSES = [undefined, 'comment', 'string', 'keyword'];
 
 export function HighlightedLine({ text, isScript }: { text: string; isScript: boolean }) {

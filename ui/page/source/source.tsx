@@ -15,7 +15,9 @@ interface SourceProps {
 export function Source({ files, step }: SourceProps) {
   const selected = useContext(SourceViewerContext)?.line;
   const [chosen, setChosen] = useState(selected?.file ?? Object.keys(files)[0] ?? '');
-  useLayoutEffect(() => selected && setChosen(selected.file), [selected]);
+  useLayoutEffect(() => {
+    if (selected) setChosen(selected.file);
+  }, [selected]);
 
   const frame = useRef<HTMLPreElement>(null);
   const line = [selected, step].find((place) => place?.file === chosen)?.line;

@@ -43,6 +43,9 @@ export function screenIn(
   const end = binarySearch(screens.length, (at) => screens[at]!.timeMs > toMs);
   let start = end;
   let letters = 0;
-  while (start > first && letters < MAX_CHARACTERS) letters += screens[--start]!.part.text.length;
+  while (start > first && letters < MAX_CHARACTERS) {
+    start--;
+    letters += screens[start]!.part.text.length;
+  }
   return { parts: screens.slice(start, end).map(({ part }) => part), isTruncated: start > first };
 }
