@@ -47,7 +47,7 @@ export function launchOf(program: ProgramPlan, member: Member, request: StartReq
 
   const { line, cwd, files, writeFiles, stop, poll } = program.command!;
   const { args, env } = startSettings(program, host, request.change);
-  const declared = {
+  const baseEnv = {
     ...DEFAULT_ENV,
     ...process.env,
     ...mapValues(env, (value) => value && fill(value)),
@@ -57,7 +57,7 @@ export function launchOf(program: ProgramPlan, member: Member, request: StartReq
     command: fill(line),
     args: [...args.map(fill), ...request.args],
     cwd,
-    env: withTypedVariables(withoutRemovedVariables(declared), request),
+    env: withTypedVariables(withoutRemovedVariables(baseEnv), request),
     input: request.input && inputOf(request.input),
     directory,
     dataDirectory,
@@ -114,7 +114,7 @@ export async function choosePorts(
 ): Promise<Member['ports']> {
   const { line, files, poll } = program.command!;
   const { args, env } = startSettings(program, host, change);
-  const used = [
+  const portPlaceholders = [
     line,
     poll?.command ?? poll?.url,
     ...args,
@@ -125,7 +125,8 @@ export async function choosePorts(
     .filter(({ name }) => name === 'port');
 
   const ports = new Map(earlier);
-  for (const { field = '' } of used) if (!ports.has(field)) ports.set(field, await freePort(taken));
+  for (const { field = '' } of portPlaceholders)
+    if (!ports.has(field)) ports.set(field, await freePort(taken));
   return ports;
 }
 

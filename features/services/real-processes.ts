@@ -172,9 +172,10 @@ export class RealProcesses {
       member.ports = new Map(member.ports).set(UNNAMED_PORT, program.http);
     member.ports = await choosePorts(program, request, this.takenPorts, member.ports);
 
-    const port = program.http;
-    const at = member.ports.get(UNNAMED_PORT);
-    if (port !== undefined && at !== undefined) this.network.expose(request, port, at);
+    const simulatedPort = program.http;
+    const realPort = member.ports.get(UNNAMED_PORT);
+    if (simulatedPort !== undefined && realPort !== undefined)
+      this.network.expose(request, simulatedPort, realPort);
   }
 
   private onEvent(raw: KeeperEvent): void {

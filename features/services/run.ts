@@ -30,14 +30,14 @@ export default async function runMasked(
 ): Promise<RunReport> {
   const knownSecrets = new SecretMask(scenario, inheritedSecrets());
   const onStep: RunOptions['onStep'] = (step) => options.onStep(withoutSecrets(step, knownSecrets));
-  const kept = keepLogs === undefined ? undefined : new KeptOutput(keepLogs, scenario.file);
+  const keptOutput = keepLogs === undefined ? undefined : new KeptOutput(keepLogs, scenario.file);
   try {
     return maskedReport(
-      await runWithCommands(scenario, { ...options, onStep }, kept),
+      await runWithCommands(scenario, { ...options, onStep }, keptOutput),
       knownSecrets,
     );
   } finally {
-    kept?.save(knownSecrets);
+    keptOutput?.save(knownSecrets);
   }
 }
 
@@ -45,12 +45,12 @@ export default async function runMasked(
 export async function runWithCommands(
   scenario: ScenarioModel,
   options: RunOptions,
-  kept?: KeptOutput,
+  keptOutput?: KeptOutput,
 ): Promise<RunReport> {
   if (process.platform === 'win32') throw new QuorateError('services/windows', {});
 
   const processes = new RealProcesses(scenario.cluster, inputSourceId(scenario, []));
-  processes.output.onLines = (source, lines) => kept?.add(source, lines);
+  processes.output.onLines = (source, lines) => keptOutput?.add(source, lines);
   const members = new MemberStates();
   await processes.open();
 
@@ -58,7 +58,7 @@ export async function runWithCommands(
     // Real processes cannot skip ahead, so an uptime would take as long as it says.
     const { result, ...collected } = await runScenario(
       { ...scenario, uptime: undefined },
-      { ...options, executor: 'inline', mode: servicesMode(processes, members, kept) },
+      { ...options, executor: 'inline', mode: servicesMode(processes, members, keptOutput) },
     );
 
     const { lagMs } = processes;

@@ -31,12 +31,14 @@ export class GivenPlugins {
 
   /** @throws WrongScenario if a plugin or a factory is invalid */
   constructor(private readonly given: readonly GivenPlugin[]) {
-    this.definitions = given.map((plugin, at) =>
-      typeof plugin === 'function' ? this.create(plugin, at) : validated(plugin, `plugins[${at}]`),
+    this.definitions = given.map((plugin, index) =>
+      typeof plugin === 'function'
+        ? this.create(plugin, index)
+        : validated(plugin, `plugins[${index}]`),
     );
     this.objects = given.filter((plugin) => typeof plugin !== 'function');
     const names = this.definitions.map(({ name }) => name);
-    const duplicate = names.find((name, at) => names.indexOf(name) < at);
+    const duplicate = names.find((name, index) => names.indexOf(name) < index);
     if (duplicate) throw wrongScenario(new QuorateError('plugin/same-name', { name: duplicate }));
   }
 
@@ -48,38 +50,43 @@ export class GivenPlugins {
     if (this.given.length === 0) return IMPORT_SOURCE;
     const byName = new Map(this.definitions.map((plugin) => [plugin.name, plugin]));
     const reset = () => {
-      const fresh = this.given.map((plugin, at) =>
-        typeof plugin === 'function' ? this.create(plugin, at, this.definitions[at]!.name) : plugin,
+      const fresh = this.given.map((plugin, index) =>
+        typeof plugin === 'function'
+          ? this.create(plugin, index, this.definitions[index]!.name)
+          : plugin,
       );
       for (const plugin of [...fresh, ...substitutes()]) byName.set(plugin.name, plugin);
     };
     return { ...sourceOf(byName), reset };
   }
 
-  private create(factory: PluginFactory, at: number, name?: string): PluginDefinition {
-    const wrong = (why: string) => new WrongScenario(`the factory \`plugins[${at}]\` ${why}`);
+  private create(factory: PluginFactory, index: number, expectedName?: string): PluginDefinition {
+    const factoryError = (why: string) =>
+      new WrongScenario(`the factory \`plugins[${index}]\` ${why}`);
     let value: unknown;
     try {
       value = factory();
     } catch (cause) {
-      throw Object.assign(wrong(`threw ${String(cause)}`), { cause });
+      throw Object.assign(factoryError(`threw ${String(cause)}`), { cause });
     }
 
     if (types.isPromise(value)) {
       // A rejection would end the process, and hide the error below.
       value.catch(() => {});
-      throw wrong('cannot be async; await what it needs before you call `play`');
+      throw factoryError('cannot be async; await what it needs before you call `play`');
     }
     if (typeof value !== 'object' || value === null)
-      throw wrong('returned no plugin; return the result of `definePlugin({ … })`');
+      throw factoryError('returned no plugin; return the result of `definePlugin({ … })`');
 
-    const plugin = validated(value, `plugins[${at}]()`);
+    const plugin = validated(value, `plugins[${index}]()`);
     if (this.created.has(plugin))
-      throw wrong(
+      throw factoryError(
         'returned the same object twice; create the plugin and its state inside the factory',
       );
-    if (name !== undefined && plugin.name !== name)
-      throw wrong(`returned \`${name}\` and then \`${plugin.name}\`; use the same name each time`);
+    if (expectedName !== undefined && plugin.name !== expectedName)
+      throw factoryError(
+        `returned \`${expectedName}\` and then \`${plugin.name}\`; use the same name each time`,
+      );
 
     this.created.add(plugin);
     return plugin;

@@ -131,8 +131,9 @@ export class PlayedRun<P extends readonly GivenPlugin[] = readonly []> {
     const { columns } = options;
     const style = styleFor(options.colour ?? false);
     const result = this.#mask().inData(this.result);
-    const ran = result.passed ? style.green('passed') : style.red('failed');
-    const verdict = result.skipped === undefined ? ran : style.yellow(`skipped: ${result.skipped}`);
+    const outcome = result.passed ? style.green('passed') : style.red('failed');
+    const verdict =
+      result.skipped === undefined ? outcome : style.yellow(`skipped: ${result.skipped}`);
 
     // The warnings about checks are among the notes of the run.
     const warnings = this.#mask()
@@ -167,12 +168,12 @@ export class PlayedRun<P extends readonly GivenPlugin[] = readonly []> {
    */
   expectFailed(by?: string): Failure {
     const { failure } = this;
-    const wanted = by === undefined ? '' : ` by \`${by}\``;
+    const causeSuffix = by === undefined ? '' : ` by \`${by}\``;
     if (this.skipped !== undefined)
       throw this.#unexpected(`${this.name} was skipped: ${this.skipped}`);
     if (!failure) {
       throw this.#unexpected(
-        `${this.name} should have failed${wanted}, but passed\n${this.report()}`,
+        `${this.name} should have failed${causeSuffix}, but passed\n${this.report()}`,
       );
     }
 
@@ -182,7 +183,7 @@ export class PlayedRun<P extends readonly GivenPlugin[] = readonly []> {
       throw this.#unexpected(`${message}\n\n${this.#failureText()}\n`);
     }
     if (by !== undefined && failure.by !== by && failure.kind !== by) {
-      const message = `${this.name} should have failed${wanted}, but failed by \`${failure.by}\``;
+      const message = `${this.name} should have failed${causeSuffix}, but failed by \`${failure.by}\``;
       throw this.#unexpected(`${message}\n\n${this.#failureText()}\n`);
     }
     return failure;
@@ -219,8 +220,8 @@ export class PlayedRun<P extends readonly GivenPlugin[] = readonly []> {
       throw new RangeError(
         `the event \`${kind}\` is ambiguous; use ${formatList(matchingKinds, 'or')}`,
       );
-    const bare = kinds.map((full) => full.slice(full.indexOf('/') + 1));
-    const suggestion = didYouMean(kind, kind.includes('/') ? kinds : bare);
+    const shortNames = kinds.map((full) => full.slice(full.indexOf('/') + 1));
+    const suggestion = didYouMean(kind, kind.includes('/') ? kinds : shortNames);
     const hint = suggestion ?? `there are ${formatList(kinds, 'and', 30)}`;
     throw new RangeError(`no plugin of this run declares an event \`${kind}\`; ${hint}`);
   }

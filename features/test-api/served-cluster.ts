@@ -107,25 +107,25 @@ export class ServedCluster implements AsyncDisposable {
   readonly seed: number;
   /** The invariants that are off because of `neighbours`, each with the reason. */
   readonly disabledInvariants: readonly DisabledInvariant[];
-  readonly #parts: ServedClusterOptions;
+  readonly #options: ServedClusterOptions;
   readonly #stepQueue: StepQueue;
   /** Maps the name of each active fault to the call that started it, such as `pause m1`. */
   readonly #activeFaults = new Map<string, string>();
   #faultCount = 0;
   #closed: Promise<void> | undefined;
 
-  constructor(parts: ServedClusterOptions) {
-    const { clients, doors, secure } = parts.endpoints;
-    this.#parts = parts;
-    this.#stepQueue = new StepQueue(parts);
-    this.seed = parts.seed;
-    this.disabledInvariants = parts.disabledInvariants;
+  constructor(options: ServedClusterOptions) {
+    const { clients, doors, secure } = options.endpoints;
+    this.#options = options;
+    this.#stepQueue = new StepQueue(options);
+    this.seed = options.seed;
+    this.disabledInvariants = options.disabledInvariants;
 
     this.connectString = connectString(clients);
     this.secureConnectString = connectString(secure);
-    this.clients = connectStringsByHost(parts.endpoints, 'clients');
-    this.secureClients = connectStringsByHost(parts.endpoints, 'secure');
-    this.certificates = parts.served.certificates ?? {};
+    this.clients = connectStringsByHost(options.endpoints, 'clients');
+    this.secureClients = connectStringsByHost(options.endpoints, 'secure');
+    this.certificates = options.served.certificates ?? {};
     this.forwarded = addressesByHostPort(doors);
     this.doors = this.forwarded;
     this.hosts = addressesByHost(clients);
@@ -136,7 +136,7 @@ export class ServedCluster implements AsyncDisposable {
    * select that host's client-facing server. Returns the hosts of the processes. @throws StepFailed
    */
   async kill(what: string): Promise<readonly string[]> {
-    return (await this.step({ fault: 'kill', ...this.#process(what) })).hosts;
+    return (await this.step({ fault: 'kill', ...this.#processSelector(what) })).hosts;
   }
 
   /** Starts the client-facing server on these hosts, e.g. with `zkServer.sh start`. @throws StepFailed */
@@ -151,12 +151,12 @@ export class ServedCluster implements AsyncDisposable {
 
   /** Suspends processes (SIGSTOP). For `what`, see {@link kill}. @throws StepFailed */
   async pause(what: string): Promise<LastingFault> {
-    return this.#inject(`pause ${what}`, { fault: 'pause', ...this.#process(what) });
+    return this.#inject(`pause ${what}`, { fault: 'pause', ...this.#processSelector(what) });
   }
 
   /** Continues the processes that `pause(what)` stopped. @throws QuorateError serve/not-lasting */
   resume(what: string): Promise<void> {
-    return this.#heal(`pause ${what}`);
+    return this.#healStartedBy(`pause ${what}`);
   }
 
   /** Cuts the power of hosts. Unsynced data is lost. @throws StepFailed */
@@ -169,7 +169,7 @@ export class ServedCluster implements AsyncDisposable {
    * @throws QuorateError serve/not-lasting
    */
   powerOn(hosts: Hosts): Promise<void> {
-    return this.#heal(`powerOff ${hosts}`);
+    return this.#healStartedBy(`powerOff ${hosts}`);
   }
 
   /** Cuts the network between two groups: `partition('leader of zookeeper', 'rest')`. */
@@ -214,25 +214,25 @@ export class ServedCluster implements AsyncDisposable {
    * are started later.
    */
   get web(): WebUrls {
-    return urlsByDaemon(this.#parts.served.web);
+    return urlsByDaemon(this.#options.served.web);
   }
 
   /** Returns the processes of each host and their states. */
   async state(): Promise<readonly HostState[]> {
     this.#checkOpen();
-    return this.#parts.served.query('hosts');
+    return this.#options.served.query('hosts');
   }
 
   /** Returns the events from index `from` on, in the format of `--trace`. */
   async trace(from = 0): Promise<readonly TraceLine[]> {
     this.#checkOpen();
-    const { lines } = await this.#parts.served.query('trace', from);
+    const { lines } = await this.#options.served.query('trace', from);
     return lines.map((line) => JSON.parse(line));
   }
 
   /** Resolves when the timeline has ended and all its checks have held. @throws UnexpectedResult if it has failed */
   async timelineEnded(): Promise<void> {
-    const { served } = this.#parts;
+    const { served } = this.#options;
     await Promise.race([served.timelinePassed, served.ended.then(() => this.close())]);
   }
 
@@ -250,7 +250,7 @@ export class ServedCluster implements AsyncDisposable {
   }
 
   async #close(): Promise<void> {
-    const { served, sources, cluster } = this.#parts;
+    const { served, sources, cluster } = this.#options;
     await served.stop();
     const ended = await served.ended;
     if (!ended.failure) return;
@@ -263,18 +263,18 @@ export class ServedCluster implements AsyncDisposable {
   }
 
   get #serving(): typeof DEFAULT_SERVING {
-    return servingDeclaration(this.#parts.registry) ?? DEFAULT_SERVING;
+    return servingDeclaration(this.#options.registry) ?? DEFAULT_SERVING;
   }
 
   /** Converts `what` to step options that select processes. A host name selects that host's client-facing server. */
-  #process(what: string): PlainStep {
-    const isHost = this.#parts.cluster.hosts.some(({ name }) => name === what);
+  #processSelector(what: string): PlainStep {
+    const isHost = this.#options.cluster.hosts.some(({ name }) => name === what);
     return isHost ? { process: this.#serving.process, host: what } : { process: what };
   }
 
   /** Returns the hosts that the command ran on. */
   async #runOnHosts(hosts: Hosts, command: string): Promise<readonly string[]> {
-    const { cluster, registry } = this.#parts;
+    const { cluster, registry } = this.#options;
     const served = [...registry.roles.values()].find(({ definition }) => definition.serving);
     const run = asAccount(cluster, served?.definition.account, command);
     const { step } = await this.step({ host: hosts, run });
@@ -285,19 +285,19 @@ export class ServedCluster implements AsyncDisposable {
     const name = `served-${++this.#faultCount}`;
     const { hosts } = await this.step({ ...step, as: name });
     this.#activeFaults.set(name, call);
-    return { hosts, heal: () => this.#end(name) };
+    return { hosts, heal: () => this.#healByName(name) };
   }
 
-  async #end(name: string): Promise<void> {
+  async #healByName(name: string): Promise<void> {
     this.#activeFaults.delete(name);
     await this.step({ heal: name });
   }
 
   /** Heals all faults that `call` started. There may be several, e.g. after pausing two successive leaders. */
-  async #heal(call: string): Promise<void> {
+  async #healStartedBy(call: string): Promise<void> {
     const faults = [...this.#activeFaults].filter(([, startedBy]) => startedBy === call);
     if (faults.length === 0) throw new QuorateError('serve/not-lasting', { asked: call });
-    for (const [name] of faults) await this.#end(name);
+    for (const [name] of faults) await this.#healByName(name);
   }
 
   #checkOpen(): void {

@@ -28,10 +28,10 @@ export async function readSource(
   }
 
   const { stringify } = await import('yaml');
-  const whole = cluster === undefined ? source : { ...source, cluster };
-  rejectUnsafeIntegers(whole, '');
+  const scenario = cluster === undefined ? source : { ...source, cluster };
+  rejectUnsafeIntegers(scenario, '');
 
-  const text = stringify(whole, { lineWidth: 0, aliasDuplicateObjects: false });
+  const text = stringify(scenario, { lineWidth: 0, aliasDuplicateObjects: false });
   return { name: INLINE_NAME, text };
 }
 
@@ -58,9 +58,9 @@ function rejectUnsafeIntegers(value: unknown, path: string): void {
 /** Strips the common indentation and the leading line break from a template literal. */
 function dedented(text: string): string {
   const lines = text.replace(/^[ \t]*\n/, '').split('\n');
-  const filled = lines.filter((line) => line.trim() !== '');
-  if (filled.length === 0) throw new WrongScenario('the scenario is empty');
-  const indent = Math.min(...filled.map(indentOf));
+  const nonBlankLines = lines.filter((line) => line.trim() !== '');
+  if (nonBlankLines.length === 0) throw new WrongScenario('the scenario is empty');
+  const indent = Math.min(...nonBlankLines.map(indentOf));
   return lines.map((line) => line.slice(Math.min(indent, indentOf(line)))).join('\n');
 }
 

@@ -10,11 +10,11 @@ export function ensureClientHost(hosts: readonly HostPlan[]): {
   const existingClient =
     hosts.length === 1 ? hosts[0] : hosts.findLast(({ roles }) => roles.length === 0);
   if (existingClient) return { client: existingClient.name, everyHost: hosts };
-  const fullest = hosts.reduce((most, host) =>
+  const mostConfigured = hosts.reduce((most, host) =>
     Object.keys(host.conf).length > Object.keys(most.conf).length ? host : most,
   );
   const name = hosts.some((host) => host.name === 'client') ? 'assess-client' : 'client';
-  const { conf } = fullest;
+  const { conf } = mostConfigured;
   const added = { name, address: '192.0.2.1', index: hosts.length + 1, conf, roles: [] };
   return { client: name, everyHost: [...hosts, added] };
 }

@@ -16,7 +16,7 @@ export interface ClusterPaths {
 }
 
 /** Compose files and manifests have none of these top-level keys. */
-const OWN_KEYS = ['hosts', 'extends', 'source', 'cluster', 'timeline'];
+const QUORATE_KEYS = ['hosts', 'extends', 'source', 'cluster', 'timeline'];
 
 /** Whether the path is a Quorate YAML file. */
 export function isOurs(path: string): boolean {
@@ -25,10 +25,10 @@ export function isOurs(path: string): boolean {
   if (!isFile || !/\.ya?ml$/i.test(path)) return false;
   const text = readText(path);
   // The pattern also finds a key behind a syntax error; the parser finds it in indented YAML and in JSON.
-  const atLineStart = new RegExp(`^\\W{0,3}(?<![ \\t#])(${OWN_KEYS.join('|')})["']?\\s*:`, 'm');
+  const atLineStart = new RegExp(`^\\W{0,3}(?<![ \\t#])(${QUORATE_KEYS.join('|')})["']?\\s*:`, 'm');
   if (atLineStart.test(text)) return true;
   const document = parseDocument(text);
-  return OWN_KEYS.some((key) => document.has(key));
+  return QUORATE_KEYS.some((key) => document.has(key));
 }
 
 /** The absolute path under `source:`. */
@@ -44,8 +44,8 @@ function sourceOf(file: string): string | undefined {
  */
 export function withOwnProject(path: string): ClusterPaths {
   if (isUrl(path) || !existsSync(path) || isOurs(path)) return { path };
-  const inside = join(path, CLUSTER_FILE);
-  if (sourceOf(inside)) return { path: displayPath('.', inside) };
+  const clusterFileInside = join(path, CLUSTER_FILE);
+  if (sourceOf(clusterFileInside)) return { path: displayPath('.', clusterFileInside) };
 
   const file = [...ancestorsOf(path), '.']
     .map((directory) => join(directory, CLUSTER_FILE))
@@ -70,8 +70,8 @@ export function besideProject(path: string, otherSide: string): ClusterPaths {
   // An older checkout may predate the cluster file. Look for its source at the same relative path.
   const isMissingFile = basename(path) === basename(project) && !existsSync(path);
   const directory = isMissingFile ? dirname(path) : path;
-  const place = relative(dirname(project), source);
-  if (!place.startsWith('..') && existsSync(join(directory, place)))
-    return { path: displayPath('.', join(directory, place)), project };
+  const relativeSource = relative(dirname(project), source);
+  if (!relativeSource.startsWith('..') && existsSync(join(directory, relativeSource)))
+    return { path: displayPath('.', join(directory, relativeSource)), project };
   return { path, project };
 }

@@ -43,13 +43,13 @@ interface RunLabel extends Partial<Pick<RecordedRun, 'subject' | 'source' | 'key
   readonly store?: StoredRuns | undefined;
 }
 
-const runsOf = memoize((_: RunPool) => new Map<string, Promise<RunOutput>>());
+const runCacheOf = memoize((_: RunPool) => new Map<string, Promise<RunOutput>>());
 
 export class TrialRunner {
   private readonly registries = new WeakMap<ScenarioModel, Registry>();
-  private known = new ClusterCache();
+  private clusterCache = new ClusterCache();
   /** Maps a cluster's YAML text to its in-memory file name. */
-  private readonly clusters = new Map<string, string>();
+  private readonly clusterFileNames = new Map<string, string>();
 
   /** `directory` is relative to `cwd`, and neither needs to exist. */
   constructor(
@@ -62,12 +62,13 @@ export class TrialRunner {
   /** Loads and validates a scenario. Each distinct cluster is validated once, then cached. */
   load(cluster: unknown, script: Plain): Promise<LoadedFiles> {
     const text = formatYaml('', clusterMap(cluster));
-    if (!this.clusters.has(text) && this.clusters.size === MAX_CLUSTERS) {
-      this.clusters.clear();
-      this.known = new ClusterCache();
+    if (!this.clusterFileNames.has(text) && this.clusterFileNames.size === MAX_CLUSTERS) {
+      this.clusterFileNames.clear();
+      this.clusterCache = new ClusterCache();
     }
-    const name = this.clusters.get(text) ?? `(cluster ${this.clusters.size + 1}).yaml`;
-    this.clusters.set(text, name);
+    const name =
+      this.clusterFileNames.get(text) ?? `(cluster ${this.clusterFileNames.size + 1}).yaml`;
+    this.clusterFileNames.set(text, name);
     const scenario = formatYaml('', { cluster: `./${name}`, ...script });
     return this.read([
       ['(storm).yaml', scenario],
@@ -80,11 +81,17 @@ export class TrialRunner {
     files: readonly (readonly [name: string, text: string])[],
     software?: Versions,
   ): Promise<LoadedFiles> {
-    const { cwd, known } = this;
+    const { cwd, clusterCache } = this;
     const texts = new Map(files.map(([name, text]) => [join(this.directory, name), text]));
-    const [first = ''] = texts.keys();
+    const [mainFile = ''] = texts.keys();
     const { plugins } = this.pool;
-    const project = await loadProject([first], { cwd, texts, known, software, plugins });
+    const project = await loadProject([mainFile], {
+      cwd,
+      texts,
+      known: clusterCache,
+      software,
+      plugins,
+    });
     for (const item of project.loaded)
       if ('cluster' in item) this.registries.set(item.model, item.cluster.registry);
     return project;
@@ -100,12 +107,13 @@ export class TrialRunner {
     { subject = 'judged', source, key, store }: RunLabel = {},
   ): Promise<TrialOutput> {
     const { name, seed } = scenario;
-    const usual = { executor: 'inline', perThread: 1, windows: 'reach', ofSweep: true } as const;
+    const defaults = { executor: 'inline', perThread: 1, windows: 'reach', ofSweep: true } as const;
     const collect = { coverage: true, warnings: true, aborts: true, ...options.collect };
-    const run = () => this.pool.run({ scenario, options: { ...usual, seed, ...options, collect } });
+    const run = () =>
+      this.pool.run({ scenario, options: { ...defaults, seed, ...options, collect } });
     const output = await (key === undefined
       ? run()
-      : getOrCreate(runsOf(this.pool), key, () => storedOrNew(store, key, run)));
+      : getOrCreate(runCacheOf(this.pool), key, () => storedOrNew(store, key, run)));
     const unfinished = unfinishedReason(output.result);
     const harms = findHarms(output.result, this.registries.get(scenario)!);
 

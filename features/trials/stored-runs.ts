@@ -23,13 +23,13 @@ import type { RunOutput } from '../run/pool/run-pool.ts';
 
 const MAX_BYTES = 200 * 2 ** 20;
 /** Matches a cached result, or a temporary file left by a killed command. Other files are never touched. */
-const OWN_FILE = /^[\da-f]{64}\.run(\.[\da-f-]{36})?$/;
+const CACHE_FILE = /^[\da-f]{64}\.run(\.[\da-f-]{36})?$/;
 
 /** `QUORATE_RUN_CACHE` names another folder than that of the bytecode, or is `off`. */
 export function openStoredRuns(): StoredRuns | undefined {
-  const { QUORATE_RUN_CACHE: given } = process.env;
-  if (given === 'off') return undefined;
-  const directory = given || userCacheDirectory('runs');
+  const { QUORATE_RUN_CACHE: setting } = process.env;
+  if (setting === 'off') return undefined;
+  const directory = setting || userCacheDirectory('runs');
   return directory ? new StoredRuns(directory, buildFingerprint()) : undefined;
 }
 
@@ -46,50 +46,51 @@ export class StoredRuns {
 
   /** Returns undefined if the result is missing or damaged. */
   read(key: string): RunOutput | undefined {
-    const name = this.nameOf(key);
+    const name = this.fileNameOf(key);
     const file = join(this.directory, name);
     // The gzip checksum detects corruption, and the embedded name detects a file that was copied over another.
-    const [storedName, output] = attempt(() => deserialize(gunzipSync(readFileSync(file)))) ?? [];
+    const [storedName, output] =
+      ignoringErrors(() => deserialize(gunzipSync(readFileSync(file)))) ?? [];
     if (storedName !== name) return undefined;
-    attempt(() => utimesSync(file, new Date(), new Date()));
+    ignoringErrors(() => utimesSync(file, new Date(), new Date()));
     this.hits++;
     return output;
   }
 
   /** Renames a complete file into place, so that a concurrent command reads all of it or nothing. */
   write(key: string, output: RunOutput): void {
-    const name = this.nameOf(key);
-    const draft = join(this.directory, `${name}.${randomUUID()}`);
-    attempt(() => {
+    const name = this.fileNameOf(key);
+    const temporaryFile = join(this.directory, `${name}.${randomUUID()}`);
+    ignoringErrors(() => {
       mkdirSync(this.directory, { recursive: true });
-      writeFileSync(draft, gzipSync(serialize([name, output])), { mode: 0o600 });
-      renameSync(draft, join(this.directory, name));
+      writeFileSync(temporaryFile, gzipSync(serialize([name, output])), { mode: 0o600 });
+      renameSync(temporaryFile, join(this.directory, name));
     });
-    attempt(() => rmSync(draft, { force: true }));
+    ignoringErrors(() => rmSync(temporaryFile, { force: true }));
   }
 
   /** Evicts the least recently used results until the cache fits its size limit. */
   trim(): void {
-    const names = attempt(() => readdirSync(this.directory)) ?? [];
+    const names = ignoringErrors(() => readdirSync(this.directory)) ?? [];
     const files = names.flatMap((name) => {
       const path = join(this.directory, name);
-      const stats = OWN_FILE.test(name) && attempt(() => statSync(path));
+      const stats = CACHE_FILE.test(name) && ignoringErrors(() => statSync(path));
       return stats ? { path, bytes: stats.size, usedAtMs: stats.mtimeMs } : [];
     });
     let totalBytes = 0;
     for (const { path, bytes } of files.sort((a, b) => b.usedAtMs - a.usedAtMs)) {
       totalBytes += bytes;
-      if (totalBytes > this.maxBytes) attempt(() => rmSync(path));
+      if (totalBytes > this.maxBytes) ignoringErrors(() => rmSync(path));
     }
   }
 
-  private nameOf(key: string): string {
+  private fileNameOf(key: string): string {
     return `${createHash('sha256').update(`${this.build} ${key}`).digest('hex')}.run`;
   }
 }
 
 /** Ignores errors, since the directory may be full, read-only, or changed concurrently by another command. */
-function attempt<T>(action: () => T): T | undefined {
+function ignoringErrors<T>(action: () => T): T | undefined {
   try {
     return action();
   } catch {

@@ -74,14 +74,15 @@ export function classifyFailure(
   if (isMonitorKeyword(kind)) return exact(slugify(expected), message);
 
   const step = steps.find(({ path, passed }) => path === failure.step && !passed);
-  if (step && phase) return ofService(violations, phase);
+  if (step && phase) return classifyServiceFailure(violations, phase);
 
   return (
-    ofData(violations) ?? ofStep(step?.name ?? step?.title ?? message, messageAt(failure, 'actual'))
+    classifyDataFailure(violations) ??
+    classifyStepFailure(step?.name ?? step?.title ?? message, messageAt(failure, 'actual'))
   );
 }
 
-function ofData(violations: readonly Violation[]): FailureSignature | undefined {
+function classifyDataFailure(violations: readonly Violation[]): FailureSignature | undefined {
   const { measure, value = 0 } = findOnlyDataViolation(violations) ?? {};
   if (measure) {
     const text = `\`${measure}\` is ${value} at the end`;
@@ -94,7 +95,7 @@ function ofData(violations: readonly Violation[]): FailureSignature | undefined 
 }
 
 /** @param subject the step as the user wrote it, or the message if no step has failed */
-function ofStep(subject: Text, actual: Text = ''): FailureSignature {
+function classifyStepFailure(subject: Text, actual: Text = ''): FailureSignature {
   const [name = '', ...formerNames] = unique(releasedWordings(subject).map(slugify));
   // Numbers are already `#`. Drop the letters before them too, so that hosts such as `m1` and `worker2` compare equal.
   const detail = signatureOf(actual).replace(/\b[a-z]+#/g, '#');
@@ -108,15 +109,19 @@ function signatureOf(text: Text): string {
 }
 
 /** Classifies a failed availability check. A daemon's or leader's violation takes precedence over a client's. */
-function ofService(violations: readonly Violation[], phase: Phase): FailureSignature {
-  const [first = violations[0]] = violationsOfKind(
+function classifyServiceFailure(violations: readonly Violation[], phase: Phase): FailureSignature {
+  const [mainViolation = violations[0]] = violationsOfKind(
     violations,
     'daemon',
     'two-leaders',
     'no-leader',
   );
-  const what = describe(first);
-  return inexact(nameOf(first), title(phase, { what }, `${what.english} ${WHEN[phase]}`), phase);
+  const what = describeViolation(mainViolation);
+  return inexact(
+    nameOf(mainViolation),
+    title(phase, { what }, `${what.english} ${WHEN[phase]}`),
+    phase,
+  );
 }
 
 /** Users list these names under `accept`, so they must not change with the wording of a title. */
@@ -135,7 +140,7 @@ function nameOf(violation: Violation | undefined): string {
   }
 }
 
-function describe(violation: Violation | undefined): Message {
+function describeViolation(violation: Violation | undefined): Message {
   switch (violation?.kind) {
     case 'daemon': {
       const { role, state } = violation;

@@ -15,16 +15,16 @@ export async function findLastPassingIndex(
   first: number,
   passes: (index: number) => Promise<boolean>,
 ): Promise<number> {
-  let good = -1;
-  let bad = count;
-  for (let at = first, step = 1; bad - good > 1; step *= 2) {
-    at = Math.min(Math.max(at, good + 1), bad - 1);
-    if (await passes(at)) good = at;
-    else bad = at;
+  let lastPassing = -1;
+  let firstFailing = count;
+  for (let index = first, step = 1; firstFailing - lastPassing > 1; step *= 2) {
+    index = Math.min(Math.max(index, lastPassing + 1), firstFailing - 1);
+    if (await passes(index)) lastPassing = index;
+    else firstFailing = index;
 
-    if (bad === count) at += step;
-    else if (good === -1) at -= step;
-    else at = Math.floor((good + bad) / 2);
+    if (firstFailing === count) index += step;
+    else if (lastPassing === -1) index -= step;
+    else index = Math.floor((lastPassing + firstFailing) / 2);
   }
-  return good;
+  return lastPassing;
 }

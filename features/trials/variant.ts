@@ -76,7 +76,7 @@ export class ClusterVariant {
     const scenario = (await this.load(this.fileFor(name), text)).scenarios[0]!;
     const key = fingerprint([this.clusterHash, text, withOutages]);
     const store = isSelfContained(this.draft) ? this.context.store : undefined;
-    const end = await this.runner.run(
+    const output = await this.runner.run(
       scenario,
       // Keep cached results small: trials need only the daemons' states from the chart.
       { collect: { chart: { withOperations: false }, coverage: false, outages: withOutages } },
@@ -86,8 +86,8 @@ export class ClusterVariant {
         ...(this.directory === '' ? { subject, source: text } : { subject: 'changed' }),
       },
     );
-    if (end.result.interrupted) throw new Interrupted();
-    return end;
+    if (output.result.interrupted) throw new Interrupted();
+    return output;
   }
 
   /** Returns the steps and keys without which a failed run passes, as `run --why` does. @throws Interrupted */

@@ -21,7 +21,7 @@ const VARIABLE = /^\s*(?:export\s+)?([A-Za-z_][\w.-]*)\s*=/;
 export function keysInFile(text: string, format: ConfigurationFile['format']): FileKey[] {
   if (format === 'hadoop-xml') return xmlKeys(text);
   if (format === 'properties') return propertyKeys(text);
-  return format === 'document' ? documentKeys(text) : variables(text);
+  return format === 'document' ? documentKeys(text) : variableKeys(text);
 }
 
 /** The paths that an XML file includes. */
@@ -37,21 +37,24 @@ export function includedPaths(text: string): string[] {
 const EMPTY_FILE = { text: '<configuration/>', include: () => undefined };
 
 function xmlKeys(text: string): FileKey[] {
-  const read = readHadoopXml(text, () => EMPTY_FILE);
-  if ('failure' in read) return [];
-  const last = uniqueBy(read.properties.toReversed(), ({ name }) => name).reverse();
-  return last.map(({ name, value = '', nameAt }) => ({
+  const parsed = readHadoopXml(text, () => EMPTY_FILE);
+  if ('failure' in parsed) return [];
+  const effectiveProperties = uniqueBy(
+    parsed.properties.toReversed(),
+    ({ name }) => name,
+  ).reverse();
+  return effectiveProperties.map(({ name, value = '', nameAt }) => ({
     key: name,
     value,
     line: nameAt.line,
-    removeFrom: (rest) => removeXmlProperty(rest, [name]),
+    removeFrom: (currentText) => removeXmlProperty(currentText, [name]),
   }));
 }
 
 function propertyKeys(text: string): FileKey[] {
   return [...lastOfEach(readProperties(text)).values()].map((property) => ({
     ...property,
-    removeFrom: (rest) => removeProperty(rest, property.key),
+    removeFrom: (currentText) => removeProperty(currentText, property.key),
   }));
 }
 
@@ -59,17 +62,17 @@ function propertyKeys(text: string): FileKey[] {
 function documentKeys(text: string): FileKey[] {
   const lineCounter = new LineCounter();
   const keys: FileKey[] = [];
-  const visit = (node: unknown, above: readonly unknown[]) => {
+  const visit = (node: unknown, parentPath: readonly unknown[]) => {
     for (const { key, value } of isMap(node) ? node.items : []) {
       if (!isScalar(key)) continue;
-      const path = [...above, key.value];
+      const path = [...parentPath, key.value];
       visit(value, path);
       if (isMap(value)) continue;
       keys.push({
         key: path.join('.'),
         value: isScalar(value) ? String(value.value) : undefined,
         line: lineCounter.linePos(key.range?.[0] ?? 0).line,
-        removeFrom: (rest) => removeFromDocument(rest, path),
+        removeFrom: (currentText) => removeFromDocument(currentText, path),
       });
     }
   };
@@ -86,7 +89,7 @@ function removeFromDocument(text: string, path: readonly unknown[]): string {
 }
 
 /** Assignments on one line, as in a script that sets the environment. */
-function variables(text: string): FileKey[] {
+function variableKeys(text: string): FileKey[] {
   const keys: FileKey[] = [];
   for (const [at, line] of text.split('\n').entries()) {
     const key = VARIABLE.exec(line)?.[1];
@@ -97,7 +100,7 @@ function variables(text: string): FileKey[] {
     // name.
     if (key === undefined || isContinued || line.trimEnd().endsWith('=')) continue;
     // Leave an empty line, so that the other keys keep their line numbers.
-    const removeFrom = (rest: string) => rest.split('\n').with(at, '').join('\n');
+    const removeFrom = (currentText: string) => currentText.split('\n').with(at, '').join('\n');
     keys.push({ key, value: undefined, line: at + 1, removeFrom });
   }
 

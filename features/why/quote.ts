@@ -17,15 +17,15 @@ export type Removable = KeyCandidate | StepCandidate;
 
 export class Quoter {
   private readonly secrets = new Secrets();
-  private readonly reducer: ConfFileRedactor;
+  private readonly redactor: ConfFileRedactor;
 
   constructor(cluster: LoadedCluster) {
-    this.reducer = new ConfFileRedactor([cluster], this.secrets, '');
+    this.redactor = new ConfFileRedactor([cluster], this.secrets, '');
   }
 
   /** Whether the simulation is known not to read the key. */
   isUnread({ conf, key }: KeyCandidate): boolean {
-    return conf !== undefined && this.reducer.redactValue(conf, key, 'any text') === UNUSED_VALUE;
+    return conf !== undefined && this.redactor.redactValue(conf, key, 'any text') === UNUSED_VALUE;
   }
 
   linesOf(candidate: Removable): LeftOut[] {
@@ -57,7 +57,7 @@ export class Quoter {
     const isShown =
       value !== undefined &&
       !mayBeSecret(key, value) &&
-      (conf === undefined || this.reducer.redactValue(conf, key, value) === value);
+      (conf === undefined || this.redactor.redactValue(conf, key, value) === value);
     return `${key}: ${isShown ? value.trim().replace(/\s*\n\s*/g, ' ') : SECRET_MASK}`;
   }
 }

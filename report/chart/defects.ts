@@ -16,17 +16,19 @@ export const shownSpans = memoize(({ spans, defects }: Band): readonly ShownSpan
 
   return spans.flatMap((span) => {
     const parts: ShownSpan[] = [];
-    let restMs = span.fromMs;
+    let coveredUntilMs = span.fromMs;
     for (const { reason, event, ...period } of defects) {
       const fromMs = Math.max(period.fromMs, span.fromMs);
       const toMs = Math.min(period.toMs, span.toMs);
       if (fromMs >= toMs) continue;
-      parts.push({ ...span, fromMs: restMs, toMs: fromMs });
+      parts.push({ ...span, fromMs: coveredUntilMs, toMs: fromMs });
       parts.push({ ...span, fromMs, toMs, defect: reason, ...(fromMs > span.fromMs && { event }) });
-      restMs = toMs;
+      coveredUntilMs = toMs;
     }
 
-    return [...parts, { ...span, fromMs: restMs }].filter(({ fromMs, toMs }) => fromMs < toMs);
+    return [...parts, { ...span, fromMs: coveredUntilMs }].filter(
+      ({ fromMs, toMs }) => fromMs < toMs,
+    );
   });
 });
 

@@ -24,14 +24,14 @@ export function condenseCauseChain<L extends CauseLink>(
   chain: readonly RankedLink<L>[],
   maxLength = MAX_CAUSES,
 ): L[] {
-  const folded = fold(chain);
+  const merged = mergeRepeats(chain);
   const kept = new Set(
-    folded.length > maxLength ? mostInformativeFirst(folded).slice(0, maxLength) : folded,
+    merged.length > maxLength ? mostInformativeFirst(merged).slice(0, maxLength) : merged,
   );
 
   const links: L[] = [];
   let omitted = 0;
-  for (const ranked of folded) {
+  for (const ranked of merged) {
     if (kept.has(ranked)) {
       links.push(omitted === 0 ? ranked.link : { ...ranked.link, between: omitted });
       omitted = 0;
@@ -65,9 +65,9 @@ function isImportantLoop({ importance, link: { times = 1 } }: RankedLink): boole
  * Sentences must be equal, except in a retry loop, where their numbers may differ. A link that has a source location or
  * no sentence never absorbs later ones.
  */
-function fold<L extends CauseLink>(chain: readonly RankedLink<L>[]): RankedLink<L>[] {
+function mergeRepeats<L extends CauseLink>(chain: readonly RankedLink<L>[]): RankedLink<L>[] {
   const loops = retryLoops(chain);
-  const folded: RankedLink<L>[] = [];
+  const merged: RankedLink<L>[] = [];
   const firstIndexes = new Map<string, number>();
 
   for (const ranked of chain) {
@@ -77,15 +77,15 @@ function fold<L extends CauseLink>(chain: readonly RankedLink<L>[]): RankedLink<
 
     const firstIndex = firstIndexes.get(key);
     if (firstIndex !== undefined) {
-      folded[firstIndex] = withRepeat(folded[firstIndex]!, link);
+      merged[firstIndex] = withRepeat(merged[firstIndex]!, link);
       continue;
     }
 
-    if (link.place === undefined && link.sentence !== '') firstIndexes.set(key, folded.length);
-    folded.push(ranked);
+    if (link.place === undefined && link.sentence !== '') firstIndexes.set(key, merged.length);
+    merged.push(ranked);
   }
 
-  return folded;
+  return merged;
 }
 
 /** Returns the signatures of the events that repeat often. */

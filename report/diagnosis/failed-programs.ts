@@ -12,14 +12,14 @@ export function failedWorkloads(
   { violations = [], at }: FailureDraft,
   { workloads }: ScenarioModel,
 ): string[] {
-  const isNamed = (name: string) =>
+  const hasViolation = (name: string) =>
     violations.some((violation) =>
       violation.kind === 'measure'
         ? violation.measure.startsWith(`${name}.`)
         : violation.kind === 'stuck-workload' && violation.workload === name,
     );
   return workloads
-    .filter((model) => isNamed(model.name) || model.at === at)
+    .filter((model) => hasViolation(model.name) || model.at === at)
     .map(({ workload }) => workload);
 }
 
@@ -38,10 +38,10 @@ export function pluginsBehindCheck(
 ): ReadonlySet<string> | undefined {
   const invariantPlugin = registry.invariants.get(draft.by ?? '')?.plugin;
   // A failed invariant concerns all roles of the plugin that declares it.
-  const guarded = [...registry.roles].flatMap(([role, { plugin }]) =>
+  const invariantRoles = [...registry.roles].flatMap(([role, { plugin }]) =>
     plugin === invariantPlugin ? role : [],
   );
-  const programs = [...failedPrograms(draft, scenario), ...guarded];
+  const programs = [...failedPrograms(draft, scenario), ...invariantRoles];
   return programs.length > 0 ? pluginsBehind(programs, registry, usage) : undefined;
 }
 

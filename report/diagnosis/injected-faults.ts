@@ -36,10 +36,10 @@ export function findInjectedFaults(traceIndex: TraceIndex): InjectedFault[] {
   const { trace, faultState, cluster } = sources;
   const healings = trace.filter(({ kind }) => kind === 'timeline/healed');
   const effects = trace.filter(({ kind }) => EFFECTS.has(kind));
-  const roots = new Map(effects.map((effect) => [effect, origins.reactions(effect).at(-1)]));
+  const rootCauses = new Map(effects.map((effect) => [effect, origins.reactions(effect).at(-1)]));
 
-  return trace.filter(isFault).flatMap((begin): InjectedFault | [] => {
-    const { id } = begin.data;
+  return trace.filter(isFault).flatMap((injection): InjectedFault | [] => {
+    const { id } = injection.data;
     const step = origins.stepOfFault(id);
     const injected = faultState.injected.get(id);
     const rules = faultState.linksOf.get(id);
@@ -47,17 +47,17 @@ export function findInjectedFaults(traceIndex: TraceIndex): InjectedFault[] {
       return [];
 
     const cuts = rules?.filter(cutsAllPorts) ?? [];
-    const end = healings.find(({ data }) => data.id === id);
+    const healing = healings.find(({ data }) => data.id === id);
 
     return {
       step,
-      from: begin.time,
-      to: end?.time ?? Number.POSITIVE_INFINITY,
+      from: injection.time,
+      to: healing?.time ?? Number.POSITIVE_INFINITY,
       isHealable: lastsUntilHealed(id, sources),
       affectsLinks: rules !== undefined,
       cutsLinks: cuts.length > 0,
       separatesDaemons: cuts.some((cut) => isBetweenDaemons(cut, cluster.hosts)),
-      effects: effects.filter((effect) => roots.get(effect) === step),
+      effects: effects.filter((effect) => rootCauses.get(effect) === step),
       hits: matcherOfTargets(affectedHosts(id, sources), injected.programs, cluster.hosts),
     };
   });

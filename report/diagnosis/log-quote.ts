@@ -19,7 +19,7 @@ export interface LogSource {
 /** Returns an excerpt of whichever log has the most recent warning or error. `end` is the time the run ended. */
 export async function quoteLog(
   coordinator: Coordinator,
-  names: readonly string[],
+  hostNames: readonly string[],
   sources: readonly LogSource[],
   end: number,
   select: (lines: readonly string[]) => string[] = lastLines,
@@ -31,11 +31,11 @@ export async function quoteLog(
     if (warnings.length > 0) logs.push({ lane, program, warnings });
   }
 
-  const last = maxBy(logs, ({ warnings }) => warnings.at(-1)![0]);
-  if (!last) return undefined;
+  const latestLog = maxBy(logs, ({ warnings }) => warnings.at(-1)![0]);
+  if (!latestLog) return undefined;
 
-  const lines = last.warnings.flatMap(([, text]) => text.split('\n'));
-  return { host: names[last.lane]!, process: last.program, lines: select(lines) };
+  const lines = latestLog.warnings.flatMap(([, text]) => text.split('\n'));
+  return { host: hostNames[latestLog.lane]!, process: latestLog.program, lines: select(lines) };
 }
 
 /** Returns the start of the output, for a program that exits at once. Its first error is the cause of the others. */
@@ -45,7 +45,7 @@ export function firstLines(lines: readonly string[]): string[] {
 
 /** Returns the last lines. If they begin in the middle of a log entry, also keeps the entry's first line. */
 function lastLines(lines: readonly string[]): string[] {
-  const head = lines.findLastIndex((line) => WARNING_LEVEL.test(line));
-  const isCut = head >= 0 && head < lines.length - MAX_LINES;
-  return isCut ? [lines[head]!, ...lines.slice(1 - MAX_LINES)] : lines.slice(-MAX_LINES);
+  const entryStart = lines.findLastIndex((line) => WARNING_LEVEL.test(line));
+  const isCut = entryStart >= 0 && entryStart < lines.length - MAX_LINES;
+  return isCut ? [lines[entryStart]!, ...lines.slice(1 - MAX_LINES)] : lines.slice(-MAX_LINES);
 }

@@ -12,7 +12,7 @@ import {
 import { type DisturbanceSources, lastsUntilHealed, TimeoutCauseFinder } from './disturbances.ts';
 import { EventOrigins } from './origins.ts';
 
-const CHANGES = new Set<string>([
+const STATE_CHANGE_KINDS = new Set<string>([
   EVENT_KIND.state,
   EVENT_KIND.started,
   EVENT_KIND.exited,
@@ -39,18 +39,18 @@ export class TraceIndex {
   readonly origins: EventOrigins;
   /** Events that changed the state of a daemon. Repeated reports of the same state are omitted. */
   readonly changes: ReadonlySet<TraceRecord>;
-  private readonly starts = new Map<string, RecordOf<'process/started'>>();
-  private readonly exits = new Map<string, RecordOf<'process/exited'>>();
-  private readonly begins = new Map<string, RecordOf<'workload/begun'>>();
+  private readonly processStarts = new Map<string, RecordOf<'process/started'>>();
+  private readonly processExits = new Map<string, RecordOf<'process/exited'>>();
+  private readonly operationStarts = new Map<string, RecordOf<'workload/begun'>>();
 
   constructor(readonly sources: TraceIndexSources) {
     const { trace, faultState } = sources;
     for (const record of trace) {
       const { kind, lane, pid, data } = record;
-      if (kind === EVENT_KIND.started) this.starts.set(processKey(lane, pid), record);
-      else if (kind === EVENT_KIND.exited) this.exits.set(processKey(lane, pid), record);
+      if (kind === EVENT_KIND.started) this.processStarts.set(processKey(lane, pid), record);
+      else if (kind === EVENT_KIND.exited) this.processExits.set(processKey(lane, pid), record);
       else if (kind === WORKLOAD_KIND.begun)
-        this.begins.set(operationKey(lane, pid, data.id), record);
+        this.operationStarts.set(operationKey(lane, pid, data.id), record);
     }
 
     this.disturbances = new TimeoutCauseFinder({
@@ -67,7 +67,7 @@ export class TraceIndex {
   private findStateChanges(trace: readonly TraceRecord[]): Set<TraceRecord> {
     const states = new Map<string, unknown>();
     const changes = trace.filter((record) => {
-      if (!CHANGES.has(record.kind) || !this.isDaemon(record)) return false;
+      if (!STATE_CHANGE_KINDS.has(record.kind) || !this.isDaemon(record)) return false;
       const process = processKey(record.lane, record.pid);
       const before = states.get(process);
       states.set(process, record.data.state);
@@ -82,11 +82,11 @@ export class TraceIndex {
   }
 
   startOf(lane: number, pid: number): RecordOf<'process/started'> | undefined {
-    return this.starts.get(processKey(lane, pid));
+    return this.processStarts.get(processKey(lane, pid));
   }
 
   exitOf({ lane, pid }: TraceRecord): RecordOf<'process/exited'> | undefined {
-    return this.exits.get(processKey(lane, pid));
+    return this.processExits.get(processKey(lane, pid));
   }
 
   /** Whether this is the clean exit of a built-in role that has run as a command, such as a format, and not as a daemon. */
@@ -131,7 +131,7 @@ export class TraceIndex {
   /** Given the end event of an operation, returns its start event. */
   beginOf({ kind, lane, pid, data }: TraceRecord): RecordOf<'workload/begun'> | undefined {
     return kind === WORKLOAD_KIND.ended
-      ? this.begins.get(operationKey(lane, pid, data.id))
+      ? this.operationStarts.get(operationKey(lane, pid, data.id))
       : undefined;
   }
 

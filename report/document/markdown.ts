@@ -16,46 +16,48 @@ const MARKUP_CHARACTER = /[\\`*_[\]<>&~!#]/g;
 const CODE_SPAN = /(`[^`]+`)/;
 
 export function renderMarkdown({ name, status, verdict, scope, sections }: ReportDocument): string {
-  const title = `## ${STATUS_MARKS[status]} ${inline(`${name}: ${verdict}`)}`;
-  const parts = [title, inline(scope), ...sections.flatMap(sectionParts)];
+  const title = `## ${STATUS_MARKS[status]} ${escapeInline(`${name}: ${verdict}`)}`;
+  const parts = [title, escapeInline(scope), ...sections.flatMap(sectionParts)];
   return `${withoutControls(parts.join('\n\n'))}\n`;
 }
 
 function sectionParts({ title, blocks, kind }: Section): string[] {
   const body = blocks.map(markdownOf);
   return kind === 'details' || kind === 'appendix'
-    ? [`<details><summary>${inline(title)}</summary>`, ...body, '</details>']
-    : [`### ${inline(title)}`, ...body];
+    ? [`<details><summary>${escapeInline(title)}</summary>`, ...body, '</details>']
+    : [`### ${escapeInline(title)}`, ...body];
 }
 
 function markdownOf(block: Block): string {
-  if ('text' in block) return inline(block.text);
-  if ('list' in block) return block.list.map((item) => `- ${inline(item)}`).join('\n');
+  if ('text' in block) return escapeInline(block.text);
+  if ('list' in block) return block.list.map((item) => `- ${escapeInline(item)}`).join('\n');
   if ('pairs' in block)
-    return block.pairs.map(([label, text]) => `- **${inline(label)}**: ${inline(text)}`).join('\n');
+    return block.pairs
+      .map(([label, text]) => `- **${escapeInline(label)}**: ${escapeInline(text)}`)
+      .join('\n');
   if ('quote' in block) {
     const lines = printableLines(block.quote, false).map((line) => line.replace(/~{4,}/g, '~~~'));
     return ['~~~~text', ...lines, '~~~~'].join('\n');
   }
   if ('heading' in block) {
     const heading = block.figure ? `${block.heading}: ${block.figure.text}` : block.heading;
-    return [`#### ${inline(heading)}`, ...block.blocks.map(markdownOf)].join('\n\n');
+    return [`#### ${escapeInline(heading)}`, ...block.blocks.map(markdownOf)].join('\n\n');
   }
   if (!('rows' in block)) return markdownOf(toTextBlock(block));
 
-  const rule = block.head.map((_, at) => (at > 0 ? '--:' : '---'));
-  return [block.head.map(inline), rule, ...block.rows.map((row) => row.map(cellOf))]
+  const alignmentRow = block.head.map((_, at) => (at > 0 ? '--:' : '---'));
+  return [block.head.map(escapeInline), alignmentRow, ...block.rows.map((row) => row.map(cellOf))]
     .map((cells) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`)
     .join('\n');
 }
 
 function cellOf(field: Field): string {
-  const text = isAlarming(field) ? `**${inline(field.text)}**` : inline(field.text);
-  return field.note ? `${text}<br><sub>${inline(field.note)}</sub>` : text;
+  const text = isAlarming(field) ? `**${escapeInline(field.text)}**` : escapeInline(field.text);
+  return field.note ? `${text}<br><sub>${escapeInline(field.note)}</sub>` : text;
 }
 
 /** Escapes text, so that names from the user's files cannot create markup, links or mentions. */
-function inline(text: string): string {
+function escapeInline(text: string): string {
   // The odd parts are code spans, which need no escaping. Elsewhere, an empty comment after `@` prevents a mention.
   const parts = joinLines(text.replace(/\s*\n\s*/g, ' ')).split(CODE_SPAN);
   return parts

@@ -11,7 +11,7 @@ const LABEL_WIDTH = 16;
 /** The columns left for text, out of 80, after the report's label and margin. */
 const ROOM = 61;
 const GAP = '   ';
-const CONTINUED = '  ';
+const CONTINUATION_INDENT = '  ';
 /** Longer source lines are truncated, since their beginning is enough to recognize them. */
 const MAX_TEXT_WIDTH = 100;
 
@@ -29,30 +29,30 @@ export function formatExperiment(failure: Failure, style: Style, isVerbose = fal
  * with its place on the last row if it fits there, or else below.
  */
 function formatLines(lines: readonly ExperimentLine[], style: Style, isVerbose: boolean): string[] {
-  const plain = lines.map(({ text, place }) => ({
+  const sanitized = lines.map(({ text, place }) => ({
     text: isVerbose ? sanitizeLine(text) : truncate(sanitizeLine(text), MAX_TEXT_WIDTH),
     place: sanitizeLine(english(place)),
   }));
 
-  const short = plain.filter(({ text, place }) => fits(displayWidth(text), place));
-  const aligned = Math.max(0, ...short.map(({ text }) => displayWidth(text)));
+  const unwrapped = sanitized.filter(({ text, place }) => fits(displayWidth(text), place));
+  const textColumnWidth = Math.max(0, ...unwrapped.map(({ text }) => displayWidth(text)));
 
-  return plain.flatMap(({ text, place }) => {
-    if (fits(aligned, place) && displayWidth(text) <= aligned)
-      return style.bold(padEnd(text, aligned)) + GAP + style.dim(place);
+  return sanitized.flatMap(({ text, place }) => {
+    if (fits(textColumnWidth, place) && displayWidth(text) <= textColumnWidth)
+      return style.bold(padEnd(text, textColumnWidth)) + GAP + style.dim(place);
 
     return wrapWithPlace(text, place, style);
   });
 }
 
 function wrapWithPlace(text: string, place: string, style: Style): string[] {
-  const rows = packLines(text.split(' '), ' ', ROOM - CONTINUED.length).map(
-    (row, at) => (at === 0 ? '' : CONTINUED) + style.bold(row),
+  const rows = packLines(text.split(' '), ' ', ROOM - CONTINUATION_INDENT.length).map(
+    (row, at) => (at === 0 ? '' : CONTINUATION_INDENT) + style.bold(row),
   );
 
   const lastRow = rows.at(-1)!;
   if (fits(displayWidth(lastRow), place)) return rows.with(-1, lastRow + GAP + style.dim(place));
-  return [...rows, CONTINUED + style.dim(place)];
+  return [...rows, CONTINUATION_INDENT + style.dim(place)];
 }
 
 /** Whether a row has room for the place after a text of this width. */

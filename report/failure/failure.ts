@@ -108,13 +108,13 @@ export function failureTitle(
   const step = scenario.steps.findLast(({ path, passed }) => path === failure.step && !passed);
   const { at } = markedPlace(failure);
   const where = `${at.file}:${at.line}:${at.column}`;
-  const chain = [
+  const titleParts = [
     scenario.name,
     ...headings(scenario.steps, failure.step),
     withStep && step?.title,
   ].filter(Boolean);
   const badge = style.inverse(style.red(' FAIL '));
-  return `${badge} ${style.bold(chain.join(' > '))}   ${style.dim(`${where}   ${describeSeed(scenario)}`)}`;
+  return `${badge} ${style.bold(titleParts.join(' > '))}   ${style.dim(`${where}   ${describeSeed(scenario)}`)}`;
 }
 
 /** Returns the names of a step and of the groups around it, outermost first: for `2.1`, those of `2` and `2.1`. */
@@ -125,8 +125,8 @@ function headings(steps: readonly StepResult[], path: string | undefined): strin
   return ancestors.flatMap((ancestor, at) => {
     const step = steps.findLast((result) => result.path === ancestor);
     // Unnamed loop iterations and included files fall back on their title. Plain groups and the failed step do not.
-    const isPlain = at === ancestors.length - 1 || step?.subject !== undefined;
-    return step?.name ?? (isPlain ? [] : (step?.title ?? []));
+    const omitsTitle = at === ancestors.length - 1 || step?.subject !== undefined;
+    return step?.name ?? (omitsTitle ? [] : (step?.title ?? []));
   });
 }
 

@@ -23,7 +23,7 @@ import { fits, heightOf } from './screen.ts';
 export const MAX_SENTENCE_HEIGHT = 6;
 
 /** The order of the sections within a round. A section that is not listed here contributes no facts. */
-const TURNS: readonly Section[] = [
+const SECTION_ORDER: readonly Section[] = [
   'expected',
   'now',
   'cause',
@@ -68,25 +68,25 @@ export function fitReport(
   format: ScreenFormat,
 ): ReadonlyMap<ReportFact, readonly string[]> {
   const screen = new Screen(format);
-  const essential = inTurns(report, 'essential');
+  const essential = roundRobin(report, 'essential');
   for (const { fact } of essential) screen.force(fact);
 
-  const important = inTurns(report, 'high', 'medium');
+  const important = roundRobin(report, 'high', 'medium');
   const earlyCandidates = important.filter(({ turn }) => turn < FIRST_TURNS);
   for (const candidate of earlyCandidates) screen.offer(candidate);
   for (const candidate of earlyCandidates) screen.grow(candidate, 1);
   for (const candidate of important) screen.offer(candidate);
   for (const candidate of [...essential, ...important]) screen.grow(candidate);
-  for (const candidate of inTurns(report, 'low')) screen.offer(candidate);
+  for (const candidate of roundRobin(report, 'low')) screen.offer(candidate);
   return screen.shown;
 }
 
 /** Orders the facts with these priorities round-robin by section. The second priority is delayed by one round. */
-function inTurns(
+function roundRobin(
   report: FailureReport,
   ...priorities: Priority[]
 ): (Candidate & { turn: number })[] {
-  const candidates = TURNS.flatMap((section) =>
+  const candidates = SECTION_ORDER.flatMap((section) =>
     candidatesIn(report, section)
       .filter(({ fact }) => priorities.includes(fact.priority))
       .map((candidate, position) => ({
@@ -112,13 +112,13 @@ function candidatesIn(report: FailureReport, section: Section): Candidate[] {
 
 class Screen {
   readonly shown = new Map<ReportFact, readonly string[]>();
-  private room: number;
+  private freeRows: number;
 
   constructor(private readonly format: ScreenFormat) {
-    this.room = format.height;
+    this.freeRows = format.height;
   }
 
-  /** Shows a fact even if there is no room for it, so `room` can become negative. */
+  /** Shows a fact even if there is no room for it, so `freeRows` can become negative. */
   force(fact: ReportFact): void {
     const lines = this.linesOf({ fact }, this.usualHeight(fact));
     // Facts about real processes do not count against the height, since their run cannot be repeated with `-v`.
@@ -129,11 +129,11 @@ class Screen {
   /** Shows a fact if it fits, truncated if necessary. An effect must fit together with its step. */
   offer(candidate: Candidate): void {
     const { fact, parent } = candidate;
-    if (this.shown.has(fact) || this.room <= 0) return;
+    if (this.shown.has(fact) || this.freeRows <= 0) return;
 
     const step = parent && !this.shown.has(parent) ? parent : undefined;
     const stepLines = step ? this.linesOf({ fact: step }, this.usualHeight(step)) : [];
-    const room = this.room - heightOf(stepLines);
+    const room = this.freeRows - heightOf(stepLines);
     const usual = this.usualHeight(fact);
     // Do not squeeze a low-priority fact into the remaining rows. It gets its usual height, or is omitted.
     const height =
@@ -147,15 +147,15 @@ class Screen {
 
   /** Gives a fact that is already shown up to `rows` more rows. */
   grow(candidate: Candidate, rows = MAX_GROWTH): void {
-    const before = this.shown.get(candidate.fact);
-    if (!before || this.room <= 0 || candidate.fact.kind === 'member') return;
-    const height = heightOf(before) + Math.min(this.room, rows);
+    const shownLines = this.shown.get(candidate.fact);
+    if (!shownLines || this.freeRows <= 0 || candidate.fact.kind === 'member') return;
+    const height = heightOf(shownLines) + Math.min(this.freeRows, rows);
     const lines = this.linesOf(candidate, height);
     if (fits(lines, height)) this.show(candidate.fact, lines);
   }
 
   private show(fact: ReportFact, lines: readonly string[]): void {
-    this.room += heightOf(this.shown.get(fact) ?? []) - heightOf(lines);
+    this.freeRows += heightOf(this.shown.get(fact) ?? []) - heightOf(lines);
     this.shown.set(fact, lines);
   }
 

@@ -41,14 +41,18 @@ export function drawShortFailure(
 
   const { style } = options;
   const excerpt = markedSourceLine(failure, options);
-  const mayAdvise = isInOwnWords(scenario, failure);
+  const mayAdvise = isDescribedByCheck(scenario, failure);
   const message = style.bold(fitMessage(failure.message, mayAdvise));
   const head = [
     failureTitle(scenario, failure, style, excerpt.length === 0),
     ...[...excerpt, message].map((line) => INDENT + line),
   ];
 
-  const report = withoutMarked(failureReport(failure, scenario), failure, excerpt[0] ?? '');
+  const report = withoutRepeatedExpectation(
+    failureReport(failure, scenario),
+    failure,
+    excerpt[0] ?? '',
+  );
   const totalHeight = options.awaitsExperiment ? HEIGHT_BEFORE_EXPERIMENT : HEIGHT;
   const height = totalHeight - fitLines(head, SCREEN_COLUMNS).length - adviceHeight(report, style);
   const { file } = markedPlace(failure).at;
@@ -114,19 +118,22 @@ function adviceLines(facts: readonly ReportFact[], style: Style): string[] {
 }
 
 /** Drops the expected result if the marked line of the source excerpt already shows it. */
-function withoutMarked(
+function withoutRepeatedExpectation(
   report: FailureReport,
   { comparable }: Failure,
   markedLine: string,
 ): FailureReport {
-  const bare = (text: string) => text.replace(/[\s{}:"']/g, '');
-  const isNews = ({ text }: ReportFact) =>
-    comparable || !bare(markedLine).includes(bare(english(text)));
-  return { ...report, expected: report.expected.filter(isNews) };
+  const withoutYamlSyntax = (text: string) => text.replace(/[\s{}:"']/g, '');
+  const addsInformation = ({ text }: ReportFact) =>
+    comparable || !withoutYamlSyntax(markedLine).includes(withoutYamlSyntax(english(text)));
+  return { ...report, expected: report.expected.filter(addsInformation) };
 }
 
 /** Whether the failure text is a check's own description, rather than command output or a list of daemons. */
-function isInOwnWords({ steps }: ScenarioReport, { step, violations = [] }: Failure): boolean {
-  const failed = steps.findLast(({ path, passed }) => path === step && !passed);
-  return !failed?.commands.length && violations.length <= 1;
+function isDescribedByCheck(
+  { steps }: ScenarioReport,
+  { step, violations = [] }: Failure,
+): boolean {
+  const failedStep = steps.findLast(({ path, passed }) => path === step && !passed);
+  return !failedStep?.commands.length && violations.length <= 1;
 }

@@ -24,10 +24,10 @@ export interface FoundSecrets {
 }
 
 /** @param input any nesting of file contents, models and parameters. Invalid files have only their contents */
-export function findSecrets(input: unknown, read: FormatReaders): FoundSecrets {
-  const reader = new DataReader(read);
+export function findSecrets(input: unknown, readers: FormatReaders): FoundSecrets {
+  const reader = new DataReader(readers);
   const spellings = new Map<string, string>();
-  for (const { value } of byLine(reader.find(input)).filter(isSecret)) {
+  for (const { value } of splitIntoLines(reader.find(input)).filter(isSecret)) {
     spellings.set(value.text, value.text);
     for (const spelling of value.spellings().flatMap(withLines))
       if (!spellings.has(spelling)) spellings.set(spelling, value.text);
@@ -51,11 +51,15 @@ function withLines(spelling: string): string[] {
 }
 
 /** Returns the possible secrets in a file or string, with multi-line values split into lines. `name` may be empty. */
-export function candidatesIn(name: string, text: string, read: FormatReaders): SecretCandidate[] {
-  return byLine(read.file(name, MappedText.of(text)));
+export function candidatesIn(
+  name: string,
+  text: string,
+  readers: FormatReaders,
+): SecretCandidate[] {
+  return splitIntoLines(readers.file(name, MappedText.of(text)));
 }
 
-function byLine(candidates: readonly SecretCandidate[]): SecretCandidate[] {
+function splitIntoLines(candidates: readonly SecretCandidate[]): SecretCandidate[] {
   return candidates.flatMap((candidate) =>
     candidate.value
       .lines()

@@ -31,7 +31,7 @@ export class Secrets {
   /** Maps each hidden value to its placeholder. */
   readonly placeholders = new Map<string, string>();
   /** Values known to be secrets. Other replaced values may be host names, which error messages must still show. */
-  private readonly declared = new Set<string>();
+  private readonly knownSecrets = new Set<string>();
 
   private publicHashes: ReadonlySet<string> | undefined;
 
@@ -115,22 +115,22 @@ export class Secrets {
   /** Hides secrets in a message that quotes the user's files. */
   inMessage(message: string): string {
     const quoted = message.replace(/`([^`]+)`/g, (quotation, text) =>
-      this.declared.has(text) ? `\`${this.hideLiteral(text)}\`` : quotation,
+      this.knownSecrets.has(text) ? `\`${this.hideLiteral(text)}\`` : quotation,
     );
     return this.inText(quoted);
   }
 
   /** Returns the placeholder for a secret, in the same quotes. */
-  hide(written: string): string {
-    const [, quote = '', secret = written] = QUOTED.exec(written) ?? [];
-    if (hasCredential(this.otherFiles, secret)) return written;
-    this.declared.add(secret);
+  hide(literal: string): string {
+    const [, quote = '', secret = literal] = QUOTED.exec(literal) ?? [];
+    if (hasCredential(this.otherFiles, secret)) return literal;
+    this.knownSecrets.add(secret);
     return quote + this.placeholderOf(secret) + quote;
   }
 
   /** Like `hide`, but keeps values that match `NO_SECRET`. */
-  private hideLiteral(written: string): string {
-    return NO_SECRET.test(written.replace(/^"(.*)"$/s, '$1')) ? written : this.hide(written);
+  private hideLiteral(literal: string): string {
+    return NO_SECRET.test(literal.replace(/^"(.*)"$/s, '$1')) ? literal : this.hide(literal);
   }
 
   /**
@@ -156,7 +156,7 @@ function isHidden({ evidence }: SecretCandidate): boolean {
 /** Returns the keys and variables in `text` whose names suggest a secret. */
 export function secretNamesIn(text: string): string[] {
   const names = text.matchAll(KEY_OR_VARIABLE_NAME);
-  return [...new Set([...names].map(([, ...found]) => found.join('')).filter(isSecretName))];
+  return [...new Set([...names].map(([, ...groups]) => groups.join('')).filter(isSecretName))];
 }
 
 /** Whether `value` appears in `text` where a credential would. A weak password may also occur as an ordinary word. */

@@ -28,23 +28,23 @@ export const REPORTER_METHODS = [
 /** @throws QuorateError reporter/unknown, reporter/no-reporter, reporter/threw */
 export async function importReporter(
   name: string,
-  known: readonly string[],
+  builtInNames: readonly string[],
   options: ReporterOptions,
 ): Promise<Reporter> {
-  const module = await importModule(name, await resolveModule(name, known));
-  const why = whyNoFactory(module.default);
-  if (why !== undefined) throw noReporter(name, why);
+  const module = await importModule(name, await resolveModule(name, builtInNames));
+  const factoryProblem = whyNoFactory(module.default);
+  if (factoryProblem !== undefined) throw noReporterError(name, factoryProblem);
 
-  const make = module.default as ReporterFactory;
+  const factory = module.default as ReporterFactory;
   let reporter: unknown;
   try {
-    reporter = await make(options);
+    reporter = await factory(options);
   } catch (error) {
     throw reporterError(name, 'its factory', error);
   }
 
-  const invalid = whyNoReporter(reporter);
-  if (invalid !== undefined) throw noReporter(name, invalid);
+  const reporterProblem = whyNoReporter(reporter);
+  if (reporterProblem !== undefined) throw noReporterError(name, reporterProblem);
   return withUnmeasuredLost(reporter as Reporter);
 }
 
@@ -54,23 +54,31 @@ export function reporterError(name: string, where: string, error: unknown): Quor
   return new QuorateError('reporter/threw', { name, where, why }, thrown.stack);
 }
 
-async function resolveModule(name: string, known: readonly string[]): Promise<string> {
+async function resolveModule(name: string, builtInNames: readonly string[]): Promise<string> {
   const directory = process.cwd();
   if (isPath(name)) {
     const path = resolve(directory, name);
     if (existsSync(path)) return pathToFileURL(path).href;
-    throw unknown(name, known, `there is no file ${path}`);
+    throw unknownReporterError(name, builtInNames, `there is no file ${path}`);
   }
   const { createJiti } = await import('jiti');
   const resolved = createJiti(join(directory, 'quorate.js')).esmResolve(name, { try: true });
   if (resolved !== undefined && /^(file:|\/)/.test(resolved)) return resolved;
   const isFile = existsSync(resolve(directory, name));
-  throw unknown(name, known, isFile ? `write \`./${name}\`` : didYouMean(name, known));
+  throw unknownReporterError(
+    name,
+    builtInNames,
+    isFile ? `write \`./${name}\`` : didYouMean(name, builtInNames),
+  );
 }
 
-function unknown(name: string, known: readonly string[], remark: Text | undefined): QuorateError {
+function unknownReporterError(
+  name: string,
+  builtInNames: readonly string[],
+  remark: Text | undefined,
+): QuorateError {
   const hint = remark === undefined ? '' : `; ${remark}`;
-  return new QuorateError('reporter/unknown', { name, known: formatList(known), hint });
+  return new QuorateError('reporter/unknown', { name, known: formatList(builtInNames), hint });
 }
 
 async function importModule(name: string, url: string): Promise<{ readonly default?: unknown }> {
@@ -95,8 +103,9 @@ function whyNoReporter(value: unknown): string | undefined {
   if (typeof value !== 'object' || value === null) return `its factory returned ${kindOf(value)}`;
   const reporter = value as Readonly<Record<string, unknown>>;
   const defined = REPORTER_METHODS.filter((method) => reporter[method] !== undefined);
-  const invalid = defined.find((method) => typeof reporter[method] !== 'function');
-  if (invalid !== undefined) return `its \`${invalid}\` is ${kindOf(reporter[invalid])}`;
+  const invalidMethod = defined.find((method) => typeof reporter[method] !== 'function');
+  if (invalidMethod !== undefined)
+    return `its \`${invalidMethod}\` is ${kindOf(reporter[invalidMethod])}`;
   return defined.length > 0 ? undefined : 'its factory returned an object without reporter methods';
 }
 
@@ -105,7 +114,7 @@ function kindOf(value: unknown): string {
   return typeof value === 'object' ? 'an object' : `a ${typeof value}`;
 }
 
-function noReporter(name: string, why: string): QuorateError {
+function noReporterError(name: string, why: string): QuorateError {
   const methods = formatList(REPORTER_METHODS);
   return new QuorateError('reporter/no-reporter', { name, why, methods });
 }

@@ -58,7 +58,7 @@ class GitHubActionsReporter extends TextReporter {
     const { options, style } = this;
     const { failure, name } = scenario;
     await prepareWidths(JSON.stringify(scenario));
-    if (!this.isSecondary) this.session(scenario);
+    if (!this.isSecondary) this.printTranscriptGroup(scenario);
 
     if (failure) {
       const title = `${name} (${describeSeed(scenario)})`;
@@ -74,10 +74,10 @@ class GitHubActionsReporter extends TextReporter {
     for (const { text, at } of runNotes(scenario)) if (at) this.annotate('notice', at, name, text);
   }
 
-  async onRunEnd(whole: RunSummary): Promise<void> {
+  async onRunEnd(unfiltered: RunSummary): Promise<void> {
     const { options, style, info } = this;
-    const warnings = whole.warnings.filter((warning) => !info?.isAccepted?.(warning));
-    const summary = { ...whole, warnings };
+    const warnings = unfiltered.warnings.filter((warning) => !info?.isAccepted?.(warning));
+    const summary = { ...unfiltered, warnings };
     for (const error of summary.errors) {
       const { code, message, cure } = error;
       this.print(formatError(error, style));
@@ -89,14 +89,16 @@ class GitHubActionsReporter extends TextReporter {
 
     const format = info.mode === 'run' ? formatTotals : formatValidationSummary;
     this.print(format(summary, info, style));
-    const page = this.environment.GITHUB_STEP_SUMMARY;
-    if (!page) return;
+    const summaryFile = this.environment.GITHUB_STEP_SUMMARY;
+    if (!summaryFile) return;
 
     const markdown = summaryMarkdown(summary, info, options);
     try {
-      appendFileSync(page, markdown);
+      appendFileSync(summaryFile, markdown);
     } catch (error) {
-      process.stderr.write(`warning: ${page} cannot be written: ${describeFileError(error)}\n`);
+      process.stderr.write(
+        `warning: ${summaryFile} cannot be written: ${describeFileError(error)}\n`,
+      );
     }
   }
 
@@ -110,14 +112,14 @@ class GitHubActionsReporter extends TextReporter {
     }
   }
 
-  private session(scenario: ScenarioReport): void {
+  private printTranscriptGroup(scenario: ScenarioReport): void {
     const { style, options } = this;
     const mark = { passed: '✓', failed: '✗', broken: '✗', interrupted: '?', skipped: '-' };
     const title = `${mark[outcomeOf(scenario)]} ${scenario.name}`;
     const facts = formatRunFacts(scenario).join('   ');
-    this.command('group', {}, `${title}   ${facts}`);
+    this.writeCommand('group', {}, `${title}   ${facts}`);
     this.print(transcript(scenario, { style, columns: options.columns }));
-    this.command('endgroup', {}, '');
+    this.writeCommand('endgroup', {}, '');
   }
 
   private annotate(level: Level, at: Span | undefined, title: string, message: string): void {
@@ -128,7 +130,7 @@ class GitHubActionsReporter extends TextReporter {
       // Omit `endColumn` for a single character: the Actions runner ignores it unless it exceeds the start column.
       ...(at.length > 1 ? { endColumn: at.column + at.length } : {}),
     };
-    this.command(level, { ...place, title }, message);
+    this.writeCommand(level, { ...place, title }, message);
   }
 
   /** Makes a path relative to the repository root, as annotations require. */
@@ -139,15 +141,15 @@ class GitHubActionsReporter extends TextReporter {
     return path.startsWith('..') || isAbsolute(path) ? file : path.replaceAll('\\', '/');
   }
 
-  private command(
-    word: Level | 'group' | 'endgroup',
+  private writeCommand(
+    commandName: Level | 'group' | 'endgroup',
     properties: Readonly<Record<string, string | number>>,
     message: string,
   ): void {
     const pairs = Object.entries(properties).map(
       ([key, value]) => `${key}=${escapeProperty(value)}`,
     );
-    const head = pairs.length > 0 ? `${word} ${pairs.join(',')}` : word;
+    const head = pairs.length > 0 ? `${commandName} ${pairs.join(',')}` : commandName;
     this.options.write(`::${head}::${escapeData(message)}\n`);
   }
 

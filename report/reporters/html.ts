@@ -25,10 +25,10 @@ export function htmlReporter(options: ReporterOptions): Reporter {
 
 class HtmlReporter implements Reporter {
   readonly wantsCharts = true;
-  private readonly kept = new EmbeddedRuns();
+  private readonly embeddedRuns = new EmbeddedRuns();
   private readonly shown: ShownRun[] = [];
   private info: RunInfo | undefined;
-  private ended = 0;
+  private endedCount = 0;
 
   constructor(private readonly options: ReporterOptions) {}
 
@@ -39,8 +39,8 @@ class HtmlReporter implements Reporter {
   onScenarioEnd(report: ScenarioReport, chart?: RunChart): void {
     const { seed, file } = report;
     // Runs are reported in the order of `scenarios`.
-    const index = this.info?.scenarios[this.ended++]?.index ?? 0;
-    this.kept.add({ file, index, seed, result: report, chart });
+    const index = this.info?.scenarios[this.endedCount++]?.index ?? 0;
+    this.embeddedRuns.add({ file, index, seed, result: report, chart });
     const isFirst = this.shown.length === 0;
     // A first run that passed is shown only until a failure replaces it.
     if (!report.passed && this.shown[0]?.report.passed) this.shown.pop();
@@ -50,24 +50,24 @@ class HtmlReporter implements Reporter {
   }
 
   async onRunEnd(summary: RunSummary): Promise<void> {
-    const { info, kept, shown, options } = this;
+    const { info, embeddedRuns, shown, options } = this;
     if (!info) return;
 
     // Secrets are already masked. The page also omits the unread values that the runs may have printed.
     const reduced = await options.reduceSources?.();
     const redact = reduced?.redact ?? (<T>(result: T) => result);
     const files = reduced?.files ?? new Map<string, string>();
-    const { omitted } = kept;
-    const runs = redact(kept.runs);
-    const [only] = runs;
+    const { omitted } = embeddedRuns;
+    const runs = redact(embeddedRuns.runs);
+    const [firstRun] = runs;
 
     // The view of a single run lacks the headline, so open it directly only if there is nothing else to report.
     const isComplete =
       summary.problems.length + summary.errors.length + summary.notRun.length === 0;
     const title = headline(summary, info.mode);
     const readFile = (file: string) => files.get(file) ?? options.readFile(file);
-    const still = await staticReport({ info, summary, shown, readFile, redact });
-    if (!only) return options.write(renderHtmlPage(english(title), { still }));
+    const staticHtml = await staticReport({ info, summary, shown, readFile, redact });
+    if (!firstRun) return options.write(renderHtmlPage(english(title), { still: staticHtml }));
 
     const page = await buildWebPage({
       embedded: {
@@ -75,7 +75,10 @@ class HtmlReporter implements Reporter {
         ...render({ title }),
         files: Object.fromEntries(files),
         isReduced: reduced?.isChanged,
-        open: runs.length === 1 && isComplete ? { file: only.file, index: only.index } : undefined,
+        open:
+          runs.length === 1 && isComplete
+            ? { file: firstRun.file, index: firstRun.index }
+            : undefined,
         params: reduced?.params,
         settings: info.settings,
         isShard: info.shard !== undefined,
@@ -86,7 +89,7 @@ class HtmlReporter implements Reporter {
       ownPlugins: info.ownPlugins,
       mask: reduced?.mask,
       folder: process.cwd(),
-      still,
+      still: staticHtml,
     });
     options.write(page);
   }

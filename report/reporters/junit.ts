@@ -69,16 +69,16 @@ function listCases(
   ];
 }
 
-function suiteOfFile(ofFile: readonly CaseOfFile[]): JunitSuite {
-  const { file } = ofFile[0]!;
+function suiteOfFile(fileCases: readonly CaseOfFile[]): JunitSuite {
+  const { file } = fileCases[0]!;
   // Replace slashes with dots, which CI servers display as a folder hierarchy.
   const classname = file.replace(/\.ya?ml$/, '').replaceAll('/', '.');
-  const cases = ofFile.map((testCase) => ({
+  const cases = fileCases.map((testCase) => ({
     ...testCase,
     classname,
     seconds: testCase.seconds ?? 0,
   }));
-  const seconds = cases.reduce((sum, one) => sum + one.seconds, 0);
+  const seconds = cases.reduce((sum, testCase) => sum + testCase.seconds, 0);
   return { file, seconds, cases };
 }
 
@@ -106,8 +106,8 @@ function badOutcome(scenario: ScenarioReport, format: FailureOptions): JunitOutc
 }
 
 function problemCase(problems: readonly Problem[], format: FailureOptions): CaseOfFile {
-  const { at, code, message: first } = problems[0]!;
-  const message = problems.length === 1 ? first : pluralize(problems.length, 'problem');
+  const { at, code, message: firstMessage } = problems[0]!;
+  const message = problems.length === 1 ? firstMessage : pluralize(problems.length, 'problem');
   const details = formatProblems(problems, format).join('\n').trimEnd();
   const outcome = { kind: 'error', message, type: code, details } as const;
   return { file: at.file, name: 'the file is valid', outcome };

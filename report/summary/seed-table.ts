@@ -7,7 +7,7 @@ import type { Style } from '../text/style.ts';
 import { humanDuration } from '../text/units.ts';
 import { formatTable } from '../text/width.ts';
 
-const HEADS: Readonly<Record<keyof typeof STATISTICS, string>> = {
+const HEADINGS: Readonly<Record<keyof typeof STATISTICS, string>> = {
   least: 'min',
   median: 'median',
   p99: '99 %',
@@ -35,7 +35,7 @@ export function formatSeedTable(reports: readonly ScenarioReport[], style: Style
     rows: [...measures].flatMap(rowsOf),
   }));
 
-  const titles = ['', ...COLUMNS.map((statistic) => HEADS[statistic]), 'of'];
+  const titles = ['', ...COLUMNS.map((statistic) => HEADINGS[statistic]), 'of'];
   const [head = '', ...lines] = formatTable([titles, ...groups.flatMap(({ rows }) => rows)], true);
   const parts = groups.flatMap(({ name, rows }) => {
     const scenarioLines = lines.splice(0, rows.length).map((line) => INDENT + line);
@@ -45,12 +45,18 @@ export function formatSeedTable(reports: readonly ScenarioReport[], style: Style
 }
 
 /** The row of a measure, and below it the uptimes of its extreme values if they differ. */
-function rowsOf([measure, found]: readonly [string, Distribution]): string[][] {
-  const { least, most } = found;
-  const values = [measure, ...COLUMNS.map((column) => found[column].text), `seed ${most.seed}`];
+function rowsOf([measure, distribution]: readonly [string, Distribution]): string[][] {
+  const { least, most } = distribution;
+  const values = [
+    measure,
+    ...COLUMNS.map((column) => distribution[column].text),
+    `seed ${most.seed}`,
+  ];
   if (least.uptimeMs === most.uptimeMs || least.value === most.value) return [values];
   const uptimes = COLUMNS.map((column) =>
-    column === 'least' || column === 'most' ? humanDuration(found[column].uptimeMs ?? 0) : '',
+    column === 'least' || column === 'most'
+      ? humanDuration(distribution[column].uptimeMs ?? 0)
+      : '',
   );
   return [values, ['  at uptime', ...uptimes]];
 }

@@ -16,11 +16,11 @@ export function shortNotes(
   isNoted: RunInfo['isNotedFor'] = () => false,
 ): NoteLine[] {
   const { caveats = [] } = scenario;
-  const placed = readNotes(scenario).filter(isLocated);
-  const unnoted = caveats.filter((caveat) => !isNoted(caveat, scenario) && !isStopOrder(caveat));
+  const locatedNotes = readNotes(scenario).filter(isLocated);
+  const newCaveats = caveats.filter((caveat) => !isNoted(caveat, scenario) && !isStopOrder(caveat));
   return [
-    ...groupBy(placed, kindOfNote).map(sharedLine),
-    ...groupBy(unnoted, kindOfCaveat).map((group) => ({
+    ...groupBy(locatedNotes, kindOfNote).map(sharedLine),
+    ...groupBy(newCaveats, kindOfCaveat).map((group) => ({
       text: textOfCaveats(group),
       at: undefined,
     })),
@@ -58,8 +58,8 @@ function textOfCaveats(caveats: readonly CaveatResult[]): string {
   const more = caveats.length > MAX_LISTED ? ` and ${caveats.length - MAX_LISTED} more` : '';
   const names = caveats.slice(0, MAX_LISTED).map(({ name }) => name);
   const [consequence, ...others] = unique(caveats.map((caveat) => consequenceOf(caveat)?.english));
-  const example = others.length > 0 ? `. For ${first.name},` : ':';
+  const leadIn = others.length > 0 ? `. For ${first.name},` : ':';
   const extent =
     kindOfCaveat(first) === IGNORED_BY_SOME ? 'modelled, with exceptions' : 'not modelled';
-  return `${names.join(', ')}${more} are ${extent}${example} ${consequence}`;
+  return `${names.join(', ')}${more} are ${extent}${leadIn} ${consequence}`;
 }

@@ -15,8 +15,8 @@ const MIN_BEGINNING = 6;
 export function fitLines(lines: readonly string[], columns: number | undefined): string[] {
   if (columns === undefined) return [...lines];
   return lines.flatMap(splitLines).flatMap((line) => {
-    if (displayWidth(line) <= columns || TO_COPY.test(line)) return [line];
-    return new LineWrapper(columns, indentOf(line, columns)).wrap(line);
+    if (displayWidth(line) <= columns || NEVER_WRAPPED.test(line)) return [line];
+    return new LineWrapper(columns, continuationPrefix(line, columns)).wrap(line);
   });
 }
 
@@ -25,7 +25,7 @@ export function fittedText(lines: readonly string[], { columns }: { columns?: nu
   return `${fitLines(lines, columns || undefined).join('\n')}\n`;
 }
 
-const TO_COPY = /\bnpx quorate |\b127\.0\.0\.1:\d+\S{40}/;
+const NEVER_WRAPPED = /\bnpx quorate |\b127\.0\.0\.1:\d+\S{40}/;
 /** A margin (`│ `), or a label column (`   expected  `). */
 const MARGIN = /^[^│]{0,30}│ /;
 const LABEL = /^ {3}[a-z][a-z ]{8} (?=\S)/;
@@ -34,7 +34,7 @@ const LABEL = /^ {3}[a-z][a-z ]{8} (?=\S)/;
  * Returns the prefix of a line's continuation rows. They repeat its `│` margin, or align with the text after its label,
  * or else are indented two spaces more than the line. The prefix shrinks to leave `MIN_ROOM` columns for text.
  */
-function indentOf(line: string, columns: number): string {
+function continuationPrefix(line: string, columns: number): string {
   const plain = stripVTControlCharacters(line);
   const margin = MARGIN.exec(plain)?.[0];
   if (margin !== undefined && displayWidth(margin) <= columns - MIN_ROOM) {

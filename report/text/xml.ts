@@ -25,17 +25,17 @@ export function xmlDocument(root: XmlElement): string {
 /** Serializes an element without the XML declaration, as for SVG inside HTML. */
 export function serializeXml({ name, attributes, children }: XmlElement, indent = ''): string {
   const pairs = Object.entries(attributes);
-  const head = [name, ...pairs.map(([key, value]) => `${key}="${quoted(String(value))}"`)];
-  const open = `${indent}<${head.join(' ')}`;
-  if (children.length === 0) return `${open}/>\n`;
-  const isText = children.some((child) => typeof child === 'string');
-  const inside = children.map((child) => {
-    if (typeof child === 'string') return escaped(child);
-    return isText ? serializeXml(child).trimEnd() : serializeXml(child, `${indent}  `);
+  const head = [name, ...pairs.map(([key, value]) => `${key}="${escapeAttribute(String(value))}"`)];
+  const tagStart = `${indent}<${head.join(' ')}`;
+  if (children.length === 0) return `${tagStart}/>\n`;
+  const hasText = children.some((child) => typeof child === 'string');
+  const contents = children.map((child) => {
+    if (typeof child === 'string') return escapeText(child);
+    return hasText ? serializeXml(child).trimEnd() : serializeXml(child, `${indent}  `);
   });
-  return isText
-    ? `${open}>${inside.join('')}</${name}>\n`
-    : `${open}>\n${inside.join('')}${indent}</${name}>\n`;
+  return hasText
+    ? `${tagStart}>${contents.join('')}</${name}>\n`
+    : `${tagStart}>\n${contents.join('')}${indent}</${name}>\n`;
 }
 
 const ENTITIES: Readonly<Record<string, string>> = {
@@ -49,10 +49,10 @@ const ENTITIES: Readonly<Record<string, string>> = {
   '\r': '&#13;',
 };
 
-function escaped(text: string): string {
+function escapeText(text: string): string {
   return withoutControls(text).replace(/[&<>\r]/g, (letter) => ENTITIES[letter]!);
 }
 
-function quoted(text: string): string {
+function escapeAttribute(text: string): string {
   return withoutControls(text).replace(/[&<>"\t\n\r]/g, (letter) => ENTITIES[letter]!);
 }

@@ -51,42 +51,44 @@ globalThis.ownPlugins = Object.fromEntries(
 /** Returns the worker script, with the built-in plugins listed in `plugins` (default: all) and the user's. */
 export async function buildEngineScript(
   plugins: readonly string[] = BUILT_IN_PLUGINS,
-  own: UserPlugins = new Map(),
+  userPlugins: UserPlugins = new Map(),
   compiled?: ReadonlyMap<string, UserScript>,
 ): Promise<string> {
   const scripts = new Map<string, string>();
-  const add = async (name: string): Promise<void> => {
+  const addWithDependencies = async (name: string): Promise<void> => {
     if (scripts.has(name)) return;
     scripts.set(name, '');
     const text = await readBuiltFile(`core/shared/${name}`);
     scripts.set(name, text);
-    for (const [, isLater, needed] of text.matchAll(REQUIRED)) if (!isLater) await add(needed!);
+    for (const [, isLazy, dependency] of text.matchAll(REQUIRED))
+      if (!isLazy) await addWithDependencies(dependency!);
   };
 
   const worker = await scriptOf('ui/engine/worker.js');
-  await add(worker);
+  await addWithDependencies(worker);
 
   for (const name of BUILT_IN_PLUGINS.filter((plugin) => plugin !== NODE_ONLY_PLUGIN)) {
-    if (plugins.includes(name)) await add(await scriptOf(`plugins/${name}/index.js`));
+    if (plugins.includes(name))
+      await addWithDependencies(await scriptOf(`plugins/${name}/index.js`));
   }
 
   const entries: Record<string, string> = {};
-  const ownTexts = [...(compiled ?? (await compileUserPlugins(own)))];
+  const userScripts = [...(compiled ?? (await compileUserPlugins(userPlugins)))];
   for (const [id, file] of Object.entries(PUBLIC_MODULES)) {
     const required = new RegExp(`["']${id}["']`);
-    if (!ownTexts.some(([, { code }]) => required.test(code))) continue;
+    if (!userScripts.some(([, { code }]) => required.test(code))) continue;
     entries[id] = await scriptOf(`${file}.js`);
-    await add(entries[id]);
+    await addWithDependencies(entries[id]);
   }
 
   const functions = [...scripts].map(([name, text]) => `"${name}"(exports,require){${text}\n}`);
   return [
-    bundleUserFiles(ownTexts),
+    bundleUserFiles(userScripts),
     await readBuiltFile('ui/modules.js'),
     `const scripts={${functions.join(',\n')}};`,
     LOADER,
     `const entries=${JSON.stringify(entries)};`,
-    `const ownPaths=${JSON.stringify(Object.fromEntries(own))};`,
+    `const ownPaths=${JSON.stringify(Object.fromEntries(userPlugins))};`,
     USER_PLUGIN_LOADER,
     `require("${worker}");`,
   ].join('\n');

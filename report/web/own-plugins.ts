@@ -21,7 +21,7 @@ export function collectUserPlugins(
   return new Map(paths.map((path) => [toPosixPath(relative(directory, path)), path]));
 }
 
-const IMPORTS = /\brequire\("(\.[^"]*)"\)/g;
+const RELATIVE_REQUIRE = /\brequire\("(\.[^"]*)"\)/g;
 const ENDINGS = ['', '.ts', '.js', '.mjs', '.cjs', '/index.ts', '/index.js'];
 
 export interface UserScript {
@@ -42,29 +42,29 @@ export async function compileUserPlugins(
   const { createJiti } = await import('jiti');
   const jiti = createJiti(import.meta.url);
 
-  const add = async (path: string, name: string): Promise<void> => {
+  const compileWithImports = async (path: string, name: string): Promise<void> => {
     if (scripts.has(path)) return;
 
     const source = await readFile(path, 'utf8');
     const text = jiti.transform({ source, filename: path, ts: /ts$/.test(path) });
 
-    const needed: string[] = [];
-    const code = text.replace(IMPORTS, (_, id: string) => {
-      const file = fileOf(resolve(dirname(path), id));
-      needed.push(file);
+    const importedFiles: string[] = [];
+    const code = text.replace(RELATIVE_REQUIRE, (_, id: string) => {
+      const file = resolveImport(resolve(dirname(path), id));
+      importedFiles.push(file);
       return `require(${JSON.stringify(file)})`;
     });
     scripts.set(path, { name, source, code });
-    for (const file of needed.filter(existsSync))
-      await add(file, posix.join(name, toPosixPath(relative(path, file))));
+    for (const file of importedFiles.filter(existsSync))
+      await compileWithImports(file, posix.join(name, toPosixPath(relative(path, file))));
   };
 
-  for (const [name, path] of plugins) await add(path, name);
+  for (const [name, path] of plugins) await compileWithImports(path, name);
   return scripts;
 }
 
 /** Resolves an import to a file. Tries the usual extensions, and `x.ts` for an import of `x.js`. */
-function fileOf(path: string): string {
-  const named = [...ENDINGS.map((ending) => path + ending), path.replace(/\.js$/, '.ts')];
-  return named.find((file) => /\.\w+$/.test(file) && existsSync(file)) ?? path;
+function resolveImport(path: string): string {
+  const candidates = [...ENDINGS.map((ending) => path + ending), path.replace(/\.js$/, '.ts')];
+  return candidates.find((file) => /\.\w+$/.test(file) && existsSync(file)) ?? path;
 }

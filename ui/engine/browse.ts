@@ -18,22 +18,25 @@ const REFRESH = /<meta http-equiv="?refresh"? content="0; *url=([^"]+)"/i;
 export async function browse(
   address: string,
   hosts: readonly HostPlan[],
-  { dark, timeMs }: PauseState,
-  type: RunCommand,
+  { dark: poweredOff, timeMs }: PauseState,
+  runCommand: RunCommand,
 ): Promise<WebResponse> {
   let url = urlOf(SCHEME.test(address.trim()) ? address : `http://${address.trim()}`);
   for (let redirects = 0; redirects < MAX_REDIRECTS; redirects++) {
     const host = hosts.find((plan) => [plan.name, plan.address].includes(url.hostname));
-    if (host && dark.includes(host.name))
+    if (host && poweredOff.includes(host.name))
       throw new TranslatableError(msg`[no-power] ${host.name} is powered off`);
 
     // Request from the daemon's own host, so that its page also opens during a partition.
-    const from = host ?? hosts.find(({ name }) => !dark.includes(name));
-    if (!from) throw new TranslatableError(msg`[no-host-power] all hosts are powered off`);
+    const requester = host ?? hosts.find(({ name }) => !poweredOff.includes(name));
+    if (!requester) throw new TranslatableError(msg`[no-host-power] all hosts are powered off`);
 
     // Percent-encode `'` and `$`, since the URL becomes part of a shell command.
-    const quoted = url.href.replace(/['$]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`);
-    const command = await type(from.name, `curl -sSi -m ${TIMEOUT_SECONDS} '${quoted}'`);
+    const shellSafeUrl = url.href.replace(/['$]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`);
+    const command = await runCommand(
+      requester.name,
+      `curl -sSi -m ${TIMEOUT_SECONDS} '${shellSafeUrl}'`,
+    );
     const parts = command?.output.filter(({ stream }) => stream !== 'typed') ?? [];
     const text = parts.map((part) => part.text).join('');
     if (command?.exit !== 0)

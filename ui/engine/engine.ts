@@ -54,21 +54,26 @@ export function openEngine(): Engine {
 }
 
 class LocalEngine implements Engine {
-  private texts: FileSet = { texts: {}, folder: DEFAULT_FOLDER, params: {}, settings: NO_SETTINGS };
+  private fileSet: FileSet = {
+    texts: {},
+    folder: DEFAULT_FOLDER,
+    params: {},
+    settings: NO_SETTINGS,
+  };
   /** The scenarios and clusters that were loaded, by `ScenarioInfo.index`. */
-  private listed: LoadedModel[] = [];
+  private models: LoadedModel[] = [];
   private gradingCount = 0;
   private readonly runs = new Map<number, FinishedRun>();
-  private lastRun = 0;
+  private lastRunId = 0;
   private lastExplained: TraceReader | undefined;
   /** The run in progress. Later runs wait for it to finish. */
   private current: { stopped: boolean } | undefined;
-  private last: Promise<unknown> = Promise.resolve();
+  private queueTail: Promise<unknown> = Promise.resolve();
 
   /** Queues a task, because only one run at a time may use this thread. */
   private readonly enqueue: Enqueue = (task) => {
-    const done = this.last.then(task);
-    this.last = done.catch(() => {});
+    const done = this.queueTail.then(task);
+    this.queueTail = done.catch(() => {});
     return done;
   };
 
@@ -77,40 +82,41 @@ class LocalEngine implements Engine {
     { folder = DEFAULT_FOLDER, params = {}, settings = NO_SETTINGS, reported }: OpenOptions = {},
     names?: readonly string[],
   ): Promise<LoadResult> {
-    this.texts = { texts, folder, params, settings, reported };
-    this.listed = [];
+    this.fileSet = { texts, folder, params, settings, reported };
+    this.models = [];
     return this.read(names);
   }
 
   async read(names?: readonly string[]): Promise<LoadResult> {
-    const { listed, texts } = this;
-    const loaded = await loadFileSet(texts, names);
+    const { models, fileSet } = this;
+    const loaded = await loadFileSet(fileSet, names);
     const { problems, warnings } = loaded;
-    const files = { ...texts, loaded };
+    const files = { ...fileSet, loaded };
     const scenarios = [...loaded.scenarios, ...loaded.clusters].map((model) => {
-      const chosen = { files, model };
+      const loadedModel = { files, model };
       const seeds = isScenario(model) ? plannedSeeds(files, model) : [1];
-      return describeModel(chosen, listed.push(chosen) - 1, seeds);
+      return describeModel(loadedModel, models.push(loadedModel) - 1, seeds);
     });
     return { scenarios, problems, warnings };
   }
 
-  private chosen({ scenario }: { readonly scenario: number }): LoadedModel {
-    const chosen = this.listed[scenario];
-    if (!chosen) throw new TranslatableError(msg`[no-scenario] there is no scenario ${scenario}`);
-    return chosen;
+  private modelFor({ scenario }: { readonly scenario: number }): LoadedModel {
+    const loadedModel = this.models[scenario];
+    if (!loadedModel)
+      throw new TranslatableError(msg`[no-scenario] there is no scenario ${scenario}`);
+    return loadedModel;
   }
 
   async run(
     request: RunRequest,
     progress: (progress: RunProgress) => void = () => {},
   ): Promise<RunOutput> {
-    const chosen = this.chosen(request);
+    const loadedModel = this.modelFor(request);
     return this.enqueue(async () => {
       const current = { stopped: false };
       this.current = current;
-      const finished = await runAndCollect(chosen, request, { current, progress });
-      const run = ++this.lastRun;
+      const finished = await runAndCollect(loadedModel, request, { current, progress });
+      const run = ++this.lastRunId;
       this.runs.set(run, finished);
       const { result, chart, text } = finished;
       return { run, result, chart, text };
@@ -158,20 +164,24 @@ class LocalEngine implements Engine {
     return explainerOf(reader);
   }
 
-  async openLab(request: LabRequest, tell: (news: LabEvent) => void): Promise<Lab> {
-    const lab = new LocalLab(await prepareLab(this.chosen(request), request), request, tell);
-    lab.run().catch((error: unknown) => tell({ kind: 'broken', message: String(error) }));
+  async openLab(request: LabRequest, onEvent: (event: LabEvent) => void): Promise<Lab> {
+    const lab = new LocalLab(await prepareLab(this.modelFor(request), request), request, onEvent);
+    lab.run().catch((error: unknown) => onEvent({ kind: 'broken', message: String(error) }));
     return lab;
   }
 
   async replay(request: ReplayRequest): Promise<Replay> {
-    return new LocalReplay(await prepareLab(this.chosen(request), request), request, this.enqueue);
+    return new LocalReplay(
+      await prepareLab(this.modelFor(request), request),
+      request,
+      this.enqueue,
+    );
   }
 
   async grade(request: LabRequest): Promise<Verdict> {
-    const own = ++this.gradingCount;
-    const base = await prepareLab(this.chosen(request), request);
-    const run = createGradingRunner(base, () => own !== this.gradingCount);
-    return this.enqueue(() => gradeSteps(base, (request.earlier ?? []) as TypedStepData[], run));
+    const gradingId = ++this.gradingCount;
+    const setup = await prepareLab(this.modelFor(request), request);
+    const run = createGradingRunner(setup, () => gradingId !== this.gradingCount);
+    return this.enqueue(() => gradeSteps(setup, (request.earlier ?? []) as TypedStepData[], run));
   }
 }

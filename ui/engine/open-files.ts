@@ -39,9 +39,9 @@ export function loadFileSet(
   { texts, folder, params, settings }: FileSet,
   names: readonly string[] = Object.keys(texts).filter((name) => /\.ya?ml$/i.test(name)),
 ): Promise<LoadedFiles> {
-  const found = { paths: [], files: names.map((name) => ({ name, named: false })), problems: [] };
+  const listing = { paths: [], files: names.map((name) => ({ name, named: false })), problems: [] };
   const sources = new Sources(new MemoryFiles(texts, folder), folder);
-  return loadFiles(found, sources, {
+  return loadFiles(listing, sources, {
     plugins: createPluginSource(folder),
     params,
     ...loadSettingsOf(settings),
@@ -58,10 +58,10 @@ export interface LoadedModel {
 export const modelForLab = memoize(async (chosen: LoadedModel): Promise<LoadedModel> => {
   const { files, model } = chosen;
   if (!isScenario(model) || !model.exercise || files.reported) return chosen;
-  const plain = { ...files, settings: NO_SETTINGS };
-  const loaded = await loadFileSet(plain, [model.file]);
-  const same = loaded.scenarios.find(({ name }) => name === model.name);
-  return same ? { files: { ...plain, loaded }, model: same } : chosen;
+  const withoutSettings = { ...files, settings: NO_SETTINGS };
+  const loaded = await loadFileSet(withoutSettings, [model.file]);
+  const reloaded = loaded.scenarios.find(({ name }) => name === model.name);
+  return reloaded ? { files: { ...withoutSettings, loaded }, model: reloaded } : chosen;
 });
 
 export function isScenario(model: ScenarioModel | ClusterModel): model is ScenarioModel {

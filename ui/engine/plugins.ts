@@ -8,7 +8,7 @@ import { type PluginSource, validatePlugin } from '../../core/plugin/loading/plu
 import { BUILT_IN_PLUGINS, NODE_ONLY_PLUGIN } from '../../core/plugin/loading/reserved.ts';
 import { didYouMean } from '../../core/plugin/values/names.ts';
 
-const MODULES: Readonly<Record<string, () => Promise<{ readonly default: unknown }>>> = {
+const BUILT_IN_MODULES: Readonly<Record<string, () => Promise<{ readonly default: unknown }>>> = {
   linux: () => import('../../plugins/linux/index.ts'),
   kerberos: () => import('../../plugins/kerberos/index.ts'),
   zookeeper: () => import('../../plugins/zookeeper/index.ts'),
@@ -30,20 +30,20 @@ const { ownPlugins: USER_PLUGINS = {} } = globalThis as {
 export function createPluginSource(folder: string): PluginSource {
   return {
     resolve(specifier, baseDir) {
-      if (Object.hasOwn(MODULES, specifier) || Object.hasOwn(USER_PLUGINS, specifier))
+      if (Object.hasOwn(BUILT_IN_MODULES, specifier) || Object.hasOwn(USER_PLUGINS, specifier))
         return specifier;
       if (specifier === NODE_ONLY_PLUGIN) {
         throw new QuorateError('plugin/not-in-browser', { name: specifier });
       }
 
       const path = resolve(baseDir, specifier);
-      const names = [specifier, `quorate-plugin-${specifier}`];
-      const own = Object.keys(USER_PLUGINS).find(
+      const packageNames = [specifier, `quorate-plugin-${specifier}`];
+      const userPluginFile = Object.keys(USER_PLUGINS).find(
         (file) =>
           resolve(folder, file) === path ||
-          names.some((name) => file.includes(`node_modules/${name}/`)),
+          packageNames.some((name) => file.includes(`node_modules/${name}/`)),
       );
-      if (own !== undefined) return own;
+      if (userPluginFile !== undefined) return userPluginFile;
 
       const builtIn = BUILT_IN_PLUGINS.map((plugin) => `\`${plugin}\``).join(', ');
       const hint = didYouMean(specifier, BUILT_IN_PLUGINS);
@@ -51,8 +51,8 @@ export function createPluginSource(folder: string): PluginSource {
       throw new QuorateError('plugin/unknown', { name: specifier, builtIn }, detail);
     },
     async load(resolved) {
-      if (Object.hasOwn(MODULES, resolved)) {
-        return validatePlugin((await MODULES[resolved]!()).default, resolved);
+      if (Object.hasOwn(BUILT_IN_MODULES, resolved)) {
+        return validatePlugin((await BUILT_IN_MODULES[resolved]!()).default, resolved);
       }
       const evaluate = USER_PLUGINS[resolved]!;
       return registerReloader(validatePlugin(evaluate().default, resolved), evaluate);

@@ -39,14 +39,14 @@ export class LocalReplay implements Replay {
   private isClosed = false;
 
   constructor(
-    private readonly base: LabSetup,
+    private readonly setup: LabSetup,
     private readonly request: ReplayRequest,
     private readonly enqueue: Enqueue,
   ) {}
 
   inspect(place: InspectRequest): Promise<InspectResult> {
-    return this.use(0, (copy) =>
-      inspect(place, this.base.scenario.cluster.hosts, async (host, probe) => {
+    return this.withPausedCopy(0, (copy) =>
+      inspect(place, this.setup.scenario.cluster.hosts, async (host, probe) => {
         await copy.send({ kind: 'look', host, probe });
         return copy.seen;
       }),
@@ -54,8 +54,8 @@ export class LocalReplay implements Replay {
   }
 
   browse(url: string): Promise<WebResponse> {
-    const { hosts } = this.base.scenario.cluster;
-    return this.use(MAX_DRIFT_MS, (copy) =>
+    const { hosts } = this.setup.scenario.cluster;
+    return this.withPausedCopy(MAX_DRIFT_MS, (copy) =>
       browse(url, hosts, copy.place, (host, line) => copy.type(host, line)),
     );
   }
@@ -66,12 +66,12 @@ export class LocalReplay implements Replay {
     await this.enqueue(async () => this.copy?.leave());
   }
 
-  private use<T>(driftMs: number, task: (copy: PausedRun) => Promise<T>): Promise<T> {
+  private withPausedCopy<T>(maxDriftMs: number, task: (copy: PausedRun) => Promise<T>): Promise<T> {
     return this.enqueue(async () => {
       if (this.isClosed) throw new TranslatableError(msg`[replay-closed] the replay is closed`);
-      if (!this.copy || this.copy.driftMs > driftMs) {
+      if (!this.copy || this.copy.driftMs > maxDriftMs) {
         await this.copy?.leave();
-        this.copy = new PausedRun(this.base, this.request);
+        this.copy = new PausedRun(this.setup, this.request);
       }
       await this.copy.arrived;
       return task(this.copy);
@@ -88,82 +88,82 @@ class PausedRun implements InteractiveClient {
   readonly arrived: Promise<void>;
   place!: PauseState;
   seen: PlainValue = null;
-  private readonly earlier: TypedStepData[];
+  private readonly stepsToReplay: TypedStepData[];
   /** Rejects when the run ends, so that nobody waits forever for another pause. */
   private readonly ended: Promise<never>;
   /** The pause that the user requested. The timeline can reach later pauses while a web page loads. */
-  private first: PauseState | undefined;
-  private readonly commands = new Map<string | undefined, CommandResult>();
-  private terminals = 0;
-  private answer: (request: InteractiveRequest) => void = () => {};
+  private requestedPause: PauseState | undefined;
+  private readonly lastCommandByTerminal = new Map<string | undefined, CommandResult>();
+  private terminalCount = 0;
+  private resumeWith: (request: InteractiveRequest) => void = () => {};
   private onPause: () => void = () => {};
   private isStopped = false;
 
   constructor(
-    private readonly base: LabSetup,
+    private readonly setup: LabSetup,
     { timeMs, earlier = [], longerMs = 0 }: ReplayRequest,
   ) {
-    this.stops = base.stops;
+    this.stops = setup.stops;
     const replays = waitLonger(longerMs);
 
     if (timeMs !== undefined)
       replays.push({ until: { timeUs: Math.round(timeMs * 1_000) }, next: 'pause' });
-    this.earlier = [...(earlier as readonly TypedStepData[])];
-    this.ended = runInline(base.scenario, {
-      seed: base.seed,
+    this.stepsToReplay = [...(earlier as readonly TypedStepData[])];
+    this.ended = runInline(setup.scenario, {
+      seed: setup.seed,
       replays,
       client: this,
       ofSweep: true,
       interrupted: () => this.isStopped,
       onStep: ({ commands }) => {
-        for (const command of commands) this.commands.set(command.terminal, command);
+        for (const command of commands) this.lastCommandByTerminal.set(command.terminal, command);
       },
     }).then(() =>
       Promise.reject(
         new TranslatableError(msg`[run-ends-here] the run ends here; choose an earlier moment`),
       ),
     );
-    this.arrived = this.next();
+    this.arrived = this.nextPause();
   }
 
   get driftMs(): number {
-    return this.first ? this.place.timeMs - this.first.timeMs : 0;
+    return this.requestedPause ? this.place.timeMs - this.requestedPause.timeMs : 0;
   }
 
   /**
    * Called at each pause. Replays the user's earlier steps until none is left or the requested time (`moment`) has
-   * come. That pause becomes `first`. A later pause of another kind gets a long wait, which lets time advance for the
+   * come. That pause becomes `requestedPause`. A later pause of another kind gets a long wait, which lets time advance for the
    * pending request without running more of the timeline.
    */
   async ask(place: PauseState): Promise<InteractiveRequest> {
-    const hasArrived = this.first !== undefined || place.why === 'moment';
-    const typed = hasArrived ? undefined : this.earlier.shift();
-    if (typed) return this.step(typed, place);
+    const hasArrived = this.requestedPause !== undefined || place.why === 'moment';
+    const typed = hasArrived ? undefined : this.stepsToReplay.shift();
+    if (typed) return this.stepRequest(typed, place);
 
-    this.first ??= place;
-    if (place.why !== this.first.why) return this.step({ wait: '1h' }, place);
+    this.requestedPause ??= place;
+    if (place.why !== this.requestedPause.why) return this.stepRequest({ wait: '1h' }, place);
 
     this.place = place;
     this.onPause();
     return new Promise((resolve) => {
-      this.answer = resolve;
+      this.resumeWith = resolve;
     });
   }
 
-  notify(news: InteractiveEvent): void {
-    if (news.kind === 'seen') this.seen = news.answer;
+  notify(event: InteractiveEvent): void {
+    if (event.kind === 'seen') this.seen = event.answer;
   }
 
   send(request: InteractiveRequest): Promise<void> {
-    this.answer(request);
-    return this.next();
+    this.resumeWith(request);
+    return this.nextPause();
   }
 
   /** Runs a command in a new terminal, since a step may be using the host's default terminal. */
   async type(host: string, line: string): Promise<CommandResult | undefined> {
-    const terminal = `page-browser-${++this.terminals}`;
-    await this.send(this.step({ host, terminal, run: line }, this.place));
-    return this.commands.get(terminal);
+    const terminal = `page-browser-${++this.terminalCount}`;
+    await this.send(this.stepRequest({ host, terminal, run: line }, this.place));
+    return this.lastCommandByTerminal.get(terminal);
   }
 
   stop(): void {
@@ -172,20 +172,20 @@ class PausedRun implements InteractiveClient {
 
   async leave(): Promise<void> {
     this.stop();
-    this.answer({ kind: 'leave' });
+    this.resumeWith({ kind: 'leave' });
     await this.ended.catch(() => {});
   }
 
-  private step(plain: TypedStepData, place: PauseState): InteractiveRequest {
-    const { scenario, registry } = this.base;
-    return { kind: 'step', step: parseTypedStep(plain, place, scenario.cluster, registry) };
+  private stepRequest(stepData: TypedStepData, place: PauseState): InteractiveRequest {
+    const { scenario, registry } = this.setup;
+    return { kind: 'step', step: parseTypedStep(stepData, place, scenario.cluster, registry) };
   }
 
   /** Resolves when the run pauses again. */
-  private next(): Promise<void> {
-    const waiting = new Promise<void>((resolve) => {
+  private nextPause(): Promise<void> {
+    const paused = new Promise<void>((resolve) => {
       this.onPause = resolve;
     });
-    return Promise.race([waiting, this.ended]);
+    return Promise.race([paused, this.ended]);
   }
 }

@@ -30,18 +30,18 @@ export async function renderRunReport(
   const { seed, failure, wallTimeMs } = runResult;
   const range = settings.uptime && scenario.uptime;
   const flags = [...settingFlags(settings), ...uptimeFlags(range)];
-  const play = { scenario, seed, cut, nameFlag, flags };
+  const plannedRun = { scenario, seed, cut, nameFlag, flags };
 
   // The failure of a sweep brings its own command.
-  const replay = failure && (failure.replay ?? commandForFailure(play, failure));
+  const replay = failure && (failure.replay ?? commandForFailure(plannedRun, failure));
   const result = replay
-    ? { ...runResult, failure: { ...failure, replay, ...whyOffer(play, failure) } }
+    ? { ...runResult, failure: { ...failure, replay, ...whyOffer(plannedRun, failure) } }
     : runResult;
 
   let text = '';
   const reporter = prettyReporter({
-    write: (more) => {
-      text += more;
+    write: (chunk) => {
+      text += chunk;
     },
     colour: false,
     columns: undefined,
@@ -49,8 +49,14 @@ export async function renderRunReport(
     readFile: (file) => sources.get(file),
   });
 
-  const plays = [scenarioRef(play)];
-  const info = { mode: 'run', version: '', seed, executor: 'inline', scenarios: plays } as const;
+  const scenarioRefs = [scenarioRef(plannedRun)];
+  const info = {
+    mode: 'run',
+    version: '',
+    seed,
+    executor: 'inline',
+    scenarios: scenarioRefs,
+  } as const;
   await reporter.onRunStart?.(info);
   await reporter.onScenarioEnd?.(result);
   await reporter.onRunEnd?.({

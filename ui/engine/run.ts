@@ -129,29 +129,33 @@ class SuiteRunner {
   }
 
   async reportOf(run: SuiteRun): Promise<ScenarioReport> {
-    const known = settledRuns(run.whole).get(run.seed);
-    return known ?? this.settle(run, (await this.execute(run, SILENT)).result);
+    const cached = settledRuns(run.whole).get(run.seed);
+    return cached ?? this.settle(run, (await this.execute(run, SILENT)).result);
   }
 
   private hooksFor(
     scenario: ScenarioModel,
   ): Pick<SimulationOptions, 'interrupted' | 'onStep' | 'onProgress'> {
     const { current, progress } = this.watcher;
-    const all = scenario.setup.length + scenario.timeline.length;
+    const stepCount = scenario.setup.length + scenario.timeline.length;
 
-    let done = 0;
+    let finishedSteps = 0;
     let reportedAt = performance.now();
     return {
       interrupted: () => current.stopped,
       onStep: ({ path, setup }) => {
         // Counts only top-level steps. Setup steps are nested one level deeper, with paths such as `0.1`.
-        if (path.split('.').length === (setup ? 2 : 1)) done++;
+        if (path.split('.').length === (setup ? 2 : 1)) finishedSteps++;
       },
       onProgress: (time, title) => {
         const now = performance.now();
         if (now - reportedAt < PROGRESS_EVERY_MS) return;
         reportedAt = now;
-        progress({ timeMs: time / 1_000, step: title, share: Math.min(1, done / (all + 1)) });
+        progress({
+          timeMs: time / 1_000,
+          step: title,
+          share: Math.min(1, finishedSteps / (stepCount + 1)),
+        });
       },
     };
   }

@@ -17,7 +17,7 @@ const remote: Engine = {
   calls: (run) => engine.calls(run),
   forget: (run) => engine.forget(run),
   // Sessions and replays stay in the worker. The page gets a message port to each.
-  openLab: async (request, tell) => proxy(await engine.openLab(request, tell)),
+  openLab: async (request, onEvent) => proxy(await engine.openLab(request, onEvent)),
   replay: async (request) => proxy(await engine.replay(request)),
   grade: (request) => engine.grade(request),
 };
@@ -27,9 +27,9 @@ const throwHandler = transferHandlers.get('throw')!;
 const { serialize } = throwHandler;
 throwHandler.serialize = (thrown) => {
   const { messages } = (thrown as { value?: Translatable }).value ?? {};
-  const sent = serialize(thrown);
-  if (messages) Object.assign((sent[0] as { value: object }).value, { messages });
-  return sent;
+  const serialized = serialize(thrown);
+  if (messages) Object.assign((serialized[0] as { value: object }).value, { messages });
+  return serialized;
 };
 
 expose(remote);

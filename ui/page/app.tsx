@@ -16,23 +16,23 @@ import type { Workspace } from './workspace.ts';
 
 export function App({ workspace }: { workspace: Workspace }) {
   const address = useAddress(startAddress(workspace));
-  const isFront = workspace.embedded.hasFrontPage === true && address.screen === 'overview';
+  const showsFrontPage = workspace.embedded.hasFrontPage === true && address.screen === 'overview';
   useLayoutEffect(() => {
-    document.getElementById(PAGE_ELEMENT_IDS.still)?.toggleAttribute('hidden', !isFront);
-    document.getElementById(PAGE_ELEMENT_IDS.app)?.toggleAttribute('hidden', isFront);
-  }, [isFront]);
+    document.getElementById(PAGE_ELEMENT_IDS.still)?.toggleAttribute('hidden', !showsFrontPage);
+    document.getElementById(PAGE_ELEMENT_IDS.app)?.toggleAttribute('hidden', showsFrontPage);
+  }, [showsFrontPage]);
   // Re-renders the whole page when the language changes, because strings are translated during rendering.
   useStore(language);
-  return isFront ? null : <Screen workspace={workspace} address={address} />;
+  return showsFrontPage ? null : <Screen workspace={workspace} address={address} />;
 }
 
-function Screen({ workspace, address: asked }: { workspace: Workspace; address: Address }) {
+function Screen({ workspace, address: requested }: { workspace: Workspace; address: Address }) {
   const course = useStore(workspace.course);
   const lesson = listLessons(course).find(
     ({ chapter, number }) =>
-      asked.screen === 'lesson' && asked.chapter === chapter && asked.number === number,
+      requested.screen === 'lesson' && requested.chapter === chapter && requested.number === number,
   );
-  const address = lesson ? lessonAddress(lesson) : asked;
+  const address = lesson ? lessonAddress(lesson) : requested;
   const key = toFragment(address);
 
   if (address.screen === 'lab')

@@ -13,8 +13,8 @@ export interface SharedScenario {
 /** The version of the link format. A link without a version counts as version 1. */
 const VERSION = 1;
 
-export async function packScenario(carried: SharedScenario): Promise<string> {
-  const bytes = new TextEncoder().encode(JSON.stringify({ version: VERSION, ...carried }));
+export async function packScenario(scenario: SharedScenario): Promise<string> {
+  const bytes = new TextEncoder().encode(JSON.stringify({ version: VERSION, ...scenario }));
   const packed = await transformBytes(bytes, new CompressionStream('deflate-raw'));
   return toBase64Url(packed);
 }
@@ -44,13 +44,13 @@ async function contentOf(
 }
 
 function toBase64Url(bytes: Uint8Array): string {
-  const letters = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
-  return btoa(letters).replace(/\+/g, '-').replace(/\//g, '_').replace(/=+$/, '');
+  const binaryString = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
+  return btoa(binaryString).replace(/\+/g, '-').replace(/\//g, '_').replace(/=+$/, '');
 }
 
 function fromBase64Url(text: string): Uint8Array<ArrayBuffer> {
-  const letters = atob(text.replace(/-/g, '+').replace(/_/g, '/'));
-  return Uint8Array.from(letters, (letter) => letter.charCodeAt(0));
+  const binaryString = atob(text.replace(/-/g, '+').replace(/_/g, '/'));
+  return Uint8Array.from(binaryString, (letter) => letter.charCodeAt(0));
 }
 
 async function transformBytes(
@@ -66,21 +66,21 @@ export function collectReferencedFiles(
   file: string,
   files: Readonly<Record<string, string>>,
 ): Record<string, string> {
-  const found: Record<string, string> = {};
-  const waiting = [file];
-  for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
-    const text = files[next];
-    if (text === undefined || next in found) continue;
-    found[next] = text;
+  const referenced: Record<string, string> = {};
+  const pendingPaths = [file];
+  for (let current = pendingPaths.pop(); current !== undefined; current = pendingPaths.pop()) {
+    const text = files[current];
+    if (text === undefined || current in referenced) continue;
+    referenced[current] = text;
     for (const [word] of text.matchAll(POSSIBLE_PATH)) {
-      const path = resolveRelativeTo(next, word);
-      if (path in files) waiting.push(path);
+      const path = resolveRelativeTo(current, word);
+      if (path in files) pendingPaths.push(path);
       else if (word.startsWith('.'))
-        waiting.push(...Object.keys(files).filter((other) => other.startsWith(`${path}/`)));
+        pendingPaths.push(...Object.keys(files).filter((other) => other.startsWith(`${path}/`)));
     }
   }
 
-  return found;
+  return referenced;
 }
 
 /** Resolves a path relative to a file: `../b/c.yaml` in `x/a/d.yaml` is `x/b/c.yaml`. */

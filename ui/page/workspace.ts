@@ -126,19 +126,22 @@ export class Workspace {
   async open(place: ScenarioLocation, seed?: number): Promise<void> {
     const { seeds } = await this.infoOf(place);
     if (seed === undefined && seeds.length > 1 && !this.runAt(place)) await this.runAll([place]);
-    const known = this.runAt(place, seed);
-    if (!known || known.result.interrupted)
-      return this.storeRerun(await this.runWithoutStoring(place, { seed: known?.seed ?? seed }));
+    const storedRun = this.runAt(place, seed);
+    if (!storedRun || storedRun.result.interrupted)
+      return this.storeRerun(
+        await this.runWithoutStoring(place, { seed: storedRun?.seed ?? seed }),
+      );
     // A run that was skipped or aborted has no trace to compare a replay with.
-    if (known.result.traceHash === '') return this.store({ ...known, chart: BLANK_CHART });
-    await this.repeat(known);
+    if (storedRun.result.traceHash === '') return this.store({ ...storedRun, chart: BLANK_CHART });
+    await this.repeat(storedRun);
   }
 
   /** Replaces any earlier run with the same seed. @throws TranslatableError if that would contradict the report */
   private storeRerun(run: Run): void {
     const { file, index, seed, result } = run;
     const reported = this.embedded.runs.find(
-      (one) => one.file === file && one.index === index && one.seed === seed,
+      (candidate) =>
+        candidate.file === file && candidate.index === index && candidate.seed === seed,
     )?.result;
     const hasReportedFiles = this.files.value === this.embedded.files;
     if (reported && !reported.interrupted && hasReportedFiles) {
@@ -149,8 +152,8 @@ export class Workspace {
     this.store(run);
   }
 
-  private isSameRun(known: ScenarioResult, again: ScenarioResult): boolean {
-    return isSameRun(known, again, this.embedded.isReduced === true);
+  private isSameRun(original: ScenarioResult, rerun: ScenarioResult): boolean {
+    return isSameRun(original, rerun, this.embedded.isReduced === true);
   }
 
   private replayError(): TranslatableError {
@@ -257,7 +260,7 @@ export class Workspace {
   async openLab(
     place: ScenarioLocation,
     request: Omit<LabRequest, 'scenario'>,
-    onEvent: (news: LabEvent) => void,
+    onEvent: (event: LabEvent) => void,
   ): Promise<Lab> {
     const { index } = await this.infoOf(place);
     return this.main.engine.openLab({ ...request, scenario: index }, proxy(onEvent));

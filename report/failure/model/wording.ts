@@ -53,13 +53,13 @@ export function eventFact(link: CauseLink, priority: Priority, hosts = [link.hos
   const who = roleOn(link.process, hosts);
   const sentence = messageAt(link, 'sentence');
   const timeout = timeoutOf(link);
-  const key = timeout ? limitNote(timeout.key, timeout.ms) : link.key && `(${link.key})`;
+  const propertyNote = timeout ? limitNote(timeout.key, timeout.ms) : link.key && `(${link.key})`;
 
   return {
     kind: timeout ? 'timeout' : 'event',
     priority,
     text: who ? concat`${who}: ${sentence}` : sentence,
-    note: joinNotes(key, describeRepeats(link)),
+    note: joinNotes(propertyNote, describeRepeats(link)),
     // Omit a time of 0, as for a setting from the cluster file.
     atMs: link.timeMs || undefined,
     place: link.place,

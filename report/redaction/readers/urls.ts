@@ -68,16 +68,17 @@ function passwordOf(url: MappedText, scheme: string): MappedText | undefined {
   if (user === undefined) return undefined;
 
   const afterUser = url.slice(user.length);
-  const firstAt = afterUser.text.indexOf('@');
-  if (firstAt < 0) return undefined;
+  const firstAtSign = afterUser.text.indexOf('@');
+  if (firstAtSign < 0) return undefined;
 
-  const candidate = afterUser.text.slice(0, firstAt);
+  const beforeAtSign = afterUser.text.slice(0, firstAtSign);
   // A path or an option can have an `@` too, as in `http://m1:9870/?user=ann@LAB`.
-  const isPort = PORT.test(candidate) && /[/="'<]/.test(candidate) && !WITHOUT_PORT.test(scheme);
-  if (isPort || candidate.includes('://')) return undefined;
+  const isPort =
+    PORT.test(beforeAtSign) && /[/="'<]/.test(beforeAtSign) && !WITHOUT_PORT.test(scheme);
+  if (isPort || beforeAtSign.includes('://')) return undefined;
 
-  const [authority = ''] = afterUser.text.slice(firstAt).split(HOST_END, 1);
-  return afterUser.slice(0, firstAt + authority.lastIndexOf('@'));
+  const [authority = ''] = afterUser.text.slice(firstAtSign).split(HOST_END, 1);
+  return afterUser.slice(0, firstAtSign + authority.lastIndexOf('@'));
 }
 
 function inOptions(url: MappedText, option: RegExp): SecretCandidate[] {

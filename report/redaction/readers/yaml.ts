@@ -59,7 +59,7 @@ class MappedYamlConverter {
   }
 
   private dataOf(node: unknown): unknown {
-    if (isScalar(node)) return this.scalar(node);
+    if (isScalar(node)) return this.convertScalar(node);
     if (isSeq(node)) return node.items.map((item) => this.convert(item));
     if (!isMap(node)) return undefined;
 
@@ -81,17 +81,19 @@ class MappedYamlConverter {
     return [name.includes('=') ? '' : name, data];
   }
 
-  private scalar({ range, type = 'PLAIN', value }: Scalar): MappedText | undefined {
+  private convertScalar({ range, type = 'PLAIN', value }: Scalar): MappedText | undefined {
     if (!range || !value) return undefined;
     const [start, end] = range;
-    const written = this.file.slice(start, end);
+    const sourceText = this.file.slice(start, end);
     const isQuoted = type.startsWith('QUOTE');
     // The syntax before the value: an opening quote, or a block's header line, which may have a comment.
-    const headLength = type.startsWith('BLOCK') ? written.text.indexOf('\n') + 1 : Number(isQuoted);
+    const headLength = type.startsWith('BLOCK')
+      ? sourceText.text.indexOf('\n') + 1
+      : Number(isQuoted);
     this.gaps.push(this.file.slice(this.scalarsEnd, start + headLength));
     this.scalarsEnd = end;
     // Without its closing quote, a string swallows the lines after it.
-    if (isQuoted && !written.text.endsWith(written.text[0]!)) return undefined;
-    return written.slice(headLength).decodedAs(String(value), ESCAPES[type] ?? NO_ESCAPE);
+    if (isQuoted && !sourceText.text.endsWith(sourceText.text[0]!)) return undefined;
+    return sourceText.slice(headLength).decodedAs(String(value), ESCAPES[type] ?? NO_ESCAPE);
   }
 }

@@ -13,23 +13,23 @@ const EMPTY: InspectResult = { names: [], text: undefined, facts: {} };
 export async function inspect(
   request: InspectRequest,
   hosts: readonly HostPlan[],
-  look: ProbeHost,
+  probeHost: ProbeHost,
 ): Promise<InspectResult> {
   const { what, host, path } = request;
-  if (what === 'file') return fileAt(host, path, look);
-  if (what === 'log') return logOf(hosts.find(({ name }) => name === host)!, path, look);
+  if (what === 'file') return fileAt(host, path, probeHost);
+  if (what === 'log') return logOf(hosts.find(({ name }) => name === host)!, path, probeHost);
 
   const { program, view } = VIEWS[what];
   const names = [host, ...hosts.map(({ name }) => name).filter((name) => name !== host)];
 
-  const seen: Answer[] = [];
+  const answers: Answer[] = [];
   for (const name of names) {
-    const answer = await look(name, { kind: 'view', program, view, argument: path });
-    if (answer !== null) seen.push(answer as Answer);
+    const answer = await probeHost(name, { kind: 'view', program, view, argument: path });
+    if (answer !== null) answers.push(answer as Answer);
   }
 
   // Prefer a serving server: a standby, or a server outside the quorum, can have stale data.
-  const best = seen.find(({ serving }) => serving === true) ?? seen[0];
+  const best = answers.find(({ serving }) => serving === true) ?? answers[0];
   if (!best) throw new TranslatableError(msg`[no-runs] no ${program} is running`);
   if (best.exists === false)
     throw new TranslatableError(msg`[does-not-exist] ${path} does not exist`);
@@ -45,16 +45,16 @@ const VIEWS = {
 const HIDDEN_FIELDS = ['path', 'serving', 'exists', 'children', 'data', 'mode', 'zxid', 'acl'];
 
 function formatView({ children, data, acl, ...facts }: Answer): InspectResult {
-  const own = Object.entries(facts).filter(([name]) => !HIDDEN_FIELDS.includes(name));
-  const rights = (acl as readonly Answer[] | undefined)?.map(
+  const shownFacts = Object.entries(facts).filter(([name]) => !HIDDEN_FIELDS.includes(name));
+  const aclEntries = (acl as readonly Answer[] | undefined)?.map(
     ({ scheme, id, perms }) => `${scheme}:${id}:${formatPermissions(Number(perms))}`,
   );
   return {
     names: (children as readonly string[] | undefined) ?? [],
     text: data instanceof Uint8Array ? decodeOrHexDump(data) : undefined,
     facts: {
-      ...Object.fromEntries(own.map(([name, value]) => [name, String(value)])),
-      ...(rights && { acl: rights.join(', ') }),
+      ...Object.fromEntries(shownFacts.map(([name, value]) => [name, String(value)])),
+      ...(aclEntries && { acl: aclEntries.join(', ') }),
     },
   };
 }
@@ -68,11 +68,11 @@ function formatPermissions(perms: number): string {
     .join('');
 }
 
-async function fileAt(host: string, path: string, look: ProbeHost): Promise<InspectResult> {
-  const names = await look(host, { kind: 'names', path });
+async function fileAt(host: string, path: string, probeHost: ProbeHost): Promise<InspectResult> {
+  const names = await probeHost(host, { kind: 'names', path });
   if (Array.isArray(names)) return { ...EMPTY, names: names as string[] };
 
-  const file = (await look(host, { kind: 'file', path })) as Answer | null;
+  const file = (await probeHost(host, { kind: 'file', path })) as Answer | null;
   if (!(file?.content instanceof Uint8Array))
     throw new TranslatableError(msg`[engine-no-file] ${host} has no file ${path}`);
 
@@ -90,11 +90,11 @@ async function fileAt(host: string, path: string, look: ProbeHost): Promise<Insp
 }
 
 /** `/` lists the daemons of a host, and `/NameNode` is the log of that daemon. */
-async function logOf(host: HostPlan, path: string, look: ProbeHost): Promise<InspectResult> {
+async function logOf(host: HostPlan, path: string, probeHost: ProbeHost): Promise<InspectResult> {
   const { name, roles } = host;
   if (path === '/') return { ...EMPTY, names: roles };
   const program = path.slice(1);
-  const log = (await look(name, { kind: 'log', program })) as Answer | null;
+  const log = (await probeHost(name, { kind: 'log', program })) as Answer | null;
   if (!(log?.content instanceof Uint8Array))
     throw new TranslatableError(msg`[engine-no-log] ${program} has no log on ${name}`);
   const size = msg`[bytes] ${log.content.length} bytes`;

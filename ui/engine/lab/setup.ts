@@ -81,8 +81,12 @@ async function prepareClusterLab(
   const source = files.loaded.sources.get(file) ?? '';
   const folder = file.slice(0, file.lastIndexOf('/') + 1);
   const choices = { start: undefined, seed };
-  const unsaved = `${folder}(typed).yaml`;
-  const loaded = await loadExtraFile(files, unsaved, formatBaseScenario(file, source, choices));
+  const scenarioFile = `${folder}(typed).yaml`;
+  const loaded = await loadExtraFile(
+    files,
+    scenarioFile,
+    formatBaseScenario(file, source, choices),
+  );
   const scenario = loaded.scenarios[0]!;
 
   return {
@@ -122,11 +126,11 @@ function tasksOf(
   path: string | undefined,
 ): readonly Check[] {
   if (exercise) return [];
-  const last = eventually.flatMap(({ steps }) => steps).flatMap(checksIn);
-  if (path === undefined) return last;
+  const finalChecks = eventually.flatMap(({ steps }) => steps).flatMap(checksIn);
+  if (path === undefined) return finalChecks;
   // Step paths count from 1, and `parseInt` takes the top-level step: `3.2` gives index 2.
-  const expected = timeline.slice(Number.parseInt(path, 10) - 1).flatMap(checksIn);
-  return uniqueBy([...expected, ...last], ({ title }) => title);
+  const remainingChecks = timeline.slice(Number.parseInt(path, 10) - 1).flatMap(checksIn);
+  return uniqueBy([...remainingChecks, ...finalChecks], ({ title }) => title);
 }
 
 function checksIn(step: Step): readonly Check[] {

@@ -10,13 +10,14 @@ export function stripVTControlCharacters(text: string): string {
 }
 
 /** For `console.log` in plugins. Objects are written as JSON. */
-export function format(first?: unknown, ...values: unknown[]): string {
-  const fill = (mark: string) => (values.length > 0 ? show(values.shift()) : mark);
-  const start = typeof first === 'string' ? first.replace(/%[sdifjoO]/g, fill) : show(first);
-  return [start, ...values.map(show)].join(' ');
+export function format(template?: unknown, ...values: unknown[]): string {
+  const fill = (specifier: string) => (values.length > 0 ? stringify(values.shift()) : specifier);
+  const start =
+    typeof template === 'string' ? template.replace(/%[sdifjoO]/g, fill) : stringify(template);
+  return [start, ...values.map(stringify)].join(' ');
 }
 
-function show(value: unknown): string {
+function stringify(value: unknown): string {
   if (typeof value !== 'object' || value instanceof Error) return String(value);
   try {
     return JSON.stringify(value, (_, item) => (typeof item === 'bigint' ? `${item}` : item));

@@ -23,7 +23,7 @@ export function classifyCalls(entries: DiagramEntries): DiagramEntries {
   const periodic = findPeriodicCalls(entries);
   const routine = new Set(periodic.flat().filter(isUneventful));
   const faultsMs = faultTimes(entries);
-  const outages = periodic.flatMap((ofKind) => findOutages(ofKind, faultsMs));
+  const outages = periodic.flatMap((similarCalls) => findOutages(similarCalls, faultsMs));
 
   const bundles = new Map<CallEntry, Bundle>();
   const assign = (calls: readonly CallEntry[], bundle: Bundle) => {
@@ -67,10 +67,13 @@ export function isUneventful(call: CallEntry): boolean {
 }
 
 /** Groups failed periodic calls into outages. Each distinct error reply gets its own, as it may explain the failure. */
-function findOutages(ofKind: readonly CallEntry[], faultsMs: readonly number[]): CallEntry[][] {
+function findOutages(
+  similarCalls: readonly CallEntry[],
+  faultsMs: readonly number[],
+): CallEntry[][] {
   const faultsBefore = ({ timeMs }: CallEntry) =>
     countUntil(faultsMs, timeMs, (faultMs) => faultMs);
-  return groupBy(ofKind, (call) => `${call.callee.host} ${faultsBefore(call)}`)
+  return groupBy(similarCalls, (call) => `${call.callee.host} ${faultsBefore(call)}`)
     .flatMap(failuresUntilRecovery)
     .flatMap((calls) =>
       groupBy(calls, (call) => (call.outcome === 'error' ? resultKey(call) : '')),

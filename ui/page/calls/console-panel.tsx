@@ -40,26 +40,26 @@ export function ConsolePanel({ loaded: { calls, error }, momentMs, onMoment }: C
   if (entries.length === 0)
     return <Paragraph class="empty" text={t('No plugin has called `console.log`.')} />;
 
-  const first = Math.max(0, (Math.floor(current / BLOCK_ENTRIES) - 1) * BLOCK_ENTRIES);
-  const shown = entries.slice(first, first + 3 * BLOCK_ENTRIES);
+  const firstShown = Math.max(0, (Math.floor(current / BLOCK_ENTRIES) - 1) * BLOCK_ENTRIES);
+  const shown = entries.slice(firstShown, firstShown + 3 * BLOCK_ENTRIES);
 
-  const more = (index: number) =>
+  const linkToHiddenEntry = (index: number) =>
     entries[index] && (
       <li>
         <button type="button" class="link" onClick={() => onMoment(entries[index]!.timeMs)}>
-          {t(index < first ? 'Earlier output' : 'Later output')}
+          {t(index < firstShown ? 'Earlier output' : 'Later output')}
         </button>
       </li>
     );
 
   return (
     <ol class="console" ref={list} aria-label={t('Console')}>
-      {more(first - 1)}
+      {linkToHiddenEntry(firstShown - 1)}
       {shown.map(({ timeMs, host, role, level, text, place }, at) => (
         <li
-          key={first + at}
+          key={firstShown + at}
           class={`is-${level} ${timeMs > momentMs ? 'later' : ''}`}
-          aria-current={first + at === current ? 'time' : undefined}
+          aria-current={firstShown + at === current ? 'time' : undefined}
         >
           <button type="button" class="quiet" onClick={() => onMoment(timeMs)}>
             <time>{formatTimestamp(timeMs)}</time>
@@ -70,7 +70,7 @@ export function ConsolePanel({ loaded: { calls, error }, momentMs, onMoment }: C
           <SourceLink place={place} />
         </li>
       ))}
-      {more(first + shown.length)}
+      {linkToHiddenEntry(firstShown + shown.length)}
     </ol>
   );
 }

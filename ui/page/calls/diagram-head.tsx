@@ -23,19 +23,23 @@ export function DiagramHead({ columns, columnPx, marked }: DiagramHeadProps) {
       <span class="corner">
         <span>{t('time (s)')}</span>
       </span>
-      {runsOf(columns, ({ host }) => host).map((ofHost) => {
-        const { host } = ofHost[0]!;
+      {runsOf(columns, ({ host }) => host).map((hostLifelines) => {
+        const { host } = hostLifelines[0]!;
         return (
-          <div key={host} class="head-host" style={{ width: `${ofHost.length * columnPx}px` }}>
+          <div
+            key={host}
+            class="head-host"
+            style={{ width: `${hostLifelines.length * columnPx}px` }}
+          >
             <b title={host}>{host === '' ? t('no server') : names.of(host)}</b>
             <div>
-              {ofHost.map((line, at) => (
+              {hostLifelines.map((lifeline, at) => (
                 <span
                   key={at}
-                  title={line.role}
-                  class={marked.includes(line) ? 'marked' : undefined}
+                  title={lifeline.role}
+                  class={marked.includes(lifeline) ? 'marked' : undefined}
                 >
-                  <span class="head-role">{withBreaks(line.role)}</span>
+                  <span class="head-role">{withBreaks(lifeline.role)}</span>
                 </span>
               ))}
             </div>
@@ -62,12 +66,12 @@ interface LifelineStripesProps {
 
 /** Draws each lifeline in the colours of its states, as the timeline does. */
 export function LifelineStripes({ columns, rows, first, endMs, geometry }: LifelineStripesProps) {
-  const stripes = columns.flatMap((line, column) => {
-    const looks = rows.map(({ timeMs }) => lookAt(line, timeMs, endMs));
+  const stripes = columns.flatMap((lifeline, column) => {
+    const stateClasses = rows.map(({ timeMs }) => stateClassAt(lifeline, timeMs, endMs));
     let top = first * ROW_PX;
-    return runsOf(looks, (look) => look).map((run, at) => {
+    return runsOf(stateClasses, (stateClass) => stateClass).map((run, at) => {
       const style = {
-        left: `${GUTTER_PX + geometry.xOf(line)}px`,
+        left: `${GUTTER_PX + geometry.xOf(lifeline)}px`,
         top: `${top}px`,
         height: `${run.length * ROW_PX}px`,
       };
@@ -78,9 +82,9 @@ export function LifelineStripes({ columns, rows, first, endMs, geometry }: Lifel
   return <div aria-hidden="true">{stripes}</div>;
 }
 
-function lookAt(line: Lifeline, timeMs: number, endMs: number): string {
-  if (line.spans.length === 0) return 'plain';
-  const span = line.spans[countStates(line, timeMs) - 1];
+function stateClassAt(lifeline: Lifeline, timeMs: number, endMs: number): string {
+  if (lifeline.spans.length === 0) return 'plain';
+  const span = lifeline.spans[countStates(lifeline, timeMs) - 1];
   // A span that reaches `endMs` was ended by the end of the run, so its process is still up.
   if (!span || (span.toMs <= timeMs && span.toMs < endMs)) return 'down';
   return span.paused ? 'paused' : span.standing;

@@ -131,10 +131,17 @@ function placeFinder(located: readonly LocatedEvent[]): PlaceFinder {
   return (host, { sequence }) => places.get(`${host} ${sequence}`);
 }
 
-function statesOf(on: Lifeline, findPlace: PlaceFinder): StateEntry[] {
-  return on.spans.map((span) => {
+function statesOf(lifeline: Lifeline, findPlace: PlaceFinder): StateEntry[] {
+  return lifeline.spans.map((span) => {
     const { fromMs, event } = span;
-    return { kind: 'state', timeMs: fromMs, on, span, event, place: findPlace(on.host, event) };
+    return {
+      kind: 'state',
+      timeMs: fromMs,
+      on: lifeline,
+      span,
+      event,
+      place: findPlace(lifeline.host, event),
+    };
   });
 }
 

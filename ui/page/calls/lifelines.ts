@@ -56,17 +56,17 @@ export class Lifelines {
     const byStart = [...this.activities].sort(([, a], [, b]) => a.fromMs - b.fromMs);
     for (const [key, { party, fromMs, toMs }] of byStart) {
       if (this.byProcess.has(key)) continue;
-      const ofRole = this.byRole.get(roleKey(party)) ?? [];
+      const roleLifelines = this.byRole.get(roleKey(party)) ?? [];
       const lifeline =
-        ofRole.find((line) => (busyUntilMs.get(line) ?? -1) < fromMs) ?? this.add(party);
+        roleLifelines.find((line) => (busyUntilMs.get(line) ?? -1) < fromMs) ?? this.add(party);
       busyUntilMs.set(lifeline, toMs);
       this.byProcess.set(key, lifeline);
     }
   }
 
   of(party: CallParty): Lifeline {
-    const own = party.pid === undefined ? undefined : this.byProcess.get(processKey(party));
-    return own ?? this.byRole.get(roleKey(party))?.[0] ?? this.add(party);
+    const assigned = party.pid === undefined ? undefined : this.byProcess.get(processKey(party));
+    return assigned ?? this.byRole.get(roleKey(party))?.[0] ?? this.add(party);
   }
 
   /** From left to right: by host as in the cluster, daemons first. */

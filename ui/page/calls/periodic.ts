@@ -29,8 +29,8 @@ export function findPeriodicCalls({ calls, banners }: DiagramEntries): CallEntry
   const bannersMs = banners.map(({ timeMs }) => timeMs).sort((a, b) => a - b);
   const isUnprompted = ({ before, after }: Gap) =>
     countChanges(before, bannersMs) === countChanges(after, bannersMs);
-  const isPeriodic = (ofKind: readonly CallEntry[]) => {
-    const periods = groupBy(ofKind, partiesKey).flatMap(steadyPeriods);
+  const isPeriodic = (similarCalls: readonly CallEntry[]) => {
+    const periods = groupBy(similarCalls, partiesKey).flatMap(steadyPeriods);
     return periods.filter(isUnprompted).length >= MIN_PERIODS;
   };
   return groupBy(calls, kindOf).filter(isPeriodic);

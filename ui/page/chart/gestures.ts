@@ -20,8 +20,8 @@ export function useGestures({ viewport, scale, gutter, onClick }: GestureOptions
   // The pointers that are down. `startX` becomes infinite once a pointer drags, so that it can no longer click, even if
   // it returns to where it started.
   const pointers = useRef(new Map<number, { x: number; startX: number }>()).current;
-  const xs = () => [...pointers.values()].map(({ x }) => x) as [number, number];
-  const spread = () => Math.max(MIN_PINCH_PX, Math.abs(xs()[0] - xs()[1]));
+  const pointerXs = () => [...pointers.values()].map(({ x }) => x) as [number, number];
+  const pinchDistance = () => Math.max(MIN_PINCH_PX, Math.abs(pointerXs()[0] - pointerXs()[1]));
 
   return {
     onPointerDown(event: PointerEvent) {
@@ -32,17 +32,17 @@ export function useGestures({ viewport, scale, gutter, onClick }: GestureOptions
       const pointer = pointers.get(event.pointerId);
       if (!pointer) return;
 
-      const before = pointers.size === 2 ? spread() : 0;
-      const by = event.clientX - pointer.x;
+      const previousDistance = pointers.size === 2 ? pinchDistance() : 0;
+      const movedPx = event.clientX - pointer.x;
       if (Math.abs(event.clientX - pointer.startX) < CLICK_PX && pointers.size === 1) return;
 
       // Capture only once dragging has started, because a captured pointer does not click its target.
       (event.currentTarget as Element).setPointerCapture(event.pointerId);
       pointers.set(event.pointerId, { x: event.clientX, startX: Number.POSITIVE_INFINITY });
-      if (pointers.size === 1) return viewport.pan(-by / scale.width);
+      if (pointers.size === 1) return viewport.pan(-movedPx / scale.width);
 
-      const middle = (xs()[0] + xs()[1]) / 2 - bounds(event).left - gutter;
-      viewport.zoom(before / spread(), scale.timeAt(middle));
+      const middle = (pointerXs()[0] + pointerXs()[1]) / 2 - bounds(event).left - gutter;
+      viewport.zoom(previousDistance / pinchDistance(), scale.timeAt(middle));
     },
     onPointerUp(event: PointerEvent) {
       const pointer = pointers.get(event.pointerId);
@@ -55,13 +55,13 @@ export function useGestures({ viewport, scale, gutter, onClick }: GestureOptions
     },
     onWheel(event: WheelEvent) {
       const frame = event.currentTarget as HTMLElement;
-      const scrolls = frame.scrollHeight > frame.clientHeight;
-      const sideways = Math.abs(event.deltaX) > Math.abs(event.deltaY) || event.shiftKey;
+      const rowsOverflow = frame.scrollHeight > frame.clientHeight;
+      const isSideways = Math.abs(event.deltaX) > Math.abs(event.deltaY) || event.shiftKey;
       const timeMs = scale.timeAt(event.clientX - bounds(event).left - gutter);
 
       // If the rows overflow, the plain wheel is left to scroll them, and zooming needs Ctrl or Cmd.
-      if (sideways) viewport.pan((event.deltaX || event.deltaY) / scale.width);
-      else if (scrolls && !event.ctrlKey && !event.metaKey) return;
+      if (isSideways) viewport.pan((event.deltaX || event.deltaY) / scale.width);
+      else if (rowsOverflow && !event.ctrlKey && !event.metaKey) return;
       else viewport.zoom(ZOOM_PER_WHEEL_UNIT ** event.deltaY, timeMs);
       event.preventDefault();
     },

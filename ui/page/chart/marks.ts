@@ -24,7 +24,7 @@ export function visibleMarks<T extends ChartPeriod>(
   periods: readonly T[],
   scale: TimeScale,
 ): Mark<T>[] {
-  const found: Mark<T>[] = [];
+  const marks: Mark<T>[] = [];
   const { starts, ends } = edgesOf(periods);
   const startMs = scale.timeAt(0);
   const endMs = scale.timeAt(scale.width);
@@ -42,11 +42,11 @@ export function visibleMarks<T extends ChartPeriod>(
 
     const end = next === at + 1 ? Math.max(x1, x0 + 1) : x0 + MIN_PX;
     const right = Math.min(scale.width + 1, end);
-    found.push({ x0, x1: right, of: periods[next - 1]!, count: next - at });
+    marks.push({ x0, x1: right, of: periods[next - 1]!, count: next - at });
     at = next;
   }
 
-  return found;
+  return marks;
 }
 
 interface Edges {
@@ -54,17 +54,17 @@ interface Edges {
   readonly ends: Float64Array;
 }
 
-const known = new WeakMap<readonly ChartPeriod[], Edges>();
+const edgeCache = new WeakMap<readonly ChartPeriod[], Edges>();
 
 /** Caches start and end times in typed arrays: reading a million objects would take most of a frame. */
 function edgesOf(periods: readonly ChartPeriod[]): Edges {
-  let edges = known.get(periods);
+  let edges = edgeCache.get(periods);
   if (!edges) {
     edges = {
       starts: Float64Array.from(periods, ({ fromMs }) => fromMs),
       ends: Float64Array.from(periods, ({ toMs }) => toMs),
     };
-    known.set(periods, edges);
+    edgeCache.set(periods, edges);
   }
   return edges;
 }

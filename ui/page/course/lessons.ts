@@ -28,9 +28,9 @@ export function findLessonByFile(course: Course | undefined, file: string): Less
 }
 
 export function lessonAfter(course: Course | undefined, file: string): Lesson | undefined {
-  const all = listLessons(course);
-  const at = all.findIndex((lesson) => lesson.file === file);
-  return at < 0 ? undefined : all[at + 1];
+  const lessons = listLessons(course);
+  const at = lessons.findIndex((lesson) => lesson.file === file);
+  return at < 0 ? undefined : lessons[at + 1];
 }
 
 export function lessonAddress({ kind, file, lessonStart }: Lesson): Address {

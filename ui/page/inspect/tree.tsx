@@ -32,12 +32,12 @@ interface BranchProps extends TreeProps {
 function Branch({ path, name, isOpen: startsOpen = false, ...tree }: BranchProps) {
   const { at, chosen, inspect, onChoose } = tree;
   const [isOpen, setOpen] = useState(startsOpen);
-  const [names, setNames] = useState<readonly string[]>([]);
+  const [childNames, setChildNames] = useState<readonly string[]>([]);
   useEffect(() => {
     if (!isOpen || at === undefined) return;
     inspect(path).then(
-      (found) => setNames(found.names),
-      () => setNames([]),
+      (node) => setChildNames(node.names),
+      () => setChildNames([]),
     );
   }, [isOpen, path, at]);
 
@@ -54,9 +54,9 @@ function Branch({ path, name, isOpen: startsOpen = false, ...tree }: BranchProps
       >
         {name}
       </button>
-      {isOpen && names.length > 0 && (
+      {isOpen && childNames.length > 0 && (
         <ul>
-          {names.map((child) => (
+          {childNames.map((child) => (
             <Branch key={child} {...tree} path={childPath(path, child)} name={child} />
           ))}
         </ul>

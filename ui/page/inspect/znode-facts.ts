@@ -6,7 +6,7 @@ type Facts = Readonly<Record<string, Text>>;
 
 const hex = (value: string) => `0x${BigInt(value).toString(16)}`;
 const date = (value: string) => new Date(Number(value)).toUTCString().replace(' GMT', ' UTC');
-const same = (value: string) => value;
+const unchanged = (value: string) => value;
 
 /** Field -> its label and its formatter, in the order of `stat`. */
 const FIELDS: Readonly<Record<string, readonly [string, (value: string) => string]>> = {
@@ -15,19 +15,19 @@ const FIELDS: Readonly<Record<string, readonly [string, (value: string) => strin
   mzxid: ['mZxid', hex],
   mtime: ['mtime', date],
   pzxid: ['pZxid', hex],
-  cversion: ['cversion', same],
-  version: ['dataVersion', same],
-  aversion: ['aclVersion', same],
+  cversion: ['cversion', unchanged],
+  version: ['dataVersion', unchanged],
+  aversion: ['aclVersion', unchanged],
   ephemeralOwner: ['ephemeralOwner', hex],
-  dataLength: ['dataLength', same],
-  numChildren: ['numChildren', same],
+  dataLength: ['dataLength', unchanged],
+  numChildren: ['numChildren', unchanged],
 };
 
 export function formatZnodeStat(facts: Facts): Facts {
-  const known = Object.entries(FIELDS).flatMap(([field, [name, write]]) => {
+  const statFields = Object.entries(FIELDS).flatMap(([field, [name, format]]) => {
     const value = facts[field];
-    return value === undefined ? [] : [[name, write(english(value))]];
+    return value === undefined ? [] : [[name, format(english(value))]];
   });
-  const others = Object.entries(facts).filter(([field]) => !(field in FIELDS));
-  return Object.fromEntries([...known, ...others]);
+  const otherFields = Object.entries(facts).filter(([field]) => !(field in FIELDS));
+  return Object.fromEntries([...statFields, ...otherFields]);
 }

@@ -19,11 +19,11 @@ export interface FaultAction {
  * `chart.endMs` is still going on.
  */
 export function availableFaultActions(chart: RunChart, { host, role }: FaultTarget): FaultAction[] {
-  const found = chart.hosts.find(({ name }) => name === host);
-  const isPoweredOff = found?.dark.at(-1)?.toMs === chart.endMs;
+  const chartHost = chart.hosts.find(({ name }) => name === host);
+  const isPoweredOff = chartHost?.dark.at(-1)?.toMs === chart.endMs;
   if (isPoweredOff) return [{ label: 'Power on', line: `:power-on ${host}` }];
   if (role !== undefined) {
-    const span = found?.bands.find((band) => band.role === role)?.spans.at(-1);
+    const span = chartHost?.bands.find((band) => band.role === role)?.spans.at(-1);
     if (!span || span.toMs < chart.endMs) return [];
     const process = `${host} ${role}`;
     return [
@@ -33,10 +33,10 @@ export function availableFaultActions(chart: RunChart, { host, role }: FaultTarg
     ];
   }
 
-  const isAlone = chart.hosts.length === 1;
+  const isOnlyHost = chart.hosts.length === 1;
   return [
     { label: 'Power off', line: `:power-off ${host}` },
-    ...(isAlone ? [] : [{ label: 'Cut off' as const, line: `:cut ${host} from rest` }]),
+    ...(isOnlyHost ? [] : [{ label: 'Cut off' as const, line: `:cut ${host} from rest` }]),
   ];
 }
 

@@ -43,7 +43,7 @@ export function EditDialog({ file, suggested, onDraft, onClose }: EditDialogProp
     if (isSave) save();
   };
 
-  const closed = () => {
+  const onDialogClosed = () => {
     const { returnValue } = dialog.current!;
     // A phone's back gesture also closes the dialog. Reopen it if there are unsaved changes.
     if (returnValue === '' && isChanged()) dialog.current!.showModal();
@@ -56,7 +56,7 @@ export function EditDialog({ file, suggested, onDraft, onClose }: EditDialogProp
       class="save edit"
       aria-labelledby="edit"
       onKeyDown={onKeyDown}
-      onClose={closed}
+      onClose={onDialogClosed}
     >
       <h2 id="edit">{t('{name} on {host}', { name, host })}</h2>
       <textarea

@@ -24,7 +24,7 @@ interface PanelProps {
 }
 
 export function LabStage({ lab }: PanelProps) {
-  const { session, chart, story, momentMs, view, calls, steps, bars, own, chain } = lab;
+  const { session, chart, story, momentMs, view, calls, steps, bars, own: userSteps, chain } = lab;
   if (!chart)
     return (
       <div class="stage">
@@ -39,7 +39,7 @@ export function LabStage({ lab }: PanelProps) {
       setupEndMs={setupEndOf(steps)}
       chain={chain ?? []}
       start={initialPeriod(chart)}
-      fromMs={lastAction(own)?.startMs ?? 0}
+      fromMs={lastAction(userSteps)?.startMs ?? 0}
       onMoment={lab.setSelectedMs}
       onPick={async ({ event }) => lab.setChain(await (await session.lab).causes(event))}
       onRow={lab.setTarget}
@@ -55,7 +55,7 @@ export function LabCauses({ lab: { chain, setChain, setSelectedMs } }: PanelProp
 }
 
 export function LabSidebar({ lab }: PanelProps) {
-  const { session, isNarrow, own, chart, story, momentMs, isPast, setSelectedMs } = lab;
+  const { session, isNarrow, own: userSteps, chart, story, momentMs, isPast, setSelectedMs } = lab;
   const { info } = session.options;
 
   return (
@@ -64,10 +64,10 @@ export function LabSidebar({ lab }: PanelProps) {
       {!isNarrow && session.isLesson && <LabLesson lab={lab} />}
       <Tasks session={session} />
       {!isNarrow && <LabCauses lab={lab} />}
-      {own.length > 0 && (
+      {userSteps.length > 0 && (
         <section>
           <h2>{t('What you did')}</h2>
-          <StepList steps={own} momentMs={momentMs} onStep={lab.selectStep} />
+          <StepList steps={userSteps} momentMs={momentMs} onStep={lab.selectStep} />
         </section>
       )}
       {chart && (isPast || !info.exercise) && (
@@ -78,7 +78,7 @@ export function LabSidebar({ lab }: PanelProps) {
 }
 
 export function LabTerminals({ lab }: PanelProps) {
-  const { session, chart, target, atHost, isNarrow } = lab;
+  const { session, chart, target, atHost: selectHost, isNarrow } = lab;
   const { info } = session.options;
   const names = useHostNames();
   const terminals = info.hosts.map((host) => ({
@@ -90,11 +90,13 @@ export function LabTerminals({ lab }: PanelProps) {
         state={session.terminals.get(host)!}
         host={host}
         isFocused={host === target.host}
-        onFocus={() => atHost(host)}
+        onFocus={() => selectHost(host)}
       />
     ),
   }));
-  const columns = <TerminalColumns columns={terminals} wanted={target.host} onWanted={atHost} />;
+  const columns = (
+    <TerminalColumns columns={terminals} wanted={target.host} onWanted={selectHost} />
+  );
 
   if (!isNarrow) return columns;
   if (!chart) return <Starting lab={lab} />;
@@ -110,22 +112,22 @@ export function LabTerminals({ lab }: PanelProps) {
   );
 }
 
-function LabLesson({ lab: { session, target, atHost, showCalls } }: PanelProps) {
+function LabLesson({ lab: { session, target, atHost: selectHost, showCalls } }: PanelProps) {
   const typeLine = (line: LessonLine) => {
     const terminal = line.host ?? target.host;
-    atHost(terminal);
+    selectHost(terminal);
     session.typeLine(line, terminal);
   };
   return <LessonPanel session={session} onLine={typeLine} onCalls={showCalls} />;
 }
 
 function Starting({ lab }: PanelProps) {
-  const last = lab.steps.at(-1);
+  const lastStep = lab.steps.at(-1);
   return (
     <BusyIndicator
       title={t('Starting the cluster …')}
-      timeMs={last?.endMs}
-      step={last?.setup ? last.title : undefined}
+      timeMs={lastStep?.endMs}
+      step={lastStep?.setup ? lastStep.title : undefined}
     />
   );
 }

@@ -21,16 +21,16 @@ export function drawLine(
   columns: number,
   row: number,
 ): LineOutput {
-  const all = displayWidth(prompt + line.text);
-  const before = displayWidth(prompt + line.text.slice(0, line.cursor));
-  const lastRow = Math.floor(all / columns);
-  const atRow = Math.floor(before / columns);
+  const lineWidth = displayWidth(prompt + line.text);
+  const widthBeforeCursor = displayWidth(prompt + line.text.slice(0, line.cursor));
+  const lastRow = Math.floor(lineWidth / columns);
+  const cursorRow = Math.floor(widthBeforeCursor / columns);
 
   // After a full row the cursor does not wrap yet. A space and a backspace force it to.
-  const full = all > 0 && all % columns === 0 ? ' \b' : '';
-  const moveToCursor = `${cursorUp(lastRow - atRow)}\r${cursorRight(before % columns)}`;
-  const text = [eraseLine(row), prompt, line.text, full, moveToCursor];
-  return { text: text.join(''), row: atRow };
+  const forcedWrap = lineWidth > 0 && lineWidth % columns === 0 ? ' \b' : '';
+  const moveToCursor = `${cursorUp(lastRow - cursorRow)}\r${cursorRight(widthBeforeCursor % columns)}`;
+  const text = [eraseLine(row), prompt, line.text, forcedWrap, moveToCursor];
+  return { text: text.join(''), row: cursorRow };
 }
 
 /** Moves the cursor to the start of the input line, and erases from there. */

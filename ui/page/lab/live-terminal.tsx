@@ -16,7 +16,7 @@ interface LiveTerminalProps {
 
 export function LiveTerminal({ state, host, isFocused, onFocus }: LiveTerminalProps) {
   const frame = useRef<HTMLDivElement>(null);
-  const opened = useRef<Terminal>(null);
+  const terminalRef = useRef<Terminal>(null);
   const isDark = useDarkMode();
 
   useEffect(() => {
@@ -28,7 +28,7 @@ export function LiveTerminal({ state, host, isFocused, onFocus }: LiveTerminalPr
       screenReaderMode: true,
       theme: themeOf(element),
     });
-    opened.current = terminal;
+    terminalRef.current = terminal;
 
     const fit = new FitAddon();
     terminal.loadAddon(fit);
@@ -62,10 +62,10 @@ export function LiveTerminal({ state, host, isFocused, onFocus }: LiveTerminalPr
   }, [state]);
 
   useEffect(() => {
-    opened.current!.options.theme = themeOf(frame.current!);
+    terminalRef.current!.options.theme = themeOf(frame.current!);
   }, [isDark]);
   useEffect(() => {
-    if (isFocused) opened.current!.focus();
+    if (isFocused) terminalRef.current!.focus();
   }, [isFocused]);
 
   return <div class="live-terminal" ref={frame} onFocusCapture={onFocus} />;

@@ -70,19 +70,20 @@ function isTerminalsState(desk: TerminalsState | undefined): desk is TerminalsSt
 
 /** Rebuilds the terminal state, which older versions did not save, from the last `ssh` login in the steps. */
 function inferTerminals(
-  { host: at }: EditorDraft,
+  { host: terminalHost }: EditorDraft,
   steps: readonly { host?: unknown; run?: unknown; exit?: unknown }[],
 ) {
-  const logins = steps.filter(({ host, run }) => host === at && LOGIN.test(String(run)));
+  const logins = steps.filter(({ host, run }) => host === terminalHost && LOGIN.test(String(run)));
   const login = logins.at(-1);
   const target = LOGIN.exec(String(login?.run))?.[1];
-  const last = steps.at(-1);
+  const lastStep = steps.at(-1);
   // Assume that the user is still logged in if the login succeeded, and the last step is that login or ran on its
   // target.
-  const isThere = target !== undefined && !login?.exit && (last === login || last?.host === target);
-  const hosts = isThere ? [at, target] : [at];
+  const isStillLoggedIn =
+    target !== undefined && !login?.exit && (lastStep === login || lastStep?.host === target);
+  const hosts = isStillLoggedIn ? [terminalHost, target] : [terminalHost];
   const seats = hosts.map((host) => ({ host, terminal: undefined, forProgram: false }));
-  return { seats: { [at]: seats }, typedAt: [], at };
+  return { seats: { [terminalHost]: seats }, typedAt: [], at: terminalHost };
 }
 
 /** Matches the step that the shell records for `ssh m3`. */

@@ -64,12 +64,12 @@ export class LabSession {
   desk: TerminalsState | undefined;
   private prompts: Readonly<Record<string, string | undefined>> | undefined;
   /** The last line that was entered. A draft stores it, since typing it again reopens the editor after a reload. */
-  private entered: Pick<EditorDraft, 'host' | 'line'> = { host: '', line: '' };
+  private lastEntered: Pick<EditorDraft, 'host' | 'line'> = { host: '', line: '' };
   private draft: EditorDraft | undefined;
   /** The steps that were last sent for grading. */
   private gradedSteps: readonly object[] | undefined;
   private isClosed = false;
-  private readonly fail = (error: Error) => this.problem.set(messageAt(error, 'message'));
+  private readonly showProblem = (error: Error) => this.problem.set(messageAt(error, 'message'));
 
   constructor(readonly options: SessionOptions) {
     const { workspace, place, info, request, work } = options;
@@ -84,13 +84,13 @@ export class LabSession {
     this.hints = new Store(work.hints);
     this.draft = work.draft;
     this.lab = workspace.openLab(place, labRequest, (event) => this.onEvent(event));
-    this.lab.catch(this.fail);
+    this.lab.catch(this.showProblem);
     this.terminals = new Map(info.hosts.map((host) => [host, this.createTerminal(host, history)]));
   }
 
   private createTerminal(host: string, history: string[]): TerminalState {
     const enter = (line: string) => {
-      this.entered = { host, line };
+      this.lastEntered = { host, line };
       this.send((lab) => lab.type(host, line));
     };
     const interrupt = () => this.send((lab) => lab.interrupt(host));
@@ -100,18 +100,19 @@ export class LabSession {
 
   /** Types a line in a host's terminal. If the host has no power, uses the terminal of another host. */
   type(host: string, line: string): void {
-    const awake = [host, ...this.terminals.keys()].find(
+    const poweredHost = [host, ...this.terminals.keys()].find(
       (name) => this.prompts?.[name] !== undefined,
     );
-    if (awake !== undefined) this.terminals.get(awake)!.type(line);
+    if (poweredHost !== undefined) this.terminals.get(poweredHost)!.type(line);
     else this.send((lab) => lab.type(host, line));
   }
 
   /** Types a line of a lesson. First switches to the line's host if the terminal is logged in elsewhere. */
   typeLine({ host, text }: LessonLine, terminal: string): void {
     const seat = this.desk?.seats[terminal]?.at(-1);
-    const back = host !== undefined && seat && seat.host !== host ? `:host ${host}\n` : '';
-    this.type(terminal, `${back}${text}`.replaceAll('\n', '\r'));
+    const switchHostLine =
+      host !== undefined && seat && seat.host !== host ? `:host ${host}\n` : '';
+    this.type(terminal, `${switchHostLine}${text}`.replaceAll('\n', '\r'));
   }
 
   get isLesson(): boolean {
@@ -122,8 +123,8 @@ export class LabSession {
   /** Stores the editor's unsaved text. Called on each change. */
   saveDraft(text: string): void {
     const file = this.editing.value!;
-    this.draft = { ...this.entered, file: placeOf(file), before: file.text, text };
-    this.keep({ draft: this.draft });
+    this.draft = { ...this.lastEntered, file: hostAndPath(file), before: file.text, text };
+    this.saveWork({ draft: this.draft });
   }
 
   closeEditor(text: string | undefined): void {
@@ -135,7 +136,7 @@ export class LabSession {
 
   showHint(): void {
     this.hints.update((shown) => shown + 1);
-    this.keep({ hints: this.hints.value });
+    this.saveWork({ hints: this.hints.value });
   }
 
   undo(): void {
@@ -147,13 +148,13 @@ export class LabSession {
     await (await this.lab).close();
   }
 
-  private keep(change: Partial<SavedWork>): void {
+  private saveWork(change: Partial<SavedWork>): void {
     if (!this.isClosed) this.isSaved.set(this.options.keep(change));
   }
 
-  private send(ask: (lab: Lab) => Promise<void>): void {
+  private send(action: (lab: Lab) => Promise<void>): void {
     this.isReady.set(false);
-    this.lab.then(ask).catch(this.fail);
+    this.lab.then(action).catch(this.showProblem);
   }
 
   private onEvent(event: LabEvent): void {
@@ -172,10 +173,10 @@ export class LabSession {
         if (JSON.stringify(event.steps) !== JSON.stringify(this.typed.value))
           this.typed.set(event.steps);
         this.desk = event.desk;
-        return this.keep({ steps: event.steps, desk: event.desk, draft: this.draft });
+        return this.saveWork({ steps: event.steps, desk: event.desk, draft: this.draft });
       case 'lesson':
         this.sections.set(event.sections);
-        return this.keep({ isDone: event.sections.every(({ isDone }) => isDone) });
+        return this.saveWork({ isDone: event.sections.every(({ isDone }) => isDone) });
       case 'edit':
         return this.openEditor(event.file);
       case 'undone':
@@ -189,15 +190,15 @@ export class LabSession {
 
   private openEditor(file: EditedFile): void {
     // Restore the unsaved text only if it belongs to this file, and the file has not changed since.
-    const { before, text, file: draftFile = placeOf(file) } = this.draft ?? {};
-    const canRestoreDraft = before === file.text && draftFile === placeOf(file);
+    const { before, text, file: draftFile = hostAndPath(file) } = this.draft ?? {};
+    const canRestoreDraft = before === file.text && draftFile === hostAndPath(file);
     this.editing.set({ ...file, draft: canRestoreDraft ? text! : file.text });
   }
 
   private async onReady({ timeMs, prompts }: LabEvent & { kind: 'ready' }): Promise<void> {
     const isFirst = this.prompts === undefined;
     this.prompts = prompts;
-    if (this.options.info.exercise) this.grade().catch(this.fail);
+    if (this.options.info.exercise) this.grade().catch(this.showProblem);
 
     const chart = await (await this.lab).chart();
     if (isFirst) this.showEarlierOutput(chart);
@@ -209,7 +210,7 @@ export class LabSession {
     // Reopen the editor if it was open when the user left.
     if (isFirst && this.draft) this.terminals.get(this.draft.host)?.type(this.draft.line);
     else this.draft = undefined;
-    for (const [host, seat] of this.terminals) seat.ready(prompts[host]);
+    for (const [host, terminalState] of this.terminals) terminalState.ready(prompts[host]);
   }
 
   /** Grades the typed steps by replaying them in the background engine, so that the user can keep typing. */
@@ -223,31 +224,33 @@ export class LabSession {
     if (earlier !== this.gradedSteps) return;
     this.verdict.set(verdict);
     this.isGrading.set(false);
-    this.keep({ isDone: verdict.solved });
+    this.saveWork({ isDone: verdict.solved });
   }
 
   /** Fills the terminals with the output of the steps before the user took over. */
   private showEarlierOutput({ screens }: RunChart): void {
-    const first = this.steps.value.find(({ setup }) => !setup);
-    if (!first) return;
+    const firstStep = this.steps.value.find(({ setup }) => !setup);
+    if (!firstStep) return;
 
     // Stops at the first step that the user typed, because the replay has already printed the output from there on.
     const untilMs =
       this.steps.value.find(({ byHand }) => byHand)?.startMs ?? Number.POSITIVE_INFINITY;
-    const typed = screens.filter(({ timeMs }) => timeMs >= first.startMs && timeMs < untilMs);
-    for (const [name, seat] of this.terminals) {
-      const own = typed.filter(
+    const earlierScreens = screens.filter(
+      ({ timeMs }) => timeMs >= firstStep.startMs && timeMs < untilMs,
+    );
+    for (const [name, terminalState] of this.terminals) {
+      const hostScreens = earlierScreens.filter(
         ({ host, terminal }) => host === name && originalTerminal(terminal) === 'main',
       );
-      const texts = own.map(({ part }) =>
+      const texts = hostScreens.map(({ part }) =>
         part.stream === 'typed' ? `${part.prompt}${part.text}\n` : part.text,
       );
-      if (texts.length > 0) seat.prepend(toCrLf(texts.join('')));
+      if (texts.length > 0) terminalState.prepend(toCrLf(texts.join('')));
     }
   }
 }
 
-function placeOf({ host, path }: EditedFile): string {
+function hostAndPath({ host, path }: EditedFile): string {
   return `${host}:${path}`;
 }
 

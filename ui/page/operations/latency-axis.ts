@@ -7,16 +7,20 @@ const MIN_LATENCY_MS = 0.01;
 const ROOMY_DECADE_PX = 120;
 
 export function latencyAxis(series: readonly OperationSeries[], topPx: number, bottomPx: number) {
-  const powerOf = (ms: number) => Math.log10(Math.max(MIN_LATENCY_MS, ms));
+  const exponentOf = (ms: number) => Math.log10(Math.max(MIN_LATENCY_MS, ms));
   const latenciesMs = series.flatMap(({ points }) => points.map(([, latencyMs]) => latencyMs));
   const [minMs, maxMs] = [Math.min(...latenciesMs), Math.max(...latenciesMs)];
-  const lowest = Math.floor(powerOf(minMs));
-  const decades = Math.max(1, Math.ceil(powerOf(maxMs)) - lowest);
-  const y = (ms: number) => bottomPx - ((powerOf(ms) - lowest) / decades) * (bottomPx - topPx);
+  const lowestExponent = Math.floor(exponentOf(minMs));
+  const decades = Math.max(1, Math.ceil(exponentOf(maxMs)) - lowestExponent);
+  const y = (ms: number) =>
+    bottomPx - ((exponentOf(ms) - lowestExponent) / decades) * (bottomPx - topPx);
 
   const factors = (bottomPx - topPx) / decades > ROOMY_DECADE_PX ? [2, 5, 10] : [10];
-  const powersMs = Array.from({ length: decades }, (_, at) => 10 ** (lowest + at));
-  const ticksMs = [10 ** lowest, ...powersMs.flatMap((ms) => factors.map((by) => ms * by))];
+  const powersMs = Array.from({ length: decades }, (_, at) => 10 ** (lowestExponent + at));
+  const ticksMs = [
+    10 ** lowestExponent,
+    ...powersMs.flatMap((ms) => factors.map((factor) => ms * factor)),
+  ];
   const ticks = ticksMs.map((ms, at) => {
     const bound = at === 0 && minMs < MIN_LATENCY_MS ? '≤' : '';
     return { y: y(ms), label: bound + formatLatency(ms) };

@@ -66,12 +66,12 @@ function Measure({ measure, distribution, runs }: MeasureProps) {
 
 function Bars({ measure, runs }: { measure: string; runs: readonly Run[] }) {
   const values = runs.flatMap(({ result }) => {
-    const own = distributions([result]).get(measure);
-    return own ? [{ value: own.most.value, isFailed: !result.passed }] : [];
+    const runDistribution = distributions([result]).get(measure);
+    return runDistribution ? [{ value: runDistribution.most.value, isFailed: !result.passed }] : [];
   });
   const bins = histogram(values, BINS);
-  const most = Math.max(...bins.map(({ count }) => count));
-  const tall = (count: number) => (count === 0 ? 0 : Math.max(2, (count / most) * HEIGHT));
+  const maxCount = Math.max(...bins.map(({ count }) => count));
+  const barHeight = (count: number) => (count === 0 ? 0 : Math.max(2, (count / maxCount) * HEIGHT));
 
   return (
     <svg class="bars" viewBox={`0 0 ${BINS * BIN_WIDTH} ${HEIGHT}`} aria-hidden="true">
@@ -80,15 +80,15 @@ function Bars({ measure, runs }: { measure: string; runs: readonly Run[] }) {
           <rect
             x={at * BIN_WIDTH}
             width={BAR_WIDTH}
-            y={HEIGHT - tall(count)}
-            height={tall(count)}
+            y={HEIGHT - barHeight(count)}
+            height={barHeight(count)}
           />
           <rect
             class="failed"
             x={at * BIN_WIDTH}
             width={BAR_WIDTH}
-            y={HEIGHT - tall(failed)}
-            height={tall(failed)}
+            y={HEIGHT - barHeight(failed)}
+            height={barHeight(failed)}
           />
         </g>
       ))}

@@ -16,8 +16,8 @@ const TRAILING_COLUMNS = ['note', 'review'] as const;
 export function GradesScreen({ workspace, grades }: { workspace: Workspace; grades: Grades }) {
   const { exercise: place, table, totals, answers } = grades;
   const [titles = [], ...rows] = table;
-  const solved = answers.filter((answer) => answer.solved).length;
-  const unsure = answers.filter(({ review }) => review !== '').length;
+  const solvedCount = answers.filter((answer) => answer.solved).length;
+  const reviewCount = answers.filter(({ review }) => review !== '').length;
 
   // The grades name the goals in English only. Load the exercise to translate them.
   const [info] = useLoaded(() => place && workspace.infoOf(place), []);
@@ -31,16 +31,16 @@ export function GradesScreen({ workspace, grades }: { workspace: Workspace; grad
       <header class="title">
         <h1>{t('Grades')}</h1>
         <span class="place">
-          {t('{solved} of {all} solved', { solved, all: answers.length })}
+          {t('{solved} of {all} solved', { solved: solvedCount, all: answers.length })}
           {place && ` · ${place.file}`}
         </span>
         <LanguageSwitch />
       </header>
       <Paragraph class="empty" text={texts?.task} />
-      {unsure > 0 && (
+      {reviewCount > 0 && (
         <p class="note">
           {t('Answers to review: {count}. They use features that Quorate does not simulate.', {
-            count: unsure,
+            count: reviewCount,
           })}
         </p>
       )}

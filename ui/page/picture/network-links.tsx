@@ -32,7 +32,7 @@ interface MessageLabel extends Label {
 }
 
 /** Room for a label above the highest arc. */
-const TOP = 28;
+const TOP_MARGIN = 28;
 const LOOP_WIDTH = 36;
 /** The label of a message is above its dot on the way to the right, and below it on the way back. */
 const LABEL_OFFSET = 14;
@@ -91,7 +91,7 @@ function Arcs({ links, flights, ...layout }: NetworkLinksProps) {
           class="travelled"
           d={arcBetween(from, to, layout).path}
           pathLength={1}
-          stroke-dasharray={`${reach(share, isLost)} 1`}
+          stroke-dasharray={`${drawnShare(share, isLost)} 1`}
         />
       ))}
     </svg>
@@ -120,7 +120,7 @@ function arcBetween(from: string, to: string, { hosts, width, height }: Layout):
 
   // The arc is a cubic Bézier curve, which peaks at 3/4 of the height of its control points. `at` evaluates the same
   // curve, so it must change together with `path`.
-  const rise = (height - TOP) * Math.max(0.3, distance / Math.max(2, hosts.length - 1));
+  const rise = (height - TOP_MARGIN) * Math.max(0.3, distance / Math.max(2, hosts.length - 1));
   const controlY = height - (rise * 4) / 3;
 
   return {
@@ -139,7 +139,7 @@ function placeMessage(
 ): MessageLabel {
   const { from, to, share, isLost } = flight;
   const goesLeft = layout.hosts.indexOf(from) > layout.hosts.indexOf(to);
-  const dot = arcBetween(from, to, layout).at(reach(share, isLost));
+  const dot = arcBetween(from, to, layout).at(drawnShare(share, isLost));
   const position = { dot, x: dot.x, y: dot.y + (goesLeft ? LABEL_OFFSET : -LABEL_OFFSET) };
 
   const text = names.inText(translateField(flight, 'text'));
@@ -153,12 +153,13 @@ function positionOf({ x, y }: Point) {
 }
 
 /** How far along its link a message is drawn, from 0 to 1. A lost message stops halfway. */
-function reach(share: number, isLost: boolean): number {
+function drawnShare(share: number, isLost: boolean): number {
   return isLost ? Math.min(0.5, share) : share;
 }
 
 function labelOf({ first, second, isCut, onlyFrom, ports }: BrokenLink): string {
-  const way = onlyFrom && (onlyFrom === first ? `${first} → ${second}` : `${first} ← ${second}`);
-  const only = ports.map((port) => `:${port}`);
-  return [t(isCut ? 'cut' : 'slow or lossy'), way ?? [], only].flat().join(' ');
+  const direction =
+    onlyFrom && (onlyFrom === first ? `${first} → ${second}` : `${first} ← ${second}`);
+  const portLabels = ports.map((port) => `:${port}`);
+  return [t(isCut ? 'cut' : 'slow or lossy'), direction ?? [], portLabels].flat().join(' ');
 }

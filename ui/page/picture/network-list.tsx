@@ -31,13 +31,13 @@ export function NetworkFaultList({ chart, momentMs }: { chart: RunChart; momentM
 
 export function MessageList({ flights }: { flights: readonly MessageInTransit[] }) {
   const names = useHostNames();
-  const alike = groupBy(flights, ({ from, text, isLost }) => `${from} ${text} ${isLost}`);
+  const broadcasts = groupBy(flights, ({ from, text, isLost }) => `${from} ${text} ${isLost}`);
 
   return (
     <ul class="messages">
-      {alike.map((some, at) => {
-        const flight = some[0]!;
-        const receivers = some.map(({ to }) => to);
+      {broadcasts.map((broadcast, at) => {
+        const flight = broadcast[0]!;
+        const receivers = broadcast.map(({ to }) => to);
 
         return (
           <li key={at} class={flight.isLost ? 'lost' : ''}>

@@ -65,14 +65,14 @@ function Outages({ chart, momentMs, onMoment }: PictureProps) {
 }
 
 function HostsInRow({ chart, momentMs, groups, onPick, onRow }: LayoutProps) {
-  const sky = useRef<HTMLDivElement>(null);
-  const size = useSize(sky);
+  const networkArea = useRef<HTMLDivElement>(null);
+  const size = useSize(networkArea);
   const folds = groups.flatMap((group) => group.folds);
   const hosts = folds.flat().map(({ name }) => name);
 
   return (
     <div class="in-row" style={{ '--hosts': hosts.length }}>
-      <div class="sky" ref={sky}>
+      <div class="sky" ref={networkArea}>
         <NetworkLinks
           {...size}
           hosts={hosts}
@@ -102,12 +102,12 @@ function HostsByRack({ chart, momentMs, groups, onPick, onRow }: LayoutProps) {
   return (
     <div class="by-rack">
       <NetworkFaultList chart={chart} momentMs={momentMs} />
-      {runsOf(groups, ({ site }) => site).map((ofSite) => {
-        const { site } = ofSite[0]!;
+      {runsOf(groups, ({ site }) => site).map((siteGroups) => {
+        const { site } = siteGroups[0]!;
         return (
           <section key={site} class="site">
             {site !== undefined && <h2>{describePlace({ site })}</h2>}
-            {ofSite.map(({ racks, folds }) => (
+            {siteGroups.map(({ racks, folds }) => (
               <section key={racks[0]} class={racks.length > 0 ? 'rack' : 'no-rack'}>
                 {racks.length > 0 && <h2>{describePlace({ racks })}</h2>}
                 <ul>

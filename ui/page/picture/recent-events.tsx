@@ -29,12 +29,12 @@ export function RecentEvents(props: RecentEventsProps) {
   if (end <= start) return null;
 
   const isLargeCluster = chart.hosts.length > MAX_UNFOLDED_HOSTS;
-  const last = lastEvents(story.slice(start, end), MAX_SHOWN, isLargeCluster);
-  const order = chart.hosts.map(({ name }) => name);
+  const recentEvents = lastEvents(story.slice(start, end), MAX_SHOWN, isLargeCluster);
+  const hostOrder = chart.hosts.map(({ name }) => name);
 
-  const who = (hosts: readonly string[]) =>
+  const describeHosts = (hosts: readonly string[]) =>
     listHosts(
-      hosts.toSorted((a, b) => order.indexOf(a) - order.indexOf(b)),
+      hosts.toSorted((a, b) => hostOrder.indexOf(a) - hostOrder.indexOf(b)),
       names,
     );
 
@@ -42,13 +42,13 @@ export function RecentEvents(props: RecentEventsProps) {
     <section>
       <h2>{t('Recent events')}</h2>
       <ol class="causes">
-        {last.map(({ timeMs, hosts, role, what }, at) => (
+        {recentEvents.map(({ timeMs, hosts, role, what }, at) => (
           <li key={end - at}>
             <button type="button" onClick={() => onMoment(timeMs)}>
               <time>{formatTimestamp(timeMs)}</time>
               <span>
                 <b>
-                  {names.inText(who(hosts))} {role}
+                  {names.inText(describeHosts(hosts))} {role}
                 </b>{' '}
                 {names.inText(what())}
               </span>

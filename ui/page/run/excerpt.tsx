@@ -10,20 +10,20 @@ interface ExcerptProps {
   readonly remark?: string | undefined;
 }
 
-const CONTEXT = 2;
+const CONTEXT_LINES = 2;
 
 export function Excerpt({ text, at, remark }: ExcerptProps) {
   const lines = text.split(/\r?\n/);
   if (at.line < 1 || at.line > lines.length) return null;
 
-  const first = Math.max(1, at.line - CONTEXT);
+  const first = Math.max(1, at.line - CONTEXT_LINES);
   return (
     <figure class="excerpt">
       <figcaption>
         <SourceLink place={at} />
       </figcaption>
       <pre>
-        {lines.slice(first - 1, at.line + CONTEXT).map((line, offset) => (
+        {lines.slice(first - 1, at.line + CONTEXT_LINES).map((line, offset) => (
           <Line key={offset} line={line} number={first + offset} at={at} />
         ))}
       </pre>
@@ -33,13 +33,13 @@ export function Excerpt({ text, at, remark }: ExcerptProps) {
 }
 
 function Line({ line, number, at }: { line: string; number: number; at: Span }) {
-  const isMeant = number === at.line;
+  const isMarked = number === at.line;
   const start = at.column - 1;
 
   return (
-    <span class={isMeant ? 'meant' : undefined}>
+    <span class={isMarked ? 'meant' : undefined}>
       <i>{String(number).padStart(4)} </i>
-      {isMeant ? (
+      {isMarked ? (
         <>
           {line.slice(0, start)}
           <mark>{line.slice(start, start + at.length)}</mark>

@@ -31,11 +31,11 @@ export function FactList({ facts, ...actions }: FactActions & { facts: readonly 
 function Fact({ fact, onMoment, onCall }: FactActions & { fact: ReportFact }) {
   const { kind, note, call, atMs = call?.startMs } = fact;
   const names = useHostNames();
-  const whole = translate(fact.text);
-  if (kind === 'log' || kind === 'stack') return <pre class="detail">{whole}</pre>;
+  const translated = translate(fact.text);
+  if (kind === 'log' || kind === 'stack') return <pre class="detail">{translated}</pre>;
 
   // Keep full host names in errors and warnings, which may be about the name itself.
-  const text = kind === 'error' || kind === 'warning' ? whole : names.inText(whole);
+  const text = kind === 'error' || kind === 'warning' ? translated : names.inText(translated);
   if (kind === 'state') {
     return (
       <details>
@@ -45,13 +45,13 @@ function Fact({ fact, onMoment, onCall }: FactActions & { fact: ReportFact }) {
     );
   }
 
-  const words = (
+  const content = (
     <span>
       {kind === 'fix' || kind === 'warning' ? <InlineMarkup text={text} /> : text}{' '}
       {note && <small>{translate(note)}</small>}
     </span>
   );
-  if (atMs === undefined) return <p>{words}</p>;
+  if (atMs === undefined) return <p>{content}</p>;
 
   return (
     <button
@@ -60,7 +60,7 @@ function Fact({ fact, onMoment, onCall }: FactActions & { fact: ReportFact }) {
       onClick={() => (call ? onCall(call) : onMoment(atMs))}
     >
       <time>{formatTimestamp(atMs)}</time>
-      {words}
+      {content}
     </button>
   );
 }

@@ -14,34 +14,36 @@ interface SourceProps {
 
 export function Source({ files, step }: SourceProps) {
   const selected = useContext(SourceViewerContext)?.line;
-  const [chosen, setChosen] = useState(selected?.file ?? Object.keys(files)[0] ?? '');
+  const [shownFile, setShownFile] = useState(selected?.file ?? Object.keys(files)[0] ?? '');
   useLayoutEffect(() => {
-    if (selected) setChosen(selected.file);
+    if (selected) setShownFile(selected.file);
   }, [selected]);
 
   const frame = useRef<HTMLPreElement>(null);
-  const line = [selected, step].find((place) => place?.file === chosen)?.line;
+  const line = [selected, step].find((place) => place?.file === shownFile)?.line;
   useLayoutEffect(() => {
     const { current } = frame;
-    const meant = current?.querySelector<HTMLElement>('[aria-current]');
+    const currentLine = current?.querySelector<HTMLElement>('[aria-current]');
     // Uses `scrollTo`, because `scrollIntoView` would scroll the whole page in the narrow layout.
-    current?.scrollTo({ top: meant ? meant.offsetTop - current.clientHeight / 2.5 : 0 });
-  }, [line, chosen, selected]);
+    current?.scrollTo({
+      top: currentLine ? currentLine.offsetTop - current.clientHeight / 2.5 : 0,
+    });
+  }, [line, shownFile, selected]);
 
-  const text = files[chosen];
+  const text = files[shownFile];
   const lines = useMemo(() => {
-    const isScript = /\.[cm]?[jt]s$/.test(chosen);
+    const isScript = /\.[cm]?[jt]s$/.test(shownFile);
     const parts = text?.trimEnd().split(/\r?\n/);
     return parts?.map((part, at) => <HighlightedLine key={at} text={part} isScript={isScript} />);
-  }, [text, chosen]);
+  }, [text, shownFile]);
   if (!lines) return <p class="empty">{t('This page does not include the file.')}</p>;
 
   return (
     <div class="source">
       <select
         aria-label={t('File')}
-        value={chosen}
-        onChange={({ currentTarget }) => setChosen(currentTarget.value)}
+        value={shownFile}
+        onChange={({ currentTarget }) => setShownFile(currentTarget.value)}
       >
         {Object.keys(files).map((name) => (
           <option key={name}>{name}</option>

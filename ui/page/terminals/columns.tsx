@@ -32,16 +32,19 @@ export function TerminalColumns({ columns, wanted, onWanted }: ColumnsProps) {
   const [chosenKey, setChosen] = useState(wanted);
   useLayoutEffect(() => setChosen(wanted), [wanted]);
 
-  const room = Math.max(1, Math.min(columns.length, Math.floor(width / MIN_WIDTH)));
-  const chosen = columns.findIndex(({ key }) => key === chosenKey);
+  const visibleCount = Math.max(1, Math.min(columns.length, Math.floor(width / MIN_WIDTH)));
+  const chosenIndex = columns.findIndex(({ key }) => key === chosenKey);
   // Scroll only as far as needed to show the selected column.
-  const first = useRef(0);
-  const nearest = Math.min(Math.max(first.current, chosen - room + 1), chosen);
-  first.current = Math.max(0, Math.min(nearest, columns.length - room));
+  const firstVisible = useRef(0);
+  const nearest = Math.min(
+    Math.max(firstVisible.current, chosenIndex - visibleCount + 1),
+    chosenIndex,
+  );
+  firstVisible.current = Math.max(0, Math.min(nearest, columns.length - visibleCount));
 
-  const shown = columns.slice(first.current, first.current + room);
-  const sizeOf = (at: number) => `column-${at + 1}-of-${room}`;
-  const sizes = shown.map((_, at) => `minmax(0, var(--${sizeOf(at)}, 1fr))`);
+  const shown = columns.slice(firstVisible.current, firstVisible.current + visibleCount);
+  const sizeVariableOf = (at: number) => `column-${at + 1}-of-${visibleCount}`;
+  const sizes = shown.map((_, at) => `minmax(0, var(--${sizeVariableOf(at)}, 1fr))`);
 
   const choose = (key: string) => {
     setChosen(key);
@@ -50,12 +53,12 @@ export function TerminalColumns({ columns, wanted, onWanted }: ColumnsProps) {
 
   return (
     <div class="columns" ref={frame}>
-      {room < columns.length && (
+      {visibleCount < columns.length && (
         <div class="column-choice" role="toolbar" aria-label={t('Terminals')}>
           {columns.length > MAX_BUTTONS && (
             <select
               aria-label={t('Host')}
-              value={columns[Math.max(0, chosen)]!.key}
+              value={columns[Math.max(0, chosenIndex)]!.key}
               onChange={({ currentTarget }) => choose(currentTarget.value)}
             >
               {columns.map(({ key, title, remark }) => (
@@ -82,15 +85,20 @@ export function TerminalColumns({ columns, wanted, onWanted }: ColumnsProps) {
         {shown.map(({ key, title, remark, content }, at) => (
           <Fragment key={key}>
             <section class="column" style={{ gridArea: `1 / ${at + 1}` }} aria-label={title}>
-              {(room > 1 || columns.length === 1) && (
+              {(visibleCount > 1 || columns.length === 1) && (
                 <h3>
                   {title} <small>{remark}</small>
                 </h3>
               )}
               {content()}
             </section>
-            {at < room - 1 && (
-              <Divider key={sizeOf(at)} name={sizeOf(at)} edge="right" area={`1 / ${at + 1}`} />
+            {at < visibleCount - 1 && (
+              <Divider
+                key={sizeVariableOf(at)}
+                name={sizeVariableOf(at)}
+                edge="right"
+                area={`1 / ${at + 1}`}
+              />
             )}
           </Fragment>
         ))}

@@ -20,12 +20,12 @@ export function recordedTerminals(
   screens: readonly TimedScreen[],
 ): RecordedTerminal[] {
   const groups = groupBy(screens, ({ host, terminal }) => `${host} ${terminal}`);
-  const all = groups.map((own) => ({
-    host: own[0]!.host,
-    terminal: own[0]!.terminal,
-    screens: own,
+  const terminals = groups.map((group) => ({
+    host: group[0]!.host,
+    terminal: group[0]!.terminal,
+    screens: group,
   }));
-  return all.toSorted((a, b) => hosts.indexOf(a.host) - hosts.indexOf(b.host));
+  return terminals.toSorted((a, b) => hosts.indexOf(a.host) - hosts.indexOf(b.host));
 }
 
 export interface ScreenSnapshot {
@@ -42,10 +42,10 @@ export function screenIn(
   const first = binarySearch(screens.length, (at) => screens[at]!.timeMs > fromMs);
   const end = binarySearch(screens.length, (at) => screens[at]!.timeMs > toMs);
   let start = end;
-  let letters = 0;
-  while (start > first && letters < MAX_CHARACTERS) {
+  let characterCount = 0;
+  while (start > first && characterCount < MAX_CHARACTERS) {
     start--;
-    letters += screens[start]!.part.text.length;
+    characterCount += screens[start]!.part.text.length;
   }
   return { parts: screens.slice(start, end).map(({ part }) => part), isTruncated: start > first };
 }
