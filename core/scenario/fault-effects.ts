@@ -77,7 +77,9 @@ export function predictEffects(
   if (host && (fault === 'disk' || fault === 'clock'))
     return (resolve([host]) ?? []).flat().map((name) => ({ kind: fault, host: name }));
   if (!['partition', 'delay', 'loss'].includes(fault)) return [];
-  const groups = resolve(between ?? (from && to ? [from, to] : [])) ?? [];
+
+  const oneWayEnds = from && to ? [from, to] : [];
+  const groups = resolve(between ?? oneWayEnds) ?? [];
   return groups.flatMap((group, at) => linksBetween(group, groups.slice(at + 1).flat(), ports));
 }
 

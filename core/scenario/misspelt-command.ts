@@ -26,8 +26,10 @@ export function misspeltCommands({ model, cluster }: LoadedScenario): Problem[] 
   const commands = allSteps(model.timeline).filter((step) => step.verb === 'run');
   return commands.flatMap(({ at, text, result }) => {
     const word = FIRST_WORD.exec(text)?.[1];
-    const meant = word && result.exit === undefined && suggestCommand(word, cluster.registry);
-    if (!word || !meant) return [];
+    if (!word || result.exit !== undefined) return [];
+
+    const meant = suggestCommand(word, cluster.registry);
+    if (!meant) return [];
     return [warning(CODE, { command: word }, at, `did you mean \`${meant}\`?`)];
   });
 }

@@ -42,16 +42,20 @@ export function voteOf(host: HostPlan, role: string, plugins: Registry['plugins'
  * Whether the survivors (`isLeft`) have more than half of the weight in more than half of the groups. Votes without a
  * group form one group, which makes this a plain majority.
  */
-function hasQuorum(votes: readonly (Vote & { readonly isLeft: boolean })[]): boolean {
+function hasQuorum(votes: readonly Voter[]): boolean {
   const groups = groupBy(
     votes.filter(({ weight }) => weight > 0),
     ({ group = '' }) => group,
   );
-  const won = groups.filter(
-    (group) =>
-      group.reduce((lead, { weight, isLeft }) => lead + (isLeft ? weight : -weight), 0) > 0,
+  return groups.filter(keepsMajorityOfWeight).length > groups.length / 2;
+}
+
+function keepsMajorityOfWeight(group: readonly Voter[]): boolean {
+  const survivorsLead = group.reduce(
+    (lead, { weight, isLeft }) => lead + (isLeft ? weight : -weight),
+    0,
   );
-  return won.length > groups.length / 2;
+  return survivorsLead > 0;
 }
 
 /**

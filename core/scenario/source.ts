@@ -103,14 +103,17 @@ function hostCorrections(map: MapNode): HostCorrection[] {
   return hostEntries(map).flatMap(({ key, keyAt, value }) => {
     const expanded = (text: string) => expandRanges(text, keyAt, QUIET) ?? [];
     const addresses = expanded(textOf(value, 'ip') ?? '');
-    const isPlaced =
-      value.kind === 'map'
-        ? value.entries.some((field) => ['roles', 'daemons'].includes(field.key))
-        : value.kind === 'scalar' && value.text === REMOVED;
+    const isPlaced = listsDaemonsOrIsRemoved(value);
     return expanded(key).map((name, at) => {
       return { name, rack: textOf(value, 'rack'), address: addresses[at] || undefined, isPlaced };
     });
   });
+}
+
+function listsDaemonsOrIsRemoved(host: SourceNode): boolean {
+  if (host.kind === 'map')
+    return host.entries.some(({ key }) => ['roles', 'daemons'].includes(key));
+  return host.kind === 'scalar' && host.text === REMOVED;
 }
 
 function textOf(host: SourceNode, key: string): string | undefined {

@@ -5,6 +5,8 @@ import { fileURLToPath } from 'node:url';
 import { CALLER_FRAME } from '../base/errors/quorate-error.ts';
 import { displayPath, toPosixPath } from '../base/util/paths.ts';
 
+const INNERMOST_PACKAGE = /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/;
+
 interface CallSite {
   readonly file: string;
   readonly line: number;
@@ -74,7 +76,7 @@ export function framesOf(error: Error): readonly NodeJS.CallSite[] {
 }
 
 function packageOf(file: string): string | undefined {
-  return /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(toPosixPath(file))?.[1];
+  return INNERMOST_PACKAGE.exec(toPosixPath(file))?.[1];
 }
 
 function placeOf({ file, line }: CallSite): string {

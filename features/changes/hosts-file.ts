@@ -22,10 +22,10 @@ export function judgeHostsFile(
   const isOfNewHost = (entry: readonly string[]) =>
     newHosts.some((host) => entry.every((word) => isNamed(host, word) && !taken.has(word)));
   const remainingEntries = newEntries.filter((entry) => !isOfNewHost(entry));
-  return remainingEntries.length < newEntries.length &&
-    remainingEntries.join('\n') === oldEntries.join('\n')
-    ? NEW_HOSTS
-    : undefined;
+
+  const addsNewHosts = remainingEntries.length < newEntries.length;
+  const isOtherwiseUnchanged = remainingEntries.join('\n') === oldEntries.join('\n');
+  return addsNewHosts && isOtherwiseUnchanged ? NEW_HOSTS : undefined;
 }
 
 /** Each entry is an address followed by its names. */

@@ -22,6 +22,9 @@ interface StartContext {
   readonly variables: Variables;
 }
 
+const UNEXPANDED_SYNTAX = /[$`{]/;
+/** Captures the closing quote, if any. */
+const OPTION_VALUE = /=.*?('?)$/;
 const UNLOCKS = ['-XX:+UnlockDiagnosticVMOptions', '-XX:+UnlockExperimentalVMOptions'];
 /** Captures the major release: 8 in `java-1.8.0-openjdk`, 17 in `temurin-17`. */
 const RELEASE_IN_NAME = /(?:java|jdk|jre|temurin|zulu|corretto)[-_]?(?:1\.)?(8|[12]\d)(?!\d)/i;
@@ -88,7 +91,7 @@ function logDirectories(variables: Variables): string[] {
 /** Drops the heap options if one has an unexpanded variable or command, which would look like an invalid size. */
 function withKnownHeap(words: readonly string[]): readonly string[] {
   const isHeap = (word: string) => /^-Xm[sx]/.test(word);
-  const isKnown = words.filter(isHeap).every((word) => !/[$`{]/.test(word));
+  const isKnown = words.filter(isHeap).every((word) => !UNEXPANDED_SYNTAX.test(word));
   return isKnown ? words : words.filter((word) => !isHeap(word));
 }
 
@@ -99,6 +102,6 @@ function firstLine(output: string): string | undefined {
       .find((line) => !line.startsWith('Error occurred'))
       ?.replace(/^Error: |\.$/g, '')
       // The value of an option may be a secret.
-      ?.replace(/=.*?('?)$/, '=…$1')
+      ?.replace(OPTION_VALUE, '=…$1')
   );
 }

@@ -29,6 +29,10 @@ import { SpanFinder } from './span-finder.ts';
 import { bracesHint, syntaxProblems } from './syntax-problems.ts';
 import { findTruncatedText } from './truncated-text.ts';
 
+const BYTE_ORDER_MARK = /^\uFEFF/;
+const TRAILING_TAG_AND_ANCHOR = /(!\S*)\s+(?:&\S+\s+)?$/;
+const LINE_WITH_KEY = /^\s*[\w"].*:/;
+
 export interface ParsedYaml {
   /** Undefined if the file is empty, or too malformed for the parsed tree to be trusted. */
   readonly root: SourceNode | undefined;
@@ -53,7 +57,7 @@ export function readYaml(file: string, source: string): ParsedYaml {
  * theirs from the second, which is free of follow-on errors.
  */
 function readAfterCorrections(file: string, source: string, corrections: number): ParsedYaml {
-  const text = source.replace(/^\uFEFF/, '');
+  const text = source.replace(BYTE_ORDER_MARK, '');
   const lines = new LineCounter();
   const places = new SpanFinder(file, text, lines);
 
@@ -83,7 +87,8 @@ function readAfterCorrections(file: string, source: string, corrections: number)
   }
 
   const [document, another] = documents;
-  if (another) problems.push(problem('yaml/documents', {}, places.span(another.range[0], 3)));
+  if (another)
+    problems.push(problem('yaml/documents', {}, places.span(another.range[0], '---'.length)));
 
   if (!document?.contents) {
     if (problems.length === 0) problems.push(problem('yaml/empty', {}, places.span(0, 1)));
@@ -163,7 +168,7 @@ class NodeConverter {
   /** Reports a `!tag`. A node's range excludes its tag and anchor, so the tag is looked up in the text before it. */
   #refuseTag(node: Node): void {
     const before = this.places.text.slice(0, node.range?.[0] ?? 0);
-    const [, tag] = /(!\S*)\s+(?:&\S+\s+)?$/.exec(before) ?? [];
+    const [, tag] = TRAILING_TAG_AND_ANCHOR.exec(before) ?? [];
     if (tag === undefined) return;
     const at = this.places.span(before.lastIndexOf(tag), tag.length);
     this.problems.push(problem('yaml/tag', {}, at));
@@ -171,7 +176,7 @@ class NodeConverter {
 
   #scalar(node: Scalar, path: Path): SourceNode {
     const { at, origin } = this.places.ofScalar(node);
-    if (node.value === null) return this.#missing(at, path, false);
+    if (node.value === null) return this.#missing(at, path, { isAfterComma: false });
     const cut = findTruncatedText(node, path);
     if (cut) this.problems.push(problem('yaml/text-cut', { rest: cut.rest }, at, cut.hint));
     const block = node.type === 'BLOCK_LITERAL' || node.type === 'BLOCK_FOLDED';
@@ -205,7 +210,7 @@ class NodeConverter {
       const inner = [...path, key.name];
       const value = pair.value
         ? this.node(pair.value, inner, aliases)
-        : this.#missing(key.at, inner, entries.size > 0);
+        : this.#missing(key.at, inner, { isAfterComma: entries.size > 0 });
       entries.set(key.name, { key: key.name, keyAt: key.at, value });
     }
 
@@ -215,7 +220,7 @@ class NodeConverter {
   }
 
   /** Handles a key without a value: `a:`, or `{ a }` in a flow map. */
-  #missing(at: Span, path: Path, isAfterComma: boolean): SourceNode {
+  #missing(at: Span, path: Path, { isAfterComma }: { isAfterComma: boolean }): SourceNode {
     if (mayBeEmpty(path)) return { kind: 'map', entries: [], at };
     const hint = isAfterComma
       ? msg`[inside-comma-ends] inside \`{ }\`, a comma ends a string: quote the string, or put each key on its own line`
@@ -226,7 +231,7 @@ class NodeConverter {
   /** A key at the end of its line is often empty because the lines that belong to it are not indented. */
   #indentHint({ line }: Span): Text | undefined {
     const [own = '', next = ''] = this.places.text.split('\n', line + 1).slice(line - 1);
-    if (!own.trimEnd().endsWith(':') || !/^\s*[\w"].*:/.test(next)) return undefined;
+    if (!own.trimEnd().endsWith(':') || !LINE_WITH_KEY.test(next)) return undefined;
     return msg`[indent-below] Add a value, or '' for an empty string. If the next lines belong to this key, indent them further than the key.`;
   }
 

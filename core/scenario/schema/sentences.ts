@@ -3,6 +3,9 @@
 import { mapValues } from '../../base/util/records.ts';
 import type { EventDefinition } from '../../plugin/declarations/define.ts';
 
+/** Large enough not to occur in a description by chance. */
+const FIRST_MARKER_NUMBER = 7_654_321_000;
+
 /** Returns the event's description as a template, or undefined if it cannot be rendered without actual values. */
 export function eventTemplate(event: EventDefinition): string | undefined {
   const texts = mapValues(event.fields, ({ kind }, name) =>
@@ -16,7 +19,7 @@ const named = (name: string) => `<${name}>`;
 /** Renders a description that needs numeric fields: passes unique numbers, then replaces those with the field names. */
 function renderWithNumbers({ fields, sentence }: EventDefinition): string | undefined {
   const names = Object.keys(fields);
-  const numberFor = (name: string) => 7_654_321_000 + names.indexOf(name);
+  const numberFor = (name: string) => FIRST_MARKER_NUMBER + names.indexOf(name);
   const data = mapValues(fields, ({ kind }, name) => {
     if (kind === 'long') return BigInt(numberFor(name));
     if (kind === 'int') return numberFor(name);

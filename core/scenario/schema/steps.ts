@@ -107,7 +107,7 @@ function noVerb(): JsonSchema {
  * The schema of a step with this verb. Other verbs and common mistakes are listed as allowed properties and then
  * forbidden by separate rules, so that each gets its specific message and not the generic one. The keys of a `fault`
  * step depend on the fault, so `faultSchema` rejects the unknown ones.
- * @param instead properties that replace the verb's usual ones; unrelated to the hints in `definition.instead`
+ * @param overrides properties that replace the verb's usual ones
  */
 function verbSchema(verb: Verb, registry: Registry, instead: JsonSchema = {}): JsonSchema {
   const definition = verbDefinition(verb);
@@ -166,27 +166,35 @@ function commonMistakes(verbKeys: readonly string[]): JsonSchema[] {
 
 /**
  * The rules between a verb's keys: the step says where it runs, a key with `needs` comes with that other key, and at
- * most one key of `choice` is present (exactly one if it is `needed`). Each key of a choice forbids the keys after it,
- * so the last needs no rule.
+ * most one key of `choice` is present (exactly one if it is `needed`).
  */
 function dependencyRules({ beside, choice }: VerbDefinition): JsonSchema[] {
-  const places = ['host', 'terminal'].filter((key) => key in beside);
-  const lone = Object.entries(beside).filter(([, { needs }]) => needs !== undefined);
-  const pairs = (choice?.of ?? []).map((key, at, of) =>
-    ifThenElse(
-      requiredKeySchema(key),
-      forbiddenKeys(of.slice(at + 1), `It cannot be used with \`${key}\`.`),
-    ),
-  );
+  const rules: JsonSchema[] = [];
+  if ('host' in beside) {
+    const placeKeys = ['host', 'terminal'].filter((key) => key in beside);
+    rules.push(oneOf(placeKeys, 'Say where: `host: m1`.'));
+  }
+  if (choice?.needed !== undefined) rules.push(oneOf(choice.of, asSentence(choice.needed)));
 
-  return [
-    ...('host' in beside ? [oneOf(places, 'Say where: `host: m1`.')] : []),
-    ...(choice?.needed === undefined ? [] : [oneOf(choice.of, asSentence(choice.needed))]),
-    ...lone.map(([key, { needs = '' }]) =>
+  for (const [key, { needs }] of Object.entries(beside)) {
+    if (needs === undefined) continue;
+    rules.push(
       ifThenElse({ not: requiredKeySchema(needs) }, forbiddenKeys([key], `It needs \`${needs}\`.`)),
-    ),
-    ...pairs.slice(0, -1),
-  ];
+    );
+  }
+
+  return [...rules, ...mutualExclusionRules(choice?.of ?? [])];
+}
+
+/** Each key forbids the keys after it, so the last needs no rule. */
+function mutualExclusionRules(keys: readonly string[]): JsonSchema[] {
+  return keys.slice(0, -1).map((key, index) => {
+    const laterKeys = keys.slice(index + 1);
+    return ifThenElse(
+      requiredKeySchema(key),
+      forbiddenKeys(laterKeys, `It cannot be used with \`${key}\`.`),
+    );
+  });
 }
 
 /** Requires at least one of the keys. Unlike JSON Schema's `oneOf`, it accepts several. */

@@ -41,20 +41,14 @@ export function readHosts(
   const wanted = msg`[map-names-list] a map of names, such as \`{ m1: {}, m2: {} }\`, or a list of names`;
   const map = entry && expectMap(toHostMap(entry.value), '`hosts`', reporter, wanted);
   if (!map || map.entries.length === 0) {
-    // If `hosts` is not a map, that has been reported already.
-    if (!entry || map)
-      report(reporter, 'cluster/no-hosts', {}, (entry ?? cluster.entries[0])?.keyAt ?? cluster.at);
+    const isAlreadyReported = entry !== undefined && !map;
+    const at = (entry ?? cluster.entries[0])?.keyAt ?? cluster.at;
+    if (!isAlreadyReported) report(reporter, 'cluster/no-hosts', {}, at);
     return [];
   }
 
   const entries = map.entries.filter(({ key, keyAt }) => checkHostKey(key, keyAt, reporter));
-  const bodies = entries.map(({ key, value }): MapNode => {
-    const wanted = msg`[map-or-removed] a map, such as \`{ ip: 192.168.0.2 }\`, or \`removed\``;
-    const body = expectMap(value, msg`[host] host \`${key}\``, reporter, wanted);
-    if (!body) return { kind: 'map', entries: [], at: value.at };
-    checkKeys(body, HOST_KEYS, msg`[a-host] a host`, reporter, wrongKeyHint);
-    return body;
-  });
+  const bodies = entries.map((host) => readHostBody(host, reporter));
   const addresses = assignAddresses(entries, bodies, reporter);
   const locations = readLocations(bodies, reporter);
 
@@ -77,6 +71,14 @@ export function readHosts(
       isExact,
     };
   });
+}
+
+function readHostBody({ key, value }: MapEntry, reporter: ProblemSink): MapNode {
+  const wanted = msg`[map-or-removed] a map, such as \`{ ip: 192.168.0.2 }\`, or \`removed\``;
+  const body = expectMap(value, msg`[host] host \`${key}\``, reporter, wanted);
+  if (!body) return { kind: 'map', entries: [], at: value.at };
+  checkKeys(body, HOST_KEYS, msg`[a-host] a host`, reporter, wrongKeyHint);
+  return body;
 }
 
 function wrongKeyHint(key: string): Text | undefined {
@@ -140,8 +142,8 @@ function assignAddresses(
 /** The automatic addresses, numbered from 2: 2 is 192.168.0.2, 254 is 192.168.0.254, and 255 is 192.168.1.2. */
 function freeAddress(number: number): string {
   const perSubnet = LAST_OCTET - FIRST_OCTET + 1;
-  const at = number - FIRST_OCTET;
-  return `192.168.${Math.floor(at / perSubnet)}.${FIRST_OCTET + (at % perSubnet)}`;
+  const offset = number - FIRST_OCTET;
+  return `192.168.${Math.floor(offset / perSubnet)}.${FIRST_OCTET + (offset % perSubnet)}`;
 }
 
 function isAddress(text: string): boolean {

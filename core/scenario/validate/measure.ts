@@ -1,6 +1,6 @@
 /** Checks `{ measure: writer.p99, is: at most 500ms, outside: cut }`. */
 
-import { msg } from '../../base/errors/message.ts';
+import { msg, type Text } from '../../base/errors/message.ts';
 import type { Options } from '../../plugin/declarations/define.ts';
 import { isStandardMeasure, STANDARD_MEASURES } from '../../plugin/declarations/workload.ts';
 import type { MeasureUnit } from '../../plugin/matchers/measurement.ts';
@@ -36,7 +36,6 @@ export function measureOptions(
   }
   if (period && period.key !== 'since' && !isFault(period, scope)) return undefined;
 
-  // `own` is `p99` in `writer.p99`. `isOwn` means that the workload defines this metric itself.
   const shortName = name.slice(name.indexOf('.') + 1);
   const workload = scope.workloads.get(name.split('.')[0]!);
   const isOwn = workload !== undefined && !isStandardMeasure(shortName, workload.measures);
@@ -70,29 +69,31 @@ export function readMeasure(node: SourceNode, scope: Scope): NamedMeasure | unde
   const unit = measures.get(name.text);
   if (unit !== undefined) return { name: name.text, unit };
 
-  const names = [...measures.keys()];
-  const none = msg`[give-scenario-workloads] add \`workloads:\` to the scenario, or load a plugin with metrics`;
-  const availableHint =
-    names.length === 0 ? none : msg`[measures] available measures: ${formatList(names)}`;
-
-  // Compare names without the workload or plugin prefix, which would make all its metrics look similar.
-  const [owner, ...rest] = name.text.split('.');
-  const ownerMeasures = names.flatMap((full) =>
-    full.startsWith(`${owner}.`) ? full.slice(owner!.length + 1) : [],
-  );
-  const meant = nearest(rest.join('.').replace(/^failures?$/, 'errors'), ownerMeasures);
-  const ownerHint =
-    formatSuggestion(meant && `${owner}.${meant}`) ??
-    msg`[measures] available measures: ${formatList(ownerMeasures, 'and', ownerMeasures.length)}`;
-  const withOwner = names.find((full) => full.endsWith(`.${name.text}`));
-
-  // If the prefix is known, the hint stays among its metrics. Otherwise try a forgotten prefix (`p99` for
-  // `writer.p99`), then a misspelling of the full name, and finally list the metrics.
-  const hint =
-    ownerMeasures.length > 0
-      ? ownerHint
-      : (formatSuggestion(withOwner) ?? didYouMean(name.text, names) ?? availableHint);
+  const hint = unknownMeasureHint(name.text, [...measures.keys()]);
   return scope.report('language/unknown-measure', { name: name.text }, name.at, hint);
+}
+
+/** The owner of a metric is the workload or plugin in its prefix: `writer` in `writer.p99`. */
+function unknownMeasureHint(unknownName: string, names: readonly string[]): Text {
+  // Compare names without a known owner, which would make all its metrics look similar.
+  const [owner, ...shortNameParts] = unknownName.split('.');
+  const ownerMeasures = names.flatMap((fullName) =>
+    fullName.startsWith(`${owner}.`) ? fullName.slice(owner!.length + 1) : [],
+  );
+  if (ownerMeasures.length > 0) {
+    const meant = nearest(shortNameParts.join('.').replace(/^failures?$/, 'errors'), ownerMeasures);
+    return (
+      formatSuggestion(meant && `${owner}.${meant}`) ??
+      msg`[measures] available measures: ${formatList(ownerMeasures, 'and', ownerMeasures.length)}`
+    );
+  }
+
+  const withForgottenOwner = names.find((fullName) => fullName.endsWith(`.${unknownName}`));
+  const fallbackHint =
+    names.length === 0
+      ? msg`[give-scenario-workloads] add \`workloads:\` to the scenario, or load a plugin with metrics`
+      : msg`[measures] available measures: ${formatList(names)}`;
+  return formatSuggestion(withForgottenOwner) ?? didYouMean(unknownName, names) ?? fallbackHint;
 }
 
 /** Checks that `during` or `outside` names a fault, since only faults span a period. Ignores unbound names. */

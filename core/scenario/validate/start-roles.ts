@@ -39,11 +39,7 @@ export function defaultStartSteps(
     const hosts = hostsWith(name, 1, cluster);
     if (hosts.length === 0) return [];
 
-    // The nth step starts the nth process, on the hosts that list the role at least n times.
-    const starts = [];
-    for (let on = hosts; on.length > 0; on = hostsWith(name, starts.length + 1, cluster)) {
-      starts.push({ host: on, run: startCommand(name, role, cluster) });
-    }
+    const starts = startSteps(name, role, cluster);
 
     // With `formed-by`, any known state will do for now. `formedSteps` waits for readiness later.
     const isFormedLater = cluster.programs?.some(
@@ -54,6 +50,16 @@ export function defaultStartSteps(
       : (role.ready ?? readyCheck(name, role, hosts));
     return [...starts, { expect, within: readyWithin(role) }];
   });
+}
+
+/** The nth step starts the nth process, on the hosts that list the role at least n times. */
+function startSteps(name: string, role: RoleDefinition, cluster: ClusterModel): unknown[] {
+  const steps: unknown[] = [];
+  for (let times = 1; ; times++) {
+    const hosts = hostsWith(name, times, cluster);
+    if (hosts.length === 0) return steps;
+    steps.push({ host: hosts, run: startCommand(name, role, cluster) });
+  }
 }
 
 /** The readiness wait of a program with `formed-by`. */

@@ -67,10 +67,12 @@ export function addedVoters(
 
 /** Whether a value that a plugin has computed names the host, and none that the user has written. */
 function isNamedByDefault({ name, conf }: HostPlan, origins: ConfOrigins): boolean {
-  const kinds = Object.values(conf).flatMap((file) =>
-    Object.entries(file.keys).flatMap(([key, value]) =>
-      value.split(':')[0] === name ? (origins.get(name)?.get(file.name)?.get(key)?.kind ?? []) : [],
-    ),
-  );
+  const kinds = Object.values(conf).flatMap((file) => {
+    const originsByKey = origins.get(name)?.get(file.name);
+    const settingsNamingHost = Object.entries(file.keys).filter(
+      ([, value]) => value.split(':')[0] === name,
+    );
+    return settingsNamingHost.flatMap(([key]) => originsByKey?.get(key)?.kind ?? []);
+  });
   return kinds.includes('computed') && !kinds.includes('written');
 }

@@ -15,6 +15,10 @@ import { defineVerb } from './define-verb.ts';
 import { atOnce, expectOutput, host, readTimeLimit, since, terminal, within } from './modifiers.ts';
 import { readStepHost } from './place.ts';
 
+const QUOTED_STRING = /'[^']*'|"[^"]*"/g;
+const QUOTE_HERE_DOCUMENT_OR_COMMENT = /['"]|<<|(^|\s)#.*$/;
+const COMMAND_SEPARATOR = /[;&|(\n]/;
+
 const exit: ValueType<ExitMatcher> = {
   kind: 'exit',
   read: readExit,
@@ -112,7 +116,7 @@ function acceptsFailure(exit: ExitMatcher = [0]): boolean {
 function noteBracesAsWords(command: SourceNode, scope: Scope): void {
   if (command.kind !== 'scalar') return;
   for (const bare of findMissingDollars(command.text, scope)) {
-    const before = command.text.slice(0, bare.start).replace(/'[^']*'|"[^"]*"/g, '');
+    const before = command.text.slice(0, bare.start).replace(QUOTED_STRING, '');
     if (!mayBeText(before)) noteMissingDollar(command, bare, scope, false);
   }
 }
@@ -127,11 +131,8 @@ const STRING_OPERATORS = ['=', '==', '!='];
  * open. Braces inside an absolute path, as in `grep x /logs/{{ name }}`, do not count as a text argument.
  */
 function mayBeText(before: string): boolean {
-  if (/['"]|<<|(^|\s)#.*$/.test(before)) return true;
-  const words = before
-    .split(/[;&|(\n]/)
-    .at(-1)!
-    .split(/\s+/);
+  if (QUOTE_HERE_DOCUMENT_OR_COMMENT.test(before)) return true;
+  const words = before.split(COMMAND_SEPARATOR).at(-1)!.split(/\s+/);
   const isPath = words.at(-1)!.startsWith('/');
   return !isPath && words.some((word) => [...TEXT_COMMANDS, ...STRING_OPERATORS].includes(word));
 }

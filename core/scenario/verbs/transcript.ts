@@ -8,6 +8,10 @@ import type { ScalarNode, Span } from '../../plugin/values/source.ts';
 import type { Scope } from '../validate/scope.ts';
 import { defineVerb } from './define-verb.ts';
 
+const HERE_DOCUMENT_MARKER = /<<-?\s*["']?(\w+)["']?/;
+const ESCAPED_CHARACTER = /\\./g;
+const QUOTED_STRING = /'[^']*'|"[^"]*"/g;
+
 export interface PastedCommand {
   readonly host: string;
   /** The directory in the prompt: `~`, `/tmp`, or empty. */
@@ -66,12 +70,7 @@ export const transcript = defineVerb({
       return scope.report('language/no-prompt', { example }, firstLine?.at ?? node.at);
     }
 
-    const commands: (PastedCommand | undefined)[] = [];
-    for (let at = lines.indexOf(firstLine); at < lines.length; ) {
-      const end = nextPrompt(lines, at);
-      commands.push(readCommand(lines.slice(at, end), scope));
-      at = end;
-    }
+    const commands = readCommands(lines.slice(lines.indexOf(firstLine)), scope);
     if (!isValid || !commands.every((command) => command !== undefined)) return undefined;
 
     // `quorate run -u` rewrites only a block whose lines appear verbatim in the file.
@@ -90,6 +89,18 @@ function linesOf(node: ScalarNode): PastedLine[] {
       offset += text.length + 1;
       return { text: text.trimEnd(), at };
     });
+}
+
+/** Reads one command per prompt. An invalid one is reported, and yields undefined. */
+function readCommands(lines: readonly PastedLine[], scope: Scope): (PastedCommand | undefined)[] {
+  const commands: (PastedCommand | undefined)[] = [];
+  let start = 0;
+  while (start < lines.length) {
+    const end = nextPrompt(lines, start);
+    commands.push(readCommand(lines.slice(start, end), scope));
+    start = end;
+  }
+  return commands;
 }
 
 function nextPrompt(lines: readonly PastedLine[], from: number): number {
@@ -133,9 +144,9 @@ function partOf({ text, at }: PastedLine, part: string): Span {
 
 /** Whether the command has an open quote, a continued line, or an open here-document. */
 function isUnfinished(text: string): boolean {
-  const marker = /<<-?\s*["']?(\w+)["']?/.exec(text)?.[1];
+  const marker = HERE_DOCUMENT_MARKER.exec(text)?.[1];
   if (marker !== undefined) return !text.split('\n').slice(1).includes(marker);
   if (text.endsWith('\\')) return true;
-  const plain = text.replace(/\\./g, '').replace(/'[^']*'|"[^"]*"/g, '');
+  const plain = text.replace(ESCAPED_CHARACTER, '').replace(QUOTED_STRING, '');
   return /['"]/.test(plain);
 }

@@ -8,6 +8,7 @@
 import { msg, type Text } from '../../base/errors/message.ts';
 import { isDeclaredAbsent } from '../../scenario/absent-programs.ts';
 import { expectsRefusalIn, expectsWordsIn } from '../../scenario/expected-refusal.ts';
+import type { ClusterModel } from '../../scenario/model.ts';
 import { isPluginSpan } from '../../scenario/plugin-span.ts';
 import { commandPrograms } from '../../scenario/real-members.ts';
 import type { ExpectedResult } from '../../scenario/step-parts.ts';
@@ -143,15 +144,7 @@ function noteGap(
         msg`[gap-port-hint] Declare the port as the program's \`http\`, or use a real client from \`programs\`.`,
       );
     case 'unseen': {
-      // The simulation knows the answer if the command asks about one of its roles, programs or ports.
-      const roles = scenario.cluster.hosts.flatMap((plan) => plan.roles);
-      const candidates = SOCKET_TOOLS.includes(gap.tool)
-        ? roles.filter((role) => !realPrograms.includes(role))
-        : [...roles, ...realPrograms];
-      // `grep [N]ameNode` is the usual way to leave out grep itself.
-      const words = (gap.wanted ?? text).replace(BRACKETED_LETTER, '$1').split(/[^\w-]+/);
-      if ([...candidates, ...gap.knownPorts].some((name) => words.includes(String(name)))) return;
-
+      if (asksAboutKnownName(gap, text, scenario.cluster, realPrograms)) return;
       return add(
         msg`[gap-unseen] \`${gap.tool}\` does not see the real processes on ${gap.host}, nor their sockets`,
         msg`[gap-unseen-hint] Use a \`process\` check, or a real client from \`programs\`.`,
@@ -171,4 +164,21 @@ function noteGap(
       return notes.add('check/misplaced-option:in-step', {}, step, [], severity);
     }
   }
+}
+
+/** The simulation knows the answer if the command asks about one of its roles, programs or ports. */
+function asksAboutKnownName(
+  gap: Extract<ReportedGap, { kind: 'unseen' }>,
+  commandText: string,
+  cluster: ClusterModel,
+  realPrograms: readonly string[],
+): boolean {
+  const roles = cluster.hosts.flatMap((plan) => plan.roles);
+  const visibleNames = SOCKET_TOOLS.includes(gap.tool)
+    ? roles.filter((role) => !realPrograms.includes(role))
+    : [...roles, ...realPrograms];
+
+  // `grep [N]ameNode` is the usual way to leave out grep itself.
+  const words = (gap.wanted ?? commandText).replace(BRACKETED_LETTER, '$1').split(/[^\w-]+/);
+  return [...visibleNames, ...gap.knownPorts].some((name) => words.includes(String(name)));
 }

@@ -99,10 +99,7 @@ function compare(
   }
 
   if (context.commands.rewrites && step.rewritable) {
-    const blank = expected.length - trimmedLines(expected.join('\n')).length;
-    const fresh = updateExpectedScreen(expected, seen, scope.names.text);
-    // Preserve the blank lines that the transcript has before the next prompt.
-    const after = [...fresh, ...Array<string>(blank).fill('')];
+    const after = updatedLines(expected, seen, run);
     const { file, line, column } = at;
     context.commands.rewrites.push({ file, line, indent: column - 1, before: expected, after });
     const now = matchText(after.join('\n'), seen, scope.names.text);
@@ -124,6 +121,13 @@ function compare(
       ? msg`[change-block-quorate] Update the block, or run \`quorate run -u\` to replace it with the actual output.`
       : msg`[change-text-below] Update the text. In a \`|\` block, \`quorate run -u\` replaces it with the actual output.`,
   });
+}
+
+/** Rewrites the expected lines to match the output. Keeps the blank lines before the next prompt. */
+function updatedLines(expected: string[], output: string, { scope }: TranscriptRun): string[] {
+  const blankLineCount = expected.length - trimmedLines(expected.join('\n')).length;
+  const outputLines = updateExpectedScreen(expected, output, scope.names.text);
+  return [...outputLines, ...Array<string>(blankLineCount).fill('')];
 }
 
 /** Checks that the pasted prompt shows the shell's current directory, since commands may depend on it. */

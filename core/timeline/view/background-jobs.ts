@@ -45,7 +45,7 @@ export class BackgroundJobs {
   lastActive: JobProcess | undefined;
   foregroundListener: ForegroundListener | undefined;
   private readonly sessionsByTerminal = new Map<string, Session>();
-  /** This and the following collections are keyed by lane and pid. */
+  /** This and the following collections are keyed by `processKey`. */
   private readonly sessions = new Map<string, Session>();
   private readonly processes = new Map<string, Tracked>();
   private readonly sshServers = new Set<string>();
@@ -58,12 +58,12 @@ export class BackgroundJobs {
     private readonly onCommand: (commandLine: string) => void,
   ) {
     timeline.on(EVENT_KIND.started, (record) => this.started(record));
-    timeline.on(EVENT_KIND.exited, ({ lane, pid }) => this.exited(`${lane} ${pid}`));
+    timeline.on(EVENT_KIND.exited, ({ lane, pid }) => this.exited(processKey(lane, pid)));
     timeline.onProcessActed = (lane, pid) => {
-      if (this.isOfCurrentLine(`${lane} ${pid}`)) this.foregroundListener?.onChange();
+      if (this.isOfCurrentLine(processKey(lane, pid))) this.foregroundListener?.onChange();
     };
     timeline.on(EVENT_KIND.lineEnded, ({ lane, data }) => {
-      const session = this.sessionsByTerminal.get(`${lane} ${data.terminal}`);
+      const session = this.sessionsByTerminal.get(terminalKey(lane, data.terminal));
       // A job that stays behind may yet do anything.
       if (session && session.size > 0) this.foregroundListener?.onChange();
       session?.clear();
@@ -114,7 +114,8 @@ export class BackgroundJobs {
   }
 
   private started({ lane, pid, time, data }: RecordOf<'process/started'>): void {
-    const [key, parentKey] = [`${lane} ${pid}`, `${lane} ${data.ppid}`];
+    const key = processKey(lane, pid);
+    const parentKey = processKey(lane, data.ppid);
     const { program } = data;
     if (this.isOfCurrentLine(parentKey))
       this.foregroundListener?.onStart(program, data.argv.slice(1));
@@ -124,7 +125,7 @@ export class BackgroundJobs {
     else if (data.terminal || this.sshServers.has(parentKey)) {
       const session: Session = new Set();
       this.sessions.set(key, session);
-      if (data.terminal) this.sessionsByTerminal.set(`${lane} ${data.terminal}`, session);
+      if (data.terminal) this.sessionsByTerminal.set(terminalKey(lane, data.terminal), session);
     } else {
       this.track(key, { lane, program, parentKey, startedAt: time });
       if (this.processes.has(key)) this.onCommand(`${lane} ${data.argv}`);
@@ -155,4 +156,12 @@ export class BackgroundJobs {
 
 function isInForeground(process: Tracked): boolean {
   return process.session.has(process);
+}
+
+function processKey(lane: number, pid: number): string {
+  return `${lane} ${pid}`;
+}
+
+function terminalKey(lane: number, terminal: string): string {
+  return `${lane} ${terminal}`;
 }

@@ -21,6 +21,10 @@ import {
   type RecordedOperation,
 } from './recorded.ts';
 
+/** A model runs in no process. */
+const NO_PID = -1;
+const TIMELINE_LANE = 0;
+
 /**
  * Judges a history with the linearizability search. `lost` is 0 only if the history is linearizable: in any other, a
  * later write may have masked a lost one.
@@ -66,8 +70,7 @@ function withWatchdog(model: Model, progress: ProgressListener | undefined): Mod
     isRead: (input) => model.isRead?.(input),
     specialize: (operations) => model.specialize?.(operations),
     step(state, input, output) {
-      // Lane 0 is the timeline. The pid is -1 because the model runs in no process.
-      progress?.enter(0, -1, 'the model of a workload', ++calls);
+      progress?.enter(TIMELINE_LANE, NO_PID, 'the model of a workload', ++calls);
       try {
         return model.step(state, input, output);
       } finally {
@@ -116,10 +119,11 @@ function displayOperation(operation: HistoryOperation): ShownOperation {
   const what = String(begin.data.what);
   // A workload that names a server itself may have been redirected from it.
   const isNamed = server === undefined || what.split(/[\s:]/).includes(server);
+  const preposition = what.includes(' at ') ? 'from' : 'at';
 
   return {
     client: String(client),
-    what: isNamed ? what : `${what} ${what.includes(' at ') ? 'from' : 'at'} ${server}`,
+    what: isNamed ? what : `${what} ${preposition} ${server}`,
     output: output === undefined ? undefined : formatValue(output),
     startMs,
     endMs,

@@ -5,7 +5,7 @@ import { roundDuration } from '../../../report/document/wording.ts';
 import { diagnostic, noteFields, notesOf } from '../../trials/diagnostic.ts';
 import { isSevere, largestHarms } from '../../trials/harm.ts';
 import { countLosses } from '../../trials/measurements.ts';
-import type { RowOutcome } from '../assessment.ts';
+import type { Cell, RowOutcome } from '../assessment.ts';
 import type { Baseline } from './baseline.ts';
 import { hasLoss, isInCells } from './outcome.ts';
 import { inPhase, problemFields, problemOfHarm, problemsOf } from './problems.ts';
@@ -18,10 +18,11 @@ export async function withDataChecked(
   { variant, config }: Baseline,
 ): Promise<RowOutcome> {
   const { executed, leaders, outcome, downAtRepair, isWaiting } = sample;
-  // `lost` is set once the data has been checked, even if nothing was lost.
-  if (outcome.cells.every(({ lost }) => lost)) return outcome;
-  if (!outcome.cells.some(({ needsOperator }, at) => needsOperator || isWaiting[at]))
-    return outcome;
+  if (outcome.cells.every(isDataChecked)) return outcome;
+  const hasUnrecoveredClients = outcome.cells.some(
+    ({ needsOperator }, at) => needsOperator || isWaiting[at],
+  );
+  if (!hasUnrecoveredClients) return outcome;
 
   const scenario = repairScenario(executed, config, leaders, downAtRepair);
   const file = variant.save(scenario);
@@ -32,7 +33,7 @@ export async function withDataChecked(
   });
 
   const note = diagnostic('assess/data-not-checked', {}, describeUncheckedData(run.result, config));
-  const notes = cells.every(({ lost }) => lost) ? notesOf(outcome) : [...notesOf(outcome), note];
+  const notes = cells.every(isDataChecked) ? notesOf(outcome) : [...notesOf(outcome), note];
   const severeHarms = run.harms.filter(isSevere);
   const harms = largestHarms([...(outcome.harms ?? []), ...severeHarms]);
   const problems = [
@@ -51,6 +52,11 @@ export async function withDataChecked(
     scenarios,
     ...(harms.length > 0 && { harms }),
   };
+}
+
+/** `lost` is set once the data has been checked, even if nothing was lost. */
+function isDataChecked({ lost }: Cell): boolean {
+  return Boolean(lost);
 }
 
 function describeUncheckedData(result: ScenarioResult, config: TrialConfig): string {
