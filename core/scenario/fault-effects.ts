@@ -80,7 +80,9 @@ export function predictEffects(
 
   const oneWayEnds = from && to ? [from, to] : [];
   const groups = resolve(between ?? oneWayEnds) ?? [];
-  return groups.flatMap((group, at) => linksBetween(group, groups.slice(at + 1).flat(), ports));
+  return groups.flatMap((group, index) =>
+    linksBetween(group, groups.slice(index + 1).flat(), ports),
+  );
 }
 
 function linksBetween(

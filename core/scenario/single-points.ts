@@ -68,12 +68,12 @@ export function findSinglePoints(
   isLost: (host: string, role: string) => boolean,
 ): SinglePointOfFailure[] {
   const workers = registry.plugins.flatMap(({ service }) => service?.workers ?? []);
-  const needed = [
+  const needsByRole = [
     ...masterRoleQuorums(registry.plugins),
     ...workers.map((role) => [role, 'one'] as const),
   ];
 
-  return needed.flatMap(([role, needs]) => {
+  return needsByRole.flatMap(([role, needs]) => {
     const voters: Voter[] = [];
     for (const host of hosts) {
       for (const hostRole of host.roles) {

@@ -64,19 +64,19 @@ export interface SourceProblems {
 /** @throws QuorateError if the source is invalid and the problem has no place */
 export type SourceImporter = (request: SourceRequest) => Promise<ImportedSource | SourceProblems>;
 
-const IMPORTED = ' (imported)';
+const IMPORTED_SUFFIX = ' (imported)';
 
 /** Returns the virtual directory that holds the files which the import generates for this cluster file. */
 export function importedDirectoryOf(file: string): string {
-  return file + IMPORTED;
+  return file + IMPORTED_SUFFIX;
 }
 
 export function isImportedFile(name: string): boolean {
-  return name.includes(`${IMPORTED}/`);
+  return name.includes(`${IMPORTED_SUFFIX}/`);
 }
 
 /** Mistakes are reported later, when the whole cluster is checked. */
-const QUIET = { problem() {} };
+const IGNORE_PROBLEMS = { problem() {} };
 
 /** @param maps the file with `source:`, then those that extend it */
 export function readCorrections(maps: readonly MapNode[], software: Versions): Corrections {
@@ -93,7 +93,9 @@ export function readCorrections(maps: readonly MapNode[], software: Versions): C
   return {
     hosts: maps.flatMap(hostCorrections),
     software: { ...Object.fromEntries(releases), ...software },
-    settled: maps.flatMap((map) => scalarsAt(map, 'settled', QUIET)).map(({ text }) => text),
+    settled: maps
+      .flatMap((map) => scalarsAt(map, 'settled', IGNORE_PROBLEMS))
+      .map(({ text }) => text),
     hasDiskSize: fieldsOf('disk').some(({ key }) => key === 'capacity'),
     hasRestarts: maps.some((map) => entryOf(map, 'systemd') ?? entryOf(map, 'restart-policies')),
   };
@@ -101,11 +103,16 @@ export function readCorrections(maps: readonly MapNode[], software: Versions): C
 
 function hostCorrections(map: MapNode): HostCorrection[] {
   return hostEntries(map).flatMap(({ key, keyAt, value }) => {
-    const expanded = (text: string) => expandRanges(text, keyAt, QUIET) ?? [];
+    const expanded = (text: string) => expandRanges(text, keyAt, IGNORE_PROBLEMS) ?? [];
     const addresses = expanded(textOf(value, 'ip') ?? '');
     const isPlaced = listsDaemonsOrIsRemoved(value);
-    return expanded(key).map((name, at) => {
-      return { name, rack: textOf(value, 'rack'), address: addresses[at] || undefined, isPlaced };
+    return expanded(key).map((name, index) => {
+      return {
+        name,
+        rack: textOf(value, 'rack'),
+        address: addresses[index] || undefined,
+        isPlaced,
+      };
     });
   });
 }

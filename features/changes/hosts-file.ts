@@ -18,9 +18,11 @@ export function judgeHostsFile(
 ): DifferenceJudgement | undefined {
   const newHosts = next.hosts.filter(({ name }) => !old.hosts.some((host) => isNamed(host, name)));
   const [oldEntries, newEntries] = [entriesOf(before), entriesOf(after)];
-  const taken = new Set(oldEntries.flat());
+  const oldNamesAndAddresses = new Set(oldEntries.flat());
   const isOfNewHost = (entry: readonly string[]) =>
-    newHosts.some((host) => entry.every((word) => isNamed(host, word) && !taken.has(word)));
+    newHosts.some((host) =>
+      entry.every((word) => isNamed(host, word) && !oldNamesAndAddresses.has(word)),
+    );
   const remainingEntries = newEntries.filter((entry) => !isOfNewHost(entry));
 
   const addsNewHosts = remainingEntries.length < newEntries.length;

@@ -40,7 +40,7 @@ export function compareStarts(
 
   // If even the old options are predicted to fail, the prediction says nothing about the change.
   if (oldStart.starts === false || newStart.starts === true) return { doubts: [] };
-  if (newStart.starts === false) return { refusal: firstLine(newStart.output), doubts: [] };
+  if (newStart.starts === false) return { refusal: refusalMessage(newStart.output), doubts: [] };
 
   const oldDoubts = oldStart.starts === true ? [] : oldStart.doubts;
   const isNew = ({ word, kind }: JavaDoubt) =>
@@ -95,7 +95,7 @@ function withKnownHeap(words: readonly string[]): readonly string[] {
   return isKnown ? words : words.filter((word) => !isHeap(word));
 }
 
-function firstLine(output: string): string | undefined {
+function refusalMessage(output: string): string | undefined {
   return (
     output
       .split('\n')

@@ -39,7 +39,7 @@ type VariableChange = Pick<LaunchChange, 'name' | 'before' | 'after'>;
 
 export function judgeLaunchChange(
   change: LaunchChange,
-  given: Pick<OptionContext, 'limitBytes' | 'logging' | 'judgeProperty' | 'java'>,
+  baseContext: Pick<OptionContext, 'limitBytes' | 'logging' | 'judgeProperty' | 'java'>,
 ): PlacedDifference[] {
   const { kind, name, before, after, scripts, daemons, variant } = change;
   if (kind === 'commands')
@@ -48,12 +48,12 @@ export function judgeLaunchChange(
     ];
 
   const javaOf = (side: 'old' | 'next') => ({
-    named: given.java[side].named,
-    place: variant[side].JAVA_HOME ?? given.java[side].place,
+    named: baseContext.java[side].named,
+    place: variant[side].JAVA_HOME ?? baseContext.java[side].place,
   });
 
   const java = { old: javaOf('old'), next: javaOf('next') };
-  const context = { ...given, java, variables: variant.next, isPartial: kind !== 'options' };
+  const context = { ...baseContext, java, variables: variant.next, isPartial: kind !== 'options' };
   const place = daemons?.role ?? scripts.at(-1) ?? '';
   const differences =
     kind === 'options'
@@ -117,9 +117,10 @@ function optionDifferences(
   // The placeholder stands for the value that the variable inherits. NEW keeps that value if it includes the
   // placeholder or assigns nothing. The placeholder is then no difference, so it is removed from both sides.
   const placeholder = inherited(name);
-  const isKept = after.includes(placeholder) || (after === '' && before !== placeholder);
+  const keepsInheritedValue =
+    after.includes(placeholder) || (after === '' && before !== placeholder);
   const [oldOptions = '', newOptions = ''] = [before, after].map((text) =>
-    isKept ? text.replaceAll(placeholder, '') : text,
+    keepsInheritedValue ? text.replaceAll(placeholder, '') : text,
   );
 
   return compareJavaOptions(oldOptions, newOptions, context).map(

@@ -62,33 +62,33 @@ function readAfterCorrections(file: string, source: string, corrections: number)
   const places = new SpanFinder(file, text, lines);
 
   let documents = parse(text, lines);
-  const pasted = pastedTextProblems(places, documents);
-  if (pasted.length > 0) return { root: undefined, problems: pasted };
+  const pasteProblems = pastedTextProblems(places, documents);
+  if (pasteProblems.length > 0) return { root: undefined, problems: pasteProblems };
 
-  const indent =
+  const wrongIndent =
     corrections < MAX_WRONG_INDENTS && findWrongIndent(file, text, documents[0]?.errors ?? []);
-  if (indent) {
-    const { problems } = readAfterCorrections(file, indent.corrected, corrections + 1);
-    return { root: undefined, problems: [indent.problem, ...problems] };
+  if (wrongIndent) {
+    const { problems } = readAfterCorrections(file, wrongIndent.corrected, corrections + 1);
+    return { root: undefined, problems: [wrongIndent.problem, ...problems] };
   }
 
   const firstPass = syntaxProblems(documents[0]?.errors ?? [], places);
   let { problems, trustworthy } = firstPass;
   if (firstPass.repaired !== text) {
     documents = parse(firstPass.repaired, new LineCounter());
-    const second = syntaxProblems(documents[0]?.errors ?? [], places);
+    const secondPass = syntaxProblems(documents[0]?.errors ?? [], places);
     const repairedLines = new Set(firstPass.repairedLines);
     const repairedProblems = problems.filter((candidate) => repairedLines.has(candidate.at.line));
     problems = [
       ...repairedProblems,
-      ...second.problems.filter((candidate) => !repairedLines.has(candidate.at.line)),
+      ...secondPass.problems.filter((candidate) => !repairedLines.has(candidate.at.line)),
     ];
-    trustworthy = second.trustworthy;
+    trustworthy = secondPass.trustworthy;
   }
 
-  const [document, another] = documents;
-  if (another)
-    problems.push(problem('yaml/documents', {}, places.span(another.range[0], '---'.length)));
+  const [document, extraDocument] = documents;
+  if (extraDocument)
+    problems.push(problem('yaml/documents', {}, places.span(extraDocument.range[0], '---'.length)));
 
   if (!document?.contents) {
     if (problems.length === 0) problems.push(problem('yaml/empty', {}, places.span(0, 1)));
@@ -117,7 +117,7 @@ function parse(text: string, lineCounter: LineCounter): Document.Parsed[] {
 type Path = readonly string[];
 
 class NodeConverter {
-  #nodes = 0;
+  #nodeCount = 0;
 
   constructor(
     private readonly document: Document.Parsed,
@@ -127,7 +127,7 @@ class NodeConverter {
 
   /** Converts a node. `aliases` has the names being resolved, to detect cycles. */
   node(node: Node, path: Path, aliases: readonly string[]): SourceNode {
-    if (++this.#nodes > SIZE_LIMITS.yamlValues.most) return this.#tooMany(node);
+    if (++this.#nodeCount > SIZE_LIMITS.yamlValues.most) return this.#tooMany(node);
     if (isAlias(node)) return this.#alias(node, path, aliases);
     if (node.tag !== undefined) this.#refuseTag(node);
     if (isMap(node)) return this.#map(node, path, aliases);
@@ -147,7 +147,7 @@ class NodeConverter {
   /** Replaces a node beyond the size limit with an empty string. Only the first such node is reported. */
   #tooMany(node: Node): SourceNode {
     const at = this.places.ofNode(node);
-    if (this.#nodes > SIZE_LIMITS.yamlValues.most + 1) return createScalarNode('', at);
+    if (this.#nodeCount > SIZE_LIMITS.yamlValues.most + 1) return createScalarNode('', at);
     const why = msg`[aliases-unfold-more] the aliases expand to more than ${SIZE_LIMITS.yamlValues.most} values`;
     return this.#invalid('yaml/alias', { why }, at);
   }
@@ -176,9 +176,10 @@ class NodeConverter {
 
   #scalar(node: Scalar, path: Path): SourceNode {
     const { at, origin } = this.places.ofScalar(node);
-    if (node.value === null) return this.#missing(at, path, { isAfterComma: false });
-    const cut = findTruncatedText(node, path);
-    if (cut) this.problems.push(problem('yaml/text-cut', { rest: cut.rest }, at, cut.hint));
+    if (node.value === null) return this.#missingValue(at, path, { isAfterComma: false });
+    const truncation = findTruncatedText(node, path);
+    if (truncation)
+      this.problems.push(problem('yaml/text-cut', { rest: truncation.rest }, at, truncation.hint));
     const block = node.type === 'BLOCK_LITERAL' || node.type === 'BLOCK_FOLDED';
     return {
       kind: 'scalar',
@@ -207,10 +208,10 @@ class NodeConverter {
         continue;
       }
 
-      const inner = [...path, key.name];
+      const valuePath = [...path, key.name];
       const value = pair.value
-        ? this.node(pair.value, inner, aliases)
-        : this.#missing(key.at, inner, { isAfterComma: entries.size > 0 });
+        ? this.node(pair.value, valuePath, aliases)
+        : this.#missingValue(key.at, valuePath, { isAfterComma: entries.size > 0 });
       entries.set(key.name, { key: key.name, keyAt: key.at, value });
     }
 
@@ -220,7 +221,7 @@ class NodeConverter {
   }
 
   /** Handles a key without a value: `a:`, or `{ a }` in a flow map. */
-  #missing(at: Span, path: Path, { isAfterComma }: { isAfterComma: boolean }): SourceNode {
+  #missingValue(at: Span, path: Path, { isAfterComma }: { isAfterComma: boolean }): SourceNode {
     if (mayBeEmpty(path)) return { kind: 'map', entries: [], at };
     const hint = isAfterComma
       ? msg`[inside-comma-ends] inside \`{ }\`, a comma ends a string: quote the string, or put each key on its own line`
@@ -230,8 +231,8 @@ class NodeConverter {
 
   /** A key at the end of its line is often empty because the lines that belong to it are not indented. */
   #indentHint({ line }: Span): Text | undefined {
-    const [own = '', next = ''] = this.places.text.split('\n', line + 1).slice(line - 1);
-    if (!own.trimEnd().endsWith(':') || !LINE_WITH_KEY.test(next)) return undefined;
+    const [keyLine = '', nextLine = ''] = this.places.text.split('\n', line + 1).slice(line - 1);
+    if (!keyLine.trimEnd().endsWith(':') || !LINE_WITH_KEY.test(nextLine)) return undefined;
     return msg`[indent-below] Add a value, or '' for an empty string. If the next lines belong to this key, indent them further than the key.`;
   }
 

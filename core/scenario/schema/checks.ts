@@ -44,7 +44,7 @@ import { measureSchema } from './workloads.ts';
 const COMBINATORS = Object.keys(COMBINATOR_KEYWORDS) as (keyof typeof COMBINATOR_KEYWORDS)[];
 
 /** The `without` key, which every check accepts. An "excuse" is one of its entries, and turns off a note. */
-const EXCUSES = { without: schemaRef('excuses') };
+const WITHOUT_PROPERTY = { without: schemaRef('excuses') };
 
 export function checkDefinitions(registry: Registry): Record<string, JsonSchema> {
   const definitions: Record<string, JsonSchema> = {
@@ -80,7 +80,10 @@ export function checkDefinitions(registry: Registry): Record<string, JsonSchema>
   }
 
   for (const word of COMBINATORS) {
-    const properties = { [word]: keywordSchema(word, COMBINATOR_KEYWORDS[word]), ...EXCUSES };
+    const properties = {
+      [word]: keywordSchema(word, COMBINATOR_KEYWORDS[word]),
+      ...WITHOUT_PROPERTY,
+    };
     const message = `\`${word}\` takes checks, and no options.`;
     definitions[checkName(word)] = closedObject(properties, message);
   }
@@ -129,12 +132,12 @@ const eventName = (kind: string) => definitionName('event', kind);
 
 function checkSchema(subjects: readonly string[], nameFor: typeof checkName): JsonSchema {
   const cases = dispatchOnFirstKey(subjects, nameFor);
-  const none = ifThenElse(
+  const missingSubjectRule = ifThenElse(
     { not: { anyOf: subjects.map(requiredKeySchema) } },
     schemaRef('check-without-subject'),
   );
   return mapOrPlaceholderSchema(
-    { allOf: [...cases, none] },
+    { allOf: [...cases, missingSubjectRule] },
     'A check is a map: `{ count: leader Role, is: 1 }`.',
   );
 }
@@ -164,22 +167,25 @@ function subjectSchema(name: string, { summary, options, example }: ExpectationD
 function subjectCheck(name: string, definition: ExpectationDefinition): JsonSchema {
   const { options } = definition;
   const subject = unqualifiedName(name);
-  const { [subject]: _, ...others } = options;
+  const { [subject]: _, ...otherOptions } = options;
   const properties = {
     [name]: subjectSchema(name, definition),
-    ...EXCUSES,
-    ...optionsSchema(others),
+    ...WITHOUT_PROPERTY,
+    ...optionsSchema(otherOptions),
     ...(subject === 'measure' && {
       is: { ...optionSchema('is', options.is!), ...measureSchema() },
     }),
   };
 
-  const beside = Object.keys(others);
+  const optionNames = Object.keys(otherOptions);
   const message =
-    beside.length === 0
+    optionNames.length === 0
       ? `\`${name}\` takes no options.`
-      : `\`${name}\` takes ${quotedList(beside)}.`;
-  return { ...closedObject(properties, message), ...allOfRules(requiredOptionRules(name, others)) };
+      : `\`${name}\` takes ${quotedList(optionNames)}.`;
+  return {
+    ...closedObject(properties, message),
+    ...allOfRules(requiredOptionRules(name, otherOptions)),
+  };
 }
 
 /** Returns a separate rule for each required option, so that each has its own error message. */
@@ -195,13 +201,13 @@ function requiredOptionRules(name: string, options: Options): JsonSchema[] {
  * that kind rejects the wrong ones.
  */
 function eventCheck({ events }: Registry, name: string, definition: ExpectationDefinition) {
-  const { [unqualifiedName(name)]: _, ...others } = definition.options;
+  const { [unqualifiedName(name)]: _, ...otherOptions } = definition.options;
   const kinds = [...events.keys()];
   const templates = [...events.values()].map((entry) => eventTemplate(entry.definition));
-  const abouts = templates.map((sentence) => sentence && `\`${sentence}\``);
+  const descriptions = templates.map((sentence) => sentence && `\`${sentence}\``);
   const subject = {
     ...subjectSchema(name, definition),
-    ...choiceSchema(kinds, abouts, 'No such event of the loaded plugins.'),
+    ...choiceSchema(kinds, descriptions, 'No such event of the loaded plugins.'),
   };
 
   const cases = kinds.map((kind) =>
@@ -213,8 +219,8 @@ function eventCheck({ events }: Registry, name: string, definition: ExpectationD
 
   return {
     type: 'object',
-    properties: { [name]: subject, ...EXCUSES, ...optionsSchema(others) },
-    allOf: [...requiredOptionRules(name, others), ...cases],
+    properties: { [name]: subject, ...WITHOUT_PROPERTY, ...optionsSchema(otherOptions) },
+    allOf: [...requiredOptionRules(name, otherOptions), ...cases],
   };
 }
 
@@ -225,7 +231,10 @@ function eventCheck({ events }: Registry, name: string, definition: ExpectationD
 function fieldsSchema({ expectations }: Registry, kind: string, fields: Options): JsonSchema {
   const options = expectations.get('event')?.definition.options ?? {};
   const eventFields = Object.entries(fields).filter(([name]) => !(name in options));
-  const properties: Record<string, unknown> = mapValues({ ...options, ...EXCUSES }, () => true);
+  const properties: Record<string, unknown> = mapValues(
+    { ...options, ...WITHOUT_PROPERTY },
+    () => true,
+  );
   for (const [name, type] of eventFields) {
     const about = type.about === '' ? `Its ${name}` : type.about;
     properties[name] = withDescription(optionSchema(name, t.matcher(type)), about);

@@ -8,13 +8,13 @@ const FIRST_MARKER_NUMBER = 7_654_321_000;
 
 /** Returns the event's description as a template, or undefined if it cannot be rendered without actual values. */
 export function eventTemplate(event: EventDefinition): string | undefined {
-  const texts = mapValues(event.fields, ({ kind }, name) =>
-    kind === 'list' ? ['', named(name)] : named(name),
+  const placeholders = mapValues(event.fields, ({ kind }, name) =>
+    kind === 'list' ? ['', placeholderFor(name)] : placeholderFor(name),
   );
-  return render(event.sentence, texts) ?? renderWithNumbers(event);
+  return render(event.sentence, placeholders) ?? renderWithNumbers(event);
 }
 
-const named = (name: string) => `<${name}>`;
+const placeholderFor = (name: string) => `<${name}>`;
 
 /** Renders a description that needs numeric fields: passes unique numbers, then replaces those with the field names. */
 function renderWithNumbers({ fields, sentence }: EventDefinition): string | undefined {
@@ -23,13 +23,13 @@ function renderWithNumbers({ fields, sentence }: EventDefinition): string | unde
   const data = mapValues(fields, ({ kind }, name) => {
     if (kind === 'long') return BigInt(numberFor(name));
     if (kind === 'int') return numberFor(name);
-    return kind === 'bool' ? true : named(name);
+    return kind === 'bool' ? true : placeholderFor(name);
   });
 
   let text = render(sentence, data);
   for (const name of names) {
-    text = text?.replaceAll(`0x${numberFor(name).toString(16)}`, named(name));
-    text = text?.replaceAll(String(numberFor(name)), named(name));
+    text = text?.replaceAll(`0x${numberFor(name).toString(16)}`, placeholderFor(name));
+    text = text?.replaceAll(String(numberFor(name)), placeholderFor(name));
   }
   return text;
 }

@@ -47,7 +47,7 @@ export function stepDefinitions(registry: Registry): Record<string, JsonSchema> 
       errorMessage: 'A list of steps; each begins with `- `.',
     },
     step: stepSchema(),
-    'step-without-verb': noVerb(),
+    'step-without-verb': missingVerbSchema(),
     // With `terminal`, `expect` checks the terminal's output. Otherwise it checks the cluster.
     'step-expect-anywhere': ifThenElse(
       requiredKeySchema('terminal'),
@@ -85,7 +85,7 @@ function stepSchema(): JsonSchema {
  * The schema of a step without a verb, which always fails. If the step has an unknown key, only that key is reported.
  * Otherwise the missing verb is; `run` stands in for any verb there.
  */
-function noVerb(): JsonSchema {
+function missingVerbSchema(): JsonSchema {
   const properties = {
     ...keywordsSchema({ ...VERBS, ...MODIFIERS, expect: VERBS.expect }),
     ...allowKeys(Object.keys(WRONG_KEY_HINTS)),
@@ -109,18 +109,18 @@ function noVerb(): JsonSchema {
  * step depend on the fault, so `faultSchema` rejects the unknown ones.
  * @param overrides properties that replace the verb's usual ones
  */
-function verbSchema(verb: Verb, registry: Registry, instead: JsonSchema = {}): JsonSchema {
+function verbSchema(verb: Verb, registry: Registry, overrides: JsonSchema = {}): JsonSchema {
   const definition = verbDefinition(verb);
-  const words = verbModifiers(verb);
-  const verbKeys = Object.keys(words);
-  const rivals = VERB_NAMES.filter((other) => other !== verb && !verbKeys.includes(other));
+  const modifiers = verbModifiers(verb);
+  const verbKeys = Object.keys(modifiers);
+  const otherVerbs = VERB_NAMES.filter((other) => other !== verb && !verbKeys.includes(other));
   const hints = Object.entries(definition.instead ?? {});
-  const checkedElsewhere = [...rivals, ...hints.map(([key]) => key), ...mistakenKeys(verbKeys)];
+  const checkedElsewhere = [...otherVerbs, ...hints.map(([key]) => key), ...mistakenKeys(verbKeys)];
   const mistakeRules = [
     ...commonMistakes(verbKeys),
     ...hints.map(([key, hint]) => forbiddenKeys([key], asSentence(hint))),
     forbiddenKeys(
-      rivals,
+      otherVerbs,
       `A step has one verb, and this one has \`${verb}\`. Make two steps of it.`,
     ),
     ...dependencyRules(definition),
@@ -128,8 +128,8 @@ function verbSchema(verb: Verb, registry: Registry, instead: JsonSchema = {}): J
 
   const properties = {
     [verb]: keywordSchema(verb, definition),
-    ...keywordsSchema(words),
-    ...instead,
+    ...keywordsSchema(modifiers),
+    ...overrides,
   };
 
   if (verb === 'fault') {
@@ -172,9 +172,9 @@ function dependencyRules({ beside, choice }: VerbDefinition): JsonSchema[] {
   const rules: JsonSchema[] = [];
   if ('host' in beside) {
     const placeKeys = ['host', 'terminal'].filter((key) => key in beside);
-    rules.push(oneOf(placeKeys, 'Say where: `host: m1`.'));
+    rules.push(atLeastOneOf(placeKeys, 'Say where: `host: m1`.'));
   }
-  if (choice?.needed !== undefined) rules.push(oneOf(choice.of, asSentence(choice.needed)));
+  if (choice?.needed !== undefined) rules.push(atLeastOneOf(choice.of, asSentence(choice.needed)));
 
   for (const [key, { needs }] of Object.entries(beside)) {
     if (needs === undefined) continue;
@@ -197,8 +197,7 @@ function mutualExclusionRules(keys: readonly string[]): JsonSchema[] {
   });
 }
 
-/** Requires at least one of the keys. Unlike JSON Schema's `oneOf`, it accepts several. */
-function oneOf(keys: readonly string[], message: string): JsonSchema {
+function atLeastOneOf(keys: readonly string[], message: string): JsonSchema {
   const [first = ''] = keys;
   const none =
     keys.length === 1
@@ -215,8 +214,9 @@ function faultSchema(name: string, fault: FaultDefinition): JsonSchema {
   const verbNames = VERB_NAMES.filter((key) => !(key in options));
   const checkedElsewhere = [...modifiers, ...verbNames, ...mistakenKeys(Object.keys(options))];
   const names = Object.keys(options);
-  const listed = names.length === 0 ? 'It has no options' : `Its options are ${quotedList(names)}`;
-  const message = `Unknown option of the fault \`${name}\`. ${listed}: \`${toFlowYaml(example)}\`.`;
+  const optionsSentence =
+    names.length === 0 ? 'It has no options' : `Its options are ${quotedList(names)}`;
+  const message = `Unknown option of the fault \`${name}\`. ${optionsSentence}: \`${toFlowYaml(example)}\`.`;
   const rules = requiredOptionNames(options).map((key) =>
     requiredKeys([key], `The fault \`${name}\` needs \`${key}\`: ${options[key]!.about}.`),
   );

@@ -46,22 +46,24 @@ export function droppedDefaults(
   if (!layers.firstRoles) return [];
 
   const { at, hosts: entries } = layers.firstRoles;
-  const before = readCluster({
+  const clusterWithoutRoles = readCluster({
     ...source,
     root: layers.applyTo(source.root, entries),
     reporter: { problem() {}, warning() {} },
     origins: new Map(),
     claims: new Map(),
   });
-  const withDefaults = source.registry.plugins.filter(({ conf }) => conf);
+  const pluginsWithDefaults = source.registry.plugins.filter(({ conf }) => conf);
 
-  return withDefaults
+  return pluginsWithDefaults
     .flatMap(({ roles = {} }) => Object.keys(roles))
     .flatMap((role) => {
-      const ran = (name: string) =>
-        before?.hosts.some((old) => old.name === name && old.roles.includes(role));
-      const lost = hosts.filter(({ name, roles }) => !roles.includes(role) && ran(name));
-      const facts = { role, hosts: formatList(lost.map(({ name }) => name)) };
-      return lost.length > 0 ? warning('cluster/default-dropped', facts, at) : [];
+      const ranByDefaultOn = (name: string) =>
+        clusterWithoutRoles?.hosts.some((old) => old.name === name && old.roles.includes(role));
+      const hostsLosingRole = hosts.filter(
+        ({ name, roles }) => !roles.includes(role) && ranByDefaultOn(name),
+      );
+      const facts = { role, hosts: formatList(hostsLosingRole.map(({ name }) => name)) };
+      return hostsLosingRole.length > 0 ? warning('cluster/default-dropped', facts, at) : [];
     });
 }

@@ -52,17 +52,17 @@ export function readHosts(
   const addresses = assignAddresses(entries, bodies, reporter);
   const locations = readLocations(bodies, reporter);
 
-  return entries.map((entry, at) => {
-    const body = bodies[at]!;
+  return entries.map((entry, position) => {
+    const body = bodies[position]!;
     const isExact = entryOf(body, 'daemons') !== undefined;
     const aliases = scalarsAt(body, 'aliases', reporter);
 
     return {
       name: entry.key,
-      address: addresses[at]!,
+      address: addresses[position]!,
       aliases: aliases.flatMap(({ text, at }) => (checkHostName(text, at, reporter) ? text : [])),
-      location: locations[at]!,
-      index: at + 1,
+      location: locations[position]!,
+      index: position + 1,
       conf: entryOf(body, 'conf'),
       claims: withAdded(
         readClaims(body, isExact ? 'daemons' : 'roles', registry, reporter),
@@ -112,35 +112,35 @@ function assignAddresses(
   bodies: readonly MapNode[],
   reporter: ProblemSink,
 ): string[] {
-  const owners = new Map<string, string>();
-  const given = bodies.map((body, at) => {
+  const hostsByAddress = new Map<string, string>();
+  const explicitAddresses = bodies.map((body, position) => {
     const [scalar] = scalarsAt(body, 'ip', reporter);
     if (!scalar) return undefined;
     if (!isAddress(scalar.text)) {
       return report(reporter, 'cluster/bad-address', { text: scalar.text }, scalar.at);
     }
 
-    const host = entries[at]!.key;
-    const earlierOwner = owners.get(scalar.text);
+    const host = entries[position]!.key;
+    const earlierOwner = hostsByAddress.get(scalar.text);
     if (earlierOwner !== undefined) {
       const parameters = { host, other: earlierOwner, address: scalar.text };
       report(reporter, 'cluster/same-address', parameters, scalar.at);
     }
 
-    owners.set(scalar.text, host);
+    hostsByAddress.set(scalar.text, host);
     return scalar.text;
   });
 
   let next = FIRST_OCTET;
-  return given.map((address) => {
+  return explicitAddresses.map((address) => {
     if (address !== undefined) return address;
-    while (owners.has(freeAddress(next))) next++;
-    return freeAddress(next++);
+    while (hostsByAddress.has(automaticAddress(next))) next++;
+    return automaticAddress(next++);
   });
 }
 
 /** The automatic addresses, numbered from 2: 2 is 192.168.0.2, 254 is 192.168.0.254, and 255 is 192.168.1.2. */
-function freeAddress(number: number): string {
+function automaticAddress(number: number): string {
   const perSubnet = LAST_OCTET - FIRST_OCTET + 1;
   const offset = number - FIRST_OCTET;
   return `192.168.${Math.floor(offset / perSubnet)}.${FIRST_OCTET + (offset % perSubnet)}`;

@@ -34,21 +34,22 @@ export function measureOptions(
     const keys = msg`[and] \`${period!.key}\` and \`${second.key}\``;
     return scope.report('language/both', { keys }, second.keyAt);
   }
-  if (period && period.key !== 'since' && !isFault(period, scope)) return undefined;
+  if (period && period.key !== 'since' && !checkNamesFault(period, scope)) return undefined;
 
   const shortName = name.slice(name.indexOf('.') + 1);
   const workload = scope.workloads.get(name.split('.')[0]!);
-  const isOwn = workload !== undefined && !isStandardMeasure(shortName, workload.measures);
-  if (period && (WHOLE_RUN_MEASURES.includes(shortName) || isOwn)) {
+  const isDefinedByWorkload =
+    workload !== undefined && !isStandardMeasure(shortName, workload.measures);
+  if (period && (WHOLE_RUN_MEASURES.includes(shortName) || isDefinedByWorkload)) {
     const owners = msg`[measures-made-single] measures that are computed from single operations`;
     const parameters = { key: period.key, verb: `\`${name}\``, owners };
     return scope.report('language/misplaced', parameters, period.keyAt);
   }
 
-  const number = measureValueType(name, unit);
+  const valueType = measureValueType(name, unit);
   return {
     ...declared,
-    is: t.quantity(number, { about: 'the expected value: `at most 500ms`, `0`' }),
+    is: t.quantity(valueType, { about: 'the expected value: `at most 500ms`, `0`' }),
   };
 }
 
@@ -97,7 +98,7 @@ function unknownMeasureHint(unknownName: string, names: readonly string[]): Text
 }
 
 /** Checks that `during` or `outside` names a fault, since only faults span a period. Ignores unbound names. */
-function isFault({ value }: MapEntry, scope: Scope): boolean {
+function checkNamesFault({ value }: MapEntry, scope: Scope): boolean {
   const kind = value.kind === 'scalar' ? scope.boundKind(value.text) : undefined;
   if (value.kind !== 'scalar' || kind === undefined || kind === 'fault') return true;
   const got = kind === 'workload' ? msg`[workload] a workload` : msg`[step] a step`;

@@ -113,17 +113,17 @@ export function readyCheck(
 ): unknown {
   if (states.length === 0) return { process: name, host, is: 'running' };
 
-  const allAre = (some: readonly string[]) => ({
+  const allInStates = (readyStates: readonly string[]) => ({
     role: name,
     host,
-    is: some.length === 1 ? some[0] : `<${some.join('|')}>`,
+    is: readyStates.length === 1 ? readyStates[0] : `<${readyStates.join('|')}>`,
   });
 
   const settled = states.filter((state) => standing[state] !== 'seeks');
-  if (settled.length === 0 || settled.length === states.length) return allAre(states);
-  if (settled.some((state) => standing[state] !== 'leads')) return allAre(settled);
+  if (settled.length === 0 || settled.length === states.length) return allInStates(states);
+  if (settled.some((state) => standing[state] !== 'leads')) return allInStates(settled);
 
   // Require only one settled process: the processes compete for a lock, and the losers stay in a `seeks` state.
   const any = settled.map((state) => ({ count: `${state} ${name}`, is: 'at least 1' }));
-  return [allAre(states), { any }];
+  return [allInStates(states), { any }];
 }

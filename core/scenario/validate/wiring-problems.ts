@@ -25,12 +25,12 @@ export class WiringProblems {
     private readonly hosts: readonly HostSource[],
     private readonly reporter: ConfReporter,
     /** The location of a problem that has no more precise one. */
-    private readonly anywhere: Span,
+    private readonly fallbackAt: Span,
   ) {}
 
   missing({ role, neededBy, host, why, isOptional }: MissingRole): void {
     const claims = this.hosts.flatMap(({ name, claims }) => (!host || name === host ? claims : []));
-    const at = claims.find((claim) => claim.role === neededBy)?.node.at ?? this.anywhere;
+    const at = claims.find((claim) => claim.role === neededBy)?.node.at ?? this.fallbackAt;
     if (isOptional) this.reporter.warning(warning('cluster/role-advised', { role, why }, at));
     else if (host) report(this.reporter, 'cluster/role-needed-here', { role, host, why }, at);
     else report(this.reporter, 'cluster/role-needed', { role, why }, at);
@@ -41,15 +41,22 @@ export class WiringProblems {
     const writtenSetting = files
       .flatMap(({ written }) => written)
       .find((setting) => setting.key === key);
-    const having = this.hosts.filter(({ claims }) => claims.some((claim) => claim.role === role));
-    const facts = { key, role, hosts: formatList(having.map(({ name }) => name)) };
-    report(this.reporter, 'cluster/key-against-roles', facts, writtenSetting?.at ?? this.anywhere);
+    const hostsWithRole = this.hosts.filter(({ claims }) =>
+      claims.some((claim) => claim.role === role),
+    );
+    const facts = { key, role, hosts: formatList(hostsWithRole.map(({ name }) => name)) };
+    report(
+      this.reporter,
+      'cluster/key-against-roles',
+      facts,
+      writtenSetting?.at ?? this.fallbackAt,
+    );
     this.hasErrors = true;
   }
 
   /** Reports each setting once, with the first daemon that it misplaces. */
-  misplaced(all: readonly Misplacement[]): void {
-    for (const group of groupBy(all, ({ cause }) => JSON.stringify(cause.at))) {
+  misplaced(misplacements: readonly Misplacement[]): void {
+    for (const group of groupBy(misplacements, ({ cause }) => JSON.stringify(cause.at))) {
       const { cause, role, isExtra } =
         group.find((misplacement) => !misplacement.isExtra) ?? group[0]!;
       if (this.#reported.has(cause.at)) continue;
@@ -66,8 +73,9 @@ export class WiringProblems {
 
   /** Reports a role that a host lists twice, since its configuration files can describe only one such daemon. */
   repeated(role: string, { name: host, index }: HostPlan): void {
-    const [, second] = this.hosts[index - 1]!.claims.filter((claim) => claim.role === role);
-    if (second) report(this.reporter, 'cluster/role-twice', { role, host }, second.node.at);
+    const [, secondClaim] = this.hosts[index - 1]!.claims.filter((claim) => claim.role === role);
+    if (secondClaim)
+      report(this.reporter, 'cluster/role-twice', { role, host }, secondClaim.node.at);
   }
 
   /** Warns if properties are added to a user's complete file, since the simulation then differs from that file. */

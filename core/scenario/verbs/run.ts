@@ -25,7 +25,7 @@ const exit: ValueType<ExitMatcher> = {
   schema: () => schemaRef('exit'),
 };
 
-const root: ValueType<string> = {
+const rootUser: ValueType<string> = {
   ...plainText,
   read(node, scope, what) {
     const user = plainText.read(node, scope, what);
@@ -76,7 +76,7 @@ export const run = defineVerb({
     },
     user: {
       about: 'The user to run the shell as. Only `root` is modelled',
-      takes: root,
+      takes: rootUser,
       example: 'user: root',
     },
   },
@@ -115,9 +115,9 @@ function acceptsFailure(exit: ExitMatcher = [0]): boolean {
  */
 function noteBracesAsWords(command: SourceNode, scope: Scope): void {
   if (command.kind !== 'scalar') return;
-  for (const bare of findMissingDollars(command.text, scope)) {
-    const before = command.text.slice(0, bare.start).replace(QUOTED_STRING, '');
-    if (!mayBeText(before)) noteMissingDollar(command, bare, scope, false);
+  for (const braces of findMissingDollars(command.text, scope)) {
+    const before = command.text.slice(0, braces.start).replace(QUOTED_STRING, '');
+    if (!mayBeText(before)) noteMissingDollar(command, braces, scope, false);
   }
 }
 

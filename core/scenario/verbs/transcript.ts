@@ -37,8 +37,8 @@ const PROMPTS: readonly RegExp[] = [
 ];
 
 function parsePrompt(line: string) {
-  for (const shape of PROMPTS) {
-    const promptParts = shape.exec(line)?.groups;
+  for (const pattern of PROMPTS) {
+    const promptParts = pattern.exec(line)?.groups;
     if (!promptParts) continue;
     const { user = '', host = '', directory = '', text = '' } = promptParts;
     return { user, host, directory, text: text.trim() };
@@ -104,7 +104,9 @@ function readCommands(lines: readonly PastedLine[], scope: Scope): (PastedComman
 }
 
 function nextPrompt(lines: readonly PastedLine[], from: number): number {
-  const next = lines.findIndex(({ text }, at) => at > from && parsePrompt(text) !== undefined);
+  const next = lines.findIndex(
+    ({ text }, index) => index > from && parsePrompt(text) !== undefined,
+  );
   return next < 0 ? lines.length : next;
 }
 
@@ -117,27 +119,27 @@ function readCommand(lines: readonly PastedLine[], scope: Scope): PastedCommand 
   const host = findHostByName(prompt.host, scope.hosts);
   if (host === undefined) {
     const hint = msg`[hosts] available hosts: ${formatList(scope.hosts)}`;
-    const at = partOf(line, prompt.host);
+    const at = spanOf(line, prompt.host);
     return scope.report('language/unknown-host', { text: prompt.host }, at, hint);
   }
   if (user !== 'root') {
     const hint = msg`[write-prompt-root] use the root prompt: \`root@${host}:~#\``;
-    return scope.report('language/bad-user', { user }, partOf(line, user), hint);
+    return scope.report('language/bad-user', { user }, spanOf(line, user), hint);
   }
 
   let text = prompt.text;
-  let typed = 1;
+  let typedLineCount = 1;
   // Lines that start with `> ` continue an unfinished command.
-  while (isUnfinished(text) && lines[typed]?.text.startsWith('>')) {
-    text += `\n${lines[typed]!.text.replace(/^> ?/, '')}`;
-    typed++;
+  while (isUnfinished(text) && lines[typedLineCount]?.text.startsWith('>')) {
+    text += `\n${lines[typedLineCount]!.text.replace(/^> ?/, '')}`;
+    typedLineCount++;
   }
 
-  const typedUntil = lines[typed - 1]!.at;
-  return { host, directory, text, at: line.at, typedUntil, output: lines.slice(typed) };
+  const typedUntil = lines[typedLineCount - 1]!.at;
+  return { host, directory, text, at: line.at, typedUntil, output: lines.slice(typedLineCount) };
 }
 
-function partOf({ text, at }: PastedLine, part: string): Span {
+function spanOf({ text, at }: PastedLine, part: string): Span {
   const offset = text.indexOf(part);
   return { ...at, column: at.column + Math.max(0, offset), length: part.length };
 }
@@ -147,6 +149,6 @@ function isUnfinished(text: string): boolean {
   const marker = HERE_DOCUMENT_MARKER.exec(text)?.[1];
   if (marker !== undefined) return !text.split('\n').slice(1).includes(marker);
   if (text.endsWith('\\')) return true;
-  const plain = text.replace(ESCAPED_CHARACTER, '').replace(QUOTED_STRING, '');
-  return /['"]/.test(plain);
+  const unquotedText = text.replace(ESCAPED_CHARACTER, '').replace(QUOTED_STRING, '');
+  return /['"]/.test(unquotedText);
 }

@@ -38,8 +38,8 @@ export async function runInTerminal(running: RunningStep<'run'>): Promise<StepOu
   }
 
   const { text, options } = fillCommand(running);
-  const type = () => context.commands.type(terminal.host, text, terminal.name, options);
-  return typeAndCompare(running, terminal, type);
+  const typeCommand = () => context.commands.type(terminal.host, text, terminal.name, options);
+  return typeAndCompare(running, terminal, typeCommand);
 }
 
 export async function runType(running: RunningStep<'type'>): Promise<StepOutcome> {
@@ -97,23 +97,23 @@ type Compare = (command: TypedCommand, names: BoundNames) => ResultMismatch | un
 async function typeAndCompare(
   running: RunningStep<'run' | 'type'>,
   terminal: NamedTerminal,
-  type: () => TypedCommand,
+  typeCommand: () => TypedCommand,
 ): Promise<StepOutcome> {
   const { context, step, scope } = running;
   const window = windowOf(running);
   const retries = new Retries(context.timeline, window, step.within?.every ?? 0);
   const compare: Compare = (command, names) =>
     compareResult(command, step.result, names, step.verb === 'run' ? [0] : 'any');
-  const before = terminal.since;
+  const previousCommand = terminal.since;
 
   const attempts: TypedCommand[] = [];
   for (;;) {
-    const command = type();
+    const command = typeCommand();
     attempts.push(command);
-    const earlier = retries.count;
+    const retryCount = retries.count;
 
     let time: number | undefined;
-    const result = () => commandResult(command, earlier, before);
+    const result = () => commandResult(command, retryCount, previousCommand);
     try {
       await untilSettled(running, command, window);
       // Retry a command that has exited. If the program is still running, wait for more output instead.
@@ -128,7 +128,7 @@ async function typeAndCompare(
       throw withCommands(error, [result()]);
     }
 
-    for (const typed of attempts) noteGaps(running, typed, step.result);
+    for (const attempt of attempts) noteGaps(running, attempt, step.result);
     return finish(running, terminal, command, result(), time ?? command.endedAt);
   }
 }
@@ -194,8 +194,8 @@ function openTerminal({ context, step, scope }: RunningStep<'run' | 'type'>, nam
   const hosts = () =>
     context.stepView(scope, context.randomLabels.of(step, scope.path)).hosts(step.host);
   // A terminal that was opened on the leader stays on that host.
-  const stays = step.host?.kind === 'role' && step.host.quantifier === 'one';
-  return context.terminals.at(name, stays ? undefined : sourceOf(step, scope.path), hosts);
+  const staysOnHost = step.host?.kind === 'role' && step.host.quantifier === 'one';
+  return context.terminals.at(name, staysOnHost ? undefined : sourceOf(step, scope.path), hosts);
 }
 
 function withCommands(error: unknown, commands: readonly CommandResult[]): unknown {

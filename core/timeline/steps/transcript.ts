@@ -49,31 +49,32 @@ async function runPasted(pasted: PastedCommand, run: TranscriptRun): Promise<voi
   const { commands } = run.context;
   const { host } = pasted;
   const text = expandPlaceholders(pasted.text, run.scope.names.text);
-  const firstAttempt = { command: commands.typeFor(run.scope, host, text), at: pasted.typedUntil };
-  const { terminal } = firstAttempt.command;
+  const commandLine = { command: commands.typeFor(run.scope, host, text), at: pasted.typedUntil };
+  const { terminal } = commandLine.command;
 
-  let typed: TypedLine = firstAttempt;
-  let left = pasted.output;
+  let typed: TypedLine = commandLine;
+  let remainingLines = pasted.output;
   for (;;) {
-    await settled(typed.command, run);
-    if (typed === firstAttempt) checkStepDirectory(pasted, firstAttempt.command);
+    await settleAndRecord(typed.command, run);
+    if (typed === commandLine) checkStepDirectory(pasted, commandLine.command);
     const { waits } = typed.command;
     if (typed.command.exit !== undefined || !waits) break;
 
     const prompt = waits.prompt.trimEnd();
-    const next = prompt === '' ? -1 : left.findIndex((line) => line.text.startsWith(prompt));
-    if (next < 0) throw inputWaitFailure(typed, waits.program, waits.prompt);
+    const promptIndex =
+      prompt === '' ? -1 : remainingLines.findIndex((line) => line.text.startsWith(prompt));
+    if (promptIndex < 0) throw inputWaitFailure(typed, waits.program, waits.prompt);
 
-    compare(typed, left.slice(0, next), run);
-    const { text: line, at } = left[next]!;
+    checkOutput(typed, remainingLines.slice(0, promptIndex), run);
+    const { text: line, at } = remainingLines[promptIndex]!;
     const answer = expandPlaceholders(line.slice(prompt.length).trim(), run.scope.names.text);
     typed = { command: commands.input(host, terminal, { line: answer }), at };
-    left = left.slice(next + 1);
+    remainingLines = remainingLines.slice(promptIndex + 1);
   }
-  compare(typed, left, run);
+  checkOutput(typed, remainingLines, run);
 }
 
-async function settled(command: TypedCommand, run: TranscriptRun): Promise<void> {
+async function settleAndRecord(command: TypedCommand, run: TranscriptRun): Promise<void> {
   try {
     await untilSettled(run, command);
   } finally {
@@ -83,15 +84,15 @@ async function settled(command: TypedCommand, run: TranscriptRun): Promise<void>
     throw mismatchFailure(command, 1, noPowerMismatch(command));
 }
 
-function compare(
+function checkOutput(
   { command, at }: TypedLine,
   pasted: readonly PastedLine[],
   run: TranscriptRun,
 ): void {
   const { context, step, scope } = run;
   const expected = pasted.map(({ text }) => text);
-  const seen = visibleOutput(command);
-  const captures = matchText(expected.join('\n'), seen, scope.names.text);
+  const actualOutput = visibleOutput(command);
+  const captures = matchText(expected.join('\n'), actualOutput, scope.names.text);
   if (captures) {
     const output = { kind: 'text', text: expected.join('\n') } as const;
     noteGaps(run, command, { output, exit: undefined, at: undefined });
@@ -99,22 +100,22 @@ function compare(
   }
 
   if (context.commands.rewrites && step.rewritable) {
-    const after = updatedLines(expected, seen, run);
+    const after = updatedLines(expected, actualOutput, run);
     const { file, line, column } = at;
     context.commands.rewrites.push({ file, line, indent: column - 1, before: expected, after });
-    const now = matchText(after.join('\n'), seen, scope.names.text);
-    return scope.names.bindCaptures(now ?? {});
+    const updatedCaptures = matchText(after.join('\n'), actualOutput, scope.names.text);
+    return scope.names.bindCaptures(updatedCaptures ?? {});
   }
 
-  const wrong = firstDifference(expected, seen, scope.names.text) ?? 0;
+  const mismatchIndex = firstDifference(expected, actualOutput, scope.names.text) ?? 0;
   const [title = ''] = command.text.split('\n');
-  const location = pasted[Math.min(wrong, pasted.length - 1)]?.at ?? at;
+  const location = pasted[Math.min(mismatchIndex, pasted.length - 1)]?.at ?? at;
   const message = msg`[screen-not-pasted] the output of \`${title}\` on ${command.host} does not match the transcript`;
 
   throw new StepFailure(message, {
     at: location,
     expected: expected.join('\n').trimEnd(),
-    actual: seen.trimEnd(),
+    actual: actualOutput.trimEnd(),
     comparable: true,
     about: command.ended,
     hint: step.rewritable
@@ -144,11 +145,11 @@ function checkStepDirectory(pasted: PastedCommand, { output, host }: TypedComman
 
 /** Whether a pasted prompt's directory (`~`, a path, or just a base name) matches the shell's actual directory. */
 function isSameDirectory(pasted: string, real: string): boolean {
-  const whole = real.replace(/^~/, '/root');
+  const absolutePath = real.replace(/^~/, '/root');
   if (pasted.startsWith('~') || pasted.startsWith('/')) {
-    return pasted.replace(/^~/, '/root').replace(/(.)\/$/, '$1') === whole;
+    return pasted.replace(/^~/, '/root').replace(/(.)\/$/, '$1') === absolutePath;
   }
-  return whole.split('/').at(-1) === pasted;
+  return absolutePath.split('/').at(-1) === pasted;
 }
 
 function inputWaitFailure(

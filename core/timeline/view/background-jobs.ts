@@ -22,9 +22,9 @@ interface JobProcess {
 }
 
 /** The shell of a terminal or of an ssh login, with the processes that its current command line has started. */
-type Session = Set<Tracked>;
+type Session = Set<TrackedProcess>;
 
-interface Tracked extends JobProcess {
+interface TrackedProcess extends JobProcess {
   readonly startedAt: number;
   readonly parentKey: string;
   readonly session: Session;
@@ -47,7 +47,7 @@ export class BackgroundJobs {
   private readonly sessionsByTerminal = new Map<string, Session>();
   /** This and the following collections are keyed by `processKey`. */
   private readonly sessions = new Map<string, Session>();
-  private readonly processes = new Map<string, Tracked>();
+  private readonly processes = new Map<string, TrackedProcess>();
   private readonly sshServers = new Set<string>();
   private readonly parentsOfDaemons = new Map<string, string>();
 
@@ -71,7 +71,7 @@ export class BackgroundJobs {
   }
 
   /** The processes that may still act, oldest first. */
-  get pending(): Tracked[] {
+  get pending(): TrackedProcess[] {
     // The ancestors of a running daemon, such as its start script, do not count as pending.
     const wrappers = new Set(
       [...this.parentsOfDaemons.values()].flatMap((key) => this.ancestry(key)),
@@ -99,7 +99,7 @@ export class BackgroundJobs {
     );
   }
 
-  private get inBackground(): Tracked[] {
+  private get inBackground(): TrackedProcess[] {
     return [...this.processes.values()].filter((process) => !isInForeground(process));
   }
 
@@ -108,7 +108,7 @@ export class BackgroundJobs {
     return process ? isInForeground(process) : this.sessions.has(key);
   }
 
-  private ancestry(key: string): Tracked[] {
+  private ancestry(key: string): TrackedProcess[] {
     const process = this.processes.get(key);
     return process ? [process, ...this.ancestry(process.parentKey)] : [];
   }
@@ -132,7 +132,7 @@ export class BackgroundJobs {
     }
   }
 
-  private track(key: string, fields: Omit<Tracked, 'at' | 'session'>): void {
+  private track(key: string, fields: Omit<TrackedProcess, 'at' | 'session'>): void {
     const parent = this.processes.get(fields.parentKey);
     const session = parent?.session ?? this.sessions.get(fields.parentKey);
     if (!session) return;
@@ -154,7 +154,7 @@ export class BackgroundJobs {
   }
 }
 
-function isInForeground(process: Tracked): boolean {
+function isInForeground(process: TrackedProcess): boolean {
   return process.session.has(process);
 }
 

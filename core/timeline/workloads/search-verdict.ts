@@ -32,10 +32,10 @@ const TIMELINE_LANE = 0;
 export function judgeBySearch(
   workload: string,
   model: Model,
-  all: readonly RecordedOperation[],
+  recordedOperations: readonly RecordedOperation[],
   progress: ProgressListener | undefined,
 ): HistoryVerdict {
-  const operations = effectiveOperations(all);
+  const operations = effectiveOperations(recordedOperations);
   const { linearizable, counterexample, vacuous } = checkLinearizable(
     withWatchdog(model, progress),
     operations,

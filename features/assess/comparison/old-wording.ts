@@ -72,12 +72,14 @@ function recognize(texts: readonly string[], candidates: readonly Diagnostic[] =
 
 /** Whether the stored text fits a template for the diagnostic's code, and contains all its facts. */
 function isWordingOf({ code, facts, text }: Diagnostic, stored: string): boolean {
-  const { variant, ...named } = facts;
+  const { variant, ...factsInText } = facts;
   const sentence = stored.replace(PLACES, '');
   const templates = TEMPLATES[variant === undefined ? code : `${code} ${variant}`];
   // Warnings from a user's plugin have no recorded template, so compare their text.
   if (!templates) return sentence === text.replace(PLACES, '');
-  const values = Object.values(named).filter((value) => value !== '' && value !== SECRET_MASK);
+  const values = Object.values(factsInText).filter(
+    (value) => value !== '' && value !== SECRET_MASK,
+  );
   return templates.some((template) => {
     const [match] = patternOf(template).exec(sentence) ?? [];
     return match !== undefined && values.every((value) => hasToken(match, String(value)));

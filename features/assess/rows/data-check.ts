@@ -20,15 +20,15 @@ export async function withDataChecked(
   const { executed, leaders, outcome, downAtRepair, isWaiting } = sample;
   if (outcome.cells.every(isDataChecked)) return outcome;
   const hasUnrecoveredClients = outcome.cells.some(
-    ({ needsOperator }, at) => needsOperator || isWaiting[at],
+    ({ needsOperator }, index) => needsOperator || isWaiting[index],
   );
   if (!hasUnrecoveredClients) return outcome;
 
   const scenario = repairScenario(executed, config, leaders, downAtRepair);
   const file = variant.save(scenario);
   const run = await variant.run(scenario);
-  const cells = outcome.cells.map((cell, at) => {
-    const lost = cell.lost ?? countLosses(config.services[at]!, run.result);
+  const cells = outcome.cells.map((cell, index) => {
+    const lost = cell.lost ?? countLosses(config.services[index]!, run.result);
     return { ...cell, lost, holds: cell.holds && !hasLoss({ lost }) };
   });
 
@@ -70,9 +70,9 @@ function describeUncheckedData(result: ScenarioResult, config: TrialConfig): str
 
 /** Fills in missing data-loss results from `checked`, since the repair run is done only once per injection. */
 export function withLossesOf(checked: RowOutcome, outcome: RowOutcome): RowOutcome {
-  const cells = outcome.cells.map((cell, at) => ({
+  const cells = outcome.cells.map((cell, index) => ({
     ...cell,
-    lost: cell.lost ?? checked.cells[at]!.lost,
+    lost: cell.lost ?? checked.cells[index]!.lost,
   }));
   return { ...outcome, cells };
 }

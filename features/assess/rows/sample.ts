@@ -74,10 +74,11 @@ export async function runUntilVerdict(
   attempt: RowAttempt,
   baseline: Baseline,
 ): Promise<AttemptResult> {
-  const short = await runSample(attempt, baseline, shortWaitMs(baseline.config));
+  const shortRun = await runSample(attempt, baseline, shortWaitMs(baseline.config));
   // A run can also be truncated by several slow operations, none over the limit. It then needs a full-length run.
-  const isDecided = !short.isCutShort || short.outcome.cells.some((cell) => cell.needsOperator);
-  return isDecided ? short : runUntilRecovery(short.attempt, baseline);
+  const isDecided =
+    !shortRun.isCutShort || shortRun.outcome.cells.some((cell) => cell.needsOperator);
+  return isDecided ? shortRun : runUntilRecovery(shortRun.attempt, baseline);
 }
 
 /** Clears `needsOperator` for a truncated run, since its waiting clients might still have recovered. */
@@ -186,14 +187,14 @@ function evaluateRun(
   const measuredCells = config.services.map(({ name }) =>
     outcome.cells.find(({ service }) => service === name),
   );
-  const cells = config.services.map((service, at) => ({
-    ...(measuredCells[at] ?? unaffectedCell(service.name)),
+  const cells = config.services.map((service, index) => ({
+    ...(measuredCells[index] ?? unaffectedCell(service.name)),
     ...findTakeover(service, injection, run),
     fault: injection.name,
   }));
-  const evidence = cells.map((cell, at) => {
+  const evidence = cells.map((cell, index) => {
     const limitMs = limitOf(config, cell.service);
-    return collectFailureEvidence(cell, config.services[at]!, result, injection.fault, limitMs);
+    return collectFailureEvidence(cell, config.services[index]!, result, injection.fault, limitMs);
   });
   const isWaiting = config.services.map(({ handle }) => hasWaitingClients(handle, result));
 
