@@ -13,6 +13,8 @@ import type { Footprint } from './footprints.ts';
 import { longestFaultMs } from './longest-fault.ts';
 import type { Point } from './point.ts';
 
+const IGNORED_KINDS = /^(terminal|workload|probe)\/|^process\/timed-out/;
+
 /** The implicit states of a process: before it first reports a state, and after it exits. */
 export const STARTING_STATE = 'starting';
 export const ENDED_STATE = 'ended';
@@ -67,7 +69,7 @@ interface Sources {
 }
 
 export function isCoverageKind(kind: string): boolean {
-  return !/^(terminal|workload|probe)\/|^process\/timed-out/.test(kind);
+  return !IGNORED_KINDS.test(kind);
 }
 
 /** Outside its roles, a host runs a real program only as a client, and an adapter only for the clients. */
@@ -97,9 +99,10 @@ export class CoverageReader {
     const led = [...this.daemons.values()].flatMap(({ role, state }) =>
       roles.get(role)!.definition.standing?.[state] === 'leads' ? role : [],
     );
+    const repeatedRoles = led.filter((role, index) => led.indexOf(role) < index);
 
     return {
-      sharedRoles: [...new Set(led.filter((role, at) => led.indexOf(role) < at))],
+      sharedRoles: [...new Set(repeatedRoles)],
       transitions: [...this.transitions.values()],
       states: [...this.states.values()],
       finalStates: [...this.daemons.values()].map(({ role, state }) => [role, state]),
@@ -124,7 +127,7 @@ export class CoverageReader {
     else if (kind === 'timeline/healed') this.activeFaults.delete(data.id);
     else if (kind === EVENT_KIND.started) this.onStart(record);
     else {
-      const daemon = this.daemons.get(`${lane}/${pid}`);
+      const daemon = this.daemons.get(processKey(lane, pid));
       if (daemon) this.onDaemonEvent(daemon, record);
     }
   }
@@ -135,7 +138,7 @@ export class CoverageReader {
     if (!isDaemonRole(registry, role)) return;
     const { name: host, roles } = hostOfLane(cluster.hosts, lane)!;
     if (!roles.includes(role) && isClient(role, cluster)) return;
-    this.daemons.set(`${lane}/${pid}`, { host, role, state: STARTING_STATE });
+    this.daemons.set(processKey(lane, pid), { host, role, state: STARTING_STATE });
   }
 
   private onDaemonEvent(daemon: Daemon, { kind, data, lane, pid, time }: TraceRecord): void {
@@ -145,7 +148,7 @@ export class CoverageReader {
 
     // Record the state even if unchanged: a role may itself report a state named `starting` or `ended`.
     if (state !== undefined) this.states.set(`${role} ${state}`, [role, state]);
-    if (kind === EVENT_KIND.exited) this.daemons.delete(`${lane}/${pid}`);
+    if (kind === EVENT_KIND.exited) this.daemons.delete(processKey(lane, pid));
     if (next === before) return;
 
     if (next !== undefined) {
@@ -187,4 +190,8 @@ export class CoverageReader {
     }
     if (faultLasts(registry.faults.get(fault.name)!.definition)) this.activeFaults.set(id, fault);
   }
+}
+
+function processKey(lane: number, pid: number): string {
+  return `${lane}/${pid}`;
 }

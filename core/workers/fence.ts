@@ -33,9 +33,11 @@ export function interceptRejections(): void {
   // Patch `emit`, since test runners install listeners that fail the test on any unhandled rejection.
   const emit = process.emit as (...parameters: unknown[]) => boolean;
   process.emit = function (this: unknown, name: unknown, ...rest: unknown[]) {
-    return (
-      (name === 'unhandledRejection' && takeRejection(rest[0])) || emit.call(this, name, ...rest)
-    );
+    if (name === 'unhandledRejection') {
+      const isFromSimulation = takeRejection(rest[0]);
+      if (isFromSimulation) return true;
+    }
+    return emit.call(this, name, ...rest);
   } as typeof process.emit;
 }
 

@@ -20,6 +20,11 @@ export function accountOf(
   const workers = unique(everyHost.flatMap(({ roles }) => roles)).filter(
     (role) => !masters.includes(role),
   );
+  const hasProbes = [...pods.values()].some(({ workload }) => workload.probes.length > 0);
+  const hasDaemonOnClientHost = everyHost.some(
+    ({ name, roles }) => name === client && roles.length > 0,
+  );
+
   const notTried = compact<UntriedFailure>([
     groups.includes('rack') ? unknownRacks(target) : noRack(target),
     !groups.includes('site') && {
@@ -32,12 +37,12 @@ export function accountOf(
       what: 'the loss of a machine with several containers',
       why: 'each container is simulated as a separate host',
     },
-    [...pods.values()].some(({ workload }) => workload.probes.length > 0) && {
+    hasProbes && {
       kind: 'probe',
       what: 'a kill by a liveness probe',
       why: 'probes are not simulated, so a hung daemon is not restarted',
     },
-    everyHost.some(({ name, roles }) => name === client && roles.length > 0) && {
+    hasDaemonOnClientHost && {
       kind: 'host',
       what: `the loss of ${client}`,
       why: 'the clients run on that host',

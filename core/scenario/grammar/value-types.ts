@@ -7,6 +7,8 @@ import { readChecks } from '../validate/checks.ts';
 import { readScalars } from '../validate/shape.ts';
 import type { ValueType } from './word.ts';
 
+const EMPTY_OR_BOOLEAN = /^(|true|false|yes|no|on|off|[01])$/;
+
 /** A text for display, in which placeholders are not resolved. */
 export const plainText: ValueType<string> = {
   kind: 'text',
@@ -26,8 +28,7 @@ export const skipReason: ValueType<string> = {
   read(node, scope, what) {
     const text = scope.scalar(node, what, msg`[reason-words] a reason in words`)?.text;
     const normalized = text?.trim().toLowerCase();
-    if (normalized === undefined || !/^(|true|false|yes|no|on|off|[01])$/.test(normalized))
-      return text;
+    if (normalized === undefined || !EMPTY_OR_BOOLEAN.test(normalized)) return text;
     const got = normalized === '' ? term('nothing') : `\`${text}\``;
     const parameters = { what, wanted: msg`[reason-words] a reason in words`, got };
     const isNo = ['false', 'no', 'off', '0'].includes(normalized);

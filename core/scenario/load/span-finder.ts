@@ -3,6 +3,8 @@
 import type { LineCounter, Node, Scalar } from 'yaml';
 import type { Span } from '../../plugin/values/source.ts';
 
+const FIRST_NON_BLANK_LINE = /^(?:[ \t]*\n)*( *)(\S[^\r\n]*)/;
+
 export class SpanFinder {
   constructor(
     readonly file: string,
@@ -52,12 +54,13 @@ export class SpanFinder {
   #ofBlock(start: number, end: number, literal: boolean) {
     const headerEnd = this.text.indexOf('\n', start) + 1;
     const body = headerEnd === 0 ? '' : this.text.slice(headerEnd, end);
-    const firstContent = /^(?:[ \t]*\n)*( *)(\S[^\r\n]*)/.exec(body);
+    const firstContent = FIRST_NON_BLANK_LINE.exec(body);
     if (!firstContent) return { at: this.span(start, 1), origin: undefined };
-    const indent = firstContent[1]?.length ?? 0;
-    const offset = headerEnd + firstContent[0].length - (firstContent[2]?.length ?? 0);
-    const at = this.span(offset, firstContent[2]?.length ?? 1);
+
+    const [match, indent = '', content = ''] = firstContent;
+    const offset = headerEnd + match.length - content.length;
+    const at = this.span(offset, content.length);
     const firstLine = this.lines.linePos(headerEnd).line;
-    return { at, origin: literal ? { line: firstLine, column: indent + 1 } : undefined };
+    return { at, origin: literal ? { line: firstLine, column: indent.length + 1 } : undefined };
   }
 }

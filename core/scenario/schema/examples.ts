@@ -2,6 +2,9 @@
 
 import { isRecord } from '../../base/util/records.ts';
 
+const PLAIN_CHARACTERS = /^[\w./%-][\w ./:%-]*$/;
+const KEY_SEPARATOR_OR_TRAILING_SPACE = /: |\s$/;
+
 export function toFlowYaml(example: Readonly<Record<string, unknown>>): string {
   const entries = Object.entries(example).map(([key, value]) => `${key}: ${flowValue(value)}`);
   return `{ ${entries.join(', ')} }`;
@@ -11,5 +14,6 @@ function flowValue(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(flowValue).join(', ')}]`;
   if (isRecord(value)) return toFlowYaml(value);
   const text = String(value);
-  return /^[\w./%-][\w ./:%-]*$/.test(text) && !/: |\s$/.test(text) ? text : JSON.stringify(text);
+  const isPlainScalar = PLAIN_CHARACTERS.test(text) && !KEY_SEPARATOR_OR_TRAILING_SPACE.test(text);
+  return isPlainScalar ? text : JSON.stringify(text);
 }

@@ -54,8 +54,11 @@ export function readSiteLatencies(
   const sites = unique(hosts.flatMap(({ site }) => site ?? []));
   checkSiteLatencies(entriesOf(entryOf(cluster, 'network')?.value), network, sites, reporter);
 
-  const between = (from: string, to: string) =>
-    pairs?.[from]?.[to] ?? pairs?.[to]?.[from] ?? (from === to ? undefined : usual) ?? latency;
+  const between = (from: string, to: string) => {
+    const pairLatency = pairs?.[from]?.[to] ?? pairs?.[to]?.[from];
+    if (from === to) return pairLatency ?? latency;
+    return pairLatency ?? usual ?? latency;
+  };
   const latenciesFrom = (from: string) =>
     Object.fromEntries(sites.map((to) => [to, between(from, to)]));
   return Object.fromEntries(sites.map((from) => [from, latenciesFrom(from)]));

@@ -20,6 +20,9 @@ import { checkAdapter } from './program-adapter.ts';
 import { createMapType, linePatterns } from './program-types.ts';
 import { entryOf } from './shape.ts';
 
+const METHOD_AND_PATH = /^[A-Z]+ \//;
+const PATH_CHARACTER = /[./]/;
+
 const FIELDS = ['key', 'expected', 'value', 'client'];
 const NAMES: ReadonlySet<string> = new Set([...FIELDS, 'server']);
 
@@ -122,7 +125,7 @@ export function planWorkload(written: WorkloadOptions, context: Context): Worklo
   const node = entryOf(context.program, 'workload')!.value as MapNode;
   const modelNode = entryOf(node, 'model')!.value;
   const isBuiltIn = MODEL_NAMES.includes(written.model);
-  if (!isBuiltIn && !/[./]/.test(written.model)) {
+  if (!isBuiltIn && !PATH_CHARACTER.test(written.model)) {
     const parameters = { name: written.model, builtIn: MODEL_LIST };
     const hint = didYouMean(written.model, MODEL_NAMES);
     return report(context, 'cluster/unknown-model', parameters, modelNode.at, hint);
@@ -141,8 +144,8 @@ export function planWorkload(written: WorkloadOptions, context: Context): Worklo
     const used = texts.flatMap((text) => findPlaceholders(text ?? '').map(({ name }) => name));
     const fields = FIELDS.filter((field) => used.includes(field));
 
-    if (checkRequest(entry, request, context) && http !== undefined)
-      checkRecipient(entry, written, used, context);
+    const isValidRequest = checkRequest(entry, request, context);
+    if (isValidRequest && http !== undefined) checkRecipient(entry, written, used, context);
     if (modelOperations) checkFields(entry, fields, modelOperations, context);
     return { ...request, name, fields, isFinal: !modelOperations || name === readOperation };
   });
@@ -186,12 +189,12 @@ function checkRequest(
   context: Context,
 ): boolean {
   const hasPartsOfRequest = (http ?? body ?? headers) !== undefined;
-  if (run !== undefined ? hasPartsOfRequest : !/^[A-Z]+ \//.test(http ?? '')) {
-    const at = entryOf(value as MapNode, 'http')?.value.at ?? keyAt;
-    report(context, 'cluster/bad-operation', { name }, at);
-    return false;
-  }
-  return true;
+  const isValid = run === undefined ? METHOD_AND_PATH.test(http ?? '') : !hasPartsOfRequest;
+  if (isValid) return true;
+
+  const at = entryOf(value as MapNode, 'http')?.value.at ?? keyAt;
+  report(context, 'cluster/bad-operation', { name }, at);
+  return false;
 }
 
 function checkRecipient(

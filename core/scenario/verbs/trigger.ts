@@ -83,12 +83,13 @@ export function readTrigger(
   }
 
   const { call, event: kind, nth = 1 } = readKeywords(TRIGGER_KEYWORDS, map, scope);
-  const subject = call === undefined ? kind !== undefined && { event: kind } : { call };
   const fields = readFields(map, declared, scope);
 
-  return subject
-    ? { when: key as FaultTrigger['when'], subject, nth, ...(fields && { fields }) }
-    : undefined;
+  const when = key as FaultTrigger['when'];
+  const occurrence = { nth, ...(fields && { fields }) };
+  if (call !== undefined) return { when, subject: { call }, ...occurrence };
+  if (kind !== undefined) return { when, subject: { event: kind }, ...occurrence };
+  return undefined;
 }
 
 function readFields(map: MapNode, declared: Options, scope: Scope): FaultTrigger['fields'] {

@@ -50,11 +50,10 @@ export const write = defineVerb({
   read(step, scope) {
     const { content, append, from } = step.beside;
     const place = readStepHost(step, scope);
-    const targets = readScalars(step.verb.value, '`write`', scope).flatMap((node) =>
-      checkPlaceholders(node, scope) && isTarget(node, from !== undefined, scope)
-        ? [node.text]
-        : [],
-    );
+    const fromConf = from !== undefined;
+    const targets = readScalars(step.verb.value, '`write`', scope)
+      .filter((node) => checkPlaceholders(node, scope) && isTarget(node, fromConf, scope))
+      .map(({ text }) => text);
     if (!place || targets.length === 0) return undefined;
     const source = { content, append, from };
     return { host: place, atOnce: step.beside['at once'] ?? false, targets, source };

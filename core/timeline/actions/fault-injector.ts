@@ -70,7 +70,10 @@ export class FaultInjector extends StepView implements FaultWorld {
       // A command may have resumed the process, and so have ended the earlier pauses.
       if (!process.stopped) paused.forget(target);
       paused.hold(target, this.id, true);
-    } else if (signal === 'CONT' && !paused.release(target, this.id)) return;
+    } else if (signal === 'CONT') {
+      const mayResume = paused.release(target, this.id);
+      if (!mayResume) return;
+    }
     this.sendTo(process.host, { verb: 'signal', pid: process.pid, signal });
   }
 
@@ -86,8 +89,12 @@ export class FaultInjector extends StepView implements FaultWorld {
 
   power(host: string, on: boolean, tears = false): void {
     const { poweredOff } = this.sources.faultState;
-    if (!on) poweredOff.hold(host, this.id, true);
-    else if (!poweredOff.release(host, this.id)) return;
+    if (on) {
+      const mayPowerOn = poweredOff.release(host, this.id);
+      if (!mayPowerOn) return;
+    } else {
+      poweredOff.hold(host, this.id, true);
+    }
     this.sendTo(host, { verb: 'power', on, ...(tears && { tears }) });
   }
 
@@ -130,8 +137,10 @@ export class FaultInjector extends StepView implements FaultWorld {
   disk(host: string, fault: DiskFault | undefined, directory?: string): void {
     const { disks } = this.sources.faultState;
     const target = host + (directory ?? '');
+    let isRepaired = false;
     if (fault) disks.hold(target, this.id, fault);
-    const isRepaired = !fault && disks.release(target, this.id);
+    else isRepaired = disks.release(target, this.id);
+
     const place = { ...(directory && { directory }), ...(!isRepaired && { id: this.id }) };
     this.sendTo(host, { verb: 'disk', fault: fault ?? null, ...place });
   }
@@ -175,10 +184,11 @@ export class FaultInjector extends StepView implements FaultWorld {
     hosts: readonly string[],
   ): readonly string[] {
     const { view, members } = this.sources;
-    const isDown = (name: string) =>
-      members
-        .installedOn(this.cluster.hosts.find((host) => host.name === name)!)
-        .includes(process.role) && !view.running(process.role).some(({ host }) => host === name);
+    const isDown = (name: string) => {
+      const plan = this.cluster.hosts.find((host) => host.name === name)!;
+      const isInstalled = members.installedOn(plan).includes(process.role);
+      return isInstalled && !view.running(process.role).some(({ host }) => host === name);
+    };
     const left = hosts.filter((name) => !isDown(name));
     return left.length > 0 ? left : hosts;
   }

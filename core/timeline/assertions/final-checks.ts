@@ -86,7 +86,7 @@ export async function checkEventually(context: StepContext): Promise<void> {
   };
 
   for (const goal of context.scenario.eventually)
-    for (const final of stepsOfGoal(context, goal, false)) await check(final);
+    for (const final of stepsOfGoal(context, goal, { byHand: false })) await check(final);
   if (errors.length > 0) throw errors[0];
 }
 
@@ -122,10 +122,14 @@ async function checkAfterFailure(context: StepContext, final: FinalStep): Promis
 
 export async function checkGoal(context: StepContext, goal: Goal, byHand = false): Promise<void> {
   const check = (final: FinalStep): Promise<void> => runFinalStep(context, final, check, 'runStep');
-  for (const final of stepsOfGoal(context, goal, byHand)) await check(final);
+  for (const final of stepsOfGoal(context, goal, { byHand })) await check(final);
 }
 
-function stepsOfGoal(context: StepContext, goal: Goal, byHand: boolean): FinalStep[] {
+function stepsOfGoal(
+  context: StepContext,
+  goal: Goal,
+  { byHand }: { byHand: boolean },
+): FinalStep[] {
   const scope = goalScope(context, byHand);
   return goal.steps.map((step) => ({ step, scope, labels: [goal, step].flatMap(labelsOf) }));
 }

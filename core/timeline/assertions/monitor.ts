@@ -194,8 +194,8 @@ export class Monitor {
     }
 
     // Only true can violate `never`, and only false `always`. Judging the whole signal at other samples would be slow.
-    if (verdict.holds === (word === 'never'))
-      this.report(entry, JUDGES[word](recording.signal), about);
+    const violatingTruth = word === 'never';
+    if (verdict.holds === violatingTruth) this.report(entry, JUDGES[word](recording.signal), about);
   }
 
   private finish(entry: MonitoredCheck): void {

@@ -5,6 +5,8 @@ import type { ScenarioModel } from '../../scenario/model.ts';
 import { isMonitorKeyword } from '../../scenario/monitors.ts';
 import { type Check, leaves } from '../../scenario/step-parts.ts';
 
+const WORD_SEPARATORS = /[\s'"<>;|&(),=]+/;
+
 /** Whether a step or a workload of the scenario names the subject of the check too, as a whole word. */
 export function isSubjectNamedElsewhere(check: Check, scenario: ScenarioModel): boolean {
   const { setup, timeline, eventually, workloads } = scenario;
@@ -16,7 +18,7 @@ export function isSubjectNamedElsewhere(check: Check, scenario: ScenarioModel): 
 }
 
 function wordsIn(value: unknown): string[] {
-  if (typeof value === 'string') return value.split(/[\s'"<>;|&(),=]+/);
+  if (typeof value === 'string') return value.split(WORD_SEPARATORS);
   if (typeof value !== 'object' || value === null) return [];
   const titleKeys = 'verb' in value ? ['title', 'subject'] : ['title'];
   // A watched check must not vouch for itself.

@@ -43,7 +43,8 @@ export function checkMissedEffects(
     const host = view.hostOf(lane);
     const isHealed = handle.heal !== undefined && handle.endedAt !== undefined;
     if (isHealed || commandHosts.has(host) || !programs.includes(data.program)) return;
-    for (const missed of findMissed(commandHosts.add(host))) addNote(running, missed, 4);
+    commandHosts.add(host);
+    for (const missed of findMissed(commandHosts)) addNote(running, missed, 4);
   });
 }
 

@@ -71,7 +71,8 @@ async function runInTurn(
     if (takesTurns) pending.sort((a, b) => a.retries.dueAt - b.retries.dueAt);
     const run = pending[0]!;
     if (run.retries.count > 0) await timeline.sleepUntil(run.retries.dueAt);
-    if (await attempt(running, run, pending.length, results)) pending.shift();
+    const isHostDone = await attempt(running, run, pending.length, results);
+    if (isHostDone) pending.shift();
   }
 }
 

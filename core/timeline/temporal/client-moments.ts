@@ -59,7 +59,10 @@ export function momentsOf(
       moments.push({ atUs: innerUs, sinceUs });
       sinceUs = innerUs;
     }
-    if (!isCoveredByStart && endUs >= sinceUs && (endUs < toUs || includesEnd))
+
+    const hasActionTakenEffect = endUs >= sinceUs;
+    const isInPeriod = endUs < toUs || includesEnd;
+    if (!isCoveredByStart && hasActionTakenEffect && isInPeriod)
       moments.push({ atUs: endUs, sinceUs });
     sinceUs = endUs + delayUs;
   }

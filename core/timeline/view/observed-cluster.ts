@@ -174,7 +174,7 @@ export class ObservedCluster {
     const terminal = originalTerminal(String(record.data.terminal ?? ''));
     const parent = this.living.find(record.lane, ppid);
     const namedTerminal = terminal === '' || terminal === MAIN_TERMINAL ? undefined : terminal;
-    const key = `${record.lane}/${record.pid}`;
+    const key = processKey(record.lane, record.pid);
     const published = this.early.get(key) ?? NOTHING_PUBLISHED;
     this.early.delete(key);
 
@@ -205,7 +205,7 @@ export class ObservedCluster {
     this.parts.publications.changed(role);
 
     const process = this.living.find(lane, pid);
-    const before = process?.published ?? this.early.get(`${lane}/${pid}`);
+    const before = process?.published ?? this.early.get(processKey(lane, pid));
     const defect = published.defect ?? undefined;
     if (defect !== (before?.defect ?? undefined)) {
       const count = this.defectChanges.push({ time, lane, sequence, pid, defect });
@@ -213,7 +213,7 @@ export class ObservedCluster {
     }
 
     if (!process) {
-      this.early.set(`${lane}/${pid}`, published);
+      this.early.set(processKey(lane, pid), published);
       return;
     }
 
@@ -236,4 +236,8 @@ export class ObservedCluster {
 
 function placeOf({ lane, sequence }: TraceRecord): EventPlace {
   return { hostIndex: lane, sequence };
+}
+
+function processKey(lane: number, pid: number): string {
+  return `${lane}/${pid}`;
 }

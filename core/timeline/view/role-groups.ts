@@ -29,11 +29,16 @@ export function findGroups(hosts: readonly GroupedHost[]): RoleGroup[] {
   for (const host of hosts) {
     const labels = labelsOf(host);
     const related = groups.filter((group) => labels.some((label) => group.labels.has(label)));
-    const [joined = { labels: new Set(), hosts: [] }, ...merged] = related;
-    for (const label of [...labels, ...merged.flatMap((group) => [...group.labels])])
-      joined.labels.add(label);
-    joined.hosts.push(...merged.flatMap((group) => group.hosts), host);
-    groups = related.length === 0 ? [...groups, joined] : groups.filter((g) => !merged.includes(g));
+    const [target, ...absorbed] = related;
+    if (!target) {
+      groups.push({ labels: new Set(labels), hosts: [host] });
+      continue;
+    }
+
+    const absorbedLabels = absorbed.flatMap((group) => [...group.labels]);
+    for (const label of [...labels, ...absorbedLabels]) target.labels.add(label);
+    target.hosts.push(...absorbed.flatMap((group) => group.hosts), host);
+    groups = groups.filter((group) => !absorbed.includes(group));
   }
 
   return groups

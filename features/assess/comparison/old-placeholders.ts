@@ -37,11 +37,13 @@ function isEquivalent(before: string, after: string): boolean {
   const [oldWords = [], newWords = []] = [before, after].map((text) =>
     text.replace(LONG_FLAG, '-XX:?=').split(/\s/),
   );
-  const isSameWord = (word: string, at: number) =>
-    [newWords[at]!, newWords[at]!.replace(ONCE_HIDDEN_VALUE, 'hidden-0')]
-      .map(unnumbered)
-      .includes(unnumbered(word));
-  return oldWords.length === newWords.length && oldWords.every(isSameWord);
+  if (oldWords.length !== newWords.length) return false;
+  return oldWords.every((oldWord, index) => isEquivalentWord(oldWord, newWords[index]!));
+}
+
+function isEquivalentWord(oldWord: string, newWord: string): boolean {
+  const asOnceHidden = newWord.replace(ONCE_HIDDEN_VALUE, 'hidden-0');
+  return [newWord, asOnceHidden].map(unnumbered).includes(unnumbered(oldWord));
 }
 
 function unnumbered(text: string): string {

@@ -10,7 +10,9 @@ const MAX_NAMED_ROWS = 2;
 
 /** Returns undefined if the configuration file accepts nothing for this row. */
 export function describeAcceptance(row: Row): string | undefined {
-  const { accepted, acceptances = accepted === undefined ? [] : [{ reason: accepted }] } = row;
+  const { accepted } = row;
+  const reasonOnly: Acceptance[] = accepted === undefined ? [] : [{ reason: accepted }];
+  const { acceptances = reasonOnly } = row;
   if (acceptances.length === 0) return undefined;
   const entries = acceptances.map(describeEntry).join(' ');
   if (accepted === undefined) return `it exceeds what is ${entries}`;

@@ -177,25 +177,13 @@ function explainSimilarOutages(rows: readonly Row[], options: ExplainOptions): P
 function checksOf(assessment: Assessment, options: ExplainOptions): DocumentCheck[] {
   const { broken, withoutFault, rows, interrupted } = assessment;
 
-  const rowCheck = (row: Row): DocumentCheck => {
-    if (row.holds) return { name: row.name };
-    if (row.accepted !== undefined) return { name: row.name, skipped: describeAcceptance(row) };
-    const panels = groupByCause([row]).map((group) => explainCells(group, options));
-    const outages = panels.map(({ heading, figure }) => `${heading}: ${figure!.text}`);
-    const message = [...outages, ...row.problems].join('; ') || row.name;
-    const details = list(
-      compact([...row.problems, ...notesOf(row), describeFixes(row, assessment)]),
-    );
-    return { name: row.name, failure: { message, blocks: [...panels, ...details] } };
-  };
-
   const stopped = { message: 'The run was interrupted.', blocks: [] };
   return [
     ...broken.map((service) => ({
       name: `${service.service} works without a fault`,
       failure: { message: service.why, blocks: describeBrokenService(service) },
     })),
-    ...[withoutFault ?? [], rows].flat().map(rowCheck),
+    ...[withoutFault ?? [], rows].flat().map((row) => rowCheck(row, assessment, options)),
     ...missingFailures(assessment.account).map((missing) => ({
       name: `${missing.what} is tested`,
       failure: { message: describeUntried(missing), blocks: [] },
@@ -207,4 +195,15 @@ function checksOf(assessment: Assessment, options: ExplainOptions): DocumentChec
     })),
     ...(interrupted ? [{ name: 'all failures are tested', failure: stopped }] : []),
   ];
+}
+
+function rowCheck(row: Row, assessment: Assessment, options: ExplainOptions): DocumentCheck {
+  if (row.holds) return { name: row.name };
+  if (row.accepted !== undefined) return { name: row.name, skipped: describeAcceptance(row) };
+
+  const panels = groupByCause([row]).map((group) => explainCells(group, options));
+  const outages = panels.map(({ heading, figure }) => `${heading}: ${figure!.text}`);
+  const message = [...outages, ...row.problems].join('; ') || row.name;
+  const details = list(compact([...row.problems, ...notesOf(row), describeFixes(row, assessment)]));
+  return { name: row.name, failure: { message, blocks: [...panels, ...details] } };
 }

@@ -3,7 +3,7 @@
 import type { KnownRisk } from '../../../core/plugin/declarations/service.ts';
 import { faultFacts } from '../../trials/facts.ts';
 import type { BugRisk } from '../assessment.ts';
-import type { SingleFailure } from './failures.ts';
+import type { Injection, SingleFailure } from './failures.ts';
 import type { TrialConfig } from './scenarios.ts';
 
 type BugContext = Pick<TrialConfig, 'cluster' | 'services'>;
@@ -15,16 +15,16 @@ export function bugsOfFailure(
   const fixed = cluster.hosts[0]?.release?.fixedBugs ?? [];
   return services.flatMap(({ name: service, plugin }) =>
     Object.entries(plugin.service?.knownBugs ?? {}).flatMap(([bug, risk]) => {
-      const isMet = injections.some(({ fault, role, hosts, leads }) => {
-        const roles = role === undefined ? hosts.flatMap((host) => host.roles) : [role];
-        return risk.isMetBy(faultFacts(fault), {
-          roles,
-          leads: leads.filter((ledRole) => roles.includes(ledRole)),
-        });
-      });
+      const isMet = injections.some((injection) => meetsRisk(injection, risk));
       return isMet && !fixed.includes(bug) ? { ...risk, bug, service } : [];
     }),
   );
+}
+
+function meetsRisk({ fault, role, hosts, leads }: Injection, risk: KnownRisk): boolean {
+  const roles = role === undefined ? hosts.flatMap((host) => host.roles) : [role];
+  const hitLeaderRoles = leads.filter((ledRole) => roles.includes(ledRole));
+  return risk.isMetBy(faultFacts(fault), { roles, leads: hitLeaderRoles });
 }
 
 export function listRisks(failures: readonly SingleFailure[], config: BugContext): BugRisk[] {

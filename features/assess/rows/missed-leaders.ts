@@ -38,10 +38,10 @@ export function withMissedLeaders(row: Row, roles: readonly string[], config: Tr
     roles.some((role) => dependsOn(plugin, role, config)),
   );
   // If no service is known to depend on these roles, every passing cell becomes unknown.
-  const cells = row.cells.map((cell, at) =>
-    cell.holds && (affected[at] || !affected.includes(true))
-      ? { ...cell, holds: false, ...unknown }
-      : cell,
-  );
+  const affectsAll = !affected.includes(true);
+  const cells = row.cells.map((cell, index) => {
+    const isUnproven = cell.holds && (affected[index] || affectsAll);
+    return isUnproven ? { ...cell, holds: false, ...unknown } : cell;
+  });
   return { ...row, cells, holds: false, ...(row.holds && { isUnplayed: true }) };
 }

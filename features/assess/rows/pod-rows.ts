@@ -12,6 +12,7 @@ import { type Pod, podDataLossSteps, podReplacementFault } from '../../import/in
 const GRACE_PERIOD = '30s';
 /** The time between the termination of the old pod and the start of its replacement. */
 const GONE_MS = 20_000;
+const MAX_NAMED_PODS = 4;
 
 /** Returns the steps that replace a pod: its daemons get SIGTERM, as after `kubectl delete pod`, and later restart. */
 export function podReplacementSteps(plan: HostPlan, pod: Pod, registry: Registry) {
@@ -59,6 +60,6 @@ export function podAssumptions(
     `A replaced pod returns after ${GONE_MS / 1_000} s with the same name and persistent volumes. Its readiness probe is not simulated here, but is in \`quorate rehearse\`.`,
     "JVMs cache an address for 30 s, unless the simulated files override that. An image's `java.security` file is not read.",
     ephemeral.length > 0 &&
-      `Some data of ${formatList(ephemeral, 'and', 4)} is not on a persistent volume, so a replacement pod starts without it.`,
+      `Some data of ${formatList(ephemeral, 'and', MAX_NAMED_PODS)} is not on a persistent volume, so a replacement pod starts without it.`,
   ]);
 }

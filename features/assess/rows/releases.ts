@@ -108,9 +108,8 @@ function newerDefaults(product: Product, { model, registry }: LoadedCluster): Ca
     if (compareVersions(version, product.modelled) < 0) continue;
 
     const named = { ...model.software, [product.name]: version };
-    for (const [key, value] of Object.entries(
-      releaseDifferencesFor(plugins, named, owner.name).defaults,
-    )) {
+    const { defaults } = releaseDifferencesFor(plugins, named, owner.name);
+    for (const [key, value] of Object.entries(defaults)) {
       const assumedValue = now[key] ?? declaredKey(registry, key)?.default;
       if (candidates.has(key) || value === assumedValue || isSet(key)) continue;
       const { name, title } = product;
@@ -129,7 +128,8 @@ function mayDiffer(
   { service, outage, singlePoints, stoppedBy }: Cell,
   candidate: Candidate,
 ): boolean {
-  if (singlePoints || stoppedBy || (candidate.service ?? service) !== service) return false;
+  const affectsService = (candidate.service ?? service) === service;
+  if (singlePoints || stoppedBy || !affectsService) return false;
   return outage?.spent.some((spent) => wouldDiffer(spent, candidate)) ?? false;
 }
 
