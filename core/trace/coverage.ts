@@ -96,10 +96,10 @@ export class CoverageReader {
   read(trace: readonly TraceRecord[]): RunCoverage {
     for (const record of trace) this.apply(record);
     const { roles } = this.sources.registry;
-    const led = [...this.daemons.values()].flatMap(({ role, state }) =>
+    const leaderRoles = [...this.daemons.values()].flatMap(({ role, state }) =>
       roles.get(role)!.definition.standing?.[state] === 'leads' ? role : [],
     );
-    const repeatedRoles = led.filter((role, index) => led.indexOf(role) < index);
+    const repeatedRoles = leaderRoles.filter((role, index) => leaderRoles.indexOf(role) < index);
 
     return {
       sharedRoles: [...new Set(repeatedRoles)],
@@ -179,14 +179,14 @@ export class CoverageReader {
     for (const { host, role, state } of this.daemons.values()) {
       const hits = ({ hosts, programs }: FaultRecord) =>
         hosts.includes(host) && (programs.length === 0 || programs.includes(role));
-      const seeks = registry.roles.get(role)!.definition.standing?.[state] === 'seeks';
+      const isNotReady = registry.roles.get(role)!.definition.standing?.[state] === 'seeks';
       if (hits(fault)) {
         const suffixes = [...this.activeFaults.values()]
           .filter(hits)
           .map(({ name }) => `, in a ${name}`);
         for (const suffix of ['', ...suffixes])
           this.pairs.add(`${fault.name}: ${state} ${role}${suffix}`);
-      } else if (seeks) this.pairs.add(`${fault.name}: beside a ${state} ${role}`);
+      } else if (isNotReady) this.pairs.add(`${fault.name}: beside a ${state} ${role}`);
     }
     if (faultLasts(registry.faults.get(fault.name)!.definition)) this.activeFaults.set(id, fault);
   }

@@ -46,12 +46,12 @@ export function useHostConsole(active: ActiveMachine): () => void {
     const method = hostMethod(level, active, print, print);
     // An assignment would throw if the test has frozen `console`.
     Reflect.set(methods, level, method);
-    return { level, real, own: method };
+    return { level, real, method };
   });
 
   return () => {
-    for (const { level, real, own } of replaced)
-      if (methods[level] === own) Reflect.set(methods, level, real);
+    for (const { level, real, method } of replaced)
+      if (methods[level] === method) Reflect.set(methods, level, real);
   };
 }
 
@@ -59,11 +59,11 @@ function hostMethod(
   level: Level,
   active: ActiveMachine,
   write: LineWriter,
-  otherwise: Callable,
+  printOutsideHost: Callable,
 ): Callable {
   return (...values) => {
     const machine = isPrinting ? undefined : active();
-    if (!machine) return otherwise(...values);
+    if (!machine) return printOutsideHost(...values);
     // Only the function that the plugin has called can find the plugin's line.
     const source = machine.currentProcess!.program.markLine?.()();
     const text = format(...values);

@@ -17,12 +17,12 @@ export class SpanFinder {
     const start = Math.min(offset, this.text.length);
     const { line, col } = this.lines.linePos(start);
     const lineEnd = this.text.indexOf('\n', start);
-    const room = (lineEnd < 0 ? this.text.length : lineEnd) - start;
+    const restOfLineLength = (lineEnd < 0 ? this.text.length : lineEnd) - start;
     return {
       file: this.file,
       line: Math.max(line, 1),
       column: Math.max(col, 1),
-      length: Math.max(1, Math.min(length, room)),
+      length: Math.max(1, Math.min(length, restOfLineLength)),
     };
   }
 
@@ -35,15 +35,15 @@ export class SpanFinder {
   /** Locates a scalar. `origin` is the position of its first character, set only if the value appears verbatim. */
   ofScalar(node: Scalar): { at: Span; origin: { line: number; column: number } | undefined } {
     const [start, end] = node.range ?? [0, 0];
-    const written = this.text.slice(start, end);
+    const rawText = this.text.slice(start, end);
     const text = node.source ?? '';
     if (node.type === 'BLOCK_LITERAL' || node.type === 'BLOCK_FOLDED') {
       return this.#ofBlock(start, end, node.type === 'BLOCK_LITERAL');
     }
-    const at = this.span(start, written.length);
-    if (node.type === 'PLAIN') return { at, origin: written === text ? at : undefined };
-    const asIs = written.slice(1, -1) === text;
-    return { at, origin: asIs ? { line: at.line, column: at.column + 1 } : undefined };
+    const at = this.span(start, rawText.length);
+    if (node.type === 'PLAIN') return { at, origin: rawText === text ? at : undefined };
+    const isVerbatim = rawText.slice(1, -1) === text;
+    return { at, origin: isVerbatim ? { line: at.line, column: at.column + 1 } : undefined };
   }
 
   /**
@@ -51,7 +51,7 @@ export class SpanFinder {
    * the `|` header even if that is blank, since leading blank lines are part of the value. A folded block (`>`) has no
    * origin, because its lines are joined.
    */
-  #ofBlock(start: number, end: number, literal: boolean) {
+  #ofBlock(start: number, end: number, isLiteral: boolean) {
     const headerEnd = this.text.indexOf('\n', start) + 1;
     const body = headerEnd === 0 ? '' : this.text.slice(headerEnd, end);
     const firstContent = FIRST_NON_BLANK_LINE.exec(body);
@@ -61,6 +61,6 @@ export class SpanFinder {
     const offset = headerEnd + match.length - content.length;
     const at = this.span(offset, content.length);
     const firstLine = this.lines.linePos(headerEnd).line;
-    return { at, origin: literal ? { line: firstLine, column: indent.length + 1 } : undefined };
+    return { at, origin: isLiteral ? { line: firstLine, column: indent.length + 1 } : undefined };
   }
 }

@@ -15,31 +15,34 @@ const HOLDS_LIST = new Set(['allOf', 'anyOf', 'oneOf']);
 const HOLDS_MAP = new Set(['properties', 'patternProperties']);
 
 export function shareRepeatedRules(definitions: Definitions): Definitions {
-  const uses = new Map<string, number>();
-  const count = (schema: JsonSchema): JsonSchema => {
+  const useCounts = new Map<string, number>();
+  const countUses = (schema: JsonSchema): JsonSchema => {
     const key = JSON.stringify(split(schema).rule);
-    uses.set(key, (uses.get(key) ?? 0) + 1);
+    useCounts.set(key, (useCounts.get(key) ?? 0) + 1);
     // Count the children of a repeated rule only once, since the rule is written only once.
-    return uses.get(key) === 1 ? mapChildren(schema, count) : schema;
+    return useCounts.get(key) === 1 ? mapChildren(schema, countUses) : schema;
   };
-  for (const schema of Object.values(definitions)) mapChildren(schema, count);
+  for (const schema of Object.values(definitions)) mapChildren(schema, countUses);
 
   const shared: Record<string, JsonSchema> = {};
-  const share = (schema: JsonSchema): JsonSchema => {
+  const replaceIfRepeated = (schema: JsonSchema): JsonSchema => {
     const { annotations, rule } = split(schema);
     const key = JSON.stringify(rule);
     // Keep an object without a title inline, or editors would show the generated name as its type.
     const needsName = rule.type === 'object' && annotations.title === undefined;
-    if (uses.get(key) === 1 || key.length < MIN_SHARED_LENGTH || needsName) {
-      return mapChildren(schema, share);
+    if (useCounts.get(key) === 1 || key.length < MIN_SHARED_LENGTH || needsName) {
+      return mapChildren(schema, replaceIfRepeated);
     }
 
     // Name the definition by a hash of its content, so that the name stays stable when other rules change.
     const name = `shared-${createHash('sha256').update(key).digest('hex').slice(0, 8)}`;
-    shared[name] ??= mapChildren(rule, share);
+    shared[name] ??= mapChildren(rule, replaceIfRepeated);
     return { ...annotations, ...schemaRef(name) };
   };
-  return { ...mapValues(definitions, (schema) => mapChildren(schema, share)), ...shared };
+  return {
+    ...mapValues(definitions, (schema) => mapChildren(schema, replaceIfRepeated)),
+    ...shared,
+  };
 }
 
 function split(schema: JsonSchema): { annotations: JsonSchema; rule: JsonSchema } {

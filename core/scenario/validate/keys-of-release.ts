@@ -21,12 +21,12 @@ export class KeysOfRelease {
   private readonly files: readonly ConfigurationFile[];
   private readonly release: Release;
   private readonly keys: ReadonlyMap<string, KeyInRelease>;
-  private readonly ofOtherReleases = new Map<string, ReadonlyMap<string, KeyInRelease>[]>();
+  private readonly keysByRelease = new Map<string, ReadonlyMap<string, KeyInRelease>[]>();
 
   constructor(
     name: string,
     private readonly registry: Registry,
-    ofCluster: Release | undefined,
+    clusterRelease: Release | undefined,
   ) {
     const { configurationFiles, plugins } = registry;
     const { definition, plugin } = configurationFiles.get(name)!;
@@ -35,8 +35,8 @@ export class KeysOfRelease {
     );
 
     // Another product's properties in this file are read by the bundled client library, so use that library's version.
-    this.release = ofCluster
-      ? releaseDifferencesFor(plugins, ofCluster.versions, plugin)
+    this.release = clusterRelease
+      ? releaseDifferencesFor(plugins, clusterRelease.versions, plugin)
       : MODELLED_RELEASE;
     this.keys = new Map(
       this.files.flatMap((file) => [...(file.inRelease?.(this.release.versions) ?? [])]),
@@ -78,7 +78,7 @@ export class KeysOfRelease {
   }
 
   private keysIn(product: string, version: string): ReadonlyMap<string, KeyInRelease>[] {
-    return getOrCreate(this.ofOtherReleases, `${product} ${version}`, () =>
+    return getOrCreate(this.keysByRelease, `${product} ${version}`, () =>
       this.files.flatMap(
         (file) => file.inRelease?.({ ...this.release.versions, [product]: version }) ?? [],
       ),

@@ -21,24 +21,34 @@ export function readLocations(hosts: readonly MapNode[], reporter: ProblemSink):
   const sitesOfRacks = new Map<string, string>();
   return hosts.map((host) => {
     const site = readName(host, 'site', reporter)?.text;
-    const written = readName(host, 'rack', reporter);
-    if (!written) return site ? { site } : {};
-    const rack = rackPath(written.text);
+    const rackNode = readName(host, 'rack', reporter);
+    if (!rackNode) return site ? { site } : {};
+    const rack = rackPath(rackNode.text);
     if (!site) return { rack };
     const earlierSite = getOrCreate(sitesOfRacks, rack, () => site);
     if (earlierSite !== site)
-      report(reporter, 'cluster/rack-in-two-sites', { rack, site, other: earlierSite }, written.at);
+      report(
+        reporter,
+        'cluster/rack-in-two-sites',
+        { rack, site, other: earlierSite },
+        rackNode.at,
+      );
     return { rack, site };
   });
 }
 
-function readName(host: MapNode, key: 'rack' | 'site', to: ProblemSink): ScalarNode | undefined {
+function readName(
+  host: MapNode,
+  key: 'rack' | 'site',
+  reporter: ProblemSink,
+): ScalarNode | undefined {
   const node = entryOf(host, key)?.value;
   if (!node) return undefined;
-  if (node.kind !== 'scalar') return reportWrongShape(to, node, `\`${key}\``, msg`[text] a string`);
+  if (node.kind !== 'scalar')
+    return reportWrongShape(reporter, node, `\`${key}\``, msg`[text] a string`);
   if (PATTERNS[key].test(node.text)) return node;
   const hint = msg`[location-names] Use letters, digits, \`-\`, \`_\` and dots, as in \`site: east\` and \`rack: /east/r1\`.`;
-  return report(to, 'language/bad-name', { name: node.text }, node.at, hint);
+  return report(reporter, 'language/bad-name', { name: node.text }, node.at, hint);
 }
 
 /** Returns the latency for each pair of sites, or undefined if `network` sets none. */
@@ -48,8 +58,8 @@ export function readSiteLatencies(
   hosts: readonly HostLocation[],
   reporter: ProblemSink,
 ): SiteLatencies | undefined {
-  const { latency, 'site-latency': usual, 'site-pairs': pairs } = network;
-  if (usual === undefined && pairs === undefined) return undefined;
+  const { latency, 'site-latency': siteLatency, 'site-pairs': pairs } = network;
+  if (siteLatency === undefined && pairs === undefined) return undefined;
 
   const sites = unique(hosts.flatMap(({ site }) => site ?? []));
   checkSiteLatencies(entriesOf(entryOf(cluster, 'network')?.value), network, sites, reporter);
@@ -57,7 +67,7 @@ export function readSiteLatencies(
   const between = (from: string, to: string) => {
     const pairLatency = pairs?.[from]?.[to] ?? pairs?.[to]?.[from];
     if (from === to) return pairLatency ?? latency;
-    return pairLatency ?? usual ?? latency;
+    return pairLatency ?? siteLatency ?? latency;
   };
   const latenciesFrom = (from: string) =>
     Object.fromEntries(sites.map((to) => [to, between(from, to)]));
@@ -65,7 +75,7 @@ export function readSiteLatencies(
 }
 
 function checkSiteLatencies(
-  written: readonly MapEntry[],
+  networkEntries: readonly MapEntry[],
   network: Network,
   sites: readonly string[],
   reporter: ProblemSink,
@@ -81,15 +91,15 @@ function checkSiteLatencies(
     report(reporter, 'language/unknown-location', { word: 'site', name }, keyAt, hint);
   };
 
-  const usual = written.find(({ key }) => key === 'site-latency');
-  const pairs = written.find(({ key }) => key === 'site-pairs');
-  const siteSetting = usual ?? pairs;
+  const siteLatency = networkEntries.find(({ key }) => key === 'site-latency');
+  const pairs = networkEntries.find(({ key }) => key === 'site-pairs');
+  const siteSetting = siteLatency ?? pairs;
   if (siteSetting && sites.length < 2) {
     report(reporter, 'cluster/no-sites', { key: siteSetting.key }, siteSetting.keyAt);
     return;
   }
 
-  if (usual) checkLatency(usual, network['site-latency']);
+  if (siteLatency) checkLatency(siteLatency, network['site-latency']);
   for (const from of entriesOf(pairs?.value)) {
     checkSite(from);
     for (const to of entriesOf(from.value)) {

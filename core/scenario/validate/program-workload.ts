@@ -23,8 +23,8 @@ import { entryOf } from './shape.ts';
 const METHOD_AND_PATH = /^[A-Z]+ \//;
 const PATH_CHARACTER = /[./]/;
 
-const FIELDS = ['key', 'expected', 'value', 'client'];
-const NAMES: ReadonlySet<string> = new Set([...FIELDS, 'server']);
+const INPUT_FIELDS = ['key', 'expected', 'value', 'client'];
+const NAMES: ReadonlySet<string> = new Set([...INPUT_FIELDS, 'server']);
 
 const code = t.quantity(t.int(), { about: 'the HTTP status, or the exit status', optional: true });
 
@@ -53,8 +53,13 @@ const template = declares<string>({
   read(node, context) {
     const absent = (name: string) =>
       didYouMean(name, NAMES) ?? msg`[there-are] available: ${formatList([...NAMES])}`;
-    const within: ReadContext = { ...context, bound: NAMES, boundKind: () => 'text', absent };
-    return t.text().read(node, within);
+    const templateContext: ReadContext = {
+      ...context,
+      bound: NAMES,
+      boundKind: () => 'text',
+      absent,
+    };
+    return t.text().read(node, templateContext);
   },
 });
 
@@ -121,31 +126,37 @@ interface Context extends ProblemSink {
 }
 
 /** Checks that the operations fit the model, and that each has a valid request. */
-export function planWorkload(written: WorkloadOptions, context: Context): WorkloadPlan | undefined {
+export function planWorkload(
+  workload: WorkloadOptions,
+  context: Context,
+): WorkloadPlan | undefined {
   const node = entryOf(context.program, 'workload')!.value as MapNode;
   const modelNode = entryOf(node, 'model')!.value;
-  const isBuiltIn = MODEL_NAMES.includes(written.model);
-  if (!isBuiltIn && !PATH_CHARACTER.test(written.model)) {
-    const parameters = { name: written.model, builtIn: MODEL_LIST };
-    const hint = didYouMean(written.model, MODEL_NAMES);
+  const isBuiltIn = MODEL_NAMES.includes(workload.model);
+  if (!isBuiltIn && !PATH_CHARACTER.test(workload.model)) {
+    const parameters = { name: workload.model, builtIn: MODEL_LIST };
+    const hint = didYouMean(workload.model, MODEL_NAMES);
     return report(context, 'cluster/unknown-model', parameters, modelNode.at, hint);
   }
 
-  const modelOperations = isBuiltIn ? MODEL_OPERATIONS[written.model as BuiltInModel] : undefined;
+  const modelOperations = isBuiltIn ? MODEL_OPERATIONS[workload.model as BuiltInModel] : undefined;
   // This relies on each built-in model listing its read operation first.
   const [readOperation] = Object.keys(modelOperations ?? {});
   const { keyAt, value } = entryOf(node, 'operations')!;
   const { entries } = value as MapNode;
   const operations = entries.map((entry): OperationPlan => {
     const name = entry.key;
-    const request = written.operations[name]!;
+    const request = workload.operations[name]!;
     const { http, body, run, headers = {} } = request;
     const texts = [http, body, run, ...Object.values(headers)];
-    const used = texts.flatMap((text) => findPlaceholders(text ?? '').map(({ name }) => name));
-    const fields = FIELDS.filter((field) => used.includes(field));
+    const placeholders = texts.flatMap((text) =>
+      findPlaceholders(text ?? '').map(({ name }) => name),
+    );
+    const fields = INPUT_FIELDS.filter((field) => placeholders.includes(field));
 
     const isValidRequest = checkRequest(entry, request, context);
-    if (isValidRequest && http !== undefined) checkRecipient(entry, written, used, context);
+    if (isValidRequest && http !== undefined)
+      checkRecipient(entry, workload, placeholders, context);
     if (modelOperations) checkFields(entry, fields, modelOperations, context);
     return { ...request, name, fields, isFinal: !modelOperations || name === readOperation };
   });
@@ -155,12 +166,12 @@ export function planWorkload(written: WorkloadOptions, context: Context): Worklo
     report(context, 'language/missing-key', parameters, keyAt, hint);
   }
 
-  checkCollectionKeys(written, node, context);
-  if (written.adapter !== undefined)
-    checkAdapter(written.adapter, entryOf(node, 'adapter')!.value.at, context);
+  checkCollectionKeys(workload, node, context);
+  if (workload.adapter !== undefined)
+    checkAdapter(workload.adapter, entryOf(node, 'adapter')!.value.at, context);
 
-  const model = isBuiltIn ? written.model : context.findScript(modelNode);
-  return model === undefined ? undefined : { ...written, model, operations };
+  const model = isBuiltIn ? workload.model : context.findScript(modelNode);
+  return model === undefined ? undefined : { ...workload, model, operations };
 }
 
 function checkCollectionKeys(
@@ -214,22 +225,22 @@ function checkRecipient(
 function checkFields(
   { key: name, keyAt }: MapEntry,
   fields: readonly string[],
-  known: (typeof MODEL_OPERATIONS)[BuiltInModel],
+  fieldsByOperation: (typeof MODEL_OPERATIONS)[BuiltInModel],
   reporter: ProblemSink,
 ): void {
-  const names = Object.keys(known);
+  const names = Object.keys(fieldsByOperation);
   if (!names.includes(name)) {
     const hint = didYouMean(name, names) ?? msg`[there-are] available: ${formatList(names)}`;
     const what = msg`[operation-model] an operation of this model`;
     return report(reporter, 'cluster/undeclared', { name, what }, keyAt, hint);
   }
 
-  for (const field of known[name]!.filter((needed) => !fields.includes(needed))) {
+  for (const field of fieldsByOperation[name]!.filter((needed) => !fields.includes(needed))) {
     report(reporter, 'cluster/field-not-sent', { name, field: `\${{ ${field} }}` }, keyAt);
   }
 
   // Reject `key` for a single-object model, since each key would address a separate object.
-  if (fields.includes('key') && !known[name]!.includes('key')) {
+  if (fields.includes('key') && !fieldsByOperation[name]!.includes('key')) {
     report(reporter, 'cluster/model-without-keys', { name }, keyAt);
   }
 }

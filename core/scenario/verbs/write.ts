@@ -52,7 +52,7 @@ export const write = defineVerb({
     const place = readStepHost(step, scope);
     const fromConf = from !== undefined;
     const targets = readScalars(step.verb.value, '`write`', scope)
-      .filter((node) => checkPlaceholders(node, scope) && isTarget(node, fromConf, scope))
+      .filter((node) => checkPlaceholders(node, scope) && checkTarget(node, fromConf, scope))
       .map(({ text }) => text);
     if (!place || targets.length === 0) return undefined;
     const source = { content, append, from };
@@ -61,7 +61,7 @@ export const write = defineVerb({
 });
 
 /** Whether the target is an absolute path or a configuration file. With `from: conf`, the cluster must have it. */
-function isTarget({ text, at }: ScalarNode, fromConf: boolean, scope: Scope): boolean {
+function checkTarget({ text, at }: ScalarNode, fromConf: boolean, scope: Scope): boolean {
   const files = new Set(scope.cluster.hosts.flatMap((plan) => Object.keys(plan.conf)));
   const isPath = text.startsWith('/');
   const name = isPath ? text.slice(text.lastIndexOf('/') + 1) : text;

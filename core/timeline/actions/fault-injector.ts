@@ -46,9 +46,9 @@ export class FaultInjector extends StepView implements FaultWorld {
     const cached = this.handles.get(key);
     if (cached) return cached;
 
-    const words = { quantifier: 'one', state: undefined, role, group: undefined } as const;
-    const [found, another] = this.findTargets({ kind: 'role', ...words }, host);
-    if (!found || another) {
+    const roleSelector = { quantifier: 'one', state: undefined, role, group: undefined } as const;
+    const [target, secondTarget] = this.findTargets({ kind: 'role', ...roleSelector }, host);
+    if (!target || secondTarget) {
       const hosts = this.hosts(host).join(', ');
       throw new SelectionError(
         msg`[fault-takes-one] \`${describeSelector(host)}\` is ${hosts}; this fault takes one host`,
@@ -56,8 +56,8 @@ export class FaultInjector extends StepView implements FaultWorld {
     }
 
     const handle = {
-      ...found,
-      hook: (name: string, open: boolean) => this.hook(found, name, open),
+      ...target,
+      hook: (name: string, open: boolean) => this.hook(target, name, open),
     };
     this.handles.set(key, handle);
     return handle;
@@ -189,8 +189,8 @@ export class FaultInjector extends StepView implements FaultWorld {
       const isInstalled = members.installedOn(plan).includes(process.role);
       return isInstalled && !view.running(process.role).some(({ host }) => host === name);
     };
-    const left = hosts.filter((name) => !isDown(name));
-    return left.length > 0 ? left : hosts;
+    const remainingHosts = hosts.filter((name) => !isDown(name));
+    return remainingHosts.length > 0 ? remainingHosts : hosts;
   }
 
   private broadcast(control: HostCommand): void {

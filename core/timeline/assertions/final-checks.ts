@@ -75,30 +75,30 @@ interface FinalStep {
  */
 export async function checkEventually(context: StepContext): Promise<void> {
   const errors: unknown[] = [];
-  const check = async (final: FinalStep) => {
-    if (errors.length > 0) return checkAfterFailure(context, final);
+  const check = async (finalStep: FinalStep) => {
+    if (errors.length > 0) return checkAfterFailure(context, finalStep);
     try {
-      await runFinalStep(context, final, check, 'runStep');
+      await runFinalStep(context, finalStep, check, 'runStep');
     } catch (error) {
-      context.failed(error, final.step.at, GOALS_PATH);
-      if (!context.setAsideIfKnown(final.labels)) errors.push(error);
+      context.failed(error, finalStep.step.at, GOALS_PATH);
+      if (!context.setAsideIfKnown(finalStep.labels)) errors.push(error);
     }
   };
 
   for (const goal of context.scenario.eventually)
-    for (const final of stepsOfGoal(context, goal, { byHand: false })) await check(final);
+    for (const finalStep of stepsOfGoal(context, goal, { byHand: false })) await check(finalStep);
   if (errors.length > 0) throw errors[0];
 }
 
 /** These checks only add to the report. They are no steps of the result, which ends at its first failure. */
-async function checkAfterFailure(context: StepContext, final: FinalStep): Promise<void> {
-  const { step } = final;
+async function checkAfterFailure(context: StepContext, finalStep: FinalStep): Promise<void> {
+  const { step } = finalStep;
   if (step.skip !== undefined || context.timeline.endedAt !== undefined) return;
 
   try {
     await runFinalStep(
       context,
-      final,
+      finalStep,
       (inner) => checkAfterFailure(context, inner),
       'runUnrecorded',
     );
@@ -121,8 +121,9 @@ async function checkAfterFailure(context: StepContext, final: FinalStep): Promis
 }
 
 export async function checkGoal(context: StepContext, goal: Goal, byHand = false): Promise<void> {
-  const check = (final: FinalStep): Promise<void> => runFinalStep(context, final, check, 'runStep');
-  for (const final of stepsOfGoal(context, goal, { byHand })) await check(final);
+  const check = (finalStep: FinalStep): Promise<void> =>
+    runFinalStep(context, finalStep, check, 'runStep');
+  for (const finalStep of stepsOfGoal(context, goal, { byHand })) await check(finalStep);
 }
 
 function stepsOfGoal(

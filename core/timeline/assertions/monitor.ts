@@ -27,13 +27,13 @@ import { SignalRecording } from './signal-recording.ts';
 import { isSubjectNamedElsewhere } from './subjects.ts';
 import { type MonitorContext, WheneverMonitor } from './whenever.ts';
 
-type Word = Exclude<MonitorKeyword, 'whenever'>;
+type CheckKeyword = Exclude<MonitorKeyword, 'whenever'>;
 
-const WORDS = MONITOR_KEYWORDS.filter((word) => word !== 'whenever');
+const CHECK_KEYWORDS = MONITOR_KEYWORDS.filter((word) => word !== 'whenever');
 const JUDGES = { always, never };
 
 interface MonitoredCheck {
-  readonly word: Word;
+  readonly word: CheckKeyword;
   readonly check: Check;
   readonly recording: SignalRecording;
   /** Describes the check's subject for as long as it has never existed. Undefined once it has been found. */
@@ -58,8 +58,8 @@ export class Monitor {
   ) {
     // A later `let` must not change what is watched.
     const monitorNames = names.branch();
-    this.checks = WORDS.flatMap((word) =>
-      (monitored[word] ?? []).map((check) => this.open(word, check, monitorNames)),
+    this.checks = CHECK_KEYWORDS.flatMap((word) =>
+      (monitored[word] ?? []).map((check) => this.startRecording(word, check, monitorNames)),
     );
     for (const { recording } of this.checks) recording.sample();
     this.rules = (monitored.whenever ?? []).map(
@@ -80,7 +80,7 @@ export class Monitor {
     for (const entry of this.checks) {
       const { word, recording } = entry;
       if (recording.run.readsMeasure) this.sampleMeasure(entry);
-      if (word !== 'sometimes') this.report(entry, JUDGES[word](signalOf(entry)));
+      if (word !== 'sometimes') this.failUnlessHeld(entry, JUDGES[word](signalOf(entry)));
     }
   }
 
@@ -135,7 +135,7 @@ export class Monitor {
     const { word, recording } = entry;
     recording.sampleLast();
     if (word !== 'sometimes' && recording.truth === 'unknown')
-      this.report(entry, { kind: 'unobserved', since: recording.samples.at(-1)!.time });
+      this.failUnlessHeld(entry, { kind: 'unobserved', since: recording.samples.at(-1)!.time });
   }
 
   /** Returns a new view with the hosts and the time window of the check at this place. */
@@ -153,7 +153,7 @@ export class Monitor {
       });
   }
 
-  private open(word: Word, check: Check, names: BoundNames): MonitoredCheck {
+  private startRecording(word: CheckKeyword, check: Check, names: BoundNames): MonitoredCheck {
     const { context } = this;
     const label = context.randomLabels.of(check, 'monitor', this.group);
     const world = context.stepView({ names }, label, context.timeline.now);
@@ -195,7 +195,8 @@ export class Monitor {
 
     // Only true can violate `never`, and only false `always`. Judging the whole signal at other samples would be slow.
     const violatingTruth = word === 'never';
-    if (verdict.holds === violatingTruth) this.report(entry, JUDGES[word](recording.signal), about);
+    if (verdict.holds === violatingTruth)
+      this.failUnlessHeld(entry, JUDGES[word](recording.signal), about);
   }
 
   private finish(entry: MonitoredCheck): void {
@@ -205,7 +206,7 @@ export class Monitor {
       const seenAt = sometimes(recording.signal);
       if (seenAt !== undefined) this.context.notes.addDoubt(recording.doubtIn(seenAt, seenAt));
     } else {
-      this.report(entry, JUDGES[word](signalOf(entry)));
+      this.failUnlessHeld(entry, JUDGES[word](signalOf(entry)));
       if (this.context.timeline.endedAt === undefined) this.addNotes(entry);
     }
     recording.close();
@@ -224,7 +225,7 @@ export class Monitor {
     });
   }
 
-  private report(
+  private failUnlessHeld(
     { word, check, recording }: MonitoredCheck,
     result: Throughout,
     about?: EventRef,
@@ -253,13 +254,13 @@ export class Monitor {
  */
 function signalOf({ recording, powered }: MonitoredCheck): TruthSignal {
   const { signal, run } = recording;
-  const [first] = signal.samples;
-  if (first?.truth !== 'unknown' || !run.readsOnlyDisks) return signal;
-  const opening = { time: first.time, truth: run.evaluateFirstAnswers(powered) };
+  const [firstSample] = signal.samples;
+  if (firstSample?.truth !== 'unknown' || !run.readsOnlyDisks) return signal;
+  const opening = { time: firstSample.time, truth: run.evaluateFirstAnswers(powered) };
   return { ...signal, samples: [opening, ...signal.samples] };
 }
 
-function describeFailure(word: Word, { title }: Check, result: Throughout): Text {
+function describeFailure(word: CheckKeyword, { title }: Check, result: Throughout): Text {
   if (result.kind === 'unobserved')
     return msg`[unknown-until-end] from ${formatSeconds(result.since)} until the end, this check could not be evaluated: ${title}`;
   return word === 'always'

@@ -43,18 +43,18 @@ export async function runCommandStep(running: RunningStep<'run'>): Promise<StepO
     throw error;
   }
 
-  const last = runs.find(({ host }) => host === results.at(-1)?.host);
-  if (last)
+  const lastRun = runs.find(({ host }) => host === results.at(-1)?.host);
+  if (lastRun)
     bindResults(
       running,
       runs.map(({ finished }) => finished!),
-      last.finished!,
+      lastRun.finished!,
     );
 
   const endedAt = Math.max(...results.map(({ endMs }) => Math.round(endMs * 1_000)));
-  const passed = runs.map(({ finished }) => finished!.command);
+  const passedCommands = runs.map(({ finished }) => finished!.command);
   const mismatchedUs = runs.map(({ retries }) => retries.lastMismatchUs).findLast(Boolean);
-  const repeatable = repeatableCommand(running, line, passed, mismatchedUs);
+  const repeatable = repeatableCommand(running, line, passedCommands, mismatchedUs);
   return { commands: results, ...(repeatable && { repeatable }), ...heldAt(running, endedAt) };
 }
 
@@ -89,7 +89,7 @@ async function attempt(
   const command = context.commands.typeFor(scope, host, text, options);
   run.attempts.push(command);
 
-  const earlier = retries.count;
+  const retryCount = retries.count;
   try {
     await untilSettled(running, command, retries.window);
     if (command.exit === undefined) throw inputWaitFailure(command);
@@ -102,11 +102,11 @@ async function attempt(
     });
     if (!retries.isDone(command, mismatch, hostsLeft)) return false;
   } catch (error) {
-    results.push(commandResult(command, earlier));
+    results.push(commandResult(command, retryCount));
     throw error;
   }
 
-  results.push(commandResult(command, earlier));
+  results.push(commandResult(command, retryCount));
   for (const typed of run.attempts) noteGaps(running, typed, step.result);
   return true;
 }

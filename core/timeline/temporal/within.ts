@@ -51,8 +51,10 @@ export interface Undecided {
 export function within(signal: TruthSignal, window: Window): WindowDecision | Undecided {
   const { start, earliest, deadline, lasts } = window;
   const periods = withoutEarlierTruth(stretches(signal, start), window);
-  const inTime = periods.filter(({ truth, from }) => truth === true && from <= deadline);
-  const stable = inTime.find(({ from, to, isLast }) => lasts === 0 || isLast || to > from + lasts);
+  const trueByDeadline = periods.filter(({ truth, from }) => truth === true && from <= deadline);
+  const stable = trueByDeadline.find(
+    ({ from, to, isLast }) => lasts === 0 || isLast || to > from + lasts,
+  );
   if (stable) {
     const end = stable.from + lasts;
     return signal.until < end
@@ -64,7 +66,7 @@ export function within(signal: TruthSignal, window: Window): WindowDecision | Un
     return { kind: 'undecided', next: signal.until < earliest - 1 ? earliest - 1 : deadline };
   }
 
-  const last = inTime.at(-1);
+  const last = trueByDeadline.at(-1);
   if (last) return { kind: 'broken', heldUs: last.to - last.from };
 
   const before = periods[0]?.from ?? signal.until;
@@ -76,23 +78,33 @@ export function within(signal: TruthSignal, window: Window): WindowDecision | Un
  * With `since` and a lower bound, a check may still be true from before when the window opens. If it became false
  * before the step began, this treats that first period as false, so that it does not count as early.
  */
-function withoutEarlierTruth(all: Stretch[], { start, earliest, stepBegan }: Window): Stretch[] {
-  if (earliest === start || stepBegan === undefined || all[0]?.truth !== true) return all;
-  const fall = all.find(({ truth }) => truth === false);
-  if (!fall || fall.from > stepBegan) return all;
-  return [{ ...fall, from: all[0].from }, ...all.slice(all.indexOf(fall) + 1)];
+function withoutEarlierTruth(
+  periods: Stretch[],
+  { start, earliest, stepBegan }: Window,
+): Stretch[] {
+  if (earliest === start || stepBegan === undefined || periods[0]?.truth !== true) return periods;
+  const firstFalse = periods.find(({ truth }) => truth === false);
+  if (!firstFalse || firstFalse.from > stepBegan) return periods;
+  return [
+    { ...firstFalse, from: periods[0].from },
+    ...periods.slice(periods.indexOf(firstFalse) + 1),
+  ];
 }
 
 /** Compares the start of the stretch that satisfies the check with the earliest time. */
-function decideStart(stable: Stretch, all: readonly Stretch[], window: Window): WindowDecision {
+function decideStart(stable: Stretch, periods: readonly Stretch[], window: Window): WindowDecision {
   const { start, earliest } = window;
   const at = stable.from;
   if (at < earliest) return { kind: 'early', at };
   if (earliest === start) return { kind: 'held', at, unknownUs: 0 };
-  const previous = all[all.indexOf(stable) - 1];
+  const previous = periods[periods.indexOf(stable) - 1];
   if (!previous) return { kind: 'unobserved', before: at };
   // The signal was unknown from before `earliest` until it turned true, so it may have been true too early.
-  const isOpen = previous.truth === 'unknown' && previous.from < earliest;
-  const unobservedUs = Math.min(all[0]!.from, earliest) - start;
-  return { kind: 'held', at, unknownUs: unobservedUs + (isOpen ? earliest - previous.from : 0) };
+  const mayHaveBeenEarly = previous.truth === 'unknown' && previous.from < earliest;
+  const unobservedUs = Math.min(periods[0]!.from, earliest) - start;
+  return {
+    kind: 'held',
+    at,
+    unknownUs: unobservedUs + (mayHaveBeenEarly ? earliest - previous.from : 0),
+  };
 }

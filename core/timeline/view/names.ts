@@ -35,11 +35,11 @@ export class BoundNames {
   ) {}
 
   /** Copies names into an inner scope: all for `closed` (a loop or `choose`), or those listed for an included file. */
-  inner(seen: 'closed' | readonly string[]): BoundNames {
+  inner(visibleNames: 'closed' | readonly string[]): BoundNames {
     const copy = this.branch();
-    if (seen === 'closed') return copy;
+    if (visibleNames === 'closed') return copy;
     for (const names of [copy.hosts, copy.texts, copy.handles]) {
-      for (const name of names.keys()) if (!seen.includes(name)) names.delete(name);
+      for (const name of names.keys()) if (!visibleNames.includes(name)) names.delete(name);
     }
     return copy;
   }

@@ -44,7 +44,7 @@ export class ObservedCluster {
   /** By role and host: the last publication, which outlives its process. */
   private readonly publications = new Map<string, Map<string, Published>>();
   /** By lane and pid: what a process published at the instant of its start. That arrives before its start event. */
-  private readonly early = new Map<string, Published>();
+  private readonly publishedBeforeStart = new Map<string, Published>();
   /** `power` is by host, `events` by kind, and `publications` by role. */
   private readonly parts: Readonly<Record<'power' | 'events' | 'publications', TrackedPart>>;
 
@@ -61,7 +61,7 @@ export class ObservedCluster {
       timeline,
       tracker,
       (lane) => this.hostOf(lane),
-      (written) => findNamed(plans, written)?.name ?? written,
+      (nameOrAddress) => findNamed(plans, nameOrAddress)?.name ?? nameOrAddress,
     );
 
     this.parts = {
@@ -175,8 +175,8 @@ export class ObservedCluster {
     const parent = this.living.find(record.lane, ppid);
     const namedTerminal = terminal === '' || terminal === MAIN_TERMINAL ? undefined : terminal;
     const key = processKey(record.lane, record.pid);
-    const published = this.early.get(key) ?? NOTHING_PUBLISHED;
-    this.early.delete(key);
+    const published = this.publishedBeforeStart.get(key) ?? NOTHING_PUBLISHED;
+    this.publishedBeforeStart.delete(key);
 
     const fields = {
       lane: record.lane,
@@ -199,13 +199,14 @@ export class ObservedCluster {
     const { time, lane, sequence, pid, data } = record;
     const { role } = data;
     // A name that the process could not resolve then may resolve later.
-    const nameOf = (written: string) => findNamed(this.plans, written)?.name ?? written;
+    const nameOf = (nameOrAddress: string) =>
+      findNamed(this.plans, nameOrAddress)?.name ?? nameOrAddress;
     const published = withHostNames(data.published as Published, nameOf);
     getOrCreate(this.publications, role, () => new Map()).set(this.hostOf(lane), published);
     this.parts.publications.changed(role);
 
     const process = this.living.find(lane, pid);
-    const before = process?.published ?? this.early.get(processKey(lane, pid));
+    const before = process?.published ?? this.publishedBeforeStart.get(processKey(lane, pid));
     const defect = published.defect ?? undefined;
     if (defect !== (before?.defect ?? undefined)) {
       const count = this.defectChanges.push({ time, lane, sequence, pid, defect });
@@ -213,7 +214,7 @@ export class ObservedCluster {
     }
 
     if (!process) {
-      this.early.set(processKey(lane, pid), published);
+      this.publishedBeforeStart.set(processKey(lane, pid), published);
       return;
     }
 

@@ -26,7 +26,7 @@ export interface MonitoredProbe {
 }
 
 export class ProbeMonitor {
-  private readonly open = new Map<number, MonitoredProbe>();
+  private readonly probesById = new Map<number, MonitoredProbe>();
   private nextId = 1;
   private nextQuietId = -1;
 
@@ -54,13 +54,13 @@ export class ProbeMonitor {
       onQuietAnswer,
       onChange,
     };
-    this.open.set(id, monitored);
+    this.probesById.set(id, monitored);
     this.timeline.send(host, { verb: 'probe', id, probe, watch: true, isQuiet });
     return monitored;
   }
 
   private store(id: number, answer: TraceValue): void {
-    const probe = this.open.get(id);
+    const probe = this.probesById.get(id);
     if (!probe) return;
     if (probe.firstAnswer === undefined) probe.firstAnswer = answer;
     probe.answered = true;
@@ -82,27 +82,27 @@ export class ProbeMonitor {
    */
   private awaitNewAnswers(lane: number): void {
     const { timeline } = this;
-    const stale = [...this.open.values()].filter(
+    const stale = [...this.probesById.values()].filter(
       ({ host, answered }) => answered && timeline.laneOf(host) === lane,
     );
     if (stale.length === 0) return;
 
-    const mark = (answered: boolean) => {
+    const setAnswered = (answered: boolean) => {
       for (const probe of stale) {
         probe.answered = answered;
         probe.onChange?.();
       }
     };
 
-    mark(false);
+    setAnswered(false);
     timeline.lane.at(timeline.now + 1, () => {
-      mark(true);
+      setAnswered(true);
       timeline.changed();
     });
   }
 
   forget(probe: MonitoredProbe): void {
-    if (!this.open.delete(probe.id)) return;
+    if (!this.probesById.delete(probe.id)) return;
     this.timeline.send(probe.host, { verb: 'unprobe', id: probe.id });
   }
 }

@@ -13,7 +13,7 @@ export interface GroupedHost {
   readonly isMember: boolean;
 }
 
-interface Growing {
+interface GroupDraft {
   readonly labels: Set<string>;
   readonly hosts: GroupedHost[];
 }
@@ -25,7 +25,7 @@ interface Growing {
  * share a label are in one group, so a host whose labels occur in several groups merges them into the first.
  */
 export function findGroups(hosts: readonly GroupedHost[]): RoleGroup[] {
-  let groups: Growing[] = [];
+  let groups: GroupDraft[] = [];
   for (const host of hosts) {
     const labels = labelsOf(host);
     const related = groups.filter((group) => labels.some((label) => group.labels.has(label)));

@@ -25,13 +25,13 @@ export function describeAcceptance(row: Row): string | undefined {
 export function describeAcceptedRows(rows: readonly Row[]): string | undefined {
   const accepted = rows.filter((row) => row.accepted !== undefined);
   if (accepted.length === 0) return undefined;
-  const endless = accepted.filter(neverRecovers).map(({ name }) => name);
-  const are = accepted.length === 1 ? 'is an accepted risk' : 'are accepted risks';
-  const although =
-    endless.length > 0
-      ? `, although a service never recovers when ${joinNames(endless, MAX_NAMED_ROWS)}`
+  const unrecoveredNames = accepted.filter(neverRecovers).map(({ name }) => name);
+  const predicate = accepted.length === 1 ? 'is an accepted risk' : 'are accepted risks';
+  const caveat =
+    unrecoveredNames.length > 0
+      ? `, although a service never recovers when ${joinNames(unrecoveredNames, MAX_NAMED_ROWS)}`
       : '';
-  return `${pluralize(accepted.length, 'failure')} ${are}${although}`;
+  return `${pluralize(accepted.length, 'failure')} ${predicate}${caveat}`;
 }
 
 function describeEntry({ service, limitMs, isUnlimited, reason }: Acceptance): string {

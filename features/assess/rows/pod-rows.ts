@@ -17,15 +17,15 @@ const MAX_NAMED_PODS = 4;
 /** Returns the steps that replace a pod: its daemons get SIGTERM, as after `kubectl delete pod`, and later restart. */
 export function podReplacementSteps(plan: HostPlan, pod: Pod, registry: Registry) {
   const { name: host, roles: hostRoles } = plan;
-  const ordered = sortByDependencies(registry.plugins).flatMap(({ roles = {} }) =>
+  const rolesInStartOrder = sortByDependencies(registry.plugins).flatMap(({ roles = {} }) =>
     Object.keys(roles),
   );
-  const roles = ordered.filter((role) => hostRoles.includes(role));
+  const roles = rolesInStartOrder.filter((role) => hostRoles.includes(role));
   const [fault, ...stops] = roles.map((role) => ({ fault: 'stop', process: `each ${role}`, host }));
   const unreadyMs = GONE_MS + (pod.readiness?.initialDelayMs ?? 0);
   const unready = { fault: 'unresolvable', host, for: formatDuration(unreadyMs * 1_000) };
 
-  const terminate = (role: string) => [
+  const terminationSteps = (role: string) => [
     {
       wait: { event: 'process/exited', host, program: role },
       since: 'failure',
@@ -39,7 +39,7 @@ export function podReplacementSteps(plan: HostPlan, pod: Pod, registry: Registry
     startCommand(role, registry.roles.get(role)!.definition, { hosts: [plan] });
   const followUp = [
     ...stops,
-    ...roles.flatMap(terminate),
+    ...roles.flatMap(terminationSteps),
     ...podDataLossSteps(host, pod),
     ...(pod.resolvesWhenReady ? [unready] : []),
     { ...podReplacementFault(host, pod), for: formatDuration(GONE_MS * 1_000), as: 'gone' },

@@ -50,8 +50,8 @@ export async function testNewerReleases(
 
   const decisiveDefaults: NewerDefault[] = [];
   for (const candidate of candidates) {
-    const at = trial.row.cells.findIndex((cell) => mayDiffer(cell, candidate));
-    if (at < 0) continue;
+    const cellIndex = trial.row.cells.findIndex((cell) => mayChangeCell(cell, candidate));
+    if (cellIndex < 0) continue;
 
     const { assumedValue: _, service: __, ...newer } = candidate;
     const software = { ...model.software, [newer.product]: newer.version };
@@ -61,8 +61,9 @@ export async function testNewerReleases(
       { ...draft, software },
       { ...context, record: [] },
     );
-    const { outcome } = await runUntilRecovery(trial.worstSample(at).attempt, upgraded);
-    if (differs(trial.row.cells[at]!, outcome.cells[at]!)) decisiveDefaults.push(newer);
+    const { outcome } = await runUntilRecovery(trial.worstSample(cellIndex).attempt, upgraded);
+    if (outagesDiffer(trial.row.cells[cellIndex]!, outcome.cells[cellIndex]!))
+      decisiveDefaults.push(newer);
   }
 
   return decisiveDefaults;
@@ -101,16 +102,16 @@ function newerDefaults(product: Product, { model, registry }: LoadedCluster): Ca
   const owner = plugins.find(({ releases }) => releases?.product.name === product.name)!;
   const isSet = (key: string) =>
     model.hosts.every(({ conf }) => Object.values(conf).some(({ keys }) => key in keys));
-  const now = releaseDifferencesFor(plugins, model.software, owner.name).defaults;
+  const currentDefaults = releaseDifferencesFor(plugins, model.software, owner.name).defaults;
 
   const candidates = new Map<string, Candidate>();
   for (const version of product.covered) {
     if (compareVersions(version, product.modelled) < 0) continue;
 
-    const named = { ...model.software, [product.name]: version };
-    const { defaults } = releaseDifferencesFor(plugins, named, owner.name);
+    const upgradedSoftware = { ...model.software, [product.name]: version };
+    const { defaults } = releaseDifferencesFor(plugins, upgradedSoftware, owner.name);
     for (const [key, value] of Object.entries(defaults)) {
-      const assumedValue = now[key] ?? declaredKey(registry, key)?.default;
+      const assumedValue = currentDefaults[key] ?? declaredKey(registry, key)?.default;
       if (candidates.has(key) || value === assumedValue || isSet(key)) continue;
       const { name, title } = product;
       const service = owner.service?.name;
@@ -124,23 +125,23 @@ function newerDefaults(product: Product, { model, registry }: LoadedCluster): Ca
 }
 
 /** No timeout changes a cell with a single point of failure or another blocker. */
-function mayDiffer(
+function mayChangeCell(
   { service, outage, singlePoints, stoppedBy }: Cell,
   candidate: Candidate,
 ): boolean {
   const affectsService = (candidate.service ?? service) === service;
   if (singlePoints || stoppedBy || !affectsService) return false;
-  return outage?.spent.some((spent) => wouldDiffer(spent, candidate)) ?? false;
+  return outage?.spent.some((spent) => wouldChangeWait(spent, candidate)) ?? false;
 }
 
-function differs(cell: Cell, other: Cell): boolean {
+function outagesDiffer(cell: Cell, other: Cell): boolean {
   if (other.outageMs === undefined) return false;
   const lengthsMs = [cell, other].map(outageLengthMs);
   return Math.min(...lengthsMs) < (1 - MIN_DIFFERENCE) * Math.max(...lengthsMs);
 }
 
 /** Whether the newer default would change this wait. A wait without a timeout must exceed the new one to change. */
-function wouldDiffer({ key, limitMs, ms }: TimeSpent, candidate: Candidate): boolean {
+function wouldChangeWait({ key, limitMs, ms }: TimeSpent, candidate: Candidate): boolean {
   if (key !== candidate.key || limitMs !== Number(candidate.assumedValue)) return false;
   return limitMs > 0 || ms > Number(candidate.value);
 }

@@ -17,14 +17,14 @@ export function findTakeover(
   if (faultMs === undefined) return {};
 
   const isHit = (host: string) => injection.hosts.some(({ name }) => name === host);
-  const lost = processesAt(chart, faultMs - 1).filter(
+  const lostLeaders = processesAt(chart, faultMs - 1).filter(
     ({ host, role, standing }) => standing === 'leads' && isHit(host) && plugin.roles?.[role],
   );
 
   const successors = daemonSpans(chart).filter(
     ({ host, standing, fromMs }) => standing === 'leads' && !isHit(host) && fromMs >= faultMs,
   );
-  const takeovers = lost.map(({ role }) => {
+  const takeovers = lostLeaders.map(({ role }) => {
     const startsMs = successors.filter((span) => span.role === role).map(({ fromMs }) => fromMs);
     return { role, afterMs: Math.round(Math.min(...startsMs) - faultMs) };
   });
