@@ -32,29 +32,31 @@ export function findFiles(
   const files = new Map<string, FoundFile>();
   const problems: Problem[] = [];
 
-  const add = (names: readonly string[], named: boolean) => {
+  const add = (names: readonly string[], { named }: Pick<FoundFile, 'named'>) => {
     for (const path of names) {
       const name = sources.nameOf(path);
       if (named || !files.has(name)) files.set(name, { name, named });
     }
   };
 
-  for (const path of paths.length === 0 ? ['.'] : paths.map((path) => toPosixPath(path))) {
+  const searchPaths = paths.length === 0 ? ['.'] : paths.map((path) => toPosixPath(path));
+  for (const path of searchPaths) {
     const isBuiltIn =
       isClusterName(sources.nameOf(path)) && !sources.files.kindOf(resolve(sources.cwd, path));
     if (isBuiltIn || sources.texts.has(sources.nameOf(path))) {
-      add([path], true);
+      add([path], { named: true });
       continue;
     }
 
     const kind = sources.files.kindOf(resolve(sources.cwd, path));
     const packaged = findPackagedCluster(path, sources.cwd, sources.files);
-    if (packaged) add([packaged], true);
-    else if (kind === 'directory') add(glob(YAML_FILES, resolve(sources.cwd, path)), false);
-    else if (kind) add([path], true);
+    if (packaged) add([packaged], { named: true });
+    else if (kind === 'directory')
+      add(glob(YAML_FILES, resolve(sources.cwd, path)), { named: false });
+    else if (kind) add([path], { named: true });
     else if (tinyglobby().isDynamicPattern(path)) {
       const matchingFiles = glob(path, sources.cwd);
-      add(matchingFiles, false);
+      add(matchingFiles, { named: false });
       if (matchingFiles.length > 0) continue;
       const paths = `\`${path}\``;
       problems.push(problem('input/nothing-matched', { paths }, syntheticSpan(path)));

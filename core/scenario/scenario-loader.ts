@@ -13,6 +13,13 @@ import { readScenario } from './validate/scenario.ts';
 import type { StepSources } from './validate/scope-context.ts';
 import { entryOf } from './validate/shape.ts';
 
+const REQUIRED_KEYS = [
+  { key: 'timeline', example: '[…]' },
+  { key: 'cluster', example: './cluster.yaml' },
+];
+
+const MATRIX_PLACEHOLDER = /\$\{\{\s*matrix\.([\w-]+)/g;
+
 export interface LoadedScenario {
   readonly model: ScenarioModel;
   /** The source of the scenario, with parameters and matrix values filled in. */
@@ -36,17 +43,8 @@ export async function loadScenarioFile(
   root: MapNode,
   context: LoadContext,
 ): Promise<LoadedScenarioFile> {
-  const problems: Problem[] = [];
+  const problems = missingKeyProblems(root);
   const reporter = collectInto(problems);
-  const firstKeyAt = root.entries[0]?.keyAt ?? root.at;
-  for (const [key, example] of [
-    ['timeline', '[…]'],
-    ['cluster', './cluster.yaml'],
-  ] as const) {
-    if (entryOf(root, key)) continue;
-    const parameters = { where: msg`[scenario] a scenario`, key, example };
-    problems.push(problem('language/missing-key', parameters, firstKeyAt));
-  }
 
   const params = readParams(root, reporter);
   const given = new Map<string, string>();
@@ -102,6 +100,14 @@ export async function loadScenarioFile(
   return { params, scenarios, problems: [...problems, ...mergeProblems(results)] };
 }
 
+function missingKeyProblems(root: MapNode): Problem[] {
+  const firstKeyAt = root.entries[0]?.keyAt ?? root.at;
+  return REQUIRED_KEYS.filter(({ key }) => !entryOf(root, key)).map(({ key, example }) => {
+    const parameters = { where: msg`[scenario] a scenario`, key, example };
+    return problem('language/missing-key', parameters, firstKeyAt);
+  });
+}
+
 function lastTimelineLine({ entries }: MapNode, text: string): number {
   const at = entries.findIndex(({ key }) => key === 'timeline');
   const next = entries[at + 1]?.keyAt.line;
@@ -131,5 +137,5 @@ function cachedClusterLoader(file: string, context: LoadContext) {
 function matrixNamesInTitle(root: MapNode): string[] {
   const name = entryOf(root, 'name')?.value;
   if (name?.kind !== 'scalar') return [];
-  return [...name.text.matchAll(/\$\{\{\s*matrix\.([\w-]+)/g)].map(([, key = '']) => key);
+  return [...name.text.matchAll(MATRIX_PLACEHOLDER)].map(([, key = '']) => key);
 }

@@ -6,6 +6,8 @@ import type { LogWarning } from '../simulator/host/records/log-warnings.ts';
 import type { Coordinator } from '../simulator/kernel/coordinator.ts';
 
 const MAX_ROUNDS = 100;
+/** `ProbeMonitor` never assigns this id. */
+const QUERY_ID = 0;
 
 /** The last warnings and errors of each log on these lanes, before `end`. */
 export async function lastWarnings(
@@ -37,13 +39,13 @@ export async function readLogs(
 
 /** Asks a host for a list, after the run has ended. */
 export async function askHost<T>(coordinator: Coordinator, lane: number, probe: HostProbe) {
-  const query = encodeHostCommand({ verb: 'probe', id: 0, probe, watch: false });
+  const query = encodeHostCommand({ verb: 'probe', id: QUERY_ID, probe, watch: false });
   // A host that is behind the others stops at each event that it emits, before it reaches the question.
   // So repeat the query until the answer appears. A host that never answers yields an empty list.
   for (let round = 0; round < MAX_ROUNDS; round++) {
     const records = await coordinator.queryHost(lane, query);
     const answer = records.findLast(
-      ({ kind, data }) => kind === EVENT_KIND.answered && data.id === 0,
+      ({ kind, data }) => kind === EVENT_KIND.answered && data.id === QUERY_ID,
     );
     if (answer) return (answer.data.answer ?? []) as unknown as readonly T[];
   }

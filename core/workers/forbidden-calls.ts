@@ -118,8 +118,11 @@ function trapTime(): void {
   const monitors = ['monitorEventLoopDelay', 'createSlidingWindowHistogram'];
   trap(globalThis, ['PerformanceMark'], '', MONOTONIC);
   trapModule('perf_hooks', MONOTONIC, [...measuring, ...monitors, 'PerformanceMark']);
+  trapDateTimeFormat();
+}
 
-  // Trap these methods only when called without a date, since they then read the clock.
+/** Traps the format methods only when called without a date, since they then read the clock. */
+function trapDateTimeFormat(): void {
   const { prototype } = Intl.DateTimeFormat;
   const dated = (real: Callable, name: string) =>
     function format(this: unknown, date: unknown) {
@@ -215,7 +218,10 @@ function trapMachine(): void {
   const fact = { ...MACHINE, isCommon: true, isForLoading: true };
   trapProperties(process, facts, 'process.', fact);
   trapProperties(globalThis, ['navigator', 'localStorage', 'sessionStorage'], '', fact);
+  trapEnvironment();
+}
 
+function trapEnvironment(): void {
   // Allow reading an unset variable, so that checks such as `if (process.env.DEBUG)` work. Trap variables that are set.
   const get = (real: NodeJS.ProcessEnv, name: string): unknown => {
     if (Object.hasOwn(real, name) && !isOwnVariable(name))

@@ -92,7 +92,8 @@ export function changeOf(
   before: string | undefined,
   after: string | undefined,
 ): ConfigDifference['change'] {
-  return before === undefined ? 'added' : after === undefined ? 'removed' : 'changed';
+  if (before === undefined) return 'added';
+  return after === undefined ? 'removed' : 'changed';
 }
 
 /** A change for which `rehearse` makes no plan. */

@@ -38,7 +38,7 @@ export function findTruncatedText(
   if (node.type !== 'PLAIN' || !path.some((key) => TEXT_KEYS.has(key))) return undefined;
 
   const text = node.source ?? '';
-  const quote = [`'`, '"'].find((mark) => text.split(mark).length % 2 === 0);
+  const quote = [`'`, '"'].find((mark) => hasUnclosedQuote(text, mark));
   if (quote === undefined) return undefined;
 
   const token = node.srcToken;
@@ -47,7 +47,7 @@ export function findTruncatedText(
   if (!comment) return undefined;
 
   const whole = `${text} ${comment.source}`;
-  if (whole.split(quote).length % 2 === 0) return undefined;
+  if (hasUnclosedQuote(whole, quote)) return undefined;
 
   const quoted =
     quote === `'` && !whole.includes('\\') ? JSON.stringify(whole) : singleQuoted(whole);
@@ -56,4 +56,9 @@ export function findTruncatedText(
 
 function singleQuoted(text: string): string {
   return `'${text.replaceAll(`'`, `''`)}'`;
+}
+
+function hasUnclosedQuote(text: string, quote: string): boolean {
+  const quoteCount = text.split(quote).length - 1;
+  return quoteCount % 2 === 1;
 }

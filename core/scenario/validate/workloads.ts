@@ -28,7 +28,8 @@ function readWorkload({ key, keyAt, value }: MapEntry, scope: Scope): WorkloadMo
   const wanted = msg`[map-workload-plugin] a map, such as \`{ workload: plugin/name, host: m1 }\``;
   const map = expectMap(value, owner, scope, wanted);
   const declared = map && readKind(map, keyAt, owner, scope);
-  if (!scope.bind(key, 'workload', keyAt) || !map || !declared) return undefined;
+  const isBound = scope.bind(key, 'workload', keyAt);
+  if (!isBound || !map || !declared) return undefined;
 
   scope.workloads.set(key, declared.definition);
   const hostEntry = entryOf(map, 'host');

@@ -3,11 +3,13 @@
 import { createMessage, msg } from '../../base/errors/message.ts';
 import { faultLasts } from '../../plugin/declarations/define.ts';
 import { defaultedOptions, readOptions } from '../../plugin/values/options.ts';
+import type { MapNode, ScalarNode } from '../../plugin/values/source.ts';
 import { t } from '../../plugin/values/types.ts';
 import { predictEffects } from '../fault-effects.ts';
 import { WRONG_FAULT_HINTS } from '../grammar/wrong-keys.ts';
 import { commandPrograms, RealMembers } from '../real-members.ts';
 import type { StepTitle } from '../step-title.ts';
+import type { Scope } from '../validate/scope.ts';
 import { entryOf } from '../validate/shape.ts';
 import { readCallTrigger } from './call-trigger.ts';
 import { COMMON_STEP_KEYS } from './common.ts';
@@ -75,26 +77,10 @@ export const fault = defineVerb({
       ? readCallTrigger(name, map, options, scope)
       : trigger && readTrigger(trigger, scope);
 
-    const titleEntries = map.entries.filter(({ key }) => !UNTITLED_KEYS.includes(key));
-    const titled = scope.titledStep('fault', (format) =>
-      [step.base.subject, ...titleEntries.map(({ key, value }) => `${key}: ${format(value)}`)].join(
-        ', ',
-      ),
-    );
-
-    const details = titleEntries.map(({ key, value }) => [key, scope.format(value)] as const);
-    const facts = { fault: name.text, ...Object.fromEntries(details) };
-    const messages = { title: createMessage('step/fault', facts, titled.title) };
-    const title: StepTitle = { ...titled, messages };
+    const title = faultTitle(name.text, step.base.subject, map, scope);
     if (!options) return undefined;
 
-    if (commandPrograms(scope.cluster).length > 0) {
-      const members = new RealMembers(scope.cluster, scope.registry);
-      const effects = predictEffects(name.text, options, members.resolveStatically);
-      const [missed] = members.findMissedEffects(effects);
-      if (missed?.error)
-        scope.report(missed.error, { fault: name.text, host: missed.host }, name.at);
-    }
+    reportMissedEffect(name, options, scope);
 
     const range = step.beside.for;
     return {
@@ -110,3 +96,34 @@ export const fault = defineVerb({
     };
   },
 });
+
+function faultTitle(
+  name: string,
+  subject: StepTitle['subject'],
+  map: MapNode,
+  scope: Scope,
+): StepTitle {
+  const titleEntries = map.entries.filter(({ key }) => !UNTITLED_KEYS.includes(key));
+  const titled = scope.titledStep('fault', (format) =>
+    [subject, ...titleEntries.map(({ key, value }) => `${key}: ${format(value)}`)].join(', '),
+  );
+
+  const details = titleEntries.map(({ key, value }) => [key, scope.format(value)] as const);
+  const facts = { fault: name, ...Object.fromEntries(details) };
+  const messages = { title: createMessage('step/fault', facts, titled.title) };
+  return { ...titled, messages };
+}
+
+/** Rejects a fault that is known not to reach a real process. */
+function reportMissedEffect(
+  name: ScalarNode,
+  options: Parameters<typeof predictEffects>[1],
+  scope: Scope,
+): void {
+  if (commandPrograms(scope.cluster).length === 0) return;
+
+  const members = new RealMembers(scope.cluster, scope.registry);
+  const effects = predictEffects(name.text, options, members.resolveStatically);
+  const [missed] = members.findMissedEffects(effects);
+  if (missed?.error) scope.report(missed.error, { fault: name.text, host: missed.host }, name.at);
+}

@@ -8,11 +8,12 @@ import type { RunContext } from '../run-context.ts';
 /** Returns a set that grows as the run goes on. */
 export function watchRestartedRoles({ timeline, scenario, view }: RunContext): ReadonlySet<string> {
   const { hosts } = scenario.cluster;
-  const keyOf = ({ lane, data }: TraceRecord) => `${hostOfLane(hosts, lane)?.name} ${data.program}`;
+  const keyOf = ({ lane, data }: TraceRecord) =>
+    daemonKey(hostOfLane(hosts, lane)?.name, String(data.program));
   const placed = hosts.flatMap(({ name, roles }) => roles.map((role) => ({ name, role })));
-  const daemons = new Set(placed.map(({ name, role }) => `${name} ${role}`));
+  const daemons = new Set(placed.map(({ name, role }) => daemonKey(name, role)));
   const running = placed.filter(({ name, role }) => view.running(role, name).length > 0);
-  const hasRun = new Set(running.map(({ name, role }) => `${name} ${role}`));
+  const hasRun = new Set(running.map(({ name, role }) => daemonKey(name, role)));
   const restarted = new Set<string>();
 
   timeline.on(EVENT_KIND.exited, (record) => {
@@ -24,4 +25,8 @@ export function watchRestartedRoles({ timeline, scenario, view }: RunContext): R
     if (hasRun.has(keyOf(record))) restarted.add(record.data.program);
   });
   return restarted;
+}
+
+function daemonKey(host: string | undefined, role: string): string {
+  return `${host} ${role}`;
 }

@@ -92,7 +92,10 @@ export class WheneverMonitor {
     this.verdict = verdict;
     const before = this.holdsOn && new Set(this.holdsOn);
     this.holdsOn = verdict.holds === true ? this.condition.run.holdsOn : undefined;
-    if (!this.holdsOn || (before && this.holdsOn.every((host) => before.has(host)))) return;
+    if (!this.holdsOn) return;
+    const heldAlready = before && this.holdsOn.every((host) => before.has(host));
+    if (heldAlready) return;
+
     const { context, rule } = this;
     const time = record?.time ?? context.timeline.now;
     const answer = this.answer(time).catch((error) => context.failed(error, rule.at, undefined));
@@ -124,23 +127,8 @@ export class WheneverMonitor {
     this.openWindows--;
 
     if (decision.kind === 'held') {
-      const { notes, vacuousChecks, hooks } = context;
-      hooks.onChecksPassed?.(rule.answer, world, time);
-
-      const doubt = recording.doubtIn(decision.at, decision.at);
-      const isVacuous =
-        decision.at === time && vacuousChecks.wasTrueThroughout(this, run, timeline.now);
-
-      // The rule has fired and its claim is true, so the note only informs.
-      const isMinor = true;
-      if (doubt) notes.addDoubt(doubt);
-      else
-        notes.addIfVacuous(isVacuous, 'check/held-before-fault', {}, rule, rule.answer, {
-          isMinor,
-        });
-      // A new line may still follow within the window, so this note only informs too.
-      if (decision.at === time && run.restsOnLogLine)
-        notes.add('check/old-line', {}, rule, rule.answer, { isMinor });
+      context.hooks.onChecksPassed?.(rule.answer, world, time);
+      this.noteWeakAnswer(recording, time, decision.at);
       return recording.close();
     }
 
@@ -157,5 +145,27 @@ export class WheneverMonitor {
       violations: verdict.violations,
       znode: run.failingZnode,
     });
+  }
+
+  /** Notes an answer that held, but is doubtful or may be older than its condition. */
+  private noteWeakAnswer(recording: SignalRecording, openedUs: number, heldUs: number): void {
+    const { rule } = this;
+    const { notes, vacuousChecks, timeline } = this.context;
+    const { run } = recording;
+    const heldAtOnce = heldUs === openedUs;
+
+    const doubt = recording.doubtIn(heldUs, heldUs);
+    const isVacuous = heldAtOnce && vacuousChecks.wasTrueThroughout(this, run, timeline.now);
+
+    // The rule has fired and its claim is true, so the note only informs.
+    const isMinor = true;
+    if (doubt) notes.addDoubt(doubt);
+    else
+      notes.addIfVacuous(isVacuous, 'check/held-before-fault', {}, rule, rule.answer, {
+        isMinor,
+      });
+    // A new line may still follow within the window, so this note only informs too.
+    if (heldAtOnce && run.restsOnLogLine)
+      notes.add('check/old-line', {}, rule, rule.answer, { isMinor });
   }
 }

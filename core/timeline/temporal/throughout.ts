@@ -46,9 +46,9 @@ export function isBrieflyUnknown(signal: TruthSignal): boolean {
   const { samples, until } = signal;
   const unknownUs = unknownTime(signal);
   const isKnownAgain = samples.at(-1)?.truth !== 'unknown';
-  return (
-    2 * unknownUs < until - (samples[0]?.time ?? until) || (isKnownAgain && unknownUs <= BRIEF_US)
-  );
+  const recordedUs = until - (samples[0]?.time ?? until);
+  const isMostlyKnown = 2 * unknownUs < recordedUs;
+  return isMostlyKnown || (isKnownAgain && unknownUs <= BRIEF_US);
 }
 
 /** Whether the signal was true from its first sample until after `time`. */

@@ -41,7 +41,7 @@ export class HolderMonitor {
 
   /** @throws UnknownHolders */
   hostsOf(role: string, subject: string, world: CheckWorld): readonly string[] {
-    const key = `${role} ${subject}`;
+    const key = subjectKey(role, subject);
     this.part.read(key);
     const followed = this.followed.get(key);
     if (!followed) return [];
@@ -60,7 +60,7 @@ export class HolderMonitor {
   private followOne(selector: Selector, world: CheckWorld): void {
     if (selector.kind !== 'role' || selector.holds === undefined) return;
 
-    const key = `${selector.role} ${selector.holds}`;
+    const key = subjectKey(selector.role, selector.holds);
     if (this.followed.has(key)) return;
 
     const subject = selector.holds;
@@ -97,4 +97,8 @@ function canAnswer(probe: Probe, role: string, world: CheckWorld): boolean {
   return world
     .processes(probe.program)
     .some(({ host, stopped }) => host === probe.host && !stopped);
+}
+
+function subjectKey(role: string, subject: string): string {
+  return `${role} ${subject}`;
 }

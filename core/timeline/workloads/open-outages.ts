@@ -11,13 +11,10 @@ import { MIN_OUTAGE_US, type OperationSubject } from './subject.ts';
 export function outageLimitUs(scenario: ScenarioModel, workload: string): number | undefined {
   const { always = [], never = [], eventually } = scenario;
   const goals = allSteps(eventually.flatMap(({ steps }) => steps));
+  const checks = leaves([...always, ...never, ...goals.flatMap(checksOf)]);
 
   const bounds: number[] = [];
-  for (const { expectation, options } of leaves([
-    ...always,
-    ...never,
-    ...goals.flatMap(checksOf),
-  ])) {
+  for (const { expectation, options } of checks) {
     if (expectation !== 'measure' || options.measure !== `${workload}.longest-outage`) continue;
     const is = options.is as Matcher;
     if (is.kind === 'quantity' && options.during === undefined)
@@ -58,7 +55,8 @@ export class OpenOutages {
       const isOver = () => this.isServed(subject) || !this.living().includes(subject) || undefined;
       // A little longer, so that a report does not round the outage down to its limit.
       const deadline = since + this.limitUs + MIN_OUTAGE_US;
-      if (!(await this.timeline.until(isOver, deadline))) return;
+      const endedInTime = await this.timeline.until(isOver, deadline);
+      if (!endedInTime) return;
     }
   }
 

@@ -129,7 +129,9 @@ export class OperationSubject {
 
   /** Lists the outages. With `onlyLongest`, lists only the longest finished outage and any ongoing one, for speed. */
   outages(now: number, onlyLongest: boolean): readonly Outage[] {
-    const ended = onlyLongest ? (this.longest ? [this.longest] : []) : this.ended;
+    let { ended } = this;
+    if (onlyLongest) ended = this.longest ? [this.longest] : [];
+
     const to = this.goneAt ?? now;
     const from = this.waitingSince ?? to;
     return from < to ? [...ended, { subject: this, from, to, endedBy: undefined }] : ended;

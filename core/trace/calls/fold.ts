@@ -34,8 +34,11 @@ export function groupRepeats<Call extends LoggedCall>(
   const open = new Map<string, Call[]>();
   let nextBreak = 0;
   for (const call of calls) {
-    for (; nextBreak < breaksMs.length && breaksMs[nextBreak]! <= call.startMs; nextBreak++)
+    while (nextBreak < breaksMs.length && breaksMs[nextBreak]! <= call.startMs) {
       open.clear();
+      nextBreak++;
+    }
+
     const request = `${partyKey(call.from)} ${partyKey(call.to)} ${requestKey(call)}`;
     const group = open.get(request);
     if (group && resultKey(group.at(-1)!) === resultKey(call)) group.push(call);

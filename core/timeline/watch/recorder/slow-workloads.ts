@@ -27,9 +27,10 @@ export function slowDownWorkloads(
       : Math.min(MAX_PAUSE_MS, PAUSE_PER_LATENCY * workloads.medianLatencyMs(workload));
 
   const slowDownAfter = (elapsedUs: number): void => {
+    const halfElapsedMs = elapsedUs / 2_000;
     timeline.lane.at(beganUs + elapsedUs, () => {
       workloads.setMinPause((workload) =>
-        Math.max(MIN_PAUSE_MS, Math.min(elapsedUs / 2_000, longestPauseMs(workload))),
+        Math.max(MIN_PAUSE_MS, Math.min(halfElapsedMs, longestPauseMs(workload))),
       );
       slowDownAfter(2 * elapsedUs);
     });
