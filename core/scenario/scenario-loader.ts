@@ -47,20 +47,20 @@ export async function loadScenarioFile(
   const reporter = collectInto(problems);
 
   const params = readParams(root, reporter);
-  const given = new Map<string, string>();
+  const flagTexts = new Map<string, string>();
   for (const { name } of params) {
-    if (context.params.has(name)) given.set(name, context.params.get(name)!);
+    if (context.params.has(name)) flagTexts.set(name, context.params.get(name)!);
   }
 
-  const flag = (param: Param) => {
-    const text = given.get(param.name);
+  const valueFromFlag = (param: Param) => {
+    const text = flagTexts.get(param.name);
     return text === undefined ? undefined : parseParamFlag(param, text);
   };
 
-  const values = paramValues(params, flag, reporter);
+  const values = paramValues(params, valueFromFlag, reporter);
   const matrix = entryOf(root, 'matrix');
-  const filled = matrix && substitute(matrix.value, new Map([['params', values]]), reporter);
-  const cells = readMatrix(filled && { ...matrix, value: filled }, root, reporter);
+  const filledMatrix = matrix && substitute(matrix.value, new Map([['params', values]]), reporter);
+  const cells = readMatrix(filledMatrix && { ...matrix, value: filledMatrix }, root, reporter);
   if (!entryOf(root, 'cluster')) return { params, scenarios: [], problems };
 
   // `params` and `matrix` declare the values, so nothing is substituted in them.
@@ -75,7 +75,7 @@ export async function loadScenarioFile(
     axes: matrixAxisValues(cells),
     use,
     uptime,
-    given,
+    given: flagTexts,
   };
 
   const scenarios: LoadedScenario[] = [];
@@ -109,10 +109,10 @@ function missingKeyProblems(root: MapNode): Problem[] {
 }
 
 function lastTimelineLine({ entries }: MapNode, text: string): number {
-  const at = entries.findIndex(({ key }) => key === 'timeline');
-  const next = entries[at + 1]?.keyAt.line;
-  if (next === undefined) return text.trimEnd().split('\n').length;
-  return Math.max(entries[at]?.keyAt.line ?? 1, next - 1);
+  const timelineIndex = entries.findIndex(({ key }) => key === 'timeline');
+  const nextKeyLine = entries[timelineIndex + 1]?.keyAt.line;
+  if (nextKeyLine === undefined) return text.trimEnd().split('\n').length;
+  return Math.max(entries[timelineIndex]?.keyAt.line ?? 1, nextKeyLine - 1);
 }
 
 /** Returns a loader that loads a cluster once for all matrix cells, but reports its problems to every cell. */

@@ -148,8 +148,8 @@ function endTimes(
   for (const { kind, lane, pid, data, time } of trace) {
     const field = endedSessionField(kind, registry);
     if (field === undefined && kind !== EVENT_KIND.exited) continue;
-    const what = field === undefined ? `${lane}/${pid}` : String(data[field]);
-    ends.set(what, [...(ends.get(what) ?? []), time / 1_000]);
+    const processOrSession = field === undefined ? `${lane}/${pid}` : String(data[field]);
+    ends.set(processOrSession, [...(ends.get(processOrSession) ?? []), time / 1_000]);
   }
   return ends;
 }

@@ -13,7 +13,7 @@
  *
  * There are no locks. `write` renames a finished draft into place, so a concurrent reader sees the old file, the new
  * file or none. V8 crashes on damaged bytecode, and would not notice an edit of `* 2` to `* 3` in the source, so
- * `checked` first verifies a checksum over the install's path, the source and the bytecode.
+ * `verifiedBytecode` first verifies a checksum over the install's path, the source and the bytecode.
  */
 
 import {
@@ -49,7 +49,7 @@ const MIN_GROWTH_FACTOR = 1.005;
 interface GrowingScript {
   readonly script: Script;
   /** Length of the bytecode that the script was loaded with. */
-  readonly known: number;
+  readonly loadedBytes: number;
   readonly sourceSum: number;
 }
 
@@ -72,12 +72,12 @@ export class BytecodeCache {
   use(name: string, source: Buffer, compile: (bytecode: Buffer | undefined) => Script): Script {
     const sourceSum = crc32(source, crc32(this.install));
     const bytes = readWithPrefixAndSuffix(bytecodeFile(this.directory, name));
-    const bytecode = bytes && checked(bytes, sourceSum);
+    const bytecode = bytes && verifiedBytecode(bytes, sourceSum);
     const isComplete = bytes?.at(-1) === STATE_COMPLETE;
     const script = compile(bytecode);
     const isUsed = bytecode !== undefined && !script.cachedDataRejected;
     if (!isUsed || !isComplete) {
-      this.growing.set(name, { script, known: isUsed ? bytecode.length : 0, sourceSum });
+      this.growing.set(name, { script, loadedBytes: isUsed ? bytecode.length : 0, sourceSum });
     }
     return script;
   }
@@ -102,22 +102,22 @@ export class BytecodeCache {
   }
 }
 
-function checked(bytes: Buffer, sourceSum: number): Buffer | undefined {
+function verifiedBytecode(bytes: Buffer, sourceSum: number): Buffer | undefined {
   if (bytes.length <= TRAILER_BYTES) return undefined;
   const bytecode = bytes.subarray(0, -TRAILER_BYTES);
   return crc32(bytecode, sourceSum) === bytes.readUInt32BE(bytecode.length) ? bytecode : undefined;
 }
 
-function write(file: string, { script, known, sourceSum }: GrowingScript): void {
+function write(file: string, { script, loadedBytes, sourceSum }: GrowingScript): void {
   const bytecode = script.createCachedData();
-  const kept = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
+  const storedBytes = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
   // Keep the file if a concurrent thread has already written more bytecode to it.
-  if (known > 0 && kept > bytecode.length + TRAILER_BYTES) return;
+  if (loadedBytes > 0 && storedBytes > bytecode.length + TRAILER_BYTES) return;
 
   const trailer = Buffer.alloc(TRAILER_BYTES);
   trailer.writeUInt32BE(crc32(bytecode, sourceSum));
   trailer[TRAILER_BYTES - 1] =
-    bytecode.length > known * MIN_GROWTH_FACTOR ? STATE_GROWING : STATE_COMPLETE;
+    bytecode.length > loadedBytes * MIN_GROWTH_FACTOR ? STATE_GROWING : STATE_COMPLETE;
 
   const draft = draftFile(file);
   try {

@@ -41,13 +41,13 @@ const ENVIRONMENT: TrapRule = { instead: '`sys.env`', isCommon: true, isForLoadi
 const COLLECTOR: TrapRule = { instead: 'an ordinary reference', isCommon: true };
 
 const TIMERS = ['setTimeout', 'setInterval', 'setImmediate'];
-const trapped = { usual: false, all: false };
+const trapped = { common: false, all: false };
 
 export function trapCommonNodeApis(active: ActiveMachine): void {
   setActiveMachineGetter(active);
-  if (trapped.usual) return;
+  if (trapped.common) return;
 
-  trapped.usual = true;
+  trapped.common = true;
   trap(globalThis, TIMERS, '', TIMER);
   trap(globalThis, ['fetch'], '', HTTP);
   trap(Math, ['random'], 'Math.', RANDOM);
@@ -64,7 +64,7 @@ export function trapCommonNodeApis(active: ActiveMachine): void {
 
 /** Installs the remaining traps. Call it after {@link trapCommonNodeApis}, before a user's module can keep references. */
 export function trapAllNodeApis(): void {
-  if (!trapped.usual || trapped.all) return;
+  if (!trapped.common || trapped.all) return;
   trapped.all = true;
   trapTime();
   trapRandomness();
@@ -124,29 +124,29 @@ function trapTime(): void {
 /** Traps the format methods only when called without a date, since they then read the clock. */
 function trapDateTimeFormat(): void {
   const { prototype } = Intl.DateTimeFormat;
-  const dated = (real: Callable, name: string) =>
+  const requiringDate = (real: Callable, name: string) =>
     function format(this: unknown, date: unknown) {
       if (date === undefined) throwForbiddenCall(`Intl.DateTimeFormat.${name}()`, WALL, format);
       return real.call(this, date);
     };
 
-  wrapFunction(prototype, 'formatToParts', (real) => dated(real, 'formatToParts'));
+  wrapFunction(prototype, 'formatToParts', (real) => requiringDate(real, 'formatToParts'));
   const { get: bound } = Object.getOwnPropertyDescriptor(prototype, 'format')!;
   Object.defineProperty(prototype, 'format', {
     get() {
-      return dated(bound!.call(this), 'format');
+      return requiringDate(bound!.call(this), 'format');
     },
   });
 }
 
 function trapRandomness(): void {
-  const keys = listFunctionNames(
+  const keyGenerators = listFunctionNames(
     nodeCrypto,
     /^(generate|create(DiffieHellman|ECDH)|getDiffie|Diffie|ECDH)/,
   );
 
   const otherRandomCalls = ['pseudoRandomBytes', 'prng', 'rng', 'publicEncrypt', 'encapsulate'];
-  trap(nodeCrypto, [...keys, ...otherRandomCalls], 'crypto.', RANDOM);
+  trap(nodeCrypto, [...keyGenerators, ...otherRandomCalls], 'crypto.', RANDOM);
   trap(globalThis.crypto, ['randomUUID', 'getRandomValues'], 'crypto.', RANDOM);
   trap(WeakRef.prototype, ['deref'], 'WeakRef.', COLLECTOR);
   trap(FinalizationRegistry.prototype, ['register'], 'FinalizationRegistry.', COLLECTOR);
@@ -199,10 +199,10 @@ function trapMachine(): void {
     listFunctionNames(process.getBuiltinModule('v8'), /Heap|Profile|queryObjects/),
   );
 
-  const use = ['cpuUsage', 'memoryUsage', 'resourceUsage', 'getActiveResourcesInfo'];
+  const usageFunctions = ['cpuUsage', 'memoryUsage', 'resourceUsage', 'getActiveResourcesInfo'];
   trap(
     process,
-    [...use, 'threadCpuUsage', 'availableMemory', 'constrainedMemory'],
+    [...usageFunctions, 'threadCpuUsage', 'availableMemory', 'constrainedMemory'],
     'process.',
     MACHINE,
   );
@@ -214,10 +214,10 @@ function trapMachine(): void {
   const identityProperties = ['pid', 'ppid', 'argv', 'execArgv', 'execPath'];
   trapProperties(process, identityProperties, 'process.', { ...PROCESS, isCommon: true });
 
-  const facts = ['platform', 'arch', 'version', 'versions', 'release'];
-  const fact = { ...MACHINE, isCommon: true, isForLoading: true };
-  trapProperties(process, facts, 'process.', fact);
-  trapProperties(globalThis, ['navigator', 'localStorage', 'sessionStorage'], '', fact);
+  const platformProperties = ['platform', 'arch', 'version', 'versions', 'release'];
+  const platformRule = { ...MACHINE, isCommon: true, isForLoading: true };
+  trapProperties(process, platformProperties, 'process.', platformRule);
+  trapProperties(globalThis, ['navigator', 'localStorage', 'sessionStorage'], '', platformRule);
   trapEnvironment();
 }
 
@@ -237,7 +237,7 @@ function trapEnvironment(): void {
   process.env = new Proxy(process.env, {
     get,
     ownKeys,
-    set: (real, name, to) => Reflect.set(real, name, to),
+    set: (real, name, newValue) => Reflect.set(real, name, newValue),
   });
 }
 
@@ -258,8 +258,8 @@ function trapProperties(
         throwForbiddenCall(`${prefix}${name}`, rule, get);
         return real.get ? real.get.call(this) : value;
       },
-      set(to: unknown) {
-        value = to;
+      set(newValue: unknown) {
+        value = newValue;
       },
     });
   }

@@ -23,14 +23,15 @@ export class SocketLaneExecutor implements Executor {
   window(
     requests: readonly WindowRequest[],
   ): readonly WindowResult[] | Promise<readonly WindowResult[]> {
-    const ours = requests.filter(({ lane }) => this.lanes.has(lane));
-    if (ours.length === 0) return this.hosts.window(requests);
-    const theirs = requests.filter(({ lane }) => !this.lanes.has(lane));
+    const socketRequests = requests.filter(({ lane }) => this.lanes.has(lane));
+    if (socketRequests.length === 0) return this.hosts.window(requests);
+    const hostRequests = requests.filter(({ lane }) => !this.lanes.has(lane));
     // Run the socket lanes first, since a host that awaits within an event blocks the network in this thread.
-    const results = ours.map((request) => this.run(request));
-    const running = theirs.length > 0 ? this.hosts.window(theirs) : [];
-    if (running instanceof Promise) return running.then((more) => [...more, ...results]);
-    return [...running, ...results];
+    const socketResults = socketRequests.map((request) => this.run(request));
+    const hostResults = hostRequests.length > 0 ? this.hosts.window(hostRequests) : [];
+    if (hostResults instanceof Promise)
+      return hostResults.then((resolved) => [...resolved, ...socketResults]);
+    return [...hostResults, ...socketResults];
   }
 
   async step(index: number, inbox: readonly LaneMessage[]): Promise<WindowResult> {

@@ -70,10 +70,10 @@ function fewerHosts(
 
   const leftOut = new Set<string>();
   const assumptions = groupBy(workers, (host) => equivalence.of(host)).flatMap((group) => {
-    const few = pickRepresentativeHosts(group, rackOf);
-    if (few.length === group.length) return [];
-    for (const host of group) if (!few.includes(host)) leftOut.add(host.name);
-    return `Only ${few.length} of the ${group.length} hosts similar to ${few[0]!.name} are simulated (use \`--all-hosts\` for all). Delays that grow with the number of hosts or the amount of data are not measured.`;
+    const representatives = pickRepresentativeHosts(group, rackOf);
+    if (representatives.length === group.length) return [];
+    for (const host of group) if (!representatives.includes(host)) leftOut.add(host.name);
+    return `Only ${representatives.length} of the ${group.length} hosts similar to ${representatives[0]!.name} are simulated (use \`--all-hosts\` for all). Delays that grow with the number of hosts or the amount of data are not measured.`;
   });
   return { leftOut, assumptions };
 }

@@ -36,13 +36,13 @@ export function pastedTextProblems(places: SpanFinder, documents: readonly Docum
 function spaceProblems(places: SpanFinder, documents: readonly Document[]): Problem[] {
   const { text } = places;
   if (!new RegExp(SPACE).test(text)) return [];
-  const texts = documents.flatMap(rangesOfTexts);
+  const contentRanges = documents.flatMap(rangesOfTexts);
   return [...text.matchAll(MISPLACED_SPACE)]
     .map(({ index, 0: start }) => index + start.length - 1)
-    .filter((at) => !texts.some(([from, to]) => from <= at && at < to))
-    .map((at) => {
-      const code = text.charCodeAt(at).toString(16).toUpperCase().padStart(4, '0');
-      return problem('yaml/special-space', { code }, places.span(at, 1));
+    .filter((offset) => !contentRanges.some(([from, to]) => from <= offset && offset < to))
+    .map((offset) => {
+      const code = text.charCodeAt(offset).toString(16).toUpperCase().padStart(4, '0');
+      return problem('yaml/special-space', { code }, places.span(offset, 1));
     });
 }
 

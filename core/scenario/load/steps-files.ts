@@ -23,8 +23,9 @@ const KEYS = Object.keys(STEPS_FILE_KEYWORDS);
 export function isQuorateStepsFile(root: MapNode): boolean {
   const steps = entryOf(root, 'steps')?.value;
   const firstStep = steps?.kind === 'list' ? steps.items[0] : undefined;
-  const verb = firstStep?.kind === 'map' && firstStep.entries.some(({ key }) => isVerb(key));
-  return verb === true && root.entries.every(({ key }) => KEYS.includes(key));
+  const startsWithVerb =
+    firstStep?.kind === 'map' && firstStep.entries.some(({ key }) => isVerb(key));
+  return startsWithVerb === true && root.entries.every(({ key }) => KEYS.includes(key));
 }
 
 export function checkStepsFileKeys(root: MapNode, reporter: ProblemSink): void {

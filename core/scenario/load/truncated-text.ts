@@ -42,15 +42,17 @@ export function findTruncatedText(
   if (quote === undefined) return undefined;
 
   const token = node.srcToken;
-  const after = token && 'end' in token ? (token.end ?? []) : [];
-  const comment = after.find((sourceToken) => sourceToken.type === 'comment');
+  const trailingTokens = token && 'end' in token ? (token.end ?? []) : [];
+  const comment = trailingTokens.find((sourceToken) => sourceToken.type === 'comment');
   if (!comment) return undefined;
 
-  const whole = `${text} ${comment.source}`;
-  if (hasUnclosedQuote(whole, quote)) return undefined;
+  const intendedText = `${text} ${comment.source}`;
+  if (hasUnclosedQuote(intendedText, quote)) return undefined;
 
   const quoted =
-    quote === `'` && !whole.includes('\\') ? JSON.stringify(whole) : singleQuoted(whole);
+    quote === `'` && !intendedText.includes('\\')
+      ? JSON.stringify(intendedText)
+      : singleQuoted(intendedText);
   return { rest: text, hint: msg`[write-block-below] write ${quoted}, or a block after \`|\`` };
 }
 

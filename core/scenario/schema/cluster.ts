@@ -199,12 +199,12 @@ function keysSchema(file: ConfigurationFile): JsonSchema {
   if (file.schema !== undefined) return {};
 
   const keys = Object.entries(file.keys);
-  const plain = keys.filter(([key]) => !key.includes('*'));
+  const exactKeys = keys.filter(([key]) => !key.includes('*'));
   const patterns = keys.filter(([key]) => key.includes('*'));
-  const names = plain.map(([key]) => key);
+  const names = exactKeys.map(([key]) => key);
 
   return {
-    properties: Object.fromEntries(plain.map(([key, type]) => [key, optionSchema(key, type)])),
+    properties: Object.fromEntries(exactKeys.map(([key, type]) => [key, optionSchema(key, type)])),
     patternProperties: Object.fromEntries(
       patterns.map(([key, type]) => [patternOf(key, names), optionSchema(key, type)]),
     ),
@@ -231,8 +231,8 @@ function fileSchema(name: string, file: ConfigurationFile): JsonSchema {
 function patternOf(key: string, names: readonly string[]): string {
   const parts = key.split('*').map(escapeRegExp);
   const exactNames = names.filter((name) => matchesNamePattern(key, name)).map(escapeRegExp);
-  const but = exactNames.length === 0 ? '' : `(?!(${exactNames.join('|')})$)`;
-  return `^${but}${parts.join('.+')}$`;
+  const exclusion = exactNames.length === 0 ? '' : `(?!(${exactNames.join('|')})$)`;
+  return `^${exclusion}${parts.join('.+')}$`;
 }
 
 function escapeRegExp(text: string): string {

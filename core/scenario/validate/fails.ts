@@ -85,7 +85,7 @@ function readWhen(map: MapNode, source: FailsSource, scope: Scope): boolean {
   }
   if (!cells || names.length === 0) return false;
 
-  const held = cells.entries.map(({ key, keyAt, value }) => {
+  const matchesByAxis = cells.entries.map(({ key, keyAt, value }) => {
     const values = axes[key];
     if (!values) {
       const hint = didYouMean(key, names) ?? msg`[matrix] matrix variables: ${formatList(names)}`;
@@ -96,7 +96,7 @@ function readWhen(map: MapNode, source: FailsSource, scope: Scope): boolean {
     const texts = asList(value).flatMap((item) => cellValue(item, values, scope) ?? []);
     return texts.includes(cell[key]!);
   });
-  return held.every((matches) => matches);
+  return matchesByAxis.every((matches) => matches);
 }
 
 function cellValue(node: SourceNode, values: readonly string[], scope: Scope): string | undefined {

@@ -16,9 +16,9 @@ export function findPortConflicts(host: HostPlan, { roles }: Registry): PortConf
   return [...new Set(host.roles)].flatMap((role) => {
     const { definition } = roles.get(role)!;
     const ports = definition.ports?.(host) ?? [definition.port?.(host)];
-    const web = definition.webPort?.(host);
+    const webPort = definition.webPort?.(host);
     // If the role declares no `ports`, its client port and web port may be one listener, so deduplicate them.
-    const listeningPorts = definition.ports ? [...ports, web] : new Set([...ports, web]);
+    const listeningPorts = definition.ports ? [...ports, webPort] : new Set([...ports, webPort]);
 
     return [...listeningPorts].flatMap((port) => {
       if (!port) return [];
@@ -31,9 +31,9 @@ export function findPortConflicts(host: HostPlan, { roles }: Registry): PortConf
 }
 
 function findKeyWithPort(port: number, { name: host, conf }: HostPlan): Advice['at'] {
-  const written = new RegExp(`(^|[:;])${port}\\b`);
+  const portPattern = new RegExp(`(^|[:;])${port}\\b`);
   for (const { name: file, keys } of Object.values(conf)) {
-    const key = Object.keys(keys).find((candidate) => written.test(keys[candidate]!));
+    const key = Object.keys(keys).find((candidate) => portPattern.test(keys[candidate]!));
     if (key !== undefined) return { host, file, key };
   }
   return undefined;

@@ -25,13 +25,13 @@ export const bindings: ValueType<readonly Binding[]> = {
 function readBinding({ key, keyAt, value }: MapEntry, scope: Scope): Binding | undefined {
   if (value.kind === 'list' || standsForSelector(value, scope)) {
     const selector = readSelector(value, scope);
-    const bound = scope.bind(key, 'selector', keyAt);
-    return selector && bound ? { name: key, value: { selector }, at: keyAt } : undefined;
+    const isBound = scope.bind(key, 'selector', keyAt);
+    return selector && isBound ? { name: key, value: { selector }, at: keyAt } : undefined;
   }
   const text = scope.scalar(value, `\`${key}\``, msg`[selector-text] a selector or a string`);
   const isValid = text && checkPlaceholders(text, scope);
-  const bound = scope.bind(key, 'text', keyAt);
-  return isValid && bound ? { name: key, value: { text: text.text }, at: keyAt } : undefined;
+  const isTextBound = scope.bind(key, 'text', keyAt);
+  return isValid && isTextBound ? { name: key, value: { text: text.text }, at: keyAt } : undefined;
 }
 
 export const bind = defineVerb({

@@ -98,14 +98,16 @@ export class WheneverMonitor {
 
     const { context, rule } = this;
     const time = record?.time ?? context.timeline.now;
-    const answer = this.answer(time).catch((error) => context.failed(error, rule.at, undefined));
+    const answer = this.awaitAnswer(time).catch((error) =>
+      context.failed(error, rule.at, undefined),
+    );
     this.answers.push(answer);
     // Count events anew, so that each further event opens a window of its own.
     this.world.countFrom(time + 1);
     this.condition.sample();
   }
 
-  private async answer(time: number): Promise<void> {
+  private async awaitAnswer(time: number): Promise<void> {
     const { context, rule } = this;
     const { timeline } = context;
     this.openWindows++;

@@ -11,12 +11,14 @@ export async function runAcceptLoss({ context, step, scope }: RunningStep<'accep
   const { timeline } = context;
   const world = context.stepView(scope, scope.path);
   const losers = step.losers.map((selector) => {
-    const named = world.hostsOfLoop(selector);
+    const selectedHosts = world.hostsOfLoop(selector);
     // The members of an ensemble or a nameservice share one history, so all of them must stop before it is reset.
     const groups = world.groupsOf(selector.role).map(({ hosts }) => hosts);
-    const peers = groups.filter((hosts) => hosts.some((host) => named.includes(host))).flat();
+    const peers = groups
+      .filter((hosts) => hosts.some((host) => selectedHosts.includes(host)))
+      .flat();
     const mustStop = (host: string) => peers.includes(host) || world.isAmong(selector, host);
-    return { role: selector.role, named, mustStop };
+    return { role: selector.role, selectedHosts, mustStop };
   });
 
   const running = () =>
@@ -34,5 +36,5 @@ export async function runAcceptLoss({ context, step, scope }: RunningStep<'accep
   }
 
   context.hasAcceptedLoss = true;
-  for (const { role, named } of losers) context.onLossAccepted(role, named);
+  for (const { role, selectedHosts } of losers) context.onLossAccepted(role, selectedHosts);
 }

@@ -35,7 +35,9 @@ export class CommandResults {
       return fieldOf(this.last, field);
     }
     const selected =
-      where === ALL_HOSTS ? this.results : (hostsOf(where) ?? [where]).map((host) => this.on(host));
+      where === ALL_HOSTS
+        ? this.results
+        : (hostsOf(where) ?? [where]).map((host) => this.resultOn(host));
     // A host without output keeps its line, or it would seem to agree with the others.
     return valuesOf(selected).join('\n');
   }
@@ -45,7 +47,7 @@ export class CommandResults {
     return fieldOf(this.last, 'stdout');
   }
 
-  private on(host: string): HostResult {
+  private resultOn(host: string): HostResult {
     const names = this.results.map((result) => result.host);
     const hostResult = this.results.find((result) => result.host === findHostByName(host, names));
     if (hostResult) return hostResult;

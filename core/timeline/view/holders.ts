@@ -48,11 +48,11 @@ export class HolderMonitor {
 
     const { probes, openProbes, wasHeld } = followed;
     const holders = world.roles.get(role)!.holders!;
-    const isHeard = probes.map((probe) => canAnswer(probe, role, world));
-    const answers = openProbes.map(({ answer }, at) => (isHeard[at] ? answer : null));
+    const isTrusted = probes.map((probe) => canAnswer(probe, role, world));
+    const answers = openProbes.map(({ answer }, index) => (isTrusted[index] ? answer : null));
     const why = holders.whyUnknown?.(subject, world, { answers, probes, wasHeld });
     if (why !== undefined) throw new UnknownHolders(why);
-    if (probes.length > 0 && !isHeard.includes(true))
+    if (probes.length > 0 && !isTrusted.includes(true))
       throw new UnknownHolders(msg`[holders-unobserved] no server can tell who holds ${subject}`);
     return holders.hosts(subject, world, answers, probes);
   }

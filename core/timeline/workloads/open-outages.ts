@@ -16,9 +16,9 @@ export function outageLimitUs(scenario: ScenarioModel, workload: string): number
   const bounds: number[] = [];
   for (const { expectation, options } of checks) {
     if (expectation !== 'measure' || options.measure !== `${workload}.longest-outage`) continue;
-    const is = options.is as Matcher;
-    if (is.kind === 'quantity' && options.during === undefined)
-      bounds.push(Number.isFinite(is.max) ? is.max : is.min);
+    const matcher = options.is as Matcher;
+    if (matcher.kind === 'quantity' && options.during === undefined)
+      bounds.push(Number.isFinite(matcher.max) ? matcher.max : matcher.min);
   }
 
   return bounds.length > 0 ? Math.max(...bounds) : undefined;

@@ -36,9 +36,9 @@ export class OperationSubject {
   goneAt: number | undefined;
   private readonly ended: Outage[] = [];
   private longest: Outage | undefined;
-  private readonly open: LoggedOperation[] = [];
+  private readonly inFlight: LoggedOperation[] = [];
   /** When the subject began to wait with no operation in flight: while preparing, or after a failure. */
-  private waitsSince: number | undefined;
+  private idleWaitSince: number | undefined;
   /** Whether any operation has ever ended unacknowledged. Unlike `isFailing`, a later success does not reset it. */
   private hasFailed = false;
   /**
@@ -71,8 +71,8 @@ export class OperationSubject {
 
   /** When its current wait began, if it waits. */
   get waitingSince(): number | undefined {
-    const [oldest] = this.open;
-    return oldest ? Math.min(oldest.beganAt, this.waitsSince ?? Infinity) : this.waitsSince;
+    const [oldest] = this.inFlight;
+    return oldest ? Math.min(oldest.beganAt, this.idleWaitSince ?? Infinity) : this.idleWaitSince;
   }
 
   /**
@@ -92,7 +92,7 @@ export class OperationSubject {
   }
 
   waitFrom(time: number): void {
-    this.waitsSince = Math.min(time, this.waitsSince ?? time);
+    this.idleWaitSince = Math.min(time, this.idleWaitSince ?? time);
   }
 
   begin(time: number, begin: EventRef): LoggedOperation {
@@ -105,26 +105,26 @@ export class OperationSubject {
       answer: undefined,
     };
     this.operations.push(operation);
-    this.open.push(operation);
+    this.inFlight.push(operation);
     return operation;
   }
 
   end(operation: LoggedOperation, end: LoggedOperation['end'], time: number): void {
     operation.end = end;
     operation.endedAt = time;
-    removeItem(this.open, operation);
+    removeItem(this.inFlight, operation);
     this.waitFrom(operation.beganAt);
     this.hasFailed ||= end !== 'acknowledged';
     if (end !== 'acknowledged') return;
-    const outage = { subject: this, from: this.waitsSince!, to: time, endedBy: operation };
-    this.waitsSince = undefined;
+    const outage = { subject: this, from: this.idleWaitSince!, to: time, endedBy: operation };
+    this.idleWaitSince = undefined;
     this.ended.push(outage);
     if (!this.longest || periodLength(outage) > periodLength(this.longest)) this.longest = outage;
   }
 
   /** Ends all in-flight operations with an unknown result. */
   abandon(time: number): void {
-    for (const operation of [...this.open]) this.end(operation, 'unknown', time);
+    for (const operation of [...this.inFlight]) this.end(operation, 'unknown', time);
   }
 
   /** Lists the outages. With `onlyLongest`, lists only the longest finished outage and any ongoing one, for speed. */

@@ -31,20 +31,20 @@ export function groupRepeats<Call extends LoggedCall>(
   { breaksMs = [] }: FoldOptions = {},
 ): Call[][] {
   const groups: Call[][] = [];
-  const open = new Map<string, Call[]>();
+  const latestGroupByRequest = new Map<string, Call[]>();
   let nextBreak = 0;
   for (const call of calls) {
     while (nextBreak < breaksMs.length && breaksMs[nextBreak]! <= call.startMs) {
-      open.clear();
+      latestGroupByRequest.clear();
       nextBreak++;
     }
 
     const request = `${partyKey(call.from)} ${partyKey(call.to)} ${requestKey(call)}`;
-    const group = open.get(request);
+    const group = latestGroupByRequest.get(request);
     if (group && resultKey(group.at(-1)!) === resultKey(call)) group.push(call);
     else {
       groups.push([call]);
-      open.set(request, groups.at(-1)!);
+      latestGroupByRequest.set(request, groups.at(-1)!);
     }
   }
 

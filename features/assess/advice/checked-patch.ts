@@ -76,8 +76,8 @@ function whereToSet(
   if (included) return `Set it in \`${posix.basename(included)}\`, which \`${file}\` includes.`;
 
   const origin = origins.get(host.name)?.get(file)?.get(key);
-  const written = origin?.kind === 'written' ? origin.at : undefined;
-  const at = written && imported ? imported.placeInSource(written) : written;
+  const writtenAt = origin?.kind === 'written' ? origin.at : undefined;
+  const at = writtenAt && imported ? imported.placeInSource(writtenAt) : writtenAt;
   if (at) return `Set it at ${at.file}:${at.line}.`;
   return `Set it in the \`${file}\` used by the \`${host.name}\` daemons.`;
 }

@@ -114,21 +114,21 @@ export function idlePlugins(config: TrialConfig): string[] {
 
 async function baselineOf(
   variant: ClusterVariant,
-  given: TrialConfig,
+  originalConfig: TrialConfig,
   run: TrialOutput,
 ): Promise<Baseline> {
   // Drop the data-loss check for workloads that verify nothing, since it would fail every row.
-  const unverified = given.services.filter((service) => !countLosses(service, run.result));
-  const services = given.services.map((service) =>
+  const unverified = originalConfig.services.filter((service) => !countLosses(service, run.result));
+  const services = originalConfig.services.map((service) =>
     unverified.includes(service) ? { ...service, harms: [] } : service,
   );
-  const config = { ...given, services };
-  const checked = unverified.length > 0 ? await variant.run(faultFreeScenario(config)) : run;
-  const outcome = outcomeFromResult(checked, config, variant.save(faultFreeScenario(config)));
-  const cells = outcome.cells.map((cell, at) => {
+  const config = { ...originalConfig, services };
+  const faultFreeRun = unverified.length > 0 ? await variant.run(faultFreeScenario(config)) : run;
+  const outcome = outcomeFromResult(faultFreeRun, config, variant.save(faultFreeScenario(config)));
+  const cells = outcome.cells.map((cell, index) => {
     if (cell.lost) return cell;
     const unknown = unknownBecause(
-      unknownReason('unverified-workload', { workload: services[at]!.handle }),
+      unknownReason('unverified-workload', { workload: services[index]!.handle }),
     );
     return { ...cell, holds: false, ...unknown };
   });

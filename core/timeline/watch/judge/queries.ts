@@ -26,11 +26,11 @@ export function isFallExpected(
 ): boolean {
   const lastTrueUs = fall.lastTrueUs ?? fall.time;
   // The checks after a heal are about the heal.
-  const healAt = actions.findIndex(({ isHeal }, at) => isHeal && at >= query.actionCount);
+  const healIndex = actions.findIndex(({ isHeal }, index) => isHeal && index >= query.actionCount);
   const hostsOf = ({ actionCount }: RecordedCheck) => actions[actionCount - 1]!.hosts;
 
   return checks.slice(checks.indexOf(query) + 1).some((later) => {
-    if (healAt !== -1 && later.actionCount > healAt) return false;
+    if (healIndex !== -1 && later.actionCount > healIndex) return false;
     // A metric grows with time, which is no change of the cluster.
     if (!later.readsMeasure && pastSince(later, query.passedUs).includes(false))
       return later.passedUs + REPLAY_JITTER_US > lastTrueUs;
