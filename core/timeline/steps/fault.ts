@@ -51,6 +51,7 @@ export async function runFault(running: RunningStep<'fault'>): Promise<StepOutco
   }
 }
 
+/** Begins the fault, or arms it if it has a trigger. Returns the hosts that it targets. */
 async function inject(running: RunningStep<'fault'>, id: string): Promise<readonly string[]> {
   const { context, step, scope } = running;
   const { definition, plugin } = context.registry.faults.get(step.fault)!;
@@ -71,51 +72,60 @@ async function inject(running: RunningStep<'fault'>, id: string): Promise<readon
   }
 
   noteIgnoredOptions(running, definition.ignoredOptions?.(options));
-  const lasts = faultLasts(definition);
+  const isLasting = faultLasts(definition);
   const handle: StepHandle = { endedAt: undefined, beganAt: undefined };
   const end = () => definition.end?.(injector, options);
-
-  if (lasts) {
-    handle.heal = () => {
-      if (handle.endedAt !== undefined || timeline.endedAt !== undefined) return;
-
-      handle.endedAt = timeline.now;
-      context.faultState.active.delete(id);
-      timeline.lane.emit('timeline/healed', { id, fault: step.fault });
-      // A fault that has not fired has nothing to undo, unless it has a trigger at a call, which must be removed.
-      if (handle.beganAt !== undefined || step.armed?.isAtCall) end();
-      context.effects.ended(id);
-      timeline.changed();
-    };
-  }
-
-  // Store the handle only after the targets are resolved, so that a failed injection cannot be healed.
-  const keepHandle = () => {
-    if (step.as !== undefined) scope.names.setHandle(step.as, handle);
-    else if (lasts) scope.names.setHandle(HIDDEN_PREFIX + id, handle);
-  };
+  const fault: FaultInstance = { id, handle, end };
+  if (isLasting) handle.heal = () => healFault(running, fault);
 
   if (step.armed) {
-    const hosts = arm(running, definition, { id, handle, end });
-    keepHandle();
+    const hosts = arm(running, definition, fault);
+    storeHandle(running, fault, isLasting);
     return hosts;
   }
 
   handle.beganAt = timeline.now;
-  timeline.lane.emit('timeline/fault', { id, fault: step.fault, lasts });
+  timeline.lane.emit('timeline/fault', { id, fault: step.fault, lasts: isLasting });
   definition.begin(injector, options);
   checkMissedEffects(running, sent, handle);
-  keepHandle();
+  storeHandle(running, fault, isLasting);
   trackFault(running, id, handle, () => definition.describe?.(injector, options));
 
   if (!scope.outside) context.effects.began(id, step, scope.path, options);
   recordFault(running, injector);
   timeline.changed();
+
   if (injector.rebooted.length > 0) await shutDown(running, injector, handle);
   await untilEffectVisible(context);
   if (injector.restarted.length > 0)
     await failOnHungStart(context, await startAgain(context, injector));
   return injector.targetHosts();
+}
+
+function healFault(
+  { context, step }: RunningStep<'fault'>,
+  { id, handle, end }: FaultInstance,
+): void {
+  const { timeline } = context;
+  if (handle.endedAt !== undefined || timeline.endedAt !== undefined) return;
+
+  handle.endedAt = timeline.now;
+  context.faultState.active.delete(id);
+  timeline.lane.emit('timeline/healed', { id, fault: step.fault });
+  // A fault that has not fired has nothing to undo, unless it has a trigger at a call, which must be removed.
+  if (handle.beganAt !== undefined || step.armed?.isAtCall) end();
+  context.effects.ended(id);
+  timeline.changed();
+}
+
+/** Call only after the targets are resolved, so that a failed injection cannot be healed. */
+function storeHandle(
+  { step, scope }: RunningStep<'fault'>,
+  { id, handle }: FaultInstance,
+  isLasting: boolean,
+): void {
+  if (step.as !== undefined) scope.names.setHandle(step.as, handle);
+  else if (isLasting) scope.names.setHandle(HIDDEN_PREFIX + id, handle);
 }
 
 function noteIgnoredOptions(
@@ -202,6 +212,7 @@ function faultTitle({ title, subject = title, messages }: Step<'fault'>): Text {
 interface FaultInstance {
   readonly id: string;
   readonly handle: StepHandle;
+  /** Calls the plugin's `end`, without the bookkeeping of `handle.heal`. */
   end(): void;
 }
 

@@ -14,16 +14,29 @@ const GRACE_PERIOD = '30s';
 const GONE_MS = 20_000;
 const MAX_NAMED_PODS = 4;
 
-/** Returns the steps that replace a pod: its daemons get SIGTERM, as after `kubectl delete pod`, and later restart. */
+/**
+ * Returns the steps that replace a pod: its daemons get SIGTERM, as after `kubectl delete pod`, and later restart.
+ *
+ * A row has one `fault`, which scenarios.ts names `failure`. Here it stops the first role, and `followUp` does the rest.
+ */
 export function podReplacementSteps(plan: HostPlan, pod: Pod, registry: Registry) {
   const { name: host, roles: hostRoles } = plan;
   const rolesInStartOrder = sortByDependencies(registry.plugins).flatMap(({ roles = {} }) =>
     Object.keys(roles),
   );
   const roles = rolesInStartOrder.filter((role) => hostRoles.includes(role));
-  const [fault, ...stops] = roles.map((role) => ({ fault: 'stop', process: `each ${role}`, host }));
+
+  const [firstStop, ...otherStops] = roles.map((role) => ({
+    fault: 'stop',
+    process: `each ${role}`,
+    host,
+  }));
   const unreadyMs = GONE_MS + (pod.readiness?.initialDelayMs ?? 0);
-  const unready = { fault: 'unresolvable', host, for: formatDuration(unreadyMs * 1_000) };
+  const unresolvableUntilReady = {
+    fault: 'unresolvable',
+    host,
+    for: formatDuration(unreadyMs * 1_000),
+  };
 
   const terminationSteps = (role: string) => [
     {
@@ -35,18 +48,18 @@ export function podReplacementSteps(plan: HostPlan, pod: Pod, registry: Registry
     { fault: 'kill', process: `each ${role}`, host, 'if possible': true },
   ];
 
-  const start = (role: string) =>
+  const startCommandOf = (role: string) =>
     startCommand(role, registry.roles.get(role)!.definition, { hosts: [plan] });
   const followUp = [
-    ...stops,
+    ...otherStops,
     ...roles.flatMap(terminationSteps),
     ...podDataLossSteps(host, pod),
-    ...(pod.resolvesWhenReady ? [unready] : []),
+    ...(pod.resolvesWhenReady ? [unresolvableUntilReady] : []),
     { ...podReplacementFault(host, pod), for: formatDuration(GONE_MS * 1_000), as: 'gone' },
     { wait: 'gone' },
-    ...roles.map((role) => ({ host, run: start(role), exit: 'any' })),
+    ...roles.map((role) => ({ host, run: startCommandOf(role), exit: 'any' })),
   ];
-  return { fault: fault!, followUp };
+  return { fault: firstStop!, followUp };
 }
 
 export function podAssumptions(

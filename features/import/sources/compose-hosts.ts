@@ -83,7 +83,10 @@ function machinesOf(
   return [{ ...common, name: hostName, aliases: hostAliases, address }];
 }
 
-/** Merges services that share a network namespace, with another service or with the host, into one host. */
+/**
+ * Merges services that share a network namespace, with another service or with the host, into one host. Each keeps its
+ * entry in `machines`, but takes the host name of the namespace's owner.
+ */
 function shareHosts(model: ComposeModel, machines: Map<Service, SourceHost[]>): void {
   const services = [...machines.keys()];
   const onHostNetwork = services.filter(
@@ -96,17 +99,28 @@ function shareHosts(model: ComposeModel, machines: Map<Service, SourceHost[]>): 
   // A host runs each role once, so host-network services stay separate hosts if any two share a role.
   const isOneHost = new Set(roles).size === roles.length;
   for (const service of services) {
-    const ownerName = namespaceOwner(service.field) ?? '';
-    const owner =
-      isOneHost && onHostNetwork.includes(service)
-        ? onHostNetwork[0]
-        : services.find(({ name }) => name === serviceNamed(model, ownerName)?.[0]);
-    const [host] = (owner && machines.get(owner)) ?? [];
-    const [machine] = machines.get(service)!;
-    if (!host || !machine) continue;
-    const aliases = [machine.name, ...(machine.aliases ?? [])];
-    machines.set(service, [{ ...machine, name: host.name, aliases }]);
+    const sharesHostNetwork = isOneHost && onHostNetwork.includes(service);
+    const owner = sharesHostNetwork ? onHostNetwork[0] : findNetworkOwner(model, service, services);
+    if (!owner) continue;
+
+    const [ownerHost] = machines.get(owner)!;
+    const [serviceHost] = machines.get(service)!;
+    if (!ownerHost || !serviceHost) continue;
+
+    const aliases = [serviceHost.name, ...(serviceHost.aliases ?? [])];
+    machines.set(service, [{ ...serviceHost, name: ownerHost.name, aliases }]);
   }
+}
+
+/** Returns the service that `network_mode: service:NAME` or `container:NAME` refers to. */
+function findNetworkOwner(
+  model: ComposeModel,
+  { field }: Service,
+  services: readonly Service[],
+): Service | undefined {
+  const reference = namespaceOwner(field) ?? '';
+  const [ownerName] = serviceNamed(model, reference) ?? [];
+  return services.find(({ name }) => name === ownerName);
 }
 
 /** Maps the name of each service with several replicas to their host names. */

@@ -6,6 +6,15 @@ export const KRB5_CONF = '/etc/krb5.conf';
 /** This file exists on every host if the cluster has a KDC. If it is missing, logins are not checked. */
 export const REALM_FILE = '/etc/krb5.conf.d/realm.conf';
 
+const COMMENT = /^[#;]/;
+/** Captures the path in `include PATH` or `includedir PATH`. */
+const INCLUDE_DIRECTIVE = /^include(?:dir)?\s+(\S+)/;
+/** Captures the name in `[realms]`. Here and below, an optional `*` is accepted and ignored. */
+const SECTION_HEADER = /^\[\s*([^\]]+?)\s*\]\*?$/;
+/** Captures both sides of `name = value`. The value `{` opens a subsection. */
+const SETTING = /^([^={}]+?)\*?\s*=\s*(.*)$/;
+const SUBSECTION_END = /^\}\*?$/;
+
 export class Krb5Conf {
   /** Maps a setting's path, such as `libdefaults/default_realm`, to its values in file order. */
   private readonly values = new Map<string, string[]>();
@@ -41,27 +50,45 @@ export class Krb5Conf {
     const text = readOrEmpty(disk, path);
     let scope: string[] = [];
     for (const line of text.split(/\r?\n|\r/).map((part) => part.trim())) {
-      if (line === '' || /^[#;]/.test(line)) continue;
+      if (line === '' || COMMENT.test(line)) continue;
 
-      const include = /^include(dir)?\s+(\S+)/.exec(line);
-      const section = /^\[\s*([^\]]+?)\s*\]\*?$/.exec(line);
-      const setting = /^([^={}]+?)\*?\s*=\s*(.*)$/.exec(line);
-
-      if (include?.[2] !== undefined) {
-        for (const file of filesAt(disk, include[2])) this.read(disk, file, [...includers, path]);
-      } else if (section?.[1] !== undefined) scope = [section[1]];
-      else if (/^\}\*?$/.test(line) && scope.length > 1) scope = scope.slice(0, -1);
-      else if (!setting) this.isMalformed = true;
-      else if (setting[2] === '{') scope = [...scope, setting[1]!];
-      else this.add([...scope, setting[1]!], setting[2]!);
+      const includedPath = INCLUDE_DIRECTIVE.exec(line)?.[1];
+      if (includedPath === undefined) {
+        scope = this.readLine(line, scope);
+      } else {
+        for (const file of filesAt(disk, includedPath)) this.read(disk, file, [...includers, path]);
+      }
     }
-    if (scope.length > 1) this.isMalformed = true;
+
+    if (isInSubsection(scope)) this.isMalformed = true;
+  }
+
+  /** Returns the scope of the next line: its section and open subsections, such as `['realms', 'LAB']`. */
+  private readLine(line: string, scope: string[]): string[] {
+    const section = SECTION_HEADER.exec(line)?.[1];
+    if (section !== undefined) return [section];
+    if (SUBSECTION_END.test(line) && isInSubsection(scope)) return scope.slice(0, -1);
+
+    const setting = SETTING.exec(line);
+    if (!setting) {
+      this.isMalformed = true;
+      return scope;
+    }
+
+    const [, name = '', value = ''] = setting;
+    if (value === '{') return [...scope, name];
+    this.add([...scope, name], value);
+    return scope;
   }
 
   private add(names: readonly string[], value: string): void {
     const key = names.join('/');
     this.values.set(key, [...this.all(key), value.replace(/^"(.*)"$/, '$1')]);
   }
+}
+
+function isInSubsection(scope: readonly string[]): boolean {
+  return scope.length > 1;
 }
 
 /** Whether a KDC checks the logins of this cluster. */

@@ -1,4 +1,12 @@
-/** The terminals of a host, each with a permanent shell. All input and output is traced. */
+/**
+ * The terminals of a host, each with a permanent shell. All input and output is traced.
+ *
+ * `type` queues a command line. The shell takes it with `next`, echoes it with `typed`, and reports its exit status with
+ * `ended` (see `serve`).
+ *
+ * A command that overlaps with another in `main` runs in a guest terminal, such as `main#2`, whose `original` is `main`.
+ * A guest has its own shell process, which works on the original's `shellState` and cannot outlive the original's shell.
+ */
 
 import { pastLimit } from '../../../base/errors/limits.ts';
 import type { TerminalOutput } from '../../kernel/events.ts';
@@ -19,12 +27,12 @@ const fromUtf8 = new TextDecoder();
 export class HostTerminal implements ShellTerminal {
   shell: Process | undefined;
   private keyboard = this.newKeyboard();
-  private lines: TypedLine[] = [];
-  private current: TypedLine | undefined;
+  private queuedLines: TypedLine[] = [];
+  private runningLine: TypedLine | undefined;
   /** The id of the latest input, whether to the shell or to a program. Output is attributed to this id. */
-  private lastTyped = 0;
+  private lastInputId = 0;
   /** The ids of the lines that Quorate wrote. */
-  private readonly generated = new Set<number>();
+  private readonly generatedLineIds = new Set<number>();
   /** Where the shell was when each line was typed. */
   private readonly directoriesByLine = new Map<number, string | undefined>();
   private lastScreenLine = '';
@@ -32,11 +40,13 @@ export class HostTerminal implements ShellTerminal {
   private prompt = '';
   /** The number of zero bytes that the current command has printed. */
   private printedZeros = 0;
-  private waiting: ((line: TypedLine) => void) | undefined;
+  /** Resolves the `next` call of the shell. Set only while the shell waits for a line. */
+  private deliverLine: ((line: TypedLine) => void) | undefined;
   /** The state that overlapping commands work on. Only the shell knows its content. */
-  private state: object | undefined;
+  private shellState: object | undefined;
   /** The terminals whose commands share this shell at the moment, or wait for it to start. */
   private readonly guests = new Set<HostTerminal>();
+  /** Whether there has been a guest since the latest line began. */
   private hasOverlapped = false;
 
   /** @param original the terminal whose shell this one shares, with a process for each command */
@@ -49,13 +59,14 @@ export class HostTerminal implements ShellTerminal {
   type(line: Extract<HostCommand, { verb: 'type' }>): void {
     if (this.original) this.original.admit(this);
     else if (!this.shell?.alive) this.open();
+
     const { id, text, stdin, env, isInBranch, place, repeats = 0 } = line;
     const owner = this.original ?? this;
     const dir = line.dir ?? owner.directoriesByLine.get(repeats);
     owner.directoriesByLine.set(id, owner.shell?.workingDirectory?.());
 
-    if (line.isGenerated) this.generated.add(id);
-    this.lines.push({
+    if (line.isGenerated) this.generatedLineIds.add(id);
+    this.queuedLines.push({
       id,
       text,
       stdin: stdin ?? undefined,
@@ -69,7 +80,7 @@ export class HostTerminal implements ShellTerminal {
 
   /** Input for the foreground program, or for the next program that reads. */
   input(id: number, input: TerminalInput): void {
-    this.lastTyped = id;
+    this.lastInputId = id;
     const text = 'line' in input ? input.line : input.key;
     this.emitOutput({ stream: 'typed', text, prompt: this.prompt });
     this.lastScreenLine = '';
@@ -97,14 +108,15 @@ export class HostTerminal implements ShellTerminal {
     };
   }
 
+  /** Returns the shell's side of the terminal. */
   serve(process: Process): Terminal {
     return {
       name: originalTerminal(this.name),
       share: (state) => {
-        this.state = state;
+        this.shellState = state;
       },
       shareState: () => {},
-      sharedState: this.original?.state,
+      sharedState: this.original?.shellState,
       hasOverlapped: () => this.original !== undefined || this.hasOverlapped,
       exitOf: (pid) => {
         const job = this.machine.table.living.get(pid);
@@ -113,38 +125,38 @@ export class HostTerminal implements ShellTerminal {
       next: () => {
         process.enterSyscall('read');
         return this.machine.promise(process, (resolve) => {
-          this.waiting = resolve;
+          this.deliverLine = resolve;
           this.dispatchLine();
           this.openGuests();
         });
       },
       typed: (line, prompt, text, pid = process.pid) => {
         (this.machine.table.living.get(pid) ?? process).enterSyscall('write');
-        this.lastTyped = line.id;
-        const isGenerated = this.generated.has(line.id);
+        this.lastInputId = line.id;
+        const isGenerated = this.generatedLineIds.has(line.id);
         process.launchContext = { ...process.launchContext, command: line.id, isGenerated };
         this.emitOutput({ stream: 'typed', text, prompt });
         this.lastScreenLine = '';
       },
       ended: (_, code, prompt) => {
         process.enterSyscall('write');
-        this.current = undefined;
-        this.emitLineEnded(this.lastTyped, code, prompt);
+        this.runningLine = undefined;
+        this.emitLineEnded(this.lastInputId, code, prompt);
       },
     };
   }
 
   /** Handles the shell's exit by reporting the current and all queued command lines as finished. */
   shellEnded(code: number): void {
-    const lost = this.lines.map(({ id }) => id);
-    if (this.current) lost.unshift(this.lastTyped);
-    this.current = undefined;
-    this.waiting = undefined;
-    this.lines = [];
+    const unfinishedIds = this.queuedLines.map(({ id }) => id);
+    if (this.runningLine) unfinishedIds.unshift(this.lastInputId);
+    this.runningLine = undefined;
+    this.deliverLine = undefined;
+    this.queuedLines = [];
     this.shell = undefined;
-    this.state = undefined;
+    this.shellState = undefined;
     this.original?.guests.delete(this);
-    for (const id of lost) this.emitLineEnded(id, code);
+    for (const id of unfinishedIds) this.emitLineEnded(id, code);
 
     for (const guest of [...this.guests]) {
       if (guest.shell) this.machine.table.end(guest.shell, { code });
@@ -161,7 +173,7 @@ export class HostTerminal implements ShellTerminal {
 
   /** Guests wait until the shell has read its start-up files. */
   private openGuests(): void {
-    if (!this.state) return;
+    if (!this.shellState) return;
     for (const guest of this.guests) if (!guest.shell) guest.open();
   }
 
@@ -179,7 +191,7 @@ export class HostTerminal implements ShellTerminal {
   }
 
   private emitOutput(output: TerminalOutput): void {
-    const data = { terminal: this.name, id: this.lastTyped, ...output };
+    const data = { terminal: this.name, id: this.lastInputId, ...output };
     this.machine.lane.emit(EVENT_KIND.output, data);
   }
 
@@ -187,7 +199,7 @@ export class HostTerminal implements ShellTerminal {
     return new Keyboard((process) => {
       const { pid, program } = process;
       this.prompt = this.lastScreenLine;
-      const data = { terminal: this.name, id: this.lastTyped, program: program.name };
+      const data = { terminal: this.name, id: this.lastInputId, program: program.name };
       this.machine.lane.emit(EVENT_KIND.waits, data, pid, this.machine.audit.takeDeletion(process));
     });
   }
@@ -211,14 +223,15 @@ export class HostTerminal implements ShellTerminal {
   }
 
   private dispatchLine(): void {
-    const { waiting, shell } = this;
-    if (!waiting || !shell || this.lines.length === 0) return;
-    const line = this.lines.shift()!;
-    this.waiting = undefined;
-    this.current = line;
+    const { deliverLine, shell } = this;
+    if (!deliverLine || !shell || this.queuedLines.length === 0) return;
+
+    const line = this.queuedLines.shift()!;
+    this.deliverLine = undefined;
+    this.runningLine = line;
     this.hasOverlapped = this.guests.size > 0;
     this.printedZeros = 0;
-    this.lastTyped = line.id;
-    this.machine.wake(shell, () => waiting(line));
+    this.lastInputId = line.id;
+    this.machine.wake(shell, () => deliverLine(line));
   }
 }
