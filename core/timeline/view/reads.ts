@@ -16,7 +16,7 @@
  *
  * `untracked` makes the check be evaluated at every sample. The clock and captures call it. A user's check is treated
  * the same way unless it declares `tracked`, since it may keep state in a closure. A check that reads the clock, or a
- * metric that changes between events, is also sampled every 100 ms (`SignalRecording.tick`).
+ * metric that changes between events, is also sampled every 100 ms (`SignalRecording.scheduleTick`).
  *
  * Subscriptions are not reset between evaluations, because a computation may keep a list of events that goes on
  * growing, and never ask the view for it again. Reading too much is therefore costly. A DataNode repeats its state with
