@@ -26,3 +26,9 @@ test('an empty section adds no optional field, except for `evidence`', () => {
 
   expect(toReleasedFailure(sectionsOf(failure))).toEqual({ ...failure, evidence: [] });
 });
+
+test('the lines of a stored state are also read as one text', () => {
+  const failure = stub<Failure>({ state: ['m1 leads', 'm2 follows'] });
+
+  expect(sectionsOf(failure).now.state.text).toBe('m1 leads\nm2 follows');
+});
