@@ -1,6 +1,6 @@
 /** `org.apache.hadoop.ipc.Client`. The calls of a process to the same server share a connection. */
 
-import type { System } from '../../../core/plugin/index.ts';
+import { ownProperties, type System } from '../../../core/plugin/index.ts';
 import { hex } from '../bytes-text.ts';
 import type { Configuration } from '../conf/configuration.ts';
 import { type KerberosUser, kerberosUserOf } from '../security/kerberos-user.ts';
@@ -65,7 +65,7 @@ export class RpcClient {
     this.isProxy = typeof other === 'string';
     this.user = typeof other === 'string' ? other : (this.login?.shortName ?? userOf(sys, conf));
 
-    const proxyUser = sys.env.get('HADOOP_PROXY_USER');
+    const proxyUser = variableOrProperty(sys, 'HADOOP_PROXY_USER');
     if (proxyUser) noteProxyUser(sys, 'HADOOP_PROXY_USER', proxyUser);
   }
 
@@ -164,5 +164,9 @@ export function remoteOf<P>(
 export function userOf(sys: System, conf?: Configuration): string {
   const login = kerberosUserOf(sys, conf);
   if (login) return login.shortName;
-  return sys.env.get('HADOOP_USER_NAME') || sys.env.get('USER') || 'root';
+  return variableOrProperty(sys, 'HADOOP_USER_NAME') || sys.env.get('USER') || 'root';
+}
+
+function variableOrProperty(sys: System, name: string): string | undefined {
+  return sys.env.get(name) ?? ownProperties(sys).get(name);
 }

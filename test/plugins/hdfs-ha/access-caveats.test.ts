@@ -38,6 +38,16 @@ test('proxy users are noted', async () => {
   expect(await caveatsOf(...steps)).toEqual(['HADOOP_PROXY_USER', 'doas']);
 });
 
+test('system properties name the user and the proxy user, as the variables do', async () => {
+  const steps = [
+    step('HADOOP_CLIENT_OPTS=-DHADOOP_USER_NAME=hdfs hdfs dfs -mkdir /a'),
+    step('! HADOOP_USER_NAME=ann HADOOP_OPTS=-DHADOOP_USER_NAME=hdfs hdfs dfs -mkdir /b'),
+    step('HADOOP_OPTS=-DHADOOP_PROXY_USER=bob hdfs dfs -ls /'),
+  ];
+
+  expect(await caveatsOf(...steps)).toEqual(['HADOOP_PROXY_USER']);
+});
+
 test('a closed parent and a read-only directory of a running DataNode are noted', async () => {
   const close = step('chown root:root /disk; chmod 700 /disk; chmod 500 /disk/dn');
 
