@@ -83,6 +83,8 @@ export class ContainerManager implements Protocol {
 
     const own = new NodeContainer(this.process, container, launch, user, this.places);
     this.containers.set(containerId, own);
+    if (!this.applications.has(own.applicationId))
+      this.logs.applicationStarted(own.applicationId, user);
     this.applications.set(own.applicationId, user);
     this.counts.launched += 1;
     void own.run(this.localizer).then(() => this.ended(own));
@@ -102,6 +104,7 @@ export class ContainerManager implements Protocol {
       const own = new NodeContainer(this.process, container, launch, user, this.places);
       if (!this.applications.has(own.applicationId)) {
         log.info(LOGGER, `Recovering application ${own.applicationId}`);
+        this.logs.applicationStarted(own.applicationId, user);
         this.applications.set(own.applicationId, user);
       }
 

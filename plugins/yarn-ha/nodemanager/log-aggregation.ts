@@ -1,6 +1,6 @@
 /** `LogAggregationService`: copies the logs of a node to HDFS when their application has ended. */
 
-import { type HadoopProcess, JAVA, JavaException } from '../../hadoop-common/api.ts';
+import { exceptionOf, type HadoopProcess, JavaException } from '../../hadoop-common/api.ts';
 import { DistributedFileSystem } from '../../hdfs-ha/api.ts';
 import { yarnKeys } from '../keys/index.ts';
 import type { ContainerLog } from '../records/container-log.ts';
@@ -8,10 +8,18 @@ import { remoteLogFolders } from './remote-logs.ts';
 import type { UploadReports } from './upload-reports.ts';
 
 const LOGGER = 'logaggregation.AppLogAggregatorImpl';
+const SERVICE_LOGGER = 'logaggregation.LogAggregationService';
 const FOLDER_PERMISSION = 0o770;
 const FILE_PERMISSION = 0o640;
 
-export type LogUploader = (applicationId: string, user: string) => Promise<void>;
+/** What happens to an application's local logs when it ends. */
+export type LogAction = 'upload' | 'delete' | 'keep';
+
+export interface LogUploader {
+  /** Creates the application's directory in HDFS. If that fails, the node neither tries again nor reports. */
+  prepare(applicationId: string, user: string): Promise<LogAction>;
+  upload(applicationId: string, user: string): Promise<void>;
+}
 
 /** Undefined if `yarn.log-aggregation-enable` is off. @param logDirs the local folders of all logs */
 export function logUploader(
@@ -22,7 +30,22 @@ export function logUploader(
 ): LogUploader | undefined {
   if (!conf.read(yarnKeys['yarn.log-aggregation-enable'])) return undefined;
 
-  return async (applicationId, user) => {
+  const prepare: LogUploader['prepare'] = async (applicationId, user) => {
+    let hasRoot = false;
+    const error = await exceptionOf(async () => {
+      const fs = DistributedFileSystem.of(sys, conf);
+      const root = conf.read(yarnKeys['yarn.nodemanager.remote-app-log-dir']);
+      hasRoot = (await fs.status(root)) !== undefined;
+      await fs.mkdirs(remoteLogFolders(conf, user, applicationId).current, FOLDER_PERMISSION);
+    });
+    if (!error) return 'upload';
+
+    log.warn(SERVICE_LOGGER, 'Application failed to init aggregation', error);
+    // Without the root directory, the real node never starts the aggregator, which would clean up.
+    return hasRoot ? 'delete' : 'keep';
+  };
+
+  const upload: LogUploader['upload'] = async (applicationId, user) => {
     const locals = logDirs
       .map((dir) => `${dir}/${applicationId}`)
       .filter((path) => sys.disk.exists(path));
@@ -48,15 +71,13 @@ export function logUploader(
     const remote = remoteLogFolders(conf, user, applicationId).current;
     try {
       const fs = DistributedFileSystem.of(sys, conf);
-      await fs.mkdirs(remote, FOLDER_PERMISSION);
       const file = await fs.create(`${remote}/${node}`, { overwrite: true });
       await file.write(new TextEncoder().encode(JSON.stringify(logs)));
       await file.close();
       await fs.setPermission(`${remote}/${node}`, FILE_PERMISSION);
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
-      // The real node is denied the directory when the application starts, and then never reports.
-      if (error.javaClass !== JAVA.accessControl) reports.add({ applicationId, result: 'FAILED' });
+      reports.add({ applicationId, result: 'FAILED' });
       const text = `Cannot create writer for app ${applicationId}. Skip log upload this time. `;
       return log.error(LOGGER, text, error);
     }
@@ -64,4 +85,6 @@ export function logUploader(
     reports.add({ applicationId, result: 'SUCCEEDED' });
     for (const local of locals) sys.disk.remove(local, { recursive: true });
   };
+
+  return { prepare, upload };
 }

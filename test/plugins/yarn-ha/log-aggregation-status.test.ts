@@ -53,7 +53,14 @@ test('the status follows the uploads that the nodes report', async () => {
     onMaster('hdfs dfsadmin -setQuota 1 /tmp/logs'),
     KILL_JOB,
     statusIs('FAILED'),
+
+    // A directory that was refused at the start is not tried again, and the logs are lost.
+    START_JOB,
     onMaster('hdfs dfsadmin -clrQuota /tmp/logs'),
+    KILL_JOB,
+    statusIs('NOT_START'),
+    onMaster('! yarn logs -applicationId $APP'),
+    onMaster('ssh w1 test ! -e $HADOOP_HOME/logs/userlogs/$APP'),
 
     START_JOB,
     { fault: 'kill', process: 'NodeManager' },
