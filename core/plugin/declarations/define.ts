@@ -7,6 +7,7 @@
 import type { Text } from '../../base/errors/message.ts';
 import type { Truth } from '../../base/util/truth.ts';
 import type { FileTree } from '../../simulator/host/disk/image.ts';
+import type { NotModelled } from '../../simulator/host/records/caveat.ts';
 import type { TraceValue } from '../../simulator/host/system.ts';
 import type { ClusterPlan, HostPlan, WrittenKeys } from '../cluster-plan.ts';
 import type { Selector } from '../matchers/selector.ts';
@@ -103,6 +104,11 @@ export interface PluginDefinition {
   readonly expectations?: Readonly<Record<string, ExpectationDefinition>>;
   /** Conditions that must never be violated. All are active unless disabled with `without`. */
   readonly invariants?: Readonly<Record<string, InvariantDefinition>>;
+  /** Follows the trace of a run for unmodelled cases that no single process can see. Built-in plugins only. */
+  watchCaveats?(
+    on: (kind: string, handle: (event: TraceEvent) => void) => void,
+    report: (caveat: NotModelled, event: TraceEvent) => void,
+  ): void;
   /** Clients that run during the timeline and are measured. */
   readonly workloads?: Readonly<Record<string, WorkloadDefinition>>;
   /** Numbers computed from the trace, for `measure: plugin.name`. */

@@ -232,6 +232,7 @@ const PLUGIN: Shape = {
   ...Object.fromEntries(Object.keys(SECTIONS).map((kind) => [kind, 'map' as const])),
   roleOf: 'function',
   serviceOf: 'function',
+  watchCaveats: 'function',
   service: 'map',
   writes: 'map',
   redundancy: 'map',

@@ -3,6 +3,7 @@
 import { messageAt, msg } from '../../base/errors/message.ts';
 import type { Registry } from '../../plugin/loading/registry.ts';
 import type { Note } from '../../result/note.ts';
+import type { CaveatResult } from '../../result/result.ts';
 import { withDrawnDurations } from '../../scenario/drawn-durations.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
 import { rejectCommands } from '../../scenario/real-members.ts';
@@ -10,6 +11,7 @@ import { Coordinator } from '../../simulator/kernel/coordinator.ts';
 import type { Executor } from '../../simulator/kernel/executor.ts';
 import { errorOfFailedEvent, FAILED_EVENT } from '../../simulator/kernel/failure.ts';
 import { monitorInvariants } from '../../timeline/assertions/invariants.ts';
+import { monitorCaveats } from '../../timeline/assertions/trace-caveats.ts';
 import { TimelineHost } from '../../timeline/timeline.ts';
 import { TimelineRunner } from '../../timeline/timeline-runner.ts';
 import { ObservedCluster } from '../../timeline/view/observed-cluster.ts';
@@ -50,6 +52,8 @@ export interface PreparedRun extends Blueprint {
   readonly hooks: RunHooks;
   /** Set in a replay that runs clients. */
   readonly clients: ClientProbe | undefined;
+  /** The caveats that plugins have found in the trace so far. */
+  readonly traceCaveats: readonly CaveatResult[];
   /** Returns the notes about invariants that had nothing to check. */
   invariantNotes(): readonly Note[];
   /** Returns a reader of the given events. `endUs` defaults to the current time. */
@@ -77,6 +81,7 @@ export async function prepare(
   options.onRunnerCreated?.(runner);
   const clients = scheduleReplays(runner, options.replays ?? []);
   const invariantNotes = mode.checksInvariants ? monitorInvariants(runner) : () => [];
+  const traceCaveats = options.executor === 'real' ? [] : monitorCaveats(runner);
   for (const collector of blueprint.collectors) collector.attach?.(runner);
   endOnFailure(runner, names);
   if (mode.endsWithTimeline) endAtLimit(runner);
@@ -94,7 +99,7 @@ export async function prepare(
   };
   const hooks = mode.attach(attached);
   runner.hooks = hooks;
-  return { ...blueprint, ...attached, hooks, clients, invariantNotes };
+  return { ...blueprint, ...attached, hooks, clients, invariantNotes, traceCaveats };
 }
 
 function createBlueprint(

@@ -22,7 +22,7 @@ import type { PreparedRun } from './prepare.ts';
 const MIN_STARTUP_SPREAD_MS = 1_000;
 
 export function summarize(
-  { scenario, options, runner, names, invariantNotes, startedAtMs }: PreparedRun,
+  { scenario, options, runner, names, invariantNotes, traceCaveats, startedAtMs }: PreparedRun,
   { outcome, evidence, histories, annotations }: Execution,
   failure: Failure | undefined,
 ): ScenarioResult & WatchEvidence {
@@ -47,7 +47,7 @@ export function summarize(
     workloads: runner.workloads.results.map((result) => histories.addTo(result)),
     ...collectCappedTimes(annotations, registry, scenario),
     ...collectSyncEffects(annotations, names),
-    ...collectCaveats(annotations, names, runner.shutdowns.caveats),
+    ...collectCaveats(annotations, names, [...runner.shutdowns.caveats, ...traceCaveats]),
     ...collectAssumptions(scenario),
     ...(options.executor !== 'real' && {
       ...collectSubstitutedReleases(registry.plugins, scenario.cluster.software),
