@@ -90,6 +90,7 @@ export { rpcActivity } from './ipc/rpc-activity.ts';
 export { ConnectionPool, RpcClient, remoteOf, userOf } from './ipc/rpc-client.ts';
 export { RpcServer } from './ipc/rpc-server.ts';
 export type { ProxyOptions } from './ipc/rpc-settings.ts';
+export { SASL_EXCEPTION } from './ipc/sasl.ts';
 export type * from './ipc/types.ts';
 export { commonKeys } from './keys.ts';
 export * from './log/logger.ts';

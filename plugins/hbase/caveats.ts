@@ -16,6 +16,10 @@ export const CAVEATS = {
     notModelled: msg`[balancer-choice] the balancer's choice of regions`,
     what: msg`[balancer-choice-effect] it only evens out the region counts. The real one may move more regions, or others`,
   },
+  balancerCosts: {
+    notModelled: msg`[balancer-costs] the balancer's other costs`,
+    what: msg`[balancer-costs-effect] it leaves uneven region counts alone. With locality, requests and sizes, the real one may move regions`,
+  },
   deadServerZnode: {
     notModelled: msg`[dead-server-znode] a takeover while a dead RegionServer has its znode`,
     what: msg`[dead-server-znode-effect] the server stays dead. A real master also lists it as online, and may wait for it`,
@@ -44,9 +48,17 @@ export const CAVEATS = {
     notModelled: msg`[reopen-time] the time to reopen regions`,
     what: msg`[reopen-time-effect] a region reopened just before the master was lost. On a slower cluster, it stays closed until a master is active`,
   },
+  saslError: {
+    notModelled: msg`[master-sasl-error] the master's reaction to a SASL error`,
+    what: msg`[master-sasl-error-effect] it keeps calling the RegionServer. A real master may give the call up, or declare the server dead`,
+  },
   slowDataNode: {
     notModelled: msg`[slow-wal-datanode] the exclusion of slow DataNodes`,
     what: msg`[slow-wal-datanode-effect] the WAL keeps its DataNodes. A real server excludes one that is repeatedly this slow, and aborts if none is left`,
+  },
+  storeFileLoss: {
+    notModelled: msg`[store-file-loss] the loss of an open region's store files`,
+    what: msg`[store-file-loss-effect] a command has deleted, moved or replaced them, but the rows come from memory. Real reads and compactions can fail`,
   },
   storeFileRead: {
     notModelled: msg`[store-file-read] reading store files on demand`,

@@ -15,6 +15,7 @@ import { behaviour } from './history/bugs.ts';
 import { importing, missingConf, namedHosts } from './importing.ts';
 import { archives, configured, running } from './install.ts';
 import { invariants } from './invariants/index.ts';
+import { watchStoreFiles } from './lost-store-files.ts';
 import { master } from './master/role.ts';
 import { regionClosed } from './measures/region-closed.ts';
 import { procedures } from './procedures.ts';
@@ -70,6 +71,7 @@ export default definePlugin({
   expectations: { regions, row },
   measures: { 'region-closed': regionClosed },
   invariants,
+  watchCaveats: watchStoreFiles,
   service,
   writes: { ...writes, attempt, target },
   redundancy,

@@ -33,6 +33,8 @@ const KEYS: Readonly<Record<string, { readonly server: string; readonly client?:
   RegionServerStatusService: { server: MASTER },
   ClientService: { server: REGIONSERVER },
   AdminService: { server: REGIONSERVER },
+  // The real call belongs to `AdminService`.
+  ExecuteProcedures: { server: REGIONSERVER },
 };
 
 const keysOf = (protocol: string) => KEYS[protocol.slice(protocol.lastIndexOf('.') + 1)];

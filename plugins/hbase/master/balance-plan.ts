@@ -6,6 +6,7 @@ import type { ServerName, TableName } from '../protocols/regions.ts';
 const WEIGHTS = { regionCount: 500, tableSkew: 35 };
 /** The sum of all its multipliers. Those of moves, locality, requests and sizes count with a cost of 0 here. */
 const ALL_WEIGHTS = 602;
+const ROUNDING_ERROR = 1e-9;
 
 interface Region {
   readonly info: { readonly tableName: TableName };
@@ -41,6 +42,12 @@ export function imbalanceCost(servers: readonly ServerLoad<Region>[]): number {
   const ofCounts = skewOf(servers.map(({ regions }) => regions.length));
   const ofTables = sum([...byTable.values()].map(skewOf));
   return (WEIGHTS.regionCount * ofCounts + WEIGHTS.tableSkew * ofTables) / ALL_WEIGHTS;
+}
+
+/** Whether the counts are uneven, and the costs that are not modelled could raise `cost` to `minCost`. */
+export function mayNeedBalance(cost: number, minCost: number): boolean {
+  const maxOtherCost = 1 - (WEIGHTS.regionCount + WEIGHTS.tableSkew) / ALL_WEIGHTS;
+  return cost > ROUNDING_ERROR && cost + maxOtherCost >= minCost;
 }
 
 /** Rates a distribution from 0, for the most even one, to 1, for all regions on one server. */

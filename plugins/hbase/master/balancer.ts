@@ -6,7 +6,7 @@ import { CAVEATS } from '../caveats.ts';
 import { META_TABLE } from '../protocols/names.ts';
 import type { ServerName } from '../protocols/regions.ts';
 import type { RegionNode } from './assignment/region-states.ts';
-import { imbalanceCost, imbalanceOf, planMoves } from './balance-plan.ts';
+import { imbalanceCost, imbalanceOf, mayNeedBalance, planMoves } from './balance-plan.ts';
 import type { MasterContext } from './context.ts';
 import type { ProcedureExecutor } from './procedure-executor.ts';
 import { regionTransition } from './procedures/transit-region.ts';
@@ -65,6 +65,7 @@ export class Balancer {
     const minCost = server.read('hbase.master.balancer.stochastic.minCostNeedBalance');
     const cost = imbalanceCost(loads);
     if (!imbalance && cost < minCost) {
+      if (mayNeedBalance(cost, minCost)) server.sys.caveat(CAVEATS.balancerCosts);
       const text = `Cluster wide - skipping load balancing because weighted average imbalance=${cost} <= threshold(${minCost}).`;
       server.log.info(LOG, text);
       return [];

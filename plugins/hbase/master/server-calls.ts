@@ -5,7 +5,14 @@
  */
 
 import type { ReleaseTable } from '../../../core/plugin/internal.ts';
-import { exceptionOf, JAVA, type JavaException, type Remote } from '../../hadoop-common/api.ts';
+import {
+  exceptionOf,
+  JAVA,
+  type JavaException,
+  type Remote,
+  SASL_EXCEPTION,
+} from '../../hadoop-common/api.ts';
+import { CAVEATS } from '../caveats.ts';
 import { FailedServers } from '../client/failed-servers.ts';
 import { HBASE_EXCEPTION } from '../protocols/exceptions.ts';
 import { serverAddress } from '../protocols/names.ts';
@@ -72,6 +79,7 @@ export class ServerCalls {
     for (let attempts = 1; servers.isOnline(server); attempts++) {
       const error = await exceptionOf(() => this.failed.call(serverAddress(server), attempt));
       if (!error || !servers.isOnline(server)) return;
+      if (error.rootClass === SASL_EXCEPTION) master.sys.caveat(CAVEATS.saslError);
 
       // Every failure counts towards the limit, but only the kind of the last one decides.
       if (attempts >= limit && this.expiresServer(error)) {

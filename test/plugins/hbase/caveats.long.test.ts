@@ -116,3 +116,40 @@ test('a tool notes a malformed mapred-site.xml', async () => {
   ]);
   expect(caveats).toEqual(['the MapReduce job of an HBase tool']);
 });
+
+const TABLES = '/hbase/data/default';
+
+test.each([`-rm '${TABLES}/t/*/f/*'`, `-mv ${TABLES}/t /moved`])(
+  '`hdfs dfs %s` takes the store files of an open region, and gets a note',
+  async (command) => {
+    const caveats = await passes([TABLE, run(`hdfs dfs ${command}`), shell("get 't', 'a'")]);
+    expect(caveats).toEqual(["the loss of an open region's store files"]);
+  },
+);
+
+test('deleting anything but the store files of an open region gets no note', async () => {
+  const caveats = await passes([
+    TABLE,
+    shell("create 'empty', 'f'"),
+    run(`hdfs dfs -rm -r ${TABLES}/empty '${TABLES}/t/*/recovered.edits/*'`),
+    shell("disable 't'"),
+    run(`hdfs dfs -rm -r ${TABLES}/t`),
+  ]);
+  expect(caveats).toEqual([]);
+});
+
+test.each([
+  [0.2, ["the balancer's other costs"]],
+  [1, []],
+])('an imbalance below the threshold %d notes %j', async (threshold, expected) => {
+  const caveats = await passes(
+    [
+      shell(`create 't', 'f', SPLITS => ${JSON.stringify([...'abcdefghijk'])}`),
+      shell("move '1588230740'"),
+      wait(5),
+      shell('balancer'),
+    ],
+    smallCluster({ 'hbase.master.balancer.stochastic.minCostNeedBalance': threshold }),
+  );
+  expect(caveats).toEqual(expected);
+});

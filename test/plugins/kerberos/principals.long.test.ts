@@ -1,6 +1,6 @@
 /** With Kerberos, each side checks the principal of the other against its own files. */
 
-import { test } from 'vitest';
+import { expect, test } from 'vitest';
 import { play } from '../../../features/test-api/index.ts';
 
 const login = (principalKey: string, keytabKey: string, name: string) => ({
@@ -150,4 +150,32 @@ test('clients of YARN and HBase need the principals of the servers', () => {
     set('m1', 'hbase-site.xml', { 'hbase.master.kerberos.principal': 'other/_HOST@LAB' }),
     refused('m1', status, 'Server not found in Kerberos database'),
   ]);
+});
+
+test("a RegionServer that HBase's master cannot authenticate to gets a note", async () => {
+  const roles = ['QuorumPeerMain', 'NameNode', 'DataNode', 'HMaster', 'HRegionServer'];
+  const cluster = {
+    hosts: { kdc: { roles: ['KDC'] }, m1: { roles } },
+    conf: {
+      'core-site.xml': SECURE,
+      'hdfs-site.xml': HDFS,
+      'hbase-site.xml': {
+        ...loginOf('hbase.master', 'hbase'),
+        ...loginOf('hbase.regionserver', 'hbase'),
+        'hbase.security.authentication': 'kerberos',
+      },
+    },
+  };
+  const timeline = [
+    { fault: 'kill', process: 'HRegionServer' },
+    { host: 'm1', run: 'hbase-daemon.sh stop master; hbase-daemon.sh start regionserver; sleep 9' },
+    set('m1', 'hbase-site.xml', { 'hbase.regionserver.kerberos.principal': 'other/_HOST@LAB' }),
+    { host: 'm1', run: 'hbase-daemon.sh start master; sleep 150' },
+  ];
+
+  const run = await play({ cluster, timeline }, { executor: 'inline' });
+  run.expectPassed();
+  expect(run.result.caveats?.map(({ name }) => name)).toContain(
+    "the master's reaction to a SASL error",
+  );
 });
