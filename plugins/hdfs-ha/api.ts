@@ -10,6 +10,7 @@ export { replacedView, writablePath } from './client/view-substitute.ts';
 export { binaryPrefix } from './commands/fs/format.ts';
 export { PathData } from './commands/fs/path-data.ts';
 export { HDFS_FILES, HDFS_SITE, hdfsKeys } from './keys/index.ts';
+export { NO_HISTORY_FOLDER } from './namenode/namesystem/job-history-note.ts';
 export { superuserOf } from './placement.ts';
 export { asSuperuser, isSecured } from './planned-superuser.ts';
 export { readsBack } from './procedures/beans.ts';

@@ -1,14 +1,13 @@
 /** The last step of `JobHistoryEventHandler`: writes a finished job's files for the JobHistoryServer. */
 
 import { writeHadoopXml } from '../../../core/plugin/index.ts';
-import { msg } from '../../../core/plugin/internal.ts';
 import {
   type Configuration,
   type HadoopProcess,
   JavaException,
   userOf,
 } from '../../hadoop-common/api.ts';
-import type { DistributedFileSystem } from '../../hdfs-ha/api.ts';
+import { type DistributedFileSystem, NO_HISTORY_FOLDER } from '../../hdfs-ha/api.ts';
 import { sumCounters } from '../counters.ts';
 import { createFolder, intermediateFolder, PERMISSION } from '../history/folders.ts';
 import { historyFileName, type JobRecord } from '../history/job-record.ts';
@@ -22,18 +21,17 @@ import type { Task } from './task.ts';
 const LOG = 'jobhistory.JobHistoryEventHandler';
 const OVER = ['SUCCEEDED', 'FAILED', 'KILLED'];
 const ADDRESS = 'mapreduce.jobhistory.address';
-const FOLDER = 'mapreduce.jobhistory.intermediate-done-dir';
-const NO_HISTORY_FOLDER = {
-  notModelled: msg`[no-history-directory] the failure of a job without a history directory`,
-  what: msg`[history-directory-refused] a real job fails if it cannot create mapreduce.jobhistory.intermediate-done-dir`,
-};
+const FOLDER_KEYS = [
+  'mapreduce.jobhistory.intermediate-done-dir',
+  'yarn.app.mapreduce.am.staging-dir',
+];
 
 /**
  * Whether to write history files, which Hadoop always does. They are left out if no server would read them, and root
- * would write them to the default directory.
+ * would write them to the default directory. The NameNode then notes if it would have refused that directory.
  */
 export function writesHistory(process: HadoopProcess): boolean {
-  const hasOwnFolder = [...process.conf.written()].some(([name]) => name === FOLDER);
+  const hasOwnFolder = [...process.conf.written()].some(([name]) => FOLDER_KEYS.includes(name));
   return hasOwnFolder || userOf(process.sys) !== 'root' || hasHistoryServer(process);
 }
 

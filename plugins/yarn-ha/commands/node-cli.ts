@@ -6,6 +6,7 @@ import { DEFAULT_RACK, FAILED } from '../../hadoop-common/api.ts';
 import { clientProxy } from '../client/proxies.ts';
 import { NODE_STATES, type NodeReport, type NodeState } from '../records/node.ts';
 import { resourceText } from '../records/resource.ts';
+import { noteZeroUtilization } from '../records/utilization.ts';
 import { NODE_OPTIONS } from './cli/options.ts';
 import {
   defineYarnTool,
@@ -72,6 +73,7 @@ const UTILIZATION = {
 };
 
 function printDetails(sys: System, { capability, used }: NodeReport): void {
+  noteZeroUtilization(sys);
   printReport(sys, 'Detailed Node Information :', {
     'Configured Resources': resourceText(capability),
     'Allocated Resources': resourceText(used),
@@ -94,6 +96,7 @@ async function printStatus(context: ToolContext, nodeId: string): Promise<number
   }
 
   logResourceTypesLookup(context);
+  noteZeroUtilization(sys);
   printReport(sys, 'Node Report : ', {
     'Node-Id': node.nodeId,
     Rack: node.rack ?? DEFAULT_RACK,

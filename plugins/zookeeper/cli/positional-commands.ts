@@ -19,6 +19,7 @@ import { delquota, listquota, setquota } from './quota-commands.ts';
 import { getAcl } from './read-commands.ts';
 import { printStat } from './stat-printer.ts';
 import { listSubTree } from './tree-walk.ts';
+import { noteUnreadZnode } from './unread-znodes.ts';
 
 interface PositionalCommand {
   readonly usage: string;
@@ -89,17 +90,19 @@ const COMMANDS: Readonly<Record<string, PositionalCommand>> = {
   set: {
     usage: 'path data [version]',
     minArguments: 2,
-    async run({ zk, err }, [path = '', data = '', version = '-1']) {
+    async run({ sys, zk, err }, [path = '', data = '', version = '-1']) {
       printStat(err, await zk.setData(path, data, parseJavaInt(version)));
+      noteUnreadZnode(sys, path);
     },
   },
   setAcl: {
     usage: 'path acl',
     minArguments: 2,
-    async run({ zk, err }, [path = '', acl = '', version = '', extra]) {
+    async run({ sys, zk, err }, [path = '', acl = '', version = '', extra]) {
       // The real client uses the version only if another word follows it.
       const expected = extra === undefined ? -1 : parseJavaInt(version);
       printStat(err, await zk.setACL(path, parseAcl(acl, err), expected));
+      noteUnreadZnode(sys, path);
     },
   },
   setquota: {
@@ -182,7 +185,7 @@ function errorText(error: unknown): string {
   return text;
 }
 
-async function create({ zk, err }: CliContext, args: readonly string[]): Promise<void> {
+async function create({ sys, zk, err }: CliContext, args: readonly string[]): Promise<void> {
   const isFlag = (word?: string) => word === '-e' || word === '-s';
   const flags = new Set(isFlag(args[0]) ? args.slice(0, 2).filter(isFlag) : []);
   const [path = '', data, aclText, extra] = args.slice(flags.size);
@@ -193,6 +196,7 @@ async function create({ zk, err }: CliContext, args: readonly string[]): Promise
   const mode = flags.has('-s') ? (`${lifetime}Sequential` as const) : lifetime;
   const acl = aclText === undefined || extra !== undefined ? OPEN_ACL : parseAcl(aclText, err);
   err.write(`Created ${await zk.create(path, data, { mode, acl })}\n`);
+  noteUnreadZnode(sys, path);
 }
 
 /** Prints the children in the server's order, and returns the parent's stat. */

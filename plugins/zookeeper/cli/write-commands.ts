@@ -8,6 +8,7 @@ import { CliError } from './cli-error.ts';
 import { type CliCommand, pathArgument } from './command.ts';
 import { printStat } from './stat-printer.ts';
 import { listSubTree, visitSubTree } from './tree-walk.ts';
+import { noteUnreadZnode } from './unread-znodes.ts';
 
 /** `EphemeralType.TTL`: 40 bits. */
 const TTL_MAX_MS = 2 ** 40 - 1;
@@ -18,12 +19,13 @@ export const create: CliCommand = {
   usage: '[-s] [-e] [-c] [-t ttl] path [data] [acl]',
   options: ['-e', '-s', '-c', '-t <arg>'],
   arity: 2,
-  async run({ zk, err }, options) {
+  async run({ sys, zk, err }, options) {
     const [, path = '', data, list] = options.args;
     const mode = createMode(options);
     const acl = list === undefined ? OPEN_ACL : parseAcl(list, err);
     try {
       err.write(`Created ${await zk.create(path, data ?? null, { ...mode, acl })}\n`);
+      noteUnreadZnode(sys, path);
     } catch (error) {
       if (is(error, 'invalidAcl')) err.write(`${error.message}\n`);
       throw error;
@@ -65,8 +67,9 @@ export const set: CliCommand = {
   usage: '[-s] [-v version] path data',
   options: ['-s', '-v <arg>'],
   arity: 3,
-  async run({ zk, out }, options) {
+  async run({ sys, zk, out }, options) {
     const stat = await zk.setData(pathArgument(options), options.args[2] ?? '', versionOf(options));
+    noteUnreadZnode(sys, pathArgument(options));
     if (options.has('s')) printStat(out, stat);
   },
 };
@@ -114,12 +117,13 @@ export const setAcl: CliCommand = {
   usage: '[-s] [-v version] [-R] path acl',
   options: ['-s', '-v <arg>', '-R'],
   arity: 3,
-  async run({ zk, out, err }, options) {
+  async run({ sys, zk, out, err }, options) {
     const acl = parseAcl(options.args[2] ?? '', err);
     const version = versionOf(options);
 
     if (!options.has('R')) {
       const stat = await zk.setACL(pathArgument(options), acl, version);
+      noteUnreadZnode(sys, pathArgument(options));
       if (options.has('s')) printStat(out, stat);
       return;
     }
@@ -127,6 +131,7 @@ export const setAcl: CliCommand = {
     await visitSubTree(zk, pathArgument(options), false, async (path) => {
       try {
         await zk.setACL(path, acl, version);
+        noteUnreadZnode(sys, path);
       } catch (error) {
         if (!(error instanceof KeeperException)) throw error;
         out.write(error.message);

@@ -158,3 +158,47 @@ test('a finished map on a node that has left gets a note while a reduce runs', a
   ]);
   expect(notes).toEqual(['the rerun of maps from an unusable node']);
 });
+
+test.each([
+  ['get', 'ProxyCARoot/caCert', false],
+  ['set', 'ProxyCARoot/caCert x', true],
+  ['create', 'RMDTSecretManagerRoot/RMDTMasterKeysRoot/DelegationKey_9 x', true],
+])('`%s` of the stored secret %s gets a note: %s', async (command, rest, isNoted) => {
+  const hosts = {
+    m1: { roles: ['QuorumPeerMain', 'ResourceManager', 'NodeManager'] },
+    m2: { roles: ['ResourceManager'] },
+  };
+  const notes = await notesOf({ hosts }, [
+    sh(`zkCli.sh ${command} /rmstore/ZKRMStateRoot/${rest}`),
+  ]);
+  expect(notes).toEqual(isNoted ? ["the parsing of YARN's stored secrets"] : []);
+});
+
+test.each([
+  ['yarn node -list; curl m1:8088/ws/v1/cluster/nodes?states=LOST', false],
+  ['yarn node -list -showDetails', true],
+  ['curl m1:8088/ws/v1/cluster/nodes', true],
+])('`%s` shows an unmeasured utilization: %s', async (command, isNoted) => {
+  const hosts = { m1: { roles: ['ResourceManager', 'NodeManager'] } };
+  const notes = await notesOf({ hosts }, [sh(command)]);
+  expect(notes).toEqual(isNoted ? ["a node's utilization"] : []);
+});
+
+test.each([
+  'hdfs dfs -touchz $STAGING/history',
+  'hdfs dfs -mkdir $STAGING/history && hdfs dfsadmin -setQuota 2 $STAGING/history',
+])('after `%s`, a job of root lacks the default history directory', async (command) => {
+  const notes = await notesOf({}, [
+    sh(`STAGING=/tmp/hadoop-yarn/staging; hdfs dfs -mkdir -p $STAGING && ${command}`),
+    sh(sleepJob()),
+  ]);
+  expect(notes).toEqual(['the failure of a job without a history directory']);
+});
+
+test('a job of root needs the default history directory below its own staging directory', async () => {
+  const keys = { 'yarn.app.mapreduce.am.staging-dir': '/jobs' };
+  const notes = await notesOf({ conf: { 'mapred-site.xml': keys } }, [
+    sh(`hdfs dfs -mkdir /jobs && hdfs dfs -touchz /jobs/history && ${sleepJob()}`),
+  ]);
+  expect(notes).toEqual(['the failure of a job without a history directory']);
+});

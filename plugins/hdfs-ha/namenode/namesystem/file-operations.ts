@@ -26,6 +26,7 @@ import {
 } from './file-changes.ts';
 import { appendedBlock, statusOf } from './file-status.ts';
 import { ecPolicyId, lengthOf } from './inode.ts';
+import { noteRefusedJobHistory } from './job-history-note.ts';
 import { leaseRefusal, recoverLease } from './lease-recovery.ts';
 import type { Namesystem } from './namesystem.ts';
 import { checkAccess } from './permission-checker.ts';
@@ -44,6 +45,7 @@ export function create(ns: Namesystem, call: RpcCall, params: Params<'create'>):
 
   verifyReplication(ns, src, replication);
   checkAccess(ns, call, src, { ancestor: 'WRITE' });
+  noteRefusedJobHistory(ns, call, src);
 
   const old = ns.dir.lookup(src);
   if (old?.kind === 'directory') {

@@ -3,6 +3,7 @@
 import { illegalArgument, javaFloat } from '../../../../core/stdlib/java/index.ts';
 import type { NodeState } from '../../records/node.ts';
 import { sumResources } from '../../records/resource.ts';
+import { noteZeroUtilization } from '../../records/utilization.ts';
 import { notFound } from '../../web/responses.ts';
 import type { ActiveServices } from '../active-services.ts';
 import type { Application } from '../application.ts';
@@ -77,12 +78,14 @@ function applications(active: ActiveServices, query: Query): object {
 
 function nodes({ context }: ActiveServices, query: Query): object {
   const found = context.nodes.reports(listIn(query, 'states') as readonly NodeState[] | undefined);
+  if (found.length > 0) noteZeroUtilization(context.process.sys);
   return { nodes: found.length === 0 ? {} : { node: found.map(nodeInfo) } };
 }
 
 function node({ context }: ActiveServices, id: string): object {
   const found = context.nodes.reports().find(({ nodeId }) => nodeId === id);
   if (!found) throw notFound(`nodeId, ${id}, is not found`);
+  noteZeroUtilization(context.process.sys);
   return { node: nodeInfo(found) };
 }
 

@@ -639,6 +639,20 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'slow-wal-datanode': '对慢 DataNode 的排除',
   'slow-wal-datanode-effect':
     'WAL 继续使用原来的 DataNode。真实服务器会排除多次这样慢的 DataNode，没有可用的 DataNode 时会中止',
+  'stored-secrets': '解析 YARN 存储的密钥',
+  'stored-secret-changed':
+    '有命令修改了 {1}。真实的 ResourceManager 如果无法读取密钥或证书，就不会成为 active',
+  'node-utilization': '节点的资源利用率',
+  'node-utilization-zero': '报告中实测的内存和 CPU 用量均显示为 0',
+  'balancer-costs': '均衡器的其他代价',
+  'balancer-costs-effect':
+    '它不处理不均匀的 Region 数量。真实的均衡器还考虑本地性、请求量和大小，可能会移动 Region',
+  'master-sasl-error': 'Master 对 SASL 错误的处理',
+  'master-sasl-error-effect':
+    '它会继续调用该 RegionServer。真实的 Master 可能放弃调用，或宣告该服务器死亡',
+  'store-file-loss': '已打开 Region 的存储文件丢失',
+  'store-file-loss-effect':
+    '有命令删除、移动或替换了这些文件，但数据行来自内存。真实的读取和合并可能失败',
   'store-file-read': '按需读取存储文件',
   'store-file-read-effect':
     '数据行来自内存。如果仅有的副本都在失去的 DataNode 上，真实的读取会失败',
