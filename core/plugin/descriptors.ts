@@ -22,10 +22,10 @@ export function descriptorsOf(sys: System): ReadonlyMap<number, OpenFile> {
   return new Map([[0, { source: stdin }], [1, { sink: stdout }], [2, { sink: stderr }], ...others]);
 }
 
-/** Whether the standard output goes to a pipe or a command substitution. */
+/** Whether the standard output goes to a pipe, a command substitution or a file, which a program may read later. */
 export function isOutputReadByProgram(sys: System): boolean {
   const { stdout } = (sys as ProcessSystem).streams;
-  return stdout instanceof BytePipe || stdout.isCaptured === true;
+  return stdout instanceof BytePipe || stdout.isCaptured === true || stdout.held !== undefined;
 }
 
 export function openText(text: string | Uint8Array): OpenFile {

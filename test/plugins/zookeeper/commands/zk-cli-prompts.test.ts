@@ -15,18 +15,19 @@ async function caveatsOf(...commands: string[]): Promise<string[]> {
   return (run.result.caveats ?? []).map(({ name }) => name);
 }
 
-test.each(['echo ls / | zkCli.sh | tail -1', 'echo "$(echo ls / | zkCli.sh)"'])(
-  '`%s` gets a caveat that fails no strict level',
-  async (command) => {
-    expect(await caveatsOf(command)).toEqual(['The prompt of `zkCli.sh` for piped commands']);
-  },
-);
+test.each([
+  'echo ls / | zkCli.sh | tail -1',
+  'echo "$(echo ls / | zkCli.sh)"',
+  'echo ls / | zkCli.sh >out; tail -1 out',
+])('`%s` gets a caveat that fails no strict level', async (command) => {
+  expect(await caveatsOf(command)).toEqual(['The prompt of `zkCli.sh` for piped commands']);
+});
 
 test('there is no caveat if the output is only shown, or the command is an argument', async () => {
   const caveats = await caveatsOf(
     'echo ls / | zkCli.sh',
     'ssh m1 "echo ls / | $(which zkCli.sh)"',
-    'zkCli.sh ls / | cat',
+    'echo ls / | zkCli.sh >/dev/null; zkCli.sh ls / | cat',
   );
 
   expect(caveats).toEqual([]);
