@@ -20,7 +20,7 @@ import { HBaseFileSystem } from '../fs/hbase-file-system.ts';
 import { layoutBelow } from '../fs/layout.ts';
 import { type Bytes, toStringBinary } from '../protocols/bytes.ts';
 import type { ClusterStatus } from '../protocols/cluster-status.ts';
-import { META_TABLE, SYSTEM_NAMESPACE, tableParts } from '../protocols/names.ts';
+import { META_TABLE } from '../protocols/names.ts';
 import type { ServerName, TableName } from '../protocols/regions.ts';
 import { folderErrors, regionFolders, versionErrors } from './fsck-files.ts';
 
@@ -33,6 +33,8 @@ const OPTIONS = ['-details', '-summary'];
 const REPAIRS =
   /^-(fix.*|repair.*|removeParents|sidelineBigOverlaps|maxOverlapsToSideline|maxMerge)$/;
 const USAGE_EXIT_CODE = 254;
+/** The number of tables omits those that changed within this time. */
+const TIME_LAG_MS = 60_000;
 
 export const hbaseFsck: CommandDefinition = {
   summary: 'Checks the consistency of HBase regions, without changing them',
@@ -93,7 +95,6 @@ class Check {
     const status = await admin.clusterStatus();
     const descriptors = await admin.descriptors(true);
     const names = new Set([META_TABLE, ...descriptors.map(({ tableName }) => tableName)]);
-    const users = [...names].filter((name) => tableParts(name)[0] !== SYSTEM_NAMESPACE);
     this.print(`HBaseFsck command line options: ${this.args.join(' ')}`);
     this.print(clusterText(status, this.isDetailed));
     for (const { serverName } of status.liveServers) await this.readServer(serverName);
@@ -102,13 +103,16 @@ class Check {
     for (let row = 0; row < emptyRows; row++)
       this.error('Empty REGIONINFO_QUALIFIER found in hbase:meta');
     this.print(`Number of empty REGIONINFO_QUALIFIER rows in hbase:meta: ${emptyRows}`);
-    this.print(`Number of Tables: ${users.length}\n`);
 
     const isChecked = (name: TableName): boolean =>
       this.chosen.length === 0 || name === META_TABLE || this.chosen.includes(name);
 
     const tables: (readonly [TableName, readonly RegionLocation[]])[] = [];
     for (const name of [...names].filter(isChecked)) tables.push([name, await admin.regions(name)]);
+
+    const newTables = tables.filter(([, regions]) => this.isNew(regions)).map(([name]) => name);
+    const counted = [...names].filter((name) => name !== META_TABLE && !newTables.includes(name));
+    this.print(`Number of Tables: ${counted.length}\n`);
     if (this.isDetailed) for (const table of tables) this.printSplits(...table);
     this.print('Summary:');
 
@@ -118,6 +122,11 @@ class Check {
     const listed = await admin.mentionedRegions();
     for (const table of tables) await this.checkTable(fs, listed, ...table);
     return this.errors;
+  }
+
+  /** The real tool goes by the last change to the first region's row, of which only the creation is known here. */
+  private isNew([first]: readonly RegionLocation[]): boolean {
+    return first === undefined || first.region.regionId + TIME_LAG_MS >= this.sys.clock.wall();
   }
 
   private print(text: string): void {
