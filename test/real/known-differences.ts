@@ -72,8 +72,16 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
     why: "simulated nodes report no use of memory or CPU (5, 6, 12), containers lack the launch script's logs and `syslog.shuffle` (21, 27), and the real job had made less progress, on a busy machine (23)",
   },
   'everyday HBase commands': {
-    at: ['1 exit code', '1 output', '9 exit code', '9 output', '10 exit code', '10 output'],
-    why: 'the real shell is that of HBase 2.4, which fails on `exit` with `-n`, and whose `zk_dump` does not work with a newer client. The real master also rejects a MOB compaction, whereas the simulation runs a normal one, with a note',
+    at: [
+      '1 exit code',
+      '1 output',
+      '6 output',
+      '9 exit code',
+      '9 output',
+      '10 exit code',
+      '10 output',
+    ],
+    why: 'the real shell is that of HBase 2.4, which fails on `exit` with `-n`, and whose `zk_dump` does not work with a newer client. The real master also rejects a MOB compaction, whereas the simulation runs a normal one, with a note. `hbck` counts only tables that are a minute old, which they are only after the slow real shells (6)',
   },
   'a server rejects an invalid zoo.cfg': {
     at: ['2.2 output', '3.2 output'],

@@ -18,9 +18,9 @@ export const MASKS: RealDefinition['masks'] = [
 
   // The load in `status` and `hbck`, which includes the requests of the daemons themselves.
   [/\b(requestsPerSecond|(used|max)HeapMB|(read|filteredRead|write)RequestsCount)=[\d.]+/g, '$1=…'],
-  [/^(Aggregate load|Number of requests): \d+/, '$1: …'],
-  // An outcome cuts these long lines off at a varying field.
-  [/, totalCompactingKVs=.*/, ', …'],
-  // `hbck` leaves out the tables that changed in the last minute. Its summary names them all.
-  [/^Number of Tables: \d+$/, 'Number of Tables: …'],
+  [/^Aggregate load: \d+/, 'Aggregate load: …'],
+  [/^Number of requests: [1-9]\d*$/, 'Number of requests: …'],
+  // An outcome cuts these long lines off at a varying place: a server's line, and then a region's.
+  [/(requestsPerSecond=.*, totalCompactingKVs=\d+),.*/, '$1, …'],
+  [/, completeSequenceId=.*/, ', …'],
 ];
