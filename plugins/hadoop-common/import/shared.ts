@@ -138,6 +138,11 @@ export function assumedConf(
   return files.length > 0 ? [{ ...assumption, conf: Object.fromEntries(files) }] : [];
 }
 
+/** The value that an import assumes for a keytab property. */
+export function assumedKeytabPath(key: string): string {
+  return `/etc/security/keytabs/${key.split('.').slice(0, 2).join('.')}.keytab`;
+}
+
 /**
  * Adds keytabs, because client files name the principals of daemons but no keytabs.
  * @param logins maps each keytab key to the matching principal key
@@ -158,7 +163,7 @@ export function assumedKeytabs(
     Object.values(logins).flatMap((key) => keys.get(key) ?? [])[0] ??
     `${file.split('-')[0]}/_HOST${realm}`;
   const site = Object.entries(logins).flatMap(([table, principal]) => [
-    [table, `/etc/security/keytabs/${table.split('.').slice(0, 2).join('.')}.keytab`],
+    [table, assumedKeytabPath(table)],
     [principal, usual],
   ]);
 

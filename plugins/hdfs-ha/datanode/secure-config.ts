@@ -8,6 +8,7 @@ import {
   kerberosUserOf,
   parseAddress,
 } from '../../hadoop-common/api.ts';
+import { hasAssumedPorts } from '../assumed-ports.ts';
 import { checkBlockTokens } from '../block-tokens.ts';
 import { hdfsKeys } from '../keys/index.ts';
 
@@ -40,8 +41,8 @@ function isPrivileged(conf: Configuration, which: 'address' | 'http.address'): b
 }
 
 /** Only a note, because a cluster manager can set the variable outside of the files that Quorate sees. */
-function noteMissingJsvc({ sys }: DaemonProcess): void {
-  if (SECURE_USER_VARIABLES.some((name) => sys.env.get(name))) return;
+function noteMissingJsvc({ sys, conf }: DaemonProcess): void {
+  if (hasAssumedPorts(conf) || SECURE_USER_VARIABLES.some((name) => sys.env.get(name))) return;
 
   sys.caveat({
     notModelled: 'jsvc',

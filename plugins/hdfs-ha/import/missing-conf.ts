@@ -22,6 +22,7 @@ import {
   writtenKeys,
   ZOOKEEPER_QUORUM_KEYS,
 } from '../../hadoop-common/api.ts';
+import { ASSUMED_SECURE_ADDRESSES } from '../assumed-ports.ts';
 import { mountedUri, mountPoints } from '../client/mount-table.ts';
 import { replacedViewKey } from '../client/view-substitute.ts';
 import { HDFS_FILES } from '../keys/index.ts';
@@ -176,8 +177,7 @@ function securedDaemons(host: HostPlan, source: ImportSource): MissingConf[] {
   const tables = assumedKeytabs(host, source, 'hdfs-site.xml', LOGINS);
   const site = {
     'dfs.block.access.token.enable': 'true',
-    'dfs.datanode.address': '0.0.0.0:1004',
-    'dfs.datanode.http.address': '0.0.0.0:1006',
+    ...ASSUMED_SECURE_ADDRESSES,
   };
   const statement = assume('secure-datanodes');
 

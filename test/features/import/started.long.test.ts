@@ -7,7 +7,7 @@ import { stringify } from 'yaml';
 import { quorate } from '../../support/cli.ts';
 import { folderWith, haKeys, site, type Texts } from './support.ts';
 
-async function played(texts: Texts, scenario: object): Promise<string> {
+async function runImported(texts: Texts, scenario: object) {
   const folder = folderWith(
     Object.fromEntries(Object.entries(texts).map(([path, text]) => [`etc/${path}`, text])),
   );
@@ -16,7 +16,11 @@ async function played(texts: Texts, scenario: object): Promise<string> {
     join(folder, 'probe.yaml'),
     stringify({ name: 'probe', cluster: './cluster.yaml', ...scenario }),
   );
-  const { code, stdout, stderr } = await quorate(['run', 'probe.yaml'], {}, folder);
+  return quorate(['run', 'probe.yaml'], {}, folder);
+}
+
+async function played(texts: Texts, scenario: object): Promise<string> {
+  const { code, stdout, stderr } = await runImported(texts, scenario);
   return code === 0 ? 'passed' : stdout + stderr;
 }
 
@@ -89,7 +93,7 @@ test('a nameservice takes the port 8020, and no other', async () => {
   expect(await played(texts, { timeline })).toBe('passed');
 });
 
-test('the files of clients of a secured cluster get key tables', async () => {
+test('the files of clients of a secured cluster get keytabs, and no note about jsvc', async () => {
   const texts = {
     'krb5.conf': '[libdefaults]\ndefault_realm = LAKE\n[realms]\nLAKE = {\nkdc = keys:88\n}\n',
     'core-site.xml': site({
@@ -98,7 +102,10 @@ test('the files of clients of a secured cluster get key tables', async () => {
     }),
     'hdfs-site.xml': site({ 'dfs.namenode.kerberos.principal': 'nn/_HOST@LAKE' }),
   };
-  expect(await played(texts, counted('serving DataNode'))).toBe('passed');
+
+  const { code, stdout, stderr } = await runImported(texts, counted('serving DataNode'));
+  expect(code).toBe(0);
+  expect(stdout + stderr).not.toContain('jsvc');
 });
 
 test('ZooKeeper finds a relative `dataDir`', async () => {
