@@ -13,6 +13,7 @@ import { CreateMode, OP_NAMES, Op } from '../protocol/opcodes.ts';
 import { type SingleTxn, type Txn, type TxnHeader, writeTxnEntry } from '../protocol/txn.ts';
 import { DIGEST_VERSION } from '../tree/digest.ts';
 import { noteIfNewer } from '../unmodelled-differences.ts';
+import { noteNewerMultiAnswers } from './multi-notes.ts';
 import { Draft, PendingTree } from './pending-tree.ts';
 import { PrepContext } from './prep-context.ts';
 import { prepareOperation, readOperation } from './prep-operations.ts';
@@ -141,6 +142,7 @@ export class WritePreparer {
     const operations = MultiRequest.read(new JuteReader(request.body));
     if (operations.some(isReadOperation)) throw new JuteError('a multi holds a read');
     for (const { type } of operations) noteIfNewer(this.parts.sys, OP_NAMES.get(type)!);
+    noteNewerMultiAnswers(this.parts.sys, operations);
 
     const txns: SingleTxn[] = [];
     let failed = false;

@@ -87,3 +87,23 @@ test('a multi with a null path and a truncated reconfig get notes', async () => 
   const notes = log.annotations(end).filter(({ words }) => words[0] === 'not-modelled');
   expect(notes.map(({ words }) => words[1])).toEqual(['A malformed multi', 'A malformed reconfig']);
 });
+
+test.each([
+  ['create2', 15, 0, ['create2 in a multi']],
+  ['invalid flags', 1, 99, ['A multi with invalid create flags']],
+  ['TTL flags but no TTL', 1, 5, ['A multi with invalid create flags', 'A malformed multi']],
+  ['a plain create', 1, 0, []],
+])('a multi with %s gets a note only if 3.8.4 differs', async (_, type, flags, expected) => {
+  const create = `${int(type)}00${int(-1)}${text('/a')}${int(0)}${OPEN}${int(flags)}`;
+  const endOfMulti = `${int(-1)}01${int(-1)}`;
+  const { log, end } = await ensemble({
+    voters: 1,
+    script: async (servers) => {
+      await servers.startAll();
+      await servers.on((sys) => talk(sys, handshake(), int(1) + int(14) + create + endOfMulti));
+    },
+  });
+
+  const notes = log.annotations(end).filter(({ words }) => words[0] === 'not-modelled');
+  expect(notes.map(({ words }) => words[1])).toEqual(expected);
+});
