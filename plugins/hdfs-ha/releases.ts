@@ -1,12 +1,13 @@
 /** How HDFS in other Hadoop releases differs from the modelled release. */
 
-import type { ReleaseTable } from '../../core/plugin/internal.ts';
+import { type ReleaseTable, unmodelledRow } from '../../core/plugin/internal.ts';
 import { bugDifferences, HADOOP, keyDifferences, WITHOUT_BACKPORTS } from '../hadoop-common/api.ts';
 import { journalKeys } from '../journalnode/api.ts';
 import { movedPorts } from './former-ports.ts';
 import { BUGS } from './history/bugs.ts';
 import { HDFS_SITE, hdfsKeys } from './keys/index.ts';
 import { KEYS_WITHOUT_UNIT } from './keys/without-unit.ts';
+import { OLD_FSCK_DETAILS } from './namenode/fsck/old-details.ts';
 import { METRIC_DIFFERENCES } from './namenode/web/later-metrics.ts';
 import { STOPS_AT_UNKNOWN_NAME, TWO_NAME_NODES } from './nameservices.ts';
 import { EARLY_OBSERVER_READS, OBSERVER_BY_KEY } from './observers.ts';
@@ -73,6 +74,7 @@ export const releases: ReleaseTable = {
       source: '`hdfs-default.xml` of 3.4.0, `RoundRobinVolumeChoosingPolicy` of 3.4.3',
     },
     ...METRIC_DIFFERENCES,
+    unmodelledRow(OLD_FSCK_DETAILS),
     ...bugDifferences(BUGS),
   ],
 };

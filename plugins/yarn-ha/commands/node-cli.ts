@@ -2,7 +2,7 @@
 
 import { formatTime, type System } from '../../../core/plugin/index.ts';
 import { illegalArgument } from '../../../core/stdlib/java/index.ts';
-import { DEFAULT_RACK, FAILED } from '../../hadoop-common/api.ts';
+import { DEFAULT_RACK, FAILED, isHadoopSince } from '../../hadoop-common/api.ts';
 import { clientProxy } from '../client/proxies.ts';
 import { NODE_STATES, type NodeReport, type NodeState } from '../records/node.ts';
 import { resourceText } from '../records/resource.ts';
@@ -96,7 +96,9 @@ async function printStatus(context: ToolContext, nodeId: string): Promise<number
   }
 
   logResourceTypesLookup(context);
-  noteZeroUtilization(sys);
+  const hasUtilization = isHadoopSince(sys, '2.8');
+  if (hasUtilization) noteZeroUtilization(sys);
+
   printReport(sys, 'Node Report : ', {
     'Node-Id': node.nodeId,
     Rack: node.rack ?? DEFAULT_RACK,
@@ -110,8 +112,8 @@ async function printStatus(context: ToolContext, nodeId: string): Promise<number
     'CPU-Used': `${node.used.vcores} vcores`,
     'CPU-Capacity': `${node.capability.vcores} vcores`,
     'Node-Labels': '',
-    'Node Attributes': '',
-    ...UTILIZATION,
+    ...(isHadoopSince(sys, '3.2') && { 'Node Attributes': '' }),
+    ...(hasUtilization && UTILIZATION),
   });
   sys.print('');
   return 0;

@@ -1,6 +1,8 @@
 /** `hdfs dfsadmin -report`: capacity, blocks and one paragraph per DataNode. */
 
+import type { System } from '../../../../core/plugin/index.ts';
 import { javaDate } from '../../../../core/stdlib/java/index.ts';
+import { isHadoop2, linesSince } from '../../../hadoop-common/api.ts';
 import type { DatanodeInfo } from '../../protocols/blocks.ts';
 import type { DatanodeReportType, FsStats } from '../../protocols/client-protocol.ts';
 import { binaryPrefix, percent } from '../fs/format.ts';
@@ -26,14 +28,14 @@ export const report: AdminCommand = {
       sys.print('Safe mode is ON');
       if (stats.bytesInFuture) sys.print(newerBlocksWarning(stats.bytesInFuture));
     }
-    for (const line of summary(stats)) sys.print(line);
+    for (const line of summary(sys, stats)) sys.print(line);
 
     const chosen = LISTS.filter(([flag]) => args.includes(flag));
     for (const [, type, title] of chosen.length > 0 ? chosen : LISTS) {
       const nodes = type ? await namenode.getDatanodeReport({ type }) : [];
       if (nodes.length > 0 || chosen.length > 0)
         sys.print(`${title} datanodes (${nodes.length}):\n`);
-      for (const node of nodes) sys.print(`${paragraph(node).join('\n')}\n\n`);
+      for (const node of nodes) sys.print(`${paragraph(sys, node).join('\n')}\n\n`);
     }
   },
 };
@@ -49,10 +51,9 @@ function newerBlocksWarning(bytes: number): string {
   ].join('\n');
 }
 
-function summary(stats: FsStats): string[] {
+function summary(sys: System, stats: FsStats): string[] {
   const { capacity, used, remaining } = stats;
   const present = used + remaining;
-  const { lowRedundancy = 0, corrupt = 0, missing = 0, highestPriority = 0 } = stats.groups ?? {};
 
   return [
     `Configured Capacity: ${size(capacity)}`,
@@ -60,27 +61,48 @@ function summary(stats: FsStats): string[] {
     `DFS Remaining: ${size(remaining)}`,
     `DFS Used: ${size(used)}`,
     `DFS Used%: ${percent(present > 0 ? used / present : 0, 2)}`,
-    'Replicated Blocks:',
-    `\tUnder replicated blocks: ${stats.lowRedundancyBlocks}`,
-    `\tBlocks with corrupt replicas: ${stats.corruptBlocks}`,
-    `\tMissing blocks: ${stats.missingBlocks}`,
-    `\tMissing blocks (with replication factor 1): ${stats.missingReplicationOneBlocks}`,
-    `\tLow redundancy blocks with highest priority to recover: ${stats.highestPriorityLowRedundancyBlocks}`,
-    `\tPending deletion blocks: ${stats.pendingDeletionBlocks}`,
-    'Erasure Coded Block Groups: ',
-    `\tLow redundancy block groups: ${lowRedundancy}`,
-    `\tBlock groups with corrupt internal blocks: ${corrupt}`,
-    `\tMissing block groups: ${missing}`,
-    `\tLow redundancy blocks with highest priority to recover: ${highestPriority}`,
-    '\tPending deletion blocks: 0',
+    ...blockCounts(sys, stats),
     '',
     RULE,
   ];
 }
 
+function blockCounts(sys: System, stats: FsStats): string[] {
+  const urgent = (count: number) =>
+    linesSince(sys, '3.1', `Low redundancy blocks with highest priority to recover: ${count}`);
+  const replicated = [
+    `Under replicated blocks: ${stats.lowRedundancyBlocks}`,
+    `Blocks with corrupt replicas: ${stats.corruptBlocks}`,
+    `Missing blocks: ${stats.missingBlocks}`,
+    `Missing blocks (with replication factor 1): ${stats.missingReplicationOneBlocks}`,
+    ...urgent(stats.highestPriorityLowRedundancyBlocks),
+    ...linesSince(sys, '2.8', `Pending deletion blocks: ${stats.pendingDeletionBlocks}`),
+  ];
+  if (isHadoop2(sys)) return replicated;
+
+  const { lowRedundancy = 0, corrupt = 0, missing = 0, highestPriority = 0 } = stats.groups ?? {};
+  const striped = [
+    `Low redundancy block groups: ${lowRedundancy}`,
+    `Block groups with corrupt internal blocks: ${corrupt}`,
+    `Missing block groups: ${missing}`,
+    ...urgent(highestPriority),
+    'Pending deletion blocks: 0',
+  ];
+
+  const indent = (line: string) => `\t${line}`;
+  return [
+    'Replicated Blocks:',
+    ...replicated.map(indent),
+    'Erasure Coded Block Groups: ',
+    ...striped.map(indent),
+  ];
+}
+
 /** The lines about one DataNode. */
-function paragraph(node: DatanodeInfo): string[] {
+function paragraph(sys: System, node: DatanodeInfo): string[] {
   const { capacity, dfsUsed, remaining } = node;
+  const lastReport = node.lastBlockReport === 0 ? 'Never' : javaDate(node.lastBlockReport);
+
   return [
     `Name: ${node.address}:${node.xferPort} (${node.hostName})`,
     `Hostname: ${node.hostName}`,
@@ -100,8 +122,8 @@ function paragraph(node: DatanodeInfo): string[] {
     'Cache Remaining%: 0.00%',
     `Xceivers: ${node.xceivers}`,
     `Last contact: ${javaDate(node.lastUpdate)}`,
-    `Last Block Report: ${node.lastBlockReport === 0 ? 'Never' : javaDate(node.lastBlockReport)}`,
-    `Num of Blocks: ${node.blocks}`,
+    ...linesSince(sys, '2.9', `Last Block Report: ${lastReport}`),
+    ...linesSince(sys, '3.1', `Num of Blocks: ${node.blocks}`),
   ];
 }
 

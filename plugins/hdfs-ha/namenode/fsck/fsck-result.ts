@@ -1,6 +1,8 @@
 /** `NamenodeFsck.Result`: the counters and report of `fsck`, for either replicated or erasure-coded blocks. */
 
+import type { System } from '../../../../core/plugin/index.ts';
 import { floatText } from '../../../../core/stdlib/java/index.ts';
+import { isHadoop2, isHadoopSince, linesSince } from '../../../hadoop-common/api.ts';
 
 const STARS = `  ${'*'.repeat(32)}`;
 
@@ -62,6 +64,7 @@ export class FsckResult {
   };
 
   constructor(
+    private readonly sys: System,
     private readonly words: typeof REPLICATED,
     private readonly minReplication: number,
   ) {}
@@ -72,12 +75,41 @@ export class FsckResult {
 
   /** @param defaultReplication only for replicated blocks */
   report(defaultReplication?: number): string {
-    const { words, blocks, replicas, missingReplicas, expectedReplicas } = this;
+    const lines = [
+      this.words.title,
+      this.totalSize(),
+      ` Total files:\t${this.files}${this.openFilesRemark()}`,
+      ...this.blockLines(defaultReplication),
+    ];
+    return `${lines.join('\n')}\n`;
+  }
+
+  /** Hadoop 2 has a single section, which includes the directories. */
+  hadoop2Lines(dirs: number, defaultReplication: number): string[] {
+    return [
+      this.totalSize(),
+      ` Total dirs:\t${dirs}`,
+      ` Total files:\t${this.files}`,
+      ` Total symlinks:\t\t0${this.openFilesRemark()}`,
+      ...this.blockLines(defaultReplication),
+    ];
+  }
+
+  /** For Hadoop 2, a block without replicas is also corrupt. */
+  private get reportedCorruptBlocks(): number {
+    return this.corruptBlocks + (isHadoop2(this.sys) ? this.missingBlocks : 0);
+  }
+
+  private blockLines(defaultReplication: number | undefined): string[] {
+    const { sys, words, blocks, replicas, missingReplicas, expectedReplicas } = this;
     const average = blocks > 0 ? Math.fround(replicas) / Math.fround(blocks) : 0;
     const missing = expectedReplicas > 0 ? ` ${share(missingReplicas, expectedReplicas)}` : '';
-    const lines = [
-      words.title,
-      ...this.totals(),
+    const outOfService = Object.entries(this.outOfService).flatMap(([state, count]) =>
+      count > 0 ? ` ${state}Replicas:\t${count}` : [],
+    );
+
+    return [
+      this.totalBlocks(),
       ...this.damage(),
       ` ${words.minimal}${this.of(this.minReplicated)}`,
       ` ${words.over}${this.of(this.overReplicated)}`,
@@ -87,38 +119,43 @@ export class FsckResult {
         ? []
         : [` Default replication factor:\t${defaultReplication}`]),
       ` ${words.average}${floatText(average)}`,
-      ` Missing ${words.blocks}s:\t\t${this.missingBlocks}`,
-      ` Corrupt ${words.blocks}s:\t\t${this.corruptBlocks}`,
+      ...linesSince(sys, '3.0', ` Missing ${words.blocks}s:\t\t${this.missingBlocks}`),
+      ` Corrupt ${words.blocks}s:\t\t${this.reportedCorruptBlocks}`,
       ` ${words.replicas}${missingReplicas}${missing}`,
-      ...Object.entries(this.outOfService).flatMap(([state, count]) =>
-        count > 0 ? ` ${state}Replicas:\t${count}` : [],
-      ),
-      ` Blocks queued for replication:\t${this.queuedForReplication}`,
+      ...linesSince(sys, '2.8', ...outOfService),
+      ...linesSince(sys, '3.3', ` Blocks queued for replication:\t${this.queuedForReplication}`),
     ];
-    return `${lines.join('\n')}\n`;
   }
 
-  private totals(): string[] {
-    const { openSize, openFiles, openBlocks, blocks, words } = this;
+  private totalSize(): string {
+    const open = this.openSize > 0 ? ` (Total open files size: ${this.openSize} B)` : '';
+    return ` Total size:\t${this.size} B${open}`;
+  }
+
+  private openFilesRemark(): string {
+    return this.openFiles > 0 ? ` (Files currently being written: ${this.openFiles})` : '';
+  }
+
+  private totalBlocks(): string {
+    const { openBlocks, blocks, words } = this;
     const name = words.blocks;
     const average = blocks > 0 ? ` (avg. ${name} size ${Math.floor(this.size / blocks)} B)` : '';
     const open = openBlocks > 0 ? ` (Total open file ${name}s (not validated): ${openBlocks})` : '';
-    return [
-      ` Total size:\t${this.size} B${openSize > 0 ? ` (Total open files size: ${openSize} B)` : ''}`,
-      ` Total files:\t${this.files}${openFiles > 0 ? ` (Files currently being written: ${openFiles})` : ''}`,
-      ` Total ${name}s (validated):\t${blocks}${average}${open}`,
-    ];
+    return ` Total ${name}s (validated):\t${blocks}${average}${open}`;
   }
 
   private damage(): string[] {
-    const { words } = this;
+    const { sys, words } = this;
     const under = this.blocks - this.minReplicated - this.unfinishedBlocks;
     if (this.corruptFiles === 0 && under === 0) return [];
 
     const lines = [STARS];
     if (under > 0) {
       lines.push(`  ${words.unreadable}:\t${this.of(under)}`);
-      if (words === REPLICATED) lines.push(`  MINIMAL BLOCK REPLICATION:\t${this.minReplication}`);
+      const minimum = isHadoopSince(sys, '3.1')
+        ? 'MINIMAL BLOCK REPLICATION'
+        : 'dfs.namenode.replication.min';
+      if (words === REPLICATED) lines.push(`  ${minimum}:\t${this.minReplication}`);
     }
     if (this.corruptFiles > 0) {
       lines.push(`  CORRUPT FILES:\t${this.corruptFiles}`);
@@ -126,9 +163,9 @@ export class FsckResult {
         lines.push(`  MISSING ${words.damaged}:\t${this.missingBlocks}`);
         lines.push(`  MISSING SIZE:\t\t${this.missingSize} B`);
       }
-      if (this.corruptBlocks > 0) {
-        lines.push(`  CORRUPT ${words.damaged}: \t${this.corruptBlocks}`);
-        lines.push(`  CORRUPT SIZE:\t\t${this.corruptSize} B`);
+      if (this.reportedCorruptBlocks > 0) {
+        lines.push(`  CORRUPT ${words.damaged}: \t${this.reportedCorruptBlocks}`);
+        lines.push(...linesSince(sys, '3.0', `  CORRUPT SIZE:\t\t${this.corruptSize} B`));
       }
     }
 

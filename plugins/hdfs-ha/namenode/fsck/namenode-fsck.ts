@@ -1,10 +1,12 @@
 /** `NamenodeFsck`, served at `/fsck`: finds missing, corrupt and wrongly replicated blocks. */
 
 import type { System } from '../../../../core/plugin/index.ts';
+import { noteDifference } from '../../../../core/plugin/internal.ts';
 import { javaDate } from '../../../../core/stdlib/java/index.ts';
 import {
   type HttpRequest,
   type HttpResponse,
+  isHadoop2,
   JavaException,
   type RpcCall,
   type RpcImplementation,
@@ -20,8 +22,11 @@ import type { BlockManager } from '../blocks/block-manager.ts';
 import { BlockChecks } from './block-checks.ts';
 import { ERASURE_CODED, FsckResult, REPLICATED } from './fsck-result.ts';
 import { copyToLostAndFound } from './lost-and-found.ts';
+import { OLD_FSCK_DETAILS } from './old-details.ts';
 import { blockLine, describeBlock } from './replicas.ts';
 import { StoragePolicySummary } from './storage-policy-summary.ts';
+
+const DOTS_PER_LINE = 100;
 
 export interface FsckContext {
   readonly clientProtocol: RpcImplementation<ClientProtocol>;
@@ -59,8 +64,8 @@ class NamenodeFsck {
     private readonly namesystem: FsckContext,
     request: HttpRequest,
   ) {
-    this.replicated = new FsckResult(REPLICATED, namesystem.minReplication);
-    this.striped = new FsckResult(ERASURE_CODED, namesystem.minReplication);
+    this.replicated = new FsckResult(sys, REPLICATED, namesystem.minReplication);
+    this.striped = new FsckResult(sys, ERASURE_CODED, namesystem.minReplication);
     this.protocol = namesystem.clientProtocol;
     this.options = request.query;
     const user = request.query.get('ugi') ?? 'root';
@@ -75,7 +80,8 @@ class NamenodeFsck {
     if (ids !== undefined) return this.blocksById(ids, date());
 
     if (!this.options.has('listcorruptfileblocks')) {
-      this.out += `FSCK started by ${this.call.user} (auth:SIMPLE) from /${this.call.address} for path ${path} at ${date()}\n\n`;
+      this.out += `FSCK started by ${this.call.user} (auth:SIMPLE) from /${this.call.address} for path ${path} at ${date()}\n`;
+      if (!isHadoop2(this.sys)) this.out += '\n';
     }
 
     try {
@@ -90,7 +96,7 @@ class NamenodeFsck {
     if (this.options.has('listcorruptfileblocks')) return this.corruptList(path);
 
     const took = Math.floor(this.sys.clock.monotonic() - began);
-    this.out += `\n${await this.summary()}`;
+    this.out += await this.summary();
     if (this.options.has('storagepolicies')) this.out += this.policies;
     this.out += `FSCK ended at ${date()} in ${took} milliseconds\n`;
     return `${this.out}\n\nThe filesystem under path '${path}' is ${this.health}\n`;
@@ -126,10 +132,22 @@ class NamenodeFsck {
   private async summary(): Promise<string> {
     const nodes = await this.protocol.getDatanodeReport({ type: 'LIVE' }, this.call);
     const { replication } = await this.protocol.getServerDefaults({}, this.call);
+    const { racks } = this.namesystem.blocks.datanodes;
+
+    if (isHadoop2(this.sys)) {
+      return [
+        `Status: ${this.health}`,
+        ...this.replicated.hadoop2Lines(this.dirs, replication),
+        ` Number of data-nodes:\t\t${nodes.length}`,
+        ` Number of racks:\t\t${racks}\n`,
+      ].join('\n');
+    }
+
     const lines = [
+      '',
       `Status: ${this.health}`,
       ` Number of data-nodes:\t${nodes.length}`,
-      ` Number of racks:\t\t${this.namesystem.blocks.datanodes.racks}`,
+      ` Number of racks:\t\t${racks}`,
       ` Total dirs:\t\t\t${this.dirs}`,
       ' Total symlinks:\t\t0',
     ];
@@ -177,8 +195,15 @@ class NamenodeFsck {
         : `replicated: replication=${status.replication}`;
       const open = located.underConstruction ? ', OPENFORWRITE' : '';
       this.out += `${path} ${located.fileLength} bytes, ${redundancy}, ${blocks.length} block(s)${open}: `;
+      this.noteDetails();
+    } else if (isHadoop2(this.sys)) {
+      this.out += result.files % DOTS_PER_LINE === 0 ? '.\n' : '.';
     }
     await this.checkBlocks(path, status, located);
+  }
+
+  private noteDetails(): void {
+    if (!this.options.has('listcorruptfileblocks')) noteDifference(this.sys, OLD_FSCK_DETAILS);
   }
 
   private async checkBlocks(
@@ -196,6 +221,7 @@ class NamenodeFsck {
     const corrupt = blocks.filter((block) => block.corrupt);
     const isUnder = blocks.map((block) => checks.check(block)).some(Boolean);
     this.out += checks.text;
+    if (checks.text !== '' || missing.length > 0) this.noteDetails();
 
     const state = [damage('MISSING', missing), damage('CORRUPT', corrupt)].filter(Boolean);
     if (state.length > 0) {

@@ -1,5 +1,6 @@
 /** `-du`, `-df` and `-count`: used and free space, and numbers of files. */
 
+import { isHadoop2 } from '../../../../hadoop-common/api.ts';
 import { ecPolicyName } from '../../../erasure/policies.ts';
 import type { ContentSummary } from '../../../protocols/client-protocol.ts';
 import type { FsCommand, FsInvocation } from '../command.ts';
@@ -13,14 +14,22 @@ export const du: FsCommand = {
     const rows = call.has('v')
       ? [['SIZE', 'DISK_SPACE_CONSUMED_WITH_ALL_REPLICAS', 'FULL_PATH_NAME']]
       : [];
+    const flushRows = () => {
+      for (const line of table(rows.splice(0))) call.sys.print(line);
+    };
+
+    // Hadoop 2 has no column for the replicas, and aligns the rows of each path separately.
+    const isOld = isHadoop2(call.sys);
     await call.walk(call.argsOr('.'), async (item) => {
       const parts = item.isDirectory && !call.has('s') ? await item.children() : [item];
       await call.each(parts, async ({ fs, path, text }) => {
         const { length, spaceConsumed } = await fs.contentSummary(path, call.has('x'));
-        rows.push([size(call, length), size(call, spaceConsumed), text]);
+        const sizes = isOld ? [length] : [length, spaceConsumed];
+        rows.push([...sizes.map((bytes) => size(call, bytes)), text]);
       });
+      if (isOld) flushRows();
     });
-    for (const line of table(rows)) call.sys.print(line);
+    flushRows();
   },
 };
 

@@ -1,0 +1,15 @@
+/** Lets commands print only what the selected Hadoop release prints. */
+
+import type { System } from '../../../core/plugin/index.ts';
+import { isVersionInRange } from '../../../core/plugin/internal.ts';
+
+/** @param since must not be later than the modelled release */
+export function isHadoopSince({ release }: System, since: string): boolean {
+  const version = release.versions.hadoop;
+  return version === undefined || isVersionInRange(version, { since });
+}
+
+/** Returns the lines, or none if the selected release is older than `since`. */
+export function linesSince(sys: System, since: string, ...lines: string[]): string[] {
+  return isHadoopSince(sys, since) ? lines : [];
+}
