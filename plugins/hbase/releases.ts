@@ -10,6 +10,7 @@ import {
 import { keyDifferences } from '../hadoop-common/api.ts';
 import { ZOOKEEPER } from '../zookeeper/api.ts';
 import { HBASE_SITE, HBASE_VERSION } from './conf/places.ts';
+import { EXCLUSION_PER_FILE } from './fs/excluded-datanodes.ts';
 import { SERVER_CALL_DIFFERENCES } from './master/server-calls.ts';
 import { SCRIPT_DIFFERENCES } from './scripts/script-bugs.ts';
 import { RPC_REGISTRY, SPLITS_THROUGH_ZOOKEEPER } from './unmodelled-differences.ts';
@@ -78,6 +79,7 @@ export const releases: ReleaseTable = {
   differences: [
     ...SCRIPT_DIFFERENCES,
     ...SERVER_CALL_DIFFERENCES,
+    EXCLUSION_PER_FILE,
     unmodelledRow(SPLITS_THROUGH_ZOOKEEPER, SERVERS),
     unmodelledRow(RPC_REGISTRY, SERVERS),
   ],

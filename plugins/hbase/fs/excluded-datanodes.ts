@@ -4,10 +4,18 @@
  */
 
 import type { System } from '../../../core/plugin/index.ts';
+import type { ReleaseDifference } from '../../../core/plugin/internal.ts';
 import type { Configuration, Logger } from '../../hadoop-common/api.ts';
 import { hbaseKeys } from '../conf/keys.ts';
 
 const HOUR_MS = 3_600_000;
+
+export const EXCLUSION_PER_FILE = {
+  before: '2.5',
+  behaviour: 'wal-forgets-failed-datanodes',
+  about: 'a write-ahead log avoids a failed DataNode only while it creates one file',
+  source: '`FanOutOneBlockAsyncDFSOutputHelper` of 2.1.0, 2.4.18 and 2.5.0',
+} satisfies ReleaseDifference;
 
 export class ExcludedDataNodes {
   /** Maps each DataNode's UUID to the time at which its exclusion expires, oldest first. */
@@ -24,8 +32,12 @@ export class ExcludedDataNodes {
     const hours = conf.read(
       hbaseKeys['hbase.regionserver.async.wal.exclude.datanode.info.ttl.hour'],
     );
+
     // Exclude nothing for the `filesystem` provider, whose ordinary HDFS pipelines exclude DataNodes per file.
-    this.maxCount = conf.read(hbaseKeys['hbase.wal.provider']) === 'filesystem' ? 0 : count;
+    const isPerFile =
+      conf.read(hbaseKeys['hbase.wal.provider']) === 'filesystem' ||
+      sys.release.behaviours.includes(EXCLUSION_PER_FILE.behaviour);
+    this.maxCount = isPerFile ? 0 : count;
     this.ttlMs = hours * HOUR_MS;
   }
 

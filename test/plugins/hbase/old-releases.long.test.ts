@@ -19,3 +19,17 @@ test('`hbase zkcli` keeps its own client, and a log split notes the old default'
     'The old default for log splitting',
   );
 });
+
+test('HBase before 2.5 survives a rolling restart of all DataNodes', async () => {
+  const cluster = { extends: 'quorate/hbase', software: { hbase: '2.1.0' } };
+  const workloads = { rows: { workload: 'hbase/rows', host: 'm1', every: '1s' } };
+  const restarts = ['m1', 'm2', 'm3', 'm4'].flatMap((host) => [
+    { wait: '10s' },
+    { host, run: 'hdfs --daemon stop datanode && sleep 5 && hdfs --daemon start datanode' },
+  ]);
+  const timeline = [...restarts, { expect: { count: 'online HRegionServer', is: 4 } }];
+
+  const run = await play({ cluster, workloads, timeline }, { executor: 'inline' });
+
+  run.expectPassed();
+});
