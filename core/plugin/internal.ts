@@ -32,6 +32,7 @@ export {
 export type { DescriptorOptions } from '../simulator/host/process/process-streams.ts';
 export type { OpenFile } from '../simulator/host/process/streams.ts';
 export { joinBytes } from '../simulator/host/process/streams.ts';
+export { assumeBackport, someValuesOf, unitIn } from '../simulator/host/records/backports.ts';
 export { recordRefusal, refuse } from '../simulator/host/records/caveat.ts';
 export {
   movedPortCaveat,
@@ -54,6 +55,7 @@ export { decodeFieldName, decodeUtf8, encodeUtf8 } from '../simulator/kernel/utf
 export { immutableCopy, isZeros } from '../simulator/kernel/zeros.ts';
 export { Crc } from '../stdlib/formats/crc.ts';
 export { elementsNamed, readXmlRoot } from '../stdlib/formats/hadoop-xml.ts';
+export { readProperties } from '../stdlib/formats/properties.ts';
 export { joinRawBytes, splitIntoBytes, withRawBytes } from '../stdlib/formats/raw-bytes.ts';
 export {
   type ExpandedEscapes,

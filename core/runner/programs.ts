@@ -119,6 +119,7 @@ function traitsByPlugin(
 ): (plugin: string) => PluginTraits {
   const { plugins } = registry;
   const { software } = cluster;
+  const isDistribution = cluster.distribution !== undefined;
   const hosts = cluster.hosts.map(({ name }) => name);
 
   const movedPorts = movedPortsOf(registry, cluster);
@@ -128,7 +129,10 @@ function traitsByPlugin(
   for (const plugin of plugins) {
     const { name } = plugin;
     if (software)
-      releases.set(name, { ...releaseDifferencesFor(plugins, software, name), movedPorts });
+      releases.set(name, {
+        ...releaseDifferencesFor(plugins, software, name, isDistribution),
+        movedPorts,
+      });
     if (!areBuiltIn([name])) callOrigins.set(name, () => findCallOrigin(isFromUserFile(plugin)));
     if (isFromUserFile(plugin) && !recordedRoles) lineMarkers.set(name, markSourceLine);
   }

@@ -34,6 +34,8 @@ export interface ClusterModel extends ClusterPlan {
   readonly programs?: readonly ProgramPlan[];
   /** The releases that the cluster or `--software` names; undefined if there are none. */
   readonly software?: Versions;
+  /** The vendor's distribution that the software comes from, such as `CDH-6.3.2`. */
+  readonly distribution?: string;
   /** The entries of `accepted-releases:`, such as `hadoop=3.2.1`; undefined if there are none. */
   readonly acceptedReleases?: readonly string[];
   readonly network: {

@@ -1,6 +1,7 @@
 /** Finds the releases on which a simulated verdict proves less, because no real run has confirmed their simulation. */
 
 import {
+  declaredProducts,
   fullVersion,
   type Product,
   releaseLine,
@@ -21,13 +22,11 @@ export function collectUnconfirmedReleases(
   startedPrograms: Iterable<string> = [],
 ): { readonly unconfirmedReleases?: readonly UnconfirmedRelease[] } {
   const roles = [...cluster.hosts.flatMap((host) => host.roles), ...startedPrograms];
-  const unconfirmedReleases = runningProducts(plugins, roles).flatMap((product) => {
-    const release = unknownRelease(product, cluster) ?? uncomparedRelease(product, cluster);
-    if (!release) return [];
-
-    const isAccepted = acceptedVersions(product, cluster).includes(release.version);
-    return { product: product.name, title: product.title, ...release, isAccepted };
-  });
+  const products = declaredProducts(plugins);
+  const unconfirmedReleases = runningProducts(plugins, roles).flatMap((product) => [
+    ...unconfirmedServers(product, cluster),
+    ...products.flatMap((client) => unconfirmedClient(product, client, cluster)),
+  ]);
   return unconfirmedReleases.length > 0 ? { unconfirmedReleases } : {};
 }
 
@@ -38,21 +37,46 @@ export function acceptanceOf({ product, version }: UnconfirmedRelease): string {
 
 type SelectedVersion = Pick<UnconfirmedRelease, 'version' | 'simulatedAs'>;
 
+function unconfirmedServers(product: Product, cluster: ClusterModel): UnconfirmedRelease[] {
+  const version = cluster.software?.[product.name] ?? product.modelled;
+  const release = unknownRelease(product, cluster) ?? uncomparedRelease(product, version);
+  return release ? [withAcceptance(product, release, cluster)] : [];
+}
+
+/** The library of `client` that `owner` bundles, unless the cluster itself selects that version. */
+function unconfirmedClient(
+  owner: Product,
+  client: Product,
+  cluster: ClusterModel,
+): UnconfirmedRelease[] {
+  const { software = {} } = cluster;
+  const version = owner.bundles?.(software)[client.name];
+  if (version === undefined || version === software[client.name]) return [];
+
+  const release = uncomparedRelease(client, version);
+  const title = `${owner.title}'s client of ${client.title}`;
+  return release ? [{ ...withAcceptance(client, release, cluster), title }] : [];
+}
+
+function withAcceptance(
+  product: Product,
+  release: SelectedVersion,
+  cluster: ClusterModel,
+): UnconfirmedRelease {
+  const isAccepted = acceptedVersions(product, cluster).includes(release.version);
+  return { product: product.name, title: product.title, ...release, isAccepted };
+}
+
 /** A distribution whose base release is unknown goes by its own name, until the user selects a release. */
 function unknownRelease(
   { name, modelled }: Product,
-  { software, assumed = [] }: ClusterModel,
+  { software, distribution }: ClusterModel,
 ): SelectedVersion | undefined {
   if (software?.[name]) return undefined;
-  const distribution = assumed.find(({ product }) => product === name)?.distribution;
   return distribution ? { version: distribution, simulatedAs: modelled } : undefined;
 }
 
-function uncomparedRelease(
-  product: Product,
-  { software }: ClusterModel,
-): SelectedVersion | undefined {
-  const version = software?.[product.name] ?? product.modelled;
+function uncomparedRelease(product: Product, version: string): SelectedVersion | undefined {
   const simulatedAs = simulatedVersion(product, version);
   if (simulatedAs !== version) return { version, simulatedAs };
 

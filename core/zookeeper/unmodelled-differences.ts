@@ -1,6 +1,7 @@
 /** What older releases of ZooKeeper do differently, and the simulation only notes. */
 
 import { msg } from '../base/errors/message.ts';
+import { assumeBackport } from '../simulator/host/records/backports.ts';
 import {
   noteDifference,
   type UnmodelledDifference,
@@ -84,6 +85,7 @@ export function lacksFeature(sys: System, feature: string): boolean {
 export function noteIfNewer(sys: System, feature: string): void {
   const before = ADDED_IN.get(feature);
   if (before === undefined) return;
+  if (lacksFeature(sys, feature) && assumeBackport(sys, feature)) return;
 
   noteDifference(sys, {
     product,

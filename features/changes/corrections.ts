@@ -16,7 +16,7 @@ import { type ConfigDifference, changeOf } from './judgement.ts';
 
 /** Keys, daemons and releases are compared on the hosts. The other fields change no run. */
 const COMPARED_ELSEWHERE =
-  /^(conf|software|source|extends|name|note|settled|accepted-releases|without|unknown|stand-ins)\b|^hosts \S+ (conf|roles|add-roles|daemons)\b/;
+  /^(conf|software|distribution|source|extends|name|note|settled|accepted-releases|without|unknown|stand-ins)\b|^hosts \S+ (conf|roles|add-roles|daemons)\b/;
 
 export function listCorrectionChanges(
   old: UserCluster,

@@ -35,6 +35,7 @@ export interface HostEntry {
 export interface ClusterEntries {
   readonly plugins: readonly string[];
   readonly software?: Versions;
+  readonly distribution?: string | undefined;
   readonly hosts: readonly HostEntry[];
   readonly conf: readonly ConfLayer[];
   readonly without?: readonly { readonly warning: string; readonly because: string }[];
@@ -48,7 +49,7 @@ export interface ClusterEntries {
 }
 
 export function formatClusterFile(entries: ClusterEntries): string {
-  const { plugins, software = {}, hosts, conf, without = [], remarks = [] } = entries;
+  const { plugins, software = {}, distribution, hosts, conf, without = [], remarks = [] } = entries;
   const about = `\`npx quorate explain ${CLUSTER_FILE}\` lists each host's daemons, and explains why they run there.`;
 
   return [
@@ -56,6 +57,7 @@ export function formatClusterFile(entries: ClusterEntries): string {
     ...[about, ...remarks].map(comment),
     `plugins: ${flowYaml(plugins)}\n`,
     Object.keys(software).length > 0 ? stringify({ software }) : '',
+    distribution ? stringify({ distribution }) : '',
     `hosts:\n${indented(hosts.map(hostText).join(''))}`,
     confText(conf),
     without.length > 0 ? stringify({ without }, NO_WRAPPING) : '',
@@ -144,8 +146,6 @@ function unknownText({ assumed = [] }: ClusterEntries): string {
     id: idOf(assumption),
     because: assumption.why,
     supply: assumption.supply,
-    product: assumption.product,
-    distribution: assumption.distribution,
     ...assumption.affects,
   }));
   if (unknown.length === 0) return '';

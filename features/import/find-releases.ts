@@ -25,6 +25,8 @@ interface Evidence {
   readonly shownBy: Statement;
   /** The name of the file that has it, if one does. */
   readonly file?: string;
+  /** Set if the version is the base of this distribution. */
+  readonly distribution?: string;
 }
 
 export interface FoundRelease extends Evidence {
@@ -140,6 +142,16 @@ function chooseRelease(
   return undefined;
 }
 
+/** Returns the name of the vendor's distribution, as the source spells it. */
+export function findDistribution(
+  { software = [] }: SourceContents,
+  texts: ReadonlyMap<string, string>,
+): string | undefined {
+  const files = searchableFiles(texts).map(({ text }) => text);
+  const [exact] = [...software, ...files].join('\n').match(DISTRIBUTION) ?? [];
+  return exact ?? software.find((name) => CDH_MAJOR_VERSION.test(name));
+}
+
 /**
  * Returns an assumption for each product whose version in a vendor distribution is unknown. The version cannot be
  * estimated, since one Cloudera release may skip three Hadoop releases.
@@ -147,12 +159,8 @@ function chooseRelease(
 export function unknownReleases(
   products: readonly Product[],
   releases: readonly FoundRelease[],
-  { software = [] }: SourceContents,
-  texts: ReadonlyMap<string, string>,
+  sign: string | undefined,
 ): Assumption[] {
-  const files = searchableFiles(texts).map(({ text }) => text);
-  const [exact] = [...software, ...files].join('\n').match(DISTRIBUTION) ?? [];
-  const sign = exact ?? software.find((name) => CDH_MAJOR_VERSION.test(name));
   if (sign === undefined) return [];
 
   return products
@@ -160,8 +168,6 @@ export function unknownReleases(
     .map(({ name, title, modelled }) => ({
       ...assume('unknown-release', { product: title, sign, modelled }),
       summary: `${title} ${modelled}`,
-      product: name,
-      distribution: sign,
       affects: { verdicts: 'defaults' },
       supply: `\`--software ${name}=VERSION\`, or the running cluster's URL instead`,
     }));
@@ -252,7 +258,7 @@ function inDistribution(
   return [...text.matchAll(DISTRIBUTION)].flatMap(([sign, vendor = '', line, patch = '']) => {
     const stack = `${vendor.toUpperCase()}-${line}`;
     const version = product.distributions[stack + patch] ?? product.distributions[stack];
-    return version ? { version, shownBy: shownBy(sign) } : [];
+    return version ? { version, shownBy: shownBy(sign), distribution: sign } : [];
   });
 }
 

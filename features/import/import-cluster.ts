@@ -16,7 +16,12 @@ import { isSettled, NO_CORRECTIONS, placedHosts, withoutCorrected } from './corr
 import { assumedDisk } from './disks.ts';
 import { ImportAborted, type LoadedDraft } from './draft.ts';
 import { accountForFiles } from './file-use.ts';
-import { describeRelease, unknownReleases, versionsByProduct } from './find-releases.ts';
+import {
+  describeRelease,
+  findDistribution,
+  unknownReleases,
+  versionsByProduct,
+} from './find-releases.ts';
 import { collectGuesses } from './guesses.ts';
 import type { DiscoveredHost } from './hosts.ts';
 import {
@@ -181,6 +186,7 @@ function collectAssumptions(
   const { loaded } = choice;
   const { placement, client } = layout;
   const { running, releases } = runningSoftware(context, layout);
+  const distribution = findDistribution(reading, texts);
   const drafted = placement.cluster.hosts;
   const restarts = restartPoliciesOf(drafted, podsOf(placement, drafted, systems));
 
@@ -190,8 +196,7 @@ function collectAssumptions(
     ...unknownReleases(
       running.filter((product) => !corrections.software[product.name]),
       releases,
-      reading,
-      texts,
+      distribution,
     ),
     ...(reading.assumptions ?? []),
     ...copies.flatMap(({ assumption }) => assumption ?? []),
@@ -215,6 +220,7 @@ function collectAssumptions(
     client,
     remarks,
     software: versionsByProduct(releases),
+    distribution: distribution ?? releases.find((release) => release.distribution)?.distribution,
     assumed,
     diskGb: disk?.capacityGb,
     startTimes: reading.startTimes,

@@ -2,7 +2,7 @@
 
 import { unique } from '../../core/base/util/lists.ts';
 import type { Product } from '../../core/plugin/declarations/releases.ts';
-import { findReleases, suggestedRelease, unknownReleases } from './find-releases.ts';
+import { findDistribution, findReleases, suggestedRelease } from './find-releases.ts';
 import type { Remark } from './imported.ts';
 import type { ImportContext } from './layout.ts';
 import type { RolePlacer } from './placement.ts';
@@ -95,7 +95,7 @@ function remarksOnDefaultReleases(
   products: readonly Product[],
 ): Remark[] {
   // An unknown version of a distribution has an assumption of its own, which names the simulated release.
-  const isDistribution = unknownReleases(products, [], reading, texts).length > 0;
+  const isDistribution = findDistribution(reading, texts) !== undefined;
   if (products.length === 0 || isDistribution) return [];
 
   const releases = products.map(({ title, modelled }) => `${title} ${modelled}`);

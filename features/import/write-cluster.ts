@@ -18,6 +18,7 @@ export interface PlacedCluster {
   /** Assumptions of the import that are not tied to a configuration file. */
   readonly remarks: readonly string[];
   readonly software: Versions;
+  readonly distribution: string | undefined;
   readonly assumed: readonly Assumption[];
   readonly diskGb: number | undefined;
   readonly startTimes: Readonly<Record<string, number>> | undefined;

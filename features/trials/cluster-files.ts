@@ -51,6 +51,7 @@ const HEADER_COMMENT =
 /** Sections that are copied from the original cluster file. */
 const KEPT_SECTIONS = [
   'software',
+  'distribution',
   'accepted-releases',
   'programs',
   'network',

@@ -72,8 +72,8 @@ export {
   errorPage,
   escapeMarkup,
   FRAMES,
+  hasIsActivePage,
   isActivePage,
-  NO_IS_ACTIVE_PAGE,
   tableRows,
   webPage,
 } from './http/web-page.ts';

@@ -3,7 +3,7 @@
  * rejected as in the real server, with the same message on stderr and exit code 2.
  */
 
-import { BEHAVIOURS } from '../../core/plugin/internal.ts';
+import { assumeBackport, BEHAVIOURS, readProperties } from '../../core/plugin/internal.ts';
 import { javaBoolean, javaStartError, reportSmallHeap } from '../../core/stdlib/java/index.ts';
 import { hasPermission, resolvePath } from '../linux/api.ts';
 import type { Command } from './commands/java-tool.ts';
@@ -86,10 +86,25 @@ function fromFile(sys: System, path: string): QuorumConfig | undefined {
   for (const { level, text } of result.log) new Logger(sys).log(level, PEER_CONFIG, text);
   if (!result.ok) return refuse(sys, result.error);
 
+  noteBackportedKeys(sys, text, jvmProperties);
   const unknown = unknownName(sys, result.config);
   return unknown
     ? refuse(sys, { message: `Error processing ${path}`, ...unknown })
     : absolute(sys, result.config);
+}
+
+function noteBackportedKeys(
+  sys: System,
+  zooCfg: string,
+  jvmProperties: ReadonlyMap<string, string>,
+): void {
+  const { backportedKeys } = sys.release;
+  if (!backportedKeys) return;
+
+  const written = new Set(readProperties(zooCfg).map(({ key }) => key));
+  for (const key of backportedKeys) {
+    if (written.has(key) || jvmProperties.has(`zookeeper.${key}`)) assumeBackport(sys, key);
+  }
 }
 
 /** Finds a host or class name in `zoo.cfg` that does not resolve. Peer names are resolved later, not here. */

@@ -94,6 +94,7 @@ const { slowElection, stalePeerAddress, ...onlyNoted } = UNMODELLED_DIFFERENCES;
 export const releases: ReleaseTable = {
   product: ZOOKEEPER,
   ofKeys: missingKeys,
+  assumesBackportedKeys: true,
   differences: [
     ...OLD_DIFFERENCES,
     { before: '3.8.4', ...OPEN_EXISTS },

@@ -16,10 +16,6 @@ export interface Assumption extends Partial<Statement> {
   readonly touches?: readonly string[];
   /** For a guess: the role whose hosts it chooses. It ends once the cluster file lists their daemons. */
   readonly places?: string;
-  /** If it is unknown which release of a product a distribution has: the product's key under `software:`. */
-  readonly product?: string;
-  /** With `product`: the name of that distribution. */
-  readonly distribution?: string;
   /** Every other possibility. `assess` simulates each one, and trusts a verdict if they all agree on it. */
   readonly alternatives?: readonly Alternative[];
 }

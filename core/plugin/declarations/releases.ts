@@ -19,6 +19,9 @@ export type Versions = Readonly<Record<string, string>>;
 /** Two or three numbers and an optional vendor suffix: `3.4`, `2.5.13-hadoop3`. */
 export const VERSION_PATTERN = /^\d+\.\d+([.-][\w.-]+)?$/;
 
+/** The versions that Apache publishes. Any other suffix is a vendor's: `2.6.0-cdh5.16.2`, `2.7.3.2.6.5.0-292`. */
+const APACHE_VERSION = /^\d+(\.\d+){1,3}(-(hadoop|alpha|beta)-?\d*)?$/;
+
 export interface Product {
   readonly name: string;
   readonly title: string;
@@ -76,6 +79,8 @@ export function unmodelledRow(
 export interface ReleaseTable {
   readonly product: Product;
   readonly differences: readonly ReleaseDifference[];
+  /** Whether a vendor's build reads the keys that its base lacks. The plugin must then note `backportedKeys`. */
+  readonly assumesBackportedKeys?: boolean;
   /** Returns the differences in configuration properties. Called only for a cluster that selects a release. */
   ofKeys?(): readonly ReleaseDifference[];
   /** Returns the default ports that differ in a release, given the values of all properties of the cluster. */
@@ -167,24 +172,48 @@ export function minimumJavaOf({ minimumJava }: Product, version: string): number
   return minimumJava.find(([since]) => isVersionInRange(version, { since }))?.[1];
 }
 
-/** Returns how the `named` versions differ from the modelled ones. With `plugin`, uses its bundled client versions. */
+/**
+ * Returns how the `named` versions differ from the modelled ones. With `plugin`, uses its bundled client versions.
+ * @param isDistribution whether they are a vendor's builds even without a suffix
+ */
 export function releaseDifferencesFor(
   plugins: Plugins,
   named: Versions = {},
   plugin?: string,
+  isDistribution = false,
 ): Release {
   const product = plugins.find(({ name }) => name === plugin)?.releases?.product;
   const versions = { ...named, ...product?.bundles?.(named) };
   const differences = plugins.flatMap(({ releases }) => differencesIn(releases, versions));
   const minimumJava = product && minimumJavaOf(product, named[product.name] ?? product.modelled);
 
-  return {
+  const release = {
     versions,
     ...(minimumJava && { minimumJava }),
     ...keyDifferencesIn(differences),
     behaviours: differences.flatMap((entry) => ('behaviour' in entry ? entry.behaviour : [])),
     fixedBugs: differences.flatMap((entry) => ('fixedBug' in entry ? entry.fixedBug : [])),
   };
+  const isVendorBuild = isDistribution || hasVendorSuffix(plugins, named);
+  return isVendorBuild ? asVendorBuild(plugins, release) : release;
+}
+
+/** One suffix counts for all products, since a vendor ships them together and an import may see only one. */
+function hasVendorSuffix(plugins: Plugins, named: Versions): boolean {
+  return declaredProducts(plugins)
+    .filter(({ distributions }) => Object.keys(distributions).length > 0)
+    .flatMap(({ name }) => named[name] ?? [])
+    .some((version) => !APACHE_VERSION.test(version));
+}
+
+function asVendorBuild(plugins: Plugins, release: Release): Release {
+  const differences = plugins
+    .filter(({ releases }) => releases?.assumesBackportedKeys)
+    .flatMap(({ releases }) => differencesIn(releases, release.versions));
+  const backportedKeys = keyDifferencesIn(differences).missingKeys;
+  const missingKeys = release.missingKeys.filter((key) => !backportedKeys.includes(key));
+
+  return { ...release, isVendorBuild: true, missingKeys, backportedKeys };
 }
 
 function keyDifferencesIn(

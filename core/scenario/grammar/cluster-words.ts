@@ -36,6 +36,12 @@ export const CLUSTER_KEYWORDS = {
     takes: 'software',
     example: 'software: { zookeeper: 3.9.5 }',
   },
+  distribution: {
+    about:
+      "The vendor's distribution, whose Apache base releases are given by `software`. Features that Apache added later work, with a note",
+    takes: 'text',
+    example: 'distribution: CDH-6.3.2',
+  },
   'accepted-releases': {
     about:
       'Releases on which a run may pass strict level 5, although their simulation was never compared with the real software',

@@ -52,7 +52,12 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
   const hosts = readHosts(root, registry, reporter);
   const software = readProductVersions(root, registry, reporter);
   const acceptedReleases = readAcceptedReleases(root, registry, reporter);
-  const release = software && { release: releaseDifferencesFor(registry.plugins, software) };
+  const distributionNode = entryOf(root, 'distribution')?.value;
+  const distribution = distributionNode && t.text().read(distributionNode, readContext);
+  const isDistribution = Boolean(distribution);
+  const release = software && {
+    release: releaseDifferencesFor(registry.plugins, software, undefined, isDistribution),
+  };
   const { plans, essentialKeys } = planHosts(hosts, { ...source, ...release });
 
   const accounts = readServiceAccounts(root, readContext);
@@ -77,6 +82,7 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
     plugins: source.plugins,
     ...(source.programs.length > 0 && { programs: source.programs }),
     ...(software && { software }),
+    ...(distribution && { distribution }),
     ...(acceptedReleases.length > 0 && { acceptedReleases }),
     network: {
       latency: network.latency,

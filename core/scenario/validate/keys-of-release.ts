@@ -38,7 +38,12 @@ export class KeysOfRelease {
 
     // Another product's properties in this file are read by the bundled client library, so use that library's version.
     this.release = clusterRelease
-      ? releaseDifferencesFor(plugins, clusterRelease.versions, plugin)
+      ? releaseDifferencesFor(
+          plugins,
+          clusterRelease.versions,
+          plugin,
+          clusterRelease.isVendorBuild,
+        )
       : MODELLED_RELEASE;
     this.keys = new Map(
       this.files.flatMap((file) => [...(file.inRelease?.(this.release.versions) ?? [])]),
@@ -69,6 +74,7 @@ export class KeysOfRelease {
 
   /** @param key the property's current name */
   rejectsUnit(key: string, value: string): boolean {
+    if (this.release.isVendorBuild) return false;
     return this.release.keysWithoutUnit?.includes(key) === true && WITH_UNIT.test(value.trim());
   }
 

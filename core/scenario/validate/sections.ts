@@ -127,14 +127,6 @@ export const UNKNOWN_OPTIONS = {
       optional: true,
     },
   ),
-  product: t.text({
-    about: 'the product whose release in `distribution` is unknown',
-    optional: true,
-  }),
-  distribution: t.text({
-    about: 'the name under which verdicts show that release',
-    optional: true,
-  }),
   roles: t.list(t.text(), { about: 'the affected roles', optional: true }),
   hosts: t.list(t.text(), {
     about: 'the affected hosts; for `machine`, those that fail together',

@@ -40,7 +40,7 @@ function readUnknownEntries(root: MapNode, context: ReadContext): Assumption[] {
       readOptions(UNKNOWN_OPTIONS, { owner: OWNER, entries: map.entries, at: map.at }, context);
     if (!entry) return [];
 
-    const { id, because, supply, verdicts, roles, hosts, product, distribution } = entry;
+    const { id, because, supply, verdicts, roles, hosts } = entry;
     // If `verdicts` needs `roles` or `hosts` and has none, ignore it, so that the assumption affects every verdict.
     const hasHosts = Boolean(hosts?.length);
     const hasRoles = Boolean(roles?.length);
@@ -54,7 +54,6 @@ function readUnknownEntries(root: MapNode, context: ReadContext): Assumption[] {
       ...statement,
       ...(supply && { supply }),
       ...(isNarrowed && { affects }),
-      ...(product && distribution && { product, distribution }),
     };
   });
 }

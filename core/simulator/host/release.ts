@@ -4,12 +4,16 @@
 export interface Release {
   /** The version of each product for which the cluster specifies a version. */
   readonly versions: Readonly<Record<string, string>>;
+  /** Whether the software comes from a vendor, who may have backported features. See `assumeBackport`. */
+  readonly isVendorBuild?: boolean;
   /** The oldest Java on which the program's own product runs. */
   readonly minimumJava?: number;
   /** The defaults of keys that differ in this release. */
   readonly defaults: Readonly<Record<string, string>>;
   /** Keys that were added in a later release. They keep their default, even if a file sets them. */
   readonly missingKeys: readonly string[];
+  /** Keys that Apache added in a later release, and that a vendor's build is assumed to read. */
+  readonly backportedKeys?: readonly string[];
   /** Maps each key to its name in this release. */
   readonly formerNames?: Readonly<Record<string, string>>;
   /** Keys that accept only a plain number in this release, and not `3s` or `1g`. */

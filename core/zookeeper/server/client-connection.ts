@@ -167,7 +167,7 @@ export class ClientConnection implements ConnectedClient {
 
   /** Handles the first four bytes. @returns false if they start a packet that this server can read */
   private firstWord(code: number, rest: Uint8Array): boolean {
-    const word = decodeFourLetterWord(code, this.clients.sys.release.behaviours);
+    const word = decodeFourLetterWord(code, this.clients.sys);
     if (word !== undefined) {
       const answer = runFourLetterWord(word, { clients: this.clients, client: this }, rest);
       if (answer !== undefined) this.tcp.write(new TextEncoder().encode(answer));

@@ -1,5 +1,7 @@
 /** The four-letter words (`command/*Command.java`): the whitelist, and the answer to each word. */
 
+import { assumeBackport } from '../../simulator/host/records/backports.ts';
+import type { System } from '../../simulator/host/system.ts';
 import { hexId } from '../../stdlib/java/index.ts';
 import { JuteReader } from '../protocol/jute.ts';
 import { BEHAVIOURS, FULL_VERSION } from '../version.ts';
@@ -84,15 +86,16 @@ const SERVERLESS_WORDS: Readonly<Record<string, (clients: ConnectedClients) => s
   ruok: () => 'imok',
 };
 
-export function decodeFourLetterWord(
-  code: number,
-  behaviours: readonly string[] = [],
-): string | undefined {
+export function decodeFourLetterWord(code: number, sys: System): string | undefined {
   if (code === TELNET_CLOSE.code) return TELNET_CLOSE.name;
   const bytes = [code >>> 24, (code >>> 16) & 0xff, (code >>> 8) & 0xff, code & 0xff];
   const word = String.fromCharCode(...bytes);
-  if (word === 'dirs' && behaviours.includes(BEHAVIOURS.shortReports)) return undefined;
-  if (word === 'hash' && behaviours.includes(BEHAVIOURS.noHashWord)) return undefined;
+
+  const { behaviours } = sys.release;
+  const isTooNew =
+    (word === 'dirs' && behaviours.includes(BEHAVIOURS.shortReports)) ||
+    (word === 'hash' && behaviours.includes(BEHAVIOURS.noHashWord));
+  if (isTooNew && !assumeBackport(sys, word)) return undefined;
 
   const isWord =
     Object.hasOwn(SERVER_WORDS, word) ||

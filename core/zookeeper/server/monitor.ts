@@ -1,6 +1,7 @@
 /** The values of `mntr`: gauges computed on request, then the counters. */
 
 import { msg } from '../../base/errors/message.ts';
+import { assumeBackport, someValuesOf } from '../../simulator/host/records/backports.ts';
 import { javaDouble } from '../../stdlib/java/index.ts';
 import type { MetricLine } from '../metrics/summary.ts';
 import { BEHAVIOURS, FULL_VERSION } from '../version.ts';
@@ -36,7 +37,9 @@ function shortMonitorValues(server: ZooKeeperServer, clients: ConnectedClients):
   values.set('avg_latency', Math.trunc(Number(clients.stats.averageLatency)));
   values.set('fsync_threshold_exceed_count', 0);
 
-  return SHORT_REPORT.flatMap((name) => {
+  const hasLaterValues = assumeBackport(server.sys, someValuesOf('mntr'));
+  const names = new Set([...SHORT_REPORT, ...(hasLaterValues ? values.keys() : [])]);
+  return [...names].flatMap((name) => {
     const value = values.get(name === 'followers' ? 'learners' : name);
     return value === undefined ? [] : [[name, value] as const];
   });

@@ -41,6 +41,7 @@ const EXCEPTIONS = {
     'startup',
     'restartTimes',
     'software',
+    'distribution',
     'acceptedReleases',
   ],
   /** The wording of steps and checks. */

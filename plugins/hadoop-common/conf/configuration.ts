@@ -12,11 +12,13 @@ import {
   SystemError,
 } from '../../../core/plugin/index.ts';
 import {
+  assumeBackport,
   isVersionInRange,
   type KeyInRelease,
   msg,
   noteDifference,
   UNUSED_VALUE,
+  unitIn,
 } from '../../../core/plugin/internal.ts';
 import { ioError, JavaException } from '../../../core/stdlib/java/index.ts';
 import { dirname, resolvePath } from '../../zookeeper/api.ts';
@@ -148,7 +150,11 @@ export class Configuration {
 
     const isRead = release.formerNames?.[name] ? !this.laterNames.has(name) : this.isKnown(name);
     const value = this.expanded(this.values.get(name));
-    if (isRead && value && value !== UNUSED_VALUE) readLong(value);
+    if (!isRead || !value || value === UNUSED_VALUE) return;
+
+    const hasUnit = /^[+-]?\d+[a-z]+$/i.test(value.trim());
+    if (hasUnit && assumeBackport(this.sys, unitIn(name))) return;
+    readLong(value);
   }
 
   set(name: string, value: string): void {

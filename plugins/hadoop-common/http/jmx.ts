@@ -1,7 +1,7 @@
 /** `JMXJsonServlet`: `/jmx`, where monitoring reads the beans of a daemon. */
 
 import type { System } from '../../../core/plugin/index.ts';
-import { msg } from '../../../core/plugin/internal.ts';
+import { assumeBackport, msg, someValuesOf } from '../../../core/plugin/internal.ts';
 import { jsonMembers, prettyJson } from '../../../core/stdlib/java/index.ts';
 import type { HttpRequest, HttpResponse } from './http-server.ts';
 import type { Bean } from './metrics.ts';
@@ -52,7 +52,7 @@ function answer(sys: System, beans: readonly Bean[], query: HttpRequest['query']
       notModelled: msg`[part-of-jmx] Part of /jmx`,
       what: msg`[real-beans-have-more] the real daemon may have attributes that the response lacks`,
     });
-    return { beans: chosen.map((bean) => ({ ...headOf(bean), ...bean.attributes() })) };
+    return { beans: chosen.map((bean) => wholeBean(sys, bean)) };
   }
 
   const found: object[] = [];
@@ -63,10 +63,20 @@ function answer(sys: System, beans: readonly Bean[], query: HttpRequest['query']
       const message = `No attribute with name ${attribute} was found.`;
       return { beans: [...found, { ...headOf(bean), result: 'ERROR', message }] };
     }
+
+    if (bean.backported?.includes(attribute)) assumeBackport(sys, attribute);
     found.push({ ...headOf(bean), [attribute]: value });
   }
 
   return { beans: found };
+}
+
+function wholeBean(sys: System, bean: Bean): object {
+  const attributes = bean.attributes();
+  if (bean.backported?.some((name) => name in attributes))
+    assumeBackport(sys, someValuesOf('/jmx'));
+
+  return { ...headOf(bean), ...attributes };
 }
 
 const headOf = ({ name, modelerType }: Bean) => ({ name, modelerType });

@@ -6,6 +6,8 @@ export interface Bean {
   readonly modelerType: string;
   /** Called only if a request asks for the bean. Undefined attributes are left out. */
   readonly attributes: () => Readonly<Record<string, unknown>>;
+  /** Names that Apache's release lacks, and that a vendor's build is assumed to have. */
+  readonly backported?: readonly string[];
   /** Set if the bean is a `metrics2` source, which `/prom` also exports. */
   readonly record?: MetricsRecord;
 }

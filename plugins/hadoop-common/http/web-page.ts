@@ -1,6 +1,7 @@
 /** Responses with the headers that the web server of a daemon adds, and its error pages. */
 
 import type { System } from '../../../core/plugin/index.ts';
+import { assumeBackport } from '../../../core/plugin/internal.ts';
 import { httpDate } from '../../../core/stdlib/java/index.ts';
 import type { HttpRequest, HttpResponse } from './http-server.ts';
 
@@ -9,6 +10,10 @@ export const FRAMES = { 'X-FRAME-OPTIONS': 'SAMEORIGIN' } as const;
 
 /** The behaviour of releases whose NameNode and ResourceManager have no `/isActive`. */
 export const NO_IS_ACTIVE_PAGE = 'no-is-active-page';
+
+export function hasIsActivePage({ release }: System): boolean {
+  return release.isVendorBuild || !release.behaviours.includes(NO_IS_ACTIVE_PAGE);
+}
 
 interface PageOptions {
   /** `text/plain;charset=utf-8` unless given. */
@@ -79,6 +84,8 @@ export function isActivePage(
   isActive: boolean,
   headers: Readonly<Record<string, string>>,
 ): HttpResponse {
+  if (sys.release.behaviours.includes(NO_IS_ACTIVE_PAGE)) assumeBackport(sys, '/isActive');
+
   if (isActive) return webPage(sys, 'I am Active!', { headers });
   return errorPage(request, 405, 'I am not Active!', { servlet: 'isActive', headers });
 }

@@ -1,14 +1,15 @@
 /**
- * The commands and options that older Hadoop releases lack. Each is listed under the first release line whose last
- * patch release has it: 2.7.7, 2.8.5, 2.9.2, 2.10.2, 3.0.3, 3.1.4, 3.2.4 or 3.3.6.
+ * The commands and options that older Hadoop releases lack. Of the lines 2.8, 2.9 and 3.0, only the last patch release
+ * was read.
  */
 
 import {
+  assumeBackport,
   isVersionInRange,
   launchContextOf,
   msg,
+  releaseLine,
   reportUsageError,
-  type VersionRange,
 } from '../../../core/plugin/internal.ts';
 import { FAILED } from '../tool/generic-options.ts';
 import { NESTED } from './hadoop-2.ts';
@@ -19,10 +20,11 @@ type Rejection = (words: readonly string[]) => { readonly code: number; readonly
 interface Additions {
   /** How an older release fails, without its usage text. If undefined, the command runs, with a note. */
   readonly rejection?: Rejection;
-  /** By release line. A call matches an entry if it has all of its words, in order. `''` is the whole program. */
+  /**
+   * By the first release that has them, after those that got them as a backport: `3.1.3 3.2.1`. A call matches an entry
+   * if it has all of its words, in order. `''` is the whole program.
+   */
   readonly addedIn: Readonly<Record<string, readonly string[]>>;
-  /** Older releases that have them as a backport. */
-  readonly except?: VersionRange['except'];
 }
 
 const byAdmin: Rejection = ([command = '']) => ({
@@ -68,17 +70,21 @@ const ADDITIONS: Readonly<Record<string, readonly Additions[]>> = {
           '-rm -safely',
         ],
         '3.0': ['-copyFromLocal -t', '-count -e', '-du -v', '-ls -e'],
-        '3.1': ['-expunge -immediate', '-head', '-tail -s', '-touch'],
-        '3.2': [
-          ...['-copyToLocal', '-cp', '-get', '-put'].flatMap((command) =>
-            optionsOf(command, '-q', '-t'),
-          ),
+        '3.1': ['-head'],
+        '3.1.2': ['-touch'],
+        '3.1.3 3.2.1': ['-tail -s'],
+        '3.1.4 3.2.1': ['-expunge -immediate'],
+        '3.2.2 3.3.1': ['-put -t'],
+        '3.2.3 3.3.2': [
+          ...['-copyToLocal', '-cp', '-get'].flatMap((command) => optionsOf(command, '-q', '-t')),
           '-copyFromLocal -q',
+          '-put -q',
         ],
-        '3.3': ['-concat', '-count -s', '-expunge -fs'],
+        '3.3': ['-expunge -fs'],
+        '3.3.1': ['-concat', '-count -s'],
       },
     },
-    { addedIn: { '3.3': ['-appendToFile -n', '-checksum -v'] } },
+    { addedIn: { '3.3': ['-checksum -v'], '3.3.6': ['-appendToFile -n'] } },
   ],
   DFSAdmin: [
     {
@@ -86,7 +92,7 @@ const ADDITIONS: Readonly<Record<string, readonly Additions[]>> = {
       addedIn: {
         '2.8': ['-evictWriters', '-getBalancerBandwidth', '-listOpenFiles'],
         '2.9': ['-getVolumeReport'],
-        '3.1': ['-upgrade'],
+        '3.1.1': ['-upgrade'],
       },
     },
     {
@@ -97,20 +103,15 @@ const ADDITIONS: Readonly<Record<string, readonly Additions[]>> = {
           '-saveNamespace -beforeShutdown',
           ...optionsOf('-listOpenFiles', '-blockingDecommission', '-path'),
         ],
-        '3.1': ['-triggerBlockReport -namenode'],
-        '3.3': ['-reconfig livenodes', '-report -slownodes'],
+        '3.1.4 3.2.2': ['-triggerBlockReport -namenode'],
+        '3.3.5': ['-reconfig livenodes', '-report -slownodes'],
       },
     },
   ],
   DFSHAAdmin: [
     {
       rejection: byAdmin,
-      addedIn: { '2.8': ['-getAllServiceState'] },
-    },
-    {
-      rejection: byAdmin,
-      addedIn: { '3.1': ['-transitionToObserver'] },
-      except: [{ since: '2.10', before: '3.0' }],
+      addedIn: { '2.8': ['-getAllServiceState'], '2.10 3.1.3 3.2.1': ['-transitionToObserver'] },
     },
   ],
   DFSck: [
@@ -124,9 +125,17 @@ const ADDITIONS: Readonly<Record<string, readonly Additions[]>> = {
       },
     },
   ],
-  Balancer: [{ addedIn: { '2.8': ['-blockpools', '-source'], '3.3': ['-asService'] } }],
-  DebugAdmin: [{ addedIn: { '2.8': ['computeMeta', 'verifyMeta'], '3.2': ['verifyEC'] } }],
-  ECAdmin: [{ addedIn: { '3.0': [''], '3.2': ['-verifyClusterSetup'] } }],
+  Balancer: [
+    {
+      addedIn: {
+        '2.7.4': ['-runDuringUpgrade'],
+        '2.8': ['-blockpools', '-source'],
+        '3.3': ['-asService'],
+      },
+    },
+  ],
+  DebugAdmin: [{ addedIn: { '2.8': ['computeMeta', 'verifyMeta'], '3.2.3 3.3.2': ['verifyEC'] } }],
+  ECAdmin: [{ addedIn: { '3.0': [''], '3.2.2': ['-verifyClusterSetup'] } }],
   GetConf: [{ addedIn: { '3.1': ['-journalNodes', '-journalnodes'] } }],
   StoragePolicyAdmin: [
     { addedIn: { '2.8': ['-unsetStoragePolicy'], '3.2': ['-satisfyStoragePolicy'] } },
@@ -202,14 +211,14 @@ export function checkAgainstRelease(
   if (firstLine && isVersionInRange(version, { before: firstLine }))
     noteLater(script, version, subcommand);
 
-  for (const { addedIn, except, rejection } of ADDITIONS[program] ?? []) {
+  for (const { addedIn, rejection } of ADDITIONS[program] ?? []) {
     const words = Object.entries(addedIn)
-      .filter(([before]) => isVersionInRange(version, { before, except }))
+      .filter(([firstReleases]) => !hasAddition(version, firstReleases.split(' ')))
       .flatMap(([, entries]) => entries.map((entry) => entry.split(' ').filter(Boolean)))
       .find((entry) => hasInOrder(args, entry));
     if (!words) continue;
 
-    if (rejection) {
+    if (rejection && !sys.release.isVendorBuild) {
       const { code, line } = rejection(words);
       reportUsageError(sys);
       complain(sys, line);
@@ -221,7 +230,17 @@ export function checkAgainstRelease(
   return undefined;
 }
 
+function hasAddition(version: string, firstReleases: readonly string[]): boolean {
+  const firstOfLine = firstReleases.find((first) => releaseLine(first) === releaseLine(version));
+  // A line without a patch number stands for its last release.
+  if (firstOfLine && version === releaseLine(version)) return true;
+
+  return isVersionInRange(version, { since: firstOfLine ?? firstReleases.at(-1) });
+}
+
 function noteLater({ sys }: HadoopScript, version: string, command: string): void {
+  if (assumeBackport(sys, command)) return;
+
   sys.caveat({
     notModelled: command,
     what: msg`[ran-as-in-later-release] Hadoop ${version} does not have it, but it ran as in later releases`,

@@ -23,6 +23,7 @@ import { noteUnreadZnode } from './unread-znodes.ts';
 
 interface PositionalCommand {
   readonly usage: string;
+  readonly options?: readonly string[];
   readonly minArguments: number;
   run(context: CliContext, args: readonly string[]): Promise<void> | void;
 }
@@ -34,7 +35,7 @@ const COMMANDS: Readonly<Record<string, PositionalCommand>> = {
     run: ({ zk }, [scheme = '', auth = '']) => zk.addAuth(scheme, auth),
   },
   close: { usage: '', minArguments: 0, run: ({ zk }) => zk.close() },
-  create: { usage: '[-s] [-e] path data acl', minArguments: 2, run: create },
+  create: { usage: '[-s] [-e] path data acl', options: ['-s', '-e'], minArguments: 2, run: create },
   delete: {
     usage: 'path [version]',
     minArguments: 1,
@@ -42,6 +43,7 @@ const COMMANDS: Readonly<Record<string, PositionalCommand>> = {
   },
   delquota: {
     usage: '[-n|-b] path',
+    options: ['-n', '-b'],
     minArguments: 1,
     async run(context, args) {
       const isValid = args.length === 1 || (args.length === 2 && isQuotaOption(args[0]));
@@ -107,6 +109,7 @@ const COMMANDS: Readonly<Record<string, PositionalCommand>> = {
   },
   setquota: {
     usage: '-n|-b val path',
+    options: ['-n', '-b'],
     minArguments: 3,
     async run(context, [option = '', value = '', path]) {
       context.err.write(`Comment: the parts are option ${option} val ${value} path ${path}\n`);
@@ -150,13 +153,17 @@ function positionalHelp(): string {
   return `ZooKeeper -server host:port cmd args\n${lines.join('')}`;
 }
 
+export function positionalCommand(name: string): PositionalCommand | undefined {
+  return Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
+}
+
 /** @throws JavaException for an error that ends the client, such as a lost connection */
 export async function runPositional(
   context: CliContext,
   [name = '', ...args]: readonly string[],
 ): Promise<void> {
   const { sys, zk, err } = context;
-  const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
+  const command = positionalCommand(name);
   if (!command) {
     reportUsageError(sys);
     return err.write(positionalHelp());

@@ -34,10 +34,38 @@ export function hasHardQuotas({ versions }: Release): boolean {
 }
 
 export function cliCommandsOf(release: Release): ReadonlyMap<string, CliCommand> {
-  const syntax = hasHardQuotas(release) ? {} : SOFT_QUOTA_SYNTAX;
+  const syntax = hasHardQuotas(release) ? {} : { ...SOFT_QUOTA_SYNTAX };
   const present = [...CLI_COMMANDS].filter(([name]) => hasCliWord(release, name));
-  if (isVersionInRange(release.versions.zookeeper ?? VERSION, { before: '3.6' }))
+  if (isVersionInRange(release.versions.zookeeper ?? VERSION, { before: '3.6' })) {
     present.push(...Object.entries(REMOVED_COMMANDS));
+    syntax.deleteall = { usage: 'path', options: [] };
+  }
 
   return new Map(present.map(([name, command]) => [name, { ...command, ...syntax[name] }]));
+}
+
+/**
+ * Returns the command or option of a call that only a later client has, such as `get -s`.
+ * @param own the command in the selected release, if it exists there
+ */
+export function laterSyntaxIn(
+  [name = '', ...args]: readonly string[],
+  own: (Pick<CliCommand, 'options'> & { readonly minArguments?: number }) | undefined,
+): string | undefined {
+  const modelled = CLI_COMMANDS.get(name);
+  if (!modelled) return undefined;
+  if (!own) return name;
+
+  const isLater = (word: string) => hasOption(modelled, word) && !hasOption(own, word);
+  const option = args.find(isLater);
+  if (option) return `${name} ${option}`;
+
+  const operands = args.filter((word) => !hasOption(own, word));
+  const lacksData = name === 'create' && operands.length < (own.minArguments ?? 0);
+  return lacksData ? 'create PATH' : undefined;
+}
+
+function hasOption({ options = [] }: Pick<CliCommand, 'options'>, word: string): boolean {
+  const declared: readonly string[] = Array.isArray(options) ? options : Object.keys(options);
+  return declared.includes(word) || declared.includes(`${word} <arg>`);
 }

@@ -8,6 +8,7 @@
  */
 
 import {
+  assumeBackport,
   BEHAVIOURS,
   noteDifference,
   reportUsageError,
@@ -29,9 +30,9 @@ import {
 import { isCliQuery } from '../queries.ts';
 import { CliError, toCliError } from './cli-error.ts';
 import type { CliCommand, CliContext } from './command.ts';
-import { helpText, SESSION_COMMANDS } from './commands.ts';
-import { runPositional } from './positional-commands.ts';
-import { cliCommandsOf, hasHardQuotas } from './releases.ts';
+import { CLI_COMMANDS, helpText, SESSION_COMMANDS } from './commands.ts';
+import { positionalCommand, runPositional } from './positional-commands.ts';
+import { cliCommandsOf, hasHardQuotas, laterSyntaxIn } from './releases.ts';
 import { splitCliLine } from './words.ts';
 
 /** Connection options of the command line. `readOnly` is `-r`. */
@@ -100,12 +101,15 @@ export class CliSession {
   /** @throws JavaException */
   async command(words: readonly string[]): Promise<void> {
     const [name = '', argument] = words;
-    if (this.isPositional && !SESSION_COMMANDS.has(name)) {
+    const backported = this.backportedCommand(words);
+    const isPositional = this.isPositional && !backported;
+    if (isPositional && !SESSION_COMMANDS.has(name)) {
       if (!isCliQuery(name)) this.sys.reportChange?.();
+      this.exitCode = 0;
       return runPositional(this.context, words);
     }
 
-    const command = this.commands.get(name);
+    const command = backported ?? this.commands.get(name);
     try {
       if (SESSION_COMMANDS.has(name)) await this.sessionCommands[name]?.(argument);
       else if (!command) {
@@ -120,9 +124,20 @@ export class CliSession {
     } catch (error) {
       const shown = toCliError(error);
       if (!(shown instanceof CliError)) throw error;
-      if (this.isPositional) this.sys.print(shown.message);
+      if (isPositional) this.sys.print(shown.message);
       else this.exitCode = this.sys.fail(shown.exitCode, shown.message);
     }
+  }
+
+  /** The modelled command, if the call needs it and a vendor may have backported it. */
+  private backportedCommand(words: readonly string[]): CliCommand | undefined {
+    const [name = ''] = words;
+    const own = this.isPositional ? positionalCommand(name) : this.commands.get(name);
+    const later = laterSyntaxIn(words, own);
+
+    return later && assumeBackport(this.sys, `zkCli.sh ${later}`)
+      ? CLI_COMMANDS.get(name)
+      : undefined;
   }
 
   /** The commands that control the client itself. */

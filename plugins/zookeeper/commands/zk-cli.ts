@@ -1,6 +1,7 @@
 /** `zkCli.sh`: the command-line client. Only `quit` closes the session; otherwise it expires. */
 
 import {
+  assumeBackport,
   BEHAVIOURS,
   isOutputReadByProgram,
   MODELLED_RELEASE,
@@ -126,7 +127,7 @@ function parseArguments(sys: System, words: readonly string[]): Invocation {
       command = words.slice(i);
       break;
     }
-    if (!hasCliWord(clientRelease(sys), word)) continue;
+    if (!hasCliWord(clientRelease(sys), word) && !assumeBackport(sys, `zkCli.sh ${word}`)) continue;
     flags.add(word);
     if (!VALUED.has(word)) continue;
     const value = words[++i];

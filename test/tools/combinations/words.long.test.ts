@@ -26,6 +26,7 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
     'extends',
     'source',
     'settled',
+    'distribution',
     'programs',
     'restart-policies',
   ],

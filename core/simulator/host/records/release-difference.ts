@@ -16,7 +16,7 @@ export interface UnmodelledDifference {
   readonly source: string;
 }
 
-interface NotingSystem {
+export interface NotingSystem {
   readonly release: Release;
   caveat(caveat: Caveat): void;
 }

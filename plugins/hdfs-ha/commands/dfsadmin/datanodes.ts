@@ -1,5 +1,6 @@
 /** The subcommands of `hdfs dfsadmin` that act on DataNodes. */
 
+import { assumeBackport, unitIn } from '../../../../core/plugin/internal.ts';
 import { ioError } from '../../../../core/stdlib/java/index.ts';
 import {
   describeException,
@@ -57,7 +58,8 @@ const setBalancerBandwidth: AdminCommand = {
   arity: [1, 1],
   async run({ sys, client }, [bandwidth = '']) {
     // `DFSAdmin` accepts a unit in 3.0.3, but not in 2.7.7 or 2.10.2.
-    if (isHadoop2(sys) && !/^[+-]?\d+$/.test(bandwidth)) {
+    const isTooNew = isHadoop2(sys) && !/^[+-]?\d+$/.test(bandwidth);
+    if (isTooNew && !assumeBackport(sys, unitIn('-setBalancerBandwidth'))) {
       const usage = 'Usage: hdfs dfsadmin [-setBalancerBandwidth <bandwidth in bytes per second>]';
       return sys.fail(FAILED, `NumberFormatException: For input string: "${bandwidth}"\n${usage}`);
     }

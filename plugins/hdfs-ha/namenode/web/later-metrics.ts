@@ -85,6 +85,7 @@ export function withoutLaterMetrics({ release }: System, beans: readonly Bean[])
     release.behaviours.includes(behaviourOf(before)) ? names : [],
   );
   if (missing.length === 0) return beans;
+  if (release.isVendorBuild) return beans.map((bean) => ({ ...bean, backported: missing }));
 
   return beans.map((bean) => ({
     ...bean,

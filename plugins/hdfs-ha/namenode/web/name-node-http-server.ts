@@ -6,8 +6,8 @@ import {
   checkWebKeytab,
   FRAMES,
   HttpServer,
+  hasIsActivePage,
   isActivePage,
-  NO_IS_ACTIVE_PAGE,
   type RpcCall,
 } from '../../../hadoop-common/api.ts';
 import { ABSENT_ROUTES } from '../../absent.ts';
@@ -57,7 +57,7 @@ export function startHttpServer(parts: NameNodeParts): void {
   server.handle(`${WEBHDFS}/*`, (request) => serveWebHdfs(parts, request), ALL_METHODS);
   server.handle(EXPLORER, () => explorerPage(sys));
   server.handle('/stacks', () => ({ status: 200, body: 'Process Thread Dump: \n' }));
-  if (!sys.release.behaviours.includes(NO_IS_ACTIVE_PAGE)) {
+  if (hasIsActivePage(sys)) {
     server.handle('/isActive', (request) =>
       isActivePage(sys, request, context.state === 'active', FRAMES),
     );

@@ -1,6 +1,11 @@
 /** The actions of `yarn application`. */
 
-import { isVersionInRange, type Release } from '../../../../core/plugin/internal.ts';
+import type { System } from '../../../../core/plugin/index.ts';
+import {
+  assumeBackport,
+  isVersionInRange,
+  someValuesOf,
+} from '../../../../core/plugin/internal.ts';
 import type { CommandLine } from '../../../../core/stdlib/java/index.ts';
 import { parseJavaInt } from '../../../../core/stdlib/java/index.ts';
 import { FAILED, JavaException } from '../../../hadoop-common/api.ts';
@@ -137,7 +142,8 @@ async function status(context: ToolContext, line: CommandLine): Promise<number> 
     'AM container Node Label Expression': '<DEFAULT_PARTITION>',
     TimeoutType: 'LIFETIME\tExpiryTime : UNLIMITED\tRemainingTime : -1seconds',
   };
-  const present = Object.entries(fields).filter(([name]) => hasReportField(sys.release, name));
+  const missing = missingReportFields(sys);
+  const present = Object.entries(fields).filter(([name]) => !missing.includes(name));
   printReport(sys, 'Application Report : ', Object.fromEntries(present));
   sys.print('');
   return 0;
@@ -154,9 +160,10 @@ const LATER_FIELDS = [
   'TimeoutType',
 ];
 
-function hasReportField({ versions: { hadoop } }: Release, name: string): boolean {
-  if (hadoop === undefined || isVersionInRange(hadoop, { since: '2.8' })) return true;
-  return !LATER_FIELDS.includes(name);
+function missingReportFields(sys: System): readonly string[] {
+  const { hadoop } = sys.release.versions;
+  if (hadoop === undefined || isVersionInRange(hadoop, { since: '2.8' })) return [];
+  return assumeBackport(sys, someValuesOf('yarn application -status')) ? [] : LATER_FIELDS;
 }
 
 export function isValidId(parse: (text: string) => unknown, text: string): boolean {

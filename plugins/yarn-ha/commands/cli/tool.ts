@@ -1,7 +1,7 @@
 /** Shared by all tools of YARN: configuration, parsing of options, usage texts and tables. */
 
 import type { CommandDefinition, System } from '../../../../core/plugin/index.ts';
-import { refuse, reportUsageError } from '../../../../core/plugin/internal.ts';
+import { assumeBackport, msg, refuse, reportUsageError } from '../../../../core/plugin/internal.ts';
 import {
   type CommandLine,
   isJava,
@@ -50,7 +50,7 @@ export function defineYarnTool({
     async main(sys, args) {
       try {
         // Hadoop 2 leaves the name in the arguments, where it ends the generic options.
-        const afterName = isHadoop2(sys) ? args.length : 1;
+        const afterName = isHadoop2(sys) && !sys.release.isVendorBuild ? args.length : 1;
         const optionsAt = { first: 0, 'after-name': afterName, none: args.length }[genericOptions];
         const { conf, args: left } = configureTool(
           sys,
@@ -58,6 +58,11 @@ export function defineYarnTool({
           ...YARN_FILES,
           ...sites,
         );
+        const hasLateOptions =
+          genericOptions === 'after-name' && optionsAt + left.length < args.length;
+        if (hasLateOptions && isHadoop2(sys))
+          assumeBackport(sys, msg`[late-generic-options] generic options after the subcommand`);
+
         const context = { sys, conf, log: loggerOf(sys), rpc: new RpcClient(sys, conf) };
         return await run(context, [...args.slice(0, optionsAt), ...left]);
       } catch (error) {

@@ -11,9 +11,9 @@ import {
   type HttpRequest,
   type HttpResponse,
   HttpServer,
+  hasIsActivePage,
   isActivePage,
   JavaException,
-  NO_IS_ACTIVE_PAGE,
   REST_ERROR,
   refusalPage,
 } from '../../../hadoop-common/api.ts';
@@ -64,7 +64,7 @@ export function startWeb(process: DaemonProcess, view: ClusterView): HttpServer 
 
   const beans = () => resourceManagerBeans(process, view);
   addMonitoringPages(server, sys, { conf, beans, headers: FRAME_OPTIONS_HEADER });
-  if (!sys.release.behaviours.includes(NO_IS_ACTIVE_PAGE)) {
+  if (hasIsActivePage(sys)) {
     server.handle('/isActive', (request) =>
       isActivePage(sys, request, view.active !== undefined, FRAME_OPTIONS_HEADER),
     );

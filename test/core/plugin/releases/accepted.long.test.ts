@@ -28,3 +28,15 @@ test.each([
   expect(upgraded.code).toBe(1);
   expect(upgraded.stdout).toContain('[zookeeper=CDH-7.9.10]');
 });
+
+test('a verdict names a distribution whose unknown base is settled', async () => {
+  const { run, read, write } = project({ 'etc/zoo.cfg': zooCfg('cloudera/parcels/CDH-7.9.9') });
+  await run('init', '.', '--conf', 'etc');
+  const [id] = /[\w/-]*unknown-release\S*/.exec(read('cluster.yaml'))!;
+  write('cluster.yaml', `source: ./etc\nsettled: ["${id}"]\n`);
+  write('a.yaml', 'cluster: ./cluster.yaml\ntimeline: [{ host: all, run: zkCli.sh create /a }]\n');
+
+  const { stdout } = await run('run', 'a.yaml', '--no-config');
+
+  expect(stdout).toMatch(/PASS .*ZooKeeper CDH-7.9.9 simulated as/s);
+});

@@ -179,3 +179,20 @@ test('old HBase bundles the client of ZooKeeper 3.4', () => {
   const clientOf = (hbase: string) => hbaseReleases.product?.bundles?.({ hbase }).zookeeper;
   expect(['1.2.0', '2.2.7', '2.4.18'].map(clientOf)).toEqual(['3.4.6', '3.4.10', '3.8.4']);
 });
+
+test.each([
+  ['3.1.1', 3],
+  ['3.1.3', 1],
+  ['3.2.0', 2],
+  ['3.2', 0],
+])('Hadoop %s rejects %i of three additions of patch releases', async (hadoop, count) => {
+  const calls = ['-touch', '-tail -s 1', '-expunge -immediate x'].map((call) => `hdfs dfs ${call}`);
+  const command = `(${calls.join('; ')}) 2>&1 | grep -E 'Unknown command|Illegal option' | wc -l`;
+
+  const run = await play({
+    cluster: clusterOf(hadoop),
+    start: 'configured',
+    timeline: [{ ...works(command), expect: `${count}` }],
+  });
+  run.expectPassed();
+});

@@ -74,3 +74,12 @@ test.each([
   run.expectPassed();
   expect(formatReleaseRemarks([run.result])).toEqual(remarks);
 });
+
+test.each([
+  ['2.5.10-hadoop3', ["HBase's client of Hadoop 3.2.4 simulated as 3.1.4"]],
+  ['2.5.11-hadoop3', []],
+])('the bundled clients of HBase %s get the remarks %j', async (hbase, remarks) => {
+  const roles = ['QuorumPeerMain', 'NameNode', 'DataNode', 'HMaster', 'HRegionServer'];
+  const run = await play(scenarioWith({ hosts: { m1: { roles } }, software: { hbase } }));
+  expect(formatReleaseRemarks([run.result])).toEqual(remarks);
+});
