@@ -148,6 +148,6 @@ export {
   GENERIC_USAGE,
 } from './tool/generic-options.ts';
 export * from './tool/help-table.ts';
-export { isHadoopSince, linesSince } from './tool/release-output.ts';
+export { isHadoopSince, linesSince, printsLaterValue } from './tool/release-output.ts';
 export { HADOOP_DIFFERENCES } from './unmodelled-differences.ts';
 export * from './wiring.ts';

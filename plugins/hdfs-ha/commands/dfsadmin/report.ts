@@ -2,7 +2,7 @@
 
 import type { System } from '../../../../core/plugin/index.ts';
 import { javaDate } from '../../../../core/stdlib/java/index.ts';
-import { isHadoop2, linesSince } from '../../../hadoop-common/api.ts';
+import { isHadoop2, printsLaterValue } from '../../../hadoop-common/api.ts';
 import type { DatanodeInfo } from '../../protocols/blocks.ts';
 import type { DatanodeReportType, FsStats } from '../../protocols/client-protocol.ts';
 import { binaryPrefix, percent } from '../fs/format.ts';
@@ -69,14 +69,14 @@ function summary(sys: System, stats: FsStats): string[] {
 
 function blockCounts(sys: System, stats: FsStats): string[] {
   const urgent = (count: number) =>
-    linesSince(sys, '3.1', `Low redundancy blocks with highest priority to recover: ${count}`);
+    laterLine(sys, '3.1', `Low redundancy blocks with highest priority to recover: ${count}`);
   const replicated = [
     `Under replicated blocks: ${stats.lowRedundancyBlocks}`,
     `Blocks with corrupt replicas: ${stats.corruptBlocks}`,
     `Missing blocks: ${stats.missingBlocks}`,
     `Missing blocks (with replication factor 1): ${stats.missingReplicationOneBlocks}`,
     ...urgent(stats.highestPriorityLowRedundancyBlocks),
-    ...linesSince(sys, '2.8', `Pending deletion blocks: ${stats.pendingDeletionBlocks}`),
+    ...laterLine(sys, '2.8', `Pending deletion blocks: ${stats.pendingDeletionBlocks}`),
   ];
   if (isHadoop2(sys)) return replicated;
 
@@ -122,9 +122,13 @@ function paragraph(sys: System, node: DatanodeInfo): string[] {
     'Cache Remaining%: 0.00%',
     `Xceivers: ${node.xceivers}`,
     `Last contact: ${javaDate(node.lastUpdate)}`,
-    ...linesSince(sys, '2.9', `Last Block Report: ${lastReport}`),
-    ...linesSince(sys, '3.1', `Num of Blocks: ${node.blocks}`),
+    ...laterLine(sys, '2.9', `Last Block Report: ${lastReport}`),
+    ...laterLine(sys, '3.1', `Num of Blocks: ${node.blocks}`),
   ];
+}
+
+function laterLine(sys: System, since: string, line: string): string[] {
+  return printsLaterValue(sys, since, 'dfsadmin -report') ? [line] : [];
 }
 
 /** `270553174016 (251.97 GB)` */

@@ -8,7 +8,7 @@ import {
 } from '../../../../core/plugin/internal.ts';
 import type { CommandLine } from '../../../../core/stdlib/java/index.ts';
 import { parseJavaInt } from '../../../../core/stdlib/java/index.ts';
-import { FAILED, JavaException } from '../../../hadoop-common/api.ts';
+import { FAILED, isHadoopSince, JavaException } from '../../../hadoop-common/api.ts';
 import { findApplication, killApplication } from '../../client/applications.ts';
 import { clientProxy } from '../../client/proxies.ts';
 import { hasEnded } from '../../client/yarn-client.ts';
@@ -74,7 +74,11 @@ async function list(context: ToolContext, line: CommandLine): Promise<number> {
     ...(tags.length > 0 && { tags }),
   });
 
-  const filters = `application-types: [${types.join(', ')}], states: [${states.join(', ')}] and tags: [${tags.join(', ')}]`;
+  const typeFilter = `application-types: [${types.join(', ')}]`;
+  const stateFilter = `states: [${states.join(', ')}]`;
+  const filters = isHadoopSince(sys, '2.9')
+    ? `${typeFilter}, ${stateFilter} and tags: [${tags.join(', ')}]`
+    : `${typeFilter} and ${stateFilter}`;
   sys.print(`Total number of applications (${filters}):${shown.length}`);
   const titles = ['Application-Id', 'Application-Name', 'Application-Type', 'User', 'Queue'];
   printRow(sys, COLUMNS, [...titles, 'State', 'Final-State', 'Progress', 'Tracking-URL']);

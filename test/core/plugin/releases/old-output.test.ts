@@ -29,6 +29,7 @@ test('Hadoop 2.7 prints its own reports', async () => {
     lacks('hdfs dfsadmin -report', 'Erasure|Pending|Block Report|Num of Blocks'),
     prints('hdfs fsck /f | sed -n 2,4p', '.Status: HEALTHY\n Total size:\t6 B\n Total dirs:\t0'),
     lacks('hdfs fsck /', 'Erasure|Replicated|Missing blocks|queued'),
+    lacks('yarn application -list', 'tags'),
     lacks(NODE_STATUS, 'Attributes|Utilization'),
   ]);
 

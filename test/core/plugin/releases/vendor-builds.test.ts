@@ -23,6 +23,7 @@ test("a vendor's Hadoop has later commands, units, pages and metrics", async () 
 
   const absences = await absencesIn(cluster, [
     'hdfs dfs -ls -t /',
+    'hdfs dfs -du -s / | grep "0  0  /" && hdfs dfsadmin -report | grep "Last Block Report"',
     'hdfs dfsadmin -setBalancerBandwidth 1m',
     'yarn application -Da=b -list',
     'curl -sf http://a:9870/isActive && curl -sf http://a:8088/isActive',
@@ -38,6 +39,8 @@ test("a vendor's Hadoop has later commands, units, pages and metrics", async () 
       'a unit in dfs.heartbeat.interval',
       'generic options after the subcommand',
       'hdfs dfs -ls -t',
+      'some values of dfs -du',
+      'some values of dfsadmin -report',
     ]),
   );
 });

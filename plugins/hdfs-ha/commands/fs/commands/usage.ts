@@ -1,6 +1,6 @@
 /** `-du`, `-df` and `-count`: used and free space, and numbers of files. */
 
-import { isHadoop2 } from '../../../../hadoop-common/api.ts';
+import { printsLaterValue } from '../../../../hadoop-common/api.ts';
 import { ecPolicyName } from '../../../erasure/policies.ts';
 import type { ContentSummary } from '../../../protocols/client-protocol.ts';
 import type { FsCommand, FsInvocation } from '../command.ts';
@@ -19,7 +19,7 @@ export const du: FsCommand = {
     };
 
     // Hadoop 2 has no column for the replicas, and aligns the rows of each path separately.
-    const isOld = isHadoop2(call.sys);
+    const isOld = !printsLaterValue(call.sys, '3.0', 'dfs -du');
     await call.walk(call.argsOr('.'), async (item) => {
       const parts = item.isDirectory && !call.has('s') ? await item.children() : [item];
       await call.each(parts, async ({ fs, path, text }) => {
