@@ -194,6 +194,8 @@ export interface CaveatResult extends Translatable {
   readonly text: string;
   /** For a known bug: true if the real release would certainly fail at this point, not just possibly. */
   readonly isCertain?: boolean;
+  /** For an unmodelled feature: true if the difference can hide a failure, but does not explain one. */
+  readonly isLenient?: boolean;
   readonly program: string;
   readonly atMs: number;
   readonly hosts: readonly string[];

@@ -17,6 +17,7 @@ export const UNMODELLED_DIFFERENCES = {
     releases: { before: '3.6.1', except: [{ since: '3.5.8', before: '3.6' }] },
     name: msg`[slow-election] The slow election`,
     what: msg`[attempt-delays-election] each attempt to reach an unresponsive server delays an election by 5 s`,
+    isLenient: true,
     source: '`QuorumCnxManager` of 3.4.6, 3.5.7, 3.5.8, 3.6.0 and 3.6.1',
   },
   stalePeerAddress: {
@@ -45,6 +46,7 @@ export const UNMODELLED_DIFFERENCES = {
     releases: { since: '3.4.6', before: '3.4.7' },
     name: msg`[ignored-cli-command] A bug of zkCli.sh`,
     what: msg`[cli-ignores-arguments] Apache's build ignores a command that is given as arguments`,
+    isLenient: true,
     source: '`ZooKeeperMain` of 3.4.5 to 3.4.7',
   },
   unquotedCliWords: {
@@ -92,6 +94,7 @@ export function noteIfNewer(sys: System, feature: string): void {
     releases: { before },
     name: msg`[absence-of] The absence of ${feature}`,
     what: msg`[added-later] using it fails, because it was added in ${before}`,
+    isLenient: true,
     source: '`ZooDefs` and `bin/` of 3.4.12 to 3.7.2',
   });
 }

@@ -9,6 +9,7 @@ export const SPLITS_THROUGH_ZOOKEEPER: UnmodelledDifference = {
   releases: { before: '2.4' },
   name: msg`[old-split-default] The old default for log splitting`,
   what: msg`[zookeeper-splits-logs] ZooKeeper coordinates log splitting`,
+  isLenient: true,
   source: '`HConstants` of 2.3.7 and 2.4.0',
 };
 

@@ -28,6 +28,7 @@ export function noteBlockTokenExpiry(sys: System, isEnabled: boolean): void {
   sys.caveat({
     notModelled: msg`[block-token-expiry] The expiry of block tokens`,
     what: msg`[block-tokens-expire] a real DataNode rejects reads and writes if its clock is 10 hours ahead of the NameNode's`,
+    isLenient: true,
   });
 }
 
@@ -47,5 +48,6 @@ export function noteBlockTokenChange(
   sys.caveat({
     notModelled: msg`[block-token-change] A change of block tokens`,
     what: msg`[block-tokens-differ] a real DataNode must be restarted once its NameNode has changed dfs.block.access.token.enable`,
+    isLenient: true,
   });
 }

@@ -18,7 +18,6 @@ import {
   type Text,
   TranslatableError,
 } from '../../../core/base/errors/message.ts';
-import { COMMAND_NOT_IN_RELEASE } from '../../../core/result/caveats.ts';
 import type { CaveatResult, ScenarioResult } from '../../../core/result/result.ts';
 import { STOP_ORDER } from '../../../core/result/result.ts';
 import type {
@@ -43,13 +42,11 @@ import { goalNames } from '../../../features/interactive/exercise/tutor.ts';
 import { LiveSession } from '../../../features/interactive/shell/live-session.ts';
 import type { TypedStepData } from '../../../features/interactive/shell/plain-step.ts';
 import type { RunPool } from '../../../features/run/pool/run-pool.ts';
-import { consequenceOf } from '../../../report/summary/short-notes.ts';
 import { styleFor } from '../../../report/text/style.ts';
 import { humanDuration } from '../../../report/text/units.ts';
 import type { GradedAnswer, ScenarioLocation } from '../../../report/web/embedded.ts';
 import { createPoolRunner, type LoadedExercise } from '../../exercises/open-exercise.ts';
 import { matchExercise } from './assign.ts';
-import { isLenientNote } from './lenient-notes.ts';
 
 const MAX_QUOTE_LENGTH = 60;
 const BLANK_OR_COMMENT = /^\s*(#|$)/;
@@ -202,24 +199,8 @@ function reviewRequest(unmodelled: readonly string[]): Text {
   return msg`[needs-review-not] needs review (not modelled: ${unmodelled.map(quoted).join(', ')})`;
 }
 
-/** The codes of notes about commands that still did their job, and so do not explain an unsolved answer. */
-const SCRIPT_NOTES = [
-  'stop-hbase-waited',
-  COMMAND_NOT_IN_RELEASE,
-  'ran-as-in-later-release',
-  'hadoop-2-daemon-script',
-  'hadoop-2-local-manager',
-  'hadoop-2-slaves',
-  'default-host-list-used',
-  'installed-java-used',
-  'real-beans-have-more',
-  'ps-columns-empty',
-  'zkcli-prints-prompts',
-];
-
-function needsReview(caveat: CaveatResult): boolean {
-  if (caveat.kind !== 'not-modelled' || caveat.name === STOP_ORDER) return false;
-  return !isLenientNote(caveat) && !SCRIPT_NOTES.includes(consequenceOf(caveat)?.code ?? '');
+function needsReview({ kind, name, isLenient }: CaveatResult): boolean {
+  return kind === 'not-modelled' && name !== STOP_ORDER && !isLenient;
 }
 
 /** Lists the commands and features used by the answer that Quorate does not model. */

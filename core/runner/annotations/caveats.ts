@@ -12,7 +12,7 @@ import { groupBy } from '../../base/util/lists.ts';
 import { IGNORED_BY_SOME } from '../../result/caveats.ts';
 import type { CaveatResult, ScenarioResult } from '../../result/result.ts';
 import { CAPPED_TAG } from '../../simulator/host/records/capped.ts';
-import { CERTAIN_BUG } from '../../simulator/host/records/caveat.ts';
+import { CERTAIN_BUG, LENIENT } from '../../simulator/host/records/caveat.ts';
 import { DIAGRAM_TAG } from '../../simulator/host/records/diagram.ts';
 import { HIT_CALL_TAG } from '../../simulator/host/records/hit-call.ts';
 import { MISTAKE_TAG } from '../../simulator/host/records/mistakes.ts';
@@ -20,7 +20,7 @@ import { OPTIONAL_SYNC_TAG } from '../../simulator/host/records/optional-syncs.t
 import { RAN_OUT_TAG } from '../../simulator/host/records/timeout.ts';
 import type { Annotation } from '../../simulator/kernel/trace.ts';
 
-const WORD_INDEX = { program: 3, certainty: 4 };
+const WORD_INDEX = { program: 3, qualifier: 4 };
 
 /** Every annotation that starts with none of these tags is read as a caveat, so a new tag must be added here. */
 const OTHER_TAGS = [
@@ -47,7 +47,7 @@ export function collectCaveats(
 
 /**
  * Merges the annotations of one caveat from all hosts. `recordCaveat` writes their words: the kind, name, English text
- * and program, then `CERTAIN_BUG` if it applies, and the translatable message.
+ * and program, then `CERTAIN_BUG` or `LENIENT` if one applies, and the translatable message.
  */
 function merge(occurrences: readonly Annotation[], lanes: readonly string[]): CaveatResult {
   const { time, words } = occurrences[0]!;
@@ -69,9 +69,10 @@ function merge(occurrences: readonly Annotation[], lanes: readonly string[]): Ca
       atMs: time / 1_000,
       hosts: hostsOf(occurrences),
     }),
-    ...(occurrences.some((report) => report.words[WORD_INDEX.certainty] === CERTAIN_BUG) && {
+    ...(occurrences.some((report) => report.words[WORD_INDEX.qualifier] === CERTAIN_BUG) && {
       isCertain: true,
     }),
+    ...(words[WORD_INDEX.qualifier] === LENIENT && { isLenient: true }),
     ...(programs.length > 1 && { programs }),
   };
 }

@@ -19,7 +19,8 @@ export function monitorCaveats({ registry, timeline, view }: RunContext): readon
     if (caveats.some((known) => known.name === name)) return;
 
     const place = { program: process, hosts: [host], atMs: time / 1_000 };
-    caveats.push(render({ kind: 'not-modelled' as const, name, text, ...place }));
+    const leniency = caveat.isLenient && { isLenient: true };
+    caveats.push(render({ kind: 'not-modelled' as const, name, text, ...place, ...leniency }));
   };
 
   for (const plugin of registry.plugins) plugin.watchCaveats?.(on, report);

@@ -41,7 +41,7 @@ async function compareWithKdc(
   const key = isCreated ? readKey(sys, keytab, client) : undefined;
   if (isCreated && key === undefined) {
     const what = msg`[keytab-lacks-key] no key for ${principal} can be read from it, so the real login fails`;
-    return sys.caveat({ notModelled: `keyTab=${keytab}`, what });
+    return sys.caveat({ notModelled: `keyTab=${keytab}`, what, isLenient: true });
   }
 
   try {
@@ -50,14 +50,14 @@ async function compareWithKdc(
     if (key === undefined || key === sealedWith) return;
 
     const what = msg`[keytab-outdated] its key for ${principal} is outdated, so the real login fails`;
-    sys.caveat({ notModelled: `keyTab=${keytab}`, what });
+    sys.caveat({ notModelled: `keyTab=${keytab}`, what, isLenient: true });
   } catch (error) {
     if (!(error instanceof KerberosError)) throw error;
     const matters = error.reason === 'unreachable' ? purpose === 'log-in' : isCreated;
     if (!matters) return;
 
     const what = msg`[kdc-gives-no-ticket] the real ZooKeeper login can fail, because no KDC issued a ticket: ${error.java}`;
-    sys.caveat({ notModelled: `Krb5LoginModule (${principal})`, what });
+    sys.caveat({ notModelled: `Krb5LoginModule (${principal})`, what, isLenient: true });
   }
 }
 

@@ -140,6 +140,7 @@ export class Configuration {
     this.sys.caveat({
       notModelled: msg`[padded-default-fs] whitespace around fs.defaultFS`,
       what: msg`[padded-uri-rejected] before Hadoop 3.4, the real program rejects the URI`,
+      isLenient: true,
     });
   }
 

@@ -122,6 +122,7 @@ export class HttpServer {
     this.sys.caveat({
       notModelled: `SPNEGO (${daemon})`,
       what: msg`[page-needs-ticket] the request for ${request.path} has no valid ticket, so the real server can reject it`,
+      isLenient: true,
     });
   }
 

@@ -51,6 +51,7 @@ function answer(sys: System, beans: readonly Bean[], query: HttpRequest['query']
     sys.caveat({
       notModelled: msg`[part-of-jmx] Part of /jmx`,
       what: msg`[real-beans-have-more] the real daemon may have attributes that the response lacks`,
+      isLenient: true,
     });
     return { beans: chosen.map((bean) => wholeBean(sys, bean)) };
   }

@@ -30,7 +30,12 @@ export function noteHadoop2(sys: System, args: readonly string[]): void {
     newer || name === 'workers.sh'
       ? msg`[command-not-in-release] that release has no such command, so the Hadoop 3 script ran instead`
       : differenceOf(name);
-  if (what) sys.caveat({ notModelled: msg`[hadoop-2-command] ${command} on Hadoop 2`, what });
+  if (what)
+    sys.caveat({
+      notModelled: msg`[hadoop-2-command] ${command} on Hadoop 2`,
+      what,
+      isLenient: true,
+    });
 }
 
 /** The option or subcommand of a call that came with Hadoop 3. */

@@ -244,6 +244,7 @@ function noteLater({ sys }: HadoopScript, version: string, command: string): voi
   sys.caveat({
     notModelled: command,
     what: msg`[ran-as-in-later-release] Hadoop ${version} does not have it, but it ran as in later releases`,
+    isLenient: true,
   });
 }
 

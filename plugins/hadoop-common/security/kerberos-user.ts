@@ -63,6 +63,7 @@ export async function logInFromKeytab(
     sys.caveat({
       notModelled: principal,
       what: msg`[host-needs-realm] the real Hadoop replaces _HOST only in a principal that has a realm`,
+      isLenient: true,
     });
   }
 

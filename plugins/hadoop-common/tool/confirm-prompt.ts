@@ -14,6 +14,7 @@ export async function confirmPrompt(sys: System, question: string): Promise<bool
       sys.caveat({
         notModelled: msg`[prompt-without-input] a prompt without input`,
         what: msg`[prompt-repeats] the real command repeats its question forever, whereas this one assumes "no"`,
+        isLenient: true,
       });
       return false;
     }

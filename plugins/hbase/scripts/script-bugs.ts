@@ -35,6 +35,7 @@ export function noteEarlyReturn(sys: System): void {
   sys.caveat({
     notModelled: msg`[stop-hbase-early-return] the early return of stop-hbase.sh`,
     what: msg`[stop-hbase-waited] the simulated script waits for the shutdown, but the ${releaseName(sys)} script does not (since HBASE-29400), so a real runbook must wait until HMaster has exited`,
+    isLenient: true,
   });
 }
 

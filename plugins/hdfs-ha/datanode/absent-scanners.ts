@@ -35,6 +35,7 @@ export class AbsentScanners {
       this.sys.caveat({
         notModelled: msg`[replica-scanning] the scanning of replicas`,
         what: msg`[scanner-finds-damage] a missing or damaged replica counts as good, whereas a real DataNode may have found it by now`,
+        isLenient: true,
       });
   }
 

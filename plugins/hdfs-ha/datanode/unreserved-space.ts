@@ -28,6 +28,7 @@ export class UnreservedSpace {
     this.sys.caveat({
       notModelled: msg`[open-block-space] the space that open blocks reserve`,
       what: msg`[no-room-beside-open-blocks] the real DataNode has no room for another block`,
+      isLenient: true,
     });
   }
 

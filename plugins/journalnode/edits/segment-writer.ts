@@ -54,6 +54,7 @@ export class SegmentWriter {
     this.sys.caveat({
       notModelled: msg`[edits-preallocation] the preallocation of edit logs`,
       what: msg`[edits-need-a-mebibyte] the real write fails, because it needs 1 MiB of free space`,
+      isLenient: true,
     });
   }
 }

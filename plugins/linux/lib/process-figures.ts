@@ -96,5 +96,6 @@ export function mentionPlaceholders(sys: System): void {
   sys.caveat({
     notModelled: msg`[part-of-ps] Part of the output of \`ps\``,
     what: msg`[ps-columns-empty] its CPU and memory columns show \`-\``,
+    isLenient: true,
   });
 }

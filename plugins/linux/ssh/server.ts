@@ -193,6 +193,7 @@ export class SshServerSession {
     sys.caveat({
       notModelled: msg`[remote-file-permissions] the remote permission check of scp and rsync`,
       what: msg`[remote-access-denied] a real host may deny ${user}'s access to ${path}`,
+      isLenient: true,
     });
   }
 

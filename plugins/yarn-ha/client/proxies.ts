@@ -36,6 +36,7 @@ export function masterProxy(process: HAContext): Remote<ApplicationMasterProtoco
     process.sys.caveat({
       notModelled: msg`[master-failover-lookups] the lookups at an ApplicationMaster's failover`,
       what: msg`[master-needs-all-names] the real one cannot fail over while the name of a ResourceManager does not resolve`,
+      isLenient: true,
     });
   });
 }

@@ -88,6 +88,7 @@ export class NMStateStore {
       this.process.sys.caveat({
         notModelled: msg`[unstored-container] the failure of a container that cannot be stored`,
         what: msg`[unstored-container-starts] it starts here, whereas the real NodeManager refuses it`,
+        isLenient: true,
       });
     }
   }

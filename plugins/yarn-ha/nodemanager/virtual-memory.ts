@@ -66,6 +66,7 @@ export function notePossibleOverrun(
   sys.caveat({
     notModelled: msg`[full-virtual-memory] a container's full virtual memory`,
     what: msg`[may-exceed-virtual-memory] the real NodeManager may kill it for exceeding ${RATIO.name}`,
+    isLenient: true,
   });
 }
 

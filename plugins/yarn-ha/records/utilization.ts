@@ -7,5 +7,6 @@ export function noteZeroUtilization(sys: System): void {
   sys.caveat({
     notModelled: msg`[node-utilization] a node's utilization`,
     what: msg`[node-utilization-zero] its report shows 0 for the measured memory and CPU usage`,
+    isLenient: true,
   });
 }

@@ -12,5 +12,6 @@ export function noteUnreadZnode(sys: System, path: string): void {
   sys.caveat({
     notModelled: msg`[stored-secrets] the parsing of YARN's stored secrets`,
     what: msg`[stored-secret-changed] a command has changed ${path}. A real ResourceManager does not become active if it cannot read a key or certificate`,
+    isLenient: true,
   });
 }

@@ -202,6 +202,7 @@ function mentionMissingPrompts(sys: System): void {
   sys.caveat({
     notModelled: msg`[zkcli-piped-prompt] The prompt of \`zkCli.sh\` for piped commands`,
     what: msg`[zkcli-prints-prompts] the real client also prints prompts and echoes the commands, so its last line is not the answer`,
+    isLenient: true,
   });
 }
 

@@ -11,7 +11,7 @@ import { type AddressChange, HOSTS_FILE, updateHostsFile } from '../network/addr
 import { mirrorNetworkCommand } from '../outside/real-network.ts';
 import type { Process } from '../process/process.ts';
 import { mergeStartChanges } from '../process/start-changes.ts';
-import { type Caveat, CERTAIN_BUG, describeCaveat } from '../records/caveat.ts';
+import { type Caveat, describeCaveat, qualifiersOf } from '../records/caveat.ts';
 import { annotateGap, GAP_MESSAGE, type Gap } from '../records/gaps.ts';
 import { type HitCall, hitCallToWords } from '../records/hit-call.ts';
 import { annotateMistake, type Mistake, SCRIPT_INCOMPLETE } from '../records/mistakes.ts';
@@ -121,8 +121,7 @@ export class HostControl {
   recordCaveat(process: Process, caveat: Caveat): void {
     const { lane } = this.machine;
     const [kind, name, text] = describeCaveat(caveat);
-    const certain = 'bug' in caveat && !caveat.isPossible ? [CERTAIN_BUG] : [];
-    const words = [kind, name, english(text), process.program.name, ...certain];
+    const words = [kind, name, english(text), process.program.name, ...qualifiersOf(caveat)];
     lane.annotateOnce(`${kind} ${name}`, [...words, ...messageToNotes(text)]);
 
     if ('notModelled' in caveat && caveat.isRefused) {

@@ -239,6 +239,7 @@ export class ProcessDisk implements Disk {
     machine.control.recordCaveat(process, {
       notModelled: msg`[search-permission] the search permission of ${directory}`,
       what: msg`[daemon-cannot-reach] a real daemon that runs as ${process.user} cannot use ${path}`,
+      isLenient: true,
     });
   }
 

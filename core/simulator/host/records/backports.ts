@@ -13,6 +13,7 @@ export function assumeBackport(sys: NotingSystem, feature: Text): boolean {
   sys.caveat({
     notModelled: msg`[absence-of] The absence of ${feature}`,
     what: msg`[backport-assumed] Apache's release lacks this, but the run assumes that your vendor has backported it`,
+    isLenient: true,
   });
   return true;
 }

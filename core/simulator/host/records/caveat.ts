@@ -27,6 +27,11 @@ export interface NotModelled {
   readonly isRefused?: boolean;
   /** With `isRefused`: the name of the command, if it would have disrupted a host or the network. */
   readonly harm?: string;
+  /**
+   * True if the difference cannot explain a failure: the command still did its job, or the real software is only
+   * stricter, slower or more random. `grade` asks for no review because of it.
+   */
+  readonly isLenient?: boolean;
 }
 
 /** A place where the real software may act differently from the simulation. */
@@ -34,6 +39,14 @@ export type Caveat = KnownBug | NotModelled;
 
 /** Tags a known-bug annotation when the real release would certainly, not just possibly, hit the bug. */
 export const CERTAIN_BUG = 'certain';
+
+/** Tags the annotation of a caveat that has `isLenient`. */
+export const LENIENT = 'lenient';
+
+export function qualifiersOf(caveat: Caveat): string[] {
+  if ('bug' in caveat) return caveat.isPossible ? [] : [CERTAIN_BUG];
+  return caveat.isLenient ? [LENIENT] : [];
+}
 
 export function describeCaveat(caveat: Caveat): readonly [string, string, Text] {
   if ('notModelled' in caveat) {

@@ -14,6 +14,8 @@ export interface UnmodelledDifference {
   readonly what: Text;
   /** The jar, file or page that is the evidence. */
   readonly source: string;
+  /** As in `NotModelled`. */
+  readonly isLenient?: boolean;
 }
 
 export interface NotingSystem {
@@ -33,11 +35,12 @@ export function hasDifference(
 export function noteDifference(sys: NotingSystem, difference: UnmodelledDifference): void {
   if (!hasDifference(sys.release, difference)) return;
 
-  const { product, name, what } = difference;
+  const { product, name, what, isLenient } = difference;
   const version = sys.release.versions[product.name]!;
   sys.caveat({
     notModelled: name,
     what: msg`[in-release] in ${product.title} ${version}, ${what}`,
+    ...(isLenient && { isLenient }),
   });
 }
 

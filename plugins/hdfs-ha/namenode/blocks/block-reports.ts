@@ -120,6 +120,7 @@ export class BlockReports {
       this.blocks.host.sys.caveat({
         notModelled: msg`[outdated-open-replica] an outdated replica of an open block`,
         what: msg`[real-namenode-marks-corrupt] the real NameNode marks it as corrupt`,
+        isLenient: true,
       });
   }
 

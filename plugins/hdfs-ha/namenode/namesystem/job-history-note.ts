@@ -16,6 +16,7 @@ const HISTORY_OF_ROOT = '/tmp/hadoop-yarn/staging/history/done_intermediate/root
 export const NO_HISTORY_FOLDER = {
   notModelled: msg`[no-history-directory] the failure of a job without a history directory`,
   what: msg`[history-directory-refused] a real job fails if it cannot create mapreduce.jobhistory.intermediate-done-dir`,
+  isLenient: true,
 };
 
 /** Adds the note if `newFile` marks the success of a job that could not have created its history directory. */

@@ -141,6 +141,7 @@ function noteIfChanged(sys: System, path: string, data: Uint8Array): void {
   sys.caveat({
     notModelled: msg`[store-checksum] the checksum error of a local state store`,
     what: msg`[store-file-changed] ${path} does not match its .crc file, so the real ResourceManager may refuse it`,
+    isLenient: true,
   });
 }
 

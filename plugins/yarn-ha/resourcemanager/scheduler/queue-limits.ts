@@ -155,5 +155,5 @@ function roundUp(
 
 function noteExceeded(sys: System, limit: Text): void {
   const what = msg`[queue-limit-exceeded] a container started for which a real job may have to wait, possibly forever`;
-  sys.caveat({ notModelled: limit, what });
+  sys.caveat({ notModelled: limit, what, isLenient: true });
 }
