@@ -4,10 +4,17 @@ script=hdfs
 : "${verb:=start}"
 (($# == 0)) || unsupported "$verb-dfs.sh" "$1"
 
+# `getconf -journalNodes` exists only since Hadoop 3.1.
+hosts_of_shared_edits() {
+  [[ $(getconf -confKey dfs.namenode.shared.edits.dir) =~ ^qjournal://([^/]+) ]] || return
+  local addresses=(${BASH_REMATCH[1]//;/ })
+  echo "${addresses[@]%:*}"
+}
+
 namenodes=$(getconf -namenodes)
 on_hosts "$verb" namenode "namenodes on [${namenodes:=$HOSTNAME}]" "$namenodes"
 on_hosts "$verb" datanode datanodes
-journals=$(getconf -journalNodes)
+journals=$(getconf -journalNodes || hosts_of_shared_edits)
 if [[ $namenodes != *' '* ]]; then
   secondary=$(getconf -secondarynamenodes)
   secondary=${secondary/0.0.0.0/$HOSTNAME}

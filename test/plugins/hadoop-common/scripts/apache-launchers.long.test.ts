@@ -51,3 +51,18 @@ test.skipIf(NO_SANDBOX)('Hadoop 2 does not warn about its own variables', () => 
   const result = runLaunchers({ ...HOST, files }, 'HADOOP_PREFIX=$HADOOP_HOME hdfs dfs -ls');
   expect(result).toMatchObject({ exit: 0, stderr: '' });
 });
+
+test.skipIf(NO_SANDBOX)('start-dfs.sh finds JournalNodes without `getconf -journalNodes`', () => {
+  const java = `case \${!#} in
+    -namenodes) echo m1 m2 ;;
+    dfs.namenode.shared.edits.dir) echo 'qjournal://j1:8485;j2/ns' ;;
+    *) exit 255 ;;
+  esac`;
+  const { ssh } = runLaunchers(
+    { ...HOST, answers: { java } },
+    'HDFS_JOURNALNODE_USER=root start-dfs.sh',
+  );
+
+  const hosts = ssh.filter((args) => args.includes('journalnode')).map((args) => args[3]);
+  expect(hosts.sort()).toEqual(['j1', 'j2']);
+});
