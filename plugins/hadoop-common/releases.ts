@@ -11,6 +11,7 @@ import { ZOOKEEPER } from '../zookeeper/api.ts';
 import { CORE_SITE } from './conf/hadoop-site.ts';
 import { keyDifferences } from './conf/key-differences.ts';
 import { VERSION } from './daemon/version.ts';
+import { DELETES_ZNODES_SINGLY } from './ha/elector/parent-znode.ts';
 import { NO_IS_ACTIVE_PAGE } from './http/web-page.ts';
 import { IPC_BEHAVIOURS } from './ipc/server-address.ts';
 import { HADOOP_2_SCRIPTS } from './scripts/hadoop-2.ts';
@@ -110,6 +111,12 @@ export const releases: ReleaseTable = {
       source: CLIENT,
       behaviour: IPC_BEHAVIOURS.forgetsNewAddress,
       about: "an RPC client tries a moved server's old address first on every new connection",
+    },
+    {
+      before: '3.3.6',
+      source: '`ZKUtil` of ZooKeeper 3.4.14, 3.5.6 and 3.6.3, and a run of 3.1.4',
+      behaviour: DELETES_ZNODES_SINGLY,
+      about: '`zkfc -formatZK` can fail while a failover controller is running',
     },
     {
       since: '3.4.0',

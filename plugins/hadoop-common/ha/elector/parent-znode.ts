@@ -5,6 +5,9 @@ import { ioError } from '../../../../core/stdlib/java/index.ts';
 import type { HAContext } from '../ha-context.ts';
 import { ELECTOR_LOG, type ElectorSettings, type Session } from './session.ts';
 
+/** The behaviour of releases whose ZooKeeper client deletes a tree without a transaction. */
+export const DELETES_ZNODES_SINGLY = 'deletes-znodes-singly';
+
 export class ParentZnode {
   constructor(
     private readonly context: HAContext,
@@ -56,10 +59,11 @@ export class ParentZnode {
 
   /**
    * Deletes the znode and its descendants atomically (`ZKUtil.deleteRecursive`). A failed delete is ignored.
-   * @throws JavaException IOException if the children cannot be listed
+   * Older releases delete them one by one, and fail if a running elector takes the lock again in between.
+   * @throws JavaException IOException
    */
   async clear(): Promise<void> {
-    const { log } = this.context;
+    const { log, sys } = this.context;
     const { path } = this;
     log.info(ELECTOR_LOG, `Recursively deleting ${path} from ZK...`);
     await asIoException(`Couldn't clear parent znode ${path}`, () =>
@@ -70,7 +74,13 @@ export class ParentZnode {
           tree.push(...children.map((name) => `${node}/${name}`));
         }
 
-        await client.multi(tree.reverse().map((node) => ({ delete: node }))).catch((error) => {
+        const leavesFirst = tree.reverse();
+        if (sys.release.behaviours.includes(DELETES_ZNODES_SINGLY)) {
+          for (const node of leavesFirst) await client.delete(node);
+          return;
+        }
+
+        await client.multi(leavesFirst.map((node) => ({ delete: node }))).catch((error) => {
           if (!(error instanceof KeeperException)) throw error;
         });
       }),
