@@ -21,6 +21,12 @@ export const LEAVES_LOW_DISK_SAFE_MODE = 'leaves-low-disk-safe-mode';
 /** The behaviour of releases whose DataNodes need more free space than a new block takes. */
 export const KEEPS_SPACE_FREE = 'keeps-space-free';
 
+/** The behaviour of releases whose `dfs -mkdir` names its argument if the parent is missing. */
+export const MKDIR_NAMES_ARGUMENT = 'mkdir-names-argument';
+
+/** The behaviour of releases whose `namenode -format` prints the cluster ID instead of logging it. */
+export const PRINTS_CLUSTER_ID = 'prints-cluster-id';
+
 export const releases: ReleaseTable = {
   product: HADOOP,
   movedPorts,
@@ -54,6 +60,18 @@ export const releases: ReleaseTable = {
       behaviour: ROLLS_WHEN_IDLE,
       about: 'a standby does not trigger a log roll while it keeps receiving edits',
       source: '`EditLogTailer` in the jars of 2.9.2, 2.10.2, 3.0.3, 3.1.4 and 3.2.4',
+    },
+    {
+      before: '3.2',
+      behaviour: MKDIR_NAMES_ARGUMENT,
+      about: 'the error of `dfs -mkdir` names the new directory, not its missing parent',
+      source: '`Mkdir` of 2.7.7, 2.10.2, 3.1.4 and 3.2.0',
+    },
+    {
+      before: '3.3',
+      behaviour: PRINTS_CLUSTER_ID,
+      about: '`namenode -format` prints the cluster ID on stdout',
+      source: '`NameNode` of 2.7.7, 2.10.2, 3.1.4, 3.2.4 and 3.3.0',
     },
     {
       since: '3.4.0',

@@ -42,6 +42,11 @@ const byFsck: Rejection = ([option]) => ({
   line: `fsck: Illegal option '${option}'`,
 });
 
+const byGetConf: Rejection = () => ({
+  code: FAILED,
+  line: 'hdfs getconf is utility for getting configuration information from the config file.',
+});
+
 const byYarn: Rejection = ([option]) => ({
   code: 1,
   line: `Exception in thread "main" org.apache.commons.cli.UnrecognizedOptionException: Unrecognized option: ${option}`,
@@ -136,7 +141,7 @@ const ADDITIONS: Readonly<Record<string, readonly Additions[]>> = {
   ],
   DebugAdmin: [{ addedIn: { '2.8': ['computeMeta', 'verifyMeta'], '3.2.3 3.3.2': ['verifyEC'] } }],
   ECAdmin: [{ addedIn: { '3.0': [''], '3.2.2': ['-verifyClusterSetup'] } }],
-  GetConf: [{ addedIn: { '3.1': ['-journalNodes', '-journalnodes'] } }],
+  GetConf: [{ rejection: byGetConf, addedIn: { '3.1': ['-journalNodes', '-journalnodes'] } }],
   StoragePolicyAdmin: [
     { addedIn: { '2.8': ['-unsetStoragePolicy'], '3.2': ['-satisfyStoragePolicy'] } },
   ],

@@ -2,6 +2,7 @@
 
 import { type DaemonProcess, ioException } from '../../../hadoop-common/api.ts';
 import type { NamespaceInfo } from '../../../journalnode/api.ts';
+import { PRINTS_CLUSTER_ID } from '../../releases.ts';
 import { sharedJournal } from '../edit-log/journals.ts';
 import { createNameNodeParts, NAMENODE_LOGGER } from '../server/assemble.ts';
 import { confirmFormat } from '../storage/confirm-format.ts';
@@ -27,7 +28,10 @@ export async function format(
   const { core } = createNameNodeParts(daemon, node);
   const { sys, log, rpc, image, namesystem } = core;
   const clusterId = option.clusterId ?? newClusterId(sys);
-  log.info(NAMENODE_LOGGER, `Formatting using clusterid: ${clusterId}`);
+
+  const announcement = `Formatting using clusterid: ${clusterId}`;
+  if (sys.release.behaviours.includes(PRINTS_CLUSTER_ID)) sys.print(announcement);
+  else log.info(NAMENODE_LOGGER, announcement);
   log.info('namenode.FSEditLog', 'Edit logging is async:true');
 
   try {

@@ -2,6 +2,7 @@
 
 import { illegalArgument } from '../../../../../core/stdlib/java/index.ts';
 import { confirmPrompt } from '../../../../hadoop-common/api.ts';
+import { MKDIR_NAMES_ARGUMENT } from '../../../releases.ts';
 import type { FsCommand, FsInvocation } from '../command.ts';
 import type { NameNodeCalls } from '../file-system.ts';
 import { parseTimestamp } from '../format.ts';
@@ -20,7 +21,10 @@ export const mkdir: FsCommand = {
       if (status?.isDirectory && call.has('p')) return;
       if (status) throw status.isDirectory ? exists(text) : isNotDirectory(text);
       const needed = call.has('p') ? undefined : parentOf(path);
-      if (needed && !(await fs.status(needed))) throw notFound(fs.qualify(needed));
+      if (needed && !(await fs.status(needed))) {
+        const namesArgument = call.sys.release.behaviours.includes(MKDIR_NAMES_ARGUMENT);
+        throw notFound(namesArgument ? text : fs.qualify(needed));
+      }
       if (!(await fs.mkdirs(path))) throw pathIO(text);
     }),
 };
