@@ -70,6 +70,7 @@ export { keeperExceptionClass } from '../zookeeper/client/keeper-exception.ts';
 export { parseConnectString } from '../zookeeper/client/paths.ts';
 export { RealClientRelay } from '../zookeeper/client/real-client-relay.ts';
 export { KNOWN_BUGS } from '../zookeeper/known-bugs.ts';
+export { PERCENTILES } from '../zookeeper/metrics/names.ts';
 export { propertyInt } from '../zookeeper/protocol/jute-limits.ts';
 export { publishedMembership } from '../zookeeper/quorum/published-membership.ts';
 export { countVotes } from '../zookeeper/quorum/vote-count.ts';
