@@ -2,7 +2,7 @@
 
 import { formatTime, type System } from '../../../core/plugin/index.ts';
 import { illegalArgument } from '../../../core/stdlib/java/index.ts';
-import { DEFAULT_RACK, FAILED, isHadoopSince } from '../../hadoop-common/api.ts';
+import { DEFAULT_RACK, FAILED, printsLaterValue } from '../../hadoop-common/api.ts';
 import { clientProxy } from '../client/proxies.ts';
 import { NODE_STATES, type NodeReport, type NodeState } from '../records/node.ts';
 import { resourceText } from '../records/resource.ts';
@@ -96,7 +96,8 @@ async function printStatus(context: ToolContext, nodeId: string): Promise<number
   }
 
   logResourceTypesLookup(context);
-  const hasUtilization = isHadoopSince(sys, '2.8');
+  const hasAttributes = printsLaterValue(sys, '3.2', 'yarn node -status');
+  const hasUtilization = printsLaterValue(sys, '2.8', 'yarn node -status');
   if (hasUtilization) noteZeroUtilization(sys);
 
   printReport(sys, 'Node Report : ', {
@@ -112,7 +113,7 @@ async function printStatus(context: ToolContext, nodeId: string): Promise<number
     'CPU-Used': `${node.used.vcores} vcores`,
     'CPU-Capacity': `${node.capability.vcores} vcores`,
     'Node-Labels': '',
-    ...(isHadoopSince(sys, '3.2') && { 'Node Attributes': '' }),
+    ...(hasAttributes && { 'Node Attributes': '' }),
     ...(hasUtilization && UTILIZATION),
   });
   sys.print('');

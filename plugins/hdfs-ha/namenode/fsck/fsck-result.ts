@@ -1,6 +1,7 @@
 /** `NamenodeFsck.Result`: the counters and report of `fsck`, for either replicated or erasure-coded blocks. */
 
 import type { System } from '../../../../core/plugin/index.ts';
+import { assumeBackport, someValuesOf } from '../../../../core/plugin/internal.ts';
 import { floatText } from '../../../../core/stdlib/java/index.ts';
 import { isHadoop2, isHadoopSince, linesSince } from '../../../hadoop-common/api.ts';
 
@@ -108,6 +109,10 @@ export class FsckResult {
       count > 0 ? ` ${state}Replicas:\t${count}` : [],
     );
 
+    const showsOutOfService = outOfService.length > 0 && this.hasValuesOf('2.8');
+    // The summary of Hadoop 2 keeps its own layout, even in a vendor's build.
+    const showsQueue = !isHadoop2(sys) && this.hasValuesOf('3.3');
+
     return [
       this.totalBlocks(),
       ...this.damage(),
@@ -122,9 +127,14 @@ export class FsckResult {
       ...linesSince(sys, '3.0', ` Missing ${words.blocks}s:\t\t${this.missingBlocks}`),
       ` Corrupt ${words.blocks}s:\t\t${this.reportedCorruptBlocks}`,
       ` ${words.replicas}${missingReplicas}${missing}`,
-      ...linesSince(sys, '2.8', ...outOfService),
-      ...linesSince(sys, '3.3', ` Blocks queued for replication:\t${this.queuedForReplication}`),
+      ...(showsOutOfService ? outOfService : []),
+      ...(showsQueue ? [` Blocks queued for replication:\t${this.queuedForReplication}`] : []),
     ];
+  }
+
+  /** Not `printsLaterValue`, which would ask who started the NameNode instead of the command. */
+  private hasValuesOf(release: string): boolean {
+    return isHadoopSince(this.sys, release) || assumeBackport(this.sys, someValuesOf('fsck'));
   }
 
   private totalSize(): string {

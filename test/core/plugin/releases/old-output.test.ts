@@ -56,3 +56,13 @@ test('Hadoop 3.1 lacks only the newest lines', async () => {
 
   expect(caveats).toEqual(["a node's utilization"]);
 });
+
+test("a vendor's Hadoop 3.1 keeps the newest lines, with a note", async () => {
+  const caveats = await caveatsOf('3.1.1.7.1.7.0-551', [
+    prints("hdfs fsck / | grep -c 'Blocks queued'", '2'),
+    prints(`${NODE_STATUS} | grep -c Attributes`, '1'),
+  ]);
+
+  expect(caveats).toContain('The absence of some values of fsck');
+  expect(caveats).toContain('The absence of some values of yarn node -status');
+});
