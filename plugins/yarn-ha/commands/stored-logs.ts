@@ -2,8 +2,7 @@
 
 import type { System } from '../../../core/plugin/index.ts';
 import type { CommandLine } from '../../../core/stdlib/java/index.ts';
-import { DistributedFileSystem } from '../../hdfs-ha/api.ts';
-import { remoteLogFolders } from '../nodemanager/remote-logs.ts';
+import { openRemoteLogs } from '../nodemanager/remote-logs.ts';
 import { type ContainerLog, formatContainerLog } from '../records/container-log.ts';
 import { timeText } from '../web/times.ts';
 import type { ToolContext } from './cli/tool.ts';
@@ -14,8 +13,7 @@ export async function readAggregatedLogs(
   owner: string,
   applicationId: string,
 ): Promise<readonly ContainerLog[] | undefined> {
-  const folder = remoteLogFolders(conf, owner, applicationId).current;
-  const fs = DistributedFileSystem.of(sys, conf);
+  const { fs, folder } = openRemoteLogs(sys, conf, owner, applicationId);
   if (!(await fs.status(folder))) return undefined;
 
   const logs: ContainerLog[] = [];

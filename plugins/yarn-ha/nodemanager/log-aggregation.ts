@@ -1,10 +1,9 @@
 /** `LogAggregationService`: copies the logs of a node to HDFS when their application has ended. */
 
 import { exceptionOf, type HadoopProcess, JavaException } from '../../hadoop-common/api.ts';
-import { DistributedFileSystem } from '../../hdfs-ha/api.ts';
 import { yarnKeys } from '../keys/index.ts';
 import type { ContainerLog } from '../records/container-log.ts';
-import { remoteLogFolders } from './remote-logs.ts';
+import { openRemoteLogs } from './remote-logs.ts';
 import type { UploadReports } from './upload-reports.ts';
 
 const LOGGER = 'logaggregation.AppLogAggregatorImpl';
@@ -33,10 +32,11 @@ export function logUploader(
   const prepare: LogUploader['prepare'] = async (applicationId, user) => {
     let hasRoot = false;
     const error = await exceptionOf(async () => {
-      const fs = DistributedFileSystem.of(sys, conf);
-      const root = conf.read(yarnKeys['yarn.nodemanager.remote-app-log-dir']);
+      const { fs, root, folder } = openRemoteLogs(sys, conf, user, applicationId);
       hasRoot = (await fs.status(root)) !== undefined;
-      await fs.mkdirs(remoteLogFolders(conf, user, applicationId).current, FOLDER_PERMISSION);
+
+      // In safe mode, `mkdirs` fails even for a directory that exists.
+      if (!(await fs.status(folder))) await fs.mkdirs(folder, FOLDER_PERMISSION);
     });
     if (!error) return 'upload';
 
@@ -68,13 +68,12 @@ export function logUploader(
       });
     });
 
-    const remote = remoteLogFolders(conf, user, applicationId).current;
     try {
-      const fs = DistributedFileSystem.of(sys, conf);
-      const file = await fs.create(`${remote}/${node}`, { overwrite: true });
+      const { fs, folder } = openRemoteLogs(sys, conf, user, applicationId);
+      const file = await fs.create(`${folder}/${node}`, { overwrite: true });
       await file.write(new TextEncoder().encode(JSON.stringify(logs)));
       await file.close();
-      await fs.setPermission(`${remote}/${node}`, FILE_PERMISSION);
+      await fs.setPermission(`${folder}/${node}`, FILE_PERMISSION);
     } catch (error) {
       if (!(error instanceof JavaException)) throw error;
       reports.add({ applicationId, result: 'FAILED' });

@@ -72,3 +72,40 @@ test('the status follows the uploads that the nodes report', async () => {
 
   (await play({ cluster: CLUSTER, timeline }, { executor: 'inline' })).expectPassed();
 });
+
+async function expectUpload(
+  yarnSite: object,
+  whileRunning: readonly { host: string; run: string }[] = [],
+) {
+  const conf = {
+    ...CLUSTER.conf,
+    'yarn-site.xml': { ...CLUSTER.conf['yarn-site.xml'], ...yarnSite },
+  };
+  const timeline = [
+    START_JOB,
+    ...whileRunning,
+    KILL_JOB,
+    statusIs('SUCCEEDED'),
+    onMaster('yarn logs -applicationId $APP | grep LogType'),
+  ];
+
+  (await play({ cluster: { ...CLUSTER, conf }, timeline }, { executor: 'inline' })).expectPassed();
+}
+
+test('a node that recovers an application during safe mode still uploads its logs', async () => {
+  const recovery = {
+    'yarn.nodemanager.recovery.enabled': true,
+    'yarn.nodemanager.recovery.supervised': true,
+    'yarn.nodemanager.address': '0.0.0.0:45454',
+  };
+
+  await expectUpload(recovery, [
+    onMaster('hdfs dfsadmin -safemode enter'),
+    { host: 'w1', run: 'yarn --daemon stop nodemanager; yarn --daemon start nodemanager' },
+    onMaster('sleep 10; hdfs dfsadmin -safemode leave'),
+  ]);
+});
+
+test.each(['hdfs:///logs', 'hdfs://m1:8020/logs/'])('the logs can go to %s', async (uri) => {
+  await expectUpload({ 'yarn.nodemanager.remote-app-log-dir': uri });
+});
