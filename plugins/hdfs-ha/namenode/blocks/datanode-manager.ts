@@ -84,16 +84,19 @@ export class DatanodeManager {
     return nodes.flatMap(({ uuid }, at) => this.get(uuid)?.storage(storageIds[at]!) ?? []);
   }
 
-  /** Finds the DataNode of a registration. @throws UnregisteredNodeException */
+  /**
+   * Finds the DataNode of a registration. If another address has taken its UUID, it is unknown and must register again.
+   * So two clones keep replacing each other, and neither exits.
+   */
   registered(registration: DatanodeRegistration): DatanodeDescriptor | undefined {
     const node = this.nodes.get(registration.uuid);
-    if (node && !isAt(node.registration, registration)) {
-      throw new JavaException(
-        HDFS_EXCEPTION.unregistered,
-        `Data node ${describeRegistration(registration)} is attempting to report storage ID ${registration.uuid}. Node ${node.name} is expected to serve this storage.`,
-      );
-    }
-    return node;
+    if (!node || isAt(node.registration, registration)) return node;
+
+    this.log.error(
+      'hdfs.StateChange',
+      `BLOCK* NameSystem.getDatanode: Data node ${describeRegistration(registration)} is attempting to report storage ID ${registration.uuid}. Node ${node.name} is expected to serve this storage.`,
+    );
+    return undefined;
   }
 
   get all(): readonly DatanodeDescriptor[] {
