@@ -8,6 +8,7 @@ import type { UploadReports } from './upload-reports.ts';
 
 const LOGGER = 'logaggregation.AppLogAggregatorImpl';
 const SERVICE_LOGGER = 'logaggregation.LogAggregationService';
+const ROOT_PERMISSION = 0o1777;
 const FOLDER_PERMISSION = 0o770;
 const FILE_PERMISSION = 0o640;
 
@@ -29,12 +30,24 @@ export function logUploader(
 ): LogUploader | undefined {
   if (!conf.read(yarnKeys['yarn.log-aggregation-enable'])) return undefined;
 
+  const ensureRoot = async (applicationId: string, user: string) => {
+    const { fs, root } = openRemoteLogs(sys, conf, user, applicationId);
+    if (await fs.status(root)) return;
+
+    await fs.mkdirs(root, ROOT_PERMISSION);
+    await fs.setPermission(root, ROOT_PERMISSION);
+  };
+
+  const openAsOwner = (applicationId: string, user: string) =>
+    openRemoteLogs(sys, conf, user, applicationId, user);
+
   const prepare: LogUploader['prepare'] = async (applicationId, user) => {
     let hasRoot = false;
     const error = await exceptionOf(async () => {
-      const { fs, root, folder } = openRemoteLogs(sys, conf, user, applicationId);
-      hasRoot = (await fs.status(root)) !== undefined;
+      await ensureRoot(applicationId, user);
+      hasRoot = true;
 
+      const { fs, folder } = openAsOwner(applicationId, user);
       // In safe mode, `mkdirs` fails even for a directory that exists.
       if (!(await fs.status(folder))) await fs.mkdirs(folder, FOLDER_PERMISSION);
     });
@@ -69,7 +82,7 @@ export function logUploader(
     });
 
     try {
-      const { fs, folder } = openRemoteLogs(sys, conf, user, applicationId);
+      const { fs, folder } = openAsOwner(applicationId, user);
       const file = await fs.create(`${folder}/${node}`, { overwrite: true });
       await file.write(new TextEncoder().encode(JSON.stringify(logs)));
       await file.close();

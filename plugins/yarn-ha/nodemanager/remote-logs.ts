@@ -10,16 +10,19 @@ const URI_WITH_AUTHORITY = /^hdfs:\/\/[^/]/;
 /**
  * Returns the file system of the logs, with the paths of their root and of an application's folder. The root may be
  * configured as a URI, even that of another nameservice.
+ * @param actingUser by default, the user of the process
  */
 export function openRemoteLogs(
   sys: System,
   conf: Configuration,
   user: string,
   applicationId: string,
+  actingUser?: string,
 ) {
   const root = conf.read(yarnKeys['yarn.nodemanager.remote-app-log-dir']);
   const folder = remoteLogFolders(conf, user, applicationId).current;
-  const fs = DistributedFileSystem.of(sys, conf, URI_WITH_AUTHORITY.test(root) ? root : undefined);
+  const uri = URI_WITH_AUTHORITY.test(root) ? root : undefined;
+  const fs = DistributedFileSystem.of(sys, conf, uri, actingUser);
 
   // `pathOf` would refuse a `viewfs:` URI, even in a run that never reads a log.
   if (root.startsWith('viewfs:')) return { fs, root, folder };

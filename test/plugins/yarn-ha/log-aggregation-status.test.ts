@@ -109,3 +109,20 @@ test('a node that recovers an application during safe mode still uploads its log
 test.each(['hdfs:///logs', 'hdfs://m1:8020/logs/'])('the logs can go to %s', async (uri) => {
   await expectUpload({ 'yarn.nodemanager.remote-app-log-dir': uri });
 });
+
+test("the logs are written with the permissions of the application's user", async () => {
+  const timeline = [
+    onMaster('hdfs dfs -chmod 1777 /tmp; export HADOOP_USER_NAME=alice'),
+    START_JOB,
+    KILL_JOB,
+    statusIs('SUCCEEDED'),
+    { ...onMaster('hdfs dfs -stat %u /tmp/logs /tmp/logs/alice'), expect: 'root\nalice' },
+
+    onMaster('HADOOP_USER_NAME=root hdfs dfs -chmod 700 /tmp/logs'),
+    START_JOB,
+    KILL_JOB,
+    statusIs('NOT_START'),
+  ];
+
+  (await play({ cluster: CLUSTER, timeline }, { executor: 'inline' })).expectPassed();
+});
