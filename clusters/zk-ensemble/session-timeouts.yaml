@@ -17,7 +17,7 @@ timeline:
     run: (echo create -e /lock c1; sleep 60) | zkCli.sh -server m3:2181 -timeout 6000 > holder.txt 2>&1 &
   - expect: { znode: /lock, is: c1 }
     within: 3s
-  - { host: c1, run: kill -9 $!, as: kill }
+  - { host: c1, run: pkill -9 -n -f ZooKeeperMain, as: kill }
   - expect: { znode: /lock, exists: false }
     within: 4s..9s
     since: kill
