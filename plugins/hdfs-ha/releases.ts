@@ -8,6 +8,7 @@ import { BUGS } from './history/bugs.ts';
 import { HDFS_SITE, hdfsKeys } from './keys/index.ts';
 import { KEYS_WITHOUT_UNIT } from './keys/without-unit.ts';
 import { OLD_FSCK_DETAILS } from './namenode/fsck/old-details.ts';
+import { BLOCKED_TAKEOVER } from './namenode/ha/blocked-takeover.ts';
 import { METRIC_DIFFERENCES } from './namenode/web/later-metrics.ts';
 import { STOPS_AT_UNKNOWN_NAME, TWO_NAME_NODES } from './nameservices.ts';
 import { EARLY_OBSERVER_READS, OBSERVER_BY_KEY } from './observers.ts';
@@ -92,6 +93,7 @@ export const releases: ReleaseTable = {
       source: '`hdfs-default.xml` of 3.4.0, `RoundRobinVolumeChoosingPolicy` of 3.4.3',
     },
     ...METRIC_DIFFERENCES,
+    unmodelledRow(BLOCKED_TAKEOVER),
     unmodelledRow(OLD_FSCK_DETAILS),
     ...bugDifferences(BUGS),
   ],

@@ -112,6 +112,10 @@ export class ClientConnection {
     });
   }
 
+  isConnectingTo(protocol: string): boolean {
+    return !this.isOpen && this.id.protocol === protocol;
+  }
+
   close(): void {
     this.fail({ javaClass: JAVA.io, message: 'connection has been closed' });
   }

@@ -113,6 +113,12 @@ export class RpcClient {
     }
   }
 
+  /** Whether a connection for this protocol is still being opened. */
+  isConnectingTo(protocol: string): boolean {
+    const connections = [...this.pool.connections.values()];
+    return connections.some((connection) => connection.isConnectingTo(protocol));
+  }
+
   /** `RPC.stopProxy`: the connections stay open while another client uses them. */
   close(): void {
     const { clients, connections } = this.pool;

@@ -5,7 +5,7 @@
  */
 
 import { type Condition, type Lock, publishCondition } from '../../../../core/plugin/index.ts';
-import { msg } from '../../../../core/plugin/internal.ts';
+import { msg, noteDifference } from '../../../../core/plugin/internal.ts';
 import { ioError } from '../../../../core/stdlib/java/index.ts';
 import {
   briefReason,
@@ -19,6 +19,7 @@ import {
   releaseName,
   withLock,
 } from '../../../hadoop-common/api.ts';
+import { QJOURNAL_PROTOCOL } from '../../../journalnode/api.ts';
 import { BUGS } from '../../history/bugs.ts';
 import { hdfsKeys } from '../../keys/index.ts';
 import { isMutantOn } from '../../mutants.ts';
@@ -27,6 +28,7 @@ import { ROLLS_WHEN_IDLE } from '../../releases.ts';
 import { EDIT_LOG_INPUT_EXCEPTION, loadEdits } from '../image/edits-loader.ts';
 import type { NameNodeCore } from '../server/core.ts';
 import { describePeer, type RemoteNameNode } from '../startup/node-conf.ts';
+import { BLOCKED_TAKEOVER } from './blocked-takeover.ts';
 import type { StateIdContext } from './state-id-context.ts';
 
 const LOGGER = 'ha.EditLogTailer';
@@ -126,8 +128,10 @@ export class EditLogTailer {
 
   /** Stops tailing. No edits are being loaded at this point, because the caller holds the namesystem lock. */
   async stop(): Promise<void> {
+    const { sys, rpc } = this.core;
     this.loop.stop();
-    if (hasBug(this.core.sys, BUGS, 'HDFS-4176')) await this.lastRoll;
+    if (rpc.isConnectingTo(QJOURNAL_PROTOCOL)) noteDifference(sys, BLOCKED_TAKEOVER);
+    if (hasBug(sys, BUGS, 'HDFS-4176')) await this.lastRoll;
   }
 
   /** Applies the remaining edits before this NameNode becomes active. The caller holds the namesystem lock. */

@@ -196,3 +196,32 @@ test.each([
   });
   run.expectPassed();
 });
+
+test.each([
+  ['2.7.7', 'j3', true],
+  ['2.7.7', 'w1', false],
+  ['2.10.2', 'j3', false],
+])('a takeover on Hadoop %s while %s is silent may block: %s', async (hadoop, silent, mayBlock) => {
+  const run = await play({
+    cluster: {
+      software: { hadoop },
+      hosts: {
+        'm[1:2]': { roles: ['NameNode', 'DFSZKFailoverController', 'JournalNode'] },
+        j3: { roles: ['JournalNode'] },
+        w1: { roles: ['DataNode'] },
+        z1: { roles: ['QuorumPeerMain'] },
+      },
+    },
+    timeline: [
+      { wait: '20s' },
+      { fault: 'partition', between: [silent, 'rest'] },
+      { wait: '70s' },
+      { fault: 'kill', process: 'NameNode', host: 'active NameNode' },
+      { expect: { count: 'active NameNode', is: 1 }, within: '1m' },
+    ],
+  });
+
+  run.expectPassed();
+  const names = (run.result.caveats ?? []).map(({ name }) => name);
+  expect(names.includes('The wait for an unreachable JournalNode')).toBe(mayBlock);
+});

@@ -133,6 +133,8 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'log-level': '日志级别 {1}',
   'ps-usage-columns': '进程的 CPU 时间和内存',
   'part-of-ps': '`ps` 的部分输出',
+  'journal-connect-wait': '对无法连接的 JournalNode 的等待',
+  'takeover-blocks': '仍在连接它的备用 NameNode 可能要等到重试结束才成为活动节点，默认最长 15 分钟',
   'fsck-details': 'fsck 的详细输出',
   'fsck-details-differ': '关于各个文件和块的行格式不同',
   'multi-invalid-flags': '创建标志无效的 multi',
