@@ -11,6 +11,11 @@ interface KnownDifference {
   readonly why: string;
 }
 
+const NO_USAGE_TEXT =
+  'both reject an option that this release lacks, but only the real command prints its usage';
+const LATE_EXIT =
+  'the real daemon failed only after the start script had checked it, so the script returned 0';
+
 /** By the name of the scenario. In `test/real/partial`, the name starts with the round, and in `releases` with the release. */
 export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
   'zookeeper 3.4.14: a partitioned leader cannot commit writes': {
@@ -32,6 +37,56 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
   "hadoop 2.10.2: HDFS stays read-only after the NameNode's disk was full": {
     at: ['1 output'],
     why: 'the simulated `dd` takes no time, and so prints another speed',
+  },
+  "hadoop 2.7.7: the active NameNode's host is partitioned and later reconnects [zookeeper: led there]":
+    {
+      at: ['5 result'],
+      why: 'the real standby was still connecting to the isolated JournalNode, and became active only after the partition. The simulated one takes over too early for the check',
+    },
+  'hadoop 2.7.7: a NameNode aborts because a majority of JournalNodes is down': {
+    at: ['6 output'],
+    why: NO_USAGE_TEXT,
+  },
+  "hadoop 2.7.7: the active NameNode's JVM pauses for a minute": {
+    at: ['9 output'],
+    why: NO_USAGE_TEXT,
+  },
+  'hadoop 2.7.7: the ResourceManager rejects a NodeManager with too few resources': {
+    at: ['2 exit code'],
+    why: LATE_EXIT,
+  },
+  'hadoop 2.10.2: the ResourceManager rejects a NodeManager with too few resources': {
+    at: ['2 exit code'],
+    why: LATE_EXIT,
+  },
+  'hadoop 2.10.2: a tour of the HDFS administration commands': {
+    at: ['2 output'],
+    why: NO_USAGE_TEXT,
+  },
+  "hadoop 2.10.2: the textbook's lab as printed, with its mistakes fixed one at a time [mended: and hadoop-env.sh]":
+    {
+      at: ['5.7 output', '7.1 output'],
+      why: 'the real layout version is older, and the other NameNode won the election',
+    },
+  'hadoop 2.10.2: an administrator activates ResourceManagers manually': {
+    at: ['8 output'],
+    why: 'the usage text is worded differently',
+  },
+  'hadoop 3.1.4: running formatZK while the ZKFCs are up leaves two active NameNodes': {
+    at: ['4 output', '11 output'],
+    why: 'a real log line follows the prompt, and the real error names its cause. Both fail to delete the znodes',
+  },
+  'hadoop 3.1.4: a DataNode fails to start because the old process is still running': {
+    at: ['5 output', '6 output'],
+    why: 'the real log has full class names, and `fuser` prints another pid',
+  },
+  'hadoop 3.1.4: sshfence cannot read a private key that works with ssh': {
+    at: ['7 output'],
+    why: 'the key of a real host has no comment',
+  },
+  'hadoop 3.1.4: a NameNode was down for so long that the edits it needs have been purged': {
+    at: ['5 exit code', '8 output'],
+    why: `${LATE_EXIT}. The real layout version is also older`,
   },
   "hadoop 3.4.2: the standby takes over when the active NameNode's host loses power [case: neighbour]":
     {
