@@ -12,6 +12,7 @@ import type { CollectionSummary } from './history-result.ts';
 import type { OutageResult, TimeSpent } from './outage.ts';
 import type { StepResult } from './step.ts';
 import type { UnconfirmedRelease } from './unconfirmed-release.ts';
+import type { WallClock } from './wall-clock.ts';
 import type { CheckWatch } from './watches.ts';
 
 export interface ScenarioResult {
@@ -37,6 +38,12 @@ export interface ScenarioResult {
     readonly lagMs: number;
     /** As they were at the failure, or else at the end. May be absent if the run passed. */
     readonly members?: readonly MemberResult[];
+    /** Absent if no process started, and in reports up to 0.1.8. */
+    readonly clock?: WallClock | undefined;
+    /** Each member's command, again whenever it changed, and the first few of each client. Earliest first. */
+    readonly commands?: readonly RealCommand[];
+    /** The directory into which `--keep-logs` has saved the run. */
+    readonly logs?: string;
   };
   readonly passed: boolean;
   /** The reason why the scenario was skipped. Skipped scenarios count as passed. */
@@ -102,6 +109,18 @@ export interface ScenarioResult {
   readonly traceEvents: number;
   readonly virtualTimeMs: number;
   readonly wallTimeMs: number;
+}
+
+export interface RealCommand {
+  readonly host: string;
+  readonly program: string;
+  /** False for a client. */
+  readonly isMember: boolean;
+  /** The real IP address of the host. */
+  readonly address: string;
+  readonly atMs: number;
+  /** Shell text, with its placeholders filled in and its secrets masked. It may have several lines. */
+  readonly command: string;
 }
 
 /** The latest real process of a role on a host. */

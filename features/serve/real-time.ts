@@ -22,6 +22,7 @@
  * recorded too.
  */
 
+import type { WallClock } from '../../core/result/wall-clock.ts';
 import type { Pacer } from '../../core/simulator/kernel/coordinator.ts';
 import type { LaneMessage } from '../../core/simulator/kernel/message.ts';
 import type { ExternalInput } from './recording.ts';
@@ -42,6 +43,8 @@ const MAX_LAG_MICROS = 100_000;
 const MAX_WAIT_MS = 100;
 /** Limits how far a host may run ahead before pacing begins, since inputs are timestamped after the furthest host. */
 const MAX_AHEAD_MICROS = 1_000;
+/** `wallClock` records the lag in steps of at least this size, which bounds their number. */
+const MIN_LAG_STEP_MS = 10;
 const NO_MESSAGES: readonly LaneMessage[] = [];
 
 export class RealTimeClock implements Pacer {
@@ -54,6 +57,7 @@ export class RealTimeClock implements Pacer {
   onInputs: (arrivals: readonly ExternalInput[], time: number) => void = () => {};
   /** The wall-clock time, in milliseconds, that corresponds to virtual time 0. Undefined until `begin` is called. */
   private origin: number | undefined;
+  private readonly lags: WallClock['lags'][number][] = [];
   private arrived: ExternalInput[] = [];
   private sequence = 0;
   private latest = 0;
@@ -66,6 +70,16 @@ export class RealTimeClock implements Pacer {
   /** Starts pacing virtual time by the wall clock, from virtual time `at` (microseconds). */
   begin(at: number): void {
     this.origin = now() - at / 1_000;
+  }
+
+  /** Undefined until `begin` is called. Read it outside the simulation, which replaces `Date`. */
+  get wallClock(): WallClock | undefined {
+    if (this.origin === undefined) return undefined;
+
+    const elapsedMs = now() - this.origin + this.lagUs / 1_000;
+    const startEpochMs = Math.round(Date.now() - elapsedMs);
+    const utcOffsetMinutes = 0 - new Date(startEpochMs).getTimezoneOffset();
+    return { startEpochMs, utcOffsetMinutes, lags: this.lags };
   }
 
   push(arrival: ExternalInput): void {
@@ -109,10 +123,17 @@ export class RealTimeClock implements Pacer {
     if (excessLag > 0) {
       this.origin += excessLag / 1_000;
       this.lagUs += excessLag;
+      this.recordLag(next);
     }
 
     this.horizon = excessLag > 0 ? next + MAX_LAG_MICROS : micros;
     return wall;
+  }
+
+  private recordLag(atUs: number): void {
+    const lagMs = Math.round(this.lagUs / 1_000);
+    const recordedMs = this.lags.at(-1)?.lagMs ?? 0;
+    if (lagMs - recordedMs >= MIN_LAG_STEP_MS) this.lags.push({ atMs: atUs / 1_000, lagMs });
   }
 
   /** Runs the event loop until an input arrives or the time has passed. */

@@ -8,6 +8,7 @@
 import { join } from 'node:path';
 import { getOrCreate } from '../../core/base/util/maps.ts';
 import type { ProgramPlan } from '../../core/plugin/declarations/programs.ts';
+import type { WallClock } from '../../core/result/wall-clock.ts';
 import type { ServedRunApi } from '../../core/runner/modes/served-controller.ts';
 import type { ClusterModel } from '../../core/scenario/model.ts';
 import {
@@ -16,6 +17,7 @@ import {
   standInName,
 } from '../../core/simulator/host/outside/stand-ins.ts';
 import { Gateway } from '../serve/gateway.ts';
+import { LOOPBACK } from '../serve/listen.ts';
 import { RealTimeClock } from '../serve/real-time.ts';
 import { standInInput } from '../serve/recording.ts';
 import type { KeeperEvent, KeeperRequest } from './keeper/protocol.ts';
@@ -27,6 +29,7 @@ import { openSharedNetwork } from './network/shared-network.ts';
 import { RealOutput } from './output.ts';
 import { OutputFlow } from './output-flow.ts';
 import { ProcessPacer } from './pace.ts';
+import { StartedCommands } from './started-commands.ts';
 
 /** The key of `${{ port }}`: the real port that is exposed as the simulated `http` port. */
 const UNNAMED_PORT = '';
@@ -34,6 +37,7 @@ const UNNAMED_PORT = '';
 export class RealProcesses {
   private readonly clock: RealTimeClock;
   readonly output = new RealOutput((error) => this.pace.holdFor(() => Promise.reject(error)));
+  readonly commands = new StartedCommands();
   readonly pace: ProcessPacer;
   readonly gateway: Gateway;
   /** The client ports of the simulated servers. Set when the run starts. */
@@ -74,6 +78,10 @@ export class RealProcesses {
   get lagMs(): number {
     const lagUs = this.lagAtEndUs ?? this.clock.lagUs;
     return Math.round((lagUs - (this.lagAtSetupUs ?? lagUs)) / 1_000);
+  }
+
+  get wallClock(): WallClock | undefined {
+    return this.clock.wallClock;
   }
 
   get delayDrops(): number {
@@ -129,16 +137,16 @@ export class RealProcesses {
       const member = this.members.get(name) ?? (await this.createMember(request));
       await this.assignPorts(request, program, member);
 
-      const starting = this.tellKeeper({
-        kind: 'start',
-        id,
-        launch: launchOf(program, member, request),
-      });
+      const launch = launchOf(program, member, request);
+      const isMember = this.isMember(request);
+      const address = this.addressOf(host);
+      this.commands.add(program, request, launch, { isMember, address, atMs: nowUs / 1_000 });
+      const starting = this.tellKeeper({ kind: 'start', id, launch });
 
       // Virtual time waits for the start of a member, and of the run's first process. It does not wait for other
       // clients, whose start is part of their response time. Later signals still find them, since the keeper works in
       // order.
-      if (isFirstProcess || this.isMember(request)) await starting;
+      if (isFirstProcess || isMember) await starting;
       // Until its first real process, the cluster runs as fast as it can.
       if (isFirstProcess) this.clock.begin(nowUs);
     });
@@ -150,6 +158,11 @@ export class RealProcesses {
   private isMember({ name, host, program }: StartRequest): boolean {
     const { roles } = this.cluster.hosts.find((plan) => plan.name === host)!;
     return roles.includes(program) && name === standInName(host, program);
+  }
+
+  private addressOf(host: string): string {
+    const { network, hosts } = this.cluster;
+    return network.isolated ? hosts.find(({ name }) => name === host)!.address : LOOPBACK;
   }
 
   private async createMember(request: StartRequest): Promise<Member> {

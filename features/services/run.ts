@@ -70,7 +70,12 @@ export async function runWithCommands(
 
     // The members' states are for the report of a failure. Notes and strict rules can still fail a run that passed.
     const mayFail = !result.passed || notes.length > 0 || scenario.watchRules !== undefined;
-    const realProcesses = { lagMs, ...(mayFail && { members: members.results }) };
+    const realProcesses = {
+      lagMs,
+      clock: processes.wallClock,
+      commands: processes.commands.all,
+      ...(mayFail && { members: members.results }),
+    };
     return { ...collected, result: { ...withNotes(result, notes), realProcesses } };
   } finally {
     await processes.close();

@@ -1,0 +1,42 @@
+/** Remembers the command lines that a run has really started. */
+
+import { type ProgramPlan, startSettings } from '../../core/plugin/declarations/programs.ts';
+import { quoted } from '../../core/plugin/values/shell-words.ts';
+import type { RealCommand } from '../../core/result/result.ts';
+import type { StartRequest } from '../../core/simulator/host/outside/stand-ins.ts';
+import type { Launch } from './keeper/protocol.ts';
+
+/** A workload starts its client once for each operation, so only the first few commands are kept. */
+const MAX_PER_CLIENT = 3;
+
+type Circumstances = Pick<RealCommand, 'isMember' | 'address' | 'atMs'>;
+
+export class StartedCommands {
+  readonly all: RealCommand[] = [];
+
+  add(
+    plan: ProgramPlan,
+    request: StartRequest,
+    launch: Launch,
+    circumstances: Circumstances,
+  ): void {
+    const { host, program, change } = request;
+    const { isMember } = circumstances;
+    const earlier = this.all.filter(
+      (other) => other.host === host && other.program === program && other.isMember === isMember,
+    );
+    if (!isMember && earlier.length >= MAX_PER_CLIENT) return;
+
+    const command = commandLineOf(launch, Object.keys(startSettings(plan, host, change).env));
+    if (earlier.at(-1)?.command === command) return;
+    this.all.push({ host, program, ...circumstances, command });
+  }
+}
+
+/** Includes only the variables that the program declares. The inherited ones are private to this machine. */
+function commandLineOf({ command, args, env }: Launch, declaredNames: readonly string[]): string {
+  const exports = declaredNames.flatMap((name) =>
+    env[name] === undefined ? [] : `export ${name}=${quoted(env[name])}`,
+  );
+  return [...exports, [command.trimEnd(), ...args.map(quoted)].join(' ')].join('\n');
+}
