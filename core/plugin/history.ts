@@ -16,6 +16,7 @@ export type {
   CollectionName,
   CollectionOptions,
   CollectionResult,
+  DirtyRead,
   LostWrite,
   ReadAnomaly,
 } from './history/collections/types.ts';

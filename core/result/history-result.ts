@@ -8,8 +8,12 @@ import type {
 
 export interface CollectionSummary {
   readonly model: CollectionName;
-  readonly allow: readonly Allowance[];
-  /** True if every acknowledged write was read back, and no read was wrong. */
+  /** A closed set, so `dirty-reads` is reported as `allowsDirtyReads`. */
+  readonly allow: readonly Exclude<Allowance, 'dirty-reads'>[];
+  readonly allowsDirtyReads?: boolean;
+  /** The number of values that were read but never acknowledged, and that no final read has. Unset if 0 or allowed. */
+  readonly dirtyValues?: number;
+  /** True if every acknowledged write was read back, and `wrongReads` counts nothing. */
   readonly valid: boolean;
   readonly acknowledgedWrites: number;
   /** When the last write was acknowledged. */

@@ -107,6 +107,7 @@ export const STRICT_RULES = {
   'check/result-changed': { level: 5, since: '0.1.9' },
   'check/counted-host': { level: 5, since: '0.1.9' },
   'check/unconfirmed-release': { level: 5, since: '0.1.9' },
+  'check/dirty-read': { level: 5, since: '0.1.9' },
   'check/only-reads': { level: 5, since: '0.1.9' },
   'check/member-exited:before-cause': { level: 5, since: '0.1.9' },
 

@@ -296,6 +296,7 @@ export class TimelineRunner implements StepContext {
       this.jobDisruptions.noteRunningJobs();
 
     this.notes.addUnknownSubjects();
+    this.histories.noteDirtyReads();
     this.workloads.noteErrors();
     this.histories.noteUnreadServers();
     this.workloads.noteUncheckedUnknowns();

@@ -350,6 +350,10 @@ export const WARNINGS = {
     message: 'no fault has named a host yet, so `rest` means all hosts',
     hint: 'Put the check after the fault, or name the hosts. `count` also takes `except: old`.',
   },
+  'check/dirty-read': {
+    message: 'clients read unacknowledged values that were later {values}',
+    hint: "Make reads return only committed data. If the service may show writes that it later rolls back, add `dirty-reads` to the workload's `allow`.",
+  },
   'check/workload-failed': {
     message: 'it exited with status {code} on {host} before finishing its work',
     hint: "Use `--trace` to see its errors. If it is expected to give up, turn this note off in the cluster's `without`.",

@@ -3,7 +3,8 @@
  *
  * `checkCollection` does the analysis; this file words the result. A final read fetches a server's state after the
  * clients have ended. A write is lost if it was acknowledged and a final read lacks it. An anomaly is any other wrong
- * read. A vacuous history lacks the writes or final reads to prove anything, and gives a failure too.
+ * read. A vacuous history lacks the writes or final reads to prove anything, and gives a failure too. Dirty reads
+ * that cause no anomaly give a note.
  */
 
 import { english, joinTexts, msg, type Text } from '../../base/errors/message.ts';
@@ -12,6 +13,7 @@ import { checkCollection } from '../../plugin/history/collections/check.ts';
 import type {
   CollectionModel,
   CollectionResult,
+  DirtyRead,
   LostWrite,
   ReadAnomaly,
 } from '../../plugin/history/collections/types.ts';
@@ -30,6 +32,7 @@ import {
 
 type Checked = CollectionResult<RecordedOperation>;
 type Lost = LostWrite<RecordedOperation>;
+type Dirty = DirtyRead<RecordedOperation>;
 type Anomaly = ReadAnomaly<RecordedOperation>;
 
 const MAX_NAMED_VALUES = 8;
@@ -53,7 +56,8 @@ export function judgeCollection(
 
   const lost = checked.lost.length || (unproven?.lost ?? 0);
   if (isViolated) return { result, lost, failure: violation(workload, checked, history) };
-  if (!unproven) return { result, lost };
+  if (!unproven)
+    return { result, lost, dirtyValues: checked.dirty && describeDirtyValues(checked.dirty) };
 
   const requiredOperations = history.filter((operation) =>
     checked.vacuous === 'no-write' ? !isRead(operation) : operation.isFinal,
@@ -73,7 +77,7 @@ function withRedirect(operation: RecordedOperation): RecordedOperation {
 
 function summaryOf(
   { collection, allow = [] }: CollectionModel,
-  { valid, lost, anomalies }: Checked,
+  { valid, lost, anomalies, dirty }: Checked,
   history: readonly RecordedOperation[],
 ): CollectionSummary {
   const finalReads = history.filter(({ isFinal, server }) => isFinal && server !== undefined);
@@ -85,7 +89,9 @@ function summaryOf(
 
   return {
     model: collection,
-    allow,
+    allow: allow.filter((name) => name !== 'dirty-reads'),
+    ...(allow.includes('dirty-reads') && { allowsDirtyReads: true }),
+    ...(dirty && { dirtyValues: dirty.length }),
     valid,
     acknowledgedWrites: writes.length,
     lastWriteMs: maxBy(writes, ({ endMs }) => endMs!)?.endMs,
@@ -123,7 +129,7 @@ function lostValue({ write, reads }: Lost): LostValue {
 
 function violation(
   workload: string,
-  { lost, anomalies }: Checked,
+  { lost, anomalies, dirty = [] }: Checked,
   history: readonly RecordedOperation[],
 ): HistoryVerdict['failure'] {
   const anomalyLines = groupBy(anomalies, ({ kind }) => kind).map(([first, ...more]) => {
@@ -139,7 +145,7 @@ function violation(
     by: lost.length > 0 ? LOST_WRITES : 'linearizability',
     ...(lost.length > 0
       ? lossHeadline(workload, lost, history)
-      : anomalyHeadline(workload, anomalies[0]!)),
+      : { ...anomalyHeadline(workload, anomalies[0]!), ...rollbackHint(anomalies[0]!, dirty) }),
     actual: joinTexts([...describeLosses(lost), ...anomalyLines], '\n'),
     about: end,
     exit: 1,
@@ -222,6 +228,38 @@ function anomalyHeadline(
   }
 }
 
+/** A read looks stale or disordered after a rollback too, and then lag is the wrong explanation. */
+function rollbackHint(
+  { kind, read, value, otherValue }: Anomaly,
+  dirty: readonly Dirty[],
+): { hint?: Text } {
+  if (kind !== 'stale' && kind !== 'order') return {};
+
+  const rolledBack = dirty
+    .map(({ write }) => inputOf(write))
+    .filter(({ key }) => isEqual(key, inputOf(read).key))
+    .find((input) => isEqual(input.value, value) || isEqual(input.value, otherValue));
+  if (!rolledBack) return {};
+
+  return {
+    hint: msg`[history-dirty-hint] ${formatValue(rolledBack.value)} was read but never acknowledged, and no final read has it. If the service may show uncommitted writes, add \`dirty-reads\` to the workload's \`allow\`.`,
+  };
+}
+
+/** Names only the servers that are known to lack all the values, since one that was not read may still have them. */
+function describeDirtyValues(dirty: readonly Dirty[]): Text {
+  const missingOn = dirty
+    .map(({ finalReads }) => compact(finalReads.map(serverOf)))
+    .reduce((common, servers) => common.filter((server) => servers.includes(server)));
+  return describeMissing(dirty, unique(missingOn).sort());
+}
+
+function describeMissing(values: readonly (Lost | Dirty)[], servers: readonly string[]): Text {
+  return servers.length > 0
+    ? msg`[lost-missing-on] missing on ${servers.join(', ')}: ${listValues(values)}`
+    : msg`[lost-missing] missing: ${listValues(values)}`;
+}
+
 /**
  * Describes the lost values in groups, largest first. A group has the same acknowledging server, the same faults in
  * force, and the same servers that lack the values.
@@ -243,10 +281,7 @@ function describeLosses(lost: readonly Lost[]): Text[] {
 function describeGroup(group: readonly Lost[]): Text[] {
   const [first, last] = [group[0]!.write, group.at(-1)!.write];
   const { server, missingOn } = lostValue(group[0]!);
-  const missing =
-    missingOn.length > 0
-      ? msg`[lost-missing-on] missing on ${missingOn.join(', ')}: ${listValues(group)}`
-      : msg`[lost-missing] missing: ${listValues(group)}`;
+  const missing = describeMissing(group, missingOn);
 
   const when =
     first === last
@@ -261,7 +296,7 @@ function describeGroup(group: readonly Lost[]): Text[] {
   return [missing, msg`[lost-during] ${acknowledged}, during ${joinTexts(faults, '; ')}`];
 }
 
-function listValues(lost: readonly Lost[]): Text {
+function listValues(lost: readonly (Lost | Dirty)[]): Text {
   const names = lost.slice(0, MAX_NAMED_VALUES).map(({ write }) => {
     const { key, value } = inputOf(write);
     return key === undefined ? formatValue(value) : `${formatValue(value)} (${key})`;

@@ -62,6 +62,18 @@ export class WorkloadHistories {
     return failures.sort((a, b) => rank(a) - rank(b) || a.time - b.time)[0];
   }
 
+  /** Notes the values that clients have read, and that no final read has. */
+  noteDirtyReads(): void {
+    for (const history of this.histories.values()) {
+      const { workload, model } = history;
+      const values = isCollectionModel(model) && this.verdictOf(history).dirtyValues;
+      if (!values) continue;
+
+      const noted = { ...workload, title: workload.name };
+      this.context.notes.add('check/dirty-read', { values }, noted, []);
+    }
+  }
+
   /** Whether the operation that begins with this event changes data. Undefined if the model does not know. */
   isWrite({ data }: RecordOf<'workload/begun'>): boolean | undefined {
     const model = this.histories.get(data.workload)?.model;

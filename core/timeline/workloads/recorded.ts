@@ -29,6 +29,8 @@ export interface HistoryVerdict {
   readonly failure?: Omit<FailureDraft, 'at' | 'time'> & { readonly time?: number };
   /** The number of acknowledged writes that are missing, or why it is unknown. */
   readonly lost: number | Message;
+  /** Lists the values of dirty reads that are not allowed, unless the history fails anyway. */
+  readonly dirtyValues?: Text | undefined;
 }
 
 /** Leaves out the failed operations, which had no effect. */

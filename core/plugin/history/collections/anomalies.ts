@@ -1,7 +1,7 @@
 /** The rules for one set or list. After sorting, each takes time in proportion to the size of the answers. */
 
 import { getOrCreate } from '../../../base/util/maps.ts';
-import { precedes } from '../model.ts';
+import { isComplete, precedes } from '../model.ts';
 import {
   byEnd,
   type Element,
@@ -9,7 +9,7 @@ import {
   type KeyOperation,
   type Read,
 } from './key-history.ts';
-import type { ReadAnomaly } from './types.ts';
+import type { DirtyRead, ReadAnomaly } from './types.ts';
 
 /** Returns each lost element with the final reads that lack it. */
 export function findLost(history: KeyHistory): Map<Element, KeyOperation[]> {
@@ -24,17 +24,33 @@ export function findLost(history: KeyHistory): Map<Element, KeyOperation[]> {
   return lost;
 }
 
+/** Returns the unacknowledged elements that a read has shown, and that no final read has. */
+export function findDirtyReads({ elements, finalReads }: KeyHistory): Map<Element, DirtyRead> {
+  const survivingIds = new Set(finalReads.flatMap(({ ids }) => [...ids]));
+  const finalOperations = finalReads.map(({ operation }) => operation);
+
+  const dirty = new Map<Element, DirtyRead>();
+  for (const element of elements) {
+    const { id, write, witness } = element;
+    if (!witness || isComplete(write) || survivingIds.has(id)) continue;
+
+    const laterReads = finalOperations.filter((read) => precedes(witness, read));
+    if (laterReads.length > 0) dirty.set(element, { write, read: witness, finalReads: laterReads });
+  }
+  return dirty;
+}
+
 /**
  * A read is stale if it lacks a value whose witness ended before the read began. With the values sorted by that time,
  * those that a read must have are a prefix. The scan stops at the first missing one, so it is no longer than the answer.
- * Lost values are left out, since they would make every later read stale.
+ * Values that are gone for good are left out, since they would make every later read stale.
  */
 export function findStaleReads(
   history: KeyHistory,
-  isLost: (element: Element) => boolean,
+  isGone: (element: Element) => boolean,
 ): ReadAnomaly[] {
   const witnessed = history.elements
-    .filter((element) => element.witness && !isLost(element))
+    .filter((element) => element.witness && !isGone(element))
     .sort((a, b) => byEnd(a.witness!, b.witness!));
 
   return history.reads.flatMap((indexed) => {
@@ -54,12 +70,21 @@ export function findStaleReads(
 /**
  * A list only grows at its end, so of any two answers, one is a prefix of the other: `[1, 2]` contradicts both `[2, 1]`
  * and `[1, 3]`. It suffices to compare each answer with the longest before it. Returns only the first contradiction,
- * since the true order is unknown from then on.
+ * since the true order is unknown from then on. Values that were rolled back have no place in the order.
  */
-export function findDisorder(history: KeyHistory): ReadAnomaly | undefined {
-  let [longest] = history.reads;
+export function findDisorder(
+  history: KeyHistory,
+  rolledBack: ReadonlySet<Element>,
+): ReadAnomaly | undefined {
+  const withoutRolledBack = ({ operation, ids }: Read): Read => ({
+    operation,
+    ids: ids.filter((id) => !rolledBack.has(history.elements[id]!)),
+  });
+  const reads = rolledBack.size > 0 ? history.reads.map(withoutRolledBack) : history.reads;
+
+  let [longest] = reads;
   if (!longest) return undefined;
-  for (const read of history.reads) {
+  for (const read of reads) {
     const { ids, operation: other }: Read = longest;
     const at = read.ids.findIndex((id, index) => index < ids.length && id !== ids[index]);
     if (at >= 0) {

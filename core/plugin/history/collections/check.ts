@@ -5,7 +5,7 @@ import { type HistoryOperation, precedes } from '../model.ts';
 import { unknownOperation } from '../models.ts';
 import { valueKey } from '../value-key.ts';
 import { checkOperation } from '../well-formed.ts';
-import { findDisorder, findLost, findStaleReads } from './anomalies.ts';
+import { findDirtyReads, findDisorder, findLost, findStaleReads } from './anomalies.ts';
 import { byEnd, KeyHistory, type KeyOperation } from './key-history.ts';
 import {
   ALLOWANCES,
@@ -45,9 +45,19 @@ export function checkCollection<Operation extends HistoryOperation>(
   const anomalies = results
     .flatMap((keyResult) => keyResult.anomalies)
     .sort((a, b) => byEnd(a.read, b.read));
+  const dirty = results
+    .flatMap((keyResult) => keyResult.dirty)
+    .sort((a, b) => byEnd(a.read, b.read));
+
   const vacuous = findMissingEvidence(keyHistories);
   const valid = !vacuous && lost.length === 0 && anomalies.length === 0;
-  const result: CollectionResult = { valid, ...(vacuous && { vacuous }), lost, anomalies };
+  const result: CollectionResult = {
+    valid,
+    ...(vacuous && { vacuous }),
+    lost,
+    anomalies,
+    ...(dirty.length > 0 && { dirty }),
+  };
   return result as CollectionResult<Operation>;
 }
 
@@ -69,20 +79,26 @@ function wellFormed(
 function checkKey(
   { collection, allow = [] }: CollectionModel,
   history: KeyHistory,
-): Pick<CollectionResult, 'lost' | 'anomalies'> {
+): Required<Pick<CollectionResult, 'lost' | 'anomalies' | 'dirty'>> {
   const lost = findLost(history);
+  const dirty = findDirtyReads(history);
+  const allowsDirtyReads = allow.includes('dirty-reads');
+  // Without the allowance, a dirty value also makes later reads stale or disordered, which released results rely on.
+  const rolledBack = new Set(allowsDirtyReads ? dirty.keys() : []);
+
   const wrongValues = history.anomalies.filter(
     ({ kind }) => kind !== 'duplicated' || !allow.includes('duplicates'),
   );
   const stale = allow.includes('stale-reads')
     ? []
-    : findStaleReads(history, (element) => lost.has(element));
+    : findStaleReads(history, (element) => lost.has(element) || rolledBack.has(element));
   // A loss shifts the rest of a list, which is no second finding.
-  const disorder = collection === 'append' && lost.size === 0 && findDisorder(history);
+  const disorder = collection === 'append' && lost.size === 0 && findDisorder(history, rolledBack);
 
   return {
     lost: [...lost].map(([{ write }, reads]) => ({ write, reads })),
     anomalies: compact([...wrongValues, ...stale, disorder]),
+    dirty: allowsDirtyReads ? [] : [...dirty.values()],
   };
 }
 

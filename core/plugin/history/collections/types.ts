@@ -8,9 +8,9 @@ export const COLLECTION_WRITES = { set: 'add', append: 'append' } as const;
 /** `set` or `append`. */
 export type CollectionName = keyof typeof COLLECTION_WRITES;
 
-export const ALLOWANCES = ['duplicates', 'stale-reads'] as const;
+export const ALLOWANCES = ['duplicates', 'stale-reads', 'dirty-reads'] as const;
 
-/** `duplicates` or `stale-reads`. */
+/** `duplicates`, `stale-reads` or `dirty-reads`. */
 export type Allowance = (typeof ALLOWANCES)[number];
 
 export interface CollectionOptions {
@@ -32,6 +32,16 @@ export interface LostWrite<Operation = HistoryOperation> {
   readonly reads: readonly Operation[];
 }
 
+/** A value that was read but never acknowledged, and that no final read has. */
+export interface DirtyRead<Operation = HistoryOperation> {
+  /** The operation that wrote it, whose outcome is unknown. */
+  readonly write: Operation;
+  /** The first read that returned it. */
+  readonly read: Operation;
+  /** The final reads after `read`. A server without one may still have the value. */
+  readonly finalReads: readonly Operation[];
+}
+
 /** What is wrong with a read. Each read has at most one anomaly of each kind. */
 export interface ReadAnomaly<Operation = HistoryOperation> {
   /** See [the anomalies](docs/reference/histories.md#sets-and-lists). */
@@ -47,7 +57,7 @@ export interface ReadAnomaly<Operation = HistoryOperation> {
 }
 
 export interface CollectionResult<Operation = HistoryOperation> {
-  /** True if nothing is wrong, and the history is not `vacuous`. */
+  /** True if `lost` and `anomalies` are empty, and the history is not `vacuous`. With `stale-reads`, check `dirty` too. */
   readonly valid: boolean;
   /** Set if nothing was written, or if a key has no final read after its last acknowledged write. */
   readonly vacuous?: 'no-write' | 'no-final-read';
@@ -55,6 +65,8 @@ export interface CollectionResult<Operation = HistoryOperation> {
   readonly lost: readonly LostWrite<Operation>[];
   /** Those that are not allowed, earliest first. */
   readonly anomalies: readonly ReadAnomaly<Operation>[];
+  /** One for each value, earliest first. Unset if there are none, or if `dirty-reads` allows them. */
+  readonly dirty?: readonly DirtyRead<Operation>[];
 }
 
 export function isCollectionName(model: unknown): model is CollectionName {

@@ -193,3 +193,36 @@ test('without the names of servers, a later final read does not hide an earlier 
   const history = inTurn(append(1), { ...read(), isFinal: true }, { ...read(1), isFinal: true });
   expect(checkAppend(history, { allow: ['stale-reads'] }).lost).toHaveLength(1);
 });
+
+describe('a value that was read but never acknowledged', () => {
+  const shown = [append(1), { ...append(2), endMs: undefined }, read(1, 2)];
+  const STALE = { allow: ['stale-reads'] } as const;
+  const DIRTY = { allow: ['dirty-reads'] } as const;
+
+  test('is dirty if every final read lacks it, which leaves `valid` as released', () => {
+    const history = inTurn(...shown, final('a', 1), final('b', 1));
+    const dirty = [{ write: history[1], read: history[2], finalReads: history.slice(3) }];
+    expect(checkAppend(history, STALE)).toEqual({ valid: true, lost: [], anomalies: [], dirty });
+    expect(checkAppend(history)).toMatchObject({ valid: false, dirty });
+  });
+
+  test.each([
+    ['a server still has it', [...shown, final('a', 1), final('b', 1, 2)]],
+    ['no final read follows', [final('a'), ...shown]],
+  ])('is not dirty if %s', (_, operations) => {
+    expect(checkAppend(inTurn(...operations), STALE).dirty).toBeUndefined();
+  });
+
+  test('may be rolled back with `dirty-reads`', () => {
+    const history = inTurn(...shown, append(3), final('a', 1, 3));
+    expect(checkAppend(history, DIRTY)).toEqual({ valid: true, lost: [], anomalies: [] });
+  });
+
+  test.each([
+    [{ lost: [{}] }, [final('a')]],
+    [{ anomalies: [{ kind: 'stale', value: 1 }] }, [read(), final('a', 1)]],
+    [{ anomalies: [{ kind: 'order' }] }, [append(3), final('a', 3, 1)]],
+  ])('does not excuse %j', (result, rest) => {
+    expect(checkAppend(inTurn(...shown, ...rest), DIRTY)).toMatchObject(result);
+  });
+});

@@ -599,6 +599,10 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
     '还没有故障指定过主机，所以 `rest` 表示所有主机',
     '请把检查放到故障之后，或写出主机名。`count` 也接受 `except: old`。',
   ],
+  'check/dirty-read': [
+    '客户端读到了未经确认的值，这些值后来消失了（{values}）',
+    '请让读取只返回已提交的数据。如果服务允许读到之后会回滚的写入，请把 `dirty-reads` 加入工作负载的 `allow`。',
+  ],
   'check/workload-failed': [
     '它在 {host} 上以退出码 {code} 结束，只完成了一部分工作',
     '请用 `--trace` 查看它的错误。如果它本该放弃，请在集群的 `without` 中关闭这条提示。',

@@ -560,6 +560,8 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'history-duplicated': '`{1}` 的一次读取含有重复的值',
   'history-duplicated-hint': '如果服务只承诺至少一次投递，请在工作负载中设置 `allow: duplicates`。',
   'history-stale': '`{1}` 的一次读取已过时',
+  'history-dirty-hint':
+    '{1} 曾被读到但从未得到确认，且所有最终读取中都没有它。如果服务允许读到未提交的写入，请把 `dirty-reads` 加入工作负载的 `allow`。',
   'history-stale-hint': '如果副本按设计允许滞后，请在工作负载中设置 `allow: stale-reads`。',
   'history-order': '`{1}` 的追加操作没有一致的顺序',
   'lost-and-more': '{1} 及另外 {2} 个',
