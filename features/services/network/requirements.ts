@@ -10,21 +10,35 @@ import type { IsolatedNetwork } from '../../real/machine/isolated-network.ts';
 import { missingNetworkTools } from '../../real/machine/programs.ts';
 import { keeperScript, NO_REMEDY } from '../keeper-link.ts';
 
-const SYSCTLS = [
-  { name: 'kernel.apparmor_restrict_unprivileged_userns', forbids: '1', allows: '0' },
-  { name: 'kernel.unprivileged_userns_clone', forbids: '0', allows: '1' },
-  { name: 'user.max_user_namespaces', forbids: '0', allows: '15000' },
-  { name: 'user.max_net_namespaces', forbids: '0', allows: '15000' },
-];
-
 // The tools run without the user's environment, so their errors are in English.
 const FORBIDDEN =
   /(^unshare: (?!failed to execute)|^mount: |^RTNETLINK |\/proc\/sys\/).*(not permitted|permission denied|read-only)/im;
 const NAMESPACE_LIMIT = /unshare failed: No space left/;
+/** A container's seccomp profile refuses the call itself. */
+const CALL_REFUSED = /unshare failed: Operation not permitted/;
+/** Ubuntu's AppArmor policy allows the call, and refuses what follows, such as the write to uid_map. */
+const USE_REFUSED = /(?<!unshare failed: )Operation not permitted|permission denied/i;
 const MISSING_MODULE =
   /Unknown device type|(netlink|process rule).* not supported|process rule: No such file/i;
+
+/** A container sees its host's settings, so a setting counts only if the error is its symptom. */
+const SYSCTLS = [
+  {
+    name: 'kernel.apparmor_restrict_unprivileged_userns',
+    forbids: '1',
+    allows: '0',
+    symptom: USE_REFUSED,
+  },
+  { name: 'kernel.unprivileged_userns_clone', forbids: '0', allows: '1', symptom: CALL_REFUSED },
+  { name: 'user.max_user_namespaces', forbids: '0', allows: '15000', symptom: NAMESPACE_LIMIT },
+  { name: 'user.max_net_namespaces', forbids: '0', allows: '15000', symptom: NAMESPACE_LIMIT },
+];
+
 const REMEDIES: readonly (readonly [RegExp, string])[] = [
-  [FORBIDDEN, 'If this is a Docker container, start it with `--privileged`.'],
+  [
+    FORBIDDEN,
+    'If this is a Docker container, it needs `--privileged`. That gives it full access to its host, so use it only for code that you trust.',
+  ],
   [MISSING_MODULE, 'Run `sudo modprobe -a bridge veth nf_tables`.'],
   [/^unshare: unrecognized option/m, 'Install util-linux 2.36 or later.'],
   [/hostname is invalid/, 'Rename the host, or install Python 3, which can set any name.'],
@@ -77,15 +91,20 @@ export function withRemedy(error: unknown, read = readSysctl): unknown {
 }
 
 function remedyFor(why: string, read: typeof readSysctl): string {
-  const blocking = SYSCTLS.filter(({ name, forbids }) => read(name) === forbids);
-  const isRefusedByKernel = FORBIDDEN.test(why) || NAMESPACE_LIMIT.test(why);
-  if (blocking.length > 0 && isRefusedByKernel) {
-    const settings = blocking.map(({ name, allows }) => `${name}=${allows}`).join(' ');
-    return `Run \`sudo sysctl -w ${settings}\`.`;
-  }
+  const [, generalRemedy] = REMEDIES.find(([symptom]) => symptom.test(why)) ?? [];
+  const remedies = [sysctlRemedyFor(why, read), generalRemedy].filter(Boolean);
+  return remedies.join(' ') || NO_REMEDY;
+}
 
-  const [, remedy = NO_REMEDY] = REMEDIES.find(([symptom]) => symptom.test(why)) ?? [];
-  return remedy;
+function sysctlRemedyFor(why: string, read: typeof readSysctl): string | undefined {
+  const isRefusedByKernel = FORBIDDEN.test(why) || NAMESPACE_LIMIT.test(why);
+  const blocking = SYSCTLS.filter(
+    ({ name, forbids, symptom }) => symptom.test(why) && read(name) === forbids,
+  );
+  if (!isRefusedByKernel || blocking.length === 0) return undefined;
+
+  const settings = blocking.map(({ name, allows }) => `${name}=${allows}`).join(' ');
+  return `Run \`sudo sysctl -w ${settings}\`. This lifts a security restriction for all users until the next boot, so on a shared machine, use a virtual machine instead.`;
 }
 
 export function delayError(why: string, kernelRelease = release()): QuorateError {

@@ -95,15 +95,3 @@ test('`modprobe` is advised for `delay` only where it can help', () => {
   expect(delayError(why, '6.6.0-microsoft-standard-WSL2').hint).not.toContain('modprobe');
   expect(delayError('bind EADDRINUSE', '6.1.0').hint).not.toContain('modprobe');
 });
-
-test('the remedy names the setting that forbids namespaces', () => {
-  const error = withRemedy(
-    new QuorateError('real/no-isolation', {
-      why: 'unshare: unshare failed: Operation not permitted',
-    }),
-    () => '1',
-  );
-  expect((error as QuorateError).hint).toContain(
-    '`sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0`',
-  );
-});
