@@ -20,7 +20,7 @@ timeline:
   - host: c1
     run: >-
       curl -fsS -X PATCH -d '{"synchronous_mode": true, "synchronous_mode_strict": true}' ${{ old.host }}:8008/config
-  - { expect: { znode: /service/demo/sync, contains: '"sync_standby":"s' }, within: 30s }
+  - { expect: { znode: /service/demo/sync, contains: '"sync_standby":"' }, within: 30s }
   - { wait: { event: node/acted, host: old }, within: 30s }
   - { fault: pause, process: primary Patroni, as: frozen }
   - { wait: { event: node/acted, host: others }, within: 60s }

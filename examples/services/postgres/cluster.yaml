@@ -3,13 +3,14 @@ network: { isolated: true }
 programs:
   Postgres:
     command: ${{ dir }}/start
-    env: { PGDATA: "${{ data }}/pg", PGUSER: postgres }
+    # The server and psql translate their messages, and the patterns below are in English.
+    env: { PGDATA: "${{ data }}/pg", PGUSER: postgres, LC_ALL: C }
     stop: main-process
     files:
       start: |
         #!/bin/sh -e
         if [ ! -d "$PGDATA" ] && [ ${{ host }} = p1 ]; then
-          initdb -U postgres -A trust --no-sync
+          initdb -U postgres -A trust -E UTF8 --no-sync
           printf 'host all all all trust\nhost replication all all trust\n' >>"$PGDATA/pg_hba.conf"
         fi
         until [ -d "$PGDATA" ] || pg_basebackup -d "host=p1 application_name=${{ host }}" -D "$PGDATA" -R -c fast --no-sync; do sleep 1; done
@@ -30,7 +31,7 @@ programs:
         read:
           run: Sql -h ${{ server }} -c 'table items'
           failed: { text: Connection refused }
-  Sql: { command: psql -U postgres -XqAt }
+  Sql: { command: psql -U postgres -XqAt, env: { LC_ALL: C } }
 hosts:
   "p[1:2]": { roles: Postgres }
   c1: {}
@@ -39,7 +40,7 @@ stages:
     - { host: c1, run: "Sql -h p1 -c 'create table items (id int)'" }
     - { host: c1, run: "Sql -h p2 -c 'table items'", within: 30s }
     - host: c1
-      run: Sql -h p1 -c 'alter system set synchronous_standby_names = p2' -c 'select pg_reload_conf()'
+      run: Sql -h p1 -c 'alter system set synchronous_standby_names = "*"' -c 'select pg_reload_conf()'
     - host: c1
       run: Sql -h p1 -c 'select sync_state from pg_stat_replication'
       expect: sync

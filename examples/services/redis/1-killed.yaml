@@ -7,7 +7,7 @@ timeline:
   - { let: { new: master Redis } }
   - host: each Sentinel
     run: Cli -p 26379 sentinel get-master-addr-by-name main
-    expect: { contains: "${{ new.host }}" }
+    expect: "${{ new.host }}\n6379"
     within: 20s
   - { heal: everything }
   - { expect: { role: Redis, host: r1, is: replica }, within: 60s }
