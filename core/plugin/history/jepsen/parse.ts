@@ -8,11 +8,11 @@
 
 import type { BuiltInModel } from '../../workload/operations.ts';
 import { isCollectionName } from '../collections/types.ts';
-import { type HistoryOperation, isComplete, type Model } from '../model.ts';
-import type { ModelInput } from '../models.ts';
-import { isEqual, valueKey } from '../value-key.ts';
+import type { HistoryOperation, Model } from '../model.ts';
+import { isEqual } from '../value-key.ts';
 import { type Call, decode, type Form, formOf, isTuple } from './calls.ts';
 import { eventError, type JepsenEvent, readEvents } from './events.ts';
+import { withFinalReads } from './final-reads.ts';
 
 const NANOSECONDS_PER_MS = 1e6;
 
@@ -129,25 +129,4 @@ function timesAgreeWithOrder(events: readonly JepsenEvent[], allowsTies: boolean
 
 function msOf({ time }: JepsenEvent): number {
   return time! / NANOSECONDS_PER_MS;
-}
-
-/** Marks each server's last answered read of a key, if it begins after the key's last acknowledged write. */
-function withFinalReads(operations: readonly HistoryOperation[]): HistoryOperation[] {
-  const keyOf = ({ input }: HistoryOperation) => valueKey((input as ModelInput).key);
-  const isRead = ({ input }: HistoryOperation) => (input as ModelInput).op === 'read';
-  const writes = operations.filter((operation) => !isRead(operation) && isComplete(operation));
-  const lastWriteEndMs = new Map(
-    writes.sort((a, b) => a.endMs! - b.endMs!).map((write) => [keyOf(write), write.endMs!]),
-  );
-  const readsAfterWrites = operations.filter(
-    (operation) =>
-      isRead(operation) &&
-      isComplete(operation) &&
-      operation.startMs > (lastWriteEndMs.get(keyOf(operation)) ?? -Infinity),
-  );
-
-  const keyAndServerOf = (read: HistoryOperation) => `${keyOf(read)} ${read.server ?? read.client}`;
-  const lastReads = new Map(readsAfterWrites.map((read) => [keyAndServerOf(read), read]));
-  const finalReads = new Set(lastReads.values());
-  return operations.map((operation) => ({ ...operation, isFinal: finalReads.has(operation) }));
 }

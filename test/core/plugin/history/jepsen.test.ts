@@ -139,13 +139,30 @@ test('JSON lines may have a BOM, a nemesis and open invocations', () => {
 });
 
 test('without marks, the reads after the last write to a key are final', () => {
-  expect(checkedSet(lines(write('add', 1), read([]), read([1], 2))).lost).toHaveLength(1);
+  expect(checkedSet(lines(write('add', 1), read([1]), read([], 2))).lost).toHaveLength(1);
   expect(checkedSet(lines(read([]), write('add', 1))).vacuous).toBe('no-final-read');
   const keys = ['a', 'b'].flatMap((key) => [
     write('txn', [['append', key, 1]]),
     write('txn', [['r', key, [1]]]),
   ]);
   expect(checkAppend(parseJepsenHistory(lines(...keys), 'append')).valid).toBe(true);
+});
+
+const RETIREMENT = [event('invoke', 'read', null, 1), event('info', 'read', null, 1)];
+const on = (node: string, events: object[]) => events.map((one) => ({ ...one, node }));
+const VALID = { valid: true };
+const UNDECIDED = { valid: false, vacuous: 'no-final-read', lost: [] };
+
+test.each([
+  ['a retired process has lagged', [read([]), RETIREMENT, read([1], 2)], VALID],
+  ['an idle process has lagged', [read([]), read([1], 2)], VALID],
+  ['only a retired process has read', [read([]), RETIREMENT], UNDECIDED],
+  ['a retired process has the last word', [read([1], 2), read([]), RETIREMENT], UNDECIDED],
+  ['a node has caught up', [on('a', read([])), RETIREMENT, on('a', read([1], 2))], VALID],
+  ['a node was last seen behind', [on('a', read([])), on('b', read([1], 2))], UNDECIDED],
+])('without marks, nothing is lost if %s', (_, reads, result) => {
+  const history = parseJepsenHistory(lines(write('add', 1), ...reads), 'set');
+  expect(checkSet(history, { allow: ['stale-reads'] })).toMatchObject(result);
 });
 
 test.each([[[]], [[5, 5, 5, 5]], [[1, 3, 2, 4]]])(
