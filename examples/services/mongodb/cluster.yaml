@@ -14,7 +14,7 @@ programs:
       model: append
       adapter: Adapter
       every: 300ms
-      # Secondaries answer reads too, and they lag.
+      # Secondaries answer reads too, and they lag. The majority read concern rules out dirty reads.
       allow: [stale-reads]
       operations:
         append:
