@@ -42,8 +42,11 @@ export interface ScenarioResult {
     readonly clock?: WallClock | undefined;
     /** Each member's command, again whenever it changed, and the first few of each client. Earliest first. */
     readonly commands?: readonly RealCommand[];
+    readonly faults?: readonly RealFault[];
     /** The directory into which `--keep-logs` has saved the run. */
     readonly logs?: string;
+    /** What is missing from `logs`. */
+    readonly omitted?: readonly OmittedFile[];
   };
   readonly passed: boolean;
   /** The reason why the scenario was skipped. Skipped scenarios count as passed. */
@@ -109,6 +112,25 @@ export interface ScenarioResult {
   readonly traceEvents: number;
   readonly virtualTimeMs: number;
   readonly wallTimeMs: number;
+}
+
+export interface RealFault {
+  /** The name of the fault, such as `kill`. */
+  readonly kind: string;
+  /** The hosts that it hit. For a fault of links, the side with fewer servers. */
+  readonly hosts: readonly string[];
+  /** What it did, such as `killed Redis on r1 with SIGKILL`. */
+  readonly effect: string;
+  readonly startMs: number;
+  /** When it was healed, or its victims had all started again. Absent if neither happened. */
+  readonly endMs?: number | undefined;
+}
+
+export interface OmittedFile {
+  readonly path: string;
+  readonly why: string;
+  /** Set if it could not be written. Unset for the files of data directories. */
+  readonly isError?: boolean;
 }
 
 export interface RealCommand {

@@ -69,8 +69,14 @@ export interface StormFinding {
   readonly isMinimal?: boolean | undefined;
   /** With real processes: how often `scenario` failed again. */
   readonly reproduction?: Reproduction | undefined;
-  /** With real processes: the directory with the members' output and the histories of a run that failed. */
+  /** With real processes: the directory with the summary, logs, histories and data of a run that failed. */
   readonly logs?: string | undefined;
+  /** The HTML page of that run. */
+  readonly page?: string | undefined;
+  /** Why `logs` could not be saved. */
+  readonly logsError?: string | undefined;
+  /** What each fault did in that run, with its victims and its times of day. */
+  readonly realFaults?: readonly string[] | undefined;
   /** If the service did not return during a fault: the roles that the fault hit, and why each could lose a daemon. */
   readonly spares?: readonly RoleWithSpare[] | undefined;
   /** The lines of the failure report that explain it. */

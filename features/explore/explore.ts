@@ -325,7 +325,7 @@ class Explorer {
 
     if (doubt) {
       this.inconclusive++;
-      const logs = saveLogs(trial, this.trials.runner.directory, `storm-${number}`);
+      const { logs } = saveLogs(trial, this.trials.runner.directory, `storm-${number}`);
       this.notes.push(noteOnDoubt(doubt, { number, result, logs }));
     } else await this.record(number, outcome);
 

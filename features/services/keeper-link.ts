@@ -105,13 +105,22 @@ export class KeeperLink {
     ]);
   }
 
-  /** Resolves when no process of the run is left, even if somebody has killed the keeper. */
-  async close(): Promise<void> {
+  /**
+   * Resolves when no process of the run is left, even if somebody has killed the keeper.
+   * @param beforeRemoval called when the processes have ended, and their files still exist
+   */
+  async close(beforeRemoval?: () => void): Promise<void> {
+    const keepsDirectory = beforeRemoval !== undefined;
     // Node's `disconnect` never completes if it is called while half of a message has been read.
-    this.keeper.send({ kind: 'close' } satisfies CloseRequest, () => {});
+    this.keeper.send({ kind: 'close', keepsDirectory } satisfies CloseRequest, () => {});
     this.isClosed = true;
     await this.ended;
     await new ProcessTree(`${this.runId}/`).kill();
-    await rm(this.directory, { recursive: true, force: true }).catch(() => {});
+
+    try {
+      beforeRemoval?.();
+    } finally {
+      await rm(this.directory, { recursive: true, force: true }).catch(() => {});
+    }
   }
 }

@@ -1,41 +1,108 @@
-/** `--keep-logs`: saves the programs' output and the workloads' histories. Masking is slow, so it waits until the run is over. */
+/**
+ * `--keep-logs`: saves the programs' output, files and data, and the workloads' histories. Masking is slow, so it waits
+ * until the run is over. `folder/complete.ts` adds what depends on the final verdict.
+ */
 
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { createParentDirectory, replaceFile } from '../../core/base/output/write-file.ts';
+import { unique } from '../../core/base/util/lists.ts';
 import { getOrCreate } from '../../core/base/util/maps.ts';
+import { SECRET_MASK } from '../../core/base/util/secret-names.ts';
 import { formatJepsenHistory } from '../../core/plugin/history/jepsen/format.ts';
+import type { OmittedFile, RealFault } from '../../core/result/result.ts';
+import { timestampAt, type WallClock } from '../../core/result/wall-clock.ts';
 import type { WorkloadHistories } from '../../core/timeline/workloads/histories.ts';
-import { maskSecrets, type SecretMask } from '../../report/redaction/secret-mask.ts';
+import { maskSecrets, SecretMask } from '../../report/redaction/secret-mask.ts';
 import { createLogDirectory } from '../real/machine/kept-logs.ts';
+import { copyData } from './folder/data-copy.ts';
+import { KEPT_PATH } from './folder/layout.ts';
 import { maskedHistory } from './masked-history.ts';
 import type { OutputSource } from './output.ts';
+import type { MemberLaunch, StartedCommands } from './started-commands.ts';
+
+interface EndedRun {
+  readonly commands: StartedCommands;
+  readonly faults: readonly RealFault[];
+  readonly clock: WallClock | undefined;
+  readonly keepsData: boolean;
+}
 
 export class KeptOutput {
   /** Unset until the run starts. */
   histories: WorkloadHistories | undefined;
-  private readonly directory: string;
+  readonly directory: string;
+  readonly omitted: OmittedFile[] = [];
   /** By the path of the log. */
   private readonly logs = new Map<string, (readonly string[])[]>();
 
   /** @throws QuorateError command-line/unwritable */
-  constructor(parent: string, scenarioFile: string) {
+  constructor(
+    parent: string,
+    scenarioFile: string,
+    private readonly knownSecrets: SecretMask,
+  ) {
     this.directory = createLogDirectory(parent, scenarioFile);
   }
 
-  add({ host, program }: OutputSource, lines: readonly string[]): void {
-    getOrCreate(this.logs, join(this.directory, host, `${program}.log`), () => []).push(lines);
+  add(source: OutputSource, lines: readonly string[]): void {
+    getOrCreate(this.logs, KEPT_PATH.log(source), () => []).push(lines);
   }
 
-  /** @throws QuorateError command-line/unwritable */
-  save(mask: SecretMask): void {
+  /** Call when all processes have ended. What cannot be written goes into `omitted`, so that the verdict survives. */
+  save({ commands, faults, clock, keepsData }: EndedRun): void {
+    const mask = new SecretMask(this.knownSecrets, commands.all);
+
     for (const [path, batches] of this.logs) {
       const lines = batches.flat().map((line) => `${maskSecrets(mask.inData(line))}\n`);
-      createParentDirectory(path);
-      replaceFile(path, lines.join(''));
+      this.write(path, lines.join(''));
     }
+
+    const context = {
+      faults: mask.inData(faults),
+      timestampAt: clock && ((ms: number) => timestampAt(clock, ms)),
+    };
     for (const { name, model, operations } of this.histories?.recorded ?? []) {
-      const text = formatJepsenHistory(maskedHistory(operations, mask), model);
-      replaceFile(join(this.directory, `${name}.history.json`), text);
+      const text = formatJepsenHistory(maskedHistory(operations, mask), model, context);
+      this.write(KEPT_PATH.history(name), text);
+    }
+
+    for (const member of commands.firstLaunches) {
+      const { files } = member.launch;
+      const readMasked = mask.reader((name) => files[name]);
+      for (const name of Object.keys(files))
+        this.write(posix.join(KEPT_PATH.files(member), name), readMasked(name)!);
+    }
+
+    if (keepsData) this.saveData(commands.firstLaunches, mask);
+  }
+
+  private saveData(members: readonly MemberLaunch[], mask: SecretMask): void {
+    const files = members.map(({ launch }) => new Map(Object.entries(launch.files)));
+    const secrets = unique([...new SecretMask(mask, ...files).spellings].flat());
+    const sourcesByCopy = new Map(
+      members.flatMap((member) => [
+        [KEPT_PATH.data(member), member.launch.dataDirectory] as const,
+        [KEPT_PATH.scratch(member), member.launch.directory] as const,
+      ]),
+    );
+
+    for (const [copy, source] of sourcesByCopy) {
+      for (const { path, why } of copyData(source, join(this.directory, copy), secrets)) {
+        const maskedPath = secrets.reduce(
+          (text, secret) => text.replaceAll(secret, SECRET_MASK),
+          path,
+        );
+        this.omitted.push({ path: posix.join(copy, maskedPath), why: mask.inData(why) });
+      }
+    }
+  }
+
+  private write(path: string, text: string): void {
+    try {
+      createParentDirectory(join(this.directory, path));
+      replaceFile(join(this.directory, path), text);
+    } catch (error) {
+      this.omitted.push({ path, why: (error as Error).message, isError: true });
     }
   }
 }

@@ -29,6 +29,7 @@ import { openSharedNetwork } from './network/shared-network.ts';
 import { RealOutput } from './output.ts';
 import { OutputFlow } from './output-flow.ts';
 import { ProcessPacer } from './pace.ts';
+import { RealFaults } from './real-faults.ts';
 import { StartedCommands } from './started-commands.ts';
 
 /** The key of `${{ port }}`: the real port that is exposed as the simulated `http` port. */
@@ -38,6 +39,7 @@ export class RealProcesses {
   private readonly clock: RealTimeClock;
   readonly output = new RealOutput((error) => this.pace.holdFor(() => Promise.reject(error)));
   readonly commands = new StartedCommands();
+  readonly faults = new RealFaults();
   readonly pace: ProcessPacer;
   readonly gateway: Gateway;
   /** The client ports of the simulated servers. Set when the run starts. */
@@ -96,8 +98,9 @@ export class RealProcesses {
     this.lagAtEndUs = this.clock.lagUs;
   }
 
-  async close(): Promise<void> {
-    await this.network.close();
+  /** @param beforeRemoval called when the processes have ended, and their files still exist */
+  async close(beforeRemoval?: () => void): Promise<void> {
+    await this.network.close(beforeRemoval);
     await this.gateway.close();
   }
 

@@ -30,15 +30,16 @@ export default async function runMasked(
 ): Promise<RunReport> {
   const knownSecrets = new SecretMask(scenario, inheritedSecrets());
   const onStep: RunOptions['onStep'] = (step) => options.onStep(withoutSecrets(step, knownSecrets));
-  const keptOutput = keepLogs === undefined ? undefined : new KeptOutput(keepLogs, scenario.file);
-  try {
-    return maskedReport(
-      await runWithCommands(scenario, { ...options, onStep }, keptOutput),
-      knownSecrets,
-    );
-  } finally {
-    keptOutput?.save(knownSecrets);
-  }
+  const keptOutput =
+    keepLogs === undefined ? undefined : new KeptOutput(keepLogs, scenario.file, knownSecrets);
+
+  const unmasked = await runWithCommands(scenario, { ...options, onStep }, keptOutput);
+  const report = maskedReport(unmasked, knownSecrets);
+  if (!keptOutput) return report;
+
+  const { directory: logs, omitted } = keptOutput;
+  const realProcesses = { ...report.result.realProcesses!, logs, omitted };
+  return { ...report, result: { ...report.result, realProcesses } };
 }
 
 /** @throws QuorateError services/windows, services/keeper-ended, services/endless-output */
@@ -54,6 +55,7 @@ export async function runWithCommands(
   const members = new MemberStates();
   await processes.open();
 
+  let mayFail = true;
   try {
     // Real processes cannot skip ahead, so an uptime would take as long as it says.
     const { result, ...collected } = await runScenario(
@@ -68,17 +70,20 @@ export async function runWithCommands(
       ...notesOnDrops(scenario, processes),
     ];
 
-    // The members' states are for the report of a failure. Notes and strict rules can still fail a run that passed.
-    const mayFail = !result.passed || notes.length > 0 || scenario.watchRules !== undefined;
+    // The members' states and data are for the report of a failure. Notes and strict rules can still fail a run that passed.
+    mayFail = !result.passed || notes.length > 0 || scenario.watchRules !== undefined;
     const realProcesses = {
       lagMs,
       clock: processes.wallClock,
       commands: processes.commands.all,
+      faults: processes.faults.results,
       ...(mayFail && { members: members.results }),
     };
     return { ...collected, result: { ...withNotes(result, notes), realProcesses } };
   } finally {
-    await processes.close();
+    const { commands, faults, wallClock: clock } = processes;
+    const ended = { commands, faults: faults.results, clock, keepsData: mayFail };
+    await processes.close(keptOutput && (() => keptOutput.save(ended)));
   }
 }
 

@@ -38,6 +38,7 @@ export function servicesMode(
       processes.servers = clientPorts(runner);
       gateway.serving = servingDeclaration(runner.registry);
       members.attach(runner);
+      processes.faults.attach(runner, members);
 
       const exits = new MemberExits(runner, members);
       noteUnusableClients(runner);

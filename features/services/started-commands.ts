@@ -11,8 +11,13 @@ const MAX_PER_CLIENT = 3;
 
 type Circumstances = Pick<RealCommand, 'isMember' | 'address' | 'atMs'>;
 
+export interface MemberLaunch extends Pick<RealCommand, 'host' | 'program'> {
+  readonly launch: Launch;
+}
+
 export class StartedCommands {
   readonly all: RealCommand[] = [];
+  readonly firstLaunches: MemberLaunch[] = [];
 
   add(
     plan: ProgramPlan,
@@ -26,6 +31,7 @@ export class StartedCommands {
       (other) => other.host === host && other.program === program && other.isMember === isMember,
     );
     if (!isMember && earlier.length >= MAX_PER_CLIENT) return;
+    if (isMember && earlier.length === 0) this.firstLaunches.push({ host, program, launch });
 
     const command = commandLineOf(launch, Object.keys(startSettings(plan, host, change).env));
     if (earlier.at(-1)?.command === command) return;

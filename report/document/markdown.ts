@@ -15,7 +15,15 @@ const MARKUP_CHARACTER = /[\\`*_[\]<>&~!#]/g;
 
 const CODE_SPAN = /(`[^`]+`)/;
 
-export function renderMarkdown({ name, status, verdict, scope, sections }: ReportDocument): string {
+type MarkdownContent = Pick<ReportDocument, 'name' | 'status' | 'verdict' | 'scope' | 'sections'>;
+
+export function renderMarkdown({
+  name,
+  status,
+  verdict,
+  scope,
+  sections,
+}: MarkdownContent): string {
   const title = `## ${STATUS_MARKS[status]} ${escapeInline(`${name}: ${verdict}`)}`;
   const parts = [title, escapeInline(scope), ...sections.flatMap(sectionParts)];
   return `${withoutControls(parts.join('\n\n'))}\n`;

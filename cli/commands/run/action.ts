@@ -53,7 +53,17 @@ async function runFiles(given: RunArguments): Promise<number> {
 }
 
 async function executePlan(
-  { flags, settings, loaded, reporter, pool, interruption, interactive, updates }: Invocation,
+  {
+    flags,
+    settings,
+    loaded,
+    reporter,
+    pool,
+    interruption,
+    interactive,
+    updates,
+    loadAlone,
+  }: Invocation,
   { selection, real }: RunPlan,
   info: RunInfo,
 ): Promise<ExecutedRuns> {
@@ -67,7 +77,7 @@ async function executePlan(
   const why = info.findsCauses ? await import('./why.ts') : undefined;
   const experiments = why && new why.Experiments(loaded, flags, settings.timeoutMs);
   const session = { settings, real, reporter, progress, pool, interruption, interactiveRun };
-  const executed = await executeRuns(runs, info, { ...session, experiments, updates });
+  const executed = await executeRuns(runs, info, { ...session, experiments, updates, loadAlone });
   await experiments?.close();
   return executed;
 }

@@ -14,6 +14,7 @@ import {
   settleNotes,
   skippedResult,
 } from '../../../core/runner/verdict/verdict.ts';
+import type { LoadedFiles } from '../../../core/scenario/load-files.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import type { TaskHooks } from '../../../features/run/pool/ordered-scheduler.ts';
 import type { RunPool, RunRequest } from '../../../features/run/pool/run-pool.ts';
@@ -35,6 +36,7 @@ export interface RunSession {
   readonly reporter: ReporterGroup;
   readonly progress?: ProgressLine | undefined;
   readonly pool: RunPool;
+  readonly loadAlone: (file: string) => Promise<LoadedFiles>;
   readonly interruption: SignalHandler;
   readonly interactiveRun?: InteractiveRun | undefined;
   readonly experiments?: Experiments | undefined;
@@ -102,6 +104,7 @@ function requestFor(
   const { scenario, seed, recording, sweep = settings.sweep } = planned;
   const ref = scenarioRef(planned);
   const isCell = Object.keys(scenario.cell).length > 0;
+  const keepsPage = settings.keepLogs !== undefined && commandPrograms(scenario.cluster).length > 0;
   const collectsWaits = isCell || sweep.length === 1 || (sweep.length === 0 && settings.verbose);
 
   return {
@@ -114,7 +117,7 @@ function requestFor(
       runner: runnerFor(planned, session),
       collect: {
         trace: traceFile !== undefined,
-        chart: reporter.wantsCharts,
+        chart: reporter.wantsCharts || keepsPage,
         waits: collectsWaits,
         aborts: isCell,
       },

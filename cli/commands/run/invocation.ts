@@ -22,6 +22,8 @@ export interface Invocation extends RunArguments {
   readonly pool: RunPool;
   readonly interruption: SignalHandler;
   readonly loaded: LoadedFiles;
+  /** Loads one of the files again, without the others. */
+  readonly loadAlone: (file: string) => Promise<LoadedFiles>;
   /** The runs that the filters and `--last-failed` select. */
   readonly selection: Selection;
   readonly mask: SecretMask;
@@ -66,6 +68,8 @@ export async function openInvocation(commandLineArguments: RunArguments): Promis
     pool,
     interruption,
     loaded,
+    loadAlone: async (file) =>
+      (await import('../../../features/import/load-project.ts')).loadProject([file], options),
     selection,
     mask,
     reporter,

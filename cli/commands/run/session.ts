@@ -62,6 +62,17 @@ export async function executeRuns(
       report = await experiments.explain(planned, report, jobs);
     }
 
+    if (report.realProcesses?.logs !== undefined) {
+      const { completeFolder } = await import('../../../features/services/folder/complete.ts');
+      report = await completeFolder({
+        report,
+        chart: executed.chart,
+        scenario: planned.scenario,
+        loadFiles: () => session.loadAlone(planned.scenario.file),
+        settings: info.settings,
+      });
+    }
+
     reports.push(report);
     await reporter.emit('onScenarioEnd', report, executed.chart);
     if (shouldBail(report)) break;

@@ -10,6 +10,7 @@ import { compact } from '../../../core/base/util/lists.ts';
 import { toPosixPath } from '../../../core/base/util/paths.ts';
 import { formatDuration } from '../../../core/plugin/values/duration.ts';
 import { failureReasons } from '../../../report/failure/failure.ts';
+import { faultLines } from '../../services/folder/timeline.ts';
 import { type Phase, violationsOfKind } from '../../trials/facts.ts';
 import type { ResolvedFailureMode } from '../../trials/failure-modes.ts';
 import { type Harm, isSevere, largestHarms } from '../../trials/harm.ts';
@@ -152,8 +153,8 @@ export class FindingCollector {
     if (!finding.scenario) return finding;
     const file = draft ?? finding.scenario.file;
     this.listener.onFile(file, finding.scenario.text);
-    const logs = saveLogs(diagnosis.trial, this.trials.runner.directory, posix.parse(file).name);
-    return { ...finding, ...(logs && { logs }) };
+    const saved = saveLogs(diagnosis.trial, this.trials.runner.directory, posix.parse(file).name);
+    return { ...finding, ...saved };
   }
 
   private fileOf(name: string): string {
@@ -220,6 +221,7 @@ export class FindingCollector {
       set: cause?.set?.map(({ file, key, value }) => ({ file, key, value })),
       saferFix: cause?.saferFix,
       faults: faultSteps(storm, trial.phase),
+      ...(result.realProcesses && { realFaults: faultLines(result) }),
       reasons: failureReasons(result.failure!),
       history: result.failure!.history,
       ...(accepted === undefined && {

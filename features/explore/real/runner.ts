@@ -1,14 +1,18 @@
 /** Runs storms with real processes. Such a run cannot be repeated, so its logs are kept until it has been judged. */
 
-import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { withWriteErrors } from '../../../core/base/output/write-file.ts';
 import { toPosixPath } from '../../../core/base/util/paths.ts';
+import type { LoadedFiles } from '../../../core/scenario/load-files.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import { createLogDirectory } from '../../real/machine/kept-logs.ts';
 import { commandsRunner } from '../../services/commands-runner.ts';
+import { completeFolder } from '../../services/folder/complete.ts';
+import { PAGE_FILE } from '../../services/folder/layout.ts';
+import { copySparseTree } from '../../services/folder/sparse-file.ts';
 import { type TrialOutput, TrialRunner } from '../../trials/runner.ts';
 import { type Doubt, doubtAbout } from './doubt.ts';
 import { startLoadMeter } from './machine-load.ts';
@@ -19,11 +23,24 @@ export interface RealEvidence {
   readonly logs?: string | undefined;
 }
 
+interface SavedLogs {
+  readonly logs?: string;
+  readonly page?: string;
+  readonly logsError?: string;
+}
+
 export type StormOutput = TrialOutput & RealEvidence;
 
 /** The caller must have the user's permission, start one run at a time, and call `close`. */
 export class RealTrialRunner extends TrialRunner {
   private readonly scratch = mkdtempSync(join(tmpdir(), 'quorate-explore-'));
+  private readonly filesOf = new WeakMap<ScenarioModel, LoadedFiles>();
+
+  override async read(...args: Parameters<TrialRunner['read']>): Promise<LoadedFiles> {
+    const loaded = await super.read(...args);
+    for (const scenario of loaded.scenarios) this.filesOf.set(scenario, loaded);
+    return loaded;
+  }
 
   override async run(
     scenario: ScenarioModel,
@@ -32,16 +49,29 @@ export class RealTrialRunner extends TrialRunner {
     if (commandPrograms(scenario.cluster).length === 0) return super.run(scenario, options);
 
     const parent = mkdtempSync(join(this.scratch, 'run-'));
+    const collect = { ...options.collect, chart: true };
     const readLoad = startLoadMeter();
-    const output = await super.run(scenario, { ...options, runner: commandsRunner(parent) });
+    const output = await super.run(scenario, {
+      ...options,
+      collect,
+      runner: commandsRunner(parent),
+    });
     const doubt = doubtAbout(output.result, readLoad());
     // Drop an inconclusive run from the record, or the harm that it measured would fail the whole search.
     if (doubt) this.record.pop();
 
     const [name] = readdirSync(parent);
     const hasLogs = name !== undefined && readdirSync(join(parent, name)).length > 0;
-    if (hasLogs && (doubt || !output.result.passed))
-      return { ...output, doubt, logs: join(parent, name) };
+    if (hasLogs && (doubt || !output.result.passed)) {
+      const result = await completeFolder({
+        report: output.result,
+        chart: output.chart,
+        scenario,
+        loadFiles: async () => this.filesOf.get(scenario)!,
+        doubt: doubt?.kind === 'slow-machine' ? 'the machine was too slow' : doubt?.why,
+      });
+      return { ...output, result, doubt, logs: join(parent, name) };
+    }
 
     removeLogs(parent);
     return { ...output, doubt };
@@ -52,15 +82,18 @@ export class RealTrialRunner extends TrialRunner {
   }
 }
 
-/**
- * Copies a run's logs to `logs/NAME` beside the findings, or to `NAME-2` and so on, and returns that path.
- * @throws QuorateError command-line/unwritable
- */
-export function saveLogs({ logs }: RealEvidence, folder: string, name: string): string | undefined {
-  if (logs === undefined) return undefined;
-  const path = createLogDirectory(join(folder, 'logs'), `${name}.yaml`);
-  withWriteErrors(path, () => cpSync(logs, path, { recursive: true }));
-  return toPosixPath(path);
+/** Copies a run's directory to `logs/NAME` beside the findings, or to `NAME-2` and so on. An error does not end the search. */
+export function saveLogs({ logs }: RealEvidence, folder: string, name: string): SavedLogs {
+  if (logs === undefined) return {};
+
+  try {
+    const path = toPosixPath(createLogDirectory(join(folder, 'logs'), `${name}.yaml`));
+    withWriteErrors(path, () => copySparseTree(logs, path));
+    const page = `${path}/${PAGE_FILE}`;
+    return { logs: path, ...(existsSync(page) && { page }) };
+  } catch (error) {
+    return { logsError: (error as Error).message };
+  }
 }
 
 export function removeLogs(directory: string | undefined): void {

@@ -303,6 +303,8 @@ function findingPanel(finding: StormFinding): Panel {
     blocks: compact<Block>([
       { text: `${capitalized(title)}. ${stepsText(finding)}` },
       faults.length > 0 && { quote: faults },
+      finding.realFaults?.length && { text: 'In the run that failed:' },
+      ...list(finding.realFaults ?? []),
       finding.spares && { text: describeSpares(finding.spares) },
       { text: why ?? 'The failure report:' },
       { quote: reasons, picture: finding.history && drawHistorySvg(finding.history) },
@@ -311,7 +313,8 @@ function findingPanel(finding: StormFinding): Panel {
       saferFix && { text: `This change weakens safety. Safe alternative: ${saferFix}` },
       ...pairsBlock([
         ['Replay', scenario && `\`quorate run ${scenario.file}${flags}\``],
-        ['Logs', finding.logs && `\`${finding.logs}\``],
+        ['Logs', finding.logs ? `\`${finding.logs}\`` : finding.logsError],
+        ['Page', finding.page && `\`${finding.page}\``],
       ]),
     ]),
   };

@@ -71,7 +71,7 @@ function tell(message: KeeperMessage): void {
 }
 
 async function handle(request: KeeperRequest | CloseRequest): Promise<void> {
-  if (request.kind === 'close') return close();
+  if (request.kind === 'close') return close(request.keepsDirectory);
   if (request.kind === 'start') {
     await kills;
     if (!isClosing) await start(request.id, request.launch);
@@ -159,14 +159,14 @@ async function reportExit(id: number, child: ChildProcess): Promise<void> {
   tell({ kind: 'exited', id, ...status, ...(input && { readBytes: await input.close() }) });
 }
 
-async function close(): Promise<void> {
+async function close(keepsDirectory = false): Promise<void> {
   if (isClosing) return;
   isClosing = true;
   try {
     await Promise.all(
       [...processes.values()].flatMap(({ tree, poller }) => [tree.kill(), poller?.stop()]),
     );
-    rmSync(root, { recursive: true, force: true });
+    if (!keepsDirectory) rmSync(root, { recursive: true, force: true });
   } finally {
     process.exit();
   }
@@ -177,7 +177,7 @@ process.on('uncaughtException', (error) => {
   if (!isClosing) process.stderr.write(`${error}\n`);
 });
 for (const event of ['disconnect', 'SIGTERM', 'SIGINT', 'SIGHUP', 'uncaughtException'])
-  process.on(event, close);
+  process.on(event, () => close());
 // Other users may traverse the root, so that a command can hand its own directory to another user.
 mkdirSync(root, { mode: 0o711 });
 let requests = Promise.resolve();

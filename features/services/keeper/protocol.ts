@@ -44,6 +44,8 @@ export type KeeperRequest =
 /** Tells the keeper to clean up and exit. */
 export interface CloseRequest {
   readonly kind: 'close';
+  /** The run still needs the scratch directory, and removes it by itself. */
+  readonly keepsDirectory: boolean;
 }
 
 export interface PrintedLines {

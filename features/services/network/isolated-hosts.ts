@@ -80,9 +80,13 @@ export class IsolatedHosts implements ProcessNetwork {
       this.hostNamed(host).connect(realPort);
   }
 
-  async close(): Promise<void> {
+  async close(beforeRemoval?: () => void): Promise<void> {
     await this.onEachHost((host) => host.close());
-    await this.isolation.close();
+    try {
+      beforeRemoval?.();
+    } finally {
+      await this.isolation.close();
+    }
   }
 
   /**

@@ -18,8 +18,8 @@ export interface ProcessNetwork {
   connectToServers(member: StartRequest, servers: ServedRunApi['ports']): Promise<string>;
   /** Forwards the simulated connections that a member gets at `port` to its real port. */
   expose(member: StartRequest, port: number, realPort: number): void;
-  /** Resolves when no process is left. */
-  close(): Promise<void>;
+  /** Resolves when no process is left. `beforeRemoval` is called when they have ended, and their files still exist. */
+  close(beforeRemoval?: () => void): Promise<void>;
 }
 
 export interface NetworkContext {

@@ -17,6 +17,6 @@ export function openSharedNetwork({ gateway, startKeeper }: NetworkContext): Pro
     expose({ name }, port, realPort) {
       gateway.standIns.get(name)!.routes = [{ port, at: realPort, address: LOOPBACK }];
     },
-    close: () => keeper.close(),
+    close: (beforeRemoval) => keeper.close(beforeRemoval),
   };
 }

@@ -18,6 +18,20 @@ export interface SavedOperation extends Omit<HistoryOperation, 'endMs'> {
     | undefined;
 }
 
+interface SavedFault {
+  readonly kind: string;
+  readonly hosts: readonly string[];
+  readonly effect: string;
+  readonly startMs: number;
+  readonly endMs?: number | undefined;
+}
+
+interface HistoryContext {
+  readonly faults?: readonly SavedFault[];
+  /** Gives the date and the time of day for a time of the run. */
+  readonly timestampAt?: ((ms: number) => string) | undefined;
+}
+
 type ClientEvent = Omit<JepsenEvent, 'process'> & { readonly time: number };
 
 const TYPES = { acknowledged: 'ok', failed: 'fail', unknown: 'info' } as const;
@@ -26,18 +40,33 @@ const TYPES = { acknowledged: 'ok', failed: 'fail', unknown: 'info' } as const;
 export function formatJepsenHistory(
   operations: readonly SavedOperation[],
   model: Model | CollectionModel,
+  { faults = [], timestampAt }: HistoryContext = {},
 ): string {
   const form = formOf(model);
   const assignProcess = createProcessAssigner();
-  const events = operations
+  const clientEvents = operations
     .toSorted((a, b) => a.startMs - b.startMs)
     .flatMap((operation) => {
       const process = assignProcess(operation);
       return eventsOf(form, operation).map((event) => ({ process, ...event }));
-    })
-    .sort((a, b) => a.time - b.time);
+    });
+
+  const events = [...clientEvents, ...faults.flatMap(nemesisEventsOf)]
+    .sort((a, b) => a.time - b.time)
+    .map((event) => ({ ...event, timestamp: timestampAt?.(event.time / 1e6) }));
   const lines = events.map((event, index) => `\n${JSON.stringify({ index, ...event })}`);
   return `[${lines.join()}\n]\n`;
+}
+
+/** As in Jepsen, each action of the nemesis is two `info` events: its invocation and its completion. */
+function nemesisEventsOf({ kind, hosts, effect, startMs, endMs }: SavedFault) {
+  const actionAt = (ms: number, f: string, details: object = {}) => {
+    const event = { process: 'nemesis', type: 'info', f, value: hosts, time: Math.round(ms * 1e6) };
+    return [event, { ...event, ...details }];
+  };
+
+  const start = actionAt(startMs, `start-${kind}`, { effect });
+  return endMs === undefined ? start : [...start, ...actionAt(endMs, `stop-${kind}`)];
 }
 
 function createProcessAssigner(): (operation: SavedOperation) => number {

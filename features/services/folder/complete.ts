@@ -1,0 +1,110 @@
+/** Completes the directory of a run once its verdict is final: a note can still fail a run after its processes have ended. */
+
+import { existsSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { replaceFile } from '../../../core/base/output/write-file.ts';
+import { pluginNames } from '../../../core/plugin/loading/registry.ts';
+import type { RunChart } from '../../../core/result/chart.ts';
+import type { LoadedFiles } from '../../../core/scenario/load-files.ts';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import { packageVersion } from '../../../core/scenario/version.ts';
+import { exitCodeForRun } from '../../../report/exit-code.ts';
+import { maskOfFiles, SecretMask } from '../../../report/redaction/secret-mask.ts';
+import { redactForPage } from '../../../report/redaction/sources.ts';
+import type { RunInfo, ScenarioReport } from '../../../report/reporter.ts';
+import { htmlReporter } from '../../../report/reporters/html.ts';
+import { collectUserPlugins } from '../../../report/web/own-plugins.ts';
+import { inheritedSecrets } from '../output-secrets.ts';
+import { KEPT_PATH, PAGE_FILE, SUMMARY_FILE } from './layout.ts';
+import { formatSummary } from './summary.ts';
+
+interface JudgedRun {
+  readonly report: ScenarioReport;
+  readonly chart: RunChart | undefined;
+  readonly scenario: ScenarioModel;
+  /** Loads only the files of this scenario, since the page embeds them all. */
+  readonly loadFiles: () => Promise<LoadedFiles>;
+  readonly settings?: RunInfo['settings'];
+  /** Why the verdict cannot be trusted, if there is a reason. */
+  readonly doubt?: string | undefined;
+}
+
+/** Never throws. The returned report lists what could not be saved. */
+export async function completeFolder(run: JudgedRun): Promise<ScenarioReport> {
+  const { report, chart, scenario, doubt } = run;
+  if (report.realProcesses?.logs === undefined) return report;
+  const { logs, ...processes } = report.realProcesses;
+
+  const keepsData = !report.passed || doubt !== undefined;
+  const omitted = (processes.omitted ?? []).filter(({ isError }) => keepsData || isError);
+  const attempt = async (path: string, work: (fullPath: string) => void | Promise<void>) => {
+    try {
+      await work(join(logs, path));
+    } catch (error) {
+      omitted.push({ path, why: (error as Error).message, isError: true });
+    }
+  };
+
+  for (const member of keepsData ? [] : (processes.commands ?? [])) {
+    for (const copy of [KEPT_PATH.data(member), KEPT_PATH.scratch(member)])
+      await attempt(copy, (path) => rmSync(path, { recursive: true, force: true }));
+  }
+
+  // The directory gets moved and sent on, so its files do not name it.
+  const portable = { ...report, realProcesses: { ...processes, omitted } };
+  const mask = new SecretMask(scenario, inheritedSecrets());
+  await attempt(PAGE_FILE, (path) => writePage(path, { ...run, report: portable }, mask));
+  await attempt(SUMMARY_FILE, (path) => {
+    const programs = scenario.cluster.programs ?? [];
+    const facts = mask.inData({ result: portable, chart, programs, doubt });
+    replaceFile(
+      path,
+      formatSummary(facts, (kept) => existsSync(join(logs, kept))),
+    );
+  });
+
+  return { ...report, realProcesses: { ...processes, logs, omitted } };
+}
+
+async function writePage(path: string, run: JudgedRun, knownSecrets: SecretMask): Promise<void> {
+  const loaded = await run.loadFiles();
+  const mask = new SecretMask(maskOfFiles(loaded), knownSecrets);
+  const report = mask.inData(run.report);
+  const { seed, executor, passed, wallTimeMs } = report;
+
+  const reporter = htmlReporter({
+    write: (html) => replaceFile(path, html),
+    colour: false,
+    columns: undefined,
+    verbose: false,
+    readFile: mask.reader((file) => loaded.sources.get(file)),
+    reduceSources: async () => redactForPage(loaded, mask),
+  });
+
+  const index = Math.max(
+    0,
+    loaded.scenarios.findIndex(({ name }) => name === run.scenario.name),
+  );
+  await reporter.onRunStart?.({
+    mode: 'run',
+    version: packageVersion(),
+    seed,
+    executor,
+    scenarios: [{ ...report, index }],
+    ...(run.settings && { settings: mask.inData(run.settings) }),
+    plugins: pluginNames(loaded.registries.values()),
+    ownPlugins: collectUserPlugins(loaded.registries.keys(), process.cwd()),
+  });
+  await reporter.onScenarioEnd?.(report, mask.inData(run.chart));
+  await reporter.onRunEnd?.({
+    passed,
+    exitCode: exitCodeForRun([report], [], undefined),
+    interrupted: undefined,
+    wallTimeMs,
+    scenarios: [report],
+    notRun: [],
+    problems: [],
+    warnings: [],
+    errors: [],
+  });
+}

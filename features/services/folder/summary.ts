@@ -1,0 +1,214 @@
+/** The Markdown summary of a run with real processes, for a maintainer of the service who does not use Quorate. */
+
+import { english } from '../../../core/base/errors/message.ts';
+import { compact, unique } from '../../../core/base/util/lists.ts';
+import type { OperationPlan, ProgramPlan } from '../../../core/plugin/declarations/programs.ts';
+import type { RunChart } from '../../../core/result/chart.ts';
+import type { LostValue } from '../../../core/result/history-result.ts';
+import { IDLE } from '../../../core/result/note.ts';
+import { readNotes } from '../../../core/result/released-notes.ts';
+import type { RealCommand, ScenarioResult, WorkloadResult } from '../../../core/result/result.ts';
+import { timestampAt, utcOffsetOf } from '../../../core/result/wall-clock.ts';
+import { packageVersion } from '../../../core/scenario/version.ts';
+import {
+  type Block,
+  list,
+  type ReportDocument,
+  section,
+} from '../../../report/document/document.ts';
+import { renderMarkdown } from '../../../report/document/markdown.ts';
+import { pluralize } from '../../../report/text/units.ts';
+import { MAX_DATA_MIB } from './data-copy.ts';
+import { KEPT_PATH, PAGE_FILE } from './layout.ts';
+import { faultLines, timelineLines, timeOf } from './timeline.ts';
+
+/** All of it must be masked already. */
+interface SummaryFacts {
+  readonly result: ScenarioResult;
+  readonly chart: RunChart | undefined;
+  readonly programs: readonly ProgramPlan[];
+  readonly doubt: string | undefined;
+}
+
+type IsKept = (path: string) => boolean;
+
+const MAX_LISTED = 20;
+const MAX_TIMELINE_LINES = 300;
+
+export function formatSummary(facts: SummaryFacts, isKept: IsKept): string {
+  const { result, chart } = facts;
+  const commands = result.realProcesses?.commands ?? [];
+  const notes = readNotes(result).filter(({ code }) => code !== IDLE);
+  const timeline = quoteUnder(
+    'Each line has the time of day and the time since the start of the run. States are as the test observed them, which can be later than in the logs.',
+    shortened(timelineLines(result, chart), MAX_TIMELINE_LINES),
+  );
+
+  return renderMarkdown({
+    name: result.name,
+    ...verdictOf(facts),
+    scope: introduction(result),
+    sections: [
+      ...section('What went wrong', failureBlocks(facts)),
+      ...section(
+        'Lost writes',
+        result.workloads.flatMap((workload) => lossBlocks(result, workload)),
+      ),
+      ...section('Faults', list(faultLines(result))),
+      ...section('Notes', list(notes.map(({ message }) => english(message)))),
+      ...section('Servers', serverBlocks(result, commands)),
+      ...section('Clients', clientBlocks(facts, commands)),
+      ...section('Files', fileBlocks(result, commands, isKept)),
+      ...section('Timeline', timeline, 'details'),
+    ],
+  });
+}
+
+function verdictOf({ result, doubt }: SummaryFacts): Pick<ReportDocument, 'status' | 'verdict'> {
+  if (result.interrupted) return { status: 'unknown', verdict: 'interrupted' };
+  if (doubt !== undefined) return { status: 'unknown', verdict: 'inconclusive' };
+  if (!result.passed) return { status: 'fail', verdict: 'failed' };
+  return { status: 'pass', verdict: result.expectedFailure ? 'failed as expected' : 'passed' };
+}
+
+function introduction({ realProcesses }: ScenarioResult): string {
+  const about = `Quorate ${packageVersion()}, a fault injection tool, ran the servers below as real processes on one machine.`;
+  const clock = realProcesses?.clock;
+  if (!clock) return about;
+  return `${about} The run began at ${timestampAt(clock, 0)}. Times of day are in UTC${utcOffsetOf(clock)}, from the clock that the servers use.`;
+}
+
+function failureBlocks({ result, doubt }: SummaryFacts): Block[] {
+  const doubts = doubt === undefined ? [] : [{ text: `This run proves nothing: ${doubt}.` }];
+  const failure = result.failure ?? result.expectedFailure;
+  if (!failure) return doubts;
+
+  const { message, expected, actual, atMs, history = [] } = failure;
+  const step = result.steps.find(({ path }) => path === failure.step);
+  const details = compact([
+    message,
+    step && `step: ${step.title}`,
+    expected && `expected: ${expected}`,
+    actual && `actual: ${actual}`,
+  ]).flatMap((text) => shortened(text.split('\n')));
+
+  const operations = history.map(({ client, what, output, startMs, endMs }) => {
+    const end = endMs === undefined ? 'no response' : timeOf(result, endMs);
+    return `${timeOf(result, startMs)} to ${end}  ${client}: ${what}${output ? ` → ${output}` : ''}`;
+  });
+
+  return [
+    ...doubts,
+    ...quoteUnder(`At ${timeOf(result, atMs)}:`, details),
+    ...quoteUnder('The last of these operations cannot follow the others:', operations),
+  ];
+}
+
+function lossBlocks(result: ScenarioResult, { name, history, measures }: WorkloadResult): Block[] {
+  if (!history?.collection?.lost.length) return [];
+  const { lost, acknowledgedWrites } = history.collection;
+
+  const rowOf = ({ key, value, server = '', acknowledgedMs, missingOn }: LostValue) => [
+    { text: JSON.stringify(value) + (key === undefined ? '' : ` in ${JSON.stringify(key)}`) },
+    { text: server },
+    { text: timeOf(result, acknowledgedMs) },
+    { text: missingOn.join(', ') },
+  ];
+
+  const total = measures.lost?.value ?? lost.length;
+  const selection = total > MAX_LISTED ? ` These are the first ${MAX_LISTED}.` : '';
+  return [
+    {
+      text: `The workload \`${name}\` lost ${total} of ${pluralize(acknowledgedWrites, 'acknowledged write')}.${selection}`,
+    },
+    {
+      head: ['Value', 'Acknowledged by', 'At', 'Missing from the final read on'],
+      rows: lost.slice(0, MAX_LISTED).map(rowOf),
+    },
+  ];
+}
+
+function serverBlocks(result: ScenarioResult, commands: readonly RealCommand[]): Block[] {
+  const lines = commands
+    .filter(({ isMember }) => isMember)
+    .flatMap(({ program, host, address, atMs, command }) => [
+      `# ${program} on ${host} (${address}), started at ${timeOf(result, atMs)}`,
+      command,
+    ]);
+  return quoteUnder('A restart is listed only if its command differs.', lines);
+}
+
+function clientBlocks(
+  { result, programs }: SummaryFacts,
+  commands: readonly RealCommand[],
+): Block[] {
+  const clients = commands.filter(({ isMember }) => !isMember);
+  const aliases = programs
+    .filter(({ name }) => clients.some(({ program }) => program === name))
+    .map(
+      ({ name, command, args = [] }) => `${name} = ${[command!.line.trim(), ...args].join(' ')}`,
+    );
+
+  const clientHosts = unique(result.workloads.flatMap(({ hosts }) => hosts));
+  const operations =
+    clientHosts.length === 0 ? [] : programs.flatMap(({ workload }) => workload?.operations ?? []);
+  const examples = clients
+    .filter(({ host }) => clientHosts.includes(host))
+    .flatMap(({ host, address, command }) => [`# on ${host} (${address})`, command]);
+
+  return [
+    ...quoteUnder(
+      `The operations of the clients on ${clientHosts.join(', ')}:`,
+      operations.map(describeOperation),
+    ),
+    ...quoteUnder('Here and in the timeline, these names stand for commands:', aliases),
+    ...quoteUnder('The first commands, as they ran:', examples),
+  ];
+}
+
+function describeOperation({ name, run, http, body }: OperationPlan): string {
+  return `${name}: ${run ?? compact(['HTTP', http, body]).join(' ')}`;
+}
+
+function fileBlocks(
+  result: ScenarioResult,
+  commands: readonly RealCommand[],
+  isKept: IsKept,
+): Block[] {
+  const histories = result.workloads.map(({ name }) => KEPT_PATH.history(name));
+  const data = commands.flatMap((command) => [KEPT_PATH.data(command), KEPT_PATH.scratch(command)]);
+  const groups: (readonly [about: string, paths: readonly string[]])[] = [
+    ['Charts of the states, faults and operations, for a browser', [PAGE_FILE]],
+    ["Every operation and fault, in Jepsen's format", histories],
+    ['The output of each program', commands.map(KEPT_PATH.log)],
+    ['The configuration files before the first start', commands.map(KEPT_PATH.files)],
+    ['The data and scratch directories, after a final SIGKILL', data],
+  ];
+  const items = groups.flatMap(([about, paths]) => {
+    const names = unique(paths)
+      .filter(isKept)
+      .sort()
+      .map((path) => `\`${path}\``);
+    return names.length > 0 ? `${about}: ${names.join(', ')}` : [];
+  });
+
+  const aboutData = data.some(isKept)
+    ? ` The data and scratch directories are not masked: only files with a known secret are left out, so check them before you share them. Each is limited to ${MAX_DATA_MIB} MiB, not counting blocks of zeros.`
+    : '';
+  const omitted = (result.realProcesses?.omitted ?? []).map(({ path, why }) => `${path}: ${why}`);
+  return [
+    ...list(items),
+    { text: `Known secrets are masked.${aboutData}` },
+    ...quoteUnder('Left out:', shortened(omitted)),
+  ];
+}
+
+function quoteUnder(text: string, lines: readonly string[]): Block[] {
+  return lines.length > 0 ? [{ text }, { quote: lines }] : [];
+}
+
+/** Keeps the first and the last lines. */
+function shortened(lines: readonly string[], max = MAX_LISTED): readonly string[] {
+  if (lines.length <= max) return lines;
+  return [...lines.slice(0, max / 2), `… ${lines.length - max} more`, ...lines.slice(-max / 2)];
+}

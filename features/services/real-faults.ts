@@ -1,0 +1,122 @@
+/** Lists the faults of a run with their real victims, from the timeline's records. */
+
+import { english } from '../../core/base/errors/message.ts';
+import { unique } from '../../core/base/util/lists.ts';
+import type { RealFault } from '../../core/result/result.ts';
+import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
+import type { LinkRule } from '../../core/simulator/host/network/links.ts';
+import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import { affectedHosts } from '../../core/timeline/view/affected-hosts.ts';
+import type { FaultRecord } from '../../core/timeline/view/fault-state.ts';
+import type { MemberStates } from './member-states.ts';
+
+/** Nothing heals these faults. They are over when their victims have started again. */
+const ENDED_BY_START = ['kill', 'stop', 'restart'];
+
+export class RealFaults {
+  /** Unset until the run starts. */
+  private runner: TimelineRunner | undefined;
+  /** Both are keyed by the id of the fault. */
+  private readonly beganMs = new Map<string, number>();
+  private readonly healedMs = new Map<string, number>();
+  private readonly starts: { host: string; program: string; atMs: number }[] = [];
+
+  /** Call after `members` has been attached. */
+  attach(runner: TimelineRunner, members: MemberStates): void {
+    const { timeline, view } = runner;
+    this.runner = runner;
+
+    timeline.on('timeline/fault', ({ data, time }) => this.beganMs.set(data.id, time / 1_000));
+    timeline.on(EVENT_KIND.fired, ({ data, time }) => this.beganMs.set(data.id, time / 1_000));
+    timeline.on('timeline/healed', ({ data, time }) => this.healedMs.set(data.id, time / 1_000));
+    timeline.on(EVENT_KIND.started, (record) => {
+      if (!members.has(record)) return;
+      const { lane, data, time } = record;
+      this.starts.push({ host: view.hostOf(lane), program: data.program, atMs: time / 1_000 });
+    });
+  }
+
+  get results(): RealFault[] {
+    if (!this.runner) return [];
+    const { faultState, viewSources, scenario } = this.runner;
+
+    return [...this.beganMs].flatMap(([id, startMs]) => {
+      const fault = faultState.injected.get(id);
+      // The fault has found no target.
+      if (!fault) return [];
+
+      const links = faultState.linksOf.get(id);
+      const hosts = unique(
+        links ? affectedHosts(id, viewSources) : [...faultState.touchedBy.get(id)!],
+      );
+      const hit = { ...fault, hosts };
+      const effect = links
+        ? describeLinks(links, Boolean(scenario.cluster.network.isolated))
+        : describeEffect(hit);
+      const endMs = this.healedMs.get(id) ?? this.restartMs(hit, startMs);
+      return { kind: fault.name, hosts, effect, startMs, endMs };
+    });
+  }
+
+  private restartMs({ name, hosts, programs }: FaultRecord, sinceMs: number): number | undefined {
+    if (!ENDED_BY_START.includes(name)) return undefined;
+
+    const restarts = this.starts.filter(
+      ({ program, atMs }) => atMs > sinceMs && programs.includes(program),
+    );
+    const timesMs = hosts.map(
+      (host) => restarts.find((start) => start.host === host)?.atMs ?? Infinity,
+    );
+    const lastMs = Math.max(...timesMs);
+    return Number.isFinite(lastMs) ? lastMs : undefined;
+  }
+}
+
+function describeEffect({ name, title, hosts, programs }: FaultRecord): string {
+  const victims = `${programs.join(', ') || 'all processes'} on ${hosts.join(', ')}`;
+  switch (name) {
+    case 'kill':
+      return `killed ${victims} with SIGKILL`;
+    case 'stop':
+    case 'restart':
+      return `stopped ${victims} with SIGTERM`;
+    case 'pause':
+      return `froze ${victims} with SIGSTOP`;
+    case 'power-off':
+      return `killed ${victims} with SIGKILL and made the host unreachable; unsynced writes were not discarded`;
+    case 'replace':
+      return `killed ${victims} with SIGKILL and made the host unreachable, to return with a new IP address`;
+    case 'reboot':
+      return `stopped ${victims} with SIGTERM and made the host unreachable`;
+    default:
+      return `${english(title)} (on ${hosts.join(', ')})`;
+  }
+}
+
+/** Two rules that mirror each other are described as one. */
+export function describeLinks(rules: readonly LinkRule[], isIsolated: boolean): string {
+  const phrases = rules.flatMap((rule, index) => {
+    const mirrorIndex = rules.findIndex((other) => isMirror(rule, other));
+    if (mirrorIndex >= 0 && mirrorIndex < index) return [];
+
+    const [from, to] = [rule.from, rule.to].map((hosts) => `{${hosts.join(', ')}}`);
+    const route = mirrorIndex < 0 ? `from ${from} to ${to}` : `between ${from} and ${to}`;
+    return `${describeRule(rule)} ${route}`;
+  });
+
+  const exception = isIsolated ? '' : ', except directly between real processes';
+  return phrases.join('; ') + exception;
+}
+
+function isMirror(a: LinkRule, b: LinkRule): boolean {
+  const isReversed = a.from.join() === b.to.join() && a.to.join() === b.from.join();
+  return isReversed && describeRule(a) === describeRule(b);
+}
+
+function describeRule({ ports, cut, blocksNew, lossPpm, delayMs = 0, jitterMs }: LinkRule): string {
+  const onPorts = ports.length > 0 ? ` on port ${ports.join(', ')}` : '';
+  if (cut) return `dropped all packets${onPorts}`;
+  if (blocksNew) return `dropped new connections${onPorts}`;
+  if (lossPpm) return `dropped ${lossPpm / 10_000}% of the packets${onPorts}`;
+  return `delayed packets${onPorts} by ${delayMs}${jitterMs ? ` to ${delayMs + jitterMs}` : ''} ms`;
+}
