@@ -108,6 +108,10 @@ export const STRICT_RULES = {
   'check/counted-host': { level: 5, since: '0.1.9' },
   'check/unconfirmed-release': { level: 5, since: '0.1.9' },
   'check/dirty-read': { level: 5, since: '0.1.9' },
+  'check/write-without-server': { level: 5, since: '0.1.9' },
+  'check/dead-server-answered': { level: 5, since: '0.1.9' },
+  'check/no-write-after-fault': { level: 5, since: '0.1.9' },
+  'check/server-not-back': { level: 5, since: '0.1.9' },
   'check/only-reads': { level: 5, since: '0.1.9' },
   'check/member-exited:before-cause': { level: 5, since: '0.1.9' },
 

@@ -298,7 +298,7 @@ export class TimelineRunner implements StepContext {
     this.notes.addUnknownSubjects();
     this.histories.noteDirtyReads();
     this.workloads.noteErrors();
-    this.histories.noteUnreadServers();
+    this.histories.audit((workload) => this.workloads.stoppedUsOf(workload));
     this.workloads.noteUncheckedUnknowns();
     if (!endsWithTimeline) await monitor.judgeSoFar();
     await this.hooks.afterFinalChecks?.();

@@ -362,6 +362,24 @@ export const WARNINGS = {
     message: 'the data on {server} was not verified, because its final read ended with: {why}',
     hint: "List a refusal under the read's `failed` (in a plugin, throw `RefusedError`), and an answer that means no data under `empty`. Heal partitions before the timeline ends.",
   },
+  'check/write-without-server': {
+    message: 'a write was acknowledged at {time}, while every server was dead or paused',
+    hint: 'The clients are talking to something else, or take an error for a success. Check the address in each operation, and its `ok`.',
+  },
+  'check/dead-server-answered': {
+    message: 'a request to {server} succeeded at {time}, while that server was dead or paused',
+    hint: "Make each operation ask only the server that it is given, or the final reads may miss a replica. If the client is meant to fail over, put `check/dead-server-answered` under the cluster's `without`.",
+  },
+  'check/no-write-after-fault': {
+    message:
+      'no write was acknowledged after the last fault or heal at {time} ({attempts} tried), so the history does not show a recovery',
+    hint: "Give the last step `as: back`, and add `{ expect: { measure: {workload}.acknowledged-writes, since: back, is: at least 5 }, within: 1m }`. If writes are not meant to resume, put `check/no-write-after-fault` under the cluster's `without`.",
+  },
+  'check/server-not-back': {
+    message:
+      '{server} answered reads before the faults and is running, but its final read ended with: {why}',
+    hint: "Read its log. If it only needs more time, wait for it before the timeline ends. If it is meant to stop serving, put `check/server-not-back` under the cluster's `without`.",
+  },
   'check/shared-memory': {
     message:
       "all hosts and processes share `{name}`, so they can read each other's in-memory state",

@@ -91,6 +91,8 @@ export interface WorkloadDefinition<O extends Options = Options> {
    * options to a model. The run fails unless the operations that record their input satisfy it.
    */
   readonly model?: ModelName | CollectionName | CollectionModel | Model | ModelOf<O>['modelOf'];
+  /** The role that answers the operations of the history. Default: any role of the `server` that an operation names. */
+  readonly serverRole?: string;
   /** False if the workload never reads its results back. Reports then have no `lost`, and a check of it gets a note. */
   readonly countsLosses?: boolean;
   /** Whether an operation that began with this `what` changes data. `acknowledged-writes` needs it, unless the model knows. */

@@ -170,6 +170,7 @@ const SECTIONS: Readonly<Record<string, { readonly noun: string; readonly shape:
       example: 'map!',
       measures: 'map',
       model: 'model',
+      serverRole: 'text',
       countsLosses: 'bool',
       isWrite: 'function',
       fromCluster: 'function',

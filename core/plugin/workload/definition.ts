@@ -64,6 +64,7 @@ export function sharedWorkload(service: SharedWorkload): WorkloadDefinition {
     options,
     example: {},
     model: ({ allow = defaults.allow }) => modelOf(service, allow),
+    serverRole: role,
     fromCluster: (_, cluster) => ({ servers: hostsWithRole(role, cluster) }),
     // A model without keys has one object per cluster. Workloads with different servers may use different clusters.
     placeOfKeys: ({ servers = [] }) => (hasKeys ? '' : servers.toSorted().join()),

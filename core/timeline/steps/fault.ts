@@ -92,7 +92,7 @@ async function inject(running: RunningStep<'fault'>, id: string): Promise<readon
   trackFault(running, id, handle, () => definition.describe?.(injector, options));
 
   if (!scope.outside) context.effects.began(id, step, scope.path, options);
-  recordFault(running, injector);
+  recordFault(running, injector, handle);
   timeline.changed();
 
   if (injector.rebooted.length > 0) await shutDown(running, injector, handle);
@@ -192,7 +192,11 @@ function healAfter({ timeline, faultState }: StepContext, delayUs: number, heal:
   });
 }
 
-function recordFault({ context, step, scope }: RunningStep<'fault'>, injector: FaultInjector) {
+function recordFault(
+  { context, step, scope }: RunningStep<'fault'>,
+  injector: FaultInjector,
+  times: StepHandle,
+) {
   // Note skipped members only for a fault that targets hosts. One that targets processes cannot hit a dead daemon
   // anyway.
   if (injector.targetPrograms().length === 0) noteSkippedMembers(context.notes, injector, step);
@@ -202,6 +206,7 @@ function recordFault({ context, step, scope }: RunningStep<'fault'>, injector: F
     path: scope.path,
     hosts: injector.targetHosts(),
     programs: injector.targetPrograms(),
+    times,
   });
 }
 
@@ -264,7 +269,7 @@ function arm(
   const target = targetProcess(actions);
   noteUnseenWrites(running, triggerHost, target.pid);
   registerAsArmed(running, fault, triggerHost);
-  recordFault(running, planner);
+  recordFault(running, planner, handle);
 
   const trigger = { when, subject: 'call' in subject ? subject.call : subject.event, nth };
   const filter = matchers && { filter: encodeEventFilter(matchers, scope.names.text) };

@@ -5,6 +5,7 @@ import type { DiskFault } from '../../simulator/host/disk/device.ts';
 import type { LinkRule } from '../../simulator/host/network/links.ts';
 import { Addresses } from './addresses.ts';
 import { HeldTargets } from './held-targets.ts';
+import type { StepHandle } from './names.ts';
 import type { TrackedPart } from './reads.ts';
 
 export interface FaultRecord {
@@ -15,6 +16,8 @@ export interface FaultRecord {
   readonly hosts: readonly string[];
   /** The programs that the fault targets. Empty if it targets whole hosts. */
   readonly programs: readonly string[];
+  /** Its handle, which is updated when it begins and ends. */
+  readonly times: Readonly<Pick<StepHandle, 'beganAt' | 'endedAt'>>;
 }
 
 export interface ActiveFault {

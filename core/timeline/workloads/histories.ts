@@ -2,7 +2,6 @@
 
 import type { Message } from '../../base/errors/message.ts';
 import { QuorateError } from '../../base/errors/quorate-error.ts';
-import { groupBy } from '../../base/util/lists.ts';
 import {
   type CollectionModel,
   isCollectionModel,
@@ -17,6 +16,7 @@ import type { RecordOf } from '../../simulator/kernel/trace.ts';
 import type { FailureDraft } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
 import type { FaultState } from '../view/fault-state.ts';
+import { HistoryAuditor } from './audit/auditor.ts';
 import { judgeCollection } from './collection-verdict.ts';
 import { uncheckedHistory } from './no-verdict.ts';
 import { ASKED_PREFIX, FINAL_READ, noteOf, SERVER_PREFIX, WORKLOAD_KIND } from './operations.ts';
@@ -36,6 +36,7 @@ export class WorkloadHistories {
   /** The results by workload name, filled in by {@link check}. */
   private readonly results = new Map<string, HistoryResult>();
   private readonly histories = new Map<string, History>();
+  private auditor: HistoryAuditor | undefined;
 
   constructor(private readonly context: RunContext & { readonly faultState: FaultState }) {}
 
@@ -47,6 +48,8 @@ export class WorkloadHistories {
       if (model) this.histories.set(workload.name, { workload, model, operations: new Map() });
     }
     if (this.histories.size === 0) return;
+
+    this.auditor = new HistoryAuditor(this.context);
     timeline.on(WORKLOAD_KIND.begun, (record) => this.onBegun(record));
     timeline.on(WORKLOAD_KIND.ended, (record) => this.onEnded(record));
   }
@@ -113,31 +116,18 @@ export class WorkloadHistories {
     return this.verdictOf(this.histories.get(workload)!).lost;
   }
 
-  /** Notes a running server that neither answered nor refused its last read of a key: it may have lost anything. */
-  noteUnreadServers(): void {
-    for (const { workload, model, operations } of this.histories.values()) {
-      if (!isCollectionModel(model)) continue;
-
-      const finalReads = [...operations.values()].filter(({ isFinal }) => isFinal);
-      const unread = groupBy(finalReads, ({ server, input }) => JSON.stringify([server, input]))
-        .map((attempts) => attempts.at(-1)!)
-        .find(({ outcome, server }) => outcome === 'unknown' && this.hasRunningDaemon(server));
-      if (!unread) continue;
-
-      const facts = { server: unread.server!, why: String(unread.end!.data.why) };
-      this.context.notes.add(
-        'check/unread-server',
-        facts,
-        { ...workload, title: workload.name },
-        [],
-      );
+  /** Notes what the histories do not show about the faults and the recovery. Call after the final reads. */
+  audit(stoppedUsOf: (workload: string) => number | undefined): void {
+    for (const [name, history] of this.histories) {
+      this.auditor?.addNotes({
+        workload: history.workload,
+        operations: [...history.operations.values()],
+        stoppedUs: stoppedUsOf(name),
+        hasPatientFinalReads: isCollectionModel(history.model),
+        isWrite: ({ begin }) => this.isWrite(begin),
+        hasFailed: () => this.verdictOf(history).failure !== undefined,
+      });
     }
-  }
-
-  private hasRunningDaemon(host: string | undefined): boolean {
-    const { scenario, view } = this.context;
-    const roles = scenario.cluster.hosts.find(({ name }) => name === host)?.roles ?? [];
-    return roles.some((role) => view.running(role, host).some(({ stopped }) => !stopped));
   }
 
   private async modelOf({

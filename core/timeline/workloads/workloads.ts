@@ -261,6 +261,12 @@ export class Workloads {
     return isOver && this.histories.has(model.name);
   }
 
+  /** When the workload was asked to stop. Undefined if all its processes ended early. */
+  stoppedUsOf(workload: string): number | undefined {
+    const running = this.running.get(workload);
+    return running?.workers.some(({ early }) => !early) ? running.stoppedAt : undefined;
+  }
+
   /** A workload that ended with an error has measured or verified only a part. */
   noteErrors(): void {
     for (const { model, workers } of this.running.values()) {

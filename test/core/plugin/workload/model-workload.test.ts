@@ -271,6 +271,48 @@ test('a running server that neither answers nor refuses gets a note', async () =
   expect(JSON.stringify(note)).toMatch(/s2.*no such list/);
 });
 
+const answersLocally: Partial<ModelWorkload> = {
+  model: 'counter',
+  async perform(sys, { op }) {
+    const count = localCounts.get(sys) ?? 0;
+    if (op === 'read') return count;
+    return void localCounts.set(sys, count + 1);
+  },
+};
+const localCounts = new WeakMap<System, number>();
+
+const refusesLater: Partial<ModelWorkload> = {
+  perform(sys, sent) {
+    if (sent.server === 's2' && sys.clock.monotonic() > 8_000) throw new RefusedError('not ready');
+    return perform(sys, sent);
+  },
+};
+
+const outage = (fault: string, host: string[]) => [
+  { fault, process: 'Store', host },
+  { wait: '3s' },
+  { heal: 'everything' },
+  { wait: '3s' },
+];
+
+test.each<[string[], Setup]>([
+  [[], { steps: outage('pause', ['s1']) }],
+  [
+    ['check/no-write-after-fault'],
+    { steps: [{ fault: 'partition', between: ['c1', 's1'] }, { heal: 'all' }] },
+  ],
+  [['check/server-not-back'], { steps: outage('pause', ['s1']), workload: refusesLater }],
+  [['check/dead-server-answered'], { steps: outage('pause', ['s1']), workload: answersLocally }],
+  [
+    ['check/write-without-server'],
+    { steps: outage('kill', ['s1', 's2']), workload: answersLocally },
+  ],
+])('the audit of a passing run notes %j', async (codes, setup) => {
+  const { run } = await playStore(setup);
+  run.expectPassed();
+  expect(run.result.vacuous.flatMap(({ code }) => code ?? [])).toEqual(codes);
+});
+
 test('a server that is slow to start is asked until it answers', async () => {
   const { run, failure } = await playStore({
     workload: withErrorsUntil(35_000),

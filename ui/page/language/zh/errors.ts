@@ -611,6 +611,22 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
     '{server} 上的数据未经校验，因为对它的最终读取以此结束：{why}',
     '请把拒绝列在该读取的 `failed` 下（插件中则抛出 `RefusedError`），把表示没有数据的应答列在 `empty` 下。请在时间线结束前恢复分区。',
   ],
+  'check/write-without-server': [
+    '{time} 时有写入得到确认，而当时所有服务器都已终止或暂停',
+    '客户端连接的是别的东西，或者把错误当成了成功。请检查每个操作中的地址及其 `ok`。',
+  ],
+  'check/dead-server-answered': [
+    '发往 {server} 的请求在 {time} 成功，而当时该服务器已终止或暂停',
+    '请让每个操作只访问指定给它的服务器，否则最终读取可能漏掉某个副本。如果客户端本应自动切换，请把 `check/dead-server-answered` 写入集群的 `without`。',
+  ],
+  'check/no-write-after-fault': [
+    '{time} 的最后一次故障或恢复之后没有写入得到确认（尝试了 {attempts} 次），因此历史不能说明服务已恢复',
+    '请给最后一步加上 `as: back`，并添加 `{ expect: { measure: {workload}.acknowledged-writes, since: back, is: at least 5 }, within: 1m }`。如果写入本不应恢复，请把 `check/no-write-after-fault` 写入集群的 `without`。',
+  ],
+  'check/server-not-back': [
+    '{server} 在故障前能应答读取，现在也在运行，但对它的最终读取以此结束：{why}',
+    '请查看它的日志。如果它只是需要更多时间，请在时间线结束前等待它。如果它本应停止服务，请把 `check/server-not-back` 写入集群的 `without`。',
+  ],
   'check/shared-memory': [
     '所有主机和进程共用 `{name}`，所以一个进程能读到另一个进程只存在内存里的内容',
     '请把状态放在 `main` 里或 `sys.disk` 上。在测试中，请让集群写出插件的文件，不要传入插件对象。',
