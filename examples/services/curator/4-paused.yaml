@@ -8,7 +8,8 @@ timeline:
   - { fault: pause, process: primary Latch, as: frozen }
   - { wait: { event: role/state, host: others, state: primary }, within: 15s }
   - { wait: 2s }
-  - { heal: frozen }
+  - { heal: frozen, as: healed }
   - { expect: { role: Latch, host: old, is: standby }, within: 10s }
   - { wait: 1s }
+  - { expect: { measure: users.acknowledged-writes, since: healed, is: at least 5 }, within: 1m }
 fails: { by: linearizability, when: { twin: never-steps-down } }

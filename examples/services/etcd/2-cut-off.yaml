@@ -16,6 +16,7 @@ timeline:
       Get --endpoints ${{ old.host }}:2379 --consistency ${{ matrix.reads.flag }}
       --command-timeout 2s colour || echo unavailable
     expect: unavailable
-  - { heal: cut }
+  - { heal: cut, as: healed }
   - { host: old, run: Get colour, expect: blue, within: 30s }
+  - { expect: { measure: users.acknowledged-writes, since: healed, is: at least 5 }, within: 1m }
 fails: { by: no stale read, when: { reads: serializable } }

@@ -10,5 +10,6 @@ timeline:
   - { fault: delay, between: [old, others], by: "${{ matrix.delay }}" }
   - { fault: loss, between: [old, others], rate: 2% }
   - { name: it stays, expect: { role: Etcd, host: old, is: leader }, for: 4s }
-  - { heal: everything }
+  - { heal: everything, as: healed }
+  - { expect: { measure: users.acknowledged-writes, since: healed, is: at least 5 }, within: 1m }
 fails: { by: it stays, when: { delay: 3s } }

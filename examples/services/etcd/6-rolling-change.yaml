@@ -12,3 +12,5 @@ timeline:
       - host: c1
         run: curl -s ${{ member }}:2379/metrics | grep ^etcd_server_quota_backend_bytes
         expect: etcd_server_quota_backend_bytes 4e+09
+  - { wait: 1s, as: back }
+  - { expect: { measure: users.acknowledged-writes, since: back, is: at least 5 }, within: 1m }

@@ -12,8 +12,9 @@ timeline:
   - { fault: partition, between: [old, others], as: cut }
   - { wait: { event: role/state, host: others, state: primary }, within: 1m }
   - { wait: 5s }
-  - { heal: cut }
+  - { heal: cut, as: healed }
   - { wait: { event: role/state, host: old, state: rollback }, within: 1m }
   - { expect: [{ count: primary Mongod, is: 1 }, { count: secondary Mongod, is: 2 }], within: 1m }
+  - { expect: { measure: users.acknowledged-writes, since: healed, is: at least 5 }, within: 1m }
 eventually: { measure: users.lost, is: 0 }
 fails: { by: lost-writes, when: { w: 1 } }
