@@ -4,6 +4,7 @@ import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
 import { blankFailure } from '../../core/scenario/blank.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
+import type { StrictLevel } from '../../core/scenario/strict-levels.ts';
 import type { RunCoverage } from '../../core/trace/coverage.ts';
 import type { Phase } from '../trials/facts.ts';
 import type { Harm } from '../trials/harm.ts';
@@ -15,6 +16,7 @@ import {
 } from '../trials/runner.ts';
 import { classifyFailure, type FailureSignature } from '../trials/symptom.ts';
 import { pointsRequestOf } from './chain/windows.ts';
+import { auditFailure, withTimeToRecover } from './history-audit.ts';
 import type { RealEvidence, StormOutput } from './real/runner.ts';
 import { phaseOfStep, stormToScenario } from './storm/scenario.ts';
 import type { Storm } from './storm/storm.ts';
@@ -69,6 +71,7 @@ export class StormRunner {
   constructor(
     readonly runner: TrialRunner,
     readonly subjects: readonly ScenarioUnderTest[],
+    private readonly projectLevel?: StrictLevel,
   ) {}
 
   /** With `verifies`, reruns the storm in threads and compares traces. @throws QuorateError explore/invalid-storm */
@@ -76,6 +79,10 @@ export class StormRunner {
     const scenario = requireFirstScenario(await this.load(storm));
     const trial = await this.runScenario(storm, scenario);
     const { result } = trial;
+
+    const longerStorm = trial.doubt ? undefined : withTimeToRecover(storm, result);
+    const longerTrial = longerStorm && (await this.attempt(longerStorm));
+    if (longerTrial && (!longerTrial.result.passed || longerTrial.doubt)) return longerTrial;
 
     // A real storm has seen a write and a read before its first fault, and a second run could pass by chance.
     if (this.subjects[storm.subject]!.isReal) return trial;
@@ -144,6 +151,7 @@ export class StormRunner {
   trialOf(storm: Storm, { result, coverage, harms, doubt, logs }: StormOutput): Trial {
     const phase = phaseOfStep(storm, this.subjects[storm.subject]!, result.failure?.step);
     const symptom = doubt ? undefined : classifyFailure(result, phase);
-    return { storm, result, coverage, harms, phase, symptom, doubt, logs };
+    const audited = doubt ? undefined : auditFailure(storm, result, this.projectLevel);
+    return { storm, result, coverage, harms, phase, symptom, doubt, logs, ...audited };
   }
 }

@@ -13,6 +13,7 @@ import type { Problem } from '../../../core/plugin/values/source.ts';
 import { InputFingerprints } from '../../../core/scenario/fingerprint/inputs.ts';
 import { type CommandProgram, commandPrograms } from '../../../core/scenario/real-members.ts';
 import type { LoadedScenario } from '../../../core/scenario/scenario-loader.ts';
+import { loadProjectSettings } from '../../../features/config/project-settings.ts';
 import { portablePath } from '../../../features/explore/copy-scenario.ts';
 import type {
   ExploreListener,
@@ -48,6 +49,7 @@ interface ExploreFlags
   /** Microseconds. */
   readonly for?: number;
   readonly out?: string;
+  readonly config?: string | boolean;
   readonly opening?: boolean;
   readonly vary?: boolean;
   readonly unguided?: boolean;
@@ -81,6 +83,7 @@ export async function exploreCommand(
   const report = openDocument(ignoreConfiguredReporters(command, flags));
   const settings = resolveSettings(loaded, flags);
   const { runs, seed, shard } = settings;
+  const projectLevel = (await loadProjectSettings(flags.config ?? true)).settings.strictLevel;
 
   const pool = new RunPool(settings.jobs, 'inline');
   const interruption = new SignalHandler(() => pool.stopAll());
@@ -94,9 +97,12 @@ export async function exploreCommand(
   try {
     const scenarios = await scenariosOf(path, await filesToExplore(path, loaded, flags), runner);
     const listener = createListener(progress, flags, isReal);
-    const explored = await explore(scenarios, runner, { ...settings, isOver }, listener).finally(
-      () => progress.end(),
-    );
+    const explored = await explore(
+      scenarios,
+      runner,
+      { ...settings, isOver, projectLevel },
+      listener,
+    ).finally(() => progress.end());
 
     const { signal } = interruption;
     const hasUnacceptedFinding = explored.findings.some(({ accepted }) => accepted === undefined);

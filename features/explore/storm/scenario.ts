@@ -12,6 +12,8 @@ import { type Plain, RESTART_DAEMONS_ACTION, type Storm, type StormAction } from
 
 /** Lets daemons finish shutting down, because a restart skips those that are still running. */
 const UNTIL_STOPPED = { wait: '30s' };
+/** How long a server has to answer reads again after the service has recovered. */
+const UNTIL_SERVERS_ANSWER = '1m';
 /**
  * How recovery is checked in each phase. `handles` are the `as` names for the fault or heal, and for the wait after it.
  */
@@ -78,6 +80,7 @@ function timelineOf(storm: Storm, subject: ScenarioUnderTest): StormTimeline {
     }
   }
 
+  if (storm.awaits) timeline.awaitRecovery(storm.awaits);
   if (!skipsAudits) timeline.addAudits(subject.audits);
   return timeline;
 }
@@ -131,6 +134,16 @@ class StormTimeline {
 
     this.steps.push(...undoSteps);
     this.heal();
+  }
+
+  awaitRecovery({ servers, writesOf }: NonNullable<Storm['awaits']>): void {
+    const since = unusedName('settled', [...this.subject.takenNames, ...namesBoundIn(this.steps)]);
+    const checks = this.clients
+      .filter(({ handle }) => writesOf.includes(handle))
+      .map(({ handle }) => ({ measure: `${handle}.acknowledged-writes`, since, is: 'at least 1' }));
+
+    this.steps.push({ wait: servers ? UNTIL_SERVERS_ANSWER : '1s', as: since });
+    this.addCheck('after-healing', checks);
   }
 
   addAudits(audits: readonly Plain[]): void {

@@ -39,6 +39,8 @@ export interface Storm {
   readonly combination?: string;
   /** Set by the shrinker if the failure shows without the waits before the checks of a recovery. */
   readonly skipsWaits?: boolean;
+  /** Set for a second run, which ends by waiting for the servers, or for a write of these workloads (history-audit.ts). */
+  readonly awaits?: { readonly servers: boolean; readonly writesOf: readonly string[] };
   /** A shorter recovery limit, used only while the shrinker tries candidates. It is never saved in a finding. */
   readonly shortLimit?: string | undefined;
 }
