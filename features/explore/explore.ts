@@ -156,7 +156,7 @@ class Explorer {
     for (const [index, guide] of this.guides.entries()) {
       const { isReal, firstRuns } = trials.subjects[index]!;
       const { storm, output } = firstRuns[0]!;
-      const trial = isReal ? trials.trialOf(storm, output) : await trials.run(guide.calm());
+      const trial = await (isReal ? trials.trialOf(storm, output) : trials.run(guide.calm()));
       await this.judge(CALM_RUN, await this.diagnose(trial));
       // Only the run shows whether there is a call for a fault to hit.
       const { passed, interrupted } = trial.result;
@@ -174,10 +174,12 @@ class Explorer {
    */
   private async judgeRealFailovers(): Promise<number> {
     const { trials, options } = this;
-    const failed = trials.subjects
+    const failovers = trials.subjects
       .flatMap(({ isReal, firstRuns }) => (isReal ? firstRuns.slice(1) : []))
-      .map(({ storm, output }) => trials.trialOf(storm, output))
-      .filter(({ result, doubt }) => !result.passed || doubt);
+      .map(({ storm, output }) => trials.trialOf(storm, output));
+    const failed = (await Promise.all(failovers)).filter(
+      ({ result, doubt }) => !result.passed || doubt,
+    );
     for (const [index, trial] of failed.entries())
       await this.judge(stormNumber(index, options.shard), await this.diagnose(trial));
     return failed.length;

@@ -117,7 +117,7 @@ export class StormRunner {
   /** Runs a storm that is known to be valid, with all that a failure report needs. */
   async runInDetail(storm: Storm): Promise<Trial> {
     const output = await this.runner.run(requireFirstScenario(await this.load(storm)));
-    return { ...this.trialOf(storm, output), isDetailed: true };
+    return { ...(await this.trialOf(storm, output)), isDetailed: true };
   }
 
   load(storm: Storm): ReturnType<TrialRunner['load']> {
@@ -148,10 +148,13 @@ export class StormRunner {
     return this.trialOf(storm, await this.runOnce(storm, scenario));
   }
 
-  trialOf(storm: Storm, { result, coverage, harms, doubt, logs }: StormOutput): Trial {
+  async trialOf(storm: Storm, output: StormOutput): Promise<Trial> {
+    const { result, coverage, harms, doubt, logs } = output;
     const phase = phaseOfStep(storm, this.subjects[storm.subject]!, result.failure?.step);
     const symptom = doubt ? undefined : classifyFailure(result, phase);
     const audited = doubt ? undefined : auditFailure(storm, result, this.projectLevel);
+
+    await output.completeLogs?.(audited?.result ?? result);
     return { storm, result, coverage, harms, phase, symptom, doubt, logs, ...audited };
   }
 }

@@ -16,9 +16,6 @@ const ENDED_BY_START = ['kill', 'stop', 'restart'];
 export class RealFaults {
   /** Unset until the run starts. */
   private runner: TimelineRunner | undefined;
-  /** Both are keyed by the id of the fault. */
-  private readonly beganMs = new Map<string, number>();
-  private readonly healedMs = new Map<string, number>();
   private readonly starts: { host: string; program: string; atMs: number }[] = [];
 
   /** Call after `members` has been attached. */
@@ -26,9 +23,6 @@ export class RealFaults {
     const { timeline, view } = runner;
     this.runner = runner;
 
-    timeline.on('timeline/fault', ({ data, time }) => this.beganMs.set(data.id, time / 1_000));
-    timeline.on(EVENT_KIND.fired, ({ data, time }) => this.beganMs.set(data.id, time / 1_000));
-    timeline.on('timeline/healed', ({ data, time }) => this.healedMs.set(data.id, time / 1_000));
     timeline.on(EVENT_KIND.started, (record) => {
       if (!members.has(record)) return;
       const { lane, data, time } = record;
@@ -40,10 +34,10 @@ export class RealFaults {
     if (!this.runner) return [];
     const { faultState, viewSources, scenario } = this.runner;
 
-    return [...this.beganMs].flatMap(([id, startMs]) => {
-      const fault = faultState.injected.get(id);
-      // The fault has found no target.
-      if (!fault) return [];
+    return [...faultState.injected].flatMap(([id, fault]) => {
+      const { beganAt } = fault.times;
+      // Its trigger has never fired.
+      if (beganAt === undefined) return [];
 
       const links = faultState.linksOf.get(id);
       const hosts = unique(
@@ -53,13 +47,18 @@ export class RealFaults {
       const effect = links
         ? describeLinks(links, Boolean(scenario.cluster.network.isolated))
         : describeEffect(hit);
-      const endMs = this.healedMs.get(id) ?? this.restartMs(hit, startMs);
+
+      const startMs = beganAt / 1_000;
+      const endMs = this.endMsOf(hit, startMs);
       return { kind: fault.name, hosts, effect, startMs, endMs };
     });
   }
 
-  private restartMs({ name, hosts, programs }: FaultRecord, sinceMs: number): number | undefined {
-    if (!ENDED_BY_START.includes(name)) return undefined;
+  private endMsOf(
+    { name, hosts, programs, times }: FaultRecord,
+    sinceMs: number,
+  ): number | undefined {
+    if (!ENDED_BY_START.includes(name)) return times.endedAt && times.endedAt / 1_000;
 
     const restarts = this.starts.filter(
       ({ program, atMs }) => atMs > sinceMs && programs.includes(program),

@@ -16,6 +16,7 @@ import type {
   ScenarioReport,
 } from '../reporter.ts';
 import { formatAssumptions } from '../summary/assumptions.ts';
+import { describeKeptRun } from '../summary/kept-run.ts';
 import { matrixTables } from '../summary/matrix.ts';
 import { formatMatrixTable } from '../summary/matrix-table.ts';
 import { formatMeasureTable } from '../summary/measures.ts';
@@ -109,7 +110,8 @@ class PrettyReporter extends TextReporter {
     else lines.push(...notes);
 
     const assumptions = options.verbose ? [] : formatAssumptions([scenario]);
-    lines.push(...assumptions.map((line) => formatNote(line, style)), this.verdict(scenario));
+    const remarks = [...assumptions, ...describeKeptRun(scenario)];
+    lines.push(...remarks.map((line) => formatNote(line, style)), this.verdict(scenario));
     if (this.hasOneScenario && scenario.passed && isBrief)
       lines.push(...formatNextSteps(scenario, style));
     this.print(lines);
@@ -171,6 +173,8 @@ class PrettyReporter extends TextReporter {
       if (scenario.failure)
         lines.push(...this.failureStart(scenario), ...this.failureEnd(scenario), '');
     } else if (outcome === 'failure') lines.push(...formatSeedFailure(scenario, style));
+    if (!scenario.passed)
+      lines.push(...describeKeptRun(scenario).map((line) => formatNote(line, style)));
     return this.sweep.complete ? [...lines, ...this.sweepEnd()] : lines;
   }
 

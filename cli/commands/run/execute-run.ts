@@ -36,7 +36,8 @@ export interface RunSession {
   readonly reporter: ReporterGroup;
   readonly progress?: ProgressLine | undefined;
   readonly pool: RunPool;
-  readonly loadAlone: (file: string) => Promise<LoadedFiles>;
+  /** Unset for a recording, which has no files and starts no real process. */
+  readonly loadAlone?: (file: string) => Promise<LoadedFiles>;
   readonly interruption: SignalHandler;
   readonly interactiveRun?: InteractiveRun | undefined;
   readonly experiments?: Experiments | undefined;

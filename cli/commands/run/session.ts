@@ -68,7 +68,7 @@ export async function executeRuns(
         report,
         chart: executed.chart,
         scenario: planned.scenario,
-        loadFiles: () => session.loadAlone(planned.scenario.file),
+        loadFiles: () => session.loadAlone!(planned.scenario.file),
         settings: info.settings,
       });
     }

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { withWriteErrors } from '../../../core/base/output/write-file.ts';
 import { toPosixPath } from '../../../core/base/util/paths.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-files.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
@@ -14,6 +15,7 @@ import { completeFolder } from '../../services/folder/complete.ts';
 import { PAGE_FILE } from '../../services/folder/layout.ts';
 import { copySparseTree } from '../../services/folder/sparse-file.ts';
 import { type TrialOutput, TrialRunner } from '../../trials/runner.ts';
+import { auditNotes } from '../history-audit.ts';
 import { type Doubt, doubtAbout } from './doubt.ts';
 import { startLoadMeter } from './machine-load.ts';
 
@@ -29,7 +31,10 @@ interface SavedLogs {
   readonly logsError?: string;
 }
 
-export type StormOutput = TrialOutput & RealEvidence;
+export interface StormOutput extends TrialOutput, RealEvidence {
+  /** Adds the summary and the page to `logs`. They need the final verdict, which the audit may change. */
+  readonly completeLogs?: (judged: ScenarioResult) => Promise<unknown>;
+}
 
 /** The caller must have the user's permission, start one run at a time, and call `close`. */
 export class RealTrialRunner extends TrialRunner {
@@ -62,15 +67,17 @@ export class RealTrialRunner extends TrialRunner {
 
     const [name] = readdirSync(parent);
     const hasLogs = name !== undefined && readdirSync(join(parent, name)).length > 0;
-    if (hasLogs && (doubt || !output.result.passed)) {
-      const result = await completeFolder({
-        report: output.result,
-        chart: output.chart,
-        scenario,
-        loadFiles: async () => this.filesOf.get(scenario)!,
-        doubt: doubt?.kind === 'slow-machine' ? 'the machine was too slow' : doubt?.why,
-      });
-      return { ...output, result, doubt, logs: join(parent, name) };
+    const mayFail = !output.result.passed || auditNotes(output.result).length > 0;
+    if (hasLogs && (doubt || mayFail)) {
+      const completeLogs = (report: ScenarioResult) =>
+        completeFolder({
+          report,
+          chart: output.chart,
+          scenario,
+          loadFiles: async () => this.filesOf.get(scenario)!,
+          doubt: doubt?.kind === 'slow-machine' ? 'the machine was too slow' : doubt?.why,
+        });
+      return { ...output, doubt, logs: join(parent, name), completeLogs };
     }
 
     removeLogs(parent);

@@ -9,6 +9,7 @@ import { IDLE } from '../../../core/result/note.ts';
 import { readNotes } from '../../../core/result/released-notes.ts';
 import type { RealCommand, ScenarioResult, WorkloadResult } from '../../../core/result/result.ts';
 import { timestampAt, utcOffsetOf } from '../../../core/result/wall-clock.ts';
+import { LOST_WRITES } from '../../../core/scenario/fails.ts';
 import { packageVersion } from '../../../core/scenario/version.ts';
 import {
   type Block,
@@ -84,6 +85,13 @@ function failureBlocks({ result, doubt }: SummaryFacts): Block[] {
   if (!failure) return doubts;
 
   const { message, expected, actual, atMs, history = [] } = failure;
+  // The section on lost writes has the details, with times of day.
+  if (
+    failure.by === LOST_WRITES &&
+    result.workloads.some(({ history }) => history?.collection?.lost.length)
+  )
+    return [...doubts, { text: `${message}.` }];
+
   const step = result.steps.find(({ path }) => path === failure.step);
   const details = compact([
     message,
@@ -108,11 +116,11 @@ function lossBlocks(result: ScenarioResult, { name, history, measures }: Workloa
   if (!history?.collection?.lost.length) return [];
   const { lost, acknowledgedWrites } = history.collection;
 
-  const rowOf = ({ key, value, server = '', acknowledgedMs, missingOn }: LostValue) => [
-    { text: JSON.stringify(value) + (key === undefined ? '' : ` in ${JSON.stringify(key)}`) },
-    { text: server },
-    { text: timeOf(result, acknowledgedMs) },
-    { text: missingOn.join(', ') },
+  const rowOf = (write: LostValue) => [
+    { text: describeValue(write) },
+    { text: write.server ?? '' },
+    { text: timeOf(result, write.acknowledgedMs) },
+    { text: write.missingOn.join(', ') },
   ];
 
   const total = measures.lost?.value ?? lost.length;
@@ -125,12 +133,27 @@ function lossBlocks(result: ScenarioResult, { name, history, measures }: Workloa
       head: ['Value', 'Acknowledged by', 'At', 'Missing from the final read on'],
       rows: lost.slice(0, MAX_LISTED).map(rowOf),
     },
+    ...(lost.length > MAX_LISTED ? [describeFurtherLosses(result, lost.slice(MAX_LISTED))] : []),
   ];
+}
+
+function describeFurtherLosses(result: ScenarioResult, lost: readonly LostValue[]): Block {
+  const servers = unique(lost.flatMap(({ server }) => server ?? []));
+  const byServers = servers.length > 0 ? ` by ${servers.join(', ')}` : '';
+  const last = timeOf(result, Math.max(...lost.map(({ acknowledgedMs }) => acknowledgedMs)));
+  return {
+    text: `Also lost, and acknowledged${byServers} up to ${last}: ${lost.map(describeValue).join(', ')}.`,
+  };
+}
+
+function describeValue({ key, value }: LostValue): string {
+  return JSON.stringify(value) + (key === undefined ? '' : ` in ${JSON.stringify(key)}`);
 }
 
 function serverBlocks(result: ScenarioResult, commands: readonly RealCommand[]): Block[] {
   const lines = commands
     .filter(({ isMember }) => isMember)
+    .sort((a, b) => a.host.localeCompare(b.host, 'en', { numeric: true }))
     .flatMap(({ program, host, address, atMs, command }) => [
       `# ${program} on ${host} (${address}), started at ${timeOf(result, atMs)}`,
       command,

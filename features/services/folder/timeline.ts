@@ -17,7 +17,7 @@ export function timeOf({ realProcesses }: ScenarioResult, atMs: number): string 
 /** `14:05:09.120 to 14:05:12.300: killed Redis on r1 with SIGKILL` */
 export function faultLines(result: ScenarioResult): string[] {
   return (result.realProcesses?.faults ?? []).map(({ effect, startMs, endMs }) => {
-    const until = endMs === undefined ? '' : ` to ${timeOf(result, endMs)}`;
+    const until = endMs === undefined ? ' onwards' : ` to ${timeOf(result, endMs)}`;
     return `${timeOf(result, startMs)}${until}: ${effect}`;
   });
 }
@@ -53,7 +53,9 @@ function commandEntries({ steps, realProcesses }: ScenarioResult): Entry[] {
 
   return steps
     .flatMap(({ commands }) => commands.filter(isAfterStarts))
-    .map(({ host, text, startMs }) => ({ atMs: startMs, text: `${host}$ ${text}` }));
+    .flatMap(({ host, text, startMs }) =>
+      text.split('\n').map((line) => ({ atMs: startMs, text: `${host}$ ${line}` })),
+    );
 }
 
 function memberEntries({ realProcesses }: ScenarioResult, { hosts, endMs }: RunChart): Entry[] {

@@ -80,6 +80,10 @@ test.concurrent('a finding has its logs and history, and its file fails', async 
   expect(findings).toMatchObject([{ first: 1, logs, reproduction: { reruns: 5, failed: 5 } }]);
   expect(here.read(`${logs}/s1/Store.log`)).toBe('listening\nlistening\n');
   expect(here.read(`${logs}/clients.history.json`)).toContain('"add"');
+  expect(here.read(`${logs}/clients.history.json`)).toContain('"f":"start-kill","value":["s1"]');
+  expect(here.read(`${logs}/README.md`)).toMatch(/\| \d+ \| s1 \| [\d:.]{12} \| s1 \|/);
+  const realFaults = [expect.stringContaining('killed Store on s1 with SIGKILL')];
+  expect(findings).toMatchObject([{ page: `${logs}/report.html`, realFaults }]);
   const { stdout } = await here.run('run', 'findings', '--allow-commands');
   expect(stdout).toMatch(/acknowledged writes? of `clients`/);
 });

@@ -1,0 +1,70 @@
+/** The directory of a real run tells its story without Quorate. */
+
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { expect, test } from 'vitest';
+import { project } from '../../plugins/node/support.ts';
+import { quorate } from '../../support/cli.ts';
+
+const WRITES_DATA = 'echo 1 >${{ data }}/rows; echo $DB_PASSWORD >${{ data }}/users';
+/** Gets a note, since a real disk loses nothing. */
+const NOTED_TIMELINE = [
+  { fault: 'kill', process: 'any Member' },
+  { expect: { role: 'Member', host: 's1', is: 'gone' }, within: '1m' },
+  { heal: 'everything' },
+  { expect: { role: 'Member', host: 's1', is: 'up' }, within: '1m' },
+  { fault: 'power-off', host: 's1' },
+];
+
+async function runKept(prelude: string, ...flags: string[]) {
+  const Member = {
+    command: `${prelude}; echo \${{ host }} is up; exec sleep 600`,
+    env: { DB_PASSWORD: 'MadeUp4711' },
+    files: { 'app.conf': 'name=${{ host }}\npassword=MadeUp0815\n' },
+    states: { up: 'is up' },
+  };
+  const cluster = { programs: { Member }, hosts: { s1: { roles: 'Member' } } };
+  const scenario = { name: '<b>bold</b>', cluster, timeline: NOTED_TIMELINE };
+  const root = project({ 'test.yaml': JSON.stringify(scenario) });
+
+  const args = ['run', 'test.yaml', '--allow-commands', '--keep-logs', 'logs', ...flags];
+  return {
+    ...(await quorate(args, { TZ: 'Asia/Kolkata' }, root)),
+    has: (path: string) => existsSync(join(root, 'logs/test', path)),
+    read: (path: string) => readFileSync(join(root, 'logs/test', path), 'utf8'),
+  };
+}
+
+function unpacked(page: string): string {
+  const [, data] = /data-type="application\/json">([^<]+)/.exec(page)!;
+  return page + gunzipSync(Buffer.from(data!, 'base64'));
+}
+
+test('a run that a note fails keeps its reason, faults, commands and data, but no secret', async () => {
+  const { code, stdout, has, read } = await runKept(WRITES_DATA, '--strict-level', '5');
+  expect(code, stdout).toBe(1);
+  expect(stdout).toContain('logs/test');
+
+  const summary = read('README.md');
+  expect(summary).toContain('\\<b\\>bold\\</b\\>: failed');
+  expect(summary).toContain('strict rule check/');
+  expect(summary).toContain('UTC+05:30');
+  expect(summary).toMatch(/- [\d:.]{12} to [\d:.]{12}: killed Member on s1 with SIGKILL\n/);
+  expect(summary).toContain('echo s1 is up');
+  expect(summary).toContain('s1/data/users: it contains a secret');
+
+  expect(read('s1/data/rows')).toBe('1\n');
+  expect(['s1/data/users', 's1/Member.dir/app.conf'].filter(has)).toEqual([]);
+  const texts = [summary, read('s1/Member.files/app.conf'), unpacked(read('report.html'))];
+  expect(texts.map((text) => text.includes('MadeUp'))).toEqual([false, false, false]);
+});
+
+test('a run that passes keeps no data, and still passes if a file cannot be saved', async () => {
+  const blocksFiles = 'mkdir -p logs/test/s1/Member.log logs/test/report.html';
+  const { code, stdout, has, read } = await runKept(`${WRITES_DATA}; ${blocksFiles}`);
+  expect(code, stdout).toBe(0);
+  expect(stdout).toContain('2 files could not be saved');
+  expect(read('README.md')).toContain(': passed');
+  expect(has('s1/data')).toBe(false);
+});
