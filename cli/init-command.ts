@@ -18,6 +18,13 @@ import type { Style } from '../report/text/style.ts';
 import type { SharedFlags } from './commands/command.ts';
 import { throwConflict } from './flags/conflict.ts';
 import { addImportedFiles, type ImportSummary, reportImport } from './init-import.ts';
+import {
+  prerequisitesOf,
+  REAL_RUN_COMMAND,
+  REAL_SERVICES,
+  type RealService,
+  realServiceFiles,
+} from './init-real-service.ts';
 import { installation } from './install-commands.ts';
 import { installSpecifier } from './install-specifier.ts';
 import { CommandOutput } from './output/command-output.ts';
@@ -43,6 +50,7 @@ interface Scaffold {
   /** Path -> text. */
   readonly files: Map<string, string>;
   readonly isPlugin: boolean;
+  readonly service: RealService | undefined;
 }
 
 const PREFIX = 'quorate-plugin-';
@@ -67,8 +75,9 @@ export async function initCommand(
     );
 
   const into = directory ?? (plugin === undefined ? '.' : PREFIX + plugin);
-  const files = startingFiles(into, plugin, flags);
-  const scaffold = { into, files, isPlugin: plugin !== undefined };
+  const service = REAL_SERVICES.find(({ name }) => name === flags.cluster);
+  const files = startingFiles(into, plugin, service, flags);
+  const scaffold = { into, files, isPlugin: plugin !== undefined, service };
   const page = new CommandOutput(flags.color);
 
   let summary: ImportSummary | undefined;
@@ -98,6 +107,7 @@ export async function initCommand(
 function startingFiles(
   into: string,
   plugin: string | undefined,
+  service: RealService | undefined,
   flags: InitFlags,
 ): Map<string, string> {
   const replacements: Replacement[] = [
@@ -107,6 +117,7 @@ function startingFiles(
   if (flags.conf !== undefined) replacements.push([/\bfirst\.yaml\b/g, STARTER_SCENARIO_FILE]);
 
   if (plugin !== undefined) return pluginFiles(plugin, flags.template, replacements);
+  if (service) return realServiceFiles(service, replacements);
   return projectFiles(clusterName(flags.cluster), replacements);
 }
 
@@ -127,20 +138,27 @@ function describeWrittenFiles({ into, files }: Scaffold, style: Style): string[]
 }
 
 function describeNextSteps(
-  { into, files, isPlugin }: Scaffold,
+  { into, files, isPlugin, service }: Scaffold,
   schemas: SchemaDirectory,
 ): string[] {
   const isNew = files.has('package.json');
   const install = installation(resolve(into), isNew, isPlugin);
 
   const directory = relativeToCwd(into);
-  const commands = [...install.commands, isPlugin ? 'npm test' : 'npx quorate run'];
+  const runCommand = service ? REAL_RUN_COMMAND : 'npx quorate run';
+  const commands = [...install.commands, isPlugin ? 'npm test' : runCommand];
   if (directory !== '.') commands.unshift(`cd ${directory}`);
 
-  const notes = [...install.notes];
+  const prerequisites = service && prerequisitesOf(service);
+  const notes = [...(prerequisites?.notes ?? []), ...install.notes];
   if (!isPlugin && !schemas.isInstalled) notes.push(schemaNote(schemas));
 
-  return ['', `  next  ${commands.join(' && ')}`, ...notes.map((note) => `  note  ${note}`)];
+  return [
+    '',
+    ...(prerequisites ? [` first  ${prerequisites.command}`] : []),
+    `  next  ${commands.join(' && ')}`,
+    ...notes.map((note) => `  note  ${note}`),
+  ];
 }
 
 function schemaNote({ path }: SchemaDirectory): string {
@@ -152,8 +170,10 @@ function clusterName(text = 'zookeeper'): string {
   const names = CLUSTER_NAMES.map((name) => name.slice(NAME_PREFIX.length));
   const name = text.replace(NAME_PREFIX, '');
   if (names.includes(name)) return name;
-  const facts = { text, names: formatList(names) };
-  throw new QuorateError('command-line/no-such-cluster', facts, didYouMean(name, names));
+
+  const choices = [...names, ...REAL_SERVICES.map((service) => service.name)];
+  const facts = { text, names: formatList(choices) };
+  throw new QuorateError('command-line/no-such-cluster', facts, didYouMean(name, choices));
 }
 
 function projectFiles(cluster: string, replacements: readonly Replacement[]): Map<string, string> {

@@ -14,6 +14,8 @@ Examples:
       create them in labs/
   $ quorate init --cluster hbase
       start from an HBase cluster
+  $ quorate init --cluster etcd
+      test a failover of real etcd processes, as a start for your own service
   $ quorate init --conf etc
       import the cluster configured in etc/, and create a scenario that reboots
       its masters one at a time
@@ -41,7 +43,7 @@ export const addInit: AddCommand = (program, lazy) =>
     .addOption(
       new Option(
         '--cluster <name>',
-        'start from this cluster: zookeeper (the default), hdfs-ha, yarn-ha, hbase or full-stack',
+        'start from this cluster: zookeeper (the default), hdfs-ha, yarn-ha, hbase or full-stack; or from a real service: etcd, redis, postgres or mongodb',
       ).conflicts(['conf', 'plugin']),
     )
     .addOption(

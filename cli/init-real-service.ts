@@ -1,0 +1,142 @@
+/** Builds the project of `quorate init --cluster etcd`, and of the other real services, from the shipped examples. */
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { isMap, isScalar, type Pair, parseDocument, type YAMLMap } from 'yaml';
+import { CLUSTER_FILE } from '../features/import/index.ts';
+import { packageRoot, type Replacement, templateFiles } from './scaffold.ts';
+
+export interface RealService {
+  /** Its directory in `examples/services` and in `templates/real-service`. */
+  readonly name: string;
+  readonly title: string;
+  /** The package names that Debian and Ubuntu share. */
+  readonly packages: readonly string[];
+  /** The example's files that its cluster runs. */
+  readonly scripts?: readonly string[];
+  readonly notes: readonly string[];
+}
+
+export const REAL_SERVICES: readonly RealService[] = [
+  {
+    name: 'etcd',
+    title: 'etcd',
+    packages: ['etcd-server', 'etcd-client'],
+    notes: [autostartNote('etcd')],
+  },
+  {
+    name: 'redis',
+    title: 'Redis',
+    packages: ['redis-server'],
+    notes: [autostartNote('redis-server')],
+  },
+  {
+    name: 'postgres',
+    title: 'PostgreSQL',
+    packages: ['postgresql'],
+    notes: [
+      autostartNote('postgresql'),
+      'PostgreSQL refuses to run as root, so run the test as another user.',
+    ],
+  },
+  {
+    name: 'mongodb',
+    title: 'MongoDB',
+    packages: ['python3-venv'],
+    scripts: ['adapter.py', 'initiate.py'],
+    notes: [
+      "Debian and Ubuntu have no MongoDB package. Install `mongodb-org-server` from MongoDB's repository, as .github/workflows/quorate.yml does.",
+      'The clients need pymongo: `python3 -m venv .venv && . .venv/bin/activate && pip install pymongo`.',
+    ],
+  },
+];
+
+export const REAL_RUN_COMMAND = 'npx quorate run --allow-commands --keep-logs logs';
+
+const NAMESPACE_NOTE =
+  'On Ubuntu 24.04 or later, allow user namespaces first: `sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0`. This lifts a protection for all users until the next boot.';
+const WORKFLOW_FILE = '.github/workflows/quorate.yml';
+const LINE_WIDTH = 116;
+
+function autostartNote(unit: string): string {
+  return `The package starts a server that the test does not use. If you do not need it either, run \`sudo systemctl disable --now ${unit}\`.`;
+}
+
+/** What a user must do before the first run, on Debian or Ubuntu. */
+export function prerequisitesOf({ packages, notes }: RealService): {
+  command: string;
+  notes: string[];
+} {
+  return {
+    command: `sudo apt-get install iproute2 nftables ${packages.join(' ')}`,
+    notes: [...notes, NAMESPACE_NOTE],
+  };
+}
+
+/** The template is an overlay on that of a simulated project. */
+export function realServiceFiles(
+  service: RealService,
+  replacements: readonly Replacement[],
+): Map<string, string> {
+  const { command, notes } = prerequisitesOf(service);
+  const files = new Map([
+    ...templateFiles('project', replacements),
+    ...templateFiles('real-service/project', [
+      ...replacements,
+      [/\bown-title\b/g, service.title],
+      [/\bown-install-command\b/g, command],
+      [/\bown-notes\b/g, notes.map((note) => `- ${note}`).join('\n')],
+    ]),
+  ]);
+
+  const parts = templateFiles(`real-service/${service.name}`, []);
+  const cluster = patched(readExample(service, CLUSTER_FILE), parts.get('cluster-patch.yaml'));
+  files.set(CLUSTER_FILE, files.get(CLUSTER_FILE) + cluster);
+  files.set('first.yaml', files.get('first.yaml') + parts.get('first.yaml')!);
+  files.set(
+    WORKFLOW_FILE,
+    withInstallScript(files.get(WORKFLOW_FILE)!, parts.get('ci-install.sh')!),
+  );
+  for (const script of service.scripts ?? []) files.set(script, readExample(service, script));
+
+  return files;
+}
+
+function readExample({ name }: RealService, file: string): string {
+  return readFileSync(join(packageRoot(), 'examples/services', name, file), 'utf8');
+}
+
+function withInstallScript(workflow: string, script: string): string {
+  return workflow.replace(/^( +)own-install-script$/m, (_, indent: string) =>
+    script.trimEnd().replace(/^/gm, indent),
+  );
+}
+
+/** Unlike `extends`, a patch leaves the user with a single file to adapt. */
+function patched(cluster: string, patch: string | undefined): string {
+  if (patch === undefined) return cluster;
+
+  const document = parseDocument(cluster);
+  mergeInto(document.contents as YAMLMap, parseDocument(patch).contents as YAMLMap);
+  return document.toString({ lineWidth: LINE_WIDTH, flowCollectionPadding: false });
+}
+
+/** Merges maps key by key. `null` removes a key, and any other value replaces it. */
+function mergeInto(target: YAMLMap, patch: YAMLMap): void {
+  target.flow = patch.flow === true;
+
+  for (const pair of patch.items) {
+    const { key, value } = pair;
+    const oldValue = target.get(key, true);
+    if (isScalar(value) && value.value === null) target.delete(key);
+    else if (isMap(oldValue) && isMap(value)) mergeInto(oldValue, value);
+    else setPair(target, pair);
+  }
+}
+
+/** Unlike `YAMLMap.set`, this keeps the comment above the new key. */
+function setPair({ items }: YAMLMap, pair: Pair): void {
+  const index = items.findIndex(({ key }) => String(key) === String(pair.key));
+  if (index === -1) items.push(pair);
+  else items[index] = pair;
+}

@@ -1,0 +1,14 @@
+# The example overwrites one key, which could hide a lost write. In a set, every write must survive.
+programs:
+  Etcd:
+    workload:
+      model: set
+      keys: null
+      timeout: null
+      catch-up: 1s
+      operations:
+        get: null
+        put: null
+        add: { run: "Etcdctl --endpoints ${{ server }}:2379 put items/${{ value }} ${{ value }}" }
+        read: { run: "Get --endpoints ${{ server }}:2379 --prefix items/" }
+  Wipe: null

@@ -1,0 +1,119 @@
+/** The projects of `quorate init` for real services, and their workflows. */
+
+import { execFileSync } from 'node:child_process';
+import { chmodSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { missing } from '../../features/serve/clients/missing.ts';
+import { tempProject } from '../../support/temp-project.ts';
+
+type Project = ReturnType<typeof tempProject>;
+
+const lacksEtcd = missing('etcd', 'sh', '-c', 'etcd --version && etcdctl version') !== undefined;
+
+/** Each stand-in prints its command line. `sudo tee` also copies its input. */
+const STAND_INS = `
+sudo() { echo sudo "$@"; if [ "$1" = tee ]; then cat; fi; }
+npm() { echo npm "$@"; }
+npx() { echo npx "$@"; }
+python3() { echo python3 "$@"; }`;
+
+function workflowSteps({ read }: Project): { run?: string; with?: { path: string } }[] {
+  return parse(read('.github/workflows/quorate.yml')).jobs.play.steps;
+}
+
+/** Runs the workflow's scripts with stand-ins, and returns the commands that they would have run. */
+function recordWorkflow(project: Project): string[] {
+  const { root, write } = project;
+  write('venv/bin/pip', '#!/bin/sh\necho pip "$@"\n');
+  chmodSync(join(root, 'venv/bin/pip'), 0o755);
+
+  const script = [STAND_INS, ...workflowSteps(project).flatMap(({ run }) => run ?? [])].join('\n');
+  const env = { PATH: process.env.PATH, RUNNER_TEMP: root, GITHUB_PATH: join(root, 'path') };
+  return execFileSync('bash', ['-euc', script], { cwd: root, env, encoding: 'utf8' })
+    .trim()
+    .split('\n');
+}
+
+test.each([
+  ['etcd', 'etcd-server etcd-client', 'model: set'],
+  ['redis', 'redis-server', '--min-replicas-to-write 1'],
+  ['postgres', 'postgresql-16', 'formed-by: synchronous'],
+  ['mongodb', 'mongodb-org-server python3-venv', 'W: majority'],
+])('the %s project is valid, and its workflow installs %s', async (name, packages, safeSetting) => {
+  const project = tempProject();
+  const { stdout } = await project.run(`init --cluster ${name}`);
+  expect(stdout).toMatch(/first {2}sudo apt-get install .*\n.*quorate run --allow-commands/);
+  expect((await project.run('validate')).stdout).toBe(
+    '✓ 1 scenario, 1 cluster file: no problems\n',
+  );
+
+  const cluster = project.read('cluster.yaml');
+  expect(cluster).toContain(safeSetting);
+  expect(readdirSync(project.root)).toEqual(
+    expect.arrayContaining(cluster.match(/\w+\.py/g) ?? []),
+  );
+  expect(project.read('README.md')).not.toMatch(/\bown-/);
+
+  expect(recordWorkflow(project)).toEqual(
+    expect.arrayContaining([
+      'sudo apt-get install -y iproute2 nftables',
+      'sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0',
+      `sudo apt-get install -y ${packages}`,
+    ]),
+  );
+});
+
+test.each([
+  ['postgresql', /Did you mean `postgres`/i],
+  ['mongodb', /adapter\.py/],
+])('`--cluster %s` is rejected without writing a file', async (name, message) => {
+  const { root, run } = tempProject({ 'adapter.py': 'mine' });
+  expect(await run(`init --cluster ${name}`)).toMatchObject({
+    code: 2,
+    stderr: expect.stringMatching(message),
+  });
+  expect(readdirSync(root)).toEqual(['adapter.py']);
+});
+
+test('the default workflow says what a real service needs', async () => {
+  const project = tempProject();
+  await project.run('init');
+  project.write(
+    'cluster.yaml',
+    'programs: { Mine: { command: sleep 9 } }\nhosts: { s1: { roles: Mine } }',
+  );
+  project.write(
+    'first.yaml',
+    'name: mine\ncluster: ./cluster.yaml\ntimeline: [{ host: s1, run: hostname }]',
+  );
+
+  const { code, stdout, stderr } = await project.run(
+    recordWorkflow(project).at(-1)!.replace('npx quorate ', ''),
+  );
+  expect(code).toBe(2);
+  expect(stdout + stderr).toMatch(/--allow-commands.*workflow.*--cluster\s+etcd/s);
+});
+
+test.skipIf(lacksEtcd)(
+  'the etcd workflow fails for a lost write, and uploads the logs',
+  async () => {
+    const project = tempProject();
+    await project.run('init --cluster etcd');
+    project.edit(
+      'first.yaml',
+      'wait: 30s',
+      'host: old, run: Etcdctl del --prefix items/, within: 1m',
+    );
+
+    // Strict mode would watch the cluster for another 30 s.
+    const command = recordWorkflow(project).at(-1)!.replace('npx quorate ', '');
+    const { code, stdout } = await project.run(`${command} --no-strict`);
+    expect([code, stdout]).toEqual([1, expect.stringContaining('every acknowledged value')]);
+
+    const upload = workflowSteps(project).at(-1)!;
+    expect(upload).toMatchObject({ if: 'always()' });
+    expect(project.read(`${upload.with!.path}/first/e1/Etcd.log`)).toContain('elected leader');
+  },
+);
