@@ -1,4 +1,2 @@
-# yaml-language-server: $schema=./schemas/scenario.json
-#
 # A scenario: a list of steps and their expected results. Run it with `npx quorate run --allow-commands`.
 # The processes are real, so it takes a minute or two.

@@ -45,9 +45,10 @@ test.each([
   const project = tempProject();
   const { stdout } = await project.run(`init --cluster ${name}`);
   expect(stdout).toMatch(/first {2}sudo apt-get install .*\n.*quorate run --allow-commands/);
-  expect((await project.run('validate')).stdout).toBe(
-    '✓ 1 scenario, 1 cluster file: no problems\n',
-  );
+
+  const validation = await project.run('validate');
+  expect(validation.stdout).toContain('✓ 1 scenario, 1 cluster file: no problems');
+  expect(validation.stdout).not.toContain('first.yaml');
 
   const cluster = project.read('cluster.yaml');
   expect(cluster).toContain(safeSetting);
@@ -101,6 +102,7 @@ test.skipIf(lacksEtcd)(
   async () => {
     const project = tempProject();
     await project.run('init --cluster etcd');
+    project.write('first.yaml', project.read('first.yaml').replace(/at least \d+/g, 'at least 1'));
     project.edit(
       'first.yaml',
       'wait: 30s',

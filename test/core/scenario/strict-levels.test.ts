@@ -85,7 +85,10 @@ timeline:
   expect((await quorate(['run', 's.yaml'], {}, folder)).stdout).toContain('run s.yaml --seed 1');
 });
 
-test.each(['project', 'plugin'])('the %s template selects the latest level', (template) => {
-  const config = readFileSync(`templates/${template}/quorate.config.yaml`, 'utf8');
-  expect(config).toContain(`strictLevel: ${LATEST_STRICT_LEVEL}`);
-});
+test.each(['project', 'plugin', 'real-service/project'])(
+  'the %s template selects the latest level',
+  (template) => {
+    const config = readFileSync(`templates/${template}/quorate.config.yaml`, 'utf8');
+    expect(config).toContain(`strictLevel: ${LATEST_STRICT_LEVEL}`);
+  },
+);
