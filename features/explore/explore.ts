@@ -12,6 +12,7 @@ import { uniqueBy } from '../../core/base/util/lists.ts';
 import { collectSubstitutedReleases } from '../../core/plugin/declarations/releases.ts';
 import { didYouMean } from '../../core/plugin/values/names.ts';
 import type { LoadedScenario } from '../../core/scenario/scenario-loader.ts';
+import type { StrictLevel } from '../../core/scenario/strict-levels.ts';
 import { collectUnconfirmedReleases } from '../../core/scenario/unconfirmed-releases.ts';
 import { RandomStream } from '../../core/simulator/kernel/random.ts';
 import type { Shard } from '../../report/reporter.ts';
@@ -37,6 +38,7 @@ import {
 import type { Coverage, Exploration, StormFinding } from './exploration.ts';
 import { diagnose, fixAsConfLayer, type StormDiagnosis } from './finding/causes.ts';
 import { FindingCollector, type FindingsListener } from './finding/findings.ts';
+import { notesOnAudit } from './history-audit.ts';
 import { prepareScenarioUnderTest } from './open-subject.ts';
 import { noteOnDoubt, notesOnExits } from './real/doubt.ts';
 import { removeLogs, saveLogs } from './real/runner.ts';
@@ -61,6 +63,8 @@ export interface ExploreOptions {
   /** Returns true if the exploration should stop at this finding. */
   readonly isEnough: (finding: StormFinding) => boolean;
   readonly verifiesDeterminism: boolean;
+  /** The strict level in the project's configuration. Storms are not strict runs, but the audit of histories follows it. */
+  readonly projectLevel?: StrictLevel | undefined;
   /** Returns true once no more storms should start. */
   readonly isOver: () => boolean;
 }
@@ -103,9 +107,11 @@ export async function explore(
   const subjects: ScenarioUnderTest[] = [];
   for (const [index, scenario] of scenarios.entries())
     subjects.push(await prepareScenarioUnderTest(scenario, index, runner, options.vary));
-  return new Explorer(new StormRunner(runner, subjects), options, listener).run(
-    scenarios[0]!.model.file,
-  );
+  return new Explorer(
+    new StormRunner(runner, subjects, options.projectLevel),
+    options,
+    listener,
+  ).run(scenarios[0]!.model.file);
 }
 
 class Explorer {
@@ -386,6 +392,7 @@ class Explorer {
       this.notes.push(diagnosticOfCaveat(caveat, `${caveat.text} (first in storm ${number}).`));
     }
     if (result.passed) this.notes.push(...notesOnExits(result));
+    this.notes.push(...notesOnAudit(result, this.trials.subjects[trial.storm.subject]!.isReal));
 
     if (trial.symptom && diagnoses.length === 0)
       this.notes.push(

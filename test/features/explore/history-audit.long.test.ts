@@ -1,0 +1,71 @@
+/** The audit of histories in a storm that kills s2, one of two Node servers that share a database. */
+
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import type { LoadedScenario } from '../../../core/scenario/scenario-loader.ts';
+import { buildSubject } from '../../../features/explore/build-subject.ts';
+import { notesOnAudit } from '../../../features/explore/history-audit.ts';
+import { StormRunner } from '../../../features/explore/trial.ts';
+import { requireNoProblems } from '../../../features/trials/runner.ts';
+import { project } from '../../plugins/node/support.ts';
+import { runnerInThisThread } from './support.ts';
+
+const DATABASE = `const items = [];
+require('http').createServer(({ url }, reply) => {
+  if (url !== '/') items.push(Number(url.slice(1)));
+  reply.end(JSON.stringify(items));
+}).listen(80);`;
+
+/** After a restart, it refuses requests for as many seconds as its argument says. */
+const STORE = `const fs = require('fs');
+const isRestarted = fs.existsSync('/tmp/started');
+fs.writeFileSync('/tmp/started', '');
+require('http').createServer(async ({ url }, reply) => {
+  if (isRestarted && process.uptime() < Number(process.argv[2])) return reply.writeHead(503).end();
+  reply.end(await (await fetch('http://db' + url)).text());
+}).listen(80);`;
+
+const ACTIONS = [
+  { step: { wait: '15s' } },
+  { step: { fault: 'kill', process: 'Store', host: 's2' }, kind: 'kill' },
+  { step: { wait: '6s' } },
+];
+
+async function runStorm(refusesSeconds: number, address: string, projectLevel?: 5) {
+  const directory = project({ 'database.cjs': DATABASE, 'store.cjs': STORE });
+  const operations = {
+    add: { run: `curl -fsS ${address}/\${{ value }}`, failed: 22 },
+    read: { run: `curl -fsS ${address}/`, failed: 22 },
+  };
+  const workload = { model: 'set', clients: 1, every: '3s', 'catch-up': '1s', operations };
+  const programs = {
+    Database: { script: join(directory, 'database.cjs') },
+    Store: { script: join(directory, 'store.cjs'), args: [`${refusesSeconds}`], workload },
+  };
+  const hosts = { 's[1:2]': { roles: 'Store' }, db: { roles: 'Database' }, c1: {} };
+  const cluster = { plugins: 'node', programs, hosts };
+  const text = JSON.stringify({ cluster, timeline: [], nemesis: { kinds: ['kill'] } });
+
+  const runner = runnerInThisThread();
+  const { loaded } = requireNoProblems(await runner.read([['test.yaml', text]]));
+  const options = { vary: false, addsWorkloads: true };
+  const subject = await buildSubject(loaded[0] as LoadedScenario, 0, runner, options);
+
+  const storm = { subject: 0, seed: 1, keys: [], actions: ACTIONS, paced: { repair: '1s' } };
+  return new StormRunner(runner, [subject], projectLevel).run(storm);
+}
+
+test('a server that never answers again fails a storm, but a slow one does not', async () => {
+  expect((await runStorm(9_999, '${{ server }}')).symptom?.name).toBe('server-not-back');
+
+  const { result } = await runStorm(50, '${{ server }}');
+  expect(result).toMatchObject({ passed: true, vacuous: [{ code: 'check/server-not-back' }] });
+});
+
+test('an answer in place of a dead server fails a storm only in a project of level 5', async () => {
+  const elsewhere = '-H X-Server:${{ server }} db';
+  expect((await runStorm(0, elsewhere, 5)).symptom?.name).toBe('dead-server-answered');
+
+  const { result } = await runStorm(0, elsewhere);
+  expect(notesOnAudit(result, false)).toMatchObject([{ code: 'check/dead-server-answered' }]);
+});
