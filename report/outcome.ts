@@ -62,6 +62,14 @@ export function toTestCases(report: ScenarioReport): readonly ScenarioReport[] {
   ];
 }
 
+/** Whether real software took part. Such a run uses wall-clock time, and cannot be replayed. */
+export function isRealRun({
+  real,
+  realProcesses,
+}: Pick<ScenarioReport, 'real' | 'realProcesses'>): boolean {
+  return real !== undefined || realProcesses !== undefined;
+}
+
 /** `3.2 s of virtual time in 0.21 s, seed 7, trace 7f3a…`: the facts that identify a run. */
 export function formatRunFacts(scenario: ScenarioReport): string[] {
   const { virtualTimeMs, wallTimeMs, traceHash, determinism } = scenario;

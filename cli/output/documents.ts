@@ -19,7 +19,7 @@ export function openDocument(flags: DocumentFlags): (document: ReportDocument) =
   const choices = flags.reporter ?? DEFAULT_REPORTERS;
   const renderers = choices.map(({ name }) => findRenderer(name));
   const outputs = choices.map(({ name, file }, at) => {
-    const options = { ...displayOptions(file, flags), version: packageVersion() };
+    const options = { ...displayOptions(file, flags), version: packageVersion(), file };
     return { name, render: renderers[at]!, options, write: openWriter(file) };
   });
 

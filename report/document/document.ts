@@ -18,6 +18,8 @@ export interface ReportDocument {
   readonly verdict: string;
   /** What was tried, and what counts as a pass. */
   readonly scope: string;
+  /** True if the runs used real processes instead of the simulation. */
+  readonly hasRealProcesses?: boolean;
   readonly scores: readonly Score[];
   /** The whole report, with the most important section first. */
   readonly sections: readonly Section[];
@@ -96,6 +98,8 @@ export interface Table {
 export interface Panel {
   readonly heading: string;
   readonly figure?: Field;
+  /** The path of a run's saved page, to which the HTML report links. */
+  readonly page?: string | undefined;
   readonly blocks: readonly Block[];
 }
 
@@ -153,5 +157,7 @@ export interface RenderOptions {
   readonly columns: number | undefined;
   readonly verbose: boolean;
   readonly version: string;
+  /** The file that the report is written to. Undefined for stdout. */
+  readonly file?: string | undefined;
   readonly junitFormat?: JunitFormat;
 }

@@ -1,5 +1,6 @@
 /** Renders a document as one HTML file that embeds the simulator. Clicking a field replays its scenario, if any. */
 
+import { dirname, relative, sep } from 'node:path';
 import { groupBy } from '../../core/base/util/lists.ts';
 import { humanDuration } from '../text/units.ts';
 import { element, serializeXml, type XmlElement } from '../text/xml.ts';
@@ -33,11 +34,13 @@ export async function renderHtml(
 ): Promise<string> {
   const { command, path, name, status, verdict, sections } = document;
   const title = `${STATUS_MARKS[status]} ${name}: ${verdict.replaceAll('`', '')}`;
-  const origin = `Simulated by Quorate ${options.version}: \`quorate ${command} ${path}\``;
+  const method = document.hasRealProcesses ? 'Tested with real processes' : 'Simulated';
+  const directory = dirname(options.file ?? '.');
+  const origin = `${method} by Quorate ${options.version}: \`quorate ${command} ${path}\``;
   const replays = await document.replays();
   const body = [
     header(document, replays !== undefined),
-    ...sections.map(sectionOf),
+    ...sections.map((section) => sectionOf(section, directory)),
     tag('footer', '', ...withCodeSpans(origin)),
   ];
   const still = [tag('article', 'report', ...body)];
@@ -71,14 +74,19 @@ function gauge({ label, value, total }: Score): XmlElement {
   return tag('div', '', ring, label);
 }
 
-function sectionOf({ title, blocks, kind }: Section): XmlElement {
-  const body = tag('div', `blocks ${kind}-blocks`, ...blocks.map(htmlOf));
+/** @param directory the report's own directory, from which its links start */
+function sectionOf({ title, blocks, kind }: Section, directory: string): XmlElement {
+  const body = tag(
+    'div',
+    `blocks ${kind}-blocks`,
+    ...blocks.map((block) => htmlOf(block, directory)),
+  );
   return kind === 'appendix'
     ? tag('details', '', tag('summary', '', title), body)
     : tag('section', '', tag('h2', '', title), body);
 }
 
-function htmlOf(block: Block): XmlElement {
+function htmlOf(block: Block, directory: string): XmlElement {
   if ('text' in block) return tag('p', '', ...withCodeSpans(block.text));
   if ('list' in block)
     return tag('ul', '', ...block.list.map((item) => tag('li', '', ...withCodeSpans(item))));
@@ -93,17 +101,24 @@ function htmlOf(block: Block): XmlElement {
     ]);
     return tag('dl', '', ...items);
   }
-  if ('heading' in block) return panel(block);
+  if ('heading' in block) return panel(block, directory);
   if ('parts' in block) return stackedBar(block);
   return 'edits' in block ? editsOf(block.edits) : table(block);
 }
 
-function panel({ heading, figure, blocks }: Panel): XmlElement {
+function panel({ heading, figure, page, blocks }: Panel, directory: string): XmlElement {
   const figures = figure
     ? [tag('div', `figure is-${figure.tone ?? 'plain'}`, replayLink(figure))]
     : [];
   const top = tag('div', 'top', tag('h3', '', ...withCodeSpans(heading)), ...figures);
-  return tag('div', 'card', top, ...blocks.map(htmlOf));
+  const links = page ? [pageLink(page, directory)] : [];
+  return tag('div', 'card', top, ...links, ...blocks.map((block) => htmlOf(block, directory)));
+}
+
+/** The link is relative, so that it survives when the report and the findings are moved together. */
+function pageLink(page: string, directory: string): XmlElement {
+  const href = relative(directory, page).split(sep).map(encodeURIComponent).join('/');
+  return tag('p', '', element('a', { href }, 'Open the recorded run'));
 }
 
 function table({ head, rows }: Table): XmlElement {

@@ -14,6 +14,7 @@ import type {
 } from '../reporter.ts';
 import { EmbeddedRuns } from '../web/kept-runs.ts';
 import { buildWebPage, renderHtmlPage } from '../web/page.ts';
+import { withRealCommands } from '../web/real-commands.ts';
 import { headline, type ShownRun, staticReport } from '../web/still.ts';
 
 /** The static report shows up to this many failures, or the first run if all passed. */
@@ -40,7 +41,9 @@ class HtmlReporter implements Reporter {
     const { seed, file } = report;
     // Runs are reported in the order of `scenarios`.
     const index = this.info?.scenarios[this.endedCount++]?.index ?? 0;
-    this.embeddedRuns.add({ file, index, seed, result: report, chart });
+    const embedded = withRealCommands({ report, chart });
+    this.embeddedRuns.add({ file, index, seed, result: embedded.report, chart: embedded.chart });
+
     const isFirst = this.shown.length === 0;
     // A first run that passed is shown only until a failure replaces it.
     if (!report.passed && this.shown[0]?.report.passed) this.shown.pop();
@@ -66,7 +69,13 @@ class HtmlReporter implements Reporter {
       summary.problems.length + summary.errors.length + summary.notRun.length === 0;
     const title = headline(summary, info.mode);
     const readFile = (file: string) => files.get(file) ?? options.readFile(file);
-    const staticHtml = await staticReport({ info, summary, shown, readFile, redact });
+    const staticHtml = await staticReport({
+      info,
+      summary,
+      shown,
+      readFile,
+      redact: (run) => redact(withRealCommands(run)),
+    });
     if (!firstRun) return options.write(renderHtmlPage(english(title), { still: staticHtml }));
 
     const page = await buildWebPage({

@@ -9,6 +9,7 @@ import { groupBy, maxBy, unique } from '../../core/base/util/lists.ts';
 import type { TimeSpent } from '../../core/result/outage.ts';
 import type { CheckedMeasure, ScenarioResult, WorkloadResult } from '../../core/result/result.ts';
 import { distributions, seedsWithoutValue } from '../../core/scenario/over-seeds.ts';
+import { isRealRun } from '../outcome.ts';
 import { compareStepPaths } from '../step-order.ts';
 import { humanDuration } from '../text/units.ts';
 import {
@@ -215,7 +216,8 @@ export function columnsOf({ measures, showsTime, rows }: MatrixTable): Column[] 
     (name): Column => [name, ({ ranges }) => describeRange(ranges.get(name))],
   );
 
-  if (showsTime) columns.push(['virtual time', describeTimes]);
+  const timeTitle = rows.some(({ run }) => isRealRun(run)) ? 'elapsed time' : 'virtual time';
+  if (showsTime) columns.push([timeTitle, describeTimes]);
   if (rows.some(({ longestWait }) => longestWait))
     columns.push(['longest wait', describeLongestWait]);
   if (rows.some(({ aborted }) => aborted.length > 0))

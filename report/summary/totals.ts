@@ -1,6 +1,7 @@
 /** The last lines of a text report: number of passed and failed scenarios, and the duration. */
 
 import { uniqueBy } from '../../core/base/util/lists.ts';
+import { isRealRun } from '../outcome.ts';
 import type { RunInfo, RunSummary, ScenarioReport } from '../reporter.ts';
 import type { Style } from '../text/style.ts';
 import { humanDuration, pluralize } from '../text/units.ts';
@@ -22,7 +23,10 @@ export function formatTotals(summary: RunSummary, info: RunInfo, style: Style): 
   lines.push(`     steps  ${total}${skipped > 0 ? `, ${skipped} skipped` : ''}`);
   if (interrupted) lines.push(`   stopped  by ${interrupted}; the results above are partial`);
 
-  const time = `${humanDuration(totalVirtualMs)} of virtual time in ${humanDuration(summary.wallTimeMs)}`;
+  const wallTime = humanDuration(summary.wallTimeMs);
+  const time = scenarios.some(isRealRun)
+    ? wallTime
+    : `${humanDuration(totalVirtualMs)} of virtual time in ${wallTime}`;
   return [...formatFailures(summary, style), '', ...lines, `      time  ${time}`];
 }
 

@@ -1,11 +1,16 @@
 /** Checks that a rerun in the browser matches the run in a report, so that a mismatch never replaces its verdict. */
 
 import type { ScenarioResult } from '../../core/result/result.ts';
+import { isRealRun } from '../../report/outcome.ts';
 import type { PageData } from '../../report/web/embedded.ts';
 import type { ReportedSelection } from '../engine/protocol.ts';
 
 /** Failure kinds that are assigned after the simulation, when the run is judged. */
 const JUDGED_KINDS: readonly unknown[] = ['strict', 'sometimes', 'over-seeds'];
+
+export function hasRealRuns({ runs }: PageData): boolean {
+  return runs.some(({ result }) => isRealRun(result));
+}
 
 /** Undefined unless the page is a report. */
 export function selectionOf({ mode, runs, isShard }: PageData): ReportedSelection | undefined {

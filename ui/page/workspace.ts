@@ -15,6 +15,7 @@ import { BLANK_CHART } from '../../core/scenario/blank.ts';
 import type { DecidingSettings } from '../../core/scenario/deciding-settings.ts';
 import type { EventRef } from '../../core/simulator/kernel/trace.ts';
 import type { SecondRun } from '../../report/failure/second-run/plan.ts';
+import { isRealRun } from '../../report/outcome.ts';
 import type { Course, PageData, ScenarioLocation } from '../../report/web/embedded.ts';
 import type {
   ChainLink,
@@ -223,7 +224,7 @@ export class Workspace {
   /** Undefined if more time is unlikely to help, or if the page cannot run the scenario. */
   async planSecondRun(run: Run): Promise<SecondRun | undefined> {
     // Spares loading the scenario if no step has failed.
-    if (run.result.failure?.step === undefined) return undefined;
+    if (run.result.failure?.step === undefined || isRealRun(run.result)) return undefined;
 
     const info = await this.infoOf(run).catch(() => undefined);
     return info && this.main.engine.planSecondRun(info.index, run.result);

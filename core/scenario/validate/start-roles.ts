@@ -90,7 +90,11 @@ export function startCommand(
   { startedWith, account }: RoleDefinition,
   cluster: Pick<ClusterModel, 'hosts'>,
 ): string {
-  return asAccount(cluster, account, startedWith ?? `nohup ${name} >> /var/log/${name}.log 2>&1 &`);
+  return asAccount(cluster, account, startedWith ?? defaultStartCommand(name));
+}
+
+export function defaultStartCommand(name: string): string {
+  return `nohup ${name} >> /var/log/${name}.log 2>&1 &`;
 }
 
 /** Returns the hosts that list the role at least `times` times. */

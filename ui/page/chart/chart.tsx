@@ -10,6 +10,7 @@ import { t } from '../language/language.ts';
 import { useDarkMode, useSize } from '../parts/hooks.ts';
 import { useHostNames } from '../parts/host-names.ts';
 import { Legend, type LegendEntry } from '../parts/legend.tsx';
+import { useRealProcesses } from '../real/real-run.ts';
 import { ChartTools } from './chart-tools.tsx';
 import { type ReadEvents, useEvents } from './events.ts';
 import { useGestures } from './gestures.ts';
@@ -125,15 +126,12 @@ export function Chart(props: ChartProps) {
   const gestures = useGestures({ viewport, scale, gutter, onClick });
   const setCurrent = (index: number) => select(rows[index]);
   const keys = useChartKeys({ scene, viewport, setCurrent, toggle, onMoment, onPick });
+  const hint = useRealProcesses() ? '' : t('Click a state to see its causes.');
   const readout = names.inText(describeRow(scene, current ?? rows[0]!, momentMs));
 
   return (
     <section class="chart" aria-label={t('Chart')}>
-      <ChartTools
-        viewport={viewport}
-        momentMs={momentMs}
-        readout={current ? readout : t('Click a state to see its causes.')}
-      />
+      <ChartTools viewport={viewport} momentMs={momentMs} readout={current ? readout : hint} />
       <div
         class="chart-frame"
         ref={frame}

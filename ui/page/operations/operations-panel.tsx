@@ -5,8 +5,10 @@ import type { Failure } from '../../../core/result/failure.ts';
 import type { WorkloadResult } from '../../../core/result/result.ts';
 import { describeHistory } from '../../../report/summary/history.ts';
 import { t, translate } from '../language/language.ts';
+import { FaultTable } from '../real/fault-table.tsx';
 import { hasFailedLatencyCheck, missedLatencyLimits } from './latency-checks.ts';
 import { LatencyPlot } from './latency-plot.tsx';
+import { LostValues } from './lost-values.tsx';
 import { MARK_ORDER, MARKS, type Mark } from './marks.ts';
 
 export interface OperationsPanelProps {
@@ -50,6 +52,8 @@ export function OperationsPanel(props: OperationsPanelProps) {
               <>
                 <LatencyPlot {...{ chart, series, lost, limits, fromMs, momentMs, onMoment }} />
                 <Counts series={series} result={result} />
+                <FaultTable />
+                {lost && <LostValues lost={lost} />}
               </>
             )}
           </figure>

@@ -3,6 +3,7 @@
 import { uniqueBy } from '../../../core/base/util/lists.ts';
 import { knownBugsOfPass } from '../../../core/result/caveats.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
+import { isRealRun } from '../../../report/outcome.ts';
 import { humanDuration } from '../../../report/text/units.ts';
 import { toFragment } from '../address.ts';
 import { loadWork } from '../lab/saved-work.ts';
@@ -42,7 +43,10 @@ export function EntryRow({ entry, showsMeasures }: EntryRowProps) {
       <span class="result">{run ? <Badge result={run.result} /> : pending}</span>
       <a href={href}>{name}</a>
       <span class="file">{kind !== 'exercise' && `${file}:${line}`}</span>
-      <span class="time" title={t('Simulated time')}>
+      <span
+        class="time"
+        title={t(run && isRealRun(run.result) ? 'Elapsed time' : 'Simulated time')}
+      >
         {runs.length > 1 && run?.result.skipped === undefined
           ? t(seedsText, { failed, all: runs.length })
           : run && humanDuration(run.result.virtualTimeMs)}

@@ -1,6 +1,7 @@
 /** The list of all scenarios, failures first, with a form to run them. */
 
 import { useEffect, useMemo, useState } from 'preact/hooks';
+import { isRealRun } from '../../../report/outcome.ts';
 import type { LoadResult } from '../../engine/protocol.ts';
 import { language, t, translateField } from '../language/language.ts';
 import { LanguageSwitch } from '../language/language-switch.tsx';
@@ -8,6 +9,7 @@ import { Brand } from '../parts/brand.tsx';
 import { useStore } from '../parts/hooks.ts';
 import { Paragraph } from '../parts/inline-markup.tsx';
 import { Progress } from '../parts/progress.tsx';
+import { hasRealRuns } from '../reported-runs.ts';
 import type { Workspace } from '../workspace.ts';
 import type { EntryGroup } from './entries.ts';
 import {
@@ -34,9 +36,11 @@ export function OverviewScreen({ workspace }: { workspace: Workspace }) {
 
   const groups = groupEntries(entries, filter);
   const shown = groups.flatMap((group) => group.entries);
-  const runnable = shown.filter(({ kind }) => kind === 'scenario');
+  const scenarios = shown.filter(({ kind }) => kind === 'scenario');
+  const runnable = scenarios.filter(({ runs }) => !runs.some(({ result }) => isRealRun(result)));
+  const isAllReal = scenarios.length > 0 && runnable.length === 0;
   const isShort = groups.length === 1 || shown.length <= MAX_EXPANDED_ENTRIES;
-  const showsMeasures = runnable.length <= MAX_EXPANDED_MEASURES;
+  const showsMeasures = scenarios.length <= MAX_EXPANDED_MEASURES;
   const summary = isLoading || embedded.mode === 'report' ? '' : summarizeEntries(entries);
 
   return (
@@ -44,7 +48,9 @@ export function OverviewScreen({ workspace }: { workspace: Workspace }) {
       <OverviewHeader {...{ embedded, hasCourse, summary }} />
       <p class="about">
         {t(
-          'Each scenario runs commands, faults and checks on a simulated cluster. All times are simulated, too.',
+          hasRealRuns(embedded)
+            ? 'This report has runs with real processes. They use wall-clock time, and cannot be replayed.'
+            : 'Each scenario runs commands, faults and checks on a simulated cluster. All times are simulated, too.',
         )}
       </p>
       <div class="overview-tools">
@@ -55,7 +61,7 @@ export function OverviewScreen({ workspace }: { workspace: Workspace }) {
           value={filter}
           onInput={({ currentTarget }) => setFilter(currentTarget.value)}
         />
-        {!isBusy && <RunAllForm workspace={workspace} entries={runnable} />}
+        {!isBusy && !isAllReal && <RunAllForm workspace={workspace} entries={runnable} />}
       </div>
 
       {(isBusy || isLoading) && <Progress workspace={workspace} />}
@@ -114,7 +120,7 @@ interface OverviewHeaderProps extends Pick<Workspace, 'embedded'> {
 function OverviewHeader({ embedded, hasCourse, summary }: OverviewHeaderProps) {
   return (
     <header class="title">
-      <Brand />
+      <Brand embedded={embedded} />
       {hasCourse && (
         <a class="home" href="#/">
           <span aria-hidden="true">‹ </span>

@@ -6,6 +6,8 @@ import { useId, useState } from 'preact/hooks';
 export interface Tab {
   readonly title: string;
   readonly content: () => ComponentChildren;
+  /** A hidden tab keeps its index. */
+  readonly isHidden?: boolean;
 }
 
 interface TabsProps {
@@ -22,11 +24,14 @@ export function Tabs({ label, tabs, choice, children }: TabsProps) {
   const [chosen, setChosen] = choice ?? own;
   const id = useId();
 
+  const visibleIndexes = [...tabs.keys()].filter((at) => !tabs[at]!.isHidden);
+
   const onKeyDown = (event: KeyboardEvent) => {
     const by = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
     if (by === undefined) return;
-    const next = (chosen + by + tabs.length) % tabs.length;
-    setChosen(next);
+    const next =
+      (visibleIndexes.indexOf(chosen) + by + visibleIndexes.length) % visibleIndexes.length;
+    setChosen(visibleIndexes[next]!);
     (event.currentTarget as HTMLElement).querySelectorAll('button')[next]!.focus();
   };
 
@@ -34,7 +39,7 @@ export function Tabs({ label, tabs, choice, children }: TabsProps) {
     <div class="tabs">
       <div class="tab-bar">
         <div role="tablist" aria-label={label} onKeyDown={onKeyDown}>
-          {tabs.map(({ title }, at) => (
+          {visibleIndexes.map((at) => (
             <button
               key={at}
               type="button"
@@ -44,7 +49,7 @@ export function Tabs({ label, tabs, choice, children }: TabsProps) {
               tabIndex={at === chosen ? 0 : -1}
               onClick={() => setChosen(at)}
             >
-              {title}
+              {tabs[at]!.title}
             </button>
           ))}
         </div>

@@ -4,6 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { language, t } from '../language/language.ts';
 import { LanguageSwitch } from '../language/language-switch.tsx';
+import { hasRealRuns } from '../reported-runs.ts';
 import type { Workspace } from '../workspace.ts';
 import { Brand } from './brand.tsx';
 import { useStore } from './hooks.ts';
@@ -23,7 +24,7 @@ export function Title({ workspace, badge, name, place, children }: TitleProps) {
 
   return (
     <header class="title">
-      <Brand />
+      <Brand embedded={workspace.embedded} />
       <a class="home" href="#/">
         <span aria-hidden="true">‹ </span>
         {t(course ? 'Course' : overviewName(workspace))}
@@ -35,7 +36,9 @@ export function Title({ workspace, badge, name, place, children }: TitleProps) {
         <details class="reduced">
           <summary>{t('reduced files')}</summary>
           {t(
-            'This page omits the values and comments that the simulation does not read. Commands that print them show placeholders, and checks on them may fail here.',
+            hasRealRuns(workspace.embedded)
+              ? 'This page omits secrets, and the values and comments that Quorate does not read.'
+              : 'This page omits the values and comments that the simulation does not read. Commands that print them show placeholders, and checks on them may fail here.',
           )}
         </details>
       )}

@@ -4,7 +4,8 @@ import { CallsPanel, type CallsPanelProps } from '../calls/calls-panel.tsx';
 import { Chart, type ChartProps } from '../chart/chart.tsx';
 import { t } from '../language/language.ts';
 import { OperationsPanel, type OperationsPanelProps } from '../operations/operations-panel.tsx';
-import { Tabs } from '../parts/tabs.tsx';
+import { type Tab, Tabs } from '../parts/tabs.tsx';
+import { useRealProcesses } from '../real/real-run.ts';
 import { ClusterDiagram } from './picture.tsx';
 import { Player, type PlayerProps } from './player.tsx';
 
@@ -20,11 +21,13 @@ interface ClusterPanelProps extends ChartProps, PlayerProps, OperationsPanelProp
 
 export function ClusterPanel(props: ClusterPanelProps) {
   const { chart, steps, momentMs, onMoment, onPick } = props;
-  const tabs = [
+  const canReplay = useRealProcesses() === undefined;
+  const tabs: Tab[] = [
     { title: t('Hosts'), content: () => <ClusterDiagram {...props} /> },
     { title: t('Timeline'), content: () => <Chart {...props} /> },
     {
       title: t('Calls'),
+      isHidden: !canReplay,
       content: () => (
         <CallsPanel {...{ chart, steps, momentMs, onMoment, onPick }} {...props.calls} />
       ),

@@ -7,6 +7,8 @@ import type { TimeFolding } from '../chart/folding.ts';
 import { interpolate } from '../chart/folding.ts';
 import { t } from '../language/language.ts';
 import { Icon } from '../parts/icon.tsx';
+import { useRealProcesses } from '../real/real-run.ts';
+import { TimeOfDay } from '../real/timestamp.tsx';
 import { type PlaybackEvent, playbackTiming } from './playback.ts';
 
 export interface PlayerProps {
@@ -29,6 +31,7 @@ export function Player(props: PlayerProps) {
   const [speed, setSpeed] = useState(1);
   const { isPlaying, toggle, pauseAt } = usePlayback(props, timing, speed);
   const playButton = usePlayShortcut();
+  const isReal = useRealProcesses() !== undefined;
 
   const { times, shown } = timing;
   const playbackMs = shown.at(-1)!;
@@ -64,7 +67,10 @@ export function Player(props: PlayerProps) {
           pauseAt(interpolate(shown, times, (playbackMs * notch) / SLIDER_STEPS))
         }
       />
-      <time title={t('Simulated time')}>{formatTimestamp(momentMs)} s</time>
+      <time title={t(isReal ? 'Elapsed time' : 'Simulated time')}>
+        {formatTimestamp(momentMs)} s
+      </time>
+      <TimeOfDay atMs={momentMs} />
       <select
         aria-label={t('Speed')}
         value={speed}

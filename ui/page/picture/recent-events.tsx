@@ -2,10 +2,10 @@
 
 import type { RunChart } from '../../../core/result/chart.ts';
 import { MAX_UNFOLDED_HOSTS } from '../../../report/chart/host-groups.ts';
-import { formatTimestamp } from '../../../report/text/units.ts';
 import { binarySearch } from '../chart/search.ts';
 import { t } from '../language/language.ts';
 import { listHosts, useHostNames } from '../parts/host-names.ts';
+import { Timestamp } from '../real/timestamp.tsx';
 import { lastEvents, type PlaybackEvent } from './playback.ts';
 
 interface RecentEventsProps {
@@ -45,7 +45,7 @@ export function RecentEvents(props: RecentEventsProps) {
         {recentEvents.map(({ timeMs, hosts, role, what }, at) => (
           <li key={end - at}>
             <button type="button" onClick={() => onMoment(timeMs)}>
-              <time>{formatTimestamp(timeMs)}</time>
+              <Timestamp atMs={timeMs} />
               <span>
                 <b>
                   {names.inText(describeHosts(hosts))} {role}

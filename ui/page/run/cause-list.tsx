@@ -2,9 +2,9 @@
 
 import type { CauseLink } from '../../../core/result/failure-facts.ts';
 import { describeRepeats } from '../../../report/failure/repeats.ts';
-import { formatTimestamp } from '../../../report/text/units.ts';
 import { t, translate, translateField } from '../language/language.ts';
 import { useHostNames } from '../parts/host-names.ts';
+import { Timestamp } from '../real/timestamp.tsx';
 import { SourceLink } from '../source/source-link.tsx';
 
 interface CauseListProps {
@@ -22,7 +22,7 @@ export function CauseList({ links, onMoment }: CauseListProps) {
             <p class="between">{t('events in between: {count}', { count: link.between })}</p>
           )}
           <button type="button" onClick={() => onMoment(link.timeMs)}>
-            <time>{formatTimestamp(link.timeMs)}</time>
+            <Timestamp atMs={link.timeMs} />
             <span>
               <b>{names.of(link.host)}</b> {link.process}{' '}
               {names.inText(translateField(link, 'sentence'))}

@@ -2,10 +2,10 @@
 
 import type { LoggedCall } from '../../../core/result/call-log.ts';
 import type { ReportFact } from '../../../report/failure/model/fact.ts';
-import { formatTimestamp } from '../../../report/text/units.ts';
 import { t, translate } from '../language/language.ts';
 import { useHostNames } from '../parts/host-names.ts';
 import { InlineMarkup } from '../parts/inline-markup.tsx';
+import { Timestamp } from '../real/timestamp.tsx';
 import { SourceLink } from '../source/source-link.tsx';
 
 export interface FactActions {
@@ -59,7 +59,7 @@ function Fact({ fact, onMoment, onCall }: FactActions & { fact: ReportFact }) {
       title={call && t('Show it in the Calls view')}
       onClick={() => (call ? onCall(call) : onMoment(atMs))}
     >
-      <time>{formatTimestamp(atMs)}</time>
+      <Timestamp atMs={atMs} />
       {content}
     </button>
   );

@@ -92,7 +92,13 @@ export function FailurePanel({
       )}
       {failure.replay && (
         <details>
-          <summary>{t('Reproduce it on the command line')}</summary>
+          <summary>
+            {t(
+              run.realProcesses
+                ? 'Run it again (the result may differ)'
+                : 'Reproduce it on the command line',
+            )}
+          </summary>
           <pre class="detail">{failure.replay}</pre>
         </details>
       )}

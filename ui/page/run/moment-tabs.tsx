@@ -1,8 +1,9 @@
-/** The tabs that show a run at the selected time: terminals, inspector, web pages, source and console. */
+/** The tabs that show a run at the selected time: terminals, inspector, web pages, source, console and real commands. */
 
 import type { KeepWaiting } from '../../../core/runner/replay/replay.ts';
 import { setupEndOf } from '../../../report/chart/chart-bars.ts';
 import { withInterruptedSteps } from '../../../report/failure/interrupted-steps.ts';
+import { isRealRun } from '../../../report/outcome.ts';
 import { ConsolePanel } from '../calls/console-panel.tsx';
 import type { LoadedCalls } from '../calls/use-calls.ts';
 import { InspectPanel } from '../inspect/inspect-panel.tsx';
@@ -10,6 +11,7 @@ import { ReplayProvider } from '../inspect/replay-provider.tsx';
 import { t } from '../language/language.ts';
 import { useLoaded } from '../parts/hooks.ts';
 import { type Tab, Tabs } from '../parts/tabs.tsx';
+import { CommandsPanel } from '../real/commands-panel.tsx';
 import { Source } from '../source/source.tsx';
 import { RecordedTerminals } from '../terminals/recorded-terminals.tsx';
 import { WebPanel } from '../web/web-panel.tsx';
@@ -36,6 +38,9 @@ export function MomentTabs(props: MomentTabsProps) {
   const { run, momentMs, sources, choice } = props;
   const { chart, result } = run;
   const hosts = chart.hosts.map(({ name }) => name);
+  const canReplay = !isRealRun(result);
+  const commands = result.realProcesses?.commands ?? [];
+
   const tabs: Tab[] = [
     {
       title: t('Terminals'),
@@ -45,23 +50,32 @@ export function MomentTabs(props: MomentTabsProps) {
     },
     {
       title: t('Inspect'),
+      isHidden: !canReplay,
       content: () => (
         <ReplayProvider {...replayPropsOf(props)}>
           {(replay) => <InspectPanel source={replay} hosts={hosts} at={momentMs} />}
         </ReplayProvider>
       ),
     },
-    { title: t('Web pages'), content: () => <RunPages {...props} /> },
+    { title: t('Web pages'), isHidden: !canReplay, content: () => <RunPages {...props} /> },
     {
       title: t('Source'),
       content: () => (
         <Source files={sources} step={stepAt(withInterruptedSteps(result), momentMs)} />
       ),
     },
+    {
+      title: t('Console'),
+      isHidden: !canReplay || !props.workspace.hasUserPlugins,
+      content: () => <ConsolePanel {...props} />,
+    },
+    {
+      title: t('Commands'),
+      isHidden: commands.length === 0,
+      content: () => <CommandsPanel commands={commands} />,
+    },
   ];
 
-  if (props.workspace.hasUserPlugins)
-    tabs.push({ title: t('Console'), content: () => <ConsolePanel {...props} /> });
   return <Tabs label={t('At this moment')} tabs={tabs} choice={choice} />;
 }
 

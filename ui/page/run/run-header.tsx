@@ -1,7 +1,7 @@
 /** The header of a run: its name, its result, and links to share it or to continue it in a shell. */
 
 import { useState } from 'preact/hooks';
-import { SHORT_HASH_LENGTH } from '../../../report/outcome.ts';
+import { isRealRun, SHORT_HASH_LENGTH } from '../../../report/outcome.ts';
 import { toFragment } from '../address.ts';
 import { findLessonByFile, lessonAfter, lessonLink } from '../course/lessons.ts';
 import type { Run } from '../finished-run.ts';
@@ -11,6 +11,7 @@ import { copyToClipboard } from '../parts/copy.ts';
 import { useLoaded, useStore } from '../parts/hooks.ts';
 import { ReleaseRemarks } from '../parts/release-remarks.tsx';
 import { Title } from '../parts/title.tsx';
+import { TimeOfDaySwitch } from '../real/timestamp.tsx';
 import { canShare, createShareLink } from '../sharing.ts';
 import type { Workspace } from '../workspace.ts';
 import { seedLabel } from './seed-label.ts';
@@ -23,8 +24,7 @@ interface RunHeaderProps {
 export function RunHeader({ workspace, run }: RunHeaderProps) {
   const { embedded, files } = workspace;
   const { result, file, index, seed } = run;
-  const trace =
-    result.traceHash && ` · ${t('trace')} ${result.traceHash.slice(0, SHORT_HASH_LENGTH)}`;
+  const canReplay = !isRealRun(result);
   const course = useStore(workspace.course);
   const lesson = index === 0 ? findLessonByFile(course, file) : undefined;
   const next = lessonAfter(course, file);
@@ -47,10 +47,11 @@ export function RunHeader({ workspace, run }: RunHeaderProps) {
       workspace={workspace}
       badge={<Badge result={result} />}
       name={lesson?.[language.value].title ?? result.name}
-      place={`${file}:${result.line} · ${seedLabel(result)}${trace}`}
+      place={`${file}:${result.line} · ${describeRun(result)}`}
     >
       <ReleaseRemarks result={result} />
-      {canShare(embedded) && (
+      <TimeOfDaySwitch />
+      {canReplay && canShare(embedded) && (
         <button type="button" onClick={share} title={t('A link that contains the scenario')}>
           {t(isCopied ? 'Copied' : 'Copy link')}
         </button>
@@ -60,7 +61,7 @@ export function RunHeader({ workspace, run }: RunHeaderProps) {
           {t('Do it yourself')}
         </a>
       )}
-      {!result.failure && (
+      {canReplay && !result.failure && (
         <a class="button" href={toFragment({ screen: 'lab', file, index, seed })}>
           {t('Open a shell at the end')}
         </a>
@@ -72,4 +73,13 @@ export function RunHeader({ workspace, run }: RunHeaderProps) {
       )}
     </Title>
   );
+}
+
+/** A seed and a trace hash identify only a run that can be replayed. */
+function describeRun(result: Run['result']): string {
+  if (isRealRun(result)) return t('real processes, not deterministic');
+
+  const trace =
+    result.traceHash && ` · ${t('trace')} ${result.traceHash.slice(0, SHORT_HASH_LENGTH)}`;
+  return seedLabel(result) + trace;
 }

@@ -1,6 +1,7 @@
 /** The screen of one run. Runs the scenario first if there is no result with a chart yet. */
 
 import { useEffect, useState } from 'preact/hooks';
+import { isRealRun } from '../../../report/outcome.ts';
 import { type Address, toFragment } from '../address.ts';
 import { findLessonByFile, lessonAddress } from '../course/lessons.ts';
 import { saveWork } from '../lab/saved-work.ts';
@@ -25,9 +26,11 @@ export function RunScreen({ workspace, address }: RunScreenProps) {
   const files = useStore(workspace.files);
   const lesson = findLessonByFile(useStore(workspace.course), file);
   const run = workspace.runAt({ file, index }, seed);
+  const isReal = run !== undefined && isRealRun(run.result);
   const [error, setError] = useState<Error>();
   useEffect(() => {
     setError(undefined);
+    if (isReal) return;
 
     const play = async () => {
       const { isCluster, exercise } = await workspace.infoOf({ file, index });
@@ -40,6 +43,7 @@ export function RunScreen({ workspace, address }: RunScreenProps) {
   }, [file, index, seed, files, run?.chart === undefined]);
 
   if (error) return <ErrorScreen workspace={workspace} error={error} />;
+  if (isReal && !run.chart) return <TracelessRun workspace={workspace} run={run} />;
   if (!run?.chart) {
     return (
       <main>

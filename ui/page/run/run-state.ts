@@ -14,6 +14,7 @@ import { LOST_WRITES } from '../../../core/scenario/fails.ts';
 import { setupEndOf } from '../../../report/chart/chart-bars.ts';
 import { withFailureMarks } from '../../../report/chart/failure-marks.ts';
 import { withInterruptedSteps } from '../../../report/failure/interrupted-steps.ts';
+import { isRealRun } from '../../../report/outcome.ts';
 import { NO_FILTER } from '../calls/filter.ts';
 import { useCalls } from '../calls/use-calls.ts';
 import type { SelectedEvent } from '../chart/picking.ts';
@@ -87,7 +88,7 @@ export function useRunState(workspace: Workspace, run: ChartedRun) {
     isAtCalls,
     calls,
     showCall(call: LoggedCall) {
-      setView(VIEWS.calls);
+      if (!isRealRun(run.result)) setView(VIEWS.calls);
       selectCall(call);
       time.goTo(call.startMs);
     },
@@ -125,8 +126,10 @@ function useSelectedCauses(workspace: Workspace, onError: ErrorHandler) {
   const [links, setLinks] = useState<readonly CauseLink[]>();
   return {
     links,
-    load: (run: Run, { event }: SelectedEvent) =>
-      workspace.causes(run, event).then(setLinks, onError),
+    load(run: Run, { event }: SelectedEvent) {
+      // The causes come from a replay.
+      if (!isRealRun(run.result)) workspace.causes(run, event).then(setLinks, onError);
+    },
     clear: () => setLinks(undefined),
   };
 }

@@ -11,6 +11,7 @@ import { MAX_UNFOLDED_HOSTS } from '../../../report/chart/host-groups.ts';
 import { sectionsOf } from '../../../report/diagnosis/released-fields.ts';
 import { markedPlace } from '../../../report/failure/interrupted-steps.ts';
 import { runningTimeouts } from '../../../report/failure/later.ts';
+import { isRealRun } from '../../../report/outcome.ts';
 import { humanDuration } from '../../../report/text/units.ts';
 import type { TimeMarker } from '../chart/scene.ts';
 import { language, t } from '../language/language.ts';
@@ -19,6 +20,7 @@ import { HostNamesContext } from '../parts/host-names.ts';
 import { Paragraph } from '../parts/inline-markup.tsx';
 import { ClusterPanel } from '../picture/cluster-panel.tsx';
 import { RecentEvents } from '../picture/recent-events.tsx';
+import { RealProcessesContext } from '../real/real-run.ts';
 import { SourceViewerContext } from '../source/source-link.tsx';
 import type { ChartedRun, Workspace } from '../workspace.ts';
 import { SelectedCauses } from './cause-list.tsx';
@@ -39,11 +41,13 @@ interface RunViewProps {
 }
 
 export function RunView(props: RunViewProps) {
-  const { chart } = props.run;
+  const { chart, result } = props.run;
   const names = useMemo(() => hostNames(chart.hosts.map(({ name }) => name)), [chart]);
   return (
     <HostNamesContext.Provider value={names}>
-      <RunPanels {...props} />
+      <RealProcessesContext.Provider value={result.realProcesses}>
+        <RunPanels {...props} />
+      </RealProcessesContext.Provider>
     </HostNamesContext.Provider>
   );
 }
@@ -165,7 +169,7 @@ function FailedRun({ state, failure }: { state: RunState; failure: Failure }) {
           onShow={showLater}
         />
       )}
-      <ShellLinks run={run} failure={failure} />
+      {!isRealRun(run.result) && <ShellLinks run={run} failure={failure} />}
     </FailurePanel>
   );
 }

@@ -10,6 +10,8 @@ import type { LessonLine } from '../../engine/protocol.ts';
 import { LineText } from '../lab/line-text.tsx';
 import { t, translate } from '../language/language.ts';
 import { listHosts, useHostNames } from '../parts/host-names.ts';
+import { useRealProcesses } from '../real/real-run.ts';
+import { Timestamp } from '../real/timestamp.tsx';
 
 interface StepListProps {
   readonly steps: readonly StepResult[];
@@ -90,6 +92,7 @@ interface StepProps {
 function Step({ step, name, isCurrent, isTabStop, onClick }: StepProps) {
   const { verb, startMs, endMs, depth } = step;
   const hostNames = useHostNames();
+  const isReal = useRealProcesses() !== undefined;
   const item = useRef<HTMLLIElement>(null);
   useLayoutEffect(() => {
     // Scroll only if the list has its own scroll bar. In the narrow layout, the whole page would jump.
@@ -107,13 +110,16 @@ function Step({ step, name, isCurrent, isTabStop, onClick }: StepProps) {
         type="button"
         aria-current={isCurrent ? 'step' : undefined}
         tabIndex={isTabStop ? 0 : -1}
-        title={t('{from} s to {to} s of simulated time', {
-          from: formatTimestamp(startMs),
-          to: formatTimestamp(endMs),
-        })}
+        title={t(
+          isReal ? '{from} s to {to} s into the run' : '{from} s to {to} s of simulated time',
+          {
+            from: formatTimestamp(startMs),
+            to: formatTimestamp(endMs),
+          },
+        )}
         onClick={onClick}
       >
-        <time>{formatTimestamp(startMs)}</time>
+        <Timestamp atMs={startMs} />
         <span>
           {mark && <strong>{t(mark)} </strong>}
           {name ??

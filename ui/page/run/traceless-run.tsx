@@ -1,4 +1,4 @@
-/** A run that was skipped or aborted. It has a result, but no hosts or events to show. */
+/** A run that was skipped or aborted, or a real run without a chart. It has a result, but no hosts or events to show. */
 
 import type { Run } from '../finished-run.ts';
 import { translateField } from '../language/language.ts';

@@ -14,6 +14,7 @@ export const TERMS: ReadonlyMap<string, string> = new Map(
     map: 'map 任务',
     reduce: 'reduce 任务',
     'session timeout': '会话超时时间',
+    'elapsed time': '经过的时间',
     'virtual time': '虚拟时间',
     'longest wait': '最长的等待',
     'ended with an error': '因错误而退出',
