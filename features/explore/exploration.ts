@@ -26,6 +26,8 @@ export interface Exploration {
   readonly interrupted: boolean;
   /** Set if nothing was tested, with the reason. Such an exploration does not pass. */
   readonly untested?: string | undefined;
+  /** Set if the storms ran real processes. Absent in reports up to 0.1.8. */
+  readonly hasRealProcesses?: boolean;
   readonly storms: number;
   readonly failed: number;
   /** The runs with real processes that proved nothing, each with a note. With any, the exploration does not pass. */

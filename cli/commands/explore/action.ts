@@ -115,6 +115,7 @@ export async function exploreCommand(
       id,
       interrupted: Boolean(signal),
       wallTimeMs: performance.now() - startedAtMs,
+      ...(isReal && { hasRealProcesses: true }),
       ...explored,
       passed: explored.passed && !signal,
       ...redacted(explored, loaded),

@@ -72,6 +72,8 @@ export function explorationDocument(
     status: statusOf(exploration, hasFailure),
     verdict: verdictWithReleases(verdictOf(exploration), exploration),
     scope: `A storm is a run with one or more faults. ${pluralize(failed, 'run')} failed. Seed ${exploration.seed}, took ${humanDuration(exploration.wallTimeMs)}.`,
+    hasRealProcesses:
+      exploration.hasRealProcesses ?? findings.some(({ reproduction }) => reproduction),
     scores: scoresOf(exploration),
     sections: [
       ...section('Largest risks', riskPanels(unaccepted), 'highlights'),
@@ -259,6 +261,7 @@ function riskPanels(unaccepted: readonly StormFinding[]): Panel[] {
   const frequent = unaccepted.toSorted((a, b) => b.storms - a.storms).slice(0, MAX_RISKS);
   return frequent.map(({ cause, title, why, cure, storms, first, ...finding }) => ({
     heading: cause,
+    page: finding.page,
     figure: {
       text: first > 0 ? `in ${pluralize(storms, 'storm')}` : 'without a storm',
       tone: 'bad',
@@ -300,6 +303,7 @@ function findingPanel(finding: StormFinding): Panel {
 
   return {
     heading: cause,
+    page: finding.page,
     blocks: compact<Block>([
       { text: `${capitalized(title)}. ${stepsText(finding)}` },
       faults.length > 0 && { quote: faults },
@@ -312,7 +316,10 @@ function findingPanel(finding: StormFinding): Panel {
       finding.set?.length && { edits: finding.set },
       saferFix && { text: `This change weakens safety. Safe alternative: ${saferFix}` },
       ...pairsBlock([
-        ['Replay', scenario && `\`quorate run ${scenario.file}${flags}\``],
+        [
+          finding.reproduction ? 'Run again' : 'Replay',
+          scenario && `\`quorate run ${scenario.file}${flags}\``,
+        ],
         ['Logs', finding.logs ? `\`${finding.logs}\`` : finding.logsError],
         ['Page', finding.page && `\`${finding.page}\``],
       ]),
