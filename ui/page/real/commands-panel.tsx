@@ -12,7 +12,9 @@ export function CommandsPanel({ commands }: { commands: readonly RealCommand[] }
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls is reached with the keyboard
     <div class="real-commands" tabIndex={0}>
       <table class="records">
-        <caption>{t("Each member's command, and the first few commands of each client.")}</caption>
+        <caption>
+          {t('The command of each member, and the first few commands of each client.')}
+        </caption>
         <TableHead titles={[t('started at'), t('process'), t('command line')]} />
         <tbody>
           {membersFirst.map(({ atMs, program, host, address, command }, at) => (

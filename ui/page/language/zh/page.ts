@@ -17,7 +17,7 @@ export const PAGE = {
   'Times of day (UTC{offset})': '显示实际时刻（UTC{offset}）',
   'Run it again (the result may differ)': '再次运行（结果可能不同）',
   Commands: '命令',
-  "Each member's command, and the first few commands of each client.":
+  'The command of each member, and the first few commands of each client.':
     '每个成员的命令，以及每个客户端的前几条命令。',
   'started at': '启动时间',
   process: '进程',
