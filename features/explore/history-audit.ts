@@ -21,7 +21,13 @@ const TITLES: Readonly<Record<string, string>> = {
   'check/dead-server-answered': 'a request to a dead or paused server succeeds',
   'check/server-not-back': NOT_BACK,
   'check/unread-server': NOT_BACK,
+  'check/dirty-read': 'clients read a value that later disappears',
 };
+/**
+ * These fail a storm only at the project's strict level. A client may fail over by itself, and a service may show
+ * uncommitted writes by design, but older projects have had no reason to say so.
+ */
+const STRICT_ONLY = ['check/dead-server-answered', 'check/dirty-read'];
 
 /** Returns the notes that may fail a storm. */
 export function auditNotes(result: ScenarioResult): Note[] {
@@ -67,8 +73,7 @@ export function auditFailure(
 export function notesOnAudit(result: ScenarioResult, isReal: boolean): Diagnostic[] {
   return auditNotes(result)
     .filter(
-      ({ code }) =>
-        code === 'check/dead-server-answered' || (isReal && code === 'check/server-not-back'),
+      ({ code }) => STRICT_ONLY.includes(code) || (isReal && code === 'check/server-not-back'),
     )
     .map(({ code, hint = '' }) =>
       diagnostic(code, {}, `In some storms, ${TITLES[code]} (\`${code}\`). ${english(hint)}`),
@@ -77,8 +82,7 @@ export function notesOnAudit(result: ScenarioResult, isReal: boolean): Diagnosti
 
 function failsStorm(note: Note, { awaits }: Storm, projectLevel = 0): boolean {
   if (note.code === 'check/write-without-server') return true;
-  // A correct client that fails over gets this note too, and older projects have had no reason to turn it off.
-  if (note.code === 'check/dead-server-answered') return projectLevel >= failingLevel(note);
+  if (STRICT_ONLY.includes(note.code)) return projectLevel >= failingLevel(note);
   return awaits?.servers === true && isAboutFormerReader(note);
 }
 
