@@ -98,13 +98,20 @@ export function describeLinks(rules: readonly LinkRule[], isIsolated: boolean): 
     const mirrorIndex = rules.findIndex((other) => isMirror(rule, other));
     if (mirrorIndex >= 0 && mirrorIndex < index) return [];
 
-    const [from, to] = [rule.from, rule.to].map((hosts) => `{${hosts.join(', ')}}`);
+    const from = describeSide(rule.from, rule.to);
+    const to = describeSide(rule.to, rule.from);
     const route = mirrorIndex < 0 ? `from ${from} to ${to}` : `between ${from} and ${to}`;
     return `${describeRule(rule)} ${route}`;
   });
 
   const exception = isIsolated ? '' : ', except directly between real processes';
   return phrases.join('; ') + exception;
+}
+
+/** A host always reaches itself, so `{a}` against `{a, b}` reads as `{a}` against `{b}`. */
+function describeSide(hosts: readonly string[], peers: readonly string[]): string {
+  const affected = hosts.filter((host) => peers.some((peer) => peer !== host));
+  return `{${affected.join(', ')}}`;
 }
 
 function isMirror(a: LinkRule, b: LinkRule): boolean {

@@ -71,7 +71,7 @@ export class RealTrialRunner extends TrialRunner {
     if (hasLogs && (doubt || mayFail)) {
       const completeLogs = (report: ScenarioResult) =>
         completeFolder({
-          report,
+          report: { ...report, name: `${scenario.cluster.name} under random faults` },
           chart: output.chart,
           scenario,
           loadFiles: async () => this.filesOf.get(scenario)!,

@@ -42,7 +42,7 @@ function unpacked(page: string): string {
 }
 
 test('a run that a note fails keeps its reason, faults, commands and data, but no secret', async () => {
-  const { code, stdout, has, read } = await runKept(WRITES_DATA, '--strict-level', '5');
+  const { code, stdout, has, read } = await runKept(WRITES_DATA, '--strict-level', '3');
   expect(code, stdout).toBe(1);
   expect(stdout).toContain('logs/test');
 

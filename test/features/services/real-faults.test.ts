@@ -11,7 +11,7 @@ test('a time of day has its zone, and includes the lag up to then', () => {
 });
 
 test('a network fault names its direction, and what it spares', () => {
-  const out = { id: 'out', from: ['a'], to: ['b', 'c'], ports: [], cut: true };
+  const out = { id: 'out', from: ['a'], to: ['a', 'b', 'c'], ports: [], cut: true };
   const back = { ...out, from: out.to, to: out.from };
   expect(describeLinks([out, back], true)).toBe('dropped all packets between {a} and {b, c}');
   expect(describeLinks([{ ...out, cut: false, lossPpm: 50_000, ports: [80] }], false)).toBe(
