@@ -9,5 +9,8 @@ export const ACCEPTED_ADDITIONS: Readonly<Record<string, PathsByReason>> = {
       'JSON of run: .scenarios [] .strictLevel 5',
       'quorate/reporter type ReporterFactory () .onScenarioEnd (1) .strictLevel 5',
     ],
+    'a workload has this allowance only if the user has passed it': [
+      'quorate/plugin value modelWorkload () .model .allow [] "dirty-reads"',
+    ],
   },
 };

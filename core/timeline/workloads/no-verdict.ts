@@ -19,7 +19,7 @@ export function uncheckedHistory(error: QuorateError, operations: number): Histo
 export function vacuousHistory(
   workload: string,
   missing: Missing,
-): Required<Omit<HistoryVerdict, 'result'>> {
+): Required<Pick<HistoryVerdict, 'failure' | 'lost'>> {
   return {
     failure: { kind: `history/${missing}`, ...describeMissing(workload, missing), exit: 1 },
     lost: msg`[history-proves-nothing] its history proves nothing`,
