@@ -296,6 +296,7 @@ function fixField(isCured: boolean | undefined): Field {
 
 function findingPanel(finding: StormFinding): Panel {
   const { cause, title, faults, reasons, why, cure, saferFix, isCured, scenario } = finding;
+  const levelFlag = finding.strictLevel ? ` --strict-level ${finding.strictLevel}` : '';
   const flags = finding.reproduction ? ' --allow-commands' : '';
   const fixResult = isCured
     ? ' The scenario passes with this fix.'
@@ -318,7 +319,7 @@ function findingPanel(finding: StormFinding): Panel {
       ...pairsBlock([
         [
           finding.reproduction ? 'Run again' : 'Replay',
-          scenario && `\`quorate run ${scenario.file}${flags}\``,
+          scenario && `\`quorate run ${scenario.file}${flags}${levelFlag}\``,
         ],
         ['Logs', finding.logs ? `\`${finding.logs}\`` : finding.logsError],
         ['Page', finding.page && `\`${finding.page}\``],
