@@ -10,5 +10,3 @@ programs:
           # That covers a crash of the master, but not every partition.
           ok: { text: { matches: '^1\n[1-9]$' } }
           failed: { text: [READONLY You can't write, NOREPLICAS Not enough] }
-      # Replicas lag, and the master shows a write before any replica has it.
-      allow: [stale-reads, dirty-reads]

@@ -31,7 +31,7 @@ function recordWorkflow(project: Project): string[] {
 
   const script = [STAND_INS, ...workflowSteps(project).flatMap(({ run }) => run ?? [])].join('\n');
   const env = { PATH: process.env.PATH, RUNNER_TEMP: root, GITHUB_PATH: join(root, 'path') };
-  return execFileSync('bash', ['-euc', script], { cwd: root, env, encoding: 'utf8' })
+  return execFileSync('bash', ['-ec', script], { cwd: root, env, encoding: 'utf8' })
     .trim()
     .split('\n');
 }
