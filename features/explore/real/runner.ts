@@ -4,6 +4,7 @@ import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { withWriteErrors } from '../../../core/base/output/write-file.ts';
+import { unique } from '../../../core/base/util/lists.ts';
 import { toPosixPath } from '../../../core/base/util/paths.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-files.ts';
@@ -71,7 +72,7 @@ export class RealTrialRunner extends TrialRunner {
     if (hasLogs && (doubt || mayFail)) {
       const completeLogs = (report: ScenarioResult) =>
         completeFolder({
-          report: { ...report, name: `${scenario.cluster.name} under random faults` },
+          report: { ...report, name: titleOf(scenario) },
           chart: output.chart,
           scenario,
           loadFiles: async () => this.filesOf.get(scenario)!,
@@ -87,6 +88,12 @@ export class RealTrialRunner extends TrialRunner {
   close(): void {
     removeLogs(this.scratch);
   }
+}
+
+/** A storm and its cluster have generated names, which tell an outside reader nothing. */
+function titleOf({ cluster }: ScenarioModel): string {
+  const roles = unique(cluster.hosts.flatMap((host) => host.roles));
+  return `Fault test of ${roles.join(', ')}`;
 }
 
 /** Copies a run's directory to `logs/NAME` beside the findings, or to `NAME-2` and so on. An error does not end the search. */
