@@ -11,7 +11,7 @@ export interface CollectionSummary {
   /** A closed set, so `dirty-reads` is reported as `allowsDirtyReads`. */
   readonly allow: readonly Exclude<Allowance, 'dirty-reads'>[];
   readonly allowsDirtyReads?: boolean;
-  /** The number of values that were read but never acknowledged, and that no final read has. Unset if 0 or allowed. */
+  /** The number of values that were read but never acknowledged, and that a final read lacks. Unset if 0 or allowed. */
   readonly dirtyValues?: number;
   /** True if every acknowledged write was read back, and `wrongReads` counts nothing. */
   readonly valid: boolean;

@@ -65,7 +65,7 @@ export class WorkloadHistories {
     return failures.sort((a, b) => rank(a) - rank(b) || a.time - b.time)[0];
   }
 
-  /** Notes the values that clients have read, and that no final read has. */
+  /** Notes the values that clients have read, and that a final read lacks. */
   noteDirtyReads(): void {
     for (const history of this.histories.values()) {
       const { workload, model } = history;

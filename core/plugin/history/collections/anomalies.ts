@@ -41,6 +41,32 @@ export function findDirtyReads({ elements, finalReads }: KeyHistory): Map<Elemen
 }
 
 /**
+ * Returns the unacknowledged elements that a read has shown, and that any later final read lacks. One that first appears
+ * in a final read has had no time to reach the other servers.
+ */
+export function findUnreplicatedReads(history: KeyHistory): Map<Element, DirtyRead> {
+  const shown = history.elements.filter(
+    ({ write, witness }) => witness && !witness.isFinal && !isComplete(write),
+  );
+
+  const lackingReads = new Map<Element, KeyOperation[]>();
+  for (const read of history.finalReads) {
+    const has = history.contentOf(read);
+    for (const element of shown) {
+      if (!has(element) && precedes(element.witness!, read.operation))
+        getOrCreate(lackingReads, element, () => []).push(read.operation);
+    }
+  }
+
+  return new Map(
+    [...lackingReads].map(([element, finalReads]) => [
+      element,
+      { write: element.write, read: element.witness!, finalReads },
+    ]),
+  );
+}
+
+/**
  * A read is stale if it lacks a value whose witness ended before the read began. With the values sorted by that time,
  * those that a read must have are a prefix. The scan stops at the first missing one, so it is no longer than the answer.
  * Values that are gone for good are left out, since they would make every later read stale.

@@ -5,7 +5,13 @@ import { type HistoryOperation, precedes } from '../model.ts';
 import { unknownOperation } from '../models.ts';
 import { valueKey } from '../value-key.ts';
 import { checkOperation } from '../well-formed.ts';
-import { findDirtyReads, findDisorder, findLost, findStaleReads } from './anomalies.ts';
+import {
+  findDirtyReads,
+  findDisorder,
+  findLost,
+  findStaleReads,
+  findUnreplicatedReads,
+} from './anomalies.ts';
 import { byEnd, KeyHistory, type KeyOperation } from './key-history.ts';
 import {
   ALLOWANCES,
@@ -94,11 +100,15 @@ function checkKey(
     : findStaleReads(history, (element) => lost.has(element) || rolledBack.has(element));
   // A loss shifts the rest of a list, which is no second finding.
   const disorder = collection === 'append' && lost.size === 0 && findDisorder(history, rolledBack);
+  const anomalies = compact([...wrongValues, ...stale, disorder]);
+
+  // A value that only some servers keep makes a final read stale, but `stale-reads` hides that.
+  const unreplicated = anomalies.length === 0 ? findUnreplicatedReads(history) : [];
 
   return {
     lost: [...lost].map(([{ write }, reads]) => ({ write, reads })),
-    anomalies: compact([...wrongValues, ...stale, disorder]),
-    dirty: allowsDirtyReads ? [] : [...dirty.values()],
+    anomalies,
+    dirty: allowsDirtyReads ? [] : [...new Map([...dirty, ...unreplicated]).values()],
   };
 }
 

@@ -32,13 +32,13 @@ export interface LostWrite<Operation = HistoryOperation> {
   readonly reads: readonly Operation[];
 }
 
-/** A value that was read but never acknowledged, and that no final read has. */
+/** A value that was read but never acknowledged, and that a later final read lacks. */
 export interface DirtyRead<Operation = HistoryOperation> {
   /** The operation that wrote it, whose outcome is unknown. */
   readonly write: Operation;
   /** The first read that returned it. */
   readonly read: Operation;
-  /** The final reads after `read`. A server without one may still have the value. */
+  /** The final reads after `read` that lack it. Other servers may still have the value. */
   readonly finalReads: readonly Operation[];
 }
 

@@ -206,8 +206,16 @@ describe('a value that was read but never acknowledged', () => {
     expect(checkAppend(history)).toMatchObject({ valid: false, dirty });
   });
 
+  test('is dirty if only some servers keep it, which `dirty-reads` alone does not excuse', () => {
+    const history = inTurn(...shown, final('a', 1), final('b', 1, 2));
+    const dirty = [{ write: history[1], read: history[2], finalReads: [history[3]] }];
+    expect(checkAppend(history, STALE)).toEqual({ valid: true, lost: [], anomalies: [], dirty });
+    expect(checkAppend(history, DIRTY).valid).toBe(false);
+  });
+
   test.each([
-    ['a server still has it', [...shown, final('a', 1), final('b', 1, 2)]],
+    ['every server still has it', [...shown, final('a', 1, 2), final('b', 1, 2)]],
+    ['it may have just arrived', [...shown.slice(0, 2), final('b', 1, 2), final('a', 1)]],
     ['no final read follows', [final('a'), ...shown]],
   ])('is not dirty if %s', (_, operations) => {
     expect(checkAppend(inTurn(...operations), STALE).dirty).toBeUndefined();
