@@ -122,8 +122,10 @@ export const STRICT_RULES = {
   'check/host-list-misread': { level: 'informs', since: '0.1.5' },
   'check/job-running': { level: 'informs', since: '0.1.5' },
   'check/loss-excused': { level: 'informs', since: '0.1.2' },
+  'check/no-write-during-fault': { level: 'informs', since: '0.1.9' },
   'check/old-line': { level: 'informs', since: '0.1.2' },
   'check/same-restart-times': { level: 'informs', since: '0.1.6' },
+  'check/unexplained-refusal': { level: 'informs', since: '0.1.9' },
   'check/unknown-operations': { level: 'informs', since: '0.1.2' },
 } as const satisfies Record<Extract<WarningCode, `check/${string}`>, RuleRow> &
   Partial<Record<WarningCode | `${WarningCode}:${string}`, RuleRow>>;

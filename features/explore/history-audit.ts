@@ -21,6 +21,7 @@ const TITLES: Readonly<Record<string, string>> = {
   'check/dead-server-answered': 'a request to a dead or paused server succeeds',
   'check/server-not-back': NOT_BACK,
   'check/unread-server': NOT_BACK,
+  'check/unexplained-refusal': 'a running server refuses its final read',
   'check/dirty-read': 'clients read a value that later disappears',
 };
 /**
@@ -72,9 +73,7 @@ export function auditFailure(
 /** Reports what has failed no storm, but remains unexplained. A second real run may have passed by chance. */
 export function notesOnAudit(result: ScenarioResult, isReal: boolean): Diagnostic[] {
   return auditNotes(result)
-    .filter(
-      ({ code }) => STRICT_ONLY.includes(code) || (isReal && code === 'check/server-not-back'),
-    )
+    .filter((note) => isReal || !isAboutFormerReader(note))
     .map(({ code, hint = '' }) =>
       diagnostic(code, {}, `In some storms, ${TITLES[code]} (\`${code}\`). ${english(hint)}`),
     );

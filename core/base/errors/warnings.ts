@@ -380,6 +380,16 @@ export const WARNINGS = {
       '{server} answered reads before the faults and is running, but its final read ended with: {why}',
     hint: "Read its log. If it only needs more time, wait for it before the timeline ends. If it is meant to stop serving, put `check/server-not-back` under the cluster's `without`.",
   },
+  'check/no-write-during-fault': {
+    message:
+      'no write was acknowledged after {time} ({attempts} tried), and a fault was never healed, so the history does not show a failover',
+    hint: "If the service should survive that fault, give the last step `as: back`, and add `{ expect: { measure: {workload}.acknowledged-writes, since: back, is: at least 5 }, within: 1m }`. Otherwise, heal the fault, or put `check/no-write-during-fault` under the cluster's `without`.",
+  },
+  'check/unexplained-refusal': {
+    message:
+      '{server} is running, but may not have recovered, because its final read ended with: {why}',
+    hint: 'Read its log. To tell a broken server from a follower that always refuses, let the clients read from every server before the first fault, and heal all faults.',
+  },
   'check/shared-memory': {
     message:
       "all hosts and processes share `{name}`, so they can read each other's in-memory state",

@@ -5,13 +5,21 @@ import { expect, test } from 'vitest';
 import type { LoadedScenario } from '../../../core/scenario/scenario-loader.ts';
 import { buildSubject } from '../../../features/explore/build-subject.ts';
 import { notesOnAudit } from '../../../features/explore/history-audit.ts';
+import type { Storm } from '../../../features/explore/storm/storm.ts';
 import { StormRunner } from '../../../features/explore/trial.ts';
 import { requireNoProblems } from '../../../features/trials/runner.ts';
 import { project } from '../../plugins/node/support.ts';
 import { runnerInThisThread } from './support.ts';
 
+/** It refuses writes from 40 s after a request to `/lock`. */
 const DATABASE = `const items = [];
+let lockedFrom = Infinity;
 require('http').createServer(({ url }, reply) => {
+  if (url === '/lock') {
+    lockedFrom = process.uptime() + 40;
+    return reply.end();
+  }
+  if (url !== '/' && process.uptime() > lockedFrom) return reply.writeHead(503).end();
   if (url !== '/') items.push(Number(url.slice(1)));
   reply.end(JSON.stringify(items));
 }).listen(80);`;
@@ -22,7 +30,8 @@ const isRestarted = fs.existsSync('/tmp/started');
 fs.writeFileSync('/tmp/started', '');
 require('http').createServer(async ({ url }, reply) => {
   if (isRestarted && process.uptime() < Number(process.argv[2])) return reply.writeHead(503).end();
-  reply.end(await (await fetch('http://db' + url)).text());
+  const answer = await fetch('http://db' + url);
+  reply.writeHead(answer.status).end(await answer.text());
 }).listen(80);`;
 
 const ACTIONS = [
@@ -31,7 +40,12 @@ const ACTIONS = [
   { step: { wait: '6s' } },
 ];
 
-async function runStorm(refusesSeconds: number, address: string, projectLevel?: 5) {
+async function runStorm(
+  refusesSeconds: number,
+  address: string,
+  projectLevel?: 5,
+  changes?: Partial<Storm>,
+) {
   const directory = project({ 'database.cjs': DATABASE, 'store.cjs': STORE });
   const operations = {
     add: { run: `curl -fsS ${address}/\${{ value }}`, failed: 22 },
@@ -52,7 +66,7 @@ async function runStorm(refusesSeconds: number, address: string, projectLevel?: 
   const subject = await buildSubject(loaded[0] as LoadedScenario, 0, runner, options);
 
   const storm = { subject: 0, seed: 1, keys: [], actions: ACTIONS, paced: { repair: '1s' } };
-  return new StormRunner(runner, [subject], projectLevel).run(storm);
+  return new StormRunner(runner, [subject], projectLevel).run({ ...storm, ...changes });
 }
 
 test('a server that never answers again fails a storm, but a slow one does not', async () => {
@@ -60,6 +74,27 @@ test('a server that never answers again fails a storm, but a slow one does not',
 
   const { result } = await runStorm(50, '${{ server }}');
   expect(result).toMatchObject({ passed: true, vacuous: [{ code: 'check/server-not-back' }] });
+});
+
+test('a server that refuses, but was not read before the fault, gets a note', async () => {
+  const { result } = await runStorm(9_999, '${{ server }}', 5, { actions: ACTIONS.slice(1) });
+  expect(notesOnAudit(result, false)).toMatchObject([{ code: 'check/unexplained-refusal' }]);
+});
+
+test('a second run that waits for a write fails only if none succeeds', async () => {
+  const awaits = { servers: true, writesOf: ['clients'] };
+  const rerun = (actions: Storm['actions']) =>
+    runStorm(0, '${{ server }}', undefined, {
+      actions,
+      awaits,
+      skipsWaits: true,
+      shortLimit: '20s',
+    });
+  expect((await rerun([])).result.passed).toBe(true);
+
+  const { result, phase } = await rerun([{ step: { host: 'c1', run: 'curl db/lock' } }]);
+  expect(result.failure?.expected).toContain('clients.acknowledged-writes');
+  expect(phase).toBe('after-healing');
 });
 
 test('an answer in place of a dead server fails a storm only in a project of level 5', async () => {

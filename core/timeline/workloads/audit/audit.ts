@@ -41,20 +41,27 @@ export interface AuditInput {
 export type AuditFinding =
   | { readonly kind: 'write-without-server'; readonly atUs: number }
   | { readonly kind: 'dead-server-answered'; readonly server: string; readonly atUs: number }
-  | { readonly kind: 'no-write-after-fault'; readonly atUs: number; readonly attempts: number }
   | {
-      readonly kind: 'unread-server' | 'server-not-back';
+      readonly kind: 'no-write-after-fault' | 'no-write-during-fault';
+      readonly atUs: number;
+      readonly attempts: number;
+    }
+  | {
+      readonly kind: 'unread-server' | 'server-not-back' | 'unexplained-refusal';
       readonly server: string;
       readonly why: string;
       readonly hasStoppedServing: boolean;
     };
 
-/** The times of a run's faults, if the service can be expected to work after them. */
+/** The times of a run's faults, and what they leave behind. */
 interface Recovery {
+  /** False if a correct service may stay down. What the history lacks is then only reported, not demanded. */
+  readonly isExpected: boolean;
   readonly firstFaultUs: number;
   readonly lastFaultUs: number;
   /** When a fault last began or ended. */
   readonly settledUs: number;
+  readonly affectedHosts: readonly string[];
   readonly unhealedHosts: readonly string[];
 }
 
@@ -62,7 +69,7 @@ interface Recovery {
 const SIGNAL_DELAY_US = 100_000;
 
 export function auditHistory(input: AuditInput): AuditFinding[] {
-  const recovery = expectedRecovery(input);
+  const recovery = recoveryOf(input);
   return [
     ...answersOfDeadServers(input),
     ...(recovery ? missingWrite(input, recovery) : []),
@@ -97,7 +104,7 @@ function answersOfDeadServers({ operations, downtimes }: AuditInput): AuditFindi
 }
 
 /** A correct service may stay down under a fault that is never healed, unless that affects only a minority of its servers. */
-function expectedRecovery({ faults, downtimes, stoppedUs }: AuditInput): Recovery | undefined {
+function recoveryOf({ faults, downtimes, stoppedUs }: AuditInput): Recovery | undefined {
   if (stoppedUs === undefined) return undefined;
   const begun = faults.filter(({ fromUs }) => fromUs <= stoppedUs);
   if (begun.length === 0) return undefined;
@@ -108,21 +115,22 @@ function expectedRecovery({ faults, downtimes, stoppedUs }: AuditInput): Recover
     hosts.length > 0 &&
     hosts.every((host) => downtimes.has(host)) &&
     2 * unhealedHosts.length < downtimes.size;
-  if (!unhealed.every(isOnMinority)) return undefined;
 
   const startsUs = begun.map(({ fromUs }) => fromUs);
   const endsUs = begun.map(({ toUs }) => toUs).filter((toUs) => toUs <= stoppedUs);
   return {
+    isExpected: unhealed.every(isOnMinority),
     firstFaultUs: Math.min(...startsUs),
     lastFaultUs: Math.max(...startsUs),
     settledUs: Math.max(...startsUs, ...endsUs),
+    affectedHosts: begun.flatMap(({ hosts }) => hosts),
     unhealedHosts,
   };
 }
 
 function missingWrite(
   { operations }: AuditInput,
-  { lastFaultUs, settledUs }: Recovery,
+  { isExpected, lastFaultUs, settledUs }: Recovery,
 ): AuditFinding[] {
   const writes = operations.filter(({ isWrite }) => isWrite !== false);
   if (writes.length === 0) return [];
@@ -132,7 +140,8 @@ function missingWrite(
   if (later.some(isAcknowledged)) return [];
 
   const attempts = later.filter(({ isWrite }) => isWrite).length;
-  return [{ kind: 'no-write-after-fault', atUs: settledUs, attempts }];
+  const kind = isExpected ? 'no-write-after-fault' : 'no-write-during-fault';
+  return [{ kind, atUs: settledUs, attempts }];
 }
 
 /** Returns a finding for each key and running server whose final read should have been answered. */
@@ -159,14 +168,17 @@ function missingFinalReadsOfKey(
   const serving = serversOf(recentReads.filter(isAcknowledged));
   const silent = serversOf(unanswered).filter((server) => !serving.includes(server));
   const stopped = recovery ? stoppedServing(reads, { serving, silent }, recovery) : [];
+  const unexplained = recovery ? unexplainedRefusers(reads, { serving, silent }, recovery) : [];
 
   return unanswered.flatMap(({ server = '', outcome, error: why }): AuditFinding[] => {
-    const hasStoppedServing = stopped.includes(server);
-    const isUnread = hasPatientFinalReads && outcome === 'unknown';
-    if (!isUnread && !hasStoppedServing) return [];
-    return [
-      { kind: isUnread ? 'unread-server' : 'server-not-back', server, why, hasStoppedServing },
-    ];
+    const hasStoppedServing = recovery?.isExpected === true && stopped.includes(server);
+    const facts = { server, why, hasStoppedServing };
+
+    if (hasPatientFinalReads && outcome === 'unknown') return [{ kind: 'unread-server', ...facts }];
+    if (hasStoppedServing) return [{ kind: 'server-not-back', ...facts }];
+
+    const isInDoubt = stopped.includes(server) || unexplained.includes(server);
+    return isInDoubt ? [{ kind: 'unexplained-refusal', ...facts }] : [];
   });
 }
 
@@ -198,6 +210,25 @@ function stoppedServing(
     (server) => !peers.includes(server) && (refused.includes(server) || hasOneReader),
   );
   return stopped.length > successors.length ? stopped : [];
+}
+
+/** Returns the silent servers that a healed fault has hit, unless the reads before the faults show that followers refuse. */
+function unexplainedRefusers(
+  reads: readonly AuditedOperation[],
+  { serving, silent }: Record<'serving' | 'silent', readonly string[]>,
+  { firstFaultUs, affectedHosts, unhealedHosts }: Recovery,
+): string[] {
+  const earlyReads = lastOfEachServer(reads.filter(({ toUs }) => toUs < firstFaultUs));
+  const refused = serversOf(earlyReads.filter(({ outcome }) => outcome === 'failed'));
+  const servesOnlyFromLeader = refused.length > 0 && serving.length === 1;
+  if (servesOnlyFromLeader) return [];
+
+  const answered = serversOf(reads.filter(isAcknowledged));
+  const hasAlwaysRefused = (server: string) =>
+    refused.includes(server) && !answered.includes(server);
+  return silent
+    .filter((server) => affectedHosts.includes(server) && !unhealedHosts.includes(server))
+    .filter((server) => !hasAlwaysRefused(server));
 }
 
 function lastOfEachServer(reads: readonly AuditedOperation[]): AuditedOperation[] {

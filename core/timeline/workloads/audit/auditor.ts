@@ -67,7 +67,8 @@ export class HistoryAuditor {
         isMessage(message) &&
         message.facts.workload === history.workload.name,
     );
-    return (kind === 'no-write-after-fault' && hasOnlyReads) || history.hasFailed();
+    const isMissingWrite = kind === 'no-write-after-fault' || kind === 'no-write-during-fault';
+    return (isMissingWrite && hasOnlyReads) || history.hasFailed();
   }
 
   /** On an addressed host without the servers' role, such as a proxy, any daemon may be the one that answers. */

@@ -81,7 +81,10 @@ test('a write must follow the heal, if the service can be expected to work', () 
   expect(audit([write('s2', 15)])).toBe('no-write-after-fault');
   expect(audit(refused, down(['s1'], Infinity))).toBe('no-write-after-fault');
 
-  expect(audit(refused, down(['s1', 's2'], Infinity))).toBe('');
+  expect(audit(refused, down(['s1', 's2'], Infinity))).toBe('no-write-during-fault');
+  expect(audit(refused, down(['db'], Infinity))).toBe('no-write-during-fault');
+
+  expect(audit([write('s3', 25)], down(['s1', 's2'], Infinity))).toBe('');
   expect(audit(refused, { stoppedUs: undefined })).toBe('');
   expect(audit(refused, { faults: [] })).toBe('');
 });
@@ -93,12 +96,27 @@ test.each([
   ['+++', '?++', 'unread-server'],
   ['+--', '+--', ''],
   ['+--', '-+-', ''],
-  ['+..', '-+-', ''],
+  ['+..', '-+-', 'unexplained-refusal'],
+  ['.++', '-++', 'unexplained-refusal'],
+  ['...', '-++', 'unexplained-refusal'],
+  ['?++', '-++', 'unexplained-refusal'],
+  ['.+-', '-+-', ''],
+  ['-++', '-++', ''],
   ['+-- .+.', '-+-', ''],
   ['-++', '+-+', ''],
 ])('reads of %s before the fault, and %s at the end, give "%s"', (before, atEnd, finding) => {
   const early = before.split(' ').flatMap((outcomes, second) => reads(second, outcomes));
   expect(audit([...early, ...reads(40, atEnd)])).toBe(finding);
+});
+
+test('a refusal during the start does not excuse a server that has answered since', () => {
+  const operations = [...reads(5, '-++'), ...reads(25, '+++'), ...reads(40, '-++')];
+  expect(audit(operations)).toBe('unexplained-refusal');
+});
+
+test('an unhealed fault on another host does not hide a server that has stopped serving', () => {
+  const operations = [...reads(5, '+++'), ...reads(40, '-++')];
+  expect(audit(operations, down(['db'], Infinity))).toBe('unexplained-refusal');
 });
 
 test('a server need not answer if it is down, or has answered shortly before a single attempt', () => {

@@ -627,6 +627,14 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
     '{server} 在故障前能应答读取，现在也在运行，但对它的最终读取以此结束：{why}',
     '请查看它的日志。如果它只是需要更多时间，请在时间线结束前等待它。如果它本应停止服务，请把 `check/server-not-back` 写入集群的 `without`。',
   ],
+  'check/no-write-during-fault': [
+    '{time} 之后没有写入得到确认（尝试了 {attempts} 次），且有故障始终未恢复，因此历史不能说明发生了故障转移',
+    '如果服务应能承受该故障，请给最后一步加上 `as: back`，并添加 `{ expect: { measure: {workload}.acknowledged-writes, since: back, is: at least 5 }, within: 1m }`。否则请恢复该故障，或把 `check/no-write-during-fault` 写入集群的 `without`。',
+  ],
+  'check/unexplained-refusal': [
+    '{server} 正在运行，但可能尚未恢复，因为对它的最终读取以此结束：{why}',
+    '请查看它的日志。要区分损坏的服务器和一向拒绝读取的从节点，请让客户端在第一次故障前读取每台服务器，并恢复所有故障。',
+  ],
   'check/shared-memory': [
     '所有主机和进程共用 `{name}`，所以一个进程能读到另一个进程只存在内存里的内容',
     '请把状态放在 `main` 里或 `sys.disk` 上。在测试中，请让集群写出插件的文件，不要传入插件对象。',
