@@ -20,13 +20,16 @@ export function withFinalReads(operations: readonly HistoryOperation[]): History
     valueKey(inputOf(operation).key),
   );
   const finalReads = new Set(
-    answeredByKey.flatMap(readsOfFinalState).filter((read) => !isRetired(read)),
+    answeredByKey.flatMap((answered) => readsOfFinalState(answered, isRetired)),
   );
   return operations.map((operation) => ({ ...operation, isFinal: finalReads.has(operation) }));
 }
 
 /** Returns the last read of each node, or else process, if it follows all writes and agrees with the key's last read. */
-function readsOfFinalState(answered: readonly HistoryOperation[]): HistoryOperation[] {
+function readsOfFinalState(
+  answered: readonly HistoryOperation[],
+  isRetired: (read: HistoryOperation) => boolean,
+): HistoryOperation[] {
   const writes = answered.filter((operation) => inputOf(operation).op !== 'read');
   const lastWriteMs = writes.reduce((latestMs, { endMs }) => Math.max(latestMs, endMs!), -Infinity);
   const reads = answered.filter(({ startMs }) => startMs > lastWriteMs);
@@ -43,9 +46,16 @@ function readsOfFinalState(answered: readonly HistoryOperation[]): HistoryOperat
   );
   if (isNodeBehind && hasAll(lastRead, acknowledged)) return [];
 
-  return candidates.filter(
+  const eligible = candidates.filter((read) => !isRetired(read));
+  const identical = eligible.filter(
     (read) => hasAll(read, valuesOf(lastRead)) && hasAll(lastRead, valuesOf(read)),
   );
+  if (identical.length > 0) return identical;
+
+  // A write with an unknown outcome may take effect late, which leaves no doubt about the acknowledged ones.
+  const lastValues = new Set(valuesOf(lastRead));
+  const surviving = acknowledged.filter((value) => lastValues.has(value));
+  return eligible.filter((read) => hasAll(read, surviving) && hasAll(lastRead, valuesOf(read)));
 }
 
 function hasAll(read: HistoryOperation, values: readonly string[]): boolean {

@@ -165,6 +165,18 @@ test.each([
   expect(checkSet(history, { allow: ['stale-reads'] })).toMatchObject(result);
 });
 
+test.each([
+  [[1], VALID],
+  [[], { lost: [{}] }],
+])(
+  'without marks, %j stays final if a retired process adds only an unacknowledged value',
+  (values, result) => {
+    const pending = [event('invoke', 'add', 7, 3)];
+    const text = lines(write('add', 1), pending, read(values, 2), read([...values, 7]), RETIREMENT);
+    expect(checkedSet(text)).toMatchObject(result);
+  },
+);
+
 test.each([[[]], [[5, 5, 5, 5]], [[1, 3, 2, 4]]])(
   'the times %j do not hide a stale read',
   (times) => {
