@@ -10,6 +10,7 @@ import { toPosixPath } from '../base/util/paths.ts';
 import { didYouMean } from '../plugin/values/names.ts';
 import { problem } from '../plugin/values/problem.ts';
 import type { Problem } from '../plugin/values/source.ts';
+import { isInKeptRun } from './kept-run-marker.ts';
 import { findPackagedCluster, listPackagedClusters } from './load/packaged-clusters.ts';
 import { syntheticSpan } from './load/plain.ts';
 import type { Sources } from './load/sources.ts';
@@ -73,7 +74,7 @@ function glob(pattern: string, cwd: string): string[] {
     ignore: IGNORED,
     onlyFiles: true,
   });
-  return absolutePaths.sort((a, b) => (a < b ? -1 : 1));
+  return absolutePaths.filter((path) => !isInKeptRun(path)).sort((a, b) => (a < b ? -1 : 1));
 }
 
 function missingFileProblem(path: string, sources: Sources): Problem {

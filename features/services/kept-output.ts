@@ -11,6 +11,7 @@ import { SECRET_MASK } from '../../core/base/util/secret-names.ts';
 import { formatJepsenHistory } from '../../core/plugin/history/jepsen/format.ts';
 import type { OmittedFile, RealFault } from '../../core/result/result.ts';
 import { timestampAt, type WallClock } from '../../core/result/wall-clock.ts';
+import { KEPT_RUN_MARKER } from '../../core/scenario/kept-run-marker.ts';
 import type { WorkloadHistories } from '../../core/timeline/workloads/histories.ts';
 import { maskSecrets, SecretMask } from '../../report/redaction/secret-mask.ts';
 import { createLogDirectory } from '../real/machine/kept-logs.ts';
@@ -66,6 +67,8 @@ export class KeptOutput {
       this.write(KEPT_PATH.history(name), text);
     }
 
+    if (commands.firstLaunches.length > 0)
+      this.write(KEPT_RUN_MARKER, 'Quorate does not search the subdirectories for scenarios.\n');
     for (const member of commands.firstLaunches) {
       const { files } = member.launch;
       const readMasked = mask.reader((name) => files[name]);

@@ -6,6 +6,7 @@ import { type FSWatcher, watch } from 'chokidar';
 import { isDynamicPattern } from 'tinyglobby';
 import { unique } from '../../../../core/base/util/lists.ts';
 import { toPosixPath } from '../../../../core/base/util/paths.ts';
+import { isInKeptRun } from '../../../../core/scenario/kept-run-marker.ts';
 import type { WatchList } from './round.ts';
 
 /** Changes are batched, since an editor can save several files at once. */
@@ -82,6 +83,8 @@ export class WatchedFiles {
 
   private onFileEvent(path: string): void {
     if (!this.files.has(path) && !/\.ya?ml$/i.test(path) && !this.isCode(path)) return;
+    if (!this.files.has(path) && isInKeptRun(path)) return;
+
     this.changed.add(path);
     clearTimeout(this.timer);
     this.timer = setTimeout(() => {
