@@ -1,8 +1,13 @@
 /** Names `run.ts` for the worker thread that runs a scenario with real processes. */
 
 import { compiledModule } from '../../core/workers/compiled.ts';
+import type { SecretMask } from '../../report/redaction/secret-mask.ts';
 import type { CustomRunner } from '../run/pool/run-worker.ts';
 
-export function commandsRunner(keepLogs: string | undefined): CustomRunner {
-  return { moduleUrl: compiledModule('features/services/run.js'), settings: { keepLogs } };
+/** @param mask knows the secrets that only the user's files name, such as the default of a parameter */
+export function commandsRunner(keepLogs: string | undefined, mask: SecretMask): CustomRunner {
+  return {
+    moduleUrl: compiledModule('features/services/run.js'),
+    settings: { keepLogs, spellings: [...mask.spellings] },
+  };
 }

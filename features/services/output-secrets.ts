@@ -26,7 +26,7 @@ export function inheritedSecrets(): SecretMask {
 }
 
 /** CI keeps its credentials in variables, so `PAYMENT_KEY` counts too. Only its value tells it from `ROUTING_KEY`. */
-function isSuspect(name: string, value: string): boolean {
+export function isSuspect(name: string, value: string): boolean {
   if (!mayBeSecret(name, '') || !isDistinctive(value)) return false;
   return !ANY_KEY.test(name) || !isMadeOfWords(value);
 }

@@ -22,16 +22,23 @@ const DROPPED = 'check/delay-dropped-packets';
 /** A smaller lag is within the noise of any limit that real processes can meet reliably. */
 const NOTED_LAG_MS = 200;
 
+interface RunnerSettings {
+  readonly keepLogs?: string;
+  /** The secrets in the user's files. Reporters mask them later, but kept files pass through no reporter. */
+  readonly spellings?: readonly (readonly [spelling: string, secret: string])[];
+}
+
 /** For the command line, whose own mask knows only the secrets in the user's files. */
 export default async function runMasked(
   scenario: ScenarioModel,
   options: RunOptions,
-  { keepLogs }: { readonly keepLogs?: string } = {},
+  { keepLogs, spellings = [] }: RunnerSettings = {},
 ): Promise<RunReport> {
   const knownSecrets = new SecretMask(scenario, inheritedSecrets());
   const onStep: RunOptions['onStep'] = (step) => options.onStep(withoutSecrets(step, knownSecrets));
+  const allSecrets = new SecretMask(knownSecrets, SecretMask.of(spellings));
   const keptOutput =
-    keepLogs === undefined ? undefined : new KeptOutput(keepLogs, scenario.file, knownSecrets);
+    keepLogs === undefined ? undefined : new KeptOutput(keepLogs, scenario.file, allSecrets);
 
   const unmasked = await runWithCommands(scenario, { ...options, onStep }, keptOutput);
   const report = maskedReport(unmasked, knownSecrets);

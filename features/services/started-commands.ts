@@ -1,10 +1,13 @@
 /** Remembers the command lines that a run has really started. */
 
+import { SECRET_MASK } from '../../core/base/util/secret-names.ts';
 import { type ProgramPlan, startSettings } from '../../core/plugin/declarations/programs.ts';
 import { quoted } from '../../core/plugin/values/shell-words.ts';
 import type { RealCommand } from '../../core/result/result.ts';
 import type { StartRequest } from '../../core/simulator/host/outside/stand-ins.ts';
+import { maskSecrets } from '../../report/redaction/secret-mask.ts';
 import type { Launch } from './keeper/protocol.ts';
+import { isSuspect } from './output-secrets.ts';
 
 /** A workload starts its client once for each operation, so only the first few commands are kept. */
 const MAX_PER_CLIENT = 3;
@@ -42,7 +45,14 @@ export class StartedCommands {
 /** Includes only the variables that the program declares. The inherited ones are private to this machine. */
 function commandLineOf({ command, args, env }: Launch, declaredNames: readonly string[]): string {
   const exports = declaredNames.flatMap((name) =>
-    env[name] === undefined ? [] : `export ${name}=${quoted(env[name])}`,
+    env[name] === undefined ? [] : exportOf(name, env[name]),
   );
   return [...exports, [command.trimEnd(), ...args.map(quoted)].join(' ')].join('\n');
+}
+
+/** Hides a suspect such as `PAYMENT_KEY`, which no later mask would recognise. Those masks learn the other secrets from this line. */
+function exportOf(name: string, value: string): string {
+  const line = `export ${name}=${quoted(value)}`;
+  const isOverlooked = isSuspect(name, value) && maskSecrets(line) === line;
+  return isOverlooked ? `export ${name}=${SECRET_MASK}` : line;
 }

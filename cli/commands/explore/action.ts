@@ -30,7 +30,7 @@ import { defaultJobs, inlineSize } from '../../../features/run/pool/default-jobs
 import { RunPool } from '../../../features/run/pool/run-pool.ts';
 import type { Harm } from '../../../features/trials/harm.ts';
 import { requireNoProblems, TrialRunner } from '../../../features/trials/runner.ts';
-import { SIGNAL_EXIT } from '../../../report/exit-code.ts';
+import { SIGNAL_EXIT, USAGE_EXIT } from '../../../report/exit-code.ts';
 import { maskOfFiles } from '../../../report/redaction/secret-mask.ts';
 import { redactSources } from '../../../report/redaction/sources.ts';
 import { mayRunCommands } from '../../flags/allow-commands.ts';
@@ -93,7 +93,9 @@ export async function exploreCommand(
   const id = explorationId(loaded, settings, flags);
 
   const progress = new Progress(shard || runs === Infinity ? undefined : runs);
-  const runner = isReal ? new RealTrialRunner(pool, folder) : new TrialRunner(pool, folder);
+  const runner = isReal
+    ? new RealTrialRunner(pool, folder, maskOfFiles(loaded))
+    : new TrialRunner(pool, folder);
   try {
     const scenarios = await scenariosOf(path, await filesToExplore(path, loaded, flags), runner);
     const listener = createListener(progress, flags, isReal);
@@ -123,6 +125,7 @@ export async function exploreCommand(
     await report(explorationDocument(exploration, maskOfFiles(loaded)));
 
     if (signal && !hasUnacceptedFinding) return SIGNAL_EXIT[signal];
+    if (explored.findings.some(({ logsError }) => logsError !== undefined)) return USAGE_EXIT;
     return exploration.passed ? 0 : 1;
   } finally {
     pool.stopAll();

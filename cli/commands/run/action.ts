@@ -18,6 +18,7 @@ import { typedOptions } from './run-options.ts';
 import { type ExecutedRuns, executeRuns } from './session.ts';
 import { resolveRunSettings } from './settings.ts';
 import { slowRunNote } from './slow-run.ts';
+import { unsavedLogErrors } from './unsaved-logs.ts';
 import { sendToWatch } from './watch/round.ts';
 
 /** @throws QuorateError command-line/bad-line, command-line/together, command-line/unwritable */
@@ -100,7 +101,7 @@ async function finish(
     wallTimeMs: performance.now() - startedAtMs,
     problems: selection.problems,
     warnings: loaded.warnings,
-    errors: selection.errors,
+    errors: [...selection.errors, ...scenarios.flatMap(unsavedLogErrors)],
   });
   await pool.close();
 

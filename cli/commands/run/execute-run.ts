@@ -88,11 +88,11 @@ export async function executeRun(
 /** Returns the runner for real software or real processes. Undefined for a simulation, the only replayable kind. */
 function runnerFor(
   { scenario, recording }: PlannedRun,
-  { real, settings }: RunSession,
+  { real, settings, reporter }: RunSession,
 ): CustomRunner | undefined {
   // A recording bypasses `checkCommands`, so never start its commands. Leave it to the simulator, which rejects them.
   const hasCommands = !recording && commandPrograms(scenario.cluster).length > 0;
-  return hasCommands ? commandsRunner(settings.keepLogs) : real;
+  return hasCommands ? commandsRunner(settings.keepLogs, reporter.mask) : real;
 }
 
 function requestFor(

@@ -68,6 +68,7 @@ export async function executeRuns(
         report,
         chart: executed.chart,
         scenario: planned.scenario,
+        mask: reporter.mask,
         loadFiles: () => session.loadAlone!(planned.scenario.file),
         settings: info.settings,
       });

@@ -10,7 +10,9 @@ import type { ScenarioResult } from '../../../core/result/result.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-files.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
+import type { SecretMask } from '../../../report/redaction/secret-mask.ts';
 import { createLogDirectory } from '../../real/machine/kept-logs.ts';
+import type { RunPool } from '../../run/pool/run-pool.ts';
 import { commandsRunner } from '../../services/commands-runner.ts';
 import { completeFolder } from '../../services/folder/complete.ts';
 import { PAGE_FILE } from '../../services/folder/layout.ts';
@@ -42,6 +44,14 @@ export class RealTrialRunner extends TrialRunner {
   private readonly scratch = mkdtempSync(join(tmpdir(), 'quorate-explore-'));
   private readonly filesOf = new WeakMap<ScenarioModel, LoadedFiles>();
 
+  constructor(
+    pool: RunPool,
+    directory: string,
+    private readonly mask: SecretMask,
+  ) {
+    super(pool, directory);
+  }
+
   override async read(...args: Parameters<TrialRunner['read']>): Promise<LoadedFiles> {
     const loaded = await super.read(...args);
     for (const scenario of loaded.scenarios) this.filesOf.set(scenario, loaded);
@@ -60,7 +70,7 @@ export class RealTrialRunner extends TrialRunner {
     const output = await super.run(scenario, {
       ...options,
       collect,
-      runner: commandsRunner(parent),
+      runner: commandsRunner(parent, this.mask),
     });
     const doubt = doubtAbout(output.result, readLoad());
     // Drop an inconclusive run from the record, or the harm that it measured would fail the whole search.
@@ -75,6 +85,7 @@ export class RealTrialRunner extends TrialRunner {
           report: { ...report, name: titleOf(scenario) },
           chart: output.chart,
           scenario,
+          mask: this.mask,
           loadFiles: async () => this.filesOf.get(scenario)!,
           doubt: doubt?.kind === 'slow-machine' ? 'the machine was too slow' : doubt?.why,
         });

@@ -22,6 +22,8 @@ interface JudgedRun {
   readonly report: ScenarioReport;
   readonly chart: RunChart | undefined;
   readonly scenario: ScenarioModel;
+  /** The secrets in the user's files. */
+  readonly mask: SecretMask;
   /** Loads only the files of this scenario, since the page embeds them all. */
   readonly loadFiles: () => Promise<LoadedFiles>;
   readonly settings?: RunInfo['settings'];
@@ -52,7 +54,7 @@ export async function completeFolder(run: JudgedRun): Promise<ScenarioReport> {
 
   // The directory gets moved and sent on, so its files do not name it.
   const portable = { ...report, realProcesses: { ...processes, omitted } };
-  const mask = new SecretMask(scenario, inheritedSecrets());
+  const mask = new SecretMask(scenario, run.mask, inheritedSecrets());
   await attempt(PAGE_FILE, (path) => writePage(path, { ...run, report: portable }, mask));
   await attempt(SUMMARY_FILE, (path) => {
     const programs = scenario.cluster.programs ?? [];

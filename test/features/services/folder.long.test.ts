@@ -20,17 +20,22 @@ const NOTED_TIMELINE = [
 async function runKept(prelude: string, ...flags: string[]) {
   const Member = {
     command: `${prelude}; echo \${{ host }} is up; exec sleep 600`,
-    env: { DB_PASSWORD: 'MadeUp4711' },
-    files: { 'app.conf': 'name=${{ host }}\npassword=MadeUp0815\n' },
+    env: { DB_PASSWORD: 'MadeUp4711', PAYMENT_KEY: 'x8f3a9c1d7e', LOGIN: '${{ params.password }}' },
+    files: {
+      'app.conf': 'name=${{ host }}\npassword=MadeUp0815\nlogin=${{ params.password }}\n',
+      'app.yml': 'cluster:\n  name: app\n',
+    },
     states: { up: 'is up' },
   };
   const cluster = { programs: { Member }, hosts: { s1: { roles: 'Member' } } };
-  const scenario = { name: '<b>bold</b>', cluster, timeline: NOTED_TIMELINE };
+  const params = { password: 'MadeUp1234' };
+  const scenario = { name: '<b>bold</b>', params, cluster, timeline: NOTED_TIMELINE };
   const root = project({ 'test.yaml': JSON.stringify(scenario) });
 
   const args = ['run', 'test.yaml', '--allow-commands', '--keep-logs', 'logs', ...flags];
   return {
     ...(await quorate(args, { TZ: 'Asia/Kolkata' }, root)),
+    root,
     has: (path: string) => existsSync(join(root, 'logs/test', path)),
     read: (path: string) => readFileSync(join(root, 'logs/test', path), 'utf8'),
   };
@@ -60,11 +65,26 @@ test('a run that a note fails keeps its reason, faults, commands and data, but n
   expect(texts.map((text) => text.includes('MadeUp'))).toEqual([false, false, false]);
 });
 
-test('a run that passes keeps no data, and still passes if a file cannot be saved', async () => {
-  const blocksFiles = 'mkdir -p logs/test/s1/Member.log logs/test/report.html';
+test('kept files are not taken for scenarios, and commands show no key', async () => {
+  const { root, stdout, has } = await runKept('true', '--reporter', 'json');
+  expect.soft(stdout.includes('x8f3a9c1d7e')).toBe(false);
+
+  expect(has('s1/Member.files/app.yml')).toBe(true);
+  expect(await quorate(['validate'], {}, root)).toMatchObject({ code: 0 });
+});
+
+test('a log that cannot be saved gives the exit status 2, after the verdict', async () => {
+  const { code, stdout } = await runKept('mkdir -p logs/test/s1/Member.log');
+  expect(code, stdout).toBe(2);
+  expect(stdout).toContain('PASS');
+  expect(stdout).toMatch(/ERROR .*Member\.log` cannot be written/);
+});
+
+test('a run that passes keeps no data, and still passes if its page cannot be saved', async () => {
+  const blocksFiles = 'mkdir -p logs/test/report.html';
   const { code, stdout, has, read } = await runKept(`${WRITES_DATA}; ${blocksFiles}`);
   expect(code, stdout).toBe(0);
-  expect(stdout).toContain('2 files could not be saved');
+  expect(stdout).toContain('1 file could not be saved');
   expect(read('README.md')).toContain(': passed');
   expect(has('s1/data')).toBe(false);
 });

@@ -107,6 +107,22 @@ test.concurrent('a correct service passes', async ({ expect }) => {
   expect(await here.explore('a.yaml', ...flags)).toMatchObject({ code: 0, storms: 2 });
 });
 
+test.concurrent('logs that cannot be saved give the exit status 2', async ({ expect }) => {
+  const command =
+    'touch logs; test -e ${{ data }}/ran && exit 1; touch ${{ data }}/ran; echo up; sleep 600';
+  const here = memberProject({ command }, [
+    { fault: 'restart', process: 'Member' },
+    { wait: '1s' },
+    { expect: { role: 'Member', host: 's1', is: 'up' } },
+  ]);
+  expect(
+    await here.explore('a.yaml', '--allow-commands', '--for', '1s', '--out', '.'),
+  ).toMatchObject({
+    code: 2,
+    findings: [{ logsError: expect.any(String) }],
+  });
+});
+
 test.concurrent('a crash is a finding', async ({ expect }) => {
   const here = memberProject({ command: 'echo up; sleep 1; exit 3' });
   const { findings } = await here.explore('a.yaml', '--allow-commands', '--for', '1s');
