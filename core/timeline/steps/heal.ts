@@ -8,6 +8,8 @@ import { untilEffectVisible } from './fault.ts';
 import { failOnHungStart } from './hanging.ts';
 import type { RunningStep } from './step-context.ts';
 
+const RESTART_HINT = msg`[heal-starts-nothing] A kill or stop is instantaneous, so there is nothing to heal. Use \`heal: daemons\` to restart the daemons that are down.`;
+
 /**
  * A handle ends one fault, and `all` ends every active fault. `daemons` starts the daemons that are down, without
  * waiting for their start commands. `everything` ends all faults, disarms those that await a trigger, turns on
@@ -23,7 +25,7 @@ export async function runHeal({ context, step, scope }: RunningStep<'heal'>): Pr
     const faults = word === undefined ? [lastingFault(handle, scope.names)] : scope.names.healable;
     if (word === 'all' && faults.length === 0 && !step.orSkip)
       throw new StepFailure(msg`[failure-no-fault-lasts] no fault is active`, {
-        hint: msg`[heal-starts-nothing] A kill or stop is instantaneous, so there is nothing to heal. Use \`heal: daemons\` to restart the daemons that are down.`,
+        hint: RESTART_HINT,
       });
     const isByPerson = scope.byHand || scope.outside;
     if (!isEverything && !isByPerson) failOnUntriggeredFault(context, faults);
@@ -42,7 +44,9 @@ export async function runHeal({ context, step, scope }: RunningStep<'heal'>): Pr
 function lastingFault(name: string, names: BoundNames): StepHandle {
   const handle = names.handle(name);
   if (!handle?.heal)
-    throw new StepFailure(msg`[is-no-fault-that] \`${name}\` is not a lasting fault`);
+    throw new StepFailure(msg`[is-no-fault-that] \`${name}\` is not a lasting fault`, {
+      hint: RESTART_HINT,
+    });
   // Reject healing a fault that has ended, unless `if possible` skipped it, which also marks it as ended.
   if (handle.endedAt !== undefined && !handle.wasSkipped) {
     throw new StepFailure(msg`[already-ended] \`${name}\` has already ended`, { kind: 'fault' });
