@@ -110,6 +110,8 @@ export interface LeaderChange extends CauseLink {
   readonly groupIndex?: number;
   /** How often the group's leader has changed since the previous step. This was the last time. */
   readonly count: number;
+  /** The state in which the process gave up this lead, and when. Absent if it kept or regained the lead, or exited. */
+  readonly next?: { readonly state: string; readonly timeMs: number };
 }
 
 /** Something that the trace links to a step. */

@@ -3,6 +3,7 @@
 import { groupBy } from '../../core/base/util/lists.ts';
 import type { LeaderChange, StepRecord } from '../../core/result/failure-facts.ts';
 import { isSetupPath } from '../../core/scenario/step-path.ts';
+import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { Members } from '../../core/timeline/view/members.ts';
 import type { FailureContext } from './context.ts';
 import { STEP_KIND } from './origins.ts';
@@ -20,16 +21,31 @@ export function leaderChanges(
 
   const leadingLanes = new Map<string, number>();
   const changes: LeaderChange[] = [];
+  const latestOf = new Map<string, LeaderChange & { next?: LeaderChange['next'] }>();
   for (const event of traceIndex.changes) {
-    if (event.time > hostRecords.end || !traceIndex.takesLead(event)) continue;
+    if (event.time > hostRecords.end || event.kind !== EVENT_KIND.state) continue;
+
+    const process = `${event.lane} ${event.pid}`;
+    const state = String(event.data.state);
+    if (!traceIndex.takesLead(event)) {
+      const latest = latestOf.get(process);
+      if (latest) latest.next ??= { state, timeMs: event.time / 1_000 };
+      continue;
+    }
 
     const role = traceIndex.programOf(event);
     const link = explainer.linkTo(event);
     const group = findGroup(role, link.host, runner.viewSources.members);
     const election = `${role} ${group.groupIndex}`;
 
-    if (event.time > firstStep.time && leadingLanes.get(election) !== event.lane)
-      changes.push({ ...link, ...group, state: String(event.data.state), count: 1 });
+    if (event.time > firstStep.time && leadingLanes.get(election) !== event.lane) {
+      const change = { ...link, ...group, state, count: 1 };
+      changes.push(change);
+      latestOf.set(process, change);
+    } else {
+      // It leads again, with no other leader in between.
+      delete latestOf.get(process)?.next;
+    }
     leadingLanes.set(election, event.lane);
   }
 

@@ -5,12 +5,13 @@
  * and events the default screen has.
  */
 
-import { msg, term } from '../../../core/base/errors/message.ts';
+import { msg, type Text, term } from '../../../core/base/errors/message.ts';
 import { compact } from '../../../core/base/util/lists.ts';
 import type { LeaderChange } from '../../../core/result/failure-facts.ts';
 import type { StepResult } from '../../../core/result/step.ts';
 import { lastBetweenSteps } from '../../diagnosis/leader-changes.ts';
 import type { FailureSections } from '../../diagnosis/sections.ts';
+import { formatTimestamp } from '../../text/units.ts';
 import { thrownCause } from './errors.ts';
 import type { FailureReport, ReportFact, ReportForm } from './fact.ts';
 import { describeStep, scriptGist, settingFacts, stepNote } from './step-wording.ts';
@@ -76,15 +77,22 @@ function leaderFacts(changes: readonly LeaderChange[]): ReportFact[] {
   }
 
   return groups.map((group) => {
-    const { host, state, count, timeMs } = group[0]!;
+    const { host, state, timeMs } = group[0]!;
     const roles = group.map(({ process }) => process).join(', ');
     return {
       kind: 'event',
       text: msg`[report-takes-lead] ${roleOn(roles, [host])}: now ${term(state)}`,
-      note: count > 1 ? msg`[report-leader-changes] (last of ${count} changes)` : undefined,
+      note: leaderNote(group[0]!),
       atMs: timeMs,
     };
   });
+}
+
+/** "Last" suggests a final state, but a stale leader soon steps down, and then no new leader follows. */
+function leaderNote({ count, next }: LeaderChange): Text | undefined {
+  if (count === 1) return undefined;
+  if (!next) return msg`[report-leader-changes] (last of ${count} changes)`;
+  return msg`[report-leader-stepped-down] (last of ${count} new leaders; ${term(next.state)} from ${formatTimestamp(next.timeMs)} s)`;
 }
 
 function isSameTakeover(earlier: LeaderChange, later: LeaderChange): boolean {

@@ -1,6 +1,7 @@
 /** The steps that the default screen lists, and that no name or width changes which facts it has. */
 
 import { expect, test } from 'vitest';
+import { definePlugin } from '../../../core/plugin/index.ts';
 import { play } from '../../../features/test-api/index.ts';
 import { failureReport } from '../../../report/failure/model/report.ts';
 import { drawShortFailure } from '../../../report/failure/short-failure.ts';
@@ -155,3 +156,47 @@ test.each([1, 2, 3, 5, 8, 15, 20])(
         expect(markersOnScreen(factCount, nameLength, columns)).toEqual(markers);
   },
 );
+
+test('the last of several new leaders is not left as the leader once it has stepped down', async () => {
+  const rivals = () =>
+    definePlugin({
+      name: 'rivals',
+      summary: 'Has a second leader for a moment',
+      roles: {
+        Rival: {
+          summary: 'Claims the lead',
+          states: ['leader', 'follower'],
+          standing: { leader: 'leads', follower: 'follows' },
+          jvm: false,
+          async main(sys) {
+            const isStale = sys.host.name === 'c1';
+            sys.state(isStale ? 'leader' : 'follower');
+            await sys.sleep(1_000);
+            sys.state('follower');
+            await sys.sleep(isStale ? 3_000 : 1_000);
+            sys.state('leader');
+            await sys.sleep(1_000);
+            if (isStale) sys.state('follower');
+            return sys.forever();
+          },
+        },
+      },
+    });
+  const cluster = { hosts: { 'c[1:2]': { roles: 'Rival' } } };
+  const timeline = [{ wait: '9s' }, { expect: { file: '/absent', host: 'c1' } }];
+
+  const { result } = await play({ cluster, timeline }, { plugins: [rivals], executor: 'inline' });
+  expect(drawShortFailure(result, FORMAT).join('\n')).toMatch(
+    /c1: now leader +\(last of 2 new leaders; follower from 5\.\d+ s\)/,
+  );
+});
+
+test('healing a kill by its name suggests `heal: daemons`', async () => {
+  const { stored } = await failAfter(
+    'quorate/zookeeper',
+    'fault: kill, process: QuorumPeerMain, host: m1, as: down',
+    'heal: down',
+  );
+  expect(stored.message).toContain('is not a lasting fault');
+  expect(JSON.stringify(stored)).toContain('`heal: daemons`');
+});

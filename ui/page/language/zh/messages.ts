@@ -724,6 +724,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'report-omitted-steps': '此列表中间省略的步骤数：{1}',
   'report-takes-lead': '{1}：成为 {2}',
   'report-leader-changes': '（{1} 次变更中的最后一次）',
+  'report-leader-stepped-down': '（{1} 次易主中的最后一次；自 {3} 秒起为 {2}）',
   'report-in-force': '（仍在生效）',
   'report-later-timeout': '那次更长的运行等待了超时 {1}',
   'report-later-stopped': '第二次运行在 {1} 后停止时，它仍未通过',
