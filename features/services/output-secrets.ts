@@ -4,6 +4,9 @@
  */
 
 import { mayBeSecret } from '../../core/base/util/secret-names.ts';
+import { startSettings } from '../../core/plugin/declarations/programs.ts';
+import type { ScenarioModel } from '../../core/scenario/model.ts';
+import { allSteps } from '../../core/scenario/model.ts';
 import { isDistinctive } from '../../report/redaction/find-secrets.ts';
 import { isMadeOfWords } from '../../report/redaction/readers/settings.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
@@ -23,6 +26,23 @@ export function inheritedSecrets(): SecretMask {
     isSuspect(name, value) ? { secret: value } : [],
   );
   return new SecretMask(Object.fromEntries(variables), suspects);
+}
+
+/** The suspects among the variables that the scenario gives to its programs, which the mask of its files overlooks. */
+export function declaredSecrets({ cluster, timeline }: ScenarioModel): SecretMask {
+  const initial = (cluster.programs ?? []).flatMap((plan) =>
+    cluster.hosts.map(({ name }) => startSettings(plan, name, undefined)),
+  );
+  const changed = allSteps(timeline).flatMap(
+    (step) => (step.verb === 'configure' && step.start) || [],
+  );
+
+  const variables = [...initial, ...changed].flatMap(({ env }) => Object.entries(env));
+  return new SecretMask(
+    variables.flatMap(([name, value]) =>
+      value && isSuspect(name, value) ? { secret: value } : [],
+    ),
+  );
 }
 
 /** CI keeps its credentials in variables, so `PAYMENT_KEY` counts too. Only its value tells it from `ROUTING_KEY`. */

@@ -49,6 +49,7 @@ export class TrialRunner {
   private readonly registries = new WeakMap<ScenarioModel, Registry>();
   private clusterCache = new ClusterCache();
   /** Maps a cluster's YAML text to its in-memory file name. */
+  protected readonly scenarioFileName: string = '(storm).yaml';
   private readonly clusterFileNames = new Map<string, string>();
 
   /** `directory` is relative to `cwd`, and neither needs to exist. */
@@ -71,7 +72,7 @@ export class TrialRunner {
     this.clusterFileNames.set(text, name);
     const scenario = formatYaml('', { cluster: `./${name}`, ...script });
     return this.read([
-      ['(storm).yaml', scenario],
+      [this.scenarioFileName, scenario],
       [name, text],
     ]);
   }

@@ -41,6 +41,8 @@ export interface StormOutput extends TrialOutput, RealEvidence {
 
 /** The caller must have the user's permission, start one run at a time, and call `close`. */
 export class RealTrialRunner extends TrialRunner {
+  /** A finding's page shows this name to readers who do not know what a storm is. */
+  protected override readonly scenarioFileName = '(fault test).yaml';
   private readonly scratch = mkdtempSync(join(tmpdir(), 'quorate-explore-'));
   private readonly filesOf = new WeakMap<ScenarioModel, LoadedFiles>();
 

@@ -14,8 +14,9 @@ import { redactForPage } from '../../../report/redaction/sources.ts';
 import type { RunInfo, ScenarioReport } from '../../../report/reporter.ts';
 import { htmlReporter } from '../../../report/reporters/html.ts';
 import { collectUserPlugins } from '../../../report/web/own-plugins.ts';
-import { inheritedSecrets } from '../output-secrets.ts';
-import { KEPT_PATH, PAGE_FILE, SUMMARY_FILE } from './layout.ts';
+import { declaredSecrets, inheritedSecrets } from '../output-secrets.ts';
+import { KEPT_PATH, PAGE_FILE, SCENARIO_DIRECTORY, SUMMARY_FILE } from './layout.ts';
+import { saveScenarioFiles } from './scenario-files.ts';
 import { formatSummary } from './summary.ts';
 
 interface JudgedRun {
@@ -54,8 +55,13 @@ export async function completeFolder(run: JudgedRun): Promise<ScenarioReport> {
 
   // The directory gets moved and sent on, so its files do not name it.
   const portable = { ...report, realProcesses: { ...processes, omitted } };
-  const mask = new SecretMask(scenario, run.mask, inheritedSecrets());
+  const mask = new SecretMask(scenario, run.mask, inheritedSecrets(), declaredSecrets(scenario));
   await attempt(PAGE_FILE, (path) => writePage(path, { ...run, report: portable }, mask));
+  await attempt(SCENARIO_DIRECTORY, async (path) => {
+    const loaded = await run.loadFiles();
+    const { files } = redactForPage(loaded, new SecretMask(maskOfFiles(loaded), mask));
+    saveScenarioFiles(path, files);
+  });
   await attempt(SUMMARY_FILE, (path) => {
     const programs = scenario.cluster.programs ?? [];
     const facts = mask.inData({ result: portable, chart, programs, doubt });

@@ -7,6 +7,7 @@ interface HostProgram {
 
 export const SUMMARY_FILE = 'README.md';
 export const PAGE_FILE = 'report.html';
+export const SCENARIO_DIRECTORY = 'scenario.files';
 
 export const KEPT_PATH = {
   history: (workload: string) => `${workload}.history.json`,

@@ -18,10 +18,10 @@ import {
   section,
 } from '../../../report/document/document.ts';
 import { renderMarkdown } from '../../../report/document/markdown.ts';
-import { pluralize } from '../../../report/text/units.ts';
+import { humanDuration, pluralize } from '../../../report/text/units.ts';
 import { MAX_DATA_MIB } from './data-copy.ts';
-import { KEPT_PATH, PAGE_FILE } from './layout.ts';
-import { faultLines, timelineLines, timeOf } from './timeline.ts';
+import { KEPT_PATH, PAGE_FILE, SCENARIO_DIRECTORY } from './layout.ts';
+import { describeAlias, faultAndActionLines, timelineLines, timeOf } from './timeline.ts';
 
 /** All of it must be masked already. */
 interface SummaryFacts {
@@ -41,7 +41,7 @@ export function formatSummary(facts: SummaryFacts, isKept: IsKept): string {
   const commands = result.realProcesses?.commands ?? [];
   const notes = readNotes(result).filter(({ code }) => code !== IDLE);
   const timeline = quoteUnder(
-    'Each line has the time of day and the time since the start of the run. States are as the test observed them, which can be later than in the logs.',
+    `Each line has the time of day and the time since the start of the run. States are as the test observed them, which can be later than in the logs. The whole run took ${humanDuration(result.wallTimeMs)}, including any time for which the servers were watched after the last step.`,
     shortened(timelineLines(result, chart), MAX_TIMELINE_LINES),
   );
 
@@ -55,7 +55,13 @@ export function formatSummary(facts: SummaryFacts, isKept: IsKept): string {
         'Lost writes',
         result.workloads.flatMap((workload) => lossBlocks(result, workload)),
       ),
-      ...section('Faults', list(faultLines(result))),
+      ...section(
+        'Faults',
+        quoteUnder(
+          "In order, with the test's commands and changes of configuration:",
+          faultAndActionLines(result, facts.programs),
+        ),
+      ),
       ...section('Notes', list(notes.map(({ message }) => english(message)))),
       ...section('Servers', serverBlocks(result, commands)),
       ...section('Clients', clientBlocks(facts, commands)),
@@ -168,29 +174,36 @@ function clientBlocks(
   const clients = commands.filter(({ isMember }) => !isMember);
   const aliases = programs
     .filter(({ name }) => clients.some(({ program }) => program === name))
-    .map(
-      ({ name, command, args = [] }) => `${name} = ${[command!.line.trim(), ...args].join(' ')}`,
-    );
+    .map(describeAlias);
 
   const clientHosts = unique(result.workloads.flatMap(({ hosts }) => hosts));
   const operations =
-    clientHosts.length === 0 ? [] : programs.flatMap(({ workload }) => workload?.operations ?? []);
+    clientHosts.length === 0
+      ? []
+      : programs.flatMap(
+          ({ workload }) =>
+            workload?.operations.map((operation) =>
+              describeOperation(operation, workload.adapter),
+            ) ?? [],
+        );
   const examples = clients
     .filter(({ host }) => clientHosts.includes(host))
     .flatMap(({ host, address, command }) => [`# on ${host} (${address})`, command]);
 
   return [
-    ...quoteUnder(
-      `The operations of the clients on ${clientHosts.join(', ')}:`,
-      operations.map(describeOperation),
-    ),
+    ...quoteUnder(`The operations of the clients on ${clientHosts.join(', ')}:`, operations),
     ...quoteUnder('Here and in the timeline, these names stand for commands:', aliases),
     ...quoteUnder('The first commands, as they ran:', examples),
   ];
 }
 
-function describeOperation({ name, run, http, body }: OperationPlan): string {
-  return `${name}: ${run ?? compact(['HTTP', http, body]).join(' ')}`;
+function describeOperation(
+  { name, run, http, body }: OperationPlan,
+  adapter: string | undefined,
+): string {
+  const receiver =
+    adapter && `(sent to the adapter ${adapter} on the client's host, which calls the server)`;
+  return `${name}: ${run ?? compact(['HTTP', http, body, receiver]).join(' ')}`;
 }
 
 function fileBlocks(
@@ -202,6 +215,7 @@ function fileBlocks(
   const data = commands.flatMap((command) => [KEPT_PATH.data(command), KEPT_PATH.scratch(command)]);
   const groups: (readonly [about: string, paths: readonly string[]])[] = [
     ['Charts of the states, faults and operations, for a browser', [PAGE_FILE]],
+    ['The scenario and cluster files, with `.txt` added to their names', [SCENARIO_DIRECTORY]],
     ["Every operation and fault, in Jepsen's format", histories],
     ['The output of each program', commands.map(KEPT_PATH.log)],
     ['The configuration files before the first start', commands.map(KEPT_PATH.files)],
@@ -221,7 +235,9 @@ function fileBlocks(
   const omitted = (result.realProcesses?.omitted ?? []).map(({ path, why }) => `${path}: ${why}`);
   return [
     ...list(items),
-    { text: `Known secrets are masked.${aboutData}` },
+    {
+      text: `Scripts that the commands name are not included, unless they are listed here. Known secrets are masked.${aboutData}`,
+    },
     ...quoteUnder('Left out:', shortened(omitted)),
   ];
 }

@@ -1,5 +1,7 @@
 /** Words the faults, commands and changes of state of a run, with the times of day that the servers' logs use. */
 
+import { groupBy } from '../../../core/base/util/lists.ts';
+import type { ProgramPlan } from '../../../core/plugin/declarations/programs.ts';
 import type { Band, RunChart } from '../../../core/result/chart.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
 import type { CommandResult } from '../../../core/result/step.ts';
@@ -16,18 +18,90 @@ export function timeOf({ realProcesses }: ScenarioResult, atMs: number): string 
 
 /** `14:05:09.120 to 14:05:12.300: killed Redis on r1 with SIGKILL` */
 export function faultLines(result: ScenarioResult): string[] {
+  return faultPeriods(result).map(({ text }) => text);
+}
+
+function faultPeriods(result: ScenarioResult): Entry[] {
   return (result.realProcesses?.faults ?? []).map(({ effect, startMs, endMs }) => {
     const until = endMs === undefined ? ' onwards' : ` to ${timeOf(result, endMs)}`;
-    return `${timeOf(result, startMs)}${until}: ${effect}`;
+    return { atMs: startMs, text: `${timeOf(result, startMs)}${until}: ${effect}` };
   });
+}
+
+/** The faults with the commands and edits after the setup, since any of them may have done the damage. */
+export function faultAndActionLines(
+  result: ScenarioResult,
+  programs: readonly ProgramPlan[],
+): string[] {
+  const commands = result.steps
+    .flatMap((step) => (step.setup ? [] : step.commands))
+    .map((typed) => ({ atMs: typed.startMs, text: describeCommand(typed, result, programs) }));
+  const actions = [...editEntries(result), ...commands, ...changedStartEntries(result)].map(
+    ({ atMs, text }) => ({ atMs, text: `${timeOf(result, atMs)}: ${text}` }),
+  );
+
+  return [...actions, ...faultPeriods(result)]
+    .sort((a, b) => a.atMs - b.atMs)
+    .flatMap(({ text }) => text.replaceAll('\n', '\n    ').split('\n'));
+}
+
+/** `Wipe = rm -r ${{ data }}`, for a program that has a `command`. */
+export function describeAlias({ name, command, args = [] }: ProgramPlan): string {
+  return `${name} = ${[command!.line.trim(), ...args].join(' ')}`;
+}
+
+/** Only a client's first few distinct commands are recorded. For the others, its declaration is shown. */
+function describeCommand(
+  { host, text, startMs, endMs }: CommandResult,
+  { realProcesses, workloads }: ScenarioResult,
+  programs: readonly ProgramPlan[],
+): string {
+  // On a workload's host, a recorded command may be the workload's own.
+  const isShared = workloads.some(({ hosts }) => hosts.includes(host));
+  const started = (isShared ? [] : (realProcesses?.commands ?? [])).filter(
+    (real) => real.host === host && real.atMs > startMs && real.atMs < endMs,
+  );
+
+  const words = text.split(/[^\w.-]+/);
+  const details = programs
+    .filter(({ name, command }) => command && words.includes(name))
+    .flatMap((plan) => {
+      const starts = started.filter(({ program }) => program === plan.name);
+      return starts.length > 0
+        ? starts.map(({ command }) => `which ran: ${command}`)
+        : `where ${describeAlias(plan)}`;
+    });
+  return [`${host}$ ${text.trimEnd()}`, ...details].join('\n');
+}
+
+function editEntries({ steps }: ScenarioResult): Entry[] {
+  return steps.flatMap(({ setup, hosts, title, startMs }) => {
+    if (setup || !hosts?.length) return [];
+    return {
+      atMs: startMs,
+      text: `on ${hosts.join(', ')}, ${title}`,
+    };
+  });
+}
+
+/** A member's command is recorded again only if it has changed, as it does after `configure`. */
+function changedStartEntries({ realProcesses }: ScenarioResult): Entry[] {
+  const members = realProcesses?.commands?.filter(({ isMember }) => isMember) ?? [];
+  return groupBy(members, ({ host, program }) => `${host} ${program}`)
+    .flatMap((starts) => starts.slice(1))
+    .map(({ host, program, atMs, command }) => ({
+      atMs,
+      text: `started ${program} on ${host} with a changed command:\n${command}`,
+    }));
 }
 
 export function timelineLines(result: ScenarioResult, chart: RunChart | undefined): string[] {
   const entries = [
+    ...editEntries(result),
     ...faultEntries(result),
     ...commandEntries(result),
     ...(chart ? memberEntries(result, chart) : []),
-    { atMs: result.virtualTimeMs, text: 'the run ended' },
+    { atMs: result.virtualTimeMs, text: "the test's steps ended" },
   ];
 
   return entries
@@ -73,8 +147,12 @@ function stateEntries(host: string, { role, spans }: Band, endMs: number): Entry
       atMs: fromMs,
       text: `${role} on ${host}: ${paused ? 'frozen' : state || 'running'}`,
     };
+    // A poll that times out changes the state of a member that is still frozen.
+    const previous = spans[index - 1];
+    const changes = paused && previous?.paused && previous.toMs === fromMs ? [] : [change];
+
     const hasExited = toMs < (spans[index + 1]?.fromMs ?? endMs);
-    return hasExited ? [change, { atMs: toMs, text: `${role} on ${host}: exited` }] : change;
+    return hasExited ? [...changes, { atMs: toMs, text: `${role} on ${host}: exited` }] : changes;
   });
 }
 

@@ -55,12 +55,13 @@ test('a run that a note fails keeps its reason, faults, commands and data, but n
   expect(summary).toContain('\\<b\\>bold\\</b\\>: failed');
   expect(summary).toContain('strict rule check/');
   expect(summary).toContain('UTC+05:30');
-  expect(summary).toMatch(/- [\d:.]{12} to [\d:.]{12}: killed Member on s1 with SIGKILL\n/);
+  expect(summary).toMatch(/\n[\d:.]{12} to [\d:.]{12}: killed Member on s1 with SIGKILL\n/);
   expect(summary).toContain('echo s1 is up');
   expect(summary).toContain('s1/data/users: it contains a secret');
 
   expect(read('s1/data/rows')).toBe('1\n');
   expect(['s1/data/users', 's1/Member.dir/app.conf'].filter(has)).toEqual([]);
+  expect(read('scenario.files/test.yaml.txt')).not.toContain('MadeUp');
   const texts = [summary, read('s1/Member.files/app.conf'), unpacked(read('report.html'))];
   expect(texts.map((text) => text.includes('MadeUp'))).toEqual([false, false, false]);
 });
@@ -87,4 +88,51 @@ test('a run that passes keeps no data, and still passes if its page cannot be sa
   expect(stdout).toContain('1 file could not be saved');
   expect(read('README.md')).toContain(': passed');
   expect(has('s1/data')).toBe(false);
+});
+
+test('the summary lists commands among the faults, and the directory has the masked YAML files', async () => {
+  const programs = {
+    Member: {
+      command: 'echo up; exec sleep 600',
+      env: { DB_PASSWORD: 'MadeUp4711', PAYMENT_KEY: 'MadeUp9c1d7e' },
+      states: { up: 'up' },
+    },
+    Wipe: { command: 'rm -f ${{ data }}/rows' },
+  };
+  const timeline = [
+    { fault: 'kill', process: 'any Member' },
+    { host: 's1', run: 'Wipe' },
+    { host: 's1', run: 'Wipe' },
+    { host: 's1', configure: 'Member', env: { SYNC: 'never', SHOP_KEY: 'MadeUp7b2f5a' } },
+    { heal: 'everything' },
+    { expect: { role: 'Member', host: 's1', is: 'up' }, within: '1m' },
+    { fault: 'power-off', host: 's1' },
+  ];
+  const root = project({
+    'cluster.yaml': JSON.stringify({ programs, hosts: { s1: { roles: 'Member' } } }),
+    'tests/wipe.yaml': JSON.stringify({ cluster: '../cluster.yaml', timeline }),
+  });
+  const args = ['run', 'wipe.yaml', '--allow-commands', '--keep-logs', '../logs'];
+  const { code, stdout } = await quorate(args, {}, join(root, 'tests'));
+  expect(code, stdout).toBe(0);
+
+  const read = (path: string) => readFileSync(join(root, 'logs/wipe', path), 'utf8');
+  const faults = read('README.md')
+    .split('### ')
+    .find((text) => text.startsWith('Faults'));
+  expect
+    .soft(faults)
+    .toMatch(
+      /SIGKILL.*s1\$ Wipe.*rm -f \/\S+rows.*Wipe = rm -f.*on s1, configure: Member.*SYNC=never.*unreachable/s,
+    );
+  expect.soft(read('README.md')).toContain('Scripts that the commands name are not included');
+  expect(read('scenario.files/tests/wipe.yaml.txt')).toContain('../cluster.yaml');
+  expect(read('scenario.files/cluster.yaml.txt')).toContain('sleep 600');
+  const texts = [
+    'README.md',
+    'scenario.files/cluster.yaml.txt',
+    'scenario.files/tests/wipe.yaml.txt',
+  ].map(read);
+  expect(texts.join('')).not.toContain('MadeUp');
+  expect(unpacked(read('report.html')).includes('MadeUp')).toBe(false);
 });

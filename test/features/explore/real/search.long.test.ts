@@ -82,6 +82,7 @@ test.concurrent('a finding has its logs and history, and its file fails', async 
   expect(here.read(`${logs}/clients.history.json`)).toContain('"add"');
   expect(here.read(`${logs}/clients.history.json`)).toContain('"f":"start-kill","value":["s1"]');
   expect(here.read(`${logs}/README.md`)).toMatch(/\| \d+ \| s1 \| [\d:.]{12} \| s1 \|/);
+  expect(here.read(`${logs}/report.html`).includes('(storm)')).toBe(false);
   const realFaults = [expect.stringContaining('killed Store on s1 with SIGKILL')];
   expect(findings).toMatchObject([{ page: `${logs}/report.html`, realFaults }]);
   const { stdout } = await here.run('run', 'findings', '--allow-commands');
