@@ -3,7 +3,7 @@
 const SECRET_NAME =
   /passw(or)?d|passphrase|pwd|secret|(access|api|account|private)[._-]?key|[._-](pass|token)$/i;
 const NAME_OF_PLACE = /(file|files|path|dir|location|keytab|principal|class|provider|enabled?)$/i;
-const SUSPECT_NAME = /(pass|token|key|pin|salt|auth|credentials?|digest)$/i;
+const SUSPECT_NAME = /(pass|token|key|pin|salt|auth|credentials?|digest|cookie)$/i;
 /** A login in a URL or for ZooKeeper, or a password among options. */
 const SUSPECT_VALUE = /:\/\/[^\s:/@]+:[^\s@/]+@|digest:|passw|sshpass|ipmitool|fence_/i;
 

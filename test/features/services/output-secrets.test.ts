@@ -29,6 +29,7 @@ test.each([
   ['API_KEY', 'made-up-words'],
   ['ENCRYPTION_KEY', 'made-up-words'],
   ['SERVICE_CREDENTIALS', 'made-up-words'],
+  ['RABBITMQ_ERLANG_COOKIE', 'MadeUp4712'],
   ['PAYMENT_KEY', 'MadeUp4712'],
   ['APP_KEY', '3f9a1c7-b2e4d81-99ac0f3'],
   ['PAYMENT_KEY', 'made_up_4eC39HqLyjWD'],
