@@ -12,6 +12,7 @@ import { checkModel, checkOperation, withEmptyAnswers } from './history/well-for
 export { checkAppend, checkSet } from './history/collections/check.ts';
 export type {
   Allowance,
+  AllowedAnomaly,
   CollectionModel,
   CollectionName,
   CollectionOptions,

@@ -9,7 +9,7 @@ import type {
 export interface CollectionSummary {
   readonly model: CollectionName;
   /** A closed set, so `dirty-reads` is reported as `allowsDirtyReads`. */
-  readonly allow: readonly Exclude<Allowance, 'dirty-reads'>[];
+  readonly allow: readonly Allowance[];
   readonly allowsDirtyReads?: boolean;
   /** The number of values that were read but never acknowledged, and that a final read lacks. Unset if 0 or allowed. */
   readonly dirtyValues?: number;

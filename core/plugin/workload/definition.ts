@@ -2,7 +2,7 @@
 
 import type { ClusterPlan } from '../cluster-plan.ts';
 import type { WorkloadDefinition } from '../declarations/workload.ts';
-import { ALLOWANCES, type Allowance, isCollectionName } from '../history/collections/types.ts';
+import { ALLOWANCES, type AllowedAnomaly, isCollectionName } from '../history/collections/types.ts';
 import type { Model } from '../history/model.ts';
 import type { ModelName } from '../history/models.ts';
 import { t } from '../values/types.ts';
@@ -16,7 +16,7 @@ export interface ClientDefaults {
   readonly keys: number;
   readonly every: number;
   readonly timeout: number;
-  readonly allow?: readonly Allowance[] | undefined;
+  readonly allow?: readonly AllowedAnomaly[] | undefined;
   readonly 'catch-up'?: number | undefined;
 }
 

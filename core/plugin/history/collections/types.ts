@@ -11,11 +11,14 @@ export type CollectionName = keyof typeof COLLECTION_WRITES;
 export const ALLOWANCES = ['duplicates', 'stale-reads', 'dirty-reads'] as const;
 
 /** `duplicates`, `stale-reads` or `dirty-reads`. */
-export type Allowance = (typeof ALLOWANCES)[number];
+export type AllowedAnomaly = (typeof ALLOWANCES)[number];
+
+/** `duplicates` or `stale-reads`: the closed set that a report's `allow` can have. */
+export type Allowance = 'duplicates' | 'stale-reads';
 
 export interface CollectionOptions {
   /** The anomalies that the service may have. Default: none. */
-  readonly allow?: readonly Allowance[] | undefined;
+  readonly allow?: readonly AllowedAnomaly[] | undefined;
 }
 
 /** `set` or `append`, with options. */

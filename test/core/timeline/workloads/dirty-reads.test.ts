@@ -1,11 +1,11 @@
 /** Runs of a store that shows writes which it never commits. */
 
 import { expect, test } from 'vitest';
-import type { Allowance } from '../../../../core/plugin/history.ts';
+import type { AllowedAnomaly } from '../../../../core/plugin/history.ts';
 import { definePlugin } from '../../../../core/plugin/index.ts';
 import { play } from '../../../../features/test-api/index.ts';
 
-function playRollback(allow: Allowance[], strictLevel: 4 | 5) {
+function playRollback(allow: AllowedAnomaly[], strictLevel: 4 | 5) {
   const store = () =>
     definePlugin({
       name: 'store',
