@@ -52,7 +52,7 @@ test('ERROR lines, a time-out and a lost file make the node unhealthy, but no ex
   const run = await play({ cluster: cluster(keys), timeline }, { executor: 'inline' });
   const { vacuous, caveats = [] } = run.expectPassed().result;
   expect(vacuous.map(({ code }) => code)).toContain('check/script-incomplete');
-  expect(caveats).toEqual([]);
+  expect(caveats.map(({ name }) => name)).toEqual(["a node's utilization"]);
 });
 
 test('the first usable script of the list runs, on request before the node registers', async () => {
