@@ -15,7 +15,8 @@ timeline:
       - { fault: kill, process: Postgres, host: old }
       # PostgreSQL does not fail over by itself. The new primary commits without waiting for a standby.
       - { host: c1, run: "Sql -h p2 -c 'select pg_promote()'", expect: t, as: replaced }
-      - { expect: { measure: users.acknowledged-writes, since: replaced, is: at least 10 }, within: 1m }
+      - expect: { measure: users.acknowledged-writes, since: replaced, is: at least 10 }
+        within: 1m
 
   - name: (3) the old primary rejoins, and writes continue
     steps:
@@ -24,7 +25,8 @@ timeline:
       - { heal: everything }
       - { expect: { role: Postgres, host: old, is: standby }, within: 1m }
       - { wait: 30s, as: settled } # in strict mode, a recovery must last this long
-      - { expect: { measure: users.acknowledged-writes, since: settled, is: at least 5 }, within: 1m }
+      - expect: { measure: users.acknowledged-writes, since: settled, is: at least 5 }
+        within: 1m
 
 # Checked once, after the timeline ends.
 eventually: { measure: users.lost, is: 0 }
