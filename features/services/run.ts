@@ -13,7 +13,12 @@ import { type RunReport, runScenario } from '../run/run.ts';
 import { inputSourceId } from '../serve/read-recording.ts';
 import { KeptOutput } from './kept-output.ts';
 import { MemberStates } from './member-states.ts';
-import { inheritedSecrets, maskedReport, withoutSecrets } from './output-secrets.ts';
+import {
+  declaredSecrets,
+  inheritedSecrets,
+  maskedReport,
+  withoutSecrets,
+} from './output-secrets.ts';
 import { RealProcesses } from './real-processes.ts';
 import { servicesMode } from './services-mode.ts';
 
@@ -34,7 +39,7 @@ export default async function runMasked(
   options: RunOptions,
   { keepLogs, spellings = [] }: RunnerSettings = {},
 ): Promise<RunReport> {
-  const knownSecrets = new SecretMask(scenario, inheritedSecrets());
+  const knownSecrets = new SecretMask(scenario, inheritedSecrets(), declaredSecrets(scenario));
   const onStep: RunOptions['onStep'] = (step) => options.onStep(withoutSecrets(step, knownSecrets));
   const allSecrets = new SecretMask(knownSecrets, SecretMask.of(spellings));
   const keptOutput =

@@ -136,3 +136,11 @@ test('the summary lists commands among the faults, and the directory has the mas
   expect(texts.join('')).not.toContain('MadeUp');
   expect(unpacked(read('report.html')).includes('MadeUp')).toBe(false);
 });
+
+test('a declared key that a member prints or stores is not kept', async () => {
+  const prelude = 'echo uses $PAYMENT_KEY | tee ${{ data }}/key';
+  const { has, read } = await runKept(prelude, '--strict-level', '3');
+
+  expect(read('s1/Member.log')).toContain('uses …');
+  expect(has('s1/data/key')).toBe(false);
+});
