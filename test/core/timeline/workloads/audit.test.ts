@@ -125,3 +125,8 @@ test('a server need not answer if it is down, or has answered shortly before a s
   const operations = [...reads(5, '+++'), ...reads(25, '+++'), ...reads(40, '-++')];
   expect(audit(operations, { hasPatientFinalReads: false })).toBe('');
 });
+
+test('an answer from before the recovery does not excuse a single failed attempt', () => {
+  const operations = [...reads(5, '+++'), ...reads(40, '-++')];
+  expect(audit(operations, { hasPatientFinalReads: false })).toBe('server-not-back');
+});
