@@ -63,8 +63,9 @@ export class KeptOutput {
       timestampAt: clock && ((ms: number) => timestampAt(clock, ms)),
     };
     for (const { name, model, operations } of this.histories?.recorded ?? []) {
-      const text = formatJepsenHistory(maskedHistory(operations, mask), model, context);
-      this.write(KEPT_PATH.history(name), text);
+      const history = maskedHistory(operations, mask);
+      this.write(KEPT_PATH.history(name), formatJepsenHistory(history, model));
+      this.write(KEPT_PATH.historyWithFaults(name), formatJepsenHistory(history, model, context));
     }
 
     if (commands.firstLaunches.length > 0)

@@ -11,6 +11,8 @@ export const SCENARIO_DIRECTORY = 'scenario.files';
 
 export const KEPT_PATH = {
   history: (workload: string) => `${workload}.history.json`,
+  /** A separate file, because scripts take every event of `history` for a client's. */
+  historyWithFaults: (workload: string) => `${workload}.jepsen.json`,
   log: ({ host, program }: HostProgram) => `${host}/${program}.log`,
   /** A member's `files`, as they were before its first start. */
   files: ({ host, program }: HostProgram) => `${host}/${program}.files`,

@@ -211,7 +211,7 @@ function fileBlocks(
   commands: readonly RealCommand[],
   isKept: IsKept,
 ): Block[] {
-  const histories = result.workloads.map(({ name }) => KEPT_PATH.history(name));
+  const histories = result.workloads.map(({ name }) => KEPT_PATH.historyWithFaults(name));
   const data = commands.flatMap((command) => [KEPT_PATH.data(command), KEPT_PATH.scratch(command)]);
   const groups: (readonly [about: string, paths: readonly string[]])[] = [
     ['Charts of the states, faults and operations, for a browser', [PAGE_FILE]],

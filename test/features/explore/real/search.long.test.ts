@@ -80,7 +80,8 @@ test.concurrent('a finding has its logs and history, and its file fails', async 
   expect(findings).toMatchObject([{ first: 1, logs, reproduction: { reruns: 5, failed: 5 } }]);
   expect(here.read(`${logs}/s1/Store.log`)).toBe('listening\nlistening\n');
   expect(here.read(`${logs}/clients.history.json`)).toContain('"add"');
-  expect(here.read(`${logs}/clients.history.json`)).toContain('"f":"start-kill","value":["s1"]');
+  expect(here.read(`${logs}/clients.history.json`)).not.toContain('nemesis');
+  expect(here.read(`${logs}/clients.jepsen.json`)).toContain('"f":"start-kill","value":["s1"]');
   expect(here.read(`${logs}/README.md`)).toMatch(/\| \d+ \| s1 \| [\d:.]{12} \| s1 \|/);
   expect(here.read(`${logs}/report.html`).includes('(storm)')).toBe(false);
   const realFaults = [expect.stringContaining('killed Store on s1 with SIGKILL')];
