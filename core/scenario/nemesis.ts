@@ -22,7 +22,8 @@ export const NEMESIS_OPTIONS = {
     optional: true,
   }),
   faults: t.int({
-    about: 'the maximum number of faults and commands in a storm',
+    about:
+      'the maximum number of faults and commands in a storm; the default does not limit swarm storms or the opening of a real service',
     default: `${MAX_FAULTS}`,
     min: 1,
     max: 50,
@@ -46,6 +47,8 @@ export const NEMESIS_OPTIONS = {
 
 export interface Nemesis extends Partial<Values<typeof NEMESIS_OPTIONS>> {
   readonly faults: number;
+  /** True if the user has set `faults`. */
+  readonly hasFaults?: boolean;
   /** Microseconds. */
   readonly within: number;
   /** True if the user has set `within`. */

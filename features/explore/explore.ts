@@ -284,6 +284,7 @@ class Explorer {
     const queue = new StormQueue(guides, {
       ...this.options,
       hasOwnService,
+      isReal: this.trials.subjects.some(({ isReal }) => isReal),
       opening,
       earlier: earlierStorms,
     });

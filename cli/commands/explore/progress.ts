@@ -66,7 +66,8 @@ export class Progress {
 
 function formatHeading(number: number, trial: Trial): string {
   const { storm, result, symptom } = trial;
-  const name = storm.opening ? ` (${storm.opening})` : '';
+  const label = storm.opening ?? (storm.isSwarm ? 'swarm' : undefined);
+  const name = label ? ` (${label})` : '';
   const times = `${humanDuration(result.virtualTimeMs)} in ${humanDuration(result.wallTimeMs)}`;
   const failure = symptom ? `: ${symptom.title}` : '';
   return ` ${markOf(trial)} storm ${number}${name}, ${times}${failure}`;

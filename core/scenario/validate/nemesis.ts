@@ -33,7 +33,15 @@ export function readNemesis(root: MapNode, scope: Scope): Nemesis | undefined {
     ({ name, because }) => ({ cause: name.text, because }),
   );
   const hasWithin = entries.some(({ key }) => key === 'within');
-  return values && { ...values, accept, ...(hasWithin && { hasWithin }) };
+  const hasFaults = entries.some(({ key }) => key === 'faults');
+  return (
+    values && {
+      ...values,
+      accept,
+      ...(hasWithin && { hasWithin }),
+      ...(hasFaults && { hasFaults }),
+    }
+  );
 }
 
 function checkKind(node: SourceNode, scope: Scope): void {

@@ -6,6 +6,7 @@
  * with the sweep, start from the least explored states.
  */
 
+import { uniqueBy } from '../../../core/base/util/lists.ts';
 import { getOrCreate } from '../../../core/base/util/maps.ts';
 import { RandomStream } from '../../../core/simulator/kernel/random.ts';
 import type { Point } from '../../../core/trace/point.ts';
@@ -56,6 +57,12 @@ export class Chains {
   /** The names of the combinations that runs have shown, and that the rules allow. */
   get known(): string[] {
     return [...this.combinations.keys()];
+  }
+
+  /** One point for each call, event and state of a role at which the rules allow a fault. */
+  get points(): Point[] {
+    const points = [...this.combinations.values()].map(({ point }) => point);
+    return uniqueBy(points, ({ role, kind, name, path }) => `${role} ${kind} ${name} ${path}`);
   }
 
   learn(storm: Storm, points: readonly Point[]): void {

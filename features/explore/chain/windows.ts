@@ -15,6 +15,10 @@ import type { ScenarioUnderTest } from '../subject.ts';
 
 /** Asks for the points of the user's own roles, or of all roles if there are none. */
 export function pointsRequestOf(storm: Storm, subject: ScenarioUnderTest): PointsRequest {
+  const roles = (subject.own ?? subject.targets).roles.map(({ role }) => role);
+  // A swarm storm has too many faults for a chain to build on.
+  if (storm.isSwarm) return { roles, windows: [] };
+
   const { actions } = storm;
   const { timeline } = stormToScenario(storm, subject);
   const firstGenerated = actions.findLastIndex(isUserAction) + 1;
@@ -40,7 +44,7 @@ export function pointsRequestOf(storm: Storm, subject: ScenarioUnderTest): Point
       // Step paths count from 1. `until` is the first step after the window.
       return { step: `${at + 1}`, until: `${end < 0 ? timeline.length + 1 : end + 1}` };
     });
-  return { roles: (subject.own ?? subject.targets).roles.map(({ role }) => role), windows };
+  return { roles, windows };
 }
 
 /** Returns the steps of the storm before the window of this point. */

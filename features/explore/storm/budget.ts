@@ -13,7 +13,7 @@ import {
 } from './storm.ts';
 
 /** The assumed time from a daemon's start command until it serves again. */
-const START_MICROS = 15_000_000;
+export const START_MICROS = 15_000_000;
 
 interface Downtime {
   readonly victims: readonly Victim[];
@@ -37,12 +37,13 @@ export function mayInject(
 
 /** Whether the storm adds a fault, and respects `nemesis.faults` and `nemesis.spare`. */
 export function obeysRules(
-  storm: Pick<Storm, 'actions' | 'lasting'>,
+  storm: Pick<Storm, 'actions' | 'lasting' | 'isSwarm'>,
   { nemesis, cluster }: ScenarioUnderTest,
 ): boolean {
-  const { faults, spare = [] } = nemesis;
+  const { faults, hasFaults, spare = [] } = nemesis;
+  const maxFaults = storm.isSwarm && !hasFaults ? Infinity : faults;
   const faultCount = drawnFaults(storm).length;
-  return faultCount > 0 && faultCount <= faults && isWithinBudget(storm, spare, cluster);
+  return faultCount > 0 && faultCount <= maxFaults && isWithinBudget(storm, spare, cluster);
 }
 
 /** Whether the storm respects `nemesis.spare`. A victim counts as down until the first restart after its fault ends. */

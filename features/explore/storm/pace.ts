@@ -37,7 +37,25 @@ export function paceOf({ own }: { readonly own?: { readonly pace: Pace } | undef
 
 /** Draws a time in ms from `min` to `max` failovers, rounded to two significant digits. */
 export function drawFailovers(pace: Pace, min: number, max: number, random: RandomStream): number {
-  const ms = (pace.failoverMs * random.int(min * 1_000, max * 1_000)) / 1_000;
+  return roundMs((pace.failoverMs * random.int(min * 1_000, max * 1_000)) / 1_000);
+}
+
+/**
+ * Like {@link drawFailovers}, but on a logarithmic scale: 0.1 to 0.2 failovers are as likely as 1 to 2. It picks a term
+ * of a geometric series, because the result of `Math.pow` can differ between JavaScript engines.
+ */
+export function drawLogFailovers(
+  pace: Pace,
+  min: number,
+  max: number,
+  random: RandomStream,
+): number {
+  const series: number[] = [];
+  for (let failovers = min; failovers <= max; failovers *= 1.05) series.push(failovers);
+  return roundMs(pace.failoverMs * random.pick(series));
+}
+
+function roundMs(ms: number): number {
   return Math.max(1, Math.round(Number(ms.toPrecision(2))));
 }
 

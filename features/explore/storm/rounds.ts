@@ -68,19 +68,24 @@ function slowElection(round: Round): void {
   round.untilAnswers(2, 5);
 }
 
-/** Right after an answer, all daemons lose what they have not synced. The leader may return after the others. */
+/** Right after an answer, all daemons lose what they have not synced. */
 function blackout(round: Round): void {
-  const { leader, followers, all } = round;
+  const { followers, all } = round;
   if (round.chance(30)) round.slowDisk(round.random.pick([all, followers]));
   round.untilAnswers(1, 8);
-  if (round.chance(70)) {
-    round.lose(all, ['power-off']);
-    round.heal();
-  } else {
-    round.lose(leader, ['cut-off']);
-    round.reboot(followers);
-    round.untilElected();
-  }
+  round.lose(all, ['power-off']);
+  round.heal();
+  round.untilAnswers(4, 10);
+}
+
+/** The followers lose what they have not synced, and elect a leader before the former one returns with its data. */
+function followersBlackout(round: Round): void {
+  const { leader, followers } = round;
+  if (round.chance(30)) round.slowDisk(followers);
+  round.untilAnswers(1, 8);
+  round.lose(leader, ['cut-off']);
+  round.reboot(followers);
+  round.untilElected();
   round.untilAnswers(4, 10);
 }
 
@@ -123,7 +128,7 @@ function patternsOf({ hosts, leads, use }: OwnRole): Pattern[] {
   if (hasStorage) patterns.push(storageBlackout);
   if (hasState) patterns.push(blackout);
   if (hosts.length === 1) return patterns;
-  if (hasState) patterns.push(laggingFollower);
+  if (hasState) patterns.push(laggingFollower, followersBlackout);
   if (leads !== undefined)
     patterns.push(deposedLeader, deposedLeader, shortReigns, shortReigns, slowElection);
   else if (hasState) patterns.push(deposedLeader, shortReigns, blackout, blackout);

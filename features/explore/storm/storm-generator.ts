@@ -2,11 +2,12 @@
  * Generates the next storm, guided by coverage. Runs are deterministic, so a storm with the prefix of an
  * earlier one reaches the same states, and can inject a fault in the least covered of them.
  *
- * "Short" storms are rounds (scripted patterns, see rounds.ts) and chains (see chains.ts). A user's own service
+ * "Paced" storms are swarm storms (swarm.ts), rounds (rounds.ts) and chains (chains.ts). A user's own service
  * (`subject.own`) gets them whenever the rules allow. Built-in roles mostly get "long" storms of random faults, which
  * are `fresh`, `targeted` or `mutated`. `losses` are the faults that the cluster should survive without healing.
  */
 
+import { unique } from '../../../core/base/util/lists.ts';
 import { formatDuration } from '../../../core/plugin/values/duration.ts';
 import { pickUptimeUs, TRIAL_UPTIME } from '../../../core/scenario/uptime.ts';
 import { RandomStream } from '../../../core/simulator/kernel/random.ts';
@@ -33,6 +34,7 @@ import {
   stormFaults,
   withoutLongWait,
 } from './storm.ts';
+import { withSwarm } from './swarm.ts';
 
 /** A kind of event at which a fault can be injected, such as the change of a NameNode to `active`. */
 interface InjectionPoint {
@@ -59,11 +61,8 @@ const BLACKOUT_TURN = { earlyStorms: 20, everyEarly: 4, everyLater: 16 };
 const MAX_REPEATS = 4;
 /** For built-in roles, every fourth storm is a chain, offset so that it does not coincide with the blackout storms. */
 const CHAIN_TURN = { every: 4, at: 2 };
-/**
- * Every nth storm is a round. A service without dependencies gets more rounds, since it offers chains few kinds of
- * points.
- */
-const ROUND_EVERY = { alone: 2, withStorage: 4 };
+/** The strategies against a user's own service take these turns. docs/contributing/explore.md has the measurements. */
+const TURNS = ['swarm', 'chain', 'round', 'chain'] as const;
 /** Every nth round begins after an uptime, which multiplies its cost. No chain builds on such a round. */
 const UPTIME_EVERY = 20;
 /** How a long storm ends. An item that is listed twice is drawn twice as often. */
@@ -173,12 +172,12 @@ export class StormGenerator {
   }
 
   /**
-   * Draws the first of these that is due and that the rules allow: a short storm, a series of blackouts, or a long
+   * Draws the first of these that is due and that the rules allow: a paced storm, a series of blackouts, or a long
    * storm. One long storm in eight tries a fault during a command. The last resort is a storm with no added fault.
    */
   next(random: RandomStream, isGuided: boolean): Storm {
-    const short = this.nextShort(++this.drawnStorms, random);
-    if (short) return short;
+    const paced = this.nextPaced(++this.drawnStorms, random);
+    if (paced) return paced;
     // Faults at calls need a chain, and the rules have forbidden each one that was drawn.
     if (this.subject.generator.kinds.length === 0) return this.subject.baseStorm(random);
 
@@ -197,18 +196,21 @@ export class StormGenerator {
     return withOutage(this.baseStorm(random), turn, this.subject, random);
   }
 
-  /** Draws a round or a chain, if it is the turn of one and the rules allow one. */
-  private nextShort(number: number, random: RandomStream): Storm | undefined {
+  /** Draws a swarm storm, a round or a chain, if it is the turn of one and the rules allow one. */
+  private nextPaced(number: number, random: RandomStream): Storm | undefined {
     const { own, generator } = this.subject;
     const isLong = !own && number % CHAIN_TURN.every !== CHAIN_TURN.at;
     if (isLong && generator.kinds.length > 0) return undefined;
 
-    const hasStorage = own?.roles.some(({ use }) => use.systems.length > 1);
-    const isRound = number % ROUND_EVERY[hasStorage ? 'withStorage' : 'alone'] === 1;
-    const [round, chain] = [() => this.round(random), () => this.chains.next(random)];
-    for (const draw of isRound ? [round, chain] : [chain, round]) {
+    const strategies = {
+      swarm: () => this.swarm(random),
+      chain: () => this.chains.next(random),
+      round: () => this.round(random),
+    };
+    const due = TURNS[(number - 1) % TURNS.length]!;
+    for (const strategy of unique([due, ...TURNS])) {
       for (let draws = 0; draws < MAX_DRAWS; draws++) {
-        const storm = draw();
+        const storm = strategies[strategy]();
         if (storm && obeysRules(storm, this.subject))
           return withEnding(storm, this.subject, this.losses, random);
       }
@@ -224,6 +226,15 @@ export class StormGenerator {
     const triesCommand = random.int(0, 7) === 0;
     const commandStorm = triesCommand ? this.duringCommand(random) : undefined;
     return commandStorm ?? strategy.call(this, random);
+  }
+
+  private swarm(random: RandomStream): Storm | undefined {
+    const { subject, chains } = this;
+    const { own } = subject;
+    if (!own) return undefined;
+
+    const base = warmedUp(this.baseStorm(random), own);
+    return withSwarm(base, own, { subject, random, points: chains.points });
   }
 
   /** The first rounds only run one command each, so that chains can start from it. */

@@ -1,9 +1,9 @@
 /**
  * Draws storms ahead of their runs, in an order that does not depend on the number of threads.
  *
- * The given storms of the opening come first. Regular storms follow, drawn in turn from the generators (`guides`), with
- * a long outage after 4, 12, 24, … of them. A storm's index counts from 0 within this queue. Its number counts from 1
- * across all shards.
+ * The given storms of the opening come first, or alternate with regular storms. Those are drawn in turn from the
+ * generators (`guides`), with a long outage after 4, 12, 24, … of them. A storm's index counts from 0 within this
+ * queue. Its number counts from 1 across all shards.
  */
 
 import { RandomStream } from '../../../core/simulator/kernel/random.ts';
@@ -23,6 +23,8 @@ export const MAX_STORMS_IN_FLIGHT = 32;
 const GROWING_FLIGHT = { first: 2, everyStorms: 16 };
 /** Long outages are expensive, and there are few different ones. So the number of storms between two of them grows. */
 const OUTAGE_GAP = { growth: 4, max: 100 };
+/** During the opening of a simulated custom service, every nth storm is a regular one. */
+const REGULAR_EVERY = 3;
 const ONLY_SHARD: Shard = { index: 1, count: 1 };
 
 interface QueueOptions {
@@ -32,7 +34,9 @@ interface QueueOptions {
   readonly shard: Shard | undefined;
   readonly isGuided: boolean;
   readonly hasOwnService: boolean;
-  /** The first storms across all shards. */
+  /** True if the storms run real processes, in which case none builds on another. */
+  readonly isReal: boolean;
+  /** The opening of all shards together. */
   readonly opening: readonly Storm[];
   /** How many storms this shard has already run. */
   readonly earlier: number;
@@ -47,6 +51,7 @@ interface NumberedStorm {
 export class StormQueue {
   /** Storms that have been generated but not yet evaluated, keyed by index. */
   private readonly waiting = new Map<number, NumberedStorm>();
+  private readonly openingLeft: Storm[];
   private nextIndex = 0;
   private readonly regular = { drawn: 0, judged: 0 };
   private readonly outages = { drawn: 0, nextAfterRegular: OUTAGE_GAP.growth };
@@ -55,10 +60,7 @@ export class StormQueue {
     private readonly guides: readonly StormGenerator[],
     private readonly options: QueueOptions,
   ) {
-    for (const storm of options.opening.filter((_, at) => isInShard(at + 1, options.shard))) {
-      const number = this.nextNumber;
-      if (number <= options.runs) this.waiting.set(this.nextIndex++, { number, storm });
-    }
+    this.openingLeft = options.opening.filter((_, at) => isInShard(at + 1, options.shard));
     this.drawAhead();
   }
 
@@ -75,23 +77,44 @@ export class StormQueue {
   }
 
   private get stormsInFlight(): number {
-    if (!this.options.hasOwnService) return MAX_STORMS_IN_FLIGHT;
+    if (!this.options.hasOwnService || this.options.isReal) return MAX_STORMS_IN_FLIGHT;
     const { first, everyStorms } = GROWING_FLIGHT;
     return Math.min(MAX_STORMS_IN_FLIGHT, first + Math.floor(this.regular.drawn / everyStorms));
   }
 
   private drawAhead(): void {
-    const { regular, outages } = this;
-    // Regular storms build on what the storms of `options.opening` have reached. So the first regular storm is drawn
-    // only once fewer than `stormsInFlight` of those are waiting to be judged.
-    if (regular.drawn === 0 && this.waiting.size >= this.stormsInFlight) return;
-    while (regular.drawn < regular.judged + this.stormsInFlight) {
+    const { regular, outages, openingLeft } = this;
+
+    while (this.nextNumber <= this.options.runs && this.hasRoom) {
+      let storm: Storm | undefined;
+      if (this.isOpeningDue) storm = openingLeft.shift();
+      else if (openingLeft.length === 0 && regular.drawn >= outages.nextAfterRegular)
+        storm = this.drawOutage();
+      else storm = this.drawRegular();
+
       const number = this.nextNumber;
-      if (number > this.options.runs) return;
-      const storm =
-        regular.drawn === outages.nextAfterRegular ? this.drawOutage() : this.drawRegular();
       if (storm) this.waiting.set(this.nextIndex++, { number, storm });
     }
+  }
+
+  /** The opening builds on no other storm, so only regular storms have to wait for earlier ones. */
+  private get hasRoom(): boolean {
+    const { drawn, judged } = this.regular;
+    if (this.isOpeningDue) return true;
+    // The first regular storm builds on what the opening has reached so far.
+    if (drawn === 0) return this.waiting.size < this.stormsInFlight;
+    return drawn < judged + this.stormsInFlight;
+  }
+
+  /** Regular storms never take the place of the opening in a search that has few `runs`. */
+  private get isOpeningDue(): boolean {
+    const { hasOwnService, isReal, earlier, runs } = this.options;
+    const { length } = this.openingLeft;
+    if (length === 0) return false;
+
+    const hasRunToSpare = this.numberOf(earlier + this.nextIndex + length) <= runs;
+    const isRegularTurn = (this.nextIndex + 1) % REGULAR_EVERY === 0;
+    return !(hasOwnService && !isReal && hasRunToSpare && isRegularTurn);
   }
 
   private drawRegular(): Storm {

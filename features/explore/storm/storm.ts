@@ -31,6 +31,8 @@ export interface Storm {
    * healing.
    */
   readonly paced?: Readonly<Partial<Record<'fault' | 'repair', string>>>;
+  /** True for a storm of many faults (swarm.ts), which `nemesis.faults` limits only if the user has set it. */
+  readonly isSwarm?: boolean;
   /** Set for a long outage: its length before any shrinking. */
   readonly outageMs?: number;
   /** For a storm of the opening: its name in the report. */
