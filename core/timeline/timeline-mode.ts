@@ -29,6 +29,8 @@ export interface TimelineHooks {
   afterWorkloadsStart?(): void;
   /** `path` is the step's position in the file. */
   beforeStep?(step: Step, scope: StepScope, nextPath: NextPath, path: string): Promise<void>;
+  /** Returns why the step should be skipped, if it should. */
+  skipReason?(scope: StepScope): string | undefined;
   onStepBegin?(step: Step, scope: StepScope): void;
   /** Called when the checks of `expect`, `wait` or a `whenever`'s `then` have passed in this view. */
   onChecksPassed?(checks: readonly Check[], world: StepView, sinceUs: number | undefined): void;

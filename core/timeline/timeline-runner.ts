@@ -322,7 +322,8 @@ export class TimelineRunner implements StepContext {
   async runStep(undrawnStep: Step, scope: StepScope): Promise<StepOutcome> {
     // The scenario's own durations were drawn before the run.
     const step = scope.byHand ? drawStep(undrawnStep, this.options.seed, scope.path) : undrawnStep;
-    if (step.skip !== undefined) return this.skip(step, step.skip, scope);
+    const skipReason = step.skip ?? this.hooks.skipReason?.(scope);
+    if (skipReason !== undefined) return this.skip(step, skipReason, scope);
 
     // `runSetup` already follows the holders that the timeline's selectors need. Any other step must ask for its own.
     const holdersKnown = (scope.setup || scope.byHand || scope.outside) && this.followHolders(step);
@@ -414,7 +415,7 @@ export class TimelineRunner implements StepContext {
   private skip(step: Step, why: string, scope: StepScope): StepOutcome {
     this.timeline.lane.cause = undefined;
     this.timeline.lane.emitWorded('timeline/skipped', { path: scope.path }, { why });
-    this.report(step, scope, this.timeline.now, {}, { passed: true });
+    this.report(step, scope, this.timeline.now, { skipped: why }, { passed: true });
     return {};
   }
 

@@ -6,6 +6,7 @@ import { blankFailure } from '../../core/scenario/blank.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import type { StrictLevel } from '../../core/scenario/strict-levels.ts';
 import type { RunCoverage } from '../../core/trace/coverage.ts';
+import { stepsBeforeEarlyEnd } from '../services/early-end.ts';
 import type { Phase } from '../trials/facts.ts';
 import type { Harm } from '../trials/harm.ts';
 import {
@@ -17,7 +18,8 @@ import {
 import { classifyFailure, type FailureSignature } from '../trials/symptom.ts';
 import { pointsRequestOf } from './chain/windows.ts';
 import { auditFailure, withTimeToRecover } from './history-audit.ts';
-import type { RealEvidence, StormOutput } from './real/runner.ts';
+import { optionalSteps } from './real/optional-steps.ts';
+import type { RealEvidence, StormOutput, StormRunOptions } from './real/runner.ts';
 import { phaseOfStep, stormToScenario } from './storm/scenario.ts';
 import type { Storm } from './storm/storm.ts';
 import type { ScenarioUnderTest } from './subject.ts';
@@ -67,6 +69,8 @@ function hasEmptyHistory({ failure }: ScenarioResult): boolean {
 export class StormRunner {
   /** By cluster and scenario, oldest first. Storms that differ as data can be the same scenario. */
   private readonly outputs = new Map<string, Promise<TrialOutput>>();
+  /** The real subjects of which a history has looked wrong, and then passed. Their storms no longer end early. */
+  private readonly falselySuspected = new Set<ScenarioUnderTest>();
 
   constructor(
     readonly runner: TrialRunner,
@@ -132,7 +136,6 @@ export class StormRunner {
   private runOnce(storm: Storm, scenario: ScenarioModel): Promise<TrialOutput> {
     const { outputs } = this;
     const subject = this.subjects[storm.subject]!;
-    if (subject.isReal) return this.runner.run(scenario);
     const key = JSON.stringify(this.sourceOf(storm));
     const output =
       outputs.get(key) ??
@@ -145,7 +148,21 @@ export class StormRunner {
   }
 
   private async runScenario(storm: Storm, scenario: ScenarioModel): Promise<Trial> {
+    if (this.subjects[storm.subject]!.isReal) return this.runReal(storm, scenario);
     return this.trialOf(storm, await this.runOnce(storm, scenario));
+  }
+
+  /** A storm that has ended early never counts as passed, since it has not tried all its faults. */
+  private async runReal(storm: Storm, scenario: ScenarioModel): Promise<Trial> {
+    const subject = this.subjects[storm.subject]!;
+    const options: StormRunOptions = {
+      optionalSteps: this.falselySuspected.has(subject) ? [] : optionalSteps(storm, subject),
+    };
+    const trial = await this.trialOf(storm, await this.runner.run(scenario, options));
+    if (!trial.result.passed || stepsBeforeEarlyEnd(trial.result) === undefined) return trial;
+
+    this.falselySuspected.add(subject);
+    return this.runReal(storm, scenario);
   }
 
   async trialOf(storm: Storm, output: StormOutput): Promise<Trial> {

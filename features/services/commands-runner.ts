@@ -5,9 +5,13 @@ import type { SecretMask } from '../../report/redaction/secret-mask.ts';
 import type { CustomRunner } from '../run/pool/run-worker.ts';
 
 /** @param mask knows the secrets that only the user's files name, such as the default of a parameter */
-export function commandsRunner(keepLogs: string | undefined, mask: SecretMask): CustomRunner {
+export function commandsRunner(
+  keepLogs: string | undefined,
+  mask: SecretMask,
+  optionalSteps: readonly string[] = [],
+): CustomRunner {
   return {
     moduleUrl: compiledModule('features/services/run.js'),
-    settings: { keepLogs, spellings: [...mask.spellings] },
+    settings: { keepLogs, spellings: [...mask.spellings], optionalSteps },
   };
 }

@@ -31,13 +31,15 @@ interface RunnerSettings {
   readonly keepLogs?: string;
   /** The secrets in the user's files. Reporters mask them later, but kept files pass through no reporter. */
   readonly spellings?: readonly (readonly [spelling: string, secret: string])[];
+  /** The paths of the steps to skip once a history looks wrong. */
+  readonly optionalSteps?: readonly string[];
 }
 
 /** For the command line, whose own mask knows only the secrets in the user's files. */
 export default async function runMasked(
   scenario: ScenarioModel,
   options: RunOptions,
-  { keepLogs, spellings = [] }: RunnerSettings = {},
+  { keepLogs, spellings = [], optionalSteps }: RunnerSettings = {},
 ): Promise<RunReport> {
   const knownSecrets = new SecretMask(scenario, inheritedSecrets(), declaredSecrets(scenario));
   const onStep: RunOptions['onStep'] = (step) => options.onStep(withoutSecrets(step, knownSecrets));
@@ -45,7 +47,12 @@ export default async function runMasked(
   const keptOutput =
     keepLogs === undefined ? undefined : new KeptOutput(keepLogs, scenario.file, allSecrets);
 
-  const unmasked = await runWithCommands(scenario, { ...options, onStep }, keptOutput);
+  const unmasked = await runWithCommands(
+    scenario,
+    { ...options, onStep },
+    keptOutput,
+    optionalSteps,
+  );
   const report = maskedReport(unmasked, knownSecrets);
   if (!keptOutput) return report;
 
@@ -59,6 +66,7 @@ export async function runWithCommands(
   scenario: ScenarioModel,
   options: RunOptions,
   keptOutput?: KeptOutput,
+  optionalSteps?: readonly string[],
 ): Promise<RunReport> {
   if (process.platform === 'win32') throw new QuorateError('services/windows', {});
 
@@ -72,7 +80,11 @@ export async function runWithCommands(
     // Real processes cannot skip ahead, so an uptime would take as long as it says.
     const { result, ...collected } = await runScenario(
       { ...scenario, uptime: undefined },
-      { ...options, executor: 'inline', mode: servicesMode(processes, members, keptOutput) },
+      {
+        ...options,
+        executor: 'inline',
+        mode: servicesMode(processes, members, keptOutput, optionalSteps),
+      },
     );
 
     const { lagMs } = processes;

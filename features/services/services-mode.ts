@@ -8,6 +8,7 @@ import { servingDeclaration } from '../../core/plugin/loading/served-role.ts';
 import { type RunMode, SIMULATED_MODE } from '../../core/runner/modes/run-mode.ts';
 import { clientPorts } from '../../core/runner/modes/served-controller.ts';
 import { withOutsideLanes } from '../../core/runner/modes/served-mode.ts';
+import { earlyEndHooks } from './early-end.ts';
 import { failOnExitAtStart, noteUnusableClients, watchRestartedMembers } from './exits.ts';
 import type { KeptOutput } from './kept-output.ts';
 import { MemberExits } from './member-exits.ts';
@@ -21,6 +22,7 @@ export function servicesMode(
   processes: RealProcesses,
   members: MemberStates,
   kept?: KeptOutput,
+  optionalSteps: readonly string[] = [],
 ): RunMode {
   const { gateway, pace } = processes;
   return {
@@ -47,6 +49,7 @@ export function servicesMode(
       let setupEndUs = 0;
       return {
         ...starts,
+        ...earlyEndHooks(histories, optionalSteps),
         onChecksPassed: (...passed) => exits.onChecksPassed(...passed),
         afterSetup() {
           setupEndUs = runner.timeline.now;

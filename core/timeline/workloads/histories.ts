@@ -18,6 +18,7 @@ import type { RunContext } from '../run-context.ts';
 import type { FaultState } from '../view/fault-state.ts';
 import { HistoryAuditor } from './audit/auditor.ts';
 import { judgeCollection } from './collection-verdict.ts';
+import { GrowingHistory } from './growing-history.ts';
 import { uncheckedHistory } from './no-verdict.ts';
 import { ASKED_PREFIX, FINAL_READ, noteOf, SERVER_PREFIX, WORKLOAD_KIND } from './operations.ts';
 import { effectiveOperations, type HistoryVerdict, type RecordedOperation } from './recorded.ts';
@@ -28,6 +29,7 @@ interface History {
   readonly model: Model | CollectionModel;
   /** By process and id. */
   readonly operations: Map<string, RecordedOperation>;
+  readonly growing: GrowingHistory;
   /** Kept until another operation is recorded. */
   verdict?: HistoryVerdict | undefined;
 }
@@ -37,6 +39,8 @@ export class WorkloadHistories {
   private readonly results = new Map<string, HistoryResult>();
   private readonly histories = new Map<string, History>();
   private auditor: HistoryAuditor | undefined;
+  /** Set it before the first operation, to enable {@link isSuspect}. */
+  checksWhileGrowing = false;
 
   constructor(private readonly context: RunContext & { readonly faultState: FaultState }) {}
 
@@ -45,7 +49,10 @@ export class WorkloadHistories {
     const { scenario, timeline } = this.context;
     for (const workload of scenario.workloads) {
       const model = await this.modelOf(workload);
-      if (model) this.histories.set(workload.name, { workload, model, operations: new Map() });
+      if (!model) continue;
+
+      const growing = new GrowingHistory(model);
+      this.histories.set(workload.name, { workload, model, operations: new Map(), growing });
     }
     if (this.histories.size === 0) return;
 
@@ -63,6 +70,11 @@ export class WorkloadHistories {
     });
     const rank = ({ kind }: FailureDraft) => (kind === 'invariant' ? 0 : 1);
     return failures.sort((a, b) => rank(a) - rank(b) || a.time - b.time)[0];
+  }
+
+  /** Whether a history already looks wrong. */
+  get isSuspect(): boolean {
+    return [...this.histories.values()].some(({ growing }) => growing.isSuspect);
   }
 
   /** Notes the values that clients have read, and that a final read lacks. */
@@ -168,8 +180,7 @@ export class WorkloadHistories {
     const { data, lane, time } = begin;
     const history = this.histories.get(data.workload);
     if (!history || data.input === undefined) return;
-    history.verdict = undefined;
-    history.operations.set(idOf(begin), {
+    this.record(history, idOf(begin), {
       client: `${this.context.view.hostOf(lane)}/${data.client}`,
       input: JSON.parse(data.input),
       startMs: time / 1_000,
@@ -183,10 +194,15 @@ export class WorkloadHistories {
     const history = this.histories.get(end.data.workload);
     const operation = history?.operations.get(idOf(end));
     if (!history || !operation) return;
-    history.verdict = undefined;
     const outcome = end.data.end;
     const answer = outcome === 'acknowledged' && this.answerTo(operation, end);
-    history.operations.set(idOf(end), { ...operation, end, outcome, ...answer });
+    this.record(history, idOf(end), { ...operation, end, outcome, ...answer });
+  }
+
+  private record(history: History, id: string, operation: RecordedOperation): void {
+    history.verdict = undefined;
+    history.operations.set(id, operation);
+    if (this.checksWhileGrowing) history.growing.record(id, operation);
   }
 
   private answerTo(

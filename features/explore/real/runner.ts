@@ -39,6 +39,11 @@ export interface StormOutput extends TrialOutput, RealEvidence {
   readonly completeLogs?: (judged: ScenarioResult) => Promise<unknown>;
 }
 
+export type StormRunOptions = NonNullable<Parameters<TrialRunner['run']>[1]> & {
+  /** The paths of the steps to skip once a history looks wrong. */
+  readonly optionalSteps?: readonly string[];
+};
+
 /** The caller must have the user's permission, start one run at a time, and call `close`. */
 export class RealTrialRunner extends TrialRunner {
   /** A finding's page shows this name to readers who do not know what a storm is. */
@@ -62,7 +67,7 @@ export class RealTrialRunner extends TrialRunner {
 
   override async run(
     scenario: ScenarioModel,
-    options: Parameters<TrialRunner['run']>[1] = {},
+    { optionalSteps, ...options }: StormRunOptions = {},
   ): Promise<StormOutput> {
     if (commandPrograms(scenario.cluster).length === 0) return super.run(scenario, options);
 
@@ -72,7 +77,7 @@ export class RealTrialRunner extends TrialRunner {
     const output = await super.run(scenario, {
       ...options,
       collect,
-      runner: commandsRunner(parent, this.mask),
+      runner: commandsRunner(parent, this.mask, optionalSteps),
     });
     const doubt = doubtAbout(output.result, readLoad());
     // Drop an inconclusive run from the record, or the harm that it measured would fail the whole search.
