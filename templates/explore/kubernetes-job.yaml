@@ -10,7 +10,8 @@ spec:
   completions: 8
   parallelism: 8
   backoffLimitPerIndex: 1
-  # Fails the job if its pods cannot start. Raise it if a shard needs more than an hour.
+  # Fails the job if its pods cannot start. It includes their wait for a node, and a retry,
+  # so keep it well above twice the time of `--for`.
   activeDeadlineSeconds: 3600
   template:
     spec:
@@ -24,7 +25,7 @@ spec:
             - -c
             - >-
               report=/reports/explore/$(cat /build-id)/$JOB_COMPLETION_INDEX.json;
-              npx quorate explore cluster.yaml --runs 8000 --jobs 1 --shard $((JOB_COMPLETION_INDEX + 1))/8
+              npx quorate explore cluster.yaml --for 20m --jobs 1 --shard $((JOB_COMPLETION_INDEX + 1))/8
               --reporter json=$report; test $? -lt 2 && test -s $report
           resources: { requests: { cpu: "1", memory: 2Gi } }
           volumeMounts: [{ name: reports, mountPath: /reports }]

@@ -9,9 +9,9 @@ import { parse } from 'yaml';
 
 type Variables = Readonly<Record<string, string>>;
 
-/** Like the real command, it reports a job's exit status only with `--wait`. */
+/** Like the real command, it reports a job's exit status only with `--wait`, and 1 for a cancelled job. */
 const SBATCH = `
-npx() { echo "report of $*"; return "$STATUS"; }
+npx() { echo "report of $*"; [ "$STATUS" != cancelled ] || exit 1; return "$STATUS"; }
 sbatch() {
   script=$(cat)
   case $* in
@@ -67,6 +67,13 @@ describe.skipIf(process.platform === 'win32')('slurm.sh', () => {
     expect(run({ STATUS: '' }).status).toBe(2);
   });
 
+  test.each(['cancelled', '143'])('a merge that is stopped (%s) is no failed check', (STATUS) => {
+    expect(run({ STATUS })).toMatchObject({
+      status: 2,
+      stderr: expect.stringContaining('did not finish'),
+    });
+  });
+
   test('does not merge if the array is rejected', () => {
     expect(run({ SUBMISSION: '1' })).toMatchObject({ status: 2, stdout: '' });
   });
@@ -109,4 +116,10 @@ describe.skipIf(process.platform === 'win32')('run-jobs.sh', () => {
       expect(spec.activeDeadlineSeconds).toBeGreaterThan(0);
     }
   });
+});
+
+test('the Kubernetes search and one retry end before the deadline of their Job', () => {
+  const { spec } = parse(readFileSync('templates/explore/kubernetes-job.yaml', 'utf8'));
+  const [, minutes] = /--for (\d+)m/.exec(spec.template.spec.containers[0].command.at(-1)) ?? [];
+  expect(2 * 60 * Number(minutes)).toBeLessThan(spec.activeDeadlineSeconds);
 });

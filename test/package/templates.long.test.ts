@@ -17,7 +17,7 @@ npx() { shift; echo "$*" >>commands.log; }
 sbatch() {
   local script=$(cat) first=1 last=1
   if [[ $* =~ --array=([0-9]+)-([0-9]+) ]]; then first=\${BASH_REMATCH[1]} last=\${BASH_REMATCH[2]}; fi
-  for task in $(seq $first $last); do SLURM_ARRAY_JOB_ID=77 SLURM_ARRAY_TASK_ID=$task eval "$script"; done
+  for task in $(seq $first $last); do (SLURM_ARRAY_JOB_ID=77 SLURM_ARRAY_TASK_ID=$task eval "$script"); done
   echo '77;main'
 }`;
 
