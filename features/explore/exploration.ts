@@ -26,6 +26,8 @@ export interface Exploration {
   readonly interrupted: boolean;
   /** Set if nothing was tested, with the reason. Such an exploration does not pass. */
   readonly untested?: string | undefined;
+  /** Set if the search ended before its opening did. Absent in reports up to 0.1.8. */
+  readonly unfinishedOpening?: UnfinishedOpening | undefined;
   /** Set if the storms ran real processes. Absent in reports up to 0.1.8. */
   readonly hasRealProcesses?: boolean;
   readonly storms: number;
@@ -49,6 +51,16 @@ export interface Exploration {
   readonly notes: readonly string[];
   /** Each of `notes` with its code and facts. Absent in reports up to 0.1.6. */
   readonly codedNotes?: readonly Diagnostic[];
+}
+
+export interface UnfinishedOpening {
+  /** How many cases of `coverage.opening` no storm has attempted, out of `total`. A shard counts only its share. */
+  readonly untried: number;
+  readonly total: number;
+  /** The fraction that was attempted. In a merged report, that of the shard that is furthest behind. */
+  readonly progress: number;
+  /** True if the project's strict level requires the whole opening, so that the exploration does not pass. */
+  readonly isRequired: boolean;
 }
 
 export interface ConfiguredTimeout {

@@ -40,13 +40,14 @@ import { diagnose, fixAsConfLayer, type StormDiagnosis } from './finding/causes.
 import { FindingCollector, type FindingsListener } from './finding/findings.ts';
 import { notesOnAudit } from './history-audit.ts';
 import { prepareScenarioUnderTest } from './open-subject.ts';
+import { findUnfinishedOpening, openingCases } from './opening-progress.ts';
 import { noteOnDoubt, notesOnExits } from './real/doubt.ts';
 import { removeLogs, saveLogs } from './real/runner.ts';
 import { checkedLoss } from './storm/ending.ts';
 import type { OpeningStorm } from './storm/opening.ts';
 import { type Storm, withoutActions } from './storm/storm.ts';
 import { StormGenerator } from './storm/storm-generator.ts';
-import { StormQueue, stormNumber } from './storm/storm-queue.ts';
+import { StormQueue, shareOfOpening, stormNumber } from './storm/storm-queue.ts';
 import type { ScenarioUnderTest } from './subject.ts';
 import { configuredTimeouts, longestTimeout } from './timeouts.ts';
 import { StormRunner, type Trial } from './trial.ts';
@@ -63,7 +64,7 @@ export interface ExploreOptions {
   /** Returns true if the exploration should stop at this finding. */
   readonly isEnough: (finding: StormFinding) => boolean;
   readonly verifiesDeterminism: boolean;
-  /** The strict level in the project's configuration. Storms are not strict runs, but the audit of histories follows it. */
+  /** The project's strict level. Storms are not strict runs, but the audit of histories and the verdict follow it. */
   readonly projectLevel?: StrictLevel | undefined;
   /** Returns true once no more storms should start. */
   readonly isOver: () => boolean;
@@ -84,6 +85,7 @@ export type ExploreResult = StormTotals &
     | 'substitutedReleases'
     | 'unconfirmedReleases'
     | 'inconclusive'
+    | 'unfinishedOpening'
   >;
 
 /** The number of the run without a fault. */
@@ -121,6 +123,8 @@ class Explorer {
   /** The names of the caveats that have already been added to `notes`. */
   private readonly notedCaveats = new Set<string>();
   private opening: readonly OpeningStorm[] = [];
+  /** The names of the storms of the opening that have run. */
+  private readonly ranOpening = new Set<string>();
   private coverage: Coverage;
   private longestFaultMs = 0;
   /** The numbers of the storms that have a verdict. */
@@ -196,27 +200,31 @@ class Explorer {
     const knownCombinations = zeros(this.guides.flatMap(({ chains }) => chains.known));
     const combinations = { ...knownCombinations, ...this.coverage.combinations };
     const opening = {
-      ...zeros(this.opening.map((storm) => storm.opening)),
+      ...zeros(openingCases(this.opening)),
       ...this.coverage.opening,
     };
     const coverage = { ...this.coverage, combinations, opening };
     const notes = noteFields([...this.notes, ...this.misspeltCauses()]);
-    const { runs, shard } = this.options;
+    const { runs, shard, projectLevel } = this.options;
 
     // With more shards than storms, some shards are empty. Do not report those as untested.
     const isShard = shard !== undefined;
     const isEmptyShard = isShard && shard.index > runs;
     const untested = isEmptyShard ? undefined : untestedReason(storms, coverage, isShard);
+    const share = shareOfOpening(this.opening, shard);
+    const unfinishedOpening = findUnfinishedOpening(share, this.ranOpening, projectLevel);
+
     const findings = this.findings.all;
     const { status, otherHarms } = decideVerdict(this.trials.runner.record, [
       { holds: (untested === undefined && inconclusive === 0) || 'unknown' },
+      { holds: !unfinishedOpening?.isRequired || 'unknown' },
       ...this.findings.claims,
     ]);
 
     // With an open finding, `otherHarms` would depend on which storms were still running, and would add little.
     const listsOtherHarms =
       otherHarms.length > 0 && findings.every(({ accepted }) => accepted !== undefined);
-    const totals = { storms, failed, findings, coverage, ...notes, untested };
+    const totals = { storms, failed, findings, coverage, ...notes, untested, unfinishedOpening };
 
     return {
       passed: status === 'pass',
@@ -331,6 +339,7 @@ class Explorer {
     const { trial } = outcome;
     const { result, doubt } = trial;
     if (result.interrupted) return;
+    if (trial.storm.opening) this.ranOpening.add(trial.storm.opening);
 
     if (doubt) {
       this.inconclusive++;

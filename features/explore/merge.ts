@@ -6,6 +6,7 @@ import { harmId } from '../trials/harm.ts';
 import type { OtherHarm } from '../trials/verdict.ts';
 import { addCoverage, untestedScenario } from './coverage.ts';
 import type { Exploration, StormFinding } from './exploration.ts';
+import { mergeUnfinishedOpenings } from './opening-progress.ts';
 
 export function combineShardExplorations(shards: readonly Exploration[]): Exploration {
   const otherHarms = mergeOtherHarms(shards);
@@ -18,6 +19,7 @@ export function combineShardExplorations(shards: readonly Exploration[]): Explor
     shard: undefined,
     passed: shards.every(({ passed }) => passed) && !unreached,
     untested: shards.find(({ untested }) => untested)?.untested ?? unreached,
+    unfinishedOpening: mergeUnfinishedOpenings(shards, coverage),
     interrupted: shards.some(({ interrupted }) => interrupted),
     storms: totalOf(shards, 'storms'),
     failed: totalOf(shards, 'failed'),

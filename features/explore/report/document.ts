@@ -28,6 +28,7 @@ import { EXPLORATION_SCHEMA, type Exploration, type StormFinding } from '../expl
 import { describeReproduction } from '../finding/reproduction.ts';
 import { describeSpares } from '../finding/spares.ts';
 import { coverageBlocks } from './coverage-blocks.ts';
+import { describeOpening, describeUnfinishedOpening } from './opening.ts';
 
 const MAX_RISKS = 3;
 
@@ -100,7 +101,12 @@ export function explorationDocument(
         ...section('Your decision: changes that weaken safety', list(unsafeFixes)),
       ],
     },
-    checks: [completionCheck(exploration), ...findings.map(checkOf), ...harmChecks],
+    checks: [
+      completionCheck(exploration),
+      ...openingChecks(exploration),
+      ...findings.map(checkOf),
+      ...harmChecks,
+    ],
     json: {
       schema: EXPLORATION_SCHEMA,
       data: {
@@ -126,6 +132,15 @@ function completionCheck(exploration: Exploration): DocumentCheck {
   const { interrupted, untested } = exploration;
   const message = interrupted ? 'stopped' : (untested ?? describeInconclusive(exploration));
   return { name: 'the storms are run', failure: message ? { message, blocks: [] } : undefined };
+}
+
+function openingChecks(exploration: Exploration): DocumentCheck[] {
+  const message = describeUnfinishedOpening(exploration);
+  if (!message) return [];
+
+  const name = 'the opening is finished';
+  if (!exploration.unfinishedOpening?.isRequired) return [{ name, skipped: message }];
+  return [{ name, failure: { message, blocks: list(describeOpening(exploration)) } }];
 }
 
 function describeFix({ cause, set = [] }: StormFinding): string[] {
@@ -207,6 +222,7 @@ function verdictOf(exploration: Exploration): string {
     untested?.replace(/\.$/, ''),
     describeFindingCount(unaccepted, storms),
     acceptedCount > 0 && `${pluralize(acceptedCount, 'cause')} accepted`,
+    describeUnfinishedOpening(exploration),
   ];
   return clauses.filter(Boolean).join('; ');
 }
@@ -225,13 +241,6 @@ function describeInconclusive({ inconclusive, codedNotes = [] }: Exploration): s
   if (!inconclusive) return undefined;
   const isSlow = codedNotes.some(({ code }) => code === 'explore/machine-too-slow');
   return `${pluralize(inconclusive, 'inconclusive run')}${isSlow ? ', and the machine was too slow' : ''}`;
-}
-
-function describeOpening({ coverage: { opening = {} } }: Exploration): string[] {
-  const counts = Object.values(opening);
-  if (counts.length === 0) return [];
-  const done = counts.filter((count) => count > 0).length;
-  return [`Completed ${done} of the ${pluralize(counts.length, 'storm')} of the fixed opening.`];
 }
 
 /** Says how far the sweep got. The estimate assumes the rate so far, and cannot include points that are yet to be seen. */

@@ -60,7 +60,7 @@ export class StormQueue {
     private readonly guides: readonly StormGenerator[],
     private readonly options: QueueOptions,
   ) {
-    this.openingLeft = options.opening.filter((_, at) => isInShard(at + 1, options.shard));
+    this.openingLeft = shareOfOpening(options.opening, options.shard);
     this.drawAhead();
   }
 
@@ -144,6 +144,11 @@ export class StormQueue {
 /** Numbers begin at 1, and the shards take them in turn. */
 export function stormNumber(index: number, shard: Shard = ONLY_SHARD): number {
   return index * shard.count + shard.index;
+}
+
+/** The storms of the opening that this shard runs. */
+export function shareOfOpening<S extends Storm>(opening: readonly S[], shard?: Shard): S[] {
+  return opening.filter((_, at) => isInShard(at + 1, shard));
 }
 
 function isInShard(number: number, shard: Shard = ONLY_SHARD): boolean {

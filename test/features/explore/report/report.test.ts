@@ -93,3 +93,32 @@ test('the longest fault is reported, with a timeout that it did not outlast', as
   expect(await after(4_000)).toContain('does not outlast the timeout from `till.timeout`');
   expect(await after()).not.toContain('longest fault');
 });
+
+const SHORT_SEARCH = {
+  findings: [],
+  failed: 0,
+  wallTimeMs: 60_000,
+  coverage: {
+    ...{ states: {}, transitions: {}, kinds: { kill: 1 }, pairs: {} },
+    opening: { a: 1, b: 0, c: 0, d: 0 },
+  },
+};
+const UNFINISHED = { untried: 3, total: 4, progress: 0.25, isRequired: true };
+
+test.each(FORMATS)('%s names an unfinished opening, and the time for it', async (format) => {
+  const text = await report(format, { ...SHORT_SEARCH, unfinishedOpening: UNFINISHED });
+  const line = text.replace(/\s+/g, ' ');
+  expect(line).toMatch(/3 of 4 cases left\\?\), and needs a search of about 4 min/);
+  expect(line).toContain('--for 8m');
+});
+
+test('an opening of which nothing has run gets no estimate', async () => {
+  const unfinishedOpening = { ...UNFINISHED, untried: 4, progress: 0 };
+  const text = await report('pretty', { ...SHORT_SEARCH, unfinishedOpening });
+  expect(text).toMatch(/UNKNOWN .*\(4 of 4 cases left\)$/m);
+});
+
+test('a short search of an earlier release keeps its verdict', async () => {
+  const text = await report('pretty', { ...SHORT_SEARCH, passed: true });
+  expect(text).toMatch(/PASS .*no findings in 5 storms$/m);
+});

@@ -33,7 +33,7 @@ test('the shards of a search run each storm of the opening once', async () => {
 
 test('a short search says how much of the opening it has completed', async () => {
   const { stdout } = await outboxProject('none').run('explore', 'a.yaml', '--runs', '2');
-  expect(stdout).toContain('Completed 2 of the 13 storms');
+  expect(stdout).toContain('Completed 2 of the 13 cases');
 });
 
 test.each(['1', '2'])(

@@ -1,0 +1,46 @@
+/** Finds how much of the opening a search has left untried, and whether it may pass all the same. */
+
+import type { StrictLevel } from '../../core/scenario/strict-levels.ts';
+import type { Coverage, Exploration, UnfinishedOpening } from './exploration.ts';
+import type { OpeningStorm } from './storm/opening.ts';
+
+const REQUIRED_FROM_LEVEL: StrictLevel = 5;
+
+/** The keys of `coverage.opening` that these storms cover. */
+export function openingCases(storms: readonly OpeningStorm[]): string[] {
+  return storms.map(({ opening }) => opening);
+}
+
+/**
+ * A storm that has run counts even if its fault did not strike, since a longer search would not run it again.
+ *
+ * @param share the storms of the opening that this shard has to run
+ * @param ranStorms the names of those that have run
+ */
+export function findUnfinishedOpening(
+  share: readonly OpeningStorm[],
+  ranStorms: ReadonlySet<string>,
+  projectLevel = 0,
+): UnfinishedOpening | undefined {
+  const total = openingCases(share).length;
+  const untried = openingCases(share.filter(({ opening }) => !ranStorms.has(opening))).length;
+  if (untried === 0) return undefined;
+
+  const isRequired = projectLevel >= REQUIRED_FROM_LEVEL;
+  return { untried, total, progress: (total - untried) / total, isRequired };
+}
+
+export function mergeUnfinishedOpenings(
+  shards: readonly Exploration[],
+  { opening = {} }: Coverage,
+): UnfinishedOpening | undefined {
+  const parts = shards.flatMap(({ unfinishedOpening }) => unfinishedOpening ?? []);
+  if (parts.length === 0) return undefined;
+
+  return {
+    untried: parts.reduce((sum, { untried }) => sum + untried, 0),
+    total: Object.keys(opening).length,
+    progress: Math.min(...parts.map(({ progress }) => progress)),
+    isRequired: parts.some(({ isRequired }) => isRequired),
+  };
+}
