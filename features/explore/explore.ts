@@ -41,8 +41,9 @@ import { FindingCollector, type FindingsListener } from './finding/findings.ts';
 import { notesOnAudit } from './history-audit.ts';
 import { prepareScenarioUnderTest } from './open-subject.ts';
 import { findUnfinishedOpening, openingCases } from './opening-progress.ts';
-import { noteOnDoubt, notesOnExits } from './real/doubt.ts';
-import { removeLogs, saveLogs } from './real/runner.ts';
+import { noteOnDoubt, noteOnPassAlone, notesOnExits } from './real/doubt.ts';
+import { RealTrialRunner, removeLogs, saveLogs } from './real/runner.ts';
+import { SideBySide } from './real/side-by-side.ts';
 import { checkedLoss } from './storm/ending.ts';
 import type { OpeningStorm } from './storm/opening.ts';
 import { type Storm, withoutActions } from './storm/storm.ts';
@@ -282,11 +283,7 @@ class Explorer {
     return this.inconclusive >= MAX_INCONCLUSIVE || this.findings.all.some(this.options.isEnough);
   }
 
-  /**
-   * Runs storms in parallel and judges them in order. While a storm is being shrunk, one thread is left free for that.
-   */
   private async runStorms(earlierStorms: number): Promise<void> {
-    const { jobs, isOver, verifiesDeterminism } = this.options;
     const hasOwnService = this.trials.subjects.some(({ own }) => own);
     const { guides, opening } = this;
     const queue = new StormQueue(guides, {
@@ -296,6 +293,43 @@ class Explorer {
       opening,
       earlier: earlierStorms,
     });
+
+    const { runner, subjects } = this.trials;
+    if (!(runner instanceof RealTrialRunner)) return this.runSimulatedStorms(queue);
+
+    // The simulated scenarios of a matrix must be judged in order.
+    const jobs = subjects.every(({ isReal }) => isReal) ? this.options.jobs : 1;
+    return this.runRealStorms(queue, runner, jobs);
+  }
+
+  private runRealStorms(queue: StormQueue, runner: RealTrialRunner, jobs: number): Promise<void> {
+    const { isOver } = this.options;
+    const numberOf = (index: number) => queue.at(index)!.number;
+    const hasOpenFinding = () => this.findings.all.some(({ accepted }) => accepted === undefined);
+
+    return new SideBySide(runner, {
+      jobs,
+      mayStart: (index) => queue.at(index) !== undefined && !isOver() && !this.hasBailed,
+      isDecided: () => this.hasBailed || (isOver() && hasOpenFinding()),
+      run: (index) => this.trials.run(queue.at(index)!.storm),
+      judge: async (index, trial) => {
+        await this.judge(numberOf(index), await this.diagnose(trial));
+        queue.markJudged(index);
+      },
+      saveDraft: (index, trial) => this.findings.saveDraft(trial, numberOf(index)),
+      onPassedAlone: (index, first) => {
+        const number = numberOf(index);
+        const { logs } = saveLogs(first, runner.directory, `storm-${number}`);
+        this.notes.push(noteOnPassAlone({ number, result: first.result, logs }));
+      },
+    }).run();
+  }
+
+  /**
+   * Runs storms in parallel and judges them in order. While a storm is being shrunk, one thread is left free for that.
+   */
+  private async runSimulatedStorms(queue: StormQueue): Promise<void> {
+    const { jobs, isOver, verifiesDeterminism } = this.options;
 
     let running = 0;
     let unjudgedFailures = 0;
@@ -332,7 +366,7 @@ class Explorer {
 
   /**
    * Adds a finished run to the results, which includes shrinking a new failure. A run of real processes that proved
-   * nothing (`doubt`) counts only as inconclusive. Call this in the order of the storms: the guides learn from it, and
+   * nothing (`doubt`) counts only as inconclusive. Judge simulated storms in order: the guides learn from them, and
    * the result must not depend on the number of jobs.
    */
   private async judge(number: number, outcome: Outcome): Promise<void> {

@@ -54,7 +54,7 @@ export class TrialRunner {
 
   /** `directory` is relative to `cwd`, and neither needs to exist. */
   constructor(
-    private readonly pool: RunPool,
+    protected readonly pool: RunPool,
     readonly directory: string,
     private readonly cwd = process.cwd(),
     readonly record: RecordedRun[] = [],

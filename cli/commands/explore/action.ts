@@ -63,6 +63,8 @@ type ExploreSettings = Omit<ExploreOptions, 'isOver'>;
  * for real processes, which run in wall-clock time.
  */
 const DEFAULT_RUNS = { builtIn: 100, own: 500, real: 20 };
+/** The measured load decides below this bound. Real clusters also share the disk, which is not measured. */
+const DEFAULT_REAL_JOBS = 8;
 
 export async function exploreCommand(
   path: string,
@@ -85,7 +87,8 @@ export async function exploreCommand(
   const { runs, seed, shard } = settings;
   const projectLevel = (await loadProjectSettings(flags.config ?? true)).settings.strictLevel;
 
-  const pool = new RunPool(settings.jobs, 'inline');
+  // Real storms get their threads as the machine has room for them.
+  const pool = new RunPool(isReal ? 1 : settings.jobs, 'inline');
   const interruption = new SignalHandler(() => pool.stopAll());
   const durationMs = (flags.for ?? Infinity) / 1_000;
   const isOver = () =>
@@ -164,14 +167,15 @@ function findingsFolder({ out = 'findings' }: ExploreFlags): string {
 
 function resolveSettings(loaded: LoadedFiles, flags: ExploreFlags): ExploreSettings {
   const sizes = [...loaded.registries.keys()].map(inlineSize);
-  // Real clusters would compete for the processors.
-  const maxJobs = hasRealProcesses(loaded) ? 1 : MAX_STORMS_IN_FLIGHT;
+  const maxJobs = MAX_STORMS_IN_FLIGHT;
+  const jobs =
+    flags.jobs ?? (hasRealProcesses(loaded) ? DEFAULT_REAL_JOBS : defaultJobs({ sizes, maxJobs }));
 
   return {
     runs: flags.runs ?? (flags.for === undefined ? defaultRuns(loaded) : Infinity),
     seed: flags.seed ?? 1,
     shard: flags.shard,
-    jobs: Math.min(maxJobs, flags.jobs ?? defaultJobs({ sizes, maxJobs })),
+    jobs: Math.min(maxJobs, jobs),
     isGuided: !flags.unguided,
     // With `--runs` on built-in systems, skip the opening storms by default. They could use up the few runs of an
     // existing CI job, which would then get no storms with several faults.

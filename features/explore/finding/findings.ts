@@ -80,6 +80,19 @@ export class FindingCollector {
     return this.findingOf(diagnosis, 0).accepted !== undefined;
   }
 
+  /** Saves a failure that is not a finding yet. Returns a function that removes its files. */
+  saveDraft(trial: Trial, number: number): () => void {
+    const draft = this.fileOf(`storm-${number}`);
+    const { logs, accepted, title } = this.save({ trial, cause: undefined }, number, {}, draft);
+    if (accepted === undefined)
+      this.listener.onFailure(number, `${title} (beside other storms)`, draft);
+
+    return () => {
+      this.listener.onFile(draft, undefined);
+      removeLogs(logs);
+    };
+  }
+
   /** Adds a failed storm to its group. Returns the group only if it is new. */
   async add(diagnosis: StormDiagnosis, number: number): Promise<FindingGroup | undefined> {
     const existingGroup = this.groupOf(diagnosis);

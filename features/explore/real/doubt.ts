@@ -57,7 +57,7 @@ function doubtAboutPass(result: ScenarioResult): Doubt | undefined {
  * cannot make a history wrong: a late answer only widens the time in which its operation may have taken effect. So a
  * stale read counts on any machine, and so does a write that every server lacks, but not one that a replica still has.
  */
-function isWrongAtAnySpeed({ failure, workloads }: ScenarioResult): boolean {
+export function isWrongAtAnySpeed({ failure, workloads }: ScenarioResult): boolean {
   if (failure!.by !== LOST_WRITES) return failure!.by === 'linearizability';
   return workloads.some(({ history }) => {
     const { lost = [], finalReads = [] } = history?.collection ?? {};
@@ -91,6 +91,13 @@ export function noteOnDoubt(doubt: Doubt, { number, result, logs }: DoubtedStorm
   const { actual, message } = result.failure!;
   const text = `${run} is inconclusive, because the machine was too slow: ${evidence}. That may be why it failed (${(actual ?? message).split('\n')[0]}). Search again on an idle machine, or with fewer clients.`;
   return diagnostic('explore/machine-too-slow', { storm: number }, text + logsHint);
+}
+
+export function noteOnPassAlone({ number, result, logs }: DoubtedStorm): Diagnostic {
+  const outcome = result.failure ? `failed (${result.failure.message})` : 'was inconclusive';
+  const logsHint = logs === undefined ? '' : ` The logs of the first run are in \`${logs}\`.`;
+  const text = `Storm ${number} ${outcome} beside other storms, and then passed alone.${logsHint}`;
+  return diagnostic('explore/passed-alone', { storm: number }, text);
 }
 
 /**

@@ -19,6 +19,7 @@ import { PAGE_FILE } from '../../services/folder/layout.ts';
 import { copySparseTree } from '../../services/folder/sparse-file.ts';
 import { type TrialOutput, TrialRunner } from '../../trials/runner.ts';
 import { auditNotes } from '../history-audit.ts';
+import { Capacity } from './capacity.ts';
 import { type Doubt, doubtAbout } from './doubt.ts';
 import { startLoadMeter } from './machine-load.ts';
 
@@ -44,12 +45,14 @@ export type StormRunOptions = NonNullable<Parameters<TrialRunner['run']>[1]> & {
   readonly optionalSteps?: readonly string[];
 };
 
-/** The caller must have the user's permission, start one run at a time, and call `close`. */
+/** The caller must have the user's permission, ask `capacity` before runs overlap, and call `close`. */
 export class RealTrialRunner extends TrialRunner {
   /** A finding's page shows this name to readers who do not know what a storm is. */
   protected override readonly scenarioFileName = '(fault test).yaml';
   private readonly scratch = mkdtempSync(join(tmpdir(), 'quorate-explore-'));
   private readonly filesOf = new WeakMap<ScenarioModel, LoadedFiles>();
+  readonly capacity = new Capacity();
+  private activeRuns = 0;
 
   constructor(
     pool: RunPool,
@@ -69,19 +72,18 @@ export class RealTrialRunner extends TrialRunner {
     scenario: ScenarioModel,
     { optionalSteps, ...options }: StormRunOptions = {},
   ): Promise<StormOutput> {
-    if (commandPrograms(scenario.cluster).length === 0) return super.run(scenario, options);
+    if (commandPrograms(scenario.cluster).length === 0) return this.runInThread(scenario, options);
 
     const parent = mkdtempSync(join(this.scratch, 'run-'));
     const collect = { ...options.collect, chart: true };
     const readLoad = startLoadMeter();
-    const output = await super.run(scenario, {
+    const output = await this.runInThread(scenario, {
       ...options,
       collect,
       runner: commandsRunner(parent, this.mask, optionalSteps),
     });
     const doubt = doubtAbout(output.result, readLoad());
-    // Drop an inconclusive run from the record, or the harm that it measured would fail the whole search.
-    if (doubt) this.record.pop();
+    if (doubt) this.forget(output);
 
     const [name] = readdirSync(parent);
     const hasLogs = name !== undefined && readdirSync(join(parent, name)).length > 0;
@@ -101,6 +103,30 @@ export class RealTrialRunner extends TrialRunner {
 
     removeLogs(parent);
     return { ...output, doubt };
+  }
+
+  private async runInThread(
+    scenario: ScenarioModel,
+    options: StormRunOptions,
+  ): Promise<TrialOutput> {
+    this.pool.growTo(++this.activeRuns);
+    try {
+      return await this.capacity.observe(scenario.cluster, () => super.run(scenario, options));
+    } finally {
+      this.activeRuns--;
+    }
+  }
+
+  /** Drops a run that proves nothing from the record, or the harm that it measured would fail the whole search. */
+  forget({ harms }: Pick<TrialOutput, 'harms'>): void {
+    // Each run has its own array, even if that is empty.
+    const index = this.record.findIndex((run) => run.harms === harms);
+    if (index >= 0) this.record.splice(index, 1);
+  }
+
+  /** Interrupts the active runs. */
+  stopRuns(): void {
+    this.pool.stopActive();
   }
 
   close(): void {

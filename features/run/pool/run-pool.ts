@@ -82,7 +82,7 @@ export class RunPool {
     this.growTo(threads);
   }
 
-  /** Allows this many concurrent runs. Call it before the first run. */
+  /** Allows this many concurrent runs. A large cluster gets only the size at its first run. */
   growTo(size: number): void {
     if (size <= this.size) return;
     const group = startThreads(size - this.size, this.executor);
@@ -113,6 +113,11 @@ export class RunPool {
   /** Asks all active and future runs to stop at the end of their current simulation window. */
   stopAll(): void {
     this.stopped = true;
+    this.stopActive();
+  }
+
+  /** Like {@link stopAll}, but later runs are not affected. */
+  stopActive(): void {
     for (const flag of this.stopFlags) Atomics.store(flag, 0, 1);
   }
 

@@ -14,6 +14,7 @@ type Behaviour = 'keeps' | 'forgets' | 'hides';
 
 const SERVER = `const fs = require('node:fs');
 const [port, file, behaviour] = process.argv.slice(2);
+if (fs.existsSync('lock')) process.exit(1);
 fs.writeFileSync(file, '', { flag: behaviour === 'forgets' ? 'w' : 'a' });
 require('node:http').createServer(({ method, url }, response) => {
   if (method === 'POST') fs.appendFileSync(file, url.slice(1) + ' ');

@@ -1,0 +1,166 @@
+/**
+ * Runs real storms side by side, and judges each when it ends.
+ *
+ * Only a pass counts beside other storms. They may have taken a storm's processor time, or even changed its data through
+ * a file that nobody has declared. So any other outcome is repeated alone, and a finding's reruns are alone too.
+ */
+
+import { setTimeout } from 'node:timers/promises';
+import { isSevere } from '../../trials/harm.ts';
+import type { Trial } from '../trial.ts';
+import { isWrongAtAnySpeed } from './doubt.ts';
+import { type RealTrialRunner, removeLogs } from './runner.ts';
+
+/** Storms are identified by their index in the queue. */
+export interface RealSearch {
+  readonly jobs: number;
+  /** False if the storm has not been drawn yet, or the search is over. */
+  mayStart(index: number): boolean;
+  /** Whether the search has no use for more results. */
+  isDecided(): boolean;
+  run(index: number): Promise<Trial>;
+  judge(index: number, trial: Trial): Promise<void>;
+  /** Saves a failure that is yet to be repeated. Returns a function that removes it. */
+  saveDraft(index: number, trial: Trial): () => void;
+  /** Called with the first run of a storm whose repetition has passed. */
+  onPassedAlone(index: number, first: Trial): void;
+}
+
+interface RunningStorm {
+  readonly index: number;
+  readonly ended: Promise<Trial>;
+  hadCompany: boolean;
+}
+
+interface SuspectStorm {
+  readonly index: number;
+  readonly trial: Trial;
+  readonly removeDraft: (() => void) | undefined;
+}
+
+const ADMISSION_POLL_MS = 500;
+/** A wrong history often depends on a race, so it gets several chances to recur. */
+const WRONG_HISTORY_REPETITIONS = 3;
+
+export class SideBySide {
+  private readonly running = new Set<RunningStorm>();
+  /** The storms to repeat alone. No other starts while there are any. */
+  private readonly suspects: SuspectStorm[] = [];
+  /** The storms that were stopped for a repetition, and start again. */
+  private readonly postponed: number[] = [];
+  private nextIndex = 0;
+  private maxRunning: number;
+
+  constructor(
+    private readonly runner: Pick<RealTrialRunner, 'capacity' | 'forget' | 'stopRuns'>,
+    private readonly search: RealSearch,
+  ) {
+    this.maxRunning = search.jobs;
+  }
+
+  async run(): Promise<void> {
+    try {
+      for (;;) {
+        if (this.suspects.length === 0) this.startStorms();
+
+        if (this.running.size > 0) await this.awaitAnEnd();
+        else if (this.suspects.length > 0) await this.settle(this.suspects.shift()!);
+        else return;
+      }
+    } finally {
+      // After an error, the other runs must still remove their processes and files.
+      this.runner.stopRuns();
+      await Promise.allSettled([...this.running].map(({ ended }) => ended));
+    }
+  }
+
+  private startStorms(): void {
+    const { running, postponed, search, runner } = this;
+    while (running.size < this.maxRunning) {
+      const index = postponed[0] ?? this.nextIndex;
+      if (!search.mayStart(index) || !runner.capacity.admits(running.size)) return;
+
+      if (postponed.length > 0) postponed.shift();
+      else this.nextIndex++;
+
+      for (const other of running) other.hadCompany = true;
+      running.add({ index, ended: search.run(index), hadCompany: running.size > 0 });
+    }
+  }
+
+  private async awaitAnEnd(): Promise<void> {
+    const ends = [...this.running].map((storm) => storm.ended.then(() => storm));
+    const storm = await Promise.race([...ends, setTimeout(ADMISSION_POLL_MS)]);
+    if (!storm) return;
+
+    this.running.delete(storm);
+    const { index, hadCompany } = storm;
+    const trial = await storm.ended;
+    if (!hadCompany || isCleanPass(trial)) return this.search.judge(index, trial);
+
+    this.runner.forget(trial);
+    if (!trial.result.interrupted) return this.addSuspect(index, trial);
+
+    removeLogs(trial.logs);
+    this.postponed.push(index);
+  }
+
+  private addSuspect(index: number, trial: Trial): void {
+    // Repetitions cost more than company saves, so a search that keeps needing them ends up serial.
+    this.maxRunning = Math.ceil((this.running.size + 1) / 2);
+
+    const removeDraft = trial.symptom && this.search.saveDraft(index, trial);
+    const suspect = { index, trial, removeDraft };
+    if (!hasWrongHistory(trial)) return void this.suspects.push(suspect);
+
+    // This is most likely a finding, so it does not wait for the other storms.
+    this.suspects.unshift(suspect);
+    this.runner.stopRuns();
+  }
+
+  private async settle({ index, trial, removeDraft }: SuspectStorm): Promise<void> {
+    const { search } = this;
+    if (search.isDecided()) return removeDraft?.();
+
+    const alone = await this.repeat(index, trial);
+    // After Ctrl-C, the draft is all that remains of the failure.
+    if (alone.result.interrupted) return;
+
+    removeDraft?.();
+    if (hasWrongHistory(trial) && !alone.symptom) {
+      this.maxRunning = 1;
+      return search.judge(index, asUnconfirmed(trial));
+    }
+
+    if (isCleanPass(alone)) search.onPassedAlone(index, trial);
+    removeLogs(trial.logs);
+    await search.judge(index, alone);
+  }
+
+  private async repeat(index: number, first: Trial): Promise<Trial> {
+    const repetitions = hasWrongHistory(first) ? WRONG_HISTORY_REPETITIONS : 1;
+    for (let count = 1; ; count++) {
+      const trial = await this.search.run(index);
+      if (trial.symptom || count === repetitions || !this.search.mayStart(index)) return trial;
+    }
+  }
+}
+
+function isCleanPass({ result, doubt, harms }: Trial): boolean {
+  return result.passed && !doubt && !harms.some(isSevere);
+}
+
+function hasWrongHistory({ symptom, result }: Trial): boolean {
+  return (
+    symptom !== undefined &&
+    (isWrongAtAnySpeed(result) || result.failure!.by === 'check/dirty-read')
+  );
+}
+
+/** No load explains a wrong history, so the search must not pass. But a shared file could, so it is no finding. */
+function asUnconfirmed(trial: Trial): Trial {
+  const why = `it failed beside other storms (${trial.symptom!.title}), but not alone`;
+  const hint =
+    'Unless the runs share a file, that is a rare failure of the service. Search again with `--jobs 1`.';
+  return { ...trial, symptom: undefined, doubt: { kind: 'no-verdict', why, hint } };
+}
