@@ -6,7 +6,7 @@
  */
 
 import { join, posix } from 'node:path';
-import { compact } from '../../../core/base/util/lists.ts';
+import { compact, unique } from '../../../core/base/util/lists.ts';
 import { toPosixPath } from '../../../core/base/util/paths.ts';
 import { formatDuration } from '../../../core/plugin/values/duration.ts';
 import { failingLevel } from '../../../core/scenario/strict-levels.ts';
@@ -31,8 +31,9 @@ import {
   stormFaults,
 } from '../storm/storm.ts';
 import type { StormRunner, Trial } from '../trial.ts';
-import { applyFixToStorm, fixAsConfLayer, type StormDiagnosis } from './causes.ts';
+import { applyFixToStorm, diagnose, fixAsConfLayer, type StormDiagnosis } from './causes.ts';
 import { formatFindingFile } from './file.ts';
+import { hasManyFaults, withoutFaults } from './halve-faults.ts';
 import { relocateFailure } from './relocate.ts';
 import { shrink } from './shrink.ts';
 import { rolesWithSpares } from './spares.ts';
@@ -96,7 +97,12 @@ export class FindingCollector {
   /** Adds a failed storm to its group. Returns the group only if it is new. */
   async add(diagnosis: StormDiagnosis, number: number): Promise<FindingGroup | undefined> {
     const existingGroup = this.groupOf(diagnosis);
-    if (existingGroup) return void countStorm(existingGroup, diagnosis);
+    if (existingGroup) {
+      countStorm(existingGroup, diagnosis);
+      const hidden = await this.findHiddenFailure(diagnosis.trial, existingGroup);
+      return hidden && this.add(hidden, number);
+    }
+
     const otherFailures: Trial[] = [];
     const group = await this.addNew(diagnosis, number, (trial) => otherFailures.push(trial));
     for (const trial of otherFailures) {
@@ -104,6 +110,36 @@ export class FindingCollector {
       if (!this.groupOf(otherDiagnosis)) await this.add(otherDiagnosis, number);
     }
     return group;
+  }
+
+  /**
+   * A storm with many faults often has all the kinds that a finding needs, yet fails for another reason. So it runs again
+   * without each of those kinds in turn, which costs far less than shrinking. Returns a failure that fits no group.
+   */
+  private async findHiddenFailure(
+    { storm, symptom }: Trial,
+    group: FindingGroup,
+  ): Promise<StormDiagnosis | undefined> {
+    const { trials } = this;
+    if (group.cause || symptom!.isExact || !hasManyFaults(storm)) return undefined;
+    if (trials.subjects[storm.subject]!.isReal) return undefined;
+
+    for (const variant of unique(drawnFaults(group.trial.storm).map(describeFaultVariant))) {
+      const blamed = drawnFaults(storm).filter((fault) => describeFaultVariant(fault) === variant);
+      const rest = withoutFaults(storm, blamed);
+      const wouldBeGrouped = this.groupOf({
+        trial: { ...group.trial, storm: rest },
+        cause: undefined,
+      });
+      if (wouldBeGrouped || drawnFaults(rest).length === 0) continue;
+
+      const trial = await trials.attempt(rest);
+      const diagnoses =
+        trial && isSameSymptom(trial.symptom, symptom!) ? await diagnose(trial, trials) : [];
+      const hidden = diagnoses.find((diagnosis) => !this.groupOf(diagnosis));
+      if (hidden) return hidden;
+    }
+    return undefined;
   }
 
   /**

@@ -1,0 +1,124 @@
+/** A storm with many faults shrinks cheaply to what its bug needs, and does not hide a second cause. */
+
+import { expect, test, vi } from 'vitest';
+import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
+import type { LoadedScenario } from '../../../../core/scenario/scenario-loader.ts';
+import { FindingCollector } from '../../../../features/explore/finding/findings.ts';
+import { shrink } from '../../../../features/explore/finding/shrink.ts';
+import { SmallestStorm } from '../../../../features/explore/finding/smallest-storm.ts';
+import { prepareScenarioUnderTest } from '../../../../features/explore/open-subject.ts';
+import {
+  createWaitAction,
+  HEAL_EVERYTHING_ACTION,
+  type Plain,
+  type StormAction,
+  stormFaults,
+} from '../../../../features/explore/storm/storm.ts';
+import { StormRunner } from '../../../../features/explore/trial.ts';
+import { project } from '../../assess/project.ts';
+import { runnerInThisThread } from '../support.ts';
+
+/** The server on `b` cannot start again. */
+const PLUGIN = `export default {
+  name: 'fragile', summary: 'Serves',
+  roles: { Server: {
+    summary: 'Serves', states: ['serving'],
+    async main(sys) {
+      if (sys.host.name === 'b' && sys.disk.exists('/root/started')) return;
+      sys.disk.append('/root/started', 'x');
+      await sys.disk.fsync('/root/started');
+      sys.state('serving');
+      await sys.forever();
+    },
+  } },
+};`;
+const HOSTS = ['a', 'b', 'c'];
+
+async function open() {
+  const { folder } = project({
+    'p.js': PLUGIN,
+    'a.yaml': `cluster:
+  plugins: ./p.js
+  hosts: { a: { roles: Server }, b: { roles: Server }, c: { roles: Server } }
+timeline: []
+nemesis: { within: 10s }`,
+  });
+  const [loaded] = (await loadScenarios([`${folder}/a.yaml`])).loaded as LoadedScenario[];
+  const runner = runnerInThisThread();
+  const trials = new StormRunner(runner, [
+    await prepareScenarioUnderTest(loaded!, 0, runner, false),
+  ]);
+  const run = (actions: StormAction[]) =>
+    trials.run({ subject: 0, seed: 1, keys: [], paced: {}, actions });
+  return { trials, run };
+}
+
+function fault(kind: string, hosts: string[], options: Plain): StormAction {
+  return { kind, step: { fault: kind, ...options }, victims: [{ hosts, hitsOne: false }] };
+}
+
+function kill(host: string): StormAction {
+  return fault('kill', [host], { process: 'Server', host });
+}
+
+function healed(...faults: StormAction[]): StormAction[] {
+  return faults.flatMap((action) => [
+    action,
+    createWaitAction(1_000),
+    HEAL_EVERYTHING_ACTION,
+    createWaitAction(1_000),
+  ]);
+}
+
+function harmless(count: number): StormAction[] {
+  return healed(...Array.from({ length: count }, () => kill('a')));
+}
+
+test('30 faults shrink to one for the cost of a few storms', async () => {
+  const { trials, run } = await open();
+  const failed = await run([...harmless(19), ...healed(kill('b')), ...harmless(10)]);
+  const attempt = vi.spyOn(trials, 'attempt');
+  const { trial, isMinimal } = await shrink(failed, trials, () => {});
+
+  expect(trial.storm.actions).toEqual([kill('b')]);
+  expect(isMinimal).toBe(true);
+  const stepsRun = attempt.mock.calls.flatMap(([storm]) => storm.actions).length;
+  expect(stepsRun).toBeLessThan(3 * failed.storm.actions.length);
+});
+
+test.each([
+  ['power-off', { host: HOSTS, torn: true, for: '8s' }, { host: 'b', for: '1s' }],
+  ['power-off', { host: 'each Server' }, { host: 'b' }],
+  ['kill', { process: 'each Server' }, { process: 'Server', host: 'b' }],
+])('a %s with %j keeps only %j', async (kind, options, needed) => {
+  const { trials, run } = await open();
+  const { trial } = await shrink(await run(healed(fault(kind, HOSTS, options))), trials, () => {});
+  expect(stormFaults(trial.storm)).toEqual([fault(kind, ['b'], needed)]);
+});
+
+test('a check does not lose the healing that justifies it', async () => {
+  const { trials, run } = await open();
+  const check: StormAction = {
+    step: { expect: { cluster: 'whole' }, within: '10s' },
+    phase: 'after-healing',
+  };
+  const failed = await run([...healed(kill('a')), check, ...healed(kill('b')), check]);
+  const best = new SmallestStorm(failed, trials, () => {});
+
+  expect(await best.tryChange({ actions: [kill('a'), check] })).toBe(false);
+  expect(await best.tryChange({ actions: [...healed(kill('b')), check] })).toBe(true);
+});
+
+test('a duplicate is not shrunk, and does not hide a cause with other faults', async () => {
+  const { trials, run } = await open();
+  const onFailure = vi.fn();
+  const findings = new FindingCollector(trials, { onFailure, onFile() {} });
+  for (const culprit of [kill('b'), kill('b'), fault('power-off', ['b'], { host: 'b' })])
+    await findings.add(
+      { trial: await run([...harmless(5), ...healed(culprit)]), cause: undefined },
+      1,
+    );
+
+  expect(onFailure).toHaveBeenCalledTimes(2);
+  expect(findings.all.map(({ cause }) => cause.split('-after-')[1])).toEqual(['kill', 'power-off']);
+});
