@@ -59,10 +59,12 @@ export class Chains {
     return [...this.combinations.keys()];
   }
 
-  /** One point for each call, event and state of a role at which the rules allow a fault. */
+  /** The distinct points at which the rules allow a fault, once for each state of their daemon. */
   get points(): Point[] {
     const points = [...this.combinations.values()].map(({ point }) => point);
-    return uniqueBy(points, ({ role, kind, name, path }) => `${role} ${kind} ${name} ${path}`);
+    return uniqueBy(points, ({ role, state, kind, name, path }) =>
+      [role, state, kind, name, path].join(),
+    );
   }
 
   learn(storm: Storm, points: readonly Point[]): void {

@@ -17,12 +17,14 @@ export interface PointFault {
   add(link: Link): void;
 }
 
-/**
- * Guesses from the method name whether the point is the response to a read. Losing one changes little, so it is tried
- * last.
- */
-export function isAnswerToRead({ kind, name }: Point): boolean {
-  return kind === 'answer' && /\/(get|exists|list|read|multiRead|scan|fetch)/.test(name);
+/** Losing the response to a read changes little, so it is tried last. */
+export function isAnswerToRead(point: Point): boolean {
+  return point.kind === 'answer' && isRead(point);
+}
+
+/** Guesses from the method's name, which is good enough to order a search. */
+export function isRead({ name }: Point): boolean {
+  return /\/(get|exists|list|read|multiRead|scan|fetch)/.test(name);
 }
 
 function isRequest({ kind }: Point): boolean {

@@ -152,9 +152,10 @@ class StormTimeline {
 
   private stepWithChecks({ step, phase, loss }: StormAction): Plain {
     const { clients, within } = this;
-    if (loss) {
+    if (loss || (phase === 'after-healing' && !step.expect)) {
       const served = allServedChecks(clients, String(step.since));
-      return { ...step, expect: [...served, ...daemonChecks('led', this.subject)], within };
+      const daemons = daemonChecks(loss ? 'led' : 'whole', this.subject);
+      return { ...step, expect: [...served, ...daemons], within };
     }
 
     if (phase === 'before-faults' && !step.expect)

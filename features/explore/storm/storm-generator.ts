@@ -62,7 +62,7 @@ const MAX_REPEATS = 4;
 /** For built-in roles, every fourth storm is a chain, offset so that it does not coincide with the blackout storms. */
 const CHAIN_TURN = { every: 4, at: 2 };
 /** The strategies against a user's own service take these turns. docs/contributing/explore.md has the measurements. */
-const TURNS = ['swarm', 'chain', 'round', 'chain'] as const;
+const TURNS = ['swarm', 'swarm', 'chain', 'round'] as const;
 /** Every nth round begins after an uptime, which multiplies its cost. No chain builds on such a round. */
 const UPTIME_EVERY = 20;
 /** How a long storm ends. An item that is listed twice is drawn twice as often. */

@@ -5,15 +5,19 @@
  * would rarely keep such a state for long, so each storm leaves most kinds and options out (swarm testing).
  */
 
+import { unique, uniqueBy } from '../../../core/base/util/lists.ts';
 import type { FaultRandom } from '../../../core/plugin/declarations/storms.ts';
+import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
 import type { Point } from '../../../core/trace/point.ts';
+import { isRead } from '../chain/point-faults.ts';
 import { hostsWithRole, type ScenarioUnderTest } from '../subject.ts';
-import { withTrigger } from './fault-generator.ts';
-import { IF_POSSIBLE, type Plain, type StormAction } from './storm.ts';
+import { hitsLeader, untilEvent, withTrigger } from './fault-generator.ts';
+import { drawLogFailovers, paceOf } from './pace.ts';
+import { createWaitAction, IF_POSSIBLE, type Plain, type StormAction } from './storm.ts';
 import type { PreferredTarget } from './storm-random.ts';
 
-/** One kind of fault with one choice of options. Returns the faults of one strike, or none if it has no victim. */
+/** One kind of fault with one choice of options. Returns the steps of one strike, or none if it has no victim. */
 export type SwarmFeature = (target: PreferredTarget) => StormAction[];
 
 export interface SwarmContext {
@@ -25,7 +29,8 @@ export interface SwarmContext {
 
 /** The kinds that take a member away from its peers. Every storm has one, or the service would never fail over. */
 const DISRUPTIVE_KINDS = ['partition', 'partition', 'pause', 'kill', 'power-off'];
-const CALL_KINDS = ['lose-answer', 'lose-answer', 'hold-call', 'hold-call', 'fail-call'];
+const CALL_KINDS = ['lose-answer', 'lose-answer', 'lose-answer', 'hold-call', 'fail-call'];
+const CALLS_AT_ONCE = 3;
 /** How often a fault is drawn again to get the options that the storm has enabled. */
 const MAX_OPTION_DRAWS = 12;
 
@@ -39,7 +44,14 @@ export function drawFeatures(context: SwarmContext): SwarmFeature[] {
   const features = [ofKind(random.pick(disruptive.length > 0 ? disruptive : kinds), context)];
 
   for (let more = random.pick([1, 1, 2]); more > 0; more--) {
-    const atPoint = random.pick([atCalls, atCalls, atOwnPoint, undefined, undefined, undefined]);
+    const atPoint = random.pick([
+      atLeadersCall,
+      atLeadersCall,
+      atOwnPoint,
+      undefined,
+      undefined,
+      undefined,
+    ]);
     const kind = random.pick([...disruptive, ...kinds, ...usersKinds]);
     features.push(atPoint?.(context) ?? ofKind(kind, context));
   }
@@ -86,25 +98,73 @@ function optionsOf({ step: { host: _, ...step } }: StormAction): string {
   return [...Object.keys(step), step.is].join(' ');
 }
 
-/** Disturbs the next use of a call by each member, since it is not known which of them will make it. */
-function atCalls({ subject, random, points }: SwarmContext): SwarmFeature | undefined {
+/** Strikes a leader while one of its calls is under way, or right after it has lost the response. */
+function atLeadersCall(context: SwarmContext): SwarmFeature | undefined {
+  const { subject, random, points } = context;
+  const callKind = random.pick(['hold-call', 'lose-answer']);
+  // Only a pause lets the caller go on with a stale response. After a lost one, a successor must read the damage.
+  const kind = callKind === 'hold-call' ? 'pause' : 'kill';
+  const isOfLeader = ({ role, state }: Point) =>
+    subject.targets.roles.some((target) => target.role === role && target.leads === state);
+  const drawCall = callDealer(points.filter(isOfLeader), random);
+  if (!drawCall || ![callKind, kind].every((needed) => subject.kinds.includes(needed)))
+    return undefined;
+
+  const pace = paceOf(subject);
+  return () => {
+    const call = drawCall();
+    const fault = subject.generator.fault(kind, random, { role: call.role, state: call.state });
+    if (!fault || !hitsLeader(fault)) return [];
+
+    const step = callFaultStep(callKind, { process: fault.step.process }, call);
+    const untilFired = { step: untilEvent({ event: EVENT_KIND.fired }, pace.failoverMs / 2) };
+    if (callKind === 'hold-call') return [{ step: { ...step, for: '10ms' } }, untilFired, fault];
+
+    const reaction = createWaitAction(drawLogFailovers(pace, 0.01, 0.2, random));
+    return [{ ...fault, kind: callKind, step }, untilFired, reaction, fault];
+  };
+}
+
+/**
+ * Returns a generator of faults that wait for a call, or undefined if this storm has none. Rare calls, such as those
+ * of a takeover, come only after another fault and from any member. So each member gets the same faults in advance.
+ */
+export function drawCallFaults({ subject, random, points }: SwarmContext) {
   const kinds = CALL_KINDS.filter((kind) => subject.kinds.includes(kind));
-  const requests = points.filter(({ kind }) => kind === 'request');
-  if (kinds.length === 0 || requests.length === 0) return undefined;
+  const drawCall = callDealer(points, random);
+  if (kinds.length === 0 || !drawCall || random.int(0, 1) === 0) return undefined;
 
   const kind = random.pick(kinds);
-  const calls = random.shuffle(requests).slice(0, random.int(1, requests.length));
-  return () => {
-    const { role, name: method, path } = random.pick(calls);
-    const options = { method, ...(path !== '' && { path }) };
-    const { hosts } = subject.targets.roles.find((target) => target.role === role)!;
+  return (): StormAction[] =>
+    unique(Array.from({ length: CALLS_AT_ONCE }, drawCall)).flatMap((call) => {
+      const { role, hosts } = subject.targets.roles.find((target) => target.role === call.role)!;
+      return hosts.map((host) => ({
+        kind,
+        step: callFaultStep(kind, { host }, call),
+        victims: [{ hosts: [host], hitsOne: false, role }],
+      }));
+    });
+}
 
-    return hosts.map((host) => ({
-      kind,
-      step: { fault: kind, host, ...options, [IF_POSSIBLE]: true },
-      victims: [{ hosts: [host], hitsOne: false, role }],
-    }));
+/** Deals the remote calls among the points, each before any comes again. Most storms leave out the reads. */
+function callDealer(points: readonly Point[], random: RandomStream): (() => Point) | undefined {
+  const requests = uniqueBy(
+    points.filter(({ kind }) => kind === 'request'),
+    ({ role, name, path }) => `${role} ${name} ${path}`,
+  );
+  const writes = requests.filter((request) => !isRead(request));
+  const calls = writes.length > 0 && random.int(0, 3) > 0 ? writes : requests;
+  if (calls.length === 0) return undefined;
+
+  let left: Point[] = [];
+  return () => {
+    if (left.length === 0) left = random.shuffle(calls);
+    return left.pop()!;
   };
+}
+
+function callFaultStep(kind: string, caller: Plain, { name: method, path }: Point): Plain {
+  return { fault: kind, ...caller, method, ...(path !== '' && { path }), [IF_POSSIBLE]: true };
 }
 
 /** Crashes or pauses a member just as it reaches an event or a system call. */

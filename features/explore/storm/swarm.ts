@@ -2,28 +2,34 @@
  * Draws a swarm storm against a user's own service: many overlapping faults of a few kinds.
  *
  * Booting a cluster and checking it cost more than a fault, so a long storm tries more per second than a short one.
- * Any number of members can be down at once. The storm therefore has no check of the service of its own; that comes
- * after the final healing. An item that is listed twice is drawn twice as often.
+ * The faults come in waves. Within one, any number of members can be down, so the service is checked only between two
+ * waves, after healing everything. An item that is listed twice is drawn twice as often.
  */
 
 import { faultLasts } from '../../../core/plugin/declarations/define.ts';
 import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
+import { unusedName } from '../../trials/handles.ts';
+import { CHECK_NAMES } from '../../trials/identifiers.ts';
 import type { OwnRole, OwnService } from '../subject.ts';
 import { obeysRules, START_MICROS } from './budget.ts';
 import { untilState } from './fault-generator.ts';
 import { drawLogFailovers, untilAnswers } from './pace.ts';
 import {
   createWaitAction,
+  drawnFaults,
   formatStormDuration,
+  HEAL_EVERYTHING_ACTION,
   parseMicrosOrZero,
   RESTART_DAEMONS_ACTION,
   type Storm,
   type StormAction,
 } from './storm.ts';
 import type { PreferredTarget } from './storm-random.ts';
-import { drawFeatures, type SwarmContext } from './swarm-features.ts';
+import { drawCallFaults, drawFeatures, type SwarmContext } from './swarm-features.ts';
 
-const STRIKES = 24;
+const STRIKES = 20;
+/** The strikes between two recoveries. A fault at a call fires only once, and is armed again after each recovery. */
+const WAVE_LENGTHS = { withCallFaults: [1, 2, 3], without: [4, 10, Infinity] };
 /** These ranges are in failovers. A storm takes one of each list. */
 const DURATIONS = [
   [0.3, 4],
@@ -58,10 +64,19 @@ export function withSwarm(
   const swarm = new Swarm([...base.actions], own, context);
   const roles = [...own.roles, ...own.roles.filter(({ leads }) => leads)];
 
-  for (let count = 0; count < strikes && features.length > 0; count++) {
-    const role = random.pick(roles);
-    const faults = random.pick(features)(drawTarget(random.pick(aims), role, random));
-    if (swarm.strike(faults)) swarm.waitFor(random.pick(cues), role);
+  const callFaults = drawCallFaults(context);
+  const waveLength = random.pick(WAVE_LENGTHS[callFaults ? 'withCallFaults' : 'without']);
+
+  // A recovery takes about as long as a strike, so it counts as one.
+  for (let left = strikes; left > 0 && features.length > 0; left--) {
+    swarm.recover();
+    for (const fault of callFaults?.() ?? []) swarm.add([fault]);
+
+    for (let count = 0; count < waveLength && left > 0; count++, left--) {
+      const role = random.pick(roles);
+      const strike = random.pick(features)(drawTarget(random.pick(aims), role, random));
+      if (swarm.add(strike)) swarm.waitFor(random.pick(cues), role);
+    }
   }
   return { ...base, actions: swarm.actions, isSwarm: true };
 }
@@ -101,12 +116,6 @@ class Swarm {
     this.restartPercent = context.random.pick(RESTART_PERCENTS);
   }
 
-  /** Adds those of the faults that the rules allow. Returns true if the service now has something to react to. */
-  strike(faults: readonly StormAction[]): boolean {
-    const added = faults.filter((fault) => this.add(this.withDuration(fault)));
-    return added.some((fault) => !this.definitionOf(fault)?.isAtCall);
-  }
-
   waitFor(cue: Cue, { role, leads }: OwnRole): void {
     const { pace } = this.own;
     const { random } = this.context;
@@ -120,14 +129,41 @@ class Swarm {
     if (random.int(1, 100) <= this.restartPercent) this.actions.push(RESTART_DAEMONS_ACTION);
   }
 
-  /** If `nemesis.spare` has no room for the fault, the earlier victims get time to return first. */
-  private add(fault: StormAction): boolean {
+  /** Ends a wave, if one is under way. Without this check, the next restart could free a service that is stuck. */
+  recover(): void {
+    const { subject, random } = this.context;
+    const { actions } = this;
+    const { pace } = this.own;
+    const wave = actions.slice(actions.findLastIndex(({ phase }) => phase) + 1);
+    // A command such as a decommission is undone only at the end of the storm.
+    if (drawnFaults({ actions: wave }).length === 0 || actions.some(({ undo }) => undo)) return;
+    if (!subject.isWhole) return;
+
+    const since = unusedName(`healed-${actions.length}`, subject.takenNames);
+    actions.push(
+      createWaitAction(drawLogFailovers(pace, 0.4, 1.5, random)),
+      // Healing everything would disarm the faults that wait for the calls of a returning member.
+      RESTART_DAEMONS_ACTION,
+      createWaitAction(drawLogFailovers(pace, 0.1, 0.5, random)),
+      { step: { ...HEAL_EVERYTHING_ACTION.step, as: since } },
+      { step: { name: CHECK_NAMES['after-healing'], since }, phase: 'after-healing' },
+    );
+  }
+
+  /**
+   * Adds a strike if the rules allow it, and returns whether they did. If `nemesis.spare` has no room for it, the
+   * earlier victims get time to return first.
+   */
+  add(strike: readonly StormAction[]): boolean {
     const { subject } = this.context;
-    // No one knows when a fault at a call or event fires, so it would count against `spare` for the rest of the storm.
-    const isArmed = fault.step.before || fault.step.after || this.definitionOf(fault)?.isAtCall;
+    if (strike.length === 0) return false;
+
+    // It is not known when a fault at a call or event fires, so it could overlap with any later fault.
+    const isArmed = strike.some(({ step }) => step.before ?? step.after ?? step.method);
     if (isArmed && subject.nemesis.spare?.some(({ kind }) => kind === 'role')) return false;
 
-    const addition = [[fault], [...this.untilAllAreBack(), fault]].find((actions) =>
+    const steps = strike.map((action) => this.withDuration(action));
+    const addition = [steps, [...this.untilAllAreBack(), ...steps]].find((actions) =>
       obeysRules({ actions: [...this.actions, ...actions], isSwarm: true }, subject),
     );
     this.actions.push(...(addition ?? []));
@@ -150,15 +186,10 @@ class Swarm {
   }
 
   private withDuration(fault: StormAction): StormAction {
-    const definition = this.definitionOf(fault);
+    const definition = this.context.subject.registry.faults.get(fault.kind ?? '')?.definition;
     if (!definition || !faultLasts(definition)) return fault;
 
     const ms = drawLogFailovers(this.own.pace, ...this.durations, this.context.random);
     return { ...fault, step: { ...fault.step, for: formatStormDuration(ms) } };
-  }
-
-  /** Undefined for an operator's command. */
-  private definitionOf({ kind = '' }: StormAction) {
-    return this.context.subject.registry.faults.get(kind)?.definition;
   }
 }
