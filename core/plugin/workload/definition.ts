@@ -74,7 +74,9 @@ export function sharedWorkload(service: SharedWorkload): WorkloadDefinition {
       if (!hasKeys && operations.keySuffix !== '') return sys.fail(1, SHARED_OBJECT);
 
       const catchUpMs = given['catch-up'] ?? (defaults['catch-up'] ?? CATCH_UP_US) / 1_000;
-      const settings = { service, servers, keys, everyMs, timeoutMs, catchUpMs };
+      // Each order of concurrent enqueues is another state, so bursts would make a queue's history too hard to check.
+      const hasBursts = given.bursts === true && model !== 'queue';
+      const settings = { service, servers, keys, everyMs, timeoutMs, catchUpMs, hasBursts };
       const pinsClients = given.staying ?? (pinsByDefault && servers.length > 1);
       const pinnedServers = pinsClients ? servers : [];
 
@@ -110,6 +112,11 @@ function clientOptions({ clients, keys, every, timeout }: ClientDefaults) {
       optional: true,
     }),
     staying: t.bool({ about: 'adds one client pinned to each server', optional: true }),
+    bursts: t.bool({
+      about:
+        'follows each successful write with more, without a pause; not for queues or custom models',
+      optional: true,
+    }),
   };
 }
 

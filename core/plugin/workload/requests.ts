@@ -15,6 +15,7 @@ export interface ClientSettings {
   readonly everyMs: number;
   readonly timeoutMs: number;
   readonly catchUpMs: number;
+  readonly hasBursts?: boolean;
 }
 
 export interface Client {

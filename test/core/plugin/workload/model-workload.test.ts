@@ -409,3 +409,15 @@ test.each([
     message,
   );
 });
+
+test('bursts multiply the writes, but not the requests to dead servers', async () => {
+  const steps = [
+    { expect: { measure: 'users.acknowledged-writes', is: 'at least 60' } },
+    { fault: 'kill', process: 'each Store', as: 'down' },
+    { wait: '5s' },
+    { expect: { measure: 'users.ops', since: 'down', is: 'at most 60' } },
+    { heal: 'everything' },
+  ];
+  expect((await playStore({ steps, options: { bursts: true } })).failure?.by).toBe('lost-writes');
+  expect((await playStore({ steps })).failure?.step).toBe('2');
+});
