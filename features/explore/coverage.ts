@@ -49,7 +49,7 @@ export function stormCoverage(
   result: ScenarioResult,
   coverage: RunCoverage,
 ): Coverage {
-  const { actions, combination, opening } = storm;
+  const { actions, combination, opening, items } = storm;
   const effective = effectiveActions(storm, result, coverage);
 
   // A point is hit only if each step of its link did its part: the point came, and the fault struck.
@@ -60,9 +60,9 @@ export function stormCoverage(
 
   const isCombinationTried =
     hitLinks.at(-1) === links.at(-1) && effective.includes(stormFaults(storm).at(-1)!);
-  const isOpeningCompleted =
-    hitLinks.length === links.length &&
-    drawnFaults(storm).some((fault) => effective.includes(fault));
+  const struckOpenings = drawnFaults(storm)
+    .filter((fault) => effective.includes(fault))
+    .flatMap(({ item }) => (items ? items[item!]!.opening : (opening ?? [])));
 
   return {
     states: onesByRole(coverage.states),
@@ -70,7 +70,7 @@ export function stormCoverage(
     kinds: ones(effective.flatMap(({ kind }) => kind ?? [])),
     pairs: ones(coverage.pairs),
     points: pointCoverage(coverage, hitLinks),
-    opening: ones(opening && isOpeningCompleted ? [opening] : []),
+    opening: ones(hitLinks.length === links.length ? struckOpenings : []),
     combinations: ones(combination && isCombinationTried ? [combination] : []),
   };
 }

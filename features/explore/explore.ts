@@ -43,10 +43,10 @@ import { prepareScenarioUnderTest } from './open-subject.ts';
 import { findUnfinishedOpening, openingCases } from './opening-progress.ts';
 import { noteOnDoubt, noteOnPassAlone, notesOnExits } from './real/doubt.ts';
 import { RealTrialRunner, removeLogs, saveLogs } from './real/runner.ts';
+import { begunOpenings, restOfSeries } from './real/series.ts';
 import { SideBySide } from './real/side-by-side.ts';
 import { checkedLoss } from './storm/ending.ts';
-import type { OpeningStorm } from './storm/opening.ts';
-import { type Storm, withoutActions } from './storm/storm.ts';
+import { type OpeningStorm, type Storm, withoutActions } from './storm/storm.ts';
 import { StormGenerator } from './storm/storm-generator.ts';
 import { StormQueue, shareOfOpening, stormNumber } from './storm/storm-queue.ts';
 import type { ScenarioUnderTest } from './subject.ts';
@@ -246,10 +246,7 @@ class Explorer {
       this.guides[index]!.opening({ storm, points: coverage?.points ?? [] }, random).map(
         (openingStorm, turn) => {
           const isMatrix = calmTrials.length > 1;
-          const opening = isMatrix
-            ? OPENING_NAMES.inMatrix(openingStorm.opening, index)
-            : openingStorm.opening;
-          return { turn, storm: { ...openingStorm, opening } };
+          return { turn, storm: isMatrix ? namedInMatrix(openingStorm, index) : openingStorm };
         },
       ),
     );
@@ -373,7 +370,7 @@ class Explorer {
     const { trial } = outcome;
     const { result, doubt } = trial;
     if (result.interrupted) return;
-    if (trial.storm.opening) this.ranOpening.add(trial.storm.opening);
+    for (const name of begunOpenings(trial)) this.ranOpening.add(name);
 
     if (doubt) {
       this.inconclusive++;
@@ -385,9 +382,14 @@ class Explorer {
     const { storms, failed, coverage } = this;
     this.listener.onStorm({ storms, failed, coverage }, number, trial);
 
-    const remainingStorm = this.withoutAcceptedCheck(outcome);
+    const remainingStorm = this.withoutAcceptedCheck(outcome) ?? this.untriedItems(trial);
     if (remainingStorm)
       await this.judge(number, await this.diagnose(await this.trials.run(remainingStorm)));
+  }
+
+  private untriedItems(trial: Trial): Storm | undefined {
+    if (this.hasBailed || this.options.isOver()) return undefined;
+    return restOfSeries(trial, this.trials.subjects[trial.storm.subject]!);
   }
 
   /**
@@ -459,4 +461,10 @@ class Explorer {
         : [];
     });
   }
+}
+
+function namedInMatrix(storm: OpeningStorm, index: number): OpeningStorm {
+  const opening = OPENING_NAMES.inMatrix(storm.opening, index);
+  const items = storm.items?.map((item) => namedInMatrix(item, index));
+  return { ...storm, opening, ...(items && { items }) };
 }

@@ -1,14 +1,15 @@
 /** Finds how much of the opening a search has left untried, and whether it may pass all the same. */
 
+import { unique } from '../../core/base/util/lists.ts';
 import type { StrictLevel } from '../../core/scenario/strict-levels.ts';
 import type { Coverage, Exploration, UnfinishedOpening } from './exploration.ts';
-import type { OpeningStorm } from './storm/opening.ts';
+import type { OpeningStorm } from './storm/storm.ts';
 
 const REQUIRED_FROM_LEVEL: StrictLevel = 5;
 
 /** The keys of `coverage.opening` that these storms cover. */
 export function openingCases(storms: readonly OpeningStorm[]): string[] {
-  return storms.map(({ opening }) => opening);
+  return unique(storms.flatMap((storm) => storm.items ?? storm).map(({ opening }) => opening));
 }
 
 /**
@@ -23,7 +24,7 @@ export function findUnfinishedOpening(
   projectLevel = 0,
 ): UnfinishedOpening | undefined {
   const total = openingCases(share).length;
-  const untried = openingCases(share.filter(({ opening }) => !ranStorms.has(opening))).length;
+  const untried = openingCases(share).filter((name) => !ranStorms.has(name)).length;
   if (untried === 0) return undefined;
 
   const isRequired = projectLevel >= REQUIRED_FROM_LEVEL;

@@ -6,6 +6,8 @@ import { RandomStream } from '../../core/simulator/kernel/random.ts';
 import type { Diagnostic } from '../trials/diagnostic.ts';
 import { diagnostic } from '../trials/diagnostic.ts';
 import { requireFirstScenario, type TrialOutput, type TrialRunner } from '../trials/runner.ts';
+import { withKeysForShards } from './real/clients.ts';
+import { cutOffLeader } from './real/failover.ts';
 import { withRealPace } from './real/subject.ts';
 import { obeysRules } from './storm/budget.ts';
 import { failoverActions, type PacedRun, readPace } from './storm/pace.ts';
@@ -25,17 +27,18 @@ import { buildStormCluster } from './trial.ts';
 
 /** Returns the subject unchanged if faults can hit no role of the user. `calm` is the run without a fault. */
 export async function withOwnService(
-  subject: ScenarioUnderTest,
+  given: ScenarioUnderTest,
   calm: Pick<TrialOutput, 'result' | 'coverage'>,
   runner: TrialRunner,
 ): Promise<ScenarioUnderTest> {
-  const { targets, registry } = subject;
+  const { targets, registry } = given;
   const usersTargets = targets.roles.filter(({ role }) =>
     isUsersPlugin(registry.roles.get(role)!.plugin),
   );
   const mainRole = usersTargets.find(({ leads }) => leads) ?? usersTargets[0];
-  if (!mainRole || !calm.result.passed || !calm.coverage) return subject;
+  if (!mainRole || !calm.result.passed || !calm.coverage) return given;
 
+  const subject = given.isReal ? withKeysForShards(given, calm.coverage) : given;
   const failover = await runFailover(subject, mainRole, runner);
   const runs = { calm: calm.coverage, failover: failover?.output.coverage };
   const roles = usersTargets.map((target) => {
@@ -63,7 +66,7 @@ async function runFailover(
   runner: TrialRunner,
 ): Promise<(FirstRun & Pick<PacedRun, 'step'>) | undefined> {
   const losses = subject.lasting.filter((loss) => obeysRules({ actions: [loss] }, subject));
-  const actions = failoverActions(role, losses);
+  const actions = cutOffLeader(role, losses, subject) ?? failoverActions(role, losses);
   if (actions.length === 0) return undefined;
 
   const base = withoutLongWait(subject.baseStorm(new RandomStream(0, 'calm')));

@@ -82,6 +82,8 @@ export interface WorkloadPlan extends ClientDefaults {
   readonly operations: readonly OperationPlan[];
   /** The name of the program on the client's host that gets the `http` operations. */
   readonly adapter?: string | undefined;
+  /** True if `keys` is the user's choice, and not the default. */
+  readonly setsKeys?: boolean;
 }
 
 type Outcome = 'ok' | 'empty' | 'mismatch' | 'failed' | 'unknown';

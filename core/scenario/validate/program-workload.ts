@@ -171,7 +171,8 @@ export function planWorkload(
     checkAdapter(workload.adapter, entryOf(node, 'adapter')!.value.at, context);
 
   const model = isBuiltIn ? workload.model : context.findScript(modelNode);
-  return model === undefined ? undefined : { ...workload, model, operations };
+  const setsKeys = entryOf(node, 'keys') !== undefined;
+  return model === undefined ? undefined : { ...workload, model, operations, setsKeys };
 }
 
 function checkCollectionKeys(

@@ -9,6 +9,7 @@ import type { Point } from '../../../core/trace/point.ts';
 import { OPENING_NAMES } from '../../trials/identifiers.ts';
 import { Link, pointName } from '../chain/link.ts';
 import { actionsBefore } from '../chain/windows.ts';
+import { arrangeRealOpening } from '../real/opening.ts';
 import { hostsWithRole, type ScenarioUnderTest } from '../subject.ts';
 import { mayInject, obeysRules } from './budget.ts';
 import { withEnding, withEndingAfter } from './ending.ts';
@@ -17,6 +18,7 @@ import { roundsOfEachPattern } from './rounds.ts';
 import {
   createWaitAction,
   drawnFaults,
+  type OpeningStorm,
   type Storm,
   type StormAction,
   stormFaults,
@@ -26,10 +28,6 @@ import type { PreferredTarget, TargetRole } from './storm-random.ts';
 
 /** A member that is cut off from its peers still has its clients, so it can do the most harm. */
 const SINGLE_FAULTS = ['partition', 'pause', 'kill'];
-
-export interface OpeningStorm extends Storm {
-  readonly opening: string;
-}
 
 export interface OpeningContext {
   readonly subject: ScenarioUnderTest;
@@ -59,9 +57,26 @@ export function listOpening(context: OpeningContext): OpeningStorm[] {
       singleFault(fault, context),
     ),
   );
-  const candidates = [...singleFaultStorms, ...rounds(context), ...outagesAtEvents(context)];
+  const candidates = [
+    ...singleFaultStorms,
+    ...rounds(context),
+    ...outagesAtEvents(context),
+    ...cutsOfShards(context),
+  ];
   const allowed = candidates.filter((storm) => obeysRules(storm, subject));
-  return uniqueBy(allowed, ({ opening }) => opening);
+  const storms = uniqueBy(allowed, ({ opening }) => opening);
+  return subject.isReal ? arrangeRealOpening(storms, context.baseStorm(), subject, random) : storms;
+}
+
+/** Real storms are too few to hit each of several leaders by chance, so every member of such a role is cut off in turn. */
+function cutsOfShards(context: OpeningContext): OpeningStorm[] {
+  const { subject, random } = context;
+  if (!subject.isReal || !subject.own) return [];
+
+  return subject.own.roles
+    .filter(({ hasOneLeader }) => !hasOneLeader)
+    .flatMap((target) => drawFaults('partition', { target, state: undefined }, subject, random))
+    .map((fault) => singleFault(fault, context));
 }
 
 /** One member of each role in each state that lasts, leaders first. Chains reach the transient states. */
@@ -86,7 +101,10 @@ function singleFault(
   const loss = stormFaults(base).length === 0 ? survivableLoss(fault, subject) : undefined;
   // A real member can crash some time after its restart, and the other storms end too soon to see that.
   const longerWatch = subject.isReal &&
-    fault.kind === 'kill' && { paced: { repair: formatDuration(SHORT_WATCH_US) } };
+    fault.kind === 'kill' && {
+      paced: { repair: formatDuration(SHORT_WATCH_US) },
+      watchesRestart: true,
+    };
   return { ...withEndingAfter(loss, storm, subject), ...longerWatch, opening };
 }
 

@@ -6,6 +6,7 @@ import type { Phase } from '../../trials/facts.ts';
 import { namesBoundIn, unusedName } from '../../trials/handles.ts';
 import { CHECK_NAMES } from '../../trials/identifiers.ts';
 import { allServedChecks, clientsRecoverSteps } from '../../trials/services.ts';
+import { withBursts } from '../real/clients.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
 import { paceOf, untilFailover } from './pace.ts';
 import { type Plain, RESTART_DAEMONS_ACTION, type Storm, type StormAction } from './storm.ts';
@@ -30,7 +31,9 @@ export function stormToScenario(
   subject: ScenarioUnderTest,
 ): Plain & { timeline: readonly Plain[] } {
   const isKept = (name: string) => !storm.idle?.includes(name.split('.')[0]!);
-  const workloads = Object.entries(subject.workloads).filter(([name]) => isKept(name));
+  const workloads = Object.entries(subject.workloads)
+    .filter(([name]) => isKept(name))
+    .map(([name, entry]) => [name, storm.hasBursts ? withBursts(entry) : entry]);
   const harms = subject.harms.filter(isKept).map((measure) => ({ measure, is: 0 }));
   const eventually = [...harms, ...subject.eventually];
 

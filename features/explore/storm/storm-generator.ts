@@ -14,11 +14,12 @@ import { RandomStream } from '../../../core/simulator/kernel/random.ts';
 import type { EventAfterStep, RunCoverage } from '../../../core/trace/coverage.ts';
 import { CHECK_NAMES } from '../../trials/identifiers.ts';
 import { Chains } from '../chain/chains.ts';
+import { withRealSwarm } from '../real/swarm.ts';
 import type { OwnService, ScenarioUnderTest } from '../subject.ts';
 import { obeysRules } from './budget.ts';
 import { checkedLoss, withEnding } from './ending.ts';
 import { hitsLeader, withTrigger } from './fault-generator.ts';
-import { listOpening, type OpeningContext, type OpeningStorm } from './opening.ts';
+import { listOpening, type OpeningContext } from './opening.ts';
 import { withOutage } from './outages.ts';
 import { untilAnswers, untilFailover } from './pace.ts';
 import { Rounds } from './rounds.ts';
@@ -28,6 +29,7 @@ import {
   HEAL_EVERYTHING_ACTION,
   IF_POSSIBLE,
   isUserAction,
+  type OpeningStorm,
   type Plain,
   type Storm,
   type StormAction,
@@ -234,6 +236,7 @@ export class StormGenerator {
     if (!own) return undefined;
 
     const base = warmedUp(this.baseStorm(random), own);
+    if (subject.isReal) return withRealSwarm(base, own, { subject, random, points: [] });
     return withSwarm(base, own, { subject, random, points: chains.points });
   }
 

@@ -37,6 +37,12 @@ export interface Storm {
   readonly outageMs?: number;
   /** For a storm of the opening: its name in the report. */
   readonly opening?: string;
+  /** For a series (real/series.ts): the storms of the opening that it joins. */
+  readonly items?: readonly OpeningStorm[];
+  /** True if the storm goes on after healing, to see whether a restarted real member crashes. */
+  readonly watchesRestart?: boolean;
+  /** True if the clients of a real service write in bursts. */
+  readonly hasBursts?: boolean;
   /** For a chain of the sweep: the fault and point that it tries. */
   readonly combination?: string;
   /** Set by the shrinker if the failure shows without the waits before the checks of a recovery. */
@@ -45,6 +51,10 @@ export interface Storm {
   readonly awaits?: { readonly servers: boolean; readonly writesOf: readonly string[] };
   /** A shorter recovery limit, used only while the shrinker tries candidates. It is never saved in a finding. */
   readonly shortLimit?: string | undefined;
+}
+
+export interface OpeningStorm extends Storm {
+  readonly opening: string;
 }
 
 /** One step of the timeline. */
@@ -56,6 +66,8 @@ export interface StormAction {
   readonly isOwn?: boolean;
   /** True for the wait in which clients write something that a round or a chain can lose. */
   readonly isWarmUp?: boolean;
+  /** In a series: the index of the item that the step belongs to. */
+  readonly item?: number;
   /** Set if the step checks that the service works. */
   readonly phase?: Phase | undefined;
   /** For a check before healing: the survivable fault that justifies it. */

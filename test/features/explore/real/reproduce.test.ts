@@ -1,8 +1,10 @@
 /** The reruns of a finding. A simulated service makes them quick, and the runner's answers can be changed to be flaky. */
 
 import { expect, test, vi } from 'vitest';
+import { stormCoverage } from '../../../../features/explore/coverage.ts';
 import { reproduce } from '../../../../features/explore/real/reproduce.ts';
-import { stormFaults } from '../../../../features/explore/storm/storm.ts';
+import { joinStorms, restOfSeries } from '../../../../features/explore/real/series.ts';
+import { createWaitAction, stormFaults } from '../../../../features/explore/storm/storm.ts';
 import { driftTrial, pause } from '../outbox.ts';
 
 const hooks = () => ({ isOver: () => false, onSmaller: vi.fn(), onOtherFailure: vi.fn() });
@@ -41,4 +43,50 @@ test('long runs use up the budget', async () => {
   const result = { ...trial.result, wallTimeMs: 200_000 };
   vi.spyOn(trials, 'attempt').mockResolvedValue({ ...trial, result });
   expect((await reproduce(trial, trials, hooks())).reproduction.reruns).toBe(2);
+});
+
+test('a long storm is first cut to the last faults before its failure', async () => {
+  const harmless = () => Array.from({ length: 6 }, () => pause('a', 0.1)).flat();
+  const { trial, trials } = await driftTrial(...harmless(), ...pause('b', 20), ...harmless());
+  const attempt = vi.spyOn(trials, 'attempt');
+  const shrunk = await reproduce(trial, trials, hooks());
+
+  const firstHosts = stormFaults(attempt.mock.calls[0]![0]).map(({ step }) => step.host);
+  expect(firstHosts).toEqual(['a', 'a', 'b']);
+  expect(stormFaults(shrunk.trial.storm)).toMatchObject([{ step: { host: 'b' } }]);
+});
+
+test('a failed series counts the items that ran, leaves the rest, and shrinks to one', async () => {
+  const { trial: calm, trials } = await driftTrial();
+  const subject = trials.subjects[0]!;
+  const items = [pause('a', 1), pause('b', 20), pause('a', 1)].map((actions, index) => ({
+    ...calm.storm,
+    actions,
+    opening: `item ${index + 1}`,
+  }));
+  const trial = await trials.run(joinStorms(items, subject));
+
+  const { opening } = stormCoverage(trial.storm, trial.result, trial.coverage!);
+  expect(opening).toEqual({ 'item 1': 1, 'item 2': 1 });
+  expect(restOfSeries(trial, subject)).toBe(items[2]);
+  expect((await reproduce(trial, trials, hooks())).trial.storm).toBe(items[1]);
+});
+
+test.each([
+  [10, 30],
+  [50, 50],
+])('an item of %d s after a restart ends its watch after %d s', async (seconds, endSeconds) => {
+  const { trial: calm, trials } = await driftTrial();
+  const items = [
+    { ...calm.storm, opening: 'watched', watchesRestart: true },
+    { ...calm.storm, opening: 'other', actions: [createWaitAction(seconds * 1_000)] },
+  ];
+  const storm = joinStorms(items, trials.subjects[0]!);
+  // This cluster has no programs, and so no `node/crashed`.
+  const step = { ...storm.actions.at(-1)!.step, wait: { event: 'outbox/broke' } };
+  const { result } = await trials.run({ ...storm, actions: storm.actions.with(-1, { step }) });
+
+  const watch = result.steps.find(({ path }) => path === `${storm.actions.length}`)!;
+  expect(result.passed).toBe(true);
+  expect(Math.floor(watch.endMs / 10_000) * 10).toBe(endSeconds);
 });

@@ -1,0 +1,132 @@
+/** Arranges the opening for real processes: what loses data most often comes first, and storms share a cluster. */
+
+import { unique } from '../../../core/base/util/lists.ts';
+import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
+import { OPENING_NAMES } from '../../trials/identifiers.ts';
+import { obeysRules } from '../storm/budget.ts';
+import { withEnding } from '../storm/ending.ts';
+import { paceOf, untilAnswers } from '../storm/pace.ts';
+import {
+  drawnFaults,
+  isUserAction,
+  type OpeningStorm,
+  type Storm,
+  type StormAction,
+  stormFaults,
+  untimed,
+} from '../storm/storm.ts';
+import type { TargetRole } from '../storm/storm-random.ts';
+import type { ScenarioUnderTest } from '../subject.ts';
+import { joinStorms } from './series.ts';
+
+/** A lost write may show only in the final reads, so a longer series would delay its finding. */
+const MAX_ITEMS = 4;
+/** Most answers belong to a burst, so the last of these probably does. */
+const ANSWERS_BEFORE_CRASH = 20;
+const RESTARTING_KINDS: readonly unknown[] = ['kill', 'power-off'];
+
+/**
+ * Returns the crashes of all members, and then `storms` in series. The arrangement does not depend on measured times,
+ * since each shard has its own.
+ */
+export function arrangeRealOpening(
+  storms: readonly OpeningStorm[],
+  base: Storm,
+  subject: ScenarioUnderTest,
+  random: RandomStream,
+): OpeningStorm[] {
+  const crashes = splitSeries(crashesOfAll(base, subject, random), subject).slice(0, 1);
+  const others = storms.filter(({ opening }) => opening !== crashes[0]?.[0]?.opening);
+  const groups = mayShareCluster(base, subject)
+    ? groupStorms(others).flatMap((group) => splitSeries(group, subject))
+    : others.map((storm) => [storm]);
+
+  return [...crashes, ...groups].map((items) => joinStorms(items, subject));
+}
+
+function mayShareCluster(base: Storm, { nemesis, isWhole }: ScenarioUnderTest): boolean {
+  // An accepted failure of one item would hide the failures of the others.
+  if (nemesis.accept.length > 0) return false;
+  // The first healing would end the faults of the user's timeline.
+  if (stormFaults(base).some(isUserAction)) return false;
+  // Without this check, nothing shows that one victim is back before the next is hit.
+  return isWhole;
+}
+
+/**
+ * A restart would wipe the damage that an earlier fault has left in memory. So each single kill begins a series, and
+ * faults without a restart fill the time in which its member is watched. The cut-off leader, which is the first of
+ * those faults, does not wait for a kill.
+ */
+function groupStorms(storms: readonly OpeningStorm[]): OpeningStorm[][] {
+  const restarts = (storm: Storm) =>
+    drawnFaults(storm).some(({ kind }) => RESTARTING_KINDS.includes(kind));
+  const kills = storms.filter(({ watchesRestart }) => watchesRestart);
+  const roundsWithRestart = storms.filter((storm) => restarts(storm) && !storm.watchesRestart);
+  const withoutRestart = storms.filter((storm) => !restarts(storm));
+
+  const first = withoutRestart.splice(0, 1);
+  const share = Math.min(MAX_ITEMS - 1, Math.ceil(withoutRestart.length / kills.length));
+  const watches = kills.map((kill) => [kill, ...withoutRestart.splice(0, share)]);
+  return [first, ...watches, [...roundsWithRestart, ...withoutRestart]];
+}
+
+function splitSeries(
+  items: readonly OpeningStorm[],
+  { nemesis }: ScenarioUnderTest,
+): OpeningStorm[][] {
+  const maxFaults = nemesis.hasFaults ? nemesis.faults : Infinity;
+  const fits = (series: readonly Storm[]) =>
+    series.length <= MAX_ITEMS && series.flatMap(drawnFaults).length <= maxFaults;
+
+  const parts: OpeningStorm[][] = [];
+  for (const item of items) {
+    const last = parts.at(-1);
+    if (last && fits([...last, item])) last.push(item);
+    else parts.push([item]);
+  }
+  return parts;
+}
+
+/**
+ * One crash may find nothing unsynced, so there are three. They stand for the round `blackout` of the main role, so the
+ * last one hits only that role.
+ */
+function crashesOfAll(
+  base: Storm,
+  subject: ScenarioUnderTest,
+  random: RandomStream,
+): OpeningStorm[] {
+  const { roles = [] } = subject.own ?? {};
+  const mainRole = roles.find(({ leads }) => leads) ?? roles[0];
+  if (!mainRole) return [];
+
+  const opening = OPENING_NAMES.round('blackout', mainRole.role);
+  const untilBurst = untilAnswers(paceOf(subject), ANSWERS_BEFORE_CRASH);
+  return [roles, roles, [mainRole]]
+    .map((victims) => [...base.actions, untilBurst, ...crashOf(victims, subject, random)])
+    .filter((actions) => obeysRules({ actions }, subject))
+    .map((actions) => withEnding({ ...base, actions, hasBursts: true }, subject, [], random))
+    .map((storm) => ({ ...storm, opening }));
+}
+
+/** Kills the members if a power failure is forbidden, or would spare one that shares its host with the clients. */
+function crashOf(
+  roles: readonly TargetRole[],
+  subject: ScenarioUnderTest,
+  random: RandomStream,
+): StormAction[] {
+  const { generator, targets } = subject;
+  const hosts = unique(roles.flatMap((target) => target.hosts));
+
+  const reachesAll = hosts.every((host) => targets.hosts.includes(host));
+  if (generator.kinds.includes('power-off') && reachesAll) {
+    const actions = [untimed(generator.fault('power-off', random, { hosts })!)];
+    if (obeysRules({ actions }, subject)) return actions;
+  }
+
+  if (!generator.kinds.includes('kill')) return [];
+  return roles.map(({ role }) =>
+    untimed(generator.fault('kill', random, { role, count: 'each' }, (dice) => dice.process())!),
+  );
+}

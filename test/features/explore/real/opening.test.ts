@@ -1,0 +1,123 @@
+/** The storms that a real service gets. No process starts: the runs that observe the service are made up. */
+
+import { expect, test, vi } from 'vitest';
+import { RandomStream } from '../../../../core/simulator/kernel/random.ts';
+import { prepareScenarioUnderTest } from '../../../../features/explore/open-subject.ts';
+import { openingCases } from '../../../../features/explore/opening-progress.ts';
+import { stormToScenario } from '../../../../features/explore/storm/scenario.ts';
+import {
+  drawnFaults,
+  parseMicrosOrZero,
+  type Storm,
+} from '../../../../features/explore/storm/storm.ts';
+import { StormGenerator } from '../../../../features/explore/storm/storm-generator.ts';
+import { StormRunner } from '../../../../features/explore/trial.ts';
+import type { TrialOutput } from '../../../../features/trials/runner.ts';
+import { runnerInThisThread } from '../support.ts';
+
+const HOSTS = ['s1', 's2', 's3'];
+
+function observation(leaders: number): TrialOutput {
+  const states = HOSTS.map((_, index) => ['Db', index < leaders ? 'leader' : 'follower']);
+  const measures = { lost: { value: 0 }, 'longest-gap': { value: 300_000 } };
+  const workloads = [{ name: 'clients', workload: 'node/clients', measures }];
+  const sharedRoles = leaders > 1 ? ['Db'] : [];
+  return {
+    result: { passed: true, steps: [], measures: {}, sightings: [{ seenMs: 0 }], workloads },
+    coverage: { states, finalStates: states, sharedRoles, moments: [], footprints: [] },
+  } as unknown as TrialOutput;
+}
+
+async function search({ nemesis = {}, workload = {}, leaders = 1 } = {}) {
+  const operations = {
+    get: { run: 'echo ${{ key }}' },
+    put: { run: 'echo ${{ key }} ${{ value }}' },
+  };
+  const Db = {
+    command: 'true',
+    cwd: '..',
+    states: { leader: 'leading', follower: 'following' },
+    standing: { leader: 'leads' },
+    workload: { model: 'key-value', operations, ...workload },
+  };
+  const cluster = {
+    network: { isolated: true },
+    programs: { Db },
+    hosts: { 's[1:3]': { roles: 'Db' } },
+  };
+  const runner = runnerInThisThread();
+  vi.spyOn(runner, 'run').mockResolvedValue(observation(leaders));
+  const { loaded } = await runner.read([
+    ['a.yaml', JSON.stringify({ cluster, timeline: [], nemesis })],
+  ]);
+  const subject = await prepareScenarioUnderTest(
+    loaded.find((one) => 'cluster' in one)!,
+    0,
+    runner,
+    false,
+  );
+
+  const guide = new StormGenerator(subject);
+  const storms = guide.opening({ storm: guide.calm(), points: [] }, new RandomStream(1, 'test'));
+  return { subject, guide, storms, trials: new StormRunner(runner, [subject]) };
+}
+
+const faultsOf = (storm: Storm) => drawnFaults(storm).map(({ step }) => step);
+
+test('the opening begins with crashes of all members in bursts, and then shares clusters', async () => {
+  const { storms, subject, trials } = await search();
+  expect(faultsOf(subject.firstRuns[1]!.storm)).toMatchObject([{ between: ['leader Db', HOSTS] }]);
+  expect(faultsOf(storms[0]!)).toMatchObject(Array(3).fill({ fault: 'power-off', host: HOSTS }));
+  expect(stormToScenario(storms[0]!, subject).workloads).toMatchObject({
+    clients: { bursts: true },
+  });
+
+  expect(storms.map(({ opening }) => opening.split(', ')[0]).slice(0, 4)).toEqual([
+    'round blackout of Db',
+    'partition of leader Db',
+    'kill of leader Db',
+    'kill of follower Db',
+  ]);
+  expect(storms).toHaveLength(5);
+  expect(openingCases(storms)).toHaveLength(11);
+  for (const storm of storms) expect((await trials.load(storm)).problems).toEqual([]);
+});
+
+test('without power failures, all members are killed, within the limit on faults', async () => {
+  const { storms } = await search({ nemesis: { except: 'power-off', faults: 2 } });
+  expect(faultsOf(storms[0]!)).toMatchObject(Array(2).fill({ fault: 'kill', host: HOSTS }));
+  expect(Math.max(...storms.map((storm) => faultsOf(storm).length))).toBe(2);
+});
+
+test('a spared majority never crashes', async () => {
+  const { storms } = await search({ nemesis: { spare: 'majority of Db' } });
+  expect(openingCases(storms)).not.toContain('round blackout of Db');
+  expect(openingCases(storms)).toContain('kill of follower Db');
+});
+
+test('an accepted cause cannot hide another item', async () => {
+  const accept = [{ cause: 'clients-is-not-served-during-kill', because: 'it has no failover' }];
+  expect((await search({ nemesis: { accept } })).storms).toHaveLength(11);
+});
+
+test('several leaders get more keys, and every member is cut off', async () => {
+  const { subject, storms, trials } = await search({ leaders: 3 });
+  expect(subject.workloads).toMatchObject({ shards: { keys: 9 } });
+  expect((await trials.load(storms[0]!)).problems).toEqual([]);
+  for (const host of HOSTS) expect(openingCases(storms)).toContain(`partition of Db on ${host}`);
+});
+
+test("the user's own number of keys stays, with a note", async () => {
+  const { subject } = await search({ leaders: 3, workload: { keys: 3 } });
+  expect(Object.keys(subject.workloads)).toEqual(['clients']);
+  expect(subject.notes.map(({ code }) => code)).toContain('explore/few-keys');
+});
+
+test('a swarm storm waits for about a minute', async () => {
+  const { guide } = await search({ nemesis: { spare: 'majority of Db' } });
+  const { actions, isSwarm } = guide.next(new RandomStream(1, 'test'), true);
+  expect(isSwarm).toBe(true);
+  expect(actions.reduce((us, { step }) => us + parseMicrosOrZero(step.wait), 0)).toBeLessThan(
+    100e6,
+  );
+});
