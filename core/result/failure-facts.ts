@@ -74,6 +74,8 @@ export interface StepRecord extends CauseLink {
   readonly path: string;
   /** For a fault that lasts: it had not ended at the failure. */
   readonly isInForce?: boolean;
+  /** With `isInForce`: when it ended, if the run went on, as it does after a wrong read. */
+  readonly laterEndMs?: number;
   /** For a fault that lasts: when it ended. */
   readonly endMs?: number;
   /** For a fault with a trigger: when it fired. */

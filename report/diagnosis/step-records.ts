@@ -47,7 +47,7 @@ export function stepRecords(
   const { explainer, hostRecords: sources, runner, draft } = context;
   const { traceIndex, end } = sources;
   const trace = traceIndex.sources.trace.filter(({ time }) => time <= end);
-  const periodEvents = trace.filter(({ kind }) => PERIOD_KINDS.includes(kind));
+  const periodEvents = traceIndex.sources.trace.filter(({ kind }) => PERIOD_KINDS.includes(kind));
   const faults = faultsByStep(trace, traceIndex);
   const effects = effectsByStep(trace, explainer, sources);
 
@@ -155,14 +155,16 @@ function periodOf(
   faultStart: RecordOf<'timeline/fault' | 'fault/fired'> | undefined,
   trace: readonly TraceRecord[],
   { traceIndex, end: failedUs }: SymptomSources,
-): Pick<StepRecord, 'isInForce' | 'endMs' | 'firedMs'> {
+): Pick<StepRecord, 'isInForce' | 'endMs' | 'laterEndMs' | 'firedMs'> {
   if (!faultStart) return {};
   const { id } = faultStart.data;
   const fired = faultStart.kind === EVENT_KIND.fired ? { firedMs: faultStart.time / 1_000 } : {};
   if (!lastsUntilHealed(id, traceIndex.sources)) return fired;
   const healed = trace.find(({ kind, data }) => kind === 'timeline/healed' && data.id === id);
   const endUs = Math.min(healed?.time ?? Infinity, endOfPausesUs(id, trace, traceIndex));
-  return endUs <= failedUs ? { ...fired, endMs: endUs / 1_000 } : { ...fired, isInForce: true };
+
+  if (endUs <= failedUs) return { ...fired, endMs: endUs / 1_000 };
+  return { ...fired, isInForce: true, ...(healed && { laterEndMs: endUs / 1_000 }) };
 }
 
 /** A pause also ends without `heal`, once each of its processes has been resumed or has died. */

@@ -88,11 +88,12 @@ function oneLine(text: string): string {
   return compact(text.split('\n').map((line) => line.trim())).join(' ↵ ');
 }
 
-export function stepNote({ firedMs, endMs, isInForce, rounds }: ListedStep): Text | undefined {
+export function stepNote(step: ListedStep): Text | undefined {
+  const { firedMs, endMs = step.laterEndMs, isInForce, rounds } = step;
   return joinNotes(
     firedMs !== undefined && msg`[report-fired] (fired at ${formatTimestamp(firedMs)} s)`,
     endMs !== undefined && msg`[report-until] (until ${formatTimestamp(endMs)} s)`,
-    isInForce && msg`[report-in-force] (in force)`,
+    isInForce && endMs === undefined && msg`[report-in-force] (in force)`,
     rounds &&
       msg`[report-rounds] (first of ${rounds.count} rounds, last at ${formatTimestamp(rounds.lastMs)} s)`,
   );

@@ -157,6 +157,15 @@ test('a loss names the values, their server and time, and the faults in force', 
   expect(run.report()).toMatch(/acknowledged by s1 from [\d.]+ s to [\d.]+ s, during .*partition/);
 });
 
+test('a fault that was healed after a stale read is shown with its end', async () => {
+  const steps = [{ fault: 'partition', between: ['s1', 's2'], for: '3s' }, { wait: '6s' }];
+  const { failure } = await playStore({ workload: { model: 'key-value' }, steps });
+
+  const { timeline, cause } = failureReport(failure!);
+  const partition = [...timeline, ...cause].find(({ kind }) => kind === 'step');
+  expect(english(partition!.note!)).toMatch(/^\(until /);
+});
+
 test('a loss that replication has passed by shows the events of its value, and gets no advice to wait', async () => {
   const steps = [{ fault: 'partition', between: ['s1', 's2'], for: '3s' }, { wait: '6s' }];
   const { failure, summary } = await playStore({ options: STALE, steps });
