@@ -17,6 +17,7 @@ const ALL_RUNS_CODES: readonly string[] = [
   'check/nothing-to-check',
   'check/unknown-subject',
   'check/fault-never-fired',
+  'check/nothing-torn',
   'check/same-restart-times',
 ] satisfies WarningCode[];
 

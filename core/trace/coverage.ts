@@ -6,6 +6,7 @@ import type { ClusterModel } from '../scenario/cluster-model.ts';
 import type { Step } from '../scenario/model.ts';
 import { isSetupPath } from '../scenario/step-path.ts';
 import { EVENT_KIND } from '../simulator/host/kinds.ts';
+import type { TearOutcome } from '../simulator/host/records/torn-writes.ts';
 import { hostOfLane } from '../simulator/kernel/host-lanes.ts';
 import type { RecordOf, TraceRecord } from '../simulator/kernel/trace.ts';
 import type { FaultRecord, FaultState } from '../timeline/view/fault-state.ts';
@@ -37,6 +38,8 @@ export interface RunCoverage {
   readonly moments: readonly EventAfterStep[];
   /** The hosts that the selectors of the steps resolved to. */
   readonly choices: readonly { step: string; selector: string; hosts: readonly string[] }[];
+  /** What became of the unsynced writes that power failures were meant to tear. */
+  readonly tears?: readonly TearOutcome[];
   /** Set only on request. */
   readonly footprints?: readonly Footprint[];
   /** Set only on request. */

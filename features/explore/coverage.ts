@@ -69,6 +69,7 @@ export function stormCoverage(
     transitions: onesByRole(coverage.transitions),
     kinds: ones(effective.flatMap(({ kind }) => kind ?? [])),
     pairs: ones(coverage.pairs),
+    tears: ones(coverage.tears ?? []),
     points: pointCoverage(coverage, hitLinks),
     opening: ones(hitLinks.length === links.length ? struckOpenings : []),
     combinations: ones(combination && isCombinationTried ? [combination] : []),

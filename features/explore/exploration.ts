@@ -154,6 +154,8 @@ export interface Coverage {
   readonly combinations?: Counts;
   /** Counts by storm of the opening, such as `pause of follower Broker`. 0 means that it did not run, or injected no fault. */
   readonly opening?: Counts;
+  /** Counts by what `torn` did to unsynced writes: `torn`, or a reason why not, such as `divides-sector`. */
+  readonly tears?: Counts;
   /** For a matrix with real processes: counts by the number of the scenario, from 1. */
   readonly scenarios?: Counts;
 }

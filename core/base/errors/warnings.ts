@@ -286,6 +286,10 @@ export const WARNINGS = {
       "it resolved {name} only from its JVM's DNS cache, so the result may depend on the uptime",
     hint: 'Try other cache ages with `--seeds 1..10 --uptime 1m..10m`.',
   },
+  'check/nothing-torn': {
+    message: '`torn` tore no write, because {why}',
+    hint: 'Cut the power with `before: { call: fsync }`, after an append to a file that is not empty. The size of the record must not divide 512.',
+  },
   'check/same-restart-times': {
     message:
       '{roles} took about as long to restart with every seed, so a wait that is too short may go unnoticed',

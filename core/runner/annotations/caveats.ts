@@ -18,6 +18,7 @@ import { HIT_CALL_TAG } from '../../simulator/host/records/hit-call.ts';
 import { MISTAKE_TAG } from '../../simulator/host/records/mistakes.ts';
 import { OPTIONAL_SYNC_TAG } from '../../simulator/host/records/optional-syncs.ts';
 import { RAN_OUT_TAG } from '../../simulator/host/records/timeout.ts';
+import { TEAR_TAG } from '../../simulator/host/records/torn-writes.ts';
 import type { Annotation } from '../../simulator/kernel/trace.ts';
 
 const WORD_INDEX = { program: 3, qualifier: 4 };
@@ -30,6 +31,7 @@ const OTHER_TAGS = [
   MISTAKE_TAG,
   OPTIONAL_SYNC_TAG,
   RAN_OUT_TAG,
+  TEAR_TAG,
 ];
 
 export function collectCaveats(

@@ -1,5 +1,7 @@
 /** Collects the coverage of a run, and on request the places where further faults could go. */
 
+import { unique } from '../../base/util/lists.ts';
+import { readTearAttempts } from '../../simulator/host/records/torn-writes.ts';
 import { isCoverageKind } from '../../trace/coverage.ts';
 import { readFootprints, readHostCalls } from '../../trace/footprints.ts';
 import type { Point, PointsRequest } from '../../trace/point.ts';
@@ -18,8 +20,10 @@ export function coverageCollector({ footprints, points }: CoverageSettings = {})
     recordedRoles: points?.roles,
     async collect(run) {
       const { coordinator, hostLanes, reader, result } = run;
+      const fileTears = readTearAttempts(run.annotations).flatMap(({ files }) => files);
       const coverage = {
         ...reader.coverage(),
+        tears: unique(fileTears.map(({ outcome }) => outcome)),
         ...(footprints && { footprints: await readFootprints(coordinator, hostLanes) }),
         ...(points && result.passed && { points: await pointsOf(run, points) }),
       };

@@ -15,6 +15,7 @@ import { collectCaveats } from '../annotations/caveats.ts';
 import { withHitCalls } from '../annotations/hit-calls.ts';
 import { collectMistakes } from '../annotations/mistakes.ts';
 import { collectSyncEffects } from '../annotations/optional-syncs.ts';
+import { noteUntornWrites } from '../annotations/torn-writes.ts';
 import type { Execution } from './execute.ts';
 import type { PreparedRun } from './prepare.ts';
 
@@ -26,6 +27,8 @@ export function summarize(
   { outcome, evidence, histories, annotations }: Execution,
   failure: Failure | undefined,
 ): ScenarioResult & WatchEvidence {
+  noteUntornWrites(annotations, runner);
+
   const { registry, measures } = runner;
   const { exercised } = runner.notes;
   const checkedMeasures = measures.checked;

@@ -135,7 +135,8 @@ export interface Host {
   readonly callLog: CallRecorder;
   readonly powered: boolean;
   powerOn(): void;
-  powerOff(tears?: boolean): void;
+  /** @param tearingFault the id of the fault, if it is to tear the last writes */
+  powerOff(tearingFault?: string): void;
   changeClock(offsetMs: number | undefined, ratePpm: number | undefined): void;
   random(label: string): RandomStream;
   /** Runs `run` as the process: now if the current event has not woken a process yet, else in a new event. */

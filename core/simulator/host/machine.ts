@@ -28,6 +28,7 @@ import { CallRecorder } from './records/call-recorder.ts';
 import { HostCalls } from './records/host-calls.ts';
 import { LogWarnings } from './records/log-warnings.ts';
 import { OptionalSyncs } from './records/optional-syncs.ts';
+import { annotateTear } from './records/torn-writes.ts';
 import { ProgramError } from './system.ts';
 
 export class Machine implements Host {
@@ -204,11 +205,15 @@ export class Machine implements Host {
     for (const service of this.options.services) this.table.startService(service, [service]);
   }
 
-  powerOff(tears = false): void {
+  powerOff(tearingFault?: string): void {
     if (!this.powered) return;
     this.powered = false;
     this.table.endAll();
-    const damaged = this.optionalSyncs.during(() => this.disk.crash(tears));
+
+    const tears = tearingFault !== undefined;
+    const { damaged, fileTears } = this.optionalSyncs.during(() => this.disk.crash(tears));
+    if (tears) annotateTear(this.lane, { fault: tearingFault, files: fileTears });
+
     const unsynced = damaged.map((name) => `${UNSYNCED_PREFIX}${name}`);
     this.lane.emit(EVENT_KIND.poweredOff, {}, 0, unsynced);
     this.net.powerOff();

@@ -95,7 +95,7 @@ export class FaultInjector extends StepView implements FaultWorld {
     } else {
       poweredOff.hold(host, this.id, true);
     }
-    this.sendTo(host, { verb: 'power', on, ...(tears && { tears }) });
+    this.sendTo(host, { verb: 'power', on, ...(tears && { tearingFault: this.id }) });
   }
 
   reboot(host: string): void {

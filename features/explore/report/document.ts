@@ -29,6 +29,7 @@ import { describeReproduction } from '../finding/reproduction.ts';
 import { describeSpares } from '../finding/spares.ts';
 import { coverageBlocks } from './coverage-blocks.ts';
 import { describeOpening, describeUnfinishedOpening } from './opening.ts';
+import { describeUntornWrites } from './torn-writes.ts';
 
 const MAX_RISKS = 3;
 
@@ -48,6 +49,7 @@ export function explorationDocument(
       ...describeOpening(exploration),
       ...progressOf(exploration),
       ...describeLongestFault(exploration),
+      ...describeUntornWrites(exploration.coverage),
     ]),
   );
   const table = section('Findings', findings.length > 0 ? [tableOf(findings)] : []);

@@ -58,7 +58,7 @@ export type HostCommand =
     }
   | { readonly verb: 'change-start'; readonly program: string; readonly change: StartChange }
   | { readonly verb: 'signal'; readonly pid: number; readonly signal: Signal }
-  | { readonly verb: 'power'; readonly on: boolean; readonly tears?: boolean }
+  | { readonly verb: 'power'; readonly on: boolean; readonly tearingFault?: string }
   | { readonly verb: 'link'; readonly rule: LinkRule }
   | { readonly verb: 'unlink'; readonly id: string }
   | { readonly verb: 'address'; readonly change: AddressChange }

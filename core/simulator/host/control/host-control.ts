@@ -79,7 +79,7 @@ export class HostControl {
         return process && table.signal(process, control.signal);
       }
       case 'power':
-        return control.on ? machine.powerOn() : machine.powerOff(control.tears);
+        return control.on ? machine.powerOn() : machine.powerOff(control.tearingFault);
       case 'link':
         return net.links.add(control.rule);
       case 'unlink':

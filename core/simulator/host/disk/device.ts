@@ -9,6 +9,7 @@ import { RandomStream } from '../../kernel/random.ts';
 import { type EventRef, withReason } from '../../kernel/trace.ts';
 import { encodeUtf8 } from '../../kernel/utf8.ts';
 import { immutableCopy } from '../../kernel/zeros.ts';
+import type { FileTear } from '../records/torn-writes.ts';
 import { type FileStat, type SymbolicLink, SystemError } from '../system.ts';
 import { File } from './file.ts';
 import { Directory, DirectoryTree, ImageFile, parentOf } from './tree.ts';
@@ -477,9 +478,10 @@ export class DiskDevice {
 
   /**
    * Power loss: data that are neither synced nor written back may be lost, and pending operations never complete.
-   * Returns the names of the files that lose data, the most recently changed first. Disposable files do not count.
+   * Returns the names of the files that lose data, the most recently changed first, and with `tears`, what became
+   * of each file's unsynced writes. Disposable files do not count.
    */
-  crash(tears = false): string[] {
+  crash(tears = false): { damaged: string[]; fileTears: FileTear[] } {
     this.powerEpoch++;
     for (const device of [this.root, ...this.mounts.values()]) {
       device.waiting = [];
@@ -489,18 +491,30 @@ export class DiskDevice {
 
     const draw = (max: number) => this.losses.int(0, max);
     const damaged: [string, File][] = [];
+    const fileTears: FileTear[] = [];
     const deviceOf = this.devicesOfFiles();
 
-    const loses = (file: File) => {
+    const loses = (name: string, file: File) => {
       const { count } = file.writtenBack(deviceOf(file).stalledSinceUs ?? this.lane.now);
-      return (tears && file.tearLastAppend(count)) || file.crash(draw, draw, count);
+      if (!tears || file.dirtyCount === count) return file.crash(draw, draw, count);
+
+      const { tornWrites } = file;
+      const obstacle = file.findTearObstacle();
+      // Despite an obstacle, the usual loss may tear a long write.
+      const hasLost = file.tearLastAppend(count) || file.crash(draw, draw, count);
+      const outcome = obstacle && file.tornWrites === tornWrites ? obstacle : 'torn';
+      if (!file.isDisposable) fileTears.push({ file: name, outcome });
+      return hasLost;
     };
 
     for (const [name, file] of this.tree.files()) {
-      if (file instanceof File && loses(file) && !file.isDisposable) damaged.push([name, file]);
+      if (file instanceof File && loses(name, file) && !file.isDisposable)
+        damaged.push([name, file]);
       this.used += chargedBytes(file);
     }
-    return damaged.sort(([, a], [, b]) => b.modifiedMs - a.modifiedMs).map(([name]) => name);
+
+    damaged.sort(([, a], [, b]) => b.modifiedMs - a.modifiedMs);
+    return { damaged: damaged.map(([name]) => name), fileTears };
   }
 
   /** Queues an operation on the device that holds `path`, and calls `complete` when it finishes. */

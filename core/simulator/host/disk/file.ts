@@ -27,6 +27,7 @@
  */
 
 import { assert } from '../../kernel/assert.ts';
+import type { TearObstacle } from '../records/torn-writes.ts';
 import { type FileWrite, PagedContent } from './content.ts';
 import { NEVER_US } from './write-back.ts';
 
@@ -67,6 +68,8 @@ export class File {
   changes = 0;
   /** Like `changes`, but also for the content on disk, and not for bytes that are only added at the end. */
   rewrites = 0;
+  /** How many power losses have kept only a part of a write. */
+  tornWrites = 0;
   private cachedText: { readonly changes: number; readonly text: string } | undefined;
 
   /** @param bytes initial content, already on disk; must not be modified */
@@ -225,8 +228,10 @@ export class File {
 
     if (torn?.kind === 'data') {
       const length = Math.floor(tear(torn.bytes.length) / SECTOR_BYTES) * SECTOR_BYTES;
-      if (length > 0 && kept === picked)
+      if (length > 0 && kept === picked) {
         this.durable?.apply({ ...torn, bytes: torn.bytes.subarray(0, length) });
+        if (length < torn.bytes.length) this.tornWrites++;
+      }
     }
 
     this.dropCache();
@@ -235,16 +240,30 @@ export class File {
 
   /** Simulates a power loss in the middle of the last unsynced write. Returns false unless that is an append that can tear. */
   tearLastAppend(writtenBack = 0): boolean {
-    if (this.dirtyCount === writtenBack) return false;
-    this.separateDurable();
-    const last = this.dirty.at(-1);
-    if (last?.kind !== 'data' || last.offset + last.bytes.length < this.size) return false;
-    if (!canSpanSectors(last.offset, last.bytes.length)) return false;
+    if (this.dirtyCount === writtenBack || this.findTearObstacle()) return false;
+
+    const last = this.lastAppend()!;
     this.changes++;
+    this.tornWrites++;
     this.sync(this.dirty.length - 1);
     this.durable?.apply({ ...last, bytes: last.bytes.subarray(0, last.bytes.length >> 1) });
     this.dropCache();
     return true;
+  }
+
+  /** Returns why the last unsynced write cannot tear, or undefined if it can. */
+  findTearObstacle(): TearObstacle | undefined {
+    const last = this.lastAppend();
+    if (!last?.bytes.length) return 'not-an-append';
+    if (canSpanSectors(last.offset, last.bytes.length)) return undefined;
+    return last.offset === 0 ? 'in-first-sector' : 'divides-sector';
+  }
+
+  /** The last unsynced write, if it reaches the end of the file. */
+  private lastAppend() {
+    this.separateDurable();
+    const last = this.dirty.at(-1);
+    return last?.kind === 'data' && last.offset + last.bytes.length >= this.size ? last : undefined;
   }
 
   private dropCache(): void {

@@ -122,3 +122,12 @@ test('a short search of an earlier release keeps its verdict', async () => {
   const text = await report('pretty', { ...SHORT_SEARCH, passed: true });
   expect(text).toMatch(/PASS .*no findings in 5 storms$/m);
 });
+
+test.each<[Record<string, number>, boolean]>([
+  [{ 'divides-sector': 9, 'in-first-sector': 1 }, true],
+  [{ 'divides-sector': 9, torn: 1 }, false],
+  [{}, false],
+])('with the torn writes %j, the report says why none tore: %s', async (tears, isSaid) => {
+  const text = await report('markdown', { coverage: { ...SHORT_SEARCH.coverage, tears } });
+  expect(/tore a write.*divides 512/.test(text)).toBe(isSaid);
+});

@@ -774,6 +774,10 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
     '它仅靠 JVM 的 DNS 缓存才解析出 {name}，因此结果可能取决于集群已运行的时长',
     '请用 `--seeds 1..10 --uptime 1m..10m` 尝试不同的缓存时间点。',
   ],
+  'check/nothing-torn': [
+    '`torn` 没有撕裂任何写入，因为{why}',
+    '请用 `before: { call: fsync }` 在向非空文件追加记录后断电，且记录的大小不能是 512 的约数。',
+  ],
   'check/same-restart-times': [
     '每个种子重启 {roles} 的耗时都差不多，因此过短的等待可能不会被发现',
     '请给集群设置一个范围：`{setting}`。',

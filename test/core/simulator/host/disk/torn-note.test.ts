@@ -1,0 +1,46 @@
+/** The note on a `torn` power failure that tears nothing. */
+
+import { expect, test } from 'vitest';
+import { loadScenarios } from '../../../../../core/scenario/load-scenarios.ts';
+import { failingLevel } from '../../../../../core/scenario/strict-levels.ts';
+import { INLINE, play } from '../../../../support/ways.ts';
+
+async function cutPowerAfter(script: string, options = '') {
+  const text = `cluster: { hosts: [m1, m2] }
+timeline:
+  - { host: m1, run: sync }
+  - { host: m2, run: "sync; ${script}" }
+  - { fault: power-off, host: [m1, m2], torn: true, ${options} }`;
+  const { scenarios } = await loadScenarios(['a.yaml'], { texts: new Map([['a.yaml', text]]) });
+  const { result, coverage } = await play(scenarios[0]!, 1, {
+    ...INLINE,
+    collect: { coverage: {} },
+  });
+
+  expect(result.failure).toBeUndefined();
+  const notes = result.vacuous.filter(({ code }) => code === 'check/nothing-torn');
+  return { notes, tears: coverage!.tears };
+}
+
+test.each([
+  ['echo abc >> /wal; echo abc >> /wal', 'record in wal divides 512', ['divides-sector']],
+  ['echo abcd >> /wal', 'wal lies within its first sector', ['in-first-sector']],
+  ['echo abcd >> /wal; sync; : > /wal', 'wal was not an append', ['not-an-append']],
+  ['echo abcd >> /wal; sync', 'no file had unsynced data', []],
+])('after `%s`, the note says: %s', async (script, reason, tears) => {
+  const run = await cutPowerAfter(script);
+  expect(run).toMatchObject({
+    notes: [{ why: expect.stringContaining(reason), at: { line: 5 } }],
+    tears,
+  });
+  expect(failingLevel(run.notes[0]!)).toBe(Infinity);
+});
+
+test('a step that tears a write on one of its hosts gets no note', async () => {
+  const run = await cutPowerAfter('echo abcd >> /wal; echo abcd >> /wal');
+  expect(run).toEqual({ notes: [], tears: ['torn'] });
+});
+
+test('the note on `synced` is not repeated', async () => {
+  expect((await cutPowerAfter('echo abcd >> /wal', 'synced: true')).notes).toEqual([]);
+});
