@@ -101,6 +101,7 @@ export const OPENING_NAMES = {
   singleFault: (fault: string, state: string | undefined, role: string) =>
     `${fault} of ${state === undefined ? role : `${state} ${role}`}`,
   onHost: (storm: string, host: string) => `${storm} on ${host}`,
+  killAfterCommand: (command: string, role: string) => `${command}, then kill of ${role}`,
   round: (pattern: string, role: string) => `round ${pattern} of ${role}`,
   outage: (fault: string, event: string, role: string) => `long ${fault} at ${event} of ${role}`,
   inMatrix: (storm: string, index: number) => `${storm} in scenario ${index + 1}`,

@@ -14,6 +14,7 @@ import { hostsWithRole, type ScenarioUnderTest } from '../subject.ts';
 import { mayInject, obeysRules } from './budget.ts';
 import { withEnding, withEndingAfter } from './ending.ts';
 import { outageLengthMs, singleFaultMs } from './outages.ts';
+import { untilFailover } from './pace.ts';
 import { roundsOfEachPattern } from './rounds.ts';
 import {
   createWaitAction,
@@ -60,6 +61,7 @@ export function listOpening(context: OpeningContext): OpeningStorm[] {
   const candidates = [
     ...singleFaultStorms,
     ...rounds(context),
+    ...killsAfterCommands(context),
     ...outagesAtEvents(context),
     ...cutsOfShards(context),
   ];
@@ -173,6 +175,34 @@ function rounds({ subject, random, baseStorm }: OpeningContext): OpeningStorm[] 
     const opening = OPENING_NAMES.round(pattern, role);
     return { ...withEnding(storm, subject, [], random), opening };
   });
+}
+
+/** A command such as a switchover gives one member a task, and the others may wait for it. Which one is not known. */
+function killsAfterCommands({ subject, random, baseStorm }: OpeningContext): OpeningStorm[] {
+  const { own, generator, registry, lasting } = subject;
+  if (!own || !generator.kinds.includes('kill')) return [];
+
+  const commandKinds = generator.usersKinds.filter((kind) => !registry.faults.has(kind));
+  const members = own.roles
+    .filter(({ leads }) => leads)
+    .flatMap(({ role, hosts }) => hosts.map((host) => ({ role, host })));
+
+  return commandKinds.flatMap((kind) =>
+    members.map((member) => {
+      const base = baseStorm();
+      const command = generator.fault(kind, random)!;
+      const kill = untimed(generator.fault('kill', random, member)!);
+      // Only a fault of a single process counts as a survivable loss.
+      const { roles } = subject.cluster.hosts.find(({ name }) => name === member.host)!;
+      const isSingle = roles.filter((role) => role === member.role).length === 1;
+      const loss = isSingle ? { ...kill, step: { ...kill.step, process: member.role } } : kill;
+
+      const actions = [...base.actions, command, loss, untilFailover(own.pace)];
+      const name = OPENING_NAMES.killAfterCommand(kind, member.role);
+      const opening = OPENING_NAMES.onHost(name, member.host);
+      return { ...withEnding({ ...base, actions }, subject, lasting, random), opening };
+    }),
+  );
 }
 
 /**
