@@ -83,7 +83,8 @@ function drawFixedOptions(
   kind: string,
   { subject, random }: SwarmContext,
 ): ((faultRandom: FaultRandom) => Plain) | undefined {
-  if (kind === 'power-off' && !subject.isReal && random.int(0, 2) === 0)
+  const canTear = !subject.isReal && subject.own?.roles.some(({ use }) => use.usesDisk);
+  if (kind === 'power-off' && canTear && random.int(0, 2) === 0)
     return (faultRandom) => ({ host: faultRandom.host(), torn: true });
   if (kind !== 'partition') return undefined;
 

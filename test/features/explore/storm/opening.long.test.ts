@@ -39,7 +39,13 @@ test('a short search says how much of the opening it has completed', async () =>
 test.each(['1', '2'])(
   'with seed %s, one pause of a follower is found in its turn',
   async (seed) => {
-    const { findings } = await outboxProject('drift').explore('a.yaml', '--bail', '--seed', seed);
+    const { findings } = await outboxProject('drift').explore(
+      'a.yaml',
+      '--runs',
+      '5',
+      '--seed',
+      seed,
+    );
     expect(findings).toMatchObject([
       { first: 5, faults: [expect.stringMatching(/pause.*receiving Peer.* # for 30s$/)] },
     ]);

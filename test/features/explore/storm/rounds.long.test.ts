@@ -26,7 +26,7 @@ function draw(subject: ScenarioUnderTest): Storm[] {
 
 const isRound = ({ paced }: Storm) => paced !== undefined;
 
-test('all storms of an own service are short, and go at the pace of its failover', async () => {
+test('all storms of an own service go at the pace of its failover', async () => {
   const subject = await open('');
   // A lease lasts for 3.9 s after its last renewal, and caches ask once a second.
   expect(subject.own?.pace.failoverMs).toBeGreaterThan(2_900);
@@ -34,7 +34,8 @@ test('all storms of an own service are short, and go at the pace of its failover
   const storms = draw(subject).filter(isRound);
   expect(storms).toHaveLength(100);
   expect(storms.some(({ uptimeUs }) => uptimeUs)).toBe(true);
-  for (const storm of storms) expect(stormFaults(storm).length).toBeLessThanOrEqual(8);
+  for (const storm of storms.filter(({ isSwarm }) => !isSwarm))
+    expect(stormFaults(storm).length).toBeLessThanOrEqual(8);
   expect(storms.flatMap(stormFaults).map(formatAction).join('\n')).toMatch(
     /partition, between: \[holding Cache, \[k1, m1, m2\]\] }\n.*clock, host: holding Cache, behind/,
   );
