@@ -19,7 +19,7 @@ async function open(nemesis: string, cluster = 'leases/monotonic'): Promise<Scen
 
 function draw(subject: ScenarioUnderTest): Storm[] {
   const generator = new StormGenerator(subject);
-  return Array.from({ length: 100 }, (_, at) =>
+  return Array.from({ length: 300 }, (_, at) =>
     generator.next(new RandomStream(1, `${at}`), false),
   );
 }
@@ -32,7 +32,7 @@ test('all storms of an own service go at the pace of its failover', async () => 
   expect(subject.own?.pace.failoverMs).toBeGreaterThan(2_900);
   expect(subject.own?.pace.failoverMs).toBeLessThan(5_000);
   const storms = draw(subject).filter(isRound);
-  expect(storms).toHaveLength(100);
+  expect(storms).toHaveLength(300);
   expect(storms.some(({ uptimeUs }) => uptimeUs)).toBe(true);
   for (const storm of storms.filter(({ isSwarm }) => !isSwarm))
     expect(stormFaults(storm).length).toBeLessThanOrEqual(8);
