@@ -175,8 +175,11 @@ class Shrinker {
 
   private async tryOneLongerFault(): Promise<void> {
     const candidates = withOneLongerFault(this.best.trial, this.best.subject);
+    if (!(await this.best.tryAny(candidates))) return;
+
     // The new storm is longer, and that alone may make it fail.
-    if (await this.best.tryAny(candidates)) await this.dropEach(isFault);
+    await this.dropEach(isFault);
+    await simplifySteps(this.best);
   }
 
   private async dropKeys(): Promise<void> {

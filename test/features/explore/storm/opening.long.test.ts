@@ -47,7 +47,7 @@ test.each(['1', '2'])(
       seed,
     );
     expect(findings).toMatchObject([
-      { first: 5, faults: [expect.stringMatching(/pause.*receiving Peer.* # for 30s$/)] },
+      { first: 5, faults: [expect.stringMatching(/pause.*receiving Peer.* # for 15s$/)] },
     ]);
   },
 );
