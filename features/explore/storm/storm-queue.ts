@@ -88,8 +88,7 @@ export class StormQueue {
     while (this.nextNumber <= this.options.runs && this.hasRoom) {
       let storm: Storm | undefined;
       if (this.isOpeningDue) storm = openingLeft.shift();
-      else if (openingLeft.length === 0 && regular.drawn >= outages.nextAfterRegular)
-        storm = this.drawOutage();
+      else if (regular.drawn === outages.nextAfterRegular) storm = this.drawOutage();
       else storm = this.drawRegular();
 
       const number = this.nextNumber;
@@ -119,6 +118,9 @@ export class StormQueue {
 
   private drawRegular(): Storm {
     const { seed, isGuided } = this.options;
+    // The opening has long outages of its own, so the count towards the first one begins after it.
+    if (this.openingLeft.length > 0) this.outages.nextAfterRegular++;
+
     const index = this.regular.drawn++;
     const random = new RandomStream(seed, `storm/${this.numberOf(index)}`);
     return this.guides[index % this.guides.length]!.next(random, isGuided);

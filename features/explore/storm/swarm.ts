@@ -30,12 +30,12 @@ import { drawCallFaults, drawFeatures, type SwarmContext } from './swarm-feature
 const STRIKES = 20;
 /** The strikes between two recoveries. A fault at a call fires only once, and is armed again after each recovery. */
 const WAVE_LENGTHS = { withCallFaults: [1, 2, 3], without: [4, 10, Infinity] };
-/** These ranges are in failovers. A storm takes one of each list. */
-const DURATIONS = [
-  [0.3, 4],
-  [1, 4],
-  [0.03, 2],
-] as const;
+
+/** Bounds of a time, in multiples of the service's failover time. */
+type FailoverRange = readonly [min: number, max: number];
+const BEYOND_FAILOVER: FailoverRange = [1.2, 4];
+/** A storm takes one range for its faults, and one for the gaps between them. */
+const DURATIONS = [[0.3, 4], BEYOND_FAILOVER, [0.03, 2]] as const;
 const GAPS = [
   [0.1, 2],
   [0.02, 1.5],
@@ -43,7 +43,7 @@ const GAPS = [
 const MAX_ELECTION_FAILOVERS = 1.5;
 const RESTART_PERCENTS = [35, 60, 100];
 
-const AIMS = ['leader', 'leader', 'leader', 'member', 'member', 'state', 'all', 'cluster'] as const;
+const AIMS = ['leader', 'leader', 'member', 'member', 'member', 'state', 'all', 'cluster'] as const;
 type Aim = (typeof AIMS)[number];
 
 /** What the storm waits for between two strikes. */
@@ -74,8 +74,12 @@ export function withSwarm(
 
     for (let count = 0; count < waveLength && left > 0; count++, left--) {
       const role = random.pick(roles);
-      const strike = random.pick(features)(drawTarget(random.pick(aims), role, random));
-      if (swarm.add(strike)) swarm.waitFor(random.pick(cues), role);
+      const cue = random.pick(cues);
+      // An election comes only if the leader is away for long enough.
+      const forcesElection = cue === 'election';
+      const target = drawTarget(forcesElection ? 'leader' : random.pick(aims), role, random);
+      const strike = random.pick(features)(target);
+      if (swarm.add(strike, forcesElection ? BEYOND_FAILOVER : undefined)) swarm.waitFor(cue, role);
     }
   }
   return { ...base, actions: swarm.actions, isSwarm: true };
@@ -92,7 +96,7 @@ function drawTarget(aim: Aim, target: OwnRole, random: RandomStream): PreferredT
 
   // With overlapping faults, several members can claim to lead.
   if (aim === 'leader' && leads !== undefined && states.includes(leads))
-    return { role, state: leads, count: random.pick(['any', undefined]) };
+    return { role, state: leads, count: random.pick(['any', undefined, undefined]) };
   if (aim === 'state' && states.length > 0) {
     const state = random.pick([...settledStates, ...states]);
     return { role, state, count: random.pick(['any', 'each']) };
@@ -102,8 +106,8 @@ function drawTarget(aim: Aim, target: OwnRole, random: RandomStream): PreferredT
 
 /** A swarm storm under construction. */
 class Swarm {
-  private readonly durations: readonly [number, number];
-  private readonly gaps: readonly [number, number];
+  private readonly durations: FailoverRange;
+  private readonly gaps: FailoverRange;
   private readonly restartPercent: number;
 
   constructor(
@@ -154,7 +158,7 @@ class Swarm {
    * Adds a strike if the rules allow it, and returns whether they did. If `nemesis.spare` has no room for it, the
    * earlier victims get time to return first.
    */
-  add(strike: readonly StormAction[]): boolean {
+  add(strike: readonly StormAction[], durations = this.durations): boolean {
     const { subject } = this.context;
     if (strike.length === 0) return false;
 
@@ -162,7 +166,7 @@ class Swarm {
     const isArmed = strike.some(({ step }) => step.before ?? step.after ?? step.method);
     if (isArmed && subject.nemesis.spare?.some(({ kind }) => kind === 'role')) return false;
 
-    const steps = strike.map((action) => this.withDuration(action));
+    const steps = strike.map((action) => this.withDuration(action, durations));
     const addition = [steps, [...this.untilAllAreBack(), ...steps]].find((actions) =>
       obeysRules({ actions: [...this.actions, ...actions], isSwarm: true }, subject),
     );
@@ -185,11 +189,11 @@ class Swarm {
     ];
   }
 
-  private withDuration(fault: StormAction): StormAction {
+  private withDuration(fault: StormAction, durations: FailoverRange): StormAction {
     const definition = this.context.subject.registry.faults.get(fault.kind ?? '')?.definition;
     if (!definition || !faultLasts(definition)) return fault;
 
-    const ms = drawLogFailovers(this.own.pace, ...this.durations, this.context.random);
+    const ms = drawLogFailovers(this.own.pace, ...durations, this.context.random);
     return { ...fault, step: { ...fault.step, for: formatStormDuration(ms) } };
   }
 }

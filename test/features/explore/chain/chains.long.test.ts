@@ -71,7 +71,9 @@ async function replay(text: string) {
 const FEW_KINDS = 'kinds: [kill, lose-answer], targets: Sender';
 
 test('a fault is added at a call that only a recovery makes, and the finding has just these faults', async () => {
-  const { findings, coverage } = await search(await load(false, FEW_KINDS), { runs: 40 });
+  // With a spared role, only chains inject faults at calls.
+  const rules = `${FEW_KINDS}, spare: each Counter`;
+  const { findings, coverage } = await search(await load(false, rules), { runs: 80 });
   expect(findings).toMatchObject([{ cause: 'relay/once', isMinimal: true }]);
   expect(findings[0]!.faults).toEqual([
     expect.stringContaining('fault: kill'),
@@ -92,7 +94,7 @@ test('a fault is added at a call that only a recovery makes, and the finding has
 });
 
 test('every fault of a chain fires at its point, and the careful twin passes', async () => {
-  const { passed, trials } = await search(await load(true, ''), { runs: 24 });
+  const { passed, trials } = await search(await load(true, ''), { runs: 50 });
   expect(passed).toBe(true);
   const chains = trials.filter(({ storm }) => storm.actions.some(({ link }) => link));
   expect(chains.length).toBeGreaterThan(10);
@@ -125,14 +127,14 @@ test('a caller is paused both before its request leaves and before it reads the 
 });
 
 test('the coverage lists untried combinations, but none that the rules forbid', async () => {
-  const { combinations = {} } = (await search(await load(true, FEW_KINDS), { runs: 2 })).coverage;
+  const { combinations = {} } = (await search(await load(true, FEW_KINDS), { runs: 3 })).coverage;
   expect(new Set(Object.values(combinations))).toEqual(new Set([0, 1]));
   expect(Object.keys(combinations).join()).not.toMatch(/pause|fail-call|peer/);
 });
 
 test('chains keep to the rules of the storms', async () => {
   const rules = 'except: [pause, fail-call], targets: b, faults: 2, outage: 0s';
-  const { trials } = await search(await load(true, rules));
+  const { trials } = await search(await load(true, rules), { runs: 28 });
   const faults = trials.map(({ storm }) => stormFaults(storm));
   expect(faults.flat().filter(({ link }) => link).length).toBeGreaterThan(6);
   expect(Math.max(...faults.map(({ length }) => length))).toBe(2);
