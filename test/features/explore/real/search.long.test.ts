@@ -104,7 +104,7 @@ timeline: [${written}, { fault: restart, process: Store }]`,
 });
 
 test.concurrent('a correct service passes', async ({ expect }) => {
-  const here = memberProject({ command: 'echo up; sleep 600' });
+  const here = memberProject({ command: 'echo up; sleep 600' }, [], { nemesis: { faults: 2 } });
   const flags = ['--allow-commands', '--no-opening', '--runs', '2'];
   expect(await here.explore('a.yaml', ...flags)).toMatchObject({ code: 0, storms: 2 });
 });
