@@ -45,8 +45,11 @@ export function softwareOption(): Option {
 }
 
 /** Creates `--jobs`. `what` completes the help text, as in "how many storms run at the same time". */
-export function jobsOption(what: string): Option {
-  const about = `how many ${what} at the same time (default: one per core; fewer with limited memory)`;
+export function jobsOption(
+  what: string,
+  byDefault = 'one per core; fewer with limited memory',
+): Option {
+  const about = `how many ${what} at the same time (default: ${byDefault})`;
   return new Option('-j, --jobs <n>', about).argParser(readJobs);
 }
 

@@ -60,7 +60,12 @@ export const addExplore: AddCommand = (program, lazy) =>
       "run this machine's share of the storms; see `merge-reports`",
       readShard,
     )
-    .addOption(jobsOption('storms run'))
+    .addOption(
+      jobsOption(
+        'storms run',
+        'one per core, or fewer with limited memory; 8 for real processes, which overlap only if they are isolated and the load allows',
+      ),
+    )
     .option('-v, --verbose', 'print the steps of each storm and the full report')
     .addHelpText('after', EXAMPLES)
     .action(lazy(async () => (await import('./action.ts')).exploreCommand));
