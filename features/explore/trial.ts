@@ -21,7 +21,7 @@ import { auditFailure, withTimeToRecover } from './history-audit.ts';
 import { optionalSteps } from './real/optional-steps.ts';
 import type { RealEvidence, StormOutput, StormRunOptions } from './real/runner.ts';
 import { phaseOfStep, stormToScenario } from './storm/scenario.ts';
-import type { Storm } from './storm/storm.ts';
+import { type Storm, totalWaitUs } from './storm/storm.ts';
 import type { ScenarioUnderTest } from './subject.ts';
 
 export interface Trial extends RealEvidence {
@@ -38,12 +38,12 @@ export interface Trial extends RealEvidence {
   readonly isDetailed?: boolean;
 }
 
-/** The event limit suits a storm of this length, and grows with a longer outage. */
+/** The event limit suits a storm of this length, and grows with a longer outage or a swarm storm. */
 const USUAL_STORM_MS = 180_000;
 
 /** Builds a storm's `cluster:` section. If `isLimited`, adds the event limit that stops a livelock. */
 export function buildStormCluster(
-  { keys, actions, outageMs = 0 }: Storm,
+  { keys, actions, isSwarm, outageMs = 0 }: Storm,
   subject: ScenarioUnderTest,
   isLimited: boolean,
 ): unknown {
@@ -51,7 +51,9 @@ export function buildStormCluster(
     actions.flatMap(({ conf }) => (conf ? JSON.stringify(conf) : [])),
   );
   const layers = [...[...distinctConfTexts].map((text) => JSON.parse(text)), ...keys];
-  const events = Math.ceil(subject.maxEvents * Math.max(1, outageMs / USUAL_STORM_MS));
+
+  const lengthMs = isSwarm ? USUAL_STORM_MS + totalWaitUs(actions) / 1_000 : outageMs;
+  const events = Math.ceil(subject.maxEvents * Math.max(1, lengthMs / USUAL_STORM_MS));
   const limits = isLimited ? [{ limits: { events } }] : [];
   return applyClusterLayers(subject.written, [...layers.map((conf) => ({ conf })), ...limits]);
 }

@@ -151,6 +151,13 @@ export function withoutActions(storm: Storm, isGone: (action: StormAction) => bo
   };
 }
 
+/** The longest time that the generated waits can take. The checks between them come on top. */
+export function totalWaitUs(actions: readonly StormAction[]): number {
+  return actions
+    .filter(({ step, isOwn }) => step.wait && !isOwn)
+    .reduce((sum, { step }) => sum + parseMicrosOrZero(step.within ?? step.wait), 0);
+}
+
 /** The kind of a fault with its variant: `disk full`, `clock behind`. */
 export function describeFaultVariant({ kind, step }: StormAction): string {
   return [kind, step.is, step.behind && 'behind'].filter(Boolean).join(' ');

@@ -23,11 +23,14 @@ import {
   RESTART_DAEMONS_ACTION,
   type Storm,
   type StormAction,
+  totalWaitUs,
 } from './storm.ts';
 import type { PreferredTarget } from './storm-random.ts';
 import { drawCallFaults, drawFeatures, type SwarmContext } from './swarm-features.ts';
 
 const STRIKES = 20;
+/** The rest of `limits.time` is for the startup, the last strike and the recoveries. */
+const MAX_SHARE_OF_TIME = 0.25;
 /** The strikes between two recoveries. A fault at a call fires only once, and is armed again after each recovery. */
 const WAVE_LENGTHS = { withCallFaults: [1, 2, 3], without: [4, 10, Infinity] };
 
@@ -161,6 +164,7 @@ class Swarm {
   add(strike: readonly StormAction[], durations = this.durations): boolean {
     const { subject } = this.context;
     if (strike.length === 0) return false;
+    if (totalWaitUs(this.actions) > MAX_SHARE_OF_TIME * subject.cluster.limits.time) return false;
 
     // It is not known when a fault at a call or event fires, so it could overlap with any later fault.
     const isArmed = strike.some(({ step }) => step.before ?? step.after ?? step.method);

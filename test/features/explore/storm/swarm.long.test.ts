@@ -57,6 +57,15 @@ always: { count: Ticker, is: at least 1 }`;
   for (const storm of storms) expect((await trials.run(storm)).symptom).toBeUndefined();
 });
 
+test.each(['time: 5m', 'events: 600'])('it stays within the limit `%s`', async (limit) => {
+  const text = scenario('none', 'kinds: pause, spare: any Ticker').replace(
+    'cluster:',
+    `cluster:\n  limits: { ${limit} }`,
+  );
+  const { storms, trials } = await swarms(text, 6);
+  for (const storm of storms) expect((await trials.run(storm)).symptom).toBeUndefined();
+});
+
 test('a stuck member is noticed before a later kill frees it', async () => {
   const { storms, trials } = await swarms(scenario('stuck', 'kinds: pause'), 6);
   const killAll = { kind: 'kill', step: { fault: 'kill', process: 'each Ticker' } };
