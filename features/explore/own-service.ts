@@ -2,6 +2,7 @@
 
 import { compact, unique } from '../../core/base/util/lists.ts';
 import { rootPluginOf } from '../../core/plugin/loading/reserved.ts';
+import type { ScenarioResult } from '../../core/result/result.ts';
 import { RandomStream } from '../../core/simulator/kernel/random.ts';
 import type { Diagnostic } from '../trials/diagnostic.ts';
 import { diagnostic } from '../trials/diagnostic.ts';
@@ -20,10 +21,13 @@ import {
 } from './storm/role-use.ts';
 import { stormToScenario } from './storm/scenario.ts';
 import type { StormAction } from './storm/storm.ts';
-import { withoutLongWait } from './storm/storm.ts';
+import { createWaitAction, withoutLongWait } from './storm/storm.ts';
 import type { FaultTargets, TargetRole } from './storm/storm-random.ts';
 import type { FirstRun, OwnRole, ScenarioUnderTest } from './subject.ts';
 import { buildStormCluster } from './trial.ts';
+
+/** The time for clients to write and read some of their keys. */
+const PROBE_MS = 3_000;
 
 /** Returns the subject unchanged if faults can hit no role of the user. `calm` is the run without a fault. */
 export async function withOwnService(
@@ -38,7 +42,9 @@ export async function withOwnService(
   const mainRole = usersTargets.find(({ leads }) => leads) ?? usersTargets[0];
   if (!mainRole || !calm.result.passed || !calm.coverage) return given;
 
-  const subject = given.isReal ? withKeysForShards(given, calm.coverage) : given;
+  const subject = given.isReal
+    ? await withKeysForShards(given, calm.coverage, (extended) => probe(extended, runner))
+    : given;
   const failover = await runFailover(subject, mainRole, runner);
   const runs = { calm: calm.coverage, failover: failover?.output.coverage };
   const roles = usersTargets.map((target) => {
@@ -58,6 +64,19 @@ export async function withOwnService(
   const firstRuns = compact([...subject.firstRuns, failover]);
   const observed = { ...withoutUnused(subject, roles, runs), own: { roles, pace }, firstRuns };
   return subject.isReal ? withRealPace(observed, pace) : observed;
+}
+
+/** Makes a short run without a fault, whose harm does not count towards the verdict. */
+async function probe(subject: ScenarioUnderTest, runner: TrialRunner): Promise<ScenarioResult> {
+  const base = withoutLongWait(subject.baseStorm(new RandomStream(0, 'calm')));
+  const actions = [...base.actions, createWaitAction(PROBE_MS)];
+  const storm = { ...base, actions, skipsWaits: true };
+  const loaded = await runner.load(subject.written, stormToScenario(storm, subject));
+
+  const earlierRuns = runner.record.length;
+  const { result } = await runner.run(requireFirstScenario(loaded));
+  runner.record.splice(earlierRuns);
+  return result;
 }
 
 async function runFailover(

@@ -1,5 +1,6 @@
 /** Adapts the clients of a real service to its storms: bursts of writes, and keys for every shard. */
 
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import type { RunCoverage } from '../../../core/trace/coverage.ts';
 import { diagnostic } from '../../trials/diagnostic.ts';
 import { unusedName } from '../../trials/handles.ts';
@@ -19,10 +20,11 @@ export function withBursts(entry: Plain): Plain {
  * If the run without a fault has ended with several leaders, adds a workload with enough keys for them all, or else a
  * note. The existing workload keeps its keys, because only with few of them is each one checked for outages.
  */
-export function withKeysForShards(
+export async function withKeysForShards(
   subject: ScenarioUnderTest,
   calm: Pick<RunCoverage, 'finalStates'>,
-): ScenarioUnderTest {
+  runWithoutFault: (subject: ScenarioUnderTest) => Promise<ScenarioResult>,
+): Promise<ScenarioUnderTest> {
   const { cluster, workloads, takenNames, harms } = subject;
   const plan = cluster.programs?.find(({ workload }) => workload)?.workload;
   const entries = Object.values(workloads).filter(({ workload }) => workload === PROGRAM_WORKLOAD);
@@ -44,14 +46,24 @@ export function withKeysForShards(
   if (keys >= neededKeys) return subject;
   if (plan.setsKeys || entries.some((entry) => entry.keys !== undefined))
     return withNote(`\`keys\` is ${keys}. Remove it, or raise it to ${neededKeys}.`);
+  // Causes are named after their workload, so an accepted one would return under another name.
+  if (subject.nemesis.accept.length > 0)
+    return withNote(`\`keys\` is ${keys}. Raise it to ${neededKeys}.`);
 
   const name = unusedName('shards', [...takenNames, ...Object.keys(workloads)]);
-  return {
+  const extended = {
     ...subject,
     workloads: { ...workloads, [name]: { ...entries[0], keys: neededKeys - keys } },
     takenNames: [...takenNames, name],
     harms: harms.some((harm) => harm.endsWith('.lost')) ? [...harms, `${name}.lost`] : harms,
   };
+
+  // A service may have only the keys that its setup has created.
+  const { failure } = await runWithoutFault(extended);
+  if (!failure) return extended;
+  return withNote(
+    `a run with more keys failed without a fault (${failure.message}). If the service takes any key, set \`keys\` to ${neededKeys}.`,
+  );
 }
 
 /** The most leaders that any role has. */
