@@ -77,7 +77,9 @@ function splitSeries(
 ): OpeningStorm[][] {
   const maxFaults = nemesis.hasFaults ? nemesis.faults : Infinity;
   const fits = (series: readonly Storm[]) =>
-    series.length <= MAX_ITEMS && series.flatMap(drawnFaults).length <= maxFaults;
+    series.length <= MAX_ITEMS &&
+    series.flatMap(drawnFaults).length <= maxFaults &&
+    !series.some(needsOwnEnding);
 
   const parts: OpeningStorm[][] = [];
   for (const item of items) {
@@ -86,6 +88,11 @@ function splitSeries(
     else parts.push([item]);
   }
   return parts;
+}
+
+/** A series checks for a whole cluster after each item, but audits and undoes commands only at its end. */
+function needsOwnEnding({ actions }: Storm): boolean {
+  return actions.some(({ undo, audit }) => undo || audit);
 }
 
 /**

@@ -4,6 +4,7 @@ import { expect, test, vi } from 'vitest';
 import { RandomStream } from '../../../../core/simulator/kernel/random.ts';
 import { prepareScenarioUnderTest } from '../../../../features/explore/open-subject.ts';
 import { openingCases } from '../../../../features/explore/opening-progress.ts';
+import { arrangeRealOpening } from '../../../../features/explore/real/opening.ts';
 import { stormToScenario } from '../../../../features/explore/storm/scenario.ts';
 import {
   drawnFaults,
@@ -98,6 +99,14 @@ test('a spared majority never crashes', async () => {
 test('an accepted cause cannot hide another item', async () => {
   const accept = [{ cause: 'clients-is-not-served-during-kill', because: 'it has no failover' }];
   expect((await search({ nemesis: { accept } })).storms).toHaveLength(11);
+});
+
+test('a command that must be undone shares no cluster', async () => {
+  const { subject, guide } = await search();
+  const actions = [{ kind: 'remove', step: { run: 'remove' }, undo: { run: 'add' } }];
+  const cases = ['a', 'b', 'c'].map((opening) => ({ ...guide.calm(), actions, opening }));
+  const storms = arrangeRealOpening(cases, guide.calm(), subject, new RandomStream(1, 'test'));
+  expect(storms.slice(1)).toEqual(cases);
 });
 
 test('several leaders get more keys, and every member is cut off', async () => {
