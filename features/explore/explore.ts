@@ -308,6 +308,7 @@ class Explorer {
       jobs,
       mayStart: (index) => queue.at(index) !== undefined && !isOver() && !this.hasBailed,
       isDecided: () => this.hasBailed || (isOver() && hasOpenFinding()),
+      isAccepted: (trial) => this.findings.isAccepted({ trial, cause: undefined }),
       run: (index) => this.trials.run(queue.at(index)!.storm),
       judge: async (index, trial) => {
         await this.judge(numberOf(index), await this.diagnose(trial));

@@ -18,6 +18,8 @@ export interface RealSearch {
   mayStart(index: number): boolean;
   /** Whether the search has no use for more results. */
   isDecided(): boolean;
+  /** Whether `nemesis.accept` covers the failure of this run. */
+  isAccepted(trial: Trial): boolean;
   run(index: number): Promise<Trial>;
   judge(index: number, trial: Trial): Promise<void>;
   /** Saves a failure that is yet to be repeated. Returns a function that removes it. */
@@ -39,8 +41,8 @@ interface SuspectStorm {
 }
 
 const ADMISSION_POLL_MS = 500;
-/** A wrong history often depends on a race, so it gets several chances to recur. */
-const WRONG_HISTORY_REPETITIONS = 3;
+/** A failure often depends on a race, so it gets several chances to recur. */
+const FAILURE_REPETITIONS = 3;
 
 export class SideBySide {
   private readonly running = new Set<RunningStorm>();
@@ -127,7 +129,9 @@ export class SideBySide {
     if (alone.result.interrupted) return;
 
     removeDraft?.();
-    if (hasWrongHistory(trial) && !alone.symptom) {
+    if (this.forbidsPass(trial) && !this.failsSearch(alone)) {
+      // No finding will account for the harm of this accepted failure.
+      if (alone.symptom) this.runner.forget(alone);
       this.maxRunning = 1;
       return search.judge(index, asUnconfirmed(trial));
     }
@@ -138,11 +142,22 @@ export class SideBySide {
   }
 
   private async repeat(index: number, first: Trial): Promise<Trial> {
-    const repetitions = hasWrongHistory(first) ? WRONG_HISTORY_REPETITIONS : 1;
+    const repetitions = this.forbidsPass(first) ? FAILURE_REPETITIONS : 1;
     for (let count = 1; ; count++) {
       const trial = await this.search.run(index);
       if (trial.symptom || count === repetitions || !this.search.mayStart(index)) return trial;
     }
+  }
+
+  /** Runs that collide, as over a lock, fail before their first fault. Any later failure may be a race in the service. */
+  private forbidsPass(first: Trial): boolean {
+    const isBeforeFaults = first.coverage?.struck.length === 0;
+    return this.failsSearch(first) && (hasWrongHistory(first) || !isBeforeFaults);
+  }
+
+  /** Whether the run would have failed the search, had it been alone. A run on a slow machine has no symptom. */
+  private failsSearch(trial: Trial): boolean {
+    return trial.symptom !== undefined && !this.search.isAccepted(trial);
   }
 }
 
@@ -157,10 +172,10 @@ function hasWrongHistory({ symptom, result }: Trial): boolean {
   );
 }
 
-/** No load explains a wrong history, so the search must not pass. But a shared file could, so it is no finding. */
+/** The load does not explain the failure, so the search must not pass. But a shared file could, so it is no finding. */
 function asUnconfirmed(trial: Trial): Trial {
   const why = `it failed beside other storms (${trial.symptom!.title}), but not alone`;
   const hint =
-    'Unless the runs share a file, that is a rare failure of the service. Search again with `--jobs 1`.';
+    'Unless the runs share a file or overload the disk, that is a rare failure of the service. Search again with `--jobs 1`.';
   return { ...trial, symptom: undefined, doubt: { kind: 'no-verdict', why, hint } };
 }

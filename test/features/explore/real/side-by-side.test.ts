@@ -11,6 +11,7 @@ const OUTCOMES = {
   stopped: { result: { interrupted: true } },
   doubted: { result: { passed: true }, doubt: { kind: 'no-verdict' } },
   late: { result: { failure: { by: 'measure' } }, symptom: { title: 'late' } },
+  crashed: { result: { failure: { by: 'event' } }, symptom: { title: 'crashed' } },
   wrong: { result: { failure: { by: 'linearizability' } }, symptom: { title: 'wrong' } },
 };
 
@@ -32,6 +33,7 @@ function startSearch(storms: number, jobs = 2) {
     jobs,
     mayStart: (index) => index < storms && !state.isOver,
     isDecided: () => false,
+    isAccepted: ({ symptom }) => symptom === OUTCOMES.late.symptom,
     run(index) {
       events.push(`run ${index}`);
       return new Promise((resolve) => enders.set(index, resolve));
@@ -87,6 +89,22 @@ test('a wrong history that does not recur in time is neither a finding nor a pas
   expect(await end(1, 'wrong')).toBe('save 1, run 1');
   expect(await end(1, 'passed')).toBe('remove 1, doubted 1');
   await done;
+});
+
+test('a crash that no load explains does not become a pass', async () => {
+  const { end } = startSearch(2);
+  await end(0, 'passed');
+  expect(await end(1, 'crashed')).toBe('save 1, run 1');
+  expect(await end(1, 'passed')).toBe('run 1');
+  expect(await end(1, 'passed')).toBe('run 1');
+  expect(await end(1, 'passed')).toBe('remove 1, doubted 1');
+});
+
+test('an accepted failure of the repetition does not replace a wrong history', async () => {
+  const { end } = startSearch(2);
+  await end(1, 'wrong');
+  expect(await end(1, 'late')).toBe('remove 1, doubted 1, run 0');
+  await end(0, 'passed');
 });
 
 test('Ctrl-C during the repetition keeps the draft', async () => {
