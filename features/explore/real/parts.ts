@@ -5,7 +5,7 @@ import {
   createWaitAction,
   drawnFaults,
   isUserAction,
-  parseMicrosOrZero,
+  remainingFaultMs,
   type Storm,
 } from '../storm/storm.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
@@ -29,10 +29,8 @@ export function sliceParts(
   const kept = storm.actions.slice(starts[start], starts[end]);
 
   // The final healing must not cut short the faults that overlapped with the removed parts.
-  let remainingUs = 0;
-  for (const { step } of kept)
-    remainingUs = Math.max(remainingUs - parseMicrosOrZero(step.wait), parseMicrosOrZero(step.for));
-  if (remainingUs > 0) kept.push(createWaitAction(Math.ceil(remainingUs / 1_000)));
+  const remainingMs = remainingFaultMs(kept);
+  if (remainingMs > 0) kept.push(createWaitAction(remainingMs));
 
   return { ...storm, actions: [...storm.actions.filter(isUserAction), ...kept] };
 }

@@ -125,6 +125,14 @@ export function parseMicrosOrZero(text: unknown): number {
   return parsed && 'value' in parsed ? parsed.value : 0;
 }
 
+/** How long the timed faults among these actions can go on after the last of them. */
+export function remainingFaultMs(actions: readonly StormAction[]): number {
+  let remainingUs = 0;
+  for (const { step } of actions)
+    remainingUs = Math.max(remainingUs - parseMicrosOrZero(step.wait), parseMicrosOrZero(step.for));
+  return Math.ceil(remainingUs / 1_000);
+}
+
 export function isUserAction(action: StormAction): boolean {
   return action.isOwn === true;
 }

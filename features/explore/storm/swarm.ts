@@ -19,8 +19,8 @@ import {
   drawnFaults,
   formatStormDuration,
   HEAL_EVERYTHING_ACTION,
-  parseMicrosOrZero,
   RESTART_DAEMONS_ACTION,
+  remainingFaultMs,
   type Storm,
   type StormAction,
   totalWaitUs,
@@ -179,15 +179,8 @@ class Swarm {
   }
 
   private untilAllAreBack(): StormAction[] {
-    let remainingUs = 0;
-    for (const { step } of this.actions)
-      remainingUs = Math.max(
-        remainingUs - parseMicrosOrZero(step.wait),
-        parseMicrosOrZero(step.for),
-      );
-
     return [
-      createWaitAction(Math.ceil(remainingUs / 1_000) + 100),
+      createWaitAction(remainingFaultMs(this.actions) + 100),
       RESTART_DAEMONS_ACTION,
       createWaitAction(START_MICROS / 1_000),
     ];
