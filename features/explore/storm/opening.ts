@@ -197,7 +197,14 @@ function killsAfterCommands({ subject, random, baseStorm }: OpeningContext): Ope
       const isSingle = roles.filter((role) => role === member.role).length === 1;
       const loss = isSingle ? { ...kill, step: { ...kill.step, process: member.role } } : kill;
 
-      const actions = [...base.actions, command, loss, untilFailover(own.pace)];
+      // A service that has just started may have no member that could take over, and would ignore the command.
+      const actions = [
+        ...base.actions,
+        untilFailover(own.pace),
+        command,
+        loss,
+        untilFailover(own.pace),
+      ];
       const name = OPENING_NAMES.killAfterCommand(kind, member.role);
       const opening = OPENING_NAMES.onHost(name, member.host);
       return { ...withEnding({ ...base, actions }, subject, lasting, random), opening };

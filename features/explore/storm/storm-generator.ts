@@ -63,8 +63,14 @@ const BLACKOUT_TURN = { earlyStorms: 20, everyEarly: 4, everyLater: 16 };
 const MAX_REPEATS = 4;
 /** For built-in roles, every fourth storm is a chain, offset so that it does not coincide with the blackout storms. */
 const CHAIN_TURN = { every: 4, at: 2 };
-/** The strategies against a user's own service take these turns. docs/contributing/explore.md has the measurements. */
-const TURNS = ['swarm', 'swarm', 'chain', 'round'] as const;
+/**
+ * The strategies against a user's own service take these turns. Rounds find most bugs of a service that runs its own
+ * election, and swarm storms those of any other. docs/contributing/explore.md has the measurements.
+ */
+const TURNS = {
+  ownElection: ['swarm', 'round', 'round', 'chain', 'round', 'round'],
+  other: ['swarm', 'swarm', 'chain', 'swarm', 'round'],
+} as const;
 /** Every nth round begins after an uptime, which multiplies its cost. No chain builds on such a round. */
 const UPTIME_EVERY = 20;
 /** How a long storm ends. An item that is listed twice is drawn twice as often. */
@@ -209,8 +215,9 @@ export class StormGenerator {
       chain: () => this.chains.next(random),
       round: () => this.round(random),
     };
-    const due = TURNS[(number - 1) % TURNS.length]!;
-    for (const strategy of unique([due, ...TURNS])) {
+    const turns = TURNS[hasOwnElection(this.subject) ? 'ownElection' : 'other'];
+    const due = turns[(number - 1) % turns.length]!;
+    for (const strategy of unique([due, ...turns])) {
       for (let draws = 0; draws < MAX_DRAWS; draws++) {
         const storm = strategies[strategy]();
         if (storm && obeysRules(storm, this.subject))
@@ -385,6 +392,12 @@ export class StormGenerator {
   private get losses(): StormAction[] {
     return this.subject.lasting.filter((action) => (this.failures.get(action) ?? 0) < MAX_FAILURES);
   }
+}
+
+/** Whether a role has a leader, and no other system to choose it. The connections of real processes are not seen. */
+function hasOwnElection({ own, isReal }: ScenarioUnderTest): boolean {
+  const roles = own && !isReal ? own.roles : [];
+  return roles.some(({ leads, use }) => leads !== undefined && use.systems.length <= 1);
 }
 
 /** Clients first write something that can be lost. That takes a few answers, and not the usual long wait. */
