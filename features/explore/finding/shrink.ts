@@ -154,6 +154,7 @@ class Shrinker {
       hasLostFault = false;
       while (await this.dropEach(isFault)) hasLostFault = true;
     }
+    await this.best.tryChange({ actions: withJoinedWaits(this.storm.actions) });
   }
 
   private async shrinkLong(): Promise<void> {

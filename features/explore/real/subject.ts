@@ -14,6 +14,8 @@ import type { ScenarioUnderTest } from '../subject.ts';
 import type { StormOutput } from './runner.ts';
 
 const CRASH_CAUSE = 'never-event-node-crashed';
+const LATE_READS =
+  'The final reads come once in each storm, so damage that a later fault repairs can go unnoticed.';
 const RECOVERY = { minSeconds: 60, failovers: 5 };
 
 export function withRealRules(subject: ScenarioUnderTest, model: ScenarioModel): ScenarioUnderTest {
@@ -53,7 +55,7 @@ export function withRealRules(subject: ScenarioUnderTest, model: ScenarioModel):
     // Placing a fault at a call and testing a fix both need a run that repeats exactly.
     kinds: generator.kinds,
     causes: [],
-    notes: [...notes, diagnostic('explore/real-faults', {}, text), ...leftOut],
+    notes: [...notes, diagnostic('explore/real-faults', {}, `${text} ${LATE_READS}`), ...leftOut],
   };
 }
 

@@ -241,6 +241,8 @@ export class StormGenerator {
     const { subject, chains } = this;
     const { own } = subject;
     if (!own) return undefined;
+    // Without an exact replay, an accepted failure cannot be told from another one among so many faults.
+    if (subject.isReal && subject.nemesis.accept.length > 0) return undefined;
 
     const base = warmedUp(this.baseStorm(random), own);
     if (subject.isReal) return withRealSwarm(base, own, { subject, random, points: [] });

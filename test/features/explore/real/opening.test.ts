@@ -130,3 +130,9 @@ test('a swarm storm waits for about a minute', async () => {
     100e6,
   );
 });
+
+test('with an accepted cause, no swarm storm can hide another failure behind it', async () => {
+  const nemesis = { accept: [{ cause: 'clients-lost-after-kill', because: 'known' }] };
+  const { subject } = await search({ nemesis });
+  expect(new StormGenerator(subject).next(new RandomStream(1, 'a'), true).isSwarm).toBeUndefined();
+});
