@@ -37,6 +37,14 @@ export const COLLECTION_OPTIONS = {
   }),
 };
 
+const BURST_OPTIONS = {
+  bursts: t.bool({
+    about:
+      'follows each successful write with more, without a pause; not for queues or custom models',
+    optional: true,
+  }),
+};
+
 const SHARED_OBJECT =
   'operations without a key would disturb the history of another workload: list all hosts in one';
 
@@ -46,16 +54,19 @@ interface SharedWorkload extends ServiceClient {
   readonly defaults: ClientDefaults;
   /** Whether several servers get pinned clients unless the scenario says otherwise. */
   readonly pinsByDefault: boolean;
+  /** Adds the option `bursts`. A plugin's workload lacks it, since the plugin may have given that name another meaning. */
+  readonly offersBursts?: boolean;
   /** Needed if `model` may be a script. */
   loadModel?(name: string): Promise<Model>;
 }
 
 export function sharedWorkload(service: SharedWorkload): WorkloadDefinition {
-  const { role, model, defaults, pinsByDefault } = service;
+  const { role, model, defaults, pinsByDefault, offersBursts = false } = service;
   const hasKeys = service.operations.every(({ fields }) => fields.includes('key'));
   const collectionOptions = isCollectionName(model) ? COLLECTION_OPTIONS : {};
   const options = {
     ...clientOptions(defaults),
+    ...((offersBursts ? BURST_OPTIONS : {}) as typeof BURST_OPTIONS),
     ...(collectionOptions as typeof COLLECTION_OPTIONS),
   };
 
@@ -75,7 +86,7 @@ export function sharedWorkload(service: SharedWorkload): WorkloadDefinition {
 
       const catchUpMs = given['catch-up'] ?? (defaults['catch-up'] ?? CATCH_UP_US) / 1_000;
       // Each order of concurrent enqueues is another state, so bursts would make a queue's history too hard to check.
-      const hasBursts = given.bursts === true && model !== 'queue';
+      const hasBursts = offersBursts && given.bursts === true && model !== 'queue';
       const settings = { service, servers, keys, everyMs, timeoutMs, catchUpMs, hasBursts };
       const pinsClients = given.staying ?? (pinsByDefault && servers.length > 1);
       const pinnedServers = pinsClients ? servers : [];
@@ -112,11 +123,6 @@ function clientOptions({ clients, keys, every, timeout }: ClientDefaults) {
       optional: true,
     }),
     staying: t.bool({ about: 'adds one client pinned to each server', optional: true }),
-    bursts: t.bool({
-      about:
-        'follows each successful write with more, without a pause; not for queues or custom models',
-      optional: true,
-    }),
   };
 }
 

@@ -67,6 +67,7 @@ function workloadOf(
     operations,
     defaults: plan,
     pinsByDefault: isCollectionName(model),
+    offersBursts: true,
     loadModel,
     async perform(sys, request) {
       const operation = operations.find((known) => known.name === request.op)!;

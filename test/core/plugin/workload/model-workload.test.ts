@@ -63,12 +63,20 @@ const perform: ModelWorkload['perform'] = async (sys, { op, server, key, value }
 
 interface Setup extends Behaviour {
   readonly workload?: Partial<ModelWorkload>;
+  readonly definition?: ReturnType<typeof modelWorkload>;
   readonly options?: object;
   readonly steps?: readonly object[];
   readonly scenario?: object;
 }
 
-async function playStore({ workload, options, steps = [], scenario, ...behaviour }: Setup) {
+async function playStore({
+  workload,
+  definition,
+  options,
+  steps = [],
+  scenario,
+  ...behaviour
+}: Setup) {
   const store = () =>
     definePlugin({
       name: 'store',
@@ -85,7 +93,9 @@ async function playStore({ workload, options, steps = [], scenario, ...behaviour
           main: (sys) => serve(sys, behaviour),
         },
       },
-      workloads: { users: modelWorkload({ model: 'set', role: 'Store', perform, ...workload }) },
+      workloads: {
+        users: definition ?? modelWorkload({ model: 'set', role: 'Store', perform, ...workload }),
+      },
     });
   const run = await play(
     {
@@ -419,14 +429,10 @@ test.each([
   );
 });
 
-test('bursts multiply the writes, but not the requests to dead servers', async () => {
-  const steps = [
-    { expect: { measure: 'users.acknowledged-writes', is: 'at least 60' } },
-    { fault: 'kill', process: 'each Store', as: 'down' },
-    { wait: '5s' },
-    { expect: { measure: 'users.ops', since: 'down', is: 'at most 60' } },
-    { heal: 'everything' },
-  ];
-  expect((await playStore({ steps, options: { bursts: true } })).failure?.by).toBe('lost-writes');
-  expect((await playStore({ steps })).failure?.step).toBe('2');
+test('an option that a plugin calls `bursts` keeps its meaning', async () => {
+  const base = modelWorkload({ model: 'set', role: 'Store', perform });
+  const definition = { ...base, options: { ...base.options, bursts: t.bool({ optional: true }) } };
+  const writes = async (bursts: boolean) =>
+    (await playStore({ definition, options: { bursts } })).measures.acknowledged!.value;
+  expect(await writes(true)).toBe(await writes(false));
 });
