@@ -13,6 +13,7 @@ import type { Problem } from '../../../core/plugin/values/source.ts';
 import { InputFingerprints } from '../../../core/scenario/fingerprint/inputs.ts';
 import { type CommandProgram, commandPrograms } from '../../../core/scenario/real-members.ts';
 import type { LoadedScenario } from '../../../core/scenario/scenario-loader.ts';
+import type { StrictLevel } from '../../../core/scenario/strict-levels.ts';
 import { loadProjectSettings } from '../../../features/config/project-settings.ts';
 import { portablePath } from '../../../features/explore/copy-scenario.ts';
 import type {
@@ -21,6 +22,7 @@ import type {
   ExploreResult,
 } from '../../../features/explore/explore.ts';
 import { explore } from '../../../features/explore/explore.ts';
+import { realJobs } from '../../../features/explore/real/capacity.ts';
 import { RealTrialRunner } from '../../../features/explore/real/runner.ts';
 import { explorationDocument } from '../../../features/explore/report/document.ts';
 import { isUsersPlugin } from '../../../features/explore/storm/role-use.ts';
@@ -51,6 +53,7 @@ interface ExploreFlags
   readonly out?: string;
   readonly config?: string | boolean;
   readonly opening?: boolean;
+  readonly sideBySide?: boolean;
   readonly vary?: boolean;
   readonly unguided?: boolean;
   readonly verifyDeterminism?: boolean;
@@ -63,8 +66,6 @@ type ExploreSettings = Omit<ExploreOptions, 'isOver'>;
  * for real processes, which run in wall-clock time.
  */
 const DEFAULT_RUNS = { builtIn: 100, own: 500, real: 20 };
-/** The measured load decides below this bound. Real clusters also share the disk, which is not measured. */
-const DEFAULT_REAL_JOBS = 8;
 
 export async function exploreCommand(
   path: string,
@@ -83,9 +84,9 @@ export async function exploreCommand(
   const isReal = hasRealProcesses(loaded);
   const folder = findingsFolder(flags);
   const report = openDocument(ignoreConfiguredReporters(command, flags));
-  const settings = resolveSettings(loaded, flags);
-  const { runs, seed, shard } = settings;
   const projectLevel = (await loadProjectSettings(flags.config ?? true)).settings.strictLevel;
+  const settings = resolveSettings(loaded, flags, projectLevel);
+  const { runs, seed, shard } = settings;
 
   // Real storms get their threads as the machine has room for them.
   const pool = new RunPool(isReal ? 1 : settings.jobs, 'inline');
@@ -165,11 +166,16 @@ function findingsFolder({ out = 'findings' }: ExploreFlags): string {
   return path;
 }
 
-function resolveSettings(loaded: LoadedFiles, flags: ExploreFlags): ExploreSettings {
+function resolveSettings(
+  loaded: LoadedFiles,
+  flags: ExploreFlags,
+  projectLevel: StrictLevel | undefined,
+): ExploreSettings {
   const sizes = [...loaded.registries.keys()].map(inlineSize);
   const maxJobs = MAX_STORMS_IN_FLIGHT;
-  const jobs =
-    flags.jobs ?? (hasRealProcesses(loaded) ? DEFAULT_REAL_JOBS : defaultJobs({ sizes, maxJobs }));
+  const jobs = hasRealProcesses(loaded)
+    ? realJobs(flags, projectLevel)
+    : (flags.jobs ?? defaultJobs({ sizes, maxJobs }));
 
   return {
     runs: flags.runs ?? (flags.for === undefined ? defaultRuns(loaded) : Infinity),

@@ -63,8 +63,12 @@ export const addExplore: AddCommand = (program, lazy) =>
     .addOption(
       jobsOption(
         'storms run',
-        'one per core, or fewer with limited memory; 8 for real processes, which overlap only if they are isolated and the load allows',
+        'one per core, or fewer with limited memory; 8 for real storms that run side by side',
       ),
+    )
+    .option(
+      '--side-by-side',
+      'let isolated real storms overlap, as the load allows (the default at strict level 5)',
     )
     .option('-v, --verbose', 'print the steps of each storm and the full report')
     .addHelpText('after', EXAMPLES)

@@ -2,6 +2,7 @@
 
 import { freemem } from 'node:os';
 import type { ClusterModel } from '../../../core/scenario/model.ts';
+import type { StrictLevel } from '../../../core/scenario/strict-levels.ts';
 import { type MachineResources, machineResources } from '../../run/pool/machine-resources.ts';
 import { startLoadMeter } from './machine-load.ts';
 import { mayHaveOutsideState } from './outside-state.ts';
@@ -17,6 +18,22 @@ interface MachineState extends MachineResources {
 const USABLE_SHARE = 0.8;
 /** The load is measured for this long before each further start. That also keeps the costly starts apart. */
 const LOAD_WINDOW_MS = 2_000;
+
+/** The measured load decides below this bound. Real clusters also share the disk, which is not measured. */
+const DEFAULT_JOBS = 8;
+const SIDE_BY_SIDE_LEVEL: StrictLevel = 5;
+
+/**
+ * Returns the most storms that may run at once. Up to 0.1.8 that was one, whatever `--jobs` said, so the scripts of an
+ * older project may share a file between runs.
+ */
+export function realJobs(
+  { jobs, sideBySide }: { readonly jobs?: number | undefined; readonly sideBySide?: boolean },
+  projectLevel = 0,
+): number {
+  const mayOverlap = sideBySide === true || projectLevel >= SIDE_BY_SIDE_LEVEL;
+  return mayOverlap ? (jobs ?? DEFAULT_JOBS) : 1;
+}
 
 export class Capacity {
   /** The most that any of the first runs has used. */

@@ -1,7 +1,7 @@
 /** Which real clusters run side by side, and how many of them. */
 
 import { expect, test } from 'vitest';
-import { fitsBeside } from '../../../../features/explore/real/capacity.ts';
+import { fitsBeside, realJobs } from '../../../../features/explore/real/capacity.ts';
 import { mayHaveOutsideState } from '../../../../features/explore/real/outside-state.ts';
 import { loadProject } from '../../../../features/import/load-project.ts';
 
@@ -41,3 +41,13 @@ test.for(['etcd', 'redis', 'mongodb', 'postgres'])(
     expect(mayHaveOutsideState(clusters[0]!)).toBe(false);
   },
 );
+
+test.each([
+  [{}, undefined, 1],
+  [{ jobs: 4 }, 4, 1],
+  [{ sideBySide: true }, 4, 8],
+  [{}, 5, 8],
+  [{ jobs: 1 }, 5, 1],
+])('with %j at level %s, up to %i real storms overlap', (flags, level, jobs) => {
+  expect(realJobs(flags, level)).toBe(jobs);
+});
