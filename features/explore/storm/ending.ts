@@ -11,7 +11,6 @@ import { unusedName } from '../../trials/handles.ts';
 import { CHECK_NAMES } from '../../trials/identifiers.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
 import { obeysRules } from './budget.ts';
-import { hitsLeader } from './fault-generator.ts';
 import { drawFailovers, paceOf, untilFailover } from './pace.ts';
 import { SHORT_LIMIT_MICROS } from './scenario.ts';
 import { formatStormDuration, type Storm, type StormAction } from './storm.ts';
@@ -125,7 +124,9 @@ export function onlyLoss(actions: readonly StormAction[], losses: readonly Storm
   const recent = actions.slice(actions.findLastIndex(({ phase }) => phase === 'after-healing') + 1);
   // Read backwards: the last fault, and then what precedes it, which must be a command that leaves the service up.
   const [fault, command, ...earlier] = recent.filter(({ kind }) => kind).reverse();
-  if (!fault?.isUntimed || earlier.length > 0 || command?.step.fault || command?.stops) return;
+  if (!fault?.isUntimed || earlier.length > 0 || command?.step.fault) return;
+  // A command that must be undone, such as a decommission, may have removed the spare member.
+  if (command?.stops || command?.undo) return;
 
   const isLasting = !fault.step.for && !recent.some(({ step }) => step.heal);
   // A chain's partition leaves the daemon reachable by its clients. They may never fail over, so recovery is not
@@ -138,8 +139,6 @@ export function onlyLoss(actions: readonly StormAction[], losses: readonly Storm
 
   return losses.find((loss) => {
     const victim = loss.victims![0]!;
-    const isSame = loss.kind === fault.kind && victim.role === role;
-    // A command that must be undone, such as a decommission, may have removed the spare worker.
-    return isSame && victim.hosts.includes(hosts[0]!) && (!command?.undo || hitsLeader(loss));
+    return loss.kind === fault.kind && victim.role === role && victim.hosts.includes(hosts[0]!);
   });
 }

@@ -177,7 +177,10 @@ function rounds({ subject, random, baseStorm }: OpeningContext): OpeningStorm[] 
   });
 }
 
-/** A command such as a switchover gives one member a task, and the others may wait for it. Which one is not known. */
+/**
+ * A command such as a switchover gives one member a task, and the others may wait for it. Which one is not known, so
+ * the storms of a command are the same up to the kill: with different seeds, each could miss that member.
+ */
 function killsAfterCommands({ subject, random, baseStorm }: OpeningContext): OpeningStorm[] {
   const { own, generator, registry, lasting } = subject;
   if (!own || !generator.kinds.includes('kill')) return [];
@@ -187,10 +190,11 @@ function killsAfterCommands({ subject, random, baseStorm }: OpeningContext): Ope
     .filter(({ leads }) => leads)
     .flatMap(({ role, hosts }) => hosts.map((host) => ({ role, host })));
 
-  return commandKinds.flatMap((kind) =>
-    members.map((member) => {
-      const base = baseStorm();
-      const command = generator.fault(kind, random)!;
+  return commandKinds.flatMap((kind) => {
+    const base = baseStorm();
+    const command = generator.fault(kind, random)!;
+
+    return members.map((member) => {
       const kill = untimed(generator.fault('kill', random, member)!);
       // Only a fault of a single process counts as a survivable loss.
       const { roles } = subject.cluster.hosts.find(({ name }) => name === member.host)!;
@@ -208,8 +212,8 @@ function killsAfterCommands({ subject, random, baseStorm }: OpeningContext): Ope
       const name = OPENING_NAMES.killAfterCommand(kind, member.role);
       const opening = OPENING_NAMES.onHost(name, member.host);
       return { ...withEnding({ ...base, actions }, subject, lasting, random), opening };
-    }),
-  );
+    });
+  });
 }
 
 /**

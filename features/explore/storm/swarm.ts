@@ -166,6 +166,10 @@ class Swarm {
     if (strike.length === 0) return false;
     if (totalWaitUs(this.actions) > MAX_SHARE_OF_TIME * subject.cluster.limits.time) return false;
 
+    // Such a command may take a member out until the storm ends, so several could leave too few.
+    const mustBeUndone = ({ undo }: StormAction) => undo !== undefined;
+    if (strike.some(mustBeUndone) && this.actions.some(mustBeUndone)) return false;
+
     // It is not known when a fault at a call or event fires, so it could overlap with any later fault.
     const isArmed = strike.some(({ step }) => step.before ?? step.after ?? step.method);
     if (isArmed && subject.nemesis.spare?.some(({ kind }) => kind === 'role')) return false;

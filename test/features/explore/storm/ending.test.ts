@@ -44,3 +44,15 @@ test.each([
 ])('the service is not checked after %s', (_, actions) => {
   expect(lossOf(actions)).toBeUndefined();
 });
+
+test('a command that must be undone may also have removed the successor of the leader', () => {
+  const killLeader = fault('kill', ['a'], { process: 'leader Worker' });
+  const selectedBy = { role: 'Worker', state: 'leader' };
+  const loss = {
+    ...killLeader,
+    victims: [{ ...killLeader.victims![0]!, hitsOne: true, selectedBy }],
+  };
+
+  expect(onlyLoss([COMMAND, KILL, createWaitAction(1)], [loss])).toBe(loss);
+  expect(onlyLoss([{ ...COMMAND, undo: {} }, KILL, createWaitAction(1)], [loss])).toBeUndefined();
+});

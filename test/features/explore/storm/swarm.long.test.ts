@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { RandomStream } from '../../../../core/simulator/kernel/random.ts';
 import { prepareScenarioUnderTest } from '../../../../features/explore/open-subject.ts';
 import { drawnFaults, type Storm } from '../../../../features/explore/storm/storm.ts';
+import { StormGenerator } from '../../../../features/explore/storm/storm-generator.ts';
 import { withSwarm } from '../../../../features/explore/storm/swarm.ts';
 import { StormRunner } from '../../../../features/explore/trial.ts';
 import { explorer, runnerInThisThread } from '../support.ts';
@@ -66,6 +67,12 @@ test.each(['time: 5m', 'events: 600'])('it stays within the limit `%s`', async (
   for (const storm of storms) expect((await trials.run(storm)).symptom).toBeUndefined();
 });
 
+test('it has at most one command that must be undone, since several could remove every member', async () => {
+  const { storms } = await swarms(scenario('none', 'kinds: [pause, drain]'), 10);
+  const counts = storms.map(({ actions }) => actions.filter(({ undo }) => undo).length);
+  expect(Math.max(...counts)).toBe(1);
+});
+
 test('a stuck member is noticed before a later kill frees it', async () => {
   const { storms, trials } = await swarms(scenario('stuck', 'kinds: pause'), 6);
   const killAll = { kind: 'kill', step: { fault: 'kill', process: 'each Ticker' } };
@@ -85,6 +92,16 @@ test('a bug that needs six pauses is found during the opening, and keeps only th
 test('the correct service has no finding', async () => {
   const here = explorer({ 'a.yaml': scenario('none') });
   expect(await here.explore('a.yaml', '--runs', '30')).toMatchObject({ code: 0, storms: 30 });
+});
+
+test('the kills after a command share a seed, so that each hits a member with another task', async () => {
+  const { trials } = await swarms(scenario('none', 'kinds: [kill, hand-over]'), 0);
+  const generator = new StormGenerator(trials.subjects[0]!);
+  const calm = { storm: generator.calm(), points: [] };
+  const seeds = generator
+    .opening(calm, new RandomStream(1, 'opening'))
+    .flatMap((storm) => (kindsOf(storm).includes('hand-over') ? storm.seed : []));
+  expect(seeds).toEqual([seeds[0], seeds[0]]);
 });
 
 test('the opening kills each member after a command', async () => {
