@@ -37,6 +37,7 @@ import { hasManyFaults, withoutFaults } from './halve-faults.ts';
 import { relocateFailure } from './relocate.ts';
 import { shrink } from './shrink.ts';
 import { rolesWithSpares } from './spares.ts';
+import { isHold } from './step-edits.ts';
 
 /** The failed storms that have the same cause. */
 export interface FindingGroup extends StormDiagnosis {
@@ -134,8 +135,7 @@ export class FindingCollector {
       if (wouldBeGrouped || drawnFaults(rest).length === 0) continue;
 
       const trial = await trials.attempt(rest);
-      const diagnoses =
-        trial && isSameSymptom(trial.symptom, symptom!) ? await diagnose(trial, trials) : [];
+      const diagnoses = trial?.symptom ? await diagnose(trial, trials) : [];
       const hidden = diagnoses.find((diagnosis) => !this.groupOf(diagnosis));
       if (hidden) return hidden;
     }
@@ -354,7 +354,15 @@ export class FindingCollector {
 
 /** Lists one step for each fault. A comment gives its point or its length, if other steps decide that. */
 export function faultSteps(storm: Storm, failedPhase?: Phase): string[] {
-  return stormFaults(storm).map((fault) => {
+  const faults = stormFaults(storm);
+  // A held call is listed with the fault that it places. If that is gone, the call itself disturbs the run.
+  const isLoneHold = (action: StormAction) =>
+    isHold(action) && !faults.some(({ link }) => link && link === action.link);
+  const listed = [...storm.actions, ...compact([storm.lasting])].filter(
+    (action) => faults.includes(action) || isLoneHold(action),
+  );
+
+  return listed.map((fault) => {
     const { link } = fault;
     const isPlaced = link && storm.actions.find((action) => action.link === link) !== fault;
     const lastsUs = failedPhase === 'during-fault' ? 0 : lengthUs(fault, storm);

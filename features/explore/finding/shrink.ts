@@ -27,6 +27,7 @@ import { simplifySteps } from './simpler-steps.ts';
 import { SmallestStorm } from './smallest-storm.ts';
 import {
   isFault,
+  isHold,
   isLongHold,
   stepsThatRan,
   stepsUntilFailure,
@@ -152,7 +153,8 @@ class Shrinker {
       await simplifySteps(this.best);
 
       hasLostFault = false;
-      while (await this.dropEach(isFault)) hasLostFault = true;
+      while (await this.dropEach((action) => isFault(action) || isHold(action)))
+        hasLostFault = true;
     }
     await this.best.tryChange({ actions: withJoinedWaits(this.storm.actions) });
   }

@@ -7,9 +7,14 @@ export function isFault({ kind }: StormAction): boolean {
   return kind !== undefined;
 }
 
+/** Whether the step holds a call only to place another fault. */
+export function isHold({ step, kind, isOwn }: StormAction): boolean {
+  return step.fault === 'hold-call' && kind === undefined && !isOwn;
+}
+
 /** Whether the step holds a call for as long as its caller is paused. The failure may need only that. */
-export function isLongHold({ step, kind }: StormAction): boolean {
-  return step.fault === 'hold-call' && kind === undefined && step.for === undefined;
+export function isLongHold(action: StormAction): boolean {
+  return isHold(action) && action.step.for === undefined;
 }
 
 export function withOnlyHold(

@@ -72,8 +72,8 @@ export interface StormAction {
   readonly phase?: Phase | undefined;
   /** For a check before healing: the survivable fault that justifies it. */
   readonly loss?: StormAction;
-  /** The steps that put one fault of a chain at its point share this object. */
-  readonly link?: Readonly<Record<'role' | 'point' | 'host', string>> | undefined;
+  /** The steps that put one fault at its point share this object. `host` is unset if the run chooses it. */
+  readonly link?: Readonly<{ role: string; point: string; host?: string }> | undefined;
   /** True for a fault that lasts until a step heals it, whenever that is. */
   readonly isUntimed?: boolean;
   readonly victims?: readonly Victim[];
@@ -172,7 +172,7 @@ export function describeFaultVariant({ kind, step }: StormAction): string {
 }
 
 export function describeLink({ point, role, host }: NonNullable<StormAction['link']>): string {
-  return `\`${point}\` of the ${role} on ${host}`;
+  return `\`${point}\` of the ${role}${host === undefined ? '' : ` on ${host}`}`;
 }
 
 export function formatAction({ step: { [IF_POSSIBLE]: _, ...step } }: StormAction): string {

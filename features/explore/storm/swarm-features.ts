@@ -10,6 +10,7 @@ import type { FaultRandom } from '../../../core/plugin/declarations/storms.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
 import type { Point } from '../../../core/trace/point.ts';
+import { pointName } from '../chain/link.ts';
 import { isRead } from '../chain/point-faults.ts';
 import { hostsWithRole, type ScenarioUnderTest } from '../subject.ts';
 import { hitsLeader, untilEvent, withTrigger } from './fault-generator.ts';
@@ -118,11 +119,13 @@ function atLeadersCall(context: SwarmContext): SwarmFeature | undefined {
     if (!fault || !hitsLeader(fault)) return [];
 
     const step = callFaultStep(callKind, { process: fault.step.process }, call);
-    const untilFired = { step: untilEvent({ event: EVENT_KIND.fired }, pace.failoverMs / 2) };
-    if (callKind === 'hold-call') return [{ step: { ...step, for: '10ms' } }, untilFired, fault];
+    const link = { role: call.role, point: pointName(call) };
+    const untilFired = { step: untilEvent({ event: EVENT_KIND.fired }, pace.failoverMs / 2), link };
+    if (callKind === 'hold-call')
+      return [{ step: { ...step, for: '10ms' }, link }, untilFired, { ...fault, link }];
 
     const reaction = createWaitAction(drawLogFailovers(pace, 0.01, 0.2, random));
-    return [{ ...fault, kind: callKind, step }, untilFired, reaction, fault];
+    return [{ ...fault, kind: callKind, step, link }, untilFired, reaction, fault];
   };
 }
 

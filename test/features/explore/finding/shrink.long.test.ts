@@ -3,7 +3,7 @@
 import { expect, test, vi } from 'vitest';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import type { LoadedScenario } from '../../../../core/scenario/scenario-loader.ts';
-import { FindingCollector } from '../../../../features/explore/finding/findings.ts';
+import { FindingCollector, faultSteps } from '../../../../features/explore/finding/findings.ts';
 import { shrink } from '../../../../features/explore/finding/shrink.ts';
 import { SmallestStorm } from '../../../../features/explore/finding/smallest-storm.ts';
 import { prepareScenarioUnderTest } from '../../../../features/explore/open-subject.ts';
@@ -109,6 +109,22 @@ test('a check does not lose the healing that justifies it', async () => {
   expect(await best.tryChange({ actions: [...healed(kill('b')), check] })).toBe(true);
 });
 
+test('a duplicate does not hide a later failure with another symptom', async () => {
+  const { trials, run } = await open();
+  const findings = new FindingCollector(trials, { onFailure() {}, onFile() {} });
+  const check: StormAction = {
+    step: { expect: { cluster: 'whole' }, within: '10s' },
+    phase: 'after-healing',
+  };
+  const powerOff = fault('power-off', ['c'], { host: 'c' });
+  const brokenStep = { step: { host: 'c', run: 'false' } };
+
+  const known = [...harmless(5), ...healed(kill('b')), check];
+  for (const actions of [known, [...known, ...healed(powerOff), brokenStep]])
+    await findings.add({ trial: await run(actions), cause: undefined }, 1);
+  expect(findings.all).toHaveLength(2);
+});
+
 test('a duplicate is not shrunk, and does not hide a cause with other faults', async () => {
   const { trials, run } = await open();
   const onFailure = vi.fn();
@@ -121,4 +137,19 @@ test('a duplicate is not shrunk, and does not hide a cause with other faults', a
 
   expect(onFailure).toHaveBeenCalledTimes(2);
   expect(findings.all.map(({ cause }) => cause.split('-after-')[1])).toEqual(['kill', 'power-off']);
+});
+
+test('the list of faults omits a held call only if it places one of them', () => {
+  const link = { role: 'Server', point: 'rpc/copy' };
+  const hold = { step: { fault: 'hold-call', method: 'rpc/copy' }, link };
+  const stepsOf = (...actions: StormAction[]) =>
+    faultSteps({ subject: 0, seed: 1, keys: [], actions });
+
+  expect(stepsOf(hold, { ...kill('b'), link })).toEqual([
+    expect.stringMatching(/kill.*at `rpc\/copy` of the Server$/),
+  ]);
+  expect(stepsOf(hold, kill('b'))).toEqual([
+    expect.stringContaining('hold-call'),
+    expect.stringContaining('kill'),
+  ]);
 });
