@@ -24,7 +24,7 @@ export interface Exploration {
   readonly id: string;
   readonly passed: boolean;
   readonly interrupted: boolean;
-  /** Set if nothing was tested, with the reason. Such an exploration does not pass. */
+  /** Set if nothing was tested, or an essential part was not, with the reason. Such an exploration does not pass. */
   readonly untested?: string | undefined;
   /** Set if the search ended before its opening did. Absent in reports up to 0.1.8. */
   readonly unfinishedOpening?: UnfinishedOpening | undefined;

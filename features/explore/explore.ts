@@ -41,10 +41,11 @@ import { FindingCollector, type FindingsListener } from './finding/findings.ts';
 import { notesOnAudit } from './history-audit.ts';
 import { prepareScenarioUnderTest } from './open-subject.ts';
 import { findUnfinishedOpening, openingCases } from './opening-progress.ts';
-import { noteOnDoubt, noteOnPassAlone, notesOnExits } from './real/doubt.ts';
+import { untestedShards } from './real/clients.ts';
+import { noteOnDoubt, noteOnPassAlone, noteOnUnconfirmed, notesOnExits } from './real/doubt.ts';
 import { RealTrialRunner, removeLogs, saveLogs } from './real/runner.ts';
 import { begunOpenings, restOfSeries } from './real/series.ts';
-import { SideBySide } from './real/side-by-side.ts';
+import { describeFailure, SideBySide } from './real/side-by-side.ts';
 import { checkedLoss } from './storm/ending.ts';
 import { type OpeningStorm, type Storm, withoutActions } from './storm/storm.ts';
 import { StormGenerator } from './storm/storm-generator.ts';
@@ -211,7 +212,10 @@ class Explorer {
     // With more shards than storms, some shards are empty. Do not report those as untested.
     const isShard = shard !== undefined;
     const isEmptyShard = isShard && shard.index > runs;
-    const untested = isEmptyShard ? undefined : untestedReason(storms, coverage, isShard);
+    const untested = isEmptyShard
+      ? undefined
+      : (untestedReason(storms, coverage, isShard) ??
+        untestedShards(this.trials.subjects, projectLevel));
     const share = shareOfOpening(this.opening, shard);
     const unfinishedOpening = findUnfinishedOpening(share, this.ranOpening, projectLevel);
 
@@ -302,6 +306,11 @@ class Explorer {
   private runRealStorms(queue: StormQueue, runner: RealTrialRunner, jobs: number): Promise<void> {
     const { isOver } = this.options;
     const numberOf = (index: number) => queue.at(index)!.number;
+    const keep = (index: number, trial: Trial) => {
+      const number = numberOf(index);
+      const { logs } = saveLogs(trial, runner.directory, `storm-${number}`);
+      return { number, result: trial.result, logs };
+    };
     const hasOpenFinding = () => this.findings.all.some(({ accepted }) => accepted === undefined);
 
     return new SideBySide(runner, {
@@ -315,11 +324,9 @@ class Explorer {
         queue.markJudged(index);
       },
       saveDraft: (index, trial) => this.findings.saveDraft(trial, numberOf(index)),
-      onPassedAlone: (index, first) => {
-        const number = numberOf(index);
-        const { logs } = saveLogs(first, runner.directory, `storm-${number}`);
-        this.notes.push(noteOnPassAlone({ number, result: first.result, logs }));
-      },
+      onPassedAlone: (index, first) => this.notes.push(noteOnPassAlone(keep(index, first))),
+      onUnconfirmed: (index, first) =>
+        this.notes.push(noteOnUnconfirmed(describeFailure(first), keep(index, first))),
     }).run();
   }
 

@@ -63,6 +63,8 @@ export interface ScenarioUnderTest {
   readonly kinds: readonly string[];
   /** Undefined if faults can hit only built-in roles. */
   readonly own?: OwnService | undefined;
+  /** True if the storms keep too few keys for the service's leaders, because more keys gave wrong results. */
+  readonly hasSuspectKeys?: boolean;
   /** Faults that the cluster should survive without being healed. */
   readonly lasting: readonly StormAction[];
   /** For each configuration key that storms vary, its candidate values as `conf:` overrides. */

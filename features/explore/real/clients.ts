@@ -1,6 +1,8 @@
 /** Adapts the clients of a real service to its storms: bursts of writes, and keys for every shard. */
 
 import type { ScenarioResult } from '../../../core/result/result.ts';
+import { LOST_WRITES } from '../../../core/scenario/fails.ts';
+import type { StrictLevel } from '../../../core/scenario/strict-levels.ts';
 import type { RunCoverage } from '../../../core/trace/coverage.ts';
 import { diagnostic } from '../../trials/diagnostic.ts';
 import { unusedName } from '../../trials/handles.ts';
@@ -10,6 +12,8 @@ import type { ScenarioUnderTest } from '../subject.ts';
 const PROGRAM_WORKLOAD = 'node/clients';
 /** If keys are hashed, a given shard then has none with a probability below 2%. */
 const KEYS_PER_LEADER = 4;
+const WRONG_RESULTS: readonly string[] = [LOST_WRITES, 'linearizability'];
+const SUSPECT_KEYS_LEVEL: StrictLevel = 5;
 
 /** An entry of `workloads` keeps its own `bursts`. */
 export function withBursts(entry: Plain): Plain {
@@ -61,9 +65,24 @@ export async function withKeysForShards(
   // A service may have only the keys that its setup has created.
   const { failure } = await runWithoutFault(extended);
   if (!failure) return extended;
-  return withNote(
-    `a run with more keys failed without a fault (${failure.message}). If the service takes any key, set \`keys\` to ${neededKeys}.`,
+
+  const noted = withNote(
+    `a run with more keys failed without a fault (${failure.message}). If the service takes any key, that is a bug: set \`keys\` to ${neededKeys} to see it. Otherwise set \`keys\` to ${keys}.`,
   );
+  return { ...noted, hasSuspectKeys: WRONG_RESULTS.includes(failure.by) };
+}
+
+/**
+ * Returns why the search cannot pass, if it cannot. Wrong results for the added keys may show a broken shard. But an
+ * SQL `UPDATE` also acknowledges a write to a row that does not exist, so only the user can tell.
+ */
+export function untestedShards(
+  subjects: readonly ScenarioUnderTest[],
+  projectLevel = 0,
+): string | undefined {
+  const isSuspect = subjects.some(({ hasSuspectKeys }) => hasSuspectKeys);
+  if (!isSuspect || projectLevel < SUSPECT_KEYS_LEVEL) return undefined;
+  return 'More keys gave wrong results without a fault, so some shards may be untested.';
 }
 
 /** The most leaders that any role has. */

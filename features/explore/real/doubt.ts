@@ -100,6 +100,12 @@ export function noteOnPassAlone({ number, result, logs }: DoubtedStorm): Diagnos
   return diagnostic('explore/passed-alone', { storm: number }, text);
 }
 
+export function noteOnUnconfirmed(failure: string, { number, logs }: DoubtedStorm): Diagnostic {
+  const logsHint = logs === undefined ? '' : ` Its logs are in \`${logs}\`.`;
+  const text = `Storm ${number} failed beside other storms (${failure}), and no run alone has confirmed that.${logsHint}`;
+  return diagnostic('explore/unconfirmed-failure', { storm: number }, text);
+}
+
 /**
  * Reports what would go unnoticed: a clean exit or an accepted crash fails no storm, and healing hides it. Nor does a
  * command that could not run.

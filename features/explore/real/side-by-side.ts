@@ -7,6 +7,7 @@
 
 import { setTimeout } from 'node:timers/promises';
 import { isSevere } from '../../trials/harm.ts';
+import { isSameSymptom } from '../../trials/symptom.ts';
 import type { Trial } from '../trial.ts';
 import { isWrongAtAnySpeed } from './doubt.ts';
 import { type RealTrialRunner, removeLogs } from './runner.ts';
@@ -26,6 +27,8 @@ export interface RealSearch {
   saveDraft(index: number, trial: Trial): () => void;
   /** Called with the first run of a storm whose repetition has passed. */
   onPassedAlone(index: number, first: Trial): void;
+  /** Called with a failure that was not repeated, or whose repetition has failed in another way. */
+  onUnconfirmed(index: number, first: Trial): void;
 }
 
 interface RunningStorm {
@@ -122,7 +125,11 @@ export class SideBySide {
 
   private async settle({ index, trial, removeDraft }: SuspectStorm): Promise<void> {
     const { search } = this;
-    if (search.isDecided()) return removeDraft?.();
+    if (search.isDecided()) {
+      removeDraft?.();
+      if (this.failsSearch(trial)) search.onUnconfirmed(index, trial);
+      return;
+    }
 
     const alone = await this.repeat(index, trial);
     // After Ctrl-C, the draft is all that remains of the failure.
@@ -136,7 +143,9 @@ export class SideBySide {
       return search.judge(index, asUnconfirmed(trial));
     }
 
+    const hasRecurred = trial.symptom && isSameSymptom(alone.symptom, trial.symptom);
     if (isCleanPass(alone)) search.onPassedAlone(index, trial);
+    else if (this.failsSearch(trial) && !hasRecurred) search.onUnconfirmed(index, trial);
     removeLogs(trial.logs);
     await search.judge(index, alone);
   }
@@ -145,7 +154,8 @@ export class SideBySide {
     const repetitions = this.forbidsPass(first) ? FAILURE_REPETITIONS : 1;
     for (let count = 1; ; count++) {
       const trial = await this.search.run(index);
-      if (trial.symptom || count === repetitions || !this.search.mayStart(index)) return trial;
+      const hasFailed = trial.symptom !== undefined || this.failsSearch(trial);
+      if (hasFailed || count === repetitions || !this.search.mayStart(index)) return trial;
     }
   }
 
@@ -157,7 +167,8 @@ export class SideBySide {
 
   /** Whether the run would have failed the search, had it been alone. A run on a slow machine has no symptom. */
   private failsSearch(trial: Trial): boolean {
-    return trial.symptom !== undefined && !this.search.isAccepted(trial);
+    if (trial.symptom) return !this.search.isAccepted(trial);
+    return !trial.doubt && trial.harms.some(isSevere);
   }
 }
 
@@ -172,9 +183,14 @@ function hasWrongHistory({ symptom, result }: Trial): boolean {
   );
 }
 
+/** Describes a run that has a symptom, or else severe harm. */
+export function describeFailure({ symptom, harms }: Trial): string {
+  return symptom?.title ?? harms.find(isSevere)!.text;
+}
+
 /** The load does not explain the failure, so the search must not pass. But a shared file could, so it is no finding. */
 function asUnconfirmed(trial: Trial): Trial {
-  const why = `it failed beside other storms (${trial.symptom!.title}), but not alone`;
+  const why = `it failed beside other storms (${describeFailure(trial)}), but not alone`;
   const hint =
     'Unless the runs share a file or overload the disk, that is a rare failure of the service. Search again with `--jobs 1`.';
   return { ...trial, symptom: undefined, doubt: { kind: 'no-verdict', why, hint } };

@@ -2,6 +2,7 @@
 
 import { expect, test, vi } from 'vitest';
 import { prepareScenarioUnderTest } from '../../../../features/explore/open-subject.ts';
+import { untestedShards } from '../../../../features/explore/real/clients.ts';
 import type { TrialOutput } from '../../../../features/trials/runner.ts';
 import { runnerInThisThread } from '../support.ts';
 
@@ -18,12 +19,13 @@ const SCENARIO = `cluster:
   hosts: { "s[1:2]": { roles: Db } }
 timeline: []`;
 
-function observation(passed: boolean): TrialOutput {
+function observation(passed: boolean, by = 'expect'): TrialOutput {
   const states = Array(2).fill(['Db', 'leader']);
-  const failure = passed ? undefined : { message: 'no such table' };
+  const failure = passed ? undefined : { by, message: 'no such table' };
   return {
     result: { passed, failure, steps: [], measures: {}, sightings: [{ seenMs: 0 }], workloads: [] },
     coverage: { states, finalStates: states, sharedRoles: ['Db'], moments: [], footprints: [] },
+    harms: [],
   } as unknown as TrialOutput;
 }
 
@@ -42,3 +44,22 @@ test.each([
   expect(Object.keys(workloads)).toEqual(['clients']);
   expect(notes.map(({ code }) => code)).toContain('explore/few-keys');
 });
+
+test.each([
+  ['linearizability', 5, true],
+  ['linearizability', 4, false],
+  ['expect', 5, false],
+] as const)(
+  'if more keys fail by %s, a search at level %i is unknown: %s',
+  async (by, level, isUnknown) => {
+    const runner = runnerInThisThread();
+    vi.spyOn(runner, 'run').mockImplementation(async ({ workloads }) =>
+      observation(workloads.length === 1, by),
+    );
+    const { loaded } = await runner.read([['a.yaml', SCENARIO]]);
+    const scenario = loaded.find((one) => 'cluster' in one)!;
+
+    const subject = await prepareScenarioUnderTest(scenario, 0, runner, false);
+    expect(untestedShards([subject], level) !== undefined).toBe(isUnknown);
+  },
+);

@@ -10,9 +10,13 @@ const OUTCOMES = {
   passed: { result: { passed: true } },
   stopped: { result: { interrupted: true } },
   doubted: { result: { passed: true }, doubt: { kind: 'no-verdict' } },
-  late: { result: { failure: { by: 'measure' } }, symptom: { title: 'late' } },
-  crashed: { result: { failure: { by: 'event' } }, symptom: { title: 'crashed' } },
-  wrong: { result: { failure: { by: 'linearizability' } }, symptom: { title: 'wrong' } },
+  harmed: { result: { passed: true }, harms: [{ kind: 'loss', text: 'a write is lost' }] },
+  late: { result: { failure: { by: 'measure' } }, symptom: { name: 'late', title: 'late' } },
+  crashed: { result: { failure: { by: 'event' } }, symptom: { name: 'crashed', title: 'crashed' } },
+  wrong: {
+    result: { failure: { by: 'linearizability' } },
+    symptom: { name: 'wrong', title: 'wrong' },
+  },
 };
 
 function startSearch(storms: number, jobs = 2) {
@@ -28,11 +32,11 @@ function startSearch(storms: number, jobs = 2) {
     },
   };
 
-  const state = { isOver: false };
+  const state = { isOver: false, isDecided: false };
   const done = new SideBySide(runner, {
     jobs,
     mayStart: (index) => index < storms && !state.isOver,
-    isDecided: () => false,
+    isDecided: () => state.isDecided,
     isAccepted: ({ symptom }) => symptom === OUTCOMES.late.symptom,
     run(index) {
       events.push(`run ${index}`);
@@ -46,6 +50,7 @@ function startSearch(storms: number, jobs = 2) {
       return () => events.push(`remove ${index}`);
     },
     onPassedAlone: (index) => events.push(`note ${index}`),
+    onUnconfirmed: (index) => events.push(`keep ${index}`),
   }).run();
 
   /** Ends a run, and returns what follows from that. */
@@ -105,6 +110,27 @@ test('an accepted failure of the repetition does not replace a wrong history', a
   await end(1, 'wrong');
   expect(await end(1, 'late')).toBe('remove 1, doubted 1, run 0');
   await end(0, 'passed');
+});
+
+test('harm that has failed no check does not become a pass either', async () => {
+  const { end, state } = startSearch(2);
+  await end(0, 'passed');
+  expect(await end(1, 'harmed')).toBe('run 1');
+  state.isOver = true;
+  expect(await end(1, 'passed')).toBe('doubted 1');
+});
+
+test('the logs of a failure are kept if the repetition fails in another way', async () => {
+  const { end, state } = startSearch(2);
+  await end(1, 'wrong');
+  state.isOver = true;
+  expect(await end(1, 'crashed')).toBe('remove 1, keep 1, crashed 1');
+});
+
+test('the logs of a failure are kept if the search ends before its repetition', async () => {
+  const { end, state } = startSearch(2);
+  state.isDecided = state.isOver = true;
+  expect(await end(1, 'wrong')).toBe('save 1, remove 1, keep 1');
 });
 
 test('Ctrl-C during the repetition keeps the draft', async () => {
