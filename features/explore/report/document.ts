@@ -28,7 +28,7 @@ import { EXPLORATION_SCHEMA, type Exploration, type StormFinding } from '../expl
 import { describeReproduction } from '../finding/reproduction.ts';
 import { describeSpares } from '../finding/spares.ts';
 import { coverageBlocks } from './coverage-blocks.ts';
-import { describeOpening, describeUnfinishedOpening } from './opening.ts';
+import { describeIncompleteCases, describeOpening, describeUnfinishedOpening } from './opening.ts';
 import { describeUntornWrites } from './torn-writes.ts';
 
 const MAX_RISKS = 3;
@@ -224,7 +224,7 @@ function verdictOf(exploration: Exploration): string {
     untested?.replace(/\.$/, ''),
     describeFindingCount(unaccepted, storms),
     acceptedCount > 0 && `${pluralize(acceptedCount, 'cause')} accepted`,
-    describeUnfinishedOpening(exploration),
+    describeUnfinishedOpening(exploration) ?? describeIncompleteCases(exploration),
   ];
   return clauses.filter(Boolean).join('; ');
 }

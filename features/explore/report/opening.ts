@@ -30,6 +30,17 @@ export function describeUnfinishedOpening(exploration: Exploration): string | un
   return `${text}, and needs a search of about ${amount} ${unit === 'm' ? 'min' : unit}`;
 }
 
+/** Returns a clause for the verdict line of a finished opening. A shard's coverage lacks the cases of the others. */
+export function describeIncompleteCases(exploration: Exploration): string | undefined {
+  const { passed, shard, unfinishedOpening, coverage } = exploration;
+  if (!passed || shard || unfinishedOpening) return undefined;
+
+  const counts = Object.values(coverage.opening ?? {});
+  const incomplete = counts.filter((count) => count === 0).length;
+  if (incomplete === 0) return undefined;
+  return `${incomplete} of the opening's ${pluralize(counts.length, 'case')} not completed`;
+}
+
 /** An open finding decides the verdict, and the time spent on shrinking it would spoil the estimate. */
 function openingToFinish({ findings, unfinishedOpening }: Exploration) {
   return findings.some(({ accepted }) => accepted === undefined) ? undefined : unfinishedOpening;
@@ -40,7 +51,7 @@ function adviceOn(opening: UnfinishedOpening, exploration: Exploration): string 
   const time = neededMs === undefined ? undefined : roundUp(ADVISED_TIME_FACTOR * neededMs);
   const limit = time ? `\`--for ${time.amount}${time.unit}\`` : 'more time in `--for`';
 
-  const advice = `To finish it, run \`explore\` with ${limit} and without \`--runs\`.`;
+  const advice = `To finish it with time to spare, run \`explore\` with ${limit} as its only limit.`;
   if (!opening.isRequired) return advice;
   return `${advice} The project's strict level requires that, unless you pass \`--no-opening\`.`;
 }

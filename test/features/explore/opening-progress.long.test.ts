@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { combineShardExplorations } from '../../../features/explore/merge.ts';
+import { explorationDocument } from '../../../features/explore/report/document.ts';
 import { ensemble, explorer } from './support.ts';
 
 /** The opening has one case for each of three kinds of faults, at the leader and at a follower. */
@@ -37,4 +38,5 @@ nemesis: { kinds: kill, spare: m1 }`;
   const search = await projectAt(5, rest).explore('a.yaml', '--opening', '--runs', '4');
   expect(search.coverage.opening).toMatchObject({ 'kill of QuorumPeerMain on m3': 0 });
   expect(search.code).toBe(0);
+  expect(explorationDocument(search).verdict).toMatch(/1 of the opening's \d cases not completed/);
 });

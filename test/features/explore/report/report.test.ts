@@ -118,9 +118,11 @@ test('an opening of which nothing has run gets no estimate', async () => {
   expect(text).toMatch(/UNKNOWN .*\(4 of 4 cases left\)$/m);
 });
 
-test('a short search of an earlier release keeps its verdict', async () => {
+test('a short search of an earlier release still passes, and says what it has left out', async () => {
   const text = await report('pretty', { ...SHORT_SEARCH, passed: true });
-  expect(text).toMatch(/PASS .*no findings in 5 storms$/m);
+  expect(text).toMatch(
+    /PASS .*no findings in 5 storms; 3 of the opening's 4 cases not completed$/m,
+  );
 });
 
 test.each<[Record<string, number>, boolean]>([
