@@ -25,6 +25,7 @@ import {
   describeLink,
   drawnFaults,
   formatAction,
+  isHold,
   parseMicrosOrZero,
   type Storm,
   type StormAction,
@@ -37,7 +38,6 @@ import { hasManyFaults, withoutFaults } from './halve-faults.ts';
 import { relocateFailure } from './relocate.ts';
 import { shrink } from './shrink.ts';
 import { rolesWithSpares } from './spares.ts';
-import { isHold } from './step-edits.ts';
 
 /** The failed storms that have the same cause. */
 export interface FindingGroup extends StormDiagnosis {

@@ -18,7 +18,13 @@
  */
 
 import { isSameSymptom } from '../../trials/symptom.ts';
-import { formatStormDuration, isUserAction, type Storm, type StormAction } from '../storm/storm.ts';
+import {
+  formatStormDuration,
+  isHold,
+  isUserAction,
+  type Storm,
+  type StormAction,
+} from '../storm/storm.ts';
 import type { StormRunner, Trial } from '../trial.ts';
 import { dropChangeOfLeader, dropRanges, hasManyFaults, narrowToFailure } from './halve-faults.ts';
 import { withOneLongerFault } from './longer-fault.ts';
@@ -27,7 +33,6 @@ import { simplifySteps } from './simpler-steps.ts';
 import { SmallestStorm } from './smallest-storm.ts';
 import {
   isFault,
-  isHold,
   isLongHold,
   stepsThatRan,
   stepsUntilFailure,

@@ -1,15 +1,10 @@
 /** Edits of a storm's steps, from which the shrinker builds its candidates. */
 
-import { createWaitAction, parseMicrosOrZero, type StormAction } from '../storm/storm.ts';
+import { createWaitAction, isHold, parseMicrosOrZero, type StormAction } from '../storm/storm.ts';
 import type { Trial } from '../trial.ts';
 
 export function isFault({ kind }: StormAction): boolean {
   return kind !== undefined;
-}
-
-/** Whether the step holds a call only to place another fault. */
-export function isHold({ step, kind, isOwn }: StormAction): boolean {
-  return step.fault === 'hold-call' && kind === undefined && !isOwn;
 }
 
 /** Whether the step holds a call for as long as its caller is paused. The failure may need only that. */

@@ -137,6 +137,11 @@ export function isUserAction(action: StormAction): boolean {
   return action.isOwn === true;
 }
 
+/** Whether the step holds a call only to place another fault. */
+export function isHold({ step, kind, isOwn }: StormAction): boolean {
+  return step.fault === 'hold-call' && kind === undefined && !isOwn;
+}
+
 /** Returns the storm's faults and operator commands in order, with `lasting` last. */
 export function stormFaults({
   actions,

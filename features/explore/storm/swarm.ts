@@ -19,6 +19,7 @@ import {
   drawnFaults,
   formatStormDuration,
   HEAL_EVERYTHING_ACTION,
+  isHold,
   RESTART_DAEMONS_ACTION,
   remainingFaultMs,
   type Storm,
@@ -37,6 +38,8 @@ const WAVE_LENGTHS = { withCallFaults: [1, 2, 3], without: [4, 10, Infinity] };
 /** Bounds of a time, in multiples of the service's failover time. */
 type FailoverRange = readonly [min: number, max: number];
 const BEYOND_FAILOVER: FailoverRange = [1.2, 4];
+const STALE_PAUSE: FailoverRange = [1.5, 3];
+const ANSWERS_AFTER_PAUSE = 3;
 /** A storm takes one range for its faults, and one for the gaps between them. */
 const DURATIONS = [[0.3, 4], BEYOND_FAILOVER, [0.03, 2]] as const;
 const GAPS = [
@@ -82,7 +85,10 @@ export function withSwarm(
       const forcesElection = cue === 'election';
       const target = drawTarget(forcesElection ? 'leader' : random.pick(aims), role, random);
       const strike = random.pick(features)(target);
-      if (swarm.add(strike, forcesElection ? BEYOND_FAILOVER : undefined)) swarm.waitFor(cue, role);
+
+      if (strike.some(isHold)) swarm.addStalePause(strike);
+      else if (swarm.add(strike, forcesElection ? BEYOND_FAILOVER : undefined))
+        swarm.waitFor(cue, role);
     }
   }
   return { ...base, actions: swarm.actions, isSwarm: true };
@@ -180,6 +186,19 @@ class Swarm {
     );
     this.actions.push(...(addition ?? []));
     return addition !== undefined;
+  }
+
+  /**
+   * Adds a pause during a call. The response is stale only if a successor has done some work by the time it is read, so
+   * the pause outlasts a failover, and no further strike disturbs the successor meanwhile.
+   */
+  addStalePause(strike: readonly StormAction[]): void {
+    if (!this.add(strike, STALE_PAUSE)) return;
+    this.actions.push(
+      RESTART_DAEMONS_ACTION,
+      createWaitAction(remainingFaultMs(this.actions)),
+      untilAnswers(this.own.pace, ANSWERS_AFTER_PAUSE),
+    );
   }
 
   private untilAllAreBack(): StormAction[] {

@@ -3,8 +3,15 @@
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { RandomStream } from '../../../../core/simulator/kernel/random.ts';
+import type { Point } from '../../../../core/trace/point.ts';
 import { prepareScenarioUnderTest } from '../../../../features/explore/open-subject.ts';
-import { drawnFaults, type Storm } from '../../../../features/explore/storm/storm.ts';
+import {
+  drawnFaults,
+  isHold,
+  parseMicrosOrZero,
+  type Storm,
+  totalWaitUs,
+} from '../../../../features/explore/storm/storm.ts';
 import { StormGenerator } from '../../../../features/explore/storm/storm-generator.ts';
 import { withSwarm } from '../../../../features/explore/storm/swarm.ts';
 import { StormRunner } from '../../../../features/explore/trial.ts';
@@ -20,7 +27,7 @@ timeline: []
 nemesis: { ${nemesis} }`;
 }
 
-async function swarms(text: string, count: number) {
+async function swarms(text: string, count: number, points: readonly Point[] = []) {
   const runner = runnerInThisThread();
   const { loaded } = await runner.read([['a.yaml', text]]);
   const subject = await prepareScenarioUnderTest(
@@ -31,7 +38,7 @@ async function swarms(text: string, count: number) {
   );
   const storms = Array.from({ length: count }, (_, index) => {
     const random = new RandomStream(1, `${index}`);
-    return withSwarm(subject.baseStorm(random), subject.own!, { subject, random, points: [] });
+    return withSwarm(subject.baseStorm(random), subject.own!, { subject, random, points });
   });
   return { storms, trials: new StormRunner(runner, [subject]) };
 }
@@ -71,6 +78,28 @@ test('it has at most one command that must be undone, since several could remove
   const { storms } = await swarms(scenario('none', 'kinds: [pause, drain]'), 10);
   const counts = storms.map(({ actions }) => actions.filter(({ undo }) => undo).length);
   expect(Math.max(...counts)).toBe(1);
+});
+
+test('a pause during a call outlasts a failover, and ends before the next strike', async () => {
+  const call = { kind: 'request', role: 'Ticker', state: 'leading', name: 'rpc/copy', path: '' };
+  const { storms, trials } = await swarms(scenario('none'), 30, [call as Point]);
+  const failoverUs = trials.subjects[0]!.own!.pace.failoverMs * 1_000;
+  const stepsFromHolds = storms.flatMap(({ actions }) =>
+    actions.flatMap((action, at) => (isHold(action) ? [actions.slice(at)] : [])),
+  );
+  expect(stepsFromHolds.length).toBeGreaterThan(10);
+
+  for (const [hold, , pause, ...later] of stepsFromHolds) {
+    const pauseUs = parseMicrosOrZero(pause!.step.for);
+    const untilNextFault = later.slice(
+      0,
+      later.findIndex(({ kind }) => kind),
+    );
+    expect(pause!.link).toEqual({ role: 'Ticker', point: 'rpc/copy' });
+    expect(pause!.link).toBe(hold!.link);
+    expect(pauseUs).toBeGreaterThan(failoverUs);
+    expect(totalWaitUs(untilNextFault)).toBeGreaterThanOrEqual(pauseUs);
+  }
 });
 
 test('a stuck member is noticed before a later kill frees it', async () => {
