@@ -205,7 +205,7 @@ nemesis: { kinds: [pause, scheduler/forget-token], targets: Scheduler, faults: 3
 
 describe("an operator's command", () => {
   /** `drain` makes the server on b idle, by a file that it does not sync. */
-  const pair = (fault: string, timeline = '') =>
+  const pair = (fault: string, { timeline = '', isUndone = true } = {}) =>
     explorer({
       'pair.js': `export default {
         name: 'pair', summary: 'Two servers',
@@ -220,9 +220,9 @@ describe("an operator's command", () => {
         } },
         storms: { commands: () => [{
           kind: 'drain',
-          step: { host: 'b', run: 'touch /root/drained', exit: 'any' },
-          audit: { name: 'b is drained', host: 'b', run: 'test -e /root/drained', every: '5s' },
-          undo: { host: 'b', run: 'rm -f /root/drained' },
+          step: { host: 'b', run: 'echo yes > /root/drained', exit: 'any' },
+          audit: { name: 'b is drained', host: 'b', run: 'test -s /root/drained', every: '5s' },
+          undo: ${isUndone} ? { host: 'b', run: 'rm -f /root/drained' } : undefined,
         }] },
       };`,
       'cluster.yaml': 'plugins: ./pair.js\nhosts: { a: { roles: Server }, b: { roles: Server } }\n',
@@ -231,14 +231,21 @@ timeline: [${timeline}]
 nemesis: { within: 10s, faults: 2, kinds: [drain, ${fault}] }`,
     });
 
-  test('overlaps with the loss of a daemon before it is undone', async () => {
-    const here = pair('kill', '{ fault: pause, process: Server, host: a, for: 1s }');
+  test('that must be undone may have drained the spare, so no service is demanded after a loss', async () => {
+    const { findings, coverage } = await pair('kill').explore('a.yaml', '--runs', '15');
+    expect(coverage.opening).toMatchObject({ 'drain, then kill of Server on a': 1 });
+    expect(findings).toEqual([]);
+  });
+
+  test('overlaps with the loss of a daemon', async () => {
+    const timeline = '{ fault: pause, process: Server, host: a, for: 1s }';
+    const here = pair('kill', { timeline, isUndone: false });
     const { findings } = await here.explore('a.yaml', '--runs', '100', '--bail');
     expect(findings).toMatchObject([
       {
         title: 'no Server is serving during a fault',
         faults: [
-          expect.stringContaining('touch'),
+          expect.stringContaining('echo yes'),
           expect.stringContaining('kill, process: Server, host: a'),
         ],
       },

@@ -7,18 +7,18 @@ import { quorate } from '../../support/cli.ts';
 import { ADAPTER, adapterCluster, USERS } from './adapter-support.ts';
 import { project } from './support.ts';
 
-test.each([['explore', '--runs', '8'], ['assess']])(
-  '%s spares the adapter',
-  async (command, ...options) => {
-    const directory = project({ 'cluster.yaml': JSON.stringify(adapterCluster()) });
-    const { code, stdout, stderr } = await quorate(
-      [command, 'cluster.yaml', ...options],
-      {},
-      directory,
-    );
-    expect(code, stdout + stderr).toBe(0);
-  },
-);
+test.each([
+  ['explore', 'storms.yaml', '--runs', '8'],
+  ['assess', 'cluster.yaml'],
+])('%s spares the adapter', async (...words) => {
+  const directory = project({
+    'cluster.yaml': JSON.stringify(adapterCluster()),
+    // This adapter answers by itself, which the audit rejects if every server is down.
+    'storms.yaml': 'cluster: ./cluster.yaml\ntimeline: []\nnemesis: { spare: any Store }',
+  });
+  const { code, stdout, stderr } = await quorate(words, {}, directory);
+  expect(code, stdout + stderr).toBe(0);
+});
 
 async function runReal(command: string) {
   const adapter = { script: undefined, command, env: { PORT: '${{ port }}' } };

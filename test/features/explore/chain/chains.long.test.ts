@@ -94,7 +94,7 @@ test('a fault is added at a call that only a recovery makes, and the finding has
 });
 
 test('every fault of a chain fires at its point, and the careful twin passes', async () => {
-  const { passed, trials } = await search(await load(true, ''), { runs: 50 });
+  const { passed, trials } = await search(await load(true, ''), { runs: 70 });
   expect(passed).toBe(true);
   const chains = trials.filter(({ storm }) => storm.actions.some(({ link }) => link));
   expect(chains.length).toBeGreaterThan(10);
