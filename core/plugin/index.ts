@@ -24,7 +24,7 @@ export type { SizeLimit } from '../base/errors/limits.ts';
 export type { Truth } from '../base/util/truth.ts';
 export { formatTime } from '../simulator/host/calendar.ts';
 export { type Condition, publishCondition } from '../simulator/host/conditions.ts';
-export type { DiskFault } from '../simulator/host/disk/device.ts';
+export type { DiskFault } from '../simulator/host/disk/faults.ts';
 export { type FileContent, type FileTree, programHeader } from '../simulator/host/disk/image.ts';
 export { readTicket, type Ticket, ticketPath } from '../simulator/host/kerberos/ticket-cache.ts';
 export type { LinkRule } from '../simulator/host/network/links.ts';

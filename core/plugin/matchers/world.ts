@@ -4,7 +4,7 @@ import type { Facts, Text, Translatable } from '../../base/errors/message.ts';
 import type { WarningCode } from '../../base/errors/warnings.ts';
 import type { Truth } from '../../base/util/truth.ts';
 import type { CallFault } from '../../simulator/host/control/call-faults.ts';
-import type { DiskFault } from '../../simulator/host/disk/device.ts';
+import type { DiskFault } from '../../simulator/host/disk/faults.ts';
 import type { LinkRule } from '../../simulator/host/network/links.ts';
 import type { System, TraceValue } from '../../simulator/host/system.ts';
 import type { ClusterPlan, HostPlan } from '../cluster-plan.ts';

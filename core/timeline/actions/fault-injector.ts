@@ -11,7 +11,7 @@ import type { FaultWorld, ProcessHandle, ProcessView } from '../../plugin/declar
 import { describeSelector, type Selector } from '../../plugin/matchers/selector.ts';
 import type { CallFault } from '../../simulator/host/control/call-faults.ts';
 import type { HostCommand } from '../../simulator/host/control/control.ts';
-import type { DiskFault } from '../../simulator/host/disk/device.ts';
+import type { DiskFault } from '../../simulator/host/disk/faults.ts';
 import type { AddressChange } from '../../simulator/host/network/address-change.ts';
 import type { LinkRule } from '../../simulator/host/network/links.ts';
 import type { Signal, TraceValue } from '../../simulator/host/system.ts';

@@ -1,7 +1,7 @@
 /** Tracks the injected faults, and their current changes to links, power, processes, disks and clocks. */
 
 import type { Text } from '../../base/errors/message.ts';
-import type { DiskFault } from '../../simulator/host/disk/device.ts';
+import type { DiskFault } from '../../simulator/host/disk/faults.ts';
 import type { LinkRule } from '../../simulator/host/network/links.ts';
 import { Addresses } from './addresses.ts';
 import { HeldTargets } from './held-targets.ts';

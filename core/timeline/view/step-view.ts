@@ -34,7 +34,7 @@ import { describeSelector, mayIncludeDead, type Selector } from '../../plugin/ma
 import { combineVerdicts } from '../../plugin/matchers/verdict.ts';
 import type { RunningSystem } from '../../plugin/matchers/world.ts';
 import { expandPlaceholders } from '../../plugin/values/placeholders.ts';
-import type { DiskFault } from '../../simulator/host/disk/device.ts';
+import type { DiskFault } from '../../simulator/host/disk/faults.ts';
 import { isCut, type LinkRule } from '../../simulator/host/network/links.ts';
 import type { TraceValue } from '../../simulator/host/system.ts';
 import { RandomStream } from '../../simulator/kernel/random.ts';

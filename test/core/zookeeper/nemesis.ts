@@ -5,7 +5,7 @@
  * acknowledged.
  */
 
-import type { DiskFault } from '../../../core/simulator/host/disk/device.ts';
+import type { DiskFault } from '../../../core/simulator/host/disk/faults.ts';
 import type { System } from '../../../core/simulator/host/system.ts';
 import type { TraceRecord } from '../../../core/simulator/kernel/trace.ts';
 import { RandomSession } from '../../../plugins/zookeeper/workloads/sessions.ts';

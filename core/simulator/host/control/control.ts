@@ -4,7 +4,7 @@
  */
 
 import type { PlainValue } from '../../kernel/codec.ts';
-import type { DiskFault } from '../disk/device.ts';
+import type { DiskFault } from '../disk/faults.ts';
 import type { AddressChange } from '../network/address-change.ts';
 import type { LinkRule } from '../network/links.ts';
 import type { StartChange } from '../process/start-changes.ts';

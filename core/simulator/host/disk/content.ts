@@ -10,7 +10,30 @@ export type FileWrite =
   | { readonly kind: 'data'; readonly offset: number; readonly bytes: Uint8Array }
   | { readonly kind: 'size'; readonly size: number };
 
-export class PagedContent {
+export interface Content {
+  readonly size: number;
+  apply(write: FileWrite): void;
+  /** Returns a copy of the range, cut off at the end of the content. */
+  read(offset?: number, length?: number): Uint8Array;
+}
+
+/** The content that reads see. A file takes one copy at a time, for what is on the disk. */
+export interface CachedContent<Copy extends Content> extends Content {
+  /** Returns a copy of the first `size` bytes, which later writes to this content do not change. */
+  upTo(size: number): Copy;
+  /** Becomes equal to the copy, which is not used afterwards. */
+  revertTo(copy: Copy): void;
+  /** Called for a copy that is no longer needed. */
+  release?(copy: Copy): void;
+}
+
+/** Whether an append of this length is copied into the last page, so that its bytes are not kept. */
+export function fitsInLastPage(size: number, length: number): boolean {
+  const start = size % PAGE_BYTES;
+  return start > 0 && start + length <= PAGE_BYTES;
+}
+
+export class PagedContent implements CachedContent<PagedContent> {
   size = 0;
   /** Missing pages, and bytes past the end of a short page, read as zeros. */
   private pages: (Uint8Array | undefined)[] = [];
@@ -33,13 +56,6 @@ export class PagedContent {
     this.size = Math.max(this.size, offset + bytes.length);
   }
 
-  /** Whether an append of this length is copied into the last page, so that its bytes are not kept. */
-  absorbs(length: number): boolean {
-    const start = this.size % PAGE_BYTES;
-    return start > 0 && start + length <= PAGE_BYTES;
-  }
-
-  /** Returns a copy of the range, cut off at the end of the content. */
   read(offset = 0, length = this.size): Uint8Array {
     const end = Math.min(offset + length, this.size);
     const copy = new Uint8Array(Math.max(0, end - offset));
@@ -58,6 +74,12 @@ export class PagedContent {
     copy.resize(size);
     this.writablePage = undefined;
     return copy;
+  }
+
+  revertTo(copy: PagedContent): void {
+    this.size = copy.size;
+    this.pages = copy.pages;
+    this.writablePage = copy.writablePage;
   }
 
   private put(index: number, start: number, bytes: Uint8Array): void {

@@ -11,15 +11,10 @@ import { encodeUtf8 } from '../../kernel/utf8.ts';
 import { immutableCopy } from '../../kernel/zeros.ts';
 import type { FileTear } from '../records/torn-writes.ts';
 import { type FileStat, type SymbolicLink, SystemError } from '../system.ts';
+import { DeviceFaults, type DiskFault } from './faults.ts';
 import { File } from './file.ts';
 import { Directory, DirectoryTree, ImageFile, parentOf } from './tree.ts';
 import { dueTimeUs, NEVER_US, type WriteBack } from './write-back.ts';
-
-export type DiskFault =
-  | { readonly kind: 'full'; readonly freeBytes: number }
-  | { readonly kind: 'slow'; readonly factor: number }
-  | { readonly kind: 'hung' }
-  | { readonly kind: 'failing' };
 
 export interface DiskOptions {
   readonly seed: number;
@@ -49,12 +44,7 @@ export interface Inode {
 
 /** The state of the host's disk, or of the separate device that a directory gets while it has a fault. */
 interface Device {
-  /** The faults in force, by the id of the fault that set each, oldest first. */
-  readonly faults: Map<string, DiskFault>;
-  /** Since when nothing is written back, because the device is hung or failing. */
-  stalledSinceUs?: number | undefined;
-  /** The remaining free space during a `full` fault. */
-  freeBytes?: number | undefined;
+  readonly faults: DeviceFaults;
   /** The event that began its latest `failing` fault. */
   failedBy?: EventRef | undefined;
   busyUntil: number;
@@ -118,30 +108,22 @@ export class DiskDevice {
   setFault(fault: DiskFault | undefined, directory?: string, id?: string): void {
     const device =
       directory === undefined ? this.root : getOrCreate(this.mounts, directory, healthyDevice);
-    const [wasFull, wasFailing] = [faultOf(device, 'full'), faultOf(device, 'failing')];
-    if (id === undefined) device.faults.clear();
-    if (fault) device.faults.set(id ?? '', fault);
-    else device.faults.delete(id ?? '');
-
-    const full = faultOf(device, 'full');
-    if (full !== wasFull) device.freeBytes = full?.freeBytes;
+    const failedSinceUs = device.faults.set(fault, id, this.lane.now);
     if (fault?.kind === 'failing') device.failedBy = this.lane.cause;
-    if (wasFailing) this.missWriteBack(device);
+    if (failedSinceUs !== undefined) this.missWriteBack(device, failedSinceUs);
 
-    const isStalled = faultOf(device, 'hung') || faultOf(device, 'failing');
-    device.stalledSinceUs = isStalled && (device.stalledSinceUs ?? this.lane.now);
-    if (directory !== undefined && device.faults.size === 0) this.mounts.delete(directory);
+    if (directory !== undefined && device.faults.isEmpty) this.mounts.delete(directory);
     this.changedBy = this.lane.cause;
-    if (faultOf(device, 'hung')) return;
+    if (device.faults.has('hung')) return;
 
     for (const start of device.waiting.splice(0)) start();
   }
 
-  private missWriteBack(device: Device): void {
+  private missWriteBack(device: Device, sinceUs: number): void {
     const deviceOf = this.devicesOfFiles();
     for (const [, file] of this.tree.files()) {
       if (file instanceof File && deviceOf(file) === device)
-        file.missWriteBack(device.stalledSinceUs!, this.lane.now);
+        file.missWriteBack(sinceUs, this.lane.now);
     }
   }
 
@@ -164,7 +146,7 @@ export class DiskDevice {
 
   /** How many unsynced writes of a file have been written back, and when the next one will be. */
   writtenBack(path: string): ReturnType<File['writtenBack']> {
-    const { stalledSinceUs } = this.deviceOf(path);
+    const { stalledSinceUs } = this.deviceOf(path).faults;
     const state = this.tree.file(path).writtenBack(stalledSinceUs ?? this.lane.now);
     return stalledSinceUs === undefined ? state : { ...state, nextUs: NEVER_US };
   }
@@ -197,7 +179,7 @@ export class DiskDevice {
   }
 
   freeBytes(path = '/'): number {
-    return this.deviceOf(path).freeBytes ?? this.options.capacityBytes - this.used;
+    return this.deviceOf(path).faults.freeBytes ?? this.options.capacityBytes - this.used;
   }
 
   /** {@link freeBytes} for calls from a process: also records the disk fault as the `reason` of its next event. */
@@ -356,7 +338,7 @@ export class DiskDevice {
     if (bytes === content && !reserved && file.keepsAppended(bytes.length))
       bytes = immutableCopy(bytes);
 
-    const isFull = faultOf(this.deviceOf(path), 'full');
+    const isFull = this.deviceOf(path).faults.has('full');
     const free = reserved && isFull ? bytes.length : Math.max(0, this.freeBytes(path));
     const fits = Math.min(bytes.length, free);
     file.modifiedMs = this.options.wallMs();
@@ -425,7 +407,7 @@ export class DiskDevice {
 
   fsyncNow(path: string): void {
     const file = this.tree.file(path);
-    if (!faultOf(this.deviceOf(path), 'failing')) return file.sync(file.dirtyCount);
+    if (!this.deviceOf(path).faults.has('failing')) return file.sync(file.dirtyCount);
     this.failSync(path, file, file.dirtyCount);
     throw new SystemError('EIO', path);
   }
@@ -442,7 +424,7 @@ export class DiskDevice {
   }
 
   renameNow(from: string, to: string): void {
-    if (faultOf(this.deviceOf(from), 'failing')) throw new SystemError('EIO', from);
+    if (this.deviceOf(from).faults.has('failing')) throw new SystemError('EIO', from);
     this.tree.rename(from, to);
     this.noteStatusChange(to);
   }
@@ -495,15 +477,9 @@ export class DiskDevice {
     const deviceOf = this.devicesOfFiles();
 
     const loses = (name: string, file: File) => {
-      const { count } = file.writtenBack(deviceOf(file).stalledSinceUs ?? this.lane.now);
-      if (!tears || file.dirtyCount === count) return file.crash(draw, draw, count);
-
-      const { tornWrites } = file;
-      const obstacle = file.findTearObstacle();
-      // Despite an obstacle, the usual loss may tear a long write.
-      const hasLost = file.tearLastAppend(count) || file.crash(draw, draw, count);
-      const outcome = obstacle && file.tornWrites === tornWrites ? obstacle : 'torn';
-      if (!file.isDisposable) fileTears.push({ file: name, outcome });
+      const { count } = file.writtenBack(deviceOf(file).faults.stalledSinceUs ?? this.lane.now);
+      const { hasLost, tear } = file.losePower(draw, count, tears);
+      if (tear && !file.isDisposable) fileTears.push({ file: name, outcome: tear });
       return hasLost;
     };
 
@@ -520,45 +496,29 @@ export class DiskDevice {
   /** Queues an operation on the device that holds `path`, and calls `complete` when it finishes. */
   queue(complete: (failed: boolean) => void, path = '/'): void {
     const device = this.deviceOf(path);
-    if (faultOf(device, 'hung')) {
+    if (device.faults.has('hung')) {
       device.waiting.push(() => this.queue(complete, path));
       return;
     }
 
     const { powerEpoch } = this;
-    const slow = faultOf(device, 'slow')?.factor ?? 1;
-    const spread = Math.floor(this.options.fsync / 2);
-    const takes = (this.options.fsync + this.durations.int(0, spread)) * slow;
-    device.busyUntil = Math.max(device.busyUntil, this.lane.now) + takes;
+    const takesUs = device.faults.drawOperationUs(this.options.fsync, this.durations);
+    device.busyUntil = Math.max(device.busyUntil, this.lane.now) + takesUs;
     this.lane.at(device.busyUntil, () => {
       if (powerEpoch !== this.powerEpoch) return;
-      if (faultOf(device, 'hung')) device.waiting.push(() => this.queue(complete, path));
-      else complete(faultOf(device, 'failing') !== undefined);
+      if (device.faults.has('hung')) device.waiting.push(() => this.queue(complete, path));
+      else complete(device.faults.has('failing'));
     });
   }
 
   private account(path: string, bytes: number): void {
     this.used += bytes;
-    const device = this.deviceOf(path);
-    if (device.freeBytes !== undefined) device.freeBytes = Math.max(0, device.freeBytes - bytes);
+    this.deviceOf(path).faults.charge(bytes);
   }
 }
 
 function healthyDevice(): Device {
-  return { faults: new Map(), busyUntil: 0, waiting: [] };
-}
-
-/** Faults of different kinds add up. Of one kind, the worst counts. */
-function faultOf<K extends DiskFault['kind']>({ faults }: Device, kind: K) {
-  if (faults.size === 0) return undefined;
-  const isOfKind = (fault: DiskFault): fault is Extract<DiskFault, { kind: K }> =>
-    fault.kind === kind;
-  return [...faults.values()].filter(isOfKind).toSorted((a, b) => severityOf(b) - severityOf(a))[0];
-}
-
-function severityOf(fault: DiskFault): number {
-  if (fault.kind === 'full') return -fault.freeBytes;
-  return fault.kind === 'slow' ? fault.factor : 0;
+  return { faults: new DeviceFaults(), busyUntil: 0, waiting: [] };
 }
 
 function chargedBytes(file: File | ImageFile): number {
