@@ -201,7 +201,7 @@ export class VolatileFile<Copy extends Content> {
     this.sync(kept);
 
     if (torn?.kind === 'data') {
-      const length = Math.floor(tear(torn.bytes.length) / SECTOR_BYTES) * SECTOR_BYTES;
+      const length = survivingLength(torn, tear(torn.bytes.length), this.durable?.size ?? 0);
       if (length > 0 && kept === picked) {
         this.durable?.apply({ ...torn, bytes: torn.bytes.subarray(0, length) });
         if (length < torn.bytes.length) this.tornWrites++;
@@ -271,6 +271,20 @@ export class VolatileFile<Copy extends Content> {
     assert(offset === this.cached.size, 'the unsynced writes of a file add up to its size');
     this.sizes = [];
   }
+}
+
+/**
+ * Rounds the surviving part of a write down to whole sectors. Where old content follows the tear, it is at a sector of
+ * the file: etcd, for one, tells a torn record in its preallocated log from a corrupt one by a sector of zeros.
+ */
+function survivingLength(
+  { offset, bytes }: Extract<FileWrite, { kind: 'data' }>,
+  drawnBytes: number,
+  sizeOnDisk: number,
+): number {
+  const length = drawnBytes - (drawnBytes % SECTOR_BYTES);
+  const isInsideOldContent = length > 0 && length < bytes.length && offset + length < sizeOnDisk;
+  return isInsideOldContent ? length - (offset % SECTOR_BYTES) : length;
 }
 
 /**

@@ -125,3 +125,15 @@ test.each([
   appended.fill(3);
   expect(file.readSynced(file.dirtyCount).includes(3)).toBe(isKept);
 });
+
+test('a write inside the old content tears at a sector of the file', () => {
+  const file = new File(new Uint8Array(4_096));
+  file.write({ kind: 'data', offset: 100, bytes: new Uint8Array(2_000).fill(1) });
+
+  file.crash(
+    () => 0,
+    () => 1_100,
+  );
+
+  expect(file.read().lastIndexOf(1) + 1).toBe(1_024);
+});
