@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import { compiledModule } from '../../core/workers/compiled.ts';
-import { waitForExitError } from '../real/machine/isolated-network.ts';
+import { waitForExitError } from '../real/machine/exit-error.ts';
 import type { NetworkAnswer, NetworkCall, NetworkRequest } from './keeper/network-protocol.ts';
 import { ProcessTree } from './keeper/process-tree.ts';
 import type { CloseRequest, KeeperEvent, KeeperMessage, KeeperRequest } from './keeper/protocol.ts';

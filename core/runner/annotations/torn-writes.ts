@@ -2,7 +2,11 @@
 
 import { msg, type Text } from '../../base/errors/message.ts';
 import { commandPrograms } from '../../scenario/real-members.ts';
-import { readTearAttempts, type TearObstacle } from '../../simulator/host/records/torn-writes.ts';
+import {
+  readTearAttempts,
+  type TearAttempt,
+  type TearObstacle,
+} from '../../simulator/host/records/torn-writes.ts';
 import type { Annotation } from '../../simulator/kernel/trace.ts';
 import type { TimelineRunner } from '../../timeline/timeline-runner.ts';
 
@@ -15,16 +19,18 @@ export const TEAR_OBSTACLES: Readonly<Record<TearObstacle, (file: string) => Tex
   'not-an-append': (file) => msg`[tear-not-an-append] the last write to ${file} was not an append`,
 };
 
-export function noteUntornWrites(
-  annotations: readonly Annotation[],
-  { scenario, notes, faultState, stepTracker }: TimelineRunner,
-): void {
-  // The files of real processes are not on the simulated disk, as `check/real-disk` says.
-  if (commandPrograms(scenario.cluster).length > 0) return;
+export function noteUntornWrites(annotations: readonly Annotation[], runner: TimelineRunner): void {
+  // The files of real processes are not on the simulated disk.
+  if (commandPrograms(runner.scenario.cluster).length > 0) return;
+  noteTearAttempts(readTearAttempts(annotations), runner);
+}
 
+export function noteTearAttempts(
+  attempts: readonly TearAttempt[],
+  { notes, faultState, stepTracker }: TimelineRunner,
+): void {
   // A step keeps its first note, and a host with unsynced data has the more useful reason.
-  const attempts = readTearAttempts(annotations).sort((a, b) => b.files.length - a.files.length);
-  for (const { fault, files } of attempts) {
+  for (const { fault, files } of attempts.toSorted((a, b) => b.files.length - a.files.length)) {
     const step = stepTracker.stepAt(faultState.injected.get(fault)?.path ?? '');
     if (!step) continue;
 

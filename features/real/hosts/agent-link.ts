@@ -9,11 +9,8 @@ import {
   parseReport,
   SANDBOX_PATHS,
 } from '../agent/protocol.ts';
-import {
-  type IsolatedNetwork,
-  SANDBOX_INFO_FD,
-  waitForExitError,
-} from '../machine/isolated-network.ts';
+import { waitForExitError } from '../machine/exit-error.ts';
+import { type IsolatedNetwork, SANDBOX_INFO_FD } from '../machine/isolated-network.ts';
 import type { Mounts } from '../machine/sandbox.ts';
 
 export class AgentConnection {

@@ -11,6 +11,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { loginEnvironment } from '../../../core/simulator/host/host.ts';
+import { waitForExitError } from './exit-error.ts';
 import { searchPath } from './programs.ts';
 import { type Mounts, makeRoot, sandboxArguments } from './sandbox.ts';
 
@@ -138,18 +139,4 @@ export class IsolatedNetwork {
 /** Spawns a program without the user's environment. It is detached, so that Ctrl-C reaches only Quorate. */
 function start(program: string, args: readonly string[], stdio: StdioOptions): ChildProcess {
   return spawn(program, args, { stdio, detached: true, cwd: '/', env: { PATH: searchPath() } });
-}
-
-/** Waits for a process to exit. Resolves with the tail of its stderr if it failed, else with undefined. */
-export function waitForExitError(child: ChildProcess): Promise<string | undefined> {
-  let stderr = '';
-  child.stderr!.on('data', (bytes) => {
-    stderr = `${stderr}${bytes}`.slice(-2_000);
-  });
-  return new Promise((resolve) => {
-    child.on('error', (error) => resolve(error.message));
-    child.on('close', (code, signal) => {
-      resolve(code === 0 ? undefined : stderr.trim() || `it ended with ${signal ?? code}`);
-    });
-  });
 }

@@ -96,8 +96,15 @@ export function namespaceCommand(
   return [
     ...['unshare', '--net', '--uts', '--ipc', '--pid', '--mount-proc', '--kill-child'],
     ...['sh', '-ec', INIT_SCRIPT, 'init', kernelNameOf(host), etc, `${lastPid}`, `${hasOwnShm}`],
+    ...asOwnUser(),
+  ];
+}
+
+/** Returns the words to put before a command that root of a user namespace starts for the user. */
+export function asOwnUser(): string[] {
+  return [
     ...['env', ...Object.entries(loaderVariables()).map((pair) => pair.join('='))],
-    // A nested user namespace restores the user's ids, and takes away the right to change the firewall.
+    // A nested user namespace restores the user's ids, and takes away the right to change mounts and the firewall.
     ...['unshare', `--map-user=${process.getuid!()}`, `--map-group=${process.getgid!()}`],
   ];
 }

@@ -15,7 +15,7 @@ export interface FileTear {
   readonly outcome: TearOutcome;
 }
 
-interface TearAttempt {
+export interface TearAttempt {
   /** The id of the fault. */
   readonly fault: string;
   /** The host's files that had unsynced data. */
