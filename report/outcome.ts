@@ -164,9 +164,8 @@ function invocationNotes({ real, cut, steps }: ScenarioReport): string[] {
 
   if (real) {
     const slack = `time limits are extended by ${humanDuration(real.slackMs)}`;
-    notes.push(
-      `real runs do not check invariants or trace causes; a power-off loses no unsynced data; ${slack}`,
-    );
+    const keptData = real.powerCuts ? '' : 'a power-off loses no unsynced data; ';
+    notes.push(`real runs do not check invariants or trace causes; ${keptData}${slack}`);
   }
 
   if (cut) {

@@ -43,6 +43,8 @@ export interface ScenarioResult {
     /** Each member's command, again whenever it changed, and the first few of each client. Earliest first. */
     readonly commands?: readonly RealCommand[];
     readonly faults?: readonly RealFault[];
+    /** Only with an isolated disk. Earliest first. */
+    readonly powerCuts?: readonly PowerCut[];
     /** The directory into which `--keep-logs` has saved the run. */
     readonly logs?: string;
     /** What is missing from `logs`. */
@@ -126,6 +128,21 @@ export interface RealFault {
   readonly endMs?: number | undefined;
 }
 
+/** A power failure of a host with an isolated disk. */
+export interface PowerCut {
+  readonly host: string;
+  readonly atMs: number;
+  /** The most recently changed file comes first. */
+  readonly losses: readonly FileLoss[];
+}
+
+export interface FileLoss {
+  /** Relative to the root of the disk. */
+  readonly path: string;
+  /** How many bytes are missing or read differently. */
+  readonly lostBytes: number;
+}
+
 export interface OmittedFile {
   readonly path: string;
   readonly why: string;
@@ -168,6 +185,8 @@ export interface RealRunResult {
   /** The time that was added to each limit. */
   readonly slackMs: number;
   readonly errors?: readonly DaemonErrors[];
+  /** Only with an isolated disk. Earliest first. */
+  readonly powerCuts?: readonly PowerCut[];
   /** The folder into which `--keep-logs` has copied the logs. */
   readonly logs?: string;
 }

@@ -93,6 +93,7 @@ function standInOptions(spec: RunSpecification, registry: Registry): MachineOpti
     outsideLane: outsideHost.lane,
     assignedRoles: new Set(spec.cluster.hosts.flatMap(({ roles }) => roles)),
     hasRealNetwork: spec.cluster.network.isolated,
+    hasRealDisk: spec.cluster.disk.isolated,
     createRelay: servingDeclaration(registry)?.createRelay,
   };
 }

@@ -56,6 +56,8 @@ export interface ClusterModel extends ClusterPlan {
     readonly capacityBytes: number;
     /** Undefined if the cluster does not set it. */
     readonly writeBack?: WriteBack;
+    /** Set if the real processes of each host have a disk of their own. */
+    readonly isolated?: true;
   };
   /** The systemd settings. If undefined, daemons start only at the request of a step, such as `run` or `heal`. */
   readonly systemd?: Systemd;

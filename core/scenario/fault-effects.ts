@@ -1,7 +1,7 @@
 /**
  * The effects of a fault that a real process may not feel.
  *
- * A real process is a program with a `command`, which uses the machine's own disk and clock. This file only lists what
+ * A real process is a program with a `command`, which has the machine's clock, and by default its disk. This file only lists what
  * a fault changes; real-members.ts decides which of those changes miss such a process.
  */
 
@@ -16,8 +16,11 @@ export interface LinkEffect {
 }
 
 export interface HostEffect {
-  /** `data-loss`: a power failure drops unsynced data. `names`: the host's name resolves differently, or not at all. */
-  readonly kind: 'disk' | 'clock' | 'data-loss' | 'names';
+  /**
+   * `directory`: a disk fault that is limited to one. `data-loss`: a power failure drops unsynced data. `names`: the
+   * host's name resolves differently, or not at all.
+   */
+  readonly kind: 'disk' | 'directory' | 'clock' | 'data-loss' | 'names';
   readonly host: string;
 }
 
@@ -40,8 +43,9 @@ export function effectsOf(sent: readonly SentCommand[]): FaultEffect[] {
         return from.includes(host) ? linksBetween([host], to, ports) : [];
       }
       case 'disk':
+        return [{ kind: control.directory === undefined ? 'disk' : 'directory', host }];
       case 'clock':
-        return [{ kind: control.verb, host }];
+        return [{ kind: 'clock', host }];
       case 'power':
         // `write-back` syncs the disk, so a power failure that comes with it loses no data.
         return control.on || wasSent(host, 'write-back') ? [] : [{ kind: 'data-loss', host }];
@@ -57,6 +61,7 @@ export function effectsOf(sent: readonly SentCommand[]): FaultEffect[] {
 
 interface FaultOptions {
   readonly host?: Selector;
+  readonly dir?: string;
   readonly between?: readonly Selector[];
   readonly from?: Selector;
   readonly to?: Selector;
@@ -71,11 +76,13 @@ export type GroupResolver = (
 /** Predicts the effects of some built-in faults, so that validation can reject them before anything is started. */
 export function predictEffects(
   fault: string,
-  { host, between, from, to, ports = [] }: FaultOptions,
+  { host, dir, between, from, to, ports = [] }: FaultOptions,
   resolve: GroupResolver,
 ): FaultEffect[] {
-  if (host && (fault === 'disk' || fault === 'clock'))
-    return (resolve([host]) ?? []).flat().map((name) => ({ kind: fault, host: name }));
+  if (host && (fault === 'disk' || fault === 'clock')) {
+    const kind = fault === 'disk' && dir ? 'directory' : fault;
+    return (resolve([host]) ?? []).flat().map((name) => ({ kind, host: name }));
+  }
   if (!['partition', 'delay', 'loss'].includes(fault)) return [];
 
   const oneWayEnds = from && to ? [from, to] : [];

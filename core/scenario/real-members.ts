@@ -1,8 +1,9 @@
 /**
  * The programs that are real processes, and the faults that cannot reach them.
  *
- * A "member" is a real process in an otherwise simulated cluster: a program with a `command`. It uses the real disk and
- * clock. Traffic between members also bypasses the simulated network, unless `network.isolated` is set.
+ * A "member" is a real process in an otherwise simulated cluster: a program with a `command`. It uses the machine's
+ * clock, and its disk too unless `disk.isolated` is set. Traffic between members bypasses the simulated network, unless
+ * `network.isolated` is set.
  */
 
 import { QuorateError } from '../base/errors/quorate-error.ts';
@@ -29,7 +30,10 @@ export interface MissedEffect {
   readonly kind: FaultEffect['kind'];
   readonly host: string;
   /** Set if the effect is lost entirely, which is an error rather than a note. */
-  readonly error?: 'cluster/real-host-fault' | 'cluster/member-traffic';
+  readonly error?:
+    | 'cluster/real-host-fault'
+    | 'cluster/real-disk-directory'
+    | 'cluster/member-traffic';
 }
 
 export class RealMembers {
@@ -76,14 +80,22 @@ export class RealMembers {
   }
 
   /**
-   * On a host with a member, a disk or clock fault is an error, and the loss of unsynced data gets a note. A change of
-   * name or address gets a note only if a member on another host can bypass the simulated network.
+   * On a host with a member, a disk or clock fault is an error, and the loss of unsynced data gets a note, unless
+   * they reach an isolated disk. A change of name or address gets a note only if a member on another host can bypass the
+   * simulated network.
    */
   private judgeHost(effect: HostEffect): MissedEffect | undefined {
     const { kind, host } = effect;
     if (!this.hasMember(host)) return undefined;
+
+    if (this.cluster.disk.isolated) {
+      if (kind === 'disk' || kind === 'data-loss') return undefined;
+      if (kind === 'directory') return { ...effect, error: 'cluster/real-disk-directory' };
+    }
+
     if (kind === 'data-loss') return effect;
     if (kind !== 'names') return { ...effect, error: 'cluster/real-host-fault' };
+
     const hasPeer = this.cluster.hosts.some(({ name }) => name !== host && this.hasMember(name));
     return hasPeer && !this.cluster.network.isolated ? effect : undefined;
   }

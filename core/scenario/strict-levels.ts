@@ -123,6 +123,7 @@ export const STRICT_RULES = {
   'check/job-running': { level: 'informs', since: '0.1.5' },
   'check/loss-excused': { level: 'informs', since: '0.1.2' },
   'check/no-write-during-fault': { level: 'informs', since: '0.1.9' },
+  'check/unsupported-disk-call': { level: 'informs', since: '0.1.9' },
   'check/nothing-torn': { level: 'informs', since: '0.1.9' },
   'check/old-line': { level: 'informs', since: '0.1.2' },
   'check/same-restart-times': { level: 'informs', since: '0.1.6' },

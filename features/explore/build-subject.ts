@@ -202,9 +202,9 @@ async function createGenerator(
 
 function adaptFault(
   fault: StormAction,
-  { isReal, cluster, registry }: Setup,
+  { isReal, cluster, registry, nemesis }: Setup,
 ): StormAction | undefined {
-  return isReal ? forRealProcesses(fault, cluster, registry) : fault;
+  return isReal ? forRealProcesses(fault, cluster, registry, nemesis.kinds) : fault;
 }
 
 function callFaultKinds({ registry, nemesis }: Setup): string[] {

@@ -15,6 +15,7 @@ import {
   observablePart,
   writtenText,
 } from './compare/left-out.ts';
+import { requireDiskSupport } from './disk/requirements.ts';
 import { type Installation, install } from './machine/install.ts';
 import { loadRealPluginsFor } from './plugins.ts';
 import { forRoles } from './releases.ts';
@@ -65,12 +66,13 @@ export async function findPlayablePart(
   return { ...part, refusals: findUnsupportedFeatures(part.scenario, registry, plugins) };
 }
 
-/** Installs each set of releases that the scenarios name. @throws QuorateError of {@link install} */
+/** Installs each set of releases that the scenarios name. @throws QuorateError real/no-disk, and of {@link install} */
 export async function prepareRealRuns(
   scenarios: readonly ScenarioModel[],
   options: PrepareOptions,
 ): Promise<RealOptions> {
   const { slackMs = DEFAULT_SLACK_MS, keepLogs } = options;
+  if (scenarios.some(({ cluster }) => cluster.disk.isolated)) requireDiskSupport();
   if (keepLogs !== undefined)
     withWriteErrors(keepLogs, () => mkdirSync(keepLogs, { recursive: true }));
   const installations: Record<string, Installation> = {};

@@ -9,6 +9,7 @@
  */
 
 import { IMPORT_SOURCE } from '../../core/plugin/loading/loader.ts';
+import { readNotes, withNotes } from '../../core/result/released-notes.ts';
 import { simulateConfirmed } from '../../core/runner/clients/confirmed-run.ts';
 import { loadClusterRegistry } from '../../core/runner/machines.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
@@ -24,7 +25,7 @@ import { realMode } from './real-mode.ts';
 import { installationKey, type RealOptions } from './runner.ts';
 import { withSlack } from './slack.ts';
 
-/** @throws QuorateError real/no-isolation, real/host-lost, command-line/unwritable */
+/** @throws QuorateError real/no-isolation, real/host-lost, real/disk-lost, command-line/unwritable */
 export default async function runReal(
   scenario: ScenarioModel,
   options: RunOptions,
@@ -64,12 +65,20 @@ export default async function runReal(
     },
   });
 
+  const disks = executor?.isolatedDisks;
+  // The daemons have met errors that no fault has caused.
+  if (disks?.mounts.lossError) throw disks.mounts.lossError;
+  const diskNotes = disks?.mounts.notesOnUnsupportedCalls(scenario) ?? [];
+  const noted =
+    diskNotes.length > 0 ? withNotes(result, [...readNotes(result), ...diskNotes]) : result;
+
   const products = [...plugins.flatMap((real) => Object.keys(real.versions ?? {})), 'java'];
   const real = {
     slackMs,
     versions: Object.fromEntries(products.map((product) => [product, versions[product]!])),
     errors: executor?.errors ?? [],
+    ...(disks && { powerCuts: disks.powerCuts }),
     ...(logs !== undefined && { logs }),
   };
-  return { trace: [], ...collected, result: { ...result, real } };
+  return { trace: [], ...collected, result: { ...noted, real } };
 }

@@ -55,7 +55,7 @@ export function findUnsupportedFeatures(
       checker.ofWorkload(workload.workload).map(locatedAt(workload.at)),
     ),
     ...allSteps([...scenario.setup, ...scenario.timeline]).flatMap((step) =>
-      checker.ofStep(step).map(locatedAt(step.at)),
+      checker.ofStep(step, scenario.cluster.disk.isolated).map(locatedAt(step.at)),
     ),
     ...collectChecks(scenario)
       .flatMap(flattenChecks)
@@ -131,15 +131,21 @@ export class SupportChecker {
     return this.realPlugins.some(providesWorkload) ? [] : [`the workload \`${name}\``];
   }
 
-  ofStep(step: Step): string[] {
+  ofStep(step: Step, hasIsolatedDisks = false): string[] {
     if (step.skip !== undefined) return [];
     if (step.verb !== 'fault') {
       const refused = commandsOf(step).filter((name) => this.isRefused(name));
       return refused.map((name) => `the command \`${name}\``);
     }
-    const lacking = this.ofTreatment('faults', step.fault, step.options);
-    if (lacking.length > 0) return lacking;
+
     const disk = diskOf(step);
+    const isOfIsolatedDisk = hasIsolatedDisks && disk !== undefined;
+    if (isOfIsolatedDisk && step.options.dir !== undefined)
+      return ['`dir` of the fault `disk` on an isolated disk'];
+
+    // An isolated disk supports every state, and not only those that the treatment lists.
+    const lacking = isOfIsolatedDisk ? [] : this.ofTreatment('faults', step.fault, step.options);
+    if (lacking.length > 0) return lacking;
     // A disk is mounted when its host starts, before any name is bound.
     if (disk && (isReadOnly(disk) || findPlaceholders(disk).length > 0))
       return [`a disk at ${disk}`];

@@ -15,6 +15,7 @@ import type { RoleServing } from '../../core/plugin/declarations/role.ts';
 import type { WebPort } from '../../core/runner/modes/served-controller.ts';
 import type { ConnectionInput } from '../../core/simulator/host/outside/external-connections.ts';
 import type { OutsideGateway } from '../../core/simulator/host/outside/outside.ts';
+import type { DiskCommand } from '../../core/simulator/host/outside/real-disk.ts';
 import type { NetworkCommand } from '../../core/simulator/host/outside/real-network.ts';
 import type {
   ProcessRequest,
@@ -47,6 +48,8 @@ export class Gateway {
   onProcessRequest: OutsideGateway['request'] = () => {};
   /** Called when the links, power or addresses of a host with a real network change. */
   onNetworkCommand: OutsideGateway['changeNetwork'] = () => {};
+  /** Called when a fault affects a host with a real disk. */
+  onDiskCommand: OutsideGateway['changeDisk'] = () => {};
   /** The role's hooks for rewriting replies to external clients. Set when the run starts. */
   serving: RoleServing | undefined;
 
@@ -171,6 +174,10 @@ class LaneGateway implements OutsideGateway {
 
   changeNetwork(host: string, command: NetworkCommand): void {
     this.gateway.onNetworkCommand(host, command);
+  }
+
+  changeDisk(host: string, command: DiskCommand, atUs: number): void {
+    this.gateway.onDiskCommand(host, command, atUs);
   }
 
   /** Takes over a paused connection to a simulated port, which somebody else has accepted. */

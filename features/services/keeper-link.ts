@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import { compiledModule } from '../../core/workers/compiled.ts';
 import { waitForExitError } from '../real/machine/exit-error.ts';
+import { loaderVariables } from '../real/machine/programs.ts';
 import type { NetworkAnswer, NetworkCall, NetworkRequest } from './keeper/network-protocol.ts';
 import { ProcessTree } from './keeper/process-tree.ts';
 import type { CloseRequest, KeeperEvent, KeeperMessage, KeeperRequest } from './keeper/protocol.ts';
@@ -19,11 +20,6 @@ export const NO_REMEDY = 'Quorate knows no remedy for this error.';
 
 export function keeperScript(): string {
   return fileURLToPath(compiledModule('features/services/keeper.cjs'));
-}
-
-/** Node may need these to find its libraries. The keeper gets no others, since some, like NODE_OPTIONS, would change it. */
-export function loaderVariables(): NodeJS.ProcessEnv {
-  return Object.fromEntries(Object.entries(process.env).filter(([name]) => /^(DY)?LD_/.test(name)));
 }
 
 /** Detached, so that a signal to Quorate's process group does not reach the keeper. */

@@ -14,6 +14,7 @@ import { timestampAt, type WallClock } from '../../core/result/wall-clock.ts';
 import { KEPT_RUN_MARKER } from '../../core/scenario/kept-run-marker.ts';
 import type { WorkloadHistories } from '../../core/timeline/workloads/histories.ts';
 import { maskSecrets, SecretMask } from '../../report/redaction/secret-mask.ts';
+import type { IsolatedDisks } from '../real/disk/isolated-disks.ts';
 import { createLogDirectory } from '../real/machine/kept-logs.ts';
 import { copyData } from './folder/data-copy.ts';
 import { KEPT_PATH } from './folder/layout.ts';
@@ -26,6 +27,8 @@ interface EndedRun {
   readonly faults: readonly RealFault[];
   readonly clock: WallClock | undefined;
   readonly keepsData: boolean;
+  /** Set if the data directories are on isolated disks. */
+  readonly disks?: IsolatedDisks | undefined;
 }
 
 export class KeptOutput {
@@ -50,7 +53,7 @@ export class KeptOutput {
   }
 
   /** Call when all processes have ended. What cannot be written goes into `omitted`, so that the verdict survives. */
-  save({ commands, faults, clock, keepsData }: EndedRun): void {
+  save({ commands, faults, clock, keepsData, disks }: EndedRun): void {
     const mask = new SecretMask(this.knownSecrets, commands.all);
 
     for (const [path, batches] of this.logs) {
@@ -77,15 +80,21 @@ export class KeptOutput {
         this.write(posix.join(KEPT_PATH.files(member), name), readMasked(name)!);
     }
 
-    if (keepsData) this.saveData(commands.firstLaunches, mask);
+    if (keepsData) this.saveData(commands.firstLaunches, mask, disks);
   }
 
-  private saveData(members: readonly MemberLaunch[], mask: SecretMask): void {
+  private saveData(
+    members: readonly MemberLaunch[],
+    mask: SecretMask,
+    disks: IsolatedDisks | undefined,
+  ): void {
+    const dataOf = ({ launch: { dataDirectory } }: MemberLaunch) =>
+      disks?.seenFromOutside(dataDirectory) ?? dataDirectory;
     const files = members.map(({ launch }) => new Map(Object.entries(launch.files)));
     const secrets = unique([...new SecretMask(mask, ...files).spellings].flat());
     const sourcesByCopy = new Map(
       members.flatMap((member) => [
-        [KEPT_PATH.data(member), member.launch.dataDirectory] as const,
+        [KEPT_PATH.data(member), dataOf(member)] as const,
         [KEPT_PATH.scratch(member), member.launch.directory] as const,
       ]),
     );

@@ -2,12 +2,15 @@
 
 import { english } from '../../core/base/errors/message.ts';
 import { unique } from '../../core/base/util/lists.ts';
-import type { RealFault } from '../../core/result/result.ts';
+import type { PowerCut, RealFault } from '../../core/result/result.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { LinkRule } from '../../core/simulator/host/network/links.ts';
 import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
 import { affectedHosts } from '../../core/timeline/view/affected-hosts.ts';
 import type { FaultRecord } from '../../core/timeline/view/fault-state.ts';
+import { describePowerCut } from '../../report/failure/model/power-cuts.ts';
+import { powerCutsOf } from './disk/idle-faults.ts';
+import type { MemberDisks } from './disk/member-disks.ts';
 import type { MemberStates } from './member-states.ts';
 
 /** Nothing heals these faults. They are over when their victims have started again. */
@@ -16,12 +19,14 @@ const ENDED_BY_START = ['kill', 'stop', 'restart'];
 export class RealFaults {
   /** Unset until the run starts. */
   private runner: TimelineRunner | undefined;
+  private disks: MemberDisks | undefined;
   private readonly starts: { host: string; program: string; atMs: number }[] = [];
 
   /** Call after `members` has been attached. */
-  attach(runner: TimelineRunner, members: MemberStates): void {
+  attach(runner: TimelineRunner, members: MemberStates, disks?: MemberDisks): void {
     const { timeline, view } = runner;
     this.runner = runner;
+    this.disks = disks;
 
     timeline.on(EVENT_KIND.started, (record) => {
       if (!members.has(record)) return;
@@ -31,8 +36,9 @@ export class RealFaults {
   }
 
   get results(): RealFault[] {
-    if (!this.runner) return [];
-    const { faultState, viewSources, scenario } = this.runner;
+    const { runner, disks } = this;
+    if (!runner) return [];
+    const { faultState, viewSources, scenario } = runner;
 
     return [...faultState.injected].flatMap(([id, fault]) => {
       const { beganAt } = fault.times;
@@ -46,7 +52,7 @@ export class RealFaults {
       const hit = { ...fault, hosts };
       const effect = links
         ? describeLinks(links, Boolean(scenario.cluster.network.isolated))
-        : describeEffect(hit);
+        : describeEffect(hit, disks && powerCutsOf(id, disks.powerCuts, runner));
 
       const startMs = beganAt / 1_000;
       const endMs = this.endMsOf(hit, startMs);
@@ -71,7 +77,12 @@ export class RealFaults {
   }
 }
 
-function describeEffect({ name, title, hosts, programs }: FaultRecord): string {
+/** @param cuts undefined without isolated disks */
+function describeEffect(
+  { name, title, hosts, programs }: FaultRecord,
+  cuts: readonly PowerCut[] | undefined,
+): string {
+  const lostData = cuts && `; ${describeLostData(cuts)}`;
   const victims = `${programs.join(', ') || 'all processes'} on ${hosts.join(', ')}`;
   switch (name) {
     case 'kill':
@@ -82,14 +93,19 @@ function describeEffect({ name, title, hosts, programs }: FaultRecord): string {
     case 'pause':
       return `froze ${victims} with SIGSTOP`;
     case 'power-off':
-      return `killed ${victims} with SIGKILL and made the host unreachable; unsynced writes were not discarded`;
+      return `killed ${victims} with SIGKILL and made the host unreachable${lostData ?? '; unsynced writes were not discarded'}`;
     case 'replace':
-      return `killed ${victims} with SIGKILL and made the host unreachable, to return with a new IP address`;
+      return `killed ${victims} with SIGKILL and made the host unreachable, to return with a new IP address${lostData ?? ''}`;
     case 'reboot':
       return `stopped ${victims} with SIGTERM and made the host unreachable`;
     default:
       return `${english(title)} (on ${hosts.join(', ')})`;
   }
+}
+
+function describeLostData(cuts: readonly PowerCut[]): string {
+  const phrases = cuts.filter(({ losses }) => losses.length > 0).map(describePowerCut);
+  return phrases.join('; ') || 'no data was lost';
 }
 
 /** Two rules that mirror each other are described as one. */

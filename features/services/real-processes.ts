@@ -16,10 +16,13 @@ import {
   type StartRequest,
   standInName,
 } from '../../core/simulator/host/outside/stand-ins.ts';
+import type { IsolatedDisks, RootSpawner } from '../real/disk/isolated-disks.ts';
+import { requireDiskSupport } from '../real/disk/requirements.ts';
 import { Gateway } from '../serve/gateway.ts';
 import { LOOPBACK } from '../serve/listen.ts';
 import { RealTimeClock } from '../serve/real-time.ts';
 import { standInInput } from '../serve/recording.ts';
+import { MemberDisks } from './disk/member-disks.ts';
 import type { KeeperEvent, KeeperRequest } from './keeper/protocol.ts';
 import { KeeperLink, type KeeperSpawner } from './keeper-link.ts';
 import { choosePorts, inputOf, launchOf, type Member } from './member.ts';
@@ -44,6 +47,8 @@ export class RealProcesses {
   readonly gateway: Gateway;
   /** The client ports of the simulated servers. Set when the run starts. */
   servers: ServedRunApi['ports'] = [];
+  /** Set by `open`, if the cluster has isolated disks. */
+  disks: MemberDisks | undefined;
   /** Set by `open`. */
   private network!: ProcessNetwork;
   /** By the name of the stand-in. */
@@ -67,13 +72,21 @@ export class RealProcesses {
   }
 
   /** Call before the run. If it fails, there is nothing to close. */
-  async open(): Promise<void> {
+  async open(seed: number): Promise<void> {
     const { cluster, gateway, pace, started } = this;
+    if (cluster.disk.isolated) requireDiskSupport();
+
     const startKeeper = (spawner?: KeeperSpawner) => this.startKeeper(spawner);
-    const context: NetworkContext = { cluster, gateway, pace, started, startKeeper };
-    this.network = cluster.network.isolated
-      ? await IsolatedHosts.open(context)
-      : openSharedNetwork(context);
+    const openDisks = (spawnAsRoot: RootSpawner) => this.openDisks(seed, spawnAsRoot);
+    const context: NetworkContext = { cluster, gateway, pace, started, startKeeper, openDisks };
+    try {
+      this.network = await (cluster.network.isolated
+        ? IsolatedHosts.open(context)
+        : openSharedNetwork(context));
+    } catch (error) {
+      await this.disks?.mounts.close();
+      throw error;
+    }
   }
 
   /** The lag during the timeline. No limit depends on the members' start, or on the watch after the final checks. */
@@ -92,6 +105,7 @@ export class RealProcesses {
 
   beginTimeline(): void {
     this.lagAtSetupUs = this.clock.lagUs;
+    this.disks?.beginTimeline();
   }
 
   endTimeline(): void {
@@ -100,8 +114,26 @@ export class RealProcesses {
 
   /** @param beforeRemoval called when the processes have ended, and their files still exist */
   async close(beforeRemoval?: () => void): Promise<void> {
-    await this.network.close(beforeRemoval);
+    await this.disks?.mounts.haltAll();
+    try {
+      await this.network.close(beforeRemoval);
+    } finally {
+      await this.disks?.mounts.close();
+    }
     await this.gateway.close();
+  }
+
+  private async openDisks(
+    seed: number,
+    spawnAsRoot: RootSpawner,
+  ): Promise<IsolatedDisks | undefined> {
+    const { cluster, pace, gateway } = this;
+    if (!cluster.disk.isolated) return undefined;
+
+    const disks = await MemberDisks.open({ cluster, seed, pace }, spawnAsRoot);
+    gateway.onDiskCommand = (...command) => disks.onCommand(...command);
+    this.disks = disks;
+    return disks.mounts;
   }
 
   private startKeeper(spawner: KeeperSpawner | undefined): KeeperLink {
@@ -172,7 +204,8 @@ export class RealProcesses {
     const { name, host } = request;
     const connectString = await this.network.connectToServers(request, this.servers);
     const directory = join(this.network.directory, name.replaceAll('/', '.'));
-    const dataDirectory = join(this.network.directory, `${host}-data`);
+    const dataDirectory =
+      this.disks?.mounts.mountPointOf(host) ?? join(this.network.directory, `${host}-data`);
     const member = { host, connectString, directory, dataDirectory, ports: new Map() };
     this.members.set(name, member);
     return member;

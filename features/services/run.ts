@@ -4,6 +4,7 @@ import { msg } from '../../core/base/errors/message.ts';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { Note } from '../../core/result/note.ts';
 import { readNotes, withNotes } from '../../core/result/released-notes.ts';
+import type { PowerCut } from '../../core/result/result.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { createNote } from '../../core/scenario/strict.ts';
@@ -61,7 +62,7 @@ export default async function runMasked(
   return { ...report, result: { ...report.result, realProcesses } };
 }
 
-/** @throws QuorateError services/windows, services/keeper-ended, services/endless-output */
+/** @throws QuorateError services/windows, services/keeper-ended, services/endless-output, real/no-disk, real/disk-lost */
 export async function runWithCommands(
   scenario: ScenarioModel,
   options: RunOptions,
@@ -73,7 +74,8 @@ export async function runWithCommands(
   const processes = new RealProcesses(scenario.cluster, inputSourceId(scenario, []));
   processes.output.onLines = (source, lines) => keptOutput?.add(source, lines);
   const members = new MemberStates();
-  await processes.open();
+  await processes.open(options.seed);
+  const { disks } = processes;
 
   let mayFail = true;
   try {
@@ -87,11 +89,15 @@ export async function runWithCommands(
       },
     );
 
+    // The members have met errors that no fault has caused.
+    if (disks?.mounts.lossError) throw disks.mounts.lossError;
+
     const { lagMs } = processes;
     const notes = [
       ...readNotes(result),
       ...notesOnLag(scenario, processes),
       ...notesOnDrops(scenario, processes),
+      ...(disks?.mounts.notesOnUnsupportedCalls(scenario) ?? []),
     ];
 
     // The members' states and data are for the report of a failure. Notes and strict rules can still fail a run that passed.
@@ -101,14 +107,25 @@ export async function runWithCommands(
       clock: processes.wallClock,
       commands: processes.commands.all,
       faults: processes.faults.results,
+      ...(disks && { powerCuts: disks.powerCuts.map(toResult) }),
       ...(mayFail && { members: members.results }),
     };
     return { ...collected, result: { ...withNotes(result, notes), realProcesses } };
   } finally {
     const { commands, faults, wallClock: clock } = processes;
-    const ended = { commands, faults: faults.results, clock, keepsData: mayFail };
+    const ended = {
+      commands,
+      faults: faults.results,
+      clock,
+      keepsData: mayFail,
+      disks: disks?.mounts,
+    };
     await processes.close(keptOutput && (() => keptOutput.save(ended)));
   }
+}
+
+function toResult({ host, atMs, losses }: PowerCut): PowerCut {
+  return { host, atMs, losses };
 }
 
 function notesOnDrops({ at, silencedNotes }: ScenarioModel, { delayDrops }: RealProcesses): Note[] {

@@ -8,6 +8,7 @@ import { servingDeclaration } from '../../core/plugin/loading/served-role.ts';
 import { type RunMode, SIMULATED_MODE } from '../../core/runner/modes/run-mode.ts';
 import { clientPorts } from '../../core/runner/modes/served-controller.ts';
 import { withOutsideLanes } from '../../core/runner/modes/served-mode.ts';
+import { noteIdleDiskFaults } from './disk/idle-faults.ts';
 import { earlyEndHooks } from './early-end.ts';
 import { failOnExitAtStart, noteUnusableClients, watchRestartedMembers } from './exits.ts';
 import type { KeptOutput } from './kept-output.ts';
@@ -40,7 +41,7 @@ export function servicesMode(
       processes.servers = clientPorts(runner);
       gateway.serving = servingDeclaration(runner.registry);
       members.attach(runner);
-      processes.faults.attach(runner, members);
+      processes.faults.attach(runner, members, processes.disks);
 
       const exits = new MemberExits(runner, members);
       noteUnusableClients(runner);
@@ -57,6 +58,7 @@ export function servicesMode(
         },
         async afterFinalChecks() {
           processes.endTimeline();
+          if (processes.disks) noteIdleDiskFaults(processes.disks, runner);
           await starts.afterFinalChecks?.();
           if (members.lastStartUs > setupEndUs) watchRestartedMembers(runner, members.lastStartUs);
         },

@@ -17,3 +17,12 @@ export function formatVersions(versions: object = {}, separator = ' '): string {
 export function pluralize(number: number, noun: string): string {
   return `${number} ${noun}${number === 1 ? '' : 's'}`;
 }
+
+const BYTE_UNITS = ['B', 'KB', 'MB', 'GB', 'TB'];
+
+/** `512 B`, `4.12 KB`, `64 MB`. A KB is 1000 bytes, as in a scenario. */
+export function humanBytes(bytes: number): string {
+  const rounded = Number(bytes.toPrecision(3));
+  const power = Math.min(Math.floor((`${rounded}`.length - 1) / 3), BYTE_UNITS.length - 1);
+  return `${rounded / 1_000 ** power} ${BYTE_UNITS[power]}`;
+}

@@ -109,8 +109,13 @@ const loader = await rolldown({
 await loader.write({ file: join(folder, LOADER), format: 'cjs', strict: true, comments: false });
 
 // Real hosts run standalone files: the agent, and the scripts in each plugin's real/ folder.
-// The keeper of real processes is standalone too.
-for (const name of ['features/real/agent', 'features/services/keeper']) {
+// The keeper of real processes and the file server of isolated disks are standalone too.
+const standalones = [
+  'features/real/agent',
+  'features/services/keeper',
+  'features/real/disk/server',
+];
+for (const name of standalones) {
   const standalone = await rolldown({ input: `${name}/main.ts`, platform: 'node' });
   await standalone.write({
     file: join(folder, `${name}.cjs`),

@@ -182,7 +182,12 @@ export const FILE_ERRORS = {
   'cluster/real-host-fault': {
     message:
       "the fault `{fault}` cannot affect the real process on {host}, which uses your machine's disk and clock",
-    hint: 'Inject it on a host whose roles are all simulated.',
+    hint: 'Inject it on a host whose roles are all simulated. A `disk` fault also works with `disk: { isolated: true }` in the cluster.',
+  },
+  'cluster/real-disk-directory': {
+    message:
+      '`dir` names a simulated directory, so the fault cannot affect the real process on {host}',
+    hint: 'Remove `dir`. The fault then affects the whole data directory of the host.',
   },
   'cluster/member-traffic': {
     message:

@@ -31,6 +31,15 @@ export const REAL_ERRORS = {
     message: 'cannot isolate the real hosts, so nothing was run: {why}',
     hint: 'Allow unprivileged user namespaces, bridges and veth devices. See docs/real.md.',
   },
+  'real/no-disk': {
+    message: 'cannot give each host its own disk: {why}',
+    hint: '{remedy} See docs/reference/disks.md.',
+  },
+  'real/disk-lost': {
+    message: 'the process that serves the isolated disks has ended: {why}',
+    hint: 'The run says nothing about your service. Check that TMPDIR has free space, and that nothing kills the process.',
+    exit: 3,
+  },
   'real/host-lost': {
     message: 'the real host {host} failed: {why}',
     hint: 'Check that this machine has free memory and disk space, and that no step kills every process.',

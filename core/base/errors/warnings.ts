@@ -169,6 +169,11 @@ export const WARNINGS = {
     message: 'the real process on {host} {outcome}',
     hint: '{fix}',
   },
+  'check/unsupported-disk-call': {
+    message:
+      'a process on {host} called {call}, which an isolated disk does not support, so a failure of this run may not be the fault of the service',
+    hint: 'Configure the service to do without the call, or remove `isolated` from `disk`.',
+  },
   'check/delay-dropped-packets': {
     message:
       '`delay` dropped {count} of the packets, because they arrived faster than it could queue them',

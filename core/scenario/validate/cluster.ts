@@ -96,6 +96,7 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
       fsync: disk.fsync,
       capacityBytes: disk.capacity,
       ...(disk['write-back'] !== undefined && { writeBack: disk['write-back'] }),
+      ...(disk.isolated && { isolated: true }),
     },
     ...systemd,
     ...restartPolicies,

@@ -47,6 +47,11 @@ export const DISK_OPTIONS = {
       'the age after which unsynced data survives a power loss: 35s by default, as on Linux, or `never`',
     optional: true,
   }),
+  isolated: t.bool({
+    about:
+      'gives the real processes of each host their own disk, which loses unsynced data at a power failure',
+    optional: true,
+  }),
 };
 
 export const SYSTEMD_OPTIONS = {

@@ -51,6 +51,8 @@ export interface StandInOptions {
   readonly assignedRoles: ReadonlySet<string>;
   /** Whether the host's real processes have a network of their own. */
   readonly hasRealNetwork?: boolean | undefined;
+  /** Whether they have a disk of their own. */
+  readonly hasRealDisk?: boolean | undefined;
   readonly createRelay: RelayFactory | undefined;
 }
 

@@ -96,7 +96,7 @@ function explainHostEffect(kind: MissedEffect['kind']): { outcome: Text; fix: Te
   if (kind === 'data-loss')
     return {
       outcome: msg`[keeps-unsynced-data] is killed, but loses no unsynced data`,
-      fix: msg`[add-synced] If the check does not depend on such a loss, add \`synced: true\`.`,
+      fix: msg`[add-synced] Add \`disk: { isolated: true }\` to the cluster. If the check does not depend on such a loss, add \`synced: true\` instead.`,
     };
   return {
     outcome: msg`[uses-real-disk-and-clock] is not affected, because it uses your machine's disk and clock`,

@@ -1,11 +1,13 @@
 /** Decides whether a run with real processes is evidence about the service. */
 
 import { english } from '../../../core/base/errors/message.ts';
+import type { Note } from '../../../core/result/note.ts';
 import { readNotes } from '../../../core/result/released-notes.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
 import { LOST_WRITES } from '../../../core/scenario/fails.ts';
 import { START_GAP_RULE } from '../../../core/simulator/host/records/gaps.ts';
 import { humanDuration } from '../../../report/text/units.ts';
+import { UNSUPPORTED_CALL } from '../../real/disk/isolated-disks.ts';
 import { type Diagnostic, diagnostic } from '../../trials/diagnostic.ts';
 
 /** Why a run counts neither as a pass nor as a finding. */
@@ -28,7 +30,7 @@ const STEP_GAPS: readonly (string | undefined)[] = [
 
 /**
  * Returns why the run's verdict cannot be trusted, if there is a reason: it passed with a check left undone, it ended
- * with an error instead of an ordinary failure (exit code 1), or a slow machine could explain its failure. `load` is
+ * with an error instead of an ordinary failure (exit code 1), or a slow machine or an unsupported call could explain its failure. `load` is
  * the machine's load during the run, from 0 to 1.
  */
 export function doubtAbout(result: ScenarioResult, load: number): Doubt | undefined {
@@ -37,6 +39,9 @@ export function doubtAbout(result: ScenarioResult, load: number): Doubt | undefi
   if (!failure) return doubtAboutPass(result);
   if (failure.kind === 'machine/program-threw') return undefined;
   if (failure.exit !== 1) return { kind: 'no-verdict', why: failure.message, hint: failure.cure };
+
+  const unsupportedCall = readNotes(result).find(({ code }) => code === UNSUPPORTED_CALL);
+  if (unsupportedCall) return doubtFromNote(unsupportedCall);
 
   const lagMs = realProcesses?.lagMs ?? 0;
   const isSlow = lagMs > MAX_LAG_MS || (load > MAX_LOAD && virtualTimeMs >= MIN_MEASURED_MS);
@@ -47,9 +52,11 @@ function doubtAboutPass(result: ScenarioResult): Doubt | undefined {
   const note = readNotes(result).find(
     ({ code, rule, isMinor }) => UNCHECKED.includes(code) && !STEP_GAPS.includes(rule) && !isMinor,
   );
-  if (!note) return undefined;
+  return note && doubtFromNote(note);
+}
 
-  return { kind: 'no-verdict', why: english(note.message), hint: note.hint && english(note.hint) };
+function doubtFromNote({ message, hint }: Note): Doubt {
+  return { kind: 'no-verdict', why: english(message), hint: hint && english(hint) };
 }
 
 /**

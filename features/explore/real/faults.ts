@@ -7,8 +7,6 @@ import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import { isPluginDeployed } from '../../trials/services.ts';
 import type { StormAction, Victim } from '../storm/storm.ts';
 
-/** Real processes use the machine's own disks and clock. */
-const FAULTS_WITHOUT_EFFECT = ['disk', 'clock'];
 const NETWORK_FAULTS = ['partition', 'delay', 'loss'];
 
 /** Returns the fault in a form that reaches real processes, or undefined if it has none. */
@@ -16,11 +14,16 @@ export function forRealProcesses(
   fault: StormAction,
   cluster: ClusterModel,
   registry: Registry,
+  requestedKinds: readonly string[] = [],
 ): StormAction | undefined {
   const { kind = '', step, victims = [] } = fault;
-  if (FAULTS_WITHOUT_EFFECT.includes(kind) || needsAbsentSystem(kind, cluster, registry))
-    return undefined;
-  if (kind === 'power-off') return { ...fault, step: { ...step, synced: true } };
+  if (kind === 'clock' || needsAbsentSystem(kind, cluster, registry)) return undefined;
+
+  // Many a correct database exits when its disk is full or fails, which a storm would report as a crash.
+  if (kind === 'disk')
+    return cluster.disk.isolated && requestedKinds.includes(kind) ? fault : undefined;
+  if (kind === 'power-off' && !cluster.disk.isolated)
+    return { ...fault, step: { ...step, synced: true } };
   if (!NETWORK_FAULTS.includes(kind) || cluster.network.isolated) return fault;
 
   // On the machine's own network, only the links to simulated daemons can fail.

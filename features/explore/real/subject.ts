@@ -39,7 +39,7 @@ export function withRealRules(subject: ScenarioUnderTest, model: ScenarioModel):
   const network = cluster.network.isolated
     ? ''
     : ' Network faults between them need `network: { isolated: true }`.';
-  const text = `Storms with real processes have no disk or clock faults, and a power failure loses no unsynced data.${network}`;
+  const text = describeMissingFaults(subject) + network;
 
   if (generator.kinds.length === 0 && leftOut.length > 0)
     throw new QuorateError('explore/cannot-run', {
@@ -57,6 +57,15 @@ export function withRealRules(subject: ScenarioUnderTest, model: ScenarioModel):
     causes: [],
     notes: [...notes, diagnostic('explore/real-faults', {}, `${text} ${LATE_READS}`), ...leftOut],
   };
+}
+
+function describeMissingFaults({ cluster, generator }: ScenarioUnderTest): string {
+  if (!cluster.disk.isolated)
+    return 'Storms with real processes have no clock faults. Disk faults and the loss of unsynced data need `disk: { isolated: true }`.';
+
+  return generator.kinds.includes('disk')
+    ? 'Storms with real processes have no clock faults.'
+    : 'Storms with real processes have no clock faults, and have disk faults only if `kinds` lists `disk`.';
 }
 
 export function withRealPace(subject: ScenarioUnderTest, pace: Pace): ScenarioUnderTest {

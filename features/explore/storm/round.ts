@@ -139,9 +139,12 @@ export class Round {
     this.partition(target, this.hostsWith({ daemons: false }));
   }
 
-  /** Makes each `fsync` take a part of a failover. A role without a simulated disk gets slow links instead. */
+  /** Makes each `fsync` take a part of a failover. A role whose disk cannot be slowed gets slow links instead. */
   slowDisk(target: PreferredTarget): void {
-    if (!this.use.usesDisk || this.subject.isReal) return this.slowLinks(target);
+    const { isReal, generator } = this.subject;
+    const canSlowDown = this.use.usesDisk && (!isReal || generator.kinds.includes('disk'));
+    if (!canSlowDown) return this.slowLinks(target);
+
     const micros = this.drawMs(0.03, this.random.pick([0.2, 0.6])) * 1_000;
     const factor = Math.max(2, Math.round(micros / Math.max(1, this.subject.cluster.disk.fsync)));
     this.inject('disk', target, (random) => ({ host: random.host(), is: 'slow', factor }));

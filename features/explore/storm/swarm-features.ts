@@ -84,7 +84,8 @@ function drawFixedOptions(
   kind: string,
   { subject, random }: SwarmContext,
 ): ((faultRandom: FaultRandom) => Plain) | undefined {
-  const canTear = !subject.isReal && subject.own?.roles.some(({ use }) => use.usesDisk);
+  const losesData = !subject.isReal || subject.cluster.disk.isolated;
+  const canTear = losesData && subject.own?.roles.some(({ use }) => use.usesDisk);
   if (kind === 'power-off' && canTear && random.int(0, 2) === 0)
     return (faultRandom) => ({ host: faultRandom.host(), torn: true });
   if (kind !== 'partition') return undefined;

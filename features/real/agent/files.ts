@@ -46,7 +46,7 @@ export function installFiles(files: Readonly<Record<string, FileContent>>): void
 export function changeHostsFile(change: AddressChange): void {
   const text = readTextIfExists(HOSTS_FILE);
   if (text === undefined) return;
-  writeFileSync(`${HOSTS_FILE}.new`, updateHostsFile(text, change, hostname()));
+  writeFileSync(`${HOSTS_FILE}.new`, updateHostsFile(text, change, hostname()), { flush: true });
   renameSync(`${HOSTS_FILE}.new`, HOSTS_FILE);
 }
 

@@ -94,7 +94,8 @@ function runScript(script: string): void {
 function edit({ id, path, content, append }: Extract<AgentRequest, { verb: 'edit' }>): void {
   let error = '';
   try {
-    (append ? appendFileSync : writeFileSync)(path, content);
+    // An editor syncs what it saves.
+    (append ? appendFileSync : writeFileSync)(path, content, { flush: true });
   } catch (failure) {
     error = (failure as Error).message;
   }

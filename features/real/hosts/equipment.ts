@@ -12,7 +12,7 @@ const SMALL_DISK_BYTES = 1024 ** 3;
 export interface Equipment {
   /** The terminals in which steps can type to a running program. */
   readonly keyboards: readonly string[];
-  /** The directories that are disks of their own, beside `/`. Undefined if no disk fills up. */
+  /** The directories that are disks of their own, beside `/`. Undefined if no disk fills up, or if it is isolated. */
   readonly disks: readonly string[] | undefined;
   /**
    * Whether a step selects the daemon that holds something, as in `HRegionServer of hbase:meta`. Unlike a check, a
@@ -24,11 +24,12 @@ export interface Equipment {
 export function equipmentFor({ cluster, setup, timeline }: ScenarioModel): Equipment {
   const steps = allSteps([...setup, ...timeline]).filter(({ skip }) => skip === undefined);
   const disks = steps.flatMap((step) => diskOf(step) ?? []);
-  const canFillUp = disks.length > 0 || cluster.disk.capacityBytes <= SMALL_DISK_BYTES;
+  const { capacityBytes, isolated } = cluster.disk;
+  const canFillUp = disks.length > 0 || capacityBytes <= SMALL_DISK_BYTES;
 
   return {
     keyboards: unique(steps.flatMap((step) => keyboardOf(step) ?? [])),
-    disks: canFillUp ? unique(disks).filter((path) => path !== '/') : undefined,
+    disks: canFillUp && !isolated ? unique(disks).filter((path) => path !== '/') : undefined,
     followsHolders: roleSelectorsIn(timeline).some(({ holds }) => holds !== undefined),
   };
 }

@@ -16,6 +16,7 @@ import { takeWindowResult } from '../../../core/workers/outside-executor.ts';
 import { IsolatedNetwork } from '../machine/isolated-network.ts';
 import { copyLogs } from '../machine/kept-logs.ts';
 import { DaemonStates } from './daemons.ts';
+import { HostDisks } from './host-disks.ts';
 import { buildRealImage } from './image.ts';
 import { RealHost, type RealRunContext } from './real-host.ts';
 import type { WallClock } from './wall-clock.ts';
@@ -34,6 +35,8 @@ export interface RealHostsOptions
 export class RealExecutor implements Executor {
   /** Known when the run has stopped. */
   errors: readonly DaemonErrors[] = [];
+  /** Set by `start`, if the cluster has isolated disks. */
+  isolatedDisks: HostDisks | undefined;
   private hosts: readonly RealHost[] = [];
   private isolation: IsolatedNetwork | undefined;
   /** The latest command, and its wait for starting daemons. */
@@ -46,12 +49,14 @@ export class RealExecutor implements Executor {
     const { spec, registry, plugins, clock } = this.options;
     const isolation = await IsolatedNetwork.open();
     this.isolation = isolation;
+    if (spec.cluster.disk.isolated) this.isolatedDisks = await HostDisks.open(spec, isolation);
 
     const roles = new Map(plugins.flatMap((real) => Object.entries(real.roles ?? {})));
     let rank = 0;
     const context = {
       ...this.options,
       isolation,
+      isolatedDisks: this.isolatedDisks,
       wake: (lane: number) => clock.wake(lane),
       nowMs: () => Math.round(clock.now() / 1_000),
       untilCommandMayRun: (text: string) => this.untilDaemonsUp(text),
@@ -71,6 +76,8 @@ export class RealExecutor implements Executor {
       });
     });
     await Promise.all(boots);
+    // As in the simulation, the files of the image are on the disk.
+    await this.isolatedDisks?.mounts.settleAll();
     return this.hosts.map(({ lane }) => takeWindowResult(lane));
   }
 
@@ -87,9 +94,10 @@ export class RealExecutor implements Executor {
   }
 
   async stop(): Promise<void> {
-    const { hosts, isolation } = this;
+    const { hosts, isolation, isolatedDisks } = this;
     const { logs } = this.options;
     this.hosts = [];
+    await isolatedDisks?.mounts.haltAll();
     await Promise.all(hosts.map((host) => host.kill()));
     this.errors = [...this.errors, ...hosts.flatMap(({ errors }) => errors)];
     try {
@@ -97,6 +105,7 @@ export class RealExecutor implements Executor {
       for (const { name } of hosts.map(({ lane }) => lane))
         copyLogs(isolation.seenFromOutside(isolation.rootOf(name)), join(logs, name));
     } finally {
+      await isolatedDisks?.mounts.close();
       await isolation?.close();
     }
   }

@@ -50,6 +50,7 @@ import { AgentConnection } from './agent-link.ts';
 import { complaintsIn, LastErrors } from './complaints.ts';
 import type { DaemonStates } from './daemons.ts';
 import type { Equipment } from './equipment.ts';
+import type { HostDisks } from './host-disks.ts';
 import { PendingActions } from './pending-actions.ts';
 
 /** The time in which the views of daemons show what a command has done. */
@@ -60,6 +61,7 @@ export interface RealRunContext {
   readonly spec: RunSpecification;
   readonly plugins: readonly RealPlugin[];
   readonly isolation: IsolatedNetwork;
+  readonly isolatedDisks: HostDisks | undefined;
   readonly mounts: Mounts;
   readonly equipment: Equipment;
   /** Schedules an event of this lane at the current time. */
@@ -175,7 +177,7 @@ export class RealHost {
       case 'input':
         return this.input(control);
       case 'disk':
-        return this.disks?.apply(control);
+        return this.disks?.apply(control) ?? this.tellIsolatedDisk(control);
       case 'edit': {
         const { id, path } = control;
         if (!this.agent)
@@ -205,10 +207,9 @@ export class RealHost {
         return undefined;
       case 'power':
         if (control.on === (this.agent !== undefined)) return undefined;
-        return control.on ? this.powerOn() : this.powerOff();
+        return control.on ? this.powerOn() : this.powerOff(control.tearingFault !== undefined);
       case 'write-back':
-        // A real host loses no unsynced data, since this machine keeps its page cache.
-        return undefined;
+        return this.tellIsolatedDisk(control);
       case 'link':
         this.network.addRule(control.rule);
         return this.network.apply();
@@ -220,6 +221,13 @@ export class RealHost {
       default:
         return Promise.reject(new Error(`it cannot carry out \`${control.verb}\``));
     }
+  }
+
+  /** On any other disk, a real host loses no unsynced data, since this machine keeps its page cache. */
+  private tellIsolatedDisk(
+    command: Extract<HostCommand, { verb: 'disk' | 'write-back' }>,
+  ): Promise<void> | undefined {
+    return this.context.isolatedDisks?.execute(this.plan.name, command, this.lane.now);
   }
 
   /** Sends a request without waiting. Ignores errors, because the loss of a host is reported elsewhere. */
@@ -269,9 +277,13 @@ export class RealHost {
     return control.isQuiet ? this.agent?.execute(control) : this.send(control);
   }
 
-  private async powerOff(): Promise<void> {
-    await this.network.disconnect();
-    await this.kill();
+  private async powerOff(tears = false): Promise<void> {
+    const { isolatedDisks } = this.context;
+    const switchOff = () => this.network.disconnect().then(() => this.kill());
+    if (isolatedDisks)
+      await isolatedDisks.cutPower(this.plan.name, { nowUs: this.lane.now, tears }, switchOff);
+    else await switchOff();
+
     this.emitAll(this.daemons.powerOff());
     this.endLines();
     for (const id of this.probes.keys())

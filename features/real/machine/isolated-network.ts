@@ -43,6 +43,8 @@ export interface SandboxCommand {
 
 export class IsolatedNetwork {
   private readonly roots = new Map<string, string>();
+  /** The process whose mounts the sandboxes see, if that is not the holder. */
+  private mountOwner: number | undefined;
 
   private constructor(
     private readonly holder: ChildProcess,
@@ -53,7 +55,7 @@ export class IsolatedNetwork {
   static async open(): Promise<IsolatedNetwork> {
     const directory = realpathSync(mkdtempSync(join(tmpdir(), 'quorate-real-')));
     const namespaces = ['--user', '--map-root-user', '--net', '--mount'];
-    const holder = start(
+    const holder = spawnDetached(
       'unshare',
       [...namespaces, 'bash', '-c', HOLDER_SCRIPT, directory],
       'pipe',
@@ -78,22 +80,38 @@ export class IsolatedNetwork {
 
   /** Runs a script of `mount` commands in the private namespace. @throws QuorateError real/no-isolation */
   async mount(script: string, args: readonly string[]): Promise<void> {
-    const namespace = `--mount=/proc/${this.holder.pid}/ns/mnt`;
-    const tool = this.enter([namespace, 'bash', '-c', script, 'mount', ...args], 'pipe');
+    const tool = this.enter([this.mountNamespace, 'bash', '-c', script, 'mount', ...args], 'pipe');
     const why = await waitForExitError(tool);
     if (why !== undefined) throw new QuorateError('real/no-isolation', { why });
   }
 
   /** The path by which Quorate itself reaches a folder with the mounts of the private namespace. */
   seenFromOutside(path: string): string {
-    return `/proc/${this.holder.pid}/root${path}`;
+    return `/proc/${this.mountOwner ?? this.holder.pid}/root${path}`;
+  }
+
+  /** The argument with which `nsenter` lets a command see the mounts of the sandboxes. */
+  get mountNamespace(): string {
+    return `--mount=/proc/${this.mountOwner ?? this.holder.pid}/ns/mnt`;
+  }
+
+  /**
+   * Puts the roots of these sandboxes on the mounts of another process, which was started in `mountNamespace`.
+   * @param roots the mount point for each name
+   */
+  adoptRoots(pid: number, roots: ReadonlyMap<string, string>): void {
+    this.mountOwner = pid;
+    for (const [name, root] of roots) {
+      makeRoot(this.seenFromOutside(root));
+      this.roots.set(name, root);
+    }
   }
 
   /** Starts a command in a sandbox. Bubblewrap writes the pid of the sandbox to descriptor 3. */
   start({ name, readable, writable, command }: SandboxCommand): ChildProcess {
     const sandboxArgs = sandboxArguments(this.rootOf(name), name, readable, writable);
     const variables = [...loginEnvironment(name)].flatMap((pair) => ['--setenv', ...pair]);
-    const namespaces = `/proc/${this.holder.pid}/ns`;
+    const network = `--net=/proc/${this.holder.pid}/ns/net`;
     const bwrap = [
       'bwrap',
       '--info-fd',
@@ -103,7 +121,7 @@ export class IsolatedNetwork {
       ...command,
     ];
     const stdio: StdioOptions = ['pipe', 'pipe', 'pipe', 'pipe'];
-    return this.enter([`--net=${namespaces}/net`, `--mount=${namespaces}/mnt`, ...bwrap], stdio);
+    return this.enter([network, this.mountNamespace, ...bwrap], stdio);
   }
 
   /** Runs a command in a sandbox until it exits. Returns the reason if it failed. */
@@ -132,11 +150,15 @@ export class IsolatedNetwork {
   /** Runs `nsenter` with these arguments, as root of the private user namespace. */
   enter(args: readonly string[], stdio: StdioOptions): ChildProcess {
     const user = [`--user=/proc/${this.holder.pid}/ns/user`, '--preserve-credentials'];
-    return start('nsenter', [...user, ...args], stdio);
+    return spawnDetached('nsenter', [...user, ...args], stdio);
   }
 }
 
 /** Spawns a program without the user's environment. It is detached, so that Ctrl-C reaches only Quorate. */
-function start(program: string, args: readonly string[], stdio: StdioOptions): ChildProcess {
+export function spawnDetached(
+  program: string,
+  args: readonly string[],
+  stdio: StdioOptions,
+): ChildProcess {
   return spawn(program, args, { stdio, detached: true, cwd: '/', env: { PATH: searchPath() } });
 }

@@ -19,6 +19,16 @@ export function searchPath(): string {
   return [process.env.PATH ?? '', ...SBIN_DIRECTORIES].join(delimiter);
 }
 
+/** Node may need these to find its libraries. Quorate's helper processes get no others, since some, like NODE_OPTIONS, would change it. */
+export function loaderVariables(): NodeJS.ProcessEnv {
+  return Object.fromEntries(Object.entries(process.env).filter(([name]) => /^(DY)?LD_/.test(name)));
+}
+
+/** The same, as arguments of `env`. */
+export function loaderAssignments(): string[] {
+  return Object.entries(loaderVariables()).map((pair) => pair.join('='));
+}
+
 export function findProgram(
   name: string,
   directories = searchPath().split(delimiter),
@@ -28,6 +38,10 @@ export function findProgram(
 
 export function missingSandboxTools(): string[] {
   return missingNetworkTools({ bwrap: 'bubblewrap' });
+}
+
+export function missingDiskTools(): string[] {
+  return describeMissing({ unshare: 'util-linux', nsenter: 'util-linux', mount: 'mount' });
 }
 
 /** @param extraPrograms more programs, each mapped to its package name */

@@ -9,7 +9,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
-import { unique } from '../../../core/base/util/lists.ts';
+import { compact, unique } from '../../../core/base/util/lists.ts';
 import { type HostPlan, namesOf } from '../../../core/plugin/cluster-plan.ts';
 import type { ClusterModel } from '../../../core/scenario/model.ts';
 import {
@@ -17,6 +17,7 @@ import {
   updateHostsFile,
 } from '../../../core/simulator/host/network/address-change.ts';
 import type { NetworkCommand } from '../../../core/simulator/host/outside/real-network.ts';
+import type { IsolatedDisks } from '../../real/disk/isolated-disks.ts';
 import type { IsolatedNetwork } from '../../real/machine/isolated-network.ts';
 import { isDelay, type TcpEndpoint } from '../../real/network/firewall.ts';
 import { HostNetwork } from '../../real/network/host-network.ts';
@@ -32,6 +33,7 @@ export interface HostContext {
   readonly isolation: IsolatedNetwork;
   startKeeper(spawner: KeeperSpawner): KeeperLink;
   nextBoot(): number;
+  disks(): IsolatedDisks | undefined;
   /** A real process has connected to a simulated server of this host. The socket is paused. */
   onConnection(socket: Socket, host: IsolatedHost, port: number): void;
 }
@@ -144,8 +146,11 @@ export class IsolatedHost {
   }
 
   private startKeeper(): KeeperLink {
-    const { cluster, isolation, nextBoot, startKeeper } = this.context;
-    const prefix = namespaceCommand(this.name, this.etc, nextBoot(), neededDirectories(cluster));
+    const { cluster, isolation, nextBoot, disks, startKeeper } = this.context;
+    const prefix = [
+      ...compact([disks()?.mountNamespace]),
+      ...namespaceCommand(this.name, this.etc, nextBoot(), neededDirectories(cluster)),
+    ];
     return startKeeper((command, stdio) => isolation.enter([...prefix, ...command], stdio));
   }
 

@@ -9,6 +9,7 @@ import type { Socket } from 'node:net';
 import type { ServedRunApi } from '../../../core/runner/modes/served-controller.ts';
 import type { NetworkCommand } from '../../../core/simulator/host/outside/real-network.ts';
 import type { StartRequest } from '../../../core/simulator/host/outside/stand-ins.ts';
+import type { IsolatedDisks } from '../../real/disk/isolated-disks.ts';
 import { IsolatedNetwork } from '../../real/machine/isolated-network.ts';
 import type { TcpEndpoint } from '../../real/network/firewall.ts';
 import type { KeeperLink } from '../keeper-link.ts';
@@ -24,14 +25,17 @@ export class IsolatedHosts implements ProcessNetwork {
   private readonly hosts: readonly IsolatedHost[];
   private readonly pending: { host: string; command: NetworkCommand }[] = [];
   private isUpdateDue = false;
+  private disks: IsolatedDisks | undefined;
 
   /** @throws QuorateError services/no-isolation */
   static async open(context: NetworkContext): Promise<IsolatedHosts> {
     checkTools();
     let network: IsolatedHosts | undefined;
     try {
-      network = new IsolatedHosts(context, await IsolatedNetwork.open());
-      await checkAccess(network.isolation, context.cluster);
+      const isolation = await IsolatedNetwork.open();
+      network = new IsolatedHosts(context, isolation);
+      await checkAccess(isolation, context.cluster);
+      network.disks = await context.openDisks((command, stdio) => isolation.enter(command, stdio));
       await network.onEachHost((host) => host.powerOn());
       return network;
     } catch (error) {
@@ -51,6 +55,7 @@ export class IsolatedHosts implements ProcessNetwork {
       isolation,
       startKeeper,
       nextBoot: () => ++boots,
+      disks: () => this.disks,
       onConnection: (socket, host, port) => void this.passToStandIn(socket, host, port),
     };
 

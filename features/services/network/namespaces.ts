@@ -1,9 +1,9 @@
 /** The commands that give a host its own network, name and process table, while it keeps the user's identity and files. */
 
 import { existsSync, realpathSync } from 'node:fs';
+import { loaderAssignments } from '../../real/machine/programs.ts';
 import { DELAY_DEVICE } from '../../real/network/firewall.ts';
 import { KEEPER_TUNNEL_ADDRESS, TUNNEL_PORTS } from '../keeper/network-protocol.ts';
-import { loaderVariables } from '../keeper-link.ts';
 
 /** Hosts share /tmp, where programs such as the JVM name files after their pid. So each boot starts at another pid. */
 const PIDS_PER_BOOT = 1_000;
@@ -103,7 +103,7 @@ export function namespaceCommand(
 /** Returns the words to put before a command that root of a user namespace starts for the user. */
 export function asOwnUser(): string[] {
   return [
-    ...['env', ...Object.entries(loaderVariables()).map((pair) => pair.join('='))],
+    ...['env', ...loaderAssignments()],
     // A nested user namespace restores the user's ids, and takes away the right to change mounts and the firewall.
     ...['unshare', `--map-user=${process.getuid!()}`, `--map-group=${process.getgid!()}`],
   ];

@@ -3,6 +3,7 @@
 import type { ServedRunApi } from '../../../core/runner/modes/served-controller.ts';
 import type { ClusterModel } from '../../../core/scenario/model.ts';
 import type { StartRequest } from '../../../core/simulator/host/outside/stand-ins.ts';
+import type { IsolatedDisks, RootSpawner } from '../../real/disk/isolated-disks.ts';
 import type { Gateway } from '../../serve/gateway.ts';
 import type { KeeperLink, KeeperSpawner } from '../keeper-link.ts';
 import type { ProcessPacer } from '../pace.ts';
@@ -29,4 +30,6 @@ export interface NetworkContext {
   /** By the id under which a keeper knows the process. */
   readonly started: readonly StartRequest[];
   startKeeper(spawner?: KeeperSpawner): KeeperLink;
+  /** Undefined unless the cluster has isolated disks. The keepers must then run in their mount namespace. */
+  openDisks(spawnAsRoot: RootSpawner): Promise<IsolatedDisks | undefined>;
 }

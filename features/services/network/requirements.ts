@@ -90,7 +90,7 @@ export function withRemedy(error: unknown, read = readSysctl): unknown {
   return new QuorateError('services/no-isolation', { why, remedy: remedyFor(why, read) });
 }
 
-function remedyFor(why: string, read: typeof readSysctl): string {
+export function remedyFor(why: string, read = readSysctl): string {
   const [, generalRemedy] = REMEDIES.find(([symptom]) => symptom.test(why)) ?? [];
   const remedies = [sysctlRemedyFor(why, read), generalRemedy].filter(Boolean);
   return remedies.join(' ') || NO_REMEDY;

@@ -1,11 +1,20 @@
 /** The default network of real processes: they all share this machine's loopback interface, and one keeper. */
 
+import type { IsolatedDisks } from '../../real/disk/isolated-disks.ts';
+import { spawnDetached } from '../../real/machine/isolated-network.ts';
 import { connectString } from '../../serve/endpoints.ts';
 import { LOOPBACK } from '../../serve/listen.ts';
+import type { KeeperSpawner } from '../keeper-link.ts';
+import { asOwnUser } from './namespaces.ts';
 import type { NetworkContext, ProcessNetwork } from './process-network.ts';
 
-export function openSharedNetwork({ gateway, startKeeper }: NetworkContext): ProcessNetwork {
-  const keeper = startKeeper();
+export async function openSharedNetwork(context: NetworkContext): Promise<ProcessNetwork> {
+  const { gateway, startKeeper, openDisks } = context;
+  const disks = await openDisks((command, stdio) =>
+    spawnDetached('unshare', ['--user', '--map-root-user', ...command], stdio),
+  );
+  const keeper = startKeeper(disks && spawnerWith(disks));
+
   return {
     directory: keeper.directory,
     delayDrops: 0,
@@ -19,4 +28,10 @@ export function openSharedNetwork({ gateway, startKeeper }: NetworkContext): Pro
     },
     close: (beforeRemoval) => keeper.close(beforeRemoval),
   };
+}
+
+function spawnerWith({ pid, mountNamespace }: IsolatedDisks): KeeperSpawner {
+  const namespaces = [`--user=/proc/${pid}/ns/user`, '--preserve-credentials', mountNamespace];
+  return (command, stdio) =>
+    spawnDetached('nsenter', [...namespaces, ...asOwnUser(), ...command], stdio);
 }

@@ -43,7 +43,9 @@ export default {
     stop: { how: 'SIGTERM' },
     restart: { how: 'SIGTERM, then the start command' },
     pause: { how: 'SIGSTOP and SIGCONT' },
-    'power-off': { how: 'ends the network and all processes at once, but loses no unsynced data' },
+    'power-off': {
+      how: 'ends the network and all processes at once. Only [an isolated disk](reference/disks.md) loses unsynced data',
+    },
     reboot: { how: 'SIGTERM to one system after another, then the host loses power' },
     partition: { how: 'the firewall of the receiver drops the packets' },
     loss: { how: 'the firewall of the receiver drops packets at random' },

@@ -17,11 +17,12 @@ import {
   type ReportForm,
 } from './fact.ts';
 import { nowFacts } from './now.ts';
+import { powerCutFacts } from './power-cuts.ts';
 import { timelineFacts } from './timeline.ts';
 import { waitFacts } from './waits.ts';
 import { joinNotes } from './wording.ts';
 
-export type FailedRun = Pick<ScenarioResult, 'steps' | 'realProcesses'>;
+export type FailedRun = Pick<ScenarioResult, 'steps' | 'realProcesses' | 'real'>;
 
 /** Java prints an address as `m1/192.168.0.2`, or as `/192.168.0.2`. */
 const JAVA_ADDRESS = new RegExp(`(?:[\\w.-]*/)?(${ADDRESS_IN_TEXT.source})`, 'g');
@@ -38,7 +39,10 @@ export function failureReport(
   const report: FailureReport = {
     ...checkFacts(sections, run.steps),
     waited: waitFacts(sections),
-    now: nowFacts(sections, run.realProcesses?.members ?? []),
+    now: [
+      ...nowFacts(sections, run.realProcesses?.members ?? []),
+      ...powerCutFacts((run.realProcesses ?? run.real)?.powerCuts ?? []),
+    ],
     ...errorFacts(sections),
     ...timelineFacts(sections, run.steps, form),
     next: adviceFacts(sections),

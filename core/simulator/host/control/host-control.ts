@@ -8,6 +8,7 @@ import type { File } from '../disk/file.ts';
 import type { Host } from '../host.ts';
 import { EVENT_KIND } from '../kinds.ts';
 import { type AddressChange, HOSTS_FILE, updateHostsFile } from '../network/address-change.ts';
+import { mirrorDiskCommand } from '../outside/real-disk.ts';
 import { mirrorNetworkCommand } from '../outside/real-network.ts';
 import type { Process } from '../process/process.ts';
 import { mergeStartChanges } from '../process/start-changes.ts';
@@ -55,6 +56,7 @@ export class HostControl {
   execute(control: HostCommand): void {
     const { machine } = this;
     const { net, table } = machine;
+    mirrorDiskCommand(machine, control);
     mirrorNetworkCommand(machine, control);
 
     switch (control.verb) {

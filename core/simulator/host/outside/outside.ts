@@ -18,6 +18,7 @@ import {
   ExternalConnections,
   OUTSIDE_EVENT_KIND,
 } from './external-connections.ts';
+import type { DiskCommand } from './real-disk.ts';
 import type { NetworkCommand } from './real-network.ts';
 import type { ProcessRequest, StandInGateway, StandInOutput } from './stand-ins.ts';
 
@@ -31,6 +32,8 @@ export interface OutsideGateway extends ConnectionGateway {
   standIn(name: string): StandInGateway;
   request(request: ProcessRequest, nowUs: number): void;
   changeNetwork(host: string, command: NetworkCommand): void;
+  /** @param atUs when the host has executed the command */
+  changeDisk(host: string, command: DiskCommand, atUs: number): void;
 }
 
 const LIMITS = { instant: Number.MAX_SAFE_INTEGER, events: Number.MAX_SAFE_INTEGER };
@@ -93,6 +96,8 @@ export class OutsideHost {
       this.gate?.request(body as unknown as ProcessRequest, this.lane.now);
     else if (tag === 'network')
       this.gate?.changeNetwork(...(body as unknown as [string, NetworkCommand]));
+    else if (tag === 'disk')
+      this.gate?.changeDisk(...(body as unknown as [string, DiskCommand, number]));
     else if (tag === 'stand-in') this.forward(body as unknown as StandInOutput);
     else this.handleInput(body as OutsideInput);
   }

@@ -196,7 +196,11 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
   'cluster/file-outside-dir': ['`{path}` 在临时目录之外', '请使用不含 `..` 的相对路径。'],
   'cluster/real-host-fault': [
     '故障 `{fault}` 无法影响 {host} 上的真实进程，它使用的是你的机器的磁盘和时钟',
-    '请在所有角色都是模拟的主机上注入它。',
+    '请在所有角色都是模拟的主机上注入它。在集群中加上 `disk: { isolated: true }` 后，`disk` 故障也能生效。',
+  ],
+  'cluster/real-disk-directory': [
+    '`dir` 指的是模拟的目录，所以该故障无法影响 {host} 上的真实进程',
+    '请去掉 `dir`。这样故障会影响该主机的整个数据目录。',
   ],
   'cluster/member-traffic': [
     '故障 `{fault}` 只会影响真实进程之间的流量，而这些流量不经过 Quorate',
@@ -680,6 +684,10 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
     '请用 `--keep-logs` 查看它的输出。检查所期望的退出（如 `is: gone`）不会使严格运行失败。',
   ],
   'check/real-disk': ['{host} 上的真实进程{outcome}', '{fix}'],
+  'check/unsupported-disk-call': [
+    '{host} 上的一个进程调用了隔离磁盘不支持的 {call}，所以本次运行的失败未必是服务的问题',
+    '请配置服务不使用该调用，或从 `disk` 中去掉 `isolated`。',
+  ],
   'check/delay-dropped-packets': [
     '`delay` 丢弃了 {count} 个数据包，因为它们到达得太快，来不及排队',
     '请减少一次发送的数据量，或用 `ports` 缩小延迟的范围。如果 `net.core.rmem_max` 小于 8388608，请用 `sysctl` 调高。',

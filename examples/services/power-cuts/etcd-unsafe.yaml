@@ -1,0 +1,3 @@
+extends: ./etcd.yaml
+programs:
+  Etcd: { args: [--unsafe-no-fsync] }

@@ -1,0 +1,3 @@
+extends: ./postgres.yaml
+programs:
+  Postgres: { args: [-c, fsync=off] }

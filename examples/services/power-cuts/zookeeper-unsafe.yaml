@@ -1,0 +1,3 @@
+extends: ./zookeeper.yaml
+programs:
+  Zk: { env: { FORCE_SYNC: "no" } }

@@ -1,0 +1,47 @@
+/** The messages between a run and its file server, the process that serves the isolated disks of all hosts. */
+
+import type { FileLoss } from '../../../core/result/result.ts';
+import type { ClusterModel } from '../../../core/scenario/cluster-model.ts';
+import type { DiskFault } from '../../../core/simulator/host/disk/faults.ts';
+import type { FileTear } from '../../../core/simulator/host/records/torn-writes.ts';
+
+export const FUSE_DEVICE = '/dev/fuse';
+
+/** The server's only argument, as JSON. */
+export interface ServerSettings {
+  readonly seed: number;
+  readonly disk: ClusterModel['disk'];
+  /** An empty directory for the contents of all files. */
+  readonly store: string;
+  readonly mounts: readonly { readonly host: string; readonly mountPoint: string }[];
+}
+
+export type DiskAction =
+  /** Sets or ends the fault with this id. Without an id, it replaces all others. */
+  | { readonly verb: 'disk'; readonly fault: DiskFault | null; readonly id?: string }
+  | { readonly verb: 'write-back' }
+  /** Writes everything back, and asks for a `written` message at the next write. */
+  | { readonly verb: 'settle' }
+  /** Begins a power failure: from now on, no fsync completes. */
+  | { readonly verb: 'halt' }
+  /** Completes it, once the host's processes have been sent SIGKILL. With `isSynced`, everything is written back first. */
+  | { readonly verb: 'cut'; readonly tears: boolean; readonly isSynced: boolean };
+
+export interface DiskRequest {
+  readonly number: number;
+  readonly host: string;
+  readonly action: DiskAction;
+}
+
+export interface CutOutcome {
+  /** The most recently changed file comes first. */
+  readonly losses: readonly FileLoss[];
+  readonly tears: readonly FileTear[];
+}
+
+export type ServerMessage =
+  /** All disks are mounted in the mount namespace of this process. */
+  | { readonly kind: 'ready'; readonly pid: number }
+  | { readonly kind: 'done'; readonly number: number; readonly outcome?: CutOutcome | undefined }
+  | { readonly kind: 'settled' | 'written'; readonly host: string }
+  | { readonly kind: 'unsupported'; readonly host: string; readonly call: string };

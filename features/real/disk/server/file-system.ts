@@ -1,0 +1,302 @@
+/**
+ * Answers the kernel's requests for one disk. The numbers are the offsets of fields in `<linux/fuse.h>`.
+ *
+ * The kernel turns `O_SYNC`, `O_DSYNC` and `msync` into an fsync request, and sends pages that were changed through
+ * `mmap` as writes. It handles locks, sockets and pipes itself. For requests that are answered with ENOSYS, such as
+ * `lseek` and `copy_file_range`, it has a fallback of its own.
+ */
+
+import { constants } from 'node:fs';
+import type { CutOutcome } from '../protocol.ts';
+import { CallError } from './call-error.ts';
+import type { FuseChannel } from './fuse-channel.ts';
+import {
+  attributesReply,
+  directoryReply,
+  EMPTY,
+  entryReply,
+  type FuseRequest,
+  initReply,
+  OPCODE,
+  openReply,
+  staleAttributesNotice,
+  statfsReply,
+  writeReply,
+} from './fuse-format.ts';
+import type { HostDisk } from './host-disk.ts';
+import { type Inode, nowNs } from './inode.ts';
+import type { Place } from './name-tree.ts';
+import { OpenFiles } from './open-files.ts';
+
+const { S_IFMT, S_IFDIR, S_IFLNK } = constants;
+const SETS = { mode: 1, size: 8, accessed: 16, modified: 32 };
+const RENAME = { noReplace: 1, exchange: 2 };
+const FALLOCATE = { keepSize: 1, punchHole: 2, zeroRange: 16 };
+/** As on ext4. */
+const MAX_FILE_BYTES = 2 ** 44;
+
+/** The body of the reply. Undefined if there is no reply, or if it is sent later. */
+type Reply = Uint8Array | undefined;
+
+export class FileSystem {
+  private readonly openFiles = new OpenFiles();
+  /** By handle: the entries of an open directory, as they were when it was read from its start. */
+  private readonly listings = new Map<number, [string, Inode][]>();
+  private lastDirectoryHandle = 0;
+
+  constructor(
+    private readonly disk: HostDisk,
+    private readonly channel: FuseChannel,
+    private readonly onUnsupported: (call: string) => void,
+  ) {}
+
+  handle(request: FuseRequest): void {
+    this.answer(request.unique, () => this.dispatch(request));
+  }
+
+  /** Completes a power failure, and makes the kernel drop what it has cached of the lost data. */
+  async cut(tears: boolean, isSynced: boolean): Promise<CutOutcome> {
+    const { disk } = this;
+    await this.openFiles.endBoot();
+    if (isSynced) disk.writeBackNow();
+
+    disk.queue.reset();
+    const { changed, ...outcome } = disk.cut(tears);
+    for (const inode of changed) this.invalidate(inode);
+    return outcome;
+  }
+
+  /** The kernel drops the pages when the file is next opened. */
+  private invalidate(inode: Inode): void {
+    inode.isCacheStale = true;
+    this.channel.notify(staleAttributesNotice(inode));
+  }
+
+  private answer(unique: bigint, work: () => Reply): void {
+    try {
+      const body = work();
+      if (body) this.channel.reply(unique, body);
+    } catch (error) {
+      if (!(error instanceof CallError)) throw error;
+      this.channel.refuse(unique, error.code);
+    }
+  }
+
+  private dispatch(request: FuseRequest): Reply {
+    const { disk } = this;
+    const inode = disk.names.get(request.nodeId);
+    const placeAt = (offset: number) => ({ directory: inode, name: request.names(offset)[0]! });
+
+    switch (request.opcode) {
+      case OPCODE.init:
+        return initReply(request.u32(8));
+      case OPCODE.statfs:
+        return statfsReply(disk.totalBytes, disk.freeBytes);
+      case OPCODE.interrupt:
+        return void disk.queue.interrupt(request.body.readBigUInt64LE(0));
+      case OPCODE.forget:
+        return void disk.names.forget(request.nodeId, request.u64(0));
+      case OPCODE.batchForget:
+        return void this.forgetAll(request);
+
+      case OPCODE.lookup:
+        return handOut(disk.names.lookUp(placeAt(0)));
+      case OPCODE.getattr:
+        return attributesReply(inode);
+      case OPCODE.setattr:
+        return this.setAttributes(inode, request);
+      case OPCODE.readlink:
+        return inode.target;
+
+      case OPCODE.mknod:
+        return handOut(this.create(request.u32(0), placeAt(16)));
+      case OPCODE.mkdir:
+        return handOut(this.create(S_IFDIR | request.u32(0), placeAt(8)));
+      case OPCODE.symlink:
+        return handOut(this.createSymbolicLink(placeAt(0), request.names(0)[1]!));
+      case OPCODE.link:
+        return handOut(disk.names.link(disk.names.get(request.u64(0)), placeAt(8)));
+      case OPCODE.unlink:
+      case OPCODE.rmdir:
+        disk.names.remove(placeAt(0));
+        return EMPTY;
+      case OPCODE.rename:
+        return this.rename(inode, request, { flags: 0, namesOffset: 8 });
+      case OPCODE.rename2:
+        return this.rename(inode, request, { flags: request.u32(8), namesOffset: 16 });
+
+      case OPCODE.create:
+        return this.openNew(this.create(request.u32(4), placeAt(16)));
+      case OPCODE.tmpfile:
+        return this.openNew(disk.createInode(request.u32(4)));
+      case OPCODE.open:
+        return this.open(inode);
+      case OPCODE.read:
+        return inode.file!.read(request.u64(8), request.u32(16));
+      case OPCODE.write:
+        return this.write(inode, request);
+      case OPCODE.fallocate:
+        return this.fallocate(inode, request);
+      case OPCODE.fsync:
+      case OPCODE.fsyncdir:
+        return this.sync(inode, request);
+      case OPCODE.release:
+        this.openFiles.close(request.u64(0));
+        return EMPTY;
+
+      case OPCODE.opendir:
+        return openReply(++this.lastDirectoryHandle, false);
+      case OPCODE.readdir:
+        return this.list(inode, request);
+      case OPCODE.releasedir:
+        this.listings.delete(request.u64(0));
+        return EMPTY;
+
+      case OPCODE.ioctl:
+        throw new CallError('ENOTTY');
+      case OPCODE.setxattr:
+        throw this.unsupported('setxattr');
+      default:
+        throw new CallError('ENOSYS');
+    }
+  }
+
+  private unsupported(call: string): CallError {
+    this.onUnsupported(call);
+    return new CallError('EOPNOTSUPP');
+  }
+
+  private forgetAll(request: FuseRequest): void {
+    for (let index = 0; index < request.u32(0); index++) {
+      const offset = 8 + index * 16;
+      this.disk.names.forget(request.u64(offset), request.u64(offset + 8));
+    }
+  }
+
+  /** A change of owner needs no work, since the kernel accepts only the one user of the namespace. */
+  private setAttributes(inode: Inode, request: FuseRequest): Reply {
+    const fields = request.u32(0);
+    if (fields & SETS.size) {
+      this.disk.resize(inode, checkedSize(request.u64(16)));
+      inode.markModified();
+    }
+    if (fields & SETS.mode) inode.mode = (inode.mode & S_IFMT) | (request.u32(68) & ~S_IFMT);
+    if (fields & SETS.accessed) inode.accessedNs = request.timeNs(32, 56);
+    if (fields & SETS.modified) inode.modifiedNs = request.timeNs(40, 60);
+
+    inode.changedNs = nowNs();
+    return attributesReply(inode);
+  }
+
+  private create(mode: number, place: Place): Inode {
+    return this.disk.names.link(this.disk.createInode(mode), place);
+  }
+
+  private createSymbolicLink(place: Place, target: string): Inode {
+    const link = this.create(S_IFLNK | 0o777, place);
+    link.target = Buffer.from(target, 'latin1');
+    return link;
+  }
+
+  private rename(
+    directory: Inode,
+    request: FuseRequest,
+    { flags, namesOffset }: { flags: number; namesOffset: number },
+  ): Reply {
+    if (flags & ~(RENAME.noReplace | RENAME.exchange))
+      throw this.unsupported('renameat2 with RENAME_WHITEOUT');
+
+    const { names } = this.disk;
+    const [oldName = '', newName = ''] = request.names(namesOffset);
+    const from = { directory, name: oldName };
+    const to = { directory: names.get(request.u64(0)), name: newName };
+
+    return this.afterDevice(request, (hasFailed) => {
+      if (hasFailed) throw new CallError('EIO');
+      if (flags & RENAME.exchange) names.exchange(from, to);
+      else names.rename(from, to);
+    });
+  }
+
+  private open(inode: Inode): Buffer {
+    return openReply(this.openFiles.open(), !inode.isCacheStale);
+  }
+
+  private openNew(inode: Inode): Reply {
+    return Buffer.concat([handOut(inode), this.open(inode)]);
+  }
+
+  private write(inode: Inode, request: FuseRequest): Reply {
+    const [handle, offset, length] = [request.u64(0), request.u64(8), request.u32(16)];
+    checkedSize(offset + length);
+
+    // These are the last mapped pages of a killed process. An error would reach the next process that syncs the file.
+    if (this.openFiles.isFromEarlierBoot(handle)) {
+      this.invalidate(inode);
+      return writeReply(length);
+    }
+
+    const bytes = Buffer.from(request.body.subarray(40, 40 + length));
+    return writeReply(this.disk.write(inode, offset, bytes));
+  }
+
+  private fallocate(inode: Inode, request: FuseRequest): Reply {
+    const { disk } = this;
+    const [start, length, mode] = [request.u64(8), request.u64(16), request.u32(24)];
+    const range = { start, end: checkedSize(start + length) };
+
+    if (mode & (FALLOCATE.punchHole | FALLOCATE.zeroRange)) disk.zero(inode, range);
+    if (!(mode & FALLOCATE.punchHole)) disk.allocate(inode, range);
+    if (!(mode & FALLOCATE.keepSize) && range.end > inode.size) disk.resize(inode, range.end);
+    return EMPTY;
+  }
+
+  /** Covers only the writes before the call. A failed fsync drops them, as in the simulation. */
+  private sync({ file }: Inode, request: FuseRequest): Reply {
+    const { faults, queue } = this.disk;
+    const isHealthy = faults.isEmpty && !queue.isHalted;
+    if (isHealthy && !file?.dirtyCount) return EMPTY;
+
+    const writeCount = file?.writeCount ?? 0;
+    return this.afterDevice(request, (hasFailed) => {
+      if (!hasFailed) return file?.sync(file.dirtyCountAt(writeCount));
+      file?.discardDirty(file.dirtyCountAt(writeCount));
+      throw new CallError('EIO');
+    });
+  }
+
+  private afterDevice(
+    { unique, threadId }: FuseRequest,
+    work: (hasFailed: boolean) => void,
+  ): Reply {
+    const complete = (hasFailed: boolean) =>
+      this.answer(unique, () => {
+        work(hasFailed);
+        return EMPTY;
+      });
+    const abandon = () => this.channel.refuse(unique, 'EIO');
+
+    this.disk.queue.add({ unique, threadId, complete, abandon });
+    return undefined;
+  }
+
+  private list(directory: Inode, request: FuseRequest): Reply {
+    const [handle, first, maxBytes] = [request.u64(0), request.u64(8), request.u32(16)];
+    if (first === 0 || !this.listings.has(handle)) {
+      const { parent = directory, entries } = directory;
+      this.listings.set(handle, [['.', directory], ['..', parent], ...entries!]);
+    }
+    return directoryReply(this.listings.get(handle)!, first, maxBytes);
+  }
+}
+
+/** The kernel counts each entry that it gets, until it forgets the inode. */
+function handOut(inode: Inode): Buffer {
+  inode.lookups++;
+  return entryReply(inode);
+}
+
+function checkedSize(size: number): number {
+  if (size > MAX_FILE_BYTES) throw new CallError('EFBIG');
+  return size;
+}

@@ -1,0 +1,70 @@
+/** One FUSE mount and the connection to the kernel. When this process ends, the kernel fails all calls that are left. */
+
+import { spawn } from 'node:child_process';
+import { openSync, read, writevSync } from 'node:fs';
+import { constants } from 'node:os';
+import { waitForExitError } from '../../machine/exit-error.ts';
+import { FUSE_DEVICE } from '../protocol.ts';
+import type { ErrorName } from './call-error.ts';
+import { EMPTY, FuseRequest, MAX_WRITE_BYTES, replyHeader } from './fuse-format.ts';
+
+/** With `default_permissions`, the kernel checks modes itself. `fd` is the descriptor as `mount` inherits it. */
+const MOUNT_OPTIONS = 'fd=3,rootmode=40000,user_id=0,group_id=0,default_permissions';
+const HEADER_ROOM_BYTES = 4_096;
+/** After these, the next request can be read. */
+const TRANSIENT_ERRORS: readonly unknown[] = ['ENOENT', 'EINTR', 'EAGAIN'];
+const MOUNT_POLL_MS = 2;
+
+export class FuseChannel {
+  private readonly descriptor = openSync(FUSE_DEVICE, 'r+');
+  private readonly buffer = Buffer.alloc(MAX_WRITE_BYTES + HEADER_ROOM_BYTES);
+  private isMounted = false;
+
+  /** Requests are served from the start, in case `mount` itself looks at the result. */
+  async mount(mountPoint: string, onRequest: (request: FuseRequest) => void): Promise<void> {
+    const options = ['--internal-only', '--no-canonicalize', '--no-mtab', '-o', MOUNT_OPTIONS];
+    const mounting = spawn('mount', [...options, '-t', 'fuse', 'quorate', mountPoint], {
+      stdio: ['ignore', 'ignore', 'pipe', this.descriptor],
+    });
+    this.serve(onRequest);
+
+    const why = await waitForExitError(mounting);
+    if (why !== undefined) throw new Error(why);
+    this.isMounted = true;
+  }
+
+  reply(unique: bigint, body: Uint8Array): void {
+    this.send(unique, 0, body);
+  }
+
+  refuse(unique: bigint, error: ErrorName): void {
+    this.send(unique, -constants.errno[error]!, EMPTY);
+  }
+
+  notify({ code, body }: { code: number; body: Buffer }): void {
+    this.send(0n, code, body);
+  }
+
+  /** Each read blocks a thread of Node's pool until the kernel has a request. */
+  private serve(onRequest: (request: FuseRequest) => void): void {
+    const { descriptor, buffer } = this;
+    const wasMounted = this.isMounted;
+    read(descriptor, buffer, 0, buffer.length, null, (error, length) => {
+      if (error?.code === 'EPERM' && !wasMounted)
+        return void setTimeout(() => this.serve(onRequest), MOUNT_POLL_MS);
+      if (error && !TRANSIENT_ERRORS.includes(error.code)) throw error;
+
+      if (!error) onRequest(new FuseRequest(buffer.subarray(0, length)));
+      this.serve(onRequest);
+    });
+  }
+
+  private send(unique: bigint, status: number, body: Uint8Array): void {
+    try {
+      writevSync(this.descriptor, [replyHeader(unique, status, body.length), body]);
+    } catch (error) {
+      // The kernel no longer knows the request, or the inode of a notification.
+      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
+    }
+  }
+}

@@ -1,0 +1,205 @@
+/** The binary format of FUSE requests and replies, version 7.31, as `<linux/fuse.h>` declares it. */
+
+import type { Inode } from './inode.ts';
+import { MAX_NAME_BYTES } from './name-tree.ts';
+
+export const OPCODE = {
+  lookup: 1,
+  forget: 2,
+  getattr: 3,
+  setattr: 4,
+  readlink: 5,
+  symlink: 6,
+  mknod: 8,
+  mkdir: 9,
+  unlink: 10,
+  rmdir: 11,
+  rename: 12,
+  link: 13,
+  open: 14,
+  read: 15,
+  write: 16,
+  statfs: 17,
+  release: 18,
+  fsync: 20,
+  setxattr: 21,
+  init: 26,
+  opendir: 27,
+  readdir: 28,
+  releasedir: 29,
+  fsyncdir: 30,
+  create: 35,
+  interrupt: 36,
+  ioctl: 39,
+  batchForget: 42,
+  fallocate: 43,
+  rename2: 45,
+  tmpfile: 51,
+} as const;
+
+export const MAX_WRITE_BYTES = 128 * 1_024;
+export const EMPTY = Buffer.alloc(0);
+
+const VERSION = { major: 7, minor: 31 };
+/** Locks are not among them, so the kernel handles those. Nor is its write-back cache, so each write arrives at once. */
+const FEATURES = { asyncRead: 1 << 0, bigWrites: 1 << 5 };
+const KEEP_CACHE = 1 << 1;
+const REQUEST_HEADER_BYTES = 40;
+const BLOCK_BYTES = 4_096;
+const SECTOR_BYTES = 512;
+const NS_PER_SECOND = 1_000_000_000n;
+/** Every change goes through the kernel, or is announced to it, so what it caches stays valid. */
+const VALID_SECONDS = 24 * 60 * 60;
+const INODE_CAPACITY = 2 ** 32;
+
+export class FuseRequest {
+  readonly opcode: number;
+  readonly unique: bigint;
+  readonly nodeId: number;
+  readonly threadId: number;
+  /** Valid only until the next request is read. */
+  readonly body: Buffer;
+
+  constructor(bytes: Buffer) {
+    this.opcode = bytes.readUInt32LE(4);
+    this.unique = bytes.readBigUInt64LE(8);
+    this.nodeId = Number(bytes.readBigUInt64LE(16));
+    this.threadId = bytes.readUInt32LE(32);
+    this.body = bytes.subarray(REQUEST_HEADER_BYTES);
+  }
+
+  u32(offset: number): number {
+    return this.body.readUInt32LE(offset);
+  }
+
+  u64(offset: number): number {
+    return Number(this.body.readBigUInt64LE(offset));
+  }
+
+  timeNs(secondsOffset: number, nanosOffset: number): bigint {
+    return this.body.readBigInt64LE(secondsOffset) * NS_PER_SECOND + BigInt(this.u32(nanosOffset));
+  }
+
+  /** The zero-terminated strings from this offset on. */
+  names(offset: number): string[] {
+    return this.body.toString('latin1', offset).split('\0');
+  }
+}
+
+/** Builds a structure from its unsigned fields of 32 and 64 bits, each given by its offset. Other fields are zero. */
+function struct(
+  size: number,
+  { u32 = {}, u64 = {} }: { u32?: Record<number, number>; u64?: Record<number, number | bigint> },
+): Buffer {
+  const bytes = Buffer.allocUnsafe(size).fill(0);
+  for (const offset in u32) bytes.writeUInt32LE(u32[offset]! >>> 0, Number(offset));
+  for (const offset in u64)
+    bytes.writeBigUInt64LE(BigInt.asUintN(64, BigInt(u64[offset]!)), Number(offset));
+  return bytes;
+}
+
+/** @param status zero, a negative error number, or the code of a notification */
+export function replyHeader(unique: bigint, status: number, bodyBytes: number): Buffer {
+  return struct(16, { u32: { 0: 16 + bodyBytes, 4: status }, u64: { 8: unique } });
+}
+
+export function initReply(maxReadaheadBytes: number): Buffer {
+  const flags = FEATURES.asyncRead | FEATURES.bigWrites;
+  return struct(64, {
+    u32: {
+      0: VERSION.major,
+      4: VERSION.minor,
+      8: maxReadaheadBytes,
+      12: flags,
+      20: MAX_WRITE_BYTES,
+    },
+  });
+}
+
+/** Owner and group are zero: the user who runs Quorate is root of the namespace, and no other user exists there. */
+function attributesOf(inode: Inode): Buffer {
+  const accessed = splitTime(inode.accessedNs);
+  const modified = splitTime(inode.modifiedNs);
+  const changed = splitTime(inode.changedNs);
+  const sectors = Math.ceil(inode.allocatedBytes / SECTOR_BYTES);
+
+  return struct(88, {
+    u64: {
+      0: inode.id,
+      8: inode.size,
+      16: sectors,
+      24: accessed.seconds,
+      32: modified.seconds,
+      40: changed.seconds,
+    },
+    u32: {
+      48: accessed.nanos,
+      52: modified.nanos,
+      56: changed.nanos,
+      60: inode.mode,
+      64: inode.linkCount,
+      80: BLOCK_BYTES,
+    },
+  });
+}
+
+/** The nanoseconds are positive even before 1970. */
+function splitTime(timeNs: bigint): { seconds: bigint; nanos: number } {
+  const nanos = ((timeNs % NS_PER_SECOND) + NS_PER_SECOND) % NS_PER_SECOND;
+  return { seconds: (timeNs - nanos) / NS_PER_SECOND, nanos: Number(nanos) };
+}
+
+export function attributesReply(inode: Inode): Buffer {
+  return Buffer.concat([struct(16, { u64: { 0: VALID_SECONDS } }), attributesOf(inode)]);
+}
+
+export function entryReply(inode: Inode): Buffer {
+  const entry = struct(40, { u64: { 0: inode.id, 16: VALID_SECONDS, 24: VALID_SECONDS } });
+  return Buffer.concat([entry, attributesOf(inode)]);
+}
+
+export function openReply(handle: number, keepsCache: boolean): Buffer {
+  return struct(16, { u64: { 0: handle }, u32: { 8: keepsCache ? KEEP_CACHE : 0 } });
+}
+
+export function writeReply(writtenBytes: number): Buffer {
+  return struct(8, { u32: { 0: writtenBytes } });
+}
+
+export function statfsReply(totalBytes: number, freeBytes: number): Buffer {
+  const [blocks, free] = [Math.ceil(totalBytes / BLOCK_BYTES), Math.floor(freeBytes / BLOCK_BYTES)];
+  return struct(80, {
+    u64: { 0: blocks, 8: free, 16: free, 24: INODE_CAPACITY, 32: INODE_CAPACITY },
+    u32: { 40: BLOCK_BYTES, 44: MAX_NAME_BYTES, 48: BLOCK_BYTES },
+  });
+}
+
+/** Lists as many entries from index `first` on as fit in `maxBytes`. */
+export function directoryReply(
+  entries: readonly (readonly [string, Inode])[],
+  first: number,
+  maxBytes: number,
+): Buffer {
+  const records: Buffer[] = [];
+  let totalBytes = 0;
+  for (let index = first; index < entries.length; index++) {
+    const [name, { id, mode }] = entries[index]!;
+    const paddedBytes = Math.ceil((24 + name.length) / 8) * 8;
+    totalBytes += paddedBytes;
+    if (totalBytes > maxBytes) break;
+
+    const type = mode >> 12;
+    const record = struct(paddedBytes, {
+      u64: { 0: id, 8: index + 1 },
+      u32: { 16: name.length, 20: type },
+    });
+    record.write(name, 24, 'latin1');
+    records.push(record);
+  }
+  return Buffer.concat(records);
+}
+
+/** The notification that an inode's attributes have changed. With an offset of -1 it leaves the pages, and so cannot block. */
+export function staleAttributesNotice({ id }: Inode): { code: number; body: Buffer } {
+  return { code: 2, body: struct(24, { u64: { 0: id, 8: -1 } }) };
+}

@@ -1,0 +1,60 @@
+/** A file, directory, symbolic link, socket or pipe of an isolated disk. */
+
+import { constants } from 'node:fs';
+import type { StoredFile } from './stored-file.ts';
+
+const { S_IFMT, S_IFDIR } = constants;
+const DIRECTORY_BYTES = 4_096;
+
+export class Inode {
+  /** The number of its names. */
+  links = 0;
+  /** How often the kernel has been given this inode and has not forgotten it. */
+  lookups = 0;
+  accessedNs = nowNs();
+  modifiedNs = this.accessedNs;
+  changedNs = this.accessedNs;
+  /** True once a power failure has changed the content, of which the kernel may still have pages. */
+  isCacheStale = false;
+  /** For a directory. A name has one character for each byte, since it need not be UTF-8. */
+  readonly entries: Map<string, Inode> | undefined;
+  /** For a directory other than the root. */
+  parent: Inode | undefined;
+  /** For a symbolic link. */
+  target: Buffer | undefined;
+  /** For a regular file. */
+  file: StoredFile | undefined;
+
+  constructor(
+    readonly id: number,
+    public mode: number,
+  ) {
+    this.entries = (mode & S_IFMT) === S_IFDIR ? new Map() : undefined;
+  }
+
+  get size(): number {
+    return this.entries ? DIRECTORY_BYTES : (this.file?.size ?? this.target?.length ?? 0);
+  }
+
+  get allocatedBytes(): number {
+    return this.file?.content.allocated.totalBytes ?? 0;
+  }
+
+  /** `st_nlink`, which for a directory counts its `.` and the `..` of its subdirectories too. */
+  get linkCount(): number {
+    if (!this.entries || this.links === 0) return this.links;
+
+    let count = 2;
+    for (const child of this.entries.values()) if (child.entries) count++;
+    return count;
+  }
+
+  markModified(): void {
+    this.modifiedNs = nowNs();
+    this.changedNs = this.modifiedNs;
+  }
+}
+
+export function nowNs(): bigint {
+  return BigInt(Date.now()) * 1_000_000n;
+}

@@ -1,0 +1,69 @@
+/** Notes the faults of an isolated disk that had nothing to act on. */
+
+import { msg } from '../../../core/base/errors/message.ts';
+import { noteTearAttempts } from '../../../core/runner/annotations/torn-writes.ts';
+import { commandPrograms } from '../../../core/scenario/real-members.ts';
+import type { TimelineRunner } from '../../../core/timeline/timeline-runner.ts';
+import type { MemberDisks, MemberPowerCut } from './member-disks.ts';
+
+export function noteIdleDiskFaults(disks: MemberDisks, runner: TimelineRunner): void {
+  noteUnwrittenDisks(disks, runner);
+
+  // On other hosts, a write to the simulated disk may have been torn.
+  const { onlyReal } = hostsOfMembers(runner);
+  const attempts = disks.powerCuts.flatMap(({ host, tearingFault, tears }) =>
+    tearingFault !== undefined && onlyReal.includes(host)
+      ? { fault: tearingFault, files: tears }
+      : [],
+  );
+  noteTearAttempts(attempts, runner);
+}
+
+/** Returns the power cuts that a fault has caused. They happen when its command reaches the hosts. */
+export function powerCutsOf(
+  faultId: string,
+  cuts: readonly MemberPowerCut[],
+  { faultState, timeline }: TimelineRunner,
+): MemberPowerCut[] {
+  const { name, times } = faultState.injected.get(faultId)!;
+  if (name !== 'power-off' && name !== 'replace') return [];
+
+  const hosts = faultState.touchedBy.get(faultId)!;
+  const isAtStart = (atMs: number) =>
+    Math.abs(Math.round(atMs * 1_000) - (times.beganAt ?? Infinity)) <= timeline.lane.lookahead;
+  return cuts.filter(({ host, atMs }) => hosts.has(host) && isAtStart(atMs));
+}
+
+/** A service that keeps its data elsewhere would survive any fault of the disk. */
+function noteUnwrittenDisks({ powerCuts, mounts }: MemberDisks, runner: TimelineRunner): void {
+  const { faultState, stepTracker, notes } = runner;
+  const { anyReal } = hostsOfMembers(runner);
+
+  for (const [id, { name, path, times }] of faultState.injected) {
+    const step = stepTracker.stepAt(path);
+    if (!step || times.beganAt === undefined) continue;
+
+    const cuts = powerCutsOf(id, powerCuts, runner).filter(({ isSynced }) => !isSynced);
+    const faultyHosts = name === 'disk' ? [...faultState.touchedBy.get(id)!] : [];
+    const victims = [
+      ...cuts,
+      ...faultyHosts.map((host) => ({ host, hasWritten: mounts.writtenHosts.has(host) })),
+    ];
+
+    for (const { host, hasWritten } of victims.filter((victim) => anyReal.includes(victim.host))) {
+      const outcome = msg`[wrote-no-data] has written nothing to its data directory since the timeline began, so the fault tests no data`;
+      const fix = msg`[write-before-fault] Keep the service's files in ${'`${{ data }}`'}, and let clients write before the fault.`;
+      notes.addIfVacuous(!hasWritten, 'check/real-disk:in-step', { host, outcome, fix }, step, []);
+    }
+  }
+}
+
+function hostsOfMembers({ scenario: { cluster } }: TimelineRunner) {
+  const programs = commandPrograms(cluster).map(({ name }) => name);
+  const isReal = (role: string) => programs.includes(role);
+  const hosts = cluster.hosts.filter(({ roles }) => roles.some(isReal));
+  return {
+    anyReal: hosts.map(({ name }) => name),
+    onlyReal: hosts.filter(({ roles }) => roles.every(isReal)).map(({ name }) => name),
+  };
+}
