@@ -19,6 +19,7 @@ import type { SharedFlags } from './commands/command.ts';
 import { throwConflict } from './flags/conflict.ts';
 import { addImportedFiles, type ImportSummary, reportImport } from './init-import.ts';
 import {
+  diskNotes,
   prerequisitesOf,
   REAL_RUN_COMMAND,
   REAL_SERVICES,
@@ -150,7 +151,10 @@ function describeNextSteps(
   if (directory !== '.') commands.unshift(`cd ${directory}`);
 
   const prerequisites = service && prerequisitesOf(service);
-  const notes = [...(prerequisites?.notes ?? []), ...install.notes];
+  const notes = [
+    ...(prerequisites ? [...prerequisites.notes, ...diskNotes()] : []),
+    ...install.notes,
+  ];
   if (!isPlugin && !schemas.isInstalled) notes.push(schemaNote(schemas));
 
   return [

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isMap, isScalar, type Pair, parseDocument, type YAMLMap } from 'yaml';
 import { CLUSTER_FILE } from '../features/import/index.ts';
+import { findDiskObstacle } from '../features/real/disk/requirements.ts';
 import { packageRoot, type Replacement, templateFiles } from './scaffold.ts';
 
 export interface RealService {
@@ -55,6 +56,7 @@ export const REAL_RUN_COMMAND = 'npx quorate run --allow-commands --keep-logs lo
 
 const NAMESPACE_NOTE =
   'On Ubuntu 24.04 or later, allow user namespaces first: `sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0`. This lifts a protection for all users until the next boot.';
+const DISK_SETTING = 'disk: { isolated: true }';
 const WORKFLOW_FILE = '.github/workflows/quorate.yml';
 const LINE_WIDTH = 116;
 
@@ -71,6 +73,21 @@ export function prerequisitesOf({ packages, notes }: RealService): {
     command: `sudo apt-get install iproute2 nftables ${packages.join(' ')}`,
     notes: [...notes, NAMESPACE_NOTE],
   };
+}
+
+/** Says why power failures lose no data in a project that is created on this machine, if that is so. */
+export function diskNotes(obstacle = findDiskObstacle()): string[] {
+  if (!obstacle) return [];
+  return [
+    `A power failure will lose no unsynced data, because ${obstacle.why}. ${obstacle.remedy} Then uncomment \`disk\` in ${CLUSTER_FILE}.`,
+  ];
+}
+
+/** Turns the isolated disk on where it works, since a cluster that asks for one does not run without it. */
+export function diskSection(obstacle = findDiskObstacle()): string {
+  const comment =
+    '# Each host gets a disk that loses unsynced data at a `power-off`. It needs /dev/fuse.';
+  return `${comment}\n${obstacle ? '# ' : ''}${DISK_SETTING}\n`;
 }
 
 /** The template is an overlay on that of a simulated project. */
@@ -91,7 +108,7 @@ export function realServiceFiles(
 
   const parts = templateFiles(`real-service/${service.name}`, []);
   const cluster = patched(readExample(service, CLUSTER_FILE), parts.get('cluster-patch.yaml'));
-  files.set(CLUSTER_FILE, files.get(CLUSTER_FILE) + cluster);
+  files.set(CLUSTER_FILE, `${files.get(CLUSTER_FILE)}${cluster}${diskSection()}`);
   files.set('first.yaml', files.get('first.yaml') + parts.get('first.yaml')!);
   files.set(
     WORKFLOW_FILE,

@@ -66,6 +66,7 @@ export const WAITING = [
   'features/explore/real/',
   'features/interactive/terminal',
   'features/real/agent-shell',
+  'features/real/disk/',
   'features/real/isolation',
   'features/serve/',
   'features/services/',

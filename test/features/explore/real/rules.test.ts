@@ -8,6 +8,7 @@ import { runnerInThisThread } from '../support.ts';
 
 const MEMBERS = { 's[1:2]': { roles: 'Member' } };
 const ISOLATED = { hosts: MEMBERS, network: { isolated: true } };
+const WITH_DISKS = { hosts: MEMBERS, disk: { isolated: true } };
 const WITH_ZOOKEEPER = {
   hosts: { ...MEMBERS, z1: { roles: ['QuorumPeerMain', 'Member'] } },
   programs: { Member: { command: 'true', args: '${{ zookeeper }}' } },
@@ -24,7 +25,11 @@ test.each([
   [ISOLATED, { fault: 'expire-session' }, undefined],
   [WITH_ZOOKEEPER, { fault: 'expire-session' }, { fault: 'expire-session' }],
   [ISOLATED, { fault: 'power-off' }, { fault: 'power-off', synced: true }],
-])('in %j, %j becomes %j', async (cluster, step, adapted) => {
+  [WITH_DISKS, { fault: 'power-off' }, { fault: 'power-off' }],
+  [WITH_DISKS, { fault: 'disk' }, undefined],
+  [WITH_DISKS, { fault: 'disk' }, { fault: 'disk' }, ['disk']],
+  [ISOLATED, { fault: 'disk' }, undefined, ['disk']],
+])('in %j, %j becomes %j', async (cluster, step, adapted, kinds?: string[]) => {
   const programs = { Member: { command: 'true' } };
   const { registries } = await runnerInThisThread().load(
     { programs, ...cluster },
@@ -32,7 +37,7 @@ test.each([
   );
   const [model, registry] = [...registries][0]!;
   const fault = { kind: step.fault, step, victims: [{ hosts: ['s1'], hitsOne: false }] };
-  expect(forRealProcesses(fault, model, registry)?.step).toEqual(adapted);
+  expect(forRealProcesses(fault, model, registry, kinds)?.step).toEqual(adapted);
 });
 
 const STALL = { failure: { exit: 1, by: 'expectation' } };

@@ -16,6 +16,7 @@ const { scenarios } = await loadScenarios([
   'test/real/hosts',
   'test/real/commands',
   'test/real/znodes',
+  'test/real/power-cuts',
 ]);
 
 for (const scenario of scenarios.filter((model) => findSavedOutcome(model) !== 'none')) {

@@ -1,0 +1,155 @@
+/** Scenarios with `disk: { isolated: true }`, on this machine's network and on an isolated one. */
+
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { failingLevel } from '../../../../core/scenario/strict-levels.ts';
+import { doubtAbout } from '../../../../features/explore/real/doubt.ts';
+import { play } from '../../../../features/test-api/index.ts';
+import { quorate } from '../../../support/cli.ts';
+import { lacksDisks } from '../../real/disk/support.ts';
+import { IDLE, TWO } from '../support.ts';
+
+const inData = (script: string) => ({ command: `cd \${{ data }} && ${script}` });
+const PROGRAMS = {
+  Member: IDLE,
+  Put: inData('printf abcdef >>file'),
+  Sync: inData('sync file'),
+  Get: inData('cat file'),
+  Tag: inData(`python3 -c 'import os; os.setxattr(".", "user.a", b"")'`),
+};
+
+const PUT = { host: 's1', run: 'Put' };
+const POWER_OFF = { fault: 'power-off', host: 's1' };
+const HEAL = { heal: 'everything' };
+const holds = (text: string) => ({ host: 's1', run: 'echo "[$(Get)]"', expect: `[${text}]` });
+
+function clusterWith(more: object = {}) {
+  return { plugins: [], programs: PROGRAMS, hosts: TWO, disk: { isolated: true }, ...more };
+}
+
+async function run(timeline: readonly object[], cluster: object = {}) {
+  return (await play({ cluster: clusterWith(cluster), timeline }, { allowCommands: true })).result;
+}
+
+async function diskNotes(timeline: readonly object[], cluster: object = {}) {
+  const { failure, vacuous } = await run(timeline, cluster);
+  expect(failure?.message).toBeUndefined();
+  return vacuous
+    .filter(({ code }) => /disk|torn/.test(code ?? ''))
+    .flatMap((note) => [note.code, failingLevel(note)]);
+}
+
+describe.skipIf(lacksDisks).each([false, true])('with `network.isolated: %s`', (isolated) => {
+  const network = { isolated };
+
+  test.each<[string, object, string]>([
+    ['`power-off` discards it', POWER_OFF, 'abcdef'],
+    ['`replace` discards it', { fault: 'replace', host: 's1' }, 'abcdef'],
+    ['`torn` halves it', { ...POWER_OFF, torn: true }, 'abcdefabc'],
+    ['`synced` keeps it', { ...POWER_OFF, synced: true }, 'abcdefabcdef'],
+    ['`kill` keeps it', { fault: 'kill', process: 'Member', host: 's1' }, 'abcdefabcdef'],
+    ["another host's failure keeps it", { fault: 'power-off', host: 's2' }, 'abcdefabcdef'],
+  ])('after an unsynced write, %s', async (_, fault, left) => {
+    const writes = [{ host: ['s1', 's2'], run: 'Put && Sync && Put' }];
+    expect(await diskNotes([...writes, fault, HEAL, holds(left)], { network })).toEqual([]);
+  });
+
+  test('a power failure ends a member that waits for a hung disk', async () => {
+    const script = 'touch log; echo is up; while sync log; do :; done';
+    const programs = { ...PROGRAMS, Member: { ...IDLE, ...inData(script) } };
+    const hang = { fault: 'disk', host: ['s1', 's2'], is: 'hung' };
+    const timeline = [hang, PUT, POWER_OFF, { wait: '100ms' }];
+
+    const { failure, realProcesses } = await run(timeline, { network, programs });
+
+    expect(failure).toBeUndefined();
+    expect(realProcesses!.powerCuts).toMatchObject([{ losses: [{ path: 'file', lostBytes: 6 }] }]);
+  });
+});
+
+describe.skipIf(lacksDisks)('an isolated disk', () => {
+  test('keeps the data through a reboot', async () => {
+    const reboot = [{ fault: 'reboot', host: 's1' }, HEAL];
+    const back = { ...holds('abcdef'), within: '2m' };
+    expect(await diskNotes([PUT, ...reboot, back])).toEqual([]);
+  });
+
+  test.each([
+    [{}, 'abcdef'],
+    [{ 'write-back': 'never' }, ''],
+  ])('with %o, starts the timeline with %j on it', async (disk, left) => {
+    const cluster = {
+      disk: { isolated: true, ...disk },
+      programs: { ...PROGRAMS, Member: { ...IDLE, 'formed-by': 'filled' } },
+      stages: { filled: [PUT] },
+    };
+    expect(await diskNotes([PUT, POWER_OFF, HEAL, holds(left)], cluster)).toEqual([]);
+  });
+
+  test.each([
+    ['full', 'Put', 'error'],
+    ['failing', 'Put && Sync', 'Input/output error'],
+  ])('can be %s, and healed', async (is, command, contains) => {
+    const refused = { host: 's1', run: command, exit: 1, expect: { stderr: { contains } } };
+    const timeline = [
+      { fault: 'disk', host: 's1', is },
+      refused,
+      HEAL,
+      { host: 's1', run: command },
+    ];
+    expect(await diskNotes(timeline)).toEqual([]);
+  });
+
+  test('rejects a fault of one directory', async () => {
+    await expect(run([{ fault: 'disk', host: 's1', is: 'full', dir: '/tmp' }])).rejects.toThrow(
+      /cluster\/real-disk-directory/,
+    );
+  });
+
+  test.each<[string, object[], unknown[]]>([
+    ['a power failure before any write', [POWER_OFF, HEAL, PUT], ['check/real-disk', 5]],
+    [
+      'a disk fault without any write',
+      [{ fault: 'disk', host: 's1', is: 'full' }],
+      ['check/real-disk', 5],
+    ],
+    ['a power failure with `synced`', [{ ...POWER_OFF, synced: true }], []],
+    ['a power failure of a client', [{ ...POWER_OFF, host: 'c1' }], []],
+    ['one writer among the victims', [PUT, { ...POWER_OFF, host: ['s1', 's2'] }], []],
+    [
+      '`torn` after a sync',
+      [
+        { host: 's1', run: 'Put && Sync' },
+        { ...POWER_OFF, torn: true },
+      ],
+      ['check/nothing-torn', Infinity],
+    ],
+  ])('says whether %s has tested anything', async (_, timeline, notes) => {
+    expect(await diskNotes([...timeline, { wait: '100ms' }])).toEqual(notes);
+  });
+
+  test('makes a failure after an unsupported call inconclusive', async () => {
+    const result = await run([{ host: 's1', run: 'Tag' }]);
+    expect(doubtAbout(result, 0)).toMatchObject({
+      kind: 'no-verdict',
+      why: expect.stringContaining('setxattr'),
+    });
+  });
+
+  test('reports the lost files, and keeps the data with the logs', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'quorate-disk-test-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const timeline = [{ host: 's1', run: 'Put && Sync && Put' }, POWER_OFF, HEAL, holds('more')];
+    writeFileSync(join(folder, 'lost.yaml'), JSON.stringify({ cluster: clusterWith(), timeline }));
+
+    const flags = ['--allow-commands', '--keep-logs', join(folder, 'logs')];
+    const { stdout } = await quorate(['run', join(folder, 'lost.yaml'), ...flags]);
+
+    const kept = (path: string) => readFileSync(join(folder, 'logs/lost', path), 'utf8');
+    expect(stdout).toContain('s1 lost unsynced data: 6 B of file');
+    expect(kept('README.md')).toContain('s1 lost 6 B of file');
+    expect(kept('s1/data/file')).toBe('abcdef');
+  });
+});

@@ -1,0 +1,19 @@
+# With `forceSync=no`, a server acknowledges a write that is only in the page cache.
+name: ZooKeeper keeps acknowledged writes through a power failure only with forceSync
+matrix: { sync: ["yes", "no"] }
+cluster:
+  extends: ../../../clusters/zk-ensemble/cluster.yaml
+  disk: { isolated: true }
+  conf: { zoo.cfg: { forceSync: "${{ matrix.sync }}" } }
+without:
+  - { invariant: zookeeper/durability, because: a step looks for the loss on both sides }
+  - { invariant: zookeeper/primary-integrity, because: the same loss violates it }
+  - { invariant: zookeeper/agreement, because: the same loss violates it }
+timeline:
+  - { wait: 40s, note: the files of the start are written back }
+  - { host: m1, run: "for i in $(seq 50); do echo create /order-$i $i; done | zkCli.sh >/dev/null 2>&1" }
+  - { fault: power-off, host: all }
+  - { heal: everything }
+  - { expect: { cluster: whole }, within: 1m }
+  - { host: m1, run: zkCli.sh ls -R / 2>/dev/null | grep -c /order-, expect: "50", as: read }
+fails: { by: read, when: { sync: "no" } }
