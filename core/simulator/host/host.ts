@@ -15,6 +15,7 @@ import type { OpenFile, Sink, Source } from './process/streams.ts';
 import type { HostAudit } from './records/audit.ts';
 import type { CallRecorder } from './records/call-recorder.ts';
 import type { Caveat } from './records/caveat.ts';
+import type { ExtraSyncs } from './records/extra-syncs.ts';
 import type { Gap } from './records/gaps.ts';
 import type { LogWarnings } from './records/log-warnings.ts';
 import type { Mistake } from './records/mistakes.ts';
@@ -25,7 +26,7 @@ export interface MachineOptions {
   readonly self: PeerHost;
   readonly network: NetworkOptions;
   readonly lookahead: number;
-  readonly disk: Pick<DiskOptions, 'fsync' | 'capacityBytes' | 'writeBack'>;
+  readonly disk: Pick<DiskOptions, 'fsync' | 'capacityBytes' | 'writeBack' | 'isolated'>;
   readonly epochMs: number;
   /** Start-up times by program name. They override `Program.startup`. */
   readonly startup: Readonly<Record<string, { readonly minMs: number; readonly maxMs: number }>>;
@@ -133,6 +134,7 @@ export interface Host {
   };
   readonly logWarnings: LogWarnings;
   readonly optionalSyncs: OptionalSyncs;
+  readonly extraSyncs: ExtraSyncs;
   readonly audit: HostAudit;
   readonly callLog: CallRecorder;
   readonly powered: boolean;

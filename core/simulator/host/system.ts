@@ -621,6 +621,12 @@ export interface System {
    */
   reportOptionalSync?(sync: OptionalSync): void;
   /**
+   * Asks whether the program may sync a file that it has just written, although the real software does not. It may
+   * unless the disk is isolated. A power failure from which that sync protects the file then gets the caveat. This call
+   * does not change the trace.
+   */
+  requestExtraSync?(caveat?: Caveat): boolean;
+  /**
    * Tells `cluster: redundant` which ZooKeeper sessions a daemon relies on. The ZooKeeper client does this. This call
    * does not change the trace.
    */

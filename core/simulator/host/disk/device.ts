@@ -14,6 +14,7 @@ import { type FileStat, type SymbolicLink, SystemError } from '../system.ts';
 import { DeviceFaults, type DiskFault } from './faults.ts';
 import { File } from './file.ts';
 import { Directory, DirectoryTree, ImageFile, parentOf } from './tree.ts';
+import { survivorDraw } from './volatile-file.ts';
 import { dueTimeUs, NEVER_US, type WriteBack } from './write-back.ts';
 
 export interface DiskOptions {
@@ -23,6 +24,8 @@ export interface DiskOptions {
   readonly fsync: number;
   readonly capacityBytes: number;
   readonly writeBack?: WriteBack;
+  /** The cluster's `disk.isolated`, under which a simulated disk loses what a real one does. */
+  readonly isolated?: true;
   readonly wallMs: () => number;
 }
 
@@ -471,7 +474,7 @@ export class DiskDevice {
     }
     this.used = this.systemBytes;
 
-    const draw = (max: number) => this.losses.int(0, max);
+    const draw = survivorDraw(this.losses, { isIsolated: this.options.isolated === true, tears });
     const damaged: [string, File][] = [];
     const fileTears: FileTear[] = [];
     const deviceOf = this.devicesOfFiles();

@@ -27,6 +27,7 @@
  */
 
 import { assert } from '../../kernel/assert.ts';
+import type { RandomStream } from '../../kernel/random.ts';
 import type { TearObstacle, TearOutcome } from '../records/torn-writes.ts';
 import type { CachedContent, Content, FileWrite } from './content.ts';
 import { NEVER_US } from './write-back.ts';
@@ -38,6 +39,18 @@ export interface PowerLoss {
   readonly hasLost: boolean;
   /** Set if the power loss was to tear a write, and the file had unsynced writes. */
   readonly tear?: TearOutcome;
+}
+
+/**
+ * Returns the `draw` for {@link VolatileFile.losePower}. Each seed normally keeps another part of the unsynced writes.
+ * Real runs are too slow to try many seeds, so an isolated disk keeps none, unless it is to tear one. A simulation of
+ * the same cluster does likewise, so that the two can be compared.
+ */
+export function survivorDraw(
+  random: RandomStream,
+  { isIsolated, tears }: { isIsolated: boolean; tears: boolean },
+): (max: number) => number {
+  return (max) => (isIsolated && !tears ? 0 : random.int(0, max));
 }
 
 /** `Copy` is the type of the second content. */

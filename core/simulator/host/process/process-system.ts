@@ -271,6 +271,15 @@ export class ProcessSystem implements System {
     this.machine.optionalSyncs.add(sync);
   }
 
+  requestExtraSync(caveat?: Caveat): boolean {
+    this.guard('requestExtraSync');
+    const { options, extraSyncs, disk } = this.machine;
+    if (options.disk.isolated) return false;
+
+    if (caveat) extraSyncs.add({ process: this.process, caveat, dueUs: disk.dueUs });
+    return true;
+  }
+
   reportDeletion(store: string, path: string): void {
     this.guard('reportDeletion');
     this.machine.audit.deletes(this.process, store, path);

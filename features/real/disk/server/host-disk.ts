@@ -3,6 +3,7 @@
 import { constants } from 'node:fs';
 import type { FileWrite } from '../../../../core/simulator/host/disk/content.ts';
 import { DeviceFaults, type DiskFault } from '../../../../core/simulator/host/disk/faults.ts';
+import { survivorDraw } from '../../../../core/simulator/host/disk/volatile-file.ts';
 import { dueTimeUs } from '../../../../core/simulator/host/disk/write-back.ts';
 import { RandomStream } from '../../../../core/simulator/kernel/random.ts';
 import type { CutOutcome, ServerSettings } from '../protocol.ts';
@@ -107,12 +108,9 @@ export class HostDisk {
     }
   }
 
-  /**
-   * A power failure. The simulation draws how many unsynced writes survive, and leaves the other outcomes to other
-   * seeds. A real run is too slow for that, so it takes the outcome that keeps none, unless it is to tear a write.
-   */
+  /** A power failure. */
   cut(tears: boolean): CutOutcome & { readonly changed: readonly Inode[] } {
-    const draw = (max: number) => (tears ? this.losses.int(0, max) : 0);
+    const draw = survivorDraw(this.losses, { isIsolated: true, tears });
     const newestFirst = [...this.names.pathsOfFiles()].sort(([a], [b]) =>
       Number(b.modifiedNs - a.modifiedNs),
     );

@@ -1,6 +1,7 @@
 /** `FSImage`: loads and saves the namespace, and accepts images from checkpointers. */
 
 import type { System } from '../../../../core/plugin/index.ts';
+import { msg } from '../../../../core/plugin/internal.ts';
 import { ioError } from '../../../../core/stdlib/java/index.ts';
 import {
   type Configuration,
@@ -36,6 +37,11 @@ interface SaveOptions {
   readonly kind?: ImageKind;
   readonly canceler?: Canceler;
 }
+
+const UNSYNCED_IMAGE = {
+  notModelled: msg`[unsynced-image] the loss of a new fsimage`,
+  what: msg`[image-not-synced] a real NameNode does not sync the image that it saves, so it may not start after this power failure. \`disk: { isolated: true }\` simulates that`,
+};
 
 export class FSImage {
   isLoaded = false;
@@ -127,7 +133,9 @@ export class FSImage {
       const path = this.storage.checkpointPath(dir, txid);
       this.log.info(PROTOBUF, `Saving image file ${path} using no compression`);
       this.sys.disk.write(path, image);
-      await this.sys.disk.fsync(path);
+      // Most scenarios begin with a format, and stand for a cluster whose first image has long been written back.
+      const caveat = txid === 0 ? undefined : UNSYNCED_IMAGE;
+      if (this.sys.requestExtraSync?.(caveat) !== false) await this.sys.disk.fsync(path);
 
       if (canceler?.cancelled !== undefined) {
         this.sys.disk.remove(path);
