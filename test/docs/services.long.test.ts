@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { lacksDisks } from '../features/real/disk/support.ts';
 import { missing } from '../features/serve/clients/missing.ts';
 import { quorate } from '../support/cli.ts';
 import { blocksOf, playPage } from './pages.ts';
@@ -27,7 +28,7 @@ const files = blocksOf(TUTORIAL)
 const commands = blocksOf(TUTORIAL).filter((block) => block.kind === 'command');
 
 // The runs are independent, and mostly wait.
-test.skipIf(lacksRedis).concurrent.each(commands)(
+test.skipIf(lacksRedis || lacksDisks).concurrent.each(commands)(
   'the tutorial, line $line',
   async (command) => {
     expect(await playPage(TUTORIAL, createFolder(), { blocks: [...files, command] })).toEqual([]);

@@ -15,13 +15,15 @@ export function powerCutFacts(cuts: readonly PowerCut[]): ReportFact[] {
 
   return harmfulCuts.map((cut, index) => {
     const { host, atMs, losses } = cut;
-    const head = msg`[report-power-cut] at ${formatTimestamp(atMs)} s, ${host} lost unsynced data`;
     const isDetail = index < harmfulCuts.length - MAX_SHOWN_CUTS;
-    const sentence = concat`${head}: ${listLosses(losses, MAX_FILES_IN_SENTENCE, ', ')}`;
-    if (losses.length <= MAX_FILES_IN_SENTENCE) return { kind: 'member', isDetail, text: sentence };
+    const head = msg`[report-power-cut] at ${formatTimestamp(atMs)} s, ${host} lost unsynced data`;
+    const firstFiles = listLosses(losses, MAX_FILES_IN_SENTENCE, ', ');
+    if (losses.length <= MAX_FILES_IN_SENTENCE)
+      return { kind: 'member', isDetail, text: concat`${head}: ${firstFiles}` };
 
-    const text = concat`${head}:\n${listLosses(losses, MAX_LISTED_FILES, '\n')}`;
-    return { kind: 'member', isDetail, text, gist: english(sentence) };
+    const countedHead = msg`[report-in-files] ${head} in ${losses.length} files`;
+    const text = concat`${countedHead}:\n${listLosses(losses, MAX_LISTED_FILES, '\n')}`;
+    return { kind: 'member', isDetail, text, gist: english(concat`${countedHead}: ${firstFiles}`) };
   });
 }
 

@@ -5,6 +5,8 @@ import { chmodSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { diskNotes, diskSection } from '../../../cli/init-real-service.ts';
+import { lacksDisks } from '../../features/real/disk/support.ts';
 import { missing } from '../../features/serve/clients/missing.ts';
 import { tempProject } from '../../support/temp-project.ts';
 
@@ -119,3 +121,16 @@ test.skipIf(lacksEtcd)(
     expect(project.read(`${upload.with!.path}/first/e1/Etcd.log`)).toContain('elected leader');
   },
 );
+
+test.skipIf(lacksDisks)('the cluster has isolated disks where they work', async () => {
+  const project = tempProject();
+  const { stdout } = await project.run('init --cluster redis');
+  expect(parse(project.read('cluster.yaml')).disk).toEqual({ isolated: true });
+  expect(stdout).not.toContain('unsynced');
+});
+
+test('elsewhere, the setting is a comment, and a note has the remedy', () => {
+  const obstacle = { why: '/dev/fuse does not exist', remedy: 'Load the module.' };
+  expect(parse(diskSection(obstacle))).toBeNull();
+  expect(diskNotes(obstacle)).toEqual([expect.stringContaining('Load the module.')]);
+});

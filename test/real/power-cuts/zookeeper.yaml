@@ -1,4 +1,4 @@
-# With `forceSync=no`, a server acknowledges a write that is only in the page cache.
+# With `forceSync=no`, a server acknowledges writes that are only in the page cache.
 name: ZooKeeper keeps acknowledged writes through a power failure only with forceSync
 matrix: { sync: ["yes", "no"] }
 cluster:
@@ -10,7 +10,8 @@ without:
   - { invariant: zookeeper/primary-integrity, because: the same loss violates it }
   - { invariant: zookeeper/agreement, because: the same loss violates it }
 timeline:
-  - { wait: 40s, note: the files of the start are written back }
+  - { host: m1, run: zkCli.sh create /old >/dev/null 2>&1 }
+  - { wait: 40s, note: the beginning of the log is written back }
   - { host: m1, run: "for i in $(seq 50); do echo create /order-$i $i; done | zkCli.sh >/dev/null 2>&1" }
   - { fault: power-off, host: all }
   - { heal: everything }

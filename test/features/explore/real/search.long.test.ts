@@ -7,6 +7,7 @@ import { afterAll, test } from 'vitest';
 import type { Exploration } from '../../../../features/explore/exploration.ts';
 import { combineShardExplorations } from '../../../../features/explore/merge.ts';
 import { start } from '../../../support/cli.ts';
+import { lacksDisks } from '../../real/disk/support.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'quorate-real-search-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -17,6 +18,7 @@ function explorer(files: Readonly<Record<string, string>>) {
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   const run = (...words: string[]) => start(words, {}, folder).ended;
   return {
+    folder,
     run,
     read: (name: string) => readFileSync(join(folder, name), 'utf8'),
     async explore(...words: string[]): Promise<Exploration & { code: number | null }> {
@@ -209,3 +211,17 @@ test.concurrent('bad input is an error, and no finding', async ({ expect }) => {
   );
   expect(await explore({}, '--verify-determinism')).toMatchObject(refusal('does not support'));
 });
+
+test.skipIf(lacksDisks).concurrent(
+  'with isolated disks, the opening finds a write that is acknowledged without an fsync',
+  async ({ expect }) => {
+    const project = storeProject('', '  disk: { isolated: true }\ntimeline: []\nnemesis: { kinds: power-off, faults: 1 }');
+    rmSync(join(project.folder, 'forget'));
+
+    const { code, findings } = await project.explore('a.yaml', '--allow-commands', '--bail');
+
+    expect(code).toBe(1);
+    expect(findings[0]!.realFaults!.join()).toMatch(/s1 lost \d+ B of set/);
+  },
+  300_000,
+);

@@ -698,6 +698,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'report-command-in': '{2}的 `{1}`',
   'report-printed': '{1} 的输出',
   'report-power-cut': '{1} 秒时，{2} 丢失了未同步的数据',
+  'report-in-files': '{1}，涉及 {2} 个文件',
   'report-lost-bytes': '{2} 中的 {1}',
   'report-lost-elsewhere': '另外 {2} 个文件中的 {1}',
   'report-poll-answered': '，已应答',
