@@ -139,7 +139,7 @@ export interface PowerCut {
 export interface FileLoss {
   /** Relative to the root of the disk. */
   readonly path: string;
-  /** How many bytes are missing or read differently. */
+  /** How many bytes read differently, or are missing and were not zero. */
   readonly lostBytes: number;
 }
 

@@ -19,7 +19,8 @@ programs:
       catch-up: 1s
       operations:
         add: { run: "Etcdctl --endpoints ${{ server }}:2379 put items/${{ value }} ${{ value }}" }
-        read: { run: "Etcdctl --endpoints ${{ server }}:2379 get --print-value-only --prefix items/" }
+        read:
+          { run: "Etcdctl --endpoints ${{ server }}:2379 get --print-value-only --prefix items/" }
   Etcdctl: { command: etcdctl }
 hosts:
   "e[1:3]": { roles: Etcd }

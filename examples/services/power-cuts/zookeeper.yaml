@@ -25,6 +25,7 @@ programs:
       leader: leading - broadcast
       follower: following - broadcast
       looking: "Peer state changed: looking"
+    formed-by: used
     standing: { leader: leads, looking: seeks }
     workload:
       model: set
@@ -34,7 +35,16 @@ programs:
       operations:
         add: { http: "POST /${{ server }}/${{ value }}", failed: 503 }
         read: { http: "GET /${{ server }}", failed: 503 }
-  Adapter: { command: /usr/bin/python3 zookeeper-adapter.py, http: 8080, states: { ready: listening } }
+  Adapter:
+    { command: /usr/bin/python3 zookeeper-adapter.py, http: 8080, states: { ready: listening } }
+  Connect:
+    { command: '/usr/bin/python3 -c "import kazoo.client as k; k.KazooClient(''z1'').start()"' }
 hosts:
   "z[1:3]": { roles: Zk }
   c1: {}
+stages:
+  # The first session creates the log. If a power failure empties that, a server does not even start (ZOOKEEPER-2332).
+  used:
+    - { expect: { count: follower Zk, is: 2 }, within: 1m }
+    - { host: c1, run: Connect, within: 1m }
+    - { wait: 1s }

@@ -1,3 +1,5 @@
+/** Says why a helper process has failed. */
+
 import type { ChildProcess } from 'node:child_process';
 
 /** Waits for a process to exit. Resolves with the tail of its stderr if it failed, else with undefined. */

@@ -11,9 +11,12 @@ cluster:
       zookeeper.session.timeout: 20000 # for a shorter scenario
 without: { invariant: hbase/acknowledged-survive, because: a step looks for the loss on both sides }
 timeline:
-  - { host: m3, run: "echo \"create 'orders', 'item'\" | hbase shell -n >/dev/null" }
+  - { host: m3, run: 'echo "create ''orders'', ''item''" | hbase shell -n >/dev/null' }
   - { wait: 40s, note: the files of the start are written back }
-  - { host: m3, run: "echo \"put 'orders', 'anna', 'item:name', 'tea'\" | hbase shell -n >/dev/null" }
+  - {
+      host: m3,
+      run: 'echo "put ''orders'', ''anna'', ''item:name'', ''tea''" | hbase shell -n >/dev/null',
+    }
   - { fault: power-off, host: [m1, m2, m3] }
   - { heal: everything }
   - host: m3

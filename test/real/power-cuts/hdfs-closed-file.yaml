@@ -11,5 +11,12 @@ timeline:
   - { fault: power-off, host: [m1, m2, m3] }
   - { heal: everything }
   - { host: client, run: hdfs dfs -test -e /order, within: 1m, every: 5s }
-  - { host: client, run: hdfs dfs -cat /order 2>/dev/null, expect: tea, within: 30s, every: 5s, as: read }
+  - {
+      host: client,
+      run: hdfs dfs -cat /order 2>/dev/null,
+      expect: tea,
+      within: 30s,
+      every: 5s,
+      as: read,
+    }
 fails: { by: read, when: { synconclose: false } }

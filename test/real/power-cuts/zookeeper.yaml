@@ -12,7 +12,10 @@ without:
 timeline:
   - { host: m1, run: zkCli.sh create /old >/dev/null 2>&1 }
   - { wait: 40s, note: the beginning of the log is written back }
-  - { host: m1, run: "for i in $(seq 50); do echo create /order-$i $i; done | zkCli.sh >/dev/null 2>&1" }
+  - {
+      host: m1,
+      run: "for i in $(seq 50); do echo create /order-$i $i; done | zkCli.sh >/dev/null 2>&1",
+    }
   - { fault: power-off, host: all }
   - { heal: everything }
   - { expect: { cluster: whole }, within: 1m }

@@ -1,3 +1,5 @@
+/** The errors of system calls on an isolated disk. */
+
 import type { constants } from 'node:os';
 
 export type ErrorName = keyof typeof constants.errno;

@@ -117,15 +117,17 @@ export class HostDisk {
 
     const cuts = newestFirst.map(([inode, path]) => {
       const file = inode.file!;
+      const sizeBefore = file.size;
       const outcome = this.charging(inode, () =>
         file.cut(draw, this.writtenBackCount(file), tears),
       );
-      return { inode, path, ...outcome };
+      return { inode, path, ...outcome, isResized: file.size !== sizeBefore };
     });
     const damaged = cuts.filter(({ lostBytes }) => lostBytes > 0);
+    const changed = cuts.filter(({ lostBytes, isResized }) => lostBytes > 0 || isResized);
 
     return {
-      changed: damaged.map(({ inode }) => inode),
+      changed: changed.map(({ inode }) => inode),
       losses: damaged.map(({ path, lostBytes }) => ({ path, lostBytes })),
       tears: cuts.flatMap(({ path, tear }) => (tear ? { file: path, outcome: tear } : [])),
     };

@@ -20,7 +20,7 @@ export class StoredContent implements CachedContent<Snapshot> {
   size = 0;
   /** The ranges that take space. The rest are holes. */
   readonly allocated = new Extents();
-  /** How many bytes the last `revertTo` has changed, added or removed. */
+  /** How many bytes the last `revertTo` has changed. Bytes past the end count as zeros, so a lost preallocation is none. */
   revertedBytes = 0;
   private readonly blob: number;
   private readonly snapshotBlob: number;
@@ -60,7 +60,7 @@ export class StoredContent implements CachedContent<Snapshot> {
   }
 
   revertTo(snapshot: Snapshot): void {
-    this.revertedBytes = Math.abs(this.size - snapshot.size);
+    this.revertedBytes = 0;
 
     for (const { start, end } of snapshot.ownRanges().flatMap(chunksOf)) {
       const durable = snapshot.read(start, end - start);
@@ -69,7 +69,7 @@ export class StoredContent implements CachedContent<Snapshot> {
 
       this.revertedBytes += countDifferences(cached, durable);
       this.store.write(this.blob, start, durable);
-      this.allocated.add({ start, end });
+      this.allocated.add(rangeOf({ offset: start, bytes: durable }));
     }
 
     this.release();
@@ -144,8 +144,7 @@ export class Snapshot implements Content {
 
   /** The ranges that may differ from the source. Where both have a hole, they do not. */
   ownRanges(): Extent[] {
-    const zeroed = this.detached
-      .within({ start: 0, end: this.size })
+    const zeroed = this.detached.all
       .flatMap((range) => this.saved.gaps(range))
       .flatMap((range) => this.source.allocated.within(range));
     return [...this.saved.all, ...zeroed];
@@ -172,9 +171,13 @@ export function chunksOf({ start, end }: Extent): Extent[] {
   }));
 }
 
-/** Compares as many bytes as `shorter` has. */
-function countDifferences(shorter: Uint8Array, other: Uint8Array): number {
+/** The shorter one is padded with zeros. */
+function countDifferences(one: Uint8Array, other: Uint8Array): number {
+  const length = Math.max(one.length, other.length);
+  const [a, b] = [Buffer.concat([one], length), Buffer.concat([other], length)];
+  if (a.equals(b)) return 0;
+
   let count = 0;
-  for (let at = 0; at < shorter.length; at++) if (shorter[at] !== other[at]) count++;
+  for (let at = 0; at < length; at++) if (a[at] !== b[at]) count++;
   return count;
 }

@@ -215,7 +215,10 @@ test.concurrent('bad input is an error, and no finding', async ({ expect }) => {
 test.skipIf(lacksDisks).concurrent(
   'with isolated disks, the opening finds a write that is acknowledged without an fsync',
   async ({ expect }) => {
-    const project = storeProject('', '  disk: { isolated: true }\ntimeline: []\nnemesis: { kinds: power-off, faults: 1 }');
+    const project = storeProject(
+      '',
+      '  disk: { isolated: true }\ntimeline: []\nnemesis: { kinds: power-off, faults: 1 }',
+    );
     rmSync(join(project.folder, 'forget'));
 
     const { code, findings } = await project.explore('a.yaml', '--allow-commands', '--bail');

@@ -66,6 +66,7 @@ describe.skipIf(lacksDisks)('after a power failure', () => {
       'f = create(); os.posix_fallocate(f, 0, 3); os.fsync(f); os.write(f, b"a")',
       '\0\0\0',
     ],
+    ['an extension', 'os.ftruncate(create(), 9)', ''],
     ['a truncation', 'f = create(); os.write(f, b"old"); os.fsync(f); os.ftruncate(f, 0)', 'old'],
     [
       'a rename with the sync of its directory alone',

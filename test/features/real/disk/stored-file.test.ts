@@ -47,7 +47,7 @@ function change(
 
 function countChangedBytes(before: Uint8Array, after: Uint8Array): number {
   const length = Math.max(before.length, after.length);
-  return Array.from({ length }).filter((_, at) => before[at] !== after[at]).length;
+  return Array.from({ length }).filter((_, at) => (before[at] ?? 0) !== (after[at] ?? 0)).length;
 }
 
 test('a stored file behaves like a simulated one, and counts the bytes that it loses', () => {
