@@ -99,7 +99,7 @@ function describeEffect(
     case 'reboot':
       return `stopped ${victims} with SIGTERM and made the host unreachable`;
     default:
-      return `${english(title)} (on ${hosts.join(', ')})`;
+      return `${english(title)} (on ${hosts.join(', ')})${cuts?.length ? lostData : ''}`;
   }
 }
 

@@ -7,6 +7,7 @@
  */
 
 import { msg } from '../../base/errors/message.ts';
+import { getOrCreate } from '../../base/util/maps.ts';
 import type { FaultWorld, ProcessHandle, ProcessView } from '../../plugin/declarations/define.ts';
 import { describeSelector, type Selector } from '../../plugin/matchers/selector.ts';
 import type { CallFault } from '../../simulator/host/control/call-faults.ts';
@@ -88,12 +89,13 @@ export class FaultInjector extends StepView implements FaultWorld {
   }
 
   power(host: string, on: boolean, tears = false): void {
-    const { poweredOff } = this.sources.faultState;
+    const { poweredOff, powerVictimsOf } = this.sources.faultState;
     if (on) {
       const mayPowerOn = poweredOff.release(host, this.id);
       if (!mayPowerOn) return;
     } else {
       poweredOff.hold(host, this.id, true);
+      getOrCreate(powerVictimsOf, this.id, () => []).push(host);
     }
     this.sendTo(host, { verb: 'power', on, ...(tears && { tearingFault: this.id }) });
   }
@@ -135,7 +137,9 @@ export class FaultInjector extends StepView implements FaultWorld {
 
   /** Without `fault`, ends this fault on the disk. If no other remains, the message has no `id`: a full repair. */
   disk(host: string, fault: DiskFault | undefined, directory?: string): void {
-    const { disks } = this.sources.faultState;
+    const { disks, diskVictimsOf } = this.sources.faultState;
+    if (fault) getOrCreate(diskVictimsOf, this.id, () => []).push(host);
+
     const target = host + (directory ?? '');
     let isRepaired = false;
     if (fault) disks.hold(target, this.id, fault);

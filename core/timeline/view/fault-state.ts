@@ -36,6 +36,9 @@ export class FaultState {
   /** The link rules that each fault added, by fault id. Like `touchedBy` (affected hosts), includes healed faults. */
   readonly linksOf = new Map<string, LinkRule[]>();
   readonly touchedBy = new Map<string, ReadonlySet<string>>();
+  /** The hosts whose power each fault has cut, and those whose disk it has impaired. */
+  readonly powerVictimsOf = new Map<string, string[]>();
+  readonly diskVictimsOf = new Map<string, string[]>();
   /** The faults that wait for their trigger, or have ended without it. */
   private readonly suspended = new Set<string>();
   readonly addresses: Addresses;

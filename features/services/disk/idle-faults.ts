@@ -25,13 +25,11 @@ export function powerCutsOf(
   cuts: readonly MemberPowerCut[],
   { faultState, timeline }: TimelineRunner,
 ): MemberPowerCut[] {
-  const { name, times } = faultState.injected.get(faultId)!;
-  if (name !== 'power-off' && name !== 'replace') return [];
-
-  const hosts = faultState.touchedBy.get(faultId)!;
+  const { times } = faultState.injected.get(faultId)!;
+  const hosts = faultState.powerVictimsOf.get(faultId) ?? [];
   const isAtStart = (atMs: number) =>
     Math.abs(Math.round(atMs * 1_000) - (times.beganAt ?? Infinity)) <= timeline.lane.lookahead;
-  return cuts.filter(({ host, atMs }) => hosts.has(host) && isAtStart(atMs));
+  return cuts.filter(({ host, atMs }) => hosts.includes(host) && isAtStart(atMs));
 }
 
 /** A service that keeps its data elsewhere would survive any fault of the disk. */
@@ -39,12 +37,12 @@ function noteUnwrittenDisks({ powerCuts, mounts }: MemberDisks, runner: Timeline
   const { faultState, stepTracker, notes } = runner;
   const { anyReal } = hostsOfMembers(runner);
 
-  for (const [id, { name, path, times }] of faultState.injected) {
+  for (const [id, { path, times }] of faultState.injected) {
     const step = stepTracker.stepAt(path);
     if (!step || times.beganAt === undefined) continue;
 
     const cuts = powerCutsOf(id, powerCuts, runner).filter(({ isSynced }) => !isSynced);
-    const faultyHosts = name === 'disk' ? [...faultState.touchedBy.get(id)!] : [];
+    const faultyHosts = faultState.diskVictimsOf.get(id) ?? [];
     const victims = [
       ...cuts,
       ...faultyHosts.map((host) => ({ host, hasWritten: mounts.writtenHosts.has(host) })),

@@ -136,6 +136,19 @@ export class VolatileFile<Copy extends Content> {
     for (const old of this.dirty.splice(0, MAX_DIRTY / 2)) durable.apply(old);
   }
 
+  /** Makes one of the last two unsynced writes. Both must have data, and the second must begin where the first ends. */
+  protected joinLastWrites(): void {
+    this.dueUs.pop();
+    if (!this.durable) return void this.sizes.splice(-2, 1);
+
+    const [first, second] = this.dirty.splice(-2);
+    assert(first?.kind === 'data' && second?.kind === 'data', 'only writes of data are joined');
+    const bytes = new Uint8Array(first.bytes.length + second.bytes.length);
+    bytes.set(first.bytes);
+    bytes.set(second.bytes, first.bytes.length);
+    this.dirty.push({ ...first, bytes });
+  }
+
   get dirtyCount(): number {
     return this.durable ? this.dirty.length : this.sizes.length;
   }

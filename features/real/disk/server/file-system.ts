@@ -32,8 +32,9 @@ const { S_IFMT, S_IFDIR, S_IFLNK } = constants;
 const SETS = { mode: 1, size: 8, accessed: 16, modified: 32 };
 const RENAME = { noReplace: 1, exchange: 2 };
 const FALLOCATE = { keepSize: 1, punchHole: 2, zeroRange: 16 };
-/** As on ext4. */
-const MAX_FILE_BYTES = 2 ** 44;
+const FROM_PAGE_CACHE = 1;
+/** Half the limit of ext4, on which the blobs may be. */
+const MAX_FILE_BYTES = 2 ** 43;
 
 /** The body of the reply. Undefined if there is no reply, or if it is sent later. */
 type Reply = Uint8Array | undefined;
@@ -52,6 +53,11 @@ export class FileSystem {
 
   handle(request: FuseRequest): void {
     this.answer(request.unique, () => this.dispatch(request));
+  }
+
+  /** Without an open file, no process has mapped pages. */
+  get hasOpenFiles(): boolean {
+    return this.openFiles.count > 0;
   }
 
   /** Completes a power failure, and makes the kernel drop what it has cached of the lost data. */
@@ -234,6 +240,13 @@ export class FileSystem {
     if (this.openFiles.isFromEarlierBoot(handle)) {
       this.invalidate(inode);
       return writeReply(length);
+    }
+
+    // The kernel would take a short write of mapped pages for a whole one. It keeps the pages after an error too.
+    const isMapped = (request.u32(20) & FROM_PAGE_CACHE) !== 0;
+    if (isMapped && !this.disk.hasRoomFor(inode, { start: offset, end: offset + length })) {
+      inode.isCacheStale = true;
+      throw new CallError('ENOSPC');
     }
 
     const bytes = Buffer.from(request.body.subarray(40, 40 + length));

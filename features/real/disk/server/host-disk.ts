@@ -16,6 +16,9 @@ import { chunksOf, StoredContent } from './stored-content.ts';
 import { StoredFile } from './stored-file.ts';
 import { SyncQueue } from './sync-queue.ts';
 
+/** What a `slow` fault multiplies on a disk whose fsync takes no time. */
+const SLOWED_FSYNC_US = 2_000;
+
 export class HostDisk {
   readonly names = new NameTree((inode) => this.free(inode));
   readonly faults = new DeviceFaults();
@@ -34,9 +37,13 @@ export class HostDisk {
   ) {
     const { seed, disk } = settings;
     const durations = new RandomStream(seed, `${host}/disk/fsync`);
-    this.queue = new SyncQueue(this.faults, () =>
-      this.faults.drawOperationUs(disk.fsync, durations),
-    );
+    this.queue = new SyncQueue(this.faults, () => {
+      const isInstantButSlow = disk.fsync === 0 && this.faults.has('slow');
+      return this.faults.drawOperationUs(
+        isInstantButSlow ? SLOWED_FSYNC_US : disk.fsync,
+        durations,
+      );
+    });
     this.losses = new RandomStream(seed, `${host}/disk/power-loss`);
   }
 
@@ -69,11 +76,14 @@ export class HostDisk {
     if (size !== inode.size) this.change(inode, { kind: 'size', size });
   }
 
+  hasRoomFor(inode: Inode, range: Extent): boolean {
+    return inode.file!.content.allocated.missingBytes(range) <= this.freeBytes;
+  }
+
   /** Reserves space, so that later writes to the range succeed on a full disk. */
   allocate(inode: Inode, range: Extent): void {
-    const { allocated } = inode.file!.content;
-    if (allocated.missingBytes(range) > this.freeBytes) throw new CallError('ENOSPC');
-    this.charging(inode, () => allocated.add(range));
+    if (!this.hasRoomFor(inode, range)) throw new CallError('ENOSPC');
+    this.charging(inode, () => inode.file!.content.allocated.add(range));
   }
 
   /** Overwrites the data in the range with zeros. Their space stays in use. */
@@ -154,7 +164,9 @@ export class HostDisk {
 
   private change(inode: Inode, write: FileWrite): void {
     const file = inode.file!;
-    this.charging(inode, () => file.write(write, dueTimeUs(nowUs(), this.settings.disk.writeBack)));
+    this.charging(inode, () =>
+      file.writeFromKernel(write, dueTimeUs(nowUs(), this.settings.disk.writeBack)),
+    );
     file.limitUnsyncedData();
     this.dirtyFiles.add(file);
     inode.markModified();

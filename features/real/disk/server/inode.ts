@@ -14,7 +14,7 @@ export class Inode {
   accessedNs = nowNs();
   modifiedNs = this.accessedNs;
   changedNs = this.accessedNs;
-  /** True once a power failure has changed the content, of which the kernel may still have pages. */
+  /** True once the kernel may have pages that differ from the content, as after a power failure. */
   isCacheStale = false;
   /** For a directory. A name has one character for each byte, since it need not be UTF-8. */
   readonly entries: Map<string, Inode> | undefined;

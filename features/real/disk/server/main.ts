@@ -6,6 +6,8 @@
  * process stays stuck, and the mounts vanish with the last process of the namespace.
  */
 
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { writeSync } from 'node:fs';
 import type {
   CutOutcome,
@@ -24,6 +26,7 @@ const WRITE_BACK_INTERVAL_MS = 1_000;
 
 interface ServedDisk {
   readonly host: string;
+  readonly mountPoint: string;
   readonly disk: HostDisk;
   readonly fileSystem: FileSystem;
 }
@@ -45,22 +48,31 @@ async function mountDisk(host: string, mountPoint: string): Promise<ServedDisk> 
 
   await channel.mount(mountPoint, (request) => fileSystem.handle(request));
   setInterval(() => disk.writeBackDueData(), WRITE_BACK_INTERVAL_MS);
-  return { host, disk, fileSystem };
+  return { host, mountPoint, disk, fileSystem };
+}
+
+async function settle({ host, mountPoint, disk, fileSystem }: ServedDisk): Promise<undefined> {
+  // This makes the kernel send the mapped pages that have changed.
+  if (fileSystem.hasOpenFiles)
+    await once(spawn('sync', ['-f', mountPoint], { stdio: 'ignore' }), 'exit');
+
+  disk.writeBackNow();
+  tell({ kind: 'settled', host });
+  disk.onNextWrite = () => tell({ kind: 'written', host });
 }
 
 function perform(
-  { host, disk, fileSystem }: ServedDisk,
+  served: ServedDisk,
   action: DiskAction,
-): Promise<CutOutcome> | undefined {
+): Promise<CutOutcome | undefined> | undefined {
+  const { disk, fileSystem } = served;
   switch (action.verb) {
     case 'disk':
       return void disk.setFault(action.fault ?? undefined, action.id);
     case 'write-back':
       return void disk.writeBackNow();
     case 'settle':
-      tell({ kind: 'settled', host });
-      disk.onNextWrite = () => tell({ kind: 'written', host });
-      return void disk.writeBackNow();
+      return settle(served);
     case 'halt':
       return void disk.queue.halt();
     case 'cut':

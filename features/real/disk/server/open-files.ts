@@ -9,6 +9,10 @@ export class OpenFiles {
   private lastHandleOfEarlierBoots = 0;
   private onAllClosed: (() => void) | undefined;
 
+  get count(): number {
+    return this.handles.size;
+  }
+
   open(): number {
     this.handles.add(++this.lastHandle);
     return this.lastHandle;

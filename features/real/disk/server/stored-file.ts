@@ -8,12 +8,16 @@ import type { Snapshot, StoredContent } from './stored-content.ts';
 /** Unsynced data can take memory. Beyond this much in one file, the older half of its writes is written back early. */
 const MAX_UNSYNCED_BYTES = 256 * 1_024 * 1_024;
 
+const PAGE_BYTES = 4_096;
+
 export class StoredFile extends VolatileFile<Snapshot> {
   /** Counts all writes, so that an fsync can tell which of them came after its start. */
   writeCount = 0;
   /** The length of each of the latest writes, which include all unsynced ones. */
   private readonly writeLengths: number[] = [];
   private bytesInWrites = 0;
+  /** Set if the last write has ended with the rest of a page. */
+  private filledPageEnd: number | undefined;
 
   constructor(readonly content: StoredContent) {
     super(content);
@@ -27,6 +31,21 @@ export class StoredFile extends VolatileFile<Snapshot> {
     this.writeLengths.push(length);
     this.bytesInWrites += length;
     this.forgetSyncedWrites();
+  }
+
+  /**
+   * Writes what the kernel has passed on. If a `write` call begins inside a page that is not cached, the kernel sends
+   * the rest of that page on its own. The two parts are joined again here, since `torn` must halve the whole record.
+   */
+  writeFromKernel(write: FileWrite, dueUs: number): void {
+    const isSecondPart = write.kind === 'data' && write.offset === this.filledPageEnd;
+    this.write(write, dueUs);
+    this.filledPageEnd = pageEndFilledBy(write);
+    if (!isSecondPart || this.dirtyCount < 2) return;
+
+    this.joinLastWrites();
+    this.writeCount--;
+    this.writeLengths.push(this.writeLengths.pop()! + this.writeLengths.pop()!);
   }
 
   /** Writes the older half back if the file has too much unsynced data. */
@@ -54,4 +73,10 @@ export class StoredFile extends VolatileFile<Snapshot> {
     const syncedCount = this.writeLengths.length - this.dirtyCount;
     for (const length of this.writeLengths.splice(0, syncedCount)) this.bytesInWrites -= length;
   }
+}
+
+function pageEndFilledBy(write: FileWrite): number | undefined {
+  if (write.kind !== 'data' || write.bytes.length >= PAGE_BYTES) return undefined;
+  const end = write.offset + write.bytes.length;
+  return end % PAGE_BYTES === 0 ? end : undefined;
 }

@@ -53,7 +53,7 @@ export class SyncQueue {
   /** Call whenever the faults have changed. */
   advance(): void {
     while (this.calls.length > 0 && !this.workTimer && !this.isBlocked) {
-      const durationMs = Math.min(Math.round(this.drawDurationUs() / 1_000), MAX_TIMER_MS);
+      const durationMs = Math.min(this.drawDurationUs() / 1_000, MAX_TIMER_MS);
       if (durationMs === 0) this.completeFirst();
       else this.workTimer = setTimeout(() => this.onWorkDone(), durationMs);
     }

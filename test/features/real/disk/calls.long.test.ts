@@ -105,6 +105,31 @@ describe.skipIf(lacksDisks)('after a power failure', () => {
     expect(textIn(root)).toBe('first,sec');
   });
 
+  test.each(['', 'os.pwrite(f, b"b", 0); '])(
+    '`torn` halves a record that the kernel has split at a page, after %j',
+    async (overwrite) => {
+      const { root, cut } = await mountDisk();
+      python(
+        root,
+        `f = create(); os.write(f, b"a" * 4000); os.fsync(f); ${overwrite}os.write(f, b"b" * 100)`,
+      );
+      await cut({ tears: true });
+      expect(textIn(root)).toHaveLength(4_050);
+    },
+  );
+
+  test('`settle` has written back the mapped pages of a running process', async () => {
+    const { root, perform, cut } = await mountDisk();
+    const child = spawn('python3', ['-uc', `${PRELUDE}${MAPPED}; print(); input()`, root]);
+    await once(child.stdout, 'data');
+
+    await perform({ verb: 'settle' });
+    child.kill('SIGKILL');
+    await cut();
+
+    expect(textIn(root)).toBe('new');
+  });
+
   test('data of the age for write-back survive', async () => {
     const { root, cut } = await mountDisk({ writeBack: 0 });
     writeFileSync(join(root, 'f'), 'old');
@@ -175,6 +200,7 @@ libc.fallocate(f, 3, size(1), size(2)); libc.fallocate(f, 1, size(0), size(99));
 os.ftruncate(f, 2 ** 40); os.fsync(f); os.ftruncate(f, 1); print(os.pread(f, 99, 0))`,
       ['61000064', "b'a'"],
     ],
+    ['the limit of size', 'attempt(os.pwrite, create(), b"x", 2 ** 44 - 10)', ['EFBIG']],
     [
       'an exchange of names',
       `os.write(create(), b"f"); os.write(create(name="g"), b"g")
@@ -193,7 +219,7 @@ libc.renameat2(-100, b"f", -100, b"g", 2); print(open("f").read(), open("g").rea
 print(len(os.listdir()), os.read(os.open("0", os.O_RDONLY | os.O_DIRECT), 512))`,
       ["1500 b'0'"],
     ],
-  ])('%s work', async (_, script, expected) => {
+  ])('%s', async (_, script, expected) => {
     expect(python((await mountDisk()).root, script)).toEqual(expected);
   });
 
@@ -233,6 +259,16 @@ attempt(os.posix_fallocate, f, 0, 4); attempt(os.write, create(name="log"), b"x"
     expect(python(root, 'attempt(os.write, create(), b"12345")')).toEqual(['5']);
   });
 
+  test('full fails the msync of pages that do not fit', async () => {
+    const { root, perform } = await mountDisk();
+    await perform(setFault({ kind: 'full', freeBytes: 8_192 }));
+
+    const script =
+      'f = create(); os.ftruncate(f, 65536); m = mmap.mmap(f, 0); m[:] = b"x" * 65536; attempt(m.flush)';
+    expect(python(root, script)).toEqual(['ENOSPC']);
+    expect(textIn(root)).toMatch(/\0$/);
+  });
+
   test('failing drops the writes of an fsync, although a second one succeeds', async () => {
     const { root, perform, cut } = await mountDisk();
     await perform(setFault({ kind: 'failing' }));
@@ -256,8 +292,8 @@ attempt(os.posix_fallocate, f, 0, 4); attempt(os.write, create(name="log"), b"x"
     expect((await cut()).losses).toEqual([{ path: 'f', lostBytes: 3 }]);
   });
 
-  test('slow multiplies the time of an fsync', async () => {
-    const { root, perform } = await mountDisk({ fsync: 2_000 });
+  test.each([2_000, 0])('slow prolongs an fsync of %i µs', async (fsync) => {
+    const { root, perform } = await mountDisk({ fsync });
     await perform(setFault({ kind: 'slow', factor: 100 }));
     const script = 'start = time.monotonic(); os.fsync(create()); print(time.monotonic() - start)';
     expect(Number(python(root, script))).toBeGreaterThan(0.19);

@@ -4,6 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { definePlugin, type FaultWorld } from '../../../../core/plugin/index.ts';
 import { failingLevel } from '../../../../core/scenario/strict-levels.ts';
 import { doubtAbout } from '../../../../features/explore/real/doubt.ts';
 import { play } from '../../../../features/test-api/index.ts';
@@ -128,6 +129,20 @@ describe.skipIf(lacksDisks)('an isolated disk', () => {
     ],
   ])('says whether %s has tested anything', async (_, timeline, notes) => {
     expect(await diskNotes([...timeline, { wait: '100ms' }])).toEqual(notes);
+  });
+
+  test.each<[string, (world: FaultWorld) => void]>([
+    ['the power', (world) => world.power('s1', false)],
+    ['the disk', (world) => world.disk('s1', { kind: 'failing' })],
+  ])("says that a plugin's fault of %s has tested nothing", async (_, begin) => {
+    const harm = { summary: 'Harms', options: {}, example: { fault: 'harm' }, begin };
+    const plugins = [definePlugin({ name: 'own', summary: 'Has a fault', faults: { harm } })];
+    const { plugins: _none, ...cluster } = clusterWith();
+    const timeline = [{ fault: 'own/harm' }, { wait: '100ms' }];
+
+    const { result } = await play({ cluster, timeline }, { allowCommands: true, plugins });
+
+    expect(result.vacuous.map(({ code }) => code)).toContain('check/real-disk');
   });
 
   test('makes a failure after an unsupported call inconclusive', async () => {
