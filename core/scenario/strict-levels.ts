@@ -117,6 +117,7 @@ export const STRICT_RULES = {
 
   'check/brief-outage': { level: 'informs', since: '0.1.9' },
   'check/cached-address': { level: 'informs', since: '0.1.5' },
+  'check/data-outside-disk': { level: 'informs', since: '0.1.9' },
   'check/delay-dropped-packets': { level: 'informs', since: '0.1.8' },
   'check/finding-diverged': { level: 'informs', since: '0.1.5' },
   'check/host-list-misread': { level: 'informs', since: '0.1.5' },

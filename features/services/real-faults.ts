@@ -105,7 +105,9 @@ function describeEffect(
 
 function describeLostData(cuts: readonly PowerCut[]): string {
   const phrases = cuts.filter(({ losses }) => losses.length > 0).map(describePowerCut);
-  return phrases.join('; ') || 'no data was lost';
+  return phrases.length > 0
+    ? `the power failure discarded unsynced data: ${phrases.join('; ')}`
+    : 'the power failure found no unsynced data';
 }
 
 /** Two rules that mirror each other are described as one. */

@@ -9,6 +9,7 @@ import { type RunMode, SIMULATED_MODE } from '../../core/runner/modes/run-mode.t
 import { clientPorts } from '../../core/runner/modes/served-controller.ts';
 import { withOutsideLanes } from '../../core/runner/modes/served-mode.ts';
 import { noteIdleDiskFaults } from './disk/idle-faults.ts';
+import { noteSparedData } from './disk/spared-data.ts';
 import { earlyEndHooks } from './early-end.ts';
 import { failOnExitAtStart, noteUnusableClients, watchRestartedMembers } from './exits.ts';
 import type { KeptOutput } from './kept-output.ts';
@@ -48,16 +49,19 @@ export function servicesMode(
       const starts = failOnExitAtStart(runner, exits);
 
       let setupEndUs = 0;
+      let sinceEpochMs = 0;
       return {
         ...starts,
         ...earlyEndHooks(histories, optionalSteps),
         onChecksPassed: (...passed) => exits.onChecksPassed(...passed),
         afterSetup() {
           setupEndUs = runner.timeline.now;
+          sinceEpochMs = Date.now();
           processes.beginTimeline();
         },
         async afterFinalChecks() {
           processes.endTimeline();
+          noteSparedData({ launches: processes.commands.allFirstLaunches, sinceEpochMs }, runner);
           if (processes.disks) noteIdleDiskFaults(processes.disks, runner);
           await starts.afterFinalChecks?.();
           if (members.lastStartUs > setupEndUs) watchRestartedMembers(runner, members.lastStartUs);

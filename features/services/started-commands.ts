@@ -21,6 +21,8 @@ export interface MemberLaunch extends Pick<RealCommand, 'host' | 'program'> {
 export class StartedCommands {
   readonly all: RealCommand[] = [];
   readonly firstLaunches: MemberLaunch[] = [];
+  /** The same, with the clients. */
+  readonly allFirstLaunches: (MemberLaunch & { readonly atMs: number })[] = [];
 
   add(
     plan: ProgramPlan,
@@ -29,11 +31,12 @@ export class StartedCommands {
     circumstances: Circumstances,
   ): void {
     const { host, program, change } = request;
-    const { isMember } = circumstances;
+    const { isMember, atMs } = circumstances;
     const earlier = this.all.filter(
       (other) => other.host === host && other.program === program && other.isMember === isMember,
     );
     if (!isMember && earlier.length >= MAX_PER_CLIENT) return;
+    if (earlier.length === 0) this.allFirstLaunches.push({ host, program, launch, atMs });
     if (isMember && earlier.length === 0) this.firstLaunches.push({ host, program, launch });
 
     const command = commandLineOf(launch, Object.keys(startSettings(plan, host, change).env));

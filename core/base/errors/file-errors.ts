@@ -182,7 +182,7 @@ export const FILE_ERRORS = {
   'cluster/real-host-fault': {
     message:
       "the fault `{fault}` cannot affect the real process on {host}, which uses your machine's disk and clock",
-    hint: 'Inject it on a host whose roles are all simulated. A `disk` fault also works with `disk: { isolated: true }` in the cluster.',
+    hint: 'For a `disk` fault, add `disk: { isolated: true }` to the cluster. Inject a `clock` fault on a host whose roles are all simulated.',
   },
   'cluster/real-disk-directory': {
     message:

@@ -169,6 +169,11 @@ export const WARNINGS = {
     message: 'the real process on {host} {outcome}',
     hint: '{fix}',
   },
+  'check/data-outside-disk': {
+    message:
+      'a real process on {host} has written {file} in its scratch directory, where a power failure loses nothing',
+    hint: "If the file holds the service's data, move it to the data directory.",
+  },
   'check/unsupported-disk-call': {
     message:
       'a process on {host} called {call}, which an isolated disk does not support, so a failure of this run may not be the fault of the service',

@@ -28,6 +28,7 @@ export function noteUntornWrites(annotations: readonly Annotation[], runner: Tim
 export function noteTearAttempts(
   attempts: readonly TearAttempt[],
   { notes, faultState, stepTracker }: TimelineRunner,
+  hint?: Text,
 ): void {
   // A step keeps its first note, and a host with unsynced data has the more useful reason.
   for (const { fault, files } of attempts.toSorted((a, b) => b.files.length - a.files.length)) {
@@ -44,6 +45,6 @@ export function noteTearAttempts(
     );
     const why = reasons[0] ?? msg`[tear-all-synced] no file had unsynced data`;
     const toreNothing = files.every(({ outcome }) => outcome !== 'torn');
-    notes.addIfVacuous(toreNothing, 'check/nothing-torn', { why }, step, []);
+    notes.addIfVacuous(toreNothing, 'check/nothing-torn', { why }, step, [], { hint });
   }
 }

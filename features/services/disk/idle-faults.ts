@@ -16,7 +16,9 @@ export function noteIdleDiskFaults(disks: MemberDisks, runner: TimelineRunner): 
       ? { fault: tearingFault, files: tears }
       : [],
   );
-  noteTearAttempts(attempts, runner);
+  // The usual advice is a trigger at a call, and those of a real process are not seen.
+  const hint = msg`[hang-before-tear] First make an append wait for its fsync, by a \`disk\` fault with \`is: hung\`, and then cut the power. The size of the record must not divide 512.`;
+  noteTearAttempts(attempts, runner, hint);
 }
 
 /** Returns the power cuts that a fault has caused. They happen when its command reaches the hosts. */
@@ -50,7 +52,7 @@ function noteUnwrittenDisks({ powerCuts, mounts }: MemberDisks, runner: Timeline
 
     for (const { host, hasWritten } of victims.filter((victim) => anyReal.includes(victim.host))) {
       const outcome = msg`[wrote-no-data] has written nothing to its data directory since the timeline began, so the fault tests no data`;
-      const fix = msg`[write-before-fault] Keep the service's files in ${'`${{ data }}`'}, and let clients write before the fault.`;
+      const fix = msg`[write-before-fault] Keep the service's files in ${'`${{ data }}`'}, and write in the timeline, before the fault. What a stage has written counts as written back.`;
       notes.addIfVacuous(!hasWritten, 'check/real-disk:in-step', { host, outcome, fix }, step, []);
     }
   }

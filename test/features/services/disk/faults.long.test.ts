@@ -18,6 +18,7 @@ const PROGRAMS = {
   Put: inData('printf abcdef >>file'),
   Sync: inData('sync file'),
   Get: inData('cat file'),
+  Scribble: { command: 'echo a >${{ dir }}/db', files: { 'my.conf': '' } },
   Tag: inData(`python3 -c 'import os; os.setxattr(".", "user.a", b"")'`),
 };
 
@@ -116,6 +117,11 @@ describe.skipIf(lacksDisks)('an isolated disk', () => {
       [{ fault: 'disk', host: 's1', is: 'full' }],
       ['check/real-disk', 5],
     ],
+    [
+      'a power failure after a write to the scratch directory',
+      [{ wait: '50ms' }, { host: 's1', run: 'Put && Scribble' }, POWER_OFF],
+      ['check/data-outside-disk', Infinity],
+    ],
     ['a power failure with `synced`', [{ ...POWER_OFF, synced: true }], []],
     ['a power failure of a client', [{ ...POWER_OFF, host: 'c1' }], []],
     ['one writer among the victims', [PUT, { ...POWER_OFF, host: ['s1', 's2'] }], []],
@@ -145,6 +151,21 @@ describe.skipIf(lacksDisks)('an isolated disk', () => {
     expect(result.vacuous.map(({ code }) => code)).toContain('check/real-disk');
   });
 
+  test('lets a hung disk tear the write of a service that syncs at once', async () => {
+    const hang = [{ fault: 'disk', host: 's1', is: 'hung' }, PUT, { host: 's1', run: 'Sync &' }];
+    const tear = [{ ...POWER_OFF, torn: true }, HEAL, holds('abcdefabc')];
+    expect(await diskNotes([{ host: 's1', run: 'Put && Sync' }, ...hang, ...tear])).toEqual([]);
+  });
+
+  test.each([
+    ['Put', '1 power failure discarded unsynced data in file'],
+    ['Put && Sync', '1 power failure found no unsynced data'],
+  ])('says after a pass what `%s` had at risk', async (command, note) => {
+    const timeline = [{ host: 's1', run: command }, POWER_OFF, HEAL];
+    const played = await play({ cluster: clusterWith(), timeline }, { allowCommands: true });
+    expect(played.report()).toContain(note);
+  });
+
   test('makes a failure after an unsupported call inconclusive', async () => {
     const result = await run([{ host: 's1', run: 'Tag' }]);
     expect(doubtAbout(result, 0)).toMatchObject({
@@ -167,4 +188,16 @@ describe.skipIf(lacksDisks)('an isolated disk', () => {
     expect(kept('README.md')).toContain('s1 lost 6 B of file');
     expect(kept('s1/data/file')).toBe('abcdef');
   });
+});
+
+test.each<[string, string, object, unknown[]]>([
+  ['has used its data directory', 'Put', {}, ['check/real-disk', 5]],
+  ['has, with `synced`', 'Put', { synced: true }, []],
+  ['has not', 'Scribble', {}, []],
+])('without an isolated disk, the host of a client that %s', async (_, command, options, notes) => {
+  const timeline = [
+    { host: 'c1', run: command },
+    { ...POWER_OFF, host: 'c1', ...options },
+  ];
+  expect(await diskNotes(timeline, { disk: {} })).toEqual(notes);
 });

@@ -196,7 +196,7 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
   'cluster/file-outside-dir': ['`{path}` 在临时目录之外', '请使用不含 `..` 的相对路径。'],
   'cluster/real-host-fault': [
     '故障 `{fault}` 无法影响 {host} 上的真实进程，它使用的是你的机器的磁盘和时钟',
-    '请在所有角色都是模拟的主机上注入它。在集群中加上 `disk: { isolated: true }` 后，`disk` 故障也能生效。',
+    '对于 `disk` 故障，请在集群中加上 `disk: { isolated: true }`。`clock` 故障请在所有角色都是模拟的主机上注入。',
   ],
   'cluster/real-disk-directory': [
     '`dir` 指的是模拟的目录，所以该故障无法影响 {host} 上的真实进程',
@@ -684,6 +684,10 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
     '请用 `--keep-logs` 查看它的输出。检查所期望的退出（如 `is: gone`）不会使严格运行失败。',
   ],
   'check/real-disk': ['{host} 上的真实进程{outcome}', '{fix}'],
+  'check/data-outside-disk': [
+    '{host} 上的一个真实进程在它的临时目录中写入了 {file}，断电不会使那里丢失任何内容',
+    '如果该文件保存着服务的数据，请把它移到数据目录中。',
+  ],
   'check/unsupported-disk-call': [
     '{host} 上的一个进程调用了隔离磁盘不支持的 {call}，所以本次运行的失败未必是服务的问题',
     '请配置服务不使用该调用，或从 `disk` 中去掉 `isolated`。',

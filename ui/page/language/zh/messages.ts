@@ -996,7 +996,11 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'add-synced':
     '请在集群中加上 `disk: { isolated: true }`。如果检查不依赖这种丢失，请改为加上 `synced: true`。',
   'wrote-no-data': '自时间线开始以来没有向数据目录写入任何内容，所以该故障没有检验任何数据',
-  'write-before-fault': '请把服务的文件放在 {1} 中，并让客户端在故障之前写入。',
+  'write-before-fault':
+    '请把服务的文件放在 {1} 中，并在时间线中、故障之前写入。阶段写入的数据算作已经写回。',
+  'client-keeps-data': '使用了数据目录，而该目录不会丢失未同步的数据',
+  'hang-before-tear':
+    '请先用 `is: hung` 的 `disk` 故障让一次追加等待它的 fsync，然后再断电。记录的大小不能整除 512。',
   'uses-real-disk-and-clock': '不受影响，因为它使用的是你的机器的磁盘和时钟',
   'inject-on-simulated-host': '请在不运行真实进程的主机上注入该故障。',
   'real-processes-not-replayable': '带有真实进程的运行无法重放；请加上 `for`，证明该检查一直成立',
