@@ -140,11 +140,9 @@ export class SupportChecker {
 
     const disk = diskOf(step);
     const isOfIsolatedDisk = hasIsolatedDisks && disk !== undefined;
-    if (isOfIsolatedDisk && step.options.dir !== undefined)
-      return ['`dir` of the fault `disk` on an isolated disk'];
-
-    // An isolated disk supports every state, and not only those that the treatment lists.
-    const lacking = isOfIsolatedDisk ? [] : this.ofTreatment('faults', step.fault, step.options);
+    const lacking = isOfIsolatedDisk
+      ? lackingOnIsolatedDisk(step.options)
+      : this.ofTreatment('faults', step.fault, step.options);
     if (lacking.length > 0) return lacking;
     // A disk is mounted when its host starts, before any name is bound.
     if (disk && (isReadOnly(disk) || findPlaceholders(disk).length > 0))
@@ -245,6 +243,14 @@ export class SupportChecker {
   private isListedIn(list: 'optionalEvents' | 'refuses' | 'launchers', name: string): boolean {
     return this.realPlugins.some((real) => real[list]?.includes(name));
   }
+}
+
+/** The agent of a host keeps its files on the same disk. If that hung, the agent could not take the next fault. */
+function lackingOnIsolatedDisk({ dir, is }: Readonly<Record<string, unknown>>): string[] {
+  return compact([
+    dir !== undefined && '`dir` of the fault `disk` on an isolated disk',
+    is === 'hung' && '`is: hung` of the fault `disk`',
+  ]);
 }
 
 /**

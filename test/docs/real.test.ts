@@ -59,3 +59,16 @@ test.each([
     'on a command-line client',
   );
 });
+
+test.each([
+  [true, 'is: failing', []],
+  [true, 'is: hung', ['`is: hung` of the fault `disk`']],
+  [true, 'is: full, dir: /tmp', ['`dir` of the fault `disk` on an isolated disk']],
+  [false, 'is: failing', ['`is: failing` of the fault `disk`']],
+])('with `disk.isolated: %s`, real hosts lack for `%s`: %j', async (isolated, options, lacking) => {
+  const file = join(folder, 'disk.yaml');
+  const cluster = `{ extends: quorate/zookeeper, disk: { isolated: ${isolated} } }`;
+  writeFileSync(file, `cluster: ${cluster}\ntimeline: [{ fault: disk, host: m1, ${options} }]\n`);
+  const { scenarios } = await loadScenarios([file]);
+  expect((await findUnsupported(scenarios[0]!)).map(({ what }) => what)).toEqual(lacking);
+});
