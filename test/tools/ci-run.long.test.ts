@@ -14,9 +14,16 @@ case $call in *install*|tool*|'test test/'*) exit 0 ;; esac
 echo "$call" >>calls
 [ "$call" != "$FAILING" ]`;
 
-/** The search on etcd must fail, and leave a history in the directory that is its last argument. */
+/**
+ * The unsafe Redis must lose writes. The search on etcd must fail too, and leave a history in the directory that is its
+ * last argument.
+ */
 const NODE = `
-case $* in *serializable*) ;; *) exit 0 ;; esac
+case $* in
+  *redis-unsafe*) echo '9 acknowledged writes of \`users\` are lost'; exit 1 ;;
+  *serializable*) ;;
+  *) exit 0 ;;
+esac
 for out; do :; done
 mkdir -p "$out/logs/linearizability"
 echo '[]' >"$out/logs/linearizability/clients.history.json"
