@@ -26,8 +26,12 @@ function python(root: string, script: string): string[] {
 }
 
 /** Resolves when the script's main thread waits for the file server. */
-async function startBlocked(root: string, script: string) {
-  const child = spawn('python3', ['-uc', `${PRELUDE}f = create()\nprint()\n${script}`, root]);
+async function startBlocked(root: string, script: string, name = 'f') {
+  const child = spawn('python3', [
+    '-uc',
+    `${PRELUDE}f = create(name='${name}')\nprint()\n${script}`,
+    root,
+  ]);
   let output = '';
   child.stdout.on('data', (bytes) => {
     output += bytes;
@@ -304,7 +308,7 @@ attempt(os.posix_fallocate, f, 0, 4); attempt(os.write, create(name="log"), b"x"
     await perform(setFault({ kind: 'hung' }));
     const script = 'signal.signal(signal.SIGUSR1, lambda *_: None); print(libc.fsync(f))';
     const { child, ended } = await startBlocked(root, script);
-    const other = await startBlocked(root, 'os.fsync(create(name="g"))');
+    const other = await startBlocked(root, 'os.fsync(f)', 'g');
 
     // By the time that the later signal has had its effect, the server has seen the earlier one.
     child.kill('SIGUSR1');

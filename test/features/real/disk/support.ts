@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { onTestFinished } from 'vitest';
 import type { ClusterModel } from '../../../../core/scenario/model.ts';
-import { IsolatedDisks } from '../../../../features/real/disk/isolated-disks.ts';
+import { IsolatedDisks, type RootSpawner } from '../../../../features/real/disk/isolated-disks.ts';
 import type { DiskAction } from '../../../../features/real/disk/protocol.ts';
 import { findDiskObstacle } from '../../../../features/real/disk/requirements.ts';
 import { spawnDetached } from '../../../../features/real/machine/isolated-network.ts';
@@ -12,14 +12,15 @@ export const lacksDisks =
   findDiskObstacle() !== undefined ||
   spawnSync('unshare', ['--user', '--map-root-user', 'true']).status !== 0;
 
+export const spawnAsRoot: RootSpawner = (command, stdio) =>
+  spawnDetached('unshare', ['--user', '--map-root-user', ...command], stdio);
+
 export async function mountDisk(options: Partial<ClusterModel['disk']> = {}) {
   const cluster = {
     disk: { fsync: 0, capacityBytes: 1e11, writeBack: 'never', ...options },
     hosts: [{ name: 'h' }],
   } as unknown as ClusterModel;
-  const disks = await IsolatedDisks.open(cluster, 1, (command, stdio) =>
-    spawnDetached('unshare', ['--user', '--map-root-user', ...command], stdio),
-  );
+  const disks = await IsolatedDisks.open(cluster, 1, spawnAsRoot);
   onTestFinished(() => disks.close());
 
   const perform = (action: DiskAction) => disks.perform('h', action);
