@@ -12,9 +12,11 @@ import { quorate } from '../support/cli.ts';
 const folder = mkdtempSync(join(tmpdir(), 'quorate-test-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test('the scenarios in the README pass, also at strict level 2', async () => {
-  for (const block of blocksOf('README.md'))
-    if (block.kind === 'file') writeFileSync(join(folder, block.name), block.text);
+test('the plugin in the README passes, and so does its first scenario without `conf`', async () => {
+  for (const block of blocksOf('README.md')) {
+    if (block.kind === 'file')
+      writeFileSync(join(folder, block.name), block.text.replace(/^ {2}conf: .*\n/m, ''));
+  }
   const { code, stdout } = await quorate(
     ['run', 'hdfs.yaml', 'beacon.yaml', '--strict-level=2'],
     {},

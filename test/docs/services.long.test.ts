@@ -10,7 +10,6 @@ import { quorate } from '../support/cli.ts';
 import { blocksOf, playPage } from './pages.ts';
 
 const lacksRedis = missing('redis-server', 'redis-server', '--version') !== undefined;
-const lacksEtcd = missing('etcd', 'sh', '-c', 'etcd --version && etcdctl version') !== undefined;
 
 const TUTORIAL = 'docs/services.md';
 /** On a busy machine, this note would fail strict level 4. */
@@ -36,12 +35,19 @@ test.skipIf(lacksRedis || lacksDisks).concurrent.each(commands)(
   240_000,
 );
 
-test.skipIf(lacksEtcd).concurrent('the etcd scenario in the README passes', async () => {
+test.skipIf(lacksRedis || lacksDisks).concurrent.each([
+  ['no', 1, 'lost unsynced data'],
+  ['always', 0, 'PASS'],
+])('the Redis scenario in the README, with `--appendfsync %s`', async (setting, code, text) => {
   const folder = createFolder();
-  for (const block of blocksOf('README.md'))
-    if (block.kind === 'file') writeFileSync(join(folder, block.name), block.text);
-  expect(await quorate(['run', 'etcd.yaml', '--allow-commands'], {}, folder)).toMatchObject({
-    code: 0,
+  for (const block of blocksOf('README.md')) {
+    if (block.kind === 'file')
+      writeFileSync(join(folder, block.name), block.text.replace('fsync no', `fsync ${setting}`));
+  }
+
+  expect(await quorate(['run', 'redis.yaml', '--allow-commands'], {}, folder)).toMatchObject({
+    code,
+    stdout: expect.stringContaining(text),
   });
 });
 
