@@ -5,6 +5,21 @@
  * A value that cannot be copied is shared, with everything that it reaches. The copy is exact only while no shared
  * value changes. Equal traces do not prove that: a role may take its exit time from a shared queue when it starts, and
  * exit long after the compared run has ended.
+ *
+ * - A copy has its own variables, collections, classes, mocks, settled promises, event targets and abort controllers,
+ *   and the globals that its code names.
+ * - A generator or an iterator gives it the same answers, and may advance the original. What the generator's body uses
+ *   is shared.
+ * - Two closures of one function with equal variables are tried with separate and with common variables. The copy does
+ *   not apply if the verdicts differ and the run does not show which is right.
+ * - These are shared: a pending promise, a library's object with private fields, an instance with its own
+ *   `Symbol.toStringTag`, a function with `import.meta.resolve` or with `import()` of a package or a computed path, and
+ *   an arrow function with a method's `this`.
+ * - These are shared too, and a change is noticed only if a trace differs: files, `process.env`, Node's other objects, a
+ *   library's closures, the `this` of such an arrow function, globals with computed names, and anything beyond
+ *   `MAX_OBJECTS`.
+ *
+ * Copying leaves V8's debugger enabled, because disabling it would erase the process's coverage counters.
  */
 
 import { types } from 'node:util';
