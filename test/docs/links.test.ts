@@ -1,6 +1,6 @@
 /** Every link to a page leads somewhere: those of pages, of messages and comments, and of earlier releases. */
 
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
@@ -16,6 +16,14 @@ const isDead = (link: string) => !leadsSomewhere('README.md', link);
 
 test.each(files.filter(isPage))('the links of %s lead to files and headings that exist', (page) => {
   expect(brokenLinksIn(page)).toEqual([]);
+});
+
+// The installed package has no sources, so the tour names its files instead of linking to them.
+test('the source files that the architecture page names exist', () => {
+  const page = readFileSync('docs/contributing/architecture.md', 'utf8');
+  const paths = [...page.matchAll(/\(`((?:core|report|features|plugins|ui)\/[\w/.-]+\.ts)`\)/g)];
+  expect(paths.length).toBeGreaterThan(30);
+  expect(paths.map(([, path]) => path!).filter(isDead)).toEqual([]);
 });
 
 test('messages, comments and scenarios name pages and headings that exist', () => {

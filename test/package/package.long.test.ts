@@ -111,9 +111,7 @@ test('the links of its pages lead to files and headings that it has', () => {
     brokenLinksIn(join(project, 'node_modules/quorate', page)).map((link) => `${page}: ${link}`),
   );
   expect(pages).toContain('docs/evidence/proof.md');
-  // The package has no sources. test/docs/links.test.ts follows these links in the repository.
-  const sourceLink = /^docs\/contributing\/architecture\.md: .*\.ts$/;
-  expect(broken.filter((link) => !sourceLink.test(link))).toEqual([]);
+  expect(broken).toEqual([]);
 });
 
 test('its programs, types, schemas and scenarios name only pages and headings that it has', () => {
