@@ -25,6 +25,8 @@ const files = blocksOf(TUTORIAL)
     file.name === 'cluster.yaml' ? { ...file, text: file.text + TOLERATE_LAG } : file,
   );
 const commands = blocksOf(TUTORIAL).filter((block) => block.kind === 'command');
+/** Read in advance, since a concurrent run changes the working directory. */
+const readmeBlocks = blocksOf('README.md');
 
 // The runs are independent, and mostly wait.
 test.skipIf(lacksRedis || lacksDisks).concurrent.each(commands)(
@@ -40,7 +42,7 @@ test.skipIf(lacksRedis || lacksDisks).concurrent.each([
   ['always', 0, 'PASS'],
 ])('the Redis scenario in the README, with `--appendfsync %s`', async (setting, code, text) => {
   const folder = createFolder();
-  for (const block of blocksOf('README.md')) {
+  for (const block of readmeBlocks) {
     if (block.kind === 'file')
       writeFileSync(join(folder, block.name), block.text.replace('fsync no', `fsync ${setting}`));
   }
