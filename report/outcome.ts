@@ -22,6 +22,8 @@ import type { Style } from './text/style.ts';
 import { formatTimestamp, formatVersions, humanDuration, pluralize } from './text/units.ts';
 
 const MAX_NAMED_FILES = 3;
+const NAMES_SURVIVE =
+  'creations, renames and removals always survive, so a missing sync of a directory goes unnoticed';
 
 /** `broken` means that a bug in the code or an exceeded limit left the scenario without a verdict. */
 export type RunStatus = 'passed' | 'failed' | 'broken' | 'interrupted' | 'skipped';
@@ -168,11 +170,12 @@ function survivedCutNotes({ passed, real, realProcesses }: ScenarioReport): stri
 
   const paths = unique(cuts.flatMap(({ losses }) => losses.map(({ path }) => path)));
   const failures = pluralize(cuts.length, 'power failure');
-  if (paths.length === 0) return [`${failures} found no unsynced data on the isolated disks`];
+  if (paths.length === 0)
+    return [`${failures} found no unsynced data on the isolated disks`, NAMES_SURVIVE];
 
   const rest = paths.length - MAX_NAMED_FILES;
   const files = paths.slice(0, MAX_NAMED_FILES).join(', ') + (rest > 0 ? ` and ${rest} more` : '');
-  return [`${failures} discarded unsynced data in ${files}`];
+  return [`${failures} discarded unsynced data in ${files}`, NAMES_SURVIVE];
 }
 
 /** How this run differs from a simulation of the whole file. */

@@ -164,6 +164,7 @@ describe.skipIf(lacksDisks)('an isolated disk', () => {
     const timeline = [{ host: 's1', run: command }, POWER_OFF, HEAL];
     const played = await play({ cluster: clusterWith(), timeline }, { allowCommands: true });
     expect(played.report()).toContain(note);
+    expect(played.report()).toContain('missing sync of a directory');
   });
 
   test('makes a failure after an unsupported call inconclusive', async () => {
