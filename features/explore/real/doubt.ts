@@ -30,8 +30,8 @@ const STEP_GAPS: readonly (string | undefined)[] = [
 
 /**
  * Returns why the run's verdict cannot be trusted, if there is a reason: it passed with a check left undone, it ended
- * with an error instead of an ordinary failure (exit code 1), or a slow machine or an unsupported call could explain its failure. `load` is
- * the machine's load during the run, from 0 to 1.
+ * with an error instead of an ordinary failure (exit code 1), or a slow machine or an unsupported call could explain its
+ * failure. `load` is the machine's load during the run, from 0 to 1.
  */
 export function doubtAbout(result: ScenarioResult, load: number): Doubt | undefined {
   const { failure, interrupted, realProcesses, virtualTimeMs } = result;
