@@ -4,16 +4,12 @@ import { ERRORS, type ErrorCode, exitCodeForError } from '../../core/base/errors
 import { WARNINGS } from '../../core/base/errors/warnings.ts';
 import { table } from './markdown.ts';
 
-const COLUMNS = ['Code', 'Message', 'What to do'];
-
-/** Advice that tells a reader of the page nothing beyond the message and the page's introduction. */
+/** Advice that tells a reader of the page nothing beyond the note itself. */
 const STOCK_ADVICE: readonly RegExp[] = [
   // Everything of substance is in a placeholder: "Use one of {names}."
   /^(?:[\w':]+ ){0,4}`?\{\w+\}`?\.?$/,
   // The obvious response: "Remove the key.", "Use another name."
   /^(?:Remove|Add|Keep|Rename|Check|Correct|Close|Start|Use (?:another|one|a smaller))(?: \w+){1,3}\.$/,
-  /^See the stack trace below\. ?/,
-  /^Load the plugin that defines it\.$|, and load the plugin that defines it/,
 ];
 
 const AREAS: Readonly<Record<string, string>> = {
@@ -49,14 +45,31 @@ export function errorsPage(): string {
   return `${HEAD}\n${parts.filter((part) => part !== '').join('\n')}\n${warnings()}`;
 }
 
-/** The table of warnings, which do not change the exit status. Plugins' advice is on the plugins' pages. */
+/** Notes keep their advice, since the language reference sends readers here for it. Plugins list their own warnings. */
 function warnings(): string {
-  const rows = Object.entries(WARNINGS).map(([code, texts]) => [`\`${code}\``, ...cellsOf(texts)]);
+  const all = Object.entries(WARNINGS);
+  const warningRows = all
+    .filter(([code]) => areaOf(code) !== 'check')
+    .map(([code, { message }]) => [`\`${code}\``, message]);
+  const noteRows = all
+    .filter(([code]) => areaOf(code) === 'check')
+    .map(([code, { message, hint }]) => [
+      `\`${code}\``,
+      message,
+      STOCK_ADVICE.some((stock) => stock.test(hint)) ? '' : hint,
+    ]);
+
   return `## Warnings
 
-Warnings do not change the exit status. The \`check/\` codes are notes, which [can fail a strict run](language.md#notes-and-strict-mode). A cluster can turn one off with \`without\`. [Plugins](plugins.md) add their own.
+Warnings do not change the exit status, except that \`cluster/no-daemon\` and \`cluster/added-voter\` can fail a strict run. A cluster can turn one off with \`without\`. [Plugins](plugins.md) add their own.
 
-${table(COLUMNS, rows)}
+${table(['Code', 'Message'], warningRows)}
+
+### Notes
+
+In these messages, "it" is the step, check or program that the note is about. Most notes [fail a strict run](language.md#notes-and-strict-mode).
+
+${table(['Code', 'Message', 'What to do'], noteRows)}
 `;
 }
 
@@ -68,25 +81,20 @@ Every error message has a code. Words in braces are replaced by names or values.
 invalid input, unless the row says 3, for an internal error or a limit. A check or invariant that
 does not hold is a failure, not an error, and has exit status 1.
 
-Every message comes with advice, which this page omits where it is obvious or only lists the valid values.
-If a name is unknown, load the plugin that defines it.
+Quorate prints advice with each error and warning, so this page repeats it only for [notes](#notes). In a test, read it from the error's \`hint\`.
 `;
 
 function section(title: string, codes: readonly string[]): string {
   const rows = codes.map((code) => {
     const exit = exitCodeForError(code) === 3 ? ' (exit 3)' : '';
-    return [`\`${code}\`${exit}`, ...cellsOf(ERRORS[code as ErrorCode])];
+    return [`\`${code}\`${exit}`, ERRORS[code as ErrorCode].message];
   });
   return `## ${title}
 
-${table(COLUMNS, rows)}
+${table(['Code', 'Message'], rows)}
 `;
 }
 
 function areaOf(code: string): string {
   return code.slice(0, code.indexOf('/'));
-}
-
-function cellsOf({ message, hint }: { message: string; hint: string }): string[] {
-  return [message, STOCK_ADVICE.reduce((text, stock) => text.replace(stock, ''), hint)];
 }

@@ -23,6 +23,8 @@ import { SharedEntries } from './shared-entries.ts';
 
 const NOTE = '<!-- Generated from the plugin by `npm run generate`; do not edit. -->';
 
+const MUTANT_PREFIX = 'mutant:';
+
 /** Kinds of pieces that a scenario names, as the index lists them. */
 const INDEXED = {
   faults: ['Faults', 'fault'],
@@ -122,18 +124,22 @@ function rolesOf({ roles }: PluginDefinition): string {
   return section('Roles', lines);
 }
 
-/** Historical bugs have their own page, so their hooks share a line. */
+/** Historical bugs have their own page, and deliberate errors serve Quorate's own tests, so both are only named. */
 function hookLines(hooks: Readonly<Record<string, string>>): string[] {
-  const bugs = Object.keys(hooks).filter(
-    (hook) => hook.replace('mutant:', '').toUpperCase() in BUGS,
-  );
-  const others = Object.entries(hooks).filter(([hook]) => !bugs.includes(hook));
+  const names = Object.keys(hooks);
+  const mutants = names.filter((hook) => hook.startsWith(MUTANT_PREFIX));
+  const bugs = mutants.filter((hook) => hook.slice(MUTANT_PREFIX.length).toUpperCase() in BUGS);
+  const errors = mutants.filter((hook) => !bugs.includes(hook));
+  const others = names.filter((hook) => !mutants.includes(hook));
   return [
-    ...others.map(([hook, about]) => `  - hook ${code(hook)}: ${about}`),
-    ...(bugs.length === 0
-      ? []
-      : [`  - [historical bugs](../historical-bugs.md): ${codeList(bugs)}`]),
+    ...others.map((hook) => `  - hook ${code(hook)}: ${hooks[hook]}`),
+    ...hookList('hooks for deliberate errors', errors),
+    ...hookList('[historical bugs](../historical-bugs.md)', bugs),
   ];
+}
+
+function hookList(title: string, hooks: readonly string[]): string[] {
+  return hooks.length === 0 ? [] : [`  - ${title}: ${codeList(hooks)}`];
 }
 
 /** Commands with the same description share a row. */

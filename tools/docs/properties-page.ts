@@ -154,7 +154,7 @@ function hadoopRow(key: Key): string[] {
 
 function folderSentence({ openedBy, ifUnusable, mustExist }: KeyFolder): string {
   if (ifUnusable === 'ends')
-    return `The ${openedBy} does not start if it is ${mustExist ? 'missing or ' : ''}unusable.⁵`;
+    return `The ${openedBy} does not start if it is ${mustExist ? 'missing or ' : ''}not writable.`;
   const effect = {
     'volume-fails': `the ${openedBy} treats it as a failed volume`,
     unhealthy: `the ${openedBy} skips it, and becomes unhealthy if too few remain`,

@@ -34,6 +34,9 @@ const PLUGINS = [
   hbase,
 ] as PluginDefinition[];
 
+/** A name such as `rolls-when-idle`, which only the source code uses. Issue numbers and titles are for readers. */
+const INTERNAL_NAME = /^[a-z]+(?:-[a-z\d.]+)+$/;
+
 export function releasesPage(): string {
   const lines = declaredProducts(PLUGINS).flatMap(({ name, covered }) =>
     covered.map((version) => {
@@ -55,24 +58,22 @@ export function releasesPage(): string {
       .map((difference) => [
         `${releases!.product.title} ${rangeOf(difference)}`,
         describe(difference),
-        difference.source === RECORDED ? '[jars](#properties)' : difference.source,
       ]),
   );
-  const bugs = Object.values(KNOWN_BUGS).map(({ bug, affects, what, source = '' }) => [
+  const bugs = Object.values(KNOWN_BUGS).map(({ bug, affects, what }) => [
     code(bug),
     rangeOf(affects) || 'all',
     asSentence(english(what)),
-    source,
   ]);
   const bundles = BUNDLED_HADOOP.toReversed().map((pair) => [...pair]);
   return filledIn('docs/reference/releases.md', {
     products: table(['Product', 'Default release', 'Minimum Java'], products),
     lines: table(['Product', 'Line', 'Read from', 'Confirmed on the real software'], lines),
     differences: table(
-      ['Releases', 'Difference', 'Source'],
-      mergeRows(mergeRows(differences, 1, '<br>'), 0, '<br>'),
+      ['Releases', 'Difference'],
+      mergeRows(mergeRows(differences, 0, '<br>'), 1, '<br>'),
     ),
-    bugs: table(['Bug', 'Releases', 'The real server', 'Source'], bugs),
+    bugs: table(['Bug', 'Releases', 'The real server'], bugs),
     bundles: table(['From HBase', 'Hadoop client'], bundles),
   });
 }
@@ -99,7 +100,10 @@ function rangeOf({
 }
 
 function describe(difference: ReleaseDifference): string {
-  if ('behaviour' in difference) return `${difference.behaviour}: ${asSentence(difference.about)}`;
+  if ('behaviour' in difference) {
+    const label = INTERNAL_NAME.test(difference.behaviour) ? '' : `${difference.behaviour}: `;
+    return label + asSentence(difference.about);
+  }
   if ('fixedBug' in difference) return `${difference.fixedBug} is fixed, so runs do not report it.`;
   if ('notModelled' in difference)
     return `${asSentence(difference.notModelled)} Not modelled: verdicts that depend on it are unknown.`;
