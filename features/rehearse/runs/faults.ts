@@ -1,6 +1,6 @@
 /** Injects one fault in each intermediate state of a rollout, then halts the rollout, as an operator would. */
 
-import { groupBy } from '../../../core/base/util/lists.ts';
+import { compact, groupBy, uniqueBy } from '../../../core/base/util/lists.ts';
 import { masterRoleQuorums, voteOf } from '../../../core/scenario/single-points.ts';
 import { ROW_NAMES, TRIAL_NAMES } from '../../trials/identifiers.ts';
 import type { DaemonSpan } from '../../trials/measurements.ts';
@@ -287,8 +287,20 @@ function isMajorityLost(context: RehearsalContext, { down, lost, running }: Roll
   const isVoter = (daemon: TrialDaemon) =>
     daemon.role === lost.role && !isObserver(context, daemon);
   const surviving = running.filter(({ host }) => host !== lost.host);
-  const missing = down ? [lost, down] : [lost];
+
+  // A user's plan may have stopped a member in an earlier step.
+  const stopped = subtractDaemons(stayingDaemons(context), running);
+  const missing = uniqueBy(compact([lost, down, ...stopped]), daemonId);
+
   return surviving.filter(isVoter).length <= missing.filter(isVoter).length;
+}
+
+/** The daemons that both OLD and NEW have. */
+function stayingDaemons({ subject }: RehearsalContext): TrialDaemon[] {
+  return intersectDaemons(
+    listDaemons(subject.cluster.model.hosts),
+    listDaemons(subject.target.hosts),
+  );
 }
 
 function outagesSinceStep(stepNumber: number, trial: RehearsalTrial): ServiceOutage[] {
@@ -326,7 +338,7 @@ export function restartAllSteps(
     listDaemons(subject.target.hosts),
   ];
 
-  const staying = intersectDaemons(before, after);
+  const staying = stayingDaemons(context);
   const addedOrRemoved = subtractDaemons(intersectDaemons(running, [...before, ...after]), staying);
   const byHost = groupBy(roles.sorted([...staying, ...addedOrRemoved]), ({ host }) => host);
   const starts = byHost.map((daemons) => ({

@@ -134,15 +134,12 @@ describe('a failure in a step', () => {
   async function inject(
     scripts: { old?: Scripted; held?: Scripted; repaired?: Scripted },
     more: object = {},
+    hosts = 'k1 k2 k3 k4 k5 o1 o2 d1',
   ) {
-    const { context, scenarios } = office(
-      'k1 k2 k3 k4 k5 o1 o2 d1',
-      undefined,
-      ({ name, subject }) => {
-        const kind = subject === 'old' ? 'old' : name.endsWith('repaired') ? 'repaired' : 'held';
-        return scripts[kind] ?? {};
-      },
-    );
+    const { context, scenarios } = office(hosts, undefined, ({ name, subject }) => {
+      const kind = subject === 'old' ? 'old' : name.endsWith('repaired') ? 'repaired' : 'held';
+      return scripts[kind] ?? {};
+    });
     const trials = new FaultTrials(context, { steps: [] });
     const run = () => trials.run({ ...INJECTION, ...more });
     return { fault: await run(), scenarios, run };
@@ -245,11 +242,25 @@ describe('a failure in a step', () => {
         running: daemons,
       };
       const stopped: Scripted = { outages: [[41, 102]] };
-      const { fault, scenarios } = await inject({ held: stopped, repaired: stopped }, state);
+      const hosts = `${running} ${down}`.trim();
+      const { fault, scenarios } = await inject({ held: stopped, repaired: stopped }, state, hosts);
       const outages = [{ isOpen: endsQuorum }];
       expect(fault).toMatchObject({ stopped: ['Desks'], endsQuorum, outages });
       // Without a quorum the repair is certain to be needed, so the only run includes it.
       expect(scenarios.slice(1).map(({ name }) => name.endsWith('repaired'))).toEqual([endsQuorum]);
+    },
+  );
+
+  test.each([
+    ['k1 k2 k3 k4 k5', true],
+    ['k2 k3 k4 o1 o2', false],
+  ])(
+    'after a plan has left only k2 to k4 of %s running, ends the quorum: %s',
+    async (hosts, ends) => {
+      const state = { down: undefined, running: ['k2', 'k3', 'k4'].map((host) => daemon(host)) };
+      const stopped: Scripted = { outages: [[41, 102]] };
+      const { fault } = await inject({ held: stopped, repaired: stopped }, state, hosts);
+      expect(fault.endsQuorum).toBe(ends);
     },
   );
 });
