@@ -17,7 +17,7 @@ import type {
   SettingEdit,
   ShellCommand,
 } from '../../../core/plugin/declarations/procedure.ts';
-import { masterRoleQuorums } from '../../../core/scenario/single-points.ts';
+import { masterRoleQuorums, voteOf } from '../../../core/scenario/single-points.ts';
 import { joinNames } from '../../../report/document/wording.ts';
 import { changesBetween, withEdits } from '../../changes/settings.ts';
 import { hostNamed, type RolloutClusters } from '../../changes/subject.ts';
@@ -280,12 +280,22 @@ export class Planner implements Rollout {
     throw new QuorateError('rehearse/unsupported', { what: this.task, why });
   }
 
-  /** Updates the daemons role by role: StatefulSet pods by descending ordinal, other hosts in file order. */
+  /**
+   * Updates the daemons role by role: StatefulSet pods by descending ordinal, other hosts in file order.
+   *
+   * A daemon that gains a vote goes first, unless a controller decides the order. A restarted peer counts that vote in
+   * its majority, so it must exist by then: when three voters become four, a peer needs three others to rejoin.
+   */
   updateAll(daemons: readonly TrialDaemon[]): void {
     const rank = ({ host }: TrialDaemon) =>
       -(this.subject.pods.get(host)?.statefulSet?.ordinal ?? -this.host(host).index);
-    for (const daemon of this.roles.sorted(daemons.toSorted((a, b) => rank(a) - rank(b))))
-      this.updateDaemon(daemon);
+    const goesFirst = (daemon: TrialDaemon) =>
+      !this.subject.pods.get(daemon.host)?.workload.isRolledOut && this.gainsVote(daemon);
+
+    const ordered = daemons
+      .toSorted((a, b) => rank(a) - rank(b))
+      .toSorted((a, b) => Number(goesFirst(b)) - Number(goesFirst(a)));
+    for (const daemon of this.roles.sorted(ordered)) this.updateDaemon(daemon);
   }
 
   /** Refreshes or restarts the daemon if its configuration is outdated. */
@@ -322,6 +332,16 @@ export class Planner implements Rollout {
 
   private running(daemon: TrialDaemon): RunningDaemon | undefined {
     return intersectDaemons(this.state.daemons, [daemon])[0];
+  }
+
+  /** Whether the daemon runs without a vote, although its files now give it one. */
+  private gainsVote({ host, role }: TrialDaemon): boolean {
+    const loaded = this.running({ host, role })?.loaded;
+    if (!loaded) return false;
+
+    const current = this.host(host);
+    const hasVote = (plan: HostPlan) => voteOf(plan, role, this.roles.registry.plugins).weight > 0;
+    return hasVote(current) && !hasVote({ ...current, conf: loaded });
   }
 
   /** Returns the commands that reload the changed settings, or undefined if the daemon needs a restart. */

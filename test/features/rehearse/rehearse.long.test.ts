@@ -32,6 +32,17 @@ describe('ZooKeeper', () => {
   const three = { 'zoo.cfg': zooCfg(['z1', 'z2', 'z3']) };
   const five = { 'zoo.cfg': zooCfg(['z1', 'z2', 'z3', 'z4', 'z5']) };
 
+  test('an observer that gains a vote is restarted first', async () => {
+    const voters = zooCfg(['z1', 'z2', 'z3', 'z4']);
+    const withObserver = voters.replace('z4:2888:3888', '$&:observer');
+    const { code, ...rehearsal } = await change(
+      { 'zoo.cfg': withObserver },
+      { 'zoo.cfg': voters },
+    ).rehearse('old', 'new', '--no-faults');
+    expect(titlesOf(rehearsal)[1]).toBe('Restart QuorumPeerMain on z4');
+    expect(code).toBe(0);
+  });
+
   test('a rolling restart passes, and a second failure in each step ends the quorum', async () => {
     const here = change(three);
     const { code, faults } = await here.rehearse('old', '--out', 'out');
