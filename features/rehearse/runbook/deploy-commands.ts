@@ -1,10 +1,11 @@
 /** The commands that deploy the user's changed files to Kubernetes or Compose, and the commands that revert them. */
 
-import { compact } from '../../../core/base/util/lists.ts';
+import { compact, unique } from '../../../core/base/util/lists.ts';
 import { quoted, singleQuoted } from '../../../core/plugin/values/shell-words.ts';
+import { joinNames } from '../../../report/document/wording.ts';
 import type { SourceChanges } from '../../changes/source-changes.ts';
-import type { RolloutClusters } from '../../changes/subject.ts';
-import type { OperatorLine } from '../plan/plan.ts';
+import { daemonChanges, type RolloutClusters } from '../../changes/subject.ts';
+import type { OperatorLine, TrialDaemon } from '../plan/plan.ts';
 
 type ChangedFile = SourceChanges['files'][number];
 type Side = 'OLD' | 'NEW';
@@ -30,7 +31,7 @@ export function deployCommands(
     return {
       change: files.flatMap((file) => [
         ...(isFirst ? recordOldCommands(file, subject) : []),
-        ...applyCommands(file, 'NEW', subject),
+        ...applyCommands(file, 'NEW', subject).map((line) => withScalingWarning(line, subject)),
       ]),
       undo: files.flatMap((file) => applyCommands(file, 'OLD', subject)),
     };
@@ -91,6 +92,21 @@ function recordOldCommands(file: ChangedFile, subject: RolloutClusters): Operato
   return file.isManifest && removesField
     ? applyCommands(file, 'OLD', subject).map((command) => ({ ...command, note }))
     : [];
+}
+
+/** The plan adds and removes one pod at a time, but the manifests of NEW already have their final `replicas`. */
+function withScalingWarning(line: OperatorLine, subject: RolloutClusters): OperatorLine {
+  const podNames = (daemons: readonly TrialDaemon[]) =>
+    joinNames(unique(daemons.map(({ host }) => host)).filter((host) => subject.pods.has(host)));
+  const { added, removed } = daemonChanges(subject);
+  const effects = compact([
+    podNames(added) && `adds ${podNames(added)}`,
+    podNames(removed) && `removes ${podNames(removed)}`,
+  ]);
+  if (line.run === undefined || effects.length === 0) return line;
+
+  const warning = `Warning: applying all of NEW ${effects.join(' and ')} now, which was not simulated. To follow this plan, apply a copy that has only the changes of this step.`;
+  return { ...line, note: compact([warning, line.note]).join(' ') };
 }
 
 function applyCommands(file: ChangedFile, side: Side, subject: RolloutClusters): OperatorLine[] {

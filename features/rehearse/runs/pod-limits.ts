@@ -88,6 +88,6 @@ function orderUncertainties(subject: RolloutClusters, plan: Plan): string[] {
       `\`kubectl apply\` starts the rollout of ${rolledOutWorkloads.join(' and ')} at once, but here each workload waits for its turn. Change one at a time.`,
     isGenerated &&
       [...added, ...removed].some(({ host }) => pods.has(host)) &&
-      'The plan changes the lists of members one daemon at a time, but the manifests of NEW change them all at once.',
+      'The plan changes the lists of members one daemon at a time, but the manifests of NEW change them all at once. Applying a manifest also adds and removes its pods at once.',
   ]);
 }

@@ -30,3 +30,21 @@ test('a StatefulSet whose first ordinal changes is not scaled', async () => {
   expect(script).not.toContain('--replicas');
   expect(script).toContain('Remove the pod zk-1');
 });
+
+test.each([
+  ['its first ordinal', ensemble(2, 3), 'adds zk-4 and removes zk-1 now'],
+  ['its size', ensemble(1, 4), 'adds zk-4 now'],
+])('if NEW changes %s, the runbook warns before it applies NEW', async (_, next, warning) => {
+  const { plan } = await planned(ensemble(1, 3), next);
+  const typed = plan.steps.flatMap((step) => step.typed);
+  const first = typed.find(({ run }) => run?.startsWith('kubectl apply -f "${NEW'));
+  expect(first?.note).toContain(warning);
+});
+
+test('applying NEW needs no warning if the pods stay', async () => {
+  const { plan } = await planned(statefulSet({}), statefulSet({ flags: '--tick_time=3000' }));
+  const applies = plan.steps.flatMap(({ typed }) =>
+    typed.filter(({ run }) => run?.includes('apply')),
+  );
+  expect(applies.map(({ note }) => note)).toEqual([undefined]);
+});
