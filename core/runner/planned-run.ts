@@ -55,10 +55,18 @@ export function scenarioRef({ scenario, seed, index = 0 }: PlannedRun): Scenario
 export function replayArguments(run: PlannedRun, line = run.cut?.line): string[] {
   const { scenario, seed, nameFlag, flags, recording } = run;
   if (recording) return ['run', '--replay', recording.file];
-  const params = Object.entries(scenario.params).flatMap((pair) => ['--param', pair.join('=')]);
   const target = line === undefined ? scenario.file : `${scenario.file}:${line}`;
   const name = nameFlag === undefined ? [] : ['-t', nameFlag];
-  return ['run', target, '--seed', String(seed), ...name, ...params, ...flags];
+  return ['run', target, '--seed', String(seed), ...name, ...paramFlags(scenario.params), ...flags];
+}
+
+export function paramFlags(params: ScenarioModel['params']): string[] {
+  return Object.entries(params).flatMap((pair) => ['--param', pair.join('=')]);
+}
+
+/** Returns the line that runs Quorate with these arguments in a shell. */
+export function commandLine(words: readonly string[]): string {
+  return ['npx', 'quorate', ...words].map(quoted).join(' ');
 }
 
 /** Returns the command that reproduces a failure. If a timeline step failed, the command stops at that line. */
@@ -67,7 +75,7 @@ export function replayCommand(run: PlannedRun, failedAt: { file: string; line: n
   const { file, line } = failedAt;
   const isInTimeline = file === run.scenario.file && line >= first && line <= last;
   const words = isInTimeline ? replayArguments(run, line) : replayArguments(run);
-  return ['npx', 'quorate', ...words].map(quoted).join(' ');
+  return commandLine(words);
 }
 
 export function commandForFailure(run: PlannedRun, { by: failedRule, at }: Failure): string {
@@ -78,7 +86,7 @@ export function commandForFailure(run: PlannedRun, { by: failedRule, at }: Failu
 /** Returns the command that finds the cause of a failure, if `--why` can do so. */
 export function whyOffer(run: PlannedRun, failure: Failure): Pick<Failure, 'whyCommand'> {
   if (run.recording || !suitsExperiment(failure)) return {};
-  return { whyCommand: ['npx', 'quorate', ...replayArguments(run), '--why'].map(quoted).join(' ') };
+  return { whyCommand: commandLine([...replayArguments(run), '--why']) };
 }
 
 /** The value of `-t` that matches only this scenario in its file. */

@@ -48,6 +48,22 @@ test('each statistic is the value of a run, at its rank', () => {
   );
 });
 
+test.each([
+  ['a limit', 'over-seeds: { measure: writer.ops, most: at most 1 }'],
+  ['`sometimes`', 'sometimes: [{ count: leader QuorumPeerMain, is: 2 }]'],
+])('the command that replays the failure of %s has the parameters and flags', async (_, check) => {
+  const file = join(folder, 'with-param.yaml');
+  const scenario = readFileSync(LIMITED, 'utf8')
+    .replace('300ms', '"${{ params.time }}"')
+    .replace(/over-seeds.*/, `${check}\nparams: { time: { type: duration } }`);
+  writeFileSync(file, scenario);
+  const flags = ['--param', 'time=300ms', '--software', 'zookeeper=3.9.3'];
+  const { stdout } = await quorate(['run', file, '--seeds', '1..2', ...flags, '--reporter=json']);
+  const { replay } = JSON.parse(stdout).scenarios.at(-1).failure;
+  expect(replay).toContain(flags.join(' '));
+  expect((await quorate(replay.split(' ').slice(2))).stderr).toBe('');
+});
+
 describe('reports of several shards', () => {
   const reports = join(folder, 'reports');
 

@@ -13,6 +13,7 @@ import {
   testLimit,
 } from '../../scenario/over-seeds.ts';
 import { describeSeed } from '../../scenario/uptime.ts';
+import { commandLine, paramFlags } from '../planned-run.ts';
 import type { ScenarioReport } from '../scenario-report.ts';
 
 interface SweepFailure {
@@ -25,8 +26,14 @@ export class SweepChecker {
   /** The runs of the current scenario so far. */
   private readonly runs: ScenarioReport[] = [];
 
-  /** `seeds` is empty if the runs are independent instead of a sweep. */
-  constructor(private readonly seeds: readonly number[]) {}
+  /**
+   * @param seeds empty if the runs are independent instead of a sweep
+   * @param replayFlags the flags of the invocation that a command needs to repeat its runs
+   */
+  constructor(
+    private readonly seeds: readonly number[],
+    private readonly replayFlags: readonly string[] = [],
+  ) {}
 
   /** Returns the failure of the sweep, if this is its last run. Must be called in the order of the runs. */
   check(report: ScenarioReport, isLastSeed: boolean): SweepFailure | undefined {
@@ -35,7 +42,7 @@ export class SweepChecker {
     if (!isLastSeed) return undefined;
     const runs = this.runs.splice(0);
     if (!report.passed || report.skipped !== undefined) return undefined;
-    const failure = this.neverSeen(runs, report) ?? violatedLimit(runs, report);
+    const failure = this.neverSeen(runs, report) ?? violatedLimit(runs, report, this.replayFlags);
     return failure && { failure, failureOfSeeds: runs.length };
   }
 
@@ -56,7 +63,7 @@ export class SweepChecker {
       expected: `once: ${check}`,
       actual: saw,
       atMs: lastRun.virtualTimeMs,
-      replay: `npx quorate run ${lastRun.file} --seeds ${this.formatSeeds()}${uptimeFlag(lastRun)}`,
+      replay: replayCommand(lastRun, ['--seeds', this.formatSeeds()], this.replayFlags),
     };
   }
 
@@ -67,8 +74,13 @@ export class SweepChecker {
   }
 }
 
-function uptimeFlag({ uptimeRange }: ScenarioReport): string {
-  return uptimeRange === undefined ? '' : ` --uptime ${uptimeRange}`;
+function replayCommand(
+  { file, params, uptimeRange }: ScenarioReport,
+  seedFlags: readonly string[],
+  replayFlags: readonly string[],
+): string {
+  const uptime = uptimeRange === undefined ? [] : ['--uptime', uptimeRange];
+  return commandLine(['run', file, ...seedFlags, ...paramFlags(params), ...replayFlags, ...uptime]);
 }
 
 const STATISTIC_NAMES: Readonly<Record<Statistic, string>> = {
@@ -78,7 +90,11 @@ const STATISTIC_NAMES: Readonly<Record<Statistic, string>> = {
   most: 'highest value',
 };
 
-function violatedLimit(runs: readonly ScenarioReport[], last: ScenarioReport): Failure | undefined {
+function violatedLimit(
+  runs: readonly ScenarioReport[],
+  last: ScenarioReport,
+  replayFlags: readonly string[],
+): Failure | undefined {
   const measured = distributions(runs);
   for (const limit of last.seedLimits ?? []) {
     if (testLimit(limit, runs)) continue;
@@ -96,7 +112,7 @@ function violatedLimit(runs: readonly ScenarioReport[], last: ScenarioReport): F
         ? `${observed.text}, with ${describeSeed(observed)}${missingRemark}`
         : 'no value for any seed',
       atMs: last.virtualTimeMs,
-      replay: `npx quorate run ${last.file} --seed ${missing[0] ?? observed?.seed}${uptimeFlag(last)}`,
+      replay: replayCommand(last, ['--seed', String(missing[0] ?? observed?.seed)], replayFlags),
     };
   }
 

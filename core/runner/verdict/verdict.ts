@@ -37,6 +37,7 @@ import {
   STRICT_RULES,
   type StrictLevel,
   type StrictRule,
+  strictFlags,
 } from '../../scenario/strict-levels.ts';
 import { watchRulesOf } from '../../scenario/watch-levels.ts';
 import {
@@ -206,8 +207,14 @@ export class SuiteJudge {
   private readonly notes = new NotesOfFile();
   private sweep: SweepChecker | undefined;
 
-  /** A shard sees only some of the runs, and leaves what depends on all of them to `merge-reports`. */
-  constructor(private readonly isShard = false) {}
+  /**
+   * @param isShard a shard sees only some of the runs, and leaves what depends on all of them to `merge-reports`
+   * @param replayFlags the flags for the command that repeats a failed sweep, if the caller knows them
+   */
+  constructor(
+    private readonly isShard = false,
+    private readonly replayFlags?: readonly string[],
+  ) {}
 
   /** Must be called in the order of the runs. */
   judge(report: ScenarioReport, place: RunPlace): ScenarioReport {
@@ -217,8 +224,10 @@ export class SuiteJudge {
     return this.applySweep(strict, place);
   }
 
-  private applySweep(report: ScenarioReport, { seeds, isLastSeed }: RunPlace): ScenarioReport {
-    this.sweep ??= new SweepChecker(seeds);
+  private applySweep(report: ScenarioReport, place: RunPlace): ScenarioReport {
+    const { seeds, isLastSeed, strictLevel } = place;
+    const replayFlags = this.replayFlags ?? (strictLevel ? strictFlags(strictLevel) : []);
+    this.sweep ??= new SweepChecker(seeds, replayFlags);
     const sweepVerdict = this.sweep.check(report, isLastSeed);
     if (isLastSeed) this.sweep = undefined;
     if (sweepVerdict) return conclude({ ...report, ...sweepVerdict });

@@ -12,7 +12,13 @@ test.each([
   ["does not replace the last run's own failure", [1, 2], { passed: false }, undefined],
   ['does not fail a skipped scenario', [1, 2], { skipped: 'later' }, undefined],
 ])('a `sometimes` that never held %s', (_, seeds, change, kind) => {
-  const report = stub<ScenarioReport>({ passed: true, sightings: [{ check: 'lamp' }], ...change });
+  const report = stub<ScenarioReport>({
+    passed: true,
+    file: 'a.yaml',
+    params: {},
+    sightings: [{ check: 'lamp' }],
+    ...change,
+  });
   expect(new SweepChecker(seeds).check(report, true)?.failure.kind).toBe(kind);
 });
 
