@@ -43,6 +43,7 @@ function loadFresh(path) {
   };
   return own(path);
 }
+globalThis.ownPluginPaths = ownPaths;
 globalThis.ownPlugins = Object.fromEntries(
   Object.entries(ownPaths).map(([name, path]) => [name, () => loadFresh(path)]),
 );

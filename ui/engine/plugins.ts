@@ -22,8 +22,10 @@ const BUILT_IN_MODULES: Readonly<Record<string, () => Promise<{ readonly default
 };
 
 /** The user's plugins by file name, as compiled by report/web/own-plugins.ts. */
-const { ownPlugins: USER_PLUGINS = {} } = globalThis as {
+const { ownPlugins: USER_PLUGINS = {}, ownPluginPaths: ORIGINAL_PATHS = {} } = globalThis as {
   ownPlugins?: Readonly<Record<string, () => { readonly default: unknown }>>;
+  /** Their absolute paths on the machine that built the page, by which a cluster may name them. */
+  ownPluginPaths?: Readonly<Record<string, string>>;
 };
 
 /** `folder`: the base of relative plugin paths. */
@@ -41,6 +43,7 @@ export function createPluginSource(folder: string): PluginSource {
       const userPluginFile = Object.keys(USER_PLUGINS).find(
         (file) =>
           resolve(folder, file) === path ||
+          ORIGINAL_PATHS[file] === path ||
           packageNames.some((name) => file.includes(`node_modules/${name}/`)),
       );
       if (userPluginFile !== undefined) return userPluginFile;

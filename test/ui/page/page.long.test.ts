@@ -227,6 +227,19 @@ describe.skipIf(NO_BROWSER)(`the page${NO_BROWSER}`, () => {
     await frame.getByRole('heading', { name: 'GET /more' }).waitFor();
   });
 
+  test('a report replays a plugin that the cluster names by its absolute path', async () => {
+    const cluster = {
+      plugins: [resolve('test/fixtures/plugins/shop.ts')],
+      hosts: { s1: { roles: 'Shop' } },
+    };
+    const scenario = { name: 'shop', cluster, timeline: [{ wait: '1s' }] };
+    const here = project({ 'shop.yaml': JSON.stringify(scenario) });
+    await here.run('run', 'shop.yaml', '--reporter', 'html=report.html');
+    const page = await browser.open(here.read('report.html'));
+    await page.getByRole('tab', { name: 'Web pages' }).click();
+    await page.frameLocator('iframe').getByRole('button', { name: 'Buy' }).waitFor();
+  });
+
   test("a report's Calls view leads from the failure to the line of the plugin", async () => {
     const files = Object.fromEntries(
       blocksOf('docs/reference/plugin-howto.md').flatMap((block) =>
