@@ -9,6 +9,7 @@ import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { FailureDraft } from '../../core/timeline/outcome.ts';
 import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
 import { failedWorkloads, pluginsBehindCheck } from './failed-programs.ts';
+import { slowStartHint } from './slow-start.ts';
 import { startOrderHint } from './start-order.ts';
 import type { SymptomSources } from './symptoms.ts';
 import type { TraceIndex } from './trace-index.ts';
@@ -27,6 +28,7 @@ export function fixFor(
     draft.hint ??
     startOrderHint(runner, draft, sources.usage) ??
     unformedServiceHint(runner, draft) ??
+    slowStartHint(runner, draft, sources.traceIndex) ??
     hintForNotFound(english(draft.actual ?? ''), runner.registry);
   const hints = compact([mainHint, notStartedAtBootHint(draft, runner, sources)]);
 

@@ -109,7 +109,10 @@ function addReadinessWaits(
     else if (!isEarlier) lastFormed = name;
 
     const waits = formedSteps(program, registry.roles.get(program)!.definition, cluster);
-    const steps = [...stage.steps, ...readSteps(toSourceNode(waits, at), scope)];
+    const steps = [
+      ...stage.steps,
+      ...withAwaitedRole(readSteps(toSourceNode(waits, at), scope), program),
+    ];
     stages.set(name, { ...stage, steps });
   }
 
@@ -146,13 +149,22 @@ function pluginSteps(
 ): Step[] {
   const scope = new Scope(cluster, registry, problems, { written });
   return startOrder(cluster, registry).flatMap((plugin: PluginDefinition) => {
-    const defaults = stage === 'running' ? defaultStartSteps(plugin, cluster) : [];
+    const span = pluginSpan(rootPluginOf(plugin.name));
+    const read = (steps: readonly unknown[]) =>
+      readSteps(toSourceNode(steps, span), scope, msg`[key-of] \`${stage}\` of ${plugin.name}`);
+
     const { hosts } = cluster;
-    const pluginSteps = locateConfErrors(hosts, (hosts) => plugin[stage]?.({ ...cluster, hosts }));
-    const steps = pluginSteps ?? defaults;
-    const node = toSourceNode(steps, pluginSpan(rootPluginOf(plugin.name)));
-    return readSteps(node, scope, msg`[key-of] \`${stage}\` of ${plugin.name}`);
+    const ownSteps = locateConfErrors(hosts, (hosts) => plugin[stage]?.({ ...cluster, hosts }));
+    if (ownSteps !== undefined && ownSteps !== null) return read(ownSteps);
+
+    const defaults = stage === 'running' ? defaultStartSteps(plugin, cluster) : [];
+    return defaults.flatMap(({ role, steps }) => withAwaitedRole(read(steps), role));
   });
+}
+
+/** For the steps of start-roles.ts, in which every check waits until the role is ready. */
+function withAwaitedRole(steps: readonly Step[], awaitedRole: string): Step[] {
+  return steps.map((step) => (step.verb === 'expect' ? { ...step, awaitedRole } : step));
 }
 
 /** Real processes start last, since the run follows the wall clock from then on. */

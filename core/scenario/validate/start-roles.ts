@@ -27,11 +27,16 @@ export function sortByDependencies(
 
 const READY_WITHIN = '60s';
 
-/** Steps that start each role with `nohup Role … &`, as many times as a host lists it. */
+export interface RoleStart {
+  readonly role: string;
+  readonly steps: readonly unknown[];
+}
+
+/** Steps that start each role with `nohup Role … &`, as many times as a host lists it, and wait until it is ready. */
 export function defaultStartSteps(
   plugin: PluginDefinition,
   cluster: ClusterModel,
-): readonly unknown[] {
+): readonly RoleStart[] {
   const services = plugin.services ?? [];
   const roles = Object.entries(plugin.roles ?? {}).filter(([name]) => !services.includes(name));
 
@@ -48,7 +53,7 @@ export function defaultStartSteps(
     const expect = isFormedLater
       ? anyStateCheck(name, role, hosts)
       : (role.ready ?? readyCheck(name, role, hosts));
-    return [...starts, { expect, within: readyWithin(role) }];
+    return { role: name, steps: [...starts, { expect, within: readyWithin(role) }] };
   });
 }
 

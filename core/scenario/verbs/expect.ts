@@ -17,6 +17,8 @@ export interface ExpectStepFields {
   readonly throughout: number | undefined;
   /** Set instead of `checks`: what a terminal must have printed since the last step that used it. */
   readonly screen?: { readonly terminal: string; readonly result: ExpectedResult };
+  /** Set if Quorate has added this step, to wait until that role is ready. */
+  readonly awaitedRole?: string;
 }
 
 export const expect = defineVerb({

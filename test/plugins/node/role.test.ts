@@ -42,6 +42,34 @@ test.each([
   expect(result.passed).toBe(passes);
 });
 
+test.each([
+  ['a slow start', "setInterval(() => console.log('up'), 90_000)", {}, true],
+  [
+    'a slow start with `formed-by`',
+    "console.log('new'); setInterval(() => {}, 1e6)",
+    { 'formed-by': 'own' },
+    true,
+  ],
+  ['an exit', 'process.exit(1)', {}, false],
+  ['a check in a stage', "console.log('up'); setInterval(() => {}, 1e6)", {}, false],
+])('after %s, the fix names `ready-within` or not', async (_, script, more, isNamed) => {
+  const folder = project({ 'app.js': script });
+  const states = { states: { new: 'new', up: 'up' }, standing: { new: 'seeks', up: 'follows' } };
+  const waits =
+    'formed-by' in more
+      ? [{ wait: '1s' }]
+      : [{ expect: { role: 'App', host: 'm1', is: 'new' }, within: '60s' }];
+  const cluster = {
+    plugins: ['node'],
+    programs: { App: { script: join(folder, 'app.js'), ...states, ...more } },
+    hosts: { m1: { roles: 'App' } },
+    stages: { own: { steps: waits } },
+  };
+  const { result } = await play({ cluster, start: 'own', timeline: [{ wait: '1ms' }] });
+  expect(result.passed).toBe(false);
+  expect(result.failure!.cure?.includes('`ready-within`') ?? false).toBe(isNamed);
+});
+
 test.each(['App > out; cat /tmp/out', 'sh run.sh'])(
   '`%s` can use `dir`, while the program finds its own files',
   async (run) => {

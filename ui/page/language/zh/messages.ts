@@ -78,6 +78,8 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'starts-before': '插件 `{1}` 的角色先于 {2} 的角色启动。如果它需要这些角色，请给它加上 `{3}`。',
   'add-formed-by':
     '如果 `{1}` 要等某个阶段组建之后才有 leader，请在该程序的 `formed-by` 中写明这个阶段。',
+  'raise-ready-within':
+    '如果 `{1}` 需要更长的启动时间，请调大该程序的 `ready-within`。否则，请检查它的 `states` 是否与输出相符。',
   'give-role': '请给主机加上该插件的角色，例如 `roles: [{1}]`。',
   'needs-hbase-files': 'HBase 把表放在 HDFS 中',
   'needs-hbase-zookeeper': 'HBase 的服务器通过 ZooKeeper 找到彼此',
