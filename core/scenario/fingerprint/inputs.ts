@@ -82,7 +82,8 @@ function clusterInputs(cluster: ClusterModel) {
  */
 function withoutDerivedFields(value: unknown): unknown {
   if (!isRecord(value) || !isSpan(value.at)) return value;
-  return omit(value, 'verb' in value ? ['subject', 'round', 'defaulted'] : ['defaulted']);
+  const ofStep = 'verb' in value ? ['subject', 'round', 'awaitedRole'] : [];
+  return omit(value, [...ofStep, 'defaulted']);
 }
 
 /** Reads each plugin and program once, so an instance must not outlive its command. */

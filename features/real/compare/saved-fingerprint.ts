@@ -49,6 +49,7 @@ const EXCEPTIONS = {
     'title',
     'subject',
     'round',
+    'awaitedRole',
     'writtenTitle',
     'messages',
     'firstLine',

@@ -95,3 +95,18 @@ test('a scenario keeps the fingerprint of 0.1.6, so that a new sweep can be merg
     'f5b151877f15d53d4218449140f16925',
   );
 });
+
+test('a program with the default start steps has the fingerprint that 0.1.8 stored', async () => {
+  const files = {
+    'package.json': '{}',
+    'app.js': "console.log('up'); setInterval(() => {}, 1e6)\n",
+    'a.yaml': `name: node app
+cluster:
+  plugins: [node]
+  programs: { App: { script: ./app.js, states: { up: up } } }
+  hosts: { m1: { roles: App } }
+timeline: [{ wait: 1s }, { expect: { role: App, host: m1, is: up } }]
+`,
+  };
+  expect(await fingerprintOf(files)).toBe('c9ae83ed0f9720070158d5d5049089af');
+});
