@@ -31,9 +31,9 @@ export function deployCommands(
     return {
       change: files.flatMap((file) => [
         ...(isFirst ? recordOldCommands(file, subject) : []),
-        ...applyCommands(file, 'NEW', subject).map((line) => withScalingWarning(line, subject)),
+        ...applyWithWarning(file, 'NEW', subject),
       ]),
-      undo: files.flatMap((file) => applyCommands(file, 'OLD', subject)),
+      undo: files.flatMap((file) => applyWithWarning(file, 'OLD', subject)),
     };
 
   const edits = files.map((file) => projectEdit(file, backupId));
@@ -94,19 +94,23 @@ function recordOldCommands(file: ChangedFile, subject: RolloutClusters): Operato
     : [];
 }
 
-/** The plan adds and removes one pod at a time, but the manifests of NEW already have their final `replicas`. */
-function withScalingWarning(line: OperatorLine, subject: RolloutClusters): OperatorLine {
+function applyWithWarning(file: ChangedFile, side: Side, subject: RolloutClusters): OperatorLine[] {
+  const warning = scalingWarning(side, subject);
+  return applyCommands(file, side, subject).map((line) =>
+    warning && line.run ? { ...line, note: compact([warning, line.note]).join(' ') } : line,
+  );
+}
+
+/** A plan and its rollbacks add and remove one pod at a time, but each manifest already has its final `replicas`. */
+function scalingWarning(side: Side, subject: RolloutClusters): string | undefined {
   const podNames = (daemons: readonly TrialDaemon[]) =>
     joinNames(unique(daemons.map(({ host }) => host)).filter((host) => subject.pods.has(host)));
   const { added, removed } = daemonChanges(subject);
-  const effects = compact([
-    podNames(added) && `adds ${podNames(added)}`,
-    podNames(removed) && `removes ${podNames(removed)}`,
-  ]);
-  if (line.run === undefined || effects.length === 0) return line;
+  const [coming, going] = (side === 'NEW' ? [added, removed] : [removed, added]).map(podNames);
+  const effects = compact([coming && `adds ${coming}`, going && `removes ${going}`]);
+  if (effects.length === 0) return undefined;
 
-  const warning = `Warning: applying all of NEW ${effects.join(' and ')} now, which was not simulated. To follow this plan, apply a copy that has only the changes of this step.`;
-  return { ...line, note: compact([warning, line.note]).join(' ') };
+  return `Warning: applying all of ${side} ${effects.join(' and ')} now, which was not simulated. To follow this plan, apply a copy that has only the changes of this step.`;
 }
 
 function applyCommands(file: ChangedFile, side: Side, subject: RolloutClusters): OperatorLine[] {

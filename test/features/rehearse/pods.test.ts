@@ -41,6 +41,15 @@ test.each([
   expect(first?.note).toContain(warning);
 });
 
+test('if NEW adds a pod, a rollback warns before it applies OLD', async () => {
+  const { plan } = await planned(ensemble(1, 3), ensemble(1, 4));
+  const applies = plan.rollbacks
+    .flatMap(({ undoSteps }) => undoSteps.flatMap(({ typed }) => typed))
+    .filter(({ run }) => run?.startsWith('kubectl apply -f "${OLD'));
+  expect(applies).not.toEqual([]);
+  for (const { note } of applies) expect(note).toContain('all of OLD removes zk-4');
+});
+
 test('applying NEW needs no warning if the pods stay', async () => {
   const { plan } = await planned(statefulSet({}), statefulSet({ flags: '--tick_time=3000' }));
   const applies = plan.steps.flatMap(({ typed }) =>
