@@ -17,6 +17,7 @@ import { countLosses } from '../trials/measurements.ts';
 import { describeStartTimes } from '../trials/start-times.ts';
 import { guessedDaemons } from '../trials/target.ts';
 import { listImportantWarnings } from '../trials/user-keys.ts';
+import { listDisjointMajorities } from './plan/majorities.ts';
 import {
   daemonId,
   listDaemons,
@@ -214,6 +215,7 @@ export function listUncertainties(
     ...possibleCauses,
     ...reliedKeys.map((key) => `The plan relies on \`${key}\`, whose value has no effect here.`),
     ...listPodUncertainties(subject, plan, trial),
+    ...describeDisjointMajorities(context, plan),
     ...describeUnsimulatedChanges(changes, problems),
     ...doubtful.map(({ text }) => text),
     ...describeClientGaps(changes, evidence),
@@ -255,6 +257,15 @@ function describeGuessedCount(
   return (
     guess &&
     `The outage depends on the number of ${role}s, which is a guess. Provide ${guess.supply}.`
+  );
+}
+
+/** A user's plan may change the votes in several rounds. */
+function describeDisjointMajorities({ subject }: RehearsalContext, plan: Plan): string[] {
+  if (plan.path !== undefined) return [];
+  return listDisjointMajorities(subject).map(
+    ({ role, hosts }) =>
+      `The plan changes the votes of ${joinNames(hosts)} together, so a failure during it can give ${role} two leaders, and lose writes. Change one vote at a time.`,
   );
 }
 

@@ -43,6 +43,16 @@ describe('ZooKeeper', () => {
     expect(code).toBe(0);
   });
 
+  test('a plan in which one server gains a vote and another loses one does not pass', async () => {
+    const observing = (host: string) => ({
+      'zoo.cfg': zooCfg(['z1', 'z2', 'z3', 'z4']).replace(`${host}:2888:3888`, '$&:observer'),
+    });
+    const here = change(observing('z4'), observing('z1'));
+    const { code, unknowns } = await here.rehearse('old', 'new', '--no-faults');
+    expect(unknowns).toContainEqual(expect.stringContaining('the votes of z1 and z4'));
+    expect(code).toBe(1);
+  });
+
   test('a rolling restart passes, and a second failure in each step ends the quorum', async () => {
     const here = change(three);
     const { code, faults } = await here.rehearse('old', '--out', 'out');
