@@ -53,11 +53,15 @@ export function scenarioRef({ scenario, seed, index = 0 }: PlannedRun): Scenario
 
 /** Returns the arguments after `quorate` that repeat this run, optionally only up to a line. */
 export function replayArguments(run: PlannedRun, line = run.cut?.line): string[] {
-  const { scenario, seed, nameFlag, flags, recording } = run;
+  const { scenario, seed, flags, recording } = run;
   if (recording) return ['run', '--replay', recording.file];
   const target = line === undefined ? scenario.file : `${scenario.file}:${line}`;
-  const name = nameFlag === undefined ? [] : ['-t', nameFlag];
+  const name = nameFlags(run);
   return ['run', target, '--seed', String(seed), ...name, ...paramFlags(scenario.params), ...flags];
+}
+
+export function nameFlags({ nameFlag }: PlannedRun): string[] {
+  return nameFlag === undefined ? [] : ['-t', nameFlag];
 }
 
 export function paramFlags(params: ScenarioModel['params']): string[] {

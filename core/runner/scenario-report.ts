@@ -23,6 +23,8 @@ export interface ScenarioReport extends ScenarioResult {
   readonly determinism?: DeterminismReport;
   /** The scenario's `over-seeds` limits, so that they can be checked when reports are merged. */
   readonly seedLimits?: readonly SeedLimit[];
+  /** The flags that select this scenario and affect its runs. Set only if a check needs all seeds, for its replay. */
+  readonly replayFlags?: readonly string[];
   /** Set in a shard that ran with `--strict`, so that its notes count when the reports are merged. */
   readonly isStrict?: boolean;
   /** With `isStrict`: the shard's level. Reports without it ran at level 1. */

@@ -64,6 +64,23 @@ test.each([
   expect((await quorate(replay.split(' ').slice(2))).stderr).toBe('');
 });
 
+test('the command that replays a merged sweep selects its scenario and release', async () => {
+  const file = join(folder, 'matrix.yaml');
+  const scenario = readFileSync(LIMITED, 'utf8').replace('300ms', '"${{ matrix.time }}"');
+  writeFileSync(file, `${scenario}\nmatrix: { time: [300ms, 400ms] }\n`);
+  const flags = ['-t', '300ms', '--software', 'zookeeper=3.9.3'];
+  const shards = ['1/2', '2/2'].map((part) => ({ part, blob: join(folder, `${part[0]}.blob`) }));
+  for (const { part, blob } of shards) {
+    const sharding = ['--seeds', '1..2', '--shard', part, '--reporter', `blob=${blob}`];
+    await quorate(['run', file, ...flags, ...sharding]);
+  }
+
+  const blobs = shards.map(({ blob }) => blob);
+  const { stdout } = await quorate(['merge-reports', ...blobs, '--reporter=json']);
+  const { replay } = JSON.parse(stdout).scenarios.at(-1).failure;
+  expect(replay).toMatch(/ -t "[^"]*300ms[^"]*" --software zookeeper=3.9.3/);
+});
+
 describe('reports of several shards', () => {
   const reports = join(folder, 'reports');
 

@@ -4,6 +4,7 @@ import type { RunChart } from '../../../core/result/chart.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
 import {
   commandForFailure,
+  nameFlags,
   type PlannedRun,
   scenarioRef,
   whyOffer,
@@ -80,9 +81,22 @@ export async function executeRun(
   });
   progress?.end(planned);
 
-  const { seedLimits } = scenario;
   const report = withCommands(judged, planned, session);
-  return { report: { ...report, cut, ...(seedLimits.length > 0 && { seedLimits }) }, chart };
+  return { report: { ...report, cut, ...sweepFields(planned, judged) }, chart };
+}
+
+/** What the checks over all seeds need to know. They may run on another machine, in `merge-reports`. */
+function sweepFields(
+  planned: PlannedRun,
+  { sightings }: ScenarioResult,
+): Pick<ScenarioReport, 'seedLimits' | 'replayFlags'> {
+  const { seedLimits } = planned.scenario;
+  const hasSweepChecks = seedLimits.length > 0 || sightings.length > 0;
+  const replayFlags = [...nameFlags(planned), ...planned.flags];
+  return {
+    ...(seedLimits.length > 0 && { seedLimits }),
+    ...(hasSweepChecks && replayFlags.length > 0 && { replayFlags }),
+  };
 }
 
 /** Returns the runner for real software or real processes. Undefined for a simulation, the only replayable kind. */

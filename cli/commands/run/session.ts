@@ -38,7 +38,7 @@ export async function executeRuns(
   };
 
   const reports: ScenarioReport[] = [];
-  const judge = new SuiteJudge(info.shard !== undefined, settings.replayFlags);
+  const judge = new SuiteJudge(info.shard !== undefined);
   for (const [at, planned] of runs.entries()) {
     const task = scheduler.take(at);
     if (!task) break;

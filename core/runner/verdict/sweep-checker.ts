@@ -12,6 +12,7 @@ import {
   seedsWithoutValue,
   testLimit,
 } from '../../scenario/over-seeds.ts';
+import { type StrictLevel, strictFlags } from '../../scenario/strict-levels.ts';
 import { describeSeed } from '../../scenario/uptime.ts';
 import { commandLine, paramFlags } from '../planned-run.ts';
 import type { ScenarioReport } from '../scenario-report.ts';
@@ -26,13 +27,10 @@ export class SweepChecker {
   /** The runs of the current scenario so far. */
   private readonly runs: ScenarioReport[] = [];
 
-  /**
-   * @param seeds empty if the runs are independent instead of a sweep
-   * @param replayFlags the flags of the invocation that a command needs to repeat its runs
-   */
+  /** `seeds` is empty if the runs are independent instead of a sweep. */
   constructor(
     private readonly seeds: readonly number[],
-    private readonly replayFlags: readonly string[] = [],
+    private readonly strictLevel?: StrictLevel,
   ) {}
 
   /** Returns the failure of the sweep, if this is its last run. Must be called in the order of the runs. */
@@ -42,7 +40,7 @@ export class SweepChecker {
     if (!isLastSeed) return undefined;
     const runs = this.runs.splice(0);
     if (!report.passed || report.skipped !== undefined) return undefined;
-    const failure = this.neverSeen(runs, report) ?? violatedLimit(runs, report, this.replayFlags);
+    const failure = this.neverSeen(runs, report) ?? violatedLimit(runs, report, this.strictLevel);
     return failure && { failure, failureOfSeeds: runs.length };
   }
 
@@ -63,7 +61,7 @@ export class SweepChecker {
       expected: `once: ${check}`,
       actual: saw,
       atMs: lastRun.virtualTimeMs,
-      replay: replayCommand(lastRun, ['--seeds', this.formatSeeds()], this.replayFlags),
+      replay: replayCommand(lastRun, ['--seeds', this.formatSeeds()], this.strictLevel),
     };
   }
 
@@ -75,12 +73,16 @@ export class SweepChecker {
 }
 
 function replayCommand(
-  { file, params, uptimeRange }: ScenarioReport,
+  { file, params, uptimeRange, replayFlags }: ScenarioReport,
   seedFlags: readonly string[],
-  replayFlags: readonly string[],
+  strictLevel: StrictLevel | undefined,
 ): string {
-  const uptime = uptimeRange === undefined ? [] : ['--uptime', uptimeRange];
-  return commandLine(['run', file, ...seedFlags, ...paramFlags(params), ...replayFlags, ...uptime]);
+  // The runs of `play` and the reports of older releases have no flags of their own.
+  const flags = replayFlags ?? [
+    ...(strictLevel ? strictFlags(strictLevel) : []),
+    ...(uptimeRange === undefined ? [] : ['--uptime', uptimeRange]),
+  ];
+  return commandLine(['run', file, ...seedFlags, ...paramFlags(params), ...flags]);
 }
 
 const STATISTIC_NAMES: Readonly<Record<Statistic, string>> = {
@@ -93,7 +95,7 @@ const STATISTIC_NAMES: Readonly<Record<Statistic, string>> = {
 function violatedLimit(
   runs: readonly ScenarioReport[],
   last: ScenarioReport,
-  replayFlags: readonly string[],
+  strictLevel: StrictLevel | undefined,
 ): Failure | undefined {
   const measured = distributions(runs);
   for (const limit of last.seedLimits ?? []) {
@@ -112,7 +114,7 @@ function violatedLimit(
         ? `${observed.text}, with ${describeSeed(observed)}${missingRemark}`
         : 'no value for any seed',
       atMs: last.virtualTimeMs,
-      replay: replayCommand(last, ['--seed', String(missing[0] ?? observed?.seed)], replayFlags),
+      replay: replayCommand(last, ['--seed', String(missing[0] ?? observed?.seed)], strictLevel),
     };
   }
 

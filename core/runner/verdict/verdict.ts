@@ -37,7 +37,6 @@ import {
   STRICT_RULES,
   type StrictLevel,
   type StrictRule,
-  strictFlags,
 } from '../../scenario/strict-levels.ts';
 import { watchRulesOf } from '../../scenario/watch-levels.ts';
 import {
@@ -207,14 +206,8 @@ export class SuiteJudge {
   private readonly notes = new NotesOfFile();
   private sweep: SweepChecker | undefined;
 
-  /**
-   * @param isShard a shard sees only some of the runs, and leaves what depends on all of them to `merge-reports`
-   * @param replayFlags the flags for the command that repeats a failed sweep, if the caller knows them
-   */
-  constructor(
-    private readonly isShard = false,
-    private readonly replayFlags?: readonly string[],
-  ) {}
+  /** A shard sees only some of the runs, and leaves what depends on all of them to `merge-reports`. */
+  constructor(private readonly isShard = false) {}
 
   /** Must be called in the order of the runs. */
   judge(report: ScenarioReport, place: RunPlace): ScenarioReport {
@@ -226,8 +219,7 @@ export class SuiteJudge {
 
   private applySweep(report: ScenarioReport, place: RunPlace): ScenarioReport {
     const { seeds, isLastSeed, strictLevel } = place;
-    const replayFlags = this.replayFlags ?? (strictLevel ? strictFlags(strictLevel) : []);
-    this.sweep ??= new SweepChecker(seeds, replayFlags);
+    this.sweep ??= new SweepChecker(seeds, strictLevel);
     const sweepVerdict = this.sweep.check(report, isLastSeed);
     if (isLastSeed) this.sweep = undefined;
     if (sweepVerdict) return conclude({ ...report, ...sweepVerdict });
