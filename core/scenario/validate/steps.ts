@@ -191,7 +191,7 @@ function checkKeys(map: MapNode, entry: MapEntry, scope: Scope): boolean {
       const hint = options?.length
         ? msg`[fault-takes] this fault takes ${formatList(options)}`
         : (verbDefinition(verb).instead?.[key] ?? tooHighHint(key, map, scope.registry));
-      scope.report('language/misplaced', { key, verb: `\`${verb}\``, owners }, keyAt, hint);
+      scope.report('language/misplaced', { key, verb: nameOfStep(entry), owners }, keyAt, hint);
       continue;
     }
 
@@ -203,6 +203,12 @@ function checkKeys(map: MapNode, entry: MapEntry, scope: Scope): boolean {
   }
 
   return rejectedEntries.length > 0;
+}
+
+/** Faults differ in the keys that they take, so a message names the fault. */
+function nameOfStep({ key, value }: MapEntry): Text {
+  const isFault = key === 'fault' && value.kind === 'scalar';
+  return isFault ? msg`[fault] the fault \`${value.text}\`` : `\`${key}\``;
 }
 
 function commandKeyHint(key: string, { entries }: MapNode): Text | undefined {
