@@ -13,6 +13,7 @@ interface KnownDifference {
 
 const NO_USAGE_TEXT =
   'both reject an option that this release lacks, but only the real command prints its usage';
+const NO_EXIT_LINE = 'the real server also logs "Exiting JVM with code 2"';
 const LATE_EXIT =
   'the real daemon failed only after the start script had checked it, so the script returned 0';
 
@@ -110,6 +111,10 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
       at: ['12 time'],
       why: 'the real client reconnected 4 s sooner, probably because its kernel repeats a SYN more often (`tcp_syn_linear_timeouts`)',
     },
+  'hbase 2.6.4-hadoop3: an HBase client looks for ZooKeeper on localhost': {
+    at: ['1 output'],
+    why: 'the real shell prints the exception a second time',
+  },
   'YARN refuses jobs and refreshes': {
     at: ['8 output'],
     why: "the real client did not print why the job's only task attempt failed; refusals/one-host.yaml asks the NodeManager",
@@ -138,9 +143,10 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
     ],
     why: 'the real shell is that of HBase 2.4, which fails on `exit` with `-n`, and whose `zk_dump` does not work with a newer client. The real master also rejects a MOB compaction, whereas the simulation runs a normal one, with a note. `hbck` counts only tables that are a minute old, which they are only after the slow real shells (6)',
   },
-  'a server rejects an invalid zoo.cfg': {
+  'a server rejects an invalid zoo.cfg': { at: ['2.2 output', '3.2 output'], why: NO_EXIT_LINE },
+  'zookeeper 3.10.0: a server rejects an invalid zoo.cfg': {
     at: ['2.2 output', '3.2 output'],
-    why: 'the real server also logs "Exiting JVM with code 2"',
+    why: NO_EXIT_LINE,
   },
   'a ZooKeeper server fails to start because its data is corrupt': {
     at: ['4 exit code', '4 output'],
