@@ -50,6 +50,12 @@ test('if NEW adds a pod, a rollback warns before it applies OLD', async () => {
   for (const { note } of applies) expect(note).toContain('all of OLD removes zk-4');
 });
 
+test('`--accept` takes the name of a difference, and no other', async () => {
+  const { changes } = await planned(statefulSet({}), statefulSet({ flags: '--tick_time=90000' }));
+  expect(() => changes({ tickTime: 'tried' })).not.toThrow();
+  expect(() => changes({ tickTim: 'tried' })).toThrow('not an unknown difference');
+});
+
 test('applying NEW needs no warning if the pods stay', async () => {
   const { plan } = await planned(statefulSet({}), statefulSet({ flags: '--tick_time=3000' }));
   const applies = plan.steps.flatMap(({ typed }) =>

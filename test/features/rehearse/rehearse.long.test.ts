@@ -48,9 +48,11 @@ describe('ZooKeeper', () => {
       'zoo.cfg': zooCfg(['z1', 'z2', 'z3', 'z4']).replace(`${host}:2888:3888`, '$&:observer'),
     });
     const here = change(observing('z4'), observing('z1'));
-    const { code, unknowns } = await here.rehearse('old', 'new', '--no-faults');
+    const flags = ['--no-faults', '--reporter', 'junit=out.xml'];
+    const { code, unknowns } = await here.rehearse('old', 'new', ...flags);
     expect(unknowns).toContainEqual(expect.stringContaining('the votes of z1 and z4'));
     expect(code).toBe(1);
+    expect(here.read('out.xml')).toMatch(/"the result is known".*\s*<failure.*the votes of/);
   });
 
   test('a rolling restart passes, and a second failure in each step ends the quorum', async () => {
@@ -94,8 +96,10 @@ describe('ZooKeeper', () => {
   test('a plan that never deploys NEW fails', async () => {
     const slower = { 'zoo.cfg': zooCfg(['z1', 'z2', 'z3'], 'syncLimit=7') };
     const here = change(three, slower, plan({ host: 'z1', run: 'zkServer.sh restart' }));
-    const { code, problems } = await here.rehearse('old', 'new', '--plan', 'plan.yaml');
+    const flags = ['--plan', 'plan.yaml', '--reporter', 'markdown=out.md'];
+    const { code, problems } = await here.rehearse('old', 'new', ...flags);
     expect([code, problems[0]?.reason]).toEqual([1, expect.stringContaining('keys of NEW')]);
+    expect(here.read('out.md')).toMatch(/^zkServer.sh restart$/m);
   });
 
   test('a changed secret is in no output', async () => {

@@ -31,6 +31,7 @@ test('a condition that names the missing voters keeps the code and facts of its 
   const looking = failure.conditions!.find(({ code }) => code === 'zookeeper/looking')!;
 
   expect(looking.message).toContain('lacks m2, m3');
+  expect(looking.facts).toMatchObject({ missing: ['m2', 'm3'] });
   expect(looking.messages!.message).toMatchObject({
     code: 'zookeeper-lacks-quorum',
     facts: { 1: { code: 'zookeeper-looking' } },

@@ -148,6 +148,11 @@ test('without marks, the reads after the last write to a key are final', () => {
   expect(checkAppend(parseJepsenHistory(lines(...keys), 'append')).valid).toBe(true);
 });
 
+test('without marks, a read that overlaps the last write is not final', () => {
+  const text = lines(write('add', 1), event('invoke', 'add', 2), read([1]), event('ok', 'add', 2));
+  expect(parseJepsenHistory(text, 'set').filter(({ isFinal }) => isFinal)).toEqual([]);
+});
+
 const RETIREMENT = [event('invoke', 'read', null, 1), event('info', 'read', null, 1)];
 const on = (node: string, events: object[]) => events.map((one) => ({ ...one, node }));
 const VALID = { valid: true };

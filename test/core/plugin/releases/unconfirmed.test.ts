@@ -34,6 +34,11 @@ test.each([
   await expect(play(scenarioWith({ 'accepted-releases': entry }))).rejects.toThrow(text);
 });
 
+test('a result without an unconfirmed release lacks the field', async () => {
+  const { result } = await play(scenarioWith({ software: { zookeeper: '3.8.4' } }));
+  expect(result).not.toHaveProperty('unconfirmedReleases');
+});
+
 test('each cell of a matrix needs its own release accepted', async () => {
   const scenario = scenarioWith({
     software: { zookeeper: '${{ matrix.version }}' },

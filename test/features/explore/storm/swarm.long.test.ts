@@ -102,6 +102,17 @@ test('a pause during a call outlasts a failover, and ends before the next strike
   }
 });
 
+test('some storms set a fault on each member for the calls that the service makes', async () => {
+  const call = { host: 'a', role: 'Ticker', kind: 'request', name: 'setData', path: '/lease' };
+  const { storms } = await swarms(scenario('none', 'kinds: [kill, fail-call]'), 20, [
+    call as Point,
+  ]);
+  const sequences = storms.map(({ actions }) =>
+    actions.map(({ step }) => `${step.fault} on ${step.host}`).join(', '),
+  );
+  expect(sequences).toContainEqual(expect.stringContaining('fail-call on a, fail-call on b'));
+});
+
 test('a stuck member is noticed before a later kill frees it', async () => {
   const { storms, trials } = await swarms(scenario('stuck', 'kinds: pause'), 6);
   const killAll = { kind: 'kill', step: { fault: 'kill', process: 'each Ticker' } };

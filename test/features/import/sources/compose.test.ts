@@ -2,7 +2,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are variables of Compose
 
 import { describe, expect, test } from 'vitest';
-import { stringify } from 'yaml';
+import { parse, stringify } from 'yaml';
 import { interpolate } from '../../../../features/import/sources/env-file.ts';
 import { haKeys, imported, refused, site } from '../support.ts';
 
@@ -305,4 +305,16 @@ describe('daemons', () => {
     });
     expect(assumptions.join()).toContain('`elm`');
   });
+});
+
+test('the alias of a link is a name of the linked service', async () => {
+  const image = 'apache/hadoop:3.3.6';
+  const environment = ['CORE-SITE.XML_fs.defaultFS=hdfs://master:8020'];
+  const { files } = await imported(
+    compose({
+      names: { image, environment, command: 'hdfs namenode' },
+      blocks: { image, environment, command: 'hdfs datanode', links: ['names:master'] },
+    }),
+  );
+  expect(parse(files.get('cluster.yaml')!).hosts.names.aliases).toContain('master');
 });

@@ -102,6 +102,10 @@ test.each([
 
   [`TZ=Asia/Shanghai date -d @1700000000`, 'Wed Nov 15 06:13:20 CST 2023'],
   [`TZ=America/New_York date -d '2024-07-04 12:00 UTC' -Iminutes`, '2024-07-04T08:00-04:00'],
+  [`date -d '2025-01-31 1 fortnight' +%F`, '2025-02-14'],
+  ['echo $((0 && 1 / 0)) $((1 ? 2 : 3 % 0))', '0 2'],
+  [`echo a > f; sed -i 's/a/b/w /dev/stdout' f`, 'b'],
+  [`awk 'BEGIN { left = 2; for (; left;) print left-- }'`, '2\n1'],
   [`date -d '' +%T; date -d 2025-02-30`, '00:00:00\ndate: invalid date ‘2025-02-30’'],
 ])('`%s` prints %j', async (run, output) => {
   expect(await resultOf(run)).toEqual({ output, isRefused: false });

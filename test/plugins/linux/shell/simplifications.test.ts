@@ -50,6 +50,7 @@ test.each([
   ['echo /usr/bin/python*', 'echo /etc/host* /usr/b?n'],
   ['find /usr/bin -name "p*"', 'find /usr -maxdepth 1 -name python3'],
   ['find / -path /etc -prune -o -name python3 -print', 'find / -name hosts'],
+  ['find / -name python3', 'find / -name passwd'],
   ['tar cf a.tgz f; gunzip a.tgz', 'touch f; tar czf b.tgz f; zcat b.tgz | tar t'],
   ['tar cf a f; tar tzf a', 'touch f; tar czf a f; tar tf a && tar tzf a'],
   ['tar cz f | tar t', 'touch f; tar c f | gzip | tar tz'],
