@@ -176,6 +176,18 @@ describe('no invariant is violated', () => {
 
 describe('one invariant is violated', () => {
   const WRONG: [name: string, what: string, Happening[]][] = [
+    [
+      'answers',
+      'a znode that a new leader has inherited, but does not find',
+      [
+        ...begin,
+        connected(),
+        ...txn(1, 0, [MADE_A], 8n).filter(([, kind]) => kind !== 'committed'),
+        ['m2', 'established', { epoch: 2, zxid: BigInt(zxid(1)), quorum: 2 }],
+        asked(1, READ_A),
+        answered(1, zxid(1), {}, { err: -101 }),
+      ],
+    ],
     ['session-order', 'a step back', [...madeAndTold, asked(2, READ_A), answered(2, EPOCH)]],
     [
       'session-order',
