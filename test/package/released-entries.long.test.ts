@@ -4,7 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { exportedNames } from '../../tools/release/entry-files.ts';
+import { entryFilesIn, exportedNames } from '../../tools/release/entry-files.ts';
 import { tempProject } from '../support/temp-project.ts';
 import { readLastRelease } from './last-release.ts';
 
@@ -16,6 +16,11 @@ test.each(Object.entries(readLastRelease().entries))(
     expect(released.filter((name) => !names.includes(name))).toEqual([]);
   },
 );
+
+test('the next release can record each of its entry files', async () => {
+  for (const entry of entryFilesIn('dist'))
+    await expect(exportedNames('dist', entry), entry).resolves.toBeDefined();
+});
 
 test('dist/core/cli/main.js runs a scenario', () => {
   const { root } = tempProject({

@@ -12,7 +12,14 @@ const PROGRAMS = /(cli\/main\.js|ui\/engine\/worker\.js|services\/keeper\.cjs)$/
 
 /** Paths relative to `dist`. Leaves out the benchmarks, cached bytecode, and the bundles that only Quorate itself loads. */
 export function entryFilesIn(dist: string): string[] {
-  const ignore = ['bench/**', 'bytecode/**', 'core/shared/**', 'ui/*.js', '**/real/agent.cjs'];
+  const ignore = [
+    'bench/**',
+    'bytecode/**',
+    'core/shared/**',
+    'ui/*.js',
+    '**/real/agent.cjs',
+    '**/real/disk/server.cjs',
+  ];
   return globSync('**/*.{js,cjs}', { cwd: dist, ignore }).sort();
 }
 
