@@ -129,7 +129,7 @@ function failuresToBreakGroup(members: readonly Vote[]): number {
 }
 
 /** The hosts of each ensemble or nameservice. */
-function groupsOf(role: string, cluster: ClusterPlan, { roles }: Registry): HostPlan[][] {
+export function groupsOf(role: string, cluster: ClusterPlan, { roles }: Registry): HostPlan[][] {
   return groupBy(
     hostsOf(role, cluster),
     (host) => roles.get(role)?.definition.group?.(host, cluster) ?? '',

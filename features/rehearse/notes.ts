@@ -104,11 +104,23 @@ export function listRehearsalWarnings(
         `${capitalized(describeLowerTolerance(tolerance))}.`,
       ),
     ),
+    // A user's plan may change the votes in several rounds, so it stays able to pass.
+    ...(plan.path === undefined ? [] : disjointMajorities(context)),
     ...lostWork(plan),
     ...earlyProbes(plan, trial),
     ...leftOutdated(context, plan, trial),
     ...caveats.map((caveat) => diagnosticOfCaveat(caveat)),
   ];
+}
+
+function disjointMajorities({ subject }: RehearsalContext): Diagnostic[] {
+  return listDisjointMajorities(subject).map(({ role, hosts }) =>
+    diagnostic(
+      'rehearse/disjoint-majorities',
+      { role, hosts: hosts.join() },
+      `If the votes of ${joinNames(hosts)} change together, a failure can give ${role} two leaders, and lose writes. Change one vote at a time.`,
+    ),
+  );
 }
 
 function lostWork({ steps }: Plan): Diagnostic[] {
@@ -215,7 +227,7 @@ export function listUncertainties(
     ...possibleCauses,
     ...reliedKeys.map((key) => `The plan relies on \`${key}\`, whose value has no effect here.`),
     ...listPodUncertainties(subject, plan, trial),
-    ...describeDisjointMajorities(context, plan),
+    ...(plan.path === undefined ? disjointMajorities(context).map(({ text }) => text) : []),
     ...describeUnsimulatedChanges(changes, problems),
     ...doubtful.map(({ text }) => text),
     ...describeClientGaps(changes, evidence),
@@ -257,15 +269,6 @@ function describeGuessedCount(
   return (
     guess &&
     `The outage depends on the number of ${role}s, which is a guess. Provide ${guess.supply}.`
-  );
-}
-
-/** A user's plan may change the votes in several rounds. */
-function describeDisjointMajorities({ subject }: RehearsalContext, plan: Plan): string[] {
-  if (plan.path !== undefined) return [];
-  return listDisjointMajorities(subject).map(
-    ({ role, hosts }) =>
-      `The plan changes the votes of ${joinNames(hosts)} together, so a failure during it can give ${role} two leaders, and lose writes. Change one vote at a time.`,
   );
 }
 

@@ -11,6 +11,7 @@
 import type { HostPlan } from '../../../core/plugin/cluster-plan.ts';
 import { masterRoleQuorums, voteOf } from '../../../core/scenario/single-points.ts';
 import { hostNamed, type RolloutClusters } from '../../changes/subject.ts';
+import { groupsOf } from '../../changes/tolerance.ts';
 
 export interface DisjointMajorities {
   readonly role: string;
@@ -18,29 +19,40 @@ export interface DisjointMajorities {
   readonly hosts: readonly string[];
 }
 
-export function listDisjointMajorities({ cluster, target }: RolloutClusters): DisjointMajorities[] {
-  const { plugins } = cluster.registry;
+interface Member {
+  readonly name: string;
+  readonly votedBefore: boolean;
+  readonly votesAfter: boolean;
+}
 
-  return [...masterRoleQuorums(plugins)].flatMap(([role, needed]) => {
+export function listDisjointMajorities({ cluster, target }: RolloutClusters): DisjointMajorities[] {
+  const { registry, model } = cluster;
+
+  return [...masterRoleQuorums(registry.plugins)].flatMap(([role, needed]) => {
     if (needed !== 'majority') return [];
 
-    const hasVote = (host: HostPlan) => voteOf(host, role, plugins).weight > 0;
-    const members = target.hosts
-      .filter(({ roles }) => roles.includes(role))
-      .map((host) => {
-        const old = hostNamed(cluster.model.hosts, host.name);
-        const votedBefore = hasVote(old?.roles.includes(role) ? old : host);
-        return { name: host.name, votedBefore, votesAfter: hasVote(host) };
+    const hasVote = (host: HostPlan) => voteOf(host, role, registry.plugins).weight > 0;
+    const memberOf = (host: HostPlan): Member => {
+      const old = hostNamed(model.hosts, host.name);
+      const votedBefore = hasVote(old?.roles.includes(role) ? old : host);
+      return { name: host.name, votedBefore, votesAfter: hasVote(host) };
+    };
+
+    return groupsOf(role, target, registry)
+      .map((hosts) => hosts.map(memberOf))
+      .filter((members) => !majoritiesOverlap(members))
+      .map((members) => {
+        const changed = members.filter(({ votedBefore, votesAfter }) => votedBefore !== votesAfter);
+        return { role, hosts: changed.map(({ name }) => name) };
       });
-
-    const oldMajority = majorityOf(members.filter(({ votedBefore }) => votedBefore).length);
-    const newMajority = majorityOf(members.filter(({ votesAfter }) => votesAfter).length);
-    const everVoting = members.filter(({ votedBefore, votesAfter }) => votedBefore || votesAfter);
-    if (oldMajority + newMajority > everVoting.length) return [];
-
-    const changed = members.filter(({ votedBefore, votesAfter }) => votedBefore !== votesAfter);
-    return { role, hosts: changed.map(({ name }) => name) };
   });
+}
+
+function majoritiesOverlap(members: readonly Member[]): boolean {
+  const oldMajority = majorityOf(members.filter(({ votedBefore }) => votedBefore).length);
+  const newMajority = majorityOf(members.filter(({ votesAfter }) => votesAfter).length);
+  const everVoting = members.filter(({ votedBefore, votesAfter }) => votedBefore || votesAfter);
+  return oldMajority + newMajority > everVoting.length;
 }
 
 function majorityOf(voters: number): number {

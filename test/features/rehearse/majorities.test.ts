@@ -5,12 +5,12 @@ import { listDisjointMajorities } from '../../../features/rehearse/plan/majoriti
 import { planned } from './planned.ts';
 
 /** Each letter is a server: `v` votes, and `o` observes. */
-function ensemble(servers: string) {
+function zooCfg(servers: string, prefix = 'z'): string {
   const lines = [...servers].map(
-    (kind, at) => `server.${at + 1}=z${at + 1}:2888:3888${kind === 'o' ? ':observer' : ''}`,
+    (kind, at) => `server.${at + 1}=${prefix}${at + 1}:2888:3888${kind === 'o' ? ':observer' : ''}`,
   );
   const settings = 'tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/data\nclientPort=2181';
-  return { 'zoo.cfg': `${settings}\n${lines.join('\n')}\n` };
+  return `${settings}\n${lines.join('\n')}\n`;
 }
 
 test.each([
@@ -23,8 +23,18 @@ test.each([
   ['vvv', 'vvvvv', undefined],
   ['vvvvv', 'vvv', undefined],
 ])('from %s to %s, the votes of %j are at fault', async (from, to, hosts) => {
-  const { context } = await planned(ensemble(from), ensemble(to));
+  const { context } = await planned({ 'zoo.cfg': zooCfg(from) }, { 'zoo.cfg': zooCfg(to) });
   expect(listDisjointMajorities(context.subject)).toEqual(
     hosts ? [{ role: 'QuorumPeerMain', hosts }] : [],
   );
+});
+
+test('the votes of another ensemble do not count', async () => {
+  const hostsOf = (servers: string, prefix: string) =>
+    Object.fromEntries(
+      [...servers].map((_, at) => [`${prefix}${at + 1}/zoo.cfg`, zooCfg(servers, prefix)]),
+    );
+  const old = { ...hostsOf('vvvoo', 'z'), ...hostsOf('vvv', 'y') };
+  const { context } = await planned(old, hostsOf('vvvvv', 'z'));
+  expect(listDisjointMajorities(context.subject)).toMatchObject([{ hosts: ['z4', 'z5'] }]);
 });

@@ -43,10 +43,25 @@ describe('ZooKeeper', () => {
     expect(code).toBe(0);
   });
 
-  test('a plan in which one server gains a vote and another loses one does not pass', async () => {
-    const observing = (host: string) => ({
-      'zoo.cfg': zooCfg(['z1', 'z2', 'z3', 'z4']).replace(`${host}:2888:3888`, '$&:observer'),
+  const observing = (host: string) => ({
+    'zoo.cfg': zooCfg(['z1', 'z2', 'z3', 'z4']).replace(`${host}:2888:3888`, '$&:observer'),
+  });
+
+  test("a user's plan may change `server` lines, and gets a warning if it swaps two votes", async () => {
+    const restarts = ['z4', 'z1', 'z2', 'z3'].flatMap((host) => [
+      { host, run: 'cp /root/new/zoo.cfg $ZK_HOME/conf/ && zkServer.sh restart' },
+      { wait: '20s' },
+    ]);
+    const here = change(observing('z4'), observing('z1'), plan(...restarts));
+    expect(await here.rehearse('old', 'new', '--plan', 'plan.yaml', '--no-faults')).toMatchObject({
+      problems: [],
+      codedWarnings: expect.arrayContaining([
+        expect.objectContaining({ code: 'rehearse/disjoint-majorities' }),
+      ]),
     });
+  });
+
+  test('a plan in which one server gains a vote and another loses one does not pass', async () => {
     const here = change(observing('z4'), observing('z1'));
     const flags = ['--no-faults', '--reporter', 'junit=out.xml'];
     const { code, unknowns } = await here.rehearse('old', 'new', ...flags);
