@@ -18,6 +18,7 @@ test.each([
   ['vvvoo', 'vvvvv', ['z4', 'z5']],
   ['vvvvv', 'vvvoo', ['z4', 'z5']],
   ['vvvo', 'vvvv', undefined],
+  ['vvvoo', 'vvvvo', undefined],
   ['vvvv', 'vvvo', undefined],
   ['vvvvoo', 'vvvvvv', undefined],
   ['vvv', 'vvvvv', undefined],
