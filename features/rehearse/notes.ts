@@ -104,7 +104,7 @@ export function listRehearsalWarnings(
         `${capitalized(describeLowerTolerance(tolerance))}.`,
       ),
     ),
-    // A user's plan may change the votes in several rounds, so it stays able to pass.
+    // A user's plan may change the votes in several rounds, so it only gets a warning.
     ...(plan.path === undefined ? [] : disjointMajorities(context)),
     ...lostWork(plan),
     ...earlyProbes(plan, trial),
