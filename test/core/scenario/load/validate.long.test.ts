@@ -31,7 +31,7 @@ const MISTAKES: readonly (readonly [string, Files, string, string])[] = [
     'a blank behind a line',
     zookeeper(`${START}${SERVERS}server.3=m3:2888:3888 \n`),
     'zoo.cfg:8:1',
-    '',
+    'Address unresolved: m3:3888',
   ],
   [
     'no initLimit',
