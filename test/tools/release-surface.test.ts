@@ -37,10 +37,13 @@ const API = `
   class Pool { private size = 1; close() {} }
   export { Pool };`;
 
+let apiExports: Part | undefined;
+
 function lostExports(from: string, to: string): string[] {
   expect(API).toContain(from);
   const moved = compile(API.replaceAll(from, to), 'features/moved');
-  return lost(readExports(compile(API)), readExports(moved));
+  apiExports ??= readExports(compile(API));
+  return lost(apiExports, readExports(moved));
 }
 
 test.each([
@@ -84,9 +87,11 @@ async function surfaceWithCodes(source: string): Promise<Part> {
   return partOf([...readExports(sources).members(), ...(await readCodes(sources)).members()]);
 }
 
+let released: ReturnType<typeof surfaceOf> | undefined;
+
 async function added(from: string, to: string): Promise<string[]> {
   expect(GROWING).toContain(from);
-  const released = surfaceOf(outlineOf(await surfaceWithCodes(GROWING)));
+  released ??= surfaceOf(outlineOf(await surfaceWithCodes(GROWING)));
   const additions = findAdditions(released, await surfaceWithCodes(GROWING.replace(from, to)));
   return additions.map(({ path }) => path.replace('quorate/api ', ''));
 }

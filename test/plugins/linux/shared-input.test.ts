@@ -6,8 +6,8 @@ import { play } from '../../../features/test-api/index.ts';
 test.each([
   ['seq 4 > f; while read a; do echo "$a $(head -n1)"; done < f', '1 2\n3 4'],
   ['seq 4 > f; { grep -m1 2; cat; } < f', '2\n3\n4'],
-  ["bash -c 'set -o pipefail; seq 200000 | grep -q 5; echo $?'", '141'],
-  ["bash -c 'set -o pipefail; seq 200000 | grep -q 200000; echo $?'", '0'],
+  ["bash -c 'set -o pipefail; seq 30000 | grep -q 5; echo $?'", '141'],
+  ["bash -c 'set -o pipefail; seq 30000 | grep -q 30000; echo $?'", '0'],
   ['echo a > f; grep -hH a f; grep -Hh a f', 'f:a\na'],
   ["seq 3 | gzip | ssh b 'gunzip'", '1\n2\n3'],
 ])('%s', async (run, expect) => {

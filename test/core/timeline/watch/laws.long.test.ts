@@ -2,6 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { getOrCreate } from '../../../../core/base/util/maps.ts';
 import { play } from '../../../../features/test-api/index.ts';
 
 type Step = Record<string, unknown>;
@@ -95,8 +96,15 @@ async function run(timeline: readonly Step[], strictLevel: Level, rest: object =
   return (await play(scenario, { strictLevel })).result;
 }
 
+/** The laws draw the same claims again and again. */
+const verdicts = new Map<string, Promise<boolean>>();
+
+function lasts(timeline: readonly Step[], level: Level): Promise<boolean> {
+  return getOrCreate(verdicts, JSON.stringify([timeline, level]), () => judge(timeline, level));
+}
+
 /** Leaves out the notes of levels 1 and 2, which go by the shape of a timeline. */
-async function lasts(timeline: readonly Step[], level: Level): Promise<boolean> {
+async function judge(timeline: readonly Step[], level: Level): Promise<boolean> {
   const { failure, vacuous } = await run(timeline, level);
   expect(failure?.kind ?? 'strict', failure?.message).toBe('strict');
   return !vacuous.some(({ code }) => WATCH_NOTES.includes(code));

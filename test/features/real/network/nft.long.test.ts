@@ -18,6 +18,9 @@ const CHOICES: { [Key in Exclude<keyof InboundRule, 'id' | 'from' | 'to'>]: Inbo
   jitterMs: [0, 5],
 };
 
+/** Without privileges, a transaction must fit into a netlink socket's default buffer. */
+const SCRIPTS_PER_CALL = 20;
+
 test('`nft` accepts every combination of options', async () => {
   const network = await IsolatedNetwork.open();
   onTestFinished(() => network.close());
@@ -33,6 +36,10 @@ test('`nft` accepts every combination of options', async () => {
   const scripts = [[], [{ address: '10.0.0.2', port: 2181 }]].flatMap((simulated) =>
     rules.map((rule) => firewallScript([rule], simulated, true)),
   );
-  for (const script of new Set(scripts))
-    await expect(network.configure(['nft', '--check', '-f', '-'], script)).resolves.toBeUndefined();
+  // Each script begins by flushing the rules, so one call can check many. An error quotes its line.
+  const distinct = [...new Set(scripts)];
+  for (let first = 0; first < distinct.length; first += SCRIPTS_PER_CALL) {
+    const batch = distinct.slice(first, first + SCRIPTS_PER_CALL).join('');
+    await expect(network.configure(['nft', '--check', '-f', '-'], batch)).resolves.toBeUndefined();
+  }
 });

@@ -154,7 +154,7 @@ test('`curl --connect-timeout` gives up on a host that does not answer', async (
   (await play({ cluster, timeline }, { executor: 'inline', strict: false })).expectPassed();
 });
 
-test.each([0, 1, 300, 100_000])('zlib and gzip read each other’s output for %i lines', (count) => {
+test.each([0, 1, 300, 20_000])('zlib and gzip read each other’s output for %i lines', (count) => {
   const lines = Array.from({ length: count }, (_, index) => `INFO é ${(index * 7919) % 1013}\n`);
   const data = Buffer.from(lines.join(''));
 

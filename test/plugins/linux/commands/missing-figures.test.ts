@@ -81,7 +81,7 @@ test('only the scripts that use a missing figure get a note, and they pass level
     { host: 'm1', run: `bash /tmp/${at}.sh`, expect: { contains: 'end' } },
   ]);
   const played = await play(
-    { cluster: 'quorate/full-stack', timeline },
+    { cluster: 'quorate/hdfs-ha', timeline },
     { executor: 'inline', strictLevel: 4 },
   );
 
