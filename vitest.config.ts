@@ -72,12 +72,10 @@ export default defineConfig({
     testTimeout: 120_000,
     hookTimeout: 120_000,
     // With extra certificates, Node 20 takes three times as long to start. Only tests that install packages need them.
-    // A stored run would hide from a test what it is to see, so those of stored runs name a folder of their own.
     env: {
       NO_COLOR: '1',
       NODE_EXTRA_CA_CERTS: '',
       REGISTRY_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? process.env.SSL_CERT_FILE ?? '',
-      QUORATE_RUN_CACHE: 'off',
     },
     // `Gone` unwinds a simulated process that has exited, and is no failure.
     onUnhandledError: ({ name }) => name !== 'Gone',

@@ -168,6 +168,8 @@ function type(
     NO_COLOR: '1',
     CI: undefined,
     GITHUB_ACTIONS: undefined,
+    // A reader's output does not count the runs that other tests have cached.
+    QUORATE_RUN_CACHE: 'off',
     ...environment,
   };
   // Node's pipes are sockets, so bash may take itself for a remote shell and read the user's .bashrc.

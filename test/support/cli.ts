@@ -37,7 +37,7 @@ export interface Started {
   heard(text: string): Promise<void>;
 }
 
-/** Starts `quorate` with these arguments. */
+/** Starts `quorate` with these arguments. With cached runs, it could end before a test's signal arrives. */
 export function start(
   parameters: readonly string[],
   environment: NodeJS.ProcessEnv = {},
@@ -45,7 +45,7 @@ export function start(
 ): Started {
   const child = spawn(process.execPath, [MAIN, ...parameters], {
     cwd,
-    env: { ...process.env, ...PLAIN, ...environment },
+    env: { ...process.env, ...PLAIN, QUORATE_RUN_CACHE: 'off', ...environment },
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   let stdout = '';

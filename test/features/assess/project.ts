@@ -22,8 +22,7 @@ export function project(files: Readonly<Record<string, string | Keys>>) {
   for (const [name, content] of Object.entries(files)) {
     write(name, typeof content === 'string' ? content : writeHadoopXml(Object.entries(content)));
   }
-  // Tests of one cluster share their equal runs, such as that without a fault. The store is keyed by build.
-  const run = (...words: string[]) => quorate(words, { QUORATE_RUN_CACHE: undefined }, folder);
+  const run = (...words: string[]) => quorate(words, {}, folder);
   return {
     folder,
     run,

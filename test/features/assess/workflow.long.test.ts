@@ -29,8 +29,7 @@ test.skipIf(NO_BASH).each(['etc', '.'])(
       const script = steps
         .filter((step: { if?: string }) => step.if?.endsWith("'pull_request'"))
         .map(({ run = 'git clone -q . base' }) => run);
-      const env = { ...process.env, QUORATE_RUN_CACHE: join(here.folder, 'runs') };
-      const ended = spawnSync('bash', ['-ec', [NPX, ...script].join('\n')], { cwd, env });
+      const ended = spawnSync('bash', ['-ec', [NPX, ...script].join('\n')], { cwd });
       for (const made of ['base', 'repo/base', 'repo/comment.md'])
         rmSync(join(here.folder, made), { recursive: true, force: true });
       return { code: ended.status, text: `${ended.stdout}${ended.stderr}` };
