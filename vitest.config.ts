@@ -6,11 +6,11 @@
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { defineConfig, type Plugin } from 'vitest/config';
+import { CpuTimeReporter } from './test/support/cpu/reporter.ts';
 import { builtEntryFor } from './test/support/dist-usage.ts';
 import { LONG_TESTS, longTestsOfKind } from './test/support/long-kinds.ts';
 import { NoSkips } from './test/support/no-skips.ts';
 import { LongestFirst } from './test/support/order.ts';
-import { SlowestFiles } from './test/support/slowest-files.ts';
 import { V8_FLAGS } from './test/support/v8-flags.ts';
 
 /** Tests of the tests, which run before a release. */
@@ -30,12 +30,8 @@ const SOURCES = new RegExp(
   `${resolve().replace(/\W/g, '.')}/(core|report|features|cli|plugins)/.*\\.ts$`,
 );
 
-const { FORBID_SKIPS, LONG_KIND, SLOWEST_FILES } = process.env;
+const { FORBID_SKIPS, GITHUB_ACTIONS, LONG_KIND, STORE_CPU_TIMES } = process.env;
 const longTests = LONG_KIND ? longTestsOfKind(LONG_KIND) : [LONG_TESTS];
-const ownReporters = [
-  ...(FORBID_SKIPS ? [new NoSkips()] : []),
-  ...(SLOWEST_FILES ? [new SlowestFiles(Number(SLOWEST_FILES))] : []),
-];
 
 export default defineConfig({
   plugins: isCoverage ? [] : [built],
@@ -49,7 +45,12 @@ export default defineConfig({
       { extends: true, test: { name: 'meta', include: [META] } },
     ],
     globalSetup: ['test/support/temporary-folder.ts', 'test/support/build.ts'],
-    ...(ownReporters.length > 0 && { reporters: [...ownReporters, 'default'] }),
+    reporters: [
+      ...(FORBID_SKIPS ? [new NoSkips()] : []),
+      'default',
+      ...(GITHUB_ACTIONS ? ['github-actions'] : []),
+      new CpuTimeReporter(STORE_CPU_TIMES ? 'store' : 'compare'),
+    ],
     coverage: {
       include: ['{core,report,features,cli,plugins,ui}/**/*.ts'],
       exclude: ['**/*_pb.ts'],
@@ -63,7 +64,7 @@ export default defineConfig({
     sequence: { sequencer: LongestFirst },
     // What is built is loaded as a user's Node loads it.
     server: { deps: { external: [/\/dist\//, /strip-types/, ...(isCoverage ? [] : [SOURCES])] } },
-    setupFiles: ['test/support/sources.ts'],
+    setupFiles: ['test/support/sources.ts', 'test/support/cpu/meter.ts'],
     // All cores: what runs in one thread leaves the others idle. In a project, this would override the flag.
     ...(!process.argv.some((word) => word.startsWith('--maxWorkers')) && {
       maxWorkers: availableParallelism(),

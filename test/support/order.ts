@@ -1,71 +1,60 @@
-/**
- * Starts the slowest test files first, so that no core idles at the end. Without the times of an
- * earlier run, Vitest would sort by file size.
- */
+/** Orders and shards the test files by their stored CPU time, so that no core or machine idles at the end. */
 
+import { readFileSync } from 'node:fs';
+import { posix, relative, sep } from 'node:path';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { type RelativeTimes, readStoredTimes } from './cpu/stored-times.ts';
 
-const LONGEST = [
-  'clusters/labs',
-  'docs/your-cluster.long',
-  'docs/guide.long',
-  'docs/first-failover.long',
-  'options/real.long',
-  'rehearse/rehearse.long',
-  'clusters/clusters.long',
-  'compare/damages.long',
-  'assess/verdicts.long',
-  'package/package.long',
-  'diagnosis/findings.long',
-  'assess/hadoop.long',
-  'explore/explore.long',
-  'clusters/built-in-tuning.long',
-  'watch/laws.long',
-  'verdict/lasting-checks.long',
-  'subcommands/subcommands.long',
-  'wording/scrambled.long',
-  'clusters/troubles.long',
-  'apache/apache.long',
-  'hadoop-common/key-readers.long',
-  'hdfs-ha/observers.long',
-  'rehearse/printed.long',
-  'assess/account.long',
-  'rehearse/pasted.long',
-  'nemesis/seeds.long',
-  'determinism/seeds.long',
-  'zookeeper/nemesis-reconfig.long',
-  'explore/own-service.long',
-  'pool/misbehaving.long',
-  'real/isolation.long',
-  'options/node.long',
-  'bad-values/tools.long',
-];
-
-/**
- * Playwright turns on Node's hooks for promises, which slow every later simulation in its process. So the
- * tests in a browser come last, and among them the slowest first.
- */
-const IN_BROWSER = [
-  'page/page.long',
-  'page/lesson.long',
-  'engine/engine.long',
-  'course/course.long',
-  'page/layout.long',
-  'page/report.long',
-  'ui/entry-points.long',
-  'serve/hadoop-pages.long',
-];
-
-const OTHERS = '*';
-const ORDER = [...LONGEST, OTHERS, ...IN_BROWSER];
+/** A new file may be slow, so it starts early. */
+const TIME_OF_NEW_FILE = 100;
+const IMPORTS_BROWSER = /\/browser\.ts';/;
 
 export class LongestFirst extends BaseSequencer {
-  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const sorted = await super.sort(files);
-    return sorted.toSorted((a, b) => rankOf(a) - rankOf(b));
+  override async shard(specs: TestSpecification[]): Promise<TestSpecification[]> {
+    const { index, count } = this.ctx.config.shard!;
+    const own = splitIntoShards(specs.map(pathOf), count, readStoredTimes())[index - 1]!;
+    return specs.filter((spec) => own.includes(pathOf(spec)));
+  }
+
+  /** Vitest replaces a worker whenever the project changes, so each project's files stay together. */
+  override async sort(specs: TestSpecification[]): Promise<TestSpecification[]> {
+    const order = runOrder(specs.map(pathOf), readStoredTimes());
+    const ranks = new Map(order.map((file, rank) => [file, rank]));
+    const rankOf = (spec: TestSpecification) => ranks.get(pathOf(spec))!;
+    return specs.toSorted(
+      (a, b) => b.project.name.localeCompare(a.project.name) || rankOf(a) - rankOf(b),
+    );
   }
 }
 
-function rankOf({ moduleId }: TestSpecification): number {
-  return ORDER.indexOf(ORDER.find((name) => moduleId.endsWith(`/${name}.test.ts`)) ?? OTHERS);
+/** Playwright turns on Node's hooks for promises, which slow every later simulation in its process, so it comes last. */
+export function runOrder(files: readonly string[], times: RelativeTimes): string[] {
+  const sorted = longestFirst(files, times);
+  const inBrowser = sorted.filter((file) => IMPORTS_BROWSER.test(readFileSync(file, 'utf8')));
+  return [...sorted.filter((file) => !inBrowser.includes(file)), ...inBrowser];
+}
+
+/** Gives each file, from the longest down, to the shard that has the least work so far. */
+export function splitIntoShards(
+  files: readonly string[],
+  count: number,
+  times: RelativeTimes,
+): string[][] {
+  const shards = Array.from({ length: count }, () => ({ files: [] as string[], time: 0 }));
+  for (const file of longestFirst(files, times)) {
+    const lightest = shards.reduce((least, shard) => (shard.time < least.time ? shard : least));
+    lightest.files.push(file);
+    lightest.time += times[file] ?? TIME_OF_NEW_FILE;
+  }
+  return shards.map((shard) => shard.files);
+}
+
+/** Equal times go by name, since every machine must compute the same shards. */
+function longestFirst(files: readonly string[], times: RelativeTimes): string[] {
+  const timeOf = (file: string) => times[file] ?? TIME_OF_NEW_FILE;
+  return files.toSorted().sort((a, b) => timeOf(b) - timeOf(a));
+}
+
+function pathOf({ moduleId }: TestSpecification): string {
+  return relative('.', moduleId).replaceAll(sep, posix.sep);
 }

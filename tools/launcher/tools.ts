@@ -26,6 +26,10 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     command: [NODE, 'node_modules/@biomejs/biome/bin/biome', 'check', '--error-on-warnings', '.'],
   },
   'test:meta': vitest('check that other tests can fail', '--project', 'meta'),
+  'test:times': {
+    ...vitest('store the CPU time of each test file', '--project', 'short', '--project', 'long'),
+    env: { STORE_CPU_TIMES: '1' },
+  },
   'test:real': vitest(
     'rerun the compared scenarios on the real software',
     '--config',
