@@ -8,9 +8,10 @@ import { resolve } from 'node:path';
 import { defineConfig, type Plugin } from 'vitest/config';
 import { CpuTimeReporter } from './test/support/cpu/reporter.ts';
 import { builtEntryFor } from './test/support/dist-usage.ts';
-import { LONG_TESTS, longTestsOfKind } from './test/support/long-kinds.ts';
+import { LONG_TESTS, longTests } from './test/support/long-kinds.ts';
 import { NoSkips } from './test/support/no-skips.ts';
 import { LongestFirst } from './test/support/order.ts';
+import { readSelection } from './test/support/selection.ts';
 import { V8_FLAGS } from './test/support/v8-flags.ts';
 
 /** Tests of the tests, which run before a release. */
@@ -31,7 +32,8 @@ const SOURCES = new RegExp(
 );
 
 const { FORBID_SKIPS, GITHUB_ACTIONS, LONG_KIND, STORE_CPU_TIMES } = process.env;
-const longTests = LONG_KIND ? longTestsOfKind(LONG_KIND) : [LONG_TESTS];
+const selection = readSelection();
+const longFiles = LONG_KIND || selection ? longTests(LONG_KIND, selection) : [LONG_TESTS];
 
 export default defineConfig({
   plugins: isCoverage ? [] : [built],
@@ -41,7 +43,7 @@ export default defineConfig({
         extends: true,
         test: { name: 'short', include: ['test/**/*.test.ts'], exclude: [LONG_TESTS, META] },
       },
-      { extends: true, test: { name: 'long', include: longTests } },
+      { extends: true, test: { name: 'long', include: longFiles } },
       { extends: true, test: { name: 'meta', include: [META] } },
     ],
     globalSetup: ['test/support/temporary-folder.ts', 'test/support/build.ts'],

@@ -8,7 +8,7 @@ permissions: { contents: read }
 jobs:
   tests:
     strategy:
-      # Together these are all of .ci/run. A failure, which `early` shows first, cancels the others.
+      # Together these are all of `.ci/run release`. A failure, which `early` shows first, cancels the others.
       matrix: { part: [early, scenarios, long 1/3, long 2/3, long 3/3] }
     runs-on: ubuntu-latest
     timeout-minutes: 30
@@ -25,7 +25,7 @@ jobs:
       - run: chmod o+x "$HOME"
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       # Root installs packages and creates network namespaces.
-      - run: sudo --preserve-env env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run ${{ matrix.part }}
+      - run: sudo --preserve-env env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run release ${{ matrix.part }}
 
   # Many tests of the command line need a POSIX shell and signals, so the other systems run a part.
   systems:

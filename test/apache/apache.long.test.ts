@@ -1,8 +1,10 @@
 /** Plays the scenarios beside this file. Each states a behaviour that a test of Hadoop or HBase asserts. */
 
 import { expect, test } from 'vitest';
+import { uniqueBy } from '../../core/base/util/lists.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import { playAll } from '../../features/test-api/index.ts';
+import { sampled, scenarioEntry } from '../support/sampled.ts';
 
 const { scenarios, problems } = await loadScenarios(['test/apache']);
 
@@ -11,7 +13,9 @@ test('the files are valid', () => {
   expect(scenarios).not.toEqual([]);
 });
 
-for (const file of new Set(scenarios.map((scenario) => scenario.file))) {
+const onePerFile = uniqueBy(scenarios, ({ file }) => file);
+
+for (const { file } of sampled(onePerFile, scenarioEntry)) {
   test(file, async () => {
     for (const run of await playAll(file, { strictLevel: 2 })) run.expectPassed();
   });

@@ -1,9 +1,10 @@
 /** The real outcomes of shipped scenarios on releases other than the defaults, in `releases/PRODUCT/VERSION/`. */
 
-import { basename, join, relative } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
 import { globSync } from 'tinyglobby';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { readSaved, type SavedOutcome } from '../../features/real/compare/saved.ts';
+import type { Entry } from '../support/selection.ts';
 
 const FOLDER = 'test/real/releases';
 
@@ -45,4 +46,16 @@ export function releaseOutcomes(): ReleaseOutcome[] {
         return { product, version, file, saved, key };
       });
     });
+}
+
+const PLUGINS_BY_PRODUCT: Readonly<Record<string, readonly string[]>> = {
+  zookeeper: ['zookeeper'],
+  hadoop: ['hadoop-common', 'journalnode', 'hdfs-ha', 'yarn-ha', 'mapreduce'],
+  hbase: ['hbase'],
+};
+
+/** What differs between the releases of a product is declared by its plugins. */
+export function releaseEntry({ key, product, version, file }: ReleaseOutcome): Entry {
+  const plugins = PLUGINS_BY_PRODUCT[product]!.map((plugin) => `plugins/${plugin}`);
+  return { name: key, paths: [dirname(file), `${FOLDER}/${product}/${version}`, ...plugins] };
 }

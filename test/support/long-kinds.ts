@@ -6,10 +6,14 @@
  * - `computing` files are all others. They fill the cores.
  *
  * Golden files are recognised by their text, so that a new one runs early without being listed.
+ * An ordinary CI run treats the expensive files of the other kinds as a large collection: see `selection.ts`.
  */
 
 import { readFileSync } from 'node:fs';
+import { posix } from 'node:path';
 import { globSync } from 'tinyglobby';
+import { type RelativeTimes, readStoredTimes } from './cpu/stored-times.ts';
+import { type Entry, type Selection, select } from './selection.ts';
 
 export const LONG_TESTS = 'test/**/*.long.test.ts';
 
@@ -73,6 +77,13 @@ export const WAITING = [
   'plugins/node/adapter',
 ];
 
+/** Every CI run plays these, however expensive they are. */
+export const NEVER_SAMPLED = [...NOT_GOLDEN, 'clusters/clusters', 'clusters/troubles'];
+
+/** In reference workloads: about three seconds. */
+const EXPENSIVE_TIME = 70;
+const SAMPLES_ITS_OWN_COLLECTION = /\/support\/sampled\.ts';/;
+
 /** Whether an entry of the lists above stands for this file. */
 export function isNamedBy(name: string, file: string): boolean {
   if (name.endsWith('/')) return file.startsWith(`test/${name}`);
@@ -88,9 +99,49 @@ export function kindOf(file: string, text: string): LongKind {
   return isIn(WAITING) ? 'waiting' : 'computing';
 }
 
-export function longTestsOfKind(kind: string): string[] {
-  if (!LONG_KINDS.some((known) => known === kind))
+/** The files of one kind, or of all. Without a selection, none is left out. */
+export function longTests(
+  kind: string | undefined,
+  selection?: Selection,
+  times: RelativeTimes = readStoredTimes(),
+): string[] {
+  if (kind && !LONG_KINDS.some((known) => known === kind))
     throw new Error(`LONG_KIND is \`${kind}\`, but must be one of: ${LONG_KINDS.join(', ')}`);
 
-  return globSync(LONG_TESTS).filter((file) => kindOf(file, readFileSync(file, 'utf8')) === kind);
+  const files = globSync(LONG_TESTS)
+    .map((path) => ({ path, text: readFileSync(path, 'utf8') }))
+    .filter(({ path, text }) => !kind || kindOf(path, text) === kind);
+  const optional = files.filter(({ path, text }) => isOptional(path, text, times));
+
+  const entryOf = ({ path }: { path: string }) => entryOfTest(path, times, selection);
+  const selected = select(optional, entryOf, selection);
+  return files
+    .filter((file) => !optional.includes(file) || selected.includes(file))
+    .map(({ path }) => path);
+}
+
+/** A new file has no stored time, so it always runs. */
+function isOptional(file: string, text: string, times: RelativeTimes): boolean {
+  return (
+    (times[file] ?? 0) >= EXPENSIVE_TIME &&
+    kindOf(file, text) !== 'golden' &&
+    !NEVER_SAMPLED.some((name) => isNamedBy(name, file)) &&
+    !SAMPLES_ITS_OWN_COLLECTION.test(text)
+  );
+}
+
+/** The directories of these are components of their own, such as `features/explore`. */
+const SPLIT_DIRECTORIES = ['core', 'features', 'plugins', 'tools'];
+
+/**
+ * `test/` mirrors the source tree. So `test/features/explore/storm/a.long.test.ts` is touched by a change to itself, to
+ * a source in `features/explore`, or to a helper in `test/features/explore`, but not by a change to another test file.
+ */
+function entryOfTest(file: string, times: RelativeTimes, selection: Selection | undefined): Entry {
+  const [, top = '', ...below] = posix.dirname(file).split('/');
+  const component = SPLIT_DIRECTORIES.includes(top) ? posix.join(top, below[0] ?? '') : top;
+  const changedHelpers = (selection?.changedFiles ?? []).filter(
+    (changed) => changed.startsWith(`test/${component}/`) && !changed.endsWith('.test.ts'),
+  );
+  return { name: file, paths: [file, component, ...changedHelpers], cost: times[file] };
 }

@@ -1,6 +1,6 @@
-/** The order of `.ci/run`, and where it stops. A copy of it runs with stubs for all programs that do work. */
+/** The two sizes of `.ci/run`, its order, and where it stops. A copy of it runs with stubs for all programs that do work. */
 
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { chmodSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -12,6 +12,7 @@ const NPM = `
 call=$(echo $LONG_KIND "$@" | sed 's/run //; s/--silent //; s/ --$//; s/ -- / /')
 case $call in *install*|tool*|'test test/'*) exit 0 ;; esac
 echo "$call" >>calls
+echo "$SAMPLE_SEED $CHANGED_SINCE" >selection
 [ "$call" != "$FAILING" ]`;
 
 /**
@@ -40,29 +41,52 @@ const STUBS = {
   micromamba: '',
 };
 
+const GIT_IDENTITY = ['-c', 'user.name=t', '-c', 'user.email=t@example.com'];
+
 const EARLY = ['check', 'test', 'golden test:long'];
 const WAITING = 'waiting test:long --maxWorkers=1';
 const COMPUTING = 'computing test:long';
+const ALL_NEWER_NODES = /^Node [\d.]+ [\d.]+ [\d.]+$/;
 
-function runCi(words: readonly string[], failingCall = '') {
+/** A clone with one commit on main. */
+function createClone() {
   const { root, read, write } = tempProject({
     '.ci/run': readFileSync('.ci/run', 'utf8'),
     'test/features/serve/clients/go/main.go': '',
-    calls: '',
+    selection: '',
   });
   for (const [name, script] of Object.entries(STUBS)) {
     write(`stubs/${name}`, `#!/bin/sh\n${script}\n`);
     chmodSync(join(root, 'stubs', name), 0o755);
   }
 
-  const PATH = `${root}/stubs:${process.env.PATH}`;
-  const env = { PATH, TMPDIR: root, CI_SKIP_INSTALL: '1', FAILING: failingCall };
-  const options = { cwd: root, env, encoding: 'utf8' } as const;
-  const { status, stdout } = spawnSync('bash', ['--norc', '.ci/run', ...words], options);
+  const git = (...words: string[]) =>
+    execFileSync('git', [...GIT_IDENTITY, ...words], { cwd: root, encoding: 'utf8' }).trim();
+  const commit = (file: string) => {
+    write(file, '');
+    git('add', file);
+    git('commit', '-qm', `Add ${file}`);
+    return git('rev-parse', '--short=10', 'HEAD');
+  };
 
-  const calls = read('calls').split('\n').filter(Boolean);
-  const passedSteps = stdout.match(/^-- .*(?=: passed)/gm) ?? [];
-  return { status, stdout, calls, passedSteps };
+  const run = (words: readonly string[], variables: NodeJS.ProcessEnv = {}) => {
+    write('calls', '');
+    const PATH = `${root}/stubs:${process.env.PATH}`;
+    const env = { PATH, TMPDIR: root, CI_SKIP_INSTALL: '1', ...variables };
+    const options = { cwd: root, env, encoding: 'utf8' } as const;
+    const { status, stdout } = spawnSync('bash', ['--norc', '.ci/run', ...words], options);
+
+    const calls = read('calls').split('\n').filter(Boolean);
+    const passedSteps = stdout.match(/(?<=^-- ).*(?=: passed)/gm) ?? [];
+    return { status, stdout, calls, passedSteps, selection: read('selection').trim() };
+  };
+
+  git('init', '-q', '-b', 'main');
+  return { git, commit, run, first: commit('first') };
+}
+
+function runCi(words: readonly string[], failingCall = '') {
+  return createClone().run(words, { FAILING: failingCall });
 }
 
 test('the checks, the short tests and the golden tests come first, and each kind runs once', () => {
@@ -89,16 +113,63 @@ test('a shard has its share of both late kinds', () => {
   expect(calls.sort()).toEqual(['build', `${COMPUTING} --shard=2/3`, `${WAITING} --shard=2/3`]);
 });
 
-test.each(['late', 'early 1/2', 'long 2'])('`%s` is rejected before anything runs', (line) => {
-  expect(runCi(line.split(' '))).toMatchObject({ status: 2, calls: [] });
+test.each(['late', 'early 1/2', 'long 2', 'early release'])(
+  '`%s` is rejected before anything runs',
+  (line) => {
+    expect(runCi(line.split(' '))).toMatchObject({ status: 2, calls: [] });
+  },
+);
+
+test('an ordinary run has a real ZooKeeper, a power cut and one newer Node, and a release has the rest', () => {
+  const [ordinary, release] = [runCi([]).passedSteps, runCi(['release']).passedSteps];
+  expect(ordinary).toEqual(expect.arrayContaining(['real ZooKeeper', 'Redis power cuts']));
+  expect(ordinary.filter((step) => !release.includes(step))).toEqual([
+    expect.stringMatching(/^Node [\d.]+$/),
+  ]);
+  expect(release.filter((step) => !ordinary.includes(step))).toEqual([
+    expect.stringMatching(ALL_NEWER_NODES),
+    ...['etcd partition', 'etcd search', 'random faults', 'storms'],
+  ]);
 });
 
-test("the workflow's jobs together have every step and every shard", () => {
+test('the seed is the commit, and the change is the last commit or the whole branch', () => {
+  const { git, commit, run, first } = createClone();
+  const second = commit('second');
+  expect(run(['early'])).toMatchObject({
+    selection: `${second} ${first}`,
+    stdout: expect.stringContaining(`SAMPLE_SEED=${second} CHANGED_SINCE=${first}`),
+  });
+
+  git('switch', '-qc', 'feature');
+  commit('third');
+  const fourth = commit('fourth');
+  expect(run(['early']).selection).toBe(`${fourth} ${second}`);
+});
+
+test('the seed and the base can be given, but a release ignores them', () => {
+  const { commit, run, first } = createClone();
+  commit('second');
+  commit('third');
+  const given = { SAMPLE_SEED: '7', CHANGED_SINCE: 'HEAD~2' };
+
+  expect(run(['early'], given).selection).toBe(`7 ${first}`);
+  expect(run(['release', 'early'], given)).toMatchObject({ status: 0, selection: '' });
+  expect(run([], { CHANGED_SINCE: 'nowhere' })).toMatchObject({ status: 2, calls: [] });
+});
+
+test('a change to the Node plugin is tried on every Node', () => {
+  const { commit, run } = createClone();
+  commit('plugins/node/index.ts');
+  expect(run(['scenarios']).passedSteps).toContainEqual(expect.stringMatching(ALL_NEWER_NODES));
+});
+
+test("the workflow's jobs together have every step and every shard of a release", () => {
   const { jobs } = parse(readFileSync('.github/workflows/ci.yml', 'utf8'));
   const parts: string[] = jobs.tests.strategy.matrix.part;
 
-  const steps = parts.flatMap((part) => runCi(part.split(' ')).passedSteps);
-  expect(new Set(steps)).toEqual(new Set(runCi([]).passedSteps));
+  expect(jobs.tests.steps.at(-1).run).toMatch(/ \.ci\/run release \$\{\{ matrix\.part \}\}$/);
+  const steps = parts.flatMap((part) => runCi(['release', ...part.split(' ')]).passedSteps);
+  expect(new Set(steps)).toEqual(new Set(runCi(['release']).passedSteps));
 
   const shards = parts.filter((part) => part.startsWith('long'));
   expect(shards).toEqual(shards.map((_, at) => `long ${at + 1}/${shards.length}`));

@@ -1,4 +1,4 @@
-/** Which long tests CI runs early, and that its three runs together are all long tests. */
+/** Which long tests CI runs early, which an ordinary run may leave out, and that a release runs them all. */
 
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
@@ -7,7 +7,8 @@ import {
   kindOf,
   LONG_KINDS,
   LONG_TESTS,
-  longTestsOfKind,
+  longTests,
+  NEVER_SAMPLED,
   NOT_GOLDEN,
   OTHER_GOLDEN,
   WAITING,
@@ -17,11 +18,11 @@ const FILES = globSync(LONG_TESTS).sort();
 const SNAPSHOT = "await expect(text).toMatchFileSnapshot('new.txt');";
 
 test('each long test file is of exactly one kind', () => {
-  expect(LONG_KINDS.flatMap(longTestsOfKind).sort()).toEqual(FILES);
+  expect(LONG_KINDS.flatMap((kind) => longTests(kind)).sort()).toEqual(FILES);
 });
 
 test('each listed name stands for a file', () => {
-  const names = [...OTHER_GOLDEN, ...NOT_GOLDEN, ...WAITING];
+  const names = [...OTHER_GOLDEN, ...NOT_GOLDEN, ...WAITING, ...NEVER_SAMPLED];
   expect(names.filter((name) => !FILES.some((file) => isNamedBy(name, file)))).toEqual([]);
 });
 
@@ -55,5 +56,52 @@ test('a recording of the real software does not make a file golden', () => {
 });
 
 test('a misspelt kind is rejected', () => {
-  expect(() => longTestsOfKind('goldne')).toThrow('must be one of: golden, waiting, computing');
+  expect(() => longTests('goldne')).toThrow('must be one of: golden, waiting, computing');
+});
+
+const ALL_EXPENSIVE = Object.fromEntries(FILES.map((file) => [file, 1_000]));
+
+function playedAfter(changedFiles: readonly string[], times = ALL_EXPENSIVE): string[] {
+  return longTests(undefined, { seed: 'abc', changedFiles }, times);
+}
+
+const UNTOUCHED = playedAfter([]);
+const LEFT_OUT = FILES.filter((file) => !UNTOUCHED.includes(file));
+
+function addedBy(changedFile: string): string[] {
+  const played = playedAfter([changedFile]);
+  return LEFT_OUT.filter((file) => played.includes(file));
+}
+
+test('an ordinary run leaves out most expensive files, but no golden file, package test or collection', () => {
+  const kept = [
+    ...longTests('golden'),
+    'test/package/package.long.test.ts',
+    'test/docs/guide.long.test.ts',
+    'test/clusters/clusters.long.test.ts',
+    'test/apache/apache.long.test.ts',
+  ];
+  expect(LEFT_OUT.length).toBeGreaterThan(FILES.length / 2);
+  expect(kept.filter((file) => !UNTOUCHED.includes(file))).toEqual([]);
+});
+
+test('an ordinary run has every cheap file, and every new one', () => {
+  const cheapOrNew = Object.fromEntries(FILES.slice(10).map((file) => [file, 1]));
+  expect(playedAfter([], cheapOrNew).sort()).toEqual(FILES);
+});
+
+test.each([
+  ['features/explore/finding/shrink.ts', 'test/features/explore/'],
+  ['test/features/explore/support.ts', 'test/features/explore/'],
+  ['plugins/hbase/index.ts', /^test\/plugins\/(hbase\/|[^/]+$)/],
+  ['cli/commands/run/action.ts', 'test/cli/'],
+])('a change to %s adds the tests of %s', (changedFile, pattern) => {
+  const expected = LEFT_OUT.filter((file) => file.match(pattern));
+  expect(expected).not.toEqual([]);
+  expect(addedBy(changedFile)).toEqual(expected);
+});
+
+test('a change to a test file adds only that file', () => {
+  const file = LEFT_OUT.find((path) => path.startsWith('test/features/explore/'))!;
+  expect(addedBy(file)).toEqual([file]);
 });

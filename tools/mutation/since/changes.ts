@@ -35,6 +35,13 @@ export function projectFiles(root: string): string[] {
   return listed.split('\0').filter((file) => file !== '' && existsSync(join(root, file)));
 }
 
+/** The files that were added, edited or deleted, whether committed or not. A moved file is listed by both names. */
+export function changedFiles(root: string, commit: string): string[] {
+  const tracked = git(root, ['diff', '-z', '--name-only', '--no-renames', commit, '--']);
+  const untracked = git(root, ['ls-files', '-z', '--others', '--exclude-standard']);
+  return `${tracked}${untracked}`.split('\0').slice(0, -1);
+}
+
 /** The TypeScript lines that were added or edited, whether committed or not. Moving a file changes none. */
 export function changedLines(root: string, commit: string): ChangedLine[] {
   const changed: ChangedLine[] = [];

@@ -7,6 +7,7 @@ import { findSavedOutcome, type SavedOutcome } from '../../../../features/real/c
 import { scoresOf } from '../../../real/damages/score.ts';
 import { NOTED_DAMAGES, OPEN_DAMAGES, RACED_DAMAGES } from '../../../real/known-differences.ts';
 import { holdToSaved } from '../../../real/saved.ts';
+import { sampled, scenarioEntry } from '../../../support/sampled.ts';
 import { play } from '../../../support/ways.ts';
 
 const { scenarios } = await loadScenarios([
@@ -19,7 +20,9 @@ const { scenarios } = await loadScenarios([
   'test/real/power-cuts',
 ]);
 
-for (const scenario of scenarios.filter((model) => findSavedOutcome(model) !== 'none')) {
+const recorded = scenarios.filter((scenario) => findSavedOutcome(scenario) !== 'none');
+
+for (const scenario of sampled(recorded, scenarioEntry)) {
   test(scenario.name, async () => {
     const { result } = await play(scenario, scenario.seed);
     const round = /, round (\d+)$/.exec(scenario.name)?.[1];

@@ -7,11 +7,12 @@ import { findSavedOutcome } from '../../../../features/real/compare/saved.ts';
 import { withFixedUptime } from '../../../../features/real/compare/uptimes.ts';
 import { MATCHING_UPTIMES_MS } from '../../../real/known-differences.ts';
 import { holdToSaved } from '../../../real/saved.ts';
+import { sampled, scenarioEntry } from '../../../support/sampled.ts';
 import { play } from '../../../support/ways.ts';
 
 const { scenarios } = await loadScenarios(['test/real/partial']);
 
-for (const written of scenarios) {
+for (const written of sampled(scenarios, scenarioEntry)) {
   // Each round has the same scenario names.
   const name = `${basename(dirname(written.file))}/${written.name}`;
   test(name, async () => {

@@ -5,13 +5,16 @@ import { compareScenario } from '../../../../cli/commands/compare/comparison.ts'
 import { isPlan, planComparison } from '../../../../cli/commands/compare/plan.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import { RunPool } from '../../../../features/run/pool/run-pool.ts';
-import { filedUnder, releaseOutcomes } from '../../../real/release-outcomes.ts';
+import { filedUnder, releaseEntry, releaseOutcomes } from '../../../real/release-outcomes.ts';
 import { expectKnown } from '../../../real/saved.ts';
+import { sampled } from '../../../support/sampled.ts';
 
 const pool = new RunPool(1, 'inline');
 afterAll(() => pool.close());
 
-test.each(releaseOutcomes().map((outcome) => [outcome.key, outcome] as const))(
+const outcomes = sampled(releaseOutcomes(), releaseEntry);
+
+test.each(outcomes.map((outcome) => [outcome.key, outcome] as const))(
   '%s',
   async (key, outcome) => {
     const { product, version, file, saved } = outcome;
