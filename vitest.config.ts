@@ -1,6 +1,7 @@
 /**
- * Tests, in three projects: `*.long.test.ts` run in `npm run test:long`, `*.meta.test.ts` in `npm run tool -- test:meta`,
- * and all others in `npm test`. `dist` is built first, if one of the selected files uses it.
+ * Tests, in four projects: `*.medium.test.ts` run in `npm run test:medium`, `*.long.test.ts` in `npm run test:long`,
+ * `*.meta.test.ts` in `npm run tool -- test:meta`, and all others in `npm test`.
+ * `dist` is built first, if one of the selected files uses it.
  */
 
 import { availableParallelism } from 'node:os';
@@ -14,6 +15,7 @@ import { LongestFirst } from './test/support/order.ts';
 import { readSelection } from './test/support/selection.ts';
 import { V8_FLAGS } from './test/support/v8-flags.ts';
 
+const MEDIUM = 'test/**/*.medium.test.ts';
 /** Tests of the tests, which run before a release. */
 const META = 'test/**/*.meta.test.ts';
 
@@ -41,8 +43,13 @@ export default defineConfig({
     projects: [
       {
         extends: true,
-        test: { name: 'short', include: ['test/**/*.test.ts'], exclude: [LONG_TESTS, META] },
+        test: {
+          name: 'short',
+          include: ['test/**/*.test.ts'],
+          exclude: [MEDIUM, LONG_TESTS, META],
+        },
       },
+      { extends: true, test: { name: 'medium', include: [MEDIUM] } },
       { extends: true, test: { name: 'long', include: longFiles } },
       { extends: true, test: { name: 'meta', include: [META] } },
     ],

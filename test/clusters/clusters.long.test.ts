@@ -9,7 +9,7 @@ import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { findSavedOutcome } from '../../features/real/compare/saved.ts';
 import { builtInRegistry } from '../support/built-in.ts';
 import { tryPredictions } from '../support/outage-warnings.ts';
-import { playScenarios } from './play-scenarios.ts';
+import { playScenarios, SHORT_LABS } from './play-scenarios.ts';
 import { problems, scenarios } from './scenarios.ts';
 
 test('the shipped scenarios are valid, and there are many', () => {
@@ -35,7 +35,7 @@ test('no shipped scenario has a false warning of an outage', async () => {
 });
 
 function isPlayedElsewhere(scenario: ScenarioModel): boolean {
-  if (scenario.file.endsWith('/lab.yaml')) return true;
+  if (SHORT_LABS.includes(scenario.file)) return true;
   // troubles.long.test.ts plays all exercises, but does not compare them with the real software.
   return scenario.exercise !== undefined && findSavedOutcome(scenario) === 'none';
 }

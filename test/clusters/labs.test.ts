@@ -1,16 +1,15 @@
-/** Each lab passes, and matches its saved outcome of the real software. The other scenarios are long tests. */
+/** The lab of each system passes, and matches its saved outcome of the real software. The other scenarios are long tests. */
 
-import { globSync } from 'tinyglobby';
 import { expect, it } from 'vitest';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import { play } from '../support/ways.ts';
-import { playScenarios } from './play-scenarios.ts';
+import { playScenarios, SHORT_LABS } from './play-scenarios.ts';
 
-const labs = await loadScenarios(globSync('clusters/**/lab.yaml').sort());
+const labs = await loadScenarios(SHORT_LABS);
 
 it('the labs are valid', () => {
   expect(labs.problems).toEqual([]);
-  expect(labs.scenarios.length).toBeGreaterThanOrEqual(5);
+  expect(labs.scenarios.map(({ file }) => file).sort()).toEqual(SHORT_LABS);
 });
 
 playScenarios(labs.scenarios, 1, () => []);

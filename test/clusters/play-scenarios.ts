@@ -16,6 +16,11 @@ import { holdToSaved } from '../real/saved.ts';
 import { Comparison, type Mode } from '../support/compare.ts';
 import { ADD_A_ROW, unexplained } from './unexplained.ts';
 
+/** `npm test` plays these, and the long tests play all others. */
+export const SHORT_LABS = ['ha-hdfs', 'hbase', 'yarn-ha', 'zk-ensemble'].map(
+  (name) => `clusters/${name}/lab.yaml`,
+);
+
 /** The seed 1 stands for each scenario's own. `waysOf`: how a scenario is run besides inline; undefined: not at all. */
 export function playScenarios(
   scenarios: readonly ScenarioModel[],

@@ -43,7 +43,7 @@ const STUBS = {
 
 const GIT_IDENTITY = ['-c', 'user.name=t', '-c', 'user.email=t@example.com'];
 
-const EARLY = ['check', 'test', 'golden test:long'];
+const EARLY = ['check', 'test', 'test:medium', 'golden test:long'];
 const WAITING = 'waiting test:long --maxWorkers=1';
 const COMPUTING = 'computing test:long';
 const ALL_NEWER_NODES = /^Node [\d.]+ [\d.]+ [\d.]+$/;
@@ -77,7 +77,7 @@ function createClone() {
     const { status, stdout } = spawnSync('bash', ['--norc', '.ci/run', ...words], options);
 
     const calls = read('calls').split('\n').filter(Boolean);
-    const passedSteps = stdout.match(/(?<=^-- ).*(?=: passed)/gm) ?? [];
+    const passedSteps: string[] = stdout.match(/(?<=^-- ).*(?=: passed)/gm) ?? [];
     return { status, stdout, calls, passedSteps, selection: read('selection').trim() };
   };
 
@@ -89,11 +89,11 @@ function runCi(words: readonly string[], failingCall = '') {
   return createClone().run(words, { FAILING: failingCall });
 }
 
-test('the checks, the short tests and the golden tests come first, and each kind runs once', () => {
+test('the checks, the short, medium and golden tests come first, and each kind runs once', () => {
   const { status, stdout, calls } = runCi([]);
   expect(status, stdout).toBe(0);
-  expect(calls.slice(0, 4)).toEqual(['build', ...EARLY]);
-  expect(calls.slice(4).sort()).toEqual([COMPUTING, WAITING]);
+  expect(calls.slice(0, 5)).toEqual(['build', ...EARLY]);
+  expect(calls.slice(5).sort()).toEqual([COMPUTING, WAITING]);
 });
 
 test('a failed build ends the run', () => {

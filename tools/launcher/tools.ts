@@ -27,7 +27,7 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
   },
   'test:meta': vitest('check that other tests can fail', '--project', 'meta'),
   'test:times': {
-    ...vitest('store the CPU time of each test file', '--project', 'short', '--project', 'long'),
+    ...vitest('store the CPU time of each test file', '--project=!meta'),
     env: { STORE_CPU_TIMES: '1' },
   },
   'test:real': vitest(
@@ -47,7 +47,12 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
   'update-golden': vitest('rewrite the golden files', '-u'),
   'update-snapshots': vitest("rewrite the subcommands' golden files", 'test/cli/subcommands', '-u'),
   coverage: {
-    ...vitest("measure the short tests' coverage", '--project', 'short', '--coverage'),
+    ...vitest(
+      'measure the coverage of the short and medium tests',
+      '--project=short',
+      '--project=medium',
+      '--coverage',
+    ),
     note: 'These figures leave out the command line, worker threads and the page, which run from dist.',
   },
   mutation: {

@@ -8,7 +8,7 @@ export interface MutationTarget {
 
 /** Only tests with tiny clusters, since a surviving mutant is run against every test that reaches it. */
 const TIMELINE_TESTS = [
-  'test/core/timeline/{time.long,transcripts,actions/terminals}.test.ts',
+  'test/core/timeline/{time.long,transcripts,actions/terminals.medium}.test.ts',
   'test/core/timeline/steps/{fault,verbs,wait,within,write}.test.ts',
   'test/core/timeline/assertions/{compare-result,expected-failure,fails,meaning,signals}.test.ts',
 ];
@@ -47,7 +47,7 @@ export const MUTATION_TARGETS: Readonly<Record<string, MutationTarget>> = {
       'features/changes/judge-settings.ts',
     ],
     tests: [
-      'test/features/rehearse/{diagnose,failovers,faults,outcome,regressions,relied-keys}.test.ts',
+      'test/features/rehearse/{diagnose.medium,failovers,faults,outcome,regressions,relied-keys}.test.ts',
       'test/features/changes/judge-settings.test.ts',
       'test/features/trials/edges.test.ts',
     ],
@@ -76,7 +76,7 @@ export const MUTATION_TARGETS: Readonly<Record<string, MutationTarget>> = {
       'plugins/{hadoop-common/conf,zookeeper}/key-rules.ts',
     ],
     tests: [
-      'test/features/changes/{key-rules,key-answers.long,judge-settings,differences.long}.test.ts',
+      'test/features/changes/{key-rules.medium,key-answers.long,judge-settings,differences.long}.test.ts',
     ],
   },
   differences: {
@@ -86,8 +86,8 @@ export const MUTATION_TARGETS: Readonly<Record<string, MutationTarget>> = {
     ],
     tests: [
       'test/features/rehearse/runbook.long.test.ts',
-      'test/features/changes/{differences.long,java-options,key-rules}.test.ts',
-      'test/features/changes/{judge.long,launches.long,reach,scope.long}.test.ts',
+      'test/features/changes/{differences.long,java-options,key-rules.medium}.test.ts',
+      'test/features/changes/{judge.long,launches.long,reach.medium,scope.long}.test.ts',
     ],
   },
   runbook: {
@@ -107,7 +107,7 @@ export const MUTATION_TARGETS: Readonly<Record<string, MutationTarget>> = {
   },
   import: {
     sources: ['features/import/{assumptions,stand-ins}.ts'],
-    tests: ['test/features/import/{assumptions,stand-ins}.test.ts'],
+    tests: ['test/features/import/{assumptions,stand-ins}.medium.test.ts'],
   },
   history: {
     sources: ['core/plugin/history.ts', 'core/plugin/history/**/*.ts', '!**/load-model.ts'],

@@ -18,7 +18,7 @@ interface Source extends TypeSchemaOptions {
 
 /**
  * The reports of earlier releases must stay valid. So a new field is optional in its type, or is listed under `optional`.
- * test/cli/stored-reports.test.ts opens reports of each release.
+ * test/cli/stored-reports.medium.test.ts opens reports of each release.
  */
 const SOURCES: Readonly<Record<string, Source>> = {
   'run-report': {

@@ -1,5 +1,5 @@
 /**
- * The program behind door.test.ts: it tries the case that its argument names, and prints the result as JSON.
+ * The program behind door.medium.test.ts: it tries the case that its argument names, and prints the result as JSON.
  * The cases change the user and trap the timers of their process, which would break a test runner.
  */
 
