@@ -26,7 +26,7 @@ export default function setup(project: TestProject): (() => void) | undefined {
   keepCompiledPlugins(folder);
   Object.assign(process.env, { TMPDIR: folder, TEMP: folder });
   // Tests share the equal runs of `assess`, but only with this run of the tests. `.ci/run` names a folder for all its steps.
-  process.env.QUORATE_RUN_CACHE ||= join(folder, 'runs');
+  process.env.QUORATE_RUN_CACHE = process.env.TEST_RUN_CACHE ?? join(folder, 'runs');
 
   // Ctrl-C skips the teardown.
   process.once('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }));

@@ -25,7 +25,7 @@ function runLeakingFile(directory: string, moreTests = '') {
   const temporaryFolder = join(root, 'tmp');
   mkdirSync(temporaryFolder);
 
-  const env = { TMPDIR: temporaryFolder, NODE_DISABLE_COMPILE_CACHE: '1' };
+  const env = { TMPDIR: temporaryFolder, NODE_DISABLE_COMPILE_CACHE: '1', QUORATE_RUN_CACHE: root };
   const options = { cwd: root, env, encoding: 'utf8' } as const;
   const { status, stderr } = spawnSync(process.execPath, [VITEST, 'run'], options);
   return { status, stderr, leftovers: readdirSync(temporaryFolder) };
@@ -46,4 +46,10 @@ test('any other directory is only removed', () => {
 test('a run with a skipped test is not blamed, since a cleanup may have been skipped too', () => {
   const run = runLeakingFile('quorate-tls-1', "test.skip('is skipped', () => {});");
   expect(run).toMatchObject({ status: 0, leftovers: [] });
+});
+
+test("the tests do not use the developer's cache of runs", () => {
+  const isTemporary = "expect(process.env.QUORATE_RUN_CACHE).toBe(tmpdir() + '/runs')";
+  const run = runLeakingFile('scratch-1', `test('has its own cache', () => ${isTemporary});`);
+  expect(run.status, run.stderr).toBe(0);
 });
