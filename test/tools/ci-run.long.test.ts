@@ -1,7 +1,7 @@
 /** The two sizes of `.ci/run`, its order, and where it stops. A copy of it runs with stubs for all programs that do work. */
 
 import { execFileSync, spawnSync } from 'node:child_process';
-import { chmodSync, readFileSync } from 'node:fs';
+import { chmodSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
@@ -62,8 +62,8 @@ function createClone() {
 
   const git = (...words: string[]) =>
     execFileSync('git', [...GIT_IDENTITY, ...words], { cwd: root, encoding: 'utf8' }).trim();
-  const commit = (file: string) => {
-    write(file, '');
+  const commit = (file: string, text = '') => {
+    write(file, text);
     git('add', file);
     git('commit', '-qm', `Add ${file}`);
     return git('rev-parse', '--short=10', 'HEAD');
@@ -82,7 +82,7 @@ function createClone() {
   };
 
   git('init', '-q', '-b', 'main');
-  return { git, commit, run, first: commit('first') };
+  return { root, write, git, commit, run, first: commit('first') };
 }
 
 function runCi(words: readonly string[], failingCall = '') {
@@ -113,7 +113,7 @@ test('a shard has its share of both late kinds', () => {
   expect(calls.sort()).toEqual(['build', `${COMPUTING} --shard=2/3`, `${WAITING} --shard=2/3`]);
 });
 
-test.each(['late', 'early 1/2', 'long 2', 'early release'])(
+test.each(['late', 'early 1/2', 'long 2', 'long 0/3', 'long 4/3', 'early release'])(
   '`%s` is rejected before anything runs',
   (line) => {
     expect(runCi(line.split(' '))).toMatchObject({ status: 2, calls: [] });
@@ -157,11 +157,26 @@ test('the seed and the base can be given, but a release ignores them', () => {
   expect(run([], { CHANGED_SINCE: 'nowhere' })).toMatchObject({ status: 2, calls: [] });
 });
 
-test('a change to the Node plugin is tried on every Node', () => {
-  const { commit, run } = createClone();
-  commit('plugins/node/index.ts');
-  expect(run(['scenarios']).passedSteps).toContainEqual(expect.stringMatching(ALL_NEWER_NODES));
+test('without Git, everything is played', () => {
+  const { root, run } = createClone();
+  rmSync(join(root, '.git'), { recursive: true });
+  expect(run([])).toMatchObject({
+    status: 0,
+    selection: '',
+    passedSteps: expect.arrayContaining(['storms']),
+  });
 });
+
+test.each(['commit', 'write'] as const)(
+  'a new file of the Node plugin is tried on every Node: %s',
+  (add) => {
+    const clone = createClone();
+    clone[add]('plugins/node/index.ts', '');
+    expect(clone.run(['scenarios']).passedSteps).toContainEqual(
+      expect.stringMatching(ALL_NEWER_NODES),
+    );
+  },
+);
 
 test("the workflow's jobs together have every step and every shard of a release", () => {
   const { jobs } = parse(readFileSync('.github/workflows/ci.yml', 'utf8'));
