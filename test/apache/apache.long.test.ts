@@ -4,9 +4,10 @@ import { expect, test } from 'vitest';
 import { uniqueBy } from '../../core/base/util/lists.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import { playAll } from '../../features/test-api/index.ts';
-import { sampled, scenarioEntry } from '../support/sampled.ts';
+import { includedFiles, sampled, scenarioEntry } from '../support/sampled.ts';
 
-const { scenarios, problems } = await loadScenarios(['test/apache']);
+const loaded = await loadScenarios(['test/apache']);
+const { scenarios, problems } = loaded;
 
 test('the files are valid', () => {
   expect(problems).toEqual([]);
@@ -15,7 +16,7 @@ test('the files are valid', () => {
 
 const onePerFile = uniqueBy(scenarios, ({ file }) => file);
 
-for (const { file } of sampled(onePerFile, scenarioEntry)) {
+for (const { file } of sampled(onePerFile, scenarioEntry, includedFiles(loaded))) {
   test(file, async () => {
     for (const run of await playAll(file, { strictLevel: 2 })) run.expectPassed();
   });

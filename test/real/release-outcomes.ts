@@ -50,7 +50,7 @@ export function releaseOutcomes(): ReleaseOutcome[] {
 
 const PLUGINS_BY_PRODUCT: Readonly<Record<string, readonly string[]>> = {
   zookeeper: ['zookeeper'],
-  hadoop: ['hadoop-common', 'journalnode', 'hdfs-ha', 'yarn-ha', 'mapreduce'],
+  hadoop: ['kerberos', 'hadoop-common', 'journalnode', 'hdfs-ha', 'yarn-ha', 'mapreduce'],
   hbase: ['hbase'],
 };
 

@@ -10,10 +10,10 @@
  */
 
 import { readFileSync } from 'node:fs';
-import { posix } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { type RelativeTimes, readStoredTimes } from './cpu/stored-times.ts';
-import { type Entry, type Selection, select } from './selection.ts';
+import { type Selection, select } from './selection.ts';
+import { subjectsOf } from './subjects.ts';
 
 export const LONG_TESTS = 'test/**/*.long.test.ts';
 
@@ -77,8 +77,8 @@ export const WAITING = [
   'plugins/node/adapter',
 ];
 
-/** Every CI run plays these, however expensive they are. */
-export const NEVER_SAMPLED = [...NOT_GOLDEN, 'clusters/clusters', 'clusters/troubles'];
+/** Every CI run plays these and the golden files, early or late, however expensive they are. */
+export const NEVER_SAMPLED = ['package/package', 'clusters/clusters', 'clusters/troubles'];
 
 /** In reference workloads: about three seconds. */
 const EXPENSIVE_TIME = 70;
@@ -113,7 +113,11 @@ export function longTests(
     .filter(({ path, text }) => !kind || kindOf(path, text) === kind);
   const optional = files.filter(({ path, text }) => isOptional(path, text, times));
 
-  const entryOf = ({ path }: { path: string }) => entryOfTest(path, times, selection);
+  const entryOf = ({ path }: { path: string }) => ({
+    name: path,
+    paths: subjectsOf(path),
+    cost: times[path],
+  });
   const selected = select(optional, entryOf, selection);
   return files
     .filter((file) => !optional.includes(file) || selected.includes(file))
@@ -125,23 +129,7 @@ function isOptional(file: string, text: string, times: RelativeTimes): boolean {
   return (
     (times[file] ?? 0) >= EXPENSIVE_TIME &&
     kindOf(file, text) !== 'golden' &&
-    !NEVER_SAMPLED.some((name) => isNamedBy(name, file)) &&
+    ![...NOT_GOLDEN, ...NEVER_SAMPLED].some((name) => isNamedBy(name, file)) &&
     !SAMPLES_ITS_OWN_COLLECTION.test(text)
   );
-}
-
-/** The directories of these are components of their own, such as `features/explore`. */
-const SPLIT_DIRECTORIES = ['core', 'features', 'plugins', 'tools'];
-
-/**
- * `test/` mirrors the source tree. So `test/features/explore/storm/a.long.test.ts` is touched by a change to itself, to
- * a source in `features/explore`, or to a helper in `test/features/explore`, but not by a change to another test file.
- */
-function entryOfTest(file: string, times: RelativeTimes, selection: Selection | undefined): Entry {
-  const [, top = '', ...below] = posix.dirname(file).split('/');
-  const component = SPLIT_DIRECTORIES.includes(top) ? posix.join(top, below[0] ?? '') : top;
-  const changedHelpers = (selection?.changedFiles ?? []).filter(
-    (changed) => changed.startsWith(`test/${component}/`) && !changed.endsWith('.test.ts'),
-  );
-  return { name: file, paths: [file, component, ...changedHelpers], cost: times[file] };
 }

@@ -23,6 +23,9 @@ export interface Entry {
 /** Of a collection's total cost. */
 const SAMPLED_SHARE = 1 / 5;
 
+/** Any test may depend on these. */
+const SHARED_BY_ALL = ['test/support', 'vitest.config.ts', 'package-lock.json'];
+
 export function readSelection(env = process.env): Selection | undefined {
   const { SAMPLE_SEED: seed, CHANGED_SINCE: base } = env;
   return seed ? { seed, changedFiles: changedFiles('.', base || 'HEAD') } : undefined;
@@ -59,6 +62,6 @@ function drawSample(entries: readonly Entry[], seed: string): Set<Entry> {
 
 function isTouched({ paths }: Entry, { changedFiles }: Selection): boolean {
   return changedFiles.some((file) =>
-    paths.some((path) => file === path || file.startsWith(`${path}/`)),
+    [...paths, ...SHARED_BY_ALL].some((path) => file === path || file.startsWith(`${path}/`)),
   );
 }

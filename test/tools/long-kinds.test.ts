@@ -1,5 +1,6 @@
 /** Which long tests CI runs early, which an ordinary run may leave out, and that a release runs them all. */
 
+import { existsSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
 import {
@@ -13,6 +14,7 @@ import {
   OTHER_GOLDEN,
   WAITING,
 } from '../support/long-kinds.ts';
+import { subjectsOf } from '../support/subjects.ts';
 
 const FILES = globSync(LONG_TESTS).sort();
 const SNAPSHOT = "await expect(text).toMatchFileSnapshot('new.txt');";
@@ -93,7 +95,8 @@ test('an ordinary run has every cheap file, and every new one', () => {
 test.each([
   ['features/explore/finding/shrink.ts', 'test/features/explore/'],
   ['test/features/explore/support.ts', 'test/features/explore/'],
-  ['plugins/hbase/index.ts', /^test\/plugins\/(hbase\/|[^/]+$)/],
+  ['plugins/hbase/index.ts', /^test\/plugins\/(hbase\/|bad-values|keys|operator-commands|[^/]+$)/],
+  ['templates/assess/github-actions.yml', 'test/package/'],
   ['cli/commands/run/action.ts', 'test/cli/'],
 ])('a change to %s adds the tests of %s', (changedFile, pattern) => {
   const expected = LEFT_OUT.filter((file) => file.match(pattern));
@@ -104,4 +107,9 @@ test.each([
 test('a change to a test file adds only that file', () => {
   const file = LEFT_OUT.find((path) => path.startsWith('test/features/explore/'))!;
   expect(addedBy(file)).toEqual([file]);
+});
+
+test('every long test file has sources whose change touches it', () => {
+  const sources = FILES.flatMap(subjectsOf).filter((path) => !path.startsWith('test/'));
+  expect([...new Set(sources)].filter((path) => !existsSync(path))).toEqual([]);
 });

@@ -32,6 +32,10 @@ test('the sample is a fifth of the cost, but has room for an entry that costs mo
   expect(new Set(others.map(({ length }) => length))).toEqual(new Set([20]));
 });
 
+test('a change to a helper of all tests touches every entry', () => {
+  expect(selected('a', ['test/support/cli.ts'])).toEqual(ENTRIES);
+});
+
 test.each([
   ['clusters/1/real/a.json', ['entry 1']],
   ['clusters/1', ['entry 1']],

@@ -55,6 +55,6 @@ function printSlowFiles(modules: readonly TestModule[], referenceMs: number): vo
 
   process.stdout.write(
     `These test files took much CPU time:\n${lines.join('')}` +
-      'Make them cheaper, or store their times with `npm run tool -- test:times DIRECTORY`.\n',
+      'Make them cheaper, or move them to a slower suite. `npm run tool -- test:times DIRECTORY` stores their times.\n',
   );
 }

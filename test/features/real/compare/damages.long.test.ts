@@ -7,10 +7,10 @@ import { findSavedOutcome, type SavedOutcome } from '../../../../features/real/c
 import { scoresOf } from '../../../real/damages/score.ts';
 import { NOTED_DAMAGES, OPEN_DAMAGES, RACED_DAMAGES } from '../../../real/known-differences.ts';
 import { holdToSaved } from '../../../real/saved.ts';
-import { sampled, scenarioEntry } from '../../../support/sampled.ts';
+import { includedFiles, OUTCOME_JUDGES, sampled, scenarioEntry } from '../../../support/sampled.ts';
 import { play } from '../../../support/ways.ts';
 
-const { scenarios } = await loadScenarios([
+const loaded = await loadScenarios([
   'test/real/damages',
   'test/real/refusals',
   'test/real/incidents',
@@ -20,9 +20,10 @@ const { scenarios } = await loadScenarios([
   'test/real/power-cuts',
 ]);
 
-const recorded = scenarios.filter((scenario) => findSavedOutcome(scenario) !== 'none');
+const recorded = loaded.scenarios.filter((scenario) => findSavedOutcome(scenario) !== 'none');
+const sharedPaths = [...includedFiles(loaded), ...OUTCOME_JUDGES, 'test/real/damages/score.ts'];
 
-for (const scenario of sampled(recorded, scenarioEntry)) {
+for (const scenario of sampled(recorded, scenarioEntry, sharedPaths)) {
   test(scenario.name, async () => {
     const { result } = await play(scenario, scenario.seed);
     const round = /, round (\d+)$/.exec(scenario.name)?.[1];

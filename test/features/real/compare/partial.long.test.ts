@@ -7,12 +7,13 @@ import { findSavedOutcome } from '../../../../features/real/compare/saved.ts';
 import { withFixedUptime } from '../../../../features/real/compare/uptimes.ts';
 import { MATCHING_UPTIMES_MS } from '../../../real/known-differences.ts';
 import { holdToSaved } from '../../../real/saved.ts';
-import { sampled, scenarioEntry } from '../../../support/sampled.ts';
+import { includedFiles, OUTCOME_JUDGES, sampled, scenarioEntry } from '../../../support/sampled.ts';
 import { play } from '../../../support/ways.ts';
 
-const { scenarios } = await loadScenarios(['test/real/partial']);
+const loaded = await loadScenarios(['test/real/partial']);
+const sharedPaths = [...includedFiles(loaded), ...OUTCOME_JUDGES];
 
-for (const written of sampled(scenarios, scenarioEntry)) {
+for (const written of sampled(loaded.scenarios, scenarioEntry, sharedPaths)) {
   // Each round has the same scenario names.
   const name = `${basename(dirname(written.file))}/${written.name}`;
   test(name, async () => {

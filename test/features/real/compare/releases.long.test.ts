@@ -7,12 +7,12 @@ import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import { RunPool } from '../../../../features/run/pool/run-pool.ts';
 import { filedUnder, releaseEntry, releaseOutcomes } from '../../../real/release-outcomes.ts';
 import { expectKnown } from '../../../real/saved.ts';
-import { sampled } from '../../../support/sampled.ts';
+import { OUTCOME_JUDGES, sampled } from '../../../support/sampled.ts';
 
 const pool = new RunPool(1, 'inline');
 afterAll(() => pool.close());
 
-const outcomes = sampled(releaseOutcomes(), releaseEntry);
+const outcomes = sampled(releaseOutcomes(), releaseEntry, [...OUTCOME_JUDGES, 'clusters/named']);
 
 test.each(outcomes.map((outcome) => [outcome.key, outcome] as const))(
   '%s',
