@@ -129,9 +129,9 @@ test.each<[unknown, string]>([
   ['== 2', '`2`'],
   ['= 2', '`2`'],
   ['3..1', '`1..3`'],
-  ['1..2..3', ''],
-  ['not at least 2', ''],
-  [`at least \${{ other }}`, ''],
+  ['1..2..3', 'an integer'],
+  ['not at least 2', 'an integer'],
+  [`at least \${{ other }}`, '`name`'],
   [{ contains: '2' }, '`at least 2`'],
 ])('the quantity %j is rejected with the hint %s', (written, hint) => {
   const { matcher, problems } = read(written, NUMBER);

@@ -303,13 +303,17 @@ test.each<[string, object, object, string, string]>([
     'unknown',
     'aborted a run',
   ],
-  ['a service is repaired', JAMMED, { services: ['Desks', 'Stores'] }, 'pass', ''],
 ])('the comparison if %s', (_, old, now, status, text) => {
   const { problems, doubts = [], ...found } = compare(old, now);
   expect([found.status, [...problems, ...doubts].join()]).toEqual([
     status,
     expect.stringContaining(text),
   ]);
+});
+
+test('the comparison passes without doubts if a service is repaired', () => {
+  const { status, problems, doubts = [] } = compare(JAMMED, { services: ['Desks', 'Stores'] });
+  expect({ status, problems, doubts }).toEqual({ status: 'pass', problems: [], doubts: [] });
 });
 
 test('the row of one rack may go, but not that of the last', () => {

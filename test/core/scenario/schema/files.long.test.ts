@@ -135,9 +135,9 @@ test('every file under clusters/ starts with a schema comment for editors', () =
 
 describe('invalid files are rejected', () => {
   const files = readdirSync(GOLDEN).filter((name) => name.endsWith('.yaml'));
-  test.each(files)('%s is rejected by its schema, unless it is a listed exception', (file) => {
+  const wellFormed = files.filter((file) => readValue(new URL(file, GOLDEN)) !== undefined);
+  test.each(wellFormed)('%s is rejected by its schema, unless it is a listed exception', (file) => {
     const value = readValue(new URL(file, GOLDEN));
-    if (value === undefined) return;
     const accepted = small[kindOf(value)](value);
     const why = BEYOND_A_SCHEMA[file];
     expect(accepted, why ?? 'a schema should refuse it').toBe(why !== undefined);
