@@ -80,8 +80,8 @@ export const WAITING = [
 /** Every CI run plays these and the golden files, early or late, however expensive they are. */
 export const NEVER_SAMPLED = ['package/package', 'clusters/clusters', 'clusters/troubles'];
 
-/** In reference workloads: about three seconds. */
-const EXPENSIVE_TIME = 70;
+/** In reference workloads: about two seconds. */
+const EXPENSIVE_TIME = 55;
 const SAMPLES_ITS_OWN_COLLECTION = /\/support\/sampled\.ts';/;
 
 /** Whether an entry of the lists above stands for this file. */
