@@ -10,7 +10,7 @@ import { tempProject } from '../support/temp-project.ts';
 /** Records the calls of scripts, and fails the one that is `$FAILING`. */
 const NPM = `
 call=$(echo $LONG_KIND "$@" | sed 's/run //; s/--silent //; s/ --$//; s/ -- / /')
-case $call in *install*|tool*|'test test/'*) exit 0 ;; esac
+case $call in *install*|tool*|*' test/'*) exit 0 ;; esac
 echo "$call" >>calls
 echo "$SAMPLE_SEED $CHANGED_SINCE" >selection
 [ "$call" != "$FAILING" ]`;
@@ -82,6 +82,7 @@ function createClone() {
   };
 
   git('init', '-q', '-b', 'main');
+  git('add', '.ci');
   return { root, write, git, commit, run, first: commit('first') };
 }
 

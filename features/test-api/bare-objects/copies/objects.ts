@@ -35,7 +35,11 @@ export function objectRecipe(value: object, inspector: Inspector): Recipe | unde
   const author = type && inspector.authorOf(type);
   if (author === 'quorate') return undefined;
   const contents = contentsRecipe(value, inspector);
-  const privateFields = author ? inspector.privateFieldsOf(value) : new Map<string, unknown>();
+  // A signal's copy comes from a new controller, so it has the private fields that Node 24 and later give it.
+  const needsPrivateFields = author && prototype !== AbortSignal.prototype;
+  const privateFields = needsPrivateFields
+    ? inspector.privateFieldsOf(value)
+    : new Map<string, unknown>();
   const properties = propertiesOf(value, privateFields);
   // A library's class is not copied, and its methods reject an object without their private fields.
   if (!contents || (author === 'library' && privateFields.size > 0)) {
