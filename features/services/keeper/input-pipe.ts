@@ -8,6 +8,7 @@ import { closeSync, constants, openSync, readSync, rmSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { setImmediate } from 'node:timers/promises';
 import { promisify } from 'node:util';
+import { mkfifoOptions } from './output-pipes.ts';
 
 const { O_NONBLOCK, O_RDONLY, O_WRONLY } = constants;
 const WAKE_INTERVAL_MS = 50;
@@ -22,11 +23,8 @@ export class InputPipe {
   private writtenBytes = 0;
   private waker: NodeJS.Timeout | undefined;
 
-  /** @param searchPath the process's PATH, since the keeper has none */
-  static async create(path: string, searchPath = ''): Promise<InputPipe> {
-    await promisify(execFile)('mkfifo', ['-m', '600', path], {
-      env: { PATH: `/usr/bin:/bin:${searchPath}` },
-    });
+  static async create(path: string, searchPath: string | undefined): Promise<InputPipe> {
+    await promisify(execFile)('mkfifo', ['-m', '600', path], mkfifoOptions(searchPath));
     return new InputPipe(path);
   }
 

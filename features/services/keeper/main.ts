@@ -22,7 +22,6 @@
  * filling memory.
  */
 
-import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
@@ -32,10 +31,11 @@ import { InputPipe } from './input-pipe.ts';
 import { answerNetworkCall } from './network-calls.ts';
 import type { NetworkCall } from './network-protocol.ts';
 import { OutputForwarder } from './output-forwarder.ts';
+import { OutputPipes } from './output-pipes.ts';
 import { Poller } from './poller.ts';
 import { ProcessTree } from './process-tree.ts';
 import type { CloseRequest, Input, KeeperMessage, KeeperRequest, Launch } from './protocol.ts';
-import { spawnShell } from './spawn.ts';
+import { type Shell, spawnShell } from './spawn.ts';
 
 /** How long to wait for the last output, in case a process that was not found keeps the pipe open. */
 const DRAIN_MS = 1_000;
@@ -55,6 +55,7 @@ interface KeptProcess {
 
 const [runId = '', root = ''] = process.argv.slice(2);
 const processes = new Map<number, KeptProcess>();
+const pipes = new OutputPipes(join(root, 'pipes'));
 /**
  * The kills in progress. A new process waits for them, since it may need the ports and files of the killed processes.
  */
@@ -104,9 +105,9 @@ async function start(id: number, launch: Launch): Promise<void> {
       launch.input && (await InputPipe.create(join(root, `stdin-${id}`), launch.env.PATH));
     if (launch.input) write(input, launch.input);
 
-    const child = await spawnShell(launch, marker, input?.descriptor);
-    const poller = launch.poll && new Poller(launch, launch.poll, nextMarker());
-    const output = new OutputForwarder(child, (printed) =>
+    const shell = await spawnShell(launch, marker, { pipes, stdin: input?.descriptor });
+    const poller = launch.poll && new Poller(launch, launch.poll, nextMarker(), pipes);
+    const output = new OutputForwarder(shell, (printed) =>
       tell({ kind: 'printed', id, ...printed }),
     );
     processes.set(id, {
@@ -114,10 +115,10 @@ async function start(id: number, launch: Launch): Promise<void> {
       input,
       output,
       poller,
-      tree: new ProcessTree(marker, child.pid),
+      tree: new ProcessTree(marker, shell.child.pid),
       isStopping: false,
     });
-    void reportExit(id, child);
+    void reportExit(id, shell);
     void poller?.run((answer) => tell({ kind: 'polled', id, answer }));
   } catch (error) {
     tell({
@@ -140,8 +141,8 @@ function writeFiles({ directory, files, keepsExistingFiles }: Launch): void {
   }
 }
 
-async function reportExit(id: number, child: ChildProcess): Promise<void> {
-  const closed = once(child, 'close');
+async function reportExit(id: number, { child, stdout, stderr }: Shell): Promise<void> {
+  const closed = Promise.all([once(stdout, 'close'), once(stderr, 'close')]);
   const [code, signalName] = (await once(child, 'exit')) as [number | null, NodeJS.Signals];
   const { tree, input, output, poller, isStopping } = processes.get(id)!;
   await (isStopping ? tree.untilEmpty() : tree.kill());

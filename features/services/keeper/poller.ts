@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import type { Readable } from 'node:stream';
 import { setTimeout } from 'node:timers/promises';
 import type { PollAnswer } from '../../../core/simulator/host/outside/stand-ins.ts';
+import type { OutputPipes } from './output-pipes.ts';
 import { ProcessTree } from './process-tree.ts';
 import type { Launch, Poll } from './protocol.ts';
 import { type Shell, spawnShell } from './spawn.ts';
@@ -21,6 +22,7 @@ export class Poller {
     private readonly launch: Launch,
     private readonly poll: Poll,
     private readonly marker: string,
+    private readonly pipes: OutputPipes,
   ) {}
 
   async run(onAnswer: (answer: PollAnswer) => void): Promise<void> {
@@ -38,10 +40,11 @@ export class Poller {
   }
 
   private async ask(): Promise<PollAnswer> {
+    const { launch, marker, pipes } = this;
     const { command, args, timeoutMs } = this.poll;
     try {
-      const shell = await spawnShell({ ...this.launch, command, args }, this.marker);
-      this.tree = new ProcessTree(this.marker, shell.pid);
+      const shell = await spawnShell({ ...launch, command, args }, marker, { pipes });
+      this.tree = new ProcessTree(marker, shell.child.pid);
       const timeout = setTimeout<PollAnswer>(timeoutMs, { outcome: 'timeout', text: '' });
       return await Promise.race([answerOf(shell), timeout]);
     } catch (error) {
@@ -52,7 +55,7 @@ export class Poller {
 
 async function answerOf(shell: Shell): Promise<PollAnswer> {
   const [[code], stdout, stderr] = await Promise.all([
-    once(shell, 'exit'),
+    once(shell.child, 'exit'),
     readAll(shell.stdout),
     readAll(shell.stderr),
   ]);

@@ -1,24 +1,48 @@
 /** Starts a command line. Every real process of a run begins here. */
 
-import { type ChildProcessByStdio, spawn } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { closeSync } from 'node:fs';
 import type { Readable } from 'node:stream';
 import { limitCommand, MARKER } from './marker.ts';
+import type { OutputPipes } from './output-pipes.ts';
 import type { Launch } from './protocol.ts';
 
-export type Shell = ChildProcessByStdio<null, Readable, Readable>;
+export interface Shell {
+  readonly child: ChildProcess;
+  readonly stdout: Readable;
+  readonly stderr: Readable;
+}
 
-/** The shell leads a new session and process group. Rejects if it cannot start. `stdin` is a file descriptor. */
-export async function spawnShell(launch: Launch, marker: string, stdin?: number): Promise<Shell> {
+interface Streams {
+  readonly pipes: OutputPipes;
+  /** A file descriptor. */
+  readonly stdin?: number | undefined;
+}
+
+/** The shell leads a new session and process group. Rejects if it cannot start. */
+export async function spawnShell(
+  launch: Launch,
+  marker: string,
+  { pipes, stdin }: Streams,
+): Promise<Shell> {
   const { args, cwd, env } = launch;
-  const child = spawn('/bin/sh', ['-c', limitCommand(marker) + scriptOf(launch), 'sh', ...args], {
-    cwd,
-    env: { ...env, [MARKER]: marker },
-    detached: true,
-    stdio: [stdin ?? 'ignore', 'pipe', 'pipe'],
-  }) as Shell;
-  if (child.pid === undefined) await once(child, 'spawn');
-  return child;
+  const [stdout, stderr] = [pipes.open(env.PATH), pipes.open(env.PATH)];
+  try {
+    const child = spawn('/bin/sh', ['-c', limitCommand(marker) + scriptOf(launch), 'sh', ...args], {
+      cwd,
+      env: { ...env, [MARKER]: marker },
+      detached: true,
+      stdio: [stdin ?? 'ignore', stdout?.writer ?? 'pipe', stderr?.writer ?? 'pipe'],
+    });
+    if (child.pid === undefined) await once(child, 'spawn');
+    return { child, stdout: stdout?.reader ?? child.stdout!, stderr: stderr?.reader ?? child.stderr! };
+  } catch (error) {
+    for (const pipe of [stdout, stderr]) pipe?.reader.destroy();
+    throw error;
+  } finally {
+    for (const pipe of [stdout, stderr]) if (pipe) closeSync(pipe.writer);
+  }
 }
 
 function scriptOf({ command, args }: Launch): string {
