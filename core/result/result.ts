@@ -42,6 +42,8 @@ export interface ScenarioResult {
     readonly clock?: WallClock | undefined;
     /** Each member's command, again whenever it changed, and the first few of each client. Earliest first. */
     readonly commands?: readonly RealCommand[];
+    /** Of the programs that declare a `version`. Absent if there are none. */
+    readonly versions?: readonly ProgramVersion[];
     readonly faults?: readonly RealFault[];
     /** Only with an isolated disk. Earliest first. */
     readonly powerCuts?: readonly PowerCut[];
@@ -114,6 +116,14 @@ export interface ScenarioResult {
   readonly traceEvents: number;
   readonly virtualTimeMs: number;
   readonly wallTimeMs: number;
+}
+
+export interface ProgramVersion {
+  readonly program: string;
+  /** Such as `7.0.15`. */
+  readonly version: string;
+  /** The line of output that has the version. */
+  readonly line: string;
 }
 
 export interface RealFault {

@@ -32,6 +32,10 @@ export interface ClusterModel extends ClusterPlan {
   readonly plugins: readonly string[];
   /** The scripts that run as roles; undefined if there are none. */
   readonly programs?: readonly ProgramPlan[];
+  /** The names under `inherit-env`. Undefined if real processes inherit the whole environment. */
+  readonly inheritedVariables?: readonly string[];
+  /** Undefined if there are none. */
+  readonly secrets?: readonly DeclaredSecret[];
   /** The releases that the cluster or `--software` names; undefined if there are none. */
   readonly software?: Versions;
   /** The vendor's distribution that the software comes from, such as `CDH-6.3.2`. */
@@ -87,4 +91,14 @@ export interface Unsettled {
   readonly remarks?: readonly RunAssumption[];
   /** The assumptions in the words of 0.1.6, whose saved outcomes hashed them. */
   readonly asReleased?: readonly RunAssumption[];
+}
+
+/** An item of `secrets:`. It has one of these fields. */
+export interface DeclaredSecret {
+  /** The value itself. Masks find it in a model by the name of this field. */
+  readonly secret?: string;
+  /** An absolute path. */
+  readonly file?: string;
+  /** The name of a variable in Quorate's environment. */
+  readonly env?: string;
 }

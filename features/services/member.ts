@@ -28,10 +28,12 @@ export interface Member {
   ports: ReadonlyMap<string, number>;
 }
 
-/** Python would otherwise keep its output in a buffer, so that states would change late. */
-const DEFAULT_ENV = { PYTHONUNBUFFERED: '1' };
-
-export function launchOf(program: ProgramPlan, member: Member, request: StartRequest): Launch {
+export function launchOf(
+  program: ProgramPlan,
+  member: Member,
+  request: StartRequest,
+  inheritedEnv: NodeJS.ProcessEnv,
+): Launch {
   const { host, connectString, directory, dataDirectory, ports } = member;
   const values: Record<string, string> = {
     host,
@@ -47,11 +49,7 @@ export function launchOf(program: ProgramPlan, member: Member, request: StartReq
 
   const { line, cwd, files, writeFiles, stop, poll } = program.command!;
   const { args, env } = startSettings(program, host, request.change);
-  const baseEnv = {
-    ...DEFAULT_ENV,
-    ...process.env,
-    ...mapValues(env, (value) => value && fill(value)),
-  };
+  const baseEnv = { ...inheritedEnv, ...mapValues(env, (value) => value && fill(value)) };
 
   return {
     command: fill(line),

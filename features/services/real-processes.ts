@@ -23,6 +23,7 @@ import { LOOPBACK } from '../serve/listen.ts';
 import { RealTimeClock } from '../serve/real-time.ts';
 import { standInInput } from '../serve/recording.ts';
 import { MemberDisks } from './disk/member-disks.ts';
+import { inheritedEnvironment } from './environment.ts';
 import type { KeeperEvent, KeeperRequest } from './keeper/protocol.ts';
 import { KeeperLink, type KeeperSpawner } from './keeper-link.ts';
 import { choosePorts, inputOf, launchOf, type Member } from './member.ts';
@@ -172,7 +173,7 @@ export class RealProcesses {
       const member = this.members.get(name) ?? (await this.createMember(request));
       await this.assignPorts(request, program, member);
 
-      const launch = launchOf(program, member, request);
+      const launch = launchOf(program, member, request, inheritedEnvironment(this.cluster));
       const isMember = this.isMember(request);
       const address = this.addressOf(host);
       this.commands.add(program, request, launch, { isMember, address, atMs: nowUs / 1_000 });

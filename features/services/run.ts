@@ -22,6 +22,7 @@ import {
 } from './output-secrets.ts';
 import { RealProcesses } from './real-processes.ts';
 import { servicesMode } from './services-mode.ts';
+import { checkVersions } from './versions.ts';
 
 const TOO_SLOW = 'check/machine-too-slow';
 const DROPPED = 'check/delay-dropped-packets';
@@ -71,6 +72,7 @@ export async function runWithCommands(
 ): Promise<RunReport> {
   if (process.platform === 'win32') throw new QuorateError('services/windows', {});
 
+  const versions = await checkVersions(scenario.cluster);
   const processes = new RealProcesses(scenario.cluster, inputSourceId(scenario, []));
   processes.output.onLines = (source, lines) => keptOutput?.add(source, lines);
   const members = new MemberStates();
@@ -106,6 +108,7 @@ export async function runWithCommands(
       lagMs,
       clock: processes.wallClock,
       commands: processes.commands.all,
+      ...(versions.length > 0 && { versions }),
       faults: processes.faults.results,
       ...(disks && { powerCuts: disks.powerCuts.map(toResult) }),
       ...(mayFail && { members: members.results }),

@@ -15,6 +15,14 @@ export const SERVICES_ERRORS = {
     message: 'a program with a `command` cannot run on Windows',
     hint: 'Use WSL, or start the program yourself against `quorate serve --client`.',
   },
+  'services/no-version': {
+    message: 'cannot check the version of `{name}`, because `{command}` {why}',
+    hint: 'Install {needed}, and put it on the PATH.',
+  },
+  'services/old-version': {
+    message: '`{name}` needs version {needed} or later, but `{command}` reports {version}',
+    hint: 'Install a later version, and put it first on the PATH.',
+  },
   'services/endless-output': {
     message: '`{name}` on {host} printed more than {limit} within a minute',
     hint: 'Lower its log level, or redirect the output that no check needs to a file.',

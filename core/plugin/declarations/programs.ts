@@ -60,6 +60,8 @@ export interface CommandPlan {
   /** Which processes get SIGTERM. */
   readonly stop?: 'all-processes' | 'main-process' | undefined;
   readonly poll?: PollPlan | undefined;
+  /** The command line that prints the program's version, and the oldest version that works. */
+  readonly version?: { readonly command: string; readonly atLeast: string | undefined };
   readonly at: Span;
 }
 

@@ -1,6 +1,7 @@
 /** The keys of a cluster file and of its hosts. */
 
 import { t } from '../../plugin/values/types.ts';
+import { secretsType } from '../validate/secrets.ts';
 import type { Keywords } from './word.ts';
 
 export const CLUSTER_KEYWORDS = {
@@ -53,6 +54,18 @@ export const CLUSTER_KEYWORDS = {
       'Node scripts and real processes to run as roles, keyed by role name. Scripts require the `node` plugin',
     takes: 'programs',
     example: 'programs: { Api: { script: ./server.js, env: { PORT: 8080 } } }',
+  },
+  'inherit-env': {
+    about:
+      "The variables of Quorate's environment that real processes get, besides a few such as `PATH`. Without this key, they get all",
+    takes: t.list(t.text()),
+    example: 'inherit-env: [JAVA_HOME]',
+  },
+  secrets: {
+    about:
+      'Further secrets to mask in reports: values, the content of a `file`, or the value of an `env` variable',
+    takes: secretsType,
+    example: 'secrets: [x7Kq2p-licence, { file: ./licence.txt }, { env: TENANT }]',
   },
   hosts: {
     about:

@@ -19,6 +19,7 @@ import { rejectSimulatedLinkOptions } from './isolated-network.ts';
 import { readSiteLatencies } from './locations.ts';
 import { filesWithKeys } from './origins.ts';
 import { type ClusterSource, planHosts } from './plan-hosts.ts';
+import { readSecrets } from './secrets.ts';
 import { DISK_OPTIONS, LIMITS_OPTIONS, NETWORK_OPTIONS } from './sections.ts';
 import { checkKeys, entryOf, mapAt } from './shape.ts';
 import { readAcceptedReleases, readProductVersions } from './software.ts';
@@ -47,6 +48,10 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
 
   const uptimeNode = entryOf(root, 'uptime')?.value;
   const uptime = uptimeNode && CLUSTER_KEYWORDS.uptime.takes.read(uptimeNode, readContext);
+  const inheritedNode = entryOf(root, 'inherit-env')?.value;
+  const inheritedVariables =
+    inheritedNode && CLUSTER_KEYWORDS['inherit-env'].takes.read(inheritedNode, readContext);
+  const secrets = readSecrets(root, source.sources, readContext);
   const assumed = readUnknowns(root, readContext);
   const epochMs = readClock(root, readContext);
   const hosts = readHosts(root, registry, reporter);
@@ -81,6 +86,8 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
     ...(essentialKeys.length > 0 && { essentialKeys }),
     plugins: source.plugins,
     ...(source.programs.length > 0 && { programs: source.programs }),
+    ...(inheritedVariables && { inheritedVariables }),
+    ...(secrets.length > 0 && { secrets }),
     ...(software && { software }),
     ...(distribution && { distribution }),
     ...(acceptedReleases.length > 0 && { acceptedReleases }),

@@ -8,7 +8,7 @@ import { asList, entryOf } from './shape.ts';
 
 /** The sections whose keys are merged. The value of each key is replaced as a whole. */
 const SECTIONS = /^(network|disk|systemd|limits|startup|restart-times|software|stages)$/;
-const CONCATENATED_LISTS = ['plugins', 'without', 'accepted-releases'];
+const CONCATENATED_LISTS = ['plugins', 'without', 'accepted-releases', 'inherit-env', 'secrets'];
 
 export function mergeClusters(base: MapNode, override: MapNode): MapNode {
   return mergeMaps(base, override, (key, below, above) => {

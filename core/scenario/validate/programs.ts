@@ -17,6 +17,7 @@ import { toHostMap } from './merge.ts';
 import { commandContext, readCommand } from './program-command.ts';
 import { checkPoll, pollType } from './program-poll.ts';
 import { createMapType, linePatterns } from './program-types.ts';
+import { checkOldestVersion, versionType } from './program-version.ts';
 import { planWorkload, workloadType } from './program-workload.ts';
 import { checkName, entryOf, mapAt, reportNameTaken } from './shape.ts';
 
@@ -26,7 +27,7 @@ const SCRIPT_EXTENSION = /\.[cm]?[jt]sx?$/i;
 const OTHER_LANGUAGES =
   /\.(py|rb|go|rs|java|jar|class|kt|scala|clj|c|cc|cpp|cs|php|pl|lua|erl|exs?|sh|bash|ps1|exe)$/i;
 const HEAD_BYTES = 200;
-const KEYS_OF_COMMANDS = ['cwd', 'write-files', 'stop', 'poll'];
+const KEYS_OF_COMMANDS = ['cwd', 'write-files', 'stop', 'poll', 'version'];
 
 const START = {
   args: t.list(t.text(), { about: 'the arguments of the script or command', optional: true }),
@@ -46,6 +47,10 @@ export const PROGRAM_OPTIONS = {
   }),
   cwd: t.text({
     about: 'with `command`: its working directory, relative to this file',
+    optional: true,
+  }),
+  version: versionType({
+    about: 'with `command`: how to ask for its version, which is checked first and recorded',
     optional: true,
   }),
   files: t.map(t.text(), {
@@ -164,6 +169,7 @@ function readProgram(
     report(context, 'cluster/script-or-command', { name }, keyAt);
   if (isReal) checkPoll(value, context);
   else rejectKeysOfCommands(value, context);
+  checkOldestVersion(value, context);
   rejectKeysThatNeedStates(value, isReal, context);
   if (!values) return undefined;
 
@@ -177,8 +183,12 @@ function readProgram(
     'ready-within': readyWithinUs,
     stop,
     poll,
+    version,
     ...plainOptions
   } = values;
+  const versionPlan = version && {
+    version: { command: version.command, atLeast: version['at-least'] },
+  };
   const workloadPlan =
     clients &&
     planWorkload(clients, {
@@ -194,7 +204,7 @@ function readProgram(
     script,
     ...(formedBy !== undefined && { formedBy }),
     ...(readyWithinUs !== undefined && { readyWithinUs }),
-    ...(command && { command: { ...command, writeFiles, stop, poll } }),
+    ...(command && { command: { ...command, writeFiles, stop, poll, ...versionPlan } }),
     ...(workloadPlan && { workload: workloadPlan }),
   };
 }

@@ -992,6 +992,10 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'install-client':
     '请安装它，或更正 `command`。如果该状态符合预期，请在集群的 `without` 中关闭 `check/script-incomplete`。',
   'member-did-not-start': '{2} 上的 {1} 未能启动，以状态 {3} 退出',
+  'secret-forms': '至少 {1} 个字符的文本、`{ file: PATH }` 或 `{ env: NAME }`',
+  'something-else': '其他内容',
+  'no-such-file': '没有这个文件',
+  'version-number': '版本号，例如 `3.4` 或 `6.2.1`',
   'noisy-process': '{2} 上的 {1} 输出了大量内容，这可能就是原因。请降低它的日志级别。',
   'command-placeholders': '`command`、`args`、`env`、`files` 和 `poll` 可以使用 {1}',
   'keeps-unsynced-data': '会被杀死，但不会丢失未同步的数据',
