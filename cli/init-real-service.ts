@@ -13,7 +13,7 @@ export interface RealService {
   readonly title: string;
   /** The package names that Debian and Ubuntu share. */
   readonly packages: readonly string[];
-  /** The example's files that its cluster runs. */
+  /** The files that its cluster runs, from the template or else from the example. */
   readonly scripts?: readonly string[];
   readonly notes: readonly string[];
 }
@@ -23,18 +23,25 @@ export const REAL_SERVICES: readonly RealService[] = [
     name: 'etcd',
     title: 'etcd',
     packages: ['etcd-server', 'etcd-client'],
-    notes: [autostartNote('etcd')],
+    notes: [
+      autostartNote('etcd'),
+      'The test needs etcd 3.4 or later, and Ubuntu 22.04 has 3.3. There, put `etcd` and `etcdctl` from https://github.com/etcd-io/etcd/releases on the PATH.',
+    ],
   },
   {
     name: 'redis',
     title: 'Redis',
     packages: ['redis-server'],
-    notes: [autostartNote('redis-server')],
+    notes: [
+      autostartNote('redis-server'),
+      "The test needs Redis 6.2 or later, and Ubuntu 22.04 has 6.0. There, install `redis` from Redis's own repository, packages.redis.io.",
+    ],
   },
   {
     name: 'postgres',
     title: 'PostgreSQL',
     packages: ['postgresql'],
+    scripts: ['with-postgres.sh'],
     notes: [
       autostartNote('postgresql'),
       'PostgreSQL refuses to run as root, so run the test as another user.',
@@ -46,7 +53,7 @@ export const REAL_SERVICES: readonly RealService[] = [
     packages: ['python3-venv'],
     scripts: ['adapter.py', 'initiate.py'],
     notes: [
-      "Debian and Ubuntu have no MongoDB package. Install `mongodb-org-server` from MongoDB's repository, as .github/workflows/quorate.yml does.",
+      "Debian and Ubuntu have no MongoDB package. Install `mongodb-org-server` 4.4 or later from MongoDB's repository. .github/workflows/quorate.yml does that for Ubuntu 24.04.",
       'The clients need pymongo: `python3 -m venv .venv && . .venv/bin/activate && pip install pymongo`.',
     ],
   },
@@ -114,7 +121,8 @@ export function realServiceFiles(
     WORKFLOW_FILE,
     withInstallScript(files.get(WORKFLOW_FILE)!, parts.get('ci-install.sh')!),
   );
-  for (const script of service.scripts ?? []) files.set(script, readExample(service, script));
+  for (const script of service.scripts ?? [])
+    files.set(script, parts.get(script) ?? readExample(service, script));
 
   return files;
 }

@@ -25,6 +25,7 @@ export interface RunFlags extends SharedFlags, RealFlags {
   readonly why?: boolean;
   readonly whyRuns?: number;
   readonly bail?: boolean;
+  readonly retryStalled?: number;
   /** The wall-clock limit of one run, in microseconds. */
   readonly timeout?: number;
   /** The virtual-time limit of one run, in microseconds. */

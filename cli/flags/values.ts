@@ -89,6 +89,11 @@ export function readRunBudget(text: string): number {
   return readCount(text, 'number of runs');
 }
 
+export function readRetries(text: string): number {
+  if (/^\d+$/.test(text)) return Number(text);
+  throwBadChoice(text, 'number of retries', 'a whole number');
+}
+
 function readCount(text: string, what: string): number {
   if (POSITIVE_INTEGER.test(text)) return Number(text);
   throwBadChoice(text, what, 'a whole number of at least 1');

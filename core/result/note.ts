@@ -32,6 +32,9 @@ export function isLocated(note: Note): note is LocatedNote {
 /** The code of a note that its subject had nothing to check. Users never see it. */
 export const IDLE = 'idle';
 
+/** The code of a note that a stall of the machine could have changed the verdict of a run with real processes. */
+export const STALLED = 'check/machine-too-slow';
+
 export function idleNote(subject: string, message: Text, at?: Span): Note {
   return { subject, code: IDLE, rule: IDLE, message, at, isMinor: true };
 }

@@ -33,9 +33,11 @@ export interface ScenarioResult {
   readonly executor: 'threads' | 'inline' | 'real';
   /** Set for a run against real daemons. */
   readonly real?: RealRunResult;
-  /** Set if some roles were real processes, so that the run is not deterministic. `lagMs`: how far the simulation fell behind them. */
+  /** Set if some roles were real processes, so that the run is not deterministic. `lagMs`: how far stalls of the machine set the timeline back. */
   readonly realProcesses?: {
     readonly lagMs: number;
+    /** Set if a stall could have changed the verdict, and the run has shown nothing that a repetition could hide. */
+    readonly isRepeatable?: boolean;
     /** As they were at the failure, or else at the end. May be absent if the run passed. */
     readonly members?: readonly MemberResult[];
     /** Absent if no process started, and in reports up to 0.1.8. */
@@ -136,6 +138,8 @@ export interface RealFault {
   readonly startMs: number;
   /** When it was healed, or its victims had all started again. Absent if neither happened. */
   readonly endMs?: number | undefined;
+  /** When Quorate had finished undoing it, by the wall clock, in milliseconds since `startEpochMs`. Absent if that took no work. */
+  readonly wallEndMs?: number;
 }
 
 /** A power failure of a host with an isolated disk. */

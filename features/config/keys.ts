@@ -72,6 +72,12 @@ const KEYS = {
       'Whether `play` [applies these settings](docs/testing.md#the-projects-settings) to scenario files',
   },
   bail: { shape: 'flag', decides: false, about: 'Stop after the first scenario that fails' },
+  retryStalled: {
+    shape: 'number',
+    decides: false,
+    about:
+      'How often to repeat a run with real processes whose verdict [a stall](docs/reference/services.md#stalls) could have changed',
+  },
   timeout: { shape: 'duration', decides: false, about: 'The wall-clock time limit per scenario' },
   maxTime: { shape: 'duration', decides: true, about: 'The virtual time limit per scenario' },
   reporter: {

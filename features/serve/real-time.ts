@@ -40,7 +40,7 @@ const YIELD_INTERVAL_MS = 0.5;
 /** If virtual time lags the wall clock by more than this, the excess lag is not caught up. */
 const MAX_LAG_MICROS = 100_000;
 /** A request to stop the run is noticed only between waits. */
-const MAX_WAIT_MS = 100;
+export const MAX_WAIT_MS = 100;
 /** Limits how far a host may run ahead before pacing begins, since inputs are timestamped after the furthest host. */
 const MAX_AHEAD_MICROS = 1_000;
 /** `wallClock` records the lag in steps of at least this size, which bounds their number. */

@@ -3,8 +3,10 @@
 import type { Pacer } from '../../core/simulator/kernel/coordinator.ts';
 import type { LaneMessage } from '../../core/simulator/kernel/message.ts';
 import type { RealTimeClock } from '../serve/real-time.ts';
+import { StallMeter } from './stalls/meter.ts';
 
 export class ProcessPacer implements Pacer {
+  readonly meter: StallMeter;
   private readonly tasks: (() => Promise<void>)[] = [];
   /**
    * The `afterInputs` callbacks, oldest first. The next `take` sets `inputUs` to the time of the last input to wait
@@ -12,8 +14,11 @@ export class ProcessPacer implements Pacer {
    */
   private readonly waiters: { readonly onHandled: () => void; inputUs?: number }[] = [];
   private lastInputUs = 0;
+  private executedUs = 0;
 
-  constructor(private readonly clock: RealTimeClock) {}
+  constructor(private readonly clock: RealTimeClock) {
+    this.meter = new StallMeter(clock);
+  }
 
   get horizon(): number {
     return this.clock.horizon;
@@ -32,6 +37,7 @@ export class ProcessPacer implements Pacer {
   /** Gives each input a time of its own. At equal times, the lines of two processes would be ordered by their hosts. */
   take(executed: number, next: number): readonly LaneMessage[] {
     const { waiters } = this;
+    this.executedUs = executed;
     // An input has been handled once the next event is later than it. A waiter without a time is not due yet.
     while ((waiters[0]?.inputUs ?? next) < next) waiters.shift()!.onHandled();
     const inputs = this.clock.take(executed, next).map((message) => {
@@ -43,6 +49,11 @@ export class ProcessPacer implements Pacer {
   }
 
   due(next: number): Promise<void> | undefined {
-    return this.tasks.length > 0 ? this.tasks.shift()!() : this.clock.due(next);
+    const task = this.tasks.shift();
+    if (task) return this.meter.duringOwnWork(this.executedUs, task);
+
+    const pause = this.clock.due(next);
+    this.meter.sample(next);
+    return pause;
   }
 }

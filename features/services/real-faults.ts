@@ -12,15 +12,28 @@ import { describePowerCut } from '../../report/failure/model/power-cuts.ts';
 import { powerCutsOf } from './disk/idle-faults.ts';
 import type { MemberDisks } from './disk/member-disks.ts';
 import type { MemberStates } from './member-states.ts';
+import type { StallMeter } from './stalls/meter.ts';
 
 /** Nothing heals these faults. They are over when their victims have started again. */
 const ENDED_BY_START = ['kill', 'stop', 'restart'];
+
+export interface FaultPeriod {
+  readonly id: string;
+  /** Of its step. */
+  readonly path: string;
+  readonly hosts: readonly string[];
+  readonly startUs: number;
+  /** Undefined if it has not ended. */
+  readonly endUs: number | undefined;
+}
 
 export class RealFaults {
   /** Unset until the run starts. */
   private runner: TimelineRunner | undefined;
   private disks: MemberDisks | undefined;
-  private readonly starts: { host: string; program: string; atMs: number }[] = [];
+  private readonly starts: { host: string; program: string; atUs: number }[] = [];
+
+  constructor(private readonly meter: StallMeter) {}
 
   /** Call after `members` has been attached. */
   attach(runner: TimelineRunner, members: MemberStates, disks?: MemberDisks): void {
@@ -31,49 +44,68 @@ export class RealFaults {
     timeline.on(EVENT_KIND.started, (record) => {
       if (!members.has(record)) return;
       const { lane, data, time } = record;
-      this.starts.push({ host: view.hostOf(lane), program: data.program, atMs: time / 1_000 });
+      this.starts.push({ host: view.hostOf(lane), program: data.program, atUs: time });
+    });
+  }
+
+  /** Omits a fault whose trigger has never fired. */
+  get periods(): FaultPeriod[] {
+    if (!this.runner) return [];
+    const { faultState, viewSources } = this.runner;
+
+    return [...faultState.injected].flatMap(([id, fault]) => {
+      const { beganAt: startUs } = fault.times;
+      if (startUs === undefined) return [];
+
+      const hosts = unique(
+        faultState.linksOf.has(id)
+          ? affectedHosts(id, viewSources)
+          : [...faultState.touchedBy.get(id)!],
+      );
+      const endUs = this.endUsOf({ ...fault, hosts }, startUs);
+      return { id, path: fault.path, hosts, startUs, endUs };
     });
   }
 
   get results(): RealFault[] {
-    const { runner, disks } = this;
-    if (!runner) return [];
-    const { faultState, viewSources, scenario } = runner;
-
-    return [...faultState.injected].flatMap(([id, fault]) => {
-      const { beganAt } = fault.times;
-      // Its trigger has never fired.
-      if (beganAt === undefined) return [];
-
-      const links = faultState.linksOf.get(id);
-      const hosts = unique(
-        links ? affectedHosts(id, viewSources) : [...faultState.touchedBy.get(id)!],
-      );
-      const hit = { ...fault, hosts };
-      const effect = links
-        ? describeLinks(links, Boolean(scenario.cluster.network.isolated))
-        : describeEffect(hit, disks && powerCutsOf(id, disks.powerCuts, runner));
-
-      const startMs = beganAt / 1_000;
-      const endMs = this.endMsOf(hit, startMs);
-      return { kind: fault.name, hosts, effect, startMs, endMs };
-    });
+    return this.periods.map((period) => this.toResult(period, this.runner!));
   }
 
-  private endMsOf(
+  private toResult({ id, hosts, startUs, endUs }: FaultPeriod, runner: TimelineRunner): RealFault {
+    const { faultState, scenario } = runner;
+    const { disks, meter } = this;
+    const fault = { ...faultState.injected.get(id)!, hosts };
+
+    const links = faultState.linksOf.get(id);
+    const effect = links
+      ? describeLinks(links, Boolean(scenario.cluster.network.isolated))
+      : describeEffect(fault, disks && powerCutsOf(id, disks.powerCuts, runner));
+
+    const undoneUs = endUs && meter.completionOf(endUs);
+    return {
+      kind: fault.name,
+      hosts,
+      effect,
+      startMs: startUs / 1_000,
+      endMs: endUs && endUs / 1_000,
+      ...(undoneUs && { wallEndMs: Math.round(undoneUs / 1_000) }),
+    };
+  }
+
+  private endUsOf(
     { name, hosts, programs, times }: FaultRecord,
-    sinceMs: number,
+    sinceUs: number,
   ): number | undefined {
-    if (!ENDED_BY_START.includes(name)) return times.endedAt && times.endedAt / 1_000;
+    if (!ENDED_BY_START.includes(name)) return times.endedAt;
 
     const restarts = this.starts.filter(
-      ({ program, atMs }) => atMs > sinceMs && programs.includes(program),
+      ({ program, atUs }) => atUs > sinceUs && programs.includes(program),
     );
-    const timesMs = hosts.map(
-      (host) => restarts.find((start) => start.host === host)?.atMs ?? Infinity,
+    const timesUs = hosts.map(
+      (host) => restarts.find((start) => start.host === host)?.atUs ?? Infinity,
     );
-    const lastMs = Math.max(...timesMs);
-    return Number.isFinite(lastMs) ? lastMs : undefined;
+    const lastUs = Math.max(...timesUs);
+    return Number.isFinite(lastUs) ? lastUs : undefined;
   }
 }
 

@@ -34,6 +34,7 @@ import { RealOutput } from './output.ts';
 import { OutputFlow } from './output-flow.ts';
 import { ProcessPacer } from './pace.ts';
 import { RealFaults } from './real-faults.ts';
+import { StallJudge } from './stalls/judge.ts';
 import { StartedCommands } from './started-commands.ts';
 
 /** The key of `${{ port }}`: the real port that is exposed as the simulated `http` port. */
@@ -43,7 +44,8 @@ export class RealProcesses {
   private readonly clock: RealTimeClock;
   readonly output = new RealOutput((error) => this.pace.holdFor(() => Promise.reject(error)));
   readonly commands = new StartedCommands();
-  readonly faults = new RealFaults();
+  readonly faults: RealFaults;
+  readonly stalls: StallJudge;
   readonly pace: ProcessPacer;
   readonly gateway: Gateway;
   /** The client ports of the simulated servers. Set when the run starts. */
@@ -58,8 +60,6 @@ export class RealProcesses {
   private readonly started: StartRequest[] = [];
   private readonly flows = new Map<number, OutputFlow>();
   private readonly takenPorts = new Set<number>();
-  private lagAtSetupUs: number | undefined;
-  private lagAtEndUs: number | undefined;
 
   constructor(
     private readonly cluster: ClusterModel,
@@ -67,6 +67,8 @@ export class RealProcesses {
   ) {
     this.clock = new RealTimeClock(inputSource);
     this.pace = new ProcessPacer(this.clock);
+    this.faults = new RealFaults(this.pace.meter);
+    this.stalls = new StallJudge(this.pace.meter);
     this.gateway = new Gateway((input) => this.clock.push(input), cluster.hosts);
     this.gateway.onProcessRequest = (request, nowUs) => this.onRequest(request, nowUs);
     this.clock.onPause = () => this.gateway.flush();
@@ -90,27 +92,12 @@ export class RealProcesses {
     }
   }
 
-  /** The lag during the timeline. No limit depends on the members' start, or on the watch after the final checks. */
-  get lagMs(): number {
-    const lagUs = this.lagAtEndUs ?? this.clock.lagUs;
-    return Math.round((lagUs - (this.lagAtSetupUs ?? lagUs)) / 1_000);
-  }
-
   get wallClock(): WallClock | undefined {
     return this.clock.wallClock;
   }
 
   get delayDrops(): number {
     return this.network.delayDrops;
-  }
-
-  beginTimeline(): void {
-    this.lagAtSetupUs = this.clock.lagUs;
-    this.disks?.beginTimeline();
-  }
-
-  endTimeline(): void {
-    this.lagAtEndUs = this.clock.lagUs;
   }
 
   /** @param beforeRemoval called when the processes have ended, and their files still exist */

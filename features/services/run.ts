@@ -1,6 +1,5 @@
 /** Runs a scenario whose cluster has programs with a `command`. The caller must have the user's permission. */
 
-import { msg } from '../../core/base/errors/message.ts';
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { Note } from '../../core/result/note.ts';
 import { readNotes, withNotes } from '../../core/result/released-notes.ts';
@@ -9,7 +8,6 @@ import type { RunOptions } from '../../core/runner/options.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { createNote } from '../../core/scenario/strict.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
-import { humanDuration } from '../../report/text/units.ts';
 import { type RunReport, runScenario } from '../run/run.ts';
 import { inputSourceId } from '../serve/read-recording.ts';
 import { KeptOutput } from './kept-output.ts';
@@ -24,10 +22,7 @@ import { RealProcesses } from './real-processes.ts';
 import { servicesMode } from './services-mode.ts';
 import { checkVersions } from './versions.ts';
 
-const TOO_SLOW = 'check/machine-too-slow';
 const DROPPED = 'check/delay-dropped-packets';
-/** A smaller lag is within the noise of any limit that real processes can meet reliably. */
-const NOTED_LAG_MS = 200;
 
 interface RunnerSettings {
   readonly keepLogs?: string;
@@ -94,10 +89,11 @@ export async function runWithCommands(
     // The members have met errors that no fault has caused.
     if (disks?.mounts.lossError) throw disks.mounts.lossError;
 
-    const { lagMs } = processes;
+    const { stalls, faults, output } = processes;
+    const stalled = stalls.judge({ result, faults: faults.periods, noisySource: output.noisySource });
     const notes = [
       ...readNotes(result),
-      ...notesOnLag(scenario, processes),
+      ...stalled.notes,
       ...notesOnDrops(scenario, processes),
       ...(disks?.mounts.notesOnUnsupportedCalls(scenario) ?? []),
     ];
@@ -105,11 +101,12 @@ export async function runWithCommands(
     // The members' states and data are for the report of a failure. Notes and strict rules can still fail a run that passed.
     mayFail = !result.passed || notes.length > 0 || scenario.watchRules !== undefined;
     const realProcesses = {
-      lagMs,
+      lagMs: stalls.lagMs,
+      ...(stalled.isRepeatable && { isRepeatable: true }),
       clock: processes.wallClock,
       commands: processes.commands.all,
       ...(versions.length > 0 && { versions }),
-      faults: processes.faults.results,
+      faults: faults.results,
       ...(disks && { powerCuts: disks.powerCuts.map(toResult) }),
       ...(mayFail && { members: members.results }),
     };
@@ -134,16 +131,4 @@ function toResult({ host, atMs, losses }: PowerCut): PowerCut {
 function notesOnDrops({ at, silencedNotes }: ScenarioModel, { delayDrops }: RealProcesses): Note[] {
   if (delayDrops === 0 || silencedNotes?.includes(DROPPED)) return [];
   return [createNote('timeline', DROPPED, { count: delayDrops }, at)];
-}
-
-function notesOnLag(
-  { at, silencedNotes }: ScenarioModel,
-  { lagMs, output }: RealProcesses,
-): Note[] {
-  if (lagMs < NOTED_LAG_MS || silencedNotes?.includes(TOO_SLOW)) return [];
-  const noisy = output.noisySource;
-  const hint =
-    noisy &&
-    msg`[noisy-process] ${noisy.program} on ${noisy.host} printed a lot, which may be the cause. Lower its log level.`;
-  return [createNote('timeline', TOO_SLOW, { lag: humanDuration(lagMs) }, at, hint)];
 }

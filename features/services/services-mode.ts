@@ -26,7 +26,7 @@ export function servicesMode(
   kept?: KeptOutput,
   optionalSteps: readonly string[] = [],
 ): RunMode {
-  const { gateway, pace } = processes;
+  const { gateway, pace, stalls } = processes;
   return {
     ...SIMULATED_MODE,
     isReplayable: false,
@@ -47,20 +47,29 @@ export function servicesMode(
       const exits = new MemberExits(runner, members);
       noteUnusableClients(runner);
       const starts = failOnExitAtStart(runner, exits);
+      const stepTimes = stalls.attach(runner);
 
       let setupEndUs = 0;
       let sinceEpochMs = 0;
       return {
         ...starts,
         ...earlyEndHooks(histories, optionalSteps),
-        onChecksPassed: (...passed) => exits.onChecksPassed(...passed),
+        onStepBegin(step, scope) {
+          starts.onStepBegin?.(step, scope);
+          stepTimes.onStepBegin(step, scope);
+        },
+        onChecksPassed(checks, world, sinceUs) {
+          exits.onChecksPassed(checks, world, sinceUs);
+          stepTimes.onChecksPassed(checks);
+        },
         afterSetup() {
           setupEndUs = runner.timeline.now;
           sinceEpochMs = Date.now();
-          processes.beginTimeline();
+          stalls.beginTimeline(setupEndUs);
+          processes.disks?.beginTimeline();
         },
         async afterFinalChecks() {
-          processes.endTimeline();
+          stalls.endTimeline(runner.timeline.now);
           noteSparedData({ launches: processes.commands.allFirstLaunches, sinceEpochMs }, runner);
           if (processes.disks) noteIdleDiskFaults(processes.disks, runner);
           await starts.afterFinalChecks?.();

@@ -3,10 +3,11 @@
  * sessions that failed. Long sessions, outputs and failures are shortened, unless `--verbose` is set.
  */
 
-import { isLocated } from '../../core/result/note.ts';
+import { isMessage } from '../../core/base/errors/message.ts';
+import { isLocated, type Note, STALLED } from '../../core/result/note.ts';
 import { readNotes } from '../../core/result/released-notes.ts';
 import { prepareReportWidths } from '../failure/failure.ts';
-import { formatRunFacts, outcomeBadge, outcomeOf, runNotes } from '../outcome.ts';
+import { formatRunFacts, type NoteLine, outcomeBadge, outcomeOf, runNotes, toNoteLine } from '../outcome.ts';
 import type {
   Reporter,
   ReporterOptions,
@@ -97,7 +98,10 @@ class PrettyReporter extends TextReporter {
     const { lines, isBrief } = printedNotes
       ? { lines: [], isBrief: false }
       : this.details(scenario);
-    const notes = this.notes(scenario).filter((note) => !printedNotes?.includes(note));
+    const stall = this.stallHeadline(scenario);
+    const shownNotes = printedNotes ?? stall;
+    const notes = this.notes(scenario).filter((note) => !shownNotes.includes(note));
+    lines.unshift(...stall);
 
     if (printedNotes) lines.push(...this.failureEnd(scenario), '', ...notes);
     else if (scenario.failure)
@@ -118,14 +122,23 @@ class PrettyReporter extends TextReporter {
   }
 
   private notes(scenario: ScenarioReport): string[] {
-    const { style, options, info } = this;
+    const { options, info } = this;
     const notes = options.verbose
       ? [...describeWatches(scenario.watches ?? []), ...runNotes(scenario)]
       : shortNotes(scenario, info?.isNotedFor);
-    return notes.map(({ text, at }) => {
-      const place = at ? `   ${style.dim(`${at.file}:${at.line}`)}` : '';
-      return formatNote(text + place, style);
-    });
+    return notes.map((note) => this.formatNoteLine(note));
+  }
+
+  /** A stall that may explain a failure comes first, or the reader would look for a defect in the service. */
+  private stallHeadline(scenario: ScenarioReport): string[] {
+    const isDoubt = ({ code, message }: Note) => code === STALLED && isMessage(message) && message.code === code;
+    const note = scenario.failure && readNotes(scenario).filter(isLocated).find(isDoubt);
+    return note ? [this.formatNoteLine(toNoteLine(note))] : [];
+  }
+
+  private formatNoteLine({ text, at }: NoteLine): string {
+    const place = at ? `   ${this.style.dim(`${at.file}:${at.line}`)}` : '';
+    return formatNote(text + place, this.style);
   }
 
   private get hasOneScenario(): boolean {

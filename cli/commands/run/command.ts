@@ -25,6 +25,7 @@ import { uptimeOption } from '../../flags/uptime-flag.ts';
 import {
   readBreakpoint,
   readJobs,
+  readRetries,
   readRunBudget,
   readRunExecutor,
   readShard,
@@ -137,6 +138,13 @@ export const addRun: AddCommand = (program, lazy) =>
       readRunBudget,
     )
     .addOption(allowCommandsOption())
+    .addOption(
+      optionWithEnv(
+        '--retry-stalled <n>',
+        'repeat a run with real processes up to n times if a stall of this machine could have changed its verdict',
+        readRetries,
+      ),
+    )
     .option('--bail', 'stop after the first scenario that fails')
     .addOption(
       optionWithEnv('--timeout <duration>', 'the wall-clock time limit per scenario', readDuration),

@@ -5,6 +5,7 @@ import { placeOfRun, SuiteJudge } from '../../../core/runner/verdict/verdict.ts'
 import { OrderedScheduler } from '../../../features/run/pool/ordered-scheduler.ts';
 import type { RunInfo, RunSummary, ScenarioReport } from '../../../report/reporter.ts';
 import { type ExecutedRun, executeRun, type RunSession, withCommands } from './execute-run.ts';
+import { withRetries } from './retry-stalled.ts';
 import { jobsFor } from './settings.ts';
 
 export type ExecutedRuns = Pick<RunSummary, 'scenarios' | 'notRun'>;
@@ -26,8 +27,14 @@ export async function executeRuns(
   const scheduler = new OrderedScheduler<ExecutedRun>({
     count: interruption.signal ? 0 : runs.length,
     jobs,
-    begin: (index, hooks) =>
-      executeRun(runs[index]!, session, hooks, (report) => failures.add(index, report)),
+    begin(index, hooks) {
+      const planned = runs[index]!;
+      const onFailure = (report: ScenarioReport) => failures.add(index, report);
+      const execute = () => executeRun(planned, session, hooks, onFailure);
+      const discard = (attempt: ExecutedRun) =>
+        completeKeptRun(attempt, planned, info, session, 'the machine stalled');
+      return withRetries({ execute, discard }, settings);
+    },
     isLast: ({ report }) => shouldBail(report),
   });
   interruption.onSignal = () => {
@@ -62,18 +69,7 @@ export async function executeRuns(
       report = await experiments.explain(planned, report, jobs);
     }
 
-    if (report.realProcesses?.logs !== undefined) {
-      const { completeFolder } = await import('../../../features/services/folder/complete.ts');
-      report = await completeFolder({
-        report,
-        chart: executed.chart,
-        scenario: planned.scenario,
-        mask: reporter.mask,
-        loadFiles: () => session.loadAlone!(planned.scenario.file),
-        settings: info.settings,
-      });
-    }
-
+    report = await completeKeptRun({ ...executed, report }, planned, info, session);
     reports.push(report);
     await reporter.emit('onScenarioEnd', report, executed.chart);
     if (shouldBail(report)) break;
@@ -83,6 +79,22 @@ export async function executeRuns(
   scheduler.close();
   progress?.close();
   return { scenarios: reports, notRun: runs.slice(reports.length).map(scenarioRef) };
+}
+
+/** @param doubt why the run's verdict does not count, if it does not */
+async function completeKeptRun(
+  { report, chart }: ExecutedRun,
+  planned: PlannedRun,
+  { settings }: RunInfo,
+  { reporter, loadAlone }: RunSession,
+  doubt?: string,
+): Promise<ScenarioReport> {
+  if (report.realProcesses?.logs === undefined) return report;
+
+  const { completeFolder } = await import('../../../features/services/folder/complete.ts');
+  const { scenario } = planned;
+  const loadFiles = () => loadAlone!(scenario.file);
+  return completeFolder({ report, chart, scenario, mask: reporter.mask, loadFiles, settings, doubt });
 }
 
 /** Failures that are known while their task still runs, by the index of the run. */

@@ -24,6 +24,8 @@ export interface RunSettings {
   /** Undefined if the selected runs and the machine decide; see {@link jobsFor}. */
   readonly jobs: number | undefined;
   readonly bail: boolean;
+  /** How often a run may be repeated after a stall of the machine. */
+  readonly stallRetries: number;
   /** Undefined if the run is not strict. */
   readonly strictLevel: StrictLevel | undefined;
   /** Wall-clock limit of one run. */
@@ -63,6 +65,7 @@ export function resolveRunSettings(flags: RunFlags, command: Command): RunSettin
     jobs: jobsFromFlags(flags),
     timeoutMs: timeout === undefined ? undefined : Math.max(1, timeout / 1_000),
     bail: flags.bail ?? false,
+    stallRetries: flags.retryStalled ?? 0,
     strictLevel,
     traceFile: trace,
     keepLogs: flags.keepLogs,

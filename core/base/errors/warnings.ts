@@ -185,9 +185,8 @@ export const WARNINGS = {
     hint: 'Send less at once, or limit the delay with `ports`. If `net.core.rmem_max` is below 8388608, raise it with `sysctl`.',
   },
   'check/machine-too-slow': {
-    message:
-      'this machine was too slow to keep up: the simulation fell {lag} behind the real processes, so they got more time than the limits allow',
-    hint: 'Repeat the run on a less busy machine.',
+    message: 'this machine stalled for {lag}, which may have changed the verdict',
+    hint: 'Repeat the run, or let `--retry-stalled 2` do that.',
   },
   'check/old-line': {
     message:

@@ -2,7 +2,9 @@
 programs:
   Postgres:
     formed-by: synchronous
-    # Debian and Ubuntu install the server's programs outside the PATH, so add their directory.
-    command: env PATH="$PATH:$(ls -dv /usr/lib/postgresql/*/bin | tail -n 1)" ${{ dir }}/start
+    command: sh with-postgres.sh ${{ dir }}/start
+    version: { command: sh with-postgres.sh postgres --version, at-least: "12" }
+  Sql:
+    version: { command: psql --version }
   Wipe: { command: 'rm -r "${{ data }}/pg"' }
-  Clone: { command: 'pg_basebackup -U postgres -D "${{ data }}/pg" -R -c fast' }
+  Clone: { command: 'sh with-postgres.sh pg_basebackup -U postgres -D "${{ data }}/pg" -R -c fast' }

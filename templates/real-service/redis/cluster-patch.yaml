@@ -2,6 +2,7 @@
 programs:
   Redis:
     command: redis-server ${{ dir }}/redis.conf --appendfsync always --min-replicas-to-write 1
+    version: { command: redis-server --version, at-least: "6.2" }
     workload:
       operations:
         add:
@@ -10,3 +11,4 @@ programs:
           # That covers a crash of the master, but not every partition.
           ok: { text: { matches: '^1\n[1-9]$' } }
           failed: { text: [READONLY You can't write, NOREPLICAS Not enough] }
+  Cli: { version: { command: redis-cli --version, at-least: "6.2" } }

@@ -32,9 +32,13 @@ jobs:
       - run: npm install
       - run: npx quorate run --allow-commands --keep-logs logs
       # A real run cannot be replayed, so its logs and history are the only evidence.
+      # Without the archive, the upload would drop hidden files, and reject a file with a colon in its name.
+      - name: Pack the logs
+        if: always()
+        run: mkdir -p logs && tar -czSf findings.tar.gz logs
       - uses: actions/upload-artifact@v7
         if: always()
         with:
           name: findings
-          path: logs
+          path: findings.tar.gz
           overwrite: true

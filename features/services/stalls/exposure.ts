@@ -1,0 +1,77 @@
+/**
+ * Decides which stalls could have changed a verdict.
+ *
+ * Each timed part of a run is exposed to the stalls in certain periods, and has a margin. `within: 1m` that was met
+ * after 3 s is exposed for those 3 s, with a margin of 57 s: only more lag than that could have turned a miss into a
+ * pass. `for: 5s` has no margin, since a violation can be arbitrarily short.
+ */
+
+import type { Span } from '../../../core/plugin/values/source.ts';
+import type { Check } from '../../../core/scenario/step-parts.ts';
+import type { Stall } from './meter.ts';
+
+/** Less than this is within the noise of any limit that real processes can meet reliably. */
+export const NOISE_US = 200_000;
+/** What happens this close to a stall may have been waiting for its end. */
+const INSTANT_US = 10_000;
+
+export type Period = readonly [fromUs: number, toUs: number];
+
+/**
+ * What a stall may have done:
+ * - `extra-time`: let the service meet a limit that it has really missed;
+ * - `hidden`: kept Quorate from seeing a violation, or from seeing that something came too early;
+ * - `longer-fault`, `late-fault`: made a fault differ from the one in the timeline;
+ * - `failure`: caused the run's failure.
+ */
+export type StallEffect = 'extra-time' | 'hidden' | 'longer-fault' | 'late-fault' | 'failure';
+
+/** The step or check that is exposed. */
+export interface Subject {
+  readonly title: string;
+  readonly at: Span;
+  /** For their `without`. */
+  readonly checks?: readonly Check[];
+}
+
+export interface Exposure {
+  readonly subject: Subject;
+  readonly effect: StallEffect;
+  readonly periods: readonly Period[];
+  readonly marginUs?: number;
+}
+
+export interface StallDoubt extends Exposure {
+  readonly stalledUs: number;
+}
+
+export function doubtsAmong(
+  exposures: readonly Exposure[],
+  stalls: readonly Stall[],
+): StallDoubt[] {
+  return exposures.flatMap((exposure) => {
+    const { effect, periods, marginUs = 0 } = exposure;
+    const charged = stalls.filter((stall) => periods.some((period) => overlaps(stall, period)));
+
+    // Virtual time goes on during the rest of a stall, so only its lag adds time.
+    const addsTime = effect === 'extra-time' || effect === 'longer-fault';
+    const stalledUs = total(charged, addsTime ? 'lagUs' : 'durationUs');
+    return stalledUs >= NOISE_US && stalledUs > marginUs ? { ...exposure, stalledUs } : [];
+  });
+}
+
+export function total(stalls: readonly Stall[], field: 'lagUs' | 'durationUs'): number {
+  return stalls.reduce((sum, stall) => sum + stall[field], 0);
+}
+
+export function overlaps(stall: Stall, [fromUs, toUs]: Period): boolean {
+  return fromUs < toUs && stall.fromUs < toUs && fromUs < stall.toUs;
+}
+
+export function around(timeUs: number): Period {
+  return [timeUs - INSTANT_US, timeUs + INSTANT_US];
+}
+
+export function clipped(periods: readonly Period[], [fromUs, toUs]: Period): Period[] {
+  return periods.map(([from, to]) => [Math.max(from, fromUs), Math.min(to, toUs)]);
+}

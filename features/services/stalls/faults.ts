@@ -1,0 +1,36 @@
+/** The exposures of faults: where could a stall have made a fault differ from the one in the timeline? */
+
+import type { Step } from '../../../core/scenario/model.ts';
+import type { FaultPeriod } from '../real-faults.ts';
+import { around, clipped, type Exposure, type Period } from './exposure.ts';
+import { checksOf, isFixedWait, type TimedSteps } from './step-times.ts';
+
+/**
+ * A fault has a stated length if it has `for`, or if fixed waits come before its end. One that lasts until a check has
+ * passed has none, so a stall cannot make it too long.
+ */
+export function exposuresOfFaults(
+  faults: readonly FaultPeriod[],
+  { steps, fixedWaits }: TimedSteps,
+): Exposure[] {
+  return faults.flatMap(({ path, startUs, endUs }) => {
+    const { step, previous } = steps.find(({ scope }) => scope.path === path) ?? {};
+    if (step?.verb !== 'fault') return [];
+
+    const exposures: Exposure[] = [];
+    if (endUs !== undefined) {
+      const whole: Period = [startUs, endUs];
+      const periods = step.lasts === undefined ? clipped(fixedWaits, whole) : [whole];
+      exposures.push({ subject: step, effect: 'longer-fault', periods });
+    }
+    if (step.armed || (previous && marksMoment(previous)))
+      exposures.push({ subject: step, effect: 'late-fault', periods: [around(startUs)] });
+    return exposures;
+  });
+}
+
+/** A fault straight after a command or an event aims at that moment, such as the time before a write is synced. */
+function marksMoment(step: Step): boolean {
+  if (step.verb === 'wait') return checksOf(step).length > 0;
+  return (step.verb === 'run' || step.verb === 'type') && !isFixedWait(step);
+}

@@ -1,0 +1,7 @@
+programs:
+  Mongod:
+    version: { command: mongod --version, at-least: "4.4" }
+  Adapter:
+    version:
+      command: python3 -c 'import pymongo; print("pymongo", pymongo.version)'
+      at-least: "4.2"
