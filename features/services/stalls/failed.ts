@@ -54,7 +54,10 @@ export function exposuresOfFailure(
   if (deadlineUs !== undefined && deadlineUs <= failedUs && !failure.hadHeld)
     return [exposed([around(deadlineUs)]), exposed([[limit!.startUs, deadlineUs]], limit!.max / 2)];
 
-  const reactionStartUs = Math.min(failedUs - REACTION_US, step?.verb === 'run' ? startUs! : failedUs);
+  const reactionStartUs = Math.min(
+    failedUs - REACTION_US,
+    step?.verb === 'run' ? startUs! : failedUs,
+  );
   return [exposed([...grace, [reactionStartUs, failedUs]])];
 }
 

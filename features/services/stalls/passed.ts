@@ -17,10 +17,7 @@ type EndedStep = TimedStep & { readonly result: StepResult };
 
 const CHECKING_VERBS: readonly Step['verb'][] = ['expect', 'run', 'type', 'transcript'];
 
-export function exposuresOfPasses(
-  steps: readonly TimedStep[],
-  runner: TimelineRunner,
-): Exposure[] {
+export function exposuresOfPasses(steps: readonly TimedStep[], runner: TimelineRunner): Exposure[] {
   const { scenario, runWatch } = runner;
   const watched = runWatch?.record.checks ?? [];
   const passed = steps.filter(
@@ -61,7 +58,8 @@ function timeLimitExposures(timed: EndedStep, watched: readonly RecordedCheck[])
 
   const subject = { ...step, checks };
   const { startUs, min, max } = limit ?? { startUs: timed.startUs, min: 0, max: 0 };
-  const heldUs = heldTimeOf(timed);
+  // Without `within`, a command may take as long as it needs.
+  const heldUs = limit ? heldTimeOf(timed) : startUs;
   const trueSinceUs = Math.min(heldUs, earliestKnownTruth(timed, watched) ?? heldUs);
 
   const upperBound: Exposure = {
@@ -92,7 +90,9 @@ function earliestKnownTruth(
     ({ stepAt, stepEndedUs }) => stepAt === step.at && stepEndedUs === toUs(result.endMs),
   );
   if (step.verb !== 'expect' || recorded.length < step.checks.length) return undefined;
-  return Math.max(...recorded.map((check) => turnedTrueUs(check) ?? check.past[0]?.time ?? check.passedUs));
+  return Math.max(
+    ...recorded.map((check) => turnedTrueUs(check) ?? check.past[0]?.time ?? check.passedUs),
+  );
 }
 
 /** `for`, and a group's `always`, `never` and `whenever`. */
@@ -105,7 +105,10 @@ function lastingExposures(timed: EndedStep): Exposure[] {
   return [{ subject: step, effect: 'hidden', periods: [[heldUs, heldUs + step.throughout]] }];
 }
 
-function monitorExposures({ always, never, whenever = [] }: MonitoredChecks, period: Period): Exposure[] {
+function monitorExposures(
+  { always, never, whenever = [] }: MonitoredChecks,
+  period: Period,
+): Exposure[] {
   const subjects = [
     ...always.map((check) => ({ title: `always: ${check.title}`, at: check.at, checks: [check] })),
     ...never.map((check) => ({ title: `never: ${check.title}`, at: check.at, checks: [check] })),
@@ -139,7 +142,7 @@ function metricExposures({ step, metrics }: EndedStep): Exposure[] {
     const { max } = boundsOf(expected);
     // Under `not`, a lower bound is an upper one.
     const isCombined = !checksOf(step).includes(check);
-    if (isAboutLosses(check) || (max === Infinity && !isCombined)) return [];
+    if (isAboutLosses(check) || (max >= Number.MAX_SAFE_INTEGER && !isCombined)) return [];
 
     const isDuration = 'unit' in measured && measured.unit === 'duration';
     const marginUs = isDuration && !isCombined ? max - measured.value : 0;

@@ -50,7 +50,10 @@ export interface TimedSteps {
   readonly fixedWaits: readonly Period[];
 }
 
-type MetricOptions = Readonly<Record<'measure', string> & Record<'since' | 'during' | 'outside', string | undefined> & { is: Matcher }>;
+type MetricOptions = Readonly<
+  Record<'measure', string> &
+    Record<'since' | 'during' | 'outside', string | undefined> & { is: Matcher }
+>;
 
 export class StepTimes {
   private readonly begun: BegunStep[] = [];
@@ -65,7 +68,9 @@ export class StepTimes {
 
   onChecksPassed(checks: readonly Check[]): void {
     const { measures, startedAt, timeline } = this.runner;
-    const owner = this.begun.findLast(({ step }) => step.verb === 'expect' && step.checks === checks);
+    const owner = this.begun.findLast(
+      ({ step }) => step.verb === 'expect' && step.checks === checks,
+    );
     if (!owner) return;
 
     const { names } = owner.scope;
@@ -83,7 +88,10 @@ export class StepTimes {
     const { runner } = this;
     // All steps of `eventually` have the same path.
     const results = new Map(
-      runner.steps.map((result) => [`${result.path} ${result.line} ${toUs(result.startMs)}`, result]),
+      runner.steps.map((result) => [
+        `${result.path} ${result.line} ${toUs(result.startMs)}`,
+        result,
+      ]),
     );
 
     const steps: TimedStep[] = [];

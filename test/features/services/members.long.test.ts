@@ -78,7 +78,7 @@ test('a command that cannot start fails at once, with its output', async () => {
 });
 
 test('the report says when the simulation fell behind', async () => {
-  const begin = () => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 400);
+  const begin = () => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 600);
   const stall = {
     summary: 'Blocks the thread',
     options: {},
@@ -92,7 +92,11 @@ test('the report says when the simulation fell behind', async () => {
     faults: { stall },
   });
   const cluster = { plugins: [], programs: { Member: IDLE }, hosts: ONE };
-  const timeline = [{ fault: 'slow/stall' }, { wait: '10ms' }];
+  const timeline = [
+    { fault: 'slow/stall' },
+    { wait: '10ms' },
+    { expect: { count: 'Member', is: 1 } },
+  ];
   const { result } = await play({ cluster, timeline }, { allowCommands: true, plugins: [slow] });
   expect(result.vacuous.map(({ code }) => code)).toContain('check/machine-too-slow');
 });

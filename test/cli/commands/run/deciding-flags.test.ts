@@ -48,7 +48,7 @@ const FLAGS: Record<
   watch: 'decides nothing',
   why: 'decides nothing',
   whyRuns: 'decides nothing',
-  retryStalled: 'not repeatable',
+  retryStalled: 'decides nothing',
 };
 
 test('the keys that decide a run are those whose flags set a deciding setting', () => {

@@ -1,0 +1,73 @@
+/** What counts as a stall, on a clock that the test moves. */
+
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { StallMeter } from '../../../../features/services/stalls/meter.ts';
+
+const MS = 1_000;
+
+function startMeter() {
+  const clock = { nowUs: 1_000 * MS, lagUs: 0, wall: () => clock.nowUs };
+  const meter = new StallMeter(clock);
+  const pass = (virtualMs: number, lagMs = 0) => {
+    clock.nowUs += virtualMs * MS;
+    clock.lagUs += lagMs * MS;
+  };
+  const sample = () => meter.sample(clock.nowUs);
+  sample();
+  return { meter, pass, sample };
+}
+
+test('neither the start of the clock nor an ordinary wait is a stall', () => {
+  const { meter, pass, sample } = startMeter();
+  pass(190);
+  sample();
+  expect(meter.stalls).toEqual([]);
+});
+
+test('a stall in an idle run has no lag', () => {
+  const { meter, pass, sample } = startMeter();
+  pass(1_100);
+  sample();
+  expect(meter.stalls).toEqual([
+    { fromUs: 1_000 * MS, toUs: 2_100 * MS, durationUs: 1_000 * MS, lagUs: 0 },
+  ]);
+});
+
+test('small steps of lag add up to one stall, and a later one is separate', () => {
+  const { meter, pass, sample } = startMeter();
+  for (const lagMs of [50, 50, 0, 30]) {
+    pass(10, lagMs);
+    sample();
+  }
+  expect(meter.stalls.map(({ lagUs }) => lagUs / MS)).toEqual([100, 30]);
+});
+
+test("Quorate's own work is no stall, and the time of its end is kept", async () => {
+  const { meter, pass, sample } = startMeter();
+  for (let task = 0; task < 5; task++) {
+    await meter.duringOwnWork(1_001 * MS, async () => pass(0, 150));
+    sample();
+  }
+  expect(meter.stalls).toEqual([]);
+  expect(meter.completionOf(1_000 * MS)).toBe(1_750 * MS);
+  expect(meter.completionOf(900 * MS)).toBeUndefined();
+});
+
+test.each([
+  ['turns', 10, 0],
+  ['stands still', 1, 900],
+])('during long work, while the event loop %s', async (_, readings, lagMs) => {
+  const { meter, pass, sample } = startMeter();
+  const readClock = vi.spyOn(meter as unknown as { readClock(): void }, 'readClock');
+  onTestFinished(() => readClock.mockRestore());
+
+  await meter.duringOwnWork(0, async () => {
+    for (let reading = 0; reading < readings; reading++) {
+      pass(0, 1_000 / readings);
+      readClock.mockClear();
+      await vi.waitUntil(() => readClock.mock.calls.length > 0, { timeout: 60_000, interval: 10 });
+    }
+  });
+  sample();
+  expect((meter.stalls[0]?.lagUs ?? 0) / MS).toBe(lagMs);
+});

@@ -1,0 +1,38 @@
+/** A real stall, from the command line. The member stops Quorate's process in its first run only. */
+
+import { expect, test } from 'vitest';
+import { start } from '../../../support/cli.ts';
+import { tempProject } from '../../../support/temp-project.ts';
+
+const STALL_ONCE = `[ -e stalled ] && exit; touch stalled
+quorate=$(cut -d ' ' -f 4 /proc/$PPID/stat); kill -STOP $quorate; sleep 3; kill -CONT $quorate`;
+
+function stallingProject() {
+  const programs = {
+    Member: { command: 'echo is up; exec sleep 600', states: { up: 'is up' } },
+    Stall: { command: STALL_ONCE },
+  };
+  const scenario = {
+    cluster: { plugins: [], programs, hosts: { s1: { roles: 'Member' } } },
+    timeline: [{ host: 's1', run: 'Stall & sleep 0.5; wait $!', expect: { took: 'at most 2s' } }],
+  };
+  return tempProject({ 'test.yaml': JSON.stringify(scenario) });
+}
+
+const RUN = ['run', 'test.yaml', '--allow-commands', '--strict-level', '3'];
+
+test('the first line names the stall, the check and the remedy', async () => {
+  const { code, stdout } = await start(RUN, {}, stallingProject().root).ended;
+  expect(code).toBe(1);
+  expect(stdout.split('\n')[0]).toMatch(/run: Stall.*this machine stalled for .*--retry-stalled 2/);
+});
+
+test('`retryStalled` repeats the run, and keeps the logs of both attempts', async () => {
+  const { root, read, write } = stallingProject();
+  write('quorate.config.yaml', 'retryStalled: 5');
+
+  const { code, stdout } = await start([...RUN, '--keep-logs', 'logs'], {}, root).ended;
+  expect(code, stdout).toBe(0);
+  expect(stdout).toMatch(/another attempt .* `logs\/test`/);
+  expect(read('logs/test/README.md')).toContain('inconclusive');
+});
