@@ -13,6 +13,7 @@ import type { ProcessSystem } from '../simulator/host/process/process-system.ts'
 import type { StartChange } from '../simulator/host/process/start-changes.ts';
 import type { Connection, System } from '../simulator/host/system.ts';
 
+export { withoutMiddle } from '../base/util/long-text.ts';
 export { localizeTemporal } from '../base/util/temporal-locale.ts';
 export { asShownOnTerminal } from '../base/util/terminal-escapes.ts';
 export type { Inode, OpenNode } from '../simulator/host/disk/device.ts';

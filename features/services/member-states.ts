@@ -1,5 +1,6 @@
 /** Follows the state and the last output of each member, for the report of a failure. */
 
+import { withoutMiddle } from '../../core/base/util/long-text.ts';
 import type { MemberResult } from '../../core/result/result.ts';
 import { commandPrograms } from '../../core/scenario/real-members.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
@@ -7,7 +8,7 @@ import type { RecordOf, TraceRecord } from '../../core/simulator/kernel/trace.ts
 import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
 
 const KEPT_LINES = 10;
-const MAX_LINE_LENGTH = 500;
+const MAX_LINE_LENGTH = 1_000;
 
 type Evidence = NonNullable<MemberResult['evidence']>;
 type Update = (data: TraceRecord['data'], member: MemberResult) => Partial<MemberResult>;
@@ -40,7 +41,11 @@ export class MemberStates {
 
     runner.timeline.on(EVENT_KIND.started, (record) => this.onStart(record, runner));
     updateOn('node/printed', ({ text }, { output }) =>
-      text === '' ? {} : { output: [...output.slice(1 - KEPT_LINES), shorten(String(text))] },
+      text === ''
+        ? {}
+        : {
+            output: [...output.slice(1 - KEPT_LINES), withoutMiddle(String(text), MAX_LINE_LENGTH)],
+          },
     );
     updateOn('node/polled', ({ outcome, text }) => ({
       evidence: { source: outcome, text } as Evidence,
@@ -98,8 +103,4 @@ function evidenceOfNewState({ evidence, output }: MemberResult): Evidence | unde
   const isPolled = evidence !== undefined && evidence.source !== 'printed';
   const text = output.at(-1);
   return isPolled || text === undefined ? evidence : { source: 'printed', text };
-}
-
-function shorten(line: string): string {
-  return line.length > MAX_LINE_LENGTH ? `${line.slice(0, MAX_LINE_LENGTH)}…` : line;
 }

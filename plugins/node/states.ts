@@ -6,11 +6,12 @@ import {
   type StatePatterns,
   testMatcher,
   UNKNOWN_STATE,
+  withoutMiddle,
 } from '../../core/plugin/guest.ts';
 import type { System } from '../../core/plugin/index.ts';
 import { traceOf } from './trace.ts';
 
-const MAX_QUOTED_LENGTH = 200;
+const MAX_QUOTED_LENGTH = 1_000;
 
 export function lineReader(
   sys: System,
@@ -51,10 +52,8 @@ export function answerReader(
   };
 }
 
-/** The ellipsis lets reports mask a secret that is cut short. */
 function quote(answer: string): string {
-  const start = answer.slice(0, MAX_QUOTED_LENGTH).replaceAll('\n', ' ');
-  return answer.length > MAX_QUOTED_LENGTH ? `${start}…` : start;
+  return withoutMiddle(answer, MAX_QUOTED_LENGTH).replaceAll('\n', ' ');
 }
 
 function stateOf(text: string, lines: StatePatterns): string | undefined {

@@ -19,6 +19,7 @@ import type { EventDefinition } from '../../core/plugin/declarations/define.ts';
 import { areBuiltIn } from '../../core/plugin/loading/reserved.ts';
 import type { ChainLink, ChartEvent, EventQuery, ProcessEvent } from '../../core/result/chart.ts';
 import type { CauseLink } from '../../core/result/failure-facts.ts';
+import type { ClusterModel } from '../../core/scenario/model.ts';
 import { isSetupPath } from '../../core/scenario/step-path.ts';
 import { translatableTitle } from '../../core/scenario/step-title.ts';
 import { EVENT_KIND, UNSYNCED_PREFIX } from '../../core/simulator/host/kinds.ts';
@@ -61,6 +62,7 @@ const MAX_FILES = 2;
 const MAX_PART_LENGTH = 7;
 
 export interface ExplainerSources extends TraceIndexSources {
+  readonly cluster: TraceIndexSources['cluster'] & Pick<ClusterModel, 'programs'>;
   /** Host names by lane. */
   readonly names: readonly string[];
 }
@@ -347,7 +349,7 @@ export class Explainer {
   private eventSentence(record: TraceRecord, definition: EventDefinition): Text {
     const { kind, data } = record;
     const { cluster } = this.sources;
-    const shown = shownFields(record);
+    const shown = shownFields(record, cluster);
     const fields = { ...data, ...mapValues(shown, english) };
     const facts = { ...factsOf(data), ...definition.facts?.(data as never, cluster), ...shown };
     const what = this.traceIndex.beginOf(record)?.data.what;
@@ -361,11 +363,19 @@ export class Explainer {
 }
 
 /** The fields of an event that a report shows differently from the trace. */
-function shownFields(record: TraceRecord): Record<string, Text> {
+function shownFields(
+  record: TraceRecord,
+  { programs }: ExplainerSources['cluster'],
+): Record<string, Text> {
   const { kind, data } = record;
   const awaited = kind === EVENT_KIND.timeout && timeoutDescription(record);
   if (awaited) return { label: awaited, awaited };
-  return kind === WORKLOAD_KIND.ended ? { why: shortenMessage(String(data.why)) } : {};
+
+  // Only the errors of simulated software are known to begin with what matters.
+  const isSimulated = !programs?.some(({ command }) => command);
+  return kind === WORKLOAD_KIND.ended && isSimulated
+    ? { why: shortenMessage(String(data.why)) }
+    : {};
 }
 
 /** Formats an event's fields for display: ids in hexadecimal, and lists separated by spaces. */

@@ -95,8 +95,8 @@ function linesWithEffects(fact: ReportFact, format: ScreenFormat, parent?: Repor
   ];
 }
 
-function maxHeight({ kind, text, gist }: ReportFact, { mayAdvise }: ScreenFormat): number {
-  if (kind === 'stack' && gist === undefined) return Number.POSITIVE_INFINITY;
+function maxHeight({ kind, text, gist, isWhole }: ReportFact, { mayAdvise }: ScreenFormat): number {
+  if (isWhole || (kind === 'stack' && gist === undefined)) return Number.POSITIVE_INFINITY;
   if (kind === 'actual' && mayAdvise && fits(english(text).split('\n'), MAX_SENTENCE_HEIGHT))
     return MAX_SENTENCE_HEIGHT;
 

@@ -9,16 +9,23 @@ import {
   parseIfJson,
   singleValue,
   testMatcher,
+  withoutMiddle,
 } from '../../../core/plugin/guest.ts';
 import type { Matcher } from '../../../core/plugin/index.ts';
 import type { Answer } from './send.ts';
 
 const MAX_QUOTED_LENGTH = 100;
+/** A run with real processes cannot be repeated to see more. */
+const MAX_REAL_QUOTED_LENGTH = 1_000;
 
 /** Operations of the built-in models that return no value, unless `output` names a field. */
 const WRITES = ['write', 'put', 'delete', 'add', 'append', 'enqueue', 'cas'];
 
-export function outcomeOf(answer: Answer, operation: OperationPlan, model: string): Outcome {
+export function outcomeOf(
+  answer: Answer,
+  operation: OperationPlan,
+  { model, isReal }: { readonly model: string; readonly isReal: boolean },
+): Outcome {
   if ('why' in answer) {
     const { why, wasSent } = answer;
     return wasSent ? { end: 'unknown', why } : { end: 'failed', why, isUnsent: true };
@@ -35,7 +42,10 @@ export function outcomeOf(answer: Answer, operation: OperationPlan, model: strin
         (!pattern.text || pattern.text.some((part) => matchesText(part, text + errors))),
     );
 
-  const quoted = (errors || text).trim().replace(/\s+/g, ' ').slice(0, MAX_QUOTED_LENGTH);
+  const said = (errors || text).trim().replace(/\s+/g, ' ');
+  const quoted = isReal
+    ? withoutMiddle(said, MAX_REAL_QUOTED_LENGTH)
+    : said.slice(0, MAX_QUOTED_LENGTH);
   const why = `${isHttp ? 'status' : 'exit code'} ${code}${quoted && `: ${quoted}`}`;
   if (isAmong(unknown)) return { end: 'unknown', why };
   if (isAmong(failed)) return { end: 'failed', why };

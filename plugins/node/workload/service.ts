@@ -56,7 +56,7 @@ export function serviceOf(
 }
 
 function workloadOf(
-  { name, http }: ProgramPlan,
+  { name, http, command }: ProgramPlan,
   plan: WorkloadPlan,
   adapter: ProgramPlan | undefined,
 ): WorkloadDefinition {
@@ -74,7 +74,7 @@ function workloadOf(
       const recipient = adapter ? { server: '127.0.0.1', port: adapter.http } : { port: http };
       const answer = await send(sys, operation, { ...request }, { ...request, ...recipient });
       if (adapter && 'why' in answer) requireAdapter(sys, adapter);
-      return outcomeOf(answer, operation, model);
+      return outcomeOf(answer, operation, { model, isReal: command !== undefined });
     },
   });
 

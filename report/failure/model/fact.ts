@@ -57,6 +57,8 @@ export interface ReportFact {
   readonly kind: FactKind;
   /** Only the full report has it. The default screen has the other facts, up to the counts in fit-report.ts. */
   readonly isDetail?: boolean | undefined;
+  /** It quotes the error of a real process, so the screen does not cut it. */
+  readonly isWhole?: boolean;
   /** It stands for facts that are left out. */
   readonly isOmissionNotice?: boolean;
   /** It may have several lines. */

@@ -12,9 +12,14 @@ const MAX_QUOTE_LENGTH = 70;
 
 /** The first few processes are always shown, because a run with real processes cannot be repeated with `-v`. */
 export function memberFacts(members: readonly MemberResult[]): ReportFact[] {
+  // Members usually fail alike, so the last output of one is enough.
+  const firstCrashed = members.find(({ exit }) => exit && exit.code !== 0 && !exit.signal);
+
   return members.flatMap((member, position) => {
     const isDetail = position >= MAX_SHOWN_MEMBERS;
-    return compact([stateFact(member, isDetail), outputFact(member, isDetail)]);
+    const output = outputFact(member, isDetail);
+    const whole = output && { ...output, gist: undefined, isDetail: false, isWhole: true };
+    return compact([stateFact(member, isDetail), member === firstCrashed ? whole : output]);
   });
 }
 
@@ -24,8 +29,15 @@ function stateFact(member: MemberResult, isDetail: boolean): ReportFact {
   const quote = quotedEvidence(member);
   if (!quote) return { kind: 'member', isDetail, text: head };
 
+  const isError = evidence?.source === 'failed';
   const gist = evidence?.source === 'printed' ? withLogLine(head, quote) : undefined;
-  return { kind: 'member', isDetail, text: concat`${head}: ${quote}`, gist };
+  return {
+    kind: 'member',
+    isDetail,
+    text: concat`${head}: ${quote}`,
+    gist,
+    ...(isError && { isWhole: true }),
+  };
 }
 
 function outputFact(member: MemberResult, isDetail: boolean): ReportFact | undefined {

@@ -49,7 +49,10 @@ export function failureReport(
   };
 
   const hosts = new Map(sections.addresses.map(({ address, host }) => [address, host]));
-  return mapFacts(report, (fact) => withHostNames(fact, hosts));
+  const quotesRealError = ({ kind }: ReportFact) => kind === 'error' && run.realProcesses;
+  return mapFacts(report, (fact) =>
+    withHostNames(quotesRealError(fact) ? { ...fact, isWhole: true } : fact, hosts),
+  );
 }
 
 /**
