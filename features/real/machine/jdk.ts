@@ -11,8 +11,10 @@ import { findProgram } from './programs.ts';
 
 /** The range in which our launchers and helpers were tested. Plugins and releases may narrow it. */
 const JAVA = { oldest: 11, newest: 25 };
-/** The Java release whose package is suggested, if it is in the range. */
-const USUAL_JAVA = 17;
+/** `default-jdk-headless` is 11 on Ubuntu 22.04, 17 on Debian 12, and 21 on Debian 13 and on Ubuntu 24.04 to 25.04. */
+const DEFAULT_PACKAGE = { oldest: 11, newest: 21 };
+/** Each of these Debian releases has no JDK older than its default. Ubuntu has all of them. */
+const JDK_OF_DEBIAN = { 12: 17, 13: 21 };
 
 export interface Jdk {
   readonly home: string;
@@ -68,15 +70,24 @@ export function missingJdk(
     return [`releases that run on the same JDK (${demands.join('; ')})`];
   }
 
-  const suggested = Math.min(Math.max(USUAL_JAVA, oldest), newest);
-  const words = [
-    describeRange({ oldest, newest }),
-    `(openjdk-${suggested}-jdk-headless)`,
-    'in JAVA_HOME',
-  ];
+  const range = { oldest, newest };
+  const words = [describeRange(range), `(${describePackages(range)})`, 'in JAVA_HOME'];
   if (ranges.length > 0) words.push(`for ${ranges.map(({ release }) => release).join(' and ')}`);
   if (jdk) words.push(`instead of JDK ${jdk.version}`);
   return [words.join(' ')];
+}
+
+function describePackages({ oldest, newest }: Omit<JavaRange, 'release'>): string {
+  if (oldest <= DEFAULT_PACKAGE.oldest && newest >= DEFAULT_PACKAGE.newest)
+    return 'default-jdk-headless';
+
+  const packageOf = (java: number) => `openjdk-${java}-jdk-headless`;
+  const fits = (java: number) => java >= oldest && java <= newest;
+  const onUbuntu = [JDK_OF_DEBIAN[12], JDK_OF_DEBIAN[13]].find(fits) ?? oldest;
+  const onDebian = Object.entries(JDK_OF_DEBIAN).map(
+    ([release, java]) => `Debian ${release}: ${fits(java) ? packageOf(java) : 'none'}`,
+  );
+  return [`Ubuntu: ${packageOf(onUbuntu)}`, ...onDebian].join('; ');
 }
 
 /** The list is empty if the plugin runs on every JDK that was tested. */

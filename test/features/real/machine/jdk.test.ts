@@ -24,12 +24,20 @@ test.each([
 });
 
 test.each([
-  ['1.8.0_402', '3.3.6', 'a JDK from 11 to 22 (openjdk-17-jdk-headless)'],
+  ['1.8.0_402', '3.3.6', 'a JDK from 11 to 22 (default-jdk-headless)'],
   ['22.0.2', '3.3.6', undefined],
-  ['25.0.1', '3.3.6', 'a JDK from 11 to 22 (openjdk-17-jdk-headless)'],
-  ['11.0.1', '3.5.0', 'a JDK from 17 to 22 (openjdk-17-jdk-headless)'],
+  ['25.0.1', '3.3.6', 'a JDK from 11 to 22 (default-jdk-headless)'],
+  [
+    '11.0.1',
+    '3.5.0',
+    'a JDK from 17 to 22 (Ubuntu: openjdk-17-jdk-headless; Debian 12: openjdk-17-jdk-headless; Debian 13: openjdk-21-jdk-headless)',
+  ],
   ['11.0.1', '2.10.2', undefined],
-  ['17.0.2', '2.10.2', 'JDK 11 (openjdk-11-jdk-headless)'],
+  [
+    '17.0.2',
+    '2.10.2',
+    'JDK 11 (Ubuntu: openjdk-11-jdk-headless; Debian 12: none; Debian 13: none)',
+  ],
 ])('with JDK %s, Hadoop %s lacks %s', (version, release, needed) => {
   vi.stubEnv('JAVA_HOME', '');
   expect(missingJdk({ home: '/jdk', version }, [hadoop], { hadoop: release })).toEqual(
