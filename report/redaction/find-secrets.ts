@@ -36,7 +36,7 @@ export function findSecrets(input: unknown, readers: FormatReaders): FoundSecret
 }
 
 /** `named` and `typed` values always count, `suspect` and `prose` ones only if distinctive, and `opaque` ones never. */
-function isSecret({ value, evidence }: SecretCandidate): boolean {
+export function isSecret({ value, evidence }: SecretCandidate): boolean {
   return isDeclared(evidence) || (evidence !== 'opaque' && isDistinctive(value.text));
 }
 

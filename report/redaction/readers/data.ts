@@ -1,6 +1,8 @@
 /** Finds the secrets in nested data: a parsed YAML file, a loaded model or parameters. A field's name tells its format. */
 
+import { posix } from 'node:path';
 import type { FormatReaders, SecretCandidate } from './candidate.ts';
+import { inKeyFile, isKeyFileName, keyFilesNamedIn } from './key-files.ts';
 import { MappedText, toMappedText } from './mapped-text.ts';
 import { commandLineOf } from './program-commands.ts';
 import { inArguments } from './program-options.ts';
@@ -13,6 +15,7 @@ type Fields = Readonly<Record<string, unknown>>;
 const TITLE_FIELDS = ['name', 'title', 'goal', 'tags', 'file'];
 /** Fields that repeat a step's text. They are skipped, because they may be truncated in the middle of a value. */
 const STEP_TITLE_FIELDS = ['title', 'subject'];
+const CLUSTER_FIELDS = ['programs', 'hosts'];
 const CONTENT_FIELDS = ['content', 'append'];
 /**
  * The keys under these fields are user-chosen names rather than settings, so a host called `secret` marks no secret.
@@ -45,6 +48,9 @@ export class DataReader {
   private readonly files: { path: string; text: MappedText }[] = [];
   /** The values of settings such as `ssl.keyStore.passwordPath`. */
   private readonly secretPaths = new Set<string>();
+  /** The `files` of real processes, and the base names that options such as `--keyFile` give. */
+  private readonly serviceFiles: { path: string; text: MappedText }[] = [];
+  private readonly keyFileNames = new Set<string>();
 
   constructor(private readonly read: FormatReaders) {}
 
@@ -58,6 +64,9 @@ export class DataReader {
     for (const { path, text } of this.files)
       if (this.secretPaths.has(path) || isSecretFile(path, text.text))
         this.candidates.push(asSecret(text, 'named'));
+    for (const { path, text } of this.serviceFiles)
+      if (isKeyFileName(path) || this.keyFileNames.has(posix.basename(path)))
+        this.candidates.push(inKeyFile(text));
     // A comment may quote a title such as `wrong password: reconnect`, whose words are not secrets.
     return this.candidates
       .flat()
@@ -98,6 +107,10 @@ export class DataReader {
     this.addNames(record);
     this.visitProgram(record);
     if (parent === 'files') this.visitServiceFiles(record);
+    // Under `secrets`, a cluster lists values, whereas a Compose file lists names.
+    if (CLUSTER_FIELDS.some((field) => field in record))
+      for (const item of [record.secrets].flat())
+        if (toMappedText(item)) this.visit('secret', item);
 
     const scannedFields = [...this.visitStep(record), ...this.visitHostFile(record)];
     const [key, value] = [toMappedText(record.name ?? record.key), toMappedText(record.value)];
@@ -147,6 +160,7 @@ export class DataReader {
     const line = commandLineOf(record);
     // The command's own options are read with the rest of its line.
     const commandWords = line?.matches(/\S+/dg).filter(({ text }) => !text.startsWith('-')) ?? [];
+    this.noteKeyFiles(line);
     this.visitArguments(commandWords, record);
     if (line)
       for (const start of Object.values(record.hosts ?? {}))
@@ -164,6 +178,7 @@ export class DataReader {
     const { args } = Object(start) as Fields;
     if (!Array.isArray(args)) return;
     const words = args.flatMap((arg) => toMappedText(arg) ?? []);
+    this.noteKeyFiles(...words);
     const candidates = inArguments([...command, ...words]);
     this.candidates.push(
       candidates.filter(({ value }) => words.some(({ root }) => root === value.root)),
@@ -174,9 +189,16 @@ export class DataReader {
     for (const [path, content] of Object.entries(files)) {
       const text = toMappedText(content);
       if (!text) continue;
+      this.serviceFiles.push({ path, text });
+      this.noteKeyFiles(text);
       this.candidates.push(inServiceFile(path, text));
       this.visitFile(path, content as string | MappedText);
     }
+  }
+
+  private noteKeyFiles(...words: readonly (MappedText | undefined)[]): void {
+    for (const name of keyFilesNamedIn(words.map((word) => word?.text).join(' ')))
+      this.keyFileNames.add(name);
   }
 
   /** Scans a `{ path, text }` record as a file. Returns the fields that the caller should skip. */

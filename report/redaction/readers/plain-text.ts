@@ -58,6 +58,11 @@ const DIGEST_LOGIN = /(?<=digest:)([^\s:,]+):(?![\w+/]{27}=)([^\s,]+)/dg;
  * name of a Java option can have 27 characters too.
  */
 const DIGEST_HASH = /(?<![\w.-])([\w.-]+)(?<!-XX):([\w+/]{27}=)(?![\w+/$])/dg;
+/** SQL's `PASSWORD '…'`, `PASSWORD('…')` and `IDENTIFIED [WITH plugin] BY '…'`. */
+const SQL_PASSWORD =
+  /\b(?:password(?:\s+E?|\s*\(\s*)|identified\s+(?:with\s+\S+\s+)?by\s+)('(?:[^'\n]|'')+')/dgi;
+/** Redis's `AUTH [USER] PASSWORD`, alone on a line. `shell.ts` also knows it in lower case, as the input of `redis-cli`. */
+const AUTH_COMMAND = /^[ \t]*AUTH[ \t]+(?:\S+[ \t]+)?(\S+)[ \t\r]*$/dgm;
 const HTTP_CREDENTIALS = /\b(?:Bearer|Basic)[ \t]+([^\s"'&;,<)]+)/dg;
 
 export function inPlainText(text: MappedText, { isOneValue }: TextKind): SecretCandidate[] {
@@ -67,6 +72,10 @@ export function inPlainText(text: MappedText, { isOneValue }: TextKind): SecretC
     ...inDigests(text, isOneValue),
     ...inXmlFragments(text),
     ...text.matches(PRIVATE_KEY).flatMap((key) => asSecret(key, 'named')),
+    ...text
+      .matches(SQL_PASSWORD)
+      .flatMap((literal) => asSecret(quotedValue(literal) ?? literal, 'typed')),
+    ...text.matches(AUTH_COMMAND).flatMap((password) => asSecret(password, 'suspect')),
   ];
 }
 

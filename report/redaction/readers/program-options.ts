@@ -70,13 +70,34 @@ const SECRET_OPTIONS: readonly SecretOption[] = [
 /** An option that is named after a secret, such as `--db-password`, and is no switch, such as `--ask-password`. */
 const OTHER_OPTION =
   /^--?(?!-|no-|ask-|use-|prompt-)([\w-]*(?:password|passwd|passphrase|secret|key|token|pass))$/i;
+export const REDIS_CLIENT = /^(redis|valkey)-cli$/;
+const DATA_COMMAND = /^([hs]?(set|get|add)|[lr]push|del|exists)$/i;
 const COMPARISON = /^(=|==|!=)$/;
 
 export function inArguments(words: readonly MappedText[]): SecretCandidate[] {
   return [
     ...SECRET_OPTIONS.flatMap((rule) => valuesOf(rule, words).flatMap(rule.read)),
     ...words.flatMap((word, at) => afterName(word, words[at - 1]?.text, words[at - 2]?.text)),
+    ...(words.some(({ text }) => REDIS_CLIENT.test(posix.basename(text)))
+      ? inRedisCommand(words)
+      : []),
   ];
+}
+
+/** Reads `AUTH [USER] PASSWORD` and the `>PASSWORD` of `ACL SETUSER`. Options may come before the command. */
+export function inRedisCommand(words: readonly MappedText[]): SecretCandidate[] {
+  const indexOf = (command: string) =>
+    words.findIndex(({ text }) => text.toLowerCase() === command);
+  if (indexOf('setuser') >= 0)
+    return words
+      .flatMap((word) => word.matches(/^["']?>(.+?)["']?$/dg))
+      .flatMap(readAsSecret('typed'));
+
+  // Elsewhere, as in `SET auth on`, the word is no command.
+  const at = indexOf('auth');
+  const isCommand = at >= 0 && !DATA_COMMAND.test(words[at - 1]?.text ?? '');
+  const password = isCommand && words.slice(at + 1, at + 3).at(-1);
+  return password ? asSecret(password, 'typed') : [];
 }
 
 /** Returns the values of a rule's option, in any of the forms `-p X`, `-pX` and `--user=X`. */

@@ -17,7 +17,7 @@ import { decodeWord, locateParts } from './shell-commands.ts';
  */
 const KEYWORDS = [
   /passw|passphrase|pwd|secret|(access|api|account|private)[._-]?key|digest|user_|user \S+ on /,
-  /(pass|pw|key|token|pin|salt|auth|credentials?)\b/,
+  /(pass|pw|key|token|pin|salt|auth|credentials?)\b|key[._-]?file|identified\s/,
   /:\/\/\S*[@=]|jdbc:|bearer|basic |:[\w+/]{27}=/,
   /--(user|login)|_user\b|(sig|signature|delegation)=/,
   /curl|ipmitool|fence_|kinit|mysql|beeline|sqlline|ldap|redis-cli|etcdctl|login .*-p|sudo\s+-S/,

@@ -8,9 +8,10 @@
 import { posix } from 'node:path';
 import type { FormatReaders, SecretCandidate } from './candidate.ts';
 import { inJaas } from './jaas.ts';
+import { inKeyFile, isKeyFileName } from './key-files.ts';
 import type { MappedText } from './mapped-text.ts';
 import { inPlainText } from './plain-text.ts';
-import { inArguments, splitLogin } from './program-options.ts';
+import { inArguments, inRedisCommand, REDIS_CLIENT, splitLogin } from './program-options.ts';
 import { asSecret, defaultOf, inSetting } from './settings.ts';
 import {
   type DecodedWord,
@@ -27,6 +28,7 @@ const RUNS_SCRIPT = /^((ba|da|k|z)?sh|ssh|pssh|pdsh|su|runuser|eval|trap|watch)$
 /** Commands for which a quoted `NAME=a b` is one setting. For other commands, it may be a list of settings. */
 const TAKES_SETTINGS = /^(export|declare|typeset|local|readonly|env|java)$/;
 const ASKS_FOR_PASSWORD = /^(.*bin\/)?(kinit|kpasswd|passwd)$|^--password-stdin$/;
+const REDIS_WORD = /"[^"]*"|'[^']*'|\S+/dg;
 const PRINTS = /^(.*bin\/)?(echo|printf)$/;
 /** sed's `s/pattern/replacement/flags`, with any delimiter. Captures the delimiter, the pattern and the replacement. */
 const SUBSTITUTION = /^s([^\w\s\\])(.*?)(?<!\\)\1(.*)\1[gIi\d]*$/ds;
@@ -104,7 +106,15 @@ function inCommand(command: ParsedCommand, read: FormatReaders): SecretCandidate
     ...inputs.flatMap(({ value }) => inHeredoc(value, command, usage, read)),
     ...printedBy(command).flatMap((text) => read.file(files[0]?.value.text ?? '', text)),
     ...answers.flatMap((answer) => inInput(command, answer)),
+    ...inWrittenKeyFile(command),
   ];
+}
+
+/** `echo KEY >keyfile`. A name such as `sort.key` may hold anything, so the content is only `suspect`. */
+function inWrittenKeyFile(command: ParsedCommand): SecretCandidate[] {
+  if (!command.files.some(({ value }) => isKeyFileName(value.text))) return [];
+  const contents = [...printedBy(command), ...command.inputs.map(({ value }) => value)];
+  return contents.flatMap(inKeyFile).map((key) => ({ ...key, evidence: 'suspect' }));
 }
 
 function inHeredoc(
@@ -236,6 +246,9 @@ function printedBy(command: ParsedCommand): MappedText[] {
  * Skips lines such as `%s:%s`, which are the format of a `printf` that supplies the input.
  */
 function inInput(command: ParsedCommand, input: MappedText): SecretCandidate[] {
+  if (runsProgram(command, REDIS_CLIENT))
+    return input.lines().flatMap((line) => inRedisCommand(line.matches(REDIS_WORD)));
+
   const words = command.words.map(({ value }) => value.text);
   const asksForPassword =
     words.some((word) => ASKS_FOR_PASSWORD.test(word)) ||

@@ -36,6 +36,18 @@ test.each([
   { command: 'redis-cli', hosts: { s1: { args: ['-a', SECRET] } } },
   { command: 'redis-server', poll: { command: `redis-cli -a ${SECRET} role` } },
   { command: 'redis-cli', workload: { operations: { get: { run: `Member -a ${SECRET} get` } } } },
+  { files: { keyfile: `${SECRET}\n` } },
+  { command: 'mongod --keyFile ${{ dir }}/rs0', files: { rs0: SECRET } },
+  { args: ['--keyFile', '${{ dir }}/rs0'], files: { rs0: SECRET } },
+  { files: { 'mongod.conf': 'security:\n  keyFile: ${{ dir }}/rs0', rs0: SECRET } },
+  { command: `echo ${SECRET} >keyfile` },
+  { command: `psql -c "CREATE ROLE r LOGIN ENCRYPTED PASSWORD '${SECRET}'"` },
+  { command: `mysql -e "alter user r identified with sha256 by '${SECRET}'"` },
+  { files: { 'init.sql': `SET PASSWORD FOR r = PASSWORD('${SECRET}');` } },
+  { command: `redis-cli -h r1 auth app ${SECRET}` },
+  { command: `redis-cli acl setuser app on '>${SECRET}'` },
+  { command: `printf 'auth ${SECRET}\\nping\\n' | redis-cli` },
+  { command: `printf 'AUTH ${SECRET}\\r\\n' | nc r1 6379` },
   { files: { 'keys/password.txt': `${SECRET}\n` } },
 ])('%j has a secret', (program) => {
   expect(secretsOf(program)).toContain(SECRET);
@@ -44,6 +56,9 @@ test.each([
 test.each([
   { args: ['--user', '1000:1000', '--user', 'www-data:www-data', '--auth', '--ipv6only'] },
   { args: ['--auth', 'scram-sha-256'], env: { HADOOP_AUTH: 'KERBEROS', DB_USER: 'user4711' } },
+  { command: 'redis-cli set auth other4711; echo AUTH failed' },
+  { command: 'db --keyFile ${{ dir }}/a', files: { b: 'other4711' } },
+  { files: { 'keyfile.pem': '-----BEGIN PUBLIC KEY-----\nother4711\n-----END PUBLIC KEY-----' } },
   { args: ['--password-file', 'file4711', '-a', 'other4711'] },
   { files: { 'app.conf': 'password_length 123456\nsentinel monitor main4711 r1 6379 2\n' } },
 ])('%j has none', (program) => {
