@@ -5,6 +5,7 @@ programs:
     workload:
       model: set
       keys: null
+      clients: 3
       timeout: null
       catch-up: 1s
       operations:

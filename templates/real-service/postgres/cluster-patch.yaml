@@ -4,6 +4,8 @@ programs:
     formed-by: synchronous
     command: sh with-postgres.sh ${{ dir }}/start
     version: { command: sh with-postgres.sh postgres --version, at-least: "12" }
+    workload:
+      every: 300ms
   Sql:
     version: { command: psql --version }
   Wipe: { command: 'rm -r "${{ data }}/pg"' }

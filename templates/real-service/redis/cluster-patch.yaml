@@ -4,6 +4,7 @@ programs:
     command: redis-server ${{ dir }}/redis.conf --appendfsync always --min-replicas-to-write 1
     version: { command: redis-server --version, at-least: "6.2" }
     workload:
+      every: 300ms
       operations:
         add:
           run: printf 'sadd items ${{ value }}\nwait 1 1000\n' | Cli -h ${{ server }}

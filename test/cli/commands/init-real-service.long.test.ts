@@ -8,6 +8,7 @@ import { parse } from 'yaml';
 import { diskNotes, diskSection } from '../../../cli/init-real-service.ts';
 import { lacksDisks } from '../../features/real/disk/support.ts';
 import { missing } from '../../features/serve/clients/missing.ts';
+import { quorate } from '../../support/cli.ts';
 import { tempProject } from '../../support/temp-project.ts';
 
 type Project = ReturnType<typeof tempProject>;
@@ -19,7 +20,8 @@ const STAND_INS = `
 sudo() { echo sudo "$@"; if [ "$1" = tee ]; then cat; fi; }
 npm() { echo npm "$@"; }
 npx() { echo npx "$@"; }
-python3() { echo python3 "$@"; }`;
+python3() { echo python3 "$@"; }
+tar() { echo tar "$@"; }`;
 
 function workflowSteps({ read }: Project): { run?: string; with?: { path: string } }[] {
   return parse(read('.github/workflows/quorate.yml')).jobs.play.steps;
@@ -55,7 +57,7 @@ test.each([
   const cluster = project.read('cluster.yaml');
   expect(cluster).toContain(safeSetting);
   expect(readdirSync(project.root)).toEqual(
-    expect.arrayContaining(cluster.match(/\w+\.py/g) ?? []),
+    expect.arrayContaining(cluster.match(/[\w-]+\.(py|sh)\b/g) ?? []),
   );
   expect(project.read('README.md')).not.toMatch(/\bown-/);
 
@@ -112,13 +114,19 @@ test.skipIf(lacksEtcd)(
     );
 
     // Strict mode would watch the cluster for another 30 s.
-    const command = recordWorkflow(project).at(-1)!.replace('npx quorate ', '');
-    const { code, stdout } = await project.run(`${command} --no-strict`);
+    const command = recordWorkflow(project).at(-2)!.replace('npx quorate ', '');
+    // etcdctl rejects a variable that repeats one of its flags.
+    const exported = { ETCDCTL_ENDPOINTS: 'http://elsewhere:2379' };
+    const args = [...command.split(' '), '--no-strict'];
+    const { code, stdout } = await quorate(args, exported, project.root);
     expect([code, stdout]).toEqual([1, expect.stringContaining('every acknowledged value')]);
 
-    const upload = workflowSteps(project).at(-1)!;
-    expect(upload).toMatchObject({ if: 'always()' });
-    expect(project.read(`${upload.with!.path}/first/e1/Etcd.log`)).toContain('elected leader');
+    const [pack, upload] = workflowSteps(project).slice(-2);
+    expect([pack, upload]).toMatchObject([{ if: 'always()' }, { if: 'always()' }]);
+    const script = `${pack!.run} && tar -xzOf ${upload!.with!.path} logs/first/.quorate-run logs/first/e1/Etcd.log`;
+    const packed = execFileSync('sh', ['-ec', script], { cwd: project.root, encoding: 'utf8' });
+    expect(packed).toContain('elected leader');
+    expect(project.read('logs/first/README.md')).toMatch(/Etcd: etcd Version: 3/);
   },
 );
 
@@ -133,4 +141,17 @@ test('elsewhere, the setting is a comment, and a note has the remedy', () => {
   const obstacle = { why: '/dev/fuse does not exist', remedy: 'Load the module.' };
   expect(parse(diskSection(obstacle))).toBeNull();
   expect(diskNotes(obstacle)).toEqual([expect.stringContaining('Load the module.')]);
+});
+
+test('the PostgreSQL project finds the server beside a newer client', async () => {
+  const { root, run, read, write } = tempProject({
+    'lib/15/bin/initdb': '',
+    'lib/99/bin/psql': '',
+  });
+  await run('init --cluster postgres');
+  write('with-postgres.sh', read('with-postgres.sh').replace('/usr/lib/postgresql', 'lib'));
+
+  const args = ['with-postgres.sh', 'printenv', 'PATH'];
+  const path = execFileSync('sh', args, { cwd: root, env: { PATH: '/usr/bin:/bin' } });
+  expect(String(path)).toBe('lib/15/bin:/usr/bin:/bin\n');
 });
