@@ -31,6 +31,8 @@ export interface CollectionSummary {
 export interface LostValue {
   readonly key?: unknown;
   readonly value: unknown;
+  /** When the client sent it. Absent in reports up to 0.1.9. */
+  readonly sentMs?: number;
   readonly acknowledgedMs: number;
   /** The server that acknowledged it. */
   readonly server?: string | undefined;

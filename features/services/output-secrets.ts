@@ -11,6 +11,8 @@ import { isDistinctive } from '../../report/redaction/find-secrets.ts';
 import { isMadeOfWords } from '../../report/redaction/readers/settings.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
 import type { RunReport } from '../run/run.ts';
+import { secretsInFiles } from './file-secrets.ts';
+import { findNamedFiles } from './named-files.ts';
 
 /** Variables whose names look like passwords, but which hold directories. */
 const DIRECTORY_VARIABLES = ['PWD', 'OLDPWD'];
@@ -28,8 +30,17 @@ export function inheritedSecrets(): SecretMask {
   return new SecretMask(Object.fromEntries(variables), suspects);
 }
 
-/** The suspects among the variables that the scenario gives to its programs, which the mask of its files overlooks. */
-export function declaredSecrets({ cluster, timeline }: ScenarioModel): SecretMask {
+/** The secrets that the scenario gives to its programs, and that the mask of its own files overlooks. */
+export function declaredSecrets(scenario: ScenarioModel): SecretMask {
+  const variables = (scenario.cluster.secrets ?? []).flatMap(({ env }) => env ?? []);
+  return new SecretMask(
+    suspectVariables(scenario),
+    variables.map((name) => ({ secret: process.env[name] })),
+    secretsInFiles(findNamedFiles(scenario), scenario),
+  );
+}
+
+function suspectVariables({ cluster, timeline }: ScenarioModel): SecretMask {
   const initial = (cluster.programs ?? []).flatMap((plan) =>
     cluster.hosts.map(({ name }) => startSettings(plan, name, undefined)),
   );

@@ -90,7 +90,11 @@ export async function runWithCommands(
     if (disks?.mounts.lossError) throw disks.mounts.lossError;
 
     const { stalls, faults, output } = processes;
-    const stalled = stalls.judge({ result, faults: faults.periods, noisySource: output.noisySource });
+    const stalled = stalls.judge({
+      result,
+      faults: faults.periods,
+      noisySource: output.noisySource,
+    });
     const notes = [
       ...readNotes(result),
       ...stalled.notes,

@@ -33,8 +33,8 @@ async function checkVersion(
   const [version] = DOTTED_NUMBER.exec(output) ?? NUMBER.exec(output) ?? [];
   if (failure !== undefined || version === undefined) {
     const needed = atLeast === undefined ? 'the program' : `version ${atLeast} or later`;
-    const why = [failure ?? 'printed no version', output].filter(Boolean).join(': ');
-    throw new QuorateError('services/no-version', { name, command, needed, why });
+    const facts = { name, command, needed, output: output || 'nothing' };
+    throw new QuorateError('services/no-version', { ...facts, why: failure ?? 'printed none' });
   }
   if (atLeast !== undefined && lt(toSemver(version), toSemver(atLeast)))
     throw new QuorateError('services/old-version', { name, command, version, needed: atLeast });
@@ -58,10 +58,17 @@ function runVersionCommand(
   const options = { cwd, env, timeout: TIMEOUT_MS, killSignal: 'SIGKILL' } as const;
 
   return new Promise((resolve) => {
-    const child = execFile('/bin/sh', ['-c', version!.command], options, (error, stdout, stderr) => {
-      const failure = error?.killed ? 'did not finish' : `exited with status ${error?.code ?? error?.signal}`;
-      resolve({ output: `${stdout}${stderr}`.trim(), failure: error ? failure : undefined });
-    });
+    const child = execFile(
+      '/bin/sh',
+      ['-c', version!.command],
+      options,
+      (error, stdout, stderr) => {
+        const failure = error?.killed
+          ? 'did not finish'
+          : `exited with status ${error?.code ?? error?.signal}`;
+        resolve({ output: `${stdout}${stderr}`.trim(), failure: error ? failure : undefined });
+      },
+    );
     child.stdin?.end();
   });
 }

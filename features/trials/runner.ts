@@ -81,8 +81,9 @@ export class TrialRunner {
   async read(
     files: readonly (readonly [name: string, text: string])[],
     software?: Versions,
+    clusterCache = this.clusterCache,
   ): Promise<LoadedFiles> {
-    const { cwd, clusterCache } = this;
+    const { cwd } = this;
     const texts = new Map(files.map(([name, text]) => [join(this.directory, name), text]));
     const [mainFile = ''] = texts.keys();
     const { plugins } = this.pool;

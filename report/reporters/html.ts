@@ -24,6 +24,11 @@ export function htmlReporter(options: ReporterOptions): Reporter {
   return new HtmlReporter(options);
 }
 
+/** For a page that users search for secrets before they share it. See `WebPage.isSearchable`. */
+export function searchableHtmlReporter(options: ReporterOptions): Reporter {
+  return new HtmlReporter(options, true);
+}
+
 class HtmlReporter implements Reporter {
   readonly wantsCharts = true;
   private readonly embeddedRuns = new EmbeddedRuns();
@@ -31,7 +36,10 @@ class HtmlReporter implements Reporter {
   private info: RunInfo | undefined;
   private endedCount = 0;
 
-  constructor(private readonly options: ReporterOptions) {}
+  constructor(
+    private readonly options: ReporterOptions,
+    private readonly isSearchable = false,
+  ) {}
 
   onRunStart(info: RunInfo): void {
     this.info = info;
@@ -99,6 +107,7 @@ class HtmlReporter implements Reporter {
       mask: reduced?.mask,
       folder: process.cwd(),
       still: staticHtml,
+      isSearchable: this.isSearchable,
     });
     options.write(page);
   }

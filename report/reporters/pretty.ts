@@ -7,7 +7,14 @@ import { isMessage } from '../../core/base/errors/message.ts';
 import { isLocated, type Note, STALLED } from '../../core/result/note.ts';
 import { readNotes } from '../../core/result/released-notes.ts';
 import { prepareReportWidths } from '../failure/failure.ts';
-import { formatRunFacts, type NoteLine, outcomeBadge, outcomeOf, runNotes, toNoteLine } from '../outcome.ts';
+import {
+  formatRunFacts,
+  type NoteLine,
+  outcomeBadge,
+  outcomeOf,
+  runNotes,
+  toNoteLine,
+} from '../outcome.ts';
 import type {
   Reporter,
   ReporterOptions,
@@ -131,7 +138,8 @@ class PrettyReporter extends TextReporter {
 
   /** A stall that may explain a failure comes first, or the reader would look for a defect in the service. */
   private stallHeadline(scenario: ScenarioReport): string[] {
-    const isDoubt = ({ code, message }: Note) => code === STALLED && isMessage(message) && message.code === code;
+    const isDoubt = ({ code, message }: Note) =>
+      code === STALLED && isMessage(message) && message.code === code;
     const note = scenario.failure && readNotes(scenario).filter(isLocated).find(isDoubt);
     return note ? [this.formatNoteLine(toNoteLine(note))] : [];
   }

@@ -13,7 +13,7 @@ const ALWAYS_SHOWN = ['acknowledged', 'errors', 'lost', 'p99', 'longest-outage']
 
 type MeasuredRun = Pick<
   ScenarioResult,
-  'workloads' | 'measures' | 'failure' | 'outages' | 'checkedMeasures'
+  'workloads' | 'measures' | 'failure' | 'outages' | 'checkedMeasures' | 'realProcesses'
 >;
 
 /** Shows the main measures, those that failed a check, and others that are not 0. With `verbose`, shows all, and the outages. */
@@ -47,9 +47,17 @@ export function formatMeasureTable(
 function columnNames(run: MeasuredRun, isVerbose: boolean): string[] {
   const names = new Set<string>();
   for (const workload of run.workloads) {
+    // A real run ends up in bug reports, where `acknowledged`, which counts reads and omits some clients, would seem
+    // to contradict the history's count of acknowledged writes.
+    const details =
+      run.realProcesses && workload.history?.collection
+        ? [...DETAIL_MEASURES, 'acknowledged']
+        : DETAIL_MEASURES;
+
     for (const [name, { value }] of Object.entries(workload.measures)) {
-      const isAlwaysShown = isVerbose || ALWAYS_SHOWN.includes(name);
-      const isNotable = value !== 0 && !DETAIL_MEASURES.includes(name);
+      const isDetail = details.includes(name);
+      const isAlwaysShown = isVerbose || (ALWAYS_SHOWN.includes(name) && !isDetail);
+      const isNotable = value !== 0 && !isDetail;
       if (isAlwaysShown || isWorthShowing(run, `${workload.name}.${name}`, isNotable))
         names.add(name);
     }

@@ -26,6 +26,11 @@ export interface WebPage {
   readonly mask?: SecretMask | undefined;
   /** The folder that the embedded file paths are relative to. */
   readonly folder?: string;
+  /**
+   * Compression hides the data from `grep`, so this adds a plain copy of it. It also masks the code of `ownPlugins`,
+   * which may then no longer work.
+   */
+  readonly isSearchable?: boolean;
 }
 
 /** The compressed text of a `<script>` element, with the element's id and type. */
@@ -85,8 +90,9 @@ const STATIC_STYLE = `
 #${PAGE_ELEMENT_IDS.still} figure { overflow-x: auto; margin: 16px 0 }`;
 
 export async function buildWebPage(page: WebPage): Promise<string> {
-  const { embedded, plugins, ownPlugins, mask, folder } = page;
-  const userScripts = await compileUserPlugins(ownPlugins ?? new Map());
+  const { embedded, plugins, ownPlugins, mask, folder, isSearchable } = page;
+  const compiled = await compileUserPlugins(ownPlugins ?? new Map());
+  const userScripts = isSearchable && mask ? withMaskedCode(compiled, mask) : compiled;
   const [licences, app, css, engine] = await Promise.all([
     packedOnce('licences', async () => {
       const texts = await Promise.all(['third-party.txt', 'ui/third-party.txt'].map(readBuiltFile));
@@ -105,16 +111,28 @@ export async function buildWebPage(page: WebPage): Promise<string> {
     ? folder
     : undefined;
   const pluginSources = mask && maskedSources([...userScripts.values()], mask);
-  const data = pack(JSON.stringify({ ...embedded, pluginSources, folder: referencedFolder }));
+  const data = JSON.stringify({ ...embedded, pluginSources, folder: referencedFolder });
   const scripts: readonly Packed[] = [
     { id: 'third-party-licences', type: 'text/plain', packed: licences! },
     { id: 'look', type: 'text/css', packed: css! },
-    { id: PAGE_ELEMENT_IDS.data, type: 'application/json', packed: data },
+    { id: PAGE_ELEMENT_IDS.data, type: 'application/json', packed: pack(data) },
     { id: PAGE_ELEMENT_IDS.engine, type: 'text/plain', packed: engine! },
     // The app comes last, since it needs the other scripts.
     { id: 'page', type: 'text/javascript', packed: app! },
   ];
-  return renderHtmlPage(embedded.title, page, scripts);
+  return renderHtmlPage(embedded.title, page, scripts, isSearchable ? data : undefined);
+}
+
+function withMaskedCode(
+  scripts: ReadonlyMap<string, UserScript>,
+  mask: SecretMask,
+): Map<string, UserScript> {
+  return new Map(
+    [...scripts].map(([path, script]) => [
+      path,
+      { ...script, code: mask.inReplayedFile(script.code, script.name) },
+    ]),
+  );
 }
 
 function maskedSources(
@@ -129,6 +147,7 @@ export function renderHtmlPage(
   title: string,
   { still, assets, language = 'en' }: Pick<WebPage, 'still' | 'assets' | 'language'>,
   scripts: readonly Packed[] = [],
+  plainData?: string,
 ): string {
   const inlineScripts = [
     ...(assets ? [assets.script] : []),
@@ -157,6 +176,10 @@ export function renderHtmlPage(
       const attributes = { id, type: 'text/plain', 'data-type': type };
       return `${openTag('script', attributes)}${packed}</script>`;
     }),
+    // Only these two sequences can end the element, or keep its end tag from doing so.
+    ...(plainData
+      ? [`<script type="text/plain">${plainData.replace(/<(?=\/|!--)/g, '\\u003c')}</script>`]
+      : []),
     ...inlineScripts.map((text) => `<script>${text}</script>`),
     '</body>',
     '</html>',

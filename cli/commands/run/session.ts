@@ -1,6 +1,6 @@
 /** Executes the selected runs in the pool, and passes their results to the reporters in order. */
 
-import { type PlannedRun, scenarioRef } from '../../../core/runner/planned-run.ts';
+import { nameFlags, type PlannedRun, scenarioRef } from '../../../core/runner/planned-run.ts';
 import { placeOfRun, SuiteJudge } from '../../../core/runner/verdict/verdict.ts';
 import { OrderedScheduler } from '../../../features/run/pool/ordered-scheduler.ts';
 import type { RunInfo, RunSummary, ScenarioReport } from '../../../report/reporter.ts';
@@ -92,9 +92,18 @@ async function completeKeptRun(
   if (report.realProcesses?.logs === undefined) return report;
 
   const { completeFolder } = await import('../../../features/services/folder/complete.ts');
-  const { scenario } = planned;
-  const loadFiles = () => loadAlone!(scenario.file);
-  return completeFolder({ report, chart, scenario, mask: reporter.mask, loadFiles, settings, doubt });
+  const { scenario, seed, cut } = planned;
+  return completeFolder({
+    report,
+    chart,
+    scenario,
+    mask: reporter.mask,
+    loadFiles: () => loadAlone!(scenario.file),
+    flags: ['--seed', String(seed), ...nameFlags(planned), ...planned.flags],
+    lastLine: cut?.line,
+    settings,
+    doubt,
+  });
 }
 
 /** Failures that are known while their task still runs, by the index of the run. */

@@ -16,8 +16,8 @@ export const SERVICES_ERRORS = {
     hint: 'Use WSL, or start the program yourself against `quorate serve --client`.',
   },
   'services/no-version': {
-    message: 'cannot check the version of `{name}`, because `{command}` {why}',
-    hint: 'Install {needed}, and put it on the PATH.',
+    message: 'cannot tell the version of `{name}`, because its `version` command {why}',
+    hint: 'Install {needed}, or correct the command. `{command}` printed: {output}',
   },
   'services/old-version': {
     message: '`{name}` needs version {needed} or later, but `{command}` reports {version}',

@@ -44,7 +44,11 @@ const secretType = declares<DeclaredSecret & { readonly at: Span }>({
 export const secretsType = t.list(secretType());
 
 /** A misspelt path would leave its secret unmasked, so the file must exist. */
-export function readSecrets(root: MapNode, sources: Sources, context: ReadContext): DeclaredSecret[] {
+export function readSecrets(
+  root: MapNode,
+  sources: Sources,
+  context: ReadContext,
+): DeclaredSecret[] {
   const node = entryOf(root, 'secrets')?.value;
   const items = (node && secretsType.read(node, context)) ?? [];
 
@@ -53,7 +57,12 @@ export function readSecrets(root: MapNode, sources: Sources, context: ReadContex
 
     const file = resolve(sources.directoryOf(at.file), item.file);
     if (sources.files.kindOf(file) !== 'file')
-      report(context, 'input/unreadable', { path: item.file, why: msg`[no-such-file] no such file` }, at);
+      report(
+        context,
+        'input/unreadable',
+        { path: item.file, why: msg`[no-such-file] no such file` },
+        at,
+      );
     return { file };
   });
 }

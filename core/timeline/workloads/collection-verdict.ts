@@ -120,6 +120,7 @@ function lostValue({ write, reads }: Lost): LostValue {
   return {
     key,
     value,
+    sentMs: write.startMs,
     acknowledgedMs: write.endMs!,
     server: serverOf(write),
     faults: (write.faults ?? []).map(english),

@@ -7,9 +7,11 @@ import { withWriteErrors } from '../../../core/base/output/write-file.ts';
 import { unique } from '../../../core/base/util/lists.ts';
 import { toPosixPath } from '../../../core/base/util/paths.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
+import { ClusterCache } from '../../../core/scenario/cluster-loader.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-files.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
+import { LATEST_STRICT_LEVEL, strictFlags } from '../../../core/scenario/strict-levels.ts';
 import type { SecretMask } from '../../../report/redaction/secret-mask.ts';
 import { createLogDirectory } from '../../real/machine/kept-logs.ts';
 import type { RunPool } from '../../run/pool/run-pool.ts';
@@ -50,7 +52,7 @@ export class RealTrialRunner extends TrialRunner {
   /** A finding's page shows this name to readers who do not know what a storm is. */
   protected override readonly scenarioFileName = '(fault test).yaml';
   private readonly scratch = mkdtempSync(join(tmpdir(), 'quorate-explore-'));
-  private readonly filesOf = new WeakMap<ScenarioModel, LoadedFiles>();
+  private readonly loaderOf = new WeakMap<ScenarioModel, () => Promise<LoadedFiles>>();
   readonly capacity = new Capacity();
   private activeRuns = 0;
 
@@ -64,7 +66,10 @@ export class RealTrialRunner extends TrialRunner {
 
   override async read(...args: Parameters<TrialRunner['read']>): Promise<LoadedFiles> {
     const loaded = await super.read(...args);
-    for (const scenario of loaded.scenarios) this.filesOf.set(scenario, loaded);
+    // The files of a cached cluster are not among the sources, and the directory of a run needs them.
+    const [files, software] = args;
+    const loadAll = () => super.read(files, software, new ClusterCache());
+    for (const scenario of loaded.scenarios) this.loaderOf.set(scenario, loadAll);
     return loaded;
   }
 
@@ -95,7 +100,8 @@ export class RealTrialRunner extends TrialRunner {
           chart: output.chart,
           scenario,
           mask: this.mask,
-          loadFiles: async () => this.filesOf.get(scenario)!,
+          loadFiles: this.loaderOf.get(scenario)!,
+          flags: rerunFlags(report),
           doubt: doubt?.kind === 'slow-machine' ? 'the machine was too slow' : doubt?.why,
         });
       return { ...output, doubt, logs: join(parent, name), completeLogs };
@@ -132,6 +138,12 @@ export class RealTrialRunner extends TrialRunner {
   close(): void {
     removeLogs(this.scratch);
   }
+}
+
+/** What the audit of a history finds fails a run only in strict mode. */
+function rerunFlags({ seed, failure }: ScenarioResult): string[] {
+  const strict = failure?.kind === 'strict' ? strictFlags(LATEST_STRICT_LEVEL) : [];
+  return ['--seed', String(seed), '--allow-commands', ...strict];
 }
 
 /** A storm and its cluster have generated names, which tell an outside reader nothing. */

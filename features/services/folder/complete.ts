@@ -1,22 +1,27 @@
 /** Completes the directory of a run once its verdict is final: a note can still fail a run after its processes have ended. */
 
 import { existsSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { replaceFile } from '../../../core/base/output/write-file.ts';
+import { mapValues } from '../../../core/base/util/records.ts';
 import { pluginNames } from '../../../core/plugin/loading/registry.ts';
 import type { RunChart } from '../../../core/result/chart.ts';
+import { paramFlags } from '../../../core/runner/planned-run.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-files.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import { packageVersion } from '../../../core/scenario/version.ts';
 import { exitCodeForRun } from '../../../report/exit-code.ts';
 import { maskOfFiles, SecretMask } from '../../../report/redaction/secret-mask.ts';
 import { redactForPage } from '../../../report/redaction/sources.ts';
 import type { RunInfo, ScenarioReport } from '../../../report/reporter.ts';
-import { htmlReporter } from '../../../report/reporters/html.ts';
+import { searchableHtmlReporter } from '../../../report/reporters/html.ts';
 import { collectUserPlugins } from '../../../report/web/own-plugins.ts';
+import { findNamedFiles } from '../named-files.ts';
 import { declaredSecrets, inheritedSecrets } from '../output-secrets.ts';
-import { KEPT_PATH, PAGE_FILE, SCENARIO_DIRECTORY, SUMMARY_FILE } from './layout.ts';
-import { saveScenarioFiles } from './scenario-files.ts';
+import { KEPT_PATH, PAGE_FILE, RERUN_SCRIPT, SCENARIO_DIRECTORY, SUMMARY_FILE } from './layout.ts';
+import { formatRerunScript } from './rerun-script.ts';
+import { type ProjectCopy, planProjectCopy, saveProjectCopy } from './scenario-files.ts';
 import { formatSummary } from './summary.ts';
 
 interface JudgedRun {
@@ -27,6 +32,10 @@ interface JudgedRun {
   readonly mask: SecretMask;
   /** Loads only the files of this scenario, since the page embeds them all. */
   readonly loadFiles: () => Promise<LoadedFiles>;
+  /** What follows the scenario's file in the `quorate run` command that repeats the run. */
+  readonly flags: readonly string[];
+  /** The line at which the timeline was cut off, if it was. */
+  readonly lastLine?: number | undefined;
   readonly settings?: RunInfo['settings'];
   /** Why the verdict cannot be trusted, if there is a reason. */
   readonly doubt?: string | undefined;
@@ -57,14 +66,21 @@ export async function completeFolder(run: JudgedRun): Promise<ScenarioReport> {
   const portable = { ...report, realProcesses: { ...processes, omitted } };
   const mask = new SecretMask(scenario, run.mask, inheritedSecrets(), declaredSecrets(scenario));
   await attempt(PAGE_FILE, (path) => writePage(path, { ...run, report: portable }, mask));
+
+  let project: ProjectCopy | undefined;
   await attempt(SCENARIO_DIRECTORY, async (path) => {
     const loaded = await run.loadFiles();
-    const { files } = redactForPage(loaded, new SecretMask(maskOfFiles(loaded), mask));
-    saveScenarioFiles(path, files);
+    const filesMask = new SecretMask(maskOfFiles(loaded), mask);
+    project = copyOfProject(run, loaded, filesMask);
+    saveProjectCopy(path, project);
+
+    const script = formatRerunScript(project, rerunArguments(run, project, filesMask));
+    replaceFile(join(logs, RERUN_SCRIPT), script);
   });
+
   await attempt(SUMMARY_FILE, (path) => {
     const programs = scenario.cluster.programs ?? [];
-    const facts = mask.inData({ result: portable, chart, programs, doubt });
+    const facts = mask.inData({ result: portable, chart, programs, doubt, project });
     replaceFile(
       path,
       formatSummary(facts, (kept) => existsSync(join(logs, kept))),
@@ -74,13 +90,38 @@ export async function completeFolder(run: JudgedRun): Promise<ScenarioReport> {
   return { ...report, realProcesses: { ...processes, logs, omitted } };
 }
 
+function copyOfProject(
+  { scenario, report }: JudgedRun,
+  loaded: LoadedFiles,
+  mask: SecretMask,
+): ProjectCopy {
+  return planProjectCopy({
+    loaded: redactForPage(loaded, mask).files,
+    named: findNamedFiles(scenario),
+    workingDirectories: commandPrograms(scenario.cluster).map(({ command }) => command.cwd),
+    startEpochMs: report.realProcesses?.clock?.startEpochMs ?? Infinity,
+    mask,
+  });
+}
+
+/** A secret in a parameter gets the same placeholder as in the files. */
+function rerunArguments(
+  { scenario, flags, lastLine }: JudgedRun,
+  { root }: ProjectCopy,
+  mask: SecretMask,
+): string[] {
+  const file = `./${relative(root, scenario.file)}`;
+  const params = mapValues(scenario.params, (value) => mask.inReplayedFile(value));
+  return [lastLine === undefined ? file : `${file}:${lastLine}`, ...paramFlags(params), ...flags];
+}
+
 async function writePage(path: string, run: JudgedRun, knownSecrets: SecretMask): Promise<void> {
   const loaded = await run.loadFiles();
   const mask = new SecretMask(maskOfFiles(loaded), knownSecrets);
   const report = mask.inData(run.report);
   const { seed, executor, passed, wallTimeMs } = report;
 
-  const reporter = htmlReporter({
+  const reporter = searchableHtmlReporter({
     write: (html) => replaceFile(path, html),
     colour: false,
     columns: undefined,

@@ -8,6 +8,11 @@ interface HostProgram {
 export const SUMMARY_FILE = 'README.md';
 export const PAGE_FILE = 'report.html';
 export const SCENARIO_DIRECTORY = 'scenario.files';
+/** Ends the name of each copy there. The run's marker is not enough to keep them from being run: uploads often drop hidden files. */
+export const COPY_SUFFIX = '.txt';
+export const RERUN_SCRIPT = 'rerun.sh';
+/** Where that script saves the new run, relative to the current directory. */
+export const RERUN_LOGS = 'rerun-logs';
 
 export const KEPT_PATH = {
   history: (workload: string) => `${workload}.history.json`,

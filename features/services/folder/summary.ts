@@ -1,7 +1,7 @@
 /** The Markdown summary of a run with real processes, for a maintainer of the service who does not use Quorate. */
 
 import { english } from '../../../core/base/errors/message.ts';
-import { compact, unique } from '../../../core/base/util/lists.ts';
+import { compact, maxBy, unique } from '../../../core/base/util/lists.ts';
 import type { OperationPlan, ProgramPlan } from '../../../core/plugin/declarations/programs.ts';
 import type { RunChart } from '../../../core/result/chart.ts';
 import type { LostValue } from '../../../core/result/history-result.ts';
@@ -21,7 +21,15 @@ import { renderMarkdown } from '../../../report/document/markdown.ts';
 import { humanDuration, pluralize } from '../../../report/text/units.ts';
 import { MAX_DATA_MIB } from './data-copy.ts';
 import { KEPT_PATH, PAGE_FILE, SCENARIO_DIRECTORY } from './layout.ts';
-import { describeAlias, faultAndActionLines, timelineLines, timeOf } from './timeline.ts';
+import { rerunBlocks, versionBlocks } from './reproduction.ts';
+import type { ProjectCopy } from './scenario-files.ts';
+import {
+  acknowledgementTimeOf,
+  describeAlias,
+  faultAndActionLines,
+  timelineLines,
+  timeOf,
+} from './timeline.ts';
 
 /** All of it must be masked already. */
 interface SummaryFacts {
@@ -29,6 +37,8 @@ interface SummaryFacts {
   readonly chart: RunChart | undefined;
   readonly programs: readonly ProgramPlan[];
   readonly doubt: string | undefined;
+  /** Undefined if the user's files could not be saved. */
+  readonly project?: ProjectCopy | undefined;
 }
 
 type IsKept = (path: string) => boolean;
@@ -63,6 +73,8 @@ export function formatSummary(facts: SummaryFacts, isKept: IsKept): string {
         ),
       ),
       ...section('Notes', list(notes.map(({ message }) => english(message)))),
+      ...section('Versions', versionBlocks(result)),
+      ...section('Run it again', facts.project ? rerunBlocks(facts.project) : []),
       ...section('Servers', serverBlocks(result, commands)),
       ...section('Clients', clientBlocks(facts, commands)),
       ...section('Files', fileBlocks(result, commands, isKept)),
@@ -125,7 +137,7 @@ function lossBlocks(result: ScenarioResult, { name, history, measures }: Workloa
   const rowOf = (write: LostValue) => [
     { text: describeValue(write) },
     { text: write.server ?? '' },
-    { text: timeOf(result, write.acknowledgedMs) },
+    { text: acknowledgementTimeOf(result, write) },
     { text: write.missingOn.join(', ') },
   ];
 
@@ -146,7 +158,7 @@ function lossBlocks(result: ScenarioResult, { name, history, measures }: Workloa
 function describeFurtherLosses(result: ScenarioResult, lost: readonly LostValue[]): Block {
   const servers = unique(lost.flatMap(({ server }) => server ?? []));
   const byServers = servers.length > 0 ? ` by ${servers.join(', ')}` : '';
-  const last = timeOf(result, Math.max(...lost.map(({ acknowledgedMs }) => acknowledgedMs)));
+  const last = acknowledgementTimeOf(result, maxBy(lost, ({ acknowledgedMs }) => acknowledgedMs)!);
   return {
     text: `Also lost, and acknowledged${byServers} up to ${last}: ${lost.map(describeValue).join(', ')}.`,
   };
@@ -215,7 +227,7 @@ function fileBlocks(
   const data = commands.flatMap((command) => [KEPT_PATH.data(command), KEPT_PATH.scratch(command)]);
   const groups: (readonly [about: string, paths: readonly string[]])[] = [
     ['Charts of the states, faults and operations, for a browser', [PAGE_FILE]],
-    ['The scenario and cluster files, with `.txt` added to their names', [SCENARIO_DIRECTORY]],
+    ['The files of the test, with `.txt` added to their names', [SCENARIO_DIRECTORY]],
     ["Every operation and fault, in Jepsen's format", histories],
     ['The output of each program', commands.map(KEPT_PATH.log)],
     ['The configuration files before the first start', commands.map(KEPT_PATH.files)],
@@ -236,7 +248,7 @@ function fileBlocks(
   return [
     ...list(items),
     {
-      text: `Scripts that the commands name are not included, unless they are listed here. Known secrets are masked.${aboutData}`,
+      text: `Known secrets are masked, but the logs may contain others.${aboutData}`,
     },
     ...quoteUnder('Left out:', shortened(omitted)),
   ];

@@ -3,17 +3,48 @@
 import { groupBy } from '../../../core/base/util/lists.ts';
 import type { ProgramPlan } from '../../../core/plugin/declarations/programs.ts';
 import type { Band, RunChart } from '../../../core/result/chart.ts';
-import type { ScenarioResult } from '../../../core/result/result.ts';
+import type { LostValue } from '../../../core/result/history-result.ts';
+import type { RealFault, ScenarioResult } from '../../../core/result/result.ts';
 import type { CommandResult } from '../../../core/result/step.ts';
 import { timeOfDayAt } from '../../../core/result/wall-clock.ts';
 
+const KILLING_FAULTS = ['kill', 'power-off', 'replace'];
+/** From then on, a repeated request could have reached the restarted server. */
+const FIRST_RETRANSMISSION_MS = 1_000;
+
 interface Entry {
   readonly atMs: number;
+  /** Default: that of `atMs`. */
+  readonly timeOfDay?: string;
   readonly text: string;
 }
 
 export function timeOf({ realProcesses }: ScenarioResult, atMs: number): string {
   return realProcesses?.clock ? timeOfDayAt(realProcesses.clock, atMs) : secondsOf(atMs);
+}
+
+/** Virtual time stands still while a host is set up again, so by that clock a power cut can last 1 ms. */
+function endTimeOf(result: ScenarioResult, { endMs, wallEndMs }: RealFault): string {
+  const clock = result.realProcesses?.clock;
+  if (!clock || wallEndMs === undefined) return timeOf(result, endMs!);
+  return timeOfDayAt({ ...clock, lags: [] }, wallEndMs);
+}
+
+/**
+ * A response that was on its way when its server was killed is read only after the fault has been applied. Its time of
+ * day would then suggest that a dead server has answered.
+ */
+export function acknowledgementTimeOf(
+  result: ScenarioResult,
+  { server, sentMs = Infinity, acknowledgedMs }: LostValue,
+): string {
+  const kill = result.realProcesses?.faults?.find(({ kind, hosts, startMs }) => {
+    const hitsServer = KILLING_FAULTS.includes(kind) && (!server || hosts.includes(server));
+    const wasInFlight = sentMs <= startMs && startMs < acknowledgedMs;
+    return hitsServer && wasInFlight && acknowledgedMs < startMs + FIRST_RETRANSMISSION_MS;
+  });
+  if (!kill) return timeOf(result, acknowledgedMs);
+  return `${timeOf(result, kill.startMs)} (as the fault struck)`;
 }
 
 /** `14:05:09.120 to 14:05:12.300: killed Redis on r1 with SIGKILL` */
@@ -22,8 +53,9 @@ export function faultLines(result: ScenarioResult): string[] {
 }
 
 function faultPeriods(result: ScenarioResult): Entry[] {
-  return (result.realProcesses?.faults ?? []).map(({ effect, startMs, endMs }) => {
-    const until = endMs === undefined ? ' onwards' : ` to ${timeOf(result, endMs)}`;
+  return (result.realProcesses?.faults ?? []).map((fault) => {
+    const { effect, startMs, endMs } = fault;
+    const until = endMs === undefined ? ' onwards' : ` to ${endTimeOf(result, fault)}`;
     return { atMs: startMs, text: `${timeOf(result, startMs)}${until}: ${effect}` };
   });
 }
@@ -106,14 +138,20 @@ export function timelineLines(result: ScenarioResult, chart: RunChart | undefine
 
   return entries
     .sort((a, b) => a.atMs - b.atMs)
-    .map(({ atMs, text }) => `${timeOf(result, atMs)} ${secondsOf(atMs).padStart(9)}  ${text}`);
+    .map(
+      ({ atMs, text, timeOfDay = timeOf(result, atMs) }) =>
+        `${timeOfDay} ${secondsOf(atMs).padStart(9)}  ${text}`,
+    );
 }
 
-function faultEntries({ realProcesses }: ScenarioResult): Entry[] {
-  return (realProcesses?.faults ?? []).flatMap(({ kind, hosts, effect, startMs, endMs }) => {
+function faultEntries(result: ScenarioResult): Entry[] {
+  return (result.realProcesses?.faults ?? []).flatMap((fault) => {
+    const { kind, hosts, effect, startMs, endMs } = fault;
     const start = { atMs: startMs, text: `FAULT: ${effect}` };
     if (endMs === undefined) return start;
-    return [start, { atMs: endMs, text: `END OF FAULT: ${kind} of ${hosts.join(', ')}` }];
+
+    const text = `END OF FAULT: ${kind} of ${hosts.join(', ')}`;
+    return [start, { atMs: endMs, timeOfDay: endTimeOf(result, fault), text }];
   });
 }
 

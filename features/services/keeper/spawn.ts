@@ -36,7 +36,11 @@ export async function spawnShell(
       stdio: [stdin ?? 'ignore', stdout?.writer ?? 'pipe', stderr?.writer ?? 'pipe'],
     });
     if (child.pid === undefined) await once(child, 'spawn');
-    return { child, stdout: stdout?.reader ?? child.stdout!, stderr: stderr?.reader ?? child.stderr! };
+    return {
+      child,
+      stdout: stdout?.reader ?? child.stdout!,
+      stderr: stderr?.reader ?? child.stderr!,
+    };
   } catch (error) {
     for (const pipe of [stdout, stderr]) pipe?.reader.destroy();
     throw error;

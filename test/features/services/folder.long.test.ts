@@ -125,7 +125,6 @@ test('the summary lists commands among the faults, and the directory has the mas
     .toMatch(
       /SIGKILL.*s1\$ Wipe.*rm -f \/\S+rows.*Wipe = rm -f.*on s1, configure: Member.*SYNC=never.*unreachable/s,
     );
-  expect.soft(read('README.md')).toContain('Scripts that the commands name are not included');
   expect(read('scenario.files/tests/wipe.yaml.txt')).toContain('../cluster.yaml');
   expect(read('scenario.files/cluster.yaml.txt')).toContain('sleep 600');
   const texts = [

@@ -35,3 +35,37 @@ test('the end of the steps is not called the end of the run', () => {
 test('an HTTP operation names its adapter', () => {
   expect(summary()).toContain('read: HTTP GET / (sent to the adapter Bridge');
 });
+
+test('a power cut lasts until its host was set up again, and no dead server acknowledges', () => {
+  const clock = { startEpochMs: 0, utcOffsetMinutes: 0, lags: [{ atMs: 5_002, lagMs: 2_000 }] };
+  const cut = {
+    kind: 'power-off',
+    hosts: ['s1'],
+    effect: 'cut',
+    startMs: 5_000,
+    endMs: 5_001,
+    wallEndMs: 7_000,
+  };
+  const lost = [
+    { value: 1, server: 's1', sentMs: 4_990, acknowledgedMs: 5_003, missingOn: ['s1'] },
+    { value: 2, server: 's2', sentMs: 4_990, acknowledgedMs: 5_003, missingOn: ['s1'] },
+    { value: 3, server: 's1', sentMs: 5_100, acknowledgedMs: 5_200, missingOn: ['s1'] },
+    { value: 4, server: 's1', sentMs: 4_990, acknowledgedMs: 6_100, missingOn: ['s1'] },
+  ];
+  const history = { collection: { lost, acknowledgedWrites: 4 } };
+  const result = {
+    ...scenario({ realProcesses: { lagMs: 0, clock, faults: [cut] } }),
+    workloads: [{ name: 'users', hosts: [], measures: {}, history }],
+  };
+  const facts: unknown = { result, programs: [] };
+  const text = formatSummary(facts as Parameters<typeof formatSummary>[0], () => false);
+
+  expect(text).toContain('00:00:05.000 to 00:00:07.000: cut');
+  expect(text).toContain('00:00:07.000   5.001 s  END OF FAULT');
+  expect(text.match(/(?<=\| s\d \| 00:00:)[^|]+/g)).toEqual([
+    '05.000 (as the fault struck) ',
+    '07.003 ',
+    '07.200 ',
+    '08.100 ',
+  ]);
+});

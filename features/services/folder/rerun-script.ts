@@ -1,0 +1,54 @@
+/** The script with which the directory of a run repeats that run, wherever it has been moved. */
+
+import { unique } from '../../../core/base/util/lists.ts';
+import { singleQuoted } from '../../../core/plugin/values/shell-words.ts';
+import { packageVersion } from '../../../core/scenario/version.ts';
+import { COPY_SUFFIX, RERUN_LOGS, SCENARIO_DIRECTORY } from './layout.ts';
+import type { ProjectCopy } from './scenario-files.ts';
+
+/**
+ * The script restores the files below the current directory, so that they find the `node_modules` above it. It does
+ * not call `npx`, which would download whichever package has the name.
+ * @param runArguments what follows `quorate run`, with paths relative to the copy's root
+ */
+export function formatRerunScript(
+  { files, directories }: ProjectCopy,
+  runArguments: readonly string[],
+): string {
+  const restoring = [
+    ...unique(directories).map((path) => `mkdir -p ${quoted(`./${path}`)}`),
+    ...files.flatMap(({ path, isExecutable }) => [
+      `restore ${quoted(`./${path}`)}`,
+      ...(isExecutable ? [`chmod +x ${quoted(`./${path}`)}`] : []),
+    ]),
+  ];
+
+  return `#!/bin/sh
+# Runs this test again, and saves its logs in ./${RERUN_LOGS}. Any arguments are passed to \`quorate run\`.
+# It runs the commands in ${SCENARIO_DIRECTORY} on your machine, so read those files first.
+set -e
+
+quorate=$(PATH=$PWD/node_modules/.bin:$PATH; command -v "\${QUORATE:-quorate}") || {
+  echo "Install Quorate ${packageVersion()} or later here or on the PATH, or set QUORATE to its path." >&2
+  exit 2
+}
+case $quorate in /*) ;; *) quorate=$PWD/$quorate ;; esac
+
+copies=$(CDPATH='' cd "$(dirname "$0")/${SCENARIO_DIRECTORY}" && pwd)
+logs=$PWD/${RERUN_LOGS}
+work=$(mktemp -d "$PWD/.quorate-rerun.XXXXXX")
+trap 'rm -rf "$work"' EXIT
+trap 'exit 130' INT TERM
+cd "$work"
+
+restore() { mkdir -p "$(dirname "$1")" && cp "$copies/$1${COPY_SUFFIX}" "$1"; }
+${restoring.join('\n')}
+
+"$quorate" run ${runArguments.map(quoted).join(' ')} --no-config --keep-logs "$logs" "$@"
+`;
+}
+
+/** Uses only the quoting that every `sh` knows. */
+function quoted(word: string): string {
+  return /^[\w@%+=:,./-]+$/.test(word) ? word : singleQuoted(word);
+}

@@ -1,0 +1,186 @@
+/**
+ * Finds the user's files that the programs of a scenario need: those that a command names by a relative path, and
+ * those that such a script names or imports in turn. A path that is built at run time is not found.
+ */
+
+import { isUtf8 } from 'node:buffer';
+import { readFileSync, statSync } from 'node:fs';
+import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
+import { describeFileError } from '../../core/base/errors/file-reason.ts';
+import { compact, unique } from '../../core/base/util/lists.ts';
+import { allSteps, type ScenarioModel } from '../../core/scenario/model.ts';
+import { type CommandProgram, commandPrograms } from '../../core/scenario/real-members.ts';
+import { isScript } from '../../report/redaction/readers/formats.ts';
+
+const MAX_FILE_MIB = 1;
+export const STRING_LITERAL = /"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|`[^`]*`/g;
+
+const SOURCE_CODE = /\.([cm]?[jt]sx?|py|rb|pl|php|lua|go|java|kt|scala|clj|exs?|rs|c|cc|cpp|h)$/;
+const JAVASCRIPT = /\.[cm]?[jt]sx?$/;
+/** What an import may leave out of a file's name. */
+const MODULE_ENDINGS = ['.js', '.cjs', '.mjs', '.ts', '.json', '.rb', '/index.js', '/index.ts'];
+const PYTHON_IMPORT = /^[ \t]*(?:from[ \t]+\.*([\w.]*)[ \t]+)?import[ \t]+\(?([\w., \t]+)/gm;
+const PYTHON_MAIN_MODULE = /\s-m\s+([\w.]+)/g;
+const SHELL_COMMENT = /^[ \t]*#.*/gm;
+/** A path under `${{ dir }}` or `${{ data }}`, which is no file of the user's. */
+const PLACEHOLDER_PATH = /\$\{\{[^}]*\}\}\S*/g;
+/** The end of a directory that the shell computes, as in `$(dirname "$0")/lib.sh`. */
+const COMPUTED_DIRECTORY = /(\$\w+|[)}])"?\//g;
+const QUOTED_WORD = /"[^"\n]*"|'[^'\n]*'/g;
+const WORD_SEPARATOR = /[\s"'`=;|&()<>,:@]+/;
+/** Installed packages and hidden directories. */
+const FOREIGN_DIRECTORY = /(^|\/)(node_modules|venv|\.[^./][^/]*)\//;
+
+export type NamedFile = {
+  /** Absolute. */
+  readonly path: string;
+  readonly modifiedEpochMs: number;
+  readonly isExecutable: boolean;
+} & ({ readonly text: string } | { readonly whyUnread: string });
+
+export function isSourceCode(path: string): boolean {
+  return SOURCE_CODE.test(path);
+}
+
+export function findNamedFiles(scenario: ScenarioModel): NamedFile[] {
+  const { programs = [], plugins, secrets = [] } = scenario.cluster;
+  const found = new Map<string, NamedFile>();
+
+  const visit = (path: string, cwd: string): void => {
+    const file = found.has(path) ? undefined : readNamedFile(path);
+    if (!file) return;
+
+    found.set(path, file);
+    if (!('text' in file)) return;
+    for (const next of pathsIn(path, file.text, cwd)) visit(next, cwd);
+  };
+
+  const declared = [
+    ...programs.flatMap(({ script, workload }) => [script, workload?.model]),
+    ...plugins,
+    ...secrets.map(({ file }) => file),
+  ];
+  for (const path of compact(declared).filter(isAbsolute)) visit(path, dirname(path));
+
+  for (const program of commandPrograms(scenario.cluster)) {
+    const { cwd } = program.command;
+    const words = commandTexts(program, scenario).flatMap(shellWords);
+    for (const path of resolveAll(words, [cwd])) visit(path, cwd);
+  }
+  return [...found.values()];
+}
+
+/** The program's own settings, and the steps and operations that start it. */
+export function commandTexts(
+  { name, command, args, env, hosts = {} }: CommandProgram,
+  { cluster, setup, timeline, eventually }: ScenarioModel,
+): string[] {
+  const steps = allSteps([...setup, ...timeline, ...eventually.flatMap((goal) => goal.steps)]);
+  const changes = steps.flatMap((step) => (step.verb === 'configure' && step.start) || []);
+  const starts = [{ args, env }, ...Object.values(hosts), ...changes];
+
+  const operations = (cluster.programs ?? []).flatMap(({ workload }) => workload?.operations ?? []);
+  const lines = [
+    ...steps.flatMap((step) => (step.verb === 'run' ? step.text : [])),
+    ...operations.flatMap(({ run }) => run ?? []),
+  ];
+
+  return compact([
+    command.line,
+    command.poll?.command,
+    command.version?.command,
+    ...Object.values(command.files),
+    ...starts.flatMap((start) => [
+      start.args?.join(' '),
+      ...Object.values(start.env ?? {}).map((value) => value ?? ''),
+    ]),
+    ...lines.filter((line) => line.includes(name)),
+  ]);
+}
+
+/** The paths that a script may refer to. Other files, such as a configuration, refer to none. */
+function pathsIn(path: string, text: string, cwd: string): string[] {
+  const directories = [dirname(path), cwd];
+  if (isScript(basename(path), text)) return resolveAll(shellWords(text), directories);
+  if (!isSourceCode(path) && !text.startsWith('#!')) return [];
+
+  const literals = (text.match(STRING_LITERAL) ?? []).map((literal) => literal.slice(1, -1));
+  const modules = literals
+    .filter((literal) => literal.startsWith('.') || path.endsWith('.rb'))
+    .flatMap((id) => [id.replace(/\.js$/, '.ts'), ...MODULE_ENDINGS.map((ending) => id + ending)]);
+  const names = [...literals, ...modules, ...importedPythonModules(text).flatMap(pythonFiles)];
+
+  // Its `type` decides how Node loads a script.
+  const manifests = JAVASCRIPT.test(path) ? ['package.json'] : [];
+  return resolveAll([...names, ...manifests], directories);
+}
+
+/** `from a import b, c as d` gives `a`, `a.b` and `a.c`, since each name may be a module. */
+function importedPythonModules(text: string): string[] {
+  return [...text.matchAll(PYTHON_IMPORT)].flatMap(([, parent = '', list = '']) => {
+    const names = list.split(',').map((item) => item.trim().split(/\s/)[0]);
+    return compact([parent, ...names.map((name) => compact([parent, name]).join('.'))]);
+  });
+}
+
+/** The files of a module and of the packages above it. */
+function pythonFiles(module: string): string[] {
+  const parts = module.split('.');
+  const packages = parts.map((_, at) => join(...parts.slice(0, at + 1)));
+  return [...packages.map((path) => join(path, '__init__.py')), `${packages.at(-1)}.py`];
+}
+
+/** Errs on the side of too many words, since only those that are the name of a file count. */
+function shellWords(script: string): string[] {
+  const text = script.replace(SHELL_COMMENT, '').replace(PLACEHOLDER_PATH, ' ');
+  const mainModules = [...text.matchAll(PYTHON_MAIN_MODULE)].map(([, module]) => module!);
+  return [
+    ...(text.match(QUOTED_WORD) ?? []).map((quoted) => quoted.slice(1, -1)),
+    ...text.replace(COMPUTED_DIRECTORY, ' ').split(WORD_SEPARATOR),
+    ...mainModules.flatMap((module) => [
+      ...pythonFiles(module),
+      ...pythonFiles(`${module}.__main__`),
+    ]),
+  ];
+}
+
+function resolveAll(names: readonly string[], directories: readonly string[]): string[] {
+  const relativeNames = unique(names).filter((name) => name !== '' && !isAbsolute(name));
+  return unique(directories).flatMap((directory) =>
+    relativeNames
+      .map((name) => resolve(directory, name))
+      .filter((path) => !FOREIGN_DIRECTORY.test(relative(directory, path))),
+  );
+}
+
+/** Undefined if there is no such file. */
+function readNamedFile(path: string): NamedFile | undefined {
+  const status = statOf(path);
+  if (!status?.isFile()) return undefined;
+
+  const facts = {
+    path,
+    modifiedEpochMs: status.mtimeMs,
+    isExecutable: (status.mode & 0o100) !== 0,
+  };
+  if (status.size > MAX_FILE_MIB * 1_024 * 1_024)
+    return { ...facts, whyUnread: `it is larger than ${MAX_FILE_MIB} MiB` };
+
+  try {
+    const bytes = readFileSync(path);
+    // Only text can be masked.
+    if (!isUtf8(bytes) || bytes.includes(0)) return { ...facts, whyUnread: 'it is not UTF-8 text' };
+    return { ...facts, text: bytes.toString() };
+  } catch (error) {
+    return { ...facts, whyUnread: describeFileError(error) };
+  }
+}
+
+/** Most words are no file's name, and some, such as a very long one, are not even a valid path. */
+function statOf(path: string) {
+  try {
+    return statSync(path, { throwIfNoEntry: false });
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,53 @@
+/** Which of the user's files a command needs. */
+
+import { relative } from 'node:path';
+import { expect, test } from 'vitest';
+import type { ScenarioModel } from '../../../core/scenario/model.ts';
+import { secretsInFiles } from '../../../features/services/file-secrets.ts';
+import { findNamedFiles } from '../../../features/services/named-files.ts';
+import { stub } from '../../support/stub.ts';
+import { tempProject } from '../../support/temp-project.ts';
+
+function scenarioWith(line: string, files: Record<string, string>) {
+  const { root } = tempProject(files);
+  const programs = [{ name: 'Db', command: { line, cwd: root, files: {} } }];
+  const scenario = stub<ScenarioModel>({
+    cluster: { programs, plugins: [] },
+    setup: [],
+    timeline: [],
+    eventually: [],
+  });
+  return { root, scenario };
+}
+
+test.each<[string, Record<string, string>]>([
+  [
+    'python3 a.py',
+    {
+      'a.py': 'import os, b as c\nfrom d.e import f',
+      'b.py': '',
+      'd/__init__.py': '',
+      'd/e/f.py': '',
+    },
+  ],
+  ['python3 -m app', { 'app/__main__.py': 'open("seed.csv")', 'seed.csv': '' }],
+  ['node a.cjs', { 'a.cjs': "require('./b')", 'b/index.js': "require('../a.cjs')" }],
+  ['db --config=conf/db.conf <"my input"', { 'conf/db.conf': 'unused', 'my input': '' }],
+  ['db ${{ dir }}/unused node_modules/.bin/tool .git/config /etc/passwd', {}],
+])('`%s` needs its files', (line, needed) => {
+  const others = { unused: '', 'node_modules/.bin/tool': '', '.git/config': '' };
+  const { root, scenario } = scenarioWith(line, { ...needed, ...others });
+  const found = findNamedFiles(scenario).map(({ path }) => relative(root, path));
+  expect(found.sort()).toEqual(Object.keys(needed).sort());
+});
+
+test.each([
+  ['a.py', 'password = "MadeUp4711"', ['MadeUp4711']],
+  ['a.py', 'password = os.environ["DB"]\nurl = f"db?password={password}"', []],
+  ['a.sh', 'export PGPASSWORD=MadeUp4711', ['MadeUp4711']],
+  ['db.conf', 'requirepass MadeUp4711', ['MadeUp4711']],
+  ['server.key', 'MadeUp4711\n', ['MadeUp4711']],
+])('%s with `%s` has the secrets %j', (name, text, secrets) => {
+  const { scenario } = scenarioWith(`run ${name}`, { [name]: text });
+  expect([...secretsInFiles(findNamedFiles(scenario), scenario).secrets]).toEqual(secrets);
+});
