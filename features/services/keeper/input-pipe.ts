@@ -8,7 +8,7 @@ import { closeSync, constants, openSync, readSync, rmSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { setImmediate } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { mkfifoOptions } from './output-pipes.ts';
+import { toolEnvironment } from './output-pipes.ts';
 
 const { O_NONBLOCK, O_RDONLY, O_WRONLY } = constants;
 const WAKE_INTERVAL_MS = 50;
@@ -24,7 +24,7 @@ export class InputPipe {
   private waker: NodeJS.Timeout | undefined;
 
   static async create(path: string, searchPath: string | undefined): Promise<InputPipe> {
-    await promisify(execFile)('mkfifo', ['-m', '600', path], mkfifoOptions(searchPath));
+    await promisify(execFile)('mkfifo', ['-m', '600', path], { env: toolEnvironment(searchPath) });
     return new InputPipe(path);
   }
 

@@ -142,7 +142,7 @@ function writeFiles({ directory, files, keepsExistingFiles }: Launch): void {
 }
 
 async function reportExit(id: number, { child, stdout, stderr }: Shell): Promise<void> {
-  const closed = Promise.all([once(stdout, 'close'), once(stderr, 'close')]);
+  const closed = Promise.allSettled([once(stdout, 'close'), once(stderr, 'close')]);
   const [code, signalName] = (await once(child, 'exit')) as [number | null, NodeJS.Signals];
   const { tree, input, output, poller, isStopping } = processes.get(id)!;
   await (isStopping ? tree.untilEmpty() : tree.kill());

@@ -2,10 +2,9 @@
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync } from 'node:fs';
 import type { Readable } from 'node:stream';
 import { limitCommand, MARKER } from './marker.ts';
-import type { OutputPipes } from './output-pipes.ts';
+import { closeWriters, type OutputPipes } from './output-pipes.ts';
 import type { Launch } from './protocol.ts';
 
 export interface Shell {
@@ -27,7 +26,8 @@ export async function spawnShell(
   { pipes, stdin }: Streams,
 ): Promise<Shell> {
   const { args, cwd, env } = launch;
-  const [stdout, stderr] = [pipes.open(env.PATH), pipes.open(env.PATH)];
+  const pair = pipes.take(env.PATH);
+  const [stdout, stderr] = pair ?? [];
   try {
     const child = spawn('/bin/sh', ['-c', limitCommand(marker) + scriptOf(launch), 'sh', ...args], {
       cwd,
@@ -42,10 +42,10 @@ export async function spawnShell(
       stderr: stderr?.reader ?? child.stderr!,
     };
   } catch (error) {
-    for (const pipe of [stdout, stderr]) pipe?.reader.destroy();
+    for (const { reader } of pair ?? []) reader.destroy();
     throw error;
   } finally {
-    for (const pipe of [stdout, stderr]) if (pipe) closeSync(pipe.writer);
+    if (pair) closeWriters(pair);
   }
 }
 
