@@ -138,8 +138,6 @@ export interface RealFault {
   readonly startMs: number;
   /** When it was healed, or its victims had all started again. Absent if neither happened. */
   readonly endMs?: number | undefined;
-  /** When Quorate had finished undoing it, by the wall clock, in milliseconds since `startEpochMs`. Absent if that took no work. */
-  readonly wallEndMs?: number;
 }
 
 /** A power failure of a host with an isolated disk. */

@@ -10,7 +10,7 @@ import { getOrCreate } from '../../core/base/util/maps.ts';
 import { SECRET_MASK } from '../../core/base/util/secret-names.ts';
 import { formatJepsenHistory } from '../../core/plugin/history/jepsen/format.ts';
 import type { OmittedFile, RealFault } from '../../core/result/result.ts';
-import { timestampAt, type WallClock } from '../../core/result/wall-clock.ts';
+import { timestampAt, undoneMs, type WallClock } from '../../core/result/wall-clock.ts';
 import { KEPT_RUN_MARKER } from '../../core/scenario/kept-run-marker.ts';
 import type { WorkloadHistories } from '../../core/timeline/workloads/histories.ts';
 import { maskSecrets, SecretMask } from '../../report/redaction/secret-mask.ts';
@@ -62,7 +62,9 @@ export class KeptOutput {
     }
 
     const context = {
-      faults: mask.inData(faults),
+      faults: mask
+        .inData(faults)
+        .map((fault) => ({ ...fault, endMs: fault.endMs && undoneMs(fault.endMs) })),
       timestampAt: clock && ((ms: number) => timestampAt(clock, ms)),
     };
     for (const { name, model, operations } of this.histories?.recorded ?? []) {

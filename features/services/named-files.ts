@@ -4,7 +4,7 @@
  */
 
 import { isUtf8 } from 'node:buffer';
-import { readFileSync, statSync } from 'node:fs';
+import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { describeFileError } from '../../core/base/errors/file-reason.ts';
 import { compact, unique } from '../../core/base/util/lists.ts';
@@ -31,12 +31,17 @@ const WORD_SEPARATOR = /[\s"'`=;|&()<>,:@]+/;
 /** Installed packages and hidden directories. */
 const FOREIGN_DIRECTORY = /(^|\/)(node_modules|venv|\.[^./][^/]*)\//;
 
-export type NamedFile = {
+export interface NamedFile {
   /** Absolute. */
   readonly path: string;
   readonly modifiedEpochMs: number;
-  readonly isExecutable: boolean;
-} & ({ readonly text: string } | { readonly whyUnread: string });
+  /** Its permissions. */
+  readonly mode: number;
+  /** Undefined if it is too large, unreadable or not text. */
+  readonly text?: string;
+  /** Why it must not be copied. Always set if there is no `text`. */
+  readonly obstacle?: string | undefined;
+}
 
 export function isSourceCode(path: string): boolean {
   return SOURCE_CODE.test(path);
@@ -47,11 +52,11 @@ export function findNamedFiles(scenario: ScenarioModel): NamedFile[] {
   const found = new Map<string, NamedFile>();
 
   const visit = (path: string, cwd: string): void => {
-    const file = found.has(path) ? undefined : readNamedFile(path);
+    const file = found.has(path) ? undefined : readNamedFile(path, cwd);
     if (!file) return;
 
     found.set(path, file);
-    if (!('text' in file)) return;
+    if (file.text === undefined) return;
     for (const next of pathsIn(path, file.text, cwd)) visit(next, cwd);
   };
 
@@ -92,7 +97,7 @@ export function commandTexts(
     ...Object.values(command.files),
     ...starts.flatMap((start) => [
       start.args?.join(' '),
-      ...Object.values(start.env ?? {}).map((value) => value ?? ''),
+      ...Object.entries(start.env ?? {}).map((pair) => pair.join('=')),
     ]),
     ...lines.filter((line) => line.includes(name)),
   ]);
@@ -154,26 +159,30 @@ function resolveAll(names: readonly string[], directories: readonly string[]): s
 }
 
 /** Undefined if there is no such file. */
-function readNamedFile(path: string): NamedFile | undefined {
+export function readNamedFile(path: string, cwd = dirname(path)): NamedFile | undefined {
   const status = statOf(path);
   if (!status?.isFile()) return undefined;
 
-  const facts = {
-    path,
-    modifiedEpochMs: status.mtimeMs,
-    isExecutable: (status.mode & 0o100) !== 0,
-  };
+  const facts = { path, modifiedEpochMs: status.mtimeMs, mode: status.mode & 0o777 };
   if (status.size > MAX_FILE_MIB * 1_024 * 1_024)
-    return { ...facts, whyUnread: `it is larger than ${MAX_FILE_MIB} MiB` };
+    return { ...facts, obstacle: `it is larger than ${MAX_FILE_MIB} MiB` };
 
   try {
     const bytes = readFileSync(path);
     // Only text can be masked.
-    if (!isUtf8(bytes) || bytes.includes(0)) return { ...facts, whyUnread: 'it is not UTF-8 text' };
-    return { ...facts, text: bytes.toString() };
+    if (!isUtf8(bytes) || bytes.includes(0)) return { ...facts, obstacle: 'it is not UTF-8 text' };
+    const obstacle = isLinkOutOf(cwd, path) ? 'it is a link to a file elsewhere' : undefined;
+    return { ...facts, text: bytes.toString(), obstacle };
   } catch (error) {
-    return { ...facts, whyUnread: describeFileError(error) };
+    return { ...facts, obstacle: describeFileError(error) };
   }
+}
+
+/** Such a link may lead to a private file, whose path the summary would not show. */
+function isLinkOutOf(directory: string, path: string): boolean {
+  const realDirectory = realpathSync(directory);
+  const realPath = relative(realDirectory, realpathSync(path));
+  return realPath.startsWith('../') && realPath !== relative(directory, path);
 }
 
 /** Most words are no file's name, and some, such as a very long one, are not even a valid path. */

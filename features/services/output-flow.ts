@@ -44,7 +44,8 @@ export class OutputFlow {
     const isRunBehind = receipt - this.sentReceipts > 1;
     if (!isRunBehind || share - this.periodStart.share < FLOOD_START.share) return;
     this.periodStart = { share, timeUs: nowUs };
-    this.pace.holdFor(() => this.readFlood());
+    // The members run on meanwhile, so all of this time is a stall.
+    this.pace.holdFor(() => this.readFlood(), 0);
   }
 
   private async readFlood(): Promise<void> {

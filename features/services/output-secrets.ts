@@ -11,8 +11,7 @@ import { isDistinctive } from '../../report/redaction/find-secrets.ts';
 import { isMadeOfWords } from '../../report/redaction/readers/settings.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
 import type { RunReport } from '../run/run.ts';
-import { secretsInFiles } from './file-secrets.ts';
-import { findNamedFiles } from './named-files.ts';
+import { readNamedFile } from './named-files.ts';
 
 /** Variables whose names look like passwords, but which hold directories. */
 const DIRECTORY_VARIABLES = ['PWD', 'OLDPWD'];
@@ -30,14 +29,12 @@ export function inheritedSecrets(): SecretMask {
   return new SecretMask(Object.fromEntries(variables), suspects);
 }
 
-/** The secrets that the scenario gives to its programs, and that the mask of its own files overlooks. */
+/** The secrets that the scenario gives to its programs or lists under `secrets`, and that the mask of its files overlooks. */
 export function declaredSecrets(scenario: ScenarioModel): SecretMask {
-  const variables = (scenario.cluster.secrets ?? []).flatMap(({ env }) => env ?? []);
-  return new SecretMask(
-    suspectVariables(scenario),
-    variables.map((name) => ({ secret: process.env[name] })),
-    secretsInFiles(findNamedFiles(scenario), scenario),
-  );
+  const listed = (scenario.cluster.secrets ?? []).map(({ env, file }) => ({
+    secret: (env && process.env[env]) ?? (file && readNamedFile(file)?.text),
+  }));
+  return new SecretMask(suspectVariables(scenario), listed);
 }
 
 function suspectVariables({ cluster, timeline }: ScenarioModel): SecretMask {

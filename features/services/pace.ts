@@ -7,7 +7,8 @@ import { StallMeter } from './stalls/meter.ts';
 
 export class ProcessPacer implements Pacer {
   readonly meter: StallMeter;
-  private readonly tasks: (() => Promise<void>)[] = [];
+  private readonly tasks: { readonly work: () => Promise<void>; readonly allowanceUs: number }[] =
+    [];
   /**
    * The `afterInputs` callbacks, oldest first. The next `take` sets `inputUs` to the time of the last input to wait
    * for.
@@ -24,9 +25,12 @@ export class ProcessPacer implements Pacer {
     return this.clock.horizon;
   }
 
-  /** Runs `task` before the next window, so that no later step meets a process that has not got its signal yet. */
-  holdFor(task: () => Promise<void>): void {
-    this.tasks.push(task);
+  /**
+   * Runs `work` before the next window, so that no later step meets a process that has not got its signal yet.
+   * @param allowanceUs how much of its time is Quorate's own, and so no stall
+   */
+  holdFor(work: () => Promise<void>, allowanceUs = Infinity): void {
+    this.tasks.push({ work, allowanceUs });
   }
 
   /** Calls back when the simulation has handled all inputs that have arrived so far. */
@@ -50,7 +54,7 @@ export class ProcessPacer implements Pacer {
 
   due(next: number): Promise<void> | undefined {
     const task = this.tasks.shift();
-    if (task) return this.meter.duringOwnWork(this.executedUs, task);
+    if (task) return this.meter.duringOwnWork(this.executedUs, task.work, task.allowanceUs);
 
     const pause = this.clock.due(next);
     this.meter.sample(next);

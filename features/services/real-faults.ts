@@ -12,7 +12,6 @@ import { describePowerCut } from '../../report/failure/model/power-cuts.ts';
 import { powerCutsOf } from './disk/idle-faults.ts';
 import type { MemberDisks } from './disk/member-disks.ts';
 import type { MemberStates } from './member-states.ts';
-import type { StallMeter } from './stalls/meter.ts';
 
 /** Nothing heals these faults. They are over when their victims have started again. */
 const ENDED_BY_START = ['kill', 'stop', 'restart'];
@@ -32,8 +31,6 @@ export class RealFaults {
   private runner: TimelineRunner | undefined;
   private disks: MemberDisks | undefined;
   private readonly starts: { host: string; program: string; atUs: number }[] = [];
-
-  constructor(private readonly meter: StallMeter) {}
 
   /** Call after `members` has been attached. */
   attach(runner: TimelineRunner, members: MemberStates, disks?: MemberDisks): void {
@@ -73,7 +70,7 @@ export class RealFaults {
 
   private toResult({ id, hosts, startUs, endUs }: FaultPeriod, runner: TimelineRunner): RealFault {
     const { faultState, scenario } = runner;
-    const { disks, meter } = this;
+    const { disks } = this;
     const fault = { ...faultState.injected.get(id)!, hosts };
 
     const links = faultState.linksOf.get(id);
@@ -81,14 +78,12 @@ export class RealFaults {
       ? describeLinks(links, Boolean(scenario.cluster.network.isolated))
       : describeEffect(fault, disks && powerCutsOf(id, disks.powerCuts, runner));
 
-    const undoneUs = endUs && meter.completionOf(endUs);
     return {
       kind: fault.name,
       hosts,
       effect,
       startMs: startUs / 1_000,
       endMs: endUs && endUs / 1_000,
-      ...(undoneUs && { wallEndMs: Math.round(undoneUs / 1_000) }),
     };
   }
 

@@ -39,12 +39,14 @@ import { StartedCommands } from './started-commands.ts';
 
 /** The key of `${{ port }}`: the real port that is exposed as the simulated `http` port. */
 const UNNAMED_PORT = '';
+/** A keeper that takes longer to start or signal a process has stalled itself. */
+const KEEPER_ALLOWANCE_US = 500_000;
 
 export class RealProcesses {
   private readonly clock: RealTimeClock;
   readonly output = new RealOutput((error) => this.pace.holdFor(() => Promise.reject(error)));
   readonly commands = new StartedCommands();
-  readonly faults: RealFaults;
+  readonly faults = new RealFaults();
   readonly stalls: StallJudge;
   readonly pace: ProcessPacer;
   readonly gateway: Gateway;
@@ -67,7 +69,6 @@ export class RealProcesses {
   ) {
     this.clock = new RealTimeClock(inputSource);
     this.pace = new ProcessPacer(this.clock);
-    this.faults = new RealFaults(this.pace.meter);
     this.stalls = new StallJudge(this.pace.meter);
     this.gateway = new Gateway((input) => this.clock.push(input), cluster.hosts);
     this.gateway.onProcessRequest = (request, nowUs) => this.onRequest(request, nowUs);
@@ -93,7 +94,8 @@ export class RealProcesses {
   }
 
   get wallClock(): WallClock | undefined {
-    return this.clock.wallClock;
+    const { wallClock } = this.clock;
+    return wallClock && { ...wallClock, holds: this.pace.meter.holds };
   }
 
   get delayDrops(): number {
@@ -147,7 +149,7 @@ export class RealProcesses {
       if (request.kind === 'signal')
         await this.tellKeeper({ kind: 'signal', id, signal: request.signal });
       else void this.tellKeeper({ kind: 'input', id, input: inputOf(request.input) });
-    });
+    }, KEEPER_ALLOWANCE_US);
   }
 
   private start(request: StartRequest, nowUs: number): void {
@@ -172,7 +174,7 @@ export class RealProcesses {
       if (isFirstProcess || isMember) await starting;
       // Until its first real process, the cluster runs as fast as it can.
       if (isFirstProcess) this.clock.begin(nowUs);
-    });
+    }, KEEPER_ALLOWANCE_US);
   }
 
   /**

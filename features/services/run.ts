@@ -10,6 +10,7 @@ import { createNote } from '../../core/scenario/strict.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
 import { type RunReport, runScenario } from '../run/run.ts';
 import { inputSourceId } from '../serve/read-recording.ts';
+import { scanNamedFiles } from './file-secrets.ts';
 import { KeptOutput } from './kept-output.ts';
 import { MemberStates } from './member-states.ts';
 import {
@@ -38,7 +39,12 @@ export default async function runMasked(
   options: RunOptions,
   { keepLogs, spellings = [], optionalSteps }: RunnerSettings = {},
 ): Promise<RunReport> {
-  const knownSecrets = new SecretMask(scenario, inheritedSecrets(), declaredSecrets(scenario));
+  const knownSecrets = new SecretMask(
+    scenario,
+    inheritedSecrets(),
+    declaredSecrets(scenario),
+    keepLogs === undefined ? undefined : scanNamedFiles(scenario).mask,
+  );
   const onStep: RunOptions['onStep'] = (step) => options.onStep(withoutSecrets(step, knownSecrets));
   const allSecrets = new SecretMask(knownSecrets, SecretMask.of(spellings));
   const keptOutput =

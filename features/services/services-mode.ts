@@ -65,11 +65,11 @@ export function servicesMode(
         afterSetup() {
           setupEndUs = runner.timeline.now;
           sinceEpochMs = Date.now();
-          stalls.beginTimeline(setupEndUs);
+          stalls.beginTimeline();
           processes.disks?.beginTimeline();
         },
         async afterFinalChecks() {
-          stalls.endTimeline(runner.timeline.now);
+          stalls.endTimeline();
           noteSparedData({ launches: processes.commands.allFirstLaunches, sinceEpochMs }, runner);
           if (processes.disks) noteIdleDiskFaults(processes.disks, runner);
           await starts.afterFinalChecks?.();

@@ -12,7 +12,8 @@ import { inheritedEnvironment } from './environment.ts';
 
 const TIMEOUT_MS = 60_000;
 const DOTTED_NUMBER = /\d+(\.\d+)+/;
-const NUMBER = /\d+/;
+/** Not the digit in a name such as `s3-server`. */
+const NUMBER = /(?<=\bv?)\d+\b/;
 
 /** @throws QuorateError services/no-version, services/old-version */
 export async function checkVersions(cluster: ClusterModel): Promise<ProgramVersion[]> {

@@ -27,7 +27,7 @@ export interface FoundSecrets {
 export function findSecrets(input: unknown, readers: FormatReaders): FoundSecrets {
   const reader = new DataReader(readers);
   const spellings = new Map<string, string>();
-  for (const { value } of splitIntoLines(reader.find(input)).filter(isSecret)) {
+  for (const { value } of secretsAmong(reader.find(input))) {
     spellings.set(value.text, value.text);
     for (const spelling of value.spellings().flatMap(withLines))
       if (!spellings.has(spelling)) spellings.set(spelling, value.text);
@@ -35,8 +35,13 @@ export function findSecrets(input: unknown, readers: FormatReaders): FoundSecret
   return { spellings, names: reader.names };
 }
 
+/** A value of several lines gives a secret for each. */
+export function secretsAmong(candidates: readonly SecretCandidate[]): SecretCandidate[] {
+  return splitIntoLines(candidates).filter(isSecret);
+}
+
 /** `named` and `typed` values always count, `suspect` and `prose` ones only if distinctive, and `opaque` ones never. */
-export function isSecret({ value, evidence }: SecretCandidate): boolean {
+function isSecret({ value, evidence }: SecretCandidate): boolean {
   return isDeclared(evidence) || (evidence !== 'opaque' && isDistinctive(value.text));
 }
 

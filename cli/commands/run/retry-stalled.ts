@@ -1,6 +1,7 @@
 /** `--retry-stalled`: repeats a run with real processes if a stall of the machine could have changed its verdict. */
 
-import { msg } from '../../../core/base/errors/message.ts';
+import { joinTexts, msg } from '../../../core/base/errors/message.ts';
+import { compact } from '../../../core/base/util/lists.ts';
 import { type Note, STALLED } from '../../../core/result/note.ts';
 import { readNotes, withAddedNotes } from '../../../core/result/released-notes.ts';
 import { failingLevel } from '../../../core/scenario/strict-levels.ts';
@@ -20,7 +21,7 @@ export async function withRetries(
   { stallRetries, strictLevel }: RunSettings,
 ): Promise<ExecutedRun> {
   const mayRepeat = ({ report }: ExecutedRun) =>
-    report.realProcesses?.isRepeatable === true && !failsForOtherNote(report, strictLevel);
+    report.realProcesses?.isRepeatable === true && !hasOtherFinding(report, strictLevel);
 
   const attempts = [await execute()];
   while (attempts.length <= stallRetries && mayRepeat(attempts.at(-1)!))
@@ -34,25 +35,31 @@ export async function withRetries(
 
   const discarded = attempts.filter((attempt) => attempt !== counted);
   for (const attempt of discarded) await discard(attempt);
-  const notes = discarded.map(({ report }) => noteOnDiscarded(report));
+  const notes = discarded.map((attempt) =>
+    noteOnDiscarded(attempt.report, attempts.indexOf(attempt) + 1, attempts.length),
+  );
   return { ...counted, report: withAddedNotes(counted.report, notes) };
 }
 
-/** Such a note, as about a member that has crashed, may show a rare defect. */
-function failsForOtherNote(report: ScenarioReport, strictLevel: number | undefined): boolean {
-  const fails = (note: Note) => strictLevel !== undefined && failingLevel(note) <= strictLevel;
-  return readNotes(report).some((note) => note.code !== STALLED && fails(note));
+/** A member's exit, or a note that fails the run by itself, may show a rare defect. */
+function hasOtherFinding(report: ScenarioReport, strictLevel = 0): boolean {
+  return readNotes(report).some((note) => {
+    if (note.code === 'check/member-exited') return !note.isMinor;
+    return note.code !== STALLED && failingLevel(note) <= strictLevel;
+  });
 }
 
-function noteOnDiscarded(report: ScenarioReport): Note {
-  const message = report.passed
-    ? msg`[stall-discarded-pass] another attempt passed, but a stall of this machine may have changed this result`
-    : msg`[stall-discarded-failure] another attempt failed, but a stall of this machine may have changed this result`;
+function noteOnDiscarded(report: ScenarioReport, number: number, count: number): Note {
+  const message = msg`[stall-discarded] attempt ${number} of ${count} does not count, because a stall of this machine may have changed its verdict`;
+  const outcome = report.passed
+    ? msg`[stall-discarded-pass] Its checks held.`
+    : msg`[stall-discarded-failure] It failed.`;
   const logs = report.realProcesses?.logs;
-  const hint =
-    logs === undefined
-      ? msg`[stall-discarded] It does not count.`
-      : msg`[stall-discarded-logs] It does not count. Its logs are in \`${logs}\`.`;
+  const hint = joinTexts(
+    compact([outcome, logs && msg`[stall-discarded-logs] Its logs are in \`${logs}\`.`]),
+    ' ',
+  );
+
   const stallNote = readNotes(report).find(({ code }) => code === STALLED)!;
   return { ...stallNote, message, hint, isMinor: true };
 }

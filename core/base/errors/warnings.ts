@@ -185,8 +185,8 @@ export const WARNINGS = {
     hint: 'Send less at once, or limit the delay with `ports`. If `net.core.rmem_max` is below 8388608, raise it with `sysctl`.',
   },
   'check/machine-too-slow': {
-    message: 'this machine stalled for {lag}, which may have changed the verdict',
-    hint: 'Repeat the run, or let `--retry-stalled 2` do that.',
+    message: 'this machine stalled for at least {lag}, which may have changed the verdict',
+    hint: 'Repeat the run. `--retry-stalled N` does that up to N times.',
   },
   'check/old-line': {
     message:

@@ -1,6 +1,7 @@
 /** The keys of a cluster file and of its hosts. */
 
 import { t } from '../../plugin/values/types.ts';
+import { ProgramError } from '../../simulator/host/system.ts';
 import { secretsType } from '../validate/secrets.ts';
 import type { Keywords } from './word.ts';
 
@@ -58,7 +59,7 @@ export const CLUSTER_KEYWORDS = {
   'inherit-env': {
     about:
       "The variables of Quorate's environment that real processes get, besides a few such as `PATH`. Without this key, they get all",
-    takes: t.list(t.text()),
+    takes: t.list(t.form({ kind: 'variable name', parse: parseVariableName })),
     example: 'inherit-env: [JAVA_HOME]',
   },
   secrets: {
@@ -215,3 +216,9 @@ export const HOST_KEYWORDS = {
     example: 'daemons: [QuorumPeerMain]',
   },
 } as const satisfies Keywords;
+
+/** `inherit-env: true` would otherwise inherit nothing but a variable of that name. */
+function parseVariableName(text: string): string {
+  if (/^[A-Za-z_]\w*$/.test(text) && !/^(true|false|yes|no|all|none)$/i.test(text)) return text;
+  throw new ProgramError('list each name in full, or omit the key to inherit all variables');
+}

@@ -17,7 +17,8 @@ import { redactForPage } from '../../../report/redaction/sources.ts';
 import type { RunInfo, ScenarioReport } from '../../../report/reporter.ts';
 import { searchableHtmlReporter } from '../../../report/reporters/html.ts';
 import { collectUserPlugins } from '../../../report/web/own-plugins.ts';
-import { findNamedFiles } from '../named-files.ts';
+import { scanNamedFiles } from '../file-secrets.ts';
+import type { NamedFile } from '../named-files.ts';
 import { declaredSecrets, inheritedSecrets } from '../output-secrets.ts';
 import { KEPT_PATH, PAGE_FILE, RERUN_SCRIPT, SCENARIO_DIRECTORY, SUMMARY_FILE } from './layout.ts';
 import { formatRerunScript } from './rerun-script.ts';
@@ -64,14 +65,16 @@ export async function completeFolder(run: JudgedRun): Promise<ScenarioReport> {
 
   // The directory gets moved and sent on, so its files do not name it.
   const portable = { ...report, realProcesses: { ...processes, omitted } };
-  const mask = new SecretMask(scenario, run.mask, inheritedSecrets(), declaredSecrets(scenario));
+  const named = scanNamedFiles(scenario);
+  const outsideSecrets = [inheritedSecrets(), declaredSecrets(scenario), named.mask];
+  const mask = new SecretMask(scenario, run.mask, ...outsideSecrets);
   await attempt(PAGE_FILE, (path) => writePage(path, { ...run, report: portable }, mask));
 
   let project: ProjectCopy | undefined;
   await attempt(SCENARIO_DIRECTORY, async (path) => {
     const loaded = await run.loadFiles();
     const filesMask = new SecretMask(maskOfFiles(loaded), mask);
-    project = copyOfProject(run, loaded, filesMask);
+    project = copyOfProject(run, loaded, named.files, filesMask);
     saveProjectCopy(path, project);
 
     const script = formatRerunScript(project, rerunArguments(run, project, filesMask));
@@ -80,7 +83,12 @@ export async function completeFolder(run: JudgedRun): Promise<ScenarioReport> {
 
   await attempt(SUMMARY_FILE, (path) => {
     const programs = scenario.cluster.programs ?? [];
-    const facts = mask.inData({ result: portable, chart, programs, doubt, project });
+    const variables = scenario.cluster.inheritedVariables;
+    const facts = {
+      ...mask.inData({ result: portable, chart, programs, doubt }),
+      project,
+      variables,
+    };
     replaceFile(
       path,
       formatSummary(facts, (kept) => existsSync(join(logs, kept))),
@@ -93,11 +101,12 @@ export async function completeFolder(run: JudgedRun): Promise<ScenarioReport> {
 function copyOfProject(
   { scenario, report }: JudgedRun,
   loaded: LoadedFiles,
+  named: readonly NamedFile[],
   mask: SecretMask,
 ): ProjectCopy {
   return planProjectCopy({
     loaded: redactForPage(loaded, mask).files,
-    named: findNamedFiles(scenario),
+    named,
     workingDirectories: commandPrograms(scenario.cluster).map(({ command }) => command.cwd),
     startEpochMs: report.realProcesses?.clock?.startEpochMs ?? Infinity,
     mask,

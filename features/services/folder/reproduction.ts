@@ -20,10 +20,14 @@ export function versionBlocks({ realProcesses }: ScenarioResult): Block[] {
   return [...blocks, { text }];
 }
 
-export function rerunBlocks({ files, omitted }: ProjectCopy): Block[] {
+export function rerunBlocks(
+  { files, omitted }: ProjectCopy,
+  variables: readonly string[] = [],
+): Block[] {
+  const needs = variables.length > 0 ? ` Set the variables ${variables.join(', ')} first.` : '';
   const blocks: Block[] = [
     {
-      text: `With Quorate and the service installed, \`sh ${RERUN_SCRIPT}\` repeats this test. Its timing will differ, so a rare failure may need several runs. It uses these files, which were copied from the tester's machine to \`${SCENARIO_DIRECTORY}\`:`,
+      text: `With Quorate and the service installed, \`sh ${RERUN_SCRIPT}\` repeats this test.${needs} Its timing will differ, so a rare failure may need several runs. It uses these files, which were copied from the tester's machine to \`${SCENARIO_DIRECTORY}\`:`,
     },
     { quote: files.map(({ path }) => path) },
     {

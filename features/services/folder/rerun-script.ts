@@ -3,8 +3,10 @@
 import { unique } from '../../../core/base/util/lists.ts';
 import { singleQuoted } from '../../../core/plugin/values/shell-words.ts';
 import { packageVersion } from '../../../core/scenario/version.ts';
-import { COPY_SUFFIX, RERUN_LOGS, SCENARIO_DIRECTORY } from './layout.ts';
+import { RERUN_LOGS, SCENARIO_DIRECTORY } from './layout.ts';
 import type { ProjectCopy } from './scenario-files.ts';
+
+const USUAL_MODE = 0o644;
 
 /**
  * The script restores the files below the current directory, so that they find the `node_modules` above it. It does
@@ -17,10 +19,9 @@ export function formatRerunScript(
 ): string {
   const restoring = [
     ...unique(directories).map((path) => `mkdir -p ${quoted(`./${path}`)}`),
-    ...files.flatMap(({ path, isExecutable }) => [
-      `restore ${quoted(`./${path}`)}`,
-      ...(isExecutable ? [`chmod +x ${quoted(`./${path}`)}`] : []),
-    ]),
+    ...files.map(({ path, storedAs, mode = USUAL_MODE }) =>
+      ['restore', mode.toString(8), storedAs, `./${path}`].map(quoted).join(' '),
+    ),
   ];
 
   return `#!/bin/sh
@@ -41,7 +42,7 @@ trap 'rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM
 cd "$work"
 
-restore() { mkdir -p "$(dirname "$1")" && cp "$copies/$1${COPY_SUFFIX}" "$1"; }
+restore() { mkdir -p "$(dirname "$3")"; cp "$copies/$2" "$3"; chmod "$1" "$3"; }
 ${restoring.join('\n')}
 
 "$quorate" run ${runArguments.map(quoted).join(' ')} --no-config --keep-logs "$logs" "$@"

@@ -8,6 +8,9 @@ import type { SecretMask } from '../../../report/redaction/secret-mask.ts';
 import type { NamedFile } from '../named-files.ts';
 import { COPY_SUFFIX } from './layout.ts';
 
+const BARE_PLACEHOLDER = /(?<=":\s*)masked-\w+/g;
+const LEADING_PARENTS = /\.\.\//gy;
+
 export interface ProjectFiles {
   /** The masked scenario and cluster files, by their paths. */
   readonly loaded: ReadonlyMap<string, string>;
@@ -18,16 +21,22 @@ export interface ProjectFiles {
   readonly mask: SecretMask;
 }
 
-/** Paths are relative to the directory that holds all the files, so the copies keep their positions. */
+export interface CopiedFile {
+  /** Relative to the `root` of the copy. */
+  readonly path: string;
+  /** Where it is stored, relative to the directory of copies. */
+  readonly storedAs: string;
+  readonly text: string;
+  /** Its permissions, if a program may depend on them. */
+  readonly mode?: number | undefined;
+}
+
 export interface ProjectCopy {
-  readonly files: readonly {
-    readonly path: string;
-    readonly text: string;
-    readonly isExecutable: boolean;
-  }[];
+  /** The directory that holds all the files and working directories. The other paths are relative to it. */
+  readonly root: string;
+  readonly files: readonly CopiedFile[];
   readonly directories: readonly string[];
   readonly omitted: readonly OmittedFile[];
-  readonly root: string;
 }
 
 export function planProjectCopy(project: ProjectFiles): ProjectCopy {
@@ -35,36 +44,38 @@ export function planProjectCopy(project: ProjectFiles): ProjectCopy {
   const loadedPaths = [...loaded.keys()].map((path) => resolve(path));
   const named = project.named.filter(({ path }) => !loadedPaths.includes(path));
 
-  const filePaths = [...loadedPaths, ...named.map(({ path }) => path)];
-  const root = commonDirectory([...filePaths.map((path) => dirname(path)), ...workingDirectories]);
+  // Scripts expect the scenario at the same place, whatever else is copied.
+  const storedRoot = commonDirectory(loadedPaths.map((path) => dirname(path)));
+  const namedDirectories = named.map(({ path }) => dirname(path));
+  const root = commonDirectory([storedRoot, ...namedDirectories, ...workingDirectories]);
+  const copyOf = (path: string, text: string, mode?: number): CopiedFile => {
+    const storedAs = relative(storedRoot, path).replace(LEADING_PARENTS, '(parent)/') + COPY_SUFFIX;
+    return { path: relative(root, path), storedAs, text, mode };
+  };
 
-  const files = [...loaded].map(([path, text]) => ({
-    path: relative(root, path),
-    text,
-    isExecutable: false,
-  }));
+  const files = [...loaded].map(([path, text]) => copyOf(path, text));
   const omitted: OmittedFile[] = [];
-  for (const file of named) {
-    const path = relative(root, file.path);
-    if ('whyUnread' in file) omitted.push({ path, why: file.whyUnread });
-    // It may be an output of the run, such as a marker, with which a second run would behave differently.
-    else if (file.modifiedEpochMs > startEpochMs)
-      omitted.push({ path, why: 'it changed during the run' });
-    else
-      files.push({
-        path,
-        text: mask.inReplayedFile(file.text, path),
-        isExecutable: file.isExecutable,
-      });
+  for (const { path, text, mode, obstacle, modifiedEpochMs } of named) {
+    // A file that the run has written, such as a marker, could make a second run behave differently.
+    const why =
+      obstacle ?? (modifiedEpochMs > startEpochMs ? 'it changed during the run' : undefined);
+    if (why === undefined) files.push(copyOf(path, masked(path, text!, mask), mode));
+    else omitted.push({ path: relative(root, path), why });
   }
 
-  const directories = workingDirectories.map((path) => relative(root, path) || '.');
-  return { files, directories, omitted, root };
+  const directories = workingDirectories.map((path) => relative(root, path)).filter(Boolean);
+  return { root, files, directories, omitted };
+}
+
+/** A password that is a number has no quotes, but in JSON its placeholder needs them. */
+function masked(path: string, text: string, mask: SecretMask): string {
+  const replaced = mask.inReplayedFile(text, path);
+  return path.endsWith('.json') ? replaced.replace(BARE_PLACEHOLDER, '"$&"') : replaced;
 }
 
 export function saveProjectCopy(target: string, { files }: ProjectCopy): void {
-  for (const { path, text } of files) {
-    const copy = join(target, path + COPY_SUFFIX);
+  for (const { storedAs, text } of files) {
+    const copy = join(target, storedAs);
     mkdirSync(dirname(copy), { recursive: true });
     replaceFile(copy, text);
   }

@@ -39,6 +39,8 @@ interface SummaryFacts {
   readonly doubt: string | undefined;
   /** Undefined if the user's files could not be saved. */
   readonly project?: ProjectCopy | undefined;
+  /** The names under `inherit-env`. */
+  readonly variables?: readonly string[] | undefined;
 }
 
 type IsKept = (path: string) => boolean;
@@ -51,7 +53,7 @@ export function formatSummary(facts: SummaryFacts, isKept: IsKept): string {
   const commands = result.realProcesses?.commands ?? [];
   const notes = readNotes(result).filter(({ code }) => code !== IDLE);
   const timeline = quoteUnder(
-    `Each line has the time of day and the time since the start of the run. States are as the test observed them, which can be later than in the logs. The whole run took ${humanDuration(result.wallTimeMs)}, including any time for which the servers were watched after the last step.`,
+    `Each line has the time of day and the test's own clock, which stands still while the machine stalls or a fault is applied. States are as the test observed them, which can be later than in the logs. The whole run took ${humanDuration(result.wallTimeMs)}, including any time for which the servers were watched after the last step.`,
     shortened(timelineLines(result, chart), MAX_TIMELINE_LINES),
   );
 
@@ -74,7 +76,7 @@ export function formatSummary(facts: SummaryFacts, isKept: IsKept): string {
       ),
       ...section('Notes', list(notes.map(({ message }) => english(message)))),
       ...section('Versions', versionBlocks(result)),
-      ...section('Run it again', facts.project ? rerunBlocks(facts.project) : []),
+      ...section('Run it again', facts.project ? rerunBlocks(facts.project, facts.variables) : []),
       ...section('Servers', serverBlocks(result, commands)),
       ...section('Clients', clientBlocks(facts, commands)),
       ...section('Files', fileBlocks(result, commands, isKept)),

@@ -4,9 +4,9 @@ import { groupBy } from '../../../core/base/util/lists.ts';
 import type { ProgramPlan } from '../../../core/plugin/declarations/programs.ts';
 import type { Band, RunChart } from '../../../core/result/chart.ts';
 import type { LostValue } from '../../../core/result/history-result.ts';
-import type { RealFault, ScenarioResult } from '../../../core/result/result.ts';
+import type { ScenarioResult } from '../../../core/result/result.ts';
 import type { CommandResult } from '../../../core/result/step.ts';
-import { timeOfDayAt } from '../../../core/result/wall-clock.ts';
+import { timeOfDayAt, undoneMs } from '../../../core/result/wall-clock.ts';
 
 const KILLING_FAULTS = ['kill', 'power-off', 'replace'];
 /** From then on, a repeated request could have reached the restarted server. */
@@ -14,20 +14,11 @@ const FIRST_RETRANSMISSION_MS = 1_000;
 
 interface Entry {
   readonly atMs: number;
-  /** Default: that of `atMs`. */
-  readonly timeOfDay?: string;
   readonly text: string;
 }
 
 export function timeOf({ realProcesses }: ScenarioResult, atMs: number): string {
   return realProcesses?.clock ? timeOfDayAt(realProcesses.clock, atMs) : secondsOf(atMs);
-}
-
-/** Virtual time stands still while a host is set up again, so by that clock a power cut can last 1 ms. */
-function endTimeOf(result: ScenarioResult, { endMs, wallEndMs }: RealFault): string {
-  const clock = result.realProcesses?.clock;
-  if (!clock || wallEndMs === undefined) return timeOf(result, endMs!);
-  return timeOfDayAt({ ...clock, lags: [] }, wallEndMs);
 }
 
 /**
@@ -53,9 +44,8 @@ export function faultLines(result: ScenarioResult): string[] {
 }
 
 function faultPeriods(result: ScenarioResult): Entry[] {
-  return (result.realProcesses?.faults ?? []).map((fault) => {
-    const { effect, startMs, endMs } = fault;
-    const until = endMs === undefined ? ' onwards' : ` to ${endTimeOf(result, fault)}`;
+  return (result.realProcesses?.faults ?? []).map(({ effect, startMs, endMs }) => {
+    const until = endMs === undefined ? ' onwards' : ` to ${timeOf(result, undoneMs(endMs))}`;
     return { atMs: startMs, text: `${timeOf(result, startMs)}${until}: ${effect}` };
   });
 }
@@ -138,20 +128,14 @@ export function timelineLines(result: ScenarioResult, chart: RunChart | undefine
 
   return entries
     .sort((a, b) => a.atMs - b.atMs)
-    .map(
-      ({ atMs, text, timeOfDay = timeOf(result, atMs) }) =>
-        `${timeOfDay} ${secondsOf(atMs).padStart(9)}  ${text}`,
-    );
+    .map(({ atMs, text }) => `${timeOf(result, atMs)} ${secondsOf(atMs).padStart(9)}  ${text}`);
 }
 
-function faultEntries(result: ScenarioResult): Entry[] {
-  return (result.realProcesses?.faults ?? []).flatMap((fault) => {
-    const { kind, hosts, effect, startMs, endMs } = fault;
+function faultEntries({ realProcesses }: ScenarioResult): Entry[] {
+  return (realProcesses?.faults ?? []).flatMap(({ kind, hosts, effect, startMs, endMs }) => {
     const start = { atMs: startMs, text: `FAULT: ${effect}` };
     if (endMs === undefined) return start;
-
-    const text = `END OF FAULT: ${kind} of ${hosts.join(', ')}`;
-    return [start, { atMs: endMs, timeOfDay: endTimeOf(result, fault), text }];
+    return [start, { atMs: undoneMs(endMs), text: `END OF FAULT: ${kind} of ${hosts.join(', ')}` }];
   });
 }
 

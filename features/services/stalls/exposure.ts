@@ -21,10 +21,20 @@ export type Period = readonly [fromUs: number, toUs: number];
  * What a stall may have done:
  * - `extra-time`: let the service meet a limit that it has really missed;
  * - `hidden`: kept Quorate from seeing a violation, or from seeing that something came too early;
- * - `longer-fault`, `late-fault`: made a fault differ from the one in the timeline;
+ * - `longer-fault`, `longer-gap`: lengthened a fault, or the wait between an action and a fault;
+ * - `late-fault`: made a fault miss the moment at which it aims;
  * - `failure`: caused the run's failure.
  */
-export type StallEffect = 'extra-time' | 'hidden' | 'longer-fault' | 'late-fault' | 'failure';
+export type StallEffect =
+  | 'extra-time'
+  | 'hidden'
+  | 'longer-fault'
+  | 'longer-gap'
+  | 'late-fault'
+  | 'failure';
+
+/** Virtual time goes on during the rest of a stall, so only its lag adds time. */
+const EFFECTS_OF_LAG: readonly StallEffect[] = ['extra-time', 'longer-fault', 'longer-gap'];
 
 /** The step or check that is exposed. */
 export interface Subject {
@@ -53,9 +63,7 @@ export function doubtsAmong(
     const { effect, periods, marginUs = 0 } = exposure;
     const charged = stalls.filter((stall) => periods.some((period) => overlaps(stall, period)));
 
-    // Virtual time goes on during the rest of a stall, so only its lag adds time.
-    const addsTime = effect === 'extra-time' || effect === 'longer-fault';
-    const stalledUs = total(charged, addsTime ? 'lagUs' : 'durationUs');
+    const stalledUs = total(charged, EFFECTS_OF_LAG.includes(effect) ? 'lagUs' : 'durationUs');
     return stalledUs >= NOISE_US && stalledUs > marginUs ? { ...exposure, stalledUs } : [];
   });
 }
@@ -64,7 +72,7 @@ export function total(stalls: readonly Stall[], field: 'lagUs' | 'durationUs'): 
   return stalls.reduce((sum, stall) => sum + stall[field], 0);
 }
 
-export function overlaps(stall: Stall, [fromUs, toUs]: Period): boolean {
+function overlaps(stall: Stall, [fromUs, toUs]: Period): boolean {
   return fromUs < toUs && stall.fromUs < toUs && fromUs < stall.toUs;
 }
 

@@ -8,6 +8,14 @@ import { checksOf, type TimedStep, toUs } from './step-times.ts';
 
 /** If the members have stalled too, their timers fire at once, and what follows from that shows within this time. */
 const REACTION_US = 2_000_000;
+/** The codes of the messages for a command that has hung, or that has given the right answer at the wrong time. */
+const UNTIMELY_COMMAND_CODES = [
+  'timed-out',
+  'came-too-late',
+  'so-after-sooner',
+  'took-too-long',
+  'took-otherwise',
+];
 const WRONG_HISTORIES = [LOST_WRITES, 'linearizability'];
 
 /** No stall makes a history wrong: a late answer only widens the time in which its operation may have taken effect. */
@@ -72,22 +80,34 @@ function excessOfMetric({ violations = [] }: Failure): number | undefined {
 }
 
 /**
- * Whether the failure is only that something took too long, or came too early.
+ * Whether the run has failed only because something took too long, or came too early.
  *
  * Anything else was observed, and may be a rare defect that a second run would not meet: a violation of `always`,
- * `never`, `for` or an invariant, a crash, or a command's wrong answer, which is how a test without a workload sees a
- * lost write.
+ * `never`, `for` or an invariant, a check without a time limit, or a command's wrong answer, which is how a test
+ * without a workload sees a lost write.
  */
-export function isMatterOfTime(failure: Failure, failedStep: TimedStep | undefined): boolean {
-  if (failure.kind === 'whenever') return true;
-  if (failure.kind !== 'expectation' || !failedStep) return false;
+export function isMatterOfTime(result: ScenarioResult, failedStep: TimedStep | undefined): boolean {
+  const { kind, hadHeld, isFinal, otherFailures = [], messages } = result.failure!;
+  if (kind === 'whenever') return true;
+  if (kind !== 'expectation' || !failedStep || otherFailures.length > 0) return false;
 
-  const { step, result } = failedStep;
-  if (step.verb === 'expect' || step.verb === 'wait') return !failure.hadHeld;
-  if (step.verb !== 'run') return false;
+  const { step, limit } = failedStep;
+  if (step.verb === 'run') return UNTIMELY_COMMAND_CODES.includes(messages?.message?.code ?? '');
+  if (step.verb !== 'expect' && step.verb !== 'wait') return false;
+  return exceedsOnlyDurations(result) || (limit !== undefined && !hadHeld && !isFinal);
+}
 
-  const { exit } = result!.commands.at(-1) ?? {};
-  const { stdout, stderr, output, exit: expectedExit } = step.result;
-  const expectsOnlySuccess = !(stdout ?? stderr ?? output ?? expectedExit);
-  return exit === undefined || (exit === 0 && expectsOnlySuccess);
+function exceedsOnlyDurations({ failure, workloads }: ScenarioResult): boolean {
+  const durations = workloads.flatMap(({ name, measures }) =>
+    Object.entries(measures).flatMap(([key, { unit }]) =>
+      unit === 'duration' ? `${name}.${key}` : [],
+    ),
+  );
+  const { violations = [] } = failure!;
+  return (
+    violations.length > 0 &&
+    violations.every(
+      (violation) => violation.kind === 'measure' && durations.includes(violation.measure),
+    )
+  );
 }

@@ -14,7 +14,12 @@ export function exposuresOfFaults(
   { steps, fixedWaits }: TimedSteps,
 ): Exposure[] {
   return faults.flatMap(({ path, startUs, endUs }) => {
-    const { step, previous } = steps.find(({ scope }) => scope.path === path) ?? {};
+    const {
+      step,
+      previous,
+      grace = [],
+      followsAction,
+    } = steps.find(({ scope }) => scope.path === path) ?? {};
     if (step?.verb !== 'fault') return [];
 
     const exposures: Exposure[] = [];
@@ -23,6 +28,8 @@ export function exposuresOfFaults(
       const periods = step.lasts === undefined ? clipped(fixedWaits, whole) : [whole];
       exposures.push({ subject: step, effect: 'longer-fault', periods });
     }
+    // In `write, wait: 1s, power-off`, a longer wait gives the service time to sync.
+    if (followsAction) exposures.push({ subject: step, effect: 'longer-gap', periods: grace });
     if (step.armed || (previous && marksMoment(previous)))
       exposures.push({ subject: step, effect: 'late-fault', periods: [around(startUs)] });
     return exposures;

@@ -13,7 +13,6 @@ import type { FaultPeriod } from '../real-faults.ts';
 import {
   doubtsAmong,
   NOISE_US,
-  overlaps,
   type Period,
   type StallDoubt,
   type StallEffect,
@@ -40,19 +39,21 @@ export interface StallVerdict {
 
 const NO_DOUBT: StallVerdict = { notes: [], isRepeatable: false };
 
+const LATE_FAULT = msg`[stall-delayed-fault] The fault came later than the timeline says.`;
 const EFFECTS: Readonly<Record<StallEffect, Text>> = {
   'extra-time': msg`[stall-gave-time] The service got more time than the limit allows.`,
   hidden: msg`[stall-hid] Quorate could not observe the service meanwhile.`,
   'longer-fault': msg`[stall-lengthened-fault] The fault lasted longer than the timeline says.`,
-  'late-fault': msg`[stall-delayed-fault] The fault came later than the timeline says.`,
+  'longer-gap': LATE_FAULT,
+  'late-fault': LATE_FAULT,
   failure: msg`[stall-caused-failure] It may be why the run failed.`,
 };
 
 export class StallJudge {
   /** Unset until the run starts. */
   private run: { readonly runner: TimelineRunner; readonly times: StepTimes } | undefined;
-  private timelineStartUs = Infinity;
-  private timelineEndUs = Infinity;
+  /** Those of the timeline. No limit depends on the members' start, or on the watch after the final checks. */
+  private stalls: readonly Stall[] = [];
 
   constructor(private readonly meter: StallMeter) {}
 
@@ -61,12 +62,12 @@ export class StallJudge {
     return this.run.times;
   }
 
-  beginTimeline(nowUs: number): void {
-    this.timelineStartUs = nowUs;
+  beginTimeline(): void {
+    this.stalls = this.meter.startNewList();
   }
 
-  endTimeline(nowUs: number): void {
-    this.timelineEndUs = nowUs;
+  endTimeline(): void {
+    this.meter.startNewList();
   }
 
   get lagMs(): number {
@@ -74,16 +75,18 @@ export class StallJudge {
   }
 
   judge({ result, faults, noisySource }: EndedRun): StallVerdict {
-    const { run, stalls, timeline } = this;
+    const { run, stalls } = this;
     if (!run || stalls.length === 0 || result.interrupted) return NO_DOUBT;
     if (run.runner.scenario.silencedNotes?.includes(STALLED)) return NO_DOUBT;
 
+    // A stall can also cause the failure that `fails` expects, and so make the run pass.
     const failure = result.failure ?? result.expectedFailure;
     const isCertain = failure && (failure.exit !== 1 || hasWrongHistory(result, failure));
     if (isCertain && !result.passed) return NO_DOUBT;
 
     // A stall that could only have hidden a failure is of no interest in a run that has failed anyway.
     const times = run.times.read();
+    const timeline: Period = [run.runner.startedAt, Infinity];
     const failedStep = failure && failedStepOf(failure, times.steps);
     const exposures = [
       ...(failure && !isCertain ? exposuresOfFailure(failure, failedStep, timeline) : []),
@@ -93,20 +96,11 @@ export class StallJudge {
     const doubts = doubtsAmong(exposures, stalls).filter((doubt) => !isExcused(doubt));
     if (doubts.length === 0) return NO_DOUBT;
 
-    const isRepeatable = !failure || (!isCertain && isMatterOfTime(failure, failedStep));
+    const isRepeatable = result.passed || isMatterOfTime(result, failedStep);
     // The strict levels are frozen, and they fail no run whose timeline has less lag than this.
     const isMinor = total(stalls, 'lagUs') < NOISE_US;
     const notes = doubts.map((doubt) => ({ ...noteOn(doubt, isRepeatable, noisySource), isMinor }));
     return { notes: uniqueBy(notes, noteKey), isRepeatable };
-  }
-
-  /** No limit depends on the members' start, or on the watch after the final checks. */
-  private get timeline(): Period {
-    return [this.timelineStartUs, this.timelineEndUs];
-  }
-
-  private get stalls(): Stall[] {
-    return this.meter.stalls.filter((stall) => overlaps(stall, this.timeline));
   }
 }
 
@@ -120,8 +114,8 @@ function noteOn(
   noisy: OutputSource | undefined,
 ): Note {
   const remedy = isRepeatable
-    ? msg`[stall-retry] Repeat the run, or let \`--retry-stalled 2\` do that.`
-    : msg`[stall-read-failure] Read the failure before you repeat the run, since it may be a rare defect.`;
+    ? msg`[stall-retry] Repeat the run. \`--retry-stalled N\` does that up to N times.`
+    : msg`[stall-read-failure] Read the failure before you repeat the run, since it may be a rare defect. For that reason, \`--retry-stalled\` does not repeat it.`;
   const cause =
     noisy &&
     msg`[noisy-process] ${noisy.program} on ${noisy.host} printed a lot, which may be the cause. Lower its log level.`;

@@ -9,6 +9,7 @@
  * during such work, so a timer that fires late still shows a stall that falls into it.
  */
 
+import type { Hold } from '../../../core/result/wall-clock.ts';
 import { MAX_WAIT_MS, type RealTimeClock } from '../../serve/real-time.ts';
 
 // Saved before the simulation replaces the global timers.
@@ -19,8 +20,8 @@ const realClearInterval = clearInterval;
 const READING_INTERVAL_US = MAX_WAIT_MS * 1_000;
 /** A reading that is less late than this is ordinary scheduling. */
 const TOLERANCE_US = 100_000;
-/** The tasks that end a fault follow its heal within this much virtual time. */
-const AFTERMATH_US = 10_000;
+/** Shorter work is not worth a correction of the times of day. */
+const MIN_HOLD_US = 5_000;
 
 export interface Stall {
   /** In virtual time, which stands still for the length of `lagUs`. */
@@ -32,10 +33,8 @@ export interface Stall {
 }
 
 export class StallMeter {
-  /** Earliest first. They do not overlap. */
-  readonly stalls: Stall[] = [];
-  /** The virtual time at which each piece of Quorate's own work began, and the `elapsedUs` at which it ended. */
-  private readonly works: { readonly atUs: number; readonly doneUs: number }[] = [];
+  private stalls: Stall[] = [];
+  readonly holds: Hold[] = [];
   private lastReadingUs = 0;
   private lastSample = { virtualUs: 0, lagUs: 0 };
   /** Both count from the last sample. */
@@ -44,6 +43,12 @@ export class StallMeter {
 
   constructor(private readonly clock: Pick<RealTimeClock, 'wall' | 'lagUs'>) {}
 
+  /** Returns the list that gets the stalls from now until the next call. They are in order, and do not overlap. */
+  startNewList(): readonly Stall[] {
+    this.stalls = [];
+    return this.stalls;
+  }
+
   /** Call each time that the clock has been paced. `nextUs` is the time of the next event. */
   sample(nextUs: number): void {
     this.readClock();
@@ -51,7 +56,9 @@ export class StallMeter {
     const virtualUs = clock.wall();
 
     const droppedUs = clock.lagUs - lastSample.lagUs;
-    const lagUs = Math.min(droppedUs, Math.max(blindUs, droppedUs - workUs));
+    // A stall in the middle of Quorate's own work has made that work take longer.
+    const ownLagUs = Math.max(0, Math.min(workUs, droppedUs - blindUs));
+    const lagUs = droppedUs - ownLagUs;
     const durationUs = Math.max(blindUs, lagUs);
     const fromUs = Math.min(lastSample.virtualUs, nextUs);
     if (durationUs > 0) this.add({ fromUs, toUs: virtualUs, durationUs, lagUs });
@@ -61,7 +68,12 @@ export class StallMeter {
     this.workUs = 0;
   }
 
-  async duringOwnWork(atUs: number, work: () => Promise<void>): Promise<void> {
+  /** @param allowanceUs if the work takes longer than this, the rest counts as a stall */
+  async duringOwnWork(
+    atUs: number,
+    work: () => Promise<void>,
+    allowanceUs = Infinity,
+  ): Promise<void> {
     const startUs = this.elapsedUs;
     const timer = realSetInterval(() => this.readClock(), MAX_WAIT_MS / 2);
     try {
@@ -71,14 +83,9 @@ export class StallMeter {
     }
 
     const doneUs = this.elapsedUs;
-    this.workUs += doneUs - startUs;
-    this.works.push({ atUs, doneUs });
-  }
-
-  /** When Quorate had carried out what the timeline did at `atUs`, in wall-clock time since the start of the run. */
-  completionOf(atUs: number): number | undefined {
-    const isAftermath = (timeUs: number) => timeUs >= atUs && timeUs <= atUs + AFTERMATH_US;
-    return this.works.findLast((work) => isAftermath(work.atUs))?.doneUs;
+    this.workUs += Math.min(doneUs - startUs, allowanceUs);
+    if (startUs > 0 && doneUs - startUs >= MIN_HOLD_US)
+      this.holds.push({ atMs: atUs / 1_000, untilMs: Math.round(doneUs / 1_000) });
   }
 
   /** 0 until the first real process has started. */

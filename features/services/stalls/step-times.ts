@@ -41,6 +41,7 @@ export interface TimedStep extends BegunStep {
   readonly previous: Step | undefined;
   /** The fixed waits since the last action. They give the service time, as `within` does. */
   readonly grace: readonly Period[];
+  readonly followsAction: boolean;
 }
 
 export interface TimedSteps {
@@ -97,6 +98,7 @@ export class StepTimes {
     const steps: TimedStep[] = [];
     const fixedWaits: Period[] = [];
     let waitsBeforeLastAction = 0;
+    let followsAction = false;
     let previous: Step | undefined;
     let previousEndUs = runner.startedAt;
 
@@ -107,13 +109,17 @@ export class StepTimes {
       const result = results.get(`${scope.path} ${step.at.line} ${startUs}`);
       const limit = limitOf(begun);
       const grace = limit?.since === undefined ? fixedWaits.slice(waitsBeforeLastAction) : [];
-      steps.push({ ...begun, result, limit, previous, grace });
+      steps.push({ ...begun, result, limit, previous, grace, followsAction });
 
       const isGroup = 'steps' in step;
       previous = isGroup ? previous : step;
       previousEndUs = isGroup ? startUs : toUs(result?.endMs ?? runner.timeline.now / 1_000);
       if (isFixedWait(step)) fixedWaits.push([startUs, previousEndUs]);
-      else if (isAction(step)) waitsBeforeLastAction = fixedWaits.length;
+      if (!changesCluster(step)) continue;
+
+      followsAction = true;
+      // An action in one branch of `parallel` does not end the waits of the others.
+      if (!scope.branches) waitsBeforeLastAction = fixedWaits.length;
     }
     return { steps, fixedWaits };
   }

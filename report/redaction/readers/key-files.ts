@@ -5,15 +5,19 @@ import type { SecretCandidate } from './candidate.ts';
 import type { MappedText } from './mapped-text.ts';
 import { asSecret } from './settings.ts';
 
-const KEY_FILE_NAME = /key[._-]?file|\.key$|^\.netrc$/i;
-/** The path after `--keyFile` or `keyFile:`. A placeholder such as `${{ dir }}` has spaces. */
-const KEY_FILE_OPTION = /key[_-]?file["']?[=:\s]+["']?(?:\$\{\{[^}]*\}\})?([^\s"',}]+)/gi;
+const KEY_FILE_NAME = /key[._-]?file|^\.netrc$/i;
+const SETTING = /(?:key|pw|pass(?:word|wd|phrase)?|secret|token)[_-]?file/.source;
+/** What precedes the path: `--keyFile `, a directive such as `tls-key-file `, `keyFile: ` or `KEY_FILE=`. */
+const BEFORE_PATH = String.raw`(?:^[ \t]*|\s-)[\w.-]*${SETTING}[ \t]+|${SETTING}["']?[ \t]*[=:][ \t]*`;
+/** A placeholder such as `${{ dir }}` has spaces. */
+const PATH = /["']?(?:\$\{\{[^}]*\}\})?([^\s"',;}]+)/.source;
+const KEY_FILE_OPTION = new RegExp(`(?:${BEFORE_PATH})${PATH}`, 'gim');
 
 export function isKeyFileName(path: string): boolean {
   return KEY_FILE_NAME.test(posix.basename(path));
 }
 
-/** Returns the base names of the files that a command or a configuration calls key files. */
+/** Returns the base names of the files that a command or a configuration calls key or password files. */
 export function keyFilesNamedIn(text: string): string[] {
   return [...text.matchAll(KEY_FILE_OPTION)].map(([, path]) => posix.basename(path!));
 }

@@ -58,9 +58,14 @@ const DIGEST_LOGIN = /(?<=digest:)([^\s:,]+):(?![\w+/]{27}=)([^\s,]+)/dg;
  * name of a Java option can have 27 characters too.
  */
 const DIGEST_HASH = /(?<![\w.-])([\w.-]+)(?<!-XX):([\w+/]{27}=)(?![\w+/$])/dg;
-/** SQL's `PASSWORD '…'`, `PASSWORD('…')` and `IDENTIFIED [WITH plugin] BY '…'`. */
-const SQL_PASSWORD =
-  /\b(?:password(?:\s+E?|\s*\(\s*)|identified\s+(?:with\s+\S+\s+)?by\s+)('(?:[^'\n]|'')+')/dgi;
+/** In SQL: `PASSWORD `, `PASSWORD(`, `PASSWORD FOR user = ` and `IDENTIFIED [WITH plugin] BY `. */
+const BEFORE_SQL_PASSWORD =
+  /password(?:\s+E?|\s*\(\s*|\s+for\s+\S+\s*=\s*)|identified\s+(?:with\s+\S+\s+)?by\s+/.source;
+const SQL_PASSWORD = new RegExp(
+  `\\b(?:${BEFORE_SQL_PASSWORD})('(?:[^'\\n]|'')+'|"[^"\\s]+")`,
+  'dgi',
+);
+const SQL_STATEMENT = /\b(create|alter|set|grant)\s/i;
 /** Redis's `AUTH [USER] PASSWORD`, alone on a line. `shell.ts` also knows it in lower case, as the input of `redis-cli`. */
 const AUTH_COMMAND = /^[ \t]*AUTH[ \t]+(?:\S+[ \t]+)?(\S+)[ \t\r]*$/dgm;
 const HTTP_CREDENTIALS = /\b(?:Bearer|Basic)[ \t]+([^\s"'&;,<)]+)/dg;
@@ -72,11 +77,15 @@ export function inPlainText(text: MappedText, { isOneValue }: TextKind): SecretC
     ...inDigests(text, isOneValue),
     ...inXmlFragments(text),
     ...text.matches(PRIVATE_KEY).flatMap((key) => asSecret(key, 'named')),
-    ...text
-      .matches(SQL_PASSWORD)
-      .flatMap((literal) => asSecret(quotedValue(literal) ?? literal, 'typed')),
+    ...inSql(text),
     ...text.matches(AUTH_COMMAND).flatMap((password) => asSecret(password, 'suspect')),
   ];
+}
+
+/** Without a statement that sets one, `password 'x'` may be prose, such as an error about a column. */
+function inSql(text: MappedText): SecretCandidate[] {
+  const literals = SQL_STATEMENT.test(text.text) ? text.matches(SQL_PASSWORD) : [];
+  return literals.flatMap((literal) => asSecret(quotedValue(literal) ?? literal, 'typed'));
 }
 
 function inPairs(line: MappedText): SecretCandidate[] {

@@ -71,33 +71,37 @@ const SECRET_OPTIONS: readonly SecretOption[] = [
 const OTHER_OPTION =
   /^--?(?!-|no-|ask-|use-|prompt-)([\w-]*(?:password|passwd|passphrase|secret|key|token|pass))$/i;
 export const REDIS_CLIENT = /^(redis|valkey)-cli$/;
-const DATA_COMMAND = /^([hs]?(set|get|add)|[lr]push|del|exists)$/i;
+const REDIS_OPTION_WITH_VALUE = /^(-[hpsanurit]|--(user|pass|cacert|cert|key|sni))$/;
 const COMPARISON = /^(=|==|!=)$/;
 
 export function inArguments(words: readonly MappedText[]): SecretCandidate[] {
   return [
     ...SECRET_OPTIONS.flatMap((rule) => valuesOf(rule, words).flatMap(rule.read)),
     ...words.flatMap((word, at) => afterName(word, words[at - 1]?.text, words[at - 2]?.text)),
-    ...(words.some(({ text }) => REDIS_CLIENT.test(posix.basename(text)))
-      ? inRedisCommand(words)
-      : []),
+    ...inRedisCommand(redisCommandIn(words)),
   ];
 }
 
-/** Reads `AUTH [USER] PASSWORD` and the `>PASSWORD` of `ACL SETUSER`. Options may come before the command. */
-export function inRedisCommand(words: readonly MappedText[]): SecretCandidate[] {
-  const indexOf = (command: string) =>
-    words.findIndex(({ text }) => text.toLowerCase() === command);
-  if (indexOf('setuser') >= 0)
-    return words
-      .flatMap((word) => word.matches(/^["']?>(.+?)["']?$/dg))
-      .flatMap(readAsSecret('typed'));
+/** The words after `redis-cli` and its options. */
+function redisCommandIn(words: readonly MappedText[]): MappedText[] {
+  const client = words.findIndex(({ text }) => REDIS_CLIENT.test(posix.basename(text)));
+  const start = words.findIndex(
+    ({ text }, at) =>
+      at > client &&
+      !text.startsWith('-') &&
+      !REDIS_OPTION_WITH_VALUE.test(words[at - 1]?.text ?? ''),
+  );
+  return client < 0 || start < 0 ? [] : words.slice(start);
+}
 
-  // Elsewhere, as in `SET auth on`, the word is no command.
-  const at = indexOf('auth');
-  const isCommand = at >= 0 && !DATA_COMMAND.test(words[at - 1]?.text ?? '');
-  const password = isCommand && words.slice(at + 1, at + 3).at(-1);
-  return password ? asSecret(password, 'typed') : [];
+/** Reads `AUTH [USER] PASSWORD` and the `>PASSWORD` of `ACL SETUSER`. */
+export function inRedisCommand([command, ...args]: readonly MappedText[]): SecretCandidate[] {
+  const name = command?.text.toLowerCase();
+  if (name === 'auth') return args.slice(0, 2).slice(-1).flatMap(readAsSecret('typed'));
+  if (name !== 'acl') return [];
+  return args
+    .flatMap((word) => word.matches(/^["']?>(.+?)["']?$/dg))
+    .flatMap(readAsSecret('typed'));
 }
 
 /** Returns the values of a rule's option, in any of the forms `-p X`, `-pX` and `--user=X`. */

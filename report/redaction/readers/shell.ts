@@ -110,11 +110,11 @@ function inCommand(command: ParsedCommand, read: FormatReaders): SecretCandidate
   ];
 }
 
-/** `echo KEY >keyfile`. A name such as `sort.key` may hold anything, so the content is only `suspect`. */
+/** `echo KEY >keyfile`. */
 function inWrittenKeyFile(command: ParsedCommand): SecretCandidate[] {
   if (!command.files.some(({ value }) => isKeyFileName(value.text))) return [];
   const contents = [...printedBy(command), ...command.inputs.map(({ value }) => value)];
-  return contents.flatMap(inKeyFile).map((key) => ({ ...key, evidence: 'suspect' }));
+  return contents.flatMap(inKeyFile);
 }
 
 function inHeredoc(

@@ -1,9 +1,10 @@
 /** Which of the user's files a command needs. */
 
-import { relative } from 'node:path';
+import { symlinkSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import { expect, test } from 'vitest';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
-import { secretsInFiles } from '../../../features/services/file-secrets.ts';
+import { scanNamedFiles } from '../../../features/services/file-secrets.ts';
 import { findNamedFiles } from '../../../features/services/named-files.ts';
 import { stub } from '../../support/stub.ts';
 import { tempProject } from '../../support/temp-project.ts';
@@ -46,8 +47,29 @@ test.each([
   ['a.py', 'password = os.environ["DB"]\nurl = f"db?password={password}"', []],
   ['a.sh', 'export PGPASSWORD=MadeUp4711', ['MadeUp4711']],
   ['db.conf', 'requirepass MadeUp4711', ['MadeUp4711']],
+  ['pw.txt --pwfile=pw.txt', 'MadeUp4711\n', ['MadeUp4711']],
+  ['a.sh', 'chmod 600 keyfile\n./a.sh\n', []],
   ['server.key', 'MadeUp4711\n', ['MadeUp4711']],
 ])('%s with `%s` has the secrets %j', (name, text, secrets) => {
-  const { scenario } = scenarioWith(`run ${name}`, { [name]: text });
-  expect([...secretsInFiles(findNamedFiles(scenario), scenario).secrets]).toEqual(secrets);
+  const { scenario } = scenarioWith(`run ${name}`, { [name.split(' ')[0]!]: text });
+  expect([...scanNamedFiles(scenario).mask.secrets]).toEqual(secrets);
+});
+
+test('a plain word is masked only where it is declared', () => {
+  const { scenario } = scenarioWith('db a.env', { 'a.env': 'USER=postgres\nPASSWORD=postgres\n' });
+  const { files, mask } = scanNamedFiles(scenario);
+  expect([files[0]!.text, mask.secrets.size]).toEqual(['USER=postgres\nPASSWORD=masked-word\n', 0]);
+});
+
+test('a list of accounts, and a link out of the project, are not copied', () => {
+  const accounts = Array.from({ length: 101 }, (_, at) => `{"password": "MadeUp${at}"}`).join('\n');
+  const { root, scenario } = scenarioWith('db a.py notes alias', { 'a.py': accounts, inside: '' });
+  symlinkSync(join(tempProject({ private: '' }).root, 'private'), join(root, 'notes'));
+  symlinkSync('inside', join(root, 'alias'));
+
+  expect(scanNamedFiles(scenario).files.map(({ obstacle }) => obstacle)).toEqual([
+    'it has more than 100 secrets',
+    'it is a link to a file elsewhere',
+    undefined,
+  ]);
 });

@@ -23,10 +23,13 @@ secrets: [MadeUpTenant, { file: licence.txt }, { env: OUTSIDE }]`,
     '#!/bin/sh\n# See notes.txt\n. "$(dirname "$0")/lib.sh"; cat rs0 licence.txt; echo $OUTSIDE; test -e logo.png; exec sleep 600',
   'base/bin/lib.sh': 'echo is up',
   'base/client.js': `import { answer } from './lib/answer.js';
+import { readFileSync } from 'node:fs';
+JSON.parse(readFileSync('settings.json'));
 const password = process.env.NOTHING ?? '';
 const url = 'postgres://app:MadeUpUrl4711@db';
 console.log(answer + password, process.argv[2]);`,
   'base/lib/answer.js': "export const answer = 'red';",
+  'base/settings.json': '{ "password": 73914628 }',
   'base/package.json': '{ "type": "module" }',
   'base/rs0': 'MadeUpKeyOnDisk\n',
   'base/licence.txt': 'MadeUpLicence\n',
@@ -109,4 +112,21 @@ test('no file has a secret, and the page hides nothing from a search', async () 
   expect(JSON.parse(plain!)).toEqual(
     JSON.parse(String(gunzipSync(Buffer.from(packed!, 'base64')))),
   );
+});
+
+test('a script above the scenario does not move the copy of the scenario', async () => {
+  const programs = { Server: { command: 'sh ../start.sh', states: { up: 'is up' } } };
+  const scenario = {
+    cluster: { programs, hosts: { s1: { roles: 'Server' } } },
+    timeline: [{ wait: '1ms' }],
+  };
+  const { run, read } = tempProject({
+    'start.sh': 'echo is up; exec sleep 600',
+    'tests/a.yaml': JSON.stringify(scenario),
+  });
+  await run('run tests --allow-commands --keep-logs logs');
+
+  expect(read('logs/a/scenario.files/a.yaml.txt')).toContain('../start.sh');
+  expect(read('logs/a/scenario.files/(parent)/start.sh.txt')).toContain('is up');
+  expect(read('logs/a/rerun.sh')).toContain('restore 644 a.yaml.txt ./tests/a.yaml\n');
 });

@@ -37,14 +37,18 @@ test('an HTTP operation names its adapter', () => {
 });
 
 test('a power cut lasts until its host was set up again, and no dead server acknowledges', () => {
-  const clock = { startEpochMs: 0, utcOffsetMinutes: 0, lags: [{ atMs: 5_002, lagMs: 2_000 }] };
+  const clock = {
+    startEpochMs: 0,
+    utcOffsetMinutes: 0,
+    lags: [{ atMs: 5_004, lagMs: 2_000 }],
+    holds: [{ atMs: 5_002, untilMs: 7_000 }],
+  };
   const cut = {
     kind: 'power-off',
     hosts: ['s1'],
     effect: 'cut',
     startMs: 5_000,
     endMs: 5_001,
-    wallEndMs: 7_000,
   };
   const lost = [
     { value: 1, server: 's1', sentMs: 4_990, acknowledgedMs: 5_003, missingOn: ['s1'] },
@@ -61,10 +65,10 @@ test('a power cut lasts until its host was set up again, and no dead server ackn
   const text = formatSummary(facts as Parameters<typeof formatSummary>[0], () => false);
 
   expect(text).toContain('00:00:05.000 to 00:00:07.000: cut');
-  expect(text).toContain('00:00:07.000   5.001 s  END OF FAULT');
+  expect(text).toContain('00:00:07.000   5.003 s  END OF FAULT');
   expect(text.match(/(?<=\| s\d \| 00:00:)[^|]+/g)).toEqual([
     '05.000 (as the fault struck) ',
-    '07.003 ',
+    '07.000 ',
     '07.200 ',
     '08.100 ',
   ]);

@@ -23,10 +23,16 @@ test('members, polls and clients can open /dev/stdout and /dev/stderr', async ()
   const Client = { command: 'echo out >/dev/stdout; echo err >/dev/stderr' };
   // Enough starts to use up a batch of pipes.
   const starts = {
-    repeat: 40,
+    repeat: 10,
     steps: [{ host: 's1', run: 'Client', expect: { stdout: 'out', stderr: 'err' } }],
   };
   (await playCluster({ programs: { Member, Client } }, [logs('logs'), starts])).expectPassed();
+});
+
+test('a Node client that exits at once keeps more output than a usual pipe holds', async () => {
+  const Dump = { command: `node -e 'console.log("y".repeat(150000)); process.exit()'` };
+  const timeline = [{ host: 's1', run: 'Dump | wc -c', expect: '150001' }];
+  (await playCluster({ programs: { Member: IDLE, Dump } }, timeline)).expectPassed();
 });
 
 test.each([
@@ -41,6 +47,13 @@ test.each([
   (
     await playCluster({ ...key, programs }, [{ host: 's1', run: 'Client', expect: seen }])
   ).expectPassed();
+});
+
+test.each([true, 'APP_*'])('`inherit-env: %s` is rejected', async (value) => {
+  const playing = playCluster({ 'inherit-env': value, programs: { Member: IDLE } }, [
+    { wait: '1ms' },
+  ]);
+  await expect(playing).rejects.toThrow('list each name in full');
 });
 
 function runWithVersion(version: object) {

@@ -44,6 +44,8 @@ test.each([
   { command: `psql -c "CREATE ROLE r LOGIN ENCRYPTED PASSWORD '${SECRET}'"` },
   { command: `mysql -e "alter user r identified with sha256 by '${SECRET}'"` },
   { files: { 'init.sql': `SET PASSWORD FOR r = PASSWORD('${SECRET}');` } },
+  { files: { 'init.sql': `CREATE USER r IDENTIFIED BY "${SECRET}";` } },
+  { files: { 'init.sql': `SET PASSWORD FOR r = '${SECRET}';` } },
   { command: `redis-cli -h r1 auth app ${SECRET}` },
   { command: `redis-cli acl setuser app on '>${SECRET}'` },
   { command: `printf 'auth ${SECRET}\\nping\\n' | redis-cli` },
@@ -56,7 +58,8 @@ test.each([
 test.each([
   { args: ['--user', '1000:1000', '--user', 'www-data:www-data', '--auth', '--ipv6only'] },
   { args: ['--auth', 'scram-sha-256'], env: { HADOOP_AUTH: 'KERBEROS', DB_USER: 'user4711' } },
-  { command: 'redis-cli set auth other4711; echo AUTH failed' },
+  { command: 'redis-cli -e -h r1 hset a auth other4711; echo AUTH failed' },
+  { command: `echo "unknown column password 'other4711'"`, files: { 'shard.key': 'orders' } },
   { command: 'db --keyFile ${{ dir }}/a', files: { b: 'other4711' } },
   { files: { 'keyfile.pem': '-----BEGIN PUBLIC KEY-----\nother4711\n-----END PUBLIC KEY-----' } },
   { args: ['--password-file', 'file4711', '-a', 'other4711'] },

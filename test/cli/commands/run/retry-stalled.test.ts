@@ -43,7 +43,7 @@ test.each([
   const discarded: ExecutedRun[] = [];
   const { report } = await withRetries(
     { execute: async () => pending.shift()!, discard: async (attempt) => discarded.push(attempt) },
-    stub({ stallRetries: 2, strictLevel: 5 }),
+    stub({ stallRetries: 2, strictLevel: undefined }),
   );
 
   expect([report.seed, discarded.length]).toEqual([counted, executed - 1]);

@@ -28,17 +28,13 @@ interface Stalled {
 /** By default, a stall of 1 s falls into the first `WAIT`. */
 async function playStalled(scenario: object, stalled: Stalled = {}) {
   const { fromMs = 100, toMs = 200, lagMs = 1_000, durationMs = lagMs, strictLevel } = stalled;
-  const { beginTimeline } = StallJudge.prototype;
+  const attach = vi.spyOn(StallJudge.prototype, 'attach');
   const spies = [
-    vi.spyOn(StallMeter.prototype, 'sample').mockImplementation(() => {}),
-    vi.spyOn(StallJudge.prototype, 'beginTimeline').mockImplementation(function (
-      this: StallJudge,
-      nowUs,
-    ) {
-      beginTimeline.call(this, nowUs);
-      const [fromUs, toUs] = [nowUs + fromMs * 1_000, nowUs + toMs * 1_000];
-      const { stalls } = (this as unknown as { meter: { stalls: Stall[] } }).meter;
-      stalls.push({ fromUs, toUs, lagUs: lagMs * 1_000, durationUs: durationMs * 1_000 });
+    attach,
+    vi.spyOn(StallMeter.prototype, 'startNewList').mockImplementation((): Stall[] => {
+      const { startedAt } = attach.mock.lastCall![0];
+      const [fromUs, toUs] = [startedAt + fromMs * 1_000, startedAt + toMs * 1_000];
+      return [{ fromUs, toUs, lagUs: lagMs * 1_000, durationUs: durationMs * 1_000 }];
     }),
   ];
   onTestFinished(() => spies.forEach((spy) => void spy.mockRestore()));
@@ -52,7 +48,7 @@ async function playStalled(scenario: object, stalled: Stalled = {}) {
   const { result } = await runWithCommands(preparedForLevel(scenarios[0]!, strictLevel), {
     seed: 1,
     executor: 'inline',
-    progressMemory: new ProgressBoard().shared,
+    progressMemory: ProgressBoard.forLanes(scenarios[0]!.cluster.hosts.length + 1).shared,
     interrupted: () => false,
     onStep() {},
     onProgress() {},
@@ -82,6 +78,7 @@ test.each<[string, object, Stalled?]>([
       ],
     },
   ],
+  ['a wait before the first action', { timeline: [WAIT, KILL] }],
   ['a fault that is never healed', { timeline: [KILL, WAIT] }],
   ['the time before `for`', { timeline: [WAIT, { expect: UP, within: '1m', for: '10ms' }] }],
   ['the time before a group', { timeline: [WAIT, { steps: [{ wait: '10ms' }], always: UP }] }],
@@ -167,6 +164,7 @@ test.each<[string, string, object, Stalled?]>([
       ],
     },
   ],
+  ['fault: kill', 'came later', { timeline: [HEAL, WAIT, KILL] }],
   ['fault: kill', 'came later', { timeline: [{ host: 's1', run: 'Echo' }, KILL] }, WHOLE_RUN],
 ])('a pass of `%s` is in doubt: %s (%#)', async (subject, reason, scenario, stalled) => {
   const { result, notes, isRepeatable } = await playStalled(scenario, stalled);
@@ -196,13 +194,19 @@ test('a stall that the frozen levels never counted only informs', async () => {
 
 const AT_DEADLINE = { fromMs: 550, toMs: 650, lagMs: 250 };
 const MISSED = { expect: TWO_UP, within: '600ms' };
+const SLOW_COMMAND = { host: 's1', run: 'sleep 0.3', expect: { took: 'at most 10ms' } };
 const WRONG_ANSWER = { host: 's1', run: 'Echo red', expect: 'blue' };
 
 test.each<[string, 'certain' | 'noted' | 'repeatable', object, Stalled]>([
   ['a deadline, long after a short stall', 'certain', { timeline: [MISSED] }, { lagMs: 250 }],
   ['a deadline that falls into a stall', 'repeatable', { timeline: [MISSED] }, AT_DEADLINE],
   ['a limit that was mostly a stall', 'repeatable', { timeline: [MISSED] }, {}],
-  ['a check just after a stall', 'repeatable', { timeline: [WAIT, HEAL, { expect: TWO_UP }] }, {}],
+  [
+    'a check without a limit, just after a stall',
+    'noted',
+    { timeline: [WAIT, HEAL, { expect: TWO_UP }] },
+    {},
+  ],
   [
     'a check long after a stall',
     'certain',
@@ -214,6 +218,18 @@ test.each<[string, 'certain' | 'noted' | 'repeatable', object, Stalled]>([
     '`for`',
     'noted',
     { timeline: [{ parallel: [{ expect: UP, for: '1m' }, { steps: [WAIT, KILL] }] }] },
+    {},
+  ],
+  [
+    'a slow command and a wrong answer',
+    'noted',
+    { timeline: [{ wait: '1ms' }], eventually: [SLOW_COMMAND, WRONG_ANSWER] },
+    {},
+  ],
+  [
+    'a right answer that is late',
+    'repeatable',
+    { timeline: [{ host: 's1', run: 'sleep 0.3; echo red', expect: 'red', within: '150ms' }] },
     {},
   ],
   ["a command's wrong answer", 'noted', { timeline: [WRONG_ANSWER] }, WHOLE_RUN],
@@ -278,4 +294,10 @@ test('no stall puts a lost write in doubt', async () => {
   const { result, notes, isRepeatable } = await playStalled(scenario, WHOLE_RUN);
   expect([result.passed, notes, isRepeatable]).toEqual([false, [], false]);
   expect(result.workloads[0]!.measures.lost!.value).toBeGreaterThan(0);
+});
+
+test('a run that loses a write as `fails` expects can still be repeated for another doubt', async () => {
+  const scenario = { ...storeScenario('echo', UP), always: UP, fails: { by: 'lost-writes' } };
+  const { result, isRepeatable } = await playStalled(scenario, WHOLE_RUN);
+  expect([result.passed, isRepeatable]).toEqual([true, true]);
 });

@@ -14,50 +14,49 @@ function startMeter() {
   };
   const sample = () => meter.sample(clock.nowUs);
   sample();
-  return { meter, pass, sample };
+  return { meter, stalls: meter.startNewList(), pass, sample };
 }
 
 test('neither the start of the clock nor an ordinary wait is a stall', () => {
-  const { meter, pass, sample } = startMeter();
+  const { stalls, pass, sample } = startMeter();
   pass(190);
   sample();
-  expect(meter.stalls).toEqual([]);
+  expect(stalls).toEqual([]);
 });
 
 test('a stall in an idle run has no lag', () => {
-  const { meter, pass, sample } = startMeter();
+  const { stalls, pass, sample } = startMeter();
   pass(1_100);
   sample();
-  expect(meter.stalls).toEqual([
+  expect(stalls).toEqual([
     { fromUs: 1_000 * MS, toUs: 2_100 * MS, durationUs: 1_000 * MS, lagUs: 0 },
   ]);
 });
 
 test('small steps of lag add up to one stall, and a later one is separate', () => {
-  const { meter, pass, sample } = startMeter();
+  const { stalls, pass, sample } = startMeter();
   for (const lagMs of [50, 50, 0, 30]) {
     pass(10, lagMs);
     sample();
   }
-  expect(meter.stalls.map(({ lagUs }) => lagUs / MS)).toEqual([100, 30]);
+  expect(stalls.map(({ lagUs }) => lagUs / MS)).toEqual([100, 30]);
 });
 
 test("Quorate's own work is no stall, and the time of its end is kept", async () => {
-  const { meter, pass, sample } = startMeter();
+  const { meter, stalls, pass, sample } = startMeter();
   for (let task = 0; task < 5; task++) {
     await meter.duringOwnWork(1_001 * MS, async () => pass(0, 150));
     sample();
   }
-  expect(meter.stalls).toEqual([]);
-  expect(meter.completionOf(1_000 * MS)).toBe(1_750 * MS);
-  expect(meter.completionOf(900 * MS)).toBeUndefined();
+  expect(stalls).toEqual([]);
+  expect(meter.holds.at(-1)).toEqual({ atMs: 1_001, untilMs: 1_750 });
 });
 
 test.each([
   ['turns', 10, 0],
   ['stands still', 1, 900],
 ])('during long work, while the event loop %s', async (_, readings, lagMs) => {
-  const { meter, pass, sample } = startMeter();
+  const { meter, stalls, pass, sample } = startMeter();
   const readClock = vi.spyOn(meter as unknown as { readClock(): void }, 'readClock');
   onTestFinished(() => readClock.mockRestore());
 
@@ -69,5 +68,12 @@ test.each([
     }
   });
   sample();
-  expect((meter.stalls[0]?.lagUs ?? 0) / MS).toBe(lagMs);
+  expect((stalls[0]?.lagUs ?? 0) / MS).toBe(lagMs);
+});
+
+test('work that exceeds its allowance is a stall', async () => {
+  const { meter, stalls, pass, sample } = startMeter();
+  await meter.duringOwnWork(0, async () => pass(0, 150), 50 * MS);
+  sample();
+  expect(stalls).toMatchObject([{ lagUs: 100 * MS }]);
 });

@@ -24,7 +24,7 @@ const RUN = ['run', 'test.yaml', '--allow-commands', '--strict-level', '3'];
 test('the first line names the stall, the check and the remedy', async () => {
   const { code, stdout } = await start(RUN, {}, stallingProject().root).ended;
   expect(code).toBe(1);
-  expect(stdout.split('\n')[0]).toMatch(/run: Stall.*this machine stalled for .*--retry-stalled 2/);
+  expect(stdout.split('\n')[0]).toMatch(/run: Stall.*this machine stalled for .*--retry-stalled N/);
 });
 
 test('`retryStalled` repeats the run, and keeps the logs of both attempts', async () => {
@@ -33,6 +33,6 @@ test('`retryStalled` repeats the run, and keeps the logs of both attempts', asyn
 
   const { code, stdout } = await start([...RUN, '--keep-logs', 'logs'], {}, root).ended;
   expect(code, stdout).toBe(0);
-  expect(stdout).toMatch(/another attempt .* `logs\/test`/);
+  expect(stdout).toMatch(/attempt 1 of .* `logs\/test`/);
   expect(read('logs/test/README.md')).toContain('inconclusive');
 });

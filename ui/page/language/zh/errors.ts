@@ -697,8 +697,8 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
     '请减少一次发送的数据量，或用 `ports` 缩小延迟的范围。如果 `net.core.rmem_max` 小于 8388608，请用 `sysctl` 调高。',
   ],
   'check/machine-too-slow': [
-    '这台机器停顿了 {lag}，这可能改变了判定结果',
-    '请重新运行，或者用 `--retry-stalled 2` 自动重试。',
+    '这台机器停顿了至少 {lag}，这可能改变了判定结果',
+    '请重新运行。`--retry-stalled N` 最多会自动重试 N 次。',
   ],
   'check/old-line': [
     '时间窗口打开时日志中已有这样的行，因此 `then` 没有等待新的一行',
