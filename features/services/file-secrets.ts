@@ -34,7 +34,7 @@ import {
 /** A mask searches every text for each of its secrets. A file with more is a list of accounts. */
 const MAX_SECRETS_PER_FILE = 100;
 /** A value that the program fills in, such as `{password}` or `%s`. */
-const FORMAT_FIELD = /[{}]|%[s(]/;
+const FORMAT_FIELD = /^(\{[\w.[\]]*\}?|%s|%\(\w+(\)s)?)$/;
 /** `secrets.yaml` has settings, whereas `password.txt` is one secret. */
 const HAS_SETTINGS = /\.(ya?ml|json|toml|ini|conf|cfg|properties|env|xml|sql|sh)$/;
 const PLAIN_WORD_PLACEHOLDER = 'masked-word';
@@ -46,7 +46,11 @@ export interface ScannedFiles {
   readonly mask: SecretMask;
 }
 
-export function scanNamedFiles(scenario: ScenarioModel): ScannedFiles {
+/** @param known the secrets that another mask will replace, with the same placeholder in every copy */
+export function scanNamedFiles(
+  scenario: ScenarioModel,
+  known: ReadonlySet<string> = new Set(),
+): ScannedFiles {
   const { cluster } = scenario;
   const named = findNamedFiles(scenario);
   const commands = commandPrograms(cluster).flatMap((program) => commandTexts(program, scenario));
@@ -65,8 +69,10 @@ export function scanNamedFiles(scenario: ScenarioModel): ScannedFiles {
     if (secrets.length > MAX_SECRETS_PER_FILE)
       return { ...file, obstacle: `it has more than ${MAX_SECRETS_PER_FILE} secrets` };
 
-    const plainWords = secrets.filter(({ value }) => !isDistinctive(value.text));
-    distinctive.push(...secrets.filter((secret) => !plainWords.includes(secret)));
+    distinctive.push(...secrets.filter(({ value }) => isDistinctive(value.text)));
+    const plainWords = secrets.filter(
+      ({ value }) => !isDistinctive(value.text) && !known.has(value.text),
+    );
     return {
       ...file,
       text: applyEdits(
@@ -90,9 +96,9 @@ function candidatesIn(
   const bySettings = READERS.file(name, content);
   if (isSourceCode(name)) return withinLiterals(bySettings, content.text);
 
-  const isPasswordFile = isSecretFile(name, content.text) && !HAS_SETTINGS.test(name);
-  const isKeyFile =
-    isPasswordFile || isKeyFileName(name) || name.endsWith('.key') || keyFiles.includes(name);
+  const hasKeyName =
+    isSecretFile(name, content.text) || isKeyFileName(name) || name.endsWith('.key');
+  const isKeyFile = keyFiles.includes(name) || (hasKeyName && !HAS_SETTINGS.test(name));
   return [...(isKeyFile ? inKeyFile(content) : []), ...inServiceFile(name, content), ...bySettings];
 }
 

@@ -65,7 +65,7 @@ export async function completeFolder(run: JudgedRun): Promise<ScenarioReport> {
 
   // The directory gets moved and sent on, so its files do not name it.
   const portable = { ...report, realProcesses: { ...processes, omitted } };
-  const named = scanNamedFiles(scenario);
+  const named = scanNamedFiles(scenario, run.mask.secrets);
   const outsideSecrets = [inheritedSecrets(), declaredSecrets(scenario), named.mask];
   const mask = new SecretMask(scenario, run.mask, ...outsideSecrets);
   await attempt(PAGE_FILE, (path) => writePage(path, { ...run, report: portable }, mask));

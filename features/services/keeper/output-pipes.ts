@@ -13,7 +13,7 @@ import { join } from 'node:path';
 
 const { O_NONBLOCK, O_RDONLY, O_WRONLY } = constants;
 /** Unused pipes count towards the user's limit on pipe buffers, so there are few. */
-const PROCESSES_PER_BATCH = 8;
+const PROCESSES_PER_BATCH = 4;
 /**
  * Gives each pipe in its arguments 256 KiB with F_SETPIPE_SZ, which Node cannot do. A Node client that prints and then
  * calls `process.exit` loses what does not fit, and a socket holds about that much.
@@ -58,7 +58,7 @@ export class OutputPipes {
     for (const [at, stdout] of stdouts.entries())
       this.unused.push([openEnds(stdout), openEnds(stderrs[at]!)]);
     if (process.platform === 'linux')
-      tryToRun(['perl', '-e', ENLARGE_SCRIPT, ...stdouts], searchPath);
+      tryToRun(['perl', '-e', ENLARGE_SCRIPT, ...stdouts, ...stderrs], searchPath);
     rmSync(this.directory, { recursive: true });
   }
 }

@@ -20,6 +20,7 @@ export type Period = readonly [fromUs: number, toUs: number];
 /**
  * What a stall may have done:
  * - `extra-time`: let the service meet a limit that it has really missed;
+ * - `late-start`: done the same, because the end of the previous step was noticed late;
  * - `hidden`: kept Quorate from seeing a violation, or from seeing that something came too early;
  * - `longer-fault`, `longer-gap`: lengthened a fault, or the wait between an action and a fault;
  * - `late-fault`: made a fault miss the moment at which it aims;
@@ -27,6 +28,7 @@ export type Period = readonly [fromUs: number, toUs: number];
  */
 export type StallEffect =
   | 'extra-time'
+  | 'late-start'
   | 'hidden'
   | 'longer-fault'
   | 'longer-gap'
@@ -78,6 +80,10 @@ function overlaps(stall: Stall, [fromUs, toUs]: Period): boolean {
 
 export function around(timeUs: number): Period {
   return [timeUs - INSTANT_US, timeUs + INSTANT_US];
+}
+
+export function justBefore(timeUs: number): Period {
+  return [timeUs - INSTANT_US, timeUs];
 }
 
 export function clipped(periods: readonly Period[], [fromUs, toUs]: Period): Period[] {

@@ -2,7 +2,7 @@
 
 import type { Step } from '../../../core/scenario/model.ts';
 import type { FaultPeriod } from '../real-faults.ts';
-import { around, clipped, type Exposure, type Period } from './exposure.ts';
+import { around, clipped, type Exposure, justBefore, type Period } from './exposure.ts';
 import { checksOf, isFixedWait, type TimedSteps } from './step-times.ts';
 
 /**
@@ -29,7 +29,10 @@ export function exposuresOfFaults(
       exposures.push({ subject: step, effect: 'longer-fault', periods });
     }
     // In `write, wait: 1s, power-off`, a longer wait gives the service time to sync.
-    if (followsAction) exposures.push({ subject: step, effect: 'longer-gap', periods: grace });
+    if (followsAction && grace[0]) {
+      exposures.push({ subject: step, effect: 'longer-gap', periods: grace });
+      exposures.push({ subject: step, effect: 'late-fault', periods: [justBefore(grace[0][0])] });
+    }
     if (step.armed || (previous && marksMoment(previous)))
       exposures.push({ subject: step, effect: 'late-fault', periods: [around(startUs)] });
     return exposures;

@@ -39,9 +39,11 @@ export interface StallVerdict {
 
 const NO_DOUBT: StallVerdict = { notes: [], isRepeatable: false };
 
+const EXTRA_TIME = msg`[stall-gave-time] The service got more time than the limit allows.`;
 const LATE_FAULT = msg`[stall-delayed-fault] The fault came later than the timeline says.`;
 const EFFECTS: Readonly<Record<StallEffect, Text>> = {
-  'extra-time': msg`[stall-gave-time] The service got more time than the limit allows.`,
+  'extra-time': EXTRA_TIME,
+  'late-start': EXTRA_TIME,
   hidden: msg`[stall-hid] Quorate could not observe the service meanwhile.`,
   'longer-fault': msg`[stall-lengthened-fault] The fault lasted longer than the timeline says.`,
   'longer-gap': LATE_FAULT,
@@ -96,7 +98,10 @@ export class StallJudge {
     const doubts = doubtsAmong(exposures, stalls).filter((doubt) => !isExcused(doubt));
     if (doubts.length === 0) return NO_DOUBT;
 
-    const isRepeatable = result.passed || isMatterOfTime(result, failedStep);
+    // That some fault was longer is no reason to discard a missed deadline.
+    const mayHaveCausedFailure = doubts.some(({ effect }) => effect === 'failure');
+    const isRepeatable =
+      result.passed || (mayHaveCausedFailure && isMatterOfTime(result, failedStep));
     // The strict levels are frozen, and they fail no run whose timeline has less lag than this.
     const isMinor = total(stalls, 'lagUs') < NOISE_US;
     const notes = doubts.map((doubt) => ({ ...noteOn(doubt, isRepeatable, noisySource), isMinor }));

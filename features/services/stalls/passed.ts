@@ -1,5 +1,6 @@
 /** The exposures of a run whose checks have all passed: where could a stall have hidden a failure? */
 
+import { compact } from '../../../core/base/util/lists.ts';
 import type { Matcher } from '../../../core/plugin/matchers/matcher.ts';
 import type { StepResult } from '../../../core/result/step.ts';
 import type { Step } from '../../../core/scenario/model.ts';
@@ -10,7 +11,7 @@ import { GOALS_PATH } from '../../../core/timeline/assertions/final-checks.ts';
 import type { TimelineRunner } from '../../../core/timeline/timeline-runner.ts';
 import { turnedTrueUs } from '../../../core/timeline/watch/judge/signals.ts';
 import type { RecordedCheck } from '../../../core/timeline/watch/record.ts';
-import { clipped, type Exposure, type Period } from './exposure.ts';
+import { clipped, type Exposure, justBefore, type Period } from './exposure.ts';
 import { checksOf, isAboutLosses, isFixedWait, type TimedStep, toUs } from './step-times.ts';
 
 type EndedStep = TimedStep & { readonly result: StepResult };
@@ -74,7 +75,14 @@ function timeLimitExposures(timed: EndedStep, watched: readonly RecordedCheck[])
     periods: [[startUs, heldUs]],
     marginUs: heldUs - (startUs + min),
   };
-  return min > 0 ? [upperBound, lowerBound] : [upperBound];
+  const firstUs = grace[0]?.[0] ?? limit?.startUs;
+  const lateStart: Exposure | false = firstUs !== undefined &&
+    firstUs < trueSinceUs && {
+      ...upperBound,
+      effect: 'late-start',
+      periods: [justBefore(firstUs)],
+    };
+  return compact([upperBound, lateStart, min > 0 && lowerBound]);
 }
 
 function heldTimeOf({ result: { endMs, heldAfterMs, heldForMs = 0 }, limit }: EndedStep): number {

@@ -19,10 +19,14 @@ export function isKeyFileName(path: string): boolean {
 
 /** Returns the base names of the files that a command or a configuration calls key or password files. */
 export function keyFilesNamedIn(text: string): string[] {
-  return [...text.matchAll(KEY_FILE_OPTION)].map(([, path]) => posix.basename(path!));
+  const names = [...text.matchAll(KEY_FILE_OPTION)].map(([, path]) => posix.basename(path!));
+  // Only one field of its lines is secret.
+  return names.filter((name) => !name.includes('pgpass'));
 }
 
-/** In a PEM file, only the body of a private key is secret, and `plain-text.ts` finds that. */
+/** A script such as `make-keyfile` is no key. In a PEM file, only a private key is secret, and `plain-text.ts` finds that. */
 export function inKeyFile(file: MappedText): SecretCandidate[] {
-  return file.text.includes('-----BEGIN ') ? [] : asSecret(file, 'typed');
+  return file.text.startsWith('#!') || file.text.includes('-----BEGIN ')
+    ? []
+    : asSecret(file, 'typed');
 }

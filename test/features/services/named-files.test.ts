@@ -49,6 +49,9 @@ test.each([
   ['db.conf', 'requirepass MadeUp4711', ['MadeUp4711']],
   ['pw.txt --pwfile=pw.txt', 'MadeUp4711\n', ['MadeUp4711']],
   ['a.sh', 'chmod 600 keyfile\n./a.sh\n', []],
+  ['make-keyfile.sh', 'openssl rand 4711\n', []],
+  ['a.py', 'PASSWORD = "Made{Up}4711"', ['Made{Up}4711']],
+  ['.pgpass PGPASSFILE=.pgpass', 'db:5432:app:bob:MadeUp4711\n', ['MadeUp4711']],
   ['server.key', 'MadeUp4711\n', ['MadeUp4711']],
 ])('%s with `%s` has the secrets %j', (name, text, secrets) => {
   const { scenario } = scenarioWith(`run ${name}`, { [name.split(' ')[0]!]: text });
@@ -58,6 +61,7 @@ test.each([
 test('a plain word is masked only where it is declared', () => {
   const { scenario } = scenarioWith('db a.env', { 'a.env': 'USER=postgres\nPASSWORD=postgres\n' });
   const { files, mask } = scanNamedFiles(scenario);
+  expect(scanNamedFiles(scenario, new Set(['postgres'])).files[0]!.text).not.toContain('masked');
   expect([files[0]!.text, mask.secrets.size]).toEqual(['USER=postgres\nPASSWORD=masked-word\n', 0]);
 });
 

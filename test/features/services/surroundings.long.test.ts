@@ -30,8 +30,10 @@ test('members, polls and clients can open /dev/stdout and /dev/stderr', async ()
 });
 
 test('a Node client that exits at once keeps more output than a usual pipe holds', async () => {
-  const Dump = { command: `node -e 'console.log("y".repeat(150000)); process.exit()'` };
-  const timeline = [{ host: 's1', run: 'Dump | wc -c', expect: '150001' }];
+  const Dump = {
+    command: `node -e 'for (const name of ["log", "error"]) console[name]("y".repeat(150000)); process.exit()'`,
+  };
+  const timeline = [{ host: 's1', run: 'Dump 2>&1 | wc -c', expect: '300002' }];
   (await playCluster({ programs: { Member: IDLE, Dump } }, timeline)).expectPassed();
 });
 

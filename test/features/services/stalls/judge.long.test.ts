@@ -101,6 +101,7 @@ test.each<[string, object, Stalled?]>([
   expect([result.passed, notes, isRepeatable]).toEqual([true, [], false]);
 });
 
+const UNTIL_WAIT_ENDS = { toMs: 300, lagMs: 0, durationMs: 1_000 };
 const MORE_TIME = 'got more time';
 const HIDDEN = 'could not observe';
 
@@ -165,6 +166,20 @@ test.each<[string, string, object, Stalled?]>([
     },
   ],
   ['fault: kill', 'came later', { timeline: [HEAL, WAIT, KILL] }],
+  ['fault: kill', 'came later', { timeline: [WAIT, HEAL, WAIT, KILL] }, UNTIL_WAIT_ENDS],
+  [
+    'wait: ',
+    MORE_TIME,
+    {
+      timeline: [
+        WAIT,
+        HEAL,
+        { fault: 'pause', process: 'Member', for: '50ms', as: 'pause' },
+        { wait: 'pause', within: '500ms' },
+      ],
+    },
+    UNTIL_WAIT_ENDS,
+  ],
   ['fault: kill', 'came later', { timeline: [{ host: 's1', run: 'Echo' }, KILL] }, WHOLE_RUN],
 ])('a pass of `%s` is in doubt: %s (%#)', async (subject, reason, scenario, stalled) => {
   const { result, notes, isRepeatable } = await playStalled(scenario, stalled);
@@ -199,6 +214,7 @@ const WRONG_ANSWER = { host: 's1', run: 'Echo red', expect: 'blue' };
 
 test.each<[string, 'certain' | 'noted' | 'repeatable', object, Stalled]>([
   ['a deadline, long after a short stall', 'certain', { timeline: [MISSED] }, { lagMs: 250 }],
+  ['a deadline, after a longer fault', 'noted', { timeline: [KILL, WAIT, HEAL, MISSED] }, {}],
   ['a deadline that falls into a stall', 'repeatable', { timeline: [MISSED] }, AT_DEADLINE],
   ['a limit that was mostly a stall', 'repeatable', { timeline: [MISSED] }, {}],
   [
