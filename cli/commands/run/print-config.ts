@@ -86,6 +86,8 @@ function formatValue(flag: keyof RunFlags, flags: RunFlags, settings: RunSetting
       return flags.junitFormat ?? defaultJunitFormat();
     case 'color':
       return String(flags.color ?? 'if on a terminal');
+    case 'retryStalled':
+      return String(flags.retryStalled ?? 0);
     default:
       return String(flags[flag] ?? false);
   }

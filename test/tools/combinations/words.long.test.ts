@@ -28,6 +28,8 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
     'settled',
     'distribution',
     'programs',
+    'inherit-env',
+    'secrets',
     'restart-policies',
   ],
   'they plant bugs': [

@@ -41,7 +41,7 @@ const CLUSTER = `${PLUGINS}\nhosts: { m1: {}, m2: {}, m3: {}, c1: {} }\nprograms
 
 beforeAll(() => {
   writeFileSync(join(folder, 'cluster.yaml'), CLUSTER);
-  writeFileSync(join(folder, 'server.js'), '');
+  for (const name of ['server.js', 'licence.txt']) writeFileSync(join(folder, name), '');
   mkdirSync(join(folder, 'etc'));
   writeFileSync(join(folder, 'etc/zoo.cfg'), 'dataDir=/data\nclientPort=2181\n');
   for (const name of ['steps', 'kill-leader']) writeFileSync(join(folder, `${name}.yaml`), USED);
