@@ -12,7 +12,7 @@ import {
   findStaleReads,
   findUnreplicatedReads,
 } from './anomalies.ts';
-import { byEnd, KeyHistory, type KeyOperation } from './key-history.ts';
+import { byEnd, type Element, KeyHistory, type KeyOperation, type Read } from './key-history.ts';
 import {
   ALLOWANCES,
   COLLECTION_WRITES,
@@ -116,8 +116,14 @@ function findMissingEvidence(keyHistories: readonly KeyHistory[]): CollectionRes
   // A value that was only read does not count, since it cannot be lost.
   if (keyHistories.every(({ acknowledged }) => acknowledged.length === 0)) return 'no-write';
   const isReadBack = ({ acknowledged, finalReads }: KeyHistory) =>
-    acknowledged.every(({ write }) =>
-      finalReads.some(({ operation }) => precedes(write, operation)),
-    );
+    acknowledged.every((element) => finalReads.some((read) => testifies(read, element)));
   return keyHistories.every(isReadBack) ? undefined : 'no-final-read';
+}
+
+/**
+ * Whether a final read shows what has become of a value. The final reads begin at the instant at which the last client
+ * stops, which may be that of its last acknowledgement. Such a read need not have the value, but proves it if it does.
+ */
+function testifies({ operation, ids }: Read, { id, write }: Element): boolean {
+  return precedes(write, operation) || (write.endMs === operation.startMs && ids.includes(id));
 }

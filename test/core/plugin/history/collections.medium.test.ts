@@ -165,6 +165,15 @@ test('a value is lost if the last final read of any server lacks it, and is repo
 });
 
 test.each([
+  [[1], undefined],
+  [[], 'no-final-read'],
+])('a final read of %j that begins with the last acknowledgement', (output, vacuous) => {
+  const write = { ...append(1), client: 1, startMs: 0, endMs: 5 };
+  const finalRead = { ...final('a'), output, client: 2, startMs: 5, endMs: 6 };
+  expect(checkAppend([write, finalRead]).vacuous).toBe(vacuous);
+});
+
+test.each([
   ['no-write', []],
   ['no-write', [{ ...append(1), endMs: undefined }, final('a', 1)]],
   ['no-final-read', [append(1), read(1)]],
