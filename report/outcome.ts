@@ -1,7 +1,7 @@
 /** Derives what all reporters show about a run: its outcome, unique name, key facts and notes. */
 
 import { english } from '../core/base/errors/message.ts';
-import { compact, groupBy, unique } from '../core/base/util/lists.ts';
+import { compact, groupBy } from '../core/base/util/lists.ts';
 import type { Span } from '../core/plugin/values/source.ts';
 import { programsOf } from '../core/result/caveats.ts';
 import type { Failure } from '../core/result/failure.ts';
@@ -16,14 +16,11 @@ import type { ScenarioReport } from './reporter.ts';
 import { formatAssumptions, isStopOrder } from './summary/assumptions.ts';
 import { describeDecisiveSync } from './summary/decisive-syncs.ts';
 import { formatReleaseRemarks } from './summary/release-remarks.ts';
+import { describeSurvivedCuts } from './summary/survived-cuts.ts';
 import { sanitizeLine } from './text/clean.ts';
 import { lineDiff } from './text/line-diff.ts';
 import type { Style } from './text/style.ts';
 import { formatTimestamp, formatVersions, humanDuration, pluralize } from './text/units.ts';
-
-const MAX_NAMED_FILES = 3;
-const NAMES_SURVIVE =
-  'creations, renames and removals always survive, so a missing sync of a directory goes unnoticed';
 
 /** `broken` means that a bug in the code or an exceeded limit left the scenario without a verdict. */
 export type RunStatus = 'passed' | 'failed' | 'broken' | 'interrupted' | 'skipped';
@@ -163,19 +160,8 @@ function fidelityNotes(scenario: ScenarioReport, isWhole: boolean): string[] {
   ];
 }
 
-/** A failure has this in its report. After a pass, it shows whether the service's data were at risk at all. */
 function survivedCutNotes({ passed, real, realProcesses }: ScenarioReport): string[] {
-  const cuts = (realProcesses ?? real)?.powerCuts ?? [];
-  if (!passed || cuts.length === 0) return [];
-
-  const paths = unique(cuts.flatMap(({ losses }) => losses.map(({ path }) => path)));
-  const failures = pluralize(cuts.length, 'power failure');
-  if (paths.length === 0)
-    return [`${failures} found no unsynced data on the isolated disks`, NAMES_SURVIVE];
-
-  const rest = paths.length - MAX_NAMED_FILES;
-  const files = paths.slice(0, MAX_NAMED_FILES).join(', ') + (rest > 0 ? ` and ${rest} more` : '');
-  return [`${failures} discarded unsynced data in ${files}`, NAMES_SURVIVE];
+  return passed ? describeSurvivedCuts((realProcesses ?? real)?.powerCuts ?? []) : [];
 }
 
 /** How this run differs from a simulation of the whole file. */

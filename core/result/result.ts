@@ -4,6 +4,7 @@ import type { Translatable } from '../base/errors/message.ts';
 import type { SubstitutedRelease } from '../plugin/declarations/releases.ts';
 import type { MeasureUnit } from '../plugin/matchers/measurement.ts';
 import type { Span } from '../plugin/values/source.ts';
+import type { FileSystemRules } from '../scenario/cluster-model.ts';
 import type { CappedTime } from '../simulator/host/records/capped.ts';
 import type { SyncEffect } from '../simulator/host/records/optional-syncs.ts';
 import type { EarlyCheck, FollowedCheck, WatchOutcome } from './deprecated-watches.ts';
@@ -146,13 +147,37 @@ export interface PowerCut {
   readonly atMs: number;
   /** The most recently changed file comes first. */
   readonly losses: readonly FileLoss[];
+  /** Absent if the disk follows the rules of the simulated one. */
+  readonly fileSystem?: FileSystemRules;
+  /** The latest comes first. */
+  readonly undone?: readonly UndoneChange[];
+  readonly limits?: readonly DiskLimit[];
+  /** Set if `torn` has met unsynced data, and happened to keep all of it. */
+  readonly hasKeptAll?: true;
 }
+
+/** A change of names that a power failure has undone. Its paths are relative to the root of the disk. */
+export interface UndoneChange {
+  readonly kind: 'creation' | 'link' | 'removal' | 'rename';
+  readonly path: string;
+  /** For a rename. */
+  readonly newPath?: string;
+  /** Set if only the rules of POSIX lose it. */
+  readonly isKeptByExt4?: true;
+}
+
+/** Why a power failure has kept something that a real one might have lost. */
+export type DiskLimit = 'names-survive' | 'kept-by-ext4' | 'early-write-back' | 'relies-on-syncfs';
 
 export interface FileLoss {
   /** Relative to the root of the disk. */
   readonly path: string;
   /** How many bytes read differently, or are missing and were not zero. */
   readonly lostBytes: number;
+  /** The pages of 4 KiB with those bytes, counted from 0. Absent under the rules of the simulated disk. */
+  readonly pages?: readonly { readonly first: number; readonly last: number }[];
+  /** Set if only the rules of POSIX lose them. */
+  readonly isKeptByExt4?: true;
 }
 
 export interface OmittedFile {

@@ -62,6 +62,10 @@ export interface ClusterModel extends ClusterPlan {
     readonly writeBack?: WriteBack;
     /** Set if the real processes of each host have a disk of their own. */
     readonly isolated?: true;
+    /** For isolated disks. Undefined if the cluster does not set it. */
+    readonly fileSystem?: FileSystemRules;
+    /** Set if the real service makes its data durable with `sync` or `syncfs`, which an isolated disk cannot see. */
+    readonly reliesOnSyncfs?: true;
   };
   /** The systemd settings. If undefined, daemons start only at the request of a step, such as `run` or `heal`. */
   readonly systemd?: Systemd;
@@ -102,3 +106,6 @@ export interface DeclaredSecret {
   /** The name of a variable in Quorate's environment. */
   readonly env?: string;
 }
+
+/** Whose rules say what a power failure may take from an isolated disk. */
+export type FileSystemRules = 'ext4' | 'posix';

@@ -8,7 +8,7 @@ import type { LinkRule } from '../../core/simulator/host/network/links.ts';
 import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
 import { affectedHosts } from '../../core/timeline/view/affected-hosts.ts';
 import type { FaultRecord } from '../../core/timeline/view/fault-state.ts';
-import { describePowerCut } from '../../report/failure/model/power-cuts.ts';
+import { describePowerCut, hasLostAnything } from '../../report/failure/model/power-cuts.ts';
 import { powerCutsOf } from './disk/idle-faults.ts';
 import type { MemberDisks } from './disk/member-disks.ts';
 import type { MemberStates } from './member-states.ts';
@@ -131,9 +131,10 @@ function describeEffect(
 }
 
 function describeLostData(cuts: readonly PowerCut[]): string {
-  const phrases = cuts.filter(({ losses }) => losses.length > 0).map(describePowerCut);
-  return phrases.length > 0
-    ? `the power failure discarded unsynced data: ${phrases.join('; ')}`
+  const phrases = cuts.filter(hasLostAnything).map(describePowerCut);
+  if (phrases.length > 0) return `the power failure discarded unsynced data: ${phrases.join('; ')}`;
+  return cuts.some(({ hasKeptAll }) => hasKeptAll)
+    ? 'the power failure kept all unsynced data'
     : 'the power failure found no unsynced data';
 }
 

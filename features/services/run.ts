@@ -10,6 +10,7 @@ import { createNote } from '../../core/scenario/strict.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
 import { type RunReport, runScenario } from '../run/run.ts';
 import { inputSourceId } from '../serve/read-recording.ts';
+import type { MemberPowerCut } from './disk/member-disks.ts';
 import { scanNamedFiles } from './file-secrets.ts';
 import { KeptOutput } from './kept-output.ts';
 import { MemberStates } from './member-states.ts';
@@ -134,8 +135,15 @@ export async function runWithCommands(
   }
 }
 
-function toResult({ host, atMs, losses }: PowerCut): PowerCut {
-  return { host, atMs, losses };
+function toResult(cut: MemberPowerCut): PowerCut {
+  const {
+    isSynced: _synced,
+    hasWritten: _written,
+    tearingFault: _fault,
+    tears: _tears,
+    ...result
+  } = cut;
+  return result;
 }
 
 function notesOnDrops({ at, silencedNotes }: ScenarioModel, { delayDrops }: RealProcesses): Note[] {

@@ -194,6 +194,10 @@ export const FILE_ERRORS = {
       'the fault `{fault}` would affect only traffic between real processes, which does not pass through Quorate',
     hint: 'Add `network: { isolated: true }` to the cluster. See docs/services.md.',
   },
+  'cluster/service-disk-option': {
+    message: '`{key}` applies only to the isolated disks of a real service',
+    hint: 'If a program has a `command`, add `isolated: true` under `disk`. Otherwise remove the key.',
+  },
   'cluster/simulated-link-option': {
     message: '`{key}` would not apply to the real traffic of an isolated network',
     hint: 'Remove it. To slow down a link, inject the fault `delay`.',

@@ -14,6 +14,7 @@ import { CLUSTER_KEYS } from '../grammar/index.ts';
 import { belongsUnder } from '../grammar/step-levels.ts';
 import type { ClusterModel } from '../model.ts';
 import { isClusterName } from '../named-clusters.ts';
+import { diskModelOf, rejectServiceDiskOptions } from './disk.ts';
 import { readHosts } from './hosts.ts';
 import { rejectSimulatedLinkOptions } from './isolated-network.ts';
 import { readSiteLatencies } from './locations.ts';
@@ -75,6 +76,8 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
   if (hosts.length === 0 || !network || !disk || !limits) return undefined;
 
   if (network.isolated) rejectSimulatedLinkOptions(root, reporter);
+  const hasRealProgram = source.programs.some(({ command }) => command !== undefined);
+  if (!disk.isolated || !hasRealProgram) rejectServiceDiskOptions(root, reporter);
   const siteLatencies = readSiteLatencies(root, network, planned, reporter);
   const tunedBy = filesWithKeys(source.origins).find(isClusterName);
 
@@ -99,12 +102,7 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
       unreachable: network.unreachable,
       ...(network.isolated && { isolated: true }),
     },
-    disk: {
-      fsync: disk.fsync,
-      capacityBytes: disk.capacity,
-      ...(disk['write-back'] !== undefined && { writeBack: disk['write-back'] }),
-      ...(disk.isolated && { isolated: true }),
-    },
+    disk: diskModelOf(disk),
     ...systemd,
     ...restartPolicies,
     epochMs,

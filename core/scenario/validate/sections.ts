@@ -52,6 +52,16 @@ export const DISK_OPTIONS = {
       'gives the real processes of each host their own disk, which loses unsynced data at a power failure',
     optional: true,
   }),
+  'file-system': t.oneOf(['ext4', 'posix'], {
+    about:
+      "what a real service's isolated disk may lose: what `ext4` may, which is the default, or all that `posix` does not promise",
+    optional: true,
+  }),
+  'relies-on-syncfs': t.bool({
+    about:
+      'declares that a real service syncs with `sync` or `syncfs`, which its isolated disk cannot see; a power failure then loses nothing',
+    optional: true,
+  }),
 };
 
 export const SYSTEMD_OPTIONS = {

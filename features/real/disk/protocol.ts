@@ -1,6 +1,6 @@
 /** The messages between a run and its file server, the process that serves the isolated disks of all hosts. */
 
-import type { FileLoss } from '../../../core/result/result.ts';
+import type { PowerCut } from '../../../core/result/result.ts';
 import type { ClusterModel } from '../../../core/scenario/cluster-model.ts';
 import type { DiskFault } from '../../../core/simulator/host/disk/faults.ts';
 import type { FileTear } from '../../../core/simulator/host/records/torn-writes.ts';
@@ -33,9 +33,7 @@ export interface DiskRequest {
   readonly action: DiskAction;
 }
 
-export interface CutOutcome {
-  /** The most recently changed file comes first. */
-  readonly losses: readonly FileLoss[];
+export interface CutOutcome extends Omit<PowerCut, 'host' | 'atMs'> {
   readonly tears: readonly FileTear[];
 }
 

@@ -39,8 +39,10 @@ export class MemberDisks {
     { cluster, seed, pace }: { cluster: ClusterModel; seed: number; pace: ProcessPacer },
     spawnAsRoot: RootSpawner,
   ): Promise<MemberDisks> {
+    const disk = { fileSystem: 'ext4', ...cluster.disk } as const;
     try {
-      return new MemberDisks(await IsolatedDisks.open(cluster, seed, spawnAsRoot), cluster, pace);
+      const mounts = await IsolatedDisks.open({ ...cluster, disk }, seed, spawnAsRoot);
+      return new MemberDisks(mounts, cluster, pace);
     } catch (error) {
       if (!(error instanceof QuorateError) || error.code !== 'real/no-isolation') throw error;
       const why = String(error.parameters.why);
@@ -90,10 +92,21 @@ export class MemberDisks {
       (other) => other.host === host && other.atUs === atUs && other.command.verb === 'write-back',
     );
     const { tearingFault } = command;
-    const action = { verb: 'cut', tears: tearingFault !== undefined, isSynced } as const;
-    const outcome = await this.mounts.perform(host, action);
+    const { reliesOnSyncfs = false } = this.cluster.disk;
+    const outcome = await this.mounts.perform(host, {
+      verb: 'cut',
+      tears: tearingFault !== undefined,
+      isSynced: isSynced || reliesOnSyncfs,
+    });
 
-    const hasWritten = this.mounts.writtenHosts.has(host);
-    return { host, atMs: atUs / 1_000, ...outcome!, isSynced, hasWritten, tearingFault };
+    return {
+      host,
+      atMs: atUs / 1_000,
+      ...outcome!,
+      ...(reliesOnSyncfs && { limits: ['relies-on-syncfs'] }),
+      isSynced,
+      hasWritten: this.mounts.writtenHosts.has(host),
+      tearingFault,
+    };
   }
 }

@@ -10,12 +10,15 @@ function faultOf({
   is,
   free,
   factor,
+  from,
 }: {
   is: DiskFault['kind'];
   free: number;
   factor: number;
+  from?: 'rename' | undefined;
 }): DiskFault {
   if (is === 'full') return { kind: is, freeBytes: free };
+  if (is === 'hung' && from) return { kind: is, from };
   return is === 'slow' ? { kind: is, factor } : { kind: is };
 }
 
@@ -28,7 +31,9 @@ function describeDisk(place: string, fault: DiskFault): Text {
     case 'slow':
       return msg`[disk-has-been-slow] the disk of ${place} has been ${fault.factor} times slower`;
     case 'hung':
-      return msg`[disk-has-been-hung] the disk of ${place} has been hung`;
+      return fault.from
+        ? msg`[disk-hangs-after-rename] the disk of ${place} has been set to hang after its next rename`
+        : msg`[disk-has-been-hung] the disk of ${place} has been hung`;
     case 'failing':
       return msg`[disk-has-been-failing] the disk of ${place} has been failing`;
   }
@@ -47,6 +52,10 @@ export const disk = defineFault({
     }),
     free: t.bytes({ about: 'for `full`: the remaining free space', default: '0B' }),
     factor: t.int({ about: 'for `slow`: the slowdown factor', default: `${DEFAULT_FACTOR}` }),
+    from: t.oneOf(['rename'], {
+      about: 'for `hung`: the disk works until it has completed its next rename',
+      optional: true,
+    }),
   },
   example: { fault: 'disk', host: 'm1', is: 'hung', for: '20s' },
   draw: (random) => ({
@@ -70,10 +79,11 @@ export const disk = defineFault({
     return msg`[disk-already] the disk of ${hosts[0]} is already ${is}`;
   },
   // These only inform, since a matrix of states may share one step.
-  ignoredOptions: ({ is, free, factor }) =>
+  ignoredOptions: ({ is, free, factor, from }) =>
     [
       ...(is !== 'full' && free !== 0 ? ['free'] : []),
       ...(is !== 'slow' && factor !== DEFAULT_FACTOR ? ['factor'] : []),
+      ...(is !== 'hung' && from ? ['from'] : []),
     ].map((option) => ({ option, why: msg`[disk-state-is] the disk is \`${is}\``, isMinor: true })),
   begin(world, options) {
     for (const name of world.hosts(options.host)) world.disk(name, faultOf(options), options.dir);

@@ -1,44 +1,136 @@
-/** Says which files of an isolated disk have lost how much at a power failure. */
+/** Says what an isolated disk has lost at a power failure, and which call would have kept it. */
 
 import { concat, english, joinTexts, msg, type Text } from '../../../core/base/errors/message.ts';
-import type { FileLoss, PowerCut } from '../../../core/result/result.ts';
+import { compact } from '../../../core/base/util/lists.ts';
+import type { FileLoss, PowerCut, UndoneChange } from '../../../core/result/result.ts';
 import { formatTimestamp, humanBytes } from '../../text/units.ts';
 import type { ReportFact } from './fact.ts';
 
 const MAX_SHOWN_CUTS = 3;
 const MAX_FILES_IN_SENTENCE = 2;
 const MAX_LISTED_FILES = 30;
+const MAX_PAGE_RANGES = 3;
 
 /** The screen has the latest few. */
 export function powerCutFacts(cuts: readonly PowerCut[]): ReportFact[] {
-  const harmfulCuts = cuts.filter(({ losses }) => losses.length > 0);
+  const harmfulCuts = cuts.filter(hasLostAnything);
 
-  return harmfulCuts.map((cut, index) => {
-    const { host, atMs, losses } = cut;
+  const facts = harmfulCuts.flatMap((cut, index) => {
     const isDetail = index < harmfulCuts.length - MAX_SHOWN_CUTS;
-    const head = msg`[report-power-cut] at ${formatTimestamp(atMs)} s, ${host} lost unsynced data`;
-    const firstFiles = listLosses(losses, MAX_FILES_IN_SENTENCE, ', ');
-    if (losses.length <= MAX_FILES_IN_SENTENCE)
-      return { kind: 'member', isDetail, text: concat`${head}: ${firstFiles}` };
-
-    const countedHead = msg`[report-in-files] ${head} in ${losses.length} files`;
-    const text = concat`${countedHead}:\n${listLosses(losses, MAX_LISTED_FILES, '\n')}`;
-    return { kind: 'member', isDetail, text, gist: english(concat`${countedHead}: ${firstFiles}`) };
+    return compact([undoneNamesFact(cut), lostDataFact(cut)]).map((fact) => ({
+      ...fact,
+      isDetail,
+    }));
   });
+  return [...facts, ...missingCallFacts(harmfulCuts.filter(({ fileSystem }) => fileSystem))];
 }
 
-export function describePowerCut({ host, losses }: PowerCut): string {
-  return `${host} lost ${english(listLosses(losses, MAX_FILES_IN_SENTENCE, ', '))}`;
+export function hasLostAnything({ losses, undone }: PowerCut): boolean {
+  return losses.length > 0 || undone !== undefined;
+}
+
+export function describePowerCut({ host, losses, undone = [] }: PowerCut): string {
+  const parts = compact([
+    undone.length > 0 && listChanges(undone, 1, ', ', describeChange),
+    losses.length > 0 && listLosses(losses, MAX_FILES_IN_SENTENCE, ', '),
+  ]);
+  return `${host} lost ${parts.map(english).join(', and ')}`;
+}
+
+function lostDataFact({ host, atMs, losses }: PowerCut): ReportFact | undefined {
+  if (losses.length === 0) return undefined;
+
+  const head = msg`[report-power-cut] at ${formatTimestamp(atMs)} s, ${host} lost unsynced data`;
+  const firstFiles = listLosses(losses, MAX_FILES_IN_SENTENCE, ', ');
+  if (losses.length <= MAX_FILES_IN_SENTENCE)
+    return { kind: 'member', text: concat`${head}: ${firstFiles}` };
+
+  const countedHead = msg`[report-in-files] ${head} in ${losses.length} files`;
+  const text = concat`${countedHead}:\n${listLosses(losses, MAX_LISTED_FILES, '\n')}`;
+  return { kind: 'member', text, gist: english(concat`${countedHead}: ${firstFiles}`) };
+}
+
+function undoneNamesFact({ host, atMs, undone }: PowerCut): ReportFact | undefined {
+  if (!undone) return undefined;
+
+  const list = (maxChanges: number, separator: string) =>
+    msg`[report-lost-names] at ${formatTimestamp(atMs)} s, ${host} lost ${listChanges(undone, maxChanges, separator, describeWithRemedy)}`;
+  const gist = undone.length > 1 ? english(list(1, ', ')) : undefined;
+  return { kind: 'member', text: list(MAX_LISTED_FILES, '\n'), gist };
+}
+
+function missingCallFacts(cuts: readonly PowerCut[]): ReportFact[] {
+  if (cuts.length === 0) return [];
+
+  const losses = cuts.flatMap((cut) => cut.losses);
+  const everything = [...losses, ...cuts.flatMap(({ undone = [] }) => undone)];
+  const texts = compact([
+    losses.length > 0 &&
+      msg`[report-fsync-keeps] a completed fsync or fdatasync of each file would have kept its data`,
+    everything.every(({ isKeptByExt4 }) => isKeptByExt4) &&
+      msg`[report-only-posix] ext4 would have kept all of this; it is lost only with \`file-system: posix\``,
+    msg`[report-unseen-syncfs] Quorate cannot see \`sync\` or \`syncfs\`; if the service relies on them, set \`relies-on-syncfs: true\` under \`disk\``,
+  ]);
+  return texts.map((text) => ({ kind: 'member', text }));
+}
+
+function listChanges(
+  changes: readonly UndoneChange[],
+  maxChanges: number,
+  separator: string,
+  describe: (change: UndoneChange) => Text,
+): Text {
+  const items = changes.slice(0, maxChanges).map(describe);
+  const restCount = changes.length - items.length;
+  if (restCount > 0) items.push(msg`[report-more-changes] and ${restCount} more`);
+  return joinTexts(items, separator);
+}
+
+function describeChange({ kind, path, newPath = '' }: UndoneChange): Text {
+  switch (kind) {
+    case 'creation':
+      return msg`[report-lost-creation] the creation of ${path}`;
+    case 'link':
+      return msg`[report-lost-link] the link ${path}`;
+    case 'removal':
+      return msg`[report-lost-removal] the removal of ${path}`;
+    case 'rename':
+      return msg`[report-lost-rename] the rename of ${path} to ${newPath}`;
+  }
+}
+
+function describeWithRemedy(change: UndoneChange): Text {
+  const { path, newPath = path } = change;
+  const directory = newPath.slice(0, newPath.lastIndexOf('/') + 1);
+  const place = directory || msg`[report-data-directory] the data directory`;
+  const text = msg`[report-directory-sync-keeps] ${describeChange(change)}, which an fsync of ${place} would have kept`;
+  return withExt4Remark(text, change);
 }
 
 function listLosses(losses: readonly FileLoss[], maxFiles: number, separator: string): Text {
-  const items = losses
-    .slice(0, maxFiles)
-    .map(({ path, lostBytes }) => msg`[report-lost-bytes] ${humanBytes(lostBytes)} of ${path}`);
+  const items = losses.slice(0, maxFiles).map(describeLoss);
 
   const rest = losses.slice(maxFiles);
   const restBytes = rest.reduce((sum, { lostBytes }) => sum + lostBytes, 0);
   if (rest.length > 0)
     items.push(msg`[report-lost-elsewhere] ${humanBytes(restBytes)} in ${rest.length} more`);
   return joinTexts(items, separator);
+}
+
+function describeLoss(loss: FileLoss): Text {
+  const { path, lostBytes, pages = [] } = loss;
+  const text = msg`[report-lost-bytes] ${humanBytes(lostBytes)} of ${path}`;
+  if (pages.length === 0) return text;
+
+  const ranges = pages.map(({ first, last }) => (first === last ? `${first}` : `${first}–${last}`));
+  const list = [...ranges.slice(0, MAX_PAGE_RANGES), ...(ranges[MAX_PAGE_RANGES] ? ['…'] : [])];
+  const withPages =
+    pages[0]!.first === pages.at(-1)!.last
+      ? msg`[report-in-page] ${text} (page ${ranges[0]!})`
+      : msg`[report-in-pages] ${text} (pages ${list.join(', ')})`;
+  return withExt4Remark(withPages, loss);
+}
+
+function withExt4Remark(text: Text, { isKeptByExt4 }: FileLoss | UndoneChange): Text {
+  return isKeptByExt4 ? msg`[report-kept-by-ext4] ${text} (ext4 would have kept it)` : text;
 }

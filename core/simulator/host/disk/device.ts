@@ -399,8 +399,7 @@ export class DiskDevice {
     this.queue((failed) => {
       if (failed) return done(new SystemError('EIO', from));
       try {
-        this.tree.rename(from, to);
-        this.noteStatusChange(to);
+        this.completeRename(from, to);
       } catch (error) {
         return done(error as SystemError);
       }
@@ -428,8 +427,13 @@ export class DiskDevice {
 
   renameNow(from: string, to: string): void {
     if (this.deviceOf(from).faults.has('failing')) throw new SystemError('EIO', from);
+    this.completeRename(from, to);
+  }
+
+  private completeRename(from: string, to: string): void {
     this.tree.rename(from, to);
     this.noteStatusChange(to);
+    this.deviceOf(from).faults.noteRename(this.lane.now);
   }
 
   /** Replaces the content of a file from outside the host: at once, durably, and despite any fault. */

@@ -5,7 +5,8 @@ import type { RandomStream } from '../../kernel/random.ts';
 export type DiskFault =
   | { readonly kind: 'full'; readonly freeBytes: number }
   | { readonly kind: 'slow'; readonly factor: number }
-  | { readonly kind: 'hung' }
+  /** With `from`, the device works until it has completed a rename. */
+  | { readonly kind: 'hung'; readonly from?: 'rename' }
   | { readonly kind: 'failing' };
 
 export class DeviceFaults {
@@ -43,6 +44,15 @@ export class DeviceFaults {
     return failedSinceUs;
   }
 
+  /** Begins the faults that have waited for a rename. */
+  noteRename(nowUs: number): void {
+    for (const [id, fault] of this.faults) {
+      if (!waitsForRename(fault)) continue;
+      this.faults.set(id, { kind: 'hung' });
+      this.stalledSinceUs ??= nowUs;
+    }
+  }
+
   /** Takes space from what a `full` fault has left. A negative number gives it back. */
   charge(bytes: number): void {
     if (this.freeBytes !== undefined) this.freeBytes = Math.max(0, this.freeBytes - bytes);
@@ -57,10 +67,14 @@ export class DeviceFaults {
   private worst<K extends DiskFault['kind']>(kind: K) {
     if (this.isEmpty) return undefined;
     const isOfKind = (fault: DiskFault): fault is Extract<DiskFault, { kind: K }> =>
-      fault.kind === kind;
+      fault.kind === kind && !waitsForRename(fault);
     const faults = [...this.faults.values()].filter(isOfKind);
     return faults.toSorted((a, b) => severityOf(b) - severityOf(a))[0];
   }
+}
+
+function waitsForRename(fault: DiskFault): boolean {
+  return fault.kind === 'hung' && fault.from === 'rename';
 }
 
 function severityOf(fault: DiskFault): number {

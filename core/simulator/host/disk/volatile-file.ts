@@ -11,7 +11,8 @@
  * meet a torn record, or one that was stored but not acknowledged. The prefix includes at least the writes that are old
  * enough to have been written back (write-back.ts), so a file saved an hour ago is not lost. Only contents are at risk:
  * a completed creation, removal or rename always survives. With the fault's `torn` option, `tearLastAppend` instead
- * cuts the last append in half, if it can span two sectors, and keeps all earlier writes.
+ * cuts the last append in half, if it can span two sectors, and keeps all earlier writes. The isolated disk of a real
+ * service has stricter rules, and applies them through `crashKeeping`.
  *
  * An fsync takes time, and covers only the writes made before it was called. So `DiskDevice.fsync` reads `dirtyCount`
  * at the start, and passes it to `sync` at the end. Syncing the whole list would hide the bug of a program that
@@ -32,7 +33,7 @@ import type { TearObstacle, TearOutcome } from '../records/torn-writes.ts';
 import type { CachedContent, Content, FileWrite } from './content.ts';
 import { NEVER_US } from './write-back.ts';
 
-const SECTOR_BYTES = 512;
+export const SECTOR_BYTES = 512;
 const MAX_DIRTY = 1_000;
 
 export interface PowerLoss {
@@ -60,7 +61,7 @@ export class VolatileFile<Copy extends Content> {
   /** The content on disk. Unset while it is a prefix of the cached content, as in an append-only file. */
   protected durable: Copy | undefined;
   /** True after a failed fsync, which marks pages clean although their data never reached the disk. */
-  private hasLost = false;
+  protected hasLost = false;
   /** The unsynced writes. Used only while `durable` is set. */
   protected dirty: FileWrite[] = [];
   /** While `durable` is unset: the file size after each unsynced append, or `~size` for a no-op truncate. */
@@ -236,6 +237,19 @@ export class VolatileFile<Copy extends Content> {
 
     this.dropCache();
     return kept < count;
+  }
+
+  /** A power loss after which the disk holds what it held, and the writes that `select` returns. */
+  protected crashKeeping(
+    select: (unsynced: readonly FileWrite[], sizeOnDisk: number) => readonly FileWrite[],
+  ): void {
+    this.changes++;
+    if (this.dirtyCount > 0) {
+      this.separateDurable();
+      const durable = this.durable!;
+      for (const write of select(this.dirty, durable.size)) durable.apply(write);
+    }
+    this.dropCache();
   }
 
   /** Simulates a power loss in the middle of the last unsynced write. Returns false unless that is an append that can tear. */

@@ -6,6 +6,13 @@ export interface Extent {
   readonly end: number;
 }
 
+export const PAGE_BYTES = 4_096;
+
+/** The range, extended to the pages that it touches. */
+export function wholePages({ start, end }: Extent): Extent {
+  return { start: start - (start % PAGE_BYTES), end: Math.ceil(end / PAGE_BYTES) * PAGE_BYTES };
+}
+
 export class Extents {
   totalBytes = 0;
   /** In order. No two overlap or touch. */
@@ -51,6 +58,12 @@ export class Extents {
     return starts
       .map((start, index) => ({ start, end: present[index]?.start ?? range.end }))
       .filter(({ start, end }) => start < end);
+  }
+
+  without(other: Extents): Extents {
+    const rest = new Extents();
+    for (const range of this.extents.flatMap((extent) => other.gaps(extent))) rest.add(range);
+    return rest;
   }
 
   missingBytes(range: Extent): number {

@@ -20,12 +20,13 @@ import {
   OPCODE,
   openReply,
   staleAttributesNotice,
+  staleNameNotice,
   statfsReply,
   writeReply,
 } from './fuse-format.ts';
 import type { HostDisk } from './host-disk.ts';
 import { type Inode, nowNs } from './inode.ts';
-import type { Place } from './name-tree.ts';
+import type { Place } from './name-change.ts';
 import { OpenFiles } from './open-files.ts';
 
 const { S_IFMT, S_IFDIR, S_IFLNK } = constants;
@@ -33,6 +34,7 @@ const SETS = { mode: 1, size: 8, accessed: 16, modified: 32 };
 const RENAME = { noReplace: 1, exchange: 2 };
 const FALLOCATE = { keepSize: 1, punchHole: 2, zeroRange: 16 };
 const FROM_PAGE_CACHE = 1;
+const DATA_ONLY = 1;
 /** Half the limit of ext4, on which the blobs may be. */
 const MAX_FILE_BYTES = 2 ** 43;
 
@@ -60,15 +62,16 @@ export class FileSystem {
     return this.openFiles.count > 0;
   }
 
-  /** Completes a power failure, and makes the kernel drop what it has cached of the lost data. */
+  /** Completes a power failure, and makes the kernel drop what it has cached of the lost data and names. */
   async cut(tears: boolean, isSynced: boolean): Promise<CutOutcome> {
     const { disk } = this;
     await this.openFiles.endBoot();
     if (isSynced) disk.writeBackNow();
 
     disk.queue.reset();
-    const { changed, ...outcome } = disk.cut(tears);
-    for (const inode of changed) this.invalidate(inode);
+    const { changed, changedNames, ...outcome } = disk.cut(tears);
+    for (const inode of new Set(changed)) this.invalidate(inode);
+    for (const place of changedNames) await this.channel.notifyInBackground(staleNameNotice(place));
     return outcome;
   }
 
@@ -147,6 +150,7 @@ export class FileSystem {
       case OPCODE.fsyncdir:
         return this.sync(inode, request);
       case OPCODE.release:
+        disk.close(inode);
         this.openFiles.close(request.u64(0));
         return EMPTY;
 
@@ -191,6 +195,7 @@ export class FileSystem {
     if (fields & SETS.modified) inode.modifiedNs = request.timeNs(40, 60);
 
     inode.changedNs = nowNs();
+    this.disk.touch(inode);
     return attributesReply(inode);
   }
 
@@ -220,7 +225,7 @@ export class FileSystem {
     return this.afterDevice(request, (hasFailed) => {
       if (hasFailed) throw new CallError('EIO');
       if (flags & RENAME.exchange) names.exchange(from, to);
-      else names.rename(from, to);
+      else this.disk.rename(from, to);
     });
   }
 
@@ -250,7 +255,13 @@ export class FileSystem {
     }
 
     const bytes = Buffer.from(request.body.subarray(40, 40 + length));
-    return writeReply(this.disk.write(inode, offset, bytes));
+    const writtenBytes = this.disk.write(inode, offset, bytes);
+    if (!isMapped && request.u32(32) & constants.O_DSYNC)
+      this.openFiles.noteSyncedWrite(handle, request.threadId, {
+        start: offset,
+        end: offset + writtenBytes,
+      });
+    return writeReply(writtenBytes);
   }
 
   private fallocate(inode: Inode, request: FuseRequest): Reply {
@@ -264,17 +275,21 @@ export class FileSystem {
     return EMPTY;
   }
 
-  /** Covers only the writes before the call. A failed fsync drops them, as in the simulation. */
-  private sync({ file }: Inode, request: FuseRequest): Reply {
+  private sync(inode: Inode, request: FuseRequest): Reply {
     const { faults, queue } = this.disk;
-    const isHealthy = faults.isEmpty && !queue.isHalted;
-    if (isHealthy && !file?.dirtyCount) return EMPTY;
+    const isDataOnly = (request.u32(8) & DATA_ONLY) !== 0;
+    const range = inode.file && this.openFiles.takeSyncedRange(request.u64(0), request.threadId);
+    const endSync = this.disk.beginSync(inode, isDataOnly, range);
 
-    const writeCount = file?.writeCount ?? 0;
+    const isHealthy = faults.isEmpty && !queue.isHalted;
+    if (isHealthy && !inode.file?.dirtyCount) {
+      endSync(false);
+      return EMPTY;
+    }
+
     return this.afterDevice(request, (hasFailed) => {
-      if (!hasFailed) return file?.sync(file.dirtyCountAt(writeCount));
-      file?.discardDirty(file.dirtyCountAt(writeCount));
-      throw new CallError('EIO');
+      endSync(hasFailed);
+      if (hasFailed) throw new CallError('EIO');
     });
   }
 

@@ -1,12 +1,12 @@
 /** One FUSE mount and the connection to the kernel. When this process ends, the kernel fails all calls that are left. */
 
 import { spawn } from 'node:child_process';
-import { openSync, read, writevSync } from 'node:fs';
+import { openSync, read, writev, writevSync } from 'node:fs';
 import { constants } from 'node:os';
 import { waitForExitError } from '../../machine/exit-error.ts';
 import { FUSE_DEVICE } from '../protocol.ts';
 import type { ErrorName } from './call-error.ts';
-import { EMPTY, FuseRequest, MAX_WRITE_BYTES, replyHeader } from './fuse-format.ts';
+import { EMPTY, FuseRequest, MAX_WRITE_BYTES, type Notice, replyHeader } from './fuse-format.ts';
 
 /** With `default_permissions`, the kernel checks modes itself. `fd` is the descriptor as `mount` inherits it. */
 const MOUNT_OPTIONS = 'fd=3,rootmode=40000,user_id=0,group_id=0,default_permissions';
@@ -41,8 +41,17 @@ export class FuseChannel {
     this.send(unique, -constants.errno[error]!, EMPTY);
   }
 
-  notify({ code, body }: { code: number; body: Buffer }): void {
+  notify({ code, body }: Notice): void {
     this.send(0n, code, body);
+  }
+
+  /** For a notice that needs the lock of a directory. Its holder may be waiting for a reply from this thread. */
+  notifyInBackground({ code, body }: Notice): Promise<void> {
+    return new Promise((resolve, reject) =>
+      writev(this.descriptor, [replyHeader(0n, code, body.length), body], (error) =>
+        error && error.code !== 'ENOENT' ? reject(error) : resolve(),
+      ),
+    );
   }
 
   /** Each read blocks a thread of Node's pool until the kernel has a request. */

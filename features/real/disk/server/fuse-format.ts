@@ -1,6 +1,7 @@
 /** The binary format of FUSE requests and replies, version 7.31, as `<linux/fuse.h>` declares it. */
 
 import type { Inode } from './inode.ts';
+import type { Place } from './name-change.ts';
 import { MAX_NAME_BYTES } from './name-tree.ts';
 
 export const OPCODE = {
@@ -199,7 +200,18 @@ export function directoryReply(
   return Buffer.concat(records);
 }
 
+export interface Notice {
+  readonly code: number;
+  readonly body: Buffer;
+}
+
 /** The notification that an inode's attributes have changed. With an offset of -1 it leaves the pages, and so cannot block. */
-export function staleAttributesNotice({ id }: Inode): { code: number; body: Buffer } {
+export function staleAttributesNotice({ id }: Inode): Notice {
   return { code: 2, body: struct(24, { u64: { 0: id, 8: -1 } }) };
+}
+
+/** The notification that a name may refer to another inode, or to none. */
+export function staleNameNotice({ directory, name }: Place): Notice {
+  const head = struct(16, { u64: { 0: directory.id }, u32: { 8: name.length } });
+  return { code: 3, body: Buffer.concat([head, Buffer.from(`${name}\0`, 'latin1')]) };
 }

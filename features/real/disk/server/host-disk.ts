@@ -3,24 +3,36 @@
 import { constants } from 'node:fs';
 import type { FileWrite } from '../../../../core/simulator/host/disk/content.ts';
 import { DeviceFaults, type DiskFault } from '../../../../core/simulator/host/disk/faults.ts';
-import { survivorDraw } from '../../../../core/simulator/host/disk/volatile-file.ts';
 import { dueTimeUs } from '../../../../core/simulator/host/disk/write-back.ts';
 import { RandomStream } from '../../../../core/simulator/kernel/random.ts';
 import type { CutOutcome, ServerSettings } from '../protocol.ts';
 import type { BlobStore } from './blob-store.ts';
 import { CallError } from './call-error.ts';
-import type { Extent } from './extents.ts';
+import { type Extent, wholePages } from './extents.ts';
 import type { Inode } from './inode.ts';
+import { Journal } from './journal.ts';
+import { inodesOf, type NameChange, type Place } from './name-change.ts';
 import { NameTree } from './name-tree.ts';
+import {
+  type Damage,
+  PowerFailure,
+  type PowerFailureParts,
+  type StaleCache,
+} from './power-failure.ts';
 import { chunksOf, StoredContent } from './stored-content.ts';
 import { StoredFile } from './stored-file.ts';
 import { SyncQueue } from './sync-queue.ts';
 
 /** What a `slow` fault multiplies on a disk whose fsync takes no time. */
 const SLOWED_FSYNC_US = 2_000;
+/** The longest tick of the clock from which Linux takes the times of files. */
+const TICK_US = 10_000;
 
 export class HostDisk {
-  readonly names = new NameTree((inode) => this.free(inode));
+  readonly names = new NameTree({
+    onChanged: (change) => this.recordChange(change),
+    onUnused: (inode, isGone) => this.free(inode, isGone),
+  });
   readonly faults = new DeviceFaults();
   readonly queue: SyncQueue;
   /** Called at the next write, once. */
@@ -28,12 +40,19 @@ export class HostDisk {
   /** Every file with unsynced data is among them. */
   private readonly dirtyFiles = new Set<StoredFile>();
   private readonly losses: RandomStream;
+  private readonly journal: Journal;
+  /** Removed files that take no space, but whose removal is not durable yet. */
+  private readonly unusedInodes = new Set<Inode>();
+  /** Set while everything up to this time is due, but a fault keeps the journal from being written. */
+  private allDueUs: number | undefined;
   private usedBytes = 0;
+  private tearCount = 0;
 
   constructor(
     host: string,
     private readonly settings: Pick<ServerSettings, 'seed' | 'disk'>,
     private readonly store: BlobStore,
+    clockUs = () => performance.now() * 1_000,
   ) {
     const { seed, disk } = settings;
     const durations = new RandomStream(seed, `${host}/disk/fsync`);
@@ -45,6 +64,7 @@ export class HostDisk {
       );
     });
     this.losses = new RandomStream(seed, `${host}/disk/power-loss`);
+    this.journal = new Journal(disk, clockUs, (change) => this.names.release(change));
   }
 
   get totalBytes(): number {
@@ -57,6 +77,7 @@ export class HostDisk {
 
   createInode(mode: number): Inode {
     const inode = this.names.create(mode);
+    inode.markLayoutChanged(this.journal.stamp());
     if ((mode & constants.S_IFMT) === constants.S_IFREG)
       inode.file = new StoredFile(new StoredContent(this.store));
     return inode;
@@ -74,6 +95,7 @@ export class HostDisk {
 
   resize(inode: Inode, size: number): void {
     if (size !== inode.size) this.change(inode, { kind: 'size', size });
+    inode.isBeingReplaced ||= size === 0;
   }
 
   hasRoomFor(inode: Inode, range: Extent): boolean {
@@ -84,6 +106,7 @@ export class HostDisk {
   allocate(inode: Inode, range: Extent): void {
     if (!this.hasRoomFor(inode, range)) throw new CallError('ENOSPC');
     this.charging(inode, () => inode.file!.content.allocated.add(range));
+    inode.markLayoutChanged(this.journal.stamp());
   }
 
   /** Overwrites the data in the range with zeros. Their space stays in use. */
@@ -97,54 +120,114 @@ export class HostDisk {
   }
 
   setFault(fault: DiskFault | undefined, id: string | undefined): void {
-    const failedSinceUs = this.faults.set(fault, id, nowUs());
+    const nowUs = this.journal.stamp();
+    const failedSinceUs = this.faults.set(fault, id, nowUs);
     if (failedSinceUs !== undefined)
-      for (const file of this.dirtyFiles) file.missWriteBack(failedSinceUs, nowUs());
+      for (const file of this.dirtyFiles) file.missWriteBack(failedSinceUs, nowUs);
     this.queue.advance();
   }
 
-  /** Makes all data due now. A hung or failing disk still takes nothing. */
+  /** Call when a rename has got past the device. */
+  rename(from: Place, to: Place): void {
+    const inode = this.names.lookUp(from);
+    const replaces = to.directory.entries!.has(to.name);
+    this.names.rename(from, to);
+    if (replaces) this.journal.startFlush(inode);
+  }
+
+  close(inode: Inode): void {
+    // Killing the processes of a host closes their files, but a real power failure does not.
+    if (inode.isBeingReplaced && !this.queue.isHalted) this.journal.startFlush(inode);
+    inode.isBeingReplaced = false;
+  }
+
+  /** Call when the mode or the times have been set. */
+  touch(inode: Inode): void {
+    inode.journalledUs = this.journal.stamp();
+  }
+
+  /**
+   * Begins an fsync, and returns the function that ends it. It covers only what came before the call. If it fails, it
+   * drops those writes, as in the simulation.
+   * @param range set if the fsync belongs to a write with `O_SYNC` or `O_DSYNC`
+   */
+  beginSync(inode: Inode, isDataOnly: boolean, range?: Extent): (hasFailed: boolean) => void {
+    const { file } = inode;
+    const writeCount = file?.writeCount ?? 0;
+    const calledUs = this.journal.stamp();
+
+    return (hasFailed) => {
+      if (hasFailed) return file?.discardDirty(file.dirtyCountAt(writeCount));
+
+      this.ageJournal();
+      this.journal.sync(inode, calledUs, isDataOnly);
+      if (!file) return;
+
+      const count = file.dirtyCountAt(writeCount);
+      if (range && this.settings.disk.fileSystem) return file.syncPages(count, wholePages(range));
+      if (count > 0) file.sync(count);
+      file.wasWrittenBackEarly = false;
+    };
+  }
+
+  /** Makes everything due now. A hung or failing disk still takes nothing. */
   writeBackNow(): void {
-    for (const file of this.dirtyFiles) file.writeBackBy(nowUs());
+    this.allDueUs = this.journal.stamp();
+    for (const file of this.dirtyFiles) file.writeBackBy(this.allDueUs);
     this.writeBackDueData();
   }
 
   /** Call regularly. A power failure would keep these data anyway, but until now they have taken memory. */
   writeBackDueData(): void {
+    this.ageJournal();
     for (const file of this.dirtyFiles) {
-      const count = this.writtenBackCount(file);
+      const { count } = file.writtenBack(this.workedUntilUs());
       if (count > 0) file.sync(count);
       if (file.dirtyCount === 0) this.dirtyFiles.delete(file);
     }
   }
 
   /** A power failure. */
-  cut(tears: boolean): CutOutcome & { readonly changed: readonly Inode[] } {
-    const draw = survivorDraw(this.losses, { isIsolated: true, tears });
-    const newestFirst = [...this.names.pathsOfFiles()].sort(([a], [b]) =>
-      Number(b.modifiedNs - a.modifiedNs),
-    );
+  cut(tears: boolean): CutOutcome & StaleCache {
+    this.writeBackDueData();
 
-    const cuts = newestFirst.map(([inode, path]) => {
-      const file = inode.file!;
-      const sizeBefore = file.size;
-      const outcome = this.charging(inode, () =>
-        file.cut(draw, this.writtenBackCount(file), tears),
-      );
-      return { inode, path, ...outcome, isResized: file.size !== sizeBefore };
-    });
-    const damaged = cuts.filter(({ lostBytes }) => lostBytes > 0);
-    const changed = cuts.filter(({ lostBytes, isResized }) => lostBytes > 0 || isResized);
-
-    return {
-      changed: changed.map(({ inode }) => inode),
-      losses: damaged.map(({ path, lostBytes }) => ({ path, lostBytes })),
-      tears: cuts.flatMap(({ path, tear }) => (tear ? { file: path, outcome: tear } : [])),
+    const parts: PowerFailureParts = {
+      fileSystem: this.settings.disk.fileSystem,
+      names: this.names,
+      journal: this.journal,
+      dirtyFiles: this.dirtyFiles,
+      random: this.losses,
+      charging: (inode, work) => this.charging(inode, work),
+      onNamed: (inode) => {
+        if (this.unusedInodes.delete(inode)) this.charge(inode.allocatedBytes);
+      },
     };
+    return new PowerFailure(parts, tears ? this.nextTear() : 'plain').strike();
   }
 
-  private writtenBackCount(file: StoredFile): number {
-    return file.writtenBack(this.faults.stalledSinceUs ?? nowUs()).count;
+  private nextTear(): Damage {
+    const turn = this.settings.seed + this.tearCount++;
+    return turn % 2 === 1 ? 'fixed-tear' : 'drawn-tear';
+  }
+
+  /** A hung or failing disk has written nothing since its fault began. */
+  private workedUntilUs(): number {
+    return this.faults.stalledSinceUs ?? this.journal.stamp();
+  }
+
+  private ageJournal(): void {
+    const timeUs = this.workedUntilUs();
+    this.journal.age(timeUs);
+    if (this.allDueUs === undefined || this.allDueUs > timeUs) return;
+    this.journal.writeBack(this.allDueUs);
+    this.allDueUs = undefined;
+  }
+
+  private recordChange(change: Omit<NameChange, 'atUs'>): void {
+    const atUs = this.journal.stamp();
+    for (const inode of inodesOf(change)) inode.journalledUs = atUs;
+    if (change.kind === 'rename') this.faults.noteRename(atUs);
+    this.journal.record({ ...change, atUs });
   }
 
   private reportWrite(): void {
@@ -164,9 +247,14 @@ export class HostDisk {
 
   private change(inode: Inode, write: FileWrite): void {
     const file = inode.file!;
-    this.charging(inode, () =>
-      file.writeFromKernel(write, dueTimeUs(nowUs(), this.settings.disk.writeBack)),
-    );
+    const atUs = this.journal.stamp();
+    const dueUs = dueTimeUs(atUs, this.settings.disk.writeBack);
+    const changesLayout = this.charging(inode, () => file.writeFromKernel(write, dueUs, atUs));
+
+    // An overwrite changes only the file's time, and not even that within one tick.
+    if (changesLayout) inode.markLayoutChanged(atUs);
+    else if (atUs - inode.journalledUs >= TICK_US) inode.journalledUs = atUs;
+
     file.limitUnsyncedData();
     this.dirtyFiles.add(file);
     inode.markModified();
@@ -185,14 +273,16 @@ export class HostDisk {
     this.faults.charge(bytes);
   }
 
-  private free({ file, allocatedBytes }: Inode): void {
+  /** The space is free at once. The content stays as long as a power failure could undo the removal. */
+  private free(inode: Inode, isGone: boolean): void {
+    const { file } = inode;
     if (!file) return;
-    this.charge(-allocatedBytes);
+    if (!this.unusedInodes.has(inode)) this.charge(-inode.allocatedBytes);
+    this.unusedInodes.add(inode);
+    if (!isGone) return;
+
+    this.unusedInodes.delete(inode);
     this.dirtyFiles.delete(file);
     file.content.remove();
   }
-}
-
-function nowUs(): number {
-  return performance.now() * 1_000;
 }

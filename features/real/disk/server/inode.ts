@@ -11,6 +11,14 @@ export class Inode {
   links = 0;
   /** How often the kernel has been given this inode and has not forgotten it. */
   lookups = 0;
+  /** How many changes of its names a power failure could still undo. */
+  pendingChanges = 0;
+  /** When it last entered the journal. An fsync commits the journal only if that was after the last commit. */
+  journalledUs = 0;
+  /** Likewise for an fdatasync, which ignores times, modes and names: when it was created, or its size or blocks changed. */
+  layoutChangedUs = 0;
+  /** Set from a truncation to zero until the file is next closed. */
+  isBeingReplaced = false;
   accessedNs = nowNs();
   modifiedNs = this.accessedNs;
   changedNs = this.accessedNs;
@@ -47,6 +55,11 @@ export class Inode {
     let count = 2;
     for (const child of this.entries.values()) if (child.entries) count++;
     return count;
+  }
+
+  markLayoutChanged(atUs: number): void {
+    this.layoutChangedUs = atUs;
+    this.journalledUs = atUs;
   }
 
   markModified(): void {

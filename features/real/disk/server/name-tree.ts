@@ -1,20 +1,19 @@
-/**
- * The names of an isolated disk. As in the simulation, a completed creation, removal or rename survives a power failure.
- * The kernel has checked permissions, types and the existence of names before it calls.
- */
+/** The names of an isolated disk. The kernel has checked permissions, types and the existence of names before it calls. */
 
 import { constants } from 'node:fs';
 import { CallError } from './call-error.ts';
 import { Inode, nowNs } from './inode.ts';
+import { inodesOf, type NameChange, type Place } from './name-change.ts';
 
 export const MAX_NAME_BYTES = 255;
 /** FUSE expects this id. */
 const ROOT_ID = 1;
 
-/** A name in a directory. */
-export interface Place {
-  readonly directory: Inode;
-  readonly name: string;
+interface TreeListener {
+  /** The tree keeps the inodes of the change until it is passed to `release`. */
+  onChanged(change: Omit<NameChange, 'atUs'>): void;
+  /** Neither a name nor the kernel refers to the inode. Unless `isGone`, a power failure may still bring it back. */
+  onUnused(inode: Inode, isGone: boolean): void;
 }
 
 export class NameTree {
@@ -22,8 +21,7 @@ export class NameTree {
   private readonly inodes = new Map([[ROOT_ID, this.root]]);
   private lastId = ROOT_ID;
 
-  /** @param onFreed called when neither a name nor the kernel refers to an inode any more */
-  constructor(private readonly onFreed: (inode: Inode) => void) {
+  constructor(private readonly listener: TreeListener) {
     this.root.links = 1;
   }
 
@@ -45,30 +43,35 @@ export class NameTree {
     return inode;
   }
 
-  link(inode: Inode, { directory, name }: Place): Inode {
-    directory.entries!.set(name, inode);
-    directory.markModified();
-    inode.links++;
-    inode.changedNs = nowNs();
-    if (inode.entries) inode.parent = directory;
+  link(inode: Inode, place: Place): Inode {
+    this.change(inode.links === 0 ? 'creation' : 'link', [place, inode]);
     return inode;
   }
 
   remove(place: Place): void {
-    const inode = this.lookUp(place);
-    if (inode.entries?.size) throw new CallError('ENOTEMPTY');
-    this.freeIfUnused(this.unlink(place));
+    this.checkRemovable(place);
+    this.change('removal', [place, undefined]);
   }
 
   rename(from: Place, to: Place): void {
-    if (to.directory.entries!.has(to.name)) this.remove(to);
-    this.link(this.unlink(from), to);
+    if (to.directory.entries!.has(to.name)) this.checkRemovable(to);
+    this.change('rename', [from, undefined], [to, this.lookUp(from)]);
   }
 
   exchange(one: Place, other: Place): void {
-    const [first, second] = [this.unlink(one), this.unlink(other)];
-    this.link(first, other);
-    this.link(second, one);
+    this.change('rename', [one, this.lookUp(other)], [other, this.lookUp(one)]);
+  }
+
+  /** Later changes of the same names must have been undone. */
+  undo({ entries }: NameChange): void {
+    for (const { place, before } of entries.toReversed()) this.setEntry(place, before);
+  }
+
+  release(change: NameChange): void {
+    for (const inode of inodesOf(change)) {
+      inode.pendingChanges--;
+      this.freeIfUnused(inode);
+    }
   }
 
   forget(id: number, lookups: number): void {
@@ -77,31 +80,67 @@ export class NameTree {
     this.freeIfUnused(inode);
   }
 
-  /** Maps each regular file that has a name to one of its paths, relative to the root. */
-  pathsOfFiles(): Map<Inode, string> {
-    const paths = new Map<Inode, string>();
-    const directories = new Map([[this.root, '']]);
-    for (const [directory, prefix] of directories) {
-      for (const [name, inode] of directory.entries!) {
-        if (inode.entries) directories.set(inode, `${prefix}${name}/`);
-        else if (inode.file) paths.set(inode, Buffer.from(prefix + name, 'latin1').toString());
-      }
+  /** Maps each inode that has a name to one of its paths, relative to the root. That of the root is empty. */
+  paths(): Map<Inode, string> {
+    const paths = new Map([[this.root, '']]);
+    for (const [directory, path] of paths) {
+      for (const [name, inode] of directory.entries ?? []) paths.set(inode, joinName(path, name));
     }
     return paths;
   }
 
-  private unlink(place: Place): Inode {
-    const inode = this.lookUp(place);
-    place.directory.entries!.delete(place.name);
-    place.directory.markModified();
-    inode.links--;
+  private checkRemovable(place: Place): void {
+    if (this.lookUp(place).entries?.size) throw new CallError('ENOTEMPTY');
+  }
+
+  private change(kind: NameChange['kind'], ...targets: [Place, Inode | undefined][]): void {
+    const entries = targets.map(([place, after]) => {
+      const before = place.directory.entries!.get(place.name);
+      this.setEntry(place, after);
+      return { place, before, after };
+    });
+
+    const inodes = inodesOf({ entries });
+    for (const inode of inodes) inode.pendingChanges++;
+    for (const inode of inodes) this.freeIfUnused(inode);
+    this.listener.onChanged({ kind, entries });
+  }
+
+  private setEntry({ directory, name }: Place, inode: Inode | undefined): void {
+    const entries = directory.entries!;
+    const previous = entries.get(name);
+    entries.delete(name);
+    directory.markModified();
+
+    if (previous) {
+      previous.links--;
+      previous.changedNs = nowNs();
+    }
+    if (!inode) return;
+
+    entries.set(name, inode);
+    inode.links++;
     inode.changedNs = nowNs();
-    return inode;
+    if (inode.entries) inode.parent = directory;
   }
 
   private freeIfUnused(inode: Inode): void {
     if (inode.links > 0 || inode.lookups > 0) return;
+
+    const isGone = inode.pendingChanges === 0;
+    this.listener.onUnused(inode, isGone);
+    if (!isGone) return;
+
     this.inodes.delete(inode.id);
-    this.onFreed(inode);
+    // A directory whose creation was undone takes its content with it.
+    for (const [name, child] of inode.entries ?? []) {
+      this.setEntry({ directory: inode, name }, undefined);
+      this.freeIfUnused(child);
+    }
   }
+}
+
+export function joinName(directoryPath: string, name: string): string {
+  const text = Buffer.from(name, 'latin1').toString();
+  return directoryPath === '' ? text : `${directoryPath}/${text}`;
 }

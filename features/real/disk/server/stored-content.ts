@@ -12,7 +12,7 @@ import type {
   FileWrite,
 } from '../../../../core/simulator/host/disk/content.ts';
 import type { BlobStore } from './blob-store.ts';
-import { type Extent, Extents } from './extents.ts';
+import { type Extent, Extents, PAGE_BYTES, wholePages } from './extents.ts';
 
 const CHUNK_BYTES = 1_024 * 1_024;
 
@@ -20,8 +20,8 @@ export class StoredContent implements CachedContent<Snapshot> {
   size = 0;
   /** The ranges that take space. The rest are holes. */
   readonly allocated = new Extents();
-  /** How many bytes the last `revertTo` has changed. Bytes past the end count as zeros, so a lost preallocation is none. */
-  revertedBytes = 0;
+  /** What the last `revertTo` has changed. Bytes past the end count as zeros, so a lost preallocation is none. */
+  reverted = { bytes: 0, pages: new Extents() };
   private readonly blob: number;
   private readonly snapshotBlob: number;
   private snapshot: Snapshot | undefined;
@@ -60,14 +60,14 @@ export class StoredContent implements CachedContent<Snapshot> {
   }
 
   revertTo(snapshot: Snapshot): void {
-    this.revertedBytes = 0;
+    this.reverted = { bytes: 0, pages: new Extents() };
 
     for (const { start, end } of snapshot.ownRanges().flatMap(chunksOf)) {
       const durable = snapshot.read(start, end - start);
       const cached = this.read(start, end - start);
       if (durable.equals(cached)) continue;
 
-      this.revertedBytes += countDifferences(cached, durable);
+      this.noteDifferences({ start, end }, cached, durable);
       this.store.write(this.blob, start, durable);
       this.allocated.add(rangeOf({ offset: start, bytes: durable }));
     }
@@ -79,6 +79,15 @@ export class StoredContent implements CachedContent<Snapshot> {
   remove(): void {
     this.store.remove(this.blob);
     this.store.remove(this.snapshotBlob);
+  }
+
+  private noteDifferences(range: Extent, cached: Buffer, durable: Buffer): void {
+    for (let page = wholePages(range).start; page < range.end; page += PAGE_BYTES) {
+      const [start, end] = [Math.max(0, page - range.start), page + PAGE_BYTES - range.start];
+      const count = countDifferences(cached.subarray(start, end), durable.subarray(start, end));
+      this.reverted.bytes += count;
+      if (count > 0) this.reverted.pages.add({ start: page, end: page + PAGE_BYTES });
+    }
   }
 
   private resize(size: number): void {

@@ -1,21 +1,45 @@
-/** A file of an isolated disk: the simulator's rules for unsynced data, with the content in blobs. */
+/** A file of an isolated disk: the simulator's unsynced data, with the content in blobs, and pages as ext4 has them. */
 
 import type { FileWrite } from '../../../../core/simulator/host/disk/content.ts';
 import { VolatileFile } from '../../../../core/simulator/host/disk/volatile-file.ts';
 import type { TearOutcome } from '../../../../core/simulator/host/records/torn-writes.ts';
+import { type Extent, Extents, PAGE_BYTES, wholePages } from './extents.ts';
 import type { Snapshot, StoredContent } from './stored-content.ts';
+import {
+  type Draw,
+  type Survival,
+  survivingWrites,
+  type UnsyncedWrite,
+} from './surviving-writes.ts';
 
 /** Unsynced data can take memory. Beyond this much in one file, the older half of its writes is written back early. */
 const MAX_UNSYNCED_BYTES = 256 * 1_024 * 1_024;
 
-const PAGE_BYTES = 4_096;
+interface WriteRecord extends Omit<UnsyncedWrite, 'write'> {
+  /** Empty for a truncation. */
+  readonly range: Extent;
+  readonly syncedPages: Extent[];
+}
+
+export interface FileCut {
+  /** How many bytes read differently afterwards. */
+  readonly lostBytes: number;
+  readonly lostPages: readonly Extent[];
+  readonly tear: TearOutcome | undefined;
+}
 
 export class StoredFile extends VolatileFile<Snapshot> {
   /** Counts all writes, so that an fsync can tell which of them came after its start. */
   writeCount = 0;
-  /** The length of each of the latest writes, which include all unsynced ones. */
-  private readonly writeLengths: number[] = [];
+  /** ext4 has written this many of them by itself, because the file has replaced another. */
+  flushedCount = 0;
+  /** Set if writes have been made durable only to save memory, and no fsync has covered them since. */
+  wasWrittenBackEarly = false;
+  /** The latest writes, which include all unsynced ones. */
+  private readonly records: WriteRecord[] = [];
   private bytesInWrites = 0;
+  /** A write to any other page changes the file's map of blocks, even if `fallocate` has reserved the space. */
+  private pagesWithData = new Extents();
   /** Set if the last write has ended with the rest of a page. */
   private filledPageEnd: number | undefined;
 
@@ -23,34 +47,51 @@ export class StoredFile extends VolatileFile<Snapshot> {
     super(content);
   }
 
-  override write(write: FileWrite, dueUs: number): void {
+  get unsyncedTimesUs(): number[] {
+    return this.unsyncedRecords.map(({ atUs }) => atUs);
+  }
+
+  /** The time of the last unsynced write of which some pages were synced, or else 0. */
+  get syncedUs(): number {
+    return this.unsyncedRecords.findLast(({ syncedPages }) => syncedPages.length > 0)?.atUs ?? 0;
+  }
+
+  override write(write: FileWrite, dueUs: number, atUs = 0): void {
+    const { dirtyCount, size } = this;
     super.write(write, dueUs);
     this.writeCount++;
+    this.wasWrittenBackEarly ||= this.dirtyCount <= dirtyCount;
 
-    const length = write.kind === 'data' ? write.bytes.length : 0;
-    this.writeLengths.push(length);
-    this.bytesInWrites += length;
+    const range = rangeOf(write);
+    const newPages = this.mapPages(write);
+    const changesLayout = this.size !== size || newPages.length > 0;
+    this.records.push({ range, atUs, newPages, changesLayout, syncedPages: [] });
+    this.bytesInWrites += lengthOf(range);
     this.forgetSyncedWrites();
   }
 
   /**
-   * Writes what the kernel has passed on. If a `write` call begins inside a page that is not cached, the kernel sends
-   * the rest of that page on its own. The two parts are joined again here, since `torn` must halve the whole record.
+   * Writes what the kernel has passed on, and returns whether that has changed the size or the map of blocks.
+   *
+   * If a `write` call begins inside a page that is not cached, the kernel sends the rest of that page on its own. The
+   * two parts are joined again here, since `torn` must halve the whole record.
    */
-  writeFromKernel(write: FileWrite, dueUs: number): void {
+  writeFromKernel(write: FileWrite, dueUs: number, atUs = 0): boolean {
     const isSecondPart = write.kind === 'data' && write.offset === this.filledPageEnd;
-    this.write(write, dueUs);
+    this.write(write, dueUs, atUs);
     this.filledPageEnd = pageEndFilledBy(write);
-    if (!isSecondPart || this.dirtyCount < 2) return;
 
-    this.joinLastWrites();
-    this.writeCount--;
-    this.writeLengths.push(this.writeLengths.pop()! + this.writeLengths.pop()!);
+    const { changesLayout } = this.records.at(-1)!;
+    if (isSecondPart && this.dirtyCount >= 2 && this.records.at(-2)!.syncedPages.length === 0)
+      this.joinParts();
+    return changesLayout;
   }
 
   /** Writes the older half back if the file has too much unsynced data. */
   limitUnsyncedData(): void {
-    if (this.bytesInWrites > MAX_UNSYNCED_BYTES) this.sync(Math.ceil(this.dirtyCount / 2));
+    if (this.bytesInWrites <= MAX_UNSYNCED_BYTES) return;
+    this.sync(Math.ceil(this.dirtyCount / 2));
+    this.wasWrittenBackEarly = true;
   }
 
   /** How many of the unsynced writes were made when `writeCount` had this value. */
@@ -58,21 +99,110 @@ export class StoredFile extends VolatileFile<Snapshot> {
     return Math.max(0, this.dirtyCount - (this.writeCount - writeCount));
   }
 
-  /** A power failure. `lostBytes` counts the bytes that read differently afterwards. */
-  cut(
-    draw: (max: number) => number,
-    writtenBack: number,
-    tears: boolean,
-  ): { lostBytes: number; tear: TearOutcome | undefined } {
-    this.content.revertedBytes = 0;
-    const { tear } = this.losePower(draw, writtenBack, tears);
-    return { lostBytes: this.content.revertedBytes, tear };
+  /** Makes only some pages of the first `count` unsynced writes durable. */
+  syncPages(count: number, pages: Extent): void {
+    const records = this.unsyncedRecords.slice(0, count);
+    const isInside = ({ range }: WriteRecord) =>
+      range.start >= pages.start && range.end <= pages.end;
+    if (records.every(isInside)) return this.sync(count);
+
+    for (const { range, syncedPages } of records)
+      if (range.start < pages.end && range.end > pages.start) syncedPages.push(pages);
+  }
+
+  /** Whether ext4 would keep all unsynced writes, with its journal committed up to this time. */
+  isSafeOnExt4(committedUs: number): boolean {
+    const unflushed = this.unsyncedRecords.slice(this.dirtyCountAt(this.flushedCount));
+    const isCommittedResize = ({ range, atUs }: WriteRecord) =>
+      lengthOf(range) === 0 && atUs <= committedUs;
+    return !this.hasLost && unflushed.every(isCommittedResize);
+  }
+
+  /** Whether the last unsynced write is an append that can tear, but is too short to tear by pages. */
+  endsWithShortAppend(): boolean {
+    if (this.dirtyCount === 0 || this.findTearObstacle()) return false;
+    const { range, syncedPages } = this.records.at(-1)!;
+    return lengthOf(range) <= PAGE_BYTES && syncedPages.length === 0;
+  }
+
+  /** A power failure that keeps a prefix of the writes, as on a simulated disk. */
+  cut(draw: Draw, writtenBack: number, tears: boolean): FileCut {
+    return this.measureLoss(() => this.losePower(draw, writtenBack, tears).tear);
+  }
+
+  /** A power failure that treats each page by itself. */
+  cutByPages(survival: Survival): FileCut {
+    const records = this.unsyncedRecords;
+    const mayTear = survival.choice !== 'least' && records.length > 0;
+    // The fixed outcome keeps a single overwritten page whole.
+    const obstacle =
+      mayTear && survival.choice === 'disorder' ? this.findTearObstacle() : undefined;
+
+    return this.measureLoss(() => {
+      this.crashKeeping((writes, sizeOnDisk) => {
+        const unsynced = writes.map((write, index) => ({ ...records[index]!, write }));
+        return survivingWrites(unsynced, sizeOnDisk, survival);
+      });
+      if (!mayTear) return undefined;
+      return obstacle && this.content.reverted.bytes === 0 ? obstacle : 'torn';
+    });
+  }
+
+  private get unsyncedRecords(): WriteRecord[] {
+    return this.records.slice(this.records.length - this.dirtyCount);
+  }
+
+  private measureLoss(losePower: () => TearOutcome | undefined): FileCut {
+    const { content } = this;
+    content.reverted = { bytes: 0, pages: new Extents() };
+    const tear = losePower();
+
+    const { bytes, pages } = content.reverted;
+    this.pagesWithData = this.pagesWithData.without(pages);
+    this.wasWrittenBackEarly = false;
+    return { lostBytes: bytes, lostPages: pages.all, tear };
+  }
+
+  /** Returns the pages that get their first data. */
+  private mapPages(write: FileWrite): Extent[] {
+    if (write.kind === 'size') {
+      this.pagesWithData.clip(wholePages({ start: 0, end: write.size }).end);
+      return [];
+    }
+
+    const pages = wholePages(rangeOf(write));
+    const newPages = this.pagesWithData.gaps(pages);
+    if (newPages.length > 0) this.pagesWithData.add(pages);
+    return newPages;
+  }
+
+  private joinParts(): void {
+    this.joinLastWrites();
+    this.writeCount--;
+
+    const [first, second] = this.records.splice(-2) as [WriteRecord, WriteRecord];
+    this.records.push({
+      ...second,
+      range: { start: first.range.start, end: second.range.end },
+      newPages: [...first.newPages, ...second.newPages],
+      changesLayout: first.changesLayout || second.changesLayout,
+    });
   }
 
   private forgetSyncedWrites(): void {
-    const syncedCount = this.writeLengths.length - this.dirtyCount;
-    for (const length of this.writeLengths.splice(0, syncedCount)) this.bytesInWrites -= length;
+    const syncedCount = this.records.length - this.dirtyCount;
+    for (const { range } of this.records.splice(0, syncedCount))
+      this.bytesInWrites -= lengthOf(range);
   }
+}
+
+function rangeOf(write: FileWrite): Extent {
+  if (write.kind === 'size') return { start: write.size, end: write.size };
+  return { start: write.offset, end: write.offset + write.bytes.length };
+}
+
+function lengthOf({ start, end }: Extent): number {
+  return end - start;
 }
 
 function pageEndFilledBy(write: FileWrite): number | undefined {

@@ -93,6 +93,40 @@ describe.skipIf(lacksDisks)('after a power failure', () => {
       ]);
   });
 
+  test.each(['os.O_DSYNC', 'os.O_SYNC'])(
+    "with ext4's rules, %s syncs only its own pages",
+    async (flag) => {
+      const { root, cut } = await mountDisk({ fileSystem: 'ext4' });
+      const writes = `os.pwrite(f, b"b", 4096); os.write(create(${flag}), b"c")`;
+      python(root, `f = create(); os.write(f, b"a" * 4097); os.fsync(f); ${writes}`);
+      await cut();
+      expect(textIn(root)).toBe(`c${'a'.repeat(4_096)}`);
+    },
+  );
+
+  test.each([
+    ['fsync', ['g']],
+    ['fdatasync', ['f']],
+  ])("with ext4's rules, a rename and %s leave %j", async (call, names) => {
+    const { root, cut } = await mountDisk({ fileSystem: 'ext4' });
+    python(root, `f = create(); os.fsync(f); os.rename("f", "g"); os.${call}(f)`);
+    await cut();
+    expect(readdirSync(root)).toEqual(names);
+  });
+
+  test('the death of a process in a power failure does not start `auto_da_alloc`', async () => {
+    const { root, perform } = await mountDisk({ fileSystem: 'ext4' });
+    const script = 'f = create(); os.ftruncate(f, 0); os.write(f, b"a" * 9000); print(); input()';
+    const child = spawn('python3', ['-uc', PRELUDE + script, root]);
+    await once(child.stdout, 'data');
+
+    await perform({ verb: 'halt' });
+    child.kill('SIGKILL');
+    const outcome = await perform({ verb: 'cut', tears: true, isSynced: false });
+
+    expect(outcome!.losses).toMatchObject([{ path: 'f' }]);
+  });
+
   test('the outcome says which files have lost how much', async () => {
     const { root, cut } = await mountDisk();
     python(

@@ -131,3 +131,35 @@ test.skipIf(lacksDisks).each(SEEDS)(
     expect(listTree(root, readFile)).toEqual(syncedTree);
   },
 );
+
+test.skipIf(lacksDisks).each(SEEDS)(
+  "with seed %i and ext4's rules, the kernel forgets the names that a power failure has undone",
+  async (seed) => {
+    const { root, cut, perform } = await mountDisk({ fileSystem: 'ext4' });
+    const disk = new Side(root);
+    const random = new RandomStream(seed, 'operations');
+    let hasSynced = false;
+    const drawAndRun = () =>
+      attempt(
+        drawOperation(random, () => {
+          hasSynced = true;
+        }),
+        disk,
+      );
+    // A power failure does not undo modes.
+    const snapshot = () => JSON.stringify(listTree(root, readFile)).replace(/,\d{5},/g, ',');
+
+    for (let round = 0; round < 40; round++) {
+      await perform({ verb: 'write-back' });
+      const before = snapshot();
+      hasSynced = false;
+      for (let count = 0; count < 15; count++) drawAndRun();
+      disk.closeAll();
+      // This fills the kernel's cache.
+      snapshot();
+
+      await cut();
+      if (!hasSynced) expect(snapshot(), `round ${round}`).toEqual(before);
+    }
+  },
+);

@@ -17,6 +17,9 @@ const PROGRAMS = {
   Member: IDLE,
   Put: inData('printf abcdef >>file'),
   Sync: inData('sync file'),
+  SyncNames: inData('sync .'),
+  SyncAll: inData('sync --file-system .'),
+  Replace: inData('printf new >tmp && sync tmp && mv tmp file'),
   Get: inData('cat file'),
   Scribble: { command: 'echo a >${{ dir }}/db', files: { 'my.conf': '' } },
   Tag: inData(`python3 -c 'import os; os.setxattr(".", "user.a", b"")'`),
@@ -158,13 +161,60 @@ describe.skipIf(lacksDisks)('an isolated disk', () => {
   });
 
   test.each([
-    ['Put', '1 power failure discarded unsynced data in file'],
-    ['Put && Sync', '1 power failure found no unsynced data'],
-  ])('says after a pass what `%s` had at risk', async (command, note) => {
+    ['Put', 'discarded unsynced data in file, and undid 1 change of names', false],
+    ['Put && Sync', '1 power failure found no unsynced data', true],
+    ['Put && Sync && SyncNames', '1 power failure found no unsynced data', false],
+  ])('says after a pass what `%s` had at risk', async (command, note, reliesOnExt4) => {
     const timeline = [{ host: 's1', run: command }, POWER_OFF, HEAL];
     const played = await play({ cluster: clusterWith(), timeline }, { allowCommands: true });
     expect(played.report()).toContain(note);
-    expect(played.report()).toContain('missing sync of a directory');
+    expect(played.report().includes('`file-system: posix`')).toBe(reliesOnExt4);
+  });
+
+  async function reportOf(timeline: readonly object[], disk: object = {}) {
+    const cluster = clusterWith({ disk: { isolated: true, ...disk } });
+    const played = await play({ cluster, timeline }, { allowCommands: true });
+    return { passed: played.result.passed, text: played.report().replace(/\s+/g, ' ') };
+  }
+
+  const typed = (command: string) => ({ host: 's1', run: command });
+
+  test('undoes a rename, unless its directory was synced, and says so', async () => {
+    const cutAfter = (command: string) => [typed(command), POWER_OFF, HEAL, holds('new')];
+    const { text } = await reportOf(cutAfter('Put && Sync && Replace'));
+
+    expect(text).toContain(
+      's1 lost the rename of tmp to file, which an fsync of the data directory would have kept',
+    );
+    expect(await reportOf(cutAfter('Replace && SyncNames'))).toMatchObject({ passed: true });
+  });
+
+  test('loses a name that ext4 keeps only with `file-system: posix`, and says so', async () => {
+    const timeline = [typed('Put && Sync'), POWER_OFF, HEAL, holds('abcdef')];
+    expect((await reportOf(timeline)).passed).toBe(true);
+    expect((await reportOf(timeline, { 'file-system': 'posix' })).text).toContain(
+      'ext4 would have kept all of this',
+    );
+  });
+
+  test('names `syncfs` when data is lost, and loses none if the cluster declares it', async () => {
+    const timeline = [typed('Put && SyncAll'), POWER_OFF, HEAL, holds('abcdef')];
+    expect((await reportOf(timeline)).text).toContain('cannot see `sync` or `syncfs`');
+    expect(await reportOf(timeline, { 'relies-on-syncfs': true })).toEqual({
+      passed: true,
+      text: expect.stringContaining('a missing sync goes unnoticed'),
+    });
+  });
+
+  test('with `from: rename`, holds the moment after a rename', async () => {
+    const hang = { fault: 'disk', host: 's1', is: 'hung', from: 'rename' };
+    const timeline = [
+      hang,
+      typed('Put && Sync && Replace'),
+      typed('SyncNames &'),
+      { wait: '200ms' },
+    ];
+    expect(await diskNotes([...timeline, POWER_OFF, HEAL, holds('abcdef')])).toEqual([]);
   });
 
   test('makes a failure after an unsupported call inconclusive', async () => {
@@ -202,3 +252,12 @@ test.each<[string, string, object, unknown[]]>([
   ];
   expect(await diskNotes(timeline, { disk: {} })).toEqual(notes);
 });
+
+test.each([{ 'file-system': 'posix' }, { 'relies-on-syncfs': true }])(
+  '%o needs the isolated disk of a real service',
+  async (keys) => {
+    await expect(run([PUT], { disk: keys })).rejects.toThrow(/cluster\/service-disk-option/);
+    const simulated = { disk: { isolated: true, ...keys }, programs: undefined, hosts: { s1: {} } };
+    await expect(run([{ wait: '1s' }], simulated)).rejects.toThrow(/cluster\/service-disk-option/);
+  },
+);

@@ -206,6 +206,10 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
     '故障 `{fault}` 只会影响真实进程之间的流量，而这些流量不经过 Quorate',
     '请在集群中加上 `network: { isolated: true }`。参见 docs/services.md。',
   ],
+  'cluster/service-disk-option': [
+    '`{key}` 只适用于真实服务的隔离磁盘',
+    '如果某个程序有 `command`，请在 `disk` 下添加 `isolated: true`；否则请删除该键。',
+  ],
   'cluster/simulated-link-option': [
     '`{key}` 对隔离网络中的真实流量不起作用',
     '请删除它。要让链路变慢，请注入故障 `delay`。',
