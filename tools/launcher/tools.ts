@@ -114,6 +114,11 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     usage: '--seed N [--count N] [--list] PRODUCT=VERSION…',
     command: [...STRIP_TYPES, 'tools/record/record-real.ts'],
   },
+  'record:ext4': {
+    about: 'record what ext4 keeps of generated programs at a power failure',
+    usage: '[COUNT] [FIRST_SEED]',
+    command: [...STRIP_TYPES, 'tools/record/record-ext4.ts'],
+  },
   'record:getters': {
     about: 'list the properties that release lines parse differently',
     usage: 'JAR_DIRECTORY',

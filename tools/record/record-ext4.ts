@@ -1,0 +1,25 @@
+/** Records what a real ext4 keeps of generated programs at a power failure. It needs root, Python and `mkfs.ext4`. */
+
+import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import {
+  type DiskState,
+  drawProgram,
+  PAUSE_MS,
+} from '../../test/features/real/disk/ext4/programs.ts';
+
+const pathOf = (relative: string) => fileURLToPath(new URL(relative, import.meta.url));
+
+const [count = '500', firstSeed = '1'] = process.argv.slice(2);
+const seeds = Array.from({ length: Number(count) }, (_, index) => Number(firstSeed) + index);
+
+const output = execFileSync('unshare', ['--mount', 'python3', pathOf('ext4-cuts.py')], {
+  input: JSON.stringify({ pauseMs: PAUSE_MS, programs: seeds.map(drawProgram) }),
+  encoding: 'utf8',
+  stdio: ['pipe', 'pipe', 'inherit'],
+});
+const states: DiskState[] = JSON.parse(output);
+
+const lines = seeds.map((seed, index) => `${JSON.stringify({ seed, state: states[index] })}\n`);
+writeFileSync(pathOf('../../test/features/real/disk/ext4/recorded.jsonl'), lines.join(''));
