@@ -1,28 +1,19 @@
 /** Arranges the opening for real processes: what loses data most often comes first, and storms share a cluster. */
 
-import { unique } from '../../../core/base/util/lists.ts';
 import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
-import { OPENING_NAMES } from '../../trials/identifiers.ts';
-import { obeysRules } from '../storm/budget.ts';
-import { withEnding } from '../storm/ending.ts';
-import { paceOf, untilAnswers } from '../storm/pace.ts';
 import {
   drawnFaults,
   isUserAction,
   type OpeningStorm,
   type Storm,
-  type StormAction,
   stormFaults,
-  untimed,
 } from '../storm/storm.ts';
-import type { TargetRole } from '../storm/storm-random.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
+import { crashesOfAll } from './crashes.ts';
 import { joinStorms } from './series.ts';
 
 /** A lost write may show only in the final reads, so a longer series would delay its finding. */
 const MAX_ITEMS = 4;
-/** Most answers belong to a burst, so the last of these probably does. */
-const ANSWERS_BEFORE_CRASH = 20;
 const RESTARTING_KINDS: readonly unknown[] = ['kill', 'power-off'];
 
 /**
@@ -35,7 +26,9 @@ export function arrangeRealOpening(
   subject: ScenarioUnderTest,
   random: RandomStream,
 ): OpeningStorm[] {
-  const crashes = splitSeries(crashesOfAll(base, subject, random), subject).slice(0, 1);
+  const crashes = crashesOfAll({ base, subject, random }).flatMap((group) =>
+    splitSeries(group, subject).slice(0, 1),
+  );
   const others = storms.filter(({ opening }) => opening !== crashes[0]?.[0]?.opening);
   const groups = mayShareCluster(base, subject)
     ? groupStorms(others).flatMap((group) => splitSeries(group, subject))
@@ -93,47 +86,4 @@ function splitSeries(
 /** A series checks for a whole cluster after each item, but audits and undoes commands only at its end. */
 function needsOwnEnding({ actions }: Storm): boolean {
   return actions.some(({ undo, audit }) => undo || audit);
-}
-
-/**
- * One crash may find nothing unsynced, so there are three. They stand for the round `blackout` of the main role, so the
- * last one hits only that role.
- */
-function crashesOfAll(
-  base: Storm,
-  subject: ScenarioUnderTest,
-  random: RandomStream,
-): OpeningStorm[] {
-  const { roles = [] } = subject.own ?? {};
-  const mainRole = roles.find(({ leads }) => leads) ?? roles[0];
-  if (!mainRole) return [];
-
-  const opening = OPENING_NAMES.round('blackout', mainRole.role);
-  const untilBurst = untilAnswers(paceOf(subject), ANSWERS_BEFORE_CRASH);
-  return [roles, roles, [mainRole]]
-    .map((victims) => [...base.actions, untilBurst, ...crashOf(victims, subject, random)])
-    .filter((actions) => obeysRules({ actions }, subject))
-    .map((actions) => withEnding({ ...base, actions, hasBursts: true }, subject, [], random))
-    .map((storm) => ({ ...storm, opening }));
-}
-
-/** Kills the members if a power failure is forbidden, or would spare one that shares its host with the clients. */
-function crashOf(
-  roles: readonly TargetRole[],
-  subject: ScenarioUnderTest,
-  random: RandomStream,
-): StormAction[] {
-  const { generator, targets } = subject;
-  const hosts = unique(roles.flatMap((target) => target.hosts));
-
-  const reachesAll = hosts.every((host) => targets.hosts.includes(host));
-  if (generator.kinds.includes('power-off') && reachesAll) {
-    const actions = [untimed(generator.fault('power-off', random, { hosts })!)];
-    if (obeysRules({ actions }, subject)) return actions;
-  }
-
-  if (!generator.kinds.includes('kill')) return [];
-  return roles.map(({ role }) =>
-    untimed(generator.fault('kill', random, { role, count: 'each' }, (dice) => dice.process())!),
-  );
 }

@@ -1,0 +1,135 @@
+/** The storms with which the opening of a real service begins: crashes of all members, at the moments that risk data. */
+
+import { unique } from '../../../core/base/util/lists.ts';
+import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
+import { OPENING_NAMES } from '../../trials/identifiers.ts';
+import { obeysRules } from '../storm/budget.ts';
+import { withEnding } from '../storm/ending.ts';
+import { isAllowed } from '../storm/fault-generator.ts';
+import { paceOf, untilAnswers } from '../storm/pace.ts';
+import {
+  createWaitAction,
+  formatStormDuration,
+  type OpeningStorm,
+  type Plain,
+  type Storm,
+  type StormAction,
+  untimed,
+} from '../storm/storm.ts';
+import type { TargetRole } from '../storm/storm-random.ts';
+import type { ScenarioUnderTest } from '../subject.ts';
+
+/** Most answers belong to a burst, so the last of these probably does. */
+const ANSWERS_BEFORE_CRASH = 20;
+/** Enough to show that the service acknowledges writes again. */
+const ANSWERS_AFTER_FAILED_SYNC = 5;
+/** A disk fault lasts until the next write has arrived, but not so long that members give up on each other. */
+const DISK_FAULT_MS = { min: 300, max: 2_000 };
+
+interface CrashContext {
+  readonly base: Storm;
+  readonly subject: ScenarioUnderTest;
+  readonly random: RandomStream;
+}
+
+/** Returns groups of storms, each of which can share a cluster. */
+export function crashesOfAll(context: CrashContext): OpeningStorm[][] {
+  const { subject, random } = context;
+  const { roles = [] } = subject.own ?? {};
+  const mainRole = roles.find(({ leads }) => leads) ?? roles[0];
+  if (!mainRole) return [];
+
+  const stormsOf = (pattern: string, crashes: readonly (readonly StormAction[])[]) =>
+    toStorms(OPENING_NAMES.round(pattern, mainRole.role), crashes, context);
+
+  // One crash may find nothing unsynced, so there are three. They stand for the round `blackout` of the main role, so
+  // the last one hits only that role.
+  const crashes = [roles, roles, [mainRole]].map((victims) => crashOf(victims, subject, random));
+  const plain = stormsOf('blackout', crashes);
+  const [cut] = crashes[0]!;
+  if (cut?.kind !== 'power-off' || !subject.cluster.disk.isolated) return [plain];
+  if (subject.cluster.disk.reliesOnSyncfs) return [plain];
+
+  return [
+    plain,
+    stormsOf('aimed-blackout', aimedCuts(cut, subject)),
+    stormsOf('blackout-after-failed-sync', cutsAfterFailedSync(cut, subject)),
+  ];
+}
+
+function toStorms(
+  opening: string,
+  crashes: readonly (readonly StormAction[])[],
+  { base, subject, random }: CrashContext,
+): OpeningStorm[] {
+  const untilBurst = untilAnswers(paceOf(subject), ANSWERS_BEFORE_CRASH);
+  return crashes
+    .map((crash) => [...base.actions, untilBurst, ...crash])
+    .filter((actions) => obeysRules({ actions }, subject))
+    .map((actions) => withEnding({ ...base, actions, hasBursts: true }, subject, [], random))
+    .map((storm) => ({ ...storm, opening }));
+}
+
+/** Kills the members if a power failure is forbidden, or would spare one that shares its host with the clients. */
+function crashOf(
+  roles: readonly TargetRole[],
+  subject: ScenarioUnderTest,
+  random: RandomStream,
+): StormAction[] {
+  const { generator, targets } = subject;
+  const hosts = unique(roles.flatMap((target) => target.hosts));
+
+  const reachesAll = hosts.every((host) => targets.hosts.includes(host));
+  if (generator.kinds.includes('power-off') && reachesAll) {
+    const actions = [untimed(generator.fault('power-off', random, { hosts })!)];
+    if (obeysRules({ actions }, subject)) return actions;
+  }
+
+  if (!generator.kinds.includes('kill')) return [];
+  return roles.map(({ role }) =>
+    untimed(generator.fault('kill', random, { role, count: 'each' }, (dice) => dice.process())!),
+  );
+}
+
+/**
+ * Three cuts during an fsync, since each tears in another way, and one just after a rename. The calls of a real process
+ * cannot trigger a fault, so a hung disk holds the moment until the power fails. It only places the cut, and so does
+ * not count as a fault.
+ */
+function aimedCuts(cut: StormAction, subject: ScenarioUnderTest): StormAction[][] {
+  const tornCut = () => ({ ...cut, step: { ...cut.step, torn: true } });
+  if (!isAllowed('disk', subject.nemesis)) return [[tornCut()], [tornCut()]];
+
+  const hang = (options: Plain): StormAction[] => [
+    { step: { fault: 'disk', host: cut.step.host, is: 'hung', ...options } },
+    createWaitAction(diskFaultMs(subject)),
+  ];
+  const duringSync = () => [...hang({}), tornCut()];
+  return [duringSync(), duringSync(), duringSync(), [...hang({ from: 'rename' }), { ...cut }]];
+}
+
+/** A failed fsync drops its data, which shows only at the next power failure. Disk faults must have been asked for. */
+function cutsAfterFailedSync(cut: StormAction, subject: ScenarioUnderTest): StormAction[][] {
+  if (!subject.generator.kinds.includes('disk')) return [];
+
+  const durationMs = diskFaultMs(subject);
+  const step = { fault: 'disk', host: cut.step.host, is: 'failing' };
+  return [
+    [
+      {
+        kind: 'disk',
+        victims: cut.victims ?? [],
+        step: { ...step, for: formatStormDuration(durationMs) },
+      },
+      createWaitAction(durationMs),
+      untilAnswers(paceOf(subject), ANSWERS_AFTER_FAILED_SYNC),
+      { ...cut },
+    ],
+  ];
+}
+
+function diskFaultMs(subject: ScenarioUnderTest): number {
+  const { answerMs = 0 } = paceOf(subject);
+  const roundedMs = Math.ceil((2 * answerMs) / 100) * 100;
+  return Math.min(DISK_FAULT_MS.max, Math.max(DISK_FAULT_MS.min, roundedMs));
+}
