@@ -4,7 +4,6 @@ import type { Translatable } from '../base/errors/message.ts';
 import type { SubstitutedRelease } from '../plugin/declarations/releases.ts';
 import type { MeasureUnit } from '../plugin/matchers/measurement.ts';
 import type { Span } from '../plugin/values/source.ts';
-import type { FileSystemRules } from '../scenario/cluster-model.ts';
 import type { CappedTime } from '../simulator/host/records/capped.ts';
 import type { SyncEffect } from '../simulator/host/records/optional-syncs.ts';
 import type { EarlyCheck, FollowedCheck, WatchOutcome } from './deprecated-watches.ts';
@@ -141,6 +140,9 @@ export interface RealFault {
   readonly endMs?: number | undefined;
 }
 
+/** Whose rules say what a power failure may take from an isolated disk. */
+export type FileSystemRules = 'ext4' | 'posix';
+
 /** A power failure of a host with an isolated disk. */
 export interface PowerCut {
   readonly host: string;
@@ -149,16 +151,16 @@ export interface PowerCut {
   readonly losses: readonly FileLoss[];
   /** Absent if the disk follows the rules of the simulated one. */
   readonly fileSystem?: FileSystemRules;
-  /** The latest comes first. */
+  /** The latest change of names comes first, and truncations last. */
   readonly undone?: readonly UndoneChange[];
   readonly limits?: readonly DiskLimit[];
   /** Set if `torn` has met unsynced data, and happened to keep all of it. */
   readonly hasKeptAll?: true;
 }
 
-/** A change of names that a power failure has undone. Its paths are relative to the root of the disk. */
+/** A change of names, or a truncation, that a power failure has undone. Its paths are relative to the root of the disk. */
 export interface UndoneChange {
-  readonly kind: 'creation' | 'link' | 'removal' | 'rename';
+  readonly kind: 'creation' | 'link' | 'removal' | 'rename' | 'truncation';
   readonly path: string;
   /** For a rename. */
   readonly newPath?: string;
@@ -166,8 +168,13 @@ export interface UndoneChange {
   readonly isKeptByExt4?: true;
 }
 
-/** Why a power failure has kept something that a real one might have lost. */
-export type DiskLimit = 'names-survive' | 'kept-by-ext4' | 'early-write-back' | 'relies-on-syncfs';
+/** Why a power failure may have tested less than it should. */
+export type DiskLimit =
+  | 'names-survive'
+  | 'kept-by-ext4'
+  | 'early-write-back'
+  | 'relies-on-syncfs'
+  | 'no-rename';
 
 export interface FileLoss {
   /** Relative to the root of the disk. */

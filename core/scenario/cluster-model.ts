@@ -6,7 +6,7 @@ import type { ProgramPlan } from '../plugin/declarations/programs.ts';
 import type { Versions } from '../plugin/declarations/releases.ts';
 import type { DurationRange } from '../plugin/values/duration.ts';
 import type { Values } from '../plugin/values/type.ts';
-import type { RunAssumption } from '../result/result.ts';
+import type { FileSystemRules, RunAssumption } from '../result/result.ts';
 import type { WriteBack } from '../simulator/host/disk/write-back.ts';
 import type { SiteLatencies } from '../simulator/host/network/peers.ts';
 import type { RESTART_POLICY_OPTIONS, SYSTEMD_OPTIONS } from './validate/sections.ts';
@@ -106,6 +106,3 @@ export interface DeclaredSecret {
   /** The name of a variable in Quorate's environment. */
   readonly env?: string;
 }
-
-/** Whose rules say what a power failure may take from an isolated disk. */
-export type FileSystemRules = 'ext4' | 'posix';

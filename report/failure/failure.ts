@@ -2,6 +2,7 @@
 
 import { compact } from '../../core/base/util/lists.ts';
 import type { Failure } from '../../core/result/failure.ts';
+import type { PowerCut } from '../../core/result/result.ts';
 import type { StepResult } from '../../core/result/step.ts';
 import { describeSeed } from '../../core/scenario/uptime.ts';
 import type { ReporterOptions, ScenarioReport } from '../reporter.ts';
@@ -12,6 +13,7 @@ import { formatExperiment } from './experiment-lines.ts';
 import { factLines, labelOf } from './fact-lines.ts';
 import { markedPlace } from './interrupted-steps.ts';
 import { type FailureReport, type ReportFact, SECTIONS } from './model/fact.ts';
+import { powerCutFacts } from './model/power-cuts.ts';
 import { failureReport } from './model/report.ts';
 import { INDENT, LABEL_WIDTH, type LabelledRow, labelled } from './screen.ts';
 
@@ -72,9 +74,12 @@ export function drawFailureEnd(scenario: ScenarioReport, options: FailureOptions
 }
 
 /** Formats what failed and why, without the state of healthy daemons, advice, colours or indentation. */
-export function failureReasons(failure: Failure): string[] {
+export function failureReasons(failure: Failure, cuts: readonly PowerCut[] = []): string[] {
   const report = failureReport(failure);
-  const now = report.now.filter(({ kind }) => kind !== 'state');
+  const now = [
+    ...report.now.filter(({ kind }) => kind !== 'state'),
+    ...powerCutFacts(cuts).filter(({ isDetail }) => !isDetail),
+  ];
   const lines = drawSections({ ...report, now, next: [] }, styleFor(false));
   return [failure.message, ...compact(lines).map((line) => line.slice(INDENT.length))];
 }

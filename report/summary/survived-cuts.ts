@@ -8,11 +8,12 @@ const MAX_NAMED_FILES = 3;
 
 const LIMITS: Readonly<Record<DiskLimit, string>> = {
   'names-survive':
-    'unsynced creations, renames or removals survived, so a missing sync of a directory goes unnoticed',
+    'creations, renames and removals always survive, so a missing sync of a directory goes unnoticed',
   'kept-by-ext4':
     'ext4 kept names in a directory that was not synced; `file-system: posix` under `disk` tests without that',
   'early-write-back':
     'a file had too many unsynced writes to keep track of, so its older ones could not be lost',
+  'no-rename': 'a disk was to hang after a rename, but none came before the power failure',
   'relies-on-syncfs':
     'with `relies-on-syncfs`, a power failure counts all writes as synced, so a missing sync goes unnoticed',
 };
@@ -20,12 +21,12 @@ const LIMITS: Readonly<Record<DiskLimit, string>> = {
 export function describeSurvivedCuts(cuts: readonly PowerCut[]): string[] {
   if (cuts.length === 0) return [];
 
-  const limits = unique(cuts.flatMap((cut) => cut.limits ?? []));
+  const limits = unique(cuts.flatMap(limitsOf));
   const paths = unique(cuts.flatMap(({ losses }) => losses.map(({ path }) => path)));
   const undoneCount = cuts.flatMap(({ undone = [] }) => undone).length;
   const effects = compact([
     paths.length > 0 && `discarded unsynced data in ${listFiles(paths)}`,
-    undoneCount > 0 && `undid ${pluralize(undoneCount, 'change')} of names`,
+    undoneCount > 0 && `undid ${pluralize(undoneCount, 'change')} of names or sizes`,
   ]);
 
   const failures = pluralize(cuts.length, 'power failure');
@@ -33,6 +34,11 @@ export function describeSurvivedCuts(cuts: readonly PowerCut[]): string[] {
   const effect = effects.join(', and ') || `${verb} unsynced data on the isolated disks`;
   const isUnknown = effects.length === 0 && limits.includes('relies-on-syncfs');
   return [...(isUnknown ? [] : [`${failures} ${effect}`]), ...limits.map((limit) => LIMITS[limit])];
+}
+
+/** A report of 0.1.9 has neither field, and its disks kept all names. */
+function limitsOf({ limits, fileSystem }: PowerCut): readonly DiskLimit[] {
+  return limits ?? (fileSystem ? [] : ['names-survive']);
 }
 
 function listFiles(paths: readonly string[]): string {

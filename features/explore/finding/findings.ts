@@ -272,7 +272,7 @@ export class FindingCollector {
       saferFix: cause?.saferFix,
       faults: faultSteps(storm, trial.phase),
       ...(result.realProcesses && { realFaults: faultLines(result) }),
-      reasons: failureReasons(result.failure!),
+      reasons: failureReasons(result.failure!, result.realProcesses?.powerCuts),
       history: result.failure!.history,
       ...(result.failure!.kind === 'strict' && {
         strictLevel: failingLevel({ code: result.failure!.by }),

@@ -26,42 +26,26 @@ const ANSWERS_AFTER_FAILED_SYNC = 5;
 /** A disk fault lasts until the next write has arrived, but not so long that members give up on each other. */
 const DISK_FAULT_MS = { min: 300, max: 2_000 };
 
-interface CrashContext {
-  readonly base: Storm;
-  readonly subject: ScenarioUnderTest;
-  readonly random: RandomStream;
-}
-
-/** Returns groups of storms, each of which can share a cluster. */
-export function crashesOfAll(context: CrashContext): OpeningStorm[][] {
-  const { subject, random } = context;
+/**
+ * One crash may find nothing unsynced, so there are three. They stand for the round `blackout` of the main role, so the
+ * third hits only that role. Power failures that are aimed at a moment follow them, as part of the same case.
+ */
+export function crashesOfAll(
+  base: Storm,
+  subject: ScenarioUnderTest,
+  random: RandomStream,
+): OpeningStorm[] {
   const { roles = [] } = subject.own ?? {};
   const mainRole = roles.find(({ leads }) => leads) ?? roles[0];
   if (!mainRole) return [];
 
-  const stormsOf = (pattern: string, crashes: readonly (readonly StormAction[])[]) =>
-    toStorms(OPENING_NAMES.round(pattern, mainRole.role), crashes, context);
-
-  // One crash may find nothing unsynced, so there are three. They stand for the round `blackout` of the main role, so
-  // the last one hits only that role.
   const crashes = [roles, roles, [mainRole]].map((victims) => crashOf(victims, subject, random));
-  const plain = stormsOf('blackout', crashes);
   const [cut] = crashes[0]!;
-  if (cut?.kind !== 'power-off' || !subject.cluster.disk.isolated) return [plain];
-  if (subject.cluster.disk.reliesOnSyncfs) return [plain];
+  const { isolated, reliesOnSyncfs } = subject.cluster.disk;
+  if (cut?.kind === 'power-off' && isolated && !reliesOnSyncfs)
+    crashes.push(...cutsAfterFailedSync(cut, subject), ...aimedCuts(cut, subject));
 
-  return [
-    plain,
-    stormsOf('aimed-blackout', aimedCuts(cut, subject)),
-    stormsOf('blackout-after-failed-sync', cutsAfterFailedSync(cut, subject)),
-  ];
-}
-
-function toStorms(
-  opening: string,
-  crashes: readonly (readonly StormAction[])[],
-  { base, subject, random }: CrashContext,
-): OpeningStorm[] {
+  const opening = OPENING_NAMES.round('blackout', mainRole.role);
   const untilBurst = untilAnswers(paceOf(subject), ANSWERS_BEFORE_CRASH);
   return crashes
     .map((crash) => [...base.actions, untilBurst, ...crash])
@@ -92,7 +76,7 @@ function crashOf(
 }
 
 /**
- * Three cuts during an fsync, since each tears in another way, and one just after a rename. The calls of a real process
+ * Two cuts during an fsync, for the fixed tear and a drawn one, and one just after a rename. The calls of a real process
  * cannot trigger a fault, so a hung disk holds the moment until the power fails. It only places the cut, and so does
  * not count as a fault.
  */
@@ -105,7 +89,7 @@ function aimedCuts(cut: StormAction, subject: ScenarioUnderTest): StormAction[][
     createWaitAction(diskFaultMs(subject)),
   ];
   const duringSync = () => [...hang({}), tornCut()];
-  return [duringSync(), duringSync(), duringSync(), [...hang({ from: 'rename' }), { ...cut }]];
+  return [duringSync(), duringSync(), [...hang({ from: 'rename' }), { ...cut }]];
 }
 
 /** A failed fsync drops its data, which shows only at the next power failure. Disk faults must have been asked for. */

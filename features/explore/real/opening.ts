@@ -26,9 +26,7 @@ export function arrangeRealOpening(
   subject: ScenarioUnderTest,
   random: RandomStream,
 ): OpeningStorm[] {
-  const crashes = crashesOfAll({ base, subject, random }).flatMap((group) =>
-    splitSeries(group, subject).slice(0, 1),
-  );
+  const crashes = splitSeries(crashesOfAll(base, subject, random), subject, Infinity).slice(0, 1);
   const others = storms.filter(({ opening }) => opening !== crashes[0]?.[0]?.opening);
   const groups = mayShareCluster(base, subject)
     ? groupStorms(others).flatMap((group) => splitSeries(group, subject))
@@ -67,10 +65,11 @@ function groupStorms(storms: readonly OpeningStorm[]): OpeningStorm[][] {
 function splitSeries(
   items: readonly OpeningStorm[],
   { nemesis }: ScenarioUnderTest,
+  maxItems = MAX_ITEMS,
 ): OpeningStorm[][] {
   const maxFaults = nemesis.hasFaults ? nemesis.faults : Infinity;
   const fits = (series: readonly Storm[]) =>
-    series.length <= MAX_ITEMS &&
+    series.length <= maxItems &&
     series.flatMap(drawnFaults).length <= maxFaults &&
     !series.some(needsOwnEnding);
 

@@ -47,8 +47,8 @@ export class HostDisks {
     // `synced` writes back at the instant of the failure, but a real process goes on writing until it is killed.
     const isSynced = this.writeBackUs.get(host) === nowUs;
     const outcome = await this.mounts.perform(host, { verb: 'cut', tears, isSynced });
-    const { limits } = outcome!;
+    const { limits = [] } = outcome!;
     const losses = outcome!.losses.map((loss) => ({ ...loss, path: `/${loss.path}` }));
-    this.powerCuts.push({ host, atMs: nowUs / 1_000, losses, ...(limits && { limits }) });
+    this.powerCuts.push({ host, atMs: nowUs / 1_000, losses, limits });
   }
 }

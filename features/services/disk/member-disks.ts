@@ -92,21 +92,10 @@ export class MemberDisks {
       (other) => other.host === host && other.atUs === atUs && other.command.verb === 'write-back',
     );
     const { tearingFault } = command;
-    const { reliesOnSyncfs = false } = this.cluster.disk;
-    const outcome = await this.mounts.perform(host, {
-      verb: 'cut',
-      tears: tearingFault !== undefined,
-      isSynced: isSynced || reliesOnSyncfs,
-    });
+    const action = { verb: 'cut', tears: tearingFault !== undefined, isSynced } as const;
+    const outcome = await this.mounts.perform(host, action);
 
-    return {
-      host,
-      atMs: atUs / 1_000,
-      ...outcome!,
-      ...(reliesOnSyncfs && { limits: ['relies-on-syncfs'] }),
-      isSynced,
-      hasWritten: this.mounts.writtenHosts.has(host),
-      tearingFault,
-    };
+    const hasWritten = this.mounts.writtenHosts.has(host);
+    return { host, atMs: atUs / 1_000, ...outcome!, isSynced, hasWritten, tearingFault };
   }
 }

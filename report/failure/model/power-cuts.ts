@@ -3,7 +3,7 @@
 import { concat, english, joinTexts, msg, type Text } from '../../../core/base/errors/message.ts';
 import { compact } from '../../../core/base/util/lists.ts';
 import type { FileLoss, PowerCut, UndoneChange } from '../../../core/result/result.ts';
-import { formatTimestamp, humanBytes } from '../../text/units.ts';
+import { formatTimestamp, humanBytes, pluralize } from '../../text/units.ts';
 import type { ReportFact } from './fact.ts';
 
 const MAX_SHOWN_CUTS = 3;
@@ -31,10 +31,11 @@ export function hasLostAnything({ losses, undone }: PowerCut): boolean {
 
 export function describePowerCut({ host, losses, undone = [] }: PowerCut): string {
   const parts = compact([
-    undone.length > 0 && listChanges(undone, 1, ', ', describeChange),
+    undone.length > 0 && describeChange(mainChange(undone)),
+    undone.length > 1 && pluralize(undone.length - 1, 'other change'),
     losses.length > 0 && listLosses(losses, MAX_FILES_IN_SENTENCE, ', '),
   ]);
-  return `${host} lost ${parts.map(english).join(', and ')}`;
+  return `${host} lost ${parts.map((part) => english(part)).join(', and ')}`;
 }
 
 function lostDataFact({ host, atMs, losses }: PowerCut): ReportFact | undefined {
@@ -53,10 +54,19 @@ function lostDataFact({ host, atMs, losses }: PowerCut): ReportFact | undefined 
 function undoneNamesFact({ host, atMs, undone }: PowerCut): ReportFact | undefined {
   if (!undone) return undefined;
 
-  const list = (maxChanges: number, separator: string) =>
-    msg`[report-lost-names] at ${formatTimestamp(atMs)} s, ${host} lost ${listChanges(undone, maxChanges, separator, describeWithRemedy)}`;
-  const gist = undone.length > 1 ? english(list(1, ', ')) : undefined;
-  return { kind: 'member', text: list(MAX_LISTED_FILES, '\n'), gist };
+  const time = formatTimestamp(atMs);
+  const main = msg`[report-lost-names] at ${time} s, ${host} lost ${describeWithRemedy(mainChange(undone))}`;
+  if (undone.length === 1) return { kind: 'member', text: main };
+
+  const head = msg`[report-lost-changes] at ${time} s, ${host} lost ${undone.length} changes`;
+  const items = undone.slice(0, MAX_LISTED_FILES).map(describeWithRemedy);
+  const text = concat`${head}:\n${joinTexts(items, '\n')}`;
+  return { kind: 'member', text, gist: `${english(main)} (1 of ${undone.length} lost changes)` };
+}
+
+/** A lost creation is often that of a temporary file, or of one within a directory that is lost too. */
+function mainChange(undone: readonly UndoneChange[]): UndoneChange {
+  return undone.find(({ kind }) => kind !== 'creation') ?? undone.at(-1)!;
 }
 
 function missingCallFacts(cuts: readonly PowerCut[]): ReportFact[] {
@@ -67,23 +77,13 @@ function missingCallFacts(cuts: readonly PowerCut[]): ReportFact[] {
   const texts = compact([
     losses.length > 0 &&
       msg`[report-fsync-keeps] a completed fsync or fdatasync of each file would have kept its data`,
-    everything.every(({ isKeptByExt4 }) => isKeptByExt4) &&
+    everything.length > 1 &&
+      everything.every(({ isKeptByExt4 }) => isKeptByExt4) &&
       msg`[report-only-posix] ext4 would have kept all of this; it is lost only with \`file-system: posix\``,
-    msg`[report-unseen-syncfs] Quorate cannot see \`sync\` or \`syncfs\`; if the service relies on them, set \`relies-on-syncfs: true\` under \`disk\``,
+    !cuts.some(({ limits }) => limits?.includes('relies-on-syncfs')) &&
+      msg`[report-unseen-syncfs] Quorate cannot see \`sync\` or \`syncfs\`; if the service relies on them, set \`relies-on-syncfs: true\` under \`disk\``,
   ]);
   return texts.map((text) => ({ kind: 'member', text }));
-}
-
-function listChanges(
-  changes: readonly UndoneChange[],
-  maxChanges: number,
-  separator: string,
-  describe: (change: UndoneChange) => Text,
-): Text {
-  const items = changes.slice(0, maxChanges).map(describe);
-  const restCount = changes.length - items.length;
-  if (restCount > 0) items.push(msg`[report-more-changes] and ${restCount} more`);
-  return joinTexts(items, separator);
 }
 
 function describeChange({ kind, path, newPath = '' }: UndoneChange): Text {
@@ -94,15 +94,18 @@ function describeChange({ kind, path, newPath = '' }: UndoneChange): Text {
       return msg`[report-lost-link] the link ${path}`;
     case 'removal':
       return msg`[report-lost-removal] the removal of ${path}`;
+    case 'truncation':
+      return msg`[report-lost-truncation] the truncation of ${path}`;
     case 'rename':
       return msg`[report-lost-rename] the rename of ${path} to ${newPath}`;
   }
 }
 
 function describeWithRemedy(change: UndoneChange): Text {
-  const { path, newPath = path } = change;
+  const { kind, path, newPath = path } = change;
   const directory = newPath.slice(0, newPath.lastIndexOf('/') + 1);
-  const place = directory || msg`[report-data-directory] the data directory`;
+  const place =
+    kind === 'truncation' ? path : directory || msg`[report-data-directory] the data directory`;
   const text = msg`[report-directory-sync-keeps] ${describeChange(change)}, which an fsync of ${place} would have kept`;
   return withExt4Remark(text, change);
 }

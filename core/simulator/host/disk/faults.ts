@@ -21,6 +21,10 @@ export class DeviceFaults {
     return this.faults.size === 0;
   }
 
+  get isWaitingForRename(): boolean {
+    return [...this.faults.values()].some(waitsForRename);
+  }
+
   has(kind: DiskFault['kind']): boolean {
     return this.worst(kind) !== undefined;
   }

@@ -290,7 +290,7 @@ export class VolatileFile<Copy extends Content> {
   }
 
   /** Makes `durable` a separate copy, and converts `sizes` into `dirty` writes. */
-  private separateDurable(): void {
+  protected separateDurable(): void {
     this.rewrites++;
     if (this.durable) return;
 

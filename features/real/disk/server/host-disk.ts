@@ -157,6 +157,8 @@ export class HostDisk {
     const calledUs = this.journal.stamp();
 
     return (hasFailed) => {
+      if (hasFailed && this.settings.disk.fileSystem)
+        return file?.discardPages(file.dirtyCountAt(writeCount));
       if (hasFailed) return file?.discardDirty(file.dirtyCountAt(writeCount));
 
       this.ageJournal();
@@ -189,10 +191,18 @@ export class HostDisk {
 
   /** A power failure. */
   cut(tears: boolean): CutOutcome & StaleCache {
+    const { fileSystem, reliesOnSyncfs = false } = this.settings.disk;
+    // An unseen `syncfs` has returned even on a hung disk.
+    if (reliesOnSyncfs) {
+      this.journal.writeBack(this.journal.stamp());
+      for (const file of this.dirtyFiles) file.sync(file.dirtyCount);
+    }
     this.writeBackDueData();
 
     const parts: PowerFailureParts = {
-      fileSystem: this.settings.disk.fileSystem,
+      fileSystem,
+      reliesOnSyncfs,
+      faults: this.faults,
       names: this.names,
       journal: this.journal,
       dirtyFiles: this.dirtyFiles,

@@ -11,12 +11,8 @@
  * tracked, so that a report can say what ext4 would have kept.
  */
 
-import type { FileSystemRules } from '../../../../core/scenario/cluster-model.ts';
-import {
-  dueTimeUs,
-  NEVER_US,
-  type WriteBack,
-} from '../../../../core/simulator/host/disk/write-back.ts';
+import type { FileSystemRules } from '../../../../core/result/result.ts';
+import { dueTimeUs, type WriteBack } from '../../../../core/simulator/host/disk/write-back.ts';
 import { SECOND } from '../../../../core/simulator/kernel/time.ts';
 import type { Inode } from './inode.ts';
 import { type NameChange, withPrerequisites } from './name-change.ts';
@@ -110,7 +106,6 @@ export class Journal {
 
   /** Makes durable what is old enough at this time. At worst, a change has waited for a whole commit interval. */
   age(timeUs: number): void {
-    if (this.writeBackUs === NEVER_US) return;
     this.commit(timeUs - Math.min(COMMIT_INTERVAL_US, this.writeBackUs));
     this.writeBack(timeUs - this.writeBackUs);
   }

@@ -1,5 +1,6 @@
 /** A creation, link, removal or rename, with what is needed to undo it. */
 
+import { getOrCreate } from '../../../../core/base/util/maps.ts';
 import type { UndoneChange } from '../../../../core/result/result.ts';
 import type { Inode } from './inode.ts';
 
@@ -17,7 +18,7 @@ export interface EntryChange {
 }
 
 export interface NameChange {
-  readonly kind: UndoneChange['kind'];
+  readonly kind: Exclude<UndoneChange['kind'], 'truncation'>;
   readonly atUs: number;
   /** A rename has two: the old name, and then the new one. */
   readonly entries: readonly EntryChange[];
@@ -39,7 +40,7 @@ export function withPrerequisites(
   isSelected: (change: NameChange) => boolean,
 ): Set<NameChange> {
   const kept = new Set<NameChange>();
-  const keptNames = new Set<string>();
+  const keptNames = new Map<Inode, Set<string>>();
   const emptiedDirectories = new Set<Inode>();
   let hasMovedDirectory = false;
 
@@ -47,21 +48,18 @@ export function withPrerequisites(
     const { kind, entries } = change;
     const movesDirectory = kind === 'rename' && entries.some(({ after }) => after?.entries);
     const isNeeded = entries.some(
-      ({ place }) => keptNames.has(keyOf(place)) || emptiedDirectories.has(place.directory),
+      ({ place }) =>
+        keptNames.get(place.directory)?.has(place.name) || emptiedDirectories.has(place.directory),
     );
     if (!isSelected(change) && !isNeeded && !(movesDirectory && hasMovedDirectory)) continue;
 
     kept.add(change);
     hasMovedDirectory ||= movesDirectory;
     for (const { place, before } of entries) {
-      keptNames.add(keyOf(place));
+      getOrCreate(keptNames, place.directory, () => new Set<string>()).add(place.name);
       if (before?.entries && !entries.some(({ after }) => after === before))
         emptiedDirectories.add(before);
     }
   }
   return kept;
-}
-
-function keyOf({ directory, name }: Place): string {
-  return `${directory.id}/${name}`;
 }

@@ -1,7 +1,13 @@
 /** Applies a power failure to the names and files of one disk, and says what it has lost. */
 
-import type { DiskLimit, FileLoss, UndoneChange } from '../../../../core/result/result.ts';
-import type { FileSystemRules } from '../../../../core/scenario/cluster-model.ts';
+import { uniqueBy } from '../../../../core/base/util/lists.ts';
+import type {
+  DiskLimit,
+  FileLoss,
+  FileSystemRules,
+  UndoneChange,
+} from '../../../../core/result/result.ts';
+import type { DeviceFaults } from '../../../../core/simulator/host/disk/faults.ts';
 import { survivorDraw } from '../../../../core/simulator/host/disk/volatile-file.ts';
 import type { RandomStream } from '../../../../core/simulator/kernel/random.ts';
 import type { CutOutcome } from '../protocol.ts';
@@ -19,6 +25,8 @@ export type Damage = 'plain' | 'fixed-tear' | 'drawn-tear';
 export interface PowerFailureParts {
   /** Undefined for the rules of the simulated disk. */
   readonly fileSystem: FileSystemRules | undefined;
+  readonly reliesOnSyncfs: boolean;
+  readonly faults: DeviceFaults;
   readonly names: NameTree;
   readonly journal: Journal;
   readonly dirtyFiles: ReadonlySet<StoredFile>;
@@ -35,6 +43,14 @@ export interface StaleCache {
   readonly changedNames: readonly Place[];
 }
 
+interface NamedCut extends FileCut {
+  readonly inode: Inode;
+  readonly path: string;
+  /** Negative if the file has become shorter. */
+  readonly grownBytes: number;
+  readonly isKeptByExt4: boolean;
+}
+
 type Paths = ReadonlyMap<Inode, string>;
 
 export class PowerFailure {
@@ -47,42 +63,47 @@ export class PowerFailure {
 
   /** The files must have been written back as far as they were due. */
   strike(): CutOutcome & StaleCache {
-    const { fileSystem, names, journal } = this.parts;
+    const { fileSystem, names, journal, dirtyFiles } = this.parts;
     const pathsBefore = names.paths();
     const limits = this.limitsMet();
+    const wasAtRisk = journal.pending.length > 0 || dirtyFiles.size > 0;
 
-    const lostChanges = [...this.pickLostChanges()];
-    for (const change of lostChanges.toReversed()) names.undo(change);
-    for (const inode of lostChanges.flatMap(inodesOf))
-      if (inode.links > 0) this.parts.onNamed(inode);
+    const lostChanges = this.undoNames();
     const paths = new Map([...pathsBefore, ...names.paths()]);
-    const undone = lostChanges.map((change) => this.describeChange(change, paths)).reverse();
+    const undoneNames = lostChanges.map((change) => this.describeChange(change, paths));
 
     const newestFirst = [...paths].sort(([a], [b]) => Number(b.modifiedNs - a.modifiedNs));
     const cuts = newestFirst
       .filter(([inode]) => inode.file)
-      .map(([inode, path]) => ({ inode, path, ...this.cutFile(inode) }));
+      .map(([inode, path]) => this.cutFile(inode, path));
     journal.reset();
 
-    const changedNames = lostChanges.flatMap(({ entries }) => entries.map(({ place }) => place));
-    const losses = cuts
-      .filter(({ lostBytes }) => lostBytes > 0)
-      .map((cut) => this.describeLoss(cut));
-    const tears = cuts.flatMap(({ path, tear }) => (tear ? { file: path, outcome: tear } : []));
+    // A file that has replaced another may have lost both its data and its name to that one.
+    const damaged = uniqueBy(
+      cuts.filter(({ lostBytes }) => lostBytes > 0),
+      ({ path }) => path,
+    );
+    const undone = [...undoneNames, ...(fileSystem ? cuts.flatMap(undoneTruncation) : [])];
+    const hasKeptAll = this.damage !== 'plain' && wasAtRisk && damaged.length + undone.length === 0;
+
     return {
-      losses,
-      tears,
-      ...(tears.length > 0 && losses.length === 0 && { hasKeptAll: true }),
+      losses: damaged.map((cut) => this.describeLoss(cut)),
+      tears: cuts.flatMap(({ path, tear }) => (tear ? { file: path, outcome: tear } : [])),
       ...(fileSystem && { fileSystem }),
       ...(undone.length > 0 && { undone }),
       ...(limits.length > 0 && { limits }),
-      changedNames,
-      changed: [
-        ...cuts.filter((cut) => cut.lostBytes > 0 || cut.isResized).map(({ inode }) => inode),
-        ...lostChanges.flatMap(inodesOf),
-        ...changedNames.map(({ directory }) => directory),
-      ],
+      ...(hasKeptAll && { hasKeptAll }),
+      ...staleCacheAfter(lostChanges, cuts),
     };
+  }
+
+  /** Returns the changes that are lost, the latest first. */
+  private undoNames(): NameChange[] {
+    const lostChanges = this.pickLostChanges().toReversed();
+    for (const change of lostChanges) this.parts.names.undo(change);
+    for (const inode of lostChanges.flatMap(inodesOf))
+      if (inode.links > 0) this.parts.onNamed(inode);
+    return lostChanges;
   }
 
   private limitsMet(): DiskLimit[] {
@@ -91,8 +112,8 @@ export class PowerFailure {
       'names-survive': !fileSystem && journal.hasUnsyncedDirectory({ isCommitted: false }),
       'kept-by-ext4': fileSystem === 'ext4' && journal.hasUnsyncedDirectory({ isCommitted: true }),
       'early-write-back': [...dirtyFiles].some((file) => file.wasWrittenBackEarly),
-      // The server is only told to write everything back.
-      'relies-on-syncfs': false,
+      'relies-on-syncfs': this.parts.reliesOnSyncfs,
+      'no-rename': this.parts.faults.isWaitingForRename,
     };
     return (Object.keys(isMet) as DiskLimit[]).filter((limit) => isMet[limit]);
   }
@@ -126,14 +147,14 @@ export class PowerFailure {
     return random.pick(timesUs.filter((timeUs) => timeUs >= journal.committedUs));
   }
 
-  private cutFile(inode: Inode): FileCut & { isResized: boolean; isKeptByExt4: boolean } {
+  private cutFile(inode: Inode, path: string): NamedCut {
     const { fileSystem, journal } = this.parts;
     const file = inode.file!;
     const sizeBefore = file.size;
     const isKeptByExt4 = fileSystem === 'posix' && file.isSafeOnExt4(journal.committedUs);
 
     const cut = this.parts.charging(inode, () => this.loseWrites(file));
-    return { ...cut, isResized: file.size !== sizeBefore, isKeptByExt4 };
+    return { ...cut, inode, path, grownBytes: file.size - sizeBefore, isKeptByExt4 };
   }
 
   private loseWrites(file: StoredFile): FileCut {
@@ -150,18 +171,17 @@ export class PowerFailure {
     const choice = ({ plain: 'least', 'fixed-tear': 'disorder', 'drawn-tear': this.draw } as const)[
       damage
     ];
-    if (fileSystem === 'ext4')
-      return { committedUs: journal.committedUs, ordersAppends: true, choice };
+    if (fileSystem === 'ext4') return { committedUs: journal.committedUs, fileSystem, choice };
 
     // Under POSIX, each file has its own journal, as it were.
     const { syncedUs, unsyncedTimesUs } = file;
     const timesUs = [syncedUs, ...unsyncedTimesUs.filter((timeUs) => timeUs > syncedUs)];
     const isDrawn = damage === 'drawn-tear' && this.draw(1) === 0;
     const latestUs = damage === 'plain' ? syncedUs : timesUs.at(-1)!;
-    return { committedUs: isDrawn ? random.pick(timesUs) : latestUs, ordersAppends: false, choice };
+    return { committedUs: isDrawn ? random.pick(timesUs) : latestUs, fileSystem: 'posix', choice };
   }
 
-  private describeLoss(cut: FileCut & { path: string; isKeptByExt4: boolean }): FileLoss {
+  private describeLoss(cut: NamedCut): FileLoss {
     const { path, lostBytes, lostPages, isKeptByExt4 } = cut;
     if (!this.parts.fileSystem) return { path, lostBytes };
 
@@ -185,4 +205,27 @@ export class PowerFailure {
       ...(isKeptByExt4 && { isKeptByExt4 }),
     };
   }
+}
+
+function undoneTruncation({ path, grownBytes, isKeptByExt4 }: NamedCut): UndoneChange[] {
+  return grownBytes > 0
+    ? [{ kind: 'truncation', path, ...(isKeptByExt4 && { isKeptByExt4 }) }]
+    : [];
+}
+
+function staleCacheAfter(
+  lostChanges: readonly NameChange[],
+  cuts: readonly NamedCut[],
+): StaleCache {
+  const changedNames = lostChanges.flatMap(({ entries }) => entries.map(({ place }) => place));
+  const changedFiles = cuts.filter(
+    ({ lostBytes, grownBytes }) => lostBytes > 0 || grownBytes !== 0,
+  );
+
+  const changed = [
+    ...changedFiles.map(({ inode }) => inode),
+    ...lostChanges.flatMap(inodesOf),
+    ...changedNames.map(({ directory }) => directory),
+  ];
+  return { changed, changedNames };
 }

@@ -18,6 +18,7 @@ const MAX_UNSYNCED_BYTES = 256 * 1_024 * 1_024;
 interface WriteRecord extends Omit<UnsyncedWrite, 'write'> {
   /** Empty for a truncation. */
   readonly range: Extent;
+  readonly isAppend: boolean;
   readonly syncedPages: Extent[];
 }
 
@@ -65,7 +66,8 @@ export class StoredFile extends VolatileFile<Snapshot> {
     const range = rangeOf(write);
     const newPages = this.mapPages(write);
     const changesLayout = this.size !== size || newPages.length > 0;
-    this.records.push({ range, atUs, newPages, changesLayout, syncedPages: [] });
+    const isAppend = range.start >= size;
+    this.records.push({ range, isAppend, atUs, newPages, changesLayout, syncedPages: [] });
     this.bytesInWrites += lengthOf(range);
     this.forgetSyncedWrites();
   }
@@ -99,15 +101,28 @@ export class StoredFile extends VolatileFile<Snapshot> {
     return Math.max(0, this.dirtyCount - (this.writeCount - writeCount));
   }
 
-  /** Makes only some pages of the first `count` unsynced writes durable. */
+  /** Makes only some pages of the first `count` unsynced writes durable, and the truncations among them. */
   syncPages(count: number, pages: Extent): void {
     const records = this.unsyncedRecords.slice(0, count);
-    const isInside = ({ range }: WriteRecord) =>
-      range.start >= pages.start && range.end <= pages.end;
-    if (records.every(isInside)) return this.sync(count);
+    const isCovered = ({ range }: WriteRecord) =>
+      lengthOf(range) === 0 || (range.start >= pages.start && range.end <= pages.end);
+    if (records.every(isCovered)) return this.sync(count);
 
+    // This limits the length of the list, which each such call has to scan.
+    this.separateDurable();
     for (const { range, syncedPages } of records)
       if (range.start < pages.end && range.end > pages.start) syncedPages.push(pages);
+  }
+
+  /** A failed fsync drops the data of the first `count` unsynced writes, but neither synced pages nor truncations. */
+  discardPages(count: number): void {
+    this.separateDurable();
+    const durable = this.durable!;
+    const unsynced = this.withRecords(this.dirty).slice(0, count);
+    const survival = { committedUs: Infinity, fileSystem: 'posix', choice: 'least' } as const;
+
+    for (const write of survivingWrites(unsynced, durable.size, survival)) durable.apply(write);
+    this.discardDirty(count);
   }
 
   /** Whether ext4 would keep all unsynced writes, with its journal committed up to this time. */
@@ -121,8 +136,8 @@ export class StoredFile extends VolatileFile<Snapshot> {
   /** Whether the last unsynced write is an append that can tear, but is too short to tear by pages. */
   endsWithShortAppend(): boolean {
     if (this.dirtyCount === 0 || this.findTearObstacle()) return false;
-    const { range, syncedPages } = this.records.at(-1)!;
-    return lengthOf(range) <= PAGE_BYTES && syncedPages.length === 0;
+    const { range, isAppend, syncedPages } = this.records.at(-1)!;
+    return isAppend && lengthOf(range) <= PAGE_BYTES && syncedPages.length === 0;
   }
 
   /** A power failure that keeps a prefix of the writes, as on a simulated disk. */
@@ -132,17 +147,15 @@ export class StoredFile extends VolatileFile<Snapshot> {
 
   /** A power failure that treats each page by itself. */
   cutByPages(survival: Survival): FileCut {
-    const records = this.unsyncedRecords;
-    const mayTear = survival.choice !== 'least' && records.length > 0;
+    const mayTear = survival.choice !== 'least' && this.dirtyCount > 0;
     // The fixed outcome keeps a single overwritten page whole.
     const obstacle =
       mayTear && survival.choice === 'disorder' ? this.findTearObstacle() : undefined;
 
     return this.measureLoss(() => {
-      this.crashKeeping((writes, sizeOnDisk) => {
-        const unsynced = writes.map((write, index) => ({ ...records[index]!, write }));
-        return survivingWrites(unsynced, sizeOnDisk, survival);
-      });
+      this.crashKeeping((writes, sizeOnDisk) =>
+        survivingWrites(this.withRecords(writes), sizeOnDisk, survival),
+      );
       if (!mayTear) return undefined;
       return obstacle && this.content.reverted.bytes === 0 ? obstacle : 'torn';
     });
@@ -152,15 +165,30 @@ export class StoredFile extends VolatileFile<Snapshot> {
     return this.records.slice(this.records.length - this.dirtyCount);
   }
 
+  private withRecords(unsynced: readonly FileWrite[]): UnsyncedWrite[] {
+    return this.unsyncedRecords.map((record, index) => ({ ...record, write: unsynced[index]! }));
+  }
+
   private measureLoss(losePower: () => TearOutcome | undefined): FileCut {
     const { content } = this;
     content.reverted = { bytes: 0, pages: new Extents() };
     const tear = losePower();
 
     const { bytes, pages } = content.reverted;
-    this.pagesWithData = this.pagesWithData.without(pages);
+    this.remapPages(pages);
     this.wasWrittenBackEarly = false;
     return { lostBytes: bytes, lostPages: pages.all, tear };
+  }
+
+  /** A page that has lost writes still has its block, unless they were its first. */
+  private remapPages(reverted: Extents): void {
+    this.pagesWithData = this.pagesWithData.without(reverted);
+    for (const { start, end } of reverted.within({ start: 0, end: this.size })) {
+      for (let page = start; page < end; page += PAGE_BYTES) {
+        const hasData = this.read(page, PAGE_BYTES).some((byte) => byte !== 0);
+        if (hasData) this.pagesWithData.add({ start: page, end: page + PAGE_BYTES });
+      }
+    }
   }
 
   /** Returns the pages that get their first data. */
@@ -183,6 +211,7 @@ export class StoredFile extends VolatileFile<Snapshot> {
     const [first, second] = this.records.splice(-2) as [WriteRecord, WriteRecord];
     this.records.push({
       ...second,
+      isAppend: first.isAppend,
       range: { start: first.range.start, end: second.range.end },
       newPages: [...first.newPages, ...second.newPages],
       changesLayout: first.changesLayout || second.changesLayout,

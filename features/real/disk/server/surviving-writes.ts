@@ -13,6 +13,7 @@
  */
 
 import { getOrCreate } from '../../../../core/base/util/maps.ts';
+import type { FileSystemRules } from '../../../../core/result/result.ts';
 import type { FileWrite } from '../../../../core/simulator/host/disk/content.ts';
 import { SECTOR_BYTES } from '../../../../core/simulator/host/disk/volatile-file.ts';
 import { type Extent, PAGE_BYTES, wholePages } from './extents.ts';
@@ -33,7 +34,7 @@ export interface UnsyncedWrite {
 
 export interface Survival {
   readonly committedUs: number;
-  readonly ordersAppends: boolean;
+  readonly fileSystem: FileSystemRules;
   /**
    * `least` keeps no data. `disorder` is the outcome that most often breaks a recovery: of the overwritten pages only
    * the last, and the whole size with half of the appended data.
@@ -54,20 +55,18 @@ interface Piece extends Data {
 export function survivingWrites(
   unsynced: readonly UnsyncedWrite[],
   sizeOnDisk: number,
-  { committedUs, ordersAppends, choice }: Survival,
+  { committedUs, fileSystem, choice }: Survival,
 ): FileWrite[] {
   const candidates = candidatesOf(unsynced, sizeOnDisk, committedUs);
   const resizeIndex = candidates.findLastIndex(({ kind }) => kind === 'size');
   const lastResize = candidates[resizeIndex];
   const sinceResize = candidates.slice(resizeIndex + 1).filter(isPiece);
-  const sizes = possibleSizes(
-    sinceResize,
-    lastResize?.kind === 'size' ? lastResize.size : sizeOnDisk,
-  );
+  const initialSize = lastResize?.kind === 'size' ? lastResize.size : sizeOnDisk;
+  const sizes = possibleSizes(sinceResize, initialSize, fileSystem);
 
   const isAtRisk = (write: Resize | Piece): write is Piece => isPiece(write) && !write.isSynced;
   const appended = new Set(
-    ordersAppends ? appendedPieces(sinceResize.filter(isAtRisk), sizes[0]!) : [],
+    fileSystem === 'ext4' ? appendedPieces(sinceResize.filter(isAtRisk), sizes[0]!) : [],
   );
   const overwritten = candidates.filter(isAtRisk).filter((piece) => !appended.has(piece));
   const lengths = new Map(pickSurvivors(overwritten, [...appended], choice));
@@ -112,10 +111,17 @@ function zerosAfter(offset: number, sizeBefore: number): Data {
   return { kind: 'data', offset, bytes: new Uint8Array(Math.max(0, end - offset)) };
 }
 
-/** In ascending order. The first is the least that is guaranteed. */
-function possibleSizes(pieces: readonly Piece[], initialSize: number): number[] {
+/**
+ * In ascending order. The first is the least that is guaranteed. If an unsynced write has already extended the file, ext4
+ * does not store the size for a later synced write to an old block. POSIX promises that it does.
+ */
+function possibleSizes(
+  pieces: readonly Piece[],
+  initialSize: number,
+  fileSystem: FileSystemRules,
+): number[] {
   const growing = pieces.filter(({ mayGrowFile }) => mayGrowFile);
-  const synced = growing.filter(({ isSynced }) => isSynced);
+  const synced = (fileSystem === 'ext4' ? growing : pieces).filter(({ isSynced }) => isSynced);
 
   const sizes = [synced.reduce((size, piece) => Math.max(size, endOf(piece)), initialSize)];
   for (const piece of growing) if (endOf(piece) > sizes.at(-1)!) sizes.push(endOf(piece));

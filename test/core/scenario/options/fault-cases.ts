@@ -190,6 +190,7 @@ export const FAULT_CASES: Readonly<Record<string, Cases>> = {
     dir: diskCase({ is: 'failing', dir: '/opt' }, saves()),
     free: diskCase({ is: 'full', free: '1MB' }, saves()),
     factor: diskCase({ is: 'slow', factor: 5_000 }, saves({ expect: { took: 'at least 5s' } })),
+    from: diskCase({ is: 'hung', from: 'rename' }, saves({ within: '10s' })),
   },
   clock: {
     host: clockCase({ offset: '1m' }, 60, 's2'),

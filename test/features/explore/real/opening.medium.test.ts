@@ -29,7 +29,7 @@ function observation(leaders: number): TrialOutput {
   } as unknown as TrialOutput;
 }
 
-async function search({ nemesis = {}, workload = {}, leaders = 1 } = {}) {
+async function search({ nemesis = {}, workload = {}, leaders = 1, disk = {} } = {}) {
   const operations = {
     get: { run: 'echo ${{ key }}' },
     put: { run: 'echo ${{ key }} ${{ value }}' },
@@ -43,6 +43,7 @@ async function search({ nemesis = {}, workload = {}, leaders = 1 } = {}) {
   };
   const cluster = {
     network: { isolated: true },
+    disk,
     programs: { Db },
     hosts: { 's[1:3]': { roles: 'Db' } },
   };
@@ -136,3 +137,22 @@ test('with an accepted cause, no swarm storm can hide another failure behind it'
   const { subject } = await search({ nemesis });
   expect(new StormGenerator(subject).next(new RandomStream(1, 'a'), true).isSwarm).toBeUndefined();
 });
+
+test.each<[object, object, string[]]>([
+  [{}, {}, ['hung', 'torn', 'hung', 'torn', 'hung from rename', 'plain']],
+  [{}, { except: ['disk'] }, ['torn', 'torn']],
+  [{}, { kinds: ['disk', 'power-off'], faults: 5 }, ['failing', 'plain']],
+  [{ 'relies-on-syncfs': true }, {}, []],
+])(
+  'with isolated disks, %o and %o, aimed power failures follow in the first storm',
+  async (disk, nemesis, aimed) => {
+    const { storms } = await search({ disk: { isolated: true, ...disk }, nemesis });
+
+    const faults = storms[0]!.actions.flatMap(({ step: { fault, is, from, torn } }) => {
+      if (fault === 'disk') return from ? `${is} from ${from}` : String(is);
+      if (fault === 'power-off') return torn ? 'torn' : 'plain';
+      return [];
+    });
+    expect(faults).toEqual(['plain', 'plain', 'plain', ...aimed]);
+  },
+);

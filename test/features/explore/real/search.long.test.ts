@@ -224,7 +224,8 @@ test.skipIf(lacksDisks).concurrent(
     const { code, findings } = await project.explore('a.yaml', '--allow-commands', '--bail');
 
     expect(code).toBe(1);
-    expect(findings[0]!.realFaults!.join()).toMatch(/s1 lost \d+ B of set/);
+    expect(findings[0]!.realFaults!.join()).toMatch(/s1 lost .*\d+ B of set/);
+    expect(findings[0]!.reasons.join()).toContain('syncfs');
   },
   300_000,
 );

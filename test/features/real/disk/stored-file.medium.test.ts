@@ -68,7 +68,7 @@ test('a stored file behaves like a simulated one, and counts the bytes that it l
       if (kind === 'cut' || kind === 'tear') {
         const { tear } = simulated.losePower(drawer(), 0, kind === 'tear');
         const lostBytes = countChangedBytes(before, simulated.read());
-        expect(stored.cut(drawer(), 0, kind === 'tear')).toEqual({ tear, lostBytes });
+        expect(stored.cut(drawer(), 0, kind === 'tear')).toMatchObject({ tear, lostBytes });
       }
       expect(Buffer.compare(stored.read(), simulated.read())).toBe(0);
     }

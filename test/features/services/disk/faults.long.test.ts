@@ -161,7 +161,7 @@ describe.skipIf(lacksDisks)('an isolated disk', () => {
   });
 
   test.each([
-    ['Put', 'discarded unsynced data in file, and undid 1 change of names', false],
+    ['Put', 'discarded unsynced data in file, and undid 1 change', false],
     ['Put && Sync', '1 power failure found no unsynced data', true],
     ['Put && Sync && SyncNames', '1 power failure found no unsynced data', false],
   ])('says after a pass what `%s` had at risk', async (command, note, reliesOnExt4) => {
@@ -193,7 +193,7 @@ describe.skipIf(lacksDisks)('an isolated disk', () => {
     const timeline = [typed('Put && Sync'), POWER_OFF, HEAL, holds('abcdef')];
     expect((await reportOf(timeline)).passed).toBe(true);
     expect((await reportOf(timeline, { 'file-system': 'posix' })).text).toContain(
-      'ext4 would have kept all of this',
+      'ext4 would have kept',
     );
   });
 

@@ -110,6 +110,27 @@ describe('faulty disks', () => {
     });
   });
 
+  test('with `from: rename`, it hangs only after a rename', async () => {
+    const renamer = program('renamer', async (sys) => {
+      await sys.sleep(1_000);
+      sys.disk.write('/a', 'a');
+      await sys.disk.rename('/a', '/b');
+      sys.observe('test/renamed', {});
+    });
+    const script = async (at: Stage) => {
+      at.control('m1', { verb: 'disk', fault: { kind: 'hung', from: 'rename' } });
+      at.start('m1', 'syncer');
+      at.start('m1', 'renamer');
+      await at.until(() => at.events('test/renamed')[0]);
+      const syncCount = at.events('test/synced').length;
+      await at.sleep(60_000);
+
+      expect(syncCount).toBeGreaterThan(10);
+      expect(at.events('test/synced')).toHaveLength(syncCount);
+    };
+    await simulate({ hosts: ['m1'], programs: [syncer, renamer], script });
+  });
+
   test('a failing disk fails fsync and permanently loses its dirty data', async () => {
     await syncing(async (at) => {
       at.control('m1', { verb: 'disk', fault: { kind: 'failing' } });

@@ -29,6 +29,11 @@ export class ModelDisk {
     return this;
   }
 
+  failSync(path: string): this {
+    this.disk.beginSync(this.inodeAt(path), false)(true);
+    return this;
+  }
+
   wait(ms: number): this {
     this.nowUs += ms * 1_000;
     return this;

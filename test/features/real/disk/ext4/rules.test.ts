@@ -118,7 +118,8 @@ describe('names', () => {
     [{}, 4_900, OLD],
     [{}, 5_100, {}],
     [{ writeBack: 1e6 }, 1_100, {}],
-    [{ writeBack: 'never' }, 1e6, OLD],
+    [{ writeBack: 'never' }, 5_100, {}],
+    [{ ...POSIX, writeBack: 'never' }, 1e6, OLD],
     [POSIX, 34_000, OLD],
     [POSIX, 36_000, {}],
   ])('with %o, a removal %i ms ago leaves %o', (options, ms, state) => {
@@ -229,7 +230,61 @@ test('a write with O_DSYNC syncs only its own pages', () => {
     ).toEqual({ f: '4×9 1×4991' });
 });
 
+test('under POSIX, it is kept even if an unsynced write has extended the file', () => {
+  const model = withFile(9, POSIX).run(['write', 'f', 20_000, 9], ['write O_SYNC', 'f', 9, 9]);
+  expect(model.stateAfterCut()).toEqual({ f: '1×9 4×9' });
+});
+
+describe.each([{}, POSIX])('with %o, a failed fsync', (options) => {
+  test('keeps what O_SYNC has written', () => {
+    const model = withFile(9, options).run(['write', 'f', 0, 9], ['write O_SYNC', 'f', 4_096, 9]);
+    expect(model.failSync('f').stateAfterCut()).toEqual({ f: '1×9 0×4087 4×9' });
+  });
+
+  test('keeps a truncation', () => {
+    const model = withFile(9, options).run(['truncate', 'f', 3], ['write', 'f', 'end', 2]);
+    model.failSync('f').run(['write O_SYNC', 'f', 3, 1]);
+    expect(model.stateAfterCut()).toEqual({ f: '1×3 5×1' });
+  });
+});
+
+test('`relies-on-syncfs` keeps everything, even on a hung disk', () => {
+  const model = withFile(9, { reliesOnSyncfs: true });
+  model.disk.setFault({ kind: 'hung' }, 'id');
+  expect(model.run(...REPLACE).stateAfterCut()).toEqual({ f: '3×9' });
+});
+
+test('`torn` does not cut an overwrite within a sector', () => {
+  expect(withFile(48).run(['write', 'f', 24, 24]).stateAfterCut(true)).toEqual({ f: '1×24 3×24' });
+});
+
+test('a page that has lost an overwrite keeps its block, so the next one commits nothing', () => {
+  const model = withFile().run(['write', 'f', 0, 9]);
+  model.stateAfterCut();
+  expect(model.run(['mkdir', 'd'], ['write O_DSYNC', 'f', 0, 9]).stateAfterCut()).toEqual({
+    f: '5×9',
+  });
+});
+
 describe('the outcome', () => {
+  test('tells a tear that has kept everything from one that has found nothing', () => {
+    expect(
+      withFile()
+        .run(...REPLACE)
+        .disk.cut(true).hasKeptAll,
+    ).toBe(true);
+    expect(withFile().disk.cut(true).hasKeptAll).toBeUndefined();
+  });
+
+  test('names an undone truncation, and a rename that did not come', () => {
+    const { disk } = withFile().run(['truncate', 'f', 0]);
+    disk.setFault({ kind: 'hung', from: 'rename' }, 'id');
+    expect(disk.cut(false)).toMatchObject({
+      undone: [{ kind: 'truncation', path: 'f' }],
+      limits: ['no-rename'],
+    });
+  });
+
   test('names the undone changes, the lost pages, and what ext4 would have kept', () => {
     const { disk } = withFile(9, POSIX).run(
       ...REPLACE,
