@@ -183,6 +183,8 @@ export interface FileLoss {
   readonly lostBytes: number;
   /** The pages of 4 KiB with those bytes, counted from 0. Absent under the rules of the simulated disk. */
   readonly pages?: readonly { readonly first: number; readonly last: number }[];
+  /** Set if an fsync of the file had failed, which drops the data that it was to write. */
+  readonly hasFailedSync?: true;
   /** Set if only the rules of POSIX lose them. */
   readonly isKeptByExt4?: true;
 }

@@ -74,8 +74,12 @@ function missingCallFacts(cuts: readonly PowerCut[]): ReportFact[] {
 
   const losses = cuts.flatMap((cut) => cut.losses);
   const everything = [...losses, ...cuts.flatMap(({ undone = [] }) => undone)];
+  const dropped = losses.find(({ hasFailedSync }) => hasFailedSync);
   const texts = compact([
-    losses.length > 0 &&
+    dropped &&
+      msg`[report-failed-fsync] an fsync of ${dropped.path} had failed, and a later one does not write that data again`,
+    !dropped &&
+      losses.length > 0 &&
       msg`[report-fsync-keeps] a completed fsync or fdatasync of each file would have kept its data`,
     everything.length > 1 &&
       everything.every(({ isKeptByExt4 }) => isKeptByExt4) &&

@@ -157,9 +157,7 @@ export class HostDisk {
     const calledUs = this.journal.stamp();
 
     return (hasFailed) => {
-      if (hasFailed && this.settings.disk.fileSystem)
-        return file?.discardPages(file.dirtyCountAt(writeCount));
-      if (hasFailed) return file?.discardDirty(file.dirtyCountAt(writeCount));
+      if (hasFailed) return file && this.failSync(file, file.dirtyCountAt(writeCount), range);
 
       this.ageJournal();
       this.journal.sync(inode, calledUs, isDataOnly);
@@ -215,6 +213,20 @@ export class HostDisk {
     return new PowerFailure(parts, tears ? this.nextTear() : 'plain').strike();
   }
 
+  private failSync(file: StoredFile, count: number, range: Extent | undefined): void {
+    if (!this.settings.disk.fileSystem) return file.discardDirty(count);
+    // A failed write with `O_SYNC` has not touched other pages, so a later fsync must still find them.
+    if (range && !file.liesWithin(count, wholePages(range))) return;
+
+    file.discardPages(count);
+    this.commitUpToResize(file);
+  }
+
+  /** The journal is in order, so a truncation never survives without the changes of names before it. */
+  private commitUpToResize({ durableResizeUs }: StoredFile): void {
+    if (durableResizeUs > this.journal.committedUs) this.journal.commit(durableResizeUs);
+  }
+
   private nextTear(): Damage {
     const turn = this.settings.seed + this.tearCount++;
     return turn % 2 === 1 ? 'fixed-tear' : 'drawn-tear';
@@ -266,6 +278,7 @@ export class HostDisk {
     else if (atUs - inode.journalledUs >= TICK_US) inode.journalledUs = atUs;
 
     file.limitUnsyncedData();
+    this.commitUpToResize(file);
     this.dirtyFiles.add(file);
     inode.markModified();
   }

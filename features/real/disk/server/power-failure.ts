@@ -49,6 +49,7 @@ interface NamedCut extends FileCut {
   /** Negative if the file has become shorter. */
   readonly grownBytes: number;
   readonly isKeptByExt4: boolean;
+  readonly hasFailedSync: boolean;
 }
 
 type Paths = ReadonlyMap<Inode, string>;
@@ -150,11 +151,11 @@ export class PowerFailure {
   private cutFile(inode: Inode, path: string): NamedCut {
     const { fileSystem, journal } = this.parts;
     const file = inode.file!;
-    const sizeBefore = file.size;
+    const { size: sizeBefore, hasFailedSync } = file;
     const isKeptByExt4 = fileSystem === 'posix' && file.isSafeOnExt4(journal.committedUs);
 
     const cut = this.parts.charging(inode, () => this.loseWrites(file));
-    return { ...cut, inode, path, grownBytes: file.size - sizeBefore, isKeptByExt4 };
+    return { ...cut, inode, path, grownBytes: file.size - sizeBefore, isKeptByExt4, hasFailedSync };
   }
 
   private loseWrites(file: StoredFile): FileCut {
@@ -182,14 +183,20 @@ export class PowerFailure {
   }
 
   private describeLoss(cut: NamedCut): FileLoss {
-    const { path, lostBytes, lostPages, isKeptByExt4 } = cut;
+    const { path, lostBytes, lostPages, isKeptByExt4, hasFailedSync } = cut;
     if (!this.parts.fileSystem) return { path, lostBytes };
 
     const pages = lostPages.map(({ start, end }) => ({
       first: start / PAGE_BYTES,
       last: end / PAGE_BYTES - 1,
     }));
-    return { path, lostBytes, pages, ...(isKeptByExt4 && { isKeptByExt4 }) };
+    return {
+      path,
+      lostBytes,
+      pages,
+      ...(isKeptByExt4 && { isKeptByExt4 }),
+      ...(hasFailedSync && { hasFailedSync }),
+    };
   }
 
   private describeChange({ kind, atUs, entries }: NameChange, paths: Paths): UndoneChange {

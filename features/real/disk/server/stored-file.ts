@@ -39,6 +39,7 @@ export class StoredFile extends VolatileFile<Snapshot> {
   /** The latest writes, which include all unsynced ones. */
   private readonly records: WriteRecord[] = [];
   private bytesInWrites = 0;
+  private lastSyncedResizeUs = 0;
   /** A write to any other page changes the file's map of blocks, even if `fallocate` has reserved the space. */
   private pagesWithData = new Extents();
   /** Set if the last write has ended with the rest of a page. */
@@ -55,6 +56,16 @@ export class StoredFile extends VolatileFile<Snapshot> {
   /** The time of the last unsynced write of which some pages were synced, or else 0. */
   get syncedUs(): number {
     return this.unsyncedRecords.findLast(({ syncedPages }) => syncedPages.length > 0)?.atUs ?? 0;
+  }
+
+  /** When the latest truncation that is on the disk was made, or else 0. */
+  get durableResizeUs(): number {
+    this.forgetSyncedWrites();
+    return this.lastSyncedResizeUs;
+  }
+
+  get hasFailedSync(): boolean {
+    return this.hasLost;
   }
 
   override write(write: FileWrite, dueUs: number, atUs = 0): void {
@@ -101,16 +112,20 @@ export class StoredFile extends VolatileFile<Snapshot> {
     return Math.max(0, this.dirtyCount - (this.writeCount - writeCount));
   }
 
+  /** Whether the first `count` unsynced writes have no data outside these pages. */
+  liesWithin(count: number, { start, end }: Extent): boolean {
+    return this.unsyncedRecords
+      .slice(0, count)
+      .every(({ range }) => lengthOf(range) === 0 || (range.start >= start && range.end <= end));
+  }
+
   /** Makes only some pages of the first `count` unsynced writes durable, and the truncations among them. */
   syncPages(count: number, pages: Extent): void {
-    const records = this.unsyncedRecords.slice(0, count);
-    const isCovered = ({ range }: WriteRecord) =>
-      lengthOf(range) === 0 || (range.start >= pages.start && range.end <= pages.end);
-    if (records.every(isCovered)) return this.sync(count);
+    if (this.liesWithin(count, pages)) return this.sync(count);
 
     // This limits the length of the list, which each such call has to scan.
     this.separateDurable();
-    for (const { range, syncedPages } of records)
+    for (const { range, syncedPages } of this.unsyncedRecords.slice(0, count))
       if (range.start < pages.end && range.end > pages.start) syncedPages.push(pages);
   }
 
@@ -220,8 +235,10 @@ export class StoredFile extends VolatileFile<Snapshot> {
 
   private forgetSyncedWrites(): void {
     const syncedCount = this.records.length - this.dirtyCount;
-    for (const { range } of this.records.splice(0, syncedCount))
+    for (const { range, atUs } of this.records.splice(0, syncedCount)) {
       this.bytesInWrites -= lengthOf(range);
+      if (lengthOf(range) === 0) this.lastSyncedResizeUs = atUs;
+    }
   }
 }
 

@@ -717,6 +717,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'report-directory-sync-keeps': '{1}；对 {2} 调用 fsync 本可以保住它',
   'report-kept-by-ext4': '{1}（ext4 会保住它）',
   'report-fsync-keeps': '对每个文件完成一次 fsync 或 fdatasync，本可以保住其数据',
+  'report-failed-fsync': '对 {1} 的一次 fsync 曾经失败，之后的 fsync 不会重新写入那些数据',
   'report-only-posix': 'ext4 会保住以上全部内容；只有在 `file-system: posix` 下才会丢失',
   'report-unseen-syncfs':
     'Quorate 看不到 `sync` 和 `syncfs`；如果服务依赖它们，请在 `disk` 下设置 `relies-on-syncfs: true`',

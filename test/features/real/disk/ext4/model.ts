@@ -3,6 +3,7 @@
 import { constants } from 'node:fs';
 import type { ClusterModel } from '../../../../../core/scenario/model.ts';
 import type { BlobStore } from '../../../../../features/real/disk/server/blob-store.ts';
+import type { Extent } from '../../../../../features/real/disk/server/extents.ts';
 import { HostDisk } from '../../../../../features/real/disk/server/host-disk.ts';
 import type { Inode } from '../../../../../features/real/disk/server/inode.ts';
 import type { Place } from '../../../../../features/real/disk/server/name-change.ts';
@@ -29,8 +30,8 @@ export class ModelDisk {
     return this;
   }
 
-  failSync(path: string): this {
-    this.disk.beginSync(this.inodeAt(path), false)(true);
+  failSync(path: string, range?: Extent): this {
+    this.disk.beginSync(this.inodeAt(path), false, range)(true);
     return this;
   }
 

@@ -248,6 +248,21 @@ describe.each([{}, POSIX])('with %o, a failed fsync', (options) => {
   });
 });
 
+test('a failed write with O_SYNC drops no other pages', () => {
+  const model = withFile(5_000).run(['write', 'f', 0, 9], ['write', 'f', 4_096, 9]);
+  model.failSync('f', { start: 4_096, end: 4_105 }).run(['fsync', 'f']);
+  expect(model.stateAfterCut().f).toMatch(/^3×9 /);
+});
+
+test.each<[string, (model: ModelDisk) => unknown]>([
+  ['a failed fsync', (model) => model.failSync('f')],
+  ['early write-back', (model) => model.run(...Array(1_001).fill(['write', 'f', 'end', 1]))],
+])('a truncation that survives by %s takes the earlier names with it', (_, makeDurable) => {
+  const model = withFile().run(['mkdir', 'd'], ['truncate', 'f', 0]);
+  makeDurable(model);
+  expect(model.stateAfterCut()).toHaveProperty('d');
+});
+
 test('`relies-on-syncfs` keeps everything, even on a hung disk', () => {
   const model = withFile(9, { reliesOnSyncfs: true });
   model.disk.setFault({ kind: 'hung' }, 'id');
@@ -283,6 +298,11 @@ describe('the outcome', () => {
       undone: [{ kind: 'truncation', path: 'f' }],
       limits: ['no-rename'],
     });
+  });
+
+  test('says that a failed fsync has dropped the data', () => {
+    const { disk } = withFile().run(['write', 'f', 'end', 9]).failSync('f').run(['fsync', 'f']);
+    expect(disk.cut(false).losses).toMatchObject([{ path: 'f', hasFailedSync: true }]);
   });
 
   test('names the undone changes, the lost pages, and what ext4 would have kept', () => {
