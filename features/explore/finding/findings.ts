@@ -345,7 +345,10 @@ export class FindingCollector {
 
     return {
       ...finding,
-      ...(failure && { reasons: failureReasons(failure), history: failure.history }),
+      ...(failure && {
+        reasons: failureReasons(failure, result.realProcesses?.powerCuts),
+        history: failure.history,
+      }),
       ...(trialWithFix &&
         !trialWithFix.result.interrupted && { isCured: trialWithFix.result.passed }),
     };
