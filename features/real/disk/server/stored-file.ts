@@ -14,6 +14,8 @@ import {
 
 /** Unsynced data can take memory. Beyond this much in one file, the older half of its writes is written back early. */
 const MAX_UNSYNCED_BYTES = 256 * 1_024 * 1_024;
+/** The parts of one call follow each other at once. A later write must not be written back with an earlier one. */
+const MAX_GAP_IN_WRITE_US = 1_000_000;
 
 interface WriteRecord extends Omit<UnsyncedWrite, 'write'> {
   /** Empty for a truncation. */
@@ -90,7 +92,8 @@ export class StoredFile extends VolatileFile<Snapshot> {
    * two parts are joined again here, since `torn` must halve the whole record.
    */
   writeFromKernel(write: FileWrite, dueUs: number, atUs = 0): boolean {
-    const isSecondPart = write.kind === 'data' && write.offset === this.filledPageEnd;
+    const isAtOnce = atUs - (this.records.at(-1)?.atUs ?? 0) <= MAX_GAP_IN_WRITE_US;
+    const isSecondPart = isAtOnce && write.kind === 'data' && write.offset === this.filledPageEnd;
     this.write(write, dueUs, atUs);
     this.filledPageEnd = pageEndFilledBy(write);
 

@@ -248,6 +248,12 @@ describe.each([{}, POSIX])('with %o, a failed fsync', (options) => {
   });
 });
 
+test('an append is not written back with an older one that has filled a page', () => {
+  const model = withFile(4_000).run(['write', 'f', 'end', 96]).wait(34_900);
+  model.run(['write', 'f', 'end', 500]).wait(200);
+  expect(model.stateAfterCut()).toEqual({ f: '1×4000 3×96' });
+});
+
 test('a failed write with O_SYNC drops no other pages', () => {
   const model = withFile(5_000).run(['write', 'f', 0, 9], ['write', 'f', 4_096, 9]);
   model.failSync('f', { start: 4_096, end: 4_105 }).run(['fsync', 'f']);
