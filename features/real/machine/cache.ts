@@ -1,11 +1,13 @@
 /** The per-user cache of downloaded and built software. Each folder is named after a hash of its inputs. */
 
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
-import { homedir } from 'node:os';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { homedir, hostname } from 'node:os';
 import { join } from 'node:path';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { CACHE_DIRECTORY_MODE } from '../../../core/workers/user-cache.ts';
+
+const DRAFT_NAME = /\.draft-(.+)-(\d+)-\w+$/;
 
 export function cacheDirectory(name: string, inputs: unknown): string {
   const hash = createHash('sha256').update(JSON.stringify(inputs)).digest('hex').slice(0, 12);
@@ -19,21 +21,53 @@ export async function createDirectoryOnce(
   make: (draft: string) => Promise<void>,
 ): Promise<void> {
   if (existsSync(directory)) return;
-  const draft = createTempDirectory(directory);
-  try {
+  await withDraft(directory, async (draft) => {
     await make(draft);
-    if (!existsSync(directory)) renameSync(draft, directory);
+    try {
+      renameSync(draft, directory);
+    } catch (error) {
+      if (!existsSync(directory)) throw error;
+    }
+  });
+}
+
+/** Lends `work` an empty folder beside `directory`. @throws QuorateError real/no-cache */
+export async function withDraft<T>(
+  directory: string,
+  work: (draft: string) => Promise<T>,
+): Promise<T> {
+  const draft = createDraft(directory);
+  try {
+    return await work(draft);
   } finally {
     rmSync(draft, { recursive: true, force: true });
   }
 }
 
-function createTempDirectory(directory: string): string {
+function createDraft(directory: string): string {
   const cache = join(directory, '..');
   try {
     mkdirSync(cache, { recursive: true, mode: CACHE_DIRECTORY_MODE });
-    return mkdtempSync(`${directory}.draft-`);
+    removeAbandonedDrafts(cache);
+    return mkdtempSync(`${directory}.draft-${hostname()}-${process.pid}-`);
   } catch (error) {
     throw new QuorateError('real/no-cache', { cache, why: (error as Error).message });
+  }
+}
+
+/** An interrupted run leaves its draft behind. Several machines may share a cache, and a pid means nothing on another. */
+function removeAbandonedDrafts(cache: string): void {
+  for (const name of readdirSync(cache)) {
+    const [, machine, pid] = DRAFT_NAME.exec(name) ?? [];
+    if (machine === hostname() && !isRunning(Number(pid)))
+      rmSync(join(cache, name), { recursive: true, force: true });
+  }
+}
+
+function isRunning(pid: number): boolean {
+  try {
+    return process.kill(pid, 0);
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'EPERM';
   }
 }
