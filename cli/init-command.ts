@@ -29,13 +29,14 @@ import {
 import { installation } from './install-commands.ts';
 import { installSpecifier } from './install-specifier.ts';
 import { CommandOutput } from './output/command-output.ts';
+import { printProgress } from './output/progress-line.ts';
 import { type Replacement, relativeToCwd, templateFiles, writeScaffold } from './scaffold.ts';
 import {
   findSchemaDirectory,
   type SchemaDirectory,
   withSchemaDirectory,
 } from './schema-directory.ts';
-import { printProgress, printSaveCommands } from './source-argument.ts';
+import { printSaveCommands } from './source-argument.ts';
 
 export interface InitFlags extends SharedFlags {
   readonly plugin?: string;

@@ -6,6 +6,7 @@ import { type ImportProblems, isUrl, withoutCredentials } from '../features/impo
 import { besideProject, withOwnProject } from '../features/trials/project.ts';
 import { readUserCluster, type UserCluster } from '../features/trials/target.ts';
 import { sanitizeLine } from '../report/text/clean.ts';
+import { printProgress } from './output/progress-line.ts';
 
 /**
  * @param otherSide the argument for the other side of a change
@@ -40,10 +41,6 @@ export function splitSources(paths: readonly string[]): [first: string[], rest: 
   const firstFile = paths.findIndex((path) => !isUrl(path));
   const count = firstFile < 0 ? paths.length : Math.max(1, firstFile);
   return [paths.slice(0, count), paths.slice(count)];
-}
-
-export function printProgress(step: string): void {
-  process.stderr.write(`     ... ${step}\n`);
 }
 
 export function printSaveCommands({ saveCommands }: Pick<UserCluster, 'saveCommands'>): void {

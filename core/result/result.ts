@@ -46,6 +46,8 @@ export interface ScenarioResult {
     readonly commands?: readonly RealCommand[];
     /** Of the programs that declare a `version`. Absent if there are none. */
     readonly versions?: readonly ProgramVersion[];
+    /** Of the programs that have an `image`. Absent if there are none. */
+    readonly images?: readonly ProgramImage[];
     readonly faults?: readonly RealFault[];
     /** Only with an isolated disk. Earliest first. */
     readonly powerCuts?: readonly PowerCut[];
@@ -126,6 +128,14 @@ export interface ProgramVersion {
   readonly version: string;
   /** The line of output that has the version. */
   readonly line: string;
+}
+
+export interface ProgramImage {
+  readonly program: string;
+  /** The name or path in the cluster file. */
+  readonly image: string;
+  /** The digest of the image's configuration, such as `sha256:4f1d…`. */
+  readonly id: string;
 }
 
 export interface RealFault {

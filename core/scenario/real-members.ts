@@ -7,7 +7,7 @@
  */
 
 import { QuorateError } from '../base/errors/quorate-error.ts';
-import type { CommandPlan, ProgramPlan } from '../plugin/declarations/programs.ts';
+import type { CommandPlan, ImagePlan, ProgramPlan } from '../plugin/declarations/programs.ts';
 import type { Registry } from '../plugin/loading/registry.ts';
 import type { Selector } from '../plugin/matchers/selector.ts';
 import type { ClusterModel } from './cluster-model.ts';
@@ -17,6 +17,16 @@ export type CommandProgram = ProgramPlan & { readonly command: CommandPlan };
 
 export function commandPrograms({ programs = [] }: ClusterModel): CommandProgram[] {
   return programs.filter((program): program is CommandProgram => program.command !== undefined);
+}
+
+export type ImageProgram = CommandProgram & { readonly command: { readonly image: ImagePlan } };
+
+export function hasImage(program: ProgramPlan): program is ImageProgram {
+  return program.command?.image !== undefined;
+}
+
+export function imagePrograms({ programs = [] }: ClusterModel): ImageProgram[] {
+  return programs.filter(hasImage);
 }
 
 /** @throws QuorateError services/unsupported, which says that `what` cannot use this cluster */

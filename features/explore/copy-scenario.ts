@@ -5,6 +5,7 @@ import { toPosixPath } from '../../core/base/util/paths.ts';
 import { formatDuration } from '../../core/plugin/values/duration.ts';
 import type { SourceNode } from '../../core/plugin/values/source.ts';
 import { drawStep } from '../../core/scenario/drawn-durations.ts';
+import { isImageName } from '../../core/scenario/image-references.ts';
 import { DISK_FILES } from '../../core/scenario/load/disk-files.ts';
 import { findPackagedCluster } from '../../core/scenario/load/packaged-clusters.ts';
 import type { Step } from '../../core/scenario/model.ts';
@@ -18,7 +19,10 @@ import type { Plain, StormAction } from './storm/storm.ts';
 
 /** Matches the space-joined YAML key paths in a scenario whose single-line values are file paths. */
 const KEY_WITH_PATH =
-  /^cluster( extends| source)?$|^cluster( hosts \S+)? conf( \S+)?$|^cluster programs \S+ (script|cwd)$| use$/;
+  /^cluster( extends| source)?$|^cluster( hosts \S+)? conf( \S+)?$|^cluster programs \S+ (script|cwd|dotenv)$|^cluster programs \S+( hosts \S+)? env-file$| use$/;
+/** Here a value is a path, or begins with one, only if it has that form. */
+const KEY_OF_IMAGE = /^cluster programs \S+ image$/;
+const KEY_OF_VOLUME = /^cluster programs \S+( hosts \S+)? volumes$/;
 
 /** Returns `path` as it should be written in a file in `directory`. */
 export function portablePath(directory: string, path: string): string {
@@ -44,6 +48,8 @@ export function copyScenarioSection(directory: string, node: SourceNode, section
     const isPath =
       KEY_WITH_PATH.test(keyPath) ||
       isModelFile ||
+      (KEY_OF_IMAGE.test(keyPath) && !isImageName(text, dirname(at.file), DISK_FILES)) ||
+      (KEY_OF_VOLUME.test(keyPath) && text.startsWith('.')) ||
       (keyPath === 'cluster plugins' && text.startsWith('.'));
     if (!isPath || text.includes('\n') || isClusterName(text)) return text;
     if (block) return `${text}\n`;

@@ -2,6 +2,7 @@
 
 import type { SubstitutedRelease } from '../../core/plugin/declarations/releases.ts';
 import type { ShownOperation } from '../../core/result/failure.ts';
+import type { ProgramImage } from '../../core/result/result.ts';
 import type { UnconfirmedRelease } from '../../core/result/unconfirmed-release.ts';
 import type { ConfEdit } from '../../core/stdlib/formats/conf-edit.ts';
 import type { Shard } from '../../report/reporter.ts';
@@ -91,6 +92,8 @@ export interface StormFinding {
   readonly logsError?: string | undefined;
   /** What each fault did in that run, with its victims and its times of day. */
   readonly realFaults?: readonly string[] | undefined;
+  /** The container images of that run. */
+  readonly images?: readonly ProgramImage[] | undefined;
   /** If the service did not return during a fault: the roles that the fault hit, and why each could lose a daemon. */
   readonly spares?: readonly RoleWithSpare[] | undefined;
   /** Set if the finding is a note, so that `scenario` fails only from this strict level on. */

@@ -97,6 +97,7 @@ class StartMonitor {
   private readonly postponed: { readonly exit: TraceRecord; readonly reason: FailureReason }[] = [];
   /** The path of the current step if it is a plugin's setup step, and undefined during any other step. */
   private startingStep: string | undefined;
+  private isInSetup = false;
   private hasActed = false;
 
   constructor(
@@ -105,6 +106,7 @@ class StartMonitor {
   ) {}
 
   onStepBegin(step: Step, { setup, path }: StepScope): void {
+    this.isInSetup = Boolean(setup);
     this.startingStep = setup && isPluginSpan(step.at) ? path : undefined;
     this.hasActed ||= this.startingStep === undefined && isAction(step);
   }
@@ -134,17 +136,24 @@ class StartMonitor {
   }
 
   onCrash(record: RecordOf<'node/crashed'>): void {
-    const endUs = this.probationEndsUs.get(processOf(record));
-    if (endUs === undefined || this.startingStep !== undefined) return;
+    if (this.startingStep !== undefined || !this.isFailedStart(record)) return;
 
     const { role, status } = record.data;
-    // After a step has acted, an exit may be the very reaction that the scenario tests.
-    const isOnProbation = !this.hasActed && record.time <= endUs;
-    if (!isOnProbation && !CANNOT_RUN.includes(Number(status))) return;
-
     const { view } = this.runner;
     const message = msg`[member-did-not-start] ${String(role)} on ${view.hostOf(record.lane)} exited with status ${String(status)} instead of starting`;
     this.failOrPostpone(this.programNamed(role)!, record, message);
+  }
+
+  private isFailedStart(crash: RecordOf<'node/crashed'>): boolean {
+    const { role, status } = crash.data;
+    // A converted Compose file starts its members in a stage of its own, to keep their order.
+    if (this.isInSetup && this.programNamed(role)?.command.image) return true;
+
+    const endUs = this.probationEndsUs.get(processOf(crash));
+    if (endUs === undefined) return false;
+    // After a step has acted, an exit may be the very reaction that the scenario tests.
+    const isOnProbation = !this.hasActed && crash.time <= endUs;
+    return isOnProbation || CANNOT_RUN.includes(Number(status));
   }
 
   async awaitProbations(): Promise<void> {
@@ -166,13 +175,15 @@ class StartMonitor {
     message: Text,
     hint?: Text,
   ): void {
+    const isUserChosen = command.image && command.image.user === undefined;
+    const userHint = msg`[one-user-in-image] If it failed to change its user or a file's owner, set \`user\` to the user that runs the service: a container has only one here.`;
     const reason = {
       kind: 'expectation',
       message,
       at: command.at,
       step: this.startingStep,
       about: exit,
-      hint,
+      hint: hint ?? (isUserChosen ? userHint : undefined),
     };
 
     const hasRun = !CANNOT_RUN.includes(Number(exit.data.status ?? exit.data.code));

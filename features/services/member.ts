@@ -17,6 +17,7 @@ import type { StartRequest } from '../../core/simulator/host/outside/stand-ins.t
 import { withoutRemovedVariables } from '../../core/simulator/host/process/start-changes.ts';
 import { listenOnLoopback } from '../serve/listen.ts';
 import type { Input, Launch, Poll } from './keeper/protocol.ts';
+import { textsWithPlaceholders } from './placeholders.ts';
 
 export interface Member {
   readonly host: string;
@@ -28,13 +29,11 @@ export interface Member {
   ports: ReadonlyMap<string, number>;
 }
 
-export function launchOf(
-  program: ProgramPlan,
-  member: Member,
-  request: StartRequest,
-  inheritedEnv: NodeJS.ProcessEnv,
-): Launch {
-  const { host, connectString, directory, dataDirectory, ports } = member;
+/** Returns a function that fills in the placeholders of a text. */
+export function placeholderFiller(
+  { host, connectString, directory, dataDirectory, ports }: Member,
+  dotenv: Readonly<Record<string, string>> = {},
+): (text: string) => string {
   const values: Record<string, string> = {
     host,
     dir: directory,
@@ -42,11 +41,25 @@ export function launchOf(
     zookeeper: connectString,
   };
 
-  const fill = (text: string) =>
-    expandPlaceholders(text, (name, field = '') =>
-      name === 'port' ? String(ports.get(field)) : values[name]!,
-    );
+  return (text) =>
+    expandPlaceholders(text, (name, field = '') => {
+      if (name === 'port') return String(ports.get(field));
+      return name === 'dotenv' ? dotenv[field]! : values[name]!;
+    });
+}
 
+interface LaunchOptions {
+  readonly inheritedEnv: NodeJS.ProcessEnv;
+  readonly fill?: (text: string) => string;
+}
+
+export function launchOf(
+  program: ProgramPlan,
+  member: Member,
+  request: StartRequest,
+  { inheritedEnv, fill = placeholderFiller(member) }: LaunchOptions,
+): Launch {
+  const { host, directory, dataDirectory } = member;
   const { line, cwd, files, writeFiles, stop, poll } = program.command!;
   const { args, env } = startSettings(program, host, request.change);
   const baseEnv = { ...inheritedEnv, ...mapValues(env, (value) => value && fill(value)) };
@@ -70,7 +83,7 @@ export function launchOf(
  * Adds the variables that a step sets. In PATH, the simulated host's directories, which the step needs to find the
  * program, are replaced with the real process's PATH.
  */
-function withTypedVariables(
+export function withTypedVariables(
   defaults: Readonly<Record<string, string>>,
   { host, env }: StartRequest,
 ): Record<string, string> {
@@ -110,16 +123,8 @@ export async function choosePorts(
   taken: Set<number>,
   earlier?: Member['ports'],
 ): Promise<Member['ports']> {
-  const { line, files, poll } = program.command!;
-  const { args, env } = startSettings(program, host, change);
-  const portPlaceholders = [
-    line,
-    poll?.command ?? poll?.url,
-    ...args,
-    ...Object.values(env),
-    ...Object.values(files),
-  ]
-    .flatMap((text) => findPlaceholders(text ?? ''))
+  const portPlaceholders = textsWithPlaceholders(program, host, change)
+    .flatMap(findPlaceholders)
     .filter(({ name }) => name === 'port');
 
   const ports = new Map(earlier);

@@ -6,13 +6,21 @@
 import { isUtf8 } from 'node:buffer';
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
+import { globSync } from 'tinyglobby';
 import { describeFileError } from '../../core/base/errors/file-reason.ts';
 import { compact, unique } from '../../core/base/util/lists.ts';
-import { allSteps, type ScenarioModel } from '../../core/scenario/model.ts';
-import { type CommandProgram, commandPrograms } from '../../core/scenario/real-members.ts';
+import { allContainerLayers } from '../../core/plugin/declarations/programs.ts';
+import { allSteps, type ClusterModel, type ScenarioModel } from '../../core/scenario/model.ts';
+import {
+  type CommandProgram,
+  commandPrograms,
+  imagePrograms,
+} from '../../core/scenario/real-members.ts';
 import { isScript } from '../../report/redaction/readers/formats.ts';
+import { variableFilesOf } from './image/variable-files.ts';
 
 const MAX_FILE_MIB = 1;
+const MAX_FILES_PER_VOLUME = 100;
 export const STRING_LITERAL = /"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|`[^`]*`/g;
 
 const SOURCE_CODE = /\.([cm]?[jt]sx?|py|rb|pl|php|lua|go|java|kt|scala|clj|exs?|rs|c|cc|cpp|h)$/;
@@ -64,15 +72,39 @@ export function findNamedFiles(scenario: ScenarioModel): NamedFile[] {
     ...programs.flatMap(({ script, workload }) => [script, workload?.model]),
     ...plugins,
     ...secrets.map(({ file }) => file),
+    ...variableFilesOf(scenario.cluster),
+    ...volumeSourcesOf(scenario.cluster).flatMap(filesAt),
   ];
   for (const path of compact(declared).filter(isAbsolute)) visit(path, dirname(path));
 
   for (const program of commandPrograms(scenario.cluster)) {
-    const { cwd } = program.command;
+    // A process in an image sees none of the user's files but its volumes.
+    const { cwd, image } = program.command;
+    if (image) continue;
     const words = commandTexts(program, scenario).flatMap(shellWords);
     for (const path of resolveAll(words, [cwd])) visit(path, cwd);
   }
   return [...found.values()];
+}
+
+/** The user's files and directories that programs from images mount or copy. */
+export function volumeSourcesOf(cluster: ClusterModel): string[] {
+  const volumes = imagePrograms(cluster).flatMap(({ command: { image } }) =>
+    allContainerLayers(image).flatMap((layer) => layer.volumes),
+  );
+  return unique(volumes.flatMap(({ source }) => source ?? []));
+}
+
+/** A directory with more files is rather a whole project than a configuration. */
+function filesAt(path: string): string[] {
+  if (!statOf(path)?.isDirectory()) return [path];
+  const files = globSync('**', {
+    cwd: path,
+    dot: true,
+    absolute: true,
+    followSymbolicLinks: false,
+  });
+  return files.length <= MAX_FILES_PER_VOLUME ? files.sort() : [];
 }
 
 /** The program's own settings, and the steps and operations that start it. */

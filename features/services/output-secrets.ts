@@ -10,7 +10,9 @@ import { allSteps } from '../../core/scenario/model.ts';
 import { isDistinctive } from '../../report/redaction/find-secrets.ts';
 import { isMadeOfWords } from '../../report/redaction/readers/settings.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
+import { readVariables } from '../import/sources/env-file.ts';
 import type { RunReport } from '../run/run.ts';
+import { variableFilesOf } from './image/variable-files.ts';
 import { readNamedFile } from './named-files.ts';
 
 /** Variables whose names look like passwords, but which hold directories. */
@@ -20,9 +22,11 @@ const ANY_KEY = /(?<!(auth|deploy|encryption|licen[cs]e|master|signing|ssh)_?)ke
 
 /** The secrets in the environment that every real process inherits. */
 export function inheritedSecrets(): SecretMask {
-  const variables = Object.entries(process.env).filter(
-    ([name]) => !DIRECTORY_VARIABLES.includes(name),
-  );
+  return secretsOfVariables(Object.entries(process.env));
+}
+
+function secretsOfVariables(all: readonly (readonly [string, string | undefined])[]): SecretMask {
+  const variables = all.filter(([name]) => !DIRECTORY_VARIABLES.includes(name));
   const suspects = variables.flatMap(([name, value = '']) =>
     isSuspect(name, value) ? { secret: value } : [],
   );
@@ -34,7 +38,10 @@ export function declaredSecrets(scenario: ScenarioModel): SecretMask {
   const listed = (scenario.cluster.secrets ?? []).map(({ env, file }) => ({
     secret: (env && process.env[env]) ?? (file && readNamedFile(file)?.text),
   }));
-  return new SecretMask(suspectVariables(scenario), listed);
+  const inFiles = variableFilesOf(scenario.cluster).map((path) =>
+    secretsOfVariables([...readVariables(path, () => undefined)]),
+  );
+  return new SecretMask(suspectVariables(scenario), listed, ...inFiles);
 }
 
 function suspectVariables({ cluster, timeline }: ScenarioModel): SecretMask {

@@ -11,6 +11,7 @@ import type { ProgramPlan } from '../../core/plugin/declarations/programs.ts';
 import type { WallClock } from '../../core/result/wall-clock.ts';
 import type { ServedRunApi } from '../../core/runner/modes/served-controller.ts';
 import type { ClusterModel } from '../../core/scenario/model.ts';
+import { hasImage } from '../../core/scenario/real-members.ts';
 import {
   type ProcessRequest,
   type StartRequest,
@@ -24,7 +25,9 @@ import { RealTimeClock } from '../serve/real-time.ts';
 import { standInInput } from '../serve/recording.ts';
 import { MemberDisks } from './disk/member-disks.ts';
 import { inheritedEnvironment } from './environment.ts';
-import type { KeeperEvent, KeeperRequest } from './keeper/protocol.ts';
+import type { ClusterImages } from './image/cluster-images.ts';
+import { launchInImage } from './image/launch.ts';
+import type { KeeperEvent, KeeperRequest, Launch } from './keeper/protocol.ts';
 import { KeeperLink, type KeeperSpawner } from './keeper-link.ts';
 import { choosePorts, inputOf, launchOf, type Member } from './member.ts';
 import { IsolatedHosts } from './network/isolated-hosts.ts';
@@ -66,6 +69,7 @@ export class RealProcesses {
   constructor(
     private readonly cluster: ClusterModel,
     inputSource: number,
+    private readonly images: ClusterImages,
   ) {
     this.clock = new RealTimeClock(inputSource);
     this.pace = new ProcessPacer(this.clock);
@@ -162,7 +166,7 @@ export class RealProcesses {
       const member = this.members.get(name) ?? (await this.createMember(request));
       await this.assignPorts(request, program, member);
 
-      const launch = launchOf(program, member, request, inheritedEnvironment(this.cluster));
+      const launch = this.launchOf(program, member, request);
       const isMember = this.isMember(request);
       const address = this.addressOf(host);
       this.commands.add(program, request, launch, { isMember, address, atMs: nowUs / 1_000 });
@@ -175,6 +179,17 @@ export class RealProcesses {
       // Until its first real process, the cluster runs as fast as it can.
       if (isFirstProcess) this.clock.begin(nowUs);
     }, KEEPER_ALLOWANCE_US);
+  }
+
+  private launchOf(program: ProgramPlan, member: Member, request: StartRequest): Launch {
+    if (!hasImage(program))
+      return launchOf(program, member, request, {
+        inheritedEnv: inheritedEnvironment(this.cluster),
+      });
+
+    const hosted = this.images.onHost(program, request.host);
+    const runDirectory = this.network.directory;
+    return launchInImage(program, { hosted, request, member, runDirectory });
   }
 
   /**

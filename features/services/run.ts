@@ -12,6 +12,7 @@ import { type RunReport, runScenario } from '../run/run.ts';
 import { inputSourceId } from '../serve/read-recording.ts';
 import type { MemberPowerCut } from './disk/member-disks.ts';
 import { scanNamedFiles } from './file-secrets.ts';
+import { ClusterImages } from './image/cluster-images.ts';
 import { KeptOutput } from './kept-output.ts';
 import { MemberStates } from './member-states.ts';
 import {
@@ -75,7 +76,8 @@ export async function runWithCommands(
   if (process.platform === 'win32') throw new QuorateError('services/windows', {});
 
   const versions = await checkVersions(scenario.cluster);
-  const processes = new RealProcesses(scenario.cluster, inputSourceId(scenario, []));
+  const images = await ClusterImages.load(scenario.cluster);
+  const processes = new RealProcesses(scenario.cluster, inputSourceId(scenario, []), images);
   processes.output.onLines = (source, lines) => keptOutput?.add(source, lines);
   const members = new MemberStates();
   await processes.open(options.seed);
@@ -117,6 +119,7 @@ export async function runWithCommands(
       clock: processes.wallClock,
       commands: processes.commands.all,
       ...(versions.length > 0 && { versions }),
+      ...(images.results.length > 0 && { images: images.results }),
       faults: faults.results,
       ...(disks && { powerCuts: disks.powerCuts.map(toResult) }),
       ...(mayFail && { members: members.results }),

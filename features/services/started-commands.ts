@@ -1,5 +1,6 @@
 /** Remembers the command lines that a run has really started. */
 
+import { compact } from '../../core/base/util/lists.ts';
 import { SECRET_MASK } from '../../core/base/util/secret-names.ts';
 import { type ProgramPlan, startSettings } from '../../core/plugin/declarations/programs.ts';
 import { quoted } from '../../core/plugin/values/shell-words.ts';
@@ -50,7 +51,7 @@ function commandLineOf({ command, args, env }: Launch, declaredNames: readonly s
   const exports = declaredNames.flatMap((name) =>
     env[name] === undefined ? [] : exportOf(name, env[name]),
   );
-  return [...exports, [command.trimEnd(), ...args.map(quoted)].join(' ')].join('\n');
+  return [...exports, compact([command.trimEnd(), ...args.map(quoted)]).join(' ')].join('\n');
 }
 
 /** Hides a suspect such as `PAYMENT_KEY`, which no later mask would recognise. Those masks learn the other secrets from this line. */

@@ -40,6 +40,7 @@ import type { RunFlags } from '../../flags/run-flags.ts';
 import { ignoreConfiguredReporters } from '../../flags/selection-flags.ts';
 import { CommandOutput } from '../../output/command-output.ts';
 import { type DocumentFlags, openDocument } from '../../output/documents.ts';
+import { prepareImages } from '../../prepare-images.ts';
 import { SignalHandler } from '../../signal-handler.ts';
 import { saveFinding } from './output.ts';
 import { Progress } from './progress.ts';
@@ -77,7 +78,8 @@ export async function exploreCommand(
     throw new QuorateError('explore/not-one-file', { path });
 
   const loaded = await loadFile(path, flags);
-  const problems = loaded.problems.length > 0 ? loaded.problems : refusedCommands(loaded, flags);
+  const problems =
+    loaded.problems.length > 0 ? loaded.problems : await refusedCommands(loaded, flags);
   if (problems.length > 0)
     return new CommandOutput(flags.color).rejectFiles({ ...loaded, problems });
 
@@ -226,13 +228,15 @@ function hasRealProcesses(loaded: LoadedFiles): boolean {
   return commandsOf(loaded).length > 0;
 }
 
-function refusedCommands(loaded: LoadedFiles, flags: ExploreFlags): Problem[] {
+/** Also unpacks the images of commands that may run. */
+async function refusedCommands(loaded: LoadedFiles, flags: ExploreFlags): Promise<Problem[]> {
   const [program] = commandsOf(loaded);
   if (!program) return [];
   const { name, command } = program;
   if (flags.verifyDeterminism)
     return [problem('services/unsupported', { name, what: '`--verify-determinism`' }, command.at)];
-  return mayRunCommands(flags) ? [] : [problem('services/not-allowed', { name }, command.at)];
+  if (!mayRunCommands(flags)) return [problem('services/not-allowed', { name }, command.at)];
+  return prepareImages([...loaded.registries.keys()]);
 }
 
 function defaultRuns(loaded: LoadedFiles): number {

@@ -8,6 +8,7 @@ import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import { mayRunCommands } from '../../flags/allow-commands.ts';
 import { throwConflict } from '../../flags/conflict.ts';
 import type { RunFlags } from '../../flags/run-flags.ts';
+import { prepareImages } from '../../prepare-images.ts';
 import type { Selection } from '../../selection/selection.ts';
 import { toFlagName } from './settings.ts';
 
@@ -23,6 +24,15 @@ export function checkCommands(selection: Selection, flags: RunFlags): Selection 
     runs: selection.runs.filter((_, at) => refusals[at] === undefined),
     problems: [...selection.problems, ...uniqueBy(problems, (refusal) => JSON.stringify(refusal))],
   };
+}
+
+/** Unpacks the images of the selected runs. If one cannot be used, nothing runs. */
+export async function withImages(selection: Selection): Promise<Selection> {
+  const scenarios = selection.runs.map(({ scenario }) => scenario);
+  const clusters = scenarios.flatMap(({ skip, cluster }) => (skip === undefined ? cluster : []));
+  const problems = await prepareImages(clusters);
+  if (problems.length === 0) return selection;
+  return { ...selection, runs: [], problems: [...selection.problems, ...problems] };
 }
 
 /** @throws QuorateError command-line/together, if all the runs are simulated */

@@ -164,12 +164,24 @@ export const FILE_ERRORS = {
   },
   'cluster/script-or-command': {
     message: 'program `{name}` needs either `script` or `command`',
-    hint: 'Use `script` for a simulated Node program, or `command` for a real process. Only `command` takes `files`.',
+    hint: 'Use `script` for a simulated Node program, or `command` or `image` for a real process. Only a real process takes `files`.',
   },
   'cluster/http-without-port': {
     message:
       '`http` is forwarded to the port in the placeholder `port`, but the program never receives it',
     hint: 'Pass that placeholder in `command`, `args`, `env` or `files`, and listen there. `http` itself is the port on the simulated host, such as 8080.',
+  },
+  'cluster/needs-shell': {
+    message: 'a command in an image runs without a shell, so nothing would interpret `{text}`',
+    hint: "Put it in single quotes to pass it on as it is, or write `sh -c '…'` if the image has a shell.",
+  },
+  'cluster/no-such-source': {
+    message: '`{key}` names `{path}`, which does not exist',
+    hint: 'The path is relative to this file, and cannot contain placeholders.',
+  },
+  'cluster/image-without-isolation': {
+    message: 'a program from an image needs an isolated network',
+    hint: 'Add `network: { isolated: true }` to the cluster.',
   },
   'cluster/no-such-cwd': {
     message: '`{path}` is not a directory',

@@ -23,6 +23,34 @@ export const SERVICES_ERRORS = {
     message: '`{name}` needs version {needed} or later, but `{command}` reports {version}',
     hint: 'Install a later version, and put it first on the PATH.',
   },
+  'services/no-image': {
+    message: 'neither Docker nor Podman has the image `{image}`, and {path} does not exist',
+    hint: 'Quorate pulls nothing. Run `docker pull {image}`, or build the image. Without a container engine, run `{copy}`.',
+  },
+  'services/bad-image': {
+    message: 'cannot use the image `{image}`: {why}',
+    hint: 'Quorate reads an OCI layout, or an archive of one image from `docker save`, `podman save` or `skopeo copy`.',
+  },
+  'services/image-platform': {
+    message: 'the image `{image}` is for {found}, but this machine is {wanted}',
+    hint: 'Pull or build it with `--platform {wanted}`.',
+  },
+  'services/image-user': {
+    message: 'cannot choose the user of `{name}`: {why}',
+    hint: 'Only one user exists in a container here, and that user owns all files. Set `user` to the one that runs the service, by name or as `UID:GID`.',
+  },
+  'services/no-image-command': {
+    message: '`{name}` has nothing to run, because its image has no command',
+    hint: 'Set `command`.',
+  },
+  'services/unset-variable': {
+    message: '`{name}` uses the variable `{variable}`, which {path} does not set',
+    hint: 'Set it there, or correct its name.',
+  },
+  'services/no-overlay': {
+    message: 'cannot mount an image with a writable layer: {why}',
+    hint: 'This needs Linux 5.11 or later with overlayfs, and a TMPDIR on a local file system that is no overlay itself. In a container, point TMPDIR to a volume.',
+  },
   'services/endless-output': {
     message: '`{name}` on {host} printed more than {limit} within a minute',
     hint: 'Lower its log level, or redirect the output that no check needs to a file.',

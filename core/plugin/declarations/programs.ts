@@ -49,8 +49,9 @@ export function startSettings(
 
 /** `line` and the content of `files` may have placeholders, as may the program's `args` and `env`. */
 export interface CommandPlan {
-  /** A command line for `sh`. */
+  /** A command line for `sh`. With `image`, it is only what the user has written, and may be empty. */
   readonly line: string;
+  readonly image?: ImagePlan | undefined;
   /** The absolute path of the directory whose file has the command. */
   readonly cwd: string;
   /** The content of files, by their path in the scratch directory. */
@@ -63,6 +64,49 @@ export interface CommandPlan {
   /** The command line that prints the program's version, and the oldest version that works. */
   readonly version?: { readonly command: string; readonly atLeast: string | undefined };
   readonly at: Span;
+}
+
+/** The container image from which a real process runs. All paths on the user's machine are absolute. */
+export interface ImagePlan extends ContainerSettings {
+  /** As the user has written it. */
+  readonly reference: string;
+  /** Whether `reference` is a name such as `postgres:17`, and not a path. */
+  readonly isName: boolean;
+  /** The archive or OCI layout. For a name: where to look if no container engine has the image. */
+  readonly path: string;
+  /** The file with the values of `${{ dotenv.NAME }}`. */
+  readonly dotenv: string | undefined;
+  /** The words of the poll's `command`. */
+  readonly pollCommand: readonly string[] | undefined;
+  readonly hosts: Readonly<Record<string, ContainerSettings>>;
+}
+
+/** What overrides the image's own settings. A later layer adds to the lists of files and volumes, and replaces the rest. */
+export interface ContainerSettings {
+  readonly entrypoint: readonly string[] | undefined;
+  readonly command: readonly string[] | undefined;
+  /** `USER` or `USER:GROUP`, by name or number. */
+  readonly user: string | undefined;
+  readonly workdir: string | undefined;
+  readonly envFiles: readonly string[];
+  readonly volumes: readonly VolumePlan[];
+}
+
+export interface VolumePlan {
+  /** The path inside the container. */
+  readonly target: string;
+  /** The user's file or directory. Without it, the volume starts with the image's files. */
+  readonly source?: string | undefined;
+  readonly isReadOnly?: boolean | undefined;
+}
+
+/** Returns the settings of a program from an image on a host, lowest layer first. */
+export function containerLayers(image: ImagePlan, host: string): ContainerSettings[] {
+  return Object.hasOwn(image.hosts, host) ? [image, image.hosts[host]!] : [image];
+}
+
+export function allContainerLayers(image: ImagePlan): ContainerSettings[] {
+  return [image, ...Object.values(image.hosts)];
 }
 
 /** Asks a real process for its state. It has either `command` or `url`, which may have placeholders. */

@@ -15,16 +15,19 @@ import type { MapNode, ScalarNode, SourceNode } from '../../plugin/values/source
 import { plainContext, type ReadContext, type Type } from '../../plugin/values/type.ts';
 import type { Sources } from '../load/sources.ts';
 import { mayBeIsolated } from './isolated-network.ts';
+import { readImage } from './program-image.ts';
+import { scalarsIn } from './program-types.ts';
 import { entryOf } from './shape.ts';
 
 const PLACEHOLDERS = ['zookeeper', 'port', 'dir', 'data', 'host'];
-const KEYS_WITH_PLACEHOLDERS = ['command', 'args', 'env', 'files', 'hosts'];
+const KEYS_WITH_PLACEHOLDERS = ['command', 'entrypoint', 'args', 'env', 'files', 'hosts'];
 
 /** The context in which to read the values of a program with a `command`. */
-export function commandContext(reporter: ProblemSink): ReadContext {
+export function commandContext(reporter: ProblemSink, program: SourceNode): ReadContext {
+  const hasDotenv = program.kind === 'map' && entryOf(program, 'dotenv');
   return {
     ...plainContext(reporter),
-    bound: new Set(PLACEHOLDERS),
+    bound: new Set(hasDotenv ? [...PLACEHOLDERS, 'dotenv'] : PLACEHOLDERS),
     absent: (name) => didYouMean(name, PLACEHOLDERS) ?? placeholdersHint(),
   };
 }
@@ -68,6 +71,14 @@ export function readCommand(
     report(context, 'cluster/http-without-port', {}, http.keyAt);
 
   const files = readFiles(entryOf(program, 'files')?.value, context);
+  const imageNode = entryOf(program, 'image')?.value;
+  if (imageNode) {
+    const { at } = imageNode;
+    const [line] = scalarsIn(entryOf(program, 'command')?.value);
+    const image = readImage(program, context);
+    return { line: line?.text ?? '', image, cwd: context.sources.directoryOf(at.file), files, at };
+  }
+
   const commandNode = entryOf(program, 'command')!.value;
   if (commandNode.kind !== 'scalar') return undefined;
 
@@ -93,17 +104,18 @@ function readFiles(files: SourceNode | undefined, reporter: ProblemSink): Comman
 }
 
 /**
- * Reports misused launch placeholders: a field on any name but `port`, or any use in a value that is not expanded at
+ * Reports misused launch placeholders: a field on any name but `port` and `dotenv`, or any use in a value that is not expanded at
  * launch (`isFilled`). Unknown names are reported when the value is parsed.
  */
 function checkPlaceholders(
   node: ScalarNode,
   { isFilled }: { readonly isFilled: boolean },
   reporter: ProblemSink,
-  names = PLACEHOLDERS,
+  names = [...PLACEHOLDERS, 'dotenv'],
 ): void {
   for (const { name, field, start, end } of findPlaceholders(node.text)) {
-    const isValid = isFilled && (name === 'port' || field === undefined);
+    const hasRightForm = name === 'port' || (name === 'dotenv') === (field !== undefined);
+    const isValid = isFilled && hasRightForm;
     if (isValid || !names.includes(name)) continue;
     const at = substringSpan(node, start, end - start);
     const written = node.text.slice(start, end);
@@ -114,12 +126,4 @@ function checkPlaceholders(
 function placeholdersHint(): Text {
   const names = formatList([...PLACEHOLDERS, 'port.NAME']);
   return msg`[command-placeholders] \`command\`, \`args\`, \`env\`, \`files\` and \`poll\` can use ${names}`;
-}
-
-function scalarsIn(node: SourceNode | undefined): ScalarNode[] {
-  if (!node) return [];
-  if (node.kind === 'scalar') return [node];
-
-  const children = node.kind === 'list' ? node.items : node.entries.map(({ value }) => value);
-  return children.flatMap(scalarsIn);
 }

@@ -4,6 +4,7 @@ import type { Text } from '../../base/errors/message.ts';
 import { type Matcher, MatcherReader } from '../../plugin/matchers/matcher.ts';
 import { oneOrManySchema, schemaRef } from '../../plugin/values/json-schema.ts';
 import { readOptions } from '../../plugin/values/options.ts';
+import type { ScalarNode, SourceNode } from '../../plugin/values/source.ts';
 import { declares, type Options, type Values } from '../../plugin/values/type.ts';
 import { optionsSchema } from '../schema/words.ts';
 import { asList, expectMap } from './shape.ts';
@@ -35,4 +36,12 @@ export function createMapType<const O extends Options>(owner: Text, options: O) 
       return map && readOptions(options, { owner, ...map }, context);
     },
   });
+}
+
+export function scalarsIn(node: SourceNode | undefined): ScalarNode[] {
+  if (!node) return [];
+  if (node.kind === 'scalar') return [node];
+
+  const children = node.kind === 'list' ? node.items : node.entries.map(({ value }) => value);
+  return children.flatMap(scalarsIn);
 }

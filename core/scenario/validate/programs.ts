@@ -2,6 +2,7 @@
 
 import { resolve } from 'node:path';
 import { msg, type Text } from '../../base/errors/message.ts';
+import { mapValues, omit } from '../../base/util/records.ts';
 import type { ProgramPlan } from '../../plugin/declarations/programs.ts';
 import { type Registry, roleIndex } from '../../plugin/loading/registry.ts';
 import { REPLACEABLE } from '../../plugin/loading/reserved.ts';
@@ -15,6 +16,13 @@ import type { Files } from '../load/files.ts';
 import type { Sources } from '../load/sources.ts';
 import { toHostMap } from './merge.ts';
 import { commandContext, readCommand } from './program-command.ts';
+import {
+  HOST_KEYS,
+  HOST_OPTIONS,
+  IMAGE_KEYS,
+  IMAGE_OPTIONS,
+  rejectKeysOfImages,
+} from './program-image.ts';
 import { checkPoll, pollType } from './program-poll.ts';
 import { createMapType, linePatterns } from './program-types.ts';
 import { checkOldestVersion, versionType } from './program-version.ts';
@@ -34,7 +42,10 @@ const START = {
   env: t.map(t.text(), { about: 'its environment variables', optional: true }),
 };
 
-const start = createMapType(msg`[host-program] a host of a program`, START);
+const start = createMapType(msg`[host-program] a host of a program`, {
+  ...START,
+  ...HOST_OPTIONS,
+});
 
 export const PROGRAM_OPTIONS = {
   script: t.text({
@@ -45,6 +56,7 @@ export const PROGRAM_OPTIONS = {
     about: 'instead of `script`: a command line that starts a real process on this machine',
     optional: true,
   }),
+  ...IMAGE_OPTIONS,
   cwd: t.text({
     about: 'with `command`: its working directory, relative to this file',
     optional: true,
@@ -113,9 +125,11 @@ interface Context extends ProblemSink {
 
 /** Whether a program is a real process. Such a cluster need not list the plugin that runs programs. */
 export function hasCommands(cluster: MapNode): boolean {
-  return entriesUnder(cluster, 'programs').some(
-    ({ value }) => value.kind === 'map' && entryOf(value, 'command'),
-  );
+  return entriesUnder(cluster, 'programs').some(({ value }) => isRealProgram(value));
+}
+
+function isRealProgram(program: SourceNode): boolean {
+  return program.kind === 'map' && ['command', 'image'].some((key) => entryOf(program, key));
 }
 
 export function readPrograms(context: Context): readonly ProgramPlan[] | undefined {
@@ -152,8 +166,8 @@ function readProgram(
   context: Context,
 ): ProgramPlan | undefined {
   const type = createMapType(msg`[program] program \`${name}\``, PROGRAM_OPTIONS)();
-  const isReal = value.kind === 'map' && entryOf(value, 'command') !== undefined;
-  const values = type.read(value, isReal ? commandContext(context) : plainContext(context));
+  const isReal = isRealProgram(value);
+  const values = type.read(value, isReal ? commandContext(context, value) : plainContext(context));
   if (value.kind !== 'map') return undefined;
 
   checkStatesAndHosts(name, value, context);
@@ -169,6 +183,7 @@ function readProgram(
     report(context, 'cluster/script-or-command', { name }, keyAt);
   if (isReal) checkPoll(value, context);
   else rejectKeysOfCommands(value, context);
+  if (!entryOf(value, 'image')) rejectKeysOfImages(value, context);
   checkOldestVersion(value, context);
   rejectKeysThatNeedStates(value, isReal, context);
   if (!values) return undefined;
@@ -178,6 +193,7 @@ function readProgram(
     command: _line,
     cwd: _cwd,
     files: _files,
+    hosts,
     'write-files': writeFiles,
     'formed-by': formedBy,
     'ready-within': readyWithinUs,
@@ -185,7 +201,7 @@ function readProgram(
     poll,
     version,
     ...plainOptions
-  } = values;
+  } = omit(values, IMAGE_KEYS);
   const versionPlan = version && {
     version: { command: version.command, atLeast: version['at-least'] },
   };
@@ -200,6 +216,7 @@ function readProgram(
 
   return {
     ...plainOptions,
+    ...(hosts && { hosts: mapValues(hosts, (host) => omit(host, HOST_KEYS)) }),
     name,
     script,
     ...(formedBy !== undefined && { formedBy }),

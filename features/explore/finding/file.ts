@@ -6,6 +6,7 @@ import { formatListItem } from '../../../core/scenario/load/write-yaml.ts';
 import { FINDING_HEADING } from '../../../core/scenario/saved-finding.ts';
 import { wrapText } from '../../../report/document/terminal.ts';
 import { withoutControls } from '../../../report/text/clean.ts';
+import { formatImage } from '../../services/folder/reproduction.ts';
 import { yamlLines } from '../../trials/yaml-text.ts';
 import type { StormFinding } from '../exploration.ts';
 import { stormToScenario } from '../storm/scenario.ts';
@@ -20,7 +21,7 @@ const WIDTH = 100;
 
 export type FindingHeader = Pick<
   StormFinding,
-  'title' | 'first' | 'isMinimal' | 'reproduction' | 'spares' | 'why' | 'cure'
+  'title' | 'first' | 'isMinimal' | 'reproduction' | 'images' | 'spares' | 'why' | 'cure'
 > & {
   /** The configuration changes that fix the failure, in the format of a cluster's `conf:` section. */
   readonly keys: Plain | undefined;
@@ -45,11 +46,13 @@ export function formatFindingFile(
   return { text: `${lines.join('\n')}\n`, steps: timeline.length };
 }
 
-function headerLines({ first, reproduction, spares, why, cure, keys }: FindingHeader): string[] {
+function headerLines(header: FindingHeader): string[] {
+  const { first, reproduction, images = [], spares, why, cure, keys } = header;
   const origin = first > 0 ? `in storm ${first}` : 'without a storm';
 
   const lines = [`${FINDING_HEADING}, ${origin}.`];
   if (reproduction) lines.push(...commentLines(describeReproduction(reproduction)));
+  lines.push(...images.map((image) => `# Image of ${withoutControls(formatImage(image))}`));
   if (spares) lines.push(...commentLines(describeSpares(spares)));
   if (why) lines.push(...commentLines(why));
   if (cure) lines.push(...commentLines(`Fix: ${cure}`));

@@ -252,11 +252,13 @@ export class FindingCollector {
 
     const cure = cause ? [cause.fix, cause.cost ?? []].flat().join(' ') : result.failure!.cure;
     const spares = rolesWithSpares(trial, subject);
+    const images = result.realProcesses?.images;
     const header = {
       title,
       first: firstStorm,
       isMinimal,
       reproduction,
+      ...(images && { images }),
       spares,
       why: cause?.why,
       cure,

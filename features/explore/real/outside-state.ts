@@ -21,6 +21,9 @@ export function mayHaveOutsideState(cluster: ClusterModel): boolean {
   if (!cluster.network.isolated) return true;
 
   return commandPrograms(cluster).some((program) => {
+    // All that a process in an image can write is its host's own.
+    if (program.command.image) return false;
+
     const text = textOf(program);
     const isMember = cluster.hosts.some(({ roles }) => roles.includes(program.name));
     const hasOwnDirectory = findPlaceholders(text).some(({ name }) => name === 'data');

@@ -94,7 +94,7 @@ function withRecoveryLimit(nemesis: Nemesis, failoverMs: number): Nemesis {
  */
 export function workingDirectories({ cluster, at }: ScenarioModel, folder: string): Plain[] {
   return commandPrograms(cluster)
-    .filter(({ command }) => command.at.file === at.file)
+    .filter(({ command }) => command.at.file === at.file && !command.image)
     .map(({ name, command }) => ({
       programs: { [name]: { cwd: portablePath(folder, command.cwd) } },
     }));

@@ -1,5 +1,8 @@
 /** Variables as Docker Compose reads them: environment files, and `${…}` in texts. */
 
+import { DISK_FILES } from '../../../core/scenario/load/disk-files.ts';
+import { syntheticSpan } from '../../../core/scenario/load/plain.ts';
+import { Sources } from '../../../core/scenario/load/sources.ts';
 import { detectLineEnding, replaceRange } from '../../../core/stdlib/formats/edit-keys.ts';
 import type { ImportInput } from '../input.ts';
 import type { SourceReader } from '../reading.ts';
@@ -93,7 +96,7 @@ export interface EnvFileOptions {
  * from earlier definitions. A name without a value takes its value from `outer`.
  */
 export function readEnvFile(
-  input: ImportInput,
+  input: Pick<ImportInput, 'text' | 'at' | 'report'>,
   path: string,
   outer: VariableLookup,
   { earlier, isRaw, unset }: EnvFileOptions = {},
@@ -117,6 +120,23 @@ export function readEnvFile(
   }
 
   return variables;
+}
+
+/** Like {@link readEnvFile}, outside an import. An unreadable file has no variables. */
+export function readVariables(
+  path: string,
+  outer: VariableLookup,
+  earlier?: ReadonlyMap<string, string>,
+): Map<string, string> {
+  const sources = new Sources(DISK_FILES, process.cwd());
+  const read = sources.read(sources.nameOf(path));
+  const input = {
+    text: () => (read && 'text' in read ? read.text : undefined),
+    at: () => syntheticSpan(path),
+    report: () => undefined,
+  };
+  const variables = readEnvFile(input, path, outer, { ...(earlier && { earlier }) });
+  return new Map([...variables].map(([name, { value }]) => [name, value]));
 }
 
 function unquoted(rawValue: string, lookup: VariableLookup, unset: OnUnsetVariable): string {

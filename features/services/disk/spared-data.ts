@@ -1,12 +1,17 @@
 /** Notes the data of real processes that a power failure has spared, because they are not on an isolated disk. */
 
 import { lstatSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { msg } from '../../../core/base/errors/message.ts';
+import { unique, uniqueBy } from '../../../core/base/util/lists.ts';
+import { formatList } from '../../../core/plugin/values/problem.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import type { TimelineRunner } from '../../../core/timeline/timeline-runner.ts';
+import { changedLayerFiles } from '../image/layer-files.ts';
 import type { MemberLaunch } from '../started-commands.ts';
+
+const MAX_NAMED_FILES = 5;
 
 interface RealWriters {
   /** The first launch of each member and client, with its time. */
@@ -25,6 +30,7 @@ export function noteSparedData(
     const earlier = launches.filter((launch) => launch.host === host && launch.atMs < atMs);
 
     if (scenario.cluster.disk.isolated) {
+      for (const launch of earlier) noteLayerFiles(launch, sinceEpochMs, runner);
       const [file] = earlier.flatMap((launch) => changedScratchFiles(launch, sinceEpochMs));
       if (file !== undefined) notes.add('check/data-outside-disk', { host, file }, step, []);
     } else if (earlier.some(usesDataDirectory) && !hasMember(host, runner)) {
@@ -33,6 +39,25 @@ export function noteSparedData(
       notes.add('check/real-disk:in-step', { host, outcome, fix }, step, []);
     }
   }
+}
+
+/** The note stands at the program's `image`, so that the files of one program cannot hide those of another. */
+function noteLayerFiles(
+  { host, program, launch }: MemberLaunch,
+  sinceEpochMs: number,
+  { scenario, notes }: TimelineRunner,
+): void {
+  const paths = launch.container ? changedLayerFiles(launch.container, sinceEpochMs) : [];
+  if (paths.length === 0) return;
+
+  // One file from each directory comes first, since a crowd of logs could hide the data.
+  const files = formatList(unique([...uniqueBy(paths, dirname), ...paths]), 'and', MAX_NAMED_FILES);
+  const wording = {
+    message: msg`[data-in-layer] a container on ${host} has written ${files} outside its volumes, where a power failure loses nothing`,
+    hint: msg`[add-volume] If a file holds the service's data, add its directory to \`volumes\`.`,
+  };
+  const { at } = commandPrograms(scenario.cluster).find(({ name }) => name === program)!.command;
+  notes.add('check/data-outside-disk', {}, { title: program, at }, [], { wording });
 }
 
 function unsyncedPowerFailures({ faultState, stepTracker }: TimelineRunner) {
@@ -53,8 +78,9 @@ function hasMember(host: string, { scenario: { cluster } }: TimelineRunner): boo
 }
 
 function usesDataDirectory({ launch }: MemberLaunch): boolean {
-  const { command, args, env, files, dataDirectory } = launch;
-  const texts = [command, ...args, ...Object.values(env), ...Object.values(files)];
+  const { command, args, env, files, dataDirectory, container } = launch;
+  const volumes = container?.mounts.map(({ source }) => source) ?? [];
+  const texts = [command, ...args, ...Object.values(env), ...Object.values(files), ...volumes];
   return texts.some((text) => text?.includes(dataDirectory));
 }
 

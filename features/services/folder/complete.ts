@@ -3,13 +3,14 @@
 import { existsSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { replaceFile } from '../../../core/base/output/write-file.ts';
+import { unique } from '../../../core/base/util/lists.ts';
 import { mapValues } from '../../../core/base/util/records.ts';
 import { pluginNames } from '../../../core/plugin/loading/registry.ts';
 import type { RunChart } from '../../../core/result/chart.ts';
 import { paramFlags } from '../../../core/runner/planned-run.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-files.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
-import { commandPrograms } from '../../../core/scenario/real-members.ts';
+import { commandPrograms, imagePrograms } from '../../../core/scenario/real-members.ts';
 import { packageVersion } from '../../../core/scenario/version.ts';
 import { exitCodeForRun } from '../../../report/exit-code.ts';
 import { maskOfFiles, SecretMask } from '../../../report/redaction/secret-mask.ts';
@@ -18,7 +19,8 @@ import type { RunInfo, ScenarioReport } from '../../../report/reporter.ts';
 import { searchableHtmlReporter } from '../../../report/reporters/html.ts';
 import { collectUserPlugins } from '../../../report/web/own-plugins.ts';
 import { scanNamedFiles } from '../file-secrets.ts';
-import type { NamedFile } from '../named-files.ts';
+import { statusOf } from '../image/root-paths.ts';
+import { type NamedFile, volumeSourcesOf } from '../named-files.ts';
 import { declaredSecrets, inheritedSecrets } from '../output-secrets.ts';
 import { KEPT_PATH, PAGE_FILE, RERUN_SCRIPT, SCENARIO_DIRECTORY, SUMMARY_FILE } from './layout.ts';
 import { formatRerunScript } from './rerun-script.ts';
@@ -104,10 +106,18 @@ function copyOfProject(
   named: readonly NamedFile[],
   mask: SecretMask,
 ): ProjectCopy {
+  const { cluster } = scenario;
+  const isDirectory = (path: string) => statusOf(path)?.isDirectory();
+  const imagePaths = imagePrograms(cluster).map(({ command }) => command.image.path);
+
   return planProjectCopy({
     loaded: redactForPage(loaded, mask).files,
     named,
-    workingDirectories: commandPrograms(scenario.cluster).map(({ command }) => command.cwd),
+    workingDirectories: [
+      ...commandPrograms(cluster).map(({ command }) => command.cwd),
+      ...volumeSourcesOf(cluster).filter(isDirectory),
+    ],
+    images: unique(imagePaths).filter(existsSync),
     startEpochMs: report.realProcesses?.clock?.startEpochMs ?? Infinity,
     mask,
   });

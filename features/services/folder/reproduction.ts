@@ -1,19 +1,27 @@
 /** The parts of a run's summary with which a maintainer can reproduce it: the versions, the command and the files. */
 
 import { unique } from '../../../core/base/util/lists.ts';
-import type { ScenarioResult } from '../../../core/result/result.ts';
+import type { ProgramImage, ScenarioResult } from '../../../core/result/result.ts';
 import { packageVersion } from '../../../core/scenario/version.ts';
 import type { Block } from '../../../report/document/document.ts';
 import { RERUN_SCRIPT, SCENARIO_DIRECTORY } from './layout.ts';
 import type { ProjectCopy } from './scenario-files.ts';
 
+export function formatImage({ program, image, id }: ProgramImage): string {
+  return `${program}: ${image}, ${id}`;
+}
+
 export function versionBlocks({ realProcesses }: ScenarioResult): Block[] {
-  const { versions = [], commands = [] } = realProcesses ?? {};
-  const lines = versions.map(({ program, line }) => `${program}: ${line}`);
+  const { versions = [], images = [], commands = [] } = realProcesses ?? {};
+  const lines = [
+    ...versions.map(({ program, line }) => `${program}: ${line}`),
+    ...images.map(formatImage),
+  ];
   const blocks: Block[] = [{ quote: [`Quorate: ${packageVersion()}`, ...lines] }];
 
   const servers = unique(commands.flatMap(({ isMember, program }) => (isMember ? program : [])));
-  const unknown = servers.filter((server) => versions.every(({ program }) => program !== server));
+  const known = [...versions, ...images].map(({ program }) => program);
+  const unknown = servers.filter((server) => !known.includes(server));
   if (unknown.length === 0) return blocks;
 
   const text = `No version was recorded for ${unknown.join(', ')}, because the cluster file declares no \`version\` command.`;
@@ -21,13 +29,15 @@ export function versionBlocks({ realProcesses }: ScenarioResult): Block[] {
 }
 
 export function rerunBlocks(
-  { files, omitted }: ProjectCopy,
+  { files, images, omitted }: ProjectCopy,
   variables: readonly string[] = [],
 ): Block[] {
   const needs = variables.length > 0 ? ` Set the variables ${variables.join(', ')} first.` : '';
+  const needsImages =
+    images.length > 0 ? ` Start it in a directory that has ${images.join(', ')}.` : '';
   const blocks: Block[] = [
     {
-      text: `With Quorate and the service installed, \`sh ${RERUN_SCRIPT}\` repeats this test.${needs} Its timing will differ, so a rare failure may need several runs. It uses these files, which were copied from the tester's machine to \`${SCENARIO_DIRECTORY}\`:`,
+      text: `With Quorate and the service installed, \`sh ${RERUN_SCRIPT}\` repeats this test.${needs}${needsImages} Its timing will differ, so a rare failure may need several runs. It uses these files, which were copied from the tester's machine to \`${SCENARIO_DIRECTORY}\`:`,
     },
     { quote: files.map(({ path }) => path) },
     {

@@ -1,5 +1,6 @@
 /** The script with which the directory of a run repeats that run, wherever it has been moved. */
 
+import { dirname } from 'node:path';
 import { unique } from '../../../core/base/util/lists.ts';
 import { singleQuoted } from '../../../core/plugin/values/shell-words.ts';
 import { packageVersion } from '../../../core/scenario/version.ts';
@@ -14,13 +15,18 @@ const USUAL_MODE = 0o644;
  * @param runArguments what follows `quorate run`, with paths relative to the copy's root
  */
 export function formatRerunScript(
-  { files, directories }: ProjectCopy,
+  { files, directories, images }: ProjectCopy,
   runArguments: readonly string[],
 ): string {
   const restoring = [
     ...unique(directories).map((path) => `mkdir -p ${quoted(`./${path}`)}`),
     ...files.map(({ path, storedAs, mode = USUAL_MODE }) =>
       ['restore', mode.toString(8), storedAs, `./${path}`].map(quoted).join(' '),
+    ),
+    // `$work` is directly below the directory in which the script was started.
+    ...images.map(
+      (path) =>
+        `mkdir -p ${quoted(dirname(`./${path}`))}; ln -s "$work"/${quoted(`../${path}`)} ${quoted(`./${path}`)}`,
     ),
   ];
 

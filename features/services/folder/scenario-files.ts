@@ -15,7 +15,10 @@ export interface ProjectFiles {
   /** The masked scenario and cluster files, by their paths. */
   readonly loaded: ReadonlyMap<string, string>;
   readonly named: readonly NamedFile[];
+  /** The directories that must exist, even without a file. */
   readonly workingDirectories: readonly string[];
+  /** The paths of saved images, which are too large to copy. */
+  readonly images: readonly string[];
   /** When the run began. */
   readonly startEpochMs: number;
   readonly mask: SecretMask;
@@ -36,6 +39,7 @@ export interface ProjectCopy {
   readonly root: string;
   readonly files: readonly CopiedFile[];
   readonly directories: readonly string[];
+  readonly images: readonly string[];
   readonly omitted: readonly OmittedFile[];
 }
 
@@ -46,7 +50,7 @@ export function planProjectCopy(project: ProjectFiles): ProjectCopy {
 
   // Scripts expect the scenario at the same place, whatever else is copied.
   const storedRoot = commonDirectory(loadedPaths.map((path) => dirname(path)));
-  const namedDirectories = named.map(({ path }) => dirname(path));
+  const namedDirectories = [...named.map(({ path }) => path), ...project.images].map(dirname);
   const root = commonDirectory([storedRoot, ...namedDirectories, ...workingDirectories]);
   const copyOf = (path: string, text: string, mode?: number): CopiedFile => {
     const storedAs = relative(storedRoot, path).replace(LEADING_PARENTS, '(parent)/') + COPY_SUFFIX;
@@ -64,7 +68,8 @@ export function planProjectCopy(project: ProjectFiles): ProjectCopy {
   }
 
   const directories = workingDirectories.map((path) => relative(root, path)).filter(Boolean);
-  return { root, files, directories, omitted };
+  const images = project.images.map((path) => relative(root, path));
+  return { root, files, directories, images, omitted };
 }
 
 /** A password that is a number has no quotes, but in JSON its placeholder needs them. */

@@ -27,6 +27,7 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { Containers } from './containers.ts';
 import { InputPipe } from './input-pipe.ts';
 import { answerNetworkCall } from './network-calls.ts';
 import type { NetworkCall } from './network-protocol.ts';
@@ -56,6 +57,7 @@ interface KeptProcess {
 const [runId = '', root = ''] = process.argv.slice(2);
 const processes = new Map<number, KeptProcess>();
 const pipes = new OutputPipes(join(root, 'pipes'));
+const containers = new Containers();
 /**
  * The kills in progress. A new process waits for them, since it may need the ports and files of the killed processes.
  */
@@ -89,10 +91,11 @@ function write(pipe: InputPipe | undefined, { bytes, isLast }: Input): void {
 function signal(target: KeptProcess | undefined, name: NodeJS.Signals): void {
   if (!target) return;
   const { launch, tree } = target;
-  if (name === 'SIGTERM' && launch.stopsMainProcessOnly) return tree.signalMain(name);
+  const sent = name === 'SIGTERM' ? (launch.container?.stopSignal ?? name) : name;
+  if (name === 'SIGTERM' && launch.stopsMainProcessOnly) return tree.signalMain(sent);
   if (name === 'SIGTERM' || name === 'SIGINT') target.isStopping = true;
   if (name === 'SIGKILL') kills = Promise.all([kills, tree.kill()]);
-  else tree.signal(name);
+  else tree.signal(sent);
 }
 
 async function start(id: number, launch: Launch): Promise<void> {
@@ -105,8 +108,9 @@ async function start(id: number, launch: Launch): Promise<void> {
       launch.input && (await InputPipe.create(join(root, `stdin-${id}`), launch.env.PATH));
     if (launch.input) write(input, launch.input);
 
-    const shell = await spawnShell(launch, marker, { pipes, stdin: input?.descriptor });
-    const poller = launch.poll && new Poller(launch, launch.poll, nextMarker(), pipes);
+    const [wrapped, polling] = [await containers.wrap(launch), await pollLaunchOf(launch)];
+    const shell = await spawnShell(wrapped, marker, { pipes, stdin: input?.descriptor });
+    const poller = polling && new Poller(polling, launch.poll!, nextMarker(), pipes);
     const output = new OutputForwarder(shell, (printed) =>
       tell({ kind: 'printed', id, ...printed }),
     );
@@ -129,6 +133,16 @@ async function start(id: number, launch: Launch): Promise<void> {
     });
     tell({ kind: 'exited', id, code: CANNOT_START });
   }
+}
+
+/** The machine fetches a URL, since an image may have no `curl`. */
+async function pollLaunchOf(launch: Launch): Promise<Launch | undefined> {
+  const { poll, container } = launch;
+  if (!poll) return undefined;
+
+  const polling = { ...launch, command: poll.command, args: poll.args };
+  const isOnMachine = container && poll.command !== '';
+  return isOnMachine ? { ...polling, env: { PATH: container.toolPath } } : containers.wrap(polling);
 }
 
 function writeFiles({ directory, files, keepsExistingFiles }: Launch): void {

@@ -17,7 +17,10 @@ export class Poller {
   private tree: ProcessTree | undefined;
   private isStopped = false;
 
-  /** @param marker differs from the member's, whose signals must not reach the polls */
+  /**
+   * @param launch starts one poll
+   * @param marker differs from the member's, whose signals must not reach the polls
+   */
   constructor(
     private readonly launch: Launch,
     private readonly poll: Poll,
@@ -41,9 +44,9 @@ export class Poller {
 
   private async ask(): Promise<PollAnswer> {
     const { launch, marker, pipes } = this;
-    const { command, args, timeoutMs } = this.poll;
+    const { timeoutMs } = this.poll;
     try {
-      const shell = await spawnShell({ ...launch, command, args }, marker, { pipes });
+      const shell = await spawnShell(launch, marker, { pipes });
       this.tree = new ProcessTree(marker, shell.child.pid);
       const timeout = setTimeout<PollAnswer>(timeoutMs, { outcome: 'timeout', text: '' });
       return await Promise.race([answerOf(shell), timeout]);

@@ -16,6 +16,9 @@ const POLL_MS = 20;
 const MAX_KILL_WAIT_MS = 5_000;
 const HAS_PROC = process.platform === 'linux';
 
+/** Real-time signals have only a number. */
+type Signal = NodeJS.Signals | number;
+
 interface RunningProcess {
   readonly pid: number;
   readonly ppid: number;
@@ -37,13 +40,13 @@ export class ProcessTree {
     private leader?: number,
   ) {}
 
-  signal(signal: NodeJS.Signals): void {
+  signal(signal: Signal): void {
     if (signal === 'SIGSTOP' || signal === 'SIGKILL') this.freeze();
     if (signal !== 'SIGSTOP') for (const pid of this.find()) send(pid, signal);
   }
 
   /** Signals only what our shell has started, since a shell without a trap would die and pass nothing on. */
-  signalMain(signal: NodeJS.Signals): void {
+  signalMain(signal: Signal): void {
     if (this.leader === undefined) return;
     const processes = HAS_PROC ? listProcesses() : [];
     const signalOrDescend = (pid: number): void => {
@@ -138,9 +141,10 @@ function readProcess(pid: number): RunningProcess | undefined {
 }
 
 /** Whether the process has a handler for the signal. `SigCgt` is a hexadecimal mask with bit N - 1 for signal N. */
-function catches(pid: number, signal: NodeJS.Signals): boolean {
+function catches(pid: number, signal: Signal): boolean {
   const [, mask = '0'] = /^SigCgt:\s*(\w+)/m.exec(readProc(pid, 'status')) ?? [];
-  const bit = 1n << BigInt(constants.signals[signal] - 1);
+  const number = typeof signal === 'number' ? signal : constants.signals[signal];
+  const bit = 1n << BigInt(number - 1);
   return (BigInt(`0x${mask}`) & bit) !== 0n;
 }
 
@@ -153,7 +157,7 @@ export function readProc(pid: number, file: string): string {
   }
 }
 
-function send(pid: number, signal: NodeJS.Signals | 0): boolean {
+function send(pid: number, signal: Signal): boolean {
   try {
     return process.kill(pid, signal);
   } catch {

@@ -5,7 +5,7 @@ import type { Signal } from '../../../core/simulator/host/system.ts';
 import type { NetworkAnswer } from './network-protocol.ts';
 
 export interface Launch {
-  /** A command line for `sh`. */
+  /** A command line for `sh`. It is empty in a container, where `args` begins with the program. */
   readonly command: string;
   readonly args: readonly string[];
   readonly cwd: string;
@@ -19,6 +19,35 @@ export interface Launch {
   readonly poll?: Poll | undefined;
   /** Without it, the process reads from /dev/null. */
   readonly input?: Input | undefined;
+  readonly container?: Container | undefined;
+}
+
+/** Where a process from an image runs. Its paths inside the image contain no symbolic links. */
+export interface Container {
+  readonly imageRoot: string;
+  /** The directory of the writable layer, which a host's processes with this image share. */
+  readonly layer: string;
+  readonly systemMounts: readonly Mount[];
+  readonly hostnameFile: string;
+  /** In the order in which to mount them. */
+  readonly mounts: readonly Mount[];
+  readonly uid: number;
+  readonly gid: number;
+  readonly workdir: string;
+  /** The number of the signal that takes the place of SIGTERM. */
+  readonly stopSignal: number;
+  /** The PATH for the machine's own tools. */
+  readonly toolPath: string;
+  /** The path of the last of these tools, which already runs with the PATH of the image. */
+  readonly unshare: string;
+}
+
+export interface Mount {
+  readonly source: string;
+  readonly target: string;
+  readonly isReadOnly?: boolean;
+  /** What to copy to `source` if that is missing. The empty string stands for an empty directory. */
+  readonly seed?: string;
 }
 
 /** Bytes, as a string with one character for each, because messages are JSON. */

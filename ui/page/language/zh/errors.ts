@@ -186,11 +186,23 @@ export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, h
   ],
   'cluster/script-or-command': [
     '程序 `{name}` 需要 `script` 或 `command`，二者取其一',
-    '模拟的 Node 程序用 `script`，真实进程用 `command`。只有 `command` 可以带 `files`。',
+    '模拟的 Node 程序用 `script`，真实进程用 `command` 或 `image`。只有真实进程可以带 `files`。',
   ],
   'cluster/http-without-port': [
     '`http` 会转发到占位符 `port` 表示的端口，但程序没有得到这个端口',
     '请在 `command`、`args`、`env` 或 `files` 中传入该占位符，并监听该端口。`http` 本身是模拟主机上的端口，例如 8080。',
+  ],
+  'cluster/needs-shell': [
+    '镜像中的命令不经过 shell 运行，因此 `{text}` 不会被解释',
+    "用单引号括起来即可原样传递；如果镜像带有 shell，也可以写成 `sh -c '…'`。",
+  ],
+  'cluster/no-such-source': [
+    '`{key}` 指定的 `{path}` 不存在',
+    '路径相对于此文件，且不能包含占位符。',
+  ],
+  'cluster/image-without-isolation': [
+    '来自镜像的程序需要隔离网络',
+    '请在集群中添加 `network: { isolated: true }`。',
   ],
   'cluster/no-such-cwd': ['`{path}` 不是目录', '`cwd` 相对于此文件，且不能包含占位符。'],
   'cluster/file-outside-dir': ['`{path}` 在临时目录之外', '请使用不含 `..` 的相对路径。'],

@@ -1035,6 +1035,13 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'write-before-fault':
     '请把服务的文件放在 {1} 中，并在时间线中、故障之前写入。阶段写入的数据算作已经写回。',
   'client-keeps-data': '使用了数据目录，而该目录不会丢失未同步的数据',
+  'use-workdir': '镜像中的工作目录由 `workdir` 设置',
+  'id-is-recorded': '请删除 `version`：运行会记录镜像的 id',
+  'volume-forms': '`/PATH`、`./SOURCE:/PATH` 或 `./SOURCE:/PATH:ro`',
+  'data-in-layer': '{1} 上的一个容器在它的卷之外写入了 {2}，断电不会使那里丢失任何内容',
+  'add-volume': '如果某个文件保存着服务的数据，请把它所在的目录加入 `volumes`。',
+  'one-user-in-image':
+    '如果它是在切换用户或更改文件所有者时失败的，请把 `user` 设为运行该服务的用户：这里的容器只有一个用户。',
   'hang-before-tear':
     '请先用 `is: hung` 的 `disk` 故障让一次追加等待它的 fsync，然后再断电。记录的大小不能整除 512。',
   'uses-real-disk-and-clock': '不受影响，因为它使用的是你的机器的磁盘和时钟',

@@ -1,0 +1,5 @@
+/** Says on stderr what a slow preparation is doing. */
+
+export function printProgress(step: string): void {
+  process.stderr.write(`     ... ${step}\n`);
+}
