@@ -114,8 +114,7 @@ export function realServiceFiles(
   ]);
 
   const parts = templateFiles(`real-service/${service.name}`, []);
-  const cluster = patched(readExample(service, CLUSTER_FILE), parts.get('cluster-patch.yaml'));
-  files.set(CLUSTER_FILE, `${files.get(CLUSTER_FILE)}${cluster}${diskSection()}`);
+  files.set(CLUSTER_FILE, `${files.get(CLUSTER_FILE)}${starterCluster(service)}${diskSection()}`);
   files.set('first.yaml', files.get('first.yaml') + parts.get('first.yaml')!);
   files.set(
     WORKFLOW_FILE,
@@ -127,7 +126,13 @@ export function realServiceFiles(
   return files;
 }
 
-function readExample({ name }: RealService, file: string): string {
+/** The text of the service's cluster file, without a header and a disk. */
+export function starterCluster(service: Pick<RealService, 'name'>): string {
+  const patch = templateFiles(`real-service/${service.name}`, []).get('cluster-patch.yaml');
+  return patched(readExample(service, CLUSTER_FILE), patch);
+}
+
+function readExample({ name }: Pick<RealService, 'name'>, file: string): string {
   return readFileSync(join(packageRoot(), 'examples/services', name, file), 'utf8');
 }
 

@@ -1,21 +1,19 @@
 /** The container of a Compose service: its image, command, variables and mounted files. */
 
-import { basename, dirname, join, posix, resolve, sep } from 'node:path';
+import { basename, dirname, posix, sep } from 'node:path';
 import { DISK_FILES } from '../../../core/scenario/load/disk-files.ts';
 import type { DocumentNode } from '../document.ts';
 import { type ConfFile, type Mount, readConfFile } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
 import { argvOf, readBuiltCommand } from './compose-command.ts';
 import type { ComposeField, ComposeModel } from './compose-model.ts';
+import { readVolume } from './compose-volume.ts';
 import type { ContainerSpec, Variable } from './container.ts';
 import { readEnvFile } from './env-file.ts';
 import { visibleFiles } from './mounts.ts';
 
 const CONF_DIRECTORY = /(conf\w*|etc\/\w+)\/?$/;
 const NAME_AND_VALUE = /^([^=]+)(?:=(.*))?$/s;
-/** One of the parts of `SOURCE:TARGET:MODE`. The first may begin with a Windows drive letter and its colon. */
-const VOLUME_PART = /(?:^[A-Za-z]:(?=[\\/].*:\/))?[^:]+/g;
-const HOST_PATH = /^([./~]|.:)/;
 const SCRIPT_OR_CONF_FILE = /\.(sh|bash|py|xml|cfg|conf|properties|env|template|tmpl)$/;
 const OCTAL_PREFIX = /^0(?=[0-7]+$)/;
 
@@ -121,27 +119,10 @@ export class ComposeContainer {
     return [...inherited, ...volumes, ...tmpfsMounts, ...granted];
   }
 
-  /**
-   * Reads an item of `volumes`. Only a bind mount has files, or a named volume that `driver_opts` binds to a directory.
-   * Any other volume yields a bare `target`, which only hides what is below it.
-   */
+  /** A volume without files yields a bare `target`, which only hides what is below it. */
   #volume(volume: ComposeField): Mount {
-    const parts = volume.text?.match(VOLUME_PART) ?? [];
-    const [source = '', target] = volume.isMap
-      ? [volume.get('source').text, volume.get('target').text]
-      : parts;
-    if (target === undefined) return { target: source };
-
-    const isBind = volume.isMap ? volume.get('type').text === 'bind' : HOST_PATH.test(source);
-    const sourcePath = resolve(volume.scope.directory, source.replaceAll('\\', '/'));
-    if (isBind) return this.#bindMount(sourcePath, target, volume);
-
-    const options = this.model.root.get('volumes', source, 'driver_opts');
-    if (!options.get('o').text?.includes('bind') || !options.get('device').exists)
-      return { target };
-
-    const path = join(options.get('device').path, volume.get('volume', 'subpath').text ?? '');
-    return this.#bindMount(path, target, volume);
+    const { target, boundPath } = readVolume(this.model, volume);
+    return boundPath === undefined ? { target } : this.#bindMount(boundPath, target, volume);
   }
 
   /** Returns the mount for an item of `configs` or `secrets`. */
@@ -270,7 +251,7 @@ function imageOf(service: ComposeField): string {
 }
 
 /** Reads `environment`. A variable without a value takes the project's value, or is unset if there is none. */
-function environmentOf(service: ComposeField): Map<string, Variable | undefined> {
+export function environmentOf(service: ComposeField): Map<string, Variable | undefined> {
   const variables = new Map<string, Variable | undefined>();
   const { each } = service.get('environment');
   for (const [at, definition] of each.entries()) {

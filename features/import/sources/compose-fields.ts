@@ -25,13 +25,14 @@ const REFUSED: Readonly<Record<string, string>> = {
   uts: 'gives the container the name of its machine',
 };
 
-const KNOWN = new Set(`${FOLLOWED} ${WITHOUT_EFFECT}`.split(/\s+/));
+export const KNOWN_FIELDS = new Set(`${FOLLOWED} ${WITHOUT_EFFECT}`.split(/\s+/));
 
 /** Reports unknown and unsupported fields of a service that runs a daemon. */
 export function checkFields(input: ImportInput, service: ComposeField): void {
   for (const [field, value] of service.entries) {
-    if (KNOWN.has(field) || field.startsWith('x-')) continue;
+    if (KNOWN_FIELDS.has(field) || field.startsWith('x-')) continue;
     if (Object.hasOwn(REFUSED, field)) input.reportUnsupported(field, REFUSED[field]!, value.at());
-    else input.report('import/unknown-field', { field }, value.at(), didYouMean(field, KNOWN));
+    else
+      input.report('import/unknown-field', { field }, value.at(), didYouMean(field, KNOWN_FIELDS));
   }
 }

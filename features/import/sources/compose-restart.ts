@@ -75,7 +75,7 @@ function readinessOf(
 }
 
 /** Parses a duration such as `1m30s`. */
-function millisOf({ text }: ComposeField): number | undefined {
+export function millisOf({ text }: ComposeField): number | undefined {
   if (text === undefined) return undefined;
   const parts = [...text.matchAll(/([\d.]+)(ms|s|m|h)/g)];
   return parts.reduce((sum, [, count, unit]) => sum + Number(count) * UNIT_MS[unit!]!, 0);

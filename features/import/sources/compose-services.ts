@@ -35,11 +35,7 @@ export function startedServices(model: ComposeModel, systems: PluginCatalog) {
     return { name, field, container, daemons, usesUnset };
   };
 
-  const isActive = ([, field]: [string, ComposeField]) => {
-    const { texts } = field.get('profiles');
-    const isNamed = (profile: string) => profile === '*' || texts.includes(profile);
-    return texts.length === 0 || model.profiles.some(isNamed);
-  };
+  const isActive = ([, field]: [string, ComposeField]) => isInProfiles(model, field);
 
   const defined = [...model.services].filter(([, field]) => field.isMap);
   const started = defined.filter(isActive).map(read);
@@ -54,11 +50,17 @@ export function startedServices(model: ComposeModel, systems: PluginCatalog) {
   return { started: defined.map(read), remarks: [allProfiles] };
 }
 
+export function isInProfiles({ profiles }: ComposeModel, service: ComposeField): boolean {
+  const { texts } = service.get('profiles');
+  const isNamed = (profile: string) => profile === '*' || texts.includes(profile);
+  return texts.length === 0 || profiles.some(isNamed);
+}
+
 export function hasDaemon({ daemons: { roles, likely = [] }, container }: Service): boolean {
   return roles.length + likely.length + container.spec.mounted.length > 0;
 }
 
-function namesOf(model: ComposeModel, name: string): string[] {
+export function namesOf(model: ComposeModel, name: string): string[] {
   const service = model.services.get(name)!;
   const [host, domain, container] = ['hostname', 'domainname', 'container_name'].map(
     (key) => service.get(key).text,
