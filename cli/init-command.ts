@@ -20,6 +20,7 @@ import { throwConflict } from './flags/conflict.ts';
 import { addImportedFiles, type ImportSummary, reportImport } from './init-import.ts';
 import {
   diskNotes,
+  type Prerequisites,
   prerequisitesOf,
   REAL_RUN_COMMAND,
   REAL_SERVICES,
@@ -42,6 +43,7 @@ export interface InitFlags extends SharedFlags {
   readonly plugin?: string;
   readonly template?: 'role' | 'service';
   readonly conf?: string;
+  readonly compose?: string;
   readonly cluster?: string;
   readonly connectTo?: readonly string[];
 }
@@ -52,7 +54,8 @@ interface Scaffold {
   /** Path -> text. */
   readonly files: Map<string, string>;
   readonly isPlugin: boolean;
-  readonly service: RealService | undefined;
+  /** Set for a project with real processes. */
+  readonly prerequisites: Prerequisites | undefined;
 }
 
 const PREFIX = 'quorate-plugin-';
@@ -77,9 +80,12 @@ export async function initCommand(
     );
 
   const into = directory ?? (plugin === undefined ? '.' : PREFIX + plugin);
+  if (flags.compose !== undefined) return initFromCompose(into, flags.compose, flags);
+
   const service = REAL_SERVICES.find(({ name }) => name === flags.cluster);
   const files = startingFiles(into, plugin, service, flags);
-  const scaffold = { into, files, isPlugin: plugin !== undefined, service };
+  const prerequisites = service && prerequisitesOf(service);
+  const scaffold = { into, files, isPlugin: plugin !== undefined, prerequisites };
   const page = new CommandOutput(flags.color);
 
   let summary: ImportSummary | undefined;
@@ -92,6 +98,33 @@ export async function initCommand(
     summary = await addImportedFiles(files, imported, resolve(into));
   }
 
+  const nextSteps = writeProject(scaffold, page);
+  if (summary) await reportImport(summary, page);
+  page.print(nextSteps);
+  return 0;
+}
+
+async function initFromCompose(into: string, path: string, flags: InitFlags): Promise<number> {
+  const compose = await import('./init-compose.ts');
+  const page = new CommandOutput(flags.color);
+  if (await compose.runsHadoop(path)) {
+    page.print(compose.describeSimulation(path));
+    const { compose: _, ...others } = flags;
+    return initCommand(into, { ...others, conf: path });
+  }
+
+  const project = await compose.composeProject(path, into, commonReplacements(into));
+  if ('problems' in project) return page.rejectFiles(project, { hidesValues: true });
+
+  const nextSteps = writeProject({ into, isPlugin: false, ...project }, page);
+  page.print(compose.describeConversion(project.converted, page.style));
+  page.print(nextSteps);
+  return 0;
+}
+
+/** Writes the files and lists them. Returns the lines that say what to do next. */
+function writeProject(scaffold: Scaffold, page: CommandOutput): string[] {
+  const { into, files } = scaffold;
   const schemas = findSchemaDirectory(resolve(into));
   for (const [path, text] of files) files.set(path, withSchemaDirectory(text, schemas));
   skipExistingFiles(scaffold);
@@ -101,9 +134,14 @@ export async function initCommand(
 
   const nextSteps = describeNextSteps(scaffold, schemas);
   page.print(describeWrittenFiles(scaffold, page.style));
-  if (summary) await reportImport(summary, page);
-  page.print(nextSteps);
-  return 0;
+  return nextSteps;
+}
+
+function commonReplacements(into: string): Replacement[] {
+  return [
+    [VERSION_PLACEHOLDER, packageVersion()],
+    [INSTALL_SOURCE_PLACEHOLDER, installSpecifier(resolve(into))],
+  ];
 }
 
 function startingFiles(
@@ -112,10 +150,7 @@ function startingFiles(
   service: RealService | undefined,
   flags: InitFlags,
 ): Map<string, string> {
-  const replacements: Replacement[] = [
-    [VERSION_PLACEHOLDER, packageVersion()],
-    [INSTALL_SOURCE_PLACEHOLDER, installSpecifier(resolve(into))],
-  ];
+  const replacements = commonReplacements(into);
   if (flags.conf !== undefined) replacements.push([/\bfirst\.yaml\b/g, STARTER_SCENARIO_FILE]);
 
   if (plugin !== undefined) return pluginFiles(plugin, flags.template, replacements);
@@ -140,18 +175,17 @@ function describeWrittenFiles({ into, files }: Scaffold, style: Style): string[]
 }
 
 function describeNextSteps(
-  { into, files, isPlugin, service }: Scaffold,
+  { into, files, isPlugin, prerequisites }: Scaffold,
   schemas: SchemaDirectory,
 ): string[] {
   const isNew = files.has('package.json');
   const install = installation(resolve(into), isNew, isPlugin);
 
   const directory = relativeToCwd(into);
-  const runCommand = service ? REAL_RUN_COMMAND : 'npx quorate run';
+  const runCommand = prerequisites ? REAL_RUN_COMMAND : 'npx quorate run';
   const commands = [...install.commands, isPlugin ? 'npm test' : runCommand];
   if (directory !== '.') commands.unshift(`cd ${directory}`);
 
-  const prerequisites = service && prerequisitesOf(service);
   const notes = [
     ...(prerequisites ? [...prerequisites.notes, ...diskNotes()] : []),
     ...install.notes,

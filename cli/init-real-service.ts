@@ -64,7 +64,7 @@ export const REAL_RUN_COMMAND = 'npx quorate run --allow-commands --keep-logs lo
 const NAMESPACE_NOTE =
   'On Ubuntu 24.04 or later, allow user namespaces first: `sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0`. This lifts a protection for all users until the next boot.';
 const DISK_SETTING = 'disk: { isolated: true }';
-const WORKFLOW_FILE = '.github/workflows/quorate.yml';
+export const WORKFLOW_FILE = '.github/workflows/quorate.yml';
 const LINE_WIDTH = 116;
 
 function autostartNote(unit: string): string {
@@ -72,12 +72,17 @@ function autostartNote(unit: string): string {
 }
 
 /** What a user must do before the first run, on Debian or Ubuntu. */
-export function prerequisitesOf({ packages, notes }: RealService): {
-  command: string;
-  notes: string[];
-} {
+export interface Prerequisites {
+  readonly command: string;
+  readonly notes: readonly string[];
+}
+
+export function prerequisitesOf({
+  packages,
+  notes,
+}: Pick<RealService, 'packages' | 'notes'>): Prerequisites {
   return {
-    command: `sudo apt-get install iproute2 nftables ${packages.join(' ')}`,
+    command: `sudo apt-get install ${['iproute2', 'nftables', ...packages].join(' ')}`,
     notes: [...notes, NAMESPACE_NOTE],
   };
 }
@@ -136,7 +141,7 @@ function readExample({ name }: Pick<RealService, 'name'>, file: string): string 
   return readFileSync(join(packageRoot(), 'examples/services', name, file), 'utf8');
 }
 
-function withInstallScript(workflow: string, script: string): string {
+export function withInstallScript(workflow: string, script: string): string {
   return workflow.replace(/^( +)own-install-script$/m, (_, indent: string) =>
     script.trimEnd().replace(/^/gm, indent),
   );

@@ -16,6 +16,8 @@ Examples:
       start from an HBase cluster
   $ quorate init --cluster etcd
       test a failover of real etcd processes, as a start for your own service
+  $ quorate init --compose compose.yaml
+      test the services of a Compose file, which run from their images
   $ quorate init --conf etc
       import the cluster configured in etc/, and create a scenario that reboots
       its masters one at a time
@@ -38,6 +40,12 @@ export const addInit: AddCommand = (program, lazy) =>
       '--conf <source>',
       "import a cluster from its configuration directory, or from a running daemon's URL; URLs can be repeated",
       (text: string, earlier?: string) => (earlier?.includes('://') ? `${earlier},${text}` : text),
+    )
+    .addOption(
+      new Option(
+        '--compose <file>',
+        'convert a Compose file into a test of its real services; Hadoop and HBase are imported as with --conf',
+      ).conflicts(['conf', 'cluster', 'plugin', 'template', 'connectTo']),
     )
     .addOption(connectToOption())
     .addOption(

@@ -111,6 +111,16 @@ export class DocumentNode {
     return this.input.at(this.file, (this.node as Node | undefined)?.range?.[0]);
   }
 
+  /** The location of the key under which this node stands. A block begins only on the line below it. */
+  keyAt(): Span {
+    const { document, keyPath } = this;
+    const parent = keyPath
+      .slice(1, -1)
+      .reduce((node: unknown, step) => childOf(document, node, step), document.contents);
+    const pair = pairsOf(document, parent).find((item) => keyOf(item) === keyPath.at(-1));
+    return pair ? this.input.at(this.file, (pair.key as Node).range?.[0]) : this.at();
+  }
+
   /** Maps a location in the text of this scalar to its file. Only exact for a block scalar. */
   locateInFile({ line, column, length }: Span): Span {
     const at = this.at();

@@ -55,6 +55,26 @@ export const IMPORT_ERRORS = {
     message: '`{field}` refers to `{path}`, which is outside the project',
     hint: 'Copy its files into the project, and mount them under `volumes` in a copy of this file.',
   },
+  'import/no-compose-file': {
+    message: '`{path}` defines no Compose service that keeps running',
+    hint: 'Pass a Compose file, or the directory in which you run `docker compose up`.',
+  },
+  'import/no-image': {
+    message: 'the service `{name}` has neither `image` nor `build`',
+    hint: 'If another file completes it, run `docker compose config > flat.yml`, and pass `flat.yml`.',
+  },
+  'import/unknown-dependency': {
+    message: 'there is no service `{name}` to depend on',
+    hint: 'Add the service, or remove the dependency.',
+  },
+  'import/dependency-cycle': {
+    message: 'the service `{name}` can never start, because its dependencies form a cycle',
+    hint: 'Remove one of them from `depends_on`.',
+  },
+  'import/unconvertible': {
+    message: 'cannot convert `{field}`: it {why}',
+    hint: 'Convert a copy of this file without it.',
+  },
   'import/unknown-field': {
     message: 'unknown field `{field}` in a service',
     hint: 'If it does not affect hosts, files or variables, import a copy of this file without it.',

@@ -102,6 +102,10 @@ export class ComposeField {
   at(): Span {
     return this.definitions.at(-1)!.value.at();
   }
+
+  keyAt(): Span {
+    return this.definitions.at(-1)!.value.keyAt();
+  }
 }
 
 export class ComposeModel {
@@ -119,11 +123,15 @@ export class ComposeModel {
   /** True if a missing file may define more services. */
   isIncomplete = false;
 
-  /** @param workingDirectory the working directory of `docker compose` */
+  /**
+   * @param workingDirectory the working directory of `docker compose`
+   * @param shellVariables these override the variables of .env
+   */
   constructor(
     readonly input: ImportInput,
     files: readonly string[],
     workingDirectory: string,
+    private readonly shellVariables: ReadonlyMap<string, string> = new Map(),
   ) {
     const directory = dirname(files[0]!);
     const outer = this.#environment(directory, workingDirectory);
@@ -144,7 +152,8 @@ export class ComposeModel {
 
   /** Ignores the environment of this process, so that the same files give the same cluster everywhere. */
   #environment(directory: string, workingDirectory: string): VariableLookup {
-    const shell: VariableLookup = (name) => (name === 'PWD' ? workingDirectory : undefined);
+    const shell: VariableLookup = (name) =>
+      name === 'PWD' ? workingDirectory : this.shellVariables.get(name);
     return this.#withEnvFiles(shell, [
       resolve(directory, '.env'),
       resolve(workingDirectory, '.env'),

@@ -1,0 +1,147 @@
+/** `init --compose`: converts a Compose project once, into the data of a cluster file. Writes nothing. */
+
+import { dirname, join } from 'node:path';
+import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
+import { mayBeSecret } from '../../../core/base/util/secret-names.ts';
+import { roleIndex } from '../../../core/plugin/loading/registry.ts';
+import type { ImportProblems } from '../../import/imported.ts';
+import { ImportInput } from '../../import/input.ts';
+import { reportTooManyHosts } from '../../import/size.ts';
+import { findProjects, type Project } from '../../import/sources/compose-files.ts';
+import { ComposeModel } from '../../import/sources/compose-model.ts';
+import { startedServices } from '../../import/sources/compose-services.ts';
+import { readVariables } from '../../import/sources/env-file.ts';
+import { PluginCatalog } from '../../import/systems.ts';
+import type { StarterPrograms } from './known-services.ts';
+import { convertPrograms, freeName, type ProgramContext, type ProgramGroup } from './programs.ts';
+import { readServices } from './read-services.ts';
+import type { Remark } from './remarks.ts';
+import { type Plain, withoutEmpty } from './settings.ts';
+import { convertStages, FORMING_STAGE } from './stages.ts';
+
+const HADOOP_IMAGE = /hadoop|hdfs|hbase/;
+const HADOOP_FILE = /-site\.xml$/;
+const ZOOKEEPER_ROLE = 'QuorumPeerMain';
+
+export interface ConvertedProject {
+  readonly files: readonly string[];
+  /** The sections of the cluster file. */
+  readonly cluster: Plain;
+  /** The programs that run as members. */
+  readonly members: readonly ProgramGroup[];
+  /** The member whose workload the cluster has. */
+  readonly loaded: ProgramGroup | undefined;
+  readonly clientHost: string;
+  readonly images: readonly string[];
+  readonly remarks: readonly Remark[];
+}
+
+/** Whether the project runs HDFS, YARN or HBase, which are simulated. ZooKeeper alone often serves another system. */
+export async function runsHadoop(path: string): Promise<boolean> {
+  const input = new ImportInput(path);
+  const { files, directory } = findProject(input);
+  const model = new ComposeModel(input, files, directory);
+  const { started } = startedServices(model, await PluginCatalog.load());
+
+  return started.some(
+    ({ daemons, container: { spec } }) =>
+      daemons.roles.some((role) => role !== ZOOKEEPER_ROLE) ||
+      HADOOP_IMAGE.test(spec.image) ||
+      (Boolean(daemons.likely?.length) && spec.mounted.some(({ name }) => HADOOP_FILE.test(name))),
+  );
+}
+
+/**
+ * @param path a Compose file, or a directory with the files that `docker compose` would use there
+ * @param into the absolute path of the new project
+ * @throws QuorateError import/no-such-path, import/no-compose-file
+ */
+export async function convertCompose(
+  path: string,
+  into: string,
+  starter: StarterPrograms,
+): Promise<ConvertedProject | ImportProblems> {
+  const input = new ImportInput(path);
+  const { files, directory } = findProject(input);
+  const dotenv = join(dirname(files[0]!), '.env');
+  const model = new ComposeModel(input, files, directory, secretPlaceholders(dotenv));
+
+  const { registry } = await PluginCatalog.load();
+  const roleNames = [...roleIndex(registry.roles).keys()];
+
+  try {
+    const converted = convert({ model, remarks: [], places: { into, dotenv }, starter, roleNames });
+    if (converted && input.problems.length === 0) return { ...converted, files };
+  } catch (error) {
+    reportTooManyHosts(error, input);
+  }
+
+  if (input.problems.length === 0) throw new QuorateError('import/no-compose-file', { path });
+  return { problems: input.problems, sources: input.sources.texts };
+}
+
+function findProject(input: ImportInput): Pick<Project, 'files' | 'directory'> {
+  const { file, directory, path } = input;
+  if (file) return { files: [file], directory };
+
+  const project = findProjects(input).find(
+    (found) => found.isDefault && found.directory === directory,
+  );
+  if (!project) throw new QuorateError('import/no-compose-file', { path });
+  return project;
+}
+
+/** A project commits its cluster file, but not .env. So a secret from there is replaced with a reference to it. */
+function secretPlaceholders(dotenv: string): Map<string, string> {
+  const variables = [...readVariables(dotenv, () => undefined)].filter(([, value]) => value !== '');
+  const secrets = variables.filter(([name, value]) => mayBeSecret(name, value));
+  return new Map(secrets.map(([name]) => [name, `\${{dotenv.${name}}}`]));
+}
+
+function convert(context: ProgramContext): Omit<ConvertedProject, 'files'> | undefined {
+  const { model, remarks } = context;
+  const services = readServices(context);
+  if (services.every(({ isJob }) => isJob)) return undefined;
+
+  const { groups, clients } = convertPrograms(services, context);
+  const members = groups.filter((group) => !group.services[0]!.isJob);
+  const allHosts = services.flatMap(({ hosts }) => hosts);
+  const clientHost = freeName(
+    'client',
+    allHosts.flatMap(({ name, aliases }) => [name, ...aliases]),
+  );
+  const stages = convertStages(groups, clientHost, context);
+
+  const [loaded, ...unloaded] = members.filter(({ known }) => known?.workload);
+  for (const {
+    services: [first],
+  } of unloaded)
+    remarks.push({ code: 'other-workload', subject: first!.name, at: first!.at });
+  remarks.push(...[...model.unset].map((subject): Remark => ({ code: 'unset', subject })));
+
+  const isFormed = stages[FORMING_STAGE].length > 0;
+  const programs = groups.map((group) => [
+    group.name,
+    {
+      ...group.keys,
+      ...(isFormed && 'states' in group.keys && { 'formed-by': FORMING_STAGE }),
+      ...(group === loaded && { workload: group.known!.workload }),
+    },
+  ]);
+  const hosts = groups.flatMap((group) =>
+    group.services.flatMap((service) =>
+      service.hosts.map(({ name, aliases, ip }) => [
+        name,
+        withoutEmpty({ roles: service.isJob ? undefined : group.name, aliases, ip }),
+      ]),
+    ),
+  );
+
+  const cluster = withoutEmpty({
+    programs: { ...Object.fromEntries(programs), ...clients },
+    hosts: { ...Object.fromEntries(hosts), [clientHost]: {} },
+    stages: withoutEmpty(stages),
+  });
+  const images = [...new Set(services.map(({ image }) => image))];
+  return { cluster, members, loaded, clientHost, images, remarks };
+}

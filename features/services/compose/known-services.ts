@@ -1,0 +1,242 @@
+/**
+ * The services for which `init --cluster` has a project: how to recognise their images, and how their clients run there.
+ * Their states and workloads come from those projects.
+ */
+
+import { join, posix } from 'node:path';
+import { unique } from '../../../core/base/util/lists.ts';
+import type { ImportInput } from '../../import/input.ts';
+import type { RemarkCode } from './remarks.ts';
+import { argvOfService, type ComposeService, hostNames, repositoryName } from './service.ts';
+import { joinCommand, type Plain } from './settings.ts';
+
+/** The `programs` of the project that `init --cluster NAME` writes. */
+export type StarterPrograms = (name: string) => Readonly<Record<string, Plain>>;
+
+export interface Members {
+  readonly services: readonly ComposeService[];
+  /** For each service: see {@link describingText}. */
+  readonly texts: readonly string[];
+  /** The same for the whole project, since a job may be what joins the members. */
+  readonly projectText: string;
+  readonly starter: StarterPrograms;
+}
+
+export interface KnownSetup {
+  /** The keys that tell the members' states. */
+  readonly keys: Plain;
+  readonly leaderState?: string;
+  readonly workload?: Plain;
+  /** The programs that the workload and `forming` run, by name. */
+  readonly clients?: Readonly<Record<string, Plain>>;
+  /** The service whose variables the clients need. */
+  readonly loginOf?: ComposeService | undefined;
+  /** Commands for a client's host, after which the service takes writes. */
+  readonly forming?: readonly string[];
+  readonly remark?: RemarkCode | undefined;
+}
+
+export interface KnownService {
+  readonly program: string;
+  readonly image: RegExp;
+  /** Matches a command that starts the server. Other services may use the image for its tools. */
+  readonly server: RegExp;
+  /** Returns a remark if it cannot follow how the members are set up. */
+  setUp(members: Members): KnownSetup | RemarkCode;
+}
+
+const ETCD: KnownService = {
+  program: 'Etcd',
+  image: /^etcd$/,
+  server: /(^|[\s/])etcd(?! (gateway|grpc-proxy))(\s|$)/,
+  setUp({ texts, starter }) {
+    if (mentions(texts, /https:|ETCD_ROOT_PASSWORD|log.level\W+(warn|error)|log.outputs/i))
+      return 'unknown-setup';
+    const port = commonValue(texts, /listen.client.urls\W+http:\/\/\S*?:(\d+)/i, '2379');
+    if (port === undefined) return 'several-ports';
+
+    const { states, standing, workload } = starter('etcd').Etcd!;
+    const env = { ETCDCTL_API: '3' };
+    return {
+      keys: { states, standing },
+      leaderState: 'leader',
+      workload: JSON.parse(JSON.stringify(workload).replaceAll(':2379', `:${port}`)),
+      clients: {
+        Etcdctl: { entrypoint: 'etcdctl', env },
+        Get: { entrypoint: 'etcdctl get --print-value-only', env },
+      },
+    };
+  },
+};
+
+const REDIS_PORT = /(?:--|^)port (\d+)/m;
+
+const SENTINEL: KnownService = {
+  program: 'Sentinel',
+  image: /^redis(-sentinel)?$/,
+  server: /--sentinel\b|(^|[\s/])redis-sentinel\s/,
+  setUp({ texts, starter }) {
+    if (mentions(texts, /tls-port|requirepass|SENTINEL_PASSWORD/)) return 'unknown-setup';
+    const port = commonValue(texts, REDIS_PORT, '26379');
+    if (port === undefined) return 'several-ports';
+
+    const { states } = starter('redis').Sentinel!;
+    return { keys: { poll: { command: `redis-cli -p ${port} ping` }, states } };
+  },
+};
+
+const REDIS: KnownService = {
+  program: 'Redis',
+  image: /^redis$/,
+  server: /redis-server|^\S+\.conf\b/,
+  setUp({ services, texts, projectText, starter }) {
+    // A password that is only in a file stays there.
+    const commands = services.map((service) => argvOfService(service).join(' '));
+    const password = commonValue(commands, /--requirepass (\$\{\{\S+\}\}|[^\s$'"]+)/, '');
+    const hasOtherPassword = !password && mentions(texts, /requirepass|REDIS_PASSWORD/);
+    if (
+      hasOtherPassword ||
+      mentions(texts, /tls-port|cluster-enabled yes|aclfile|REDIS_(TLS|PORT)/)
+    )
+      return 'unknown-setup';
+
+    const port = commonValue(texts, REDIS_PORT, '6379');
+    const isAlone = hostNames(services).length === 1;
+    if (port === undefined) return 'several-ports';
+    if (!isAlone && !/replicaof|slaveof|REDIS_MASTER_HOST/i.test(projectText))
+      return 'not-replicated';
+
+    const { states, standing, workload } = starter('redis').Redis as Record<string, Plain>;
+    const withoutWait = { run: 'Cli -e -h ${{ server }} sadd items ${{ value }}' };
+    const operations = { ...(workload!.operations as Plain), ...(isAlone && { add: withoutWait }) };
+    const login = password ? ['--no-auth-warning', '-a', password] : [];
+    const client = joinCommand(['redis-cli', '-p', port, ...login]);
+    return {
+      keys: { poll: { command: `${client} info replication` }, states, standing },
+      leaderState: 'master',
+      workload: { ...workload, operations },
+      clients: { Cli: { entrypoint: client } },
+    };
+  },
+};
+
+const POSTGRES: KnownService = {
+  program: 'Postgres',
+  image: /^postgres$/,
+  server: /(^|[\s/;])postgres(\s+-|\s*$|\s*["';\n])/,
+  setUp({ services, texts, starter }) {
+    if (mentions(texts, /logging_collector\W+on|POSTGRES_\w+_FILE|POSTGRESQL_/))
+      return 'unknown-setup';
+    const port = commonValue(texts, /(?:PGPORT=|-c port=|^port = )(\d+)/m, '5432');
+    if (port === undefined) return 'several-ports';
+
+    const primaries = services.filter(
+      (_, at) => !/pg_basebackup|primary_conninfo/.test(texts[at]!),
+    );
+    const [primary, another] = hostNames(primaries);
+    if (primary === undefined || another !== undefined) return 'not-replicated';
+
+    const { states, standing, workload } = starter('postgres').Postgres!;
+    const login = `-U "\${POSTGRES_USER:-postgres}" -d "\${POSTGRES_DB:-postgres}" -p ${port}`;
+    const script = `PGPASSWORD=$POSTGRES_PASSWORD exec psql ${login} -XqAt "$@"`;
+    return {
+      keys: { states, standing },
+      leaderState: 'primary',
+      workload: workload as Plain,
+      clients: { Sql: { entrypoint: joinCommand(['sh', '-c', script, 'psql']) } },
+      loginOf: primaries[0],
+      forming: [
+        `Sql -h ${primary} -c 'create table if not exists items (id int)'`,
+        ...hostNames(services).map((host) => `Sql -h ${host} -c 'table items'`),
+      ],
+    };
+  },
+};
+
+const MONGODB: KnownService = {
+  program: 'Mongod',
+  image: /^mongo(db-community-server)?$/,
+  server: /(^|[\s/])mongod(\s|$)/,
+  setUp({ services, texts, projectText, starter }) {
+    if (mentions(texts, /keyFile|--auth|--tls|MONGO_INITDB_ROOT|--(shard|config)svr|--logpath/))
+      return 'unknown-setup';
+    const replicaSet = commonValue(texts, /(?:--replSet[ =]|replSetName: *)["']?([\w-]+)/, '');
+    const port = commonValue(texts, /(?:--port[ =]|^ +port: *)(\d+)/m, '27017');
+    if (!replicaSet) return 'not-replicated';
+    if (port === undefined) return 'several-ports';
+
+    const hosts = hostNames(services);
+    const members = hosts.map((host, at) => ({ _id: at, host: `${host}:${port}` }));
+    const initiate = `rs.initiate(${JSON.stringify({ _id: replicaSet, members })})`;
+    const isInitiated = /initiate/i.test(projectText);
+
+    const { states, standing } = starter('mongodb').Mongod!;
+    const shell = `exec "$(command -v mongosh || echo mongo)" --quiet --port ${port} "$@"`;
+    const evaluate = (code: string) => `Mongo --host \${{ server }} --eval '${code}'`;
+    const insert = 'db.items.insertOne({ _id: ${{ value }} }, { writeConcern: { w: "majority" } })';
+    const find = 'db.items.find().readPref("nearest").readConcern("majority").toArray()';
+    return {
+      keys: { states, standing },
+      leaderState: 'primary',
+      // The shell takes about a second to start.
+      workload: {
+        model: 'set',
+        clients: 1,
+        timeout: '20s',
+        'catch-up': '5s',
+        allow: ['stale-reads'],
+        operations: {
+          add: { run: evaluate(insert), failed: { text: ['not primary', 'not master'] } },
+          read: { run: evaluate(`print(JSON.stringify(${find}.map((item) => item._id)))`) },
+        },
+      },
+      clients: { Mongo: { entrypoint: joinCommand(['sh', '-c', shell, 'mongo']) } },
+      forming: isInitiated ? [] : [`Mongo --host ${hosts[0]} --eval '${initiate}'`],
+      remark: isInitiated ? undefined : 'initiated',
+    };
+  },
+};
+
+/** A Sentinel's command may match Redis's pattern too, so it comes first. */
+const KNOWN_SERVICES = [ETCD, SENTINEL, REDIS, POSTGRES, MONGODB];
+
+export function findKnownService(service: ComposeService, text: string): KnownService | undefined {
+  const repository = repositoryName(service.image);
+  const argv = argvOfService(service);
+  const isDefaultServer = argv.length === 0 || argv[0]!.startsWith('-');
+  const candidates = KNOWN_SERVICES.filter(({ image }) => image.test(repository));
+
+  const started = candidates.find(({ server }) => server.test(text));
+  return started ?? (isDefaultServer ? candidates.at(-1) : undefined);
+}
+
+/** A service's command, its variables, and the mounted files that they name. It is only searched, never written. */
+export function describingText(service: ComposeService, input: ImportInput): string {
+  const line = [...argvOfService(service), ...(service.healthcheck?.argv ?? [])].join(' ');
+  const words = line.split(/[\s"';=]+/);
+  const namedFiles = service.volumes.flatMap(({ source, target }) =>
+    words.flatMap((word) => {
+      const inside = posix.relative(target, posix.resolve(service.workdir ?? '/', word));
+      const isMounted = word === posix.basename(target) || !inside.startsWith('..');
+      return source && isMounted ? join(source, inside.startsWith('..') ? '' : inside) : [];
+    }),
+  );
+
+  const files = unique([...namedFiles, ...service.envFiles]).map((path) => input.text(path) ?? '');
+  const variables = Object.entries(service.env).map((pair) => pair.join('='));
+  return [line, ...variables, ...files.map(withoutComments)].join('\n');
+}
+
+function withoutComments(text: string): string {
+  return text.replace(/^\s*#.*/gm, '');
+}
+
+function mentions(texts: readonly string[], pattern: RegExp): boolean {
+  return texts.some((text) => pattern.test(text));
+}
+
+/** Returns what the pattern captures in each text, if that is the same in all. */
+function commonValue(texts: readonly string[], pattern: RegExp, fallback: string) {
+  const [value, another] = unique(texts.map((text) => pattern.exec(text)?.[1] ?? fallback));
+  return another === undefined ? value : undefined;
+}

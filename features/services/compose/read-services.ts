@@ -1,0 +1,206 @@
+/** Reads the services that `docker compose up` would start. */
+
+import { existsSync } from 'node:fs';
+import { unique } from '../../../core/base/util/lists.ts';
+import { didYouMean } from '../../../core/plugin/values/names.ts';
+import { replicaNames, validHostName } from '../../import/hosts.ts';
+import { argvOf } from '../../import/sources/compose-command.ts';
+import { environmentOf } from '../../import/sources/compose-container.ts';
+import type { ComposeField, ComposeModel } from '../../import/sources/compose-model.ts';
+import { millisOf } from '../../import/sources/compose-restart.ts';
+import { isInProfiles, namesOf } from '../../import/sources/compose-services.ts';
+import { interpolate } from '../../import/sources/env-file.ts';
+import { checkKeys, checkNetworks, refuse } from './keys.ts';
+import type { RemarkCode } from './remarks.ts';
+import type {
+  ComposeHost,
+  ComposeService,
+  Conversion,
+  Dependency,
+  Healthcheck,
+} from './service.ts';
+import { checkSharedVolumes, readVolumes } from './volumes.ts';
+
+const JOB_NAME =
+  /(^|[-_.])(init|initiali[sz]e|initiate|setup|bootstrap|migrate|migrations?|seed|create)($|[-_.\d])/i;
+const HEALTHCHECK_DEFAULTS = { intervalMs: 30_000, timeoutMs: 30_000, retries: 3 };
+
+/** Reports what stops the conversion to the model's input. @throws TooManyHosts */
+export function readServices(conversion: Conversion): ComposeService[] {
+  const { model, remarks } = conversion;
+  const active = new Map<string, ComposeField>();
+  for (const [name, field] of model.services) {
+    if (!field.isMap)
+      model.input.report('import/syntax', { why: `\`${name}\` is no map` }, field.keyAt());
+    else if (!isInProfiles(model, field))
+      remarks.push({ code: 'inactive', subject: name, at: field.keyAt() });
+    else if (replicaCount(field) !== 0) active.set(name, field);
+  }
+
+  const fields = [...active.values()];
+  for (const field of fields) checkKeys(field, conversion);
+  checkNetworks(fields, conversion);
+  checkSharedVolumes(fields, conversion);
+
+  return [...active.keys()].map((name) => readService(name, active, conversion));
+}
+
+function readService(
+  name: string,
+  active: ReadonlyMap<string, ComposeField>,
+  conversion: Conversion,
+): ComposeService {
+  const field = active.get(name)!;
+  const [entrypoint, command] = ['entrypoint', 'command'].map((key) =>
+    field.get(key).exists ? argvOf(field.get(key)) : undefined,
+  );
+
+  return {
+    name,
+    at: field.keyAt(),
+    image: imageOf(name, field, conversion.model),
+    hosts: hostsOf(name, field, conversion.model),
+    entrypoint,
+    command,
+    user: field.get('user').text || undefined,
+    workdir: field.get('working_dir').text || undefined,
+    env: readEnvironment(field, conversion.model),
+    envFiles: readEnvFiles(field, conversion),
+    volumes: readVolumes(field, [...(entrypoint ?? []), ...(command ?? [])], conversion),
+    healthcheck: readHealthcheck(field.get('healthcheck')),
+    dependencies: readDependencies(field, active, conversion.model),
+    isJob: isJob(name, active, conversion),
+  };
+}
+
+/** Compose names an image that it builds after the project and the service. */
+function imageOf(name: string, field: ComposeField, model: ComposeModel): string {
+  const named = field.get('image');
+  if (!named.exists && !field.get('build').exists)
+    model.input.report('import/no-image', { name }, field.keyAt());
+
+  for (const { value, scope } of named.last.definitions)
+    interpolate(value.text ?? '', scope.lookup, (variable) =>
+      model.input.report('import/unset-variable', { name: variable }, named.at()),
+    );
+
+  const image = named.text;
+  return image || `${model.name}-${name}`.toLowerCase();
+}
+
+function replicaCount(field: ComposeField): number {
+  return Number(field.get('deploy', 'replicas').text ?? field.get('scale').text ?? 1);
+}
+
+/** A host is named after `hostname`, which the service may compare with its configuration. */
+function hostsOf(name: string, field: ComposeField, model: ComposeModel): ComposeHost[] {
+  const names = namesOf(model, name).map(validHostName);
+  const containerName = (number: number) => validHostName(`${model.name}-${name}-${number}`);
+
+  const count = replicaCount(field);
+  if (count !== 1)
+    return replicaNames(names[0]!, count, 1).map((replica, at) => ({
+      name: replica,
+      aliases: [...names, containerName(at + 1)],
+      ip: undefined,
+    }));
+
+  const hostname = field.get('hostname').text;
+  const isShared = [...model.services].some(
+    ([other, service]) =>
+      other !== name && [other, service.get('hostname').text].includes(hostname),
+  );
+  const hostName = validHostName(hostname && !isShared ? hostname : name);
+
+  const isMentioned = [...model.files].some((file) =>
+    model.input.text(file)?.includes(containerName(1)),
+  );
+  const aliases = unique([...names, ...(isMentioned ? [containerName(1)] : [])]);
+  const [ip] = field
+    .get('networks')
+    .entries.flatMap(([, network]) => network.get('ipv4_address').text || []);
+  return [{ name: hostName, aliases: aliases.filter((alias) => alias !== hostName), ip }];
+}
+
+function readEnvironment(field: ComposeField, { unset }: ComposeModel): Record<string, string> {
+  const variables = [...environmentOf(field)];
+  for (const [name, variable] of variables) if (!variable) unset.add(name);
+  return Object.fromEntries(
+    variables.flatMap(([name, variable]) => (variable ? [[name, variable.value]] : [])),
+  );
+}
+
+function readEnvFiles(field: ComposeField, conversion: Conversion): string[] {
+  return field.get('env_file').items.flatMap((item) => {
+    const named = item.isMap ? item.get('path') : item;
+    if (item.get('format').text === 'raw')
+      return refuse(conversion, 'format: raw', 'is another syntax for variables', item) ?? [];
+    if (named.exists && existsSync(named.path)) return named.path;
+
+    const facts = { field: 'env_file', path: named.text ?? '' };
+    if (item.get('required').text !== 'false')
+      conversion.model.input.report('import/missing-file', facts, item.at());
+    return [];
+  });
+}
+
+function readHealthcheck(check: ComposeField): Healthcheck | undefined {
+  const test = check.get('test').last;
+  const [form, ...words] = test.text === undefined ? test.texts : ['CMD-SHELL', test.text];
+  if (words.length === 0 || check.get('disable').text === 'true') return undefined;
+
+  const intervalMs = millisOf(check.get('interval')) || HEALTHCHECK_DEFAULTS.intervalMs;
+  const retries = Number(check.get('retries').text) || HEALTHCHECK_DEFAULTS.retries;
+  return {
+    argv: form === 'CMD' ? words : ['sh', '-c', words.join(' ').trim()],
+    timeoutMs: millisOf(check.get('timeout')) || HEALTHCHECK_DEFAULTS.timeoutMs,
+    patienceMs: (millisOf(check.get('start_period')) ?? 0) + retries * intervalMs,
+  };
+}
+
+/** `links` implies a start order too. */
+function readDependencies(
+  field: ComposeField,
+  active: ReadonlyMap<string, ComposeField>,
+  { input, services }: ComposeModel,
+): Dependency[] {
+  const declared = field.get('depends_on');
+  const entries = [
+    ...declared.entries,
+    ...[...declared.items, ...field.get('links').items].flatMap((item) =>
+      item.text === undefined ? [] : [[item.text.split(':')[0]!, item] as const],
+    ),
+  ];
+
+  return entries.flatMap(([service, value]) => {
+    const hint = didYouMean(service, services.keys());
+    if (!services.has(service) && value.get('required').text !== 'false')
+      input.report('import/unknown-dependency', { name: service }, value.at(), hint);
+
+    const waitsUntilHealthy = value.get('condition').text === 'service_healthy';
+    return active.has(service) ? { service, waitsUntilHealthy } : [];
+  });
+}
+
+/** Only `service_completed_successfully` declares a job. A wrong guess cannot pass: a job must exit, and a member must not. */
+function isJob(
+  name: string,
+  active: ReadonlyMap<string, ComposeField>,
+  { remarks }: Conversion,
+): boolean {
+  const conditions = [...active.values()].map(
+    (other) => other.get('depends_on', name, 'condition').text,
+  );
+  if (conditions.includes('service_completed_successfully')) return true;
+
+  const field = active.get(name)!;
+  const restart = field.get('restart').text ?? '';
+  const serves = ['ports', 'expose', 'healthcheck'].some((key) => field.get(key).exists);
+  if (serves || ['always', 'unless-stopped'].includes(restart) || active.size === 1) return false;
+
+  const hasVolume = field.get('volumes').texts.some((text) => /^\w/.test(text));
+  const follows = field.get('depends_on').exists && restart === 'no' && !hasVolume;
+  const code: RemarkCode | false = JOB_NAME.test(name) ? 'named-job' : follows && 'no-restart-job';
+  if (code) remarks.push({ code, subject: name, at: field.keyAt() });
+  return code !== false;
+}

@@ -1,0 +1,26 @@
+# All members lose power at once while clients write. This finds a service that acknowledges a write before it is on a
+# disk, provided that cluster.yaml has an isolated `disk`, and that the fault is not `synced`.
+# It does not prove that writes survive a failover. `quorate explore cluster.yaml --allow-commands` tests that.
+name: no acknowledged write is lost when all members lose power
+cluster: ./cluster.yaml
+
+# Clients that write throughout the timeline, and read everything back from each server at the end.
+workloads: { users: { workload: node/clients, host: own-client } }
+
+timeline:
+  - { expect: { measure: users.acknowledged-writes, is: at least 10 }, within: 2m }
+  - { fault: power-off, host: own-members }
+  - { wait: 1s }
+  - { heal: everything }
+  - { use: ./healthy.yaml }
+  - { wait: 30s, as: settled } # in strict mode, a recovery must last this long
+  - expect:
+      measure: users.acknowledged-writes
+      since: settled
+      is: at least 3
+      # Strict mode would otherwise watch the check for another 30 s.
+      without: &final { warning: check/did-not-last, because: the clients stop here }
+    within: 1m
+
+# Checked once, after the timeline ends.
+eventually: { measure: users.lost, is: 0, without: *final }

@@ -1,0 +1,41 @@
+/** From a Compose file to a verdict, with an image of Redis. `projects/` has three more services to try by hand. */
+
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { start } from '../../../support/cli.ts';
+import { lacksDisks } from '../../real/disk/support.ts';
+import { missing } from '../../serve/clients/missing.ts';
+import { buildImage, imageProject, PROJECTS } from './support.ts';
+
+const cannotRun = lacksDisks || missing('redis-server', 'redis-server', '--version') !== undefined;
+
+async function convertAndRun(dotenv: string, ...args: string[]) {
+  const { root, run } = imageProject({ '.env': dotenv });
+  cpSync(join(PROJECTS, 'redis'), root, { recursive: true });
+  buildImage('redis', join(root, 'images/redis.tar'));
+
+  expect(await run('init --compose compose.yaml')).toMatchObject({ code: 0 });
+  // Strict mode would watch for 30 s more, and doubt a busy machine.
+  return start(['run', '--allow-commands', '--no-strict', ...args], {}, root).ended;
+}
+
+test.skipIf(cannotRun)(
+  'the first scenario passes as it is',
+  async () => {
+    const { code, stdout } = await convertAndRun('', 'first.yaml', '--param', 'outage=200ms');
+    expect(stdout).toContain('fault: power-off, host: sentinel3');
+    expect(code).toBe(0);
+  },
+  300_000,
+);
+
+test.skipIf(cannotRun)(
+  'without fsync, a write is lost',
+  async () => {
+    const { code, stdout } = await convertAndRun('FSYNC=no', 'writes.yaml');
+    expect(stdout).toMatch(/acknowledged writes? of `users` (is|are) lost/);
+    expect(code).toBe(1);
+  },
+  300_000,
+);

@@ -1,0 +1,231 @@
+/** What `init --compose` writes, says and refuses. Every project that it writes must be valid. */
+
+import { cpSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { parse, stringify } from 'yaml';
+import { tempProject } from '../../../support/temp-project.ts';
+import { PROJECTS } from './support.ts';
+
+async function init(compose: object | string, files: Record<string, string> = {}) {
+  const text = typeof compose === 'string' ? compose : stringify({ services: compose });
+  const project = tempProject({ 'compose.yaml': text, ...files });
+  return { ...project, ...(await project.run('init tests --compose compose.yaml')) };
+}
+
+async function convert(compose: object | string, files: Record<string, string> = {}) {
+  const project = await init(compose, files);
+  expect(project).toMatchObject({ code: 0, stderr: '' });
+  expect((await project.run('validate tests')).stdout).toMatch(/no problems\n/);
+  return { ...project, ...parse(project.read('tests/cluster.yaml')) };
+}
+
+const runsOf = (steps: { host?: string[]; run?: string }[]) =>
+  steps.flatMap(({ host, run }) =>
+    run ? `${host}: ${run.replace(/^nohup (\w+).*/, '$1 &')}` : [],
+  );
+
+test.each([
+  ['etcd', 'Etcd on e1, e2, e3  (etcd, leader check, workload)'],
+  ['redis', 'Redis on master, replica  (redis, leader check, workload)'],
+  ['postgres', 'Postgres on primary, standby  (postgres, leader check, workload)'],
+  ['nats', 'Nats on n1, n2, n3  (nats, poll)'],
+])('converts the %s project', async (name, summary) => {
+  const { root, run } = tempProject();
+  cpSync(join(PROJECTS, name), root, { recursive: true });
+  expect((await run('init --compose .')).stdout).toContain(summary);
+  expect((await run('validate')).stdout).toMatch(/no problems\n/);
+});
+
+test('similar services share a program, and keep their names and what differs', async () => {
+  const service = (number: number) => ({
+    image: 'db:1',
+    hostname: `node${number}`,
+    user: '999',
+    command: `db --id ${number} --motto "it's $$5"`,
+    environment: { SHARED: 'yes', ID: number },
+    networks: { default: { aliases: ['db'], ipv4_address: `10.0.0.${number + 1}` } },
+    healthcheck: { test: ['CMD', 'probe', `node${number}:80`], timeout: '3s' },
+  });
+  const { programs, hosts } = await convert({
+    db1: service(1),
+    db2: service(2),
+    web: { image: 'db:1', scale: 2 },
+  });
+
+  expect(programs.Db).toMatchObject({
+    user: '999',
+    env: { SHARED: 'yes' },
+    poll: { command: 'probe ${{ host }}:80', timeout: '3s' },
+    hosts: { node2: { command: `db --id 2 --motto 'it'\\''s $5'`, env: { ID: '2' } } },
+  });
+  expect(hosts.node1).toEqual({ roles: 'Db', aliases: ['db1', 'db'], ip: '10.0.0.2' });
+  expect(hosts['web-2'].aliases).toContain('web');
+});
+
+test('secrets stay in their files', async () => {
+  const db = {
+    image: 'redis',
+    env_file: 'db.env',
+    command: '--requirepass ${DB_PASSWORD} --port ${PORT}',
+  };
+  const files = { 'db.env': 'TOKEN=Zq8-sesame-41', '.env': 'DB_PASSWORD=Xk2-sesame-77\nPORT=7000' };
+  const { programs, root, read, stdout } = await convert({ db }, files);
+
+  expect(programs.Redis).toMatchObject({
+    dotenv: '../.env',
+    'env-file': ['../db.env'],
+    command: '--requirepass ${{dotenv.DB_PASSWORD}} --port 7000',
+  });
+  expect(programs.Cli.entrypoint).toBe(
+    'redis-cli -p 7000 --no-auth-warning -a ${{dotenv.DB_PASSWORD}}',
+  );
+  const written = readdirSync(join(root, 'tests')).filter((name) => name !== '.github');
+  expect(stdout + written.map((name) => read(`tests/${name}`))).not.toContain('sesame');
+});
+
+test('data starts fresh, and other bound files are copied or read-only', async () => {
+  const volumes = [
+    'named:/a',
+    './new:/b',
+    './used:/var/lib/db',
+    './conf:/etc/db',
+    './conf/x:/x:ro',
+    './own:/data',
+    '/etc/localtime:/etc/localtime:ro',
+  ];
+  const db = { image: 'db', command: 'db /data/db.conf', volumes, secrets: ['key'] };
+  const text = stringify({ services: { db }, secrets: { key: { file: 'conf/x' } } });
+  const { programs, stdout } = await convert(text, {
+    'used/wal': '',
+    'conf/x': '',
+    'own/db.conf': '',
+  });
+
+  expect(programs.Db.volumes).toEqual([
+    '/a',
+    '/b',
+    '/var/lib/db',
+    '../conf:/etc/db',
+    '../conf/x:/x:ro',
+    '../own:/data',
+    '../conf/x:/run/secrets/key:ro',
+  ]);
+  expect(stdout).toContain('`/var/lib/db` starts empty');
+});
+
+test('`depends_on` becomes a start order, and jobs run where they are needed', async () => {
+  const after = (name: string, condition: string) => ({
+    image: 'x',
+    depends_on: { [name]: { condition } },
+  });
+  const { stages, programs } = await convert({
+    web: after('schema', 'service_completed_successfully'),
+    schema: after('db', 'service_healthy'),
+    db: { image: 'x', healthcheck: { test: 'probe' } },
+    seed: after('web', 'service_started'),
+  });
+
+  expect(runsOf(stages.running)).toEqual([
+    'db: Db &',
+    'db: DbHealth',
+    'schema: Schema',
+    'web: Web &',
+  ]);
+  expect(runsOf(stages.formed)).toEqual(['seed: Seed']);
+  expect(programs.Db['formed-by']).toBe('formed');
+});
+
+test('a job also runs if no member has states', async () => {
+  const { stages } = await convert({ db: { image: 'x' }, 'db-init': { image: 'x' } });
+  expect(runsOf(stages.running)).toEqual(['db: Db &', 'db-init: DbInit']);
+});
+
+test('names each key that is not honoured, with its line', async () => {
+  const { stdout } = await convert(`services:
+  a:
+    image: x
+    ports:
+      - 80
+    restart: always
+    read_only: true
+    labels: { a: b }
+    networks: [front]
+    environment: [EMPTY=$UNSET]
+  b: { image: x, ports: [81], privileged: false }
+  c: { image: x, profiles: [debug] }
+`);
+  const notes = stdout.match(/(?<=^ note {3}).*?` /gm);
+  expect(notes?.map((note: string) => note.trim())).toEqual([
+    'compose.yaml:12: `c`',
+    'compose.yaml:4, 11: `ports`',
+    'compose.yaml:6: `restart`',
+    'compose.yaml:7: `read_only`',
+    'compose.yaml:9: `networks`',
+    '`UNSET`',
+  ]);
+});
+
+test.each<[object, string]>([
+  [{ a: { image: 'x', network_mode: 'host' } }, 'cannot convert `network_mode: host`'],
+  [{ a: { image: 'x', volumes: ['v:/v'] }, b: { image: 'x', volumes: ['v:/v:ro'] } }, 'shares `v`'],
+  [{ a: { image: 'x', volumes: ['/var/run/docker.sock:/sock'] } }, 'a container engine'],
+  [{ a: { image: 'x', volumes: ['./db.conf:/etc/db.conf'] } }, 'import/missing-file'],
+  [{ a: { image: 'x', env_file: 'gone.env' } }, 'import/missing-file'],
+  [{ a: { image: 'x', enviroment: {} } }, '`environment`'],
+  [{ a: { image: 'x:${TAG}' } }, 'the variable `TAG` must have a value'],
+  [{ a: { command: 'x' } }, 'import/no-image'],
+  [{ a: { image: 'x', depends_on: ['b'] } }, 'import/unknown-dependency'],
+  [
+    { a: { image: 'x', depends_on: ['b'] }, b: { image: 'x', depends_on: ['a'] } },
+    'import/dependency-cycle',
+  ],
+  [{}, 'defines no Compose service'],
+])('refuses %j, and writes nothing', async (services, text) => {
+  const { code, stderr, root } = await init(services);
+  expect(code).toBe(2);
+  expect(stderr).toContain(text);
+  expect(readdirSync(root)).toEqual(['compose.yaml']);
+});
+
+test.each<[object, string]>([
+  [{ a: { image: 'redis' }, b: { image: 'redis' } }, 'nothing shows that the members replicate'],
+  [
+    { a: { image: 'postgres' }, b: { image: 'postgres' } },
+    'nothing shows that the members replicate',
+  ],
+  [{ a: { image: 'redis', command: '--tls-port 1' } }, 'cannot follow its TLS'],
+  [{ a: { image: 'etcd:1' }, b: { image: 'etcd:2' } }, 'different images'],
+  [
+    {
+      a: { image: 'mongo', command: '--replSet r --port 1' },
+      b: { image: 'mongo', command: '--replSet r' },
+    },
+    'different ports',
+  ],
+])('adds no workload to %j', async (services, why) => {
+  const { stdout } = await convert(services);
+  expect(stdout).toContain(why);
+  expect(stdout).not.toContain('writes.yaml');
+});
+
+test('imports Hadoop for the simulator, but runs ZooKeeper beside another service', async () => {
+  const real = await convert({
+    zookeeper: { image: 'zookeeper' },
+    'kafka-master': { image: 'kafka' },
+  });
+  expect(real.stdout).toContain('run as real processes');
+
+  const environment = {
+    'CORE-SITE.XML_fs.defaultFS': 'hdfs://namenode',
+    ENSURE_NAMENODE_DIR: '/tmp/hadoop-root/dfs/name',
+  };
+  const daemon = (name: string) => ({
+    image: 'apache/hadoop:3',
+    command: ['hdfs', name],
+    environment,
+  });
+  const simulated = await init({ namenode: daemon('namenode'), datanode: daemon('datanode') });
+  expect(simulated.stdout).toContain('imported for the simulator');
+  expect(simulated.read('tests/cluster.yaml')).toContain('source:');
+});

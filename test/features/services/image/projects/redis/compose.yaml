@@ -1,0 +1,20 @@
+# The unsafe setting is FSYNC=no in .env.
+x-sentinel: &sentinel
+  image: redis
+  command: redis-sentinel /etc/sentinel/sentinel.conf
+  volumes: ["./sentinel:/etc/sentinel"]
+  depends_on:
+    master: { condition: service_healthy }
+
+services:
+  master:
+    image: redis
+    command: --protected-mode no --appendonly yes --appendfsync ${FSYNC:-always} --repl-diskless-sync-delay 0
+    healthcheck: { test: "redis-cli -e ping" }
+  replica:
+    image: redis
+    command: --protected-mode no --appendonly yes --appendfsync ${FSYNC:-always} --repl-diskless-sync-delay 0 --replicaof master 6379
+    depends_on: [master]
+  sentinel1: *sentinel
+  sentinel2: *sentinel
+  sentinel3: *sentinel

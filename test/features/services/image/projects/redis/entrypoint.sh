@@ -1,0 +1,8 @@
+#!/bin/sh -e
+case $1 in -* | *.conf) set -- redis-server "$@" ;; esac
+
+if [ "$1" = redis-server ] && [ "$(id -u)" = 0 ]; then
+  chown -R redis .
+  exec setpriv --reuid redis --regid redis --clear-groups "$0" "$@"
+fi
+exec "$@"
