@@ -24,6 +24,8 @@ import { type Replacement, relativeToCwd, templateFiles } from './scaffold.ts';
 export { runsHadoop } from '../features/services/compose/convert.ts';
 
 const MAX_FLOW_LENGTH = 90;
+const SYNCED_NOTE =
+  'The power failures in the scenarios are `synced`. Remove that once the cluster has an isolated disk.';
 const WRITES_SCENARIO = 'writes.yaml';
 
 interface ComposeProject {
@@ -48,6 +50,7 @@ export async function composeProject(
   const replacements: Replacement[] = [
     ...common,
     [/\bown-title\b/g, 'the images'],
+    [/\bown-loss\b/g, isSynced ? 'power, but keep their unsynced data' : 'power'],
     [/\bown-client\b/g, clientHost],
     [/\bown-member\b/g, members[0]!.name],
     [/\bown-members\b/g, `[${memberHosts.join(', ')}]${isSynced ? ', synced: true' : ''}`],
@@ -73,6 +76,7 @@ export async function composeProject(
 
   const images = converted.images.join(', ');
   const notes = [`Quorate pulls and builds nothing. The test needs these images: ${images}.`];
+  if (isSynced) notes.push(SYNCED_NOTE);
   return { files, converted, prerequisites: prerequisitesOf({ packages: [], notes }) };
 }
 

@@ -13,19 +13,16 @@ export interface ComposeVolume {
   readonly source?: string;
   /** The user's file or directory: of a bind mount, or of a named volume that `driver_opts` binds. */
   readonly boundPath?: string;
-  readonly isReadOnly?: boolean;
 }
 
 export function readVolume(model: ComposeModel, volume: ComposeField): ComposeVolume {
   const parts = volume.text?.match(VOLUME_PART) ?? [];
-  const [source = '', target, modes = ''] = volume.isMap
+  const [source = '', target] = volume.isMap
     ? [volume.get('source').text, volume.get('target').text]
     : parts;
   if (target === undefined) return { target: source };
 
-  const isReadOnly = modes.split(',').includes('ro') || volume.get('read_only').text === 'true';
-  const facts = { target, source, isReadOnly };
-
+  const facts = { target, source };
   const isBind = volume.isMap ? volume.get('type').text === 'bind' : HOST_PATH.test(source);
   if (isBind)
     return { ...facts, boundPath: resolve(volume.scope.directory, source.replaceAll('\\', '/')) };
@@ -35,4 +32,10 @@ export function readVolume(model: ComposeModel, volume: ComposeField): ComposeVo
 
   const subpath = volume.get('volume', 'subpath').text ?? '';
   return { ...facts, boundPath: join(options.get('device').path, subpath) };
+}
+
+/** Apart from `readVolume`, since reading a field reports its unset variables, and an import does not need this one. */
+export function isReadOnlyVolume(volume: ComposeField): boolean {
+  const [, , modes = ''] = volume.text?.match(VOLUME_PART) ?? [];
+  return modes.split(',').includes('ro') || volume.get('read_only').text === 'true';
 }

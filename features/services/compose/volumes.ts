@@ -6,7 +6,11 @@ import { groupBy, uniqueBy } from '../../../core/base/util/lists.ts';
 import type { VolumePlan } from '../../../core/plugin/declarations/programs.ts';
 import { DISK_FILES } from '../../../core/scenario/load/disk-files.ts';
 import type { ComposeField } from '../../import/sources/compose-model.ts';
-import { type ComposeVolume, readVolume } from '../../import/sources/compose-volume.ts';
+import {
+  type ComposeVolume,
+  isReadOnlyVolume,
+  readVolume,
+} from '../../import/sources/compose-volume.ts';
 import { refuse } from './keys.ts';
 import type { RemarkCode } from './remarks.ts';
 import type { Conversion } from './service.ts';
@@ -33,12 +37,20 @@ export function readVolumes(
   return uniqueBy(plans.reverse(), ({ target }) => target).reverse();
 }
 
+interface Mount extends ComposeVolume {
+  readonly isReadOnly: boolean;
+}
+
+function readMount(item: ComposeField, { model }: Conversion): Mount {
+  return { ...readVolume(model, item), isReadOnly: isReadOnlyVolume(item) };
+}
+
 function convertVolume(
   item: ComposeField,
   argv: readonly string[],
   conversion: Conversion,
 ): VolumePlan | undefined {
-  const volume = readVolume(conversion.model, item);
+  const volume = readMount(item, conversion);
   const { boundPath: source, isReadOnly } = volume;
   const target = posix.resolve('/', volume.target);
   const remark = (code: RemarkCode, subject = target) =>
@@ -67,7 +79,7 @@ function convertVolume(
  * Whether a bind mount is a place for data, and has no files that the service needs. Docker creates a missing directory,
  * and one that has been used holds the state of an old cluster, which a test must not start from.
  */
-function isFreshData({ boundPath, target, isReadOnly }: ComposeVolume, argv: readonly string[]) {
+function isFreshData({ boundPath, target, isReadOnly }: Mount, argv: readonly string[]) {
   const kind = DISK_FILES.kindOf(boundPath!);
   if (kind !== 'directory' || isReadOnly) return kind === undefined;
 
@@ -108,9 +120,7 @@ function convertGrant(
 /** Refuses a volume through which services could exchange data, since each host has a disk of its own. */
 export function checkSharedVolumes(services: readonly ComposeField[], conversion: Conversion) {
   const mounts = services.flatMap((service) =>
-    service
-      .get('volumes')
-      .items.map((item) => ({ service, item, ...readVolume(conversion.model, item) })),
+    service.get('volumes').items.map((item) => ({ service, item, ...readMount(item, conversion) })),
   );
   const dataMounts = mounts.filter((mount) =>
     mount.boundPath === undefined

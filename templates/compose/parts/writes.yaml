@@ -1,14 +1,14 @@
 # All members lose power at once while clients write. This finds a service that acknowledges a write before it is on a
 # disk, provided that cluster.yaml has an isolated `disk`, and that the fault is not `synced`.
 # It does not prove that writes survive a failover. `quorate explore cluster.yaml --allow-commands` tests that.
-name: no acknowledged write is lost when all members lose power
+name: no acknowledged write is lost when all members lose own-loss
 cluster: ./cluster.yaml
 
 # Clients that write throughout the timeline, and read everything back from each server at the end.
 workloads: { users: { workload: node/clients, host: own-client } }
 
 timeline:
-  - { expect: { measure: users.acknowledged-writes, is: at least 10 }, within: 2m }
+  - { expect: { measure: users.acknowledged-writes, is: at least 5 }, within: 2m }
   - { fault: power-off, host: own-members }
   - { wait: 1s }
   - { heal: everything }

@@ -229,3 +229,11 @@ test('imports Hadoop for the simulator, but runs ZooKeeper beside another servic
   expect(simulated.stdout).toContain('imported for the simulator');
   expect(simulated.read('tests/cluster.yaml')).toContain('source:');
 });
+
+test('an import for the simulator does not need the value of `read_only`', async () => {
+  const volumes = [{ type: 'volume', target: '/data', read_only: '${UNSET:?}' }];
+  const { run } = tempProject({
+    'compose.yaml': stringify({ services: { z1: { image: 'zookeeper', volumes } } }),
+  });
+  expect(await run('init tests --conf compose.yaml')).toMatchObject({ code: 0 });
+});

@@ -74,6 +74,7 @@ test.skipIf(cannotRun)(
       env: { 'dotted.name': 'kept', B: 'own ${{ dotenv.OUTER }}' },
       files: { 'my.conf': 'generated' },
       args: ['${{ dir }}/my.conf'],
+      command: '',
       entrypoint:
         'bash -c \'cat "$0" >/tmp/seen; cat /proc/$$/environ >/tmp/variables; echo is up; sleep 600\'',
       hosts: { s1: { workdir: '/new' } },
