@@ -10,9 +10,8 @@ import { allSteps } from '../../core/scenario/model.ts';
 import { isDistinctive } from '../../report/redaction/find-secrets.ts';
 import { isMadeOfWords } from '../../report/redaction/readers/settings.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
-import { readVariables } from '../import/sources/env-file.ts';
 import type { RunReport } from '../run/run.ts';
-import { variableFilesOf } from './image/variable-files.ts';
+import { variablesInFiles } from './image/variable-files.ts';
 import { readNamedFile } from './named-files.ts';
 
 /** Variables whose names look like passwords, but which hold directories. */
@@ -38,8 +37,8 @@ export function declaredSecrets(scenario: ScenarioModel): SecretMask {
   const listed = (scenario.cluster.secrets ?? []).map(({ env, file }) => ({
     secret: (env && process.env[env]) ?? (file && readNamedFile(file)?.text),
   }));
-  const inFiles = variableFilesOf(scenario.cluster).map((path) =>
-    secretsOfVariables([...readVariables(path, () => undefined)]),
+  const inFiles = variablesInFiles(scenario.cluster).map((variables) =>
+    secretsOfVariables(Object.entries(variables)),
   );
   return new SecretMask(suspectVariables(scenario), listed, ...inFiles);
 }

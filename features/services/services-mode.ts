@@ -9,9 +9,10 @@ import { type RunMode, SIMULATED_MODE } from '../../core/runner/modes/run-mode.t
 import { clientPorts } from '../../core/runner/modes/served-controller.ts';
 import { withOutsideLanes } from '../../core/runner/modes/served-mode.ts';
 import { noteIdleDiskFaults } from './disk/idle-faults.ts';
-import { noteSparedData } from './disk/spared-data.ts';
+import { noteLayerFiles, noteSparedData } from './disk/spared-data.ts';
 import { earlyEndHooks } from './early-end.ts';
 import { failOnExitAtStart, noteUnusableClients, watchRestartedMembers } from './exits.ts';
+import { findSparedFiles, type SparedFiles } from './image/layer-files.ts';
 import type { KeptOutput } from './kept-output.ts';
 import { MemberExits } from './member-exits.ts';
 import type { MemberStates } from './member-states.ts';
@@ -51,6 +52,16 @@ export function servicesMode(
 
       let setupEndUs = 0;
       let sinceEpochMs = 0;
+
+      const spared: SparedFiles[] = [];
+      if (processes.disks)
+        processes.disks.onDataLoss = (host) => {
+          const launches = processes.commands.allFirstLaunches.filter(
+            (launch) => launch.host === host,
+          );
+          spared.push(...findSparedFiles(launches, sinceEpochMs));
+        };
+
       return {
         ...starts,
         ...earlyEndHooks(histories, optionalSteps),
@@ -70,6 +81,7 @@ export function servicesMode(
         },
         async afterFinalChecks() {
           stalls.endTimeline();
+          for (const files of spared) noteLayerFiles(files, runner);
           noteSparedData({ launches: processes.commands.allFirstLaunches, sinceEpochMs }, runner);
           if (processes.disks) noteIdleDiskFaults(processes.disks, runner);
           await starts.afterFinalChecks?.();

@@ -64,12 +64,16 @@ export const IMPORT_ERRORS = {
     hint: 'If another file completes it, run `docker compose config > flat.yml`, and pass `flat.yml`.',
   },
   'import/unknown-dependency': {
-    message: 'there is no service `{name}` to depend on',
-    hint: 'Add the service, or remove the dependency.',
+    message: 'this service depends on `{name}`, which the project does not start',
+    hint: 'Add that service or enable its profile, or remove the dependency.',
   },
   'import/dependency-cycle': {
     message: 'the service `{name}` can never start, because its dependencies form a cycle',
     hint: 'Remove one of them from `depends_on`.',
+  },
+  'import/bad-value': {
+    message: 'Compose needs {wanted} here',
+    hint: 'Correct the value. `docker compose config` checks the whole file.',
   },
   'import/unconvertible': {
     message: 'cannot convert `{field}`: it {why}',

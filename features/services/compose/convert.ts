@@ -2,7 +2,7 @@
 
 import { dirname, join } from 'node:path';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
-import { mayBeSecret } from '../../../core/base/util/secret-names.ts';
+import { unique } from '../../../core/base/util/lists.ts';
 import { roleIndex } from '../../../core/plugin/loading/registry.ts';
 import type { ImportProblems } from '../../import/imported.ts';
 import { ImportInput } from '../../import/input.ts';
@@ -10,16 +10,16 @@ import { reportTooManyHosts } from '../../import/size.ts';
 import { findProjects, type Project } from '../../import/sources/compose-files.ts';
 import { ComposeModel } from '../../import/sources/compose-model.ts';
 import { startedServices } from '../../import/sources/compose-services.ts';
-import { readVariables } from '../../import/sources/env-file.ts';
 import { PluginCatalog } from '../../import/systems.ts';
 import type { StarterPrograms } from './known-services.ts';
 import { convertPrograms, freeName, type ProgramContext, type ProgramGroup } from './programs.ts';
 import { readServices } from './read-services.ts';
 import type { Remark } from './remarks.ts';
-import { type Plain, withoutEmpty } from './settings.ts';
+import { DotenvSecrets } from './secrets.ts';
+import { type Plain, pathFrom, withoutEmpty } from './settings.ts';
 import { convertStages, FORMING_STAGE } from './stages.ts';
 
-const HADOOP_IMAGE = /hadoop|hdfs|hbase/;
+const HADOOP_IMAGE = /(?<![a-z])(hadoop|hdfs|hbase)/;
 const HADOOP_FILE = /-site\.xml$/;
 const ZOOKEEPER_ROLE = 'QuorumPeerMain';
 
@@ -64,13 +64,21 @@ export async function convertCompose(
   const input = new ImportInput(path);
   const { files, directory } = findProject(input);
   const dotenv = join(dirname(files[0]!), '.env');
-  const model = new ComposeModel(input, files, directory, secretPlaceholders(dotenv));
+  const model = new ComposeModel(input, files, directory);
+  const secrets = new DotenvSecrets(model, { files, directory }, dotenv);
 
   const { registry } = await PluginCatalog.load();
   const roleNames = [...roleIndex(registry.roles).keys()];
 
   try {
-    const converted = convert({ model, remarks: [], places: { into, dotenv }, starter, roleNames });
+    const converted = convert({
+      model,
+      secrets,
+      remarks: [],
+      places: { into, dotenv },
+      starter,
+      roleNames,
+    });
     if (converted && input.problems.length === 0) return { ...converted, files };
   } catch (error) {
     reportTooManyHosts(error, input);
@@ -89,13 +97,6 @@ function findProject(input: ImportInput): Pick<Project, 'files' | 'directory'> {
   );
   if (!project) throw new QuorateError('import/no-compose-file', { path });
   return project;
-}
-
-/** A project commits its cluster file, but not .env. So a secret from there is replaced with a reference to it. */
-function secretPlaceholders(dotenv: string): Map<string, string> {
-  const variables = [...readVariables(dotenv, () => undefined)].filter(([, value]) => value !== '');
-  const secrets = variables.filter(([name, value]) => mayBeSecret(name, value));
-  return new Map(secrets.map(([name]) => [name, `\${{dotenv.${name}}}`]));
 }
 
 function convert(context: ProgramContext): Omit<ConvertedProject, 'files'> | undefined {
@@ -137,11 +138,13 @@ function convert(context: ProgramContext): Omit<ConvertedProject, 'files'> | und
     ),
   );
 
+  const secretFiles = unique(services.flatMap((service) => service.secretFiles));
   const cluster = withoutEmpty({
+    secrets: secretFiles.map((path) => ({ file: pathFrom(context.places.into, path) })),
     programs: { ...Object.fromEntries(programs), ...clients },
     hosts: { ...Object.fromEntries(hosts), [clientHost]: {} },
     stages: withoutEmpty(stages),
   });
-  const images = [...new Set(services.map(({ image }) => image))];
+  const images = unique(services.map(({ image }) => image));
   return { cluster, members, loaded, clientHost, images, remarks };
 }

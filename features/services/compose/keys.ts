@@ -1,6 +1,8 @@
 /** Accounts for every key of a service, so that none is ignored silently. */
 
+import type { Text } from '../../../core/base/errors/message.ts';
 import { didYouMean } from '../../../core/plugin/values/names.ts';
+import { formatList } from '../../../core/plugin/values/problem.ts';
 import { isCommandCut } from '../../import/sources/compose-command.ts';
 import { KNOWN_FIELDS } from '../../import/sources/compose-fields.ts';
 import type { ComposeField } from '../../import/sources/compose-model.ts';
@@ -26,6 +28,10 @@ const KEYS_BY_REMARK: Partial<Record<RemarkCode, string[]>> = {
   'no-limits': words('ulimits mem_limit memswap_limit cpus shm_size pids_limit deploy.resources'),
   'no-dns': words('dns dns_search dns_opt extra_hosts external_links'),
 };
+
+const HEALTHCHECK_KEYS = words('test interval timeout retries start_period start_interval disable');
+const NETWORK_KEYS = words('aliases ipv4_address');
+const BALANCED_QUOTES = /^(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^"'\\])*$/s;
 
 /** Without these, the service would be another one. */
 const REFUSED: Readonly<Record<string, string>> = {
@@ -65,10 +71,59 @@ export function checkKeys(service: ComposeField, conversion: Conversion): void {
     refuse(conversion, `network_mode: ${mode.text}`, why, mode);
   }
 
+  checkValues(service, conversion);
   if (isCommandCut(service)) {
     const key = service.get('command').exists ? 'command' : 'entrypoint';
     remarks.push({ code: 'cut', subject: key, at: service.get(key).keyAt() });
   }
+}
+
+/** Reports what Compose would reject too, and what the conversion would otherwise misread. */
+function checkValues(service: ComposeField, conversion: Conversion): void {
+  const { model, remarks } = conversion;
+
+  for (const [key, value] of service.get('healthcheck').entries) {
+    if (key.startsWith('x-') || HEALTHCHECK_KEYS.includes(key)) continue;
+    const hint = didYouMean(key, HEALTHCHECK_KEYS);
+    model.input.report(
+      'import/unknown-field',
+      { field: `healthcheck.${key}` },
+      value.keyAt(),
+      hint,
+    );
+  }
+
+  for (const count of [service.get('scale'), service.get('deploy', 'replicas')]) {
+    if (count.exists && !/^\d+$/.test(count.text ?? ''))
+      reportBadValue('a number', count, conversion);
+  }
+
+  for (const { last } of [service.get('entrypoint'), service.get('command')]) {
+    if (!BALANCED_QUOTES.test(last.text ?? '')) reportBadValue('closed quotes', last, conversion);
+  }
+
+  for (const [, network] of service.get('networks').entries) {
+    const ignored = network.entries.filter(([key]) => !NETWORK_KEYS.includes(key));
+    for (const [subject, value] of ignored)
+      remarks.push({ code: 'ignored', subject, at: value.keyAt() });
+  }
+}
+
+export function checkChoice(
+  text: string,
+  choices: readonly string[],
+  field: ComposeField,
+  conversion: Conversion,
+): void {
+  if (!choices.includes(text)) reportBadValue(formatList(choices, 'or'), field, conversion);
+}
+
+export function reportBadValue(
+  wanted: Text,
+  field: ComposeField,
+  { model }: Conversion,
+): undefined {
+  return model.input.report('import/bad-value', { wanted }, field.at());
 }
 
 function remarkFor(key: string): RemarkCode {

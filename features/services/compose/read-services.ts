@@ -10,7 +10,7 @@ import type { ComposeField, ComposeModel } from '../../import/sources/compose-mo
 import { millisOf } from '../../import/sources/compose-restart.ts';
 import { isInProfiles, namesOf } from '../../import/sources/compose-services.ts';
 import { interpolate } from '../../import/sources/env-file.ts';
-import { checkKeys, checkNetworks, refuse } from './keys.ts';
+import { checkChoice, checkKeys, checkNetworks, refuse } from './keys.ts';
 import type { RemarkCode } from './remarks.ts';
 import type {
   ComposeHost,
@@ -23,6 +23,8 @@ import { checkSharedVolumes, readVolumes } from './volumes.ts';
 
 const JOB_NAME =
   /(^|[-_.])(init|initiali[sz]e|initiate|setup|bootstrap|migrate|migrations?|seed|create)($|[-_.\d])/i;
+const TEST_FORMS = ['CMD', 'CMD-SHELL', 'NONE'];
+const CONDITIONS = ['service_started', 'service_healthy', 'service_completed_successfully'];
 const HEALTHCHECK_DEFAULTS = { intervalMs: 30_000, timeoutMs: 30_000, retries: 3 };
 
 /** Reports what stops the conversion to the model's input. @throws TooManyHosts */
@@ -52,8 +54,16 @@ function readService(
 ): ComposeService {
   const field = active.get(name)!;
   const [entrypoint, command] = ['entrypoint', 'command'].map((key) =>
-    field.get(key).exists ? argvOf(field.get(key)) : undefined,
+    field.get(key).exists ? readWords(name, key, argvOf, conversion) : undefined,
   );
+  const secretFiles = field.get('secrets').items.flatMap((grant) => {
+    const file = conversion.model.root.get(
+      'secrets',
+      grant.text ?? grant.get('source').text ?? '',
+      'file',
+    );
+    return file.exists ? file.path : [];
+  });
 
   return {
     name,
@@ -64,13 +74,42 @@ function readService(
     command,
     user: field.get('user').text || undefined,
     workdir: field.get('working_dir').text || undefined,
-    env: readEnvironment(field, conversion.model),
+    env: readEnvironment(name, conversion),
     envFiles: readEnvFiles(field, conversion),
     volumes: readVolumes(field, [...(entrypoint ?? []), ...(command ?? [])], conversion),
-    healthcheck: readHealthcheck(field.get('healthcheck')),
-    dependencies: readDependencies(field, active, conversion.model),
+    secretFiles,
+    healthcheck: readHealthcheck(name, conversion),
+    dependencies: readDependencies(field, active, conversion),
     isJob: isJob(name, active, conversion),
   };
+}
+
+/** Reads the words of a service's key, with references in the place of secrets. */
+function readWords(
+  name: string,
+  key: string,
+  read: (field: ComposeField) => string[],
+  conversion: Conversion,
+): string[] {
+  const { model, secrets, remarks } = conversion;
+  const field = model.services.get(name)!.get(key);
+  const plain = read(field);
+  rejectPlaceholders(plain, key, field, conversion);
+
+  const masked = read(secrets.model.services.get(name)!.get(key));
+  if (secrets.isEquivalent(masked, plain)) return masked;
+  remarks.push({ code: 'copied-secret', subject: key, at: field.keyAt() });
+  return plain;
+}
+
+function rejectPlaceholders(
+  texts: readonly string[],
+  key: string,
+  field: ComposeField,
+  conversion: Conversion,
+): void {
+  if (texts.some((text) => text.includes('${{')))
+    refuse(conversion, key, 'contains `${{`, which begins a placeholder in a cluster file', field);
 }
 
 /** Compose names an image that it builds after the project and the service. */
@@ -122,11 +161,18 @@ function hostsOf(name: string, field: ComposeField, model: ComposeModel): Compos
   return [{ name: hostName, aliases: aliases.filter((alias) => alias !== hostName), ip }];
 }
 
-function readEnvironment(field: ComposeField, { unset }: ComposeModel): Record<string, string> {
-  const variables = [...environmentOf(field)];
-  for (const [name, variable] of variables) if (!variable) unset.add(name);
+function readEnvironment(service: string, conversion: Conversion): Record<string, string> {
+  const { model, secrets } = conversion;
+  const field = model.services.get(service)!;
+  const plain = [...environmentOf(field)];
+  for (const [name, variable] of plain) if (!variable) model.unset.add(name);
+
+  const values = plain.map(([, variable]) => variable?.value ?? '');
+  rejectPlaceholders(values, 'environment', field.get('environment'), conversion);
+
+  const masked = [...environmentOf(secrets.model.services.get(service)!)];
   return Object.fromEntries(
-    variables.flatMap(([name, variable]) => (variable ? [[name, variable.value]] : [])),
+    masked.flatMap(([name, variable]) => (variable ? [[name, variable.value]] : [])),
   );
 }
 
@@ -144,10 +190,19 @@ function readEnvFiles(field: ComposeField, conversion: Conversion): string[] {
   });
 }
 
-function readHealthcheck(check: ComposeField): Healthcheck | undefined {
-  const test = check.get('test').last;
-  const [form, ...words] = test.text === undefined ? test.texts : ['CMD-SHELL', test.text];
-  if (words.length === 0 || check.get('disable').text === 'true') return undefined;
+function readHealthcheck(name: string, conversion: Conversion): Healthcheck | undefined {
+  const check = conversion.model.services.get(name)!.get('healthcheck');
+  if (!check.exists || check.get('disable').text === 'true') return undefined;
+
+  const [form, ...words] = readWords(name, 'healthcheck', testOf, conversion);
+  if (form === undefined)
+    conversion.remarks.push({
+      code: 'image-healthcheck',
+      subject: 'healthcheck',
+      at: check.keyAt(),
+    });
+  else checkChoice(form, TEST_FORMS, check.get('test'), conversion);
+  if (words.length === 0) return undefined;
 
   const intervalMs = millisOf(check.get('interval')) || HEALTHCHECK_DEFAULTS.intervalMs;
   const retries = Number(check.get('retries').text) || HEALTHCHECK_DEFAULTS.retries;
@@ -158,12 +213,18 @@ function readHealthcheck(check: ComposeField): Healthcheck | undefined {
   };
 }
 
+function testOf(check: ComposeField): string[] {
+  const test = check.get('test').last;
+  return test.text === undefined ? test.texts : ['CMD-SHELL', test.text];
+}
+
 /** `links` implies a start order too. */
 function readDependencies(
   field: ComposeField,
   active: ReadonlyMap<string, ComposeField>,
-  { input, services }: ComposeModel,
+  conversion: Conversion,
 ): Dependency[] {
+  const { input, services } = conversion.model;
   const declared = field.get('depends_on');
   const entries = [
     ...declared.entries,
@@ -173,11 +234,18 @@ function readDependencies(
   ];
 
   return entries.flatMap(([service, value]) => {
-    const hint = didYouMean(service, services.keys());
-    if (!services.has(service) && value.get('required').text !== 'false')
+    const isStarted =
+      services.has(service) && isInProfiles(conversion.model, services.get(service)!);
+    const hint = didYouMean(service, active.keys());
+    if (!isStarted && value.get('required').text !== 'false')
       input.report('import/unknown-dependency', { name: service }, value.at(), hint);
 
-    const waitsUntilHealthy = value.get('condition').text === 'service_healthy';
+    const condition = value.get('condition');
+    if (condition.exists) checkChoice(condition.text ?? '', CONDITIONS, condition, conversion);
+
+    const waitsUntilHealthy = condition.text === 'service_healthy';
+    if (waitsUntilHealthy && active.get(service)?.get('healthcheck').exists === false)
+      conversion.remarks.push({ code: 'image-healthcheck', subject: service, at: condition.at() });
     return active.has(service) ? { service, waitsUntilHealthy } : [];
   });
 }

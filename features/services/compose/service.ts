@@ -4,9 +4,11 @@ import type { VolumePlan } from '../../../core/plugin/declarations/programs.ts';
 import type { Span } from '../../../core/plugin/values/source.ts';
 import type { ComposeModel } from '../../import/sources/compose-model.ts';
 import type { Remark } from './remarks.ts';
+import type { DotenvSecrets } from './secrets.ts';
 
 export interface Conversion {
   readonly model: ComposeModel;
+  readonly secrets: DotenvSecrets;
   readonly remarks: Remark[];
 }
 
@@ -41,6 +43,8 @@ export interface ComposeService {
   readonly env: Readonly<Record<string, string>>;
   readonly envFiles: readonly string[];
   readonly volumes: readonly VolumePlan[];
+  /** The files of its `secrets`, which reports must mask. */
+  readonly secretFiles: readonly string[];
   readonly healthcheck: Healthcheck | undefined;
   readonly dependencies: readonly Dependency[];
   /** Whether it runs once and exits. */

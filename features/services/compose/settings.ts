@@ -88,7 +88,7 @@ export function formatMillis(ms: number): string {
   return formatDuration(Math.round(ms * 1_000));
 }
 
-function pathFrom(directory: string, path: string): string {
+export function pathFrom(directory: string, path: string): string {
   const relativePath = relative(directory, path);
   return relativePath.split('/')[0] === '..' ? relativePath : `./${relativePath}`;
 }

@@ -11,7 +11,7 @@ import {
   isReadOnlyVolume,
   readVolume,
 } from '../../import/sources/compose-volume.ts';
-import { refuse } from './keys.ts';
+import { refuse, reportBadValue } from './keys.ts';
 import type { RemarkCode } from './remarks.ts';
 import type { Conversion } from './service.ts';
 
@@ -56,8 +56,21 @@ function convertVolume(
   const remark = (code: RemarkCode, subject = target) =>
     void conversion.remarks.push({ code, subject, at: item.at() });
 
-  if (item.get('type').text === 'tmpfs') return remark('not-memory');
-  if (source === undefined) return { target };
+  if (target === '/' || (source !== undefined && !volume.source))
+    return reportBadValue('a source and a target', item, conversion);
+
+  const declared = conversion.model.root.get('volumes', volume.source ?? '');
+  const types = [item.get('type').text, declared.get('driver_opts', 'type').text];
+  if (types.includes('tmpfs')) return remark('not-memory');
+
+  if (source === undefined) {
+    const hasOwnData =
+      declared.get('driver_opts').exists || (declared.get('external').text ?? 'false') !== 'false';
+    if (hasOwnData) remark('fresh-data');
+    if (isReadOnly) remark('ignored', 'ro');
+    return { target };
+  }
+
   if (ENGINE_SOCKET.test(source))
     return refuse(conversion, 'volumes', 'gives the service a container engine', item);
   if (MACHINE_PATH.test(source)) return remark('machine-path');

@@ -32,6 +32,8 @@ interface PendingCommand {
 
 export class MemberDisks {
   readonly powerCuts: MemberPowerCut[] = [];
+  /** Called when a host has lost its unsynced data, and has no processes. */
+  onDataLoss: ((host: string) => void) | undefined;
   private readonly pending: PendingCommand[] = [];
 
   /** @throws QuorateError real/no-disk */
@@ -94,6 +96,8 @@ export class MemberDisks {
     const { tearingFault } = command;
     const action = { verb: 'cut', tears: tearingFault !== undefined, isSynced } as const;
     const outcome = await this.mounts.perform(host, action);
+
+    if (!isSynced) this.onDataLoss?.(host);
 
     const hasWritten = this.mounts.writtenHosts.has(host);
     return { host, atMs: atUs / 1_000, ...outcome!, isSynced, hasWritten, tearingFault };

@@ -8,7 +8,7 @@ import { unique, uniqueBy } from '../../../core/base/util/lists.ts';
 import { formatList } from '../../../core/plugin/values/problem.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import type { TimelineRunner } from '../../../core/timeline/timeline-runner.ts';
-import { changedLayerFiles } from '../image/layer-files.ts';
+import type { SparedFiles } from '../image/layer-files.ts';
 import type { MemberLaunch } from '../started-commands.ts';
 
 const MAX_NAMED_FILES = 5;
@@ -30,7 +30,6 @@ export function noteSparedData(
     const earlier = launches.filter((launch) => launch.host === host && launch.atMs < atMs);
 
     if (scenario.cluster.disk.isolated) {
-      for (const launch of earlier) noteLayerFiles(launch, sinceEpochMs, runner);
       const [file] = earlier.flatMap((launch) => changedScratchFiles(launch, sinceEpochMs));
       if (file !== undefined) notes.add('check/data-outside-disk', { host, file }, step, []);
     } else if (earlier.some(usesDataDirectory) && !hasMember(host, runner)) {
@@ -42,14 +41,10 @@ export function noteSparedData(
 }
 
 /** The note stands at the program's `image`, so that the files of one program cannot hide those of another. */
-function noteLayerFiles(
-  { host, program, launch }: MemberLaunch,
-  sinceEpochMs: number,
+export function noteLayerFiles(
+  { host, program, paths }: SparedFiles,
   { scenario, notes }: TimelineRunner,
 ): void {
-  const paths = launch.container ? changedLayerFiles(launch.container, sinceEpochMs) : [];
-  if (paths.length === 0) return;
-
   // One file from each directory comes first, since a crowd of logs could hide the data.
   const files = formatList(unique([...uniqueBy(paths, dirname), ...paths]), 'and', MAX_NAMED_FILES);
   const wording = {

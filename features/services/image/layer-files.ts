@@ -1,25 +1,65 @@
-/** Finds the data that a process from an image has written outside its volumes, where a power failure loses nothing. */
+/**
+ * Finds the data that processes from images have written outside their volumes, where a power failure loses nothing. It
+ * looks at the moment of the failure, since a service may replay such a file when it restarts, and then remove it.
+ */
 
-import { join } from 'node:path';
-import { globSync } from 'tinyglobby';
+import { type Dirent, readdirSync } from 'node:fs';
+import { join, posix } from 'node:path';
 import { WRITTEN_FILES } from '../keeper/containers.ts';
 import type { Container } from '../keeper/protocol.ts';
+import type { MemberLaunch } from '../started-commands.ts';
 import { statusOf } from './root-paths.ts';
 
 /** Locks, pid files, and the caches of Python and the JVM. A service that loses them loses no data. */
 const HARMLESS = /(\.(lock|lck|pid|pyc)|\/lock|\/hsperfdata_[^/]+\/\d+)$/i;
 
-/** Returns paths inside the container. Sockets and pipes are left out. */
-export function changedLayerFiles(container: Container, sinceEpochMs: number): string[] {
-  const { layer, systemMounts, hostnameFile, mounts } = container;
+export interface SparedFiles {
+  readonly host: string;
+  readonly program: string;
+  /** Inside the container. */
+  readonly paths: readonly string[];
+}
+
+/** A layer that several programs share counts for the first of them. @param launches those of one host */
+export function findSparedFiles(
+  launches: readonly MemberLaunch[],
+  sinceEpochMs: number,
+): SparedFiles[] {
+  const containers = launches.flatMap(({ launch }) => launch.container ?? []);
+  const mountPoints = containers.flatMap(({ hostnameFile, systemMounts, mounts }) => [
+    hostnameFile,
+    ...[...systemMounts, ...mounts].map(({ target }) => target),
+  ]);
+
+  return launches.flatMap(({ host, program, launch: { container } }) => {
+    if (!container || container !== containers.find(({ layer }) => layer === container.layer))
+      return [];
+
+    const paths = changedFiles(container, sinceEpochMs).filter(
+      (path) => !HARMLESS.test(path) && !mountPoints.includes(path),
+    );
+    return paths.length > 0 ? { host, program, paths } : [];
+  });
+}
+
+/** Includes links, and the whiteouts of removed files. Unlike the time of modification, `ctime` also shows a rename. */
+function changedFiles({ layer }: Container, sinceEpochMs: number): string[] {
   const written = join(layer, WRITTEN_FILES);
-  const mountPoints = [hostnameFile, ...[...systemMounts, ...mounts].map(({ target }) => target)];
+  const below = (directory: string): string[] =>
+    entriesOf(join(written, directory)).flatMap((entry) => {
+      const path = posix.join(directory, entry.name);
+      if (entry.isDirectory()) return below(path);
 
-  // Unlike the time of modification, `ctime` also shows a rename.
-  const isChanged = (path: string) => (statusOf(join(written, path))?.ctimeMs ?? 0) >= sinceEpochMs;
+      const isChanged = (statusOf(join(written, path))?.ctimeMs ?? 0) >= sinceEpochMs;
+      return isChanged && !entry.isSocket() && !entry.isFIFO() ? path : [];
+    });
+  return below('/').sort();
+}
 
-  return globSync('**', { cwd: written, dot: true, followSymbolicLinks: false })
-    .map((path) => `/${path}`)
-    .filter((path) => !HARMLESS.test(path) && !mountPoints.includes(path) && isChanged(path))
-    .sort();
+function entriesOf(directory: string): Dirent[] {
+  try {
+    return readdirSync(directory, { withFileTypes: true });
+  } catch {
+    return [];
+  }
 }

@@ -41,7 +41,3 @@ export function statusOf(path: string): Stats | undefined {
     return undefined;
   }
 }
-
-export function isWithin(directory: string, path: string): boolean {
-  return `${path}/`.startsWith(`${directory}/`);
-}

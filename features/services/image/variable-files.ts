@@ -21,6 +21,15 @@ export function readEnvFiles(paths: readonly string[], outer: VariableLookup): V
   return Object.fromEntries(values);
 }
 
+/** The variables of each file, with their references resolved. */
+export function variablesInFiles(cluster: ClusterModel): Variables[] {
+  return imagePrograms(cluster).flatMap(({ command: { image } }) => {
+    const dotenv = readDotenv(image);
+    const files = allContainerLayers(image).flatMap(({ envFiles }) => envFiles);
+    return [dotenv, ...files.map((path) => readEnvFiles([path], (name) => dotenv[name]))];
+  });
+}
+
 export function variableFilesOf(cluster: ClusterModel): string[] {
   return unique(
     imagePrograms(cluster).flatMap(({ command: { image } }) => [

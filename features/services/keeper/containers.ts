@@ -32,9 +32,18 @@ rm -rf work
 mkdir -p ${WRITTEN_FILES} work root
 mount -t overlay -o userxattr,volatile,lowerdir=lower,upperdir=${WRITTEN_FILES},workdir=work overlay root`;
 
-/** `attach SOURCE TARGET` creates the mount point if it is missing. */
+/**
+ * `attach SOURCE TARGET` creates the mount point if it is missing. `direct PATH` fails if the path leads through a
+ * symbolic link. The image's links have been resolved, but a volume may have one, which would lead to the user's files.
+ */
 const ATTACH = `
+direct() {
+  [ "$(realpath -m "$1")" = "$1" ] && return
+  echo "cannot mount a volume behind a symbolic link: $1" >&2
+  return 1
+}
 attach() {
+  direct "$PWD/$2"
   if [ -e "$2" ]; then :
   elif [ -d "$1" ]; then mkdir -p "$2"
   else mkdir -p "\${2%/*}"; : >"$2"
@@ -49,6 +58,7 @@ attach() {
 const SEED = `
 seed() (
   draft=$2.seeding
+  direct "\${2%/*}"
   rm -rf "$draft"
   mkdir -p "\${2%/*}"
   if [ -n "$1" ]; then umask 0; cp -RH --preserve=timestamps,links "$1" "$draft"; else mkdir "$draft"; fi
@@ -152,6 +162,7 @@ function seedLines(mounts: readonly Mount[], dataDirectory: string): string[] {
     'flock 9',
     ...volumes.map(({ source }, at) => `[ -e ${quote(source)} ] || missing${at}=yes`),
     ...volumes.map(seedLine),
+    ...volumes.map(({ source }) => `direct ${quote(source)}`),
     'exec 9>&-',
   ];
 }

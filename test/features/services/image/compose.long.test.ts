@@ -39,3 +39,18 @@ test.skipIf(cannotRun)(
   },
   300_000,
 );
+
+test.skipIf(cannotRun)(
+  'a member that writes nothing gets no note that would fail a strict run',
+  async () => {
+    const compose =
+      'services: { app: { image: app, command: sleep 600, healthcheck: { test: exit 0 } } }';
+    const { root, run } = imageProject({ 'compose.yaml': compose });
+    buildImage('redis', join(root, 'images/app.tar'));
+    await run('init --compose compose.yaml');
+
+    const { code, stdout } = await run('run --allow-commands --no-strict --param outage=200ms');
+    expect(code).toBe(0);
+    expect(stdout).not.toContain('check/real-disk');
+  },
+);

@@ -180,6 +180,17 @@ test.each<[object, string]>([
     { a: { image: 'x', depends_on: ['b'] }, b: { image: 'x', depends_on: ['a'] } },
     'import/dependency-cycle',
   ],
+  [{ a: { image: 'x', depends_on: ['b'] }, b: { image: 'x', profiles: ['p'] } }, 'does not start'],
+  [
+    { a: { image: 'x', depends_on: { b: { condition: 'up' } } }, b: { image: 'x' } },
+    '`service_healthy`',
+  ],
+  [{ a: { image: 'x', healthcheck: { tset: 'x' } } }, '`test`'],
+  [{ a: { image: 'x', healthcheck: { test: ['curl -f x'] } } }, '`CMD-SHELL`'],
+  [{ a: { image: 'x', scale: -1 } }, 'needs a number'],
+  [{ a: { image: 'x', command: "sleep 'x" } }, 'needs closed quotes'],
+  [{ a: { image: 'x', volumes: [{ type: 'bind', target: '/x' }] } }, 'a source and a target'],
+  [{ a: { image: 'x', environment: { A: '$${{ b }}' } } }, 'begins a placeholder'],
   [{}, 'defines no Compose service'],
 ])('refuses %j, and writes nothing', async (services, text) => {
   const { code, stderr, root } = await init(services);
@@ -212,7 +223,7 @@ test.each<[object, string]>([
 test('imports Hadoop for the simulator, but runs ZooKeeper beside another service', async () => {
   const real = await convert({
     zookeeper: { image: 'zookeeper' },
-    'kafka-master': { image: 'kafka' },
+    'kafka-master': { image: 'couchbase' },
   });
   expect(real.stdout).toContain('run as real processes');
 
@@ -236,4 +247,52 @@ test('an import for the simulator does not need the value of `read_only`', async
     'compose.yaml': stringify({ services: { z1: { image: 'zookeeper', volumes } } }),
   });
   expect(await run('init tests --conf compose.yaml')).toMatchObject({ code: 0 });
+});
+
+test('only commands and variables refer to a secret, whatever shows that it is one', async () => {
+  const db = {
+    image: 'db:${TAG_KEY}',
+    command: 'db ${AUTH}',
+    environment: { A: '${ADMIN_PW}', DB_PASSWORD: '${BASE}' },
+    volumes: ['${SSL_KEY}:/key:ro'],
+    secrets: ['login'],
+  };
+  const dotenv = 'TAG_KEY=1\nAUTH=--user x\nADMIN_PW=Xk2-sesame-77\nBASE=plain\nSSL_KEY=./key';
+  const text = stringify({ services: { db }, secrets: { login: { file: 'key' } } });
+  const { programs, secrets, stdout } = await convert(text, { '.env': dotenv, key: '' });
+
+  expect(programs.Db).toMatchObject({
+    image: 'db:1',
+    command: 'db --user x',
+    env: { A: '${{dotenv.ADMIN_PW}}', DB_PASSWORD: '${{dotenv.BASE}}' },
+    volumes: ['../key:/key:ro', '../key:/run/secrets/login:ro'],
+  });
+  expect(stdout).toContain('`command` has a secret of .env');
+  expect(secrets).toEqual([{ file: '../key' }]);
+});
+
+test('names what is lost below the keys that it converts', async () => {
+  const services = {
+    a: {
+      image: 'x',
+      volumes: ['memory:/m', 'outer:/o:ro'],
+      networks: { default: { ipv6_address: '::2' } },
+    },
+    b: {
+      image: 'x',
+      healthcheck: { interval: '5s' },
+      depends_on: { a: { condition: 'service_healthy' } },
+    },
+  };
+  const volumes = { memory: { driver_opts: { type: 'tmpfs' } }, outer: { external: true } };
+  const { stdout } = await convert(stringify({ services, volumes }));
+
+  expect(stdout.match(/(?<=^ note .*\d: )`.*?` \w+/gm)).toEqual([
+    '`ipv6_address` is',
+    '`/m` is',
+    '`/o` starts',
+    '`ro` is',
+    '`healthcheck` relies',
+    '`a` relies',
+  ]);
 });

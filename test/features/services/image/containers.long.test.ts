@@ -1,11 +1,12 @@
 /** Real processes from an image. The image of Redis serves as one with a shell, a volume and a user. */
 
 import { execFileSync } from 'node:child_process';
-import { linkSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { linkSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { start } from '../../../support/cli.ts';
+import { tempProject } from '../../../support/temp-project.ts';
 import { lacksDisks } from '../../real/disk/support.ts';
 import { missing } from '../../serve/clients/missing.ts';
 import { buildImage, configOf, dockerFiles, imageProject, tarOf } from './support.ts';
@@ -132,7 +133,7 @@ test.skipIf(cannotRun)(
     const timeline = [
       sh('echo kept >/tmp/db; echo 1 >/tmp/db.lock; echo 1 >/run/db.pid'),
       ...POWER_CUT,
-      sh('cat /tmp/db', 'kept'),
+      sh('cat /tmp/db; rm /tmp/db', 'kept'),
     ];
     const { code, stdout } = await run({}, timeline);
     expect(code).toBe(0);
@@ -200,8 +201,8 @@ test.skipIf(cannotRun)(
       volumes: ['./conf:/conf:ro'],
     };
     const files = {
-      'db.env': 'DB_PASSWORD=Zq8-sesame-41',
-      '.env': 'API_TOKEN=Xk2-token-77q',
+      'db.env': 'DB_PASSWORD=${BASE}',
+      '.env': 'API_TOKEN=Xk2-token-77q\nBASE=Zq8-sesame-41',
       'conf/a': 'mine',
     };
     const timeline = [sh('cat /conf/a', 'mine'), sh('echo $DB_PASSWORD', 'fails')];
@@ -251,4 +252,16 @@ test.skipIf(cannotRun)('a kernel without overlays is refused before an image is 
   expect(code).toBe(2);
   expect(stdout).toContain('services/no-overlay');
   expect(stderr).not.toContain('reading');
+});
+
+test.skipIf(cannotRun)("a link in a volume does not lead a mount to the user's files", async () => {
+  const { root, read } = tempProject({ 'mine/x/keep': 'untouched', 'conf/a': '' });
+  symlinkSync(join(root, 'mine'), join(root, 'conf/link'));
+
+  for (const nested of ['/conf/link/x', `${root}/conf/a:/conf/link/new:ro`]) {
+    const { stdout } = await run({ volumes: [`${root}/conf:/conf`, nested] }, [{ wait: '1s' }]);
+    expect(stdout).toContain('cannot mount a volume behind a symbolic link');
+  }
+  expect(read('mine/x/keep')).toBe('untouched');
+  expect(readdirSync(join(root, 'mine'))).toEqual(['x']);
 });
