@@ -8,6 +8,7 @@ import { unique } from '../core/base/util/lists.ts';
 import { BUILT_IN_PLUGINS } from '../core/plugin/loading/registry.ts';
 import { didYouMean } from '../core/plugin/values/names.ts';
 import { formatList } from '../core/plugin/values/problem.ts';
+import { quoted } from '../core/plugin/values/shell-words.ts';
 import { CLUSTER_NAMES, NAME_PREFIX, namedClusterText } from '../core/scenario/named-clusters.ts';
 import { packageVersion } from '../core/scenario/version.ts';
 import { CONFIG_FILE_NAMES } from '../features/config/find.ts';
@@ -184,7 +185,7 @@ function describeNextSteps(
   const directory = relativeToCwd(into);
   const runCommand = prerequisites ? REAL_RUN_COMMAND : 'npx quorate run';
   const commands = [...install.commands, isPlugin ? 'npm test' : runCommand];
-  if (directory !== '.') commands.unshift(`cd ${directory}`);
+  if (directory !== '.') commands.unshift(`cd ${quoted(directory)}`);
 
   const notes = [
     ...(prerequisites ? [...prerequisites.notes, ...diskNotes()] : []),

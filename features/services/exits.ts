@@ -42,7 +42,7 @@ export function noteUnusableClients({ timeline, scenario, view, notes }: Timelin
 
     const wording = {
       message: msg`[client-cannot-run] ${program.name} on ${view.hostOf(record.lane)} exited with status ${String(status)}, which means that the shell could not find or execute a command`,
-      hint: msg`[install-client] Install it, or correct \`command\`. If the status is intended, turn off \`check/script-incomplete\` in the cluster's \`without\`.`,
+      hint: msg`[install-client] Install it, on the machine or in the program's image, or correct the command. If the status is intended, turn off \`check/script-incomplete\` in the cluster's \`without\`.`,
     };
     const noted = { title: 'command', at: program.command.at };
     notes.add('check/script-incomplete:real-client', {}, noted, [], { wording });

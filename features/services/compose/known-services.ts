@@ -41,6 +41,8 @@ export interface KnownService {
   readonly image: RegExp;
   /** Matches a command that starts the server. Other services may use the image for its tools. */
   readonly server: RegExp;
+  /** The signs of a setup that `init` cannot follow, by the remark that says so. */
+  readonly obstacles: Partial<Record<RemarkCode, RegExp>>;
   /** Returns a remark if it cannot follow how the members are set up. */
   setUp(members: Members): KnownSetup | RemarkCode;
 }
@@ -49,9 +51,12 @@ const ETCD: KnownService = {
   program: 'Etcd',
   image: /^etcd$/,
   server: /(^|[\s/])etcd(?! (gateway|grpc-proxy))(\s|$)/,
+  obstacles: {
+    tls: /https:/,
+    login: /ETCD_ROOT_PASSWORD/,
+    quiet: /log.level\W+(warn|error)|log.outputs/i,
+  },
   setUp({ texts, starter }) {
-    if (mentions(texts, /https:|ETCD_ROOT_PASSWORD|log.level\W+(warn|error)|log.outputs/i))
-      return 'unknown-setup';
     const port = commonValue(texts, /listen.client.urls\W+http:\/\/\S*?:(\d+)/i, '2379');
     if (port === undefined) return 'several-ports';
 
@@ -69,14 +74,14 @@ const ETCD: KnownService = {
   },
 };
 
-const REDIS_PORT = /(?:--|^)port (\d+)/m;
+const REDIS_PORT = /(?:(?:--|^)port |REDIS_PORT_NUMBER=)(\d+)/m;
 
 const SENTINEL: KnownService = {
   program: 'Sentinel',
   image: /^redis(-sentinel)?$/,
   server: /--sentinel\b|(^|[\s/])redis-sentinel\s/,
+  obstacles: { tls: /tls-port/, login: /requirepass|SENTINEL_PASSWORD/ },
   setUp({ texts, starter }) {
-    if (mentions(texts, /tls-port|requirepass|SENTINEL_PASSWORD/)) return 'unknown-setup';
     const port = commonValue(texts, REDIS_PORT, '26379');
     if (port === undefined) return 'several-ports';
 
@@ -89,16 +94,12 @@ const REDIS: KnownService = {
   program: 'Redis',
   image: /^redis$/,
   server: /redis-server|^\S+\.conf\b/,
+  obstacles: { tls: /tls-port|REDIS_TLS/, login: /aclfile/, sharded: /cluster-enabled yes/ },
   setUp({ services, texts, projectText, starter }) {
     // A password that is only in a file stays there.
     const commands = services.map((service) => argvOfService(service).join(' '));
-    const password = commonValue(commands, /--requirepass (\$\{\{\S+\}\}|[^\s$'"]+)/, '');
-    const hasOtherPassword = !password && mentions(texts, /requirepass|REDIS_PASSWORD/);
-    if (
-      hasOtherPassword ||
-      mentions(texts, /tls-port|cluster-enabled yes|aclfile|REDIS_(TLS|PORT)/)
-    )
-      return 'unknown-setup';
+    const password = commonValue(commands, /--requirepass (\$\{\{\S+\}\}|(?!--)[^\s$'"]+)/, '');
+    if (!password && mentions(texts, /requirepass|REDIS_PASSWORD/)) return 'login';
 
     const port = commonValue(texts, REDIS_PORT, '6379');
     const isAlone = hostNames(services).length === 1;
@@ -124,9 +125,8 @@ const POSTGRES: KnownService = {
   program: 'Postgres',
   image: /^postgres$/,
   server: /(^|[\s/;])postgres(\s+-|\s*$|\s*["';\n])/,
+  obstacles: { login: /POSTGRES_\w+_FILE|POSTGRESQL_/, quiet: /logging_collector\W+on/ },
   setUp({ services, texts, starter }) {
-    if (mentions(texts, /logging_collector\W+on|POSTGRES_\w+_FILE|POSTGRESQL_/))
-      return 'unknown-setup';
     const port = commonValue(texts, /(?:PGPORT=|-c port=|^port = )(\d+)/m, '5432');
     if (port === undefined) return 'several-ports';
 
@@ -157,9 +157,13 @@ const MONGODB: KnownService = {
   program: 'Mongod',
   image: /^mongo(db-community-server)?$/,
   server: /(^|[\s/])mongod(\s|$)/,
+  obstacles: {
+    tls: /--tls/,
+    login: /keyFile|--auth|MONGO_INITDB_ROOT/,
+    sharded: /--(shard|config)svr/,
+    quiet: /--logpath/,
+  },
   setUp({ services, texts, projectText, starter }) {
-    if (mentions(texts, /keyFile|--auth|--tls|MONGO_INITDB_ROOT|--(shard|config)svr|--logpath/))
-      return 'unknown-setup';
     const replicaSet = commonValue(texts, /(?:--replSet[ =]|replSetName: *)["']?([\w-]+)/, '');
     const port = commonValue(texts, /(?:--port[ =]|^ +port: *)(\d+)/m, '27017');
     if (!replicaSet) return 'not-replicated';
@@ -208,6 +212,14 @@ export function findKnownService(service: ComposeService, text: string): KnownSe
 
   const started = candidates.find(({ server }) => server.test(text));
   return started ?? (isDefaultServer ? candidates.at(-1) : undefined);
+}
+
+export function setUpKnownService(kind: KnownService, members: Members): KnownSetup | RemarkCode {
+  if (unique(members.services.map(({ image }) => image)).length > 1) return 'several-images';
+
+  const [obstacle] =
+    Object.entries(kind.obstacles).find(([, sign]) => mentions(members.texts, sign)) ?? [];
+  return (obstacle as RemarkCode | undefined) ?? kind.setUp(members);
 }
 
 /** A service's command, its variables, and the mounted files that they name. It is only searched, never written. */

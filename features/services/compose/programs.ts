@@ -8,6 +8,7 @@ import {
   type KnownService,
   type KnownSetup,
   type StarterPrograms,
+  setUpKnownService,
 } from './known-services.ts';
 import { type ComposeService, type Conversion, repositoryName } from './service.ts';
 import {
@@ -112,10 +113,7 @@ function setUpKnownServices(
   for (const kind of unique(services.flatMap((service) => kindOf(service) ?? []))) {
     const members = services.filter((service) => kindOf(service) === kind);
     const texts = members.map((service) => textOf.get(service)!);
-    const hasOneImage = unique(members.map(({ image }) => image)).length === 1;
-    const setup = hasOneImage
-      ? kind.setUp({ services: members, texts, projectText, starter })
-      : 'several-images';
+    const setup = setUpKnownService(kind, { services: members, texts, projectText, starter });
 
     const code = typeof setup === 'string' ? setup : setup.remark;
     if (code) remarks.push({ code, subject: members[0]!.name, at: members[0]!.at });

@@ -56,6 +56,9 @@ function readService(
   const [entrypoint, command] = ['entrypoint', 'command'].map((key) =>
     field.get(key).exists ? readWords(name, key, argvOf, conversion) : undefined,
   );
+  if (validHostName(name) === `host-${name}`)
+    conversion.remarks.push({ code: 'renamed', subject: name, at: field.keyAt() });
+
   const secretFiles = field.get('secrets').items.flatMap((grant) => {
     const file = conversion.model.root.get(
       'secrets',

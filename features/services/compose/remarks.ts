@@ -3,6 +3,8 @@
 import { groupBy, unique } from '../../../core/base/util/lists.ts';
 import type { Span } from '../../../core/plugin/values/source.ts';
 
+const NO_WORKLOAD = 'and its peers get no leader check or workload until you add them, because';
+
 const WORDINGS = {
   dropped: 'is dropped: clients run on a host of the cluster, and reach every port',
   ignored: 'is not honoured',
@@ -19,14 +21,18 @@ const WORDINGS = {
   inactive: 'is left out, because `COMPOSE_PROFILES` in .env does not enable it',
   'named-job': 'is taken for a one-shot job, because of its name',
   'no-restart-job': 'is taken for a one-shot job: it follows other services, and serves nothing',
-  unset: 'has no value in .env, and is empty',
+  unset: 'has no value in .env',
   cut: 'ends at its first shell operator, as it does in Compose',
   'copied-secret': 'has a secret of .env with blanks in it, which is copied to the cluster file',
   'image-healthcheck': "relies on the image's HEALTHCHECK, which is not used; give it a `test`",
-  'several-images': 'gets no leader check or workload: the members have different images',
-  'not-replicated': 'gets no leader check or workload: nothing shows that the members replicate',
-  'unknown-setup': 'gets no leader check or workload: `init` cannot follow its TLS, login or mode',
-  'several-ports': 'gets no leader check or workload: the members listen on different ports',
+  renamed: 'is no valid name for a host, so peers find it only as `host-NAME`',
+  'several-images': `${NO_WORKLOAD} they have different images`,
+  'several-ports': `${NO_WORKLOAD} they listen on different ports`,
+  'not-replicated': `${NO_WORKLOAD} nothing shows that they replicate`,
+  tls: `${NO_WORKLOAD} they use TLS`,
+  login: `${NO_WORKLOAD} \`init\` does not know how to log in`,
+  sharded: `${NO_WORKLOAD} they are sharded`,
+  quiet: `${NO_WORKLOAD} their output would not show who leads`,
   'other-workload': 'gets no workload, since a cluster has only one',
   initiated: 'is initiated by the stage `formed`, since no service does that',
 } as const;

@@ -14,6 +14,8 @@ import { readVariables } from '../../import/sources/env-file.ts';
 /** A key or an option, and the variable that follows it: `PASSWORD: ${A}` or `--requirepass $A`. */
 const VARIABLE_AFTER_KEY = /([\w-]+)["']?[\s:=,]+["']?\$\{?(\w+)/g;
 
+const OPTION = /--[\w-]+/g;
+
 export class DotenvSecrets {
   readonly model: ComposeModel;
   private readonly values: ReadonlyMap<string, string>;
@@ -32,6 +34,7 @@ export class DotenvSecrets {
     const isSecret = ([name, value]: readonly [string, string]) =>
       mayBeSecret(name, value) ||
       usedAsSecrets.includes(name) ||
+      value.match(OPTION)?.some((option) => mayBeSecret(option, '')) ||
       new SecretMask({ [name]: value }).secrets.size > 0;
 
     const secrets = [...this.values].filter((pair) => pair[1] !== '' && isSecret(pair));

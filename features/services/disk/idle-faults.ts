@@ -52,7 +52,7 @@ function noteUnwrittenDisks({ powerCuts, mounts }: MemberDisks, runner: Timeline
 
     for (const { host, hasWritten } of victims.filter((victim) => anyReal.includes(victim.host))) {
       const outcome = msg`[wrote-no-data] has written nothing to its data directory since the timeline began, so the fault tests no data`;
-      const fix = msg`[write-before-fault] Keep the service's files in ${'`${{ data }}`'}, and write in the timeline, before the fault. What a stage has written counts as written back.`;
+      const fix = msg`[write-before-fault] Keep the service's files in ${'`${{ data }}`'} or in a volume of its image, and write in the timeline, before the fault. What a stage has written counts as written back.`;
       notes.addIfVacuous(!hasWritten, 'check/real-disk:in-step', { host, outcome, fix }, step, []);
     }
   }

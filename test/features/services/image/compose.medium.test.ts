@@ -4,6 +4,7 @@ import { cpSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
+import { quorate } from '../../../support/cli.ts';
 import { tempProject } from '../../../support/temp-project.ts';
 import { PROJECTS } from './support.ts';
 
@@ -200,12 +201,10 @@ test.each<[object, string]>([
 });
 
 test.each<[object, string]>([
-  [{ a: { image: 'redis' }, b: { image: 'redis' } }, 'nothing shows that the members replicate'],
-  [
-    { a: { image: 'postgres' }, b: { image: 'postgres' } },
-    'nothing shows that the members replicate',
-  ],
-  [{ a: { image: 'redis', command: '--tls-port 1' } }, 'cannot follow its TLS'],
+  [{ a: { image: 'redis' }, b: { image: 'redis' } }, 'nothing shows that they replicate'],
+  [{ a: { image: 'postgres' }, b: { image: 'postgres' } }, 'nothing shows that they replicate'],
+  [{ a: { image: 'redis', command: '--tls-port 1' } }, 'they use TLS'],
+  [{ a: { image: 'redis', command: '--requirepass $UNSET --save 1' } }, 'how to log in'],
   [{ a: { image: 'etcd:1' }, b: { image: 'etcd:2' } }, 'different images'],
   [
     {
@@ -252,18 +251,19 @@ test('an import for the simulator does not need the value of `read_only`', async
 test('only commands and variables refer to a secret, whatever shows that it is one', async () => {
   const db = {
     image: 'db:${TAG_KEY}',
-    command: 'db ${AUTH}',
+    command: 'db ${ARGS}',
     environment: { A: '${ADMIN_PW}', DB_PASSWORD: '${BASE}' },
     volumes: ['${SSL_KEY}:/key:ro'],
     secrets: ['login'],
   };
-  const dotenv = 'TAG_KEY=1\nAUTH=--user x\nADMIN_PW=Xk2-sesame-77\nBASE=plain\nSSL_KEY=./key';
+  const dotenv =
+    'TAG_KEY=1\nARGS=--requirepass x\nADMIN_PW=Xk2-sesame-77\nBASE=plain\nSSL_KEY=./key';
   const text = stringify({ services: { db }, secrets: { login: { file: 'key' } } });
   const { programs, secrets, stdout } = await convert(text, { '.env': dotenv, key: '' });
 
   expect(programs.Db).toMatchObject({
     image: 'db:1',
-    command: 'db --user x',
+    command: 'db --requirepass x',
     env: { A: '${{dotenv.ADMIN_PW}}', DB_PASSWORD: '${{dotenv.BASE}}' },
     volumes: ['../key:/key:ro', '../key:/run/secrets/login:ro'],
   });
@@ -295,4 +295,11 @@ test('names what is lost below the keys that it converts', async () => {
     '`healthcheck` relies',
     '`a` relies',
   ]);
+});
+
+test('says that a service is renamed, and quotes the directory in the next command', async () => {
+  const { root } = tempProject({ 'compose.yaml': 'services: { rest: { image: x } }' });
+  const { stdout } = await quorate(['init', 'my tests', '--compose', '.'], {}, root);
+  expect(stdout).toContain('`rest` is no valid name for a host');
+  expect(stdout).toContain("cd 'my tests' &&");
 });

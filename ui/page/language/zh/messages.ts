@@ -1008,7 +1008,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
     '请先等待 `{1}` 成立。如果本来就应有多个领导者，请在 `without` 中关闭 `check/deposed-leader`。',
   'client-cannot-run': '{2} 上的 {1} 以状态 {3} 退出，这表示 shell 找不到或无法执行某条命令',
   'install-client':
-    '请安装它，或更正 `command`。如果该状态符合预期，请在集群的 `without` 中关闭 `check/script-incomplete`。',
+    '请在本机或该程序的镜像中安装它，或更正命令。如果该状态符合预期，请在集群的 `without` 中关闭 `check/script-incomplete`。',
   'member-did-not-start': '{2} 上的 {1} 未能启动，以状态 {3} 退出',
   'secret-forms': '至少 {1} 个字符的文本、`{ file: PATH }` 或 `{ env: NAME }`',
   'something-else': '其他内容',
@@ -1033,7 +1033,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
     '请在集群中加上 `disk: { isolated: true }`。如果检查不依赖这种丢失，请改为加上 `synced: true`。',
   'wrote-no-data': '自时间线开始以来没有向数据目录写入任何内容，所以该故障没有检验任何数据',
   'write-before-fault':
-    '请把服务的文件放在 {1} 中，并在时间线中、故障之前写入。阶段写入的数据算作已经写回。',
+    '请把服务的文件放在 {1} 或其镜像的卷中，并在时间线中、故障之前写入。阶段写入的数据算作已经写回。',
   'client-keeps-data': '使用了数据目录，而该目录不会丢失未同步的数据',
   'use-workdir': '镜像中的工作目录由 `workdir` 设置',
   'id-is-recorded': '请删除 `version`：运行会记录镜像的 id',
