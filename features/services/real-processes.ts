@@ -189,7 +189,8 @@ export class RealProcesses {
 
     const hosted = this.images.onHost(program, request.host);
     const runDirectory = this.network.directory;
-    return launchInImage(program, { hosted, request, member, runDirectory });
+    const isMember = this.isMember(request);
+    return launchInImage(program, { hosted, request, member, runDirectory, isMember });
   }
 
   /**

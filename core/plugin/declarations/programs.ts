@@ -98,6 +98,8 @@ export interface VolumePlan {
   /** The user's file or directory. Without it, the volume starts with the image's files. */
   readonly source?: string | undefined;
   readonly isReadOnly?: boolean | undefined;
+  /** Like a tmpfs, it is empty whenever the member starts. */
+  readonly isInMemory?: boolean | undefined;
 }
 
 /** Returns the settings of a program from an image on a host, lowest layer first. */

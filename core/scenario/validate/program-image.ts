@@ -17,8 +17,8 @@ import { mayBeIsolated } from './isolated-network.ts';
 import { scalarsIn } from './program-types.ts';
 import { entryOf } from './shape.ts';
 
-/** `TARGET`, `SOURCE:TARGET` or `SOURCE:TARGET:ro`. */
-const VOLUME = /^(?:([./][^:]*):)?(\/[^:]+)(:ro)?$/;
+/** `TARGET`, `tmpfs:TARGET`, `SOURCE:TARGET` or `SOURCE:TARGET:ro`. */
+const VOLUME = /^(?:(tmpfs|[./][^:]*):)?(\/[^:]+)(:ro)?$/;
 /** These describe a process on the machine. */
 const KEYS_WITHOUT_IMAGE = {
   cwd: msg`[use-workdir] \`workdir\` sets the working directory in an image`,
@@ -37,7 +37,7 @@ const CONTAINER_OPTIONS = {
     optional: true,
   }),
   volumes: t.list(t.text(), {
-    about: 'with `image`: more data paths, as `/PATH`, `./SOURCE:/PATH` or `./SOURCE:/PATH:ro`',
+    about: 'with `image`: more paths, as `/PATH`, `tmpfs:/PATH`, `./SOURCE:/PATH` or `./SOURCE:/PATH:ro`',
     optional: true,
   }),
 };
@@ -140,13 +140,15 @@ function readWords(map: MapNode, key: string, reporter: ProblemSink): string[] |
 function readVolume(node: ScalarNode, context: Context): VolumePlan | undefined {
   const [, source, path = '/', readOnly] = VOLUME.exec(node.text) ?? [];
   const target = posix.resolve(path);
-  if (target === '/' || (readOnly && !source)) {
-    const wanted = msg`[volume-forms] \`/PATH\`, \`./SOURCE:/PATH\` or \`./SOURCE:/PATH:ro\``;
+  const isInMemory = source === 'tmpfs';
+  if (target === '/' || (readOnly && (!source || isInMemory))) {
+    const wanted = msg`[volume-forms] \`/PATH\`, \`tmpfs:/PATH\`, \`./SOURCE:/PATH\` or \`./SOURCE:/PATH:ro\``;
     const facts = { what: '`volumes`', wanted, got: `\`${node.text}\`` };
     return report(context, 'language/wrong-shape', facts, node.at);
   }
 
   if (source === undefined) return { target };
+  if (isInMemory) return { target, isInMemory };
   const found = findSource('volumes', { ...node, text: source }, context);
   return { target, source: found, isReadOnly: readOnly !== undefined };
 }

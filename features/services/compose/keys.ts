@@ -12,7 +12,7 @@ import type { Conversion } from './service.ts';
 
 const CONVERTED = words(`command configs container_name depends_on deploy domainname entrypoint
   env_file environment extends healthcheck hostname image links net network_mode networks profiles scale
-  secrets user volumes working_dir`);
+  secrets tmpfs user volumes working_dir`);
 
 /** These change nothing that a member can observe. */
 const WITHOUT_EFFECT = words(`annotations attach develop dockerfile expose init label_file labels
@@ -22,7 +22,6 @@ const WITHOUT_EFFECT = words(`annotations attach develop dockerfile expose init 
 const KEYS_BY_REMARK: Partial<Record<RemarkCode, string[]>> = {
   dropped: ['ports'],
   'not-built': ['build'],
-  'not-memory': ['tmpfs'],
   'no-restarts': words('restart deploy.restart_policy'),
   'no-privileges': words('privileged cap_add devices group_add sysctls'),
   'no-limits': words('ulimits mem_limit memswap_limit cpus shm_size pids_limit deploy.resources'),

@@ -14,7 +14,6 @@ const WORDINGS = {
   'no-dns': 'is not honoured: names come from /etc/hosts, which lists the hosts of the cluster',
   'one-network': 'is not honoured: all hosts are in one network, and reach each other',
   'not-built': 'is left to you: run `docker compose build` before a test',
-  'not-memory': 'is an ordinary directory here, whose files survive a restart',
   'fresh-data': 'starts empty: the data that it has now is neither read nor changed',
   'machine-path': 'is dropped: it is missing, or belongs to the machine',
   copied: 'gives each host its own copy of the files that it binds, so yours never change',

@@ -28,12 +28,16 @@ export function readVolumes(
   conversion: Conversion,
 ): VolumePlan[] {
   const volumes = service.get('volumes').items.map((item) => convertVolume(item, argv, conversion));
+  const inMemory = service.get('tmpfs').texts.map((text) => ({
+    target: posix.resolve('/', text.split(':')[0]!),
+    isInMemory: true,
+  }));
   const granted = ['configs', 'secrets'].flatMap((kind) =>
     service.get(kind).items.map((grant) => convertGrant(kind, grant, conversion)),
   );
 
   // An override file replaces the mount at the same path.
-  const plans = [...volumes, ...granted].filter((plan) => plan !== undefined);
+  const plans = [...volumes, ...inMemory, ...granted].filter((plan) => plan !== undefined);
   return uniqueBy(plans.reverse(), ({ target }) => target).reverse();
 }
 
@@ -61,7 +65,7 @@ function convertVolume(
 
   const declared = conversion.model.root.get('volumes', volume.source ?? '');
   const types = [item.get('type').text, declared.get('driver_opts', 'type').text];
-  if (types.includes('tmpfs')) return remark('not-memory');
+  if (types.includes('tmpfs')) return { target, isInMemory: true };
 
   if (source === undefined) {
     const hasOwnData =

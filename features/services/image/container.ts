@@ -21,6 +21,15 @@ import type { Variables } from './variable-files.ts';
 const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 const FIRST_REAL_TIME_SIGNAL = 34;
 
+interface ContainerStart {
+  /** Holds the writable layers. */
+  readonly runDirectory: string;
+  readonly dataDirectory: string;
+  /** The directories that the process must see under their usual paths, such as `${{ dir }}`. */
+  readonly shared: readonly string[];
+  readonly isMember: boolean;
+}
+
 /** A program from an image, on one host. */
 export class HostedImage {
   readonly user: ContainerUser;
@@ -81,25 +90,23 @@ export class HostedImage {
     };
   }
 
-  /**
-   * @param runDirectory holds the writable layers
-   * @param shared the directories that the process must see under their usual paths, such as `${{ dir }}`
-   */
-  container(runDirectory: string, dataDirectory: string, shared: readonly string[]): Container {
+  container({ runDirectory, dataDirectory, shared, isMember }: ContainerStart): Container {
     const { root, config, id } = this.image;
+    const layer = join(runDirectory, `${this.host}-layer-${id.slice(-12)}`);
     const inRoot = (path: string) => resolveInRoot(root, path);
     const sharedMounts = shared.map((path) => ({ source: path, target: inRoot(path) }));
 
     return {
       imageRoot: root,
-      layer: join(runDirectory, `${this.host}-layer-${id.slice(-12)}`),
+      isMember,
+      layer,
       systemMounts: ['/proc', '/dev', '/sys', '/etc/hosts'].map((path) => ({
         source: path,
         target: inRoot(path),
       })),
       hostnameFile: inRoot('/etc/hostname'),
       mounts: [
-        ...this.volumes.map((volume) => this.mountOf(volume, dataDirectory)),
+        ...this.volumes.map((volume) => this.mountOf(volume, layer, dataDirectory)),
         ...sharedMounts,
       ],
       uid: this.user.uid,
@@ -111,9 +118,12 @@ export class HostedImage {
     };
   }
 
-  /** A writable volume is always on the host's disk, so nothing writes to the user's own files. */
-  private mountOf({ target, source, isReadOnly }: VolumePlan, dataDirectory: string): Mount {
+  /** A writable volume is always a copy, so nothing writes to the user's own files. */
+  private mountOf(volume: VolumePlan, layer: string, dataDirectory: string): Mount {
+    const { target, source, isReadOnly, isInMemory } = volume;
     if (isReadOnly) return { target, source: source!, isReadOnly };
+    if (isInMemory)
+      return { target, source: join(layer, 'memory', encodeURIComponent(target)), isInMemory };
 
     const inImage = join(this.image.root, target);
     const seed = source ?? (statusOf(inImage) ? inImage : '');

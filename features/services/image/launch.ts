@@ -15,10 +15,12 @@ interface ImageStart {
   readonly request: StartRequest;
   readonly member: Member;
   readonly runDirectory: string;
+  /** Whether the process is a role of its host, rather than a client. */
+  readonly isMember: boolean;
 }
 
 export function launchInImage(program: ImageProgram, start: ImageStart): Launch {
-  const { hosted, request, member, runDirectory } = start;
+  const { hosted, request, member, runDirectory, isMember } = start;
   const { image, stop = 'main-process' } = program.command;
   const dotenv = readDotenv(image);
   const fill = placeholderFiller(member, dotenv);
@@ -30,7 +32,8 @@ export function launchInImage(program: ImageProgram, start: ImageStart): Launch 
   const poll = pollArgs ? { ...launch.poll!, command: '', args: pollArgs } : launch.poll;
 
   const texts = [args, pollArgs ?? [], Object.values(env), Object.values(launch.files)].flat();
-  const sharedDirectories = [member.directory, member.dataDirectory].filter((directory) =>
+  const { dataDirectory } = member;
+  const shared = [member.directory, dataDirectory].filter((directory) =>
     texts.some((text) => text.includes(directory)),
   );
 
@@ -41,7 +44,7 @@ export function launchInImage(program: ImageProgram, start: ImageStart): Launch 
     env,
     poll,
     stopsMainProcessOnly: stop === 'main-process',
-    container: hosted.container(runDirectory, member.dataDirectory, sharedDirectories),
+    container: hosted.container({ runDirectory, dataDirectory, shared, isMember }),
   };
 }
 

@@ -81,6 +81,7 @@ export class Containers {
 
     const { layer, toolPath, unshare, uid, gid, workdir } = container;
     const namespaces = await getOrCreate(this.overlays, layer, () => mountOverlay(container));
+    prepareMemory(container);
     const enter = ['nsenter', ...namespaces, '--preserve-credentials', 'unshare', '--mount'];
 
     // The variables are arguments, since a shell would drop a name such as `discovery.type`.
@@ -129,6 +130,14 @@ async function mountOverlay(container: Container): Promise<string[]> {
   const options = [`--user=${hold('user')}`, `--mount=${hold('mnt')}`];
   holder.stdin.end();
   return options;
+}
+
+/** A member is wrapped together with its poll, before either starts. */
+function prepareMemory({ mounts, isMember }: Container): void {
+  for (const { source } of mounts.filter(({ isInMemory }) => isInMemory)) {
+    if (isMember) rmSync(source, { recursive: true, force: true });
+    mkdirSync(source, { recursive: true });
+  }
 }
 
 /** The script's arguments are the variables, and then the command. */

@@ -25,6 +25,7 @@ export interface Launch {
 /** Where a process from an image runs. Its paths inside the image contain no symbolic links. */
 export interface Container {
   readonly imageRoot: string;
+  readonly isMember: boolean;
   /** The directory of the writable layer, which a host's processes with this image share. */
   readonly layer: string;
   readonly systemMounts: readonly Mount[];
@@ -48,6 +49,8 @@ export interface Mount {
   readonly isReadOnly?: boolean;
   /** What to copy to `source` if that is missing. The empty string stands for an empty directory. */
   readonly seed?: string;
+  /** Whether `source` stands in for a tmpfs, which a member's start empties. */
+  readonly isInMemory?: boolean;
 }
 
 /** Bytes, as a string with one character for each, because messages are JSON. */

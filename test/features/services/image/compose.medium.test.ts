@@ -289,12 +289,17 @@ test('names what is lost below the keys that it converts', async () => {
 
   expect(stdout.match(/(?<=^ note .*\d: )`.*?` \w+/gm)).toEqual([
     '`ipv6_address` is',
-    '`/m` is',
     '`/o` starts',
     '`ro` is',
     '`healthcheck` relies',
     '`a` relies',
   ]);
+});
+
+test('a tmpfs stays one, in each way of writing it', async () => {
+  const db = { image: 'x', tmpfs: '/a:size=1m', volumes: [{ type: 'tmpfs', target: '/b' }] };
+  const { programs } = await convert({ db });
+  expect(programs.Db.volumes).toEqual(['tmpfs:/b', 'tmpfs:/a']);
 });
 
 test('says that a service is renamed, and quotes the directory in the next command', async () => {

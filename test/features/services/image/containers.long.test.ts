@@ -127,6 +127,17 @@ test.skipIf(cannotRun)(
   },
 );
 
+test.skipIf(cannotRun)('a tmpfs is emptied by the start of its member alone', async () => {
+  const timeline = [
+    sh('echo synced >/data/a; sync /data/a /data'),
+    sh('cat /data/a', 'synced'),
+    { fault: 'kill', process: 'Member', host: 's1' },
+    ...POWER_CUT.slice(1),
+    sh('ls /data; echo end', 'end'),
+  ];
+  expect(await run({ volumes: ['tmpfs:/data'] }, timeline)).toMatchObject(passed);
+});
+
 test.skipIf(cannotRun)(
   'data in the writable layer survives a power cut, and is named',
   async () => {

@@ -1037,7 +1037,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'client-keeps-data': '使用了数据目录，而该目录不会丢失未同步的数据',
   'use-workdir': '镜像中的工作目录由 `workdir` 设置',
   'id-is-recorded': '请删除 `version`：运行会记录镜像的 id',
-  'volume-forms': '`/PATH`、`./SOURCE:/PATH` 或 `./SOURCE:/PATH:ro`',
+  'volume-forms': '`/PATH`、`tmpfs:/PATH`、`./SOURCE:/PATH` 或 `./SOURCE:/PATH:ro`',
   'data-in-layer': '{1} 上的一个容器在它的卷之外写入了 {2}，断电不会使那里丢失任何内容',
   'add-volume': '如果某个文件保存着服务的数据，请把它所在的目录加入 `volumes`。',
   'one-user-in-image':
