@@ -37,7 +37,8 @@ const CONTAINER_OPTIONS = {
     optional: true,
   }),
   volumes: t.list(t.text(), {
-    about: 'with `image`: more paths, as `/PATH`, `tmpfs:/PATH`, `./SOURCE:/PATH` or `./SOURCE:/PATH:ro`',
+    about:
+      'with `image`: more paths, as `/PATH`, `tmpfs:/PATH`, `./SOURCE:/PATH` or `./SOURCE:/PATH:ro`',
     optional: true,
   }),
 };

@@ -108,7 +108,7 @@ const REDIS: KnownService = {
       return 'not-replicated';
 
     const { states, standing, workload } = starter('redis').Redis as Record<string, Plain>;
-    const withoutWait = { run: 'Cli -e -h ${{ server }} sadd items ${{ value }}' };
+    const withoutWait = { run: 'Cli -e -h ${{ server }} sadd quorate_items ${{ value }}' };
     const operations = { ...(workload!.operations as Plain), ...(isAlone && { add: withoutWait }) };
     const login = password ? ['--no-auth-warning', '-a', password] : [];
     const client = joinCommand(['redis-cli', '-p', port, ...login]);
@@ -146,8 +146,8 @@ const POSTGRES: KnownService = {
       clients: { Sql: { entrypoint: joinCommand(['sh', '-c', script, 'psql']) } },
       loginOf: primaries[0],
       forming: [
-        `Sql -h ${primary} -c 'create table if not exists items (id int)'`,
-        ...hostNames(services).map((host) => `Sql -h ${host} -c 'table items'`),
+        `Sql -h ${primary} -c 'create table if not exists quorate_items (id int)'`,
+        ...hostNames(services).map((host) => `Sql -h ${host} -c 'table quorate_items'`),
       ],
     };
   },
@@ -177,8 +177,9 @@ const MONGODB: KnownService = {
     const { states, standing } = starter('mongodb').Mongod!;
     const shell = `exec "$(command -v mongosh || echo mongo)" --quiet --port ${port} "$@"`;
     const evaluate = (code: string) => `Mongo --host \${{ server }} --eval '${code}'`;
-    const insert = 'db.items.insertOne({ _id: ${{ value }} }, { writeConcern: { w: "majority" } })';
-    const find = 'db.items.find().readPref("nearest").readConcern("majority").toArray()';
+    const insert =
+      'db.quorate_items.insertOne({ _id: ${{ value }} }, { writeConcern: { w: "majority" } })';
+    const find = 'db.quorate_items.find().readPref("nearest").readConcern("majority").toArray()';
     return {
       keys: { states, standing },
       leaderState: 'primary',
@@ -219,7 +220,13 @@ export function setUpKnownService(kind: KnownService, members: Members): KnownSe
 
   const [obstacle] =
     Object.entries(kind.obstacles).find(([, sign]) => mentions(members.texts, sign)) ?? [];
-  return (obstacle as RemarkCode | undefined) ?? kind.setUp(members);
+  const starter: StarterPrograms = (name) => withOwnCollection(members.starter(name));
+  return (obstacle as RemarkCode | undefined) ?? kind.setUp({ ...members, starter });
+}
+
+/** The starters write to a table or key `items`, which the user's application may have too. */
+function withOwnCollection<T>(programs: T): T {
+  return JSON.parse(JSON.stringify(programs).replace(/\bitems\b/g, 'quorate_items'));
 }
 
 /** A service's command, its variables, and the mounted files that they name. It is only searched, never written. */

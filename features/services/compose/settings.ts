@@ -80,7 +80,10 @@ function keysOf(service: ComposeService, into: string) {
   };
 }
 
-function formatVolume({ source, target, isReadOnly, isInMemory }: VolumePlan, into: string): string {
+function formatVolume(
+  { source, target, isReadOnly, isInMemory }: VolumePlan,
+  into: string,
+): string {
   if (isInMemory) return `tmpfs:${target}`;
   return compact([source && pathFrom(into, source), target, isReadOnly && 'ro']).join(':');
 }

@@ -296,6 +296,16 @@ test('names what is lost below the keys that it converts', async () => {
   ]);
 });
 
+test.for(['postgres', 'redis', 'etcd'])(
+  "the workload of %s avoids the user's data",
+  async (image) => {
+    const { read } = await convert({ db: { image } });
+    expect(new Set(read('tests/cluster.yaml').match(/\w*items/g))).toEqual(
+      new Set(['quorate_items']),
+    );
+  },
+);
+
 test('a tmpfs stays one, in each way of writing it', async () => {
   const db = { image: 'x', tmpfs: '/a:size=1m', volumes: [{ type: 'tmpfs', target: '/b' }] };
   const { programs } = await convert({ db });
