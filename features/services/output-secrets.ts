@@ -3,7 +3,7 @@
  * verdict: otherwise a check that no password is ever logged would always hold.
  */
 
-import { mayBeSecret } from '../../core/base/util/secret-names.ts';
+import { generatedKeysIn, mayBeSecret } from '../../core/base/util/secret-names.ts';
 import { startSettings } from '../../core/plugin/declarations/programs.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { allSteps } from '../../core/scenario/model.ts';
@@ -37,10 +37,11 @@ export function declaredSecrets(scenario: ScenarioModel): SecretMask {
   const listed = (scenario.cluster.secrets ?? []).map(({ env, file }) => ({
     secret: (env && process.env[env]) ?? (file && readNamedFile(file)?.text),
   }));
-  const inFiles = variablesInFiles(scenario.cluster).map((variables) =>
-    secretsOfVariables(Object.entries(variables)),
-  );
-  return new SecretMask(suspectVariables(scenario), listed, ...inFiles);
+  const files = variablesInFiles(scenario.cluster);
+  const named = files.map((variables) => secretsOfVariables(Object.entries(variables)));
+  const keys = files.flatMap(Object.values).flatMap(generatedKeysIn);
+  const generated = keys.map((secret) => ({ secret }));
+  return new SecretMask(suspectVariables(scenario), listed, generated, ...named);
 }
 
 function suspectVariables({ cluster, timeline }: ScenarioModel): SecretMask {

@@ -3,7 +3,7 @@
  * `${{ dotenv.NAME }}` as the value of each secret, and commands and variables are taken from that reading.
  */
 
-import { mayBeSecret } from '../../../core/base/util/secret-names.ts';
+import { generatedKeysIn, mayBeSecret } from '../../../core/base/util/secret-names.ts';
 import { expandPlaceholders } from '../../../core/plugin/values/placeholders.ts';
 import { SecretMask } from '../../../report/redaction/secret-mask.ts';
 import { ImportInput } from '../../import/input.ts';
@@ -33,6 +33,7 @@ export class DotenvSecrets {
     );
     const isSecret = ([name, value]: readonly [string, string]) =>
       mayBeSecret(name, value) ||
+      generatedKeysIn(value).length > 0 ||
       usedAsSecrets.includes(name) ||
       value.match(OPTION)?.some((option) => mayBeSecret(option, '')) ||
       new SecretMask({ [name]: value }).secrets.size > 0;

@@ -252,19 +252,19 @@ test('only commands and variables refer to a secret, whatever shows that it is o
   const db = {
     image: 'db:${TAG_KEY}',
     command: 'db ${ARGS}',
-    environment: { A: '${ADMIN_PW}', DB_PASSWORD: '${BASE}' },
+    environment: { A: '${ADMIN_PW}', B: '${HOOK}', DB_PASSWORD: '${BASE}' },
     volumes: ['${SSL_KEY}:/key:ro'],
     secrets: ['login'],
   };
   const dotenv =
-    'TAG_KEY=1\nARGS=--requirepass x\nADMIN_PW=Xk2-sesame-77\nBASE=plain\nSSL_KEY=./key';
+    'TAG_KEY=1\nARGS=--requirepass x\nADMIN_PW=Xk2-sesame-77\nBASE=plain\nSSL_KEY=./key\nHOOK=https://example.org/a1b2c3d4e5f6g7h8';
   const text = stringify({ services: { db }, secrets: { login: { file: 'key' } } });
   const { programs, secrets, stdout } = await convert(text, { '.env': dotenv, key: '' });
 
   expect(programs.Db).toMatchObject({
     image: 'db:1',
     command: 'db --requirepass x',
-    env: { A: '${{dotenv.ADMIN_PW}}', DB_PASSWORD: '${{dotenv.BASE}}' },
+    env: { A: '${{dotenv.ADMIN_PW}}', B: '${{dotenv.HOOK}}', DB_PASSWORD: '${{dotenv.BASE}}' },
     volumes: ['../key:/key:ro', '../key:/run/secrets/login:ro'],
   });
   expect(stdout).toContain('`command` has a secret of .env');

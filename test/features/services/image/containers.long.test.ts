@@ -129,8 +129,8 @@ test.skipIf(cannotRun)(
 
 test.skipIf(cannotRun)('a tmpfs is emptied by the start of its member alone', async () => {
   const timeline = [
-    sh('echo synced >/data/a; sync /data/a /data'),
-    sh('cat /data/a', 'synced'),
+    sh('echo written >/data/a'),
+    sh('cat /data/a', 'written'),
     { fault: 'kill', process: 'Member', host: 's1' },
     ...POWER_CUT.slice(1),
     sh('ls /data; echo end', 'end'),
@@ -212,18 +212,18 @@ test.skipIf(cannotRun)(
       volumes: ['./conf:/conf:ro'],
     };
     const files = {
-      'db.env': 'DB_PASSWORD=${BASE}',
+      'db.env': 'DB_PASSWORD=${BASE}\nHOOK=https://example.org/T0/a1b2c3d4e5f6g7h8',
       '.env': 'API_TOKEN=Xk2-token-77q\nBASE=Zq8-sesame-41',
       'conf/a': 'mine',
     };
-    const timeline = [sh('cat /conf/a', 'mine'), sh('echo $DB_PASSWORD', 'fails')];
+    const timeline = [sh('cat /conf/a', 'mine'), sh('echo $DB_PASSWORD $HOOK', 'fails')];
     const { root, read, stdout } = await run(member, timeline, files, '--keep-logs', 'logs');
 
     expect(read('logs/test/README.md')).toMatch(/Member: db\.tar, sha256:[0-9a-f]{64}/);
     const kept = readdirSync(join(root, 'logs'), { recursive: true, withFileTypes: true })
       .filter((entry) => entry.isFile())
       .map(({ parentPath, name }) => read(join(parentPath, name).slice(root.length)));
-    expect([stdout, ...kept].join()).not.toMatch(/sesame-41|token-77q/);
+    expect([stdout, ...kept].join()).not.toMatch(/sesame-41|token-77q|a1b2c3/);
 
     const env = { ...process.env, QUORATE: join(process.cwd(), 'dist/cli/main.js') };
     const rerun = execFileSync('sh', ['-c', 'sh logs/test/rerun.sh || true'], {
