@@ -1,4 +1,4 @@
-# The unsafe setting is REPLICAS=1 in .env.
+# The unsafe setting is STORAGE=memory in .env.
 x-member: &member
   image: nats
   volumes: [/data, "./request.sh:/request.sh:ro"]
@@ -17,7 +17,7 @@ services:
   create-stream:
     image: nats
     entrypoint: [bash, /request.sh, n1, $$JS.API.STREAM.CREATE.items]
-    command: ['{ "name": "items", "num_replicas": ${REPLICAS:-3} }']
+    command: ['{ "name": "items", "num_replicas": 3, "storage": "${STORAGE:-file}" }']
     volumes: ["./request.sh:/request.sh:ro"]
     depends_on:
       n1: { condition: service_healthy }
