@@ -1,6 +1,6 @@
 /** What `init --compose` writes, says and refuses. Every project that it writes must be valid. */
 
-import { cpSync, readdirSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
@@ -317,4 +317,22 @@ test('says that a service is renamed, and quotes the directory in the next comma
   const { stdout } = await quorate(['init', 'my tests', '--compose', '.'], {}, root);
   expect(stdout).toContain('`rest` is no valid name for a host');
   expect(stdout).toContain("cd 'my tests' &&");
+});
+
+test('services of one program keep their own variables, and a note lists its lines in order', async () => {
+  const member = (id: string) => ({ image: 'db', ports: ['1'], environment: { ALL: 'a', ID: id } });
+  const { programs, stdout } = await convert({ db2: member('2'), db1: member('1') });
+
+  expect(programs.Db.env).toEqual({ ALL: 'a' });
+  expect(programs.Db.hosts).toEqual({ db1: { env: { ID: '1' } }, db2: { env: { ID: '2' } } });
+  expect(stdout).toMatch(/:4, 11: `ports`/);
+});
+
+test('an empty bound directory is a place for data, wherever it is mounted', async () => {
+  const { root, read } = tempProject({
+    'compose.yaml': 'services: { db: { image: db, volumes: ["./x:/x"] } }',
+  });
+  mkdirSync(join(root, 'x'));
+  await quorate(['init', '--compose', '.'], {}, root);
+  expect(read('cluster.yaml')).toContain('volumes: [/x]');
 });
