@@ -57,12 +57,13 @@ function shownStep(step: StepResult, names: ShortHostNames): StepResult {
 }
 
 function shownFailure(failure: Failure, names: ShortHostNames, isOfCommand: boolean): Failure {
-  const { check, waited, now, calls, errors, timeline, cause, next, addresses } =
+  const { check, failedCommands, waited, now, calls, errors, timeline, cause, next, addresses } =
     sectionsOf(failure);
   const { longerRun } = next;
 
   const shown: FailureSections = {
     check: shownCheck(check, names, isOfCommand),
+    failedCommands: failedCommands.map((command) => withShortNames(command, names)),
     waited,
     now: shownNow(now, names),
     calls: calls.map((call) => shownCall(call, names)),
@@ -141,6 +142,13 @@ function shownNow(now: NowSection, names: ShortHostNames): NowSection {
     awaits: withShortHosts(awaits, names),
     state: { ...state, lines: state.lines.map(names.inText) },
   };
+}
+
+function withShortNames<T extends { readonly hosts: readonly string[] }>(
+  item: T,
+  names: ShortHostNames,
+): T {
+  return { ...item, hosts: item.hosts.map(names.of) };
 }
 
 function shownCondition(condition: HostCondition, names: ShortHostNames): HostCondition {

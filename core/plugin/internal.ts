@@ -146,10 +146,13 @@ export {
   launchContextOf,
   reportGap,
   reportMissingRemotely,
+  reportRejection,
   reportSimplification,
+  reportStatusRead,
   reportUnseen,
   reportUsageError,
   trapBrokenPipe,
+  watchCommand,
 } from './launches.ts';
 export { REPLACEABLE } from './loading/reserved.ts';
 export { isMasterRole, missingMaster, successorOf, whyNotJoined } from './matchers/joined.ts';

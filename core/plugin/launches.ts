@@ -3,9 +3,10 @@
 import type { LaunchContext } from '../simulator/host/process/launch-context.ts';
 import type { ProcessSystem } from '../simulator/host/process/process-system.ts';
 import { isKeyboard } from '../simulator/host/process/streams.ts';
+import { CommandOutput } from '../simulator/host/records/failed-commands.ts';
 import type { Gap } from '../simulator/host/records/gaps.ts';
 import { SCRIPT_INCOMPLETE } from '../simulator/host/records/mistakes.ts';
-import type { Signal, System } from '../simulator/host/system.ts';
+import type { Child, Signal, System } from '../simulator/host/system.ts';
 
 export function launchContextOf(sys: System): LaunchContext {
   return (sys as ProcessSystem).process.launchContext;
@@ -58,6 +59,30 @@ export function trapBrokenPipe(sys: System, isTrapped: boolean): void {
 /** Whether a process only waits for the child that a real `exec` would have put in its place. */
 export function isReplacedProcess(sys: System, pid: number): boolean {
   return (sys as ProcessSystem).machine.table.living.get(pid)?.successor?.alive === true;
+}
+
+/** Calls `start`, and records it if the command then fails. A number is the status of a command that could not start. */
+export function watchCommand(
+  sys: System,
+  text: string,
+  start: () => Child | number,
+): Child | number {
+  const { machine } = sys as ProcessSystem;
+  const child = inLaunchContext(sys, { output: new CommandOutput() }, start);
+  const process = typeof child === 'number' ? undefined : machine.table.living.get(child.pid);
+  if (process) machine.audit.failedCommands.watch(process, text);
+  return child;
+}
+
+/** A shell or an interactive tool calls this for an operation that fails, since its own exit status may not show that. */
+export function reportRejection(sys: System, operation: string, error: string): void {
+  const { machine, process } = sys as ProcessSystem;
+  machine.audit.failedCommands.reject(process, operation, error);
+}
+
+/** A shell calls this when a script reads an exit status, and so takes care of the failure behind it. */
+export function reportStatusRead(sys: System, exitCode: number): void {
+  if (exitCode !== 0) (sys as ProcessSystem).machine.audit.failedCommands.markHandled(exitCode);
 }
 
 /** Lets a shell record why a command could not do its job. */

@@ -33,6 +33,23 @@ export interface CauseLink extends Translatable {
   readonly countsSimilar?: boolean;
 }
 
+/** A command of a step that failed, or an operation that a tool rejected, although no step expected that. */
+export interface UnexpectedFailure {
+  /** When it first failed. */
+  readonly timeMs: number;
+  /** Where it ran. For a command that `ssh` started, that is the remote host. */
+  readonly hosts: readonly string[];
+  /** The path of the step. */
+  readonly step: string;
+  readonly place: { readonly file: string; readonly line: number };
+  readonly command: string;
+  /** Absent if no process has exited, as for an operation in `hbase shell`. */
+  readonly exitCode?: number;
+  readonly error?: string;
+  readonly isInBackground: boolean;
+  readonly count: number;
+}
+
 /** Why a daemon, job or region is not making progress, in the words of the process that knows. */
 export interface HostCondition extends ProcessCondition {
   readonly host: string;

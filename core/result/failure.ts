@@ -12,6 +12,7 @@ import type {
   HostCondition,
   LeaderChange,
   StepRecord,
+  UnexpectedFailure,
 } from './failure-facts.ts';
 import type { OutageResult, TimeSpent } from './outage.ts';
 import type { StepResult } from './step.ts';
@@ -85,6 +86,8 @@ export interface Failure extends Translatable {
   readonly evidence?: readonly CauseLink[];
   /** The last event that the check has counted, with its fields, or the events that mention a lost value. */
   readonly checkEvents?: readonly CauseLink[];
+  /** The commands that failed although no step expected it, and no script handled it, oldest first. */
+  readonly failedCommands?: readonly UnexpectedFailure[];
   /** For a metric that missed its limit: the errors of the workload's operations, most frequent first. */
   readonly said?: readonly CauseLink[];
   /** If the scenario sets a limit on outages: each workload's longest outage, longest first. */

@@ -9,27 +9,28 @@ export function expectsRefusalIn(result: ExpectedResult): boolean {
 }
 
 /** Whether the expected output has one of these phrases. */
-export function expectsWordsIn(
-  { stdout, stderr, output }: ExpectedResult,
-  phrases: readonly string[],
-): boolean {
-  return [stdout, stderr, output].some((matcher) => expectsWords(matcher, phrases));
+export function expectsWordsIn(result: ExpectedResult, phrases: readonly string[]): boolean {
+  return expectedPhrases(result).some((text) => phrases.some((phrase) => text.includes(phrase)));
 }
 
-function expectsWords(matcher: Matcher | undefined, phrases: readonly string[]): boolean {
-  const hasWords = (text: string) => phrases.some((phrase) => text.includes(phrase));
+/** The texts and patterns that the output must have. */
+export function expectedPhrases({ stdout, stderr, output }: ExpectedResult): string[] {
+  return [stdout, stderr, output].flatMap(phrasesOf);
+}
+
+function phrasesOf(matcher: Matcher | undefined): readonly string[] {
   switch (matcher?.kind) {
     case 'text':
-      return hasWords(matcher.text);
+      return [matcher.text];
     case 'contains':
-      return matcher.parts.some(hasWords);
+      return matcher.parts;
     case 'matches':
-      return hasWords(matcher.pattern);
+      return [matcher.pattern];
     case 'lines':
-      return [...(matcher.all ?? []), ...matcher.some].some(hasWords);
+      return [...(matcher.all ?? []), ...matcher.some];
     case 'every':
-      return matcher.matchers.some((inner) => expectsWords(inner, phrases));
+      return matcher.matchers.flatMap(phrasesOf);
     default:
-      return false;
+      return [];
   }
 }

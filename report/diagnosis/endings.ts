@@ -13,6 +13,11 @@ import type { Usage } from './usage.ts';
 /** A daemon catches these in order to shut down, and then exits by itself. */
 const SHUTDOWN_SIGNALS: readonly string[] = ['TERM', 'INT'];
 
+interface Owner extends Pick<SignalSender, 'daemon'> {
+  /** The path of a step. */
+  readonly path?: string;
+}
+
 export function endingOf(
   exit: RecordOf<'process/exited'>,
   traceIndex: TraceIndex,
@@ -32,21 +37,30 @@ export function endingOf(
 function senderOf(sent: SentSignal, lane: number, traceIndex: TraceIndex): SignalSender {
   const start = traceIndex.startOf(lane, sent.senderPid);
   // No known process sent the signal, so look for a step among its causes.
-  if (!start) return stepBehind(sent.cause ?? undefined, traceIndex);
-  const [path = '', ...operands] = start.data.argv;
-  const isCommand = !traceIndex.isDaemon(start) && !start.data.terminal;
+  const { daemon, path } = start
+    ? ownerOf(start, sent.time, traceIndex)
+    : stepBehind(sent.cause ?? undefined, traceIndex);
+  const step = path === undefined ? undefined : traceIndex.sources.stepAt(path);
+
+  const [program = '', ...operands] = start?.data.argv ?? [];
+  const isCommand = start && !traceIndex.isDaemon(start) && !start.data.terminal;
   return {
-    ...(isCommand && { command: [baseName(path), ...operands].join(' ') }),
-    ...ownerOf(start, sent.time, traceIndex),
+    ...(isCommand && { command: [baseName(program), ...operands].join(' ') }),
+    ...(daemon && { daemon }),
+    ...(step && { step: { title: step.title, file: step.at.file, line: step.at.line } }),
   };
 }
 
-/** The daemon or step for which a process was acting at this time. */
-function ownerOf(
+/**
+ * The daemon or step for which a process was acting at this time.
+ * @param readsInput it acts for the last line that was typed in its terminal, rather than the one that started it
+ */
+export function ownerOf(
   start: RecordOf<'process/started'>,
   timeUs: number,
   traceIndex: TraceIndex,
-): SignalSender {
+  readsInput = false,
+): Owner {
   const lineage = lineageOf(start, traceIndex);
   const daemon = lineage.find((process) => traceIndex.isDaemon(process));
   if (daemon) {
@@ -59,7 +73,10 @@ function ownerOf(
   const root = lineage.at(-1)!;
   const job = lineage.at(-2);
   if (root.data.terminal)
-    return stepBehind(lineTyped(root, job?.time ?? timeUs, traceIndex), traceIndex);
+    return stepBehind(
+      lineTyped(root, job && !readsInput ? job.time : timeUs, traceIndex),
+      traceIndex,
+    );
 
   // A service, such as an SSH server, acts for the client whose request has made it start the job.
   const isOfClient = ({ lane, pid }: TraceRecord) =>
@@ -89,11 +106,11 @@ function lineTyped(shell: RecordOf<'process/started'>, untilUs: number, traceInd
   );
 }
 
-function stepBehind(event: EventRef | undefined, traceIndex: TraceIndex): SignalSender {
+function stepBehind(event: EventRef | undefined, traceIndex: TraceIndex): Owner {
   const stepEvent = traceIndex.origins.reactions(event).find((record) => record.kind === STEP_KIND);
   const step = stepEvent && traceIndex.sources.stepAt(stepEvent.data.path);
   // The steps that a plugin adds to start the cluster are in no file.
   // Their location is a placeholder such as `(plugin zookeeper)`, which the user cannot open.
   if (!step || step.at.file.startsWith('(')) return {};
-  return { step: { title: step.title, file: step.at.file, line: step.at.line } };
+  return { path: stepEvent.data.path };
 }

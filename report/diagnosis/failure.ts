@@ -21,6 +21,7 @@ import { linkedFirst } from './conditions.ts';
 import { type FailureContext, readFailureContext } from './context.ts';
 import { isOfWorkload } from './diagnose.ts';
 import { eventsOf } from './explainer.ts';
+import { unexpectedFailures } from './failed-commands.ts';
 import { isDefect, isFailedCheck } from './failure-kinds.ts';
 import { describeFinalState } from './final-state.ts';
 import { fixFor } from './fixes.ts';
@@ -64,6 +65,7 @@ async function diagnoseSections(context: FailureContext): Promise<FailureSection
   const warning = await linkedWarning({ waited, now, errors, cause }, context);
   const sections: FailureSections = {
     check: checkSection(context),
+    failedCommands: unexpectedFailures(context),
     waited,
     now,
     calls: [],

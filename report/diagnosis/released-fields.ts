@@ -55,6 +55,7 @@ export function toReleasedFailure(sections: FailureSections): Failure {
     state: now.state.lines,
     ...ifDefined('warning', next.warning),
     ...ifDefined('lastChange', check.znodeChange),
+    ...unlessEmpty('failedCommands', sections.failedCommands),
     ...unlessEmpty('calls', calls),
     ...unlessEmpty('awaits', now.awaits),
     ...unlessEmpty('addresses', addresses),
@@ -79,6 +80,7 @@ export function sectionsOf(failure: Failure): FailureSections {
       events: failure.checkEvents ?? [],
       znodeChange: failure.lastChange,
     },
+    failedCommands: failure.failedCommands ?? [],
     waited: { outages: failure.outages ?? [], commandWaits: failure.waits ?? [] },
     now: {
       atMs: failure.stateAtMs,

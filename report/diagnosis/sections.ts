@@ -26,11 +26,13 @@ import type {
   HostCondition,
   LeaderChange,
   StepRecord,
+  UnexpectedFailure,
 } from '../../core/result/failure-facts.ts';
 import type { OutageResult, TimeSpent } from '../../core/result/outage.ts';
 
 export interface FailureSections {
   readonly check: CheckSection;
+  readonly failedCommands: readonly UnexpectedFailure[];
   readonly waited: WaitedSection;
   readonly now: NowSection;
   /** The calls that bear on the failure, the one with the closest link to the failed check first. */

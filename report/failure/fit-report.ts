@@ -17,13 +17,14 @@ export const MAX_SENTENCE_HEIGHT = 6;
 /** A kind that is not listed has no limit. */
 const MAX_FACTS: Partial<Record<Section, Partial<Record<FactKind, number>>>> = {
   saw: { 'other-failure': 3 },
+  commands: { error: 3 },
   now: { daemon: 4, condition: 4, await: 3 },
   calls: { call: 2 },
   errors: { error: 2 },
 };
 
 /** A reader takes these sections for complete lists, so they say how many facts are missing. */
-const COMPLETE_SECTIONS: readonly Section[] = ['saw', 'now'];
+const COMPLETE_SECTIONS: readonly Section[] = ['saw', 'commands', 'now'];
 
 /** The rows after which a text is cut. The kinds that quote a program's output get the fewest. */
 const HEIGHTS: Partial<Record<FactKind, number>> = {

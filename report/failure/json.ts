@@ -19,7 +19,7 @@ export interface JsonFact extends Pick<ReportFact, 'atMs' | 'place'> {
   readonly effects?: readonly Omit<JsonFact, 'effects'>[] | undefined;
 }
 
-export type JsonFailureReport = Readonly<Record<Section, readonly JsonFact[]>>;
+export type JsonFailureReport = Readonly<Record<Exclude<Section, 'commands'>, readonly JsonFact[]>>;
 
 /** Programs select `essential` facts for a summary. The screen has no use for priorities. */
 const ESSENTIAL_KINDS: readonly FactKind[] = [
@@ -33,11 +33,13 @@ const ESSENTIAL_KINDS: readonly FactKind[] = [
 
 export function toJsonReport(report: FailureReport): JsonFailureReport {
   const timeouts = report.waited.filter(({ kind }) => kind === 'timeout');
-  const essentialFacts = [...timeouts, ...report.cause, ...report.next];
+  const essentialFacts = [...report.commands, ...timeouts, ...report.cause, ...report.next];
 
-  return mapFacts(report, (fact) =>
+  const { commands, ...sections } = mapFacts(report, (fact) =>
     toJsonFact(fact, ESSENTIAL_KINDS.includes(fact.kind) || essentialFacts.includes(fact)),
   );
+  // The released set of sections is closed.
+  return { ...sections, errors: [...commands, ...sections.errors] };
 }
 
 function toJsonFact(fact: ReportFact, isEssential: boolean): JsonFact {

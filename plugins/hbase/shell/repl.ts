@@ -1,6 +1,7 @@
 /** `IRB::HIRB`: reads lines until a statement is complete, runs it, and prints its value. */
 
 import type { System } from '../../../core/plugin/index.ts';
+import { reportRejection } from '../../../core/plugin/internal.ts';
 import { Exit, type Interpreter } from './interpreter.ts';
 import { RubyError, UnfinishedStatement } from './ruby/errors.ts';
 import { inspect } from './ruby/values.ts';
@@ -51,7 +52,7 @@ export class Repl {
           continue;
         }
         if (error instanceof Exit) return error.code;
-        this.reportError(error);
+        this.reportError(error, source);
       }
 
       source = '';
@@ -60,13 +61,14 @@ export class Repl {
   }
 
   /** Prints the error of a statement, or throws it again if it ends the shell. */
-  private reportError(error: unknown): void {
+  private reportError(error: unknown, statement: string): void {
     if (!(error instanceof RubyError)) throw error;
     error.record(this.sys);
     if (this.endsOnError) throw error;
 
     const [message, ...hints] = error.message.split('\n');
     const text = [`${error.rubyClass} (${message})`, ...hints].join('\n');
+    reportRejection(this.sys, statement.trim(), text);
     this.write(`Traceback (most recent call last):\n${text}\n`);
   }
 

@@ -1,6 +1,7 @@
 /** One run of the shell: its connection, its output, and how it runs commands. */
 
 import type { System } from '../../../core/plugin/index.ts';
+import { reportRejection } from '../../../core/plugin/internal.ts';
 import type { Configuration } from '../../hadoop-common/api.ts';
 import type { Admin } from '../client/admin.ts';
 import { HBaseConnection } from '../client/connection.ts';
@@ -9,7 +10,7 @@ import type { CommandGroup, Shell, ShellCommand } from './command.ts';
 import { Console } from './console.ts';
 import { toRubyError } from './failure.ts';
 import { RubyError } from './ruby/errors.ts';
-import type { Value } from './ruby/values.ts';
+import { inspect, type Value } from './ruby/values.ts';
 
 export class ShellSession implements Shell {
   readonly console: Console;
@@ -66,6 +67,7 @@ export class ShellSession implements Shell {
       }
 
       failure.record(this.sys);
+      reportRejection(this.sys, `${name} ${args.map(inspect).join(', ')}`.trim(), failure.message);
       this.console.line(
         `\nERROR: ${failure.message}\n\nFor usage try 'help "${name}"'\n\n${took()}`,
       );

@@ -104,7 +104,7 @@ export function fork(
   env.set(FUNCTIONS_VARIABLE, `[${functions.join(',')}]`);
 
   // The snapshot says which variables the scenario has set.
-  return launching(shell, [], () =>
+  return launching(shell, [], streams, () =>
     shell.sys.spawnProgram('bash', shell.sys.argv, {
       env: withOverwrittenNames(env, shell.variables, () => true),
       // `( … ) &` is one process in bash, so `kill $!` must reach the inner one.

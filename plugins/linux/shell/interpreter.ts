@@ -46,7 +46,10 @@ export function newShell(sys: System): Shell {
 }
 
 class Interpreter implements Runner {
-  private conditions = 0;
+  isStartingJob = false;
+  /** For each condition around the current command: whether anything runs if it fails. */
+  private readonly conditions: boolean[] = [];
+  private negations = 0;
   private depth = 0;
   /** While a trap runs: the frames in which it began. */
   private trapFrames: Shell['frames'] | undefined;
@@ -78,15 +81,19 @@ class Interpreter implements Runner {
   }
 
   get isInCondition(): boolean {
-    return this.conditions > 0 || this.shell.isCondition;
+    return this.conditions.length > 0 || this.shell.isCondition;
   }
 
-  async runCondition(run: () => Promise<number>): Promise<number> {
-    this.conditions += 1;
+  get handlesFailure(): boolean {
+    return this.conditions.includes(true) || this.negations > 0;
+  }
+
+  async runCondition(run: () => Promise<number>, handlesFailure = true): Promise<number> {
+    this.conditions.push(handlesFailure);
     try {
       return await run();
     } finally {
-      this.conditions -= 1;
+      this.conditions.pop();
     }
   }
 
@@ -100,7 +107,8 @@ class Interpreter implements Runner {
       // `!` protects the commands inside it only if `set -e` is on when it begins.
       const isCondition = !isLast || (pipeline.negated && this.shell.exitsOnError);
       const hadTrap = this.shell.traps.has('ERR');
-      const status = await (isCondition ? this.runCondition(run) : run());
+      const hasFallback = rest.slice(i).some((later) => later.when === '||');
+      const status = await (isCondition ? this.runCondition(run, hasFallback) : run());
       if (isChecked && status !== 0 && this.hasOwnStatus(pipeline))
         await this.onFailure(pipeline, status, hadTrap, streams);
       for (const name of this.shell.signals.pending.splice(0)) await this.runTrap(name, streams);
@@ -165,9 +173,11 @@ class Interpreter implements Runner {
     const isSingle = pipeline.commands.length === 1 && last !== undefined;
     const outerFiles = this.outputFiles.length;
     let status: number;
+    this.negations += Number(pipeline.negated);
     try {
       status = await (isSingle ? this.runCommand(last, streams) : this.runPiped(pipeline, streams));
     } finally {
+      this.negations -= Number(pipeline.negated);
       for (const file of this.outputFiles.splice(outerFiles)) file.remove();
     }
 
@@ -248,6 +258,7 @@ class Interpreter implements Runner {
     const startMs = sys.clock.monotonic();
 
     signals.isStartingJob = !interactive;
+    this.isStartingJob = true;
     try {
       if (rest.length > 0 || first.negated || first.timed)
         return [fork(this.shell, { lines: [{ items: [{ chain, background: false }] }] }, streams)];
@@ -259,6 +270,7 @@ class Interpreter implements Runner {
       return children;
     } finally {
       signals.isStartingJob = false;
+      this.isStartingJob = false;
     }
   }
 

@@ -1,12 +1,17 @@
 /** The state of a shell process: variables, options, jobs and traps. `newShell` creates one. */
 
 import type { Child, System } from '../../../core/plugin/index.ts';
-import { launchContextOf } from '../../../core/plugin/internal.ts';
+import {
+  inLaunchContext,
+  launchContextOf,
+  reportRejection,
+} from '../../../core/plugin/internal.ts';
 import type { Command, List, Script } from './ast.ts';
 import { Bindings } from './bindings.ts';
 import { DynamicVariables } from './dynamic-variables.ts';
 import type { Expander } from './expander.ts';
 import { type JobListing, Jobs } from './jobs.ts';
+import { failureContext } from './launch-context.ts';
 import { ShellSignals } from './signals.ts';
 import { inheritedStreams, type Streams, writeTo } from './streams.ts';
 import { type VariableOwner, Variables } from './variables.ts';
@@ -52,6 +57,9 @@ export interface Runner extends VariableOwner {
   readonly endsOnFailure: boolean;
   /** Whether the exit status of the current command decides what happens next. */
   readonly isInCondition: boolean;
+  /** Whether the script has a branch for the failure of the current command. */
+  readonly handlesFailure: boolean;
+  readonly isStartingJob: boolean;
   /** @throws ExitShell, LoopJump, ReturnFromSource, Interrupted */
   runScript(script: Script, streams: Streams): Promise<number>;
   runList(list: List, streams: Streams): Promise<number>;
@@ -207,5 +215,10 @@ export class Shell {
       : (this.frames.find(({ kind }) => kind === 'source')?.source ?? this.name);
     const place = this.tellsLines && !this.interactive ? `line ${line}: ` : '';
     writeTo(this.sys, streams.stderr, `${name}: ${place}${message}\n`);
+
+    const command = this.currentCommand?.text ?? name;
+    inLaunchContext(this.sys, failureContext(this, streams), () =>
+      reportRejection(this.sys, command, `${name}: ${place}${message}`),
+    );
   }
 }

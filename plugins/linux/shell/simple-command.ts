@@ -4,7 +4,12 @@
  */
 
 import type { Child } from '../../../core/plugin/index.ts';
-import { reportGap, reportSimplification } from '../../../core/plugin/internal.ts';
+import {
+  reportGap,
+  reportSimplification,
+  reportStatusRead,
+  watchCommand,
+} from '../../../core/plugin/internal.ts';
 import { NotModelled, strerror } from '../lib/errors.ts';
 import { resolvePath } from '../lib/paths.ts';
 import { singleQuoted } from '../lib/quotes.ts';
@@ -229,8 +234,10 @@ function launchPrepared(
   for (const [name, value] of assignments) environment.set(name, value);
   const search = new Map(assignments).get('PATH') ?? variables.get('PATH');
   const written = [...variables.scenarioNames(), ...assignments.map(([name]) => name)];
-  return launching(shell, written, () =>
-    launch(shell, argv, environment, search, streams, command.line),
+  return launching(shell, written, streams, () =>
+    watchCommand(shell.sys, command.text, () =>
+      launch(shell, argv, environment, search, streams, command.line),
+    ),
   );
 }
 
@@ -278,6 +285,7 @@ async function runBuiltin(
       },
     });
     if (status !== 0) noteFailedBuiltin(shell, name);
+    if (name === 'wait' && shell.runner.handlesFailure) reportStatusRead(shell.sys, status);
     return status;
   } catch (error) {
     if (error instanceof Refusal) throw error;

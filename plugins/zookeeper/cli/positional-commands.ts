@@ -3,7 +3,11 @@
  * Most errors leave the exit code at 0, and a command with too few arguments does nothing.
  */
 
-import { keeperExceptionClass, reportUsageError } from '../../../core/plugin/internal.ts';
+import {
+  keeperExceptionClass,
+  reportRejection,
+  reportUsageError,
+} from '../../../core/plugin/internal.ts';
 import {
   JavaException,
   parseCommandLine,
@@ -174,7 +178,9 @@ export async function runPositional(
   try {
     await command.run(context, args);
   } catch (error) {
-    err.write(`${errorText(error)}\n`);
+    const text = errorText(error);
+    reportRejection(sys, [name, ...args].join(' '), text);
+    err.write(`${text}\n`);
   }
 }
 

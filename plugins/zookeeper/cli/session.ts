@@ -11,6 +11,7 @@ import {
   assumeBackport,
   BEHAVIOURS,
   noteDifference,
+  reportRejection,
   reportUsageError,
   UNMODELLED_DIFFERENCES,
 } from '../../../core/plugin/internal.ts';
@@ -124,6 +125,7 @@ export class CliSession {
     } catch (error) {
       const shown = toCliError(error);
       if (!(shown instanceof CliError)) throw error;
+      reportRejection(this.sys, words.join(' '), shown.message);
       if (isPositional) this.sys.print(shown.message);
       else this.exitCode = this.sys.fail(shown.exitCode, shown.message);
     }

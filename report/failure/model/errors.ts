@@ -30,11 +30,16 @@ const EXISTENCE_ERRORS = ['NoNode', 'NodeExists'];
 
 /**
  * One error often appears in a command's output, a call and several logs. Only its first mention is on the screen,
- * in this order: the check's output and the broken daemons, calls, the causal chain, operations, and the daemons' logs.
+ * in this order: the check's output, failed commands, the broken daemons, calls, the causal chain, operations, and the daemons' logs.
  */
 export function errorFacts(sections: FailureSections): Pick<FailureReport, 'calls' | 'errors'> {
   const { check, now, errors } = sections;
-  const mentioned = new MentionedErrors([check.actual ?? '', ...errorsOfBrokenDaemons(now)]);
+  const ofCommands = compact(sections.failedCommands.map(({ error }) => error));
+  const mentioned = new MentionedErrors([
+    check.actual ?? '',
+    ...ofCommands,
+    ...errorsOfBrokenDaemons(now),
+  ]);
 
   const calls = callFacts(sections, mentioned);
   const programErrors = programErrorFacts(sections, mentioned);

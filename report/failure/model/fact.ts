@@ -5,12 +5,13 @@ import type { FailingCall } from '../../../core/result/call-log.ts';
 import type { SourceLine } from '../../../core/simulator/host/system.ts';
 
 /**
- * In the order in which a reader asks: what failed (`expected`, `saw`, `waited`), what is wrong now (`now`, `calls`,
+ * In the order in which a reader asks: what failed (`expected`, `saw`, `commands`, `waited`), what is wrong now (`now`, `calls`,
  * `errors`), what the timeline did (`timeline`, `cause`), and what to try next.
  */
 export const SECTIONS = [
   'expected',
   'saw',
+  'commands',
   'waited',
   'now',
   'calls',

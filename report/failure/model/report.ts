@@ -8,6 +8,7 @@ import type { ScenarioResult } from '../../../core/result/result.ts';
 import { sectionsOf } from '../../diagnosis/released-fields.ts';
 import { adviceFacts } from './advice.ts';
 import { checkFacts } from './check.ts';
+import { commandFacts } from './commands.ts';
 import { errorFacts } from './errors.ts';
 import {
   type FactKind,
@@ -38,6 +39,7 @@ export function failureReport(
   const sections = sectionsOf(failure);
   const report: FailureReport = {
     ...checkFacts(sections, run.steps),
+    commands: commandFacts(sections),
     waited: waitFacts(sections),
     now: [
       ...nowFacts(sections, run.realProcesses?.members ?? []),

@@ -77,6 +77,7 @@ export function FailurePanel({
       {failure.history && <HistoryPicture operations={failure.history} />}
       {source !== undefined && <Excerpt text={source} at={at} remark={remark} />}
       {list(report.saw.filter(({ kind }) => !DRAWN_KINDS.includes(kind)))}
+      {section('Commands that failed', report.commands)}
       {section('Where the time went', report.waited)}
       {section('The cluster now', report.now)}
       {section('Calls that failed or stalled', report.calls)}

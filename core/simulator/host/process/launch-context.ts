@@ -1,6 +1,7 @@
 /** What a shell knows about a command beyond its arguments and environment. Children inherit it. It is not traced. */
 
 import { DEFAULT_UMASK } from '../disk/access.ts';
+import type { CommandOutput } from '../records/failed-commands.ts';
 import type { GapOwner } from '../records/gaps.ts';
 
 export interface LaunchContext {
@@ -16,6 +17,12 @@ export interface LaunchContext {
   readonly hasDirectory: boolean;
   /** Whether `!`, `if`, `while`, `until`, `&&` or `||` tests the exit status of the command or of an ancestor. */
   readonly isStatusTested: boolean;
+  /** Like `isStatusTested`, but not for `&&`, which only skips the rest after a failure. */
+  readonly isFailureHandled?: boolean;
+  /** Whether the command or an ancestor was started with `&`. */
+  readonly isInBackground?: boolean;
+  /** Collects the messages of the nearest command that a shell has started. */
+  readonly output?: CommandOutput;
   /** The PATH that sudo has passed on, if it is among the ancestors. */
   readonly sudoPath?: string;
   /** The permission bits that new files and directories do not get. */

@@ -273,10 +273,18 @@ export class ProcessOutput implements OutputStream {
     if (text.length === 0) return;
     if (this.sink instanceof BytePipe) this.checkPipe?.(this.sink);
     const data = typeof text === 'string' ? text : immutableCopy(text);
+    this.keepForReport(data);
     this.process.whenRunning(() => {
       if (this.isStderr || this.process.program.jvm) writeIgnoringErrors(this.sink, data);
       else this.sink.write(data);
     });
+  }
+
+  /** Java tools often print their errors to stdout. The stdout of other programs is data. */
+  private keepForReport(data: string | Uint8Array): void {
+    const { launchContext, program } = this.process;
+    if (this.isStderr) launchContext.output?.add('stderr', data);
+    else if (program.jvm) launchContext.output?.add('stdout', data);
   }
 }
 

@@ -12,6 +12,7 @@ import type { Process } from '../process/process.ts';
 import type { Signal } from '../system.ts';
 import { type CallSiteRecord, CallSites } from './call-sites.ts';
 import { type Deletion, deletionToNote } from './deletion.ts';
+import { type CommandFailure, FailedCommands } from './failed-commands.ts';
 import type { HostCalls } from './host-calls.ts';
 
 export type FileAction = 'written' | 'removed' | 'permissions';
@@ -69,6 +70,7 @@ export type AuditRecord = {
   readonly uncaught: UncaughtError[];
   readonly signals: SentSignal[];
   readonly sites: CallSiteRecord[];
+  readonly failures: CommandFailure[];
 };
 
 interface Use {
@@ -92,6 +94,7 @@ const MAX_PATHS = 1_000;
 const MAX_TEXT_BYTES = 131_072;
 
 export class HostAudit {
+  readonly failedCommands: FailedCommands;
   private readonly changes: (Omit<FileChange, 'after'> & { file: File | undefined })[] = [];
   private lastDroppedUs: number | null = null;
   private readonly uses = new Map<string, Use>();
@@ -107,7 +110,9 @@ export class HostAudit {
     private readonly disk: DiskDevice,
     private readonly living: ReadonlyMap<number, Process>,
     readonly calls: HostCalls,
-  ) {}
+  ) {
+    this.failedCommands = new FailedCommands(lane);
+  }
 
   /** Makes a change, and records it if it succeeds and is an operator's. An editor has no process. */
   change(process: Process | undefined, path: string, action: FileAction, make: () => void): void {
@@ -225,6 +230,7 @@ export class HostAudit {
       uncaught,
       signals,
       sites: this.sites.records,
+      failures: this.failedCommands.records,
     };
   }
 

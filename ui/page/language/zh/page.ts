@@ -228,6 +228,7 @@ export const PAGE = {
   '{subject} has waited {time} and is still waiting': '{subject} 等待了 {time}，并且仍在等待',
   'retry delays and processing time': '重试之间的间隔，以及工作本身',
   'an invariant was violated during this step': '不变式在这一步执行期间被破坏',
+  'Commands that failed': '失败的命令',
   'Where the time went': '时间花在哪里',
   'The cluster now': '集群现状',
   'What the timeline did': '时间线做了什么',

@@ -1,0 +1,102 @@
+/** Finds the failures of the user's commands that no step expected and no script handled. */
+
+import { groupBy, unique } from '../../core/base/util/lists.ts';
+import type { UnexpectedFailure } from '../../core/result/failure-facts.ts';
+import type { StepResult } from '../../core/result/step.ts';
+import { expectedPhrases } from '../../core/scenario/expected-refusal.ts';
+import type { Step } from '../../core/scenario/model.ts';
+import type { CommandFailure } from '../../core/simulator/host/records/failed-commands.ts';
+import { hostOfLane } from '../../core/simulator/kernel/host-lanes.ts';
+import { messageSignature } from '../../core/timeline/workloads/error-messages.ts';
+import type { FailureContext } from './context.ts';
+import { ownerOf } from './endings.ts';
+import { errorInOutput, shortened } from './error-text.ts';
+
+const MAX_FAILURES = 20;
+
+interface OwnedFailure extends CommandFailure {
+  readonly host: string;
+  readonly path: string;
+  readonly step: Step;
+  readonly error: string | undefined;
+}
+
+/**
+ * Oldest first. One error can be recorded several times as it travels outwards, as by a remote command and then by its
+ * `ssh`. The first record says where it arose, and the last whether the script handled it.
+ */
+export function unexpectedFailures(context: FailureContext): UnexpectedFailure[] {
+  const results = new Map(context.runner.steps.map((result) => [result.path, result]));
+  const failures = ownedFailures(context).filter(
+    (failure) => !isExpected(failure, results.get(failure.path)),
+  );
+  const keyOf = ({ step: { at }, error, command }: OwnedFailure) =>
+    `${at.file}:${at.line} ${messageSignature(error ?? command)}`;
+
+  return groupBy(failures, keyOf)
+    .filter((alike) => !alike.at(-1)!.isHandled)
+    .slice(0, MAX_FAILURES)
+    .map((alike) => {
+      const { time, path, step, command, exitCode, error, isInBackground } = alike[0]!;
+      const repeats = alike.filter((other) => other.command === command);
+      return {
+        timeMs: time / 1_000,
+        hosts: unique(repeats.map(({ host }) => host)),
+        step: path,
+        place: { file: step.at.file, line: step.at.line },
+        command,
+        ...(exitCode !== null && { exitCode }),
+        ...(error !== undefined && { error }),
+        isInBackground,
+        count: repeats.length,
+      };
+    });
+}
+
+function ownedFailures({
+  hostRecords: { usage, traceIndex, end },
+}: FailureContext): OwnedFailure[] {
+  const { cluster, stepAt } = traceIndex.sources;
+
+  const owned = [...usage.audits].flatMap(([lane, { failures }]) =>
+    failures.flatMap((failure) => {
+      const { pid, time, exitCode, isInBackground, output } = failure;
+      const start = traceIndex.startOf(lane, pid);
+      // A tool in the foreground may read its operations from later steps.
+      const readsInput = exitCode === null && !isInBackground;
+      const path = start && time <= end && ownerOf(start, time, traceIndex, readsInput).path;
+      if (!path) return [];
+
+      const error = exitCode === null ? shortened(output.trim().split('\n')[0]!) : errorOf(output);
+      const host = hostOfLane(cluster.hosts, lane)!.name;
+      return { ...failure, host, path, step: stepAt(path)!, error };
+    }),
+  );
+  return owned.sort((a, b) => a.time - b.time);
+}
+
+function errorOf(output: string): string | undefined {
+  return errorInOutput(output, 0)?.message;
+}
+
+/** Whether the step has retried the command, allows its status, or expects its error. */
+function isExpected(failure: OwnedFailure, result: StepResult | undefined): boolean {
+  const { step, time, exitCode, output, isInBackground } = failure;
+  const commands = result?.commands ?? [];
+  const isEarlierAttempt = commands.every(
+    ({ attempts, startMs }) => attempts > 0 && time < Math.round(startMs * 1_000),
+  );
+  if (result?.setup || (commands.length > 0 && isEarlierAttempt)) return true;
+  if (!result?.passed || isInBackground) return false;
+
+  // A transcript holds all of its output.
+  if (step.verb !== 'run' && step.verb !== 'type') return true;
+  if (commands.some(({ exit }) => exit && (exitCode === null || exit === exitCode))) return true;
+  return expectedPhrases(step.result).some(
+    (phrase) => phrase.includes('ERROR') || (phrase !== '' && overlap(phrase, output.trim())),
+  );
+}
+
+function overlap(a: string, b: string): boolean {
+  return a.includes(b) || b.includes(a);
+}

@@ -1,0 +1,41 @@
+/** Builds the section of a failure report that lists the user's own failed commands. */
+
+import { concat, msg } from '../../../core/base/errors/message.ts';
+import type { UnexpectedFailure } from '../../../core/result/failure-facts.ts';
+import type { FailureSections } from '../../diagnosis/sections.ts';
+import { truncate } from '../../text/width.ts';
+import type { ReportFact } from './fact.ts';
+import { joinNotes, quotes, roleOn } from './wording.ts';
+
+/** The timeline has the whole command, and here the error must stay in sight. */
+const MAX_COMMAND_LENGTH = 60;
+
+export function commandFacts({ failedCommands, check }: FailureSections): ReportFact[] {
+  const isShownByCheck = ({ step, error }: UnexpectedFailure) =>
+    step === check.step && (error === undefined || quotes(check.actual ?? '', error));
+  // The screen has only the last error of the failed step's output.
+  const lastShown = failedCommands.findLast(isShownByCheck);
+
+  return failedCommands.filter((failure) => failure !== lastShown).map(commandFact);
+}
+
+function commandFact(failure: UnexpectedFailure): ReportFact {
+  const { hosts, command, exitCode, error, isInBackground, count, timeMs, place } = failure;
+  const shown = truncate(command.replace(/\s+/g, ' '), MAX_COMMAND_LENGTH);
+  const ending =
+    exitCode === undefined
+      ? msg`[report-command-failed] \`${shown}\` failed`
+      : msg`[tolerated-exit] \`${shown}\` exited with status ${exitCode}`;
+
+  return {
+    kind: 'error',
+    text: concat`${roleOn('', hosts)}: ${ending}${error === undefined ? '' : `\n${error}`}`,
+    note: joinNotes(
+      isInBackground && msg`[report-in-background] (in the background)`,
+      count > hosts.length && msg`[report-command-times] (${count} times)`,
+    ),
+    atMs: timeMs,
+    place,
+    isWhole: true,
+  };
+}
