@@ -138,7 +138,12 @@ function shownNow(now: NowSection, names: ShortHostNames): NowSection {
         hosts: variant.hosts.map(names.of),
       })),
     })),
-    daemons: daemons && { ...daemons, broken: withShortHosts(daemons.broken, names) },
+    daemons: daemons && {
+      ...daemons,
+      broken: withShortHosts(daemons.broken, names),
+      unstartedDaemons: withShortHosts(daemons.unstartedDaemons ?? [], names),
+      ...(daemons.recovery && { recovery: shownLinks(daemons.recovery, names) }),
+    },
     awaits: withShortHosts(awaits, names),
     state: { ...state, lines: state.lines.map(names.inText) },
   };

@@ -84,7 +84,7 @@ export interface Failure extends Translatable {
   readonly timeouts?: readonly string[];
   /** Events that jointly caused the failure, oldest first, if there are several. */
   readonly evidence?: readonly CauseLink[];
-  /** The last event that the check has counted, with its fields, or the events that mention a lost value. */
+  /** The last event that the check has counted, with its fields, or the events between a lost write and the read that missed it. */
   readonly checkEvents?: readonly CauseLink[];
   /** The commands that failed although no step expected it, and no script handled it, oldest first. */
   readonly failedCommands?: readonly UnexpectedFailure[];
@@ -194,6 +194,9 @@ export interface DaemonHealth {
   readonly healthy: number;
   /** The number of daemons that have never run. */
   readonly unstarted: number;
+  readonly unstartedDaemons?: readonly Pick<BrokenDaemon, 'host' | 'role'>[];
+  /** If the check failed although all daemons work: the last changes of those that it looked at, oldest first. */
+  readonly recovery?: readonly CauseLink[];
 }
 
 export interface BrokenDaemon {

@@ -68,6 +68,10 @@ export interface LostWriteDraft {
   readonly value: unknown;
   readonly startUs: number;
   readonly endUs: number;
+  /** The host that acknowledged it, if the workload knows. */
+  readonly server: string | undefined;
+  /** The end of the first read that shows the loss. */
+  readonly missedUs: number;
 }
 
 /** A failure draft in which the time defaults to now, and the exit code to 1. */

@@ -26,10 +26,13 @@ const MAX_BYTES = 200 * 2 ** 20;
 const CACHE_FILE = /^[\da-f]{64}\.run(\.[\da-f-]{36})?$/;
 
 /** `QUORATE_RUN_CACHE` names another folder than that of the bytecode, or is `off`. */
-export function openStoredRuns(): StoredRuns | undefined {
+export function runCacheDirectory(): string | undefined {
   const { QUORATE_RUN_CACHE: setting } = process.env;
-  if (setting === 'off') return undefined;
-  const directory = setting || userCacheDirectory('runs');
+  return setting === 'off' ? undefined : setting || userCacheDirectory('runs');
+}
+
+export function openStoredRuns(): StoredRuns | undefined {
+  const directory = runCacheDirectory();
   return directory ? new StoredRuns(directory, buildFingerprint()) : undefined;
 }
 

@@ -17,14 +17,15 @@ export async function daemonHealth(
 ): Promise<DaemonHealth> {
   const broken: BrokenDaemon[] = [];
   let healthy = 0;
-  let unstarted = 0;
+  const unstartedDaemons: Pick<BrokenDaemon, 'host' | 'role'>[] = [];
 
   for (const host of runner.scenario.cluster.hosts) {
     for (const role of unique(runner.viewSources.members.daemonsOn(host))) {
       const daemon = { lane: host.index, program: role };
       const state = brokenState(runner, host, role);
       if (state === undefined) healthy++;
-      else if (state === 'gone' && sources.traceIndex.changesOf(daemon).length === 0) unstarted++;
+      else if (state === 'gone' && sources.traceIndex.changesOf(daemon).length === 0)
+        unstartedDaemons.push({ host: host.name, role });
       else {
         const nextStart = runner.supervisor.nextStartOf(host, role);
         const reason = await reasonOf(daemon, state, sources);
@@ -49,7 +50,8 @@ export async function daemonHealth(
     }
   }
 
-  return { broken, healthy, unstarted };
+  const unstarted = unstartedDaemons.length;
+  return { broken, healthy, unstarted, ...(unstarted > 0 && { unstartedDaemons }) };
 }
 
 /**

@@ -9,20 +9,16 @@ import { isSensitiveName } from '../../core/simulator/host/records/call-values.t
 import type { TraceValue } from '../../core/simulator/host/system.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import { hexId } from '../../core/stdlib/java/index.ts';
-import type { LostWriteDraft } from '../../core/timeline/outcome.ts';
 import type { FailureContext } from './context.ts';
 import type { Explainer } from './explainer.ts';
+import { eventsOfLoss } from './loss-events.ts';
 
 /** A longer value is left out rather than cut, since the mask would not recognize a part of a secret. */
 const MAX_VALUE_LENGTH = 120;
-/** Of the events of a lost value, this many are kept at either end: how it arrived, and where it was last seen. */
-const EVENTS_AT_EACH_END = 3;
-const VALUE_FIELDS = ['value', 'values'];
 
 export function findCheckEvents({ draft, evidence, explainer }: FailureContext): CauseLink[] {
   const { countedKinds = [], lostWrites } = draft;
-  if (lostWrites)
-    return eventsOfLoss(lostWrites, explainer).map((record) => explainer.linkTo(record));
+  if (lostWrites?.[0]) return eventsOfLoss(lostWrites[0], explainer);
 
   return lastOfEachKind(countedKinds, evidence, explainer);
 }
@@ -73,46 +69,4 @@ function formatValue(value: TraceValue): string {
   if (Array.isArray(value)) return `[${value.map(formatValue).join(', ')}]`;
   if (isRecord(value) && !(value instanceof Uint8Array)) return formatFields(value);
   return textOf(value) || "''";
-}
-
-/** The events of the first lost write that the user's roles have mentioned. */
-function eventsOfLoss(writes: readonly LostWriteDraft[], explainer: Explainer): TraceRecord[] {
-  const { traceIndex } = explainer;
-  const { trace, registry } = traceIndex.sources;
-  const userEvents = trace.filter(
-    (record) =>
-      explainer.isUsersRole(traceIndex.programOf(record)) &&
-      registry.events.get(record.kind)?.plugin === traceIndex.pluginOf(record),
-  );
-
-  const events =
-    writes.map((write) => mentionsOf(write, userEvents)).find(({ length }) => length > 0) ?? [];
-  return events.filter(
-    (_, at) => at < EVENTS_AT_EACH_END || at >= events.length - EVENTS_AT_EACH_END,
-  );
-}
-
-/**
- * Values are small numbers, so `term: 7` need not be about the value 7. A field counts only if it is called `value` or
- * `values`, or if a field of its name first had the value while the client was writing it.
- */
-function mentionsOf(
-  { value, startUs, endUs }: LostWriteDraft,
-  events: readonly TraceRecord[],
-): TraceRecord[] {
-  const isValue = (item: unknown) => item === value || item === String(value);
-  const fieldsWithValue = ({ data }: TraceRecord) =>
-    Object.entries(data).flatMap(([name, field]) => ([field].flat().some(isValue) ? name : []));
-
-  const sinceWrite = events.filter(({ time }) => time >= startUs);
-  const duringWrite = sinceWrite.filter(({ time }) => time <= endUs);
-  const earlierFields = new Set(
-    events.filter(({ time }) => time < startUs).flatMap(fieldsWithValue),
-  );
-  const newFields = duringWrite.flatMap(fieldsWithValue).filter((name) => !earlierFields.has(name));
-  const valueFields = new Set([...VALUE_FIELDS, ...newFields]);
-
-  return sinceWrite.filter((record) =>
-    fieldsWithValue(record).some((name) => valueFields.has(name)),
-  );
 }

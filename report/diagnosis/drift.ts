@@ -115,9 +115,9 @@ function newValue({ now, fallback }: HostValue): string {
   return comparable(now ?? fallback);
 }
 
-/** A final line break makes no difference, but an empty value differs from none. */
+/** Lines of comments and a final line break make no difference, but an empty value differs from none. */
 function comparable(value: string | undefined): string {
-  return JSON.stringify(value?.trimEnd() ?? null);
+  return JSON.stringify(value?.replace(/^#.*\n/gm, '').trimEnd() ?? null);
 }
 
 /** The hosts that now share the content of a derived file that was unique to each. */

@@ -1,6 +1,7 @@
 /** Picks the error out of a log, the output of a command, or a stack. */
 
-import { compact, unique } from '../../core/base/util/lists.ts';
+import { ADDRESS_IN_TEXT } from '../../core/base/util/host-names.ts';
+import { unique } from '../../core/base/util/lists.ts';
 import { hasToken } from '../../core/base/util/tokens.ts';
 import { type LogWarning, WARNING_LEVEL } from '../../core/simulator/host/records/log-warnings.ts';
 import { messageSignature } from '../../core/timeline/workloads/error-messages.ts';
@@ -68,7 +69,12 @@ export function lastError(
   if (time === undefined) return undefined;
   const attempt = severe.filter(([at]) => at >= time - ATTEMPT_US);
   const entries = wholeEntries(attempt).map(([, text]) => linesOf(text));
-  const thrown = entries.flatMap((lines) => innermostException(lines, editedKeys) ?? []);
+  const thrown = entries.flatMap((lines) => {
+    const exception = innermostException(lines, editedKeys);
+    return exception && exception !== lines[0] && isRemote(lines)
+      ? withOrigin(exception, lines)
+      : (exception ?? []);
+  });
   const line =
     thrown.find((text) => !isOfSilentPeer(text)) ?? thrown.at(-1) ?? headline(entries[0]);
   return { time, message: shortened(line ?? ''), text: entries.flat().join('\n') };
@@ -90,10 +96,21 @@ export function allErrors(
     const lines = linesOf(text);
     const thrown = innermostException(lines.slice(1), editedKeys);
     // `Connection refused` alone does not say who called whom.
-    const line =
-      thrown && !isOfSilentPeer(thrown) ? thrown : compact([lines[0], thrown]).join(': ');
+    const needsOrigin = thrown && (isOfSilentPeer(thrown) || isRemote(lines));
+    const line = needsOrigin ? withOrigin(thrown, lines) : (thrown ?? lines[0]!);
     return { time, text, message: shortened(line), isSevere: SEVERE.test(text) };
   });
+}
+
+/** Whether an entry passes on the exception of a peer. On its own, `No space left` would blame the wrong host. */
+function isRemote([first = '', ...rest]: readonly string[]): boolean {
+  const [peer] = first.match(ADDRESS_IN_TEXT) ?? [];
+  return peer !== undefined && rest.length > 0 && !rest.some((line) => line.includes(peer));
+}
+
+/** The first sentence of an entry says which call has failed. */
+function withOrigin(exception: string, [first = '']: readonly string[]): string {
+  return `${first.split('. ')[0]}: ${exception}`;
 }
 
 /** Rejoins entries that were logged line by line: a line without a level continues the entry of the same instant. */

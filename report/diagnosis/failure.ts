@@ -30,6 +30,7 @@ import { linkedWarning } from './linked-warning.ts';
 import { type LogEvidence, readLogEvidence } from './log-evidence.ts';
 import { describeLosses } from './lost-daemons.ts';
 import { ineffectiveActions } from './operator-actions.ts';
+import { withRecovery } from './recovery.ts';
 import { toReleasedFailure } from './released-fields.ts';
 import { timeoutsBeforeTakeover } from './running-timeouts.ts';
 import type {
@@ -60,7 +61,7 @@ async function diagnoseSections(context: FailureContext): Promise<FailureSection
   const chainEvents = eventsOf(diagnosis?.parts);
   const logs = await readLogEvidence(context, diagnosis, waited.outages);
 
-  const now = nowSection(context, logs);
+  const now = nowSection(context, logs, chainEvents[0]);
   const errors = errorsSection(context, logs);
   const warning = await linkedWarning({ waited, now, errors, cause }, context);
   const sections: FailureSections = {
@@ -142,7 +143,11 @@ function outagesBehindLatency({ draft, runner, reader }: FailureContext): Waited
     .filter(({ spent }) => spent.length > 0);
 }
 
-function nowSection(context: FailureContext, { daemons }: LogEvidence): NowSection {
+function nowSection(
+  context: FailureContext,
+  { daemons }: LogEvidence,
+  chainStart: TraceRecord | undefined,
+): NowSection {
   const { draft, runner, hostRecords, conditions, runningTimeouts, relevantPlugins } = context;
   const hasGoneOn = runner.timeline.now > hostRecords.end + MAX_STATE_AGE_US;
   const isExpectation = draft.kind === 'expectation';
@@ -153,7 +158,7 @@ function nowSection(context: FailureContext, { daemons }: LogEvidence): NowSecti
     conditions: linkedFirst(conditions, relevantPlugins, runner.registry),
     addressMismatches: context.addressMismatches,
     drift: context.drift,
-    daemons,
+    daemons: withRecovery(daemons, context, chainStart),
     pendingTimeouts: isExpectation
       ? pendingTimeouts(runningTimeouts, hostRecords.end, hostRecords.traceIndex)
       : [],

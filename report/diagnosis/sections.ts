@@ -78,7 +78,7 @@ export interface CheckSection extends CheckFields {
   readonly otherFailures: readonly OtherFailure[];
   /** If several events made the check fail: those events, each after the step behind it if that is known. */
   readonly evidence: readonly CauseLink[];
-  /** The last event that the check has counted, with its fields, or the events that mention a lost value. */
+  /** The last event that the check has counted, with its fields, or the events between a lost write and the read that missed it. */
   readonly events: readonly CauseLink[];
   /** For a check of a znode: what last changed it or its children. */
   readonly znodeChange: CauseLink | undefined;
@@ -168,4 +168,9 @@ export function endsAtCause({ chain }: Pick<CauseSection, 'chain'>): boolean {
 
 export function brokenDaemons({ daemons }: NowSection): readonly BrokenDaemon[] {
   return daemons?.broken ?? [];
+}
+
+/** Whether the report has found something wrong in the user's own files. Symptoms and deadlines are then beside the point. */
+export function hasExplanation({ failedCommands, next, check }: FailureSections): boolean {
+  return next.warning !== undefined || failedCommands.some(({ step }) => step !== check.step);
 }

@@ -15,6 +15,7 @@ import type { Invocation } from './invocation.ts';
 import { decidingSettings } from './run-arguments.ts';
 import { executorOf } from './settings.ts';
 import { fingerprintScenarios } from './shard.ts';
+import { claimTuningNotice } from './tuning-notice.ts';
 
 const DEFAULT_SEED = 1;
 
@@ -35,6 +36,7 @@ export function describeRuns(invocation: Invocation, { runs, notes, sweepId }: S
     scenarios: runs.map(scenarioRef),
     hostsOf: hostFinder(runs),
     tunedClusters: [...new Set(runs.flatMap(({ scenario }) => scenario.cluster.tunedBy ?? []))],
+    isTuningNews: (cluster) => claimTuningNotice(process.cwd(), cluster),
     notes: [...notes, ...warned.notes],
     isNoted: (caveat) => warned.isNoted(caveat),
     isNotedFor: warned.isNoted,

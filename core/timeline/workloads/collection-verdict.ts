@@ -174,13 +174,33 @@ function lossHeadline(
       length === 1
         ? msg`[history-lost-write] 1 acknowledged write of \`${workload}\` is lost`
         : msg`[history-lost-writes] ${length} acknowledged writes of \`${workload}\` are lost`,
-    lostWrites: lost.slice(0, MAX_NAMED_VALUES).map(({ write }) => ({
-      value: inputOf(write).value,
-      startUs: write.begin.time,
-      endUs: write.end!.time,
+    lostWrites: lost.slice(0, MAX_NAMED_VALUES).map((loss) => ({
+      value: inputOf(loss.write).value,
+      startUs: loss.write.begin.time,
+      endUs: loss.write.end!.time,
+      server: serverOf(loss.write),
+      missedUs: firstReadWithout(loss, history).end!.time,
     })),
     expected: msg`[rule-no-loss] Each final read has every acknowledged value`,
   };
+}
+
+/**
+ * The first read that lacks a value for good. A replica may only be lagging, so it must follow every read that had the
+ * value, and a read from the server that acknowledged the value is preferred.
+ */
+function firstReadWithout(
+  { write, reads }: Lost,
+  history: readonly RecordedOperation[],
+): RecordedOperation {
+  const { key, value } = inputOf(write);
+  const laterReads = history
+    .filter((read) => isRead(read) && inputOf(read).key === key && Array.isArray(read.output))
+    .filter(({ begin, end }) => end && begin.time > write.end!.time);
+  const lastWith = laterReads.findLastIndex(({ output }) => (output as unknown[]).includes(value));
+  const lacking = laterReads.slice(lastWith + 1);
+
+  return lacking.find((read) => serverOf(read) === serverOf(write)) ?? lacking[0] ?? reads[0]!;
 }
 
 /**

@@ -49,8 +49,10 @@ export const namesystemEvents = {
     ({ block }) => `no longer has a file with block ${block}`,
     { importance: 'low' },
   ),
-  'safe-mode': t.event({ on: t.bool({ about: 'whether it is on now' }) }, ({ on }) =>
-    on ? 'is in safe mode' : 'leaves safe mode',
+  'safe-mode': t.event(
+    { on: t.bool({ about: 'whether it is on now' }) },
+    ({ on }) => (on ? 'is in safe mode' : 'leaves safe mode'),
+    { importance: 'high' },
   ),
   'replica-corrupt': t.event(
     {

@@ -3,7 +3,12 @@
 import { msg, type Text } from '../../../core/base/errors/message.ts';
 import { compact } from '../../../core/base/util/lists.ts';
 import type { ClusterWarning } from '../../../core/result/failure.ts';
-import type { CheckSection, FailureSections, NextSection } from '../../diagnosis/sections.ts';
+import {
+  type CheckSection,
+  type FailureSections,
+  hasExplanation,
+  type NextSection,
+} from '../../diagnosis/sections.ts';
 import { asDetail, type ReportFact } from './fact.ts';
 import { duration, eventFact, longestTimeout } from './wording.ts';
 
@@ -12,15 +17,29 @@ type LongerRun = NonNullable<NextSection['longerRun']>;
 /** Shorter timeouts are not reported, since they are the ticks and retries of normal operation. */
 const MIN_TIMEOUT_MS = 1_000;
 
-export function adviceFacts({ next, check }: FailureSections): ReportFact[] {
+export function adviceFacts(sections: FailureSections): ReportFact[] {
+  const { next, check } = sections;
   const { warning, fix, longerRun } = next;
 
   return compact<ReportFact>([
     warning && warningFact(warning),
     fix !== undefined && { kind: 'fix', text: fix },
-    longerRun && longerRunFact(longerRun, check),
+    longerRun && isTelling(longerRun, sections) && longerRunFact(longerRun, check),
     longerRun && awaitedTimeoutFact(longerRun),
   ]);
+}
+
+/** That more time does not help is news only if the step has a deadline, and the longer run has outlasted all timeouts. */
+function isTelling(
+  { heldAfterMs, hadLimit, limitMs }: LongerRun,
+  sections: FailureSections,
+): boolean {
+  if (heldAfterMs !== undefined) return true;
+
+  const { check, now } = sections;
+  const extraMs = limitMs - (check.atMs - (check.looks?.firstMs ?? check.atMs));
+  const coversTimeouts = now.pendingTimeouts.every(({ remainingMs }) => remainingMs < extraMs);
+  return hadLimit && coversTimeouts && !hasExplanation(sections) && !now.daemons?.unstarted;
 }
 
 function warningFact({ message, hint, at }: ClusterWarning): ReportFact {

@@ -82,9 +82,29 @@ function programErrorFacts(sections: FailureSections, mentioned: MentionedErrors
 
   return [...errorsInChain(sections), ...errors.operations, ...logged].map((link) => {
     const error = quotedError(link) ?? link.sentence;
-    const isDetail = !mentioned.add(error) || (isSilenceExpected && isOfSilentPeer(error));
+    const isDetail =
+      !mentioned.add(error) ||
+      (isSilenceExpected && isOfSilentPeer(error)) ||
+      (logged.includes(link) && isSymptom(link, sections));
     return { ...eventFact(link), kind: 'error', isDetail };
   });
+}
+
+/** Whether a warning about the cluster explains why the daemon is stuck, or a command had failed before this error. */
+function isSymptom(
+  { host, process, timeMs, times = 1 }: CauseLink,
+  sections: FailureSections,
+): boolean {
+  const { now, next, failedCommands, check } = sections;
+  const isStuck = now.conditions.some(
+    (condition) => condition.host === host && condition.role === process,
+  );
+  if (next.warning && isStuck) return true;
+
+  return (
+    times === 1 &&
+    failedCommands.some((failure) => failure.step !== check.step && failure.timeMs < timeMs)
+  );
 }
 
 /** Omits the error that is shown as the cause, and that of a broken daemon unless the chain adds its source line. */

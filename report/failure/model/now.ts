@@ -5,27 +5,33 @@
  * the daemon itself unless it has a `subject`, such as a region.
  */
 
-import { concat, messageAt, msg } from '../../../core/base/errors/message.ts';
+import { concat, joinTexts, messageAt, msg } from '../../../core/base/errors/message.ts';
 import { compact, groupBy, unique, uniqueBy } from '../../../core/base/util/lists.ts';
 import type { FailingCall, RoleAwait } from '../../../core/result/call-log.ts';
 import type { BrokenDaemon, PendingTimeout } from '../../../core/result/failure.ts';
 import type { HostCondition } from '../../../core/result/failure-facts.ts';
 import type { MemberResult } from '../../../core/result/result.ts';
 import { isDown } from '../../diagnosis/broken-daemons.ts';
-import { brokenDaemons, type FailureSections, type NowSection } from '../../diagnosis/sections.ts';
+import {
+  brokenDaemons,
+  type FailureSections,
+  hasExplanation,
+  type NowSection,
+} from '../../diagnosis/sections.ts';
 import { formatTimestamp } from '../../text/units.ts';
 import { formatPlace } from '../calls.ts';
 import { markedPlace } from '../interrupted-steps.ts';
 import { daemonFacts } from './daemons.ts';
-import type { ReportFact } from './fact.ts';
+import { asDetail, type ReportFact } from './fact.ts';
 import { memberFacts } from './members.ts';
 import { addressFact, driftFacts } from './mismatches.ts';
-import { eachRoleOn, joinNotes, limitNote, quotes, roleOn } from './wording.ts';
+import { eachRoleOn, eventFact, joinNotes, limitNote, quotes, roleOn } from './wording.ts';
 
 export function nowFacts(
-  { now, check, calls }: FailureSections,
+  sections: FailureSections,
   members: readonly MemberResult[],
 ): ReportFact[] {
+  const { now, check, calls, failedCommands } = sections;
   const { conditions } = now;
   const broken = brokenDaemons(now);
   const daemonsToShow = broken.filter((daemon) => addsInformation(daemon, conditions, members));
@@ -36,14 +42,15 @@ export function nowFacts(
   ];
   const factsAtEnd = compact([
     ...now.addressMismatches.map(addressFact),
+    unstartedFact(now),
     ...problems,
     ...driftFacts(now.drift),
-    ...pendingFacts(now),
-    unstartedFact(now),
+    ...pendingFacts(now).map((fact) => (hasExplanation(sections) ? asDetail(fact) : fact)),
   ]);
 
   return compact([
     ...factsAtEnd.map((fact) => ({ ...fact, atMs: now.atMs })),
+    failedCommands.length === 0 && recoveryFact(now),
     ...now.awaits.map((wait) => awaitFact(wait, calls[0])),
     ...memberFacts(members),
     stateFact(now),
@@ -146,8 +153,27 @@ function pendingFact({ what, key, limitMs }: PendingTimeout, at: number): Report
 
 function unstartedFact({ daemons }: NowSection): ReportFact | undefined {
   if (!daemons?.unstarted) return undefined;
-  const text = msg`[report-unstarted] daemons that have not been started: ${daemons.unstarted}`;
-  return { kind: 'daemon', text };
+
+  const roles = groupBy(daemons.unstartedDaemons ?? [], ({ role }) => role).map((alike) =>
+    roleOn(
+      alike[0]!.role,
+      alike.map(({ host }) => host),
+    ),
+  );
+  // Earlier releases stored only the number.
+  const list = joinTexts(roles, '; ') || daemons.unstarted;
+  return { kind: 'daemon', text: msg`[report-unstarted] never started: ${list}` };
+}
+
+function recoveryFact({ daemons }: NowSection): ReportFact | undefined {
+  if (!daemons?.recovery) return undefined;
+
+  const effects = daemons.recovery.map((link) => eventFact(link));
+  return {
+    kind: 'event',
+    text: msg`[report-recovered] every daemon works, after these changes:`,
+    effects,
+  };
 }
 
 function stateFact({ state }: NowSection): ReportFact | undefined {

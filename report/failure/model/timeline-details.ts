@@ -1,5 +1,6 @@
 /** Says which events of a failure's timeline add a fact to its steps. Only the full report has the others. */
 
+import { uniqueBy } from '../../../core/base/util/lists.ts';
 import type { CauseLink, StepEffect } from '../../../core/result/failure-facts.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import { brokenDaemons, endsAtCause, type FailureSections } from '../../diagnosis/sections.ts';
@@ -18,6 +19,8 @@ const STATE_EVENTS: readonly string[] = [
   EVENT_KIND.booted,
 ];
 
+const MIN_RETRIES = 5;
+
 const EDITING_VERBS = ['configure', 'write'];
 
 /** A step that kills or deletes something says so itself. */
@@ -30,7 +33,9 @@ export function isEffectShown(
   sections: FailureSections,
 ): boolean {
   if (isQuotedEdit || znodeDeletion) return true;
-  if (OBVIOUS_EFFECTS.includes(effect.kind) || isShownWithDaemon(effect, sections)) return false;
+  if (OBVIOUS_EFFECTS.includes(effect.kind)) return false;
+  // The exit of a daemon is part of a fault's story, which `now` does not tell.
+  if (isShownWithDaemon(effect, sections) && !entry.step.isInForce) return false;
   if (effect.kind === 'edited' && isEditInStep(effect, entry)) return false;
 
   return entry.step.effects?.find(({ kind }) => kind === effect.kind) === effect;
@@ -64,17 +69,27 @@ export function isEventShown(
   }
 }
 
-/** Two events stand for a chain: its longest timeout, unless `waited` has the waits, and its last important action. */
+/**
+ * A few events stand for a chain: its longest timeout, unless `waited` has the waits, the first important action of each
+ * role after a fault, and the last such action. Retries are left out once the first attempt is shown.
+ */
 function summarizesChain(link: CauseLink, sections: FailureSections): boolean {
   const { cause, waited } = sections;
+  // A chain that leads back to no step shows only normal operation. Its first event is what the check reports.
+  const tellsStory = cause.chain.some(isStep) && !explainsWorkingPeer(sections);
+  const actions = tellsStory ? cause.chain.slice(1).filter(isImportantAction) : [];
+  const firstActions = endsAtCause(cause)
+    ? uniqueBy(actions.toReversed(), ({ process }) => process)
+    : [];
+
+  const isRetry =
+    (link.times ?? 1) >= MIN_RETRIES &&
+    firstActions.some(({ process, timeMs }) => process === link.process && timeMs < link.timeMs);
+  if (isRetry) return false;
   if (link === longestTimeout(cause.chain))
     return waited.commandWaits.length === 0 && !waited.outages[0]?.spent.length;
 
-  if (explainsWorkingPeer(sections)) return false;
-
-  // A chain that leads back to no step shows only normal operation. Its first event is what the check reports.
-  const lastAction = cause.chain.some(isStep) && cause.chain.slice(1).find(isImportantAction);
-  return link === lastAction && !isShownWithDaemon(link, sections);
+  return [actions[0], ...firstActions].includes(link) && !isShownWithDaemon(link, sections);
 }
 
 /** Whether the chain explains the state of a daemon that works, while another of its role says why it does not. */

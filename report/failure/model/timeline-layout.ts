@@ -10,6 +10,7 @@
 import { compact, groupBy, uniqueBy } from '../../../core/base/util/lists.ts';
 import type { CauseLink, StepEffect, StepRecord } from '../../../core/result/failure-facts.ts';
 import type { StepResult } from '../../../core/result/step.ts';
+import { LOST_WRITES } from '../../../core/scenario/fails.ts';
 import { type FailureSections, quotedError } from '../../diagnosis/sections.ts';
 import { eventKey, eventOf } from './wording.ts';
 
@@ -132,7 +133,9 @@ class EventPlacer {
   placeRemaining(): EventEntry[] {
     const { check, timeline, cause } = this.sections;
     const userEvents = timeline.userEvents.filter(({ kind }) => kind !== 'fault');
-    const latestUserEvents = uniqueBy(userEvents.toReversed(), ({ kind }) => kind);
+    // A loss has the events around its write instead.
+    const latestUserEvents =
+      check.by === LOST_WRITES ? [] : uniqueBy(userEvents.toReversed(), ({ kind }) => kind);
     const evidence = check.evidence.filter((link) => !isStep(link));
     // A history is checked at the end, so the run's last events say nothing about it.
     const needsRecentEvents = cause.chain.length <= 1 && !check.history;

@@ -5,7 +5,7 @@
  * and events the default screen has.
  */
 
-import { msg, type Text, term } from '../../../core/base/errors/message.ts';
+import { concat, msg, type Text, term } from '../../../core/base/errors/message.ts';
 import { compact } from '../../../core/base/util/lists.ts';
 import type { LeaderChange } from '../../../core/result/failure-facts.ts';
 import type { StepResult } from '../../../core/result/step.ts';
@@ -142,7 +142,7 @@ function stepFact(entry: StepEntry, sections: FailureSections): ReportFact {
   };
 }
 
-/** Leaves out what the step already says: its place, and the property if it has changed only one. */
+/** Leaves out what the step already says: its place, and the properties if all are unread. A list comes last, where it may be cut. */
 function actionFact(
   action: EventEntry,
   { step }: StepEntry,
@@ -150,9 +150,12 @@ function actionFact(
 ): ReportFact {
   const fact = { ...entryFact(action, sections), place: undefined };
   const sentence = action.link.messages?.sentence;
-  if (sentence?.code !== 'edit-not-reread' || step.settings?.length !== 1) return fact;
+  if (sentence?.code !== 'edit-not-reread') return fact;
 
-  return { ...fact, text: msg`[report-not-reread] not reread by ${sentence.facts[3]}` };
+  const { 1: keys, 3: readers } = sentence.facts;
+  const text = msg`[report-not-reread] not reread by ${readers}`;
+  const isWholeEdit = String(keys).split(', ').length === step.settings?.length;
+  return { ...fact, text: isWholeEdit ? text : concat`${text}: ${String(keys)}` };
 }
 
 function entryFact(entry: EventEntry, sections: FailureSections): ReportFact {

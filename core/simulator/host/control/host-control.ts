@@ -138,8 +138,9 @@ export class HostControl {
   }
 
   recordMistake(process: Process, mistake: Mistake): void {
-    if (mistake.code === SCRIPT_INCOMPLETE && mistake.facts.notFound !== undefined)
-      this.recordGap(process, { kind: 'missing', name: mistake.facts.name! });
+    const { name = '', notFound, installedAt: path, host = '' } = mistake.facts;
+    if (mistake.code === SCRIPT_INCOMPLETE && notFound !== undefined)
+      this.recordGap(process, { kind: 'missing', name, ...(path && { offPath: { host, path } }) });
     if (this.isAboutRemovedCommand(process, mistake)) return;
 
     if (mistake.code === SCRIPT_INCOMPLETE) process.missing?.add(mistake.facts.name!);

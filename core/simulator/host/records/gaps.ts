@@ -9,7 +9,12 @@ import { annotateMistake, type ProgramMistake, SCRIPT_INCOMPLETE } from './mista
 
 export type Gap =
   /** A program or script does not exist, or cannot be executed. */
-  | { readonly kind: 'missing'; readonly name: string }
+  | {
+      readonly kind: 'missing';
+      readonly name: string;
+      /** Where it is installed, if only the PATH lacks it. */
+      readonly offPath?: { readonly host: string; readonly path: string };
+    }
   /** A program or feature is not modelled. */
   | { readonly kind: 'refused'; readonly name: string }
   /** `ulimit` has set a limit that a real process could run into. */

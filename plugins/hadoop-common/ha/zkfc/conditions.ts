@@ -12,7 +12,12 @@ export function publishControllerConditions(
 ): void {
   publishCondition(sys, 'no-zookeeper', () => {
     const message = msg`[zkfc-no-zookeeper] has no connection to ZooKeeper (${quorum})`;
-    return candidate.elector.lacksConnection && { message, facts: { quorum } };
+    // After fencing has failed, the elector reconnects on purpose, and may try the dead host first.
+    const waitsFor = candidate.unfenced && {
+      role: 'NameNode',
+      host: candidate.unfenced.address.host,
+    };
+    return candidate.elector.lacksConnection && { message, facts: { quorum }, waitsFor };
   });
   publishCondition(sys, 'fencing', () => {
     const old = candidate.unfenced ?? candidate.fencing;

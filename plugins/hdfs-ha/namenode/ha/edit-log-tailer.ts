@@ -83,7 +83,12 @@ export class EditLogTailer {
     if (!failedRoll) return undefined;
     const { host, error } = failedRoll;
     const message = msg`[standby-cannot-roll] could not get the NameNode on ${host} to roll its edit log: ${briefReason(error)}`;
-    return { message, facts: { host, txid }, isDegraded: true };
+    return {
+      message,
+      facts: { host, txid },
+      isDegraded: true,
+      waitsFor: { role: 'NameNode', host },
+    };
   }
 
   private get waitedForRollMs(): number {

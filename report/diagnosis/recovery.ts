@@ -1,0 +1,38 @@
+/** Explains a check that expected trouble, and found the cluster healthy again. */
+
+import { uniqueBy } from '../../core/base/util/lists.ts';
+import type { DaemonHealth } from '../../core/result/failure.ts';
+import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import type { FailureContext } from './context.ts';
+
+const MAX_EVENTS = 3;
+
+/** Adds the event that the check has seen, or else the last changes of the daemons that the failed command has asked. */
+export function withRecovery(
+  health: DaemonHealth,
+  { draft, runner, explainer, hostRecords, conditions, command }: FailureContext,
+  chainStart: TraceRecord | undefined,
+): DaemonHealth {
+  const { traceIndex, end } = hostRecords;
+  const isHealthy = health.broken.length + health.unstarted + conditions.length === 0;
+  const expectsState = draft.kind === 'expectation' && !draft.violations?.length && !command?.error;
+  const isInTimeline = ({ time }: TraceRecord) => time > runner.startedAt && time <= end;
+  if (!isHealthy || !expectsState || ![...traceIndex.changes].some(isInTimeline)) return health;
+
+  const isChange = (record: TraceRecord) =>
+    isInTimeline(record) &&
+    traceIndex.isDaemon(record) &&
+    (traceIndex.changes.has(record) || traceIndex.importanceOf(record) === 'high');
+  const isAsked = (record: TraceRecord) =>
+    command?.peers.some((peer) => traceIndex.isEventOf(record, peer));
+  const seen = chainStart && !command ? [chainStart] : traceIndex.sources.trace.filter(isAsked);
+
+  const latestFirst = seen
+    .filter(isChange)
+    .reverse()
+    .map((record) => explainer.linkTo(record));
+  const recovery = uniqueBy(latestFirst, ({ sentence }) => sentence)
+    .slice(0, MAX_EVENTS)
+    .reverse();
+  return recovery.length > 0 ? { ...health, recovery } : health;
+}
