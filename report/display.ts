@@ -74,8 +74,8 @@ function shownFailure(failure: Failure, names: ShortHostNames, isOfCommand: bool
       log: errors.log && { ...errors.log, host: names.of(errors.log.host) },
     },
     timeline: {
+      ...timeline,
       steps: timeline.steps.map((step) => shownRecord(step, names)),
-      omittedStepCount: timeline.omittedStepCount,
       leaderChanges: shownLinks(timeline.leaderChanges, names),
       ineffectiveActions: withShortHosts(timeline.ineffectiveActions, names),
       userEvents: shownLinks(timeline.userEvents, names),

@@ -122,6 +122,10 @@ export interface StepSetting {
   readonly value?: string;
 }
 
+export interface OwnSetting extends StepSetting {
+  readonly place: { readonly file: string; readonly line: number };
+}
+
 /** A daemon has entered a state that its role declares as leading. */
 export interface LeaderChange extends CauseLink {
   readonly state: string;

@@ -11,6 +11,7 @@ import type {
   Drift,
   HostCondition,
   LeaderChange,
+  OwnSetting,
   StepRecord,
   UnexpectedFailure,
 } from './failure-facts.ts';
@@ -116,6 +117,8 @@ export interface Failure extends Translatable {
   readonly actions?: readonly CauseLink[];
   /** If the cluster has roles of the user: the faults that fired, and their rare events and warnings, oldest first. */
   readonly ownEvents?: readonly OwnEvent[];
+  /** The properties that the scenario's own file sets in its cluster. */
+  readonly ownSettings?: readonly OwnSetting[];
   /** The faults and other steps that changed something, with their effects, oldest first. */
   readonly timeline?: readonly StepRecord[];
   /** How many steps of a long run are missing from `timeline`. */

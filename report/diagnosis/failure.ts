@@ -42,6 +42,7 @@ import type {
   WaitedSection,
 } from './sections.ts';
 import { stepRecords } from './step-records.ts';
+import { ownSettings } from './step-settings.ts';
 import { explainOutage, pendingTimeouts, waitsOfCommand } from './time-spent.ts';
 
 /** A run takes a moment to stop. If it went on for longer than this, the report says when the final state was read. */
@@ -192,6 +193,7 @@ function timelineSection(
 
   return {
     ...records,
+    ownSettings: isFailedCheck(draft) ? ownSettings(runner.scenario) : [],
     leaderChanges: leaderChanges(context, records.steps),
     ineffectiveActions: isFailedCheck(draft)
       ? ineffectiveActions(runner.steps, hostRecords, relevantPlugins)

@@ -23,9 +23,10 @@ export function withRecovery(
     isInTimeline(record) &&
     traceIndex.isDaemon(record) &&
     (traceIndex.changes.has(record) || traceIndex.importanceOf(record) === 'high');
+  const checked = chainStart ?? [...traceIndex.changes].findLast(isInTimeline);
   const isAsked = (record: TraceRecord) =>
-    command?.peers.some((peer) => traceIndex.isEventOf(record, peer));
-  const seen = chainStart && !command ? [chainStart] : traceIndex.sources.trace.filter(isAsked);
+    command ? command.peers.some((peer) => traceIndex.isEventOf(record, peer)) : record === checked;
+  const seen = traceIndex.sources.trace.filter(isAsked);
 
   const latestFirst = seen
     .filter(isChange)

@@ -56,6 +56,7 @@ export function toReleasedFailure(sections: FailureSections): Failure {
     ...ifDefined('warning', next.warning),
     ...ifDefined('lastChange', check.znodeChange),
     ...unlessEmpty('failedCommands', sections.failedCommands),
+    ...unlessEmpty('ownSettings', timeline.ownSettings),
     ...unlessEmpty('calls', calls),
     ...unlessEmpty('awaits', now.awaits),
     ...unlessEmpty('addresses', addresses),
@@ -101,6 +102,7 @@ export function sectionsOf(failure: Failure): FailureSections {
       detail: failure.detail,
     },
     timeline: {
+      ownSettings: failure.ownSettings ?? [],
       steps: failure.timeline ?? [],
       omittedStepCount: failure.omittedStepCount ?? 0,
       leaderChanges: failure.leaderChanges ?? [],

@@ -25,6 +25,7 @@ import type {
   Drift,
   HostCondition,
   LeaderChange,
+  OwnSetting,
   StepRecord,
   UnexpectedFailure,
 } from '../../core/result/failure-facts.ts';
@@ -122,6 +123,7 @@ export interface ErrorsSection {
 
 /** What happened, whether or not it led to the failure. */
 export interface TimelineSection {
+  readonly ownSettings: readonly OwnSetting[];
   /** The faults, and the other steps that changed something, oldest first. */
   readonly steps: readonly StepRecord[];
   /** How many steps of a long run are missing from `steps`. */

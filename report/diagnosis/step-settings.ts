@@ -1,10 +1,10 @@
-/** Lists the properties that a step has set or removed, with the values that are safe to print. */
+/** Lists the properties that a scenario or a step has set or removed, with the values that are safe to print. */
 
 import { uniqueBy } from '../../core/base/util/lists.ts';
 import { mayBeSecret, SECRET_MASK } from '../../core/base/util/secret-names.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
-import type { StepSetting } from '../../core/result/failure-facts.ts';
-import type { Step } from '../../core/scenario/model.ts';
+import type { OwnSetting, StepSetting } from '../../core/result/failure-facts.ts';
+import type { ScenarioModel, Step } from '../../core/scenario/model.ts';
 import { baseName, type RecordedChange } from './changes.ts';
 
 /** @param changes what the hosts have recorded of this step */
@@ -26,6 +26,19 @@ export function settingsOf(
     return { file, key, value: isKnown || isTyped ? masked(key, value) : SECRET_MASK };
   });
   return uniqueBy(settings, (setting) => JSON.stringify(setting));
+}
+
+/** The properties that the scenario's own file sets in its cluster. Those of a shared cluster file are less suspect. */
+export function ownSettings({
+  writtenKeys = [],
+  cluster,
+  file: scenarioFile,
+}: ScenarioModel): OwnSetting[] {
+  return writtenKeys.flatMap(({ file, key, place, hosts }) => {
+    const value = cluster.hosts.find(({ name }) => name === hosts[0])?.conf[file]?.keys[key];
+    if (place.file !== scenarioFile || value === undefined) return [];
+    return { file, key, value: masked(key, value), place: { file: place.file, line: place.line } };
+  });
 }
 
 function configuredSettings(

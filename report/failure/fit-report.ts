@@ -51,16 +51,18 @@ export function fitSection(
   facts: readonly ReportFact[],
   format: ScreenFormat,
 ): string[] {
-  const mainFacts = withoutDetails(facts);
-  const excess = excessFacts(section, mainFacts);
-
-  const lines = mainFacts
-    .filter((fact) => !excess.includes(fact))
-    .flatMap((fact) => linesWithEffects(fact, format));
+  const excess = excessFacts(section, withoutDetails(facts));
+  const lines = factsOnScreen(section, facts).flatMap((fact) => linesWithEffects(fact, format));
   if (excess.length > 0 && COMPLETE_SECTIONS.includes(section))
     lines.push(format.style.dim(`… and ${excess.length} more`));
 
   return lines;
+}
+
+export function factsOnScreen(section: Section, facts: readonly ReportFact[]): ReportFact[] {
+  const mainFacts = withoutDetails(facts);
+  const excess = excessFacts(section, mainFacts);
+  return mainFacts.filter((fact) => !excess.includes(fact));
 }
 
 /** Whether the screen drops or cuts a fact of this section. Details do not count, since every report has some. */

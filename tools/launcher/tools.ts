@@ -94,6 +94,11 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     usage: 'SYSTEM [ERROR…] [--runs N] [--seed N] [--together] [--unguided [--with TEXT]]',
     command: [...JITI, 'tools/blind/blind.ts'],
   },
+  mistakes: {
+    about: 'measure how often the failure screen names a planted mistake',
+    usage: 'SEED COUNT',
+    command: [...STRIP_TYPES, '--max-semi-space-size=64', 'tools/mistakes/main.ts'],
+  },
   damages: {
     about: 'compare damaged clusters with the real software',
     usage: 'ROUND [--write-only]',

@@ -3,6 +3,7 @@
 import { concat, messageAt, msg, type Text, term } from '../../../core/base/errors/message.ts';
 import { compact, groupBy, unique } from '../../../core/base/util/lists.ts';
 import type { StepSetting } from '../../../core/result/failure-facts.ts';
+import type { FailureSections } from '../../diagnosis/sections.ts';
 import { formatTimestamp, pluralize } from '../../text/units.ts';
 import { hitRemark } from '../../transcript.ts';
 import type { ReportFact } from './fact.ts';
@@ -10,6 +11,7 @@ import type { ListedStep, StepEntry } from './timeline-layout.ts';
 import { joinNotes, roleOn } from './wording.ts';
 
 const MAX_SCRIPT_LINES = 40;
+const MAX_OWN_SETTINGS = 12;
 
 export function describeStep(entry: StepEntry): Text {
   const title = concat`${fullTitle(entry)}${formatInput(entry.step)}`;
@@ -67,6 +69,19 @@ export function settingFacts({ step: { settings = [], timeMs }, result }: StepEn
     kind: 'event',
     text: formatSettings(fileSettings),
     atMs: timeMs,
+  }));
+}
+
+/** One fact for each file. A long list is the cluster's configuration, and no departure from it. */
+export function ownSettingFacts({
+  timeline: { ownSettings },
+  next,
+}: FailureSections): ReportFact[] {
+  return groupBy(ownSettings, ({ file }) => file).map((settings) => ({
+    kind: 'step',
+    text: `conf: ${formatSettings(settings)}`,
+    place: settings[0]!.place,
+    isDetail: ownSettings.length > MAX_OWN_SETTINGS || next.warning !== undefined,
   }));
 }
 

@@ -14,7 +14,13 @@ import type { FailureSections } from '../../diagnosis/sections.ts';
 import { formatTimestamp } from '../../text/units.ts';
 import { thrownCause } from './errors.ts';
 import type { FailureReport, ReportFact, ReportForm } from './fact.ts';
-import { describeStep, scriptGist, settingFacts, stepNote } from './step-wording.ts';
+import {
+  describeStep,
+  ownSettingFacts,
+  scriptGist,
+  settingFacts,
+  stepNote,
+} from './step-wording.ts';
 import { isEffectShown, isEventShown } from './timeline-details.ts';
 import {
   type EffectGroup,
@@ -53,7 +59,11 @@ export function timelineFacts(
   ]);
 
   return {
-    timeline: compact([...facts, omissionFact(countOmitted(printedSteps, sections))]),
+    timeline: compact([
+      ...ownSettingFacts(sections),
+      ...facts,
+      omissionFact(countOmitted(printedSteps, sections)),
+    ]),
     cause: compact([thrown && eventFact(thrown), causingStep && stepFact(causingStep, sections)]),
   };
 }
