@@ -198,7 +198,7 @@ export interface DaemonHealth {
   /** The number of daemons that have never run. */
   readonly unstarted: number;
   readonly unstartedDaemons?: readonly Pick<BrokenDaemon, 'host' | 'role'>[];
-  /** If the check failed although all daemons work: the last changes of those that it looked at, oldest first. */
+  /** If the check failed although all daemons work: the last changes of those that it looked at. Empty if the timeline saw none. */
   readonly recovery?: readonly CauseLink[];
 }
 

@@ -11,6 +11,7 @@ import { messageSignature } from '../../core/timeline/workloads/error-messages.t
 import type { FailureContext } from './context.ts';
 import { ownerOf } from './endings.ts';
 import { errorInOutput, shortened } from './error-text.ts';
+import { printedBy } from './symptoms.ts';
 
 const MAX_FAILURES = 20;
 
@@ -33,7 +34,7 @@ export function unexpectedFailures(context: FailureContext): UnexpectedFailure[]
   const keyOf = ({ step: { at }, error, command }: OwnedFailure) =>
     `${at.file}:${at.line} ${messageSignature(error ?? command)}`;
 
-  return groupBy(failures, keyOf)
+  const recorded = groupBy(failures, keyOf)
     .filter((alike) => !alike.at(-1)!.isHandled)
     .slice(0, MAX_FAILURES)
     .map((alike) => {
@@ -51,6 +52,36 @@ export function unexpectedFailures(context: FailureContext): UnexpectedFailure[]
         count: repeats.length,
       };
     });
+
+  const hasFailedStep = recorded.some(({ step }) => step === context.draft.step);
+  return hasFailedStep
+    ? recorded
+    : [...recorded, ...errorsOfFailedStep(results.get(context.draft.step ?? ''))];
+}
+
+/** A command can print an error and exit with 0, as `hdfs fsck` does. A check of its stdout would not show why it failed. */
+function errorsOfFailedStep(result: StepResult | undefined): UnexpectedFailure[] {
+  const command = result?.commands.at(-1);
+  if (!result || result.setup || command?.exit !== 0) return [];
+
+  const { path: step, file, line } = result;
+  const { host, text, endMs: timeMs, output } = command;
+  const hasStdout = output.some(({ stream }) => stream === 'stdout');
+  const error = errorOf(printedBy(command));
+  if (hasStdout || error === undefined) return [];
+
+  return [
+    {
+      timeMs,
+      hosts: [host],
+      step,
+      place: { file, line },
+      command: text,
+      error,
+      isInBackground: false,
+      count: 1,
+    },
+  ];
 }
 
 function ownedFailures({

@@ -15,15 +15,17 @@ export function withRecovery(
 ): DaemonHealth {
   const { traceIndex, end } = hostRecords;
   const isHealthy = health.broken.length + health.unstarted + conditions.length === 0;
-  const expectsState = draft.kind === 'expectation' && !draft.violations?.length && !command?.error;
   const isInTimeline = ({ time }: TraceRecord) => time > runner.startedAt && time <= end;
-  if (!isHealthy || !expectsState || ![...traceIndex.changes].some(isInTimeline)) return health;
+  const lastChange = [...traceIndex.changes].findLast(isInTimeline);
+  if (!isHealthy || draft.kind !== 'expectation' || health.healthy === 0) return health;
+  if (!lastChange) return command?.error ? health : { ...health, recovery: [] };
+  if (draft.violations?.length || command?.error) return health;
 
   const isChange = (record: TraceRecord) =>
     isInTimeline(record) &&
     traceIndex.isDaemon(record) &&
     (traceIndex.changes.has(record) || traceIndex.importanceOf(record) === 'high');
-  const checked = chainStart ?? [...traceIndex.changes].findLast(isInTimeline);
+  const checked = chainStart ?? lastChange;
   const isAsked = (record: TraceRecord) =>
     command ? command.peers.some((peer) => traceIndex.isEventOf(record, peer)) : record === checked;
   const seen = traceIndex.sources.trace.filter(isAsked);

@@ -10,7 +10,7 @@
 
 import { messageAt, render } from '../../core/base/errors/message.ts';
 import type { Failure } from '../../core/result/failure.ts';
-import type { CheckSection, FailureSections } from './sections.ts';
+import type { CheckSection, FailureSections, TimelineSection } from './sections.ts';
 
 export function toReleasedFailure(sections: FailureSections): Failure {
   const { check, waited, now, calls, errors, timeline, cause, next, addresses } = sections;
@@ -101,15 +101,7 @@ export function sectionsOf(failure: Failure): FailureSections {
       childLog: failure.childLog,
       detail: failure.detail,
     },
-    timeline: {
-      ownSettings: failure.ownSettings ?? [],
-      steps: failure.timeline ?? [],
-      omittedStepCount: failure.omittedStepCount ?? 0,
-      leaderChanges: failure.leaderChanges ?? [],
-      ineffectiveActions: failure.actions ?? [],
-      userEvents: failure.ownEvents ?? [],
-      recentEvents: failure.lastEvents,
-    },
+    timeline: timelineOf(failure),
     cause: {
       chain: failure.causes,
       timeoutKeys: failure.timeouts ?? [],
@@ -118,6 +110,18 @@ export function sectionsOf(failure: Failure): FailureSections {
     },
     next: { warning: failure.warning, fix: messageAt(failure, 'cure'), longerRun: failure.later },
     addresses: failure.addresses ?? [],
+  };
+}
+
+function timelineOf(failure: Failure): TimelineSection {
+  return {
+    ownSettings: failure.ownSettings ?? [],
+    steps: failure.timeline ?? [],
+    omittedStepCount: failure.omittedStepCount ?? 0,
+    leaderChanges: failure.leaderChanges ?? [],
+    ineffectiveActions: failure.actions ?? [],
+    userEvents: failure.ownEvents ?? [],
+    recentEvents: failure.lastEvents,
   };
 }
 

@@ -10,12 +10,20 @@
 import { english } from '../../core/base/errors/message.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
 import type { StepResult } from '../../core/result/step.ts';
+import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { PlayedRun } from '../../features/test-api/index.ts';
 import { factsOnScreen } from '../../report/failure/fit-report.ts';
 import { markedPlace } from '../../report/failure/interrupted-steps.ts';
 import { type ReportFact, SECTIONS, withoutDetails } from '../../report/failure/model/fact.ts';
 import { failureReport } from '../../report/failure/model/report.ts';
 import type { Mistake, PlainStep } from './plant.ts';
+
+const DAEMON_CHANGES: readonly string[] = [
+  EVENT_KIND.started,
+  EVENT_KIND.exited,
+  EVENT_KIND.stopped,
+  EVENT_KIND.state,
+];
 
 export type Verdict = 'named' | 'after-fault' | 'missing';
 
@@ -56,6 +64,11 @@ export function judge(run: PlantedRun): Verdict {
       ({ role, host }) => fact.kind !== 'step' && mentions(fact, [role]) && mentions(fact, [host]),
     );
 
+  // The dropped step would have disturbed a daemon, and the screen says that nothing has.
+  const disturbs =
+    daemons.length > 0 || 'fault' in (run.original.timeline[mistake.dropped ?? -1] ?? {});
+  if (disturbs && failure.daemons?.recovery?.length === 0) return 'named';
+
   const position = facts.findIndex(namesMistake);
   if (position < 0) return 'missing';
   return facts.slice(0, position).some(isFault) ? 'after-fault' : 'named';
@@ -65,18 +78,18 @@ function droppedStep({ mistake: { dropped = -1 }, original }: PlantedRun): StepR
   return original.run.steps.find(({ path }) => path === String(dropped + 1));
 }
 
-/** The daemons that the step started or stopped in the original run. */
+/** The daemons that the step started, stopped or changed in the original run. */
 function daemonsOfDroppedStep(run: PlantedRun): { role: string; host: string }[] {
   const { startMs = 0, endMs = -1 } = droppedStep(run) ?? {};
-  const { run: original } = run.original;
-  const roles = original
-    .events('process/started')
-    .flatMap(({ data }) => (data.role ? data.program : []));
+  const { trace } = run.original.run;
+  const changes = trace.filter(
+    ({ kind, time }) =>
+      DAEMON_CHANGES.includes(kind) && time >= startMs * 1_000 && time <= endMs * 1_000,
+  );
 
-  return [...original.events('process/started'), ...original.events('process/exited')]
-    .filter(
-      ({ data, timeMs }) => roles.includes(data.program) && timeMs >= startMs && timeMs <= endMs,
-    )
+  return trace
+    .filter(({ kind, data }) => kind === EVENT_KIND.started && data.role)
+    .filter((start) => changes.some(({ host, pid }) => host === start.host && pid === start.pid))
     .map(({ data, host }) => ({ role: String(data.program), host }));
 }
 

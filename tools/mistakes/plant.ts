@@ -121,7 +121,13 @@ function subjectsOf({ run, stdin, write, process, set = {} }: PlainStep): string
 function settingsOfSteps(scenario: PlainScenario): Mistake[] {
   return scenario.timeline.flatMap((step, at) =>
     wrongSettings((step.configure ? step.set : {}) as Settings).map(({ key, settings }) =>
-      replace(scenario, at, { ...step, set: settings }, `${key}: ${settings[key]}`, [key]),
+      replace(
+        scenario,
+        at,
+        { ...step, set: settings },
+        `${key}: ${settings[key]}`,
+        subjectsOfSetting(key, settings[key]),
+      ),
     ),
   );
 }
@@ -137,9 +143,14 @@ function settingsOfCluster(scenario: PlainScenario): Mistake[] {
       },
       description: `${key}: ${settings[key]}`,
       changed: [],
-      subjects: [key],
+      subjects: subjectsOfSetting(key, settings[key]),
     })),
   );
+}
+
+/** A number or a boolean would occur by chance. */
+function subjectsOfSetting(key: string, value: unknown): string[] {
+  return typeof value === 'string' && value.length > 3 ? [key, value] : [key];
 }
 
 function wrongSettings(settings: Settings = {}): { key: string; settings: Settings }[] {

@@ -9,10 +9,16 @@ import { joinNotes, quotes, roleOn } from './wording.ts';
 
 /** The timeline has the whole command, and here the error must stay in sight. */
 const MAX_COMMAND_LENGTH = 60;
+/** An error is stored without the packages of its exceptions, so only its end is as it was printed. */
+const ERROR_END_LENGTH = 30;
 
 export function commandFacts({ failedCommands, check }: FailureSections): ReportFact[] {
+  const { actual = '' } = check;
   const isShownByCheck = ({ step, error }: UnexpectedFailure) =>
-    step === check.step && (error === undefined || quotes(check.actual ?? '', error));
+    step === check.step &&
+    (error === undefined ||
+      quotes(actual, error) ||
+      actual.includes(error.slice(-ERROR_END_LENGTH)));
   // The screen has only the last error of the failed step's output.
   const lastShown = failedCommands.findLast(isShownByCheck);
 

@@ -168,6 +168,12 @@ function unstartedFact({ daemons }: NowSection): ReportFact | undefined {
 function recoveryFact({ daemons }: NowSection): ReportFact | undefined {
   if (!daemons?.recovery) return undefined;
 
+  if (daemons.recovery.length === 0)
+    return {
+      kind: 'daemon',
+      text: msg`[report-undisturbed] every daemon works, and none has changed its state`,
+    };
+
   const effects = daemons.recovery.map((link) => eventFact(link));
   return {
     kind: 'event',

@@ -11,7 +11,7 @@ import type { ListedStep, StepEntry } from './timeline-layout.ts';
 import { joinNotes, roleOn } from './wording.ts';
 
 const MAX_SCRIPT_LINES = 40;
-const MAX_OWN_SETTINGS = 12;
+const MAX_OWN_SETTINGS = 24;
 
 export function describeStep(entry: StepEntry): Text {
   const title = concat`${fullTitle(entry)}${formatInput(entry.step)}`;

@@ -742,6 +742,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'report-in-background': '（在后台）',
   'report-command-times': '（{1} 次）',
   'report-recovered': '经过以下变化，所有守护进程都在正常工作：',
+  'report-undisturbed': '所有守护进程都在正常工作，且状态均未改变',
   'report-times-since': '（自 {2} 秒起 {1} 次）',
   'report-answered-after': '{1} 后才得到应答',
   'report-no-connection': '{1} 内未能连接',
