@@ -6,8 +6,10 @@
 
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
+import { compact } from '../../core/base/util/lists.ts';
 import type { SecretMask } from '../redaction/secret-mask.ts';
 import { element, serializeXml, type XmlElement } from '../text/xml.ts';
+import { encodeBase91 } from './base91.ts';
 import { PAGE_ELEMENT_IDS, type PageData } from './embedded.ts';
 import { buildEngineScript, readBuiltFile } from './engine.ts';
 import { compileUserPlugins, type UserPlugins, type UserScript } from './own-plugins.ts';
@@ -33,38 +35,18 @@ export interface WebPage {
   readonly isSearchable?: boolean;
 }
 
-/** The compressed text of a `<script>` element, with the element's id and type. */
+/** A compressed text. */
 interface Packed {
-  readonly id: string;
-  readonly type: string;
-  readonly packed: string;
+  readonly encoding: 'base64' | 'base91';
+  readonly text: string;
 }
 
-/**
- * Decompresses the scripts and starts the app last. If the browser is too old or blocks scripts, the
- * static content stays.
- */
-const START = `(async () => {
-  const unpack = async (packed) => {
-    const bytes = Uint8Array.from(atob(packed), (char) => char.charCodeAt(0));
-    const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
-    return new Response(stream).text();
-  };
-  const packed = [...document.querySelectorAll('script[data-type]')];
-  const texts = await Promise.all(packed.map((script) => unpack(script.textContent)));
-  packed.forEach((script, at) => {
-    const { type } = script.dataset;
-    const made = document.createElement(type === 'text/css' ? 'style' : 'script');
-    made.id = script.id;
-    if (type === 'text/javascript') {
-      made.src = URL.createObjectURL(new Blob([texts[at]], { type }));
-    } else {
-      if (type !== 'text/css') made.type = type;
-      made.textContent = texts[at];
-    }
-    script.replaceWith(made);
-  });
-})();`;
+interface PageScripts {
+  /** The `<script>` elements, each with its id and the type of its content. */
+  readonly packed: readonly (Packed & { readonly id: string; readonly type: string })[];
+  /** The script that unpacks them: ui/page/start.ts. */
+  readonly start: string;
+}
 
 /** Returns the Content Security Policy: the page may run only these scripts and contact only its own server. */
 function policyFor(scripts: readonly string[]): string {
@@ -93,11 +75,9 @@ export async function buildWebPage(page: WebPage): Promise<string> {
   const { embedded, plugins, ownPlugins, mask, folder, isSearchable } = page;
   const compiled = await compileUserPlugins(ownPlugins ?? new Map());
   const userScripts = isSearchable && mask ? withMaskedCode(compiled, mask) : compiled;
-  const [licences, app, css, engine] = await Promise.all([
-    packedOnce('licences', async () => {
-      const texts = await Promise.all(['third-party.txt', 'ui/third-party.txt'].map(readBuiltFile));
-      return texts.join('\n\n');
-    }),
+  const [start, licences, app, css, engine] = await Promise.all([
+    readBuiltFile('ui/start.js'),
+    Promise.all(['third-party.txt', 'ui/third-party.txt'].map(readBuiltFile)),
     packedOnce('page', () => readBuiltFile('ui/page.js')),
     packedOnce('look', () => readBuiltFile('ui/page.css')),
     ownPlugins?.size
@@ -112,15 +92,15 @@ export async function buildWebPage(page: WebPage): Promise<string> {
     : undefined;
   const pluginSources = mask && maskedSources([...userScripts.values()], mask);
   const data = JSON.stringify({ ...embedded, pluginSources, folder: referencedFolder });
-  const scripts: readonly Packed[] = [
-    { id: 'third-party-licences', type: 'text/plain', packed: licences! },
-    { id: 'look', type: 'text/css', packed: css! },
-    { id: PAGE_ELEMENT_IDS.data, type: 'application/json', packed: pack(data) },
-    { id: PAGE_ELEMENT_IDS.engine, type: 'text/plain', packed: engine! },
+  const packed = [
+    { id: 'third-party-licences', type: 'text/plain', ...pack(licences.join('\n\n')) },
+    { id: 'look', type: 'text/css', ...css },
+    { id: PAGE_ELEMENT_IDS.data, type: 'application/json', ...pack(data) },
+    { id: PAGE_ELEMENT_IDS.engine, type: 'text/plain', ...engine },
     // The app comes last, since it needs the other scripts.
-    { id: 'page', type: 'text/javascript', packed: app! },
+    { id: 'page', type: 'text/javascript', ...app },
   ];
-  return renderHtmlPage(embedded.title, page, scripts, isSearchable ? data : undefined);
+  return renderHtmlPage(embedded.title, page, { packed, start }, isSearchable ? data : undefined);
 }
 
 function withMaskedCode(
@@ -146,13 +126,10 @@ function maskedSources(
 export function renderHtmlPage(
   title: string,
   { still, assets, language = 'en' }: Pick<WebPage, 'still' | 'assets' | 'language'>,
-  scripts: readonly Packed[] = [],
+  scripts?: PageScripts,
   plainData?: string,
 ): string {
-  const inlineScripts = [
-    ...(assets ? [assets.script] : []),
-    ...(scripts.length > 0 ? [START] : []),
-  ];
+  const inlineScripts = compact([assets?.script, scripts?.start]);
   const policy = { 'http-equiv': 'Content-Security-Policy', content: policyFor(inlineScripts) };
 
   return [
@@ -172,9 +149,9 @@ export function renderHtmlPage(
     `<style>${assets?.style ?? STATIC_STYLE}</style>`,
     ...still.map((xmlElement) => serializeXml(xmlElement).trimEnd()),
     '</main>',
-    ...scripts.map(({ id, type, packed }) => {
-      const attributes = { id, type: 'text/plain', 'data-type': type };
-      return `${openTag('script', attributes)}${packed}</script>`;
+    ...(scripts?.packed ?? []).map(({ id, type, encoding, text }) => {
+      const attributes = { id, type: 'text/plain', 'data-encoding': encoding, 'data-type': type };
+      return `${openTag('script', attributes)}${text}</script>`;
     }),
     // Only these two sequences can end the element, or keep its end tag from doing so.
     ...(plainData
@@ -191,15 +168,17 @@ function openTag(name: string, attributes: XmlElement['attributes']): string {
   return serializeXml(element(name, attributes)).replace('/>\n', '>');
 }
 
-const packedCache = new Map<string, Promise<string>>();
+const packedCache = new Map<string, Promise<Packed>>();
 
-/** Compresses an asset and caches it by name, since many pages embed the same assets. */
-function packedOnce(name: string, make: () => Promise<string>): Promise<string> {
-  const packed = packedCache.get(name) ?? make().then(pack);
+/** For our own code, which is most of a page. It is cached by name, since many pages embed the same. */
+function packedOnce(name: string, make: () => Promise<string>): Promise<Packed> {
+  const packed = packedCache.get(name) ?? make().then((text) => pack(text, 'base91'));
   packedCache.set(name, packed);
   return packed;
 }
 
-function pack(text: string): string {
-  return gzipSync(text, { level: 9, memLevel: 9 }).toString('base64');
+/** Whatever comes from the user stays in base64, so that common tools can search it for secrets. */
+function pack(text: string, encoding: Packed['encoding'] = 'base64'): Packed {
+  const bytes = gzipSync(text, { level: 9, memLevel: 9 });
+  return { encoding, text: encoding === 'base91' ? encodeBase91(bytes) : bytes.toString('base64') };
 }

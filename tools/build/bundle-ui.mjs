@@ -1,10 +1,11 @@
 /**
- * Bundles what only a browser needs: the page with its styles, and `modules.js`, which stands in for
- * Node's own modules. The engine is in what `bundle.mjs` writes.
+ * Bundles what only a browser needs: the page with its styles, `start.js`, which unpacks it, and `modules.js`, which
+ * stands in for Node's own modules. The engine is in what `bundle.mjs` writes.
  */
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { rolldown } from 'rolldown';
 import { globSync } from 'tinyglobby';
 import { licencesIn } from './licences.mjs';
@@ -33,6 +34,7 @@ async function bundle(name, input) {
   return output;
 }
 
+await bundle('start', fileURLToPath(import.meta.resolve('../../ui/page/start.ts')));
 const modules = await bundle('modules', 'ui/engine/node/modules.ts');
 const page = await bundle('page', 'ui/page/main.tsx');
 writeFileSync(`${folder}/third-party.txt`, licencesIn([...modules, ...page]));

@@ -7,6 +7,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { EmbeddedRun } from '../../../report/web/embedded.ts';
 import { EmbeddedRuns } from '../../../report/web/kept-runs.ts';
 import { openEngine } from '../../../ui/engine/engine.ts';
+import { project } from '../../features/assess/project.ts';
 import { quorate } from '../../support/cli.ts';
 import { failure, scenario, step } from '../../support/results.ts';
 import { embeddedIn } from '../../support/web-page.ts';
@@ -52,6 +53,23 @@ test('the HTML report lists failures first, with charts, escaped markup and the 
   expect(stdout.match(/<svg/g)).toHaveLength(1);
   expect(stdout.match(/<script/g)).toHaveLength(6);
   expect(stdout.match(/<!--/g)).toBeNull();
+});
+
+const README_SCENARIO = `
+name: HDFS fails over when the active NameNode loses power
+cluster:
+  extends: quorate/hdfs-ha
+  conf: { hdfs-site.xml: { dfs.ha.fencing.methods: sshfence } }
+timeline:
+  - { fault: power-off, host: active NameNode }
+  - { expect: { count: active NameNode, is: 1 }, within: 5m }
+`;
+
+test("the HTML report of the README's scenario is smaller than 2 MiB", async () => {
+  const words = ['run', '--executor', 'inline', '--reporter', 'html'];
+  const { stdout } = await project({ 'hdfs.yaml': README_SCENARIO }).run(...words);
+  expect(embeddedIn(stdout).runs).toHaveLength(1);
+  expect(Buffer.byteLength(stdout)).toBeLessThan(2 * 1_024 * 1_024);
 });
 
 function run(seed: number, passed: boolean): EmbeddedRun {
