@@ -1,4 +1,4 @@
-/** Finds texts of a page that cover each other, in its elements and on its canvas. */
+/** Finds texts of a page that cover each other, in its elements and on its canvas, and texts that a line crosses. */
 
 import type { BrowserContext, Page } from 'playwright-core';
 
@@ -50,6 +50,19 @@ const SHOWN_TEXTS = `(() => {
   return boxes;
 })()`;
 
+/** A column of dark pixels that is taller than any letter is a line. It needs the light theme. */
+const CROSSED_TEXTS = `(() => {
+  const canvas = document.querySelector('canvas');
+  const context = canvas.getContext('2d');
+  const isDark = (pixels) => pixels.every((value, at) => (at % 4 === 3 ? value > 200 : value < 130));
+  const isCrossed = ({ left, right, top, bottom }) => {
+    for (let x = Math.ceil(left); x < right; x++)
+      if (isDark(context.getImageData(x, top - 2, 1, bottom - top + 4).data)) return true;
+    return false;
+  };
+  return canvas.texts.filter(isCrossed).map(({ text }) => text);
+})()`;
+
 const TWO_FRAMES =
   'new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))';
 /** The boxes of neighbouring lines touch. */
@@ -63,6 +76,12 @@ export async function recordCanvasTexts(context: BrowserContext): Promise<void> 
 export async function paintedTexts(page: Page): Promise<TextBox[]> {
   await page.evaluate(TWO_FRAMES);
   return page.evaluate("document.querySelector('canvas')?.texts ?? []");
+}
+
+/** Returns the texts of the canvas that a vertical line runs through. */
+export async function crossedLabels(page: Page): Promise<string[]> {
+  await page.evaluate(TWO_FRAMES);
+  return page.evaluate(CROSSED_TEXTS);
 }
 
 /** Returns each pair as `one | other`. */

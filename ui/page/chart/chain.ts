@@ -9,10 +9,12 @@ export interface Point {
   readonly y: number;
 }
 
+type ChainLine = readonly [cause: Point, corner: Point, effect: Point];
+
 export interface ChainLayout {
   readonly points: readonly Point[];
   /** A polyline from each cause to its effect: first horizontal, then vertical. */
-  readonly lines: readonly (readonly Point[])[];
+  readonly lines: readonly ChainLine[];
 }
 
 /** `links` starts with the nearest cause. Events of the timeline have no host, and are put at `timelineY`. */
@@ -26,7 +28,7 @@ export function layOutChain(
     const row = host === '' ? undefined : findProcessRow(rows, host, process);
     return { x: scale.x(timeMs), y: row ? row.y + row.height - 1 : timelineY };
   });
-  const lines = points.slice(1).map((cause, at) => {
+  const lines = points.slice(1).map((cause, at): ChainLine => {
     const effect = points[at]!;
     return [cause, { x: effect.x, y: cause.y }, effect];
   });

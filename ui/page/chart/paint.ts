@@ -33,6 +33,9 @@ const TICK_ROOM = 72;
 const MIN_LABEL_ROOM = 8;
 const MIN_FAULT_WIDTH = 2;
 const MAX_WIDTH_WITHOUT_GAP = 3;
+/** Leaves room for the dot of a step, which is on the lower edge of its bar. */
+const CHAIN_TOP = HEADER_HEIGHT - 7;
+const CHAIN_WIDTH = 2;
 const FILLS = {
   leads: 'accent',
   follows: 'follows',
@@ -226,11 +229,13 @@ function paintSteps(pen: CanvasPen, { scale, steps, gutter, names }: ChartScene)
   });
 }
 
-/** Draws the chain of causes, the flags and the cursor on top of the rows. */
+/** Draws the chain of causes, the flags and the cursor on top of the rows. Their lines leave out the texts. */
 function paintOverlay(pen: CanvasPen, scene: ChartScene): void {
-  paintChain(pen, scene);
+  // The chain scrolls with the rows, and must not run over the texts of the header.
+  const { scale, height } = scene;
+  pen.clipped(0, CHAIN_TOP, scale.width + RIGHT_MARGIN, height, () => paintChain(pen, scene));
   paintFlags(pen, scene);
-  pen.vertical(scene.scale.x(scene.momentMs), 0, scene.height, pen.theme.text);
+  pen.verticalAroundTexts(scale.x(scene.momentMs), 0, height, pen.theme.text);
 }
 
 function paintChain(pen: CanvasPen, { scale, rows, top, chain }: ChartScene): void {
@@ -240,8 +245,14 @@ function paintChain(pen: CanvasPen, { scale, rows, top, chain }: ChartScene): vo
   const { lines, points } = layOutChain(chain, rows, scale, timelineY);
   context.save();
   context.translate(0, shift);
-  for (const line of lines) pen.path(line, theme.surface, 3.5);
-  for (const line of lines) pen.path(line, theme.text, 1.5);
+  // Only the vertical parts need a border. The horizontal ones run in the gap between two rows.
+  for (const [, corner, effect] of lines)
+    pen.verticalAroundTexts(corner.x, corner.y, effect.y, theme.surface, CHAIN_WIDTH + 2);
+  for (const [cause, corner, effect] of lines) {
+    const [x0, x1] = [Math.min(cause.x, corner.x), Math.max(cause.x, corner.x)];
+    pen.box(x0, cause.y, x1, CHAIN_WIDTH, theme.text);
+    pen.verticalAroundTexts(corner.x, corner.y, effect.y, theme.text, CHAIN_WIDTH);
+  }
   for (const [at, { x, y }] of points.entries()) {
     pen.dot(x, y, at === 0 ? 5.5 : 4, theme.surface);
     pen.dot(x, y, at === 0 ? 4 : 2.5, theme.text);
@@ -258,7 +269,7 @@ function paintFlags(pen: CanvasPen, { scale, height, flags }: ChartScene): void 
     // Put a deadline's label left of its line and other labels right of theirs, unless they would not fit.
     const isBefore = kind === 'bad' ? x >= width : x + width > scale.width;
     const left = isBefore ? x - width : x;
-    pen.vertical(x, 0, height, colour, 2);
+    pen.verticalAroundTexts(x, 0, height, colour, 2);
     pen.box(left, 0, left + width, AXIS_HEIGHT - 2, colour);
     pen.text(label, left + 5, AXIS_HEIGHT / 2, theme.surface);
   }

@@ -5,9 +5,21 @@ import type { Theme } from './theme.ts';
 
 const FONT_PX = 11;
 const PADDING = 4;
+/** How far a line stays from a text. If it came closer, it would still seem to cross it. */
+const CLEARANCE = 2.5;
+
+/** The room that a text takes. */
+interface TextArea {
+  readonly left: number;
+  readonly right: number;
+  readonly top: number;
+  readonly bottom: number;
+}
 
 export class CanvasPen {
   private readonly widths = new Map<string, number>();
+  /** The texts drawn so far, measured from the corner of the canvas. */
+  private readonly texts: TextArea[] = [];
 
   constructor(
     readonly context: CanvasRenderingContext2D,
@@ -36,6 +48,29 @@ export class CanvasPen {
     this.box(Math.round(x - width / 2), y0, Math.round(x - width / 2) + width, y1 - y0, colour);
   }
 
+  /** Like `vertical`, but leaves a gap at each text that is already drawn. */
+  verticalAroundTexts(x: number, y0: number, y1: number, colour: string, width = 1): void {
+    const origin = this.origin();
+    const crossed = this.texts
+      .filter(({ left, right }) => left < origin.x + x && origin.x + x < right)
+      .sort((a, b) => a.top - b.top);
+
+    let from = Math.min(y0, y1);
+    const end = Math.max(y0, y1);
+    for (const { top, bottom } of crossed) {
+      const to = Math.min(end, top - origin.y);
+      if (from < to) this.vertical(x, from, to, colour, width);
+      from = Math.max(from, bottom - origin.y);
+    }
+    if (from < end) this.vertical(x, from, end, colour, width);
+  }
+
+  /** Where (0, 0) is on the canvas after the current translation, in CSS pixels. */
+  private origin(): Point {
+    const { a: ratio, e, f } = this.context.getTransform();
+    return { x: e / ratio, y: f / ratio };
+  }
+
   /** Calls `draw` with its output clipped to a rectangle. */
   clipped(x: number, y: number, width: number, height: number, draw: () => void): void {
     this.context.save();
@@ -44,16 +79,6 @@ export class CanvasPen {
     this.context.clip();
     draw();
     this.context.restore();
-  }
-
-  path(points: readonly Point[], colour: string, width: number): void {
-    const { context } = this;
-    context.beginPath();
-    for (const { x, y } of points) context.lineTo(x, y);
-    context.strokeStyle = colour;
-    context.lineWidth = width;
-    context.lineJoin = 'round';
-    context.stroke();
   }
 
   dot(x: number, y: number, radius: number, colour: string): void {
@@ -66,6 +91,15 @@ export class CanvasPen {
   text(text: string, x: number, y: number, colour: string): void {
     this.context.fillStyle = colour;
     this.context.fillText(text, x, y);
+
+    const origin = this.origin();
+    const [left, middle] = [origin.x + x, origin.y + y];
+    this.texts.push({
+      left: left - CLEARANCE,
+      right: left + this.widthOf(text) + CLEARANCE,
+      top: Math.floor(middle - FONT_PX / 2 - CLEARANCE),
+      bottom: Math.ceil(middle + FONT_PX / 2 + CLEARANCE),
+    });
   }
 
   /** Draws a text between `x0` and `x1`, truncated if needed, or nothing if three characters do not fit. */
