@@ -3,6 +3,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { project } from '../../features/assess/project.ts';
 import { NO_BROWSER, startBrowser } from '../browser.ts';
+import { crossedLabels, recordCanvasTexts } from '../overlaps.ts';
 
 const CLUSTER = `cluster:
   hosts: { a: { roles: QuorumPeerMain }, c1: {} }
@@ -77,4 +78,39 @@ test.skipIf(NO_BROWSER)(`each failure opens on its decisive facts${NO_BROWSER}`,
   await open('monitored');
   expect(await texts('.stage [aria-selected=true]')).toEqual(['Operations']);
   expect(await limit.textContent()).toBe('users.max less than 80ms');
+});
+
+/** Many daemons are impaired, so the state of the cluster is long and the chart has many captions. */
+const FULL_DISKS = `name: full disks
+cluster: quorate/hdfs-ha
+workloads:
+  users: { workload: hdfs-ha/names, host: c1, every: 2s }
+timeline:
+  - { expect: { measure: users.acknowledged, is: at least 5 }, within: 1m }
+  - { fault: disk, host: [m2, m3], is: full }
+  - { wait: 1m }
+  - { expect: { cluster: serving } }`;
+
+test.skipIf(NO_BROWSER)(`a long explanation shows its cause at once${NO_BROWSER}`, async () => {
+  const words = ['run', '.', '--executor', 'inline', '--reporter', 'html'];
+  const { stdout: report } = await project({ 'a.yaml': FULL_DISKS }).run(...words);
+  const browser = await startBrowser();
+  onTestFinished(() => browser.close());
+  await recordCanvasTexts(browser.context);
+  const page = await browser.open(report);
+  await page.setViewportSize({ width: 1_400, height: 1_000 });
+  const tab = page.locator('.below [aria-selected=true]').first();
+  const bottomOf = async (selector: string) => {
+    const { y, height } = (await page.locator(selector).boundingBox())!;
+    return y + height;
+  };
+
+  const fold = await bottomOf('.why');
+  expect.soft(await bottomOf('h3:text-is("Cause") + ol'), 'the cause').toBeLessThan(fold);
+  expect.soft(1_000 - (await bottomOf('.steps > ol')), 'space below the steps').toBeLessThan(20);
+  expect.soft(await tab.textContent()).toBe('Source');
+  expect.soft(await crossedLabels(page), 'crossed by the causal chain').toEqual([]);
+
+  await page.locator('.steps button', { hasText: 'users.acknowledged' }).click();
+  expect.soft(await crossedLabels(page), 'crossed by the selected time').toEqual([]);
 });

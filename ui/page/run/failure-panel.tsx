@@ -1,4 +1,4 @@
-/** Shows the report of a failure: what failed, what is wrong now, what the timeline did, and what to try next. */
+/** Shows the report of a failure: what failed and why, what is wrong now, what to try next, and then the evidence. */
 
 import type { ComponentChildren } from 'preact';
 import type { Failure } from '../../../core/result/failure.ts';
@@ -78,15 +78,16 @@ export function FailurePanel({
       {source !== undefined && <Excerpt text={source} at={at} remark={remark} />}
       {list(report.saw.filter(({ kind }) => !DRAWN_KINDS.includes(kind)))}
       {section('Commands that failed', report.commands)}
+      {/* A terminal is read from its end, but a page from its top. So the conclusions come before the long lists. */}
+      {section('Cause', report.cause)}
       {section('Where the time went', report.waited)}
       {section('The cluster now', report.now)}
-      {section('Calls that failed or stalled', report.calls)}
-      {section('Errors', report.errors)}
-      {section('What the timeline did', report.timeline)}
-      {section('Cause', report.cause)}
       <ExperimentResult failure={failure} />
       {section('What to try next', report.next)}
       {children}
+      {section('What the timeline did', report.timeline)}
+      {section('Calls that failed or stalled', report.calls)}
+      {section('Errors', report.errors)}
       {section(
         'Timeouts in a longer run',
         timeOuts.map((link) => eventFact(link)),

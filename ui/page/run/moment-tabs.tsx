@@ -32,7 +32,7 @@ interface MomentTabsProps {
 }
 
 /** Indexes into `tabs` below. Update them if the order of the tabs changes. */
-export const MOMENT_TABS = { source: 3, console: 4 } as const;
+export const MOMENT_TABS = { terminals: 0, source: 3, console: 4 } as const;
 
 export function MomentTabs(props: MomentTabsProps) {
   const { run, momentMs, sources, choice } = props;

@@ -63,7 +63,7 @@ export function useRunState(workspace: Workspace, run: ChartedRun) {
   const shown =
     isLater && extended?.run.chart ? { ...extended.run, chart: extended.run.chart } : run;
   const drawn = useDrawnRun(workspace, shown);
-  const tabs = useMomentTabs(workspace, run.file);
+  const tabs = useMomentTabs(workspace, run);
 
   const view = useState<number>(initialView(run));
   const [chosenView, setView] = view;
@@ -164,7 +164,8 @@ function useDrawnRun(workspace: Workspace, run: ChartedRun) {
 }
 
 /** The tabs below the chart. Opening a source file selects its tab. */
-function useMomentTabs(workspace: Workspace, scenarioFile: string) {
+function useMomentTabs(workspace: Workspace, run: ChartedRun) {
+  const scenarioFile = run.file;
   const files = workspace.files.value;
   const sources = useMemo(
     () => ({ ...collectReferencedFiles(scenarioFile, files), ...workspace.embedded.pluginSources }),
@@ -172,7 +173,7 @@ function useMomentTabs(workspace: Workspace, scenarioFile: string) {
   );
 
   const container = useRef<HTMLDivElement>(null);
-  const [tab, setTab] = useState(0);
+  const [tab, setTab] = useState(initialTab(run));
   const sourceViewer = useSourceViewer(sources, (isAsked) => {
     setTab(MOMENT_TABS.source);
     if (isAsked) container.current!.scrollIntoView({ block: 'nearest' });
@@ -216,4 +217,12 @@ function initialView({ result: { failure }, chart }: ChartedRun): number {
     hasFailedLatencyCheck(failure, workload),
   );
   return failure.by === LOST_WRITES || isAboutLatency ? VIEWS.operations : VIEWS.chart;
+}
+
+/** The terminals of a failed run are blank if only its set-up ran commands, so it opens on its source instead. */
+function initialTab({ result, chart }: ChartedRun): number {
+  const setupEndMs = setupEndOf(result.steps);
+  const hasOutput = chart.screens.some(({ timeMs }) => timeMs > setupEndMs);
+  const isPastSetup = result.failure && result.steps.some(({ setup }) => !setup);
+  return isPastSetup && !hasOutput ? MOMENT_TABS.source : MOMENT_TABS.terminals;
 }
