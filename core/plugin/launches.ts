@@ -1,9 +1,9 @@
 /** Lets the built-in shell and tools describe the commands that they start, and report what those could not do. */
 
+import { CommandOutput } from '../simulator/host/process/command-output.ts';
 import type { LaunchContext } from '../simulator/host/process/launch-context.ts';
 import type { ProcessSystem } from '../simulator/host/process/process-system.ts';
 import { isKeyboard } from '../simulator/host/process/streams.ts';
-import { CommandOutput } from '../simulator/host/records/failed-commands.ts';
 import type { Gap } from '../simulator/host/records/gaps.ts';
 import { SCRIPT_INCOMPLETE } from '../simulator/host/records/mistakes.ts';
 import type { Child, Signal, System } from '../simulator/host/system.ts';

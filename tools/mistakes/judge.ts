@@ -45,7 +45,9 @@ export function judge(run: PlantedRun): Verdict {
   if (mistake.changed.includes(stepOf(at))) return 'named';
 
   const report = failureReport(failure, result, 'screen');
-  const facts = SECTIONS.filter((section) => section !== 'expected')
+  const facts = SECTIONS.filter(
+    (section) => section !== 'expected' || mistake.dropped !== undefined,
+  )
     .flatMap((section) => factsOnScreen(section, report[section]))
     .flatMap((fact) => [fact, ...withoutDetails(fact.effects)]);
 

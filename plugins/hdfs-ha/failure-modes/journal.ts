@@ -41,7 +41,7 @@ export const journalModes: Readonly<Record<string, FailureMode>> = {
       (measures[STALE_READS] ?? 0) > 0 &&
       (harms.length > 0 || invariant?.includes('acknowledged') === true),
     why: 'A fencing method that always succeeds does not stop the old NameNode. The JournalNodes reject its writes, but until it tries to write, it serves stale reads.',
-    fix: 'List `sshfence` first, then a `shell(…)` method that really stops the old NameNode, for example by cutting its power.',
+    fix: 'Replace the method that always succeeds with one that really stops the old NameNode, for example by cutting its power.',
     cost: 'With `sshfence` alone, there is no failover while the old host cannot be reached.',
     change(cluster) {
       const changes = new KeyChanges(cluster, HDFS_FILES);

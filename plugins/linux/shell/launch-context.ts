@@ -15,21 +15,11 @@ export function launching<T>(
   start: () => T,
 ): T {
   const context = {
-    ...failureContext(shell, streams),
+    ...shell.failureContext(streams),
     variables: new Set(variables.filter((name) => !DIRECTORY_VARIABLES.includes(name))),
     ignoredSignals: shell.signals.ignoredByChildren,
     hasDirectory: launchContextOf(shell.sys).hasDirectory || shell.hasStepDirectory,
     isStatusTested: launchContextOf(shell.sys).isStatusTested || shell.runner.isInCondition,
   };
   return inLaunchContext(shell.sys, context, start);
-}
-
-/** Says whether a failure at this point is news. Silencing only a command's errors shows that they are expected. */
-export function failureContext({ sys, runner }: Shell, streams: Streams) {
-  const { isFailureHandled, isInBackground } = launchContextOf(sys);
-  const isSilenced = streams.stderr.to === 'null' && streams.stdout.to !== 'null';
-  return {
-    isFailureHandled: isFailureHandled || runner.handlesFailure || isSilenced,
-    isInBackground: isInBackground || runner.isStartingJob,
-  };
 }

@@ -11,7 +11,6 @@ import { Bindings } from './bindings.ts';
 import { DynamicVariables } from './dynamic-variables.ts';
 import type { Expander } from './expander.ts';
 import { type JobListing, Jobs } from './jobs.ts';
-import { failureContext } from './launch-context.ts';
 import { ShellSignals } from './signals.ts';
 import { inheritedStreams, type Streams, writeTo } from './streams.ts';
 import { type VariableOwner, Variables } from './variables.ts';
@@ -208,6 +207,19 @@ export class Shell {
     return this.common.history;
   }
 
+  /** Says whether a failure at this point is news. Silencing only a command's errors shows that they are expected. */
+  failureContext({ stdout, stderr }: Streams): {
+    isFailureHandled: boolean;
+    isInBackground: boolean;
+  } {
+    const { isFailureHandled, isInBackground } = launchContextOf(this.sys);
+    const isSilenced = stderr.to === 'null' && stdout.to !== 'null';
+    return {
+      isFailureHandled: isFailureHandled || this.runner.handlesFailure || isSilenced,
+      isInBackground: isInBackground || this.runner.isStartingJob,
+    };
+  }
+
   /** Prints an error of the shell itself: `bash: …`, `x.sh: line 3: …`. */
   complain(streams: Streams, message: string, line: number): void {
     const name = this.interactive
@@ -217,7 +229,7 @@ export class Shell {
     writeTo(this.sys, streams.stderr, `${name}: ${place}${message}\n`);
 
     const command = this.currentCommand?.text ?? name;
-    inLaunchContext(this.sys, failureContext(this, streams), () =>
+    inLaunchContext(this.sys, this.failureContext(streams), () =>
       reportRejection(this.sys, command, `${name}: ${place}${message}`),
     );
   }

@@ -1,8 +1,8 @@
 /** What a shell knows about a command beyond its arguments and environment. Children inherit it. It is not traced. */
 
 import { DEFAULT_UMASK } from '../disk/access.ts';
-import type { CommandOutput } from '../records/failed-commands.ts';
 import type { GapOwner } from '../records/gaps.ts';
+import type { CommandOutput } from './command-output.ts';
 
 export interface LaunchContext {
   /** The id of the typed command, or 0. */

@@ -20,33 +20,11 @@ export type CommandFailure = {
   readonly isHandled: boolean;
 };
 
-/** Bounds for runs that go on for days. The first failures explain the later ones, so they are kept. */
+/** A bound for runs that go on for days. The first failures explain the later ones, so they are kept. */
 const MAX_FAILURES = 200;
-const MAX_WRITES = 40;
-const MAX_OUTPUT_LENGTH = 16_384;
 
 /** A shell reports the end by signal N as status 128 + N, and so do programs that catch the signal. */
 const SIGNAL_STATUS = { min: 129, max: 159 };
-
-const utf8 = new TextDecoder();
-
-type Write = string | Uint8Array;
-
-/** The last messages of a command and its descendants, wherever they were redirected. */
-export class CommandOutput {
-  private readonly writes = { stdout: [] as Write[], stderr: [] as Write[] };
-
-  add(stream: 'stdout' | 'stderr', data: Write): void {
-    if (this.writes[stream].push(data) > MAX_WRITES) this.writes[stream].shift();
-  }
-
-  get text(): string {
-    const { stdout, stderr } = this.writes;
-    const decode = (data: Write) =>
-      typeof data === 'string' ? data : utf8.decode(data.subarray(-MAX_OUTPUT_LENGTH));
-    return (stderr.length > 0 ? stderr : stdout).map(decode).join('').slice(-MAX_OUTPUT_LENGTH);
-  }
-}
 
 export class FailedCommands {
   /** `argv` identifies a command, so that a successful retry can withdraw its failures. */
