@@ -41,11 +41,10 @@ export const daemonUser: AdviceDefinition = {
       if (missing.length === 0) continue;
 
       const names = missing.map(([, variable]) => `\`${variable}\``).join(', ');
-      const lines = missing.map(([, variable]) => `\`export ${variable}=root\``).join(', ');
       yield {
         reason: `\`${ENV}\` does not set ${names}, so \`start-dfs.sh\` cannot start ${missing.map(([role]) => role).join(', ')} when run as root`,
         facts: { file: ENV, script: 'start-dfs.sh', ...Object.fromEntries(missing) },
-        fix: `Add ${lines}. This is not needed if you start the daemons individually.`,
+        fix: `Set each to the account that runs its daemon, as in \`export ${missing[0]![1]}=hdfs\`. This is not needed if you start the daemons individually.`,
         at: { host, file: ENV },
       };
     }
