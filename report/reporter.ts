@@ -42,8 +42,8 @@ export interface RunInfo {
   readonly hostsOf?: (scenario: ScenarioRef) => readonly HostRoles[] | undefined;
   /** With `run`: the named clusters in use whose keys replace defaults of the software. */
   readonly tunedClusters?: readonly string[];
-  /** Whether the project has yet to be told about one of them. Asking counts as telling. */
-  readonly isTuningNews?: (cluster: string) => boolean;
+  /** Whether an earlier run in this project has said that they are tuned. */
+  readonly isTuningKnown?: boolean;
   /** With `--why`. */
   readonly findsCauses?: boolean;
   /** Notes about the selection, as sentences. */

@@ -80,9 +80,15 @@ export function reportRejection(sys: System, operation: string, error: string): 
   machine.audit.failedCommands.reject(process, operation, error);
 }
 
-/** A shell calls this when a script reads an exit status, and so takes care of the failure behind it. */
-export function reportStatusRead(sys: System, exitCode: number): void {
-  if (exitCode !== 0) (sys as ProcessSystem).machine.audit.failedCommands.markHandled(exitCode);
+/** The host's record of failed commands, for a shell that tells it which of them a script handles. */
+export function failuresOf(sys: System) {
+  const { machine, process } = sys as ProcessSystem;
+  const { failedCommands } = machine.audit;
+  return {
+    count: failedCommands.count,
+    markHandled: (countBefore: number) => failedCommands.markHandled(process, countBefore),
+    collectJob: (exitCode: number) => failedCommands.collectJob(process, exitCode),
+  };
 }
 
 /** Lets a shell record why a command could not do its job. */

@@ -123,6 +123,8 @@ export interface StepSetting {
 }
 
 export interface OwnSetting extends StepSetting {
+  /** Absent if all hosts with that file have it. */
+  readonly hosts?: readonly string[];
   readonly place: { readonly file: string; readonly line: number };
 }
 

@@ -160,12 +160,16 @@ export function timesOf({ message }: ErrorText, log: readonly LogWarning[]): num
   return [...new Set(log.filter(([, text]) => linesOf(text).some(isSame)).map(([time]) => time))];
 }
 
-export function errorInOutput(output: string, time: number): ErrorText | undefined {
+export function errorInOutput(
+  output: string,
+  time: number,
+  maxLength = MAX_MESSAGE_LENGTH,
+): ErrorText | undefined {
   const lines = linesOf(output.replace(INFO_LINE, ''))
     .filter((line) => ERROR_LINE.test(line))
     .slice(-MAX_OUTPUT_LINES);
   const line = lines.findLast((text) => text.includes('Exception')) ?? lines.at(-1);
-  return line ? { time, message: shortened(line), text: lines.join('\n') } : undefined;
+  return line ? { time, message: shortened(line, maxLength), text: lines.join('\n') } : undefined;
 }
 
 /** The first frame of a stack that is in one of these folders, and not in a package below it. */
@@ -192,7 +196,7 @@ function linesOf(text: string): string[] {
 }
 
 /** Drops the packages of exceptions, and the exceptions that only wrap another. */
-export function shortened(line: string): string {
+export function shortened(line: string, maxLength = MAX_MESSAGE_LENGTH): string {
   const stripped = line
     .replace(EXCEPTION_INTRODUCTION, '')
     .replace(EXCEPTION_PACKAGE, '')
@@ -201,5 +205,5 @@ export function shortened(line: string): string {
 
   // A wrapper may repeat the message of its cause.
   const text = unique(stripped.split('; ')).join('; ');
-  return text.length > MAX_MESSAGE_LENGTH ? `${text.slice(0, MAX_MESSAGE_LENGTH)} …` : text;
+  return text.length > maxLength ? `${text.slice(0, maxLength)} …` : text;
 }

@@ -1,19 +1,25 @@
 /** Finds the failures of the user's commands that no step expected and no script handled. */
 
 import { groupBy, unique } from '../../core/base/util/lists.ts';
+import { SECRET_MASK } from '../../core/base/util/secret-names.ts';
 import type { UnexpectedFailure } from '../../core/result/failure-facts.ts';
 import type { StepResult } from '../../core/result/step.ts';
 import { expectedPhrases } from '../../core/scenario/expected-refusal.ts';
 import type { Step } from '../../core/scenario/model.ts';
 import type { CommandFailure } from '../../core/simulator/host/records/failed-commands.ts';
 import { hostOfLane } from '../../core/simulator/kernel/host-lanes.ts';
-import { messageSignature } from '../../core/timeline/workloads/error-messages.ts';
 import type { FailureContext } from './context.ts';
 import { ownerOf } from './endings.ts';
 import { errorInOutput, shortened } from './error-text.ts';
+import { ABOUT_SECRETS } from './step-input.ts';
 import { printedBy } from './symptoms.ts';
 
 const MAX_FAILURES = 20;
+const MAX_ERROR_LENGTH = 400;
+/** A shorter phrase occurs in an error by chance. */
+const MIN_PHRASE_LENGTH = 5;
+/** The lines of `set -x`. */
+const SHELL_TRACE = /^\++ .*/gm;
 
 interface OwnedFailure extends CommandFailure {
   readonly host: string;
@@ -31,25 +37,27 @@ export function unexpectedFailures(context: FailureContext): UnexpectedFailure[]
   const failures = ownedFailures(context).filter(
     (failure) => !isExpected(failure, results.get(failure.path)),
   );
-  const keyOf = ({ step: { at }, error, command }: OwnedFailure) =>
-    `${at.file}:${at.line} ${messageSignature(error ?? command)}`;
-
-  const recorded = groupBy(failures, keyOf)
+  const unhandled = groupBy(failures, ({ path, error, command }) => `${path} ${error ?? command}`)
     .filter((alike) => !alike.at(-1)!.isHandled)
+    .flatMap((alike) => alike.filter(({ command }) => command === alike[0]!.command));
+
+  const recorded = groupBy(
+    unhandled,
+    ({ step: { at }, command }) => `${at.file}:${at.line} ${command}`,
+  )
     .slice(0, MAX_FAILURES)
     .map((alike) => {
       const { time, path, step, command, exitCode, error, isInBackground } = alike[0]!;
-      const repeats = alike.filter((other) => other.command === command);
       return {
         timeMs: time / 1_000,
-        hosts: unique(repeats.map(({ host }) => host)),
+        hosts: unique(alike.map(({ host }) => host)),
         step: path,
         place: { file: step.at.file, line: step.at.line },
         command,
         ...(exitCode !== null && { exitCode }),
         ...(error !== undefined && { error }),
         isInBackground,
-        count: repeats.length,
+        count: alike.length,
       };
     });
 
@@ -77,6 +85,7 @@ function errorsOfFailedStep(result: StepResult | undefined): UnexpectedFailure[]
       step,
       place: { file, line },
       command: text,
+      exitCode: 0,
       error,
       isInBackground: false,
       count: 1,
@@ -98,7 +107,11 @@ function ownedFailures({
       const path = start && time <= end && ownerOf(start, time, traceIndex, readsInput).path;
       if (!path) return [];
 
-      const error = exitCode === null ? shortened(output.trim().split('\n')[0]!) : errorOf(output);
+      const printed =
+        exitCode === null ? shortened(output.trim().split('\n')[0]!) : errorOf(output);
+      // A script's own message may quote any variable, and was perhaps meant for a log.
+      const isOfScript = exitCode !== null && start.data.program === 'bash';
+      const error = isOfScript && ABOUT_SECRETS.test(printed ?? '') ? SECRET_MASK : printed;
       const host = hostOfLane(cluster.hosts, lane)!.name;
       return { ...failure, host, path, step: stepAt(path)!, error };
     }),
@@ -107,7 +120,7 @@ function ownedFailures({
 }
 
 function errorOf(output: string): string | undefined {
-  return errorInOutput(output, 0)?.message;
+  return errorInOutput(output.replace(SHELL_TRACE, ''), 0, MAX_ERROR_LENGTH)?.message;
 }
 
 /** Whether the step has retried the command, allows its status, or expects its error. */
@@ -124,7 +137,9 @@ function isExpected(failure: OwnedFailure, result: StepResult | undefined): bool
   if (step.verb !== 'run' && step.verb !== 'type') return true;
   if (commands.some(({ exit }) => exit && (exitCode === null || exit === exitCode))) return true;
   return expectedPhrases(step.result).some(
-    (phrase) => phrase.includes('ERROR') || (phrase !== '' && overlap(phrase, output.trim())),
+    (phrase) =>
+      phrase.includes('ERROR') ||
+      (phrase.length >= MIN_PHRASE_LENGTH && overlap(phrase, output.trim())),
   );
 }
 

@@ -193,7 +193,7 @@ function timelineSection(
 
   return {
     ...records,
-    ownSettings: isDefect(draft) ? [] : ownSettings(runner.scenario),
+    ownSettings: isDefect(draft) ? [] : ownSettings(runner.scenario, runner.registry),
     leaderChanges: leaderChanges(context, records.steps),
     ineffectiveActions: isFailedCheck(draft)
       ? ineffectiveActions(runner.steps, hostRecords, relevantPlugins)

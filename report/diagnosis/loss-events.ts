@@ -1,6 +1,6 @@
 /** Finds what the user's roles did between a write and the first read that lacked its value. */
 
-import { groupBy, unique } from '../../core/base/util/lists.ts';
+import { groupBy, unique, uniqueBy } from '../../core/base/util/lists.ts';
 import type { CauseLink } from '../../core/result/failure-facts.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
@@ -16,50 +16,82 @@ const MENTIONS_AT_EACH_END = 2;
 const LEAD_US = 500_000;
 const VALUE_FIELDS = ['value', 'values'];
 
+interface LinkedEvent {
+  readonly record: TraceRecord;
+  readonly link: CauseLink;
+}
+
 /**
  * Oldest first. Events that differ only in numbers are folded into the first, however many there are, since the event
  * that loses a write may well be routine. If the rest do not fit, the acknowledging server goes before its peers, and
  * then the events nearest to the acknowledgement.
  */
 export function eventsOfLoss(write: LostWriteDraft, explainer: Explainer): CauseLink[] {
-  const { traceIndex } = explainer;
-  const { trace, registry } = traceIndex.sources;
-  const isOwn = (record: TraceRecord) =>
-    record.kind === EVENT_KIND.state ||
-    registry.events.get(record.kind)?.plugin === traceIndex.pluginOf(record);
-  const events = trace
-    .filter(({ time }) => time >= write.startUs - LEAD_US && time <= write.missedUs)
-    .filter((record) => explainer.isUsersRole(traceIndex.programOf(record)) && isOwn(record))
-    .map((record) => ({ record, link: explainer.linkTo(record) }));
-
+  const events = eventsAround(write, explainer);
   const mentions = events.filter(({ record }) => hasValue(record, write));
-  const others = events.filter((event) => !hasValue(event.record, write));
-  const folded = groupBy(
-    others,
-    ({ link }) => `${link.host === write.server} ${withoutNumbers(link.sentence)}`,
-  ).map((alike) => ({
-    ...(alike.find(({ record }) => record.time >= write.startUs) ?? alike.at(-1)!),
-    repeats: countRepeats(
-      alike.map(({ link }) => link.sentence),
-      false,
-    ),
-  }));
-
-  const rank = ({ record, link }: (typeof events)[number]) =>
-    2 * Number(traceIndex.importanceOf(record) === 'low') + Number(link.host !== write.server);
-  const distance = ({ record }: (typeof events)[number]) => Math.abs(record.time - write.endUs);
-  const ranked = folded.toSorted((a, b) => rank(a) - rank(b) || distance(a) - distance(b));
   const ends = unique([
     ...mentions.slice(0, MENTIONS_AT_EACH_END),
     ...mentions.slice(-MENTIONS_AT_EACH_END),
   ]);
 
-  return [
-    ...ends.map(({ link }) => link),
-    ...ranked.map(({ link, repeats }) => ({ ...link, ...repeats })),
-  ]
+  const others = events.filter(({ record }) => !hasValue(record, write));
+  const folded = groupBy(others, ({ link }) => `${link.host} ${withoutNumbers(link.sentence)}`).map(
+    (alike) => fold(alike, write),
+  );
+  const isOfPeer = ({ link }: LinkedEvent) => link.host !== write.server;
+  const rank = (event: LinkedEvent) =>
+    2 * Number(explainer.traceIndex.importanceOf(event.record) === 'low') + Number(isOfPeer(event));
+  const distanceUs = ({ record }: LinkedEvent) => Math.abs(record.time - write.endUs);
+  const ranked = folded.sort((a, b) => rank(a) - rank(b) || distanceUs(a) - distanceUs(b));
+  // One peer stands for all that do the same.
+  const distinct = uniqueBy(
+    ranked,
+    (event) => `${isOfPeer(event)} ${withoutNumbers(event.link.sentence)}`,
+  );
+
+  return [...ends, ...distinct]
     .slice(0, MAX_EVENTS)
+    .map(({ link }) => link)
     .sort((a, b) => a.timeMs - b.timeMs);
+}
+
+/** The plugins' own events, and the changes of state that no such event announces. */
+function eventsAround(write: LostWriteDraft, explainer: Explainer): LinkedEvent[] {
+  const { traceIndex } = explainer;
+  const { trace, registry } = traceIndex.sources;
+  const records = trace
+    .filter(({ time }) => time >= write.startUs - LEAD_US && time <= write.missedUs)
+    .filter((record) => explainer.isUsersRole(traceIndex.programOf(record)));
+
+  const isOwn = (record: TraceRecord) =>
+    registry.events.get(record.kind)?.plugin === traceIndex.pluginOf(record);
+  const momentOf = ({ lane, time }: TraceRecord) => `${lane} ${time}`;
+  const announced = new Set(records.filter(isOwn).map(momentOf));
+
+  return records
+    .filter(
+      (record) =>
+        isOwn(record) || (record.kind === EVENT_KIND.state && !announced.has(momentOf(record))),
+    )
+    .map((record) => ({ record, link: explainer.linkTo(record) }));
+}
+
+/** The first since the write, with the number of those from then on, or else the last before it. */
+function fold(alike: readonly LinkedEvent[], { startUs }: LostWriteDraft): LinkedEvent {
+  const since = alike.filter(({ record }) => record.time >= startUs);
+  if (since.length === 0) return alike.at(-1)!;
+
+  const { record, link } = since[0]!;
+  return {
+    record,
+    link: {
+      ...link,
+      ...countRepeats(
+        since.map((event) => event.link.sentence),
+        false,
+      ),
+    },
+  };
 }
 
 /** Values are small numbers, so `term: 7` need not be about the value 7. */

@@ -1,9 +1,12 @@
 /** Explains a check that expected trouble, and found the cluster healthy again. */
 
+import { english } from '../../core/base/errors/message.ts';
 import { uniqueBy } from '../../core/base/util/lists.ts';
+import { hasToken } from '../../core/base/util/tokens.ts';
 import type { DaemonHealth } from '../../core/result/failure.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import type { FailureContext } from './context.ts';
+import { isInForce } from './injected-faults.ts';
 
 const MAX_EVENTS = 3;
 
@@ -13,8 +16,10 @@ export function withRecovery(
   { draft, runner, explainer, hostRecords, conditions, command }: FailureContext,
   chainStart: TraceRecord | undefined,
 ): DaemonHealth {
-  const { traceIndex, end } = hostRecords;
-  const isHealthy = health.broken.length + health.unstarted + conditions.length === 0;
+  const { traceIndex, analyzer, end } = hostRecords;
+  const isHealthy =
+    health.broken.length + health.unstarted + conditions.length === 0 &&
+    !analyzer.faults.some(isInForce);
   const isInTimeline = ({ time }: TraceRecord) => time > runner.startedAt && time <= end;
   const lastChange = [...traceIndex.changes].findLast(isInTimeline);
   if (!isHealthy || draft.kind !== 'expectation' || health.healthy === 0) return health;
@@ -25,7 +30,9 @@ export function withRecovery(
     isInTimeline(record) &&
     traceIndex.isDaemon(record) &&
     (traceIndex.changes.has(record) || traceIndex.importanceOf(record) === 'high');
-  const checked = chainStart ?? lastChange;
+  const isOnCheckedHost = (record: TraceRecord) =>
+    hasToken(english(draft.expected ?? ''), explainer.linkTo(record).host);
+  const checked = chainStart ?? [...traceIndex.changes].findLast(isOnCheckedHost);
   const isAsked = (record: TraceRecord) =>
     command ? command.peers.some((peer) => traceIndex.isEventOf(record, peer)) : record === checked;
   const seen = traceIndex.sources.trace.filter(isAsked);

@@ -172,7 +172,8 @@ export function brokenDaemons({ daemons }: NowSection): readonly BrokenDaemon[] 
   return daemons?.broken ?? [];
 }
 
-/** Whether the report has found something wrong in the user's own files. Symptoms and deadlines are then beside the point. */
-export function hasExplanation({ failedCommands, next, check }: FailureSections): boolean {
-  return next.warning !== undefined || failedCommands.some(({ step }) => step !== check.step);
+/** Whether a daemon or a warning says what is wrong. Timeouts that happen to be pending are then beside the point. */
+export function hasExplanation({ now, next }: FailureSections): boolean {
+  const isBlocked = now.conditions.some(({ subject, isDegraded }) => !subject && !isDegraded);
+  return next.warning !== undefined || isBlocked || brokenDaemons(now).some(({ error }) => error);
 }

@@ -14,7 +14,7 @@ const MAX_CONTENT_LENGTH = 400;
 const MAX_STDIN_LENGTH = 2_000;
 
 const CLIENT_SHELL = /^(\S*\/)?(zkCli\.sh|hbase (shell|zkcli))\b/;
-const ABOUT_SECRETS = /pass|pwd|secret|token|cred|auth|login|digest|(?<!row)key/i;
+export const ABOUT_SECRETS = /pass|pwd|secret|token|cred|auth|login|digest|(?<!row)key/i;
 const IP_ADDRESS = /^\d+(\.\d+){3}$/;
 
 export function inputOf(step: Step | undefined, hosts: readonly HostPlan[]): StepInput | undefined {

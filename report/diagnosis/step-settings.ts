@@ -2,10 +2,13 @@
 
 import { uniqueBy } from '../../core/base/util/lists.ts';
 import { mayBeSecret, SECRET_MASK } from '../../core/base/util/secret-names.ts';
+import { keyCatalogue } from '../../core/plugin/keys/key-catalogue.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
 import type { OwnSetting, StepSetting } from '../../core/result/failure-facts.ts';
 import type { ScenarioModel, Step } from '../../core/scenario/model.ts';
 import { baseName, type RecordedChange } from './changes.ts';
+
+const PLAIN_VALUE = /^(true|false|-?\d{1,5})$/;
 
 /** @param changes what the hosts have recorded of this step */
 export function settingsOf(
@@ -29,15 +32,21 @@ export function settingsOf(
 }
 
 /** The properties that the scenario's own file sets in its cluster. Those of a shared cluster file are less suspect. */
-export function ownSettings({
-  writtenKeys = [],
-  cluster,
-  file: scenarioFile,
-}: ScenarioModel): OwnSetting[] {
-  return writtenKeys.flatMap(({ file, key, place, hosts }) => {
-    const value = cluster.hosts.find(({ name }) => name === hosts[0])?.conf[file]?.keys[key];
-    if (place.file !== scenarioFile || value === undefined) return [];
-    return { file, key, value: masked(key, value), place: { file: place.file, line: place.line } };
+export function ownSettings(scenario: ScenarioModel, registry: Registry): OwnSetting[] {
+  return (scenario.writtenKeys ?? []).flatMap(({ file, key, place, hosts }) => {
+    const readers = scenario.cluster.hosts.filter(({ conf }) => conf[file]);
+    const value = readers.find(({ name }) => name === hosts[0])?.conf[file]?.keys[key];
+    if (place.file !== scenario.file || value === undefined) return [];
+
+    // An unknown property may hold a secret under any name.
+    const isQuotable = keyCatalogue(registry).about({ file, key }).type || PLAIN_VALUE.test(value);
+    return {
+      file,
+      key,
+      value: isQuotable ? masked(key, value) : SECRET_MASK,
+      place: { file: place.file, line: place.line },
+      ...(hosts.length < readers.length && { hosts }),
+    };
   });
 }
 

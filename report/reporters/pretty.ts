@@ -57,7 +57,7 @@ class PrettyReporter extends TextReporter {
     super.onRunStart(info);
     this.print((info.notes ?? []).map((note) => formatNote(note, this.style)));
     for (const name of info.tunedClusters ?? [])
-      if (info.isTuningNews?.(name) !== false || this.options.verbose)
+      if (!info.isTuningKnown || this.options.verbose)
         this.print(formatTuning(name, this.style, this.options.columns));
     this.printSharedHosts(info);
   }

@@ -150,7 +150,13 @@ export function renderHtmlPage(
     ...still.map((xmlElement) => serializeXml(xmlElement).trimEnd()),
     '</main>',
     ...(scripts?.packed ?? []).map(({ id, type, encoding, text }) => {
-      const attributes = { id, type: 'text/plain', 'data-encoding': encoding, 'data-type': type };
+      // Programs find the data by its opening tag, which has no encoding.
+      const attributes = {
+        id,
+        type: 'text/plain',
+        'data-type': type,
+        ...(encoding !== 'base64' && { 'data-encoding': encoding }),
+      };
       return `${openTag('script', attributes)}${text}</script>`;
     }),
     // Only these two sequences can end the element, or keep its end tag from doing so.

@@ -23,6 +23,10 @@ export function describeRuns(invocation: Invocation, { runs, notes, sweepId }: S
   const { flags, settings, uptime, loaded, reporter } = invocation;
   const warnings = unnotedWarnings(loaded.warnings, runs);
   const warned = warningNotes(warnings, loaded.loaded, flags.verbose);
+  const tunedClusters = [
+    ...new Set(runs.flatMap(({ scenario }) => scenario.cluster.tunedBy ?? [])),
+  ];
+  const isNews = (cluster: string) => claimTuningNotice(process.cwd(), cluster);
 
   return {
     mode: 'run',
@@ -35,8 +39,8 @@ export function describeRuns(invocation: Invocation, { runs, notes, sweepId }: S
     executor: runs[0] ? executorOf(runs[0].scenario, settings) : settings.executor,
     scenarios: runs.map(scenarioRef),
     hostsOf: hostFinder(runs),
-    tunedClusters: [...new Set(runs.flatMap(({ scenario }) => scenario.cluster.tunedBy ?? []))],
-    isTuningNews: (cluster) => claimTuningNotice(process.cwd(), cluster),
+    tunedClusters,
+    isTuningKnown: !flags.reporter && tunedClusters.filter(isNews).length === 0,
     notes: [...notes, ...warned.notes],
     isNoted: (caveat) => warned.isNoted(caveat),
     isNotedFor: warned.isNoted,

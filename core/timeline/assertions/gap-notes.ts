@@ -109,14 +109,11 @@ function noteGap(
 
   switch (gap.kind) {
     case 'missing':
-      if (gap.offPath)
-        return add(
-          msg`[gap-off-path] \`${gap.name}\` did not run on ${gap.offPath.host}, because it is not on the PATH`,
-          msg`[gap-off-path-hint] Only a login shell gets the PATH from /etc/profile; a command that \`ssh\`, \`sudo\` or cron starts does not. Write \`${gap.offPath.path}\`, or use \`bash -lc\`.`,
-        );
       return add(
         msg`[gap-missing] \`${gap.name}\` is missing or not executable, so it did not run`,
-        msg`[gap-missing-hint] Check its name, and for a real tool, its \`command\` under \`programs\`. If your hosts lack it too, list it under \`absent-programs\`. Otherwise, \`write\` a script that stands in for it.`,
+        gap.offPath
+          ? msg`[gap-off-path-hint] On ${gap.offPath.host}, it is installed but not on the PATH. A command that \`ssh\` or \`sudo\` starts does not get the PATH of a login. Write \`${gap.offPath.path}\`.`
+          : msg`[gap-missing-hint] Check its name, and for a real tool, its \`command\` under \`programs\`. If your hosts lack it too, list it under \`absent-programs\`. Otherwise, \`write\` a script that stands in for it.`,
       );
     case 'refused':
       return add(

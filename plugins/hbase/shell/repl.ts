@@ -68,7 +68,7 @@ export class Repl {
 
     const [message, ...hints] = error.message.split('\n');
     const text = [`${error.rubyClass} (${message})`, ...hints].join('\n');
-    reportRejection(this.sys, statement.trim(), text);
+    reportRejection(this.sys, statement.trim().replace(/[\s(].*/s, ' …'), text);
     this.write(`Traceback (most recent call last):\n${text}\n`);
   }
 

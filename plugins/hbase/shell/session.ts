@@ -67,7 +67,9 @@ export class ShellSession implements Shell {
       }
 
       failure.record(this.sys);
-      reportRejection(this.sys, `${name} ${args.map(inspect).join(', ')}`.trim(), failure.message);
+      // The later arguments are data, which may be secret.
+      const shown = args.slice(0, 2).map((arg, at) => (at === 0 ? inspect(arg) : '…'));
+      reportRejection(this.sys, `${name} ${shown.join(', ')}`.trim(), failure.message);
       this.console.line(
         `\nERROR: ${failure.message}\n\nFor usage try 'help "${name}"'\n\n${took()}`,
       );

@@ -97,13 +97,11 @@ export function refuseAbsentProgram(
 const SCHEDULERS = ['at', 'batch', 'systemd-run'];
 
 /** Reports a program that was not found. The run notes a scheduler, and any program of a daemon's script. */
-export function reportMissingProgram(sys: System, name: string, installedAt?: string): void {
+export function reportMissingProgram(sys: System, name: string): void {
   const code = SCHEDULERS.includes(name.split('/').at(-1)!)
     ? 'check/job-not-scheduled'
     : 'check/script-incomplete';
-  const notFound = name.replace(/^(\/usr)?\/bin\//, '');
-  const place = installedAt && { installedAt, host: sys.host.name };
-  sys.reportMistake({ code, facts: { name, notFound, ...place } });
+  sys.reportMistake({ code, facts: { name, notFound: name.replace(/^(\/usr)?\/bin\//, '') } });
 }
 
 /** If a write to `path` would be a request to the kernel, records its refusal and returns the message. */

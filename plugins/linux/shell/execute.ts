@@ -11,7 +11,7 @@ import {
 import { NotModelled, refuseAbsentProgram, reportMissingProgram } from '../lib/errors.ts';
 import { baseName, resolvePath } from '../lib/paths.ts';
 import { childStreams } from './child-streams.ts';
-import { installedPathOf, lookUpCommand, spawnScript } from './lookup.ts';
+import { lookUpCommand, spawnScript } from './lookup.ts';
 import { withOverwrittenNames } from './overwrites.ts';
 import { noteSecurePath } from './secure-path.ts';
 import type { Shell } from './shell.ts';
@@ -34,8 +34,7 @@ export function launch(
   if (found.found !== 'file') {
     const isMissing = found.found === 'nothing';
     const refused = isMissing ? refuseAbsentProgram(sys, word, args) : undefined;
-    if (isMissing && refused === undefined)
-      reportMissingProgram(sys, word, installedPathOf(sys, word));
+    if (isMissing && refused === undefined) reportMissingProgram(sys, word);
     if (isMissing) recordLack(sys.disk, 'program', word);
     else reportGap(sys, { kind: 'missing', name: word });
 

@@ -5,6 +5,7 @@ import { pastLimit } from '../../../core/plugin/index.ts';
 import {
   createDescriptorFile,
   endUnusedPipe,
+  failuresOf,
   isPipeOverfull,
   reportSimplification,
 } from '../../../core/plugin/internal.ts';
@@ -47,9 +48,9 @@ export function newShell(sys: System): Shell {
 
 class Interpreter implements Runner {
   isStartingJob = false;
-  /** For each condition around the current command: whether anything runs if it fails. */
-  private readonly conditions: boolean[] = [];
-  private negations = 0;
+  /** The number of the host's failed commands before the last pipeline that has ended. */
+  private failuresBefore = 0;
+  private conditions = 0;
   private depth = 0;
   /** While a trap runs: the frames in which it began. */
   private trapFrames: Shell['frames'] | undefined;
@@ -81,19 +82,24 @@ class Interpreter implements Runner {
   }
 
   get isInCondition(): boolean {
-    return this.conditions.length > 0 || this.shell.isCondition;
+    return this.conditions > 0 || this.shell.isCondition;
   }
 
-  get handlesFailure(): boolean {
-    return this.conditions.includes(true) || this.negations > 0;
+  /** A script that reads a status takes care of the failures behind it. A trap only reports them. */
+  private onStatusRead(): void {
+    const hasFailed = this.shell.status !== 0 || this.shell.pipeStatus.some((code) => code !== 0);
+    if (hasFailed && !this.trapFrames) failuresOf(this.shell.sys).markHandled(this.failuresBefore);
   }
 
-  async runCondition(run: () => Promise<number>, handlesFailure = true): Promise<number> {
-    this.conditions.push(handlesFailure);
+  /** @param hasFallback false for `a && b`, where nothing runs if `a` fails */
+  async runCondition(run: () => Promise<number>, hasFallback = true): Promise<number> {
+    this.conditions += 1;
     try {
-      return await run();
+      const status = await run();
+      if (hasFallback && status !== 0) this.onStatusRead();
+      return status;
     } finally {
-      this.conditions.pop();
+      this.conditions -= 1;
     }
   }
 
@@ -172,14 +178,16 @@ class Interpreter implements Runner {
     if (pipeline.timed) noteBashism(this.shell, '`time`');
     const isSingle = pipeline.commands.length === 1 && last !== undefined;
     const outerFiles = this.outputFiles.length;
+    const failures = failuresOf(this.shell.sys);
     let status: number;
-    this.negations += Number(pipeline.negated);
     try {
       status = await (isSingle ? this.runCommand(last, streams) : this.runPiped(pipeline, streams));
     } finally {
-      this.negations -= Number(pipeline.negated);
       for (const file of this.outputFiles.splice(outerFiles)) file.remove();
     }
+
+    this.failuresBefore = failures.count;
+    if (pipeline.negated && status !== 0) failures.markHandled(failures.count);
 
     if (isSingle && this.hasOwnStatus(pipeline)) this.shell.pipeStatus = [status];
     if (formatElapsed) writeTo(this.shell.sys, streams.stderr, formatElapsed());
@@ -446,6 +454,7 @@ class Interpreter implements Runner {
   }
 
   specialVariable(name: string): string | readonly string[] | undefined {
+    if (name === '?' || name === 'PIPESTATUS') this.onStatusRead();
     return specialVariable(this.shell, name);
   }
 

@@ -1,11 +1,6 @@
 /** Finds the command that a word names, as bash does before it starts anything. */
 
-import {
-  type Child,
-  type SpawnOptions,
-  type System,
-  SystemError,
-} from '../../../core/plugin/index.ts';
+import type { Child, SpawnOptions, System } from '../../../core/plugin/index.ts';
 import { reportSimplification } from '../../../core/plugin/internal.ts';
 import { hasPermission } from '../lib/accounts.ts';
 import { resolvePath } from '../lib/paths.ts';
@@ -35,25 +30,6 @@ export function lookUpCommand(sys: System, word: string, search: string | undefi
     denied ||= result.found === 'not executable';
   }
   return { found: denied ? 'not executable' : 'nothing' };
-}
-
-const INSTALL_DIRECTORIES = ['/root', '/opt', '/usr/local'];
-
-/** Finds a command in the software that is unpacked in the usual places, which only a login shell has on its PATH. */
-export function installedPathOf(sys: System, word: string): string | undefined {
-  if (word === '' || word.includes('/')) return undefined;
-
-  const homes = INSTALL_DIRECTORIES.flatMap((parent) => {
-    try {
-      return sys.disk.list(parent).map((name) => `${parent}/${name}`);
-    } catch (error) {
-      if (error instanceof SystemError) return [];
-      throw error;
-    }
-  });
-  return homes
-    .flatMap((home) => [`${home}/bin/${word}`, `${home}/sbin/${word}`])
-    .find((path) => inspect(sys, path).found === 'file');
 }
 
 /**

@@ -56,8 +56,6 @@ export interface Runner extends VariableOwner {
   readonly endsOnFailure: boolean;
   /** Whether the exit status of the current command decides what happens next. */
   readonly isInCondition: boolean;
-  /** Whether the script has a branch for the failure of the current command. */
-  readonly handlesFailure: boolean;
   readonly isStartingJob: boolean;
   /** @throws ExitShell, LoopJump, ReturnFromSource, Interrupted */
   runScript(script: Script, streams: Streams): Promise<number>;
@@ -207,15 +205,14 @@ export class Shell {
     return this.common.history;
   }
 
-  /** Says whether a failure at this point is news. Silencing only a command's errors shows that they are expected. */
+  /** What a report must know about a failure at this point. */
   failureContext({ stdout, stderr }: Streams): {
-    isFailureHandled: boolean;
+    areErrorsSilenced: boolean;
     isInBackground: boolean;
   } {
-    const { isFailureHandled, isInBackground } = launchContextOf(this.sys);
-    const isSilenced = stderr.to === 'null' && stdout.to !== 'null';
+    const { areErrorsSilenced, isInBackground } = launchContextOf(this.sys);
     return {
-      isFailureHandled: isFailureHandled || this.runner.handlesFailure || isSilenced,
+      areErrorsSilenced: areErrorsSilenced || (stderr.to === 'null' && stdout.to !== 'null'),
       isInBackground: isInBackground || this.runner.isStartingJob,
     };
   }

@@ -5,9 +5,9 @@
 
 import type { Child } from '../../../core/plugin/index.ts';
 import {
+  failuresOf,
   reportGap,
   reportSimplification,
-  reportStatusRead,
   watchCommand,
 } from '../../../core/plugin/internal.ts';
 import { NotModelled, strerror } from '../lib/errors.ts';
@@ -285,7 +285,7 @@ async function runBuiltin(
       },
     });
     if (status !== 0) noteFailedBuiltin(shell, name);
-    if (name === 'wait' && shell.runner.handlesFailure) reportStatusRead(shell.sys, status);
+    if (status !== 0 && name === 'wait') failuresOf(shell.sys).collectJob(status);
     return status;
   } catch (error) {
     if (error instanceof Refusal) throw error;

@@ -1,6 +1,6 @@
 /** The variables and parameters that show the state of the shell. */
 
-import { reportSimplification, reportStatusRead } from '../../../core/plugin/internal.ts';
+import { reportSimplification } from '../../../core/plugin/internal.ts';
 import { statOf } from '../lib/files.ts';
 import { resolvePath } from '../lib/paths.ts';
 import type { Command } from './ast.ts';
@@ -14,10 +14,7 @@ type Value = string | readonly string[] | undefined;
 const MACHINE = 'x86_64-pc-linux-gnu';
 
 const STATE: Readonly<Record<string, (shell: Shell) => Value>> = {
-  '?': ({ sys, status }) => {
-    reportStatusRead(sys, status);
-    return String(status);
-  },
+  '?': ({ status }) => String(status),
   $: ({ shellPid }) => String(shellPid),
   '!': ({ lastBackgroundPid }) => lastBackgroundPid?.toString(),
   '-': optionLetters,

@@ -3,11 +3,7 @@
  * Most errors leave the exit code at 0, and a command with too few arguments does nothing.
  */
 
-import {
-  keeperExceptionClass,
-  reportRejection,
-  reportUsageError,
-} from '../../../core/plugin/internal.ts';
+import { keeperExceptionClass, reportUsageError } from '../../../core/plugin/internal.ts';
 import {
   JavaException,
   parseCommandLine,
@@ -21,6 +17,7 @@ import type { CliCommand, CliContext } from './command.ts';
 import { SESSION_COMMANDS } from './commands.ts';
 import { delquota, listquota, setquota } from './quota-commands.ts';
 import { getAcl } from './read-commands.ts';
+import { reportRejectedCommand } from './rejections.ts';
 import { printStat } from './stat-printer.ts';
 import { listSubTree } from './tree-walk.ts';
 import { noteUnreadZnode } from './unread-znodes.ts';
@@ -179,7 +176,7 @@ export async function runPositional(
     await command.run(context, args);
   } catch (error) {
     const text = errorText(error);
-    reportRejection(sys, [name, ...args].join(' '), text);
+    reportRejectedCommand(sys, [name, ...args], text);
     err.write(`${text}\n`);
   }
 }

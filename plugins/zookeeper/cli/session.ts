@@ -11,7 +11,6 @@ import {
   assumeBackport,
   BEHAVIOURS,
   noteDifference,
-  reportRejection,
   reportUsageError,
   UNMODELLED_DIFFERENCES,
 } from '../../../core/plugin/internal.ts';
@@ -33,6 +32,7 @@ import { CliError, toCliError } from './cli-error.ts';
 import type { CliCommand, CliContext } from './command.ts';
 import { CLI_COMMANDS, helpText, SESSION_COMMANDS } from './commands.ts';
 import { positionalCommand, runPositional } from './positional-commands.ts';
+import { reportRejectedCommand } from './rejections.ts';
 import { cliCommandsOf, hasHardQuotas, laterSyntaxIn } from './releases.ts';
 import { splitCliLine } from './words.ts';
 
@@ -125,7 +125,7 @@ export class CliSession {
     } catch (error) {
       const shown = toCliError(error);
       if (!(shown instanceof CliError)) throw error;
-      reportRejection(this.sys, words.join(' '), shown.message);
+      reportRejectedCommand(this.sys, words, shown.message);
       if (isPositional) this.sys.print(shown.message);
       else this.exitCode = this.sys.fail(shown.exitCode, shown.message);
     }

@@ -4,6 +4,7 @@ import { msg, type Text } from '../../../core/base/errors/message.ts';
 import { compact } from '../../../core/base/util/lists.ts';
 import type { ClusterWarning } from '../../../core/result/failure.ts';
 import {
+  brokenDaemons,
   type CheckSection,
   type FailureSections,
   hasExplanation,
@@ -18,28 +19,35 @@ type LongerRun = NonNullable<NextSection['longerRun']>;
 const MIN_TIMEOUT_MS = 1_000;
 
 export function adviceFacts(sections: FailureSections): ReportFact[] {
-  const { next, check } = sections;
-  const { warning, fix, longerRun } = next;
+  const { warning, fix, longerRun } = sections.next;
 
   return compact<ReportFact>([
     warning && warningFact(warning),
     fix !== undefined && { kind: 'fix', text: fix },
-    longerRun && isTelling(longerRun, sections) && longerRunFact(longerRun, check),
+    longerRun && deadlineFact(longerRun, sections),
     longerRun && awaitedTimeoutFact(longerRun),
   ]);
 }
 
-/** That more time does not help is news only if the step has a deadline, and the longer run has outlasted all timeouts. */
-function isTelling(
-  { heldAfterMs, hadLimit, limitMs }: LongerRun,
-  sections: FailureSections,
-): boolean {
-  if (heldAfterMs !== undefined) return true;
+/** Says how more time would change the result. That it would not is news only if something could still have recovered. */
+function deadlineFact(longerRun: LongerRun, sections: FailureSections): ReportFact | undefined {
+  const { check, now, failedCommands } = sections;
+  if (longerRun.heldAfterMs !== undefined) return longerRunFact(longerRun, check);
 
-  const { check, now } = sections;
-  const extraMs = limitMs - (check.atMs - (check.looks?.firstMs ?? check.atMs));
-  const coversTimeouts = now.pendingTimeouts.every(({ remainingMs }) => remainingMs < extraMs);
-  return hadLimit && coversTimeouts && !hasExplanation(sections) && !now.daemons?.unstarted;
+  const mayRecover = now.pendingTimeouts.length > 0 || brokenDaemons(now).length > 0;
+  const hasOtherCause =
+    hasExplanation(sections) || failedCommands.length > 0 || now.daemons?.unstarted;
+  if (!longerRun.hadLimit || !mayRecover || hasOtherCause) return undefined;
+
+  const extraMs = longerRun.limitMs - (check.atMs - (check.looks?.firstMs ?? check.atMs));
+  const distant = now.pendingTimeouts.find(({ remainingMs }) => remainingMs >= extraMs);
+  if (!distant) return longerRunFact(longerRun, check);
+
+  const rest = duration(Math.ceil(distant.remainingMs / 1_000) * 1_000);
+  return {
+    kind: 'later',
+    text: msg`[report-later-distant] the deadline may be too short: the pending timeout can take up to ${rest} more`,
+  };
 }
 
 function warningFact({ message, hint, at }: ClusterWarning): ReportFact {

@@ -2,7 +2,7 @@
 
 import { concat, msg } from '../../../core/base/errors/message.ts';
 import type { UnexpectedFailure } from '../../../core/result/failure-facts.ts';
-import type { FailureSections } from '../../diagnosis/sections.ts';
+import { brokenDaemons, type FailureSections } from '../../diagnosis/sections.ts';
 import { truncate } from '../../text/width.ts';
 import type { ReportFact } from './fact.ts';
 import { joinNotes, quotes, roleOn } from './wording.ts';
@@ -12,17 +12,31 @@ const MAX_COMMAND_LENGTH = 60;
 /** An error is stored without the packages of its exceptions, so only its end is as it was printed. */
 const ERROR_END_LENGTH = 30;
 
-export function commandFacts({ failedCommands, check }: FailureSections): ReportFact[] {
-  const { actual = '' } = check;
-  const isShownByCheck = ({ step, error }: UnexpectedFailure) =>
-    step === check.step &&
-    (error === undefined ||
-      quotes(actual, error) ||
-      actual.includes(error.slice(-ERROR_END_LENGTH)));
+export function commandFacts(sections: FailureSections): ReportFact[] {
+  const { failedCommands, check } = sections;
   // The screen has only the last error of the failed step's output.
-  const lastShown = failedCommands.findLast(isShownByCheck);
+  const last = failedCommands.findLast(({ step }) => step === check.step);
 
-  return failedCommands.filter((failure) => failure !== lastShown).map(commandFact);
+  return failedCommands
+    .filter((failure) => failure !== last || !isShownElsewhere(failure, sections))
+    .map(commandFact);
+}
+
+/** Whether the check's output has the error, or a daemon that the command tried to start has a better one. */
+function isShownElsewhere(
+  { error, hosts }: UnexpectedFailure,
+  { check, now }: FailureSections,
+): boolean {
+  const { actual = '' } = check;
+  if (
+    error === undefined ||
+    quotes(actual, error) ||
+    actual.includes(error.slice(-ERROR_END_LENGTH))
+  )
+    return true;
+  return brokenDaemons(now).some(
+    (daemon) => daemon.error && daemon.ending && hosts.includes(daemon.host),
+  );
 }
 
 function commandFact(failure: UnexpectedFailure): ReportFact {

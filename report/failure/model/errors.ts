@@ -22,6 +22,7 @@ import { blocksDaemon } from './now.ts';
 import { duration, eventFact, quotes, roleOn } from './wording.ts';
 
 const MAX_PATH_LENGTH = 40;
+const MAX_ERROR_AGE_MS = 120_000;
 /**
  * ZooKeeper errors that often just tell whether a znode exists. They are only details for a built-in program, which
  * reports its own error if the result is a problem.
@@ -90,20 +91,18 @@ function programErrorFacts(sections: FailureSections, mentioned: MentionedErrors
   });
 }
 
-/** Whether a warning about the cluster explains why the daemon is stuck, or a command had failed before this error. */
-function isSymptom(
-  { host, process, timeMs, times = 1 }: CauseLink,
-  sections: FailureSections,
-): boolean {
-  const { now, next, failedCommands, check } = sections;
+/** Whether a warning explains why the daemon is stuck, or the error is long past and an edit has not taken effect. */
+function isSymptom({ host, process, timeMs }: CauseLink, sections: FailureSections): boolean {
+  const { now, next, check, timeline } = sections;
   const isStuck = now.conditions.some(
     (condition) => condition.host === host && condition.role === process,
   );
-  if (next.warning && isStuck) return true;
+  const hasUnreadFile = timeline.steps.some(({ effects }) =>
+    effects.some(({ kind }) => kind === 'unread'),
+  );
 
   return (
-    times === 1 &&
-    failedCommands.some((failure) => failure.step !== check.step && failure.timeMs < timeMs)
+    Boolean(next.warning && isStuck) || (hasUnreadFile && timeMs < check.atMs - MAX_ERROR_AGE_MS)
   );
 }
 

@@ -42,15 +42,18 @@ export function nowFacts(
   ];
   const factsAtEnd = compact([
     ...now.addressMismatches.map(addressFact),
-    unstartedFact(now),
-    ...problems,
+    // A daemon that has failed may be why the others were never started.
+    ...(broken.some(({ error }) => error)
+      ? [...problems, unstartedFact(now)]
+      : [unstartedFact(now), ...problems]),
     ...driftFacts(now.drift),
     ...pendingFacts(now).map((fact) => (hasExplanation(sections) ? asDetail(fact) : fact)),
   ]);
 
   return compact([
     ...factsAtEnd.map((fact) => ({ ...fact, atMs: now.atMs })),
-    failedCommands.length === 0 && recoveryFact(now),
+    failedCommands.length + now.awaits.length === 0 && recoveryFact(now),
+    survivorsFact(sections),
     ...now.awaits.map((wait) => awaitFact(wait, calls[0])),
     ...memberFacts(members),
     stateFact(now),
@@ -165,19 +168,39 @@ function unstartedFact({ daemons }: NowSection): ReportFact | undefined {
   return { kind: 'daemon', text: msg`[report-unstarted] never started: ${list}` };
 }
 
+/** A list of the daemons that are down suggests an outage, unless it says that the others have carried on. */
+function survivorsFact({ now, check, failedCommands }: FailureSections): ReportFact | undefined {
+  const { broken = [], healthy = 0 } = now.daemons ?? {};
+  const hasOtherNews =
+    now.conditions.length +
+      now.pendingTimeouts.length +
+      failedCommands.length +
+      check.violations.length >
+    0;
+  const areOnlyDown =
+    broken.length > 0 && broken.every((daemon) => isDown(daemon) && !daemon.error);
+  if (check.kind !== 'expectation' || hasOtherNews || !areOnlyDown || healthy === 0)
+    return undefined;
+
+  return {
+    kind: 'event',
+    text: msg`[report-survivors] the other daemons (${healthy}) report no problem`,
+  };
+}
+
 function recoveryFact({ daemons }: NowSection): ReportFact | undefined {
   if (!daemons?.recovery) return undefined;
 
   if (daemons.recovery.length === 0)
     return {
       kind: 'daemon',
-      text: msg`[report-undisturbed] every daemon works, and none has changed its state`,
+      text: msg`[report-undisturbed] no daemon is down, and none has changed its state`,
     };
 
   const effects = daemons.recovery.map((link) => eventFact(link));
   return {
     kind: 'event',
-    text: msg`[report-recovered] every daemon works, after these changes:`,
+    text: msg`[report-recovered] no daemon is down; the last changes were:`,
     effects,
   };
 }

@@ -1,6 +1,13 @@
 /** Words a step of a failure's timeline: its hosts, what it did, and when it ended or was repeated. */
 
-import { concat, messageAt, msg, type Text, term } from '../../../core/base/errors/message.ts';
+import {
+  concat,
+  joinTexts,
+  messageAt,
+  msg,
+  type Text,
+  term,
+} from '../../../core/base/errors/message.ts';
 import { compact, groupBy, unique } from '../../../core/base/util/lists.ts';
 import type { StepSetting } from '../../../core/result/failure-facts.ts';
 import type { FailureSections } from '../../diagnosis/sections.ts';
@@ -77,9 +84,12 @@ export function ownSettingFacts({
   timeline: { ownSettings },
   next,
 }: FailureSections): ReportFact[] {
-  return groupBy(ownSettings, ({ file }) => file).map((settings) => ({
+  return groupBy(ownSettings, ({ file, hosts }) => `${file} ${hosts}`).map((settings) => ({
     kind: 'step',
-    text: `conf: ${formatSettings(settings)}`,
+    text: joinTexts(
+      compact([roleOn('', settings[0]!.hosts ?? []), `conf: ${formatSettings(settings)}`]),
+      ': ',
+    ),
     place: settings[0]!.place,
     isDetail: ownSettings.length > MAX_OWN_SETTINGS || next.warning !== undefined,
   }));

@@ -5,7 +5,13 @@ import type { CauseLink, StepEffect } from '../../../core/result/failure-facts.t
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import { brokenDaemons, endsAtCause, type FailureSections } from '../../diagnosis/sections.ts';
 import { blocksDaemon } from './now.ts';
-import { type EffectGroup, type EventEntry, isStep, type StepEntry } from './timeline-layout.ts';
+import {
+  type EffectGroup,
+  type EventEntry,
+  isSameStep,
+  isStep,
+  type StepEntry,
+} from './timeline-layout.ts';
 import { eventOf, longestTimeout, quotes } from './wording.ts';
 
 /** Events that only change a state. The `now` section shows the resulting states. */
@@ -35,7 +41,9 @@ export function isEffectShown(
   if (isQuotedEdit || znodeDeletion) return true;
   if (OBVIOUS_EFFECTS.includes(effect.kind)) return false;
   // The exit of a daemon is part of a fault's story, which `now` does not tell.
-  if (isShownWithDaemon(effect, sections) && !entry.step.isInForce) return false;
+  const isCause =
+    endsAtCause(sections.cause) && isSameStep(entry.step, sections.cause.chain.at(-1)!);
+  if (isShownWithDaemon(effect, sections) && !isCause) return false;
   if (effect.kind === 'edited' && isEditInStep(effect, entry)) return false;
 
   return entry.step.effects?.find(({ kind }) => kind === effect.kind) === effect;

@@ -49,6 +49,8 @@ export function planSecondRun(
   if (step.verb === 'run' && step.result.took) return undefined;
 
   const hadLimit = step.within !== undefined;
+  // A command that should have failed may well do so when it is repeated, as a `create` does.
+  if (step.verb === 'run' && !hadLimit && step.result.exit === 'nonzero') return undefined;
   // A command that hung has already waited longer than the replay would.
   const hasHung = () =>
     failed.commands.some(({ exit, endMs }) => exit === undefined && endMs === 0);

@@ -159,7 +159,7 @@ eventually: { measure: ${system}.${measure}, is: at most 5s }`);
 test.each([
   [
     'host: m1, run: hdfs dfsadmin -report | grep Dead, within: 5s',
-    /is pending: .*630 s[\s\S]*next .*not have passed within 125 s/,
+    /is pending: .*630 s(?![\s\S]*not have passed)/,
   ],
   ['expect: { datanode: m2, is: dead }, within: 515s', /next .*passed after 6\d\d\b/],
   ['expect: { datanode: m2, is: dead }, within: 5s', /dfs.namenode.heartbeat.recheck-interval/],

@@ -66,7 +66,7 @@ function shownIn(page: string): [string, string][] {
 
 test('the docs page about failures matches the real output', async () => {
   const shown = shownIn(readFileSync('docs/reading-a-failure.md', 'utf8'));
-  expect(shown).toHaveLength(3);
+  expect(shown).toHaveLength(4);
   for (const [name, text] of shown)
     expect(Object.values(await drawn(`${name}.yaml`))).toContain(text);
 });

@@ -192,7 +192,7 @@ test('a distant timeout is named, but not waited for', async () => {
     'expect: { datanode: w, is: dead }, within: 1s',
   );
   expect(screen).toMatch(
-    /is pending: .*630 s.*recheck-interval[\s\S]*next .*not have passed within 121 s/,
+    /is pending: .*630 s.*recheck-interval[\s\S]*next .*deadline may be too short/,
   );
 });
 

@@ -10,6 +10,7 @@ import { EVENT_KIND } from '../kinds.ts';
 import { type AddressChange, HOSTS_FILE, updateHostsFile } from '../network/address-change.ts';
 import { mirrorDiskCommand } from '../outside/real-disk.ts';
 import { mirrorNetworkCommand } from '../outside/real-network.ts';
+import { findInstalled } from '../process/executables.ts';
 import type { Process } from '../process/process.ts';
 import { mergeStartChanges } from '../process/start-changes.ts';
 import { type Caveat, describeCaveat, qualifiersOf } from '../records/caveat.ts';
@@ -138,9 +139,12 @@ export class HostControl {
   }
 
   recordMistake(process: Process, mistake: Mistake): void {
-    const { name = '', notFound, installedAt: path, host = '' } = mistake.facts;
-    if (mistake.code === SCRIPT_INCOMPLETE && notFound !== undefined)
-      this.recordGap(process, { kind: 'missing', name, ...(path && { offPath: { host, path } }) });
+    if (mistake.code === SCRIPT_INCOMPLETE && mistake.facts.notFound !== undefined) {
+      const name = mistake.facts.name!;
+      const path = findInstalled(this.machine.disk, name);
+      const offPath = path && { offPath: { host: this.machine.options.self.name, path } };
+      this.recordGap(process, { kind: 'missing', name, ...offPath });
+    }
     if (this.isAboutRemovedCommand(process, mistake)) return;
 
     if (mistake.code === SCRIPT_INCOMPLETE) process.missing?.add(mistake.facts.name!);

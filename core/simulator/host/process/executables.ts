@@ -21,3 +21,15 @@ export function findExecutable(
   if (runnable !== undefined) return runnable;
   throw new SystemError(existing.length > 0 ? 'EACCES' : 'ENOENT', name);
 }
+
+const INSTALL_DIRECTORIES = ['/root', '/opt', '/usr/local'];
+
+/** Finds a command in the software that is unpacked in the usual places, which only a login shell has on its PATH. */
+export function findInstalled(disk: DiskDevice, name: string): string | undefined {
+  if (name.includes('/')) return undefined;
+
+  return INSTALL_DIRECTORIES.filter((parent) => disk.hasEntries(parent))
+    .flatMap((parent) => disk.list(parent).map((home) => `${parent}/${home}`))
+    .flatMap((home) => [`${home}/bin/${name}`, `${home}/sbin/${name}`])
+    .find((path) => disk.fileAt(path) && disk.stat(path).executable);
+}

@@ -17,8 +17,8 @@ export interface LaunchContext {
   readonly hasDirectory: boolean;
   /** Whether `!`, `if`, `while`, `until`, `&&` or `||` tests the exit status of the command or of an ancestor. */
   readonly isStatusTested: boolean;
-  /** Like `isStatusTested`, but not for `&&`, which only skips the rest after a failure. */
-  readonly isFailureHandled?: boolean;
+  /** Whether only the errors of the command or of an ancestor go to /dev/null, which shows that they are expected. */
+  readonly areErrorsSilenced?: boolean;
   /** Whether the command or an ancestor was started with `&`. */
   readonly isInBackground?: boolean;
   /** Collects the messages of the nearest command that a shell has started. */

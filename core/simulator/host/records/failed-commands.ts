@@ -1,6 +1,10 @@
 /**
  * The commands of a step that failed, and the operations that a tool rejected. The step may pass all the same: the command
  * ran in the background or in the middle of a script, or the tool exits with 0 in any case, as `hbase shell` does.
+ *
+ * A script handles a failure by testing a status that is not 0. So `main || exit 1` handles what has failed in `main`
+ * only if `main` itself fails. To tell which failures lie behind a status, they are numbered, and the shell notes the
+ * count before each command.
  */
 
 import type { Lane } from '../../kernel/lane.ts';
@@ -16,19 +20,27 @@ export type CommandFailure = {
   /** The end of what it has printed about the failure. */
   readonly output: string;
   readonly isInBackground: boolean;
-  /** Whether the script has tested its status. */
   readonly isHandled: boolean;
 };
 
-/** A bound for runs that go on for days. The first failures explain the later ones, so they are kept. */
+interface Entry {
+  failure: CommandFailure;
+  number: number;
+  /** Identifies the command line and the job, since others may fail at the same time. */
+  flow: string;
+  /** Set once the process has failed, so that a successful retry can withdraw the entry. */
+  argv?: string;
+}
+
+/** A bound for runs that go on for days. The first half and the last are kept. */
 const MAX_FAILURES = 200;
 
 /** A shell reports the end by signal N as status 128 + N, and so do programs that catch the signal. */
 const SIGNAL_STATUS = { min: 129, max: 159 };
 
 export class FailedCommands {
-  /** `argv` identifies a command, so that a successful retry can withdraw its failures. */
-  private entries: { failure: CommandFailure; readonly argv?: string | undefined }[] = [];
+  count = 0;
+  private entries: Entry[] = [];
 
   constructor(private readonly lane: Lane) {}
 
@@ -37,13 +49,15 @@ export class FailedCommands {
     if (!isOfStep(process)) return;
 
     const { output, isInBackground } = process.launchContext;
-    const argv = process.argv.join(' ');
+    const [argv, flow, countAtStart] = [process.argv.join(' '), flowOf(process), this.count];
     process.onExit.push(({ code }) => {
-      if (code === 0) this.entries = this.entries.filter((entry) => entry.argv !== argv);
+      if (code === 0)
+        this.entries = this.entries.filter((entry) => entry.argv !== argv || entry.flow !== flow);
       if (code === 0 || (code >= SIGNAL_STATUS.min && code <= SIGNAL_STATUS.max)) return;
 
       const text = output?.text ?? '';
-      if (text.trim() !== '' || isInBackground) this.add(process, command, code, text, argv);
+      if (text.trim() !== '' || isInBackground) this.add(process, command, code, text);
+      for (const entry of this.since(countAtStart, flow)) entry.argv ??= argv;
     });
   }
 
@@ -51,39 +65,47 @@ export class FailedCommands {
     if (isOfStep(process)) this.add(process, command, null, error);
   }
 
-  /** A script has read this exit status, of the command that has just ended or of a job that it has waited for. */
-  markHandled(exitCode: number): void {
+  markHandled(shell: Process, countBefore: number): void {
+    for (const entry of this.since(countBefore, flowOf(shell)))
+      entry.failure = { ...entry.failure, isHandled: true };
+  }
+
+  /** `wait` has returned this status, so the failure of a job now counts as that of the shell's current command. */
+  collectJob(shell: Process, exitCode: number): void {
     const entry = this.entries.findLast(
-      ({ failure }) =>
-        failure.time === this.lane.now || (failure.isInBackground && failure.exitCode === exitCode),
+      ({ failure }) => failure.isInBackground && failure.exitCode === exitCode,
     );
-    if (entry) entry.failure = { ...entry.failure, isHandled: true };
+    if (entry) Object.assign(entry, { number: this.count++, flow: flowOf(shell) });
   }
 
   get records(): CommandFailure[] {
     return this.entries.map(({ failure }) => failure);
   }
 
-  private add(
-    { pid, launchContext }: Process,
-    command: string,
-    exitCode: number | null,
-    output: string,
-    argv?: string,
-  ): void {
-    if (this.entries.length === MAX_FAILURES) {
-      const handledAt = this.entries.findIndex(({ failure }) => failure.isHandled);
-      if (handledAt < 0) return;
-      this.entries.splice(handledAt, 1);
-    }
-
-    const { isInBackground = false, isFailureHandled: isHandled = false } = launchContext;
-    const time = this.lane.now;
-    this.entries.push({
-      failure: { time, pid, command, exitCode, output, isInBackground, isHandled },
-      argv,
-    });
+  private since(count: number, flow: string): Entry[] {
+    return this.entries.filter((entry) => entry.number >= count && entry.flow === flow);
   }
+
+  private add(process: Process, command: string, exitCode: number | null, output: string): void {
+    const { pid, launchContext } = process;
+    const { isInBackground = false, areErrorsSilenced: isHandled = false } = launchContext;
+    const failure = {
+      time: this.lane.now,
+      pid,
+      command,
+      exitCode,
+      output,
+      isInBackground,
+      isHandled,
+    };
+
+    if (this.entries.length === MAX_FAILURES) this.entries.splice(MAX_FAILURES / 2, 1);
+    this.entries.push({ failure, number: this.count++, flow: flowOf(process) });
+  }
+}
+
+function flowOf({ launchContext: { gapOwner, command, isInBackground = false } }: Process): string {
+  return `${gapOwner && 'terminal' in gapOwner ? gapOwner.terminal : ''} ${command} ${isInBackground}`;
 }
 
 /** Whether a step can have started the process: in a terminal, or through ssh. */

@@ -737,12 +737,14 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'report-drift-empty': '{1} 上为空',
   'report-drift-changed': '{1} 上已修改',
   'report-drift-unchanged': '{1} 上未修改',
-  'report-unstarted': '尚未启动的守护进程：{1}',
+  'report-unstarted': '从未启动：{1}',
   'report-command-failed': '`{1}` 失败',
   'report-in-background': '（在后台）',
   'report-command-times': '（{1} 次）',
-  'report-recovered': '经过以下变化，所有守护进程都在正常工作：',
-  'report-undisturbed': '所有守护进程都在正常工作，且状态均未改变',
+  'report-recovered': '没有守护进程停止运行；最近的变化是：',
+  'report-undisturbed': '没有守护进程停止运行，且状态均未改变',
+  'report-survivors': '其余守护进程（{1} 个）均未报告问题',
+  'report-later-distant': '期限可能太短：尚未到期的超时最多还需要 {1}',
   'report-times-since': '（自 {2} 秒起 {1} 次）',
   'report-answered-after': '{1} 后才得到应答',
   'report-no-connection': '{1} 内未能连接',
@@ -1845,9 +1847,8 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'nothing-taken': '{1} 没有接收数据',
 
   // Commands that could not do their job
-  'gap-off-path': '`{1}` 不在 PATH 中，因此没有在 {2} 上运行',
   'gap-off-path-hint':
-    '只有登录 shell 才会从 /etc/profile 获得 PATH；由 `ssh`、`sudo` 或 cron 启动的命令不会。请写成 `{1}`，或使用 `bash -lc`。',
+    '它已安装在 {1} 上，但不在 PATH 中。由 `ssh` 或 `sudo` 启动的命令得不到登录时的 PATH。请写成 `{2}`。',
   'gap-missing': '`{1}` 不存在或不可执行，因此它没有运行',
   'gap-missing-hint':
     '请检查它的名称；对于真实工具，还要检查 `programs` 下它的 `command`。如果你的主机上也没有它，请把它列在 `absent-programs` 中；否则请用 `write` 写一个替代它的脚本。',

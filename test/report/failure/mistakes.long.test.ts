@@ -1,0 +1,76 @@
+/** The screens of mistakes with a known answer: written ones, and a seeded sample of generated ones. */
+
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { judgedMistakes } from '../../../tools/mistakes/sample.ts';
+import { quorate } from '../../support/cli.ts';
+import { tempProject } from '../../support/temp-project.ts';
+
+const SAMPLE_SIZE = 20;
+
+async function screenOf(file: string, directory = 'test/fixtures/mistakes'): Promise<string> {
+  const { stdout } = await quorate(['run', file, '--executor', 'inline'], {}, directory);
+  return stdout.slice(stdout.indexOf(' FAIL '), stdout.lastIndexOf(' FAIL '));
+}
+
+test("a peer's error names the peer, and a fault's first effect displaces later retries", async () => {
+  const screen = await screenOf('full-journals.yaml');
+
+  expect(screen).toMatch(/NameNode on m1 exited .*Remote journal .*No space left.* is m2\)/);
+  expect(screen).toMatch(/stepped down: the log cannot be written\n.*NameNode on m1: exits/);
+  expect(screen).not.toMatch(/vote notification|would not have passed/);
+});
+
+test('a long edit keeps the fact that it was not reread', async () => {
+  expect(await screenOf('forgotten-refresh.yaml')).toContain('→ not reread by ResourceManager\n');
+});
+
+test('daemons that never started are named, and the date in a comment is no drift', async () => {
+  const screen = await screenOf('no-controllers.yaml');
+
+  expect(screen).toContain('never started: DFSZKFailoverController on m1, m2');
+  expect(screen).not.toMatch(/differs|would not have passed/);
+});
+
+test('a loss has the routine event that caused it, and none from after the read', async () => {
+  const screen = await screenOf('loss.yaml');
+
+  expect(screen).toContain('which is SMALLER');
+  expect(screen).not.toContain('which is the same');
+});
+
+test("the README's failure has at most 170 words", async () => {
+  const [, scenario] = /```yaml hdfs.yaml\n(.*?)```/s.exec(readFileSync('README.md', 'utf8'))!;
+  const screen = await screenOf('hdfs.yaml', tempProject({ 'hdfs.yaml': scenario! }).root);
+
+  expect(screen).toContain('`sshfence` alone cannot fence');
+  expect(screen.match(/\S*\w\S*/g)!.length).toBeLessThanOrEqual(170);
+});
+
+test('the notice about tuning is printed once for a project', async () => {
+  const files = {
+    's.yaml':
+      'cluster: quorate/hdfs-ha\nstart: configured\ntimeline: [{ host: m1, run: hostname, expect: m1 }]',
+  };
+  const [first, second] = [tempProject(files), tempProject(files)];
+  const environment = { QUORATE_RUN_CACHE: `${first.root}/.cache` };
+  const isPrinted = async (root: string, ...flags: string[]) =>
+    (await quorate(['run', 's.yaml', ...flags], environment, root)).stdout.includes('is tuned');
+
+  expect(await isPrinted(first.root)).toBe(true);
+  expect(await isPrinted(first.root)).toBe(false);
+  expect(await isPrinted(first.root, '-v')).toBe(true);
+  expect(await isPrinted(second.root)).toBe(true);
+});
+
+test('the screen names generated mistakes', async () => {
+  const missed: string[] = [];
+  let count = 0;
+  for await (const { verdict, file, description } of judgedMistakes(1)) {
+    if (verdict !== 'named') missed.push(`${file}: ${description}`);
+    if (++count === SAMPLE_SIZE) break;
+  }
+
+  // A new scenario in clusters/ changes the sample, so the bound leaves room for chance.
+  expect(missed.length, missed.join('\n')).toBeLessThanOrEqual(3);
+});
