@@ -75,7 +75,7 @@ function errorsOfFailedStep(result: StepResult | undefined): UnexpectedFailure[]
   const { path: step, file, line } = result;
   const { host, text, endMs: timeMs, output } = command;
   const hasStdout = output.some(({ stream }) => stream === 'stdout');
-  const error = errorOf(printedBy(command));
+  const error = errorInOutput(printedBy(command), 0)?.message;
   if (hasStdout || error === undefined) return [];
 
   return [
@@ -100,18 +100,14 @@ function ownedFailures({
 
   const owned = [...usage.audits].flatMap(([lane, { failures }]) =>
     failures.flatMap((failure) => {
-      const { pid, time, exitCode, isInBackground, output } = failure;
+      const { pid, time, exitCode, isInBackground } = failure;
       const start = traceIndex.startOf(lane, pid);
       // A tool in the foreground may read its operations from later steps.
       const readsInput = exitCode === null && !isInBackground;
       const path = start && time <= end && ownerOf(start, time, traceIndex, readsInput).path;
       if (!path) return [];
 
-      const printed =
-        exitCode === null ? shortened(output.trim().split('\n')[0]!) : errorOf(output);
-      // A script's own message may quote any variable, and was perhaps meant for a log.
-      const isOfScript = exitCode !== null && start.data.program === 'bash';
-      const error = isOfScript && ABOUT_SECRETS.test(printed ?? '') ? SECRET_MASK : printed;
+      const error = errorOfRecord(failure, start.data.program === 'bash');
       const host = hostOfLane(cluster.hosts, lane)!.name;
       return { ...failure, host, path, step: stepAt(path)!, error };
     }),
@@ -119,8 +115,20 @@ function ownedFailures({
   return owned.sort((a, b) => a.time - b.time);
 }
 
-function errorOf(output: string): string | undefined {
-  return errorInOutput(output.replace(SHELL_TRACE, ''), 0, MAX_ERROR_LENGTH)?.message;
+/** A tool begins with its error, and may go on with its usage. A script's last error is the one that has ended it. */
+function errorOfRecord(
+  { exitCode, output }: CommandFailure,
+  isOfShell: boolean,
+): string | undefined {
+  if (exitCode === null) return shortened(output.trim().split('\n')[0]!);
+
+  const error = errorInOutput(output.replace(SHELL_TRACE, ''), 0, MAX_ERROR_LENGTH);
+  if (!error) return undefined;
+  // A script's own message may quote any variable, and was perhaps meant for a log.
+  if (isOfShell) return ABOUT_SECRETS.test(error.message) ? SECRET_MASK : error.message;
+  return error.message.includes('Exception')
+    ? error.message
+    : shortened(error.text.split('\n')[0]!, MAX_ERROR_LENGTH);
 }
 
 /** Whether the step has retried the command, allows its status, or expects its error. */

@@ -213,6 +213,7 @@ function effectOf(
     const owner = holder && {
       host: explainer.linkTo(holder).host,
       role: traceIndex.programOf(holder),
+      ...(isReplaced(holder, time, traceIndex) && { isReplaced: true }),
     };
     return { ...explainer.linkTo(record), kind: 'session-expired', ...(owner && { owner }) };
   }
@@ -223,6 +224,13 @@ function effectOf(
 
   const sentence = msg`[remote-path-removed] ${deleted.path} is removed from ${deleted.store}`;
   return { ...explainer.linkOnHost(lane, time, sentence), kind: 'deleted' };
+}
+
+function isReplaced(holder: TraceRecord, timeUs: number, traceIndex: TraceIndex): boolean {
+  const current = traceIndex
+    .changesOf(traceIndex.actorOf(holder))
+    .findLast(({ time }) => time <= timeUs);
+  return current !== undefined && current.pid !== holder.pid;
 }
 
 function isDamage({ kind, data }: TraceRecord, { sources }: TraceIndex): boolean {

@@ -3,7 +3,8 @@
  *
  * The screen is read from the top, as data. It names a mistake if its marked line or the place of a fact lies in a changed
  * step, or if a fact mentions one of the mistake's subjects. A dropped step has no place, so only its direct effect can be
- * shown: a fact about what it would have touched or, for a `heal`, the fault that is still in force. A fault is innocent
+ * shown: the failure of the very next step, a fact about what it would have touched or, for a `heal`, the fault that is
+ * still in force. A fault is innocent
  * unless it was changed, and it counts from the first fact that points to its line.
  */
 
@@ -42,7 +43,7 @@ export function judge(run: PlantedRun): Verdict {
   const { at } = markedPlace(failure);
   const stepOf = (place: ReportFact['place']) =>
     place?.file === result.file ? (stepAt(place.line) ?? -1) : -1;
-  if (mistake.changed.includes(stepOf(at))) return 'named';
+  if ([...mistake.changed, mistake.dropped].includes(stepOf(at))) return 'named';
 
   const report = failureReport(failure, result, 'screen');
   const facts = SECTIONS.filter(

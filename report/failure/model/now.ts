@@ -184,7 +184,7 @@ function survivorsFact({ now, check, failedCommands }: FailureSections): ReportF
 
   return {
     kind: 'event',
-    text: msg`[report-survivors] the other daemons (${healthy}) report no problem`,
+    text: msg`[report-survivors] the other ${healthy} of ${healthy + broken.length} daemons report no problem`,
   };
 }
 

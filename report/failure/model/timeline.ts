@@ -180,7 +180,10 @@ function effectFact({ effect, hosts, isQuotedEdit, znodeDeletion }: EffectGroup)
   if (isQuotedEdit) return markedAsQuoted(fact);
   if (!effect.owner) return fact;
 
-  const text = msg`[report-session-expired] ${roleOn(effect.owner.role, hosts)}: its ZooKeeper session expires`;
+  const owner = roleOn(effect.owner.role, hosts);
+  const text = effect.owner.isReplaced
+    ? msg`[report-old-session-expired] ${owner}: the ZooKeeper session of its previous process expires`
+    : msg`[report-session-expired] ${owner}: its ZooKeeper session expires`;
   return { ...fact, text };
 }
 

@@ -31,6 +31,7 @@ test.for([
   ['cat /no && echo ok; true', { command: 'cat /no' }],
   ['cat /no | wc -l', { command: 'cat /no' }],
   ['cat /no >/dev/null 2>&1; true', { error: expect.stringContaining('/no') }],
+  ['cat /first /last; true', { error: 'cat: /first: No such file or directory' }],
   ['cd /no; true', { command: 'cd /no' }],
   ['(sleep 0.5; cat /no) >/tmp/log 2>&1 &', { isInBackground: true, step: '1' }],
   ['grep -q nothing /etc/hosts &', { exitCode: 1, isInBackground: true }],

@@ -183,7 +183,10 @@ test('a loss that replication has passed by shows the events of its value, and g
   const events = failureReport(failure!).saw.filter(({ kind }) => kind === 'event');
   expect
     .soft(events.map(({ text }) => english(text)))
-    .toEqual([`Store on s1: gives up copying ${summary!.lost[0]!.value}`]);
+    .toEqual([
+      'Store on s1: routes a write',
+      `Store on s1: gives up copying ${summary!.lost[0]!.value}`,
+    ]);
   expect(failure!.cure).toBeUndefined();
 });
 
