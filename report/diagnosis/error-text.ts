@@ -38,6 +38,9 @@ const EXCEPTION_INTRODUCTION = /^Caused by: |^.*Unhandled Java exception: /;
 const EXCEPTION_PACKAGE = /\b(?:[a-z]\w*\.)+(?:\w+\$)?(?=\w+(?:Exception|Error)\b)/g;
 const WRAPPING_EXCEPTIONS = /^(?:\w+Exception: )+(?=\w+Exception: )/;
 export const HADOOP_WIKI_LINK = /; For more details see:.*/;
+/** These ids tell a reader nothing, and push the hosts of a block past the end of the message. */
+const BLOCK_POOL = /\bBP-[\d.-]+:(?=blk_)/g;
+const DATANODE_WITH_STORAGE = /DatanodeInfoWithStorage\[([^,\]]+),[^\]]*\]/g;
 
 /** Entries this close together belong to one attempt. */
 const ATTEMPT_US = 500_000;
@@ -201,7 +204,9 @@ export function shortened(line: string, maxLength = MAX_MESSAGE_LENGTH): string 
     .replace(EXCEPTION_INTRODUCTION, '')
     .replace(EXCEPTION_PACKAGE, '')
     .replace(WRAPPING_EXCEPTIONS, '')
-    .replace(HADOOP_WIKI_LINK, '');
+    .replace(HADOOP_WIKI_LINK, '')
+    .replace(BLOCK_POOL, '')
+    .replace(DATANODE_WITH_STORAGE, '$1');
 
   // A wrapper may repeat the message of its cause.
   const text = unique(stripped.split('; ')).join('; ');

@@ -52,7 +52,7 @@ function deletedBy({ kind, awaits }: TraceRecord): string[] {
 }
 
 function linkToWrite({ from, method, paths, startMs, place }: LoggedCall): CauseLink {
-  const sentence = msg`[last-write] last acknowledged write: ${method} ${paths.join(' ')}`;
+  const sentence = msg`[last-write] last acknowledged write to the checked znode: ${method} ${paths.join(' ')}`;
   const who = { host: from.host, process: from.role ?? '' };
   return { timeMs: startMs, ...who, ...render({ sentence }), key: undefined, place };
 }

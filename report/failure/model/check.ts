@@ -25,6 +25,8 @@ const DIFF_MARKS = { both: '  ', expected: '- ', actual: '+ ' } as const;
 const DIFF_LEGEND = '- expected  + last saw';
 /** How many operations of a history the short report shows. The last is the violation; those before it explain it. */
 const LAST_OPERATIONS = 4;
+/** A result may be followed by a count, a duration and a prompt. */
+const LAST_LINES = 4;
 
 export function checkFacts(
   sections: FailureSections,
@@ -87,7 +89,7 @@ function actualFact(
 }
 
 /**
- * Shortens command output to its first line, which has the exit status, plus the error or else the last line. A command
+ * Shortens command output to its first line, which has the exit status, plus the error or else the last lines. A command
  * that is still running has not failed, so its output is not searched for an error.
  */
 function gistOfOutput(output: string, isRunning: boolean): string | undefined {
@@ -95,7 +97,8 @@ function gistOfOutput(output: string, isRunning: boolean): string | undefined {
   const error = !isRunning && errorInOutput(rest.join('\n'), 0);
   if (error) return `${first}\n${error.message}`;
   const isCommandOutput = isRunning || first.startsWith('exit ');
-  return isCommandOutput && rest.length > 0 ? `${first}\n… ${rest.at(-1)}` : undefined;
+  const end = rest.filter((line) => line.trim() !== '').slice(isRunning ? -1 : -LAST_LINES);
+  return isCommandOutput && end.length > 0 ? `${first}\n… ${end.join('\n')}` : undefined;
 }
 
 function diffFact(expected: string, actual: string): ReportFact {

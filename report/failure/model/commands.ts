@@ -2,8 +2,10 @@
 
 import { concat, msg } from '../../../core/base/errors/message.ts';
 import type { UnexpectedFailure } from '../../../core/result/failure-facts.ts';
+import { isOfSilentPeer } from '../../diagnosis/error-text.ts';
 import { brokenDaemons, type FailureSections } from '../../diagnosis/sections.ts';
 import { truncate } from '../../text/width.ts';
+import { mayHaveSilenced } from './errors.ts';
 import type { ReportFact } from './fact.ts';
 import { joinNotes, quotes, roleOn } from './wording.ts';
 
@@ -19,7 +21,16 @@ export function commandFacts(sections: FailureSections): ReportFact[] {
 
   return failedCommands
     .filter((failure) => failure !== last || !isShownElsewhere(failure, sections))
-    .map(commandFact);
+    .map((failure) => ({ ...commandFact(failure), isDetail: isConsequence(failure, sections) }));
+}
+
+/** An error about an unresponsive peer adds nothing to a daemon's own account of what a fault has done. */
+function isConsequence(
+  { error = '', timeMs }: UnexpectedFailure,
+  { now, timeline }: FailureSections,
+): boolean {
+  const followsFault = timeline.steps.some((step) => step.timeMs < timeMs && mayHaveSilenced(step));
+  return followsFault && isOfSilentPeer(error) && now.conditions.length > 0;
 }
 
 /** Whether the check's output has the error, or a daemon that the command tried to start has a better one. */

@@ -22,7 +22,9 @@ export function daemonFacts(broken: readonly BrokenDaemon[], file: string): Repo
     const daemon = alike[0]!;
     const hosts = unique(alike.map(({ host }) => host));
     const text = describeOnHosts(daemon, hosts, file);
-    if (!repeatsEarlierError(daemon, broken)) return { kind: 'daemon', text };
+    const isRestarting = daemon.nextStart === 'pending' && alike.length === 1;
+    const note = isRestarting ? msg`[report-restarting] (about to start again)` : undefined;
+    if (!repeatsEarlierError(daemon, broken)) return { kind: 'daemon', text, note };
 
     const withoutError = describe(omit(daemon, ['error']), file);
     const gist = english(concat`${eachRoleOn(daemon.role, hosts)} ${withoutError}`);

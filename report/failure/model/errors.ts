@@ -23,6 +23,7 @@ import { duration, eventFact, quotes, roleOn } from './wording.ts';
 
 const MAX_PATH_LENGTH = 40;
 const MAX_ERROR_AGE_MS = 120_000;
+const MAX_REACTION_MS = 2_000;
 /**
  * ZooKeeper errors that often just tell whether a znode exists. They are only details for a built-in program, which
  * reports its own error if the result is a problem.
@@ -91,19 +92,29 @@ function programErrorFacts(sections: FailureSections, mentioned: MentionedErrors
   });
 }
 
-/** Whether a warning explains why the daemon is stuck, or the error is long past and an edit has not taken effect. */
+/**
+ * Whether a logged error would only distract. That of a stuck daemon does if a warning explains why it is stuck. That of a
+ * working daemon does if it has not recurred since a step that is over, such as a restart, while something else is wrong.
+ */
 function isSymptom({ host, process, timeMs }: CauseLink, sections: FailureSections): boolean {
-  const { now, next, check, timeline } = sections;
-  const isStuck = now.conditions.some(
-    (condition) => condition.host === host && condition.role === process,
-  );
+  const { now, next, check, timeline, failedCommands } = sections;
+  const isOfDaemon = (daemon: { host: string; role: string }) =>
+    daemon.host === host && daemon.role === process;
+  const isStuck = now.conditions.some(isOfDaemon);
+  if (next.warning && isStuck) return true;
+
   const hasUnreadFile = timeline.steps.some(({ effects }) =>
     effects.some(({ kind }) => kind === 'unread'),
   );
+  if (hasUnreadFile && timeMs < check.atMs - MAX_ERROR_AGE_MS) return true;
 
-  return (
-    Boolean(next.warning && isStuck) || (hasUnreadFile && timeMs < check.atMs - MAX_ERROR_AGE_MS)
-  );
+  const step = timeline.steps.findLast((record) => record.timeMs <= timeMs);
+  const isReaction =
+    step && mayHaveSilenced(step) && !step.isInForce && timeMs - step.timeMs < MAX_REACTION_MS;
+  const hasOtherNews =
+    now.conditions.length + failedCommands.length > 0 ||
+    timeline.steps.some(({ isInForce }) => isInForce);
+  return Boolean(isReaction) && hasOtherNews && !isStuck && !brokenDaemons(now).some(isOfDaemon);
 }
 
 /** Omits the error that is shown as the cause, and that of a broken daemon unless the chain adds its source line. */
@@ -138,7 +149,7 @@ function isExplained({ from, place, sentMs }: FailingCall, { conditions }: NowSe
 }
 
 /** Whether a step may have made a peer unresponsive: it is a fault, active or ended, or it killed a process. */
-function mayHaveSilenced({ isInForce, endMs, effects }: StepRecord): boolean {
+export function mayHaveSilenced({ isInForce, endMs, effects }: StepRecord): boolean {
   return isInForce === true || endMs !== undefined || effects.some(({ kind }) => kind === 'killed');
 }
 

@@ -1,6 +1,6 @@
 /** Words the sections of a failure. It is pure, so the stored failures of earlier releases get one too. */
 
-import { english, mapText, msg } from '../../../core/base/errors/message.ts';
+import { english, mapText, msg, type Text } from '../../../core/base/errors/message.ts';
 import { ADDRESS_IN_TEXT } from '../../../core/base/util/host-names.ts';
 import { hasToken } from '../../../core/base/util/tokens.ts';
 import type { Failure } from '../../../core/result/failure.ts';
@@ -62,18 +62,24 @@ export function failureReport(
  * note such as `(192.168.0.2 is m1)` unless it already names the host.
  */
 function withHostNames(fact: ReportFact, hosts: ReadonlyMap<string, string>): ReportFact {
-  const { kind, text, note, effects } = fact;
+  const { kind, text, gist, note, effects } = fact;
   if (effects) return { ...fact, effects: effects.map((effect) => withHostNames(effect, hosts)) };
   if (kind === 'timeout') {
     const name = (whole: string, address: string) => hosts.get(address) ?? whole;
     return { ...fact, text: mapText(text, (part) => part.replace(JAVA_ADDRESS, name)) };
   }
+  if (kind === 'actual' && gist)
+    return { ...fact, gist: [gist, ...namesOf(gist, hosts).map(english)].join(' ') };
   if (!QUOTING_KINDS.includes(kind)) return fact;
 
-  const words = english(text).replaceAll('/', ' ');
-  const names = [...hosts]
+  const names = namesOf(english(text), hosts);
+  return names.length > 0 ? { ...fact, note: joinNotes(note, ...names) } : fact;
+}
+
+function namesOf(quote: string, hosts: ReadonlyMap<string, string>): Text[] {
+  const words = quote.replaceAll('/', ' ');
+  return [...hosts]
     .filter(([address, host]) => hasToken(words, address) && !hasToken(words, host))
     .slice(0, MAX_NAMED_ADDRESSES)
     .map(([address, host]) => msg`[report-address] (${address} is ${host})`);
-  return { ...fact, note: joinNotes(note, ...names) };
 }

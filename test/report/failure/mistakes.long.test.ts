@@ -39,6 +39,22 @@ test('a loss has the routine event that caused it, and none from after the read'
   expect(screen).not.toContain('which is the same');
 });
 
+test('the screen names the host of a block, and omits the errors around a harmless restart', async () => {
+  const lostBlock = await screenOf('single-replica.yaml');
+  expect(lostBlock).toMatch(/Block locations: 192.168.0.5:9866 .*192.168.0.5 is m4/);
+
+  const cutOff = await screenOf('client-cut-off.yaml');
+  expect(cutOff).toContain('(in force)');
+  expect(cutOff).not.toContain('Bad response');
+});
+
+test('a command that succeeds against expectation shows its result, and gets no advice to retry', async () => {
+  const screen = await screenOf('read-without-masters.yaml');
+
+  expect(screen).toContain('value=Ada');
+  expect(screen).not.toContain('within');
+});
+
 test("the README's failure has at most 170 words", async () => {
   const [, scenario] = /```yaml hdfs.yaml\n(.*?)```/s.exec(readFileSync('README.md', 'utf8'))!;
   const screen = await screenOf('hdfs.yaml', tempProject({ 'hdfs.yaml': scenario! }).root);
