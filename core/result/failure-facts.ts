@@ -157,6 +157,8 @@ export interface StepEffect extends CauseLink {
     | 'deleted';
   /** For `lost-data`: the names of the files, the most recently changed first. */
   readonly files?: readonly string[];
+  /** For `session-expired`: the timeout that the server had granted, which may be less than the owner asked for. */
+  readonly timeoutMs?: number;
   /** For `session-expired`: the process that held the session, and whether a new one had started by then. */
   readonly owner?: { readonly host: string; readonly role: string; readonly isReplaced?: boolean };
 }

@@ -200,6 +200,15 @@ export interface DaemonHealth {
   readonly unstartedDaemons?: readonly Pick<BrokenDaemon, 'host' | 'role'>[];
   /** If the check failed although all daemons work: the last changes of those that it looked at. Empty if the timeline saw none. */
   readonly recovery?: readonly CauseLink[];
+  readonly outlastingTimeouts?: readonly OutlastingTimeout[];
+}
+
+/** The timeout after which a master gives up on a silent worker, if a fault has ended before it. */
+export interface OutlastingTimeout {
+  readonly role: string;
+  readonly faultMs: number;
+  readonly key: string;
+  readonly limitMs: number;
 }
 
 export interface BrokenDaemon {

@@ -215,7 +215,15 @@ function effectOf(
       role: traceIndex.programOf(holder),
       ...(isReplaced(holder, time, traceIndex) && { isReplaced: true }),
     };
-    return { ...explainer.linkTo(record), kind: 'session-expired', ...(owner && { owner }) };
+    const timeout = traceIndex.origins
+      .reactions(record)
+      .find((event) => event.kind === EVENT_KIND.timeout);
+    return {
+      ...explainer.linkTo(record),
+      kind: 'session-expired',
+      ...(owner && { owner }),
+      ...(timeout && { timeoutMs: Number(timeout.data.ms) }),
+    };
   }
   if (isDamage(record, traceIndex)) return { ...explainer.linkTo(record), kind: 'damage' };
 

@@ -8,7 +8,11 @@
 import { concat, joinTexts, messageAt, msg } from '../../../core/base/errors/message.ts';
 import { compact, groupBy, unique, uniqueBy } from '../../../core/base/util/lists.ts';
 import type { FailingCall, RoleAwait } from '../../../core/result/call-log.ts';
-import type { BrokenDaemon, PendingTimeout } from '../../../core/result/failure.ts';
+import type {
+  BrokenDaemon,
+  OutlastingTimeout,
+  PendingTimeout,
+} from '../../../core/result/failure.ts';
 import type { HostCondition } from '../../../core/result/failure-facts.ts';
 import type { MemberResult } from '../../../core/result/result.ts';
 import { isDown } from '../../diagnosis/broken-daemons.ts';
@@ -25,7 +29,15 @@ import { daemonFacts } from './daemons.ts';
 import { asDetail, type ReportFact } from './fact.ts';
 import { memberFacts } from './members.ts';
 import { addressFact, driftFacts } from './mismatches.ts';
-import { eachRoleOn, eventFact, joinNotes, limitNote, quotes, roleOn } from './wording.ts';
+import {
+  duration,
+  eachRoleOn,
+  eventFact,
+  joinNotes,
+  limitNote,
+  quotes,
+  roleOn,
+} from './wording.ts';
 
 export function nowFacts(
   sections: FailureSections,
@@ -54,6 +66,9 @@ export function nowFacts(
     ...factsAtEnd.map((fact) => ({ ...fact, atMs: now.atMs })),
     failedCommands.length + now.awaits.length === 0 && recoveryFact(now),
     survivorsFact(sections),
+    ...(failedCommands.length === 0 ? (now.daemons?.outlastingTimeouts ?? []) : []).map(
+      briefFaultFact,
+    ),
     ...now.awaits.map((wait) => awaitFact(wait, calls[0])),
     ...memberFacts(members),
     stateFact(now),
@@ -186,6 +201,11 @@ function survivorsFact({ now, check, failedCommands }: FailureSections): ReportF
     kind: 'event',
     text: msg`[report-survivors] the other ${healthy} of ${healthy + broken.length} daemons report no problem`,
   };
+}
+
+function briefFaultFact({ role, faultMs, key, limitMs }: OutlastingTimeout): ReportFact {
+  const text = msg`[report-too-brief] the fault lasted ${duration(faultMs)}, too short for a ${role} to be given up`;
+  return { kind: 'timeout', text, note: limitNote(key, limitMs) };
 }
 
 function recoveryFact({ daemons }: NowSection): ReportFact | undefined {

@@ -30,7 +30,7 @@ import {
   type StepEntry,
 } from './timeline-layout.ts';
 import { countOmitted, stepsOnScreen } from './timeline-steps.ts';
-import { eventFact, roleOn } from './wording.ts';
+import { duration, eventFact, roleOn } from './wording.ts';
 
 const MAX_TAKEOVER_MS = 1_000;
 
@@ -184,7 +184,11 @@ function effectFact({ effect, hosts, isQuotedEdit, znodeDeletion }: EffectGroup)
   const text = effect.owner.isReplaced
     ? msg`[report-old-session-expired] ${owner}: the ZooKeeper session of its previous process expires`
     : msg`[report-session-expired] ${owner}: its ZooKeeper session expires`;
-  return { ...fact, text };
+  const note =
+    effect.timeoutMs === undefined
+      ? fact.note
+      : msg`[report-granted] (granted: ${duration(effect.timeoutMs)})`;
+  return { ...fact, text, note };
 }
 
 function inOrder(facts: readonly ReportFact[]): ReportFact[] {

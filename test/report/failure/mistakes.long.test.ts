@@ -55,6 +55,13 @@ test('a command that succeeds against expectation shows its result, and gets no 
   expect(screen).not.toContain('within');
 });
 
+test('a brief fault is compared with its timeout, and an expired session with what was granted', async () => {
+  expect(await screenOf('brief-partition.yaml')).toMatch(
+    /lasted 15 s, too short for a NodeManager .*expiry-interval-ms/,
+  );
+  expect(await screenOf('capped-session.yaml')).toContain('session expires (granted: 8 s)');
+});
+
 test("the README's failure has at most 170 words", async () => {
   const [, scenario] = /```yaml hdfs.yaml\n(.*?)```/s.exec(readFileSync('README.md', 'utf8'))!;
   const screen = await screenOf('hdfs.yaml', tempProject({ 'hdfs.yaml': scenario! }).root);

@@ -747,6 +747,8 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'report-later-distant': '期限可能太短：尚未到期的超时最多还需要 {1}',
   'report-old-session-expired': '{1}：其上一个进程的 ZooKeeper 会话过期',
   'report-restarting': '（即将再次启动）',
+  'report-granted': '（获准的超时：{1}）',
+  'report-too-brief': '故障持续了 {1}，不足以让 {2} 被判定失联',
   'report-times-since': '（自 {2} 秒起 {1} 次）',
   'report-answered-after': '{1} 后才得到应答',
   'report-no-connection': '{1} 内未能连接',
