@@ -8,7 +8,7 @@ import type { OwnSetting, StepSetting } from '../../core/result/failure-facts.ts
 import type { ScenarioModel, Step } from '../../core/scenario/model.ts';
 import { baseName, type RecordedChange } from './changes.ts';
 
-const PLAIN_VALUE = /^(true|false|-?\d{1,5})$/;
+const PLAIN_VALUE = /^(true|false|-?\d{1,5})?$/;
 
 /** @param changes what the hosts have recorded of this step */
 export function settingsOf(
@@ -35,8 +35,8 @@ export function settingsOf(
 export function ownSettings(scenario: ScenarioModel, registry: Registry): OwnSetting[] {
   return (scenario.writtenKeys ?? []).flatMap(({ file, key, place, hosts }) => {
     const readers = scenario.cluster.hosts.filter(({ conf }) => conf[file]);
-    const value = readers.find(({ name }) => name === hosts[0])?.conf[file]?.keys[key];
-    if (place.file !== scenario.file || value === undefined) return [];
+    const value = readers.find(({ name }) => name === hosts[0])?.conf[file]?.keys[key] ?? '';
+    if (place.file !== scenario.file) return [];
 
     // An unknown property may hold a secret under any name.
     const isQuotable = keyCatalogue(registry).about({ file, key }).type || PLAIN_VALUE.test(value);

@@ -32,7 +32,8 @@ export function adviceFacts(sections: FailureSections): ReportFact[] {
 /** Says how more time would change the result. That it would not is news only if something could still have recovered. */
 function deadlineFact(longerRun: LongerRun, sections: FailureSections): ReportFact | undefined {
   const { check, now, failedCommands } = sections;
-  if (longerRun.heldAfterMs !== undefined) return longerRunFact(longerRun, check);
+  if (longerRun.heldAfterMs !== undefined || longerRun.wasStopped)
+    return longerRunFact(longerRun, check);
 
   const mayRecover = now.pendingTimeouts.length > 0 || brokenDaemons(now).length > 0;
   const hasOtherCause =

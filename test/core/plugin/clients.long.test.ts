@@ -127,7 +127,7 @@ describe('failed calls in reports', () => {
         report = (error as Error).message;
       }
       expect(report).toMatch(through);
-      expect(report).toMatch(new RegExp(`(cause|timeline) .*fault: ${fault.fault}`));
+      expect(report).toMatch(new RegExp(`(cause|timeline) [^]*fault: ${fault.fault}`));
       expect(failed.result.failure?.causes.at(-1)?.sentence).toContain(`fault: ${fault.fault}`);
     },
   );

@@ -113,8 +113,10 @@ test.each(FILES)('the report for %s names its cause, and no unrelated daemon', a
 
 /** These wait for an effect of their fault, so leaving the fault out cannot make them pass. */
 const AWAIT_THEIR_FAULT = ['**/paused-leader.yaml', '**/too-short.yaml'];
+/** Its fault is innocent. The chain only says where the row's region has been, and marks no cause. */
+const INNOCENT_FAULT = '**/rejected-put.yaml';
 const SIMPLE = globSync('test/fixtures/failures/*.yaml', {
-  ignore: ['**/cluster.yaml', ...AWAIT_THEIR_FAULT],
+  ignore: ['**/cluster.yaml', INNOCENT_FAULT, ...AWAIT_THEIR_FAULT],
 }).sort();
 
 test.each(SIMPLE)('each step that the report for %s blames affects the failure', async (file) => {

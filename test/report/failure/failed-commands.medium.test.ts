@@ -119,6 +119,13 @@ test("lists the scenario's own settings, without their secrets", async () => {
   expect(screen).not.toContain('tulip');
 });
 
+test('lists a setting that is empty', async () => {
+  const conf = { 'yarn-site.xml': { 'yarn.nodemanager.aux-services': '' } };
+  const cluster = { hosts: { m1: { roles: ['ResourceManager', 'NodeManager'] } }, conf };
+  const { screen } = await runOf([FAILING_CHECK], cluster);
+  expect(screen).toContain('set yarn.nodemanager.aux-services: ""');
+});
+
 test('says what ended a state that the check expected to last', async () => {
   const looking = { expect: { role: 'QuorumPeerMain', host: 'm1', is: 'looking' } };
   const { screen } = await runOf(

@@ -169,8 +169,9 @@ test('a slow command is shown with its longest wait, and is not run again', asyn
 
 test('the diagnostic rerun waits two more minutes', async () => {
   const screen = await screenOf(
-    '{ hosts: { a: {} } }',
+    '{ hosts: { a: {}, b: { roles: QuorumPeerMain } } }',
     'host: a, run: "(sleep 200; touch /done) &"',
+    'fault: kill, process: QuorumPeerMain, host: b',
     'expect: { file: /done, host: a }, within: 1s',
   );
   expect(screen).toMatch(/next .*not have passed within 121 s/);
