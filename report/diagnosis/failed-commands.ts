@@ -124,11 +124,11 @@ function errorOfRecord(
 
   const error = errorInOutput(output.replace(SHELL_TRACE, ''), 0, MAX_ERROR_LENGTH);
   if (!error) return undefined;
-  // A script's own message may quote any variable, and was perhaps meant for a log.
-  if (isOfShell) return ABOUT_SECRETS.test(error.message) ? SECRET_MASK : error.message;
-  return error.message.includes('Exception')
-    ? error.message
-    : shortened(error.text.split('\n')[0]!, MAX_ERROR_LENGTH);
+  if (error.message.includes('Exception')) return error.message;
+
+  const line = isOfShell ? error.message : shortened(error.text.split('\n')[0]!, MAX_ERROR_LENGTH);
+  // A script's own message may quote any variable, and was perhaps meant for a log. `sudo` and `ssh` pass it on.
+  return ABOUT_SECRETS.test(line) ? SECRET_MASK : line;
 }
 
 /** Whether the step has retried the command, allows its status, or expects its error. */

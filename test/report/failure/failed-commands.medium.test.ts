@@ -92,6 +92,8 @@ test('shows the error of a command that exits with 0 and prints nothing else', a
 
 test.for([
   'zkCli.sh create /a/b $(echo tulip); true',
+  'zkCli.sh create /a b $(echo tu)lip >/tmp/log 2>&1; true',
+  `sudo bash -c 'echo "error: bad token $(echo tu)lip" >&2; exit 1' >/tmp/log 2>&1; true`,
   `bash -c 'echo "login failed with $(echo tu)lip" >&2; exit 1' >/dev/null 2>&1; true`,
   `bash -xc 'echo $(echo tu)lip --fail; exit 1' >/tmp/log 2>&1 &`,
 ])('keeps the data of `%s` out of the report', async (run) => {

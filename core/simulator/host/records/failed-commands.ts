@@ -56,7 +56,12 @@ export class FailedCommands {
       if (code === 0 || (code >= SIGNAL_STATUS.min && code <= SIGNAL_STATUS.max)) return;
 
       const text = output?.text ?? '';
-      if (text.trim() !== '' || isInBackground) this.add(process, command, code, text);
+      // A tool that declares its rejections has chosen what of them may be quoted.
+      const hasDeclared = this.since(countAtStart, flow).some(
+        ({ failure }) => failure.exitCode === null,
+      );
+      if (!hasDeclared && (text.trim() !== '' || isInBackground))
+        this.add(process, command, code, text);
       for (const entry of this.since(countAtStart, flow)) entry.argv ??= argv;
     });
   }
