@@ -35,7 +35,7 @@ test('the last change is the latest write to the checked znode, not to another o
   const write = { host: 'm1', run: 'zkCli.sh set /group x && zkCli.sh create /other' };
   const timeline = [...EXPIRE, write, { expect: { znode: '/group', is: 'y' } }];
   const { lastChange, awaits } = (await play({ cluster: group, timeline })).expectFailed();
-  expect(lastChange?.sentence).toBe('last acknowledged write: setData /group');
+  expect(lastChange?.sentence).toBe('last acknowledged write to the checked znode: setData /group');
   expect(awaits).toBeUndefined();
 });
 
