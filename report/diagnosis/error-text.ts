@@ -29,6 +29,10 @@ const NO_LEADER = /ZooKeeperServer not running|StandbyException|any valid remote
 /** A line of output that looks like an error. The last alternative matches prefixes such as `ls: ` and `-bash: `. */
 const ERROR_LINE =
   /exception|error|fail|cannot|denied|\bno[t ]|invalid|unknown|exceed|unable|beyond|insufficient|^-?[a-z]\w+: /i;
+/** The first line of a tool's help. */
+const USAGE_HEADING = /^\s*(?:usage\b|valid .* are:$)/i;
+/** An error that a later command of a script prints after the help of an earlier one. */
+const NAMED_ERROR = /^(?:-?[a-z][\w.-]*: |\S*Exception\b)/;
 const DOTTED_NAME = /[\w-]+(?:\.[a-z][\w-]*){2,}/g;
 /** Captures the file and line of `at f (FILE:7:35)` or `at FILE:7:35`, without any `?query` after the file. */
 const STACK_FRAME = /^\s+at (?:async )?(?:.*? \()?(.+?)(?:\?.*?)?:(\d+):\d+\)?$/gm;
@@ -168,11 +172,28 @@ export function errorInOutput(
   time: number,
   maxLength = MAX_MESSAGE_LENGTH,
 ): ErrorText | undefined {
-  const lines = linesOf(output.replace(INFO_LINE, ''))
-    .filter((line) => ERROR_LINE.test(line))
-    .slice(-MAX_OUTPUT_LINES);
+  const lines = errorLinesOf(output.replace(INFO_LINE, '')).slice(-MAX_OUTPUT_LINES);
   const line = lines.findLast((text) => text.includes('Exception')) ?? lines.at(-1);
   return line ? { time, message: shortened(line, maxLength), text: lines.join('\n') } : undefined;
+}
+
+/**
+ * A tool that rejects its arguments says why, and then prints its help, which is full of words such as `fail`. Without
+ * a reason that looks like an error, the line before the help stands for it, or else the heading of the help.
+ */
+function errorLinesOf(output: string): string[] {
+  const errorsIn = (lines: string[]) =>
+    linesOf(lines.join('\n')).filter((line) => ERROR_LINE.test(line));
+
+  const lines = output.split('\n').filter((line) => line.trim() !== '');
+  const helpStart = lines.findIndex((line) => USAGE_HEADING.test(line));
+  if (helpStart < 0) return errorsIn(lines);
+
+  const laterErrors = lines
+    .slice(helpStart)
+    .filter((line) => NAMED_ERROR.test(line) && !USAGE_HEADING.test(line));
+  const errors = errorsIn([...lines.slice(0, helpStart), ...laterErrors]);
+  return errors.length > 0 ? errors : lines.slice(Math.max(0, helpStart - 1)).slice(0, 1);
 }
 
 /** The first frame of a stack that is in one of these folders, and not in a package below it. */

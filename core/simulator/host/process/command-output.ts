@@ -1,6 +1,8 @@
-/** The last messages of a command and its descendants, wherever they were redirected. */
+/** The first and last messages of a command and its descendants, wherever they were redirected. */
 
 const MAX_WRITES = 40;
+/** A tool may follow its error with a long help text. */
+const FIRST_WRITES = 8;
 const MAX_OUTPUT_LENGTH = 16_384;
 
 const utf8 = new TextDecoder();
@@ -11,7 +13,7 @@ export class CommandOutput {
   private readonly writes = { stdout: [] as Write[], stderr: [] as Write[] };
 
   add(stream: 'stdout' | 'stderr', data: Write): void {
-    if (this.writes[stream].push(data) > MAX_WRITES) this.writes[stream].shift();
+    if (this.writes[stream].push(data) > MAX_WRITES) this.writes[stream].splice(FIRST_WRITES, 1);
   }
 
   get text(): string {
