@@ -1,4 +1,4 @@
-/** Whether a step expects its command to be refused as not modelled. */
+/** Whether a step expects its command to be refused as not modelled, or to print an error. */
 
 import type { Matcher } from '../plugin/matchers/matcher.ts';
 import { NOT_MODELLED } from '../simulator/host/records/caveat.ts';
@@ -14,7 +14,7 @@ export function expectsWordsIn(result: ExpectedResult, phrases: readonly string[
 }
 
 /** The texts and patterns that the output must have. */
-export function expectedPhrases({ stdout, stderr, output }: ExpectedResult): string[] {
+function expectedPhrases({ stdout, stderr, output }: ExpectedResult): string[] {
   return [stdout, stderr, output].flatMap(phrasesOf);
 }
 
@@ -33,4 +33,16 @@ function phrasesOf(matcher: Matcher | undefined): readonly string[] {
     default:
       return [];
   }
+}
+
+/** Whether the step's output, which has matched, was required to have this text or a piece of it. */
+export function expectsPartOf({ stdout, stderr, output }: ExpectedResult, text: string): boolean {
+  const isOfText = (matcher: Matcher | undefined): boolean => {
+    if (matcher?.kind === 'every') return matcher.matchers.some(isOfText);
+    if (matcher?.kind === 'matches') return new RegExp(matcher.pattern, 'mu').test(text);
+    return phrasesOf(matcher).some(
+      (phrase) => phrase !== '' && (text.includes(phrase) || phrase.includes(text.trim())),
+    );
+  };
+  return [stdout, stderr, output].some(isOfText);
 }

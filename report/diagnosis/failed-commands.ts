@@ -4,7 +4,7 @@ import { groupBy, unique } from '../../core/base/util/lists.ts';
 import { SECRET_MASK } from '../../core/base/util/secret-names.ts';
 import type { UnexpectedFailure } from '../../core/result/failure-facts.ts';
 import type { StepResult } from '../../core/result/step.ts';
-import { expectedPhrases } from '../../core/scenario/expected-refusal.ts';
+import { expectsPartOf } from '../../core/scenario/expected-refusal.ts';
 import type { Step } from '../../core/scenario/model.ts';
 import type { CommandFailure } from '../../core/simulator/host/records/failed-commands.ts';
 import { hostOfLane } from '../../core/simulator/kernel/host-lanes.ts';
@@ -16,8 +16,6 @@ import { printedBy } from './symptoms.ts';
 
 const MAX_FAILURES = 20;
 const MAX_ERROR_LENGTH = 400;
-/** A shorter phrase occurs in an error by chance. */
-const MIN_PHRASE_LENGTH = 5;
 /** The lines of `set -x`. */
 const SHELL_TRACE = /^\++ .*/gm;
 
@@ -144,13 +142,5 @@ function isExpected(failure: OwnedFailure, result: StepResult | undefined): bool
   // A transcript holds all of its output.
   if (step.verb !== 'run' && step.verb !== 'type') return true;
   if (commands.some(({ exit }) => exit && (exitCode === null || exit === exitCode))) return true;
-  return expectedPhrases(step.result).some(
-    (phrase) =>
-      phrase.includes('ERROR') ||
-      (phrase.length >= MIN_PHRASE_LENGTH && overlap(phrase, output.trim())),
-  );
-}
-
-function overlap(a: string, b: string): boolean {
-  return a.includes(b) || b.includes(a);
+  return expectsPartOf(step.result, output);
 }

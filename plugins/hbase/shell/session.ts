@@ -69,10 +69,9 @@ export class ShellSession implements Shell {
       failure.record(this.sys);
       // The later arguments are data, which may be secret.
       const shown = args.slice(0, 2).map((arg, at) => (at === 0 ? inspect(arg) : '…'));
-      reportRejection(this.sys, `${name} ${shown.join(', ')}`.trim(), failure.message);
-      this.console.line(
-        `\nERROR: ${failure.message}\n\nFor usage try 'help "${name}"'\n\n${took()}`,
-      );
+      const text = `ERROR: ${failure.message}`;
+      reportRejection(this.sys, `${name} ${shown.join(', ')}`.trim(), text);
+      this.console.line(`\n${text}\n\nFor usage try 'help "${name}"'\n\n${took()}`);
       return null;
     }
   }

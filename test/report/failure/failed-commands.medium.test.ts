@@ -63,6 +63,7 @@ test.for([
   { run: 'grep -q nothing /etc/hosts; true' },
   { run: 'sleep 9 & kill $!' },
   { run: 'cat /no', exit: 1 },
+  { run: 'cat /no; true', expect: { stderr: { matches: 'No s.ch' } } },
   { run: 'cat /no; true', expect: { stderr: { contains: 'No such file' } } },
   {
     run: 'echo >>/n; cat /no$(wc -l </n); [ $(wc -l </n) = 2 ] || exit_later=1; touch /no2; [ $(wc -l </n) = 2 ]',
@@ -70,6 +71,20 @@ test.for([
   },
 ])('leaves out the failure in %j', async (step) => {
   expect(await failedCommandsOf(step)).toEqual([]);
+});
+
+test.for([
+  ['hdfs dfs -lss /', '-lss: Unknown command'],
+  ['hdfs dsf', 'ERROR: dsf is not COMMAND nor fully qualified CLASSNAME.'],
+  ['mapred job -lsit', 'Usage: job <command> <args>'],
+])('quotes the error of `%s`, and not a line of its help', async ([run, error]) => {
+  const cluster = { hosts: { m1: { roles: ['NameNode', 'ResourceManager'] } } };
+  const inForeground = await runOf([{ host: 'm1', run }], cluster);
+  expect(inForeground.screen).toContain(`${error}\n`);
+
+  const job = { host: 'm1', run: `${run} >/tmp/log 2>&1 &` };
+  const inBackground = await runOf([job, { wait: '5s' }, FAILING_CHECK], cluster);
+  expect(inBackground.failure.failedCommands).toMatchObject([{ error }]);
 });
 
 test('a trap that reads the status handles nothing', async () => {
