@@ -203,9 +203,10 @@ export interface DaemonHealth {
   readonly outlastingTimeouts?: readonly OutlastingTimeout[];
 }
 
-/** The timeout after which a master gives up on a silent worker, if a fault has ended before it. */
+/** A timeout that a fault would have set off, had it not ended first. */
 export interface OutlastingTimeout {
-  readonly role: string;
+  /** Who waited for what. */
+  readonly what: string;
   readonly faultMs: number;
   readonly key: string;
   readonly limitMs: number;

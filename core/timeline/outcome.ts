@@ -46,6 +46,7 @@ export interface FailureDraft {
   readonly countedKinds?: readonly string[];
   /** The first few acknowledged writes that are lost. */
   readonly lostWrites?: readonly LostWriteDraft[];
+  readonly subject?: CheckSubject;
   /** The znode that the failed check is about. */
   readonly znode?: string | undefined;
   readonly history?: readonly ShownOperation[];
@@ -55,6 +56,13 @@ export interface FailureDraft {
   readonly hint?: Text | undefined;
   readonly detail?: string | undefined;
   readonly time: number;
+}
+
+/** What the checks of a failed step have looked at. */
+export interface CheckSubject {
+  readonly hosts: readonly string[];
+  /** The plugins that declare the checks, and the roles and events that they name. */
+  readonly plugins: readonly string[];
 }
 
 /** A check of `eventually` that failed after the first. */

@@ -12,7 +12,7 @@ import { explainerOf } from './explainer-cache.ts';
 import { pluginsBehindCheck } from './failed-programs.ts';
 import { findAddressMismatches } from './listening-addresses.ts';
 import { lostDaemons } from './lost-daemons.ts';
-import { readRunningTimeouts } from './running-timeouts.ts';
+import { awaitsSilencedPeer, readRunningTimeouts } from './running-timeouts.ts';
 import { failedCommand } from './symptoms.ts';
 
 export interface FailureContext extends EndedRun, CauseSources {
@@ -20,7 +20,9 @@ export interface FailureContext extends EndedRun, CauseSources {
   readonly conditions: readonly HostCondition[];
   readonly addressMismatches: readonly AddressMismatch[];
   readonly drift: readonly Drift[];
-  /** The timers that still wait for a silenced peer, each as the event that its expiry would be. */
+  /** The timers that still wait for a peer, each as the event that its expiry would be. */
+  readonly timers: readonly RecordOf<'process/timed-out'>[];
+  /** Those whose peer a fault has silenced. */
   readonly runningTimeouts: readonly RecordOf<'process/timed-out'>[];
   /** The plugins whose daemons can bear on the failed check; undefined if any can. */
   readonly relevantPlugins: ReadonlySet<string> | undefined;
@@ -41,7 +43,7 @@ export async function readFailureContext(
     runner.scenario.cluster.hosts,
     runner.timeline.now,
   );
-  const runningTimeouts = await readRunningTimeouts(coordinator, traceIndex, outcome.end);
+  const timers = await readRunningTimeouts(coordinator, traceIndex, outcome.end);
   const hostRecords = await readHostRecords(
     coordinator,
     traceIndex,
@@ -61,7 +63,8 @@ export async function readFailureContext(
     conditions,
     addressMismatches: await findAddressMismatches(coordinator.inspectHost, hostRecords),
     drift: await findDrift(coordinator.inspectHost, hostRecords),
-    runningTimeouts,
+    timers,
+    runningTimeouts: timers.filter((timer) => awaitsSilencedPeer(timer, traceIndex)),
     hostRecords,
     evidence,
     lost: daemonEvents.length > 1 ? lostDaemons(evidence, hostRecords) : [],

@@ -1,13 +1,10 @@
 /** Explains a check that expected trouble, and found the cluster healthy again. */
 
-import { english } from '../../core/base/errors/message.ts';
 import { uniqueBy } from '../../core/base/util/lists.ts';
-import { hasToken } from '../../core/base/util/tokens.ts';
-import type { DaemonHealth, OutlastingTimeout } from '../../core/result/failure.ts';
-import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
+import type { DaemonHealth } from '../../core/result/failure.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
+import { outlastingTimeouts } from './brief-faults.ts';
 import type { FailureContext } from './context.ts';
-import { pluginsOf } from './failed-programs.ts';
 import { isInForce } from './injected-faults.ts';
 
 const MAX_EVENTS = 3;
@@ -46,7 +43,7 @@ function withLastChanges(
     traceIndex.isDaemon(record) &&
     (traceIndex.changes.has(record) || traceIndex.importanceOf(record) === 'high');
   const isOnCheckedHost = (record: TraceRecord) =>
-    hasToken(english(draft.expected ?? ''), explainer.linkTo(record).host);
+    draft.subject?.hosts.includes(explainer.linkTo(record).host);
   const checked = chainStart ?? [...traceIndex.changes].findLast(isOnCheckedHost);
   const isAsked = (record: TraceRecord) =>
     command ? command.peers.some((peer) => traceIndex.isEventOf(record, peer)) : record === checked;
@@ -60,38 +57,4 @@ function withLastChanges(
     .slice(0, MAX_EVENTS)
     .reverse();
   return recovery.length > 0 ? { ...health, recovery } : health;
-}
-
-/** The timeouts for silent workers that the last fault, which is over, has stayed below. */
-function outlastingTimeouts({
-  draft,
-  hostRecords: { traceIndex, analyzer },
-  command,
-}: FailureContext): OutlastingTimeout[] {
-  const { registry, cluster } = traceIndex.sources;
-  const fault = analyzer.faults.at(-1);
-  const silences =
-    fault?.cutsLinks || fault?.effects.some(({ kind }) => kind === EVENT_KIND.stopped);
-  if (!fault || !silences || !Number.isFinite(fault.to) || draft.kind !== 'expectation') return [];
-
-  const faultMs = (fault.to - fault.from) / 1_000;
-  return registry.plugins.flatMap(({ name, service }) => {
-    const role = service?.workers?.find((program) =>
-      cluster.hosts.some(
-        ({ index: lane, roles }) => roles.includes(program) && fault.hits({ lane, program }),
-      ),
-    );
-    const isAsked = command
-      ? pluginsOf(
-          command.peers.map(({ program }) => program),
-          registry,
-        ).includes(name)
-      : english(draft.expected ?? '')
-          .toLowerCase()
-          .includes(String(role).toLowerCase());
-    const timeout = role && isAsked ? service?.workerTimeout?.(cluster) : undefined;
-    return role && timeout && faultMs < timeout.limitMs
-      ? { role, faultMs, key: timeout.key, limitMs: timeout.limitMs }
-      : [];
-  });
 }

@@ -19,7 +19,7 @@ export interface RunningTimeout {
   stops(plugin: string): boolean;
 }
 
-/** The timers that still wait for a peer that a fault has silenced, each as the event that its expiry would be. */
+/** The timers that still wait for a peer, each as the event that its expiry would be. */
 export async function readRunningTimeouts(
   coordinator: Coordinator,
   traceIndex: TraceIndex,
@@ -31,7 +31,16 @@ export async function readRunningTimeouts(
     for (const timeout of await askHost<Timeout>(coordinator, lane, { kind: 'time-outs' }))
       timeouts.push({ ...timeout, ...place });
   }
-  return timeouts.filter((record) => traceIndex.disturbances.causeOfTimeout(record));
+  return timeouts;
+}
+
+/** A peer that was paused has answered since, whereas a connection can stay silent long after a partition or a reboot. */
+export function awaitsSilencedPeer(
+  timer: RecordOf<'process/timed-out'>,
+  { disturbances }: TraceIndex,
+): boolean {
+  const cause = disturbances.causeOfTimeout(timer);
+  return cause !== undefined && (cause.kind !== EVENT_KIND.stopped || disturbances.lasts(cause));
 }
 
 /** The running timeouts of the masters of a service that has no leader. */

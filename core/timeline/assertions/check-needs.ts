@@ -1,5 +1,6 @@
 /** What checks need before they can be evaluated: recorded events, bound names and selectors. */
 
+import { compact, unique } from '../../base/util/lists.ts';
 import type { Options } from '../../plugin/declarations/define.ts';
 import { eventKindsOfPlugin, type Registry } from '../../plugin/loading/registry.ts';
 import { eventKind } from '../../plugin/loading/reserved.ts';
@@ -85,4 +86,20 @@ export function hasChangingSelector(checks: readonly Check[]): boolean {
   return leaves(checks).some(({ expectation, options }) =>
     changes(expectation === 'count' ? { ...options, count: undefined } : options),
   );
+}
+
+/** The plugins that declare the checks, and the roles and events in their options. */
+export function pluginsNamedBy(
+  { expectations, roles, events }: Registry,
+  checks: readonly Check[],
+): string[] {
+  const namesIn = (value: unknown): string[] => {
+    if (typeof value === 'string') return [value];
+    return typeof value === 'object' && value !== null ? Object.values(value).flatMap(namesIn) : [];
+  };
+  const declarations = leaves(checks).flatMap(({ expectation, options }) => [
+    expectations.get(expectation),
+    ...namesIn(options).map((name) => roles.get(name) ?? events.get(name)),
+  ]);
+  return unique(compact(declarations).map(({ plugin }) => plugin));
 }

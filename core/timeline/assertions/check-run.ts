@@ -26,6 +26,7 @@ import type { Values } from '../../plugin/values/types.ts';
 import { type Check, type Leaf, leaves } from '../../scenario/step-parts.ts';
 import { failingLevel, STRICT_LEVELS } from '../../scenario/strict-levels.ts';
 import type { EventRef } from '../../simulator/kernel/trace.ts';
+import type { CheckSubject } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
 import { UnknownHolders } from '../view/holders.ts';
 import type { MonitoredProbe, ProbeMonitor } from '../view/probe-monitor.ts';
@@ -33,7 +34,12 @@ import type { Reads } from '../view/reads.ts';
 import { SelectionError } from '../view/selection.ts';
 import type { StepView } from '../view/step-view.ts';
 import { askServers, properVerdict } from './answers.ts';
-import { eventKindsReadByChecks, hasChangingSelector, pluginPartOf } from './check-needs.ts';
+import {
+  eventKindsReadByChecks,
+  hasChangingSelector,
+  pluginPartOf,
+  pluginsNamedBy,
+} from './check-needs.ts';
 import type { OpenQuestion } from './client-evidence.ts';
 import type { CheckDoubt } from './notes.ts';
 
@@ -317,6 +323,11 @@ export class CheckRun {
     return leaves(failing ? [failing] : this.checks)
       .map((leaf) => this.prepared.get(leaf)!.options.znode)
       .find((path) => typeof path === 'string');
+  }
+
+  get subject(): CheckSubject {
+    const plugins = pluginsNamedBy(this.context.registry, this.checks);
+    return { hosts: this.world.targetHosts(), plugins };
   }
 
   /** The kinds of events that the checks count. */

@@ -164,6 +164,7 @@ function missFailure(
     hadHeld: miss.kind === 'broken',
     ...(run.failing && { at: run.failing.at }),
     ...(isExplained && { evidence: evidenceEvents(verdict), violations: verdict.violations }),
+    subject: run.subject,
     znode: run.failingZnode,
     countedKinds: run.countedKinds,
     hint: hintFor(miss, window),

@@ -5,7 +5,7 @@ import type { Step } from '../../scenario/model.ts';
 import { formatPlainSeconds } from '../../simulator/kernel/time.ts';
 import { describeMiss } from '../assertions/missed-window.ts';
 import { longestWait } from '../assertions/step-signals.ts';
-import { StepFailure, type StepOutcome } from '../outcome.ts';
+import { type FailureDraft, StepFailure, type StepOutcome } from '../outcome.ts';
 import { type Window, type WindowDecision, windowFrom, within } from '../temporal/within.ts';
 import { untilEffectVisible } from './fault.ts';
 import { idle } from './idle.ts';
@@ -35,6 +35,7 @@ export async function runWait(running: RunningStep<'wait'>): Promise<StepOutcome
       step,
       decision,
       window,
+      { subject: recording.run.subject },
     );
   } finally {
     recording.close();
@@ -65,6 +66,7 @@ function missed(
   { orSkip }: Step<'wait'>,
   miss: Exclude<WindowDecision, { kind: 'held' }>,
   window: Window,
+  draft: Partial<FailureDraft> = {},
 ): StepOutcome {
   if (miss.kind === 'early') {
     const after = formatPlainSeconds(miss.at - window.start);
@@ -74,5 +76,5 @@ function missed(
 
   const why = msg`[timed-out] ${what} within ${formatPlainSeconds(window.deadline - window.start)}`;
   if (orSkip) return { skipped: why };
-  throw new StepFailure(why, { attempts: 1 });
+  throw new StepFailure(why, { ...draft, attempts: 1 });
 }

@@ -1,7 +1,8 @@
 /** Finds what last changed the znode of a failed check, or one of its children: a request, or the end of a session. */
 
-import { msg, render } from '../../../core/base/errors/message.ts';
+import { msg, render, type Text } from '../../../core/base/errors/message.ts';
 import { maxBy } from '../../../core/base/util/lists.ts';
+import { nearestStrictly } from '../../../core/plugin/values/names.ts';
 import type { LoggedCall } from '../../../core/result/call-log.ts';
 import type { CauseLink } from '../../../core/result/failure-facts.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
@@ -28,13 +29,11 @@ export function lastChangeOf(
   endUs: number,
 ): ZnodeChange | undefined {
   const isAffected = (path: string) => path === znode || (parentOf(path) || '/') === znode;
-  const writes = calls.filter(
-    ({ protocol, method, outcome, paths }) =>
-      protocol === 'zookeeper' &&
-      WRITES.includes(method) &&
-      outcome === 'answered' &&
-      paths.some(isAffected),
+  const allWrites = calls.filter(
+    ({ protocol, method, outcome }) =>
+      protocol === 'zookeeper' && WRITES.includes(method) && outcome === 'answered',
   );
+  const writes = allWrites.filter(({ paths }) => paths.some(isAffected));
 
   const write = maxBy(writes, ({ endMs = 0 }) => endMs);
   const closed = traceIndex.sources.trace.findLast(
@@ -42,7 +41,27 @@ export function lastChangeOf(
   );
   if (closed && closed.time / 1_000 >= (write?.startMs ?? 0))
     return endOfSession(closed, deletedBy(closed).find(isAffected)!, writes, traceIndex);
-  return write && { link: linkToWrite(write) };
+  if (!write) return misspelledCreate(znode, allWrites);
+
+  const { method, paths } = write;
+  const sentence = msg`[last-write] last acknowledged write to the checked znode: ${method} ${paths.join(' ')}`;
+  return { link: linkToWrite(write, sentence) };
+}
+
+function misspelledCreate(znode: string, writes: readonly LoggedCall[]): ZnodeChange | undefined {
+  const siblings = writes.filter(
+    ({ method, paths: [path = '/'] }) => method === 'create' && parentOf(path) === parentOf(znode),
+  );
+  const nameOf = (path = '') => path.slice(path.lastIndexOf('/') + 1);
+  const name = nearestStrictly(
+    nameOf(znode),
+    siblings.map(({ paths }) => nameOf(paths[0])),
+  );
+  const create = siblings.findLast(({ paths }) => nameOf(paths[0]) === name);
+  if (!create) return undefined;
+
+  const sentence = msg`[similar-znode] created ${create.paths[0]}, not ${znode}`;
+  return { link: linkToWrite(create, sentence) };
 }
 
 /** Returns the ephemeral znodes that the end of a session deleted. The event lists them in `awaits`, with a prefix. */
@@ -51,8 +70,7 @@ function deletedBy({ kind, awaits }: TraceRecord): string[] {
   return awaits.map((note) => note.slice(EPHEMERAL_PREFIX.length));
 }
 
-function linkToWrite({ from, method, paths, startMs, place }: LoggedCall): CauseLink {
-  const sentence = msg`[last-write] last acknowledged write to the checked znode: ${method} ${paths.join(' ')}`;
+function linkToWrite({ from, startMs, place }: LoggedCall, sentence: Text): CauseLink {
   const who = { host: from.host, process: from.role ?? '' };
   return { timeMs: startMs, ...who, ...render({ sentence }), key: undefined, place };
 }

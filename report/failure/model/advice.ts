@@ -35,10 +35,13 @@ function deadlineFact(longerRun: LongerRun, sections: FailureSections): ReportFa
   if (longerRun.heldAfterMs !== undefined || longerRun.wasStopped)
     return longerRunFact(longerRun, check);
 
-  const mayRecover = now.pendingTimeouts.length > 0 || brokenDaemons(now).length > 0;
+  // In a cluster that has changed and is healthy again, the awaited state might seem to be next.
+  const mayChange =
+    now.pendingTimeouts.length + brokenDaemons(now).length > 0 ||
+    Boolean(now.daemons?.recovery?.length && !now.daemons.outlastingTimeouts);
   const hasOtherCause =
     hasExplanation(sections) || failedCommands.length > 0 || now.daemons?.unstarted;
-  if (!longerRun.hadLimit || !mayRecover || hasOtherCause) return undefined;
+  if (!longerRun.hadLimit || !mayChange || hasOtherCause) return undefined;
 
   const extraMs = longerRun.limitMs - (check.atMs - (check.looks?.firstMs ?? check.atMs));
   const distant = now.pendingTimeouts.find(({ remainingMs }) => remainingMs >= extraMs);

@@ -203,8 +203,8 @@ function survivorsFact({ now, check, failedCommands }: FailureSections): ReportF
   };
 }
 
-function briefFaultFact({ role, faultMs, key, limitMs }: OutlastingTimeout): ReportFact {
-  const text = msg`[report-too-brief] the fault lasted ${duration(faultMs)}, too short for a ${role} to be given up`;
+function briefFaultFact({ what, faultMs, key, limitMs }: OutlastingTimeout): ReportFact {
+  const text = msg`[report-too-brief] the fault lasted ${duration(faultMs)}, too short for this timeout: ${what}`;
   return { kind: 'timeout', text, note: limitNote(key, limitMs) };
 }
 

@@ -57,9 +57,27 @@ test('a command that succeeds against expectation shows its result, and gets no 
 
 test('a brief fault is compared with its timeout, and an expired session with what was granted', async () => {
   expect(await screenOf('brief-partition.yaml')).toMatch(
-    /lasted 15 s, too short for a NodeManager .*expiry-interval-ms/,
+    /lasted 15 s, too short for .* a NodeManager .*expiry-interval-ms/,
   );
   expect(await screenOf('capped-session.yaml')).toContain('session expires (granted: 8 s)');
+});
+
+test('a brief pause is compared with the timer of a call, or of a session', async () => {
+  const pause = await screenOf('brief-pause.yaml');
+  expect(pause).toMatch(/lasted 20 s, too short .*45 s, based on ha.health-monitor.rpc-timeout.ms/);
+  expect(pause).not.toContain('pending');
+
+  expect(await screenOf('brief-session.yaml')).toMatch(
+    /lasted 15 s, too short .*HRegionServer.*30 s, based on zookeeper.session.timeout/,
+  );
+});
+
+test('waiting does not help in a cluster that has settled in another state', async () => {
+  expect(await screenOf('no-failback.yaml')).toContain('would not have passed within 300 s');
+});
+
+test('a znode that is missing is compared with those that were created', async () => {
+  expect(await screenOf('misspelled-znode.yaml')).toContain('created /app/confg, not /app/config');
 });
 
 test("the README's failure has at most 170 words", async () => {

@@ -22,6 +22,7 @@ export function armTimer(
   const delay = Math.max(ms > 0 ? 1 : 0, millisToMicros(ms));
   const deadline = clock.monotonicMicros(lane.now) + delay;
 
+  const fromUs = lane.now;
   let isCancelled = false;
   const due = () => {
     process.timers.remove(timer);
@@ -46,7 +47,10 @@ export function armTimer(
   return {
     cancel: () => {
       isCancelled = true;
-      if (process.timers.remove(timer)) lane.cancel(event);
+      if (!process.timers.remove(timer)) return;
+
+      lane.cancel(event);
+      if (origin) machine.audit.longestWaits.add(process, { origin, ms, fromUs, toUs: lane.now });
     },
   };
 }

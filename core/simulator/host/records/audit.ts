@@ -14,6 +14,7 @@ import { type CallSiteRecord, CallSites } from './call-sites.ts';
 import { type Deletion, deletionToNote } from './deletion.ts';
 import { type CommandFailure, FailedCommands } from './failed-commands.ts';
 import type { HostCalls } from './host-calls.ts';
+import { type EndedWait, LongestWaits } from './longest-waits.ts';
 
 export type FileAction = 'written' | 'removed' | 'permissions';
 
@@ -71,6 +72,7 @@ export type AuditRecord = {
   readonly signals: SentSignal[];
   readonly sites: CallSiteRecord[];
   readonly failures: CommandFailure[];
+  readonly longestWaits: EndedWait[];
 };
 
 interface Use {
@@ -95,6 +97,7 @@ const MAX_TEXT_BYTES = 131_072;
 
 export class HostAudit {
   readonly failedCommands: FailedCommands;
+  readonly longestWaits = new LongestWaits();
   private readonly changes: (Omit<FileChange, 'after'> & { file: File | undefined })[] = [];
   private lastDroppedUs: number | null = null;
   private readonly uses = new Map<string, Use>();
@@ -231,6 +234,7 @@ export class HostAudit {
       signals,
       sites: this.sites.records,
       failures: this.failedCommands.records,
+      longestWaits: this.longestWaits.records,
     };
   }
 

@@ -55,7 +55,7 @@ export function isAwaited({ awaits = [] }: TimerOrigin): boolean {
   return peers.length === 0 || !peers.every(isKnownClosed);
 }
 
-function describeTimeout(origin: TimerOrigin, ms: number, pid: number): Timeout {
+export function describeTimeout(origin: TimerOrigin, ms: number, pid: number): Timeout {
   const { label, description, key = '', limitMs = ms, awaits = [] } = origin;
   const data = { label: english(label), key, ms: limitMs };
   const shown = typeof description === 'string' ? term(description) : description;
