@@ -1,4 +1,4 @@
-/** Whether a step expects its command to be refused as not modelled, or to print an error. */
+/** Whether a step expects its command to be refused as not modelled. */
 
 import type { Matcher } from '../plugin/matchers/matcher.ts';
 import { NOT_MODELLED } from '../simulator/host/records/caveat.ts';
@@ -33,16 +33,4 @@ function phrasesOf(matcher: Matcher | undefined): readonly string[] {
     default:
       return [];
   }
-}
-
-/** Whether the step's output, which has matched, was required to have this text or a piece of it. */
-export function expectsPartOf({ stdout, stderr, output }: ExpectedResult, text: string): boolean {
-  const isOfText = (matcher: Matcher | undefined): boolean => {
-    if (matcher?.kind === 'every') return matcher.matchers.some(isOfText);
-    if (matcher?.kind === 'matches') return new RegExp(matcher.pattern, 'mu').test(text);
-    return phrasesOf(matcher).some(
-      (phrase) => phrase !== '' && (text.includes(phrase) || phrase.includes(text.trim())),
-    );
-  };
-  return [stdout, stderr, output].some(isOfText);
 }

@@ -28,11 +28,11 @@ const SILENT_PEER =
 const NO_LEADER = /ZooKeeperServer not running|StandbyException|any valid remote NN/;
 /** A line of output that looks like an error. The last alternative matches prefixes such as `ls: ` and `-bash: `. */
 const ERROR_LINE =
-  /exception|error|fail|cannot|denied|\bno[t ]|invalid|unknown|exceed|unable|beyond|insufficient|^-?[a-z]\w+: /i;
+  /exception|error|fail|cannot|denied|\bno[t ]|invalid|unknown|unrecognized|exceed|unable|beyond|insufficient|^-?[a-z]\w+: /i;
 /** The first line of a tool's help. */
-const USAGE_HEADING = /^\s*(?:usage\b|valid .* are:$)/i;
+const USAGE_HEADING = /^\s*(?:usage:|valid .* are:$)/i;
 /** An error that a later command of a script prints after the help of an earlier one. */
-const NAMED_ERROR = /^(?:-?[a-z][\w.-]*: |\S*Exception\b)/;
+const NAMED_ERROR = /^(?:-?[a-z][\w.-]*: |\S*Exception\b|ERROR\b|Error\b|FATAL\b)/;
 const DOTTED_NAME = /[\w-]+(?:\.[a-z][\w-]*){2,}/g;
 /** Captures the file and line of `at f (FILE:7:35)` or `at FILE:7:35`, without any `?query` after the file. */
 const STACK_FRAME = /^\s+at (?:async )?(?:.*? \()?(.+?)(?:\?.*?)?:(\d+):\d+\)?$/gm;
@@ -179,7 +179,7 @@ export function errorInOutput(
 
 /**
  * A tool that rejects its arguments says why, and then prints its help, which is full of words such as `fail`. Without
- * a reason that looks like an error, the line before the help stands for it, or else the heading of the help.
+ * a reason that looks like an error, the heading of the help stands for it.
  */
 function errorLinesOf(output: string): string[] {
   const errorsIn = (lines: string[]) =>
@@ -193,7 +193,7 @@ function errorLinesOf(output: string): string[] {
     .slice(helpStart)
     .filter((line) => NAMED_ERROR.test(line) && !USAGE_HEADING.test(line));
   const errors = errorsIn([...lines.slice(0, helpStart), ...laterErrors]);
-  return errors.length > 0 ? errors : lines.slice(Math.max(0, helpStart - 1)).slice(0, 1);
+  return errors.length > 0 ? errors : [lines[helpStart]!];
 }
 
 /** The first frame of a stack that is in one of these folders, and not in a package below it. */

@@ -2,10 +2,11 @@
 
 import { groupBy, unique } from '../../core/base/util/lists.ts';
 import { SECRET_MASK } from '../../core/base/util/secret-names.ts';
+import { testMatcher } from '../../core/plugin/matchers/match.ts';
 import type { UnexpectedFailure } from '../../core/result/failure-facts.ts';
-import type { StepResult } from '../../core/result/step.ts';
-import { expectsPartOf } from '../../core/scenario/expected-refusal.ts';
+import type { CommandResult, StepResult } from '../../core/result/step.ts';
 import type { Step } from '../../core/scenario/model.ts';
+import type { ExpectedResult } from '../../core/scenario/step-parts.ts';
 import type { CommandFailure } from '../../core/simulator/host/records/failed-commands.ts';
 import { hostOfLane } from '../../core/simulator/kernel/host-lanes.ts';
 import type { FailureContext } from './context.ts';
@@ -142,5 +143,19 @@ function isExpected(failure: OwnedFailure, result: StepResult | undefined): bool
   // A transcript holds all of its output.
   if (step.verb !== 'run' && step.verb !== 'type') return true;
   if (commands.some(({ exit }) => exit && (exitCode === null || exit === exitCode))) return true;
-  return expectsPartOf(step.result, output);
+  return commands.some((command) => reliesOn(output.trim(), command, step.result));
+}
+
+/** Whether an expectation that the command has met would not have been met without this text. */
+function reliesOn(text: string, { output }: CommandResult, expected: ExpectedResult): boolean {
+  return (['stdout', 'stderr', 'output'] as const).some((name) => {
+    const matcher = expected[name];
+    const printed = output
+      .filter(({ stream }) => (name === 'output' ? stream !== 'typed' : stream === name))
+      .map((part) => part.text)
+      .join('');
+    // The values of placeholders are no longer known, and count as empty.
+    const matches = (seen: string) => matcher && testMatcher(matcher, seen, () => '');
+    return printed.includes(text) && matches(printed) && !matches(printed.replaceAll(text, ''));
+  });
 }

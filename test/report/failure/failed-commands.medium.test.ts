@@ -87,6 +87,20 @@ test.for([
   expect(inBackground.failure.failedCommands).toMatchObject([{ error }]);
 });
 
+test('an expectation excuses only the error that it needs', async () => {
+  const step = { run: 'cat /book; echo ok', expect: { output: { contains: 'ok' } } };
+  expect(await failedCommandsOf(step)).toMatchObject([{ command: 'cat /book' }]);
+});
+
+test.for([
+  ['echo usage: x; echo Error: no target', 'Error: no target'],
+  ['echo as admin; echo Usage: x', 'Usage: x'],
+  ['echo Usage of /: 97%; echo ERROR: full', 'ERROR: full'],
+])('finds the error of `%s`', async ([script, error]) => {
+  const run = `bash -c '{ ${script}; } >&2; exit 1' >/tmp/log 2>&1; true`;
+  expect(await failedCommandsOf({ run })).toMatchObject([{ error }]);
+});
+
 test('a trap that reads the status handles nothing', async () => {
   const run = `bash -ec 'trap "rc=\\$?" EXIT; cat /no' &`;
   expect((await failedCommandsOf({ run }))[0]).toMatchObject({ command: 'cat /no' });
