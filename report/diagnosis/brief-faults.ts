@@ -8,6 +8,7 @@ import type { RecordOf } from '../../core/simulator/kernel/trace.ts';
 import type { FailureContext } from './context.ts';
 import { pluginsOf } from './failed-programs.ts';
 import type { InjectedFault } from './injected-faults.ts';
+import { isDamage } from './step-records.ts';
 import { describeTimeout } from './time-spent.ts';
 import type { TraceIndex } from './trace-index.ts';
 
@@ -20,6 +21,15 @@ export function outlastingTimeouts(context: FailureContext): OutlastingTimeout[]
   const silences =
     fault?.cutsLinks || fault?.effects.some(({ kind }) => kind === EVENT_KIND.stopped);
   if (!fault || !silences || !Number.isFinite(fault.to) || draft.kind !== 'expectation') return [];
+
+  const { traceIndex, analyzer } = hostRecords;
+  const overlaps = analyzer.faults.some(
+    (other) => other !== fault && other.isHealable && other.to > fault.from,
+  );
+  const hasFailedOver = [...traceIndex.changes].some(
+    (change) => change.time > fault.from && traceIndex.takesLead(change),
+  );
+  if (overlaps || hasFailedOver) return [];
 
   const askedRoles = command?.peers.map(({ program }) => program) ?? [];
   const plugins = draft.subject?.plugins ?? pluginsOf(askedRoles, runner.registry);
@@ -113,8 +123,14 @@ function workerLimits(
 
     const role = service?.workers?.find(isHit);
     const timeout = role && service?.workerTimeout?.(cluster);
-    return timeout
-      ? { what: `no heartbeat from a ${role}`, key: timeout.key, limitMs: timeout.limitMs }
-      : [];
+    if (!timeout) return [];
+
+    // The silence may have outlasted the fault. Damage early in the wait, such as a stale DataNode, has its own timeout.
+    const { key, limitMs } = timeout;
+    const halfwayUs = fault.from + (limitMs / 2) * 1_000;
+    const mayHaveExpired = traceIndex.sources.trace.some(
+      (record) => record.time > halfwayUs && isDamage(record, traceIndex),
+    );
+    return mayHaveExpired ? [] : { what: `no heartbeat from a ${role}`, key, limitMs };
   });
 }

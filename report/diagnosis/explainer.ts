@@ -358,7 +358,15 @@ export class Explainer {
       return createMessage(kind, { ...facts, id: `\`${what}\`` }, sentence);
     }
     const event = createMessage(kind, facts, definition.sentence(fields as never, cluster));
-    return concat`${event}${describeLostFiles(record)}${this.firstCounted(record)}`;
+    const lostFiles = this.isDiskReadAfter(record) ? describeLostFiles(record) : '';
+    return concat`${event}${lostFiles}${this.firstCounted(record)}`;
+  }
+
+  /** What a power failure has discarded explains nothing while the host stays off. */
+  private isDiskReadAfter({ kind, lane, time }: TraceRecord): boolean {
+    const isBoot = (record: TraceRecord) =>
+      record.kind === EVENT_KIND.booted && record.lane === lane && record.time > time;
+    return kind === EVENT_KIND.poweredOff && this.sources.trace.some(isBoot);
   }
 }
 

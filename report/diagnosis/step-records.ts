@@ -241,7 +241,7 @@ function isReplaced(holder: TraceRecord, timeUs: number, traceIndex: TraceIndex)
   return current !== undefined && current.pid !== holder.pid;
 }
 
-function isDamage({ kind, data }: TraceRecord, { sources }: TraceIndex): boolean {
+export function isDamage({ kind, data }: TraceRecord, { sources }: TraceIndex): boolean {
   const hint = sources.registry.events.get(kind)?.definition.isDamage ?? false;
   try {
     return typeof hint === 'function' ? hint(data) : hint;

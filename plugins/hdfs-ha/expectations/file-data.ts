@@ -113,7 +113,7 @@ export class FileData {
       : { holds: isWanted, saw: msg`[file-readable] it can be read` };
   }
 
-  checkLiveReplicas(wanted: Matcher): Finding {
+  checkLiveReplicas(wanted: Matcher, factor: number): Finding {
     const file = this.readFrom(this.nameNode);
     const live = file.liveReplicas;
     if (!live)
@@ -131,7 +131,13 @@ export class FileData {
     if (holds !== this.world.test(wanted, live.readable)) return { holds: 'unknown', saw: seen };
 
     const isSetback = wanted.kind === 'quantity' && live.counted < wanted.min;
-    return { holds, isSetback, saw: holds ? seen : withExpected(seen, wanted) };
+    if (holds) return { holds, isSetback, saw: seen };
+
+    const isComplete = live.counted === factor && this.layout.ecPolicy === 0;
+    const remark = isComplete
+      ? msg`[factor-reached] ; the file's replication factor is ${factor}`
+      : '';
+    return { holds, isSetback, saw: concat`${withExpected(seen, wanted)}${remark}` };
   }
 
   private checkText(file: StoredFile, wanted: Matcher): Finding {

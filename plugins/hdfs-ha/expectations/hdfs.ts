@@ -109,7 +109,9 @@ export const hdfs = defineExpectation({
     const findings = [
       checkKind(wanted, view),
       ...checkProperties(wanted, view, world),
-      ...(view.layout ? checkData(wanted, new FileData(view.layout, host, answers, world)) : []),
+      ...(view.layout
+        ? checkData(wanted, view, new FileData(view.layout, host, answers, world))
+        : []),
     ];
     const lines = findings.map(({ saw }) => saw);
 
@@ -154,11 +156,11 @@ function checkProperties(wanted: Wanted, view: PathView, world: CheckWorld): Fin
   });
 }
 
-function checkData(wanted: Wanted, data: FileData): Finding[] {
+function checkData(wanted: Wanted, view: PathView, data: FileData): Finding[] {
   const { readable, 'live-replicas': replicas } = wanted;
   const text = textMatcher(wanted);
   return [
     ...(text || readable !== undefined ? [data.checkReadable(readable ?? true, text)] : []),
-    ...(replicas ? [data.checkLiveReplicas(replicas)] : []),
+    ...(replicas ? [data.checkLiveReplicas(replicas, Number(view.replication))] : []),
   ];
 }

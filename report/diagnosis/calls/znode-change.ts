@@ -58,7 +58,9 @@ function misspelledCreate(znode: string, writes: readonly LoggedCall[]): ZnodeCh
     siblings.map(({ paths }) => nameOf(paths[0])),
   );
   const create = siblings.findLast(({ paths }) => nameOf(paths[0]) === name);
-  if (!create) return undefined;
+  // Numbered siblings, such as `node1` and `node2`, are no misspellings of each other.
+  const withoutDigits = (text = '') => text.replace(/\d+/g, '');
+  if (!create || withoutDigits(name) === withoutDigits(nameOf(znode))) return undefined;
 
   const sentence = msg`[similar-znode] created ${create.paths[0]}, not ${znode}`;
   return { link: linkToWrite(create, sentence) };

@@ -3,6 +3,7 @@
 import { concat, mapText, msg, type Text } from '../../../core/base/errors/message.ts';
 import { CALLER_FRAME } from '../../../core/base/errors/quorate-error.ts';
 import { compact } from '../../../core/base/util/lists.ts';
+import { hasToken } from '../../../core/base/util/tokens.ts';
 import type { CallParty, FailingCall } from '../../../core/result/call-log.ts';
 import type { CauseLink, StepRecord } from '../../../core/result/failure-facts.ts';
 import { isOfSilentPeer } from '../../diagnosis/error-text.ts';
@@ -87,7 +88,8 @@ function programErrorFacts(sections: FailureSections, mentioned: MentionedErrors
     const isDetail =
       !mentioned.add(error) ||
       (isSilenceExpected && isOfSilentPeer(error)) ||
-      (logged.includes(link) && isSymptom(link, sections));
+      (logged.includes(link) &&
+        (isSymptom(link, sections) || isAboutRestartedPeer(link, sections)));
     return { ...eventFact(link), kind: 'error', isDetail };
   });
 }
@@ -115,6 +117,26 @@ function isSymptom({ host, process, timeMs }: CauseLink, sections: FailureSectio
     now.conditions.length + failedCommands.length > 0 ||
     timeline.steps.some(({ isInForce }) => isInForce);
   return Boolean(isReaction) && hasOtherNews && !isStuck && !brokenDaemons(now).some(isOfDaemon);
+}
+
+/** Whether a working daemon has complained, once, about a host whose daemon was down before and is back. */
+function isAboutRestartedPeer(
+  { host, process, sentence, timeMs, times = 1 }: CauseLink,
+  { now, timeline, addresses }: FailureSections,
+): boolean {
+  const troubled = [...brokenDaemons(now), ...now.conditions.filter(blocksDaemon)];
+  if (times > 1 || troubled.some((daemon) => daemon.host === host && daemon.role === process))
+    return false;
+
+  return timeline.steps
+    .flatMap(({ effects }) => effects)
+    .filter((effect) => effect.kind === 'killed' && effect.timeMs < timeMs)
+    .filter(
+      (kill) => !troubled.some(({ host, role }) => host === kill.host && role === kill.process),
+    )
+    .some((kill) =>
+      addresses.some(({ host, address }) => host === kill.host && hasToken(sentence, address)),
+    );
 }
 
 /** Omits the error that is shown as the cause, and that of a broken daemon unless the chain adds its source line. */

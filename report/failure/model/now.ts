@@ -39,6 +39,9 @@ import {
   roleOn,
 } from './wording.ts';
 
+/** Beside this many things that are stuck, one that still works is no news. */
+const MANY_CONDITIONS = 3;
+
 export function nowFacts(
   sections: FailureSections,
   members: readonly MemberResult[],
@@ -111,9 +114,10 @@ function conditionFacts(
 
   // Each code comes once before any comes again, so that many stuck regions cannot hide another condition.
   const firstPerCode = uniqueBy(groups, (alike) => alike[0]!.code);
+  const isCrowded = groups.filter((alike) => !alike[0]!.isDegraded).length >= MANY_CONDITIONS;
   return unique([...firstPerCode, ...groups]).map((alike) => ({
     ...conditionFact(alike),
-    isDetail: isConsequence(alike[0]!, down),
+    isDetail: isConsequence(alike[0]!, down) || (isCrowded && alike[0]!.isDegraded === true),
   }));
 }
 
@@ -153,10 +157,12 @@ function awaitFact(
   return { kind: 'await', isDetail: isInCall, text, place };
 }
 
-/** Omits a timeout whose property a condition already names. */
+/** Omits a timeout whose property a condition already names. Beside any condition with a limit, the others are details. */
 function pendingFacts({ pendingTimeouts, conditions }: NowSection): ReportFact[] {
   const namedKeys = conditions.map(({ key }) => key);
-  return pendingTimeouts.filter(({ key }) => !key || !namedKeys.includes(key)).map(pendingFact);
+  const unnamed = pendingTimeouts.filter(({ key }) => !key || !namedKeys.includes(key));
+  const facts = unnamed.map(pendingFact);
+  return conditions.some(({ facts }) => facts?.limitMs !== undefined) ? facts.map(asDetail) : facts;
 }
 
 function pendingFact({ what, key, limitMs }: PendingTimeout, at: number): ReportFact {

@@ -72,6 +72,22 @@ test('a brief pause is compared with the timer of a call, or of a session', asyn
   );
 });
 
+test.for(['late-expiry.yaml', 'nested-faults.yaml'])(
+  'a fault that may have had its effect is not called too short: %s',
+  async (file) => {
+    expect(await screenOf(file)).not.toContain('too short');
+  },
+);
+
+test('the screen omits what is true but beside the point', async () => {
+  const lowFactor = await screenOf('low-factor.yaml');
+  expect(lowFactor).toContain('replication factor is 2');
+  expect(lowFactor).not.toContain('JournalOutOfSync');
+
+  expect(await screenOf('lost-journal-quorum.yaml')).not.toContain('unsynced');
+  expect(await screenOf('lost-node.yaml')).not.toContain('DataNode');
+});
+
 test('waiting does not help in a cluster that has settled in another state', async () => {
   expect(await screenOf('no-failback.yaml')).toContain('would not have passed within 300 s');
 });

@@ -1362,6 +1362,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'hdfs-property-is': '{%1} 为 {2}',
   'file-readable': '它可以读取',
   'no-blocks': '它没有数据块，因此也没有副本',
+  'factor-reached': '；该文件的副本因子为 {1}',
   'live-replicas': '存活副本：NameNode 计为 {1} 个，其中 {2} 个可读',
   'text-not-read': '未读取它的内容：{1}',
   'file-text': '它的内容是 {1}',
