@@ -171,3 +171,4 @@ export {
   splitList,
   type UnmodelledOptions,
 } from './unmodelled-options.ts';
+export { nearestStrictly } from './values/names.ts';

@@ -115,6 +115,7 @@ function effectsByStep(
     ...edits(explainer, sources),
     ...unreadFiles(explainer, sources),
     ...failedSyncs(explainer, sources),
+    ...refusedWrites(explainer, sources),
   ].sort((a, b) => a.effect.timeMs - b.effect.timeMs);
 
   const effects = new Map<StepEvent, StepEffect[]>();
@@ -340,6 +341,21 @@ function failedSyncs(explainer: Explainer, { usage, traceIndex }: SymptomSources
       return {
         step: traceIndex.origins.stepBehind(fault),
         effect: { ...link, kind: 'lost-data', files: [name] },
+      };
+    }),
+  );
+}
+
+function refusedWrites(
+  explainer: Explainer,
+  { usage, traceIndex }: SymptomSources,
+): LinkedEffect[] {
+  return [...usage.audits].flatMap(([lane, audit]) =>
+    audit.refusedWrites.map(({ path, timeUs, fault }): LinkedEffect => {
+      const sentence = msg`[write-refused] cannot write ${path}: No space left on device`;
+      return {
+        step: traceIndex.origins.stepBehind(fault),
+        effect: { ...explainer.linkOnHost(lane, timeUs, sentence), kind: 'damage' },
       };
     }),
   );

@@ -1,7 +1,14 @@
 /** `{ row: anna, table: orders, column: "item:name", is: tea }`: checks a row on the RegionServer that hosts it. */
 
 import { defineExpectation, t } from '../../../core/plugin/index.ts';
-import { matcherToMessage, msg, render, term } from '../../../core/plugin/internal.ts';
+import {
+  matcherToMessage,
+  msg,
+  nearestStrictly,
+  render,
+  term,
+  withRemark,
+} from '../../../core/plugin/internal.ts';
 import { hostsOf } from '../../hadoop-common/api.ts';
 import { absenceConflict, CONTAINS_OPTION, textMatcher } from '../../zookeeper/api.ts';
 import { MOVING } from '../routine-move.ts';
@@ -60,9 +67,15 @@ export const row = defineExpectation({
     const seen = cells.map(([name, value]) => `${name}=${value}`).join(', ');
     const hint = is && !isThere ? msg`[saw-expected]  (expected ${matcherToMessage(is)})` : '';
 
+    const similar = column && cells.length === 0 && nearestStrictly(column, Object.keys(view));
+    const remark = exists && similar ? msg`[similar-column] ; it has ${similar}` : '';
+
     return render({
       holds: isThere === exists,
-      saw: msg`[row] ${row} has ${seen || msg`[no-cells] no ${column ?? term('cells')}`}${hint}`,
+      saw: withRemark(
+        msg`[row] ${row} has ${seen || msg`[no-cells] no ${column ?? term('cells')}`}${hint}`,
+        remark,
+      ),
     });
   },
 });

@@ -20,12 +20,13 @@ const MIN_TIMEOUT_MS = 1_000;
 
 export function adviceFacts(sections: FailureSections): ReportFact[] {
   const { warning, fix, longerRun } = sections.next;
+  const deadline = longerRun && deadlineFact(longerRun, sections);
 
   return compact<ReportFact>([
     warning && warningFact(warning),
     fix !== undefined && { kind: 'fix', text: fix },
-    longerRun && deadlineFact(longerRun, sections),
-    longerRun && awaitedTimeoutFact(longerRun),
+    deadline,
+    deadline && awaitedTimeoutFact(longerRun),
   ]);
 }
 

@@ -88,6 +88,17 @@ test('the screen omits what is true but beside the point', async () => {
   expect(await screenOf('lost-node.yaml')).not.toContain('DataNode');
 });
 
+test('a full disk shows its first refused write, and no advice about a timeout', async () => {
+  const screen = await screenOf('full-follower.yaml');
+
+  expect(screen).toMatch(/is: full .*\n +→ .*m2: cannot write .*No space left/);
+  expect(screen).not.toContain('longer run');
+});
+
+test('a column that is missing is compared with those of the row', async () => {
+  expect(await screenOf('misspelled-column.yaml')).toContain('it has item:nmae');
+});
+
 test('waiting does not help in a cluster that has settled in another state', async () => {
   expect(await screenOf('no-failback.yaml')).toContain('would not have passed within 300 s');
 });

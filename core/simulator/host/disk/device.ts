@@ -50,6 +50,8 @@ interface Device {
   readonly faults: DeviceFaults;
   /** The event that began its latest `failing` fault. */
   failedBy?: EventRef | undefined;
+  /** The event that began its latest `full` fault, while that lasts. */
+  filledBy?: EventRef | undefined;
   busyUntil: number;
   /** Operations that are blocked while the device is hung. */
   waiting: (() => void)[];
@@ -61,6 +63,9 @@ export type FailedSync = {
   readonly timeUs: number;
   readonly fault: { readonly lane: number; readonly sequence: number };
 };
+
+/** The first write that a disk fault has left no space for. */
+export type RefusedWrite = FailedSync;
 
 const MAX_FAILED_SYNCS = 200;
 
@@ -75,6 +80,8 @@ const fromUtf8 = new TextDecoder();
 export class DiskDevice {
   /** The first of each path. */
   readonly failedSyncs = new Map<string, FailedSync>();
+  /** By the event that began the fault. */
+  readonly refusedWrites = new Map<EventRef, RefusedWrite>();
   /** The directories in /root that came with the disk image. Real hosts have them where all users can reach them. */
   readonly installations = new Set<string>();
   private readonly tree: DirectoryTree;
@@ -113,6 +120,8 @@ export class DiskDevice {
       directory === undefined ? this.root : getOrCreate(this.mounts, directory, healthyDevice);
     const failedSinceUs = device.faults.set(fault, id, this.lane.now);
     if (fault?.kind === 'failing') device.failedBy = this.lane.cause;
+    if (fault?.kind === 'full') device.filledBy = this.lane.cause;
+    else if (!device.faults.has('full')) device.filledBy = undefined;
     if (failedSinceUs !== undefined) this.missWriteBack(device, failedSinceUs);
 
     if (directory !== undefined && device.faults.isEmpty) this.mounts.delete(directory);
@@ -195,8 +204,14 @@ export class DiskDevice {
     if (this.changedBy) this.lane.cause = withReason(this.lane.cause, this.changedBy);
   }
 
-  private noSpace(path: string): SystemError {
+  private noSpace(path: string, file: File): SystemError {
     this.attachFaultReason();
+
+    const { filledBy } = this.deviceOf(path);
+    if (filledBy && !file.isDisposable) {
+      const fault = { lane: filledBy.lane, sequence: filledBy.sequence };
+      getOrCreate(this.refusedWrites, filledBy, () => ({ path, timeUs: this.lane.now, fault }));
+    }
     return new SystemError('ENOSPC', path);
   }
 
@@ -349,7 +364,7 @@ export class DiskDevice {
     const taken = fits < bytes.length ? bytes.subarray(0, fits) : bytes;
     file.write({ kind: 'data', offset: file.size, bytes: taken }, this.dueUs);
     this.account(path, fits);
-    if (fits < bytes.length) throw this.noSpace(path);
+    if (fits < bytes.length) throw this.noSpace(path, file);
   }
 
   overwrite(path: string, offset: number, bytes: Uint8Array): void {
@@ -361,7 +376,7 @@ export class DiskDevice {
   truncate(path: string, size: number, open?: File): void {
     if (!Number.isSafeInteger(size) || size < 0) throw new SystemError('EINVAL', path);
     const file = open ?? this.tree.file(path);
-    if (size - file.size > this.freeBytes(path)) throw this.noSpace(path);
+    if (size - file.size > this.freeBytes(path)) throw this.noSpace(path, file);
     this.account(path, size - file.size);
     file.modifiedMs = this.options.wallMs();
     file.write({ kind: 'size', size }, this.dueUs);

@@ -5,7 +5,7 @@
 
 import { getOrCreate } from '../../../base/util/maps.ts';
 import type { Lane } from '../../kernel/lane.ts';
-import type { DiskDevice, FailedSync } from '../disk/device.ts';
+import type { DiskDevice, FailedSync, RefusedWrite } from '../disk/device.ts';
 import type { File } from '../disk/file.ts';
 import { DAEMON_DATA_CHANGED, PROCESS_ACTED } from '../kinds.ts';
 import type { Process } from '../process/process.ts';
@@ -67,6 +67,7 @@ export type AuditRecord = {
   /** The time of the latest change that no longer fits into `changes`. */
   readonly lastDroppedUs?: number | null;
   readonly failedSyncs: FailedSync[];
+  readonly refusedWrites: RefusedWrite[];
   readonly uses: ProgramUse[];
   readonly uncaught: UncaughtError[];
   readonly signals: SentSignal[];
@@ -229,6 +230,7 @@ export class HostAudit {
       changes,
       lastDroppedUs,
       failedSyncs,
+      refusedWrites: [...this.disk.refusedWrites.values()],
       uses,
       uncaught,
       signals,
