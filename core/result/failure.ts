@@ -247,6 +247,8 @@ export interface SignalSender {
 export interface PendingTimeout extends Omit<TimeSpent, 'ms'> {
   /** An upper bound on the time from the failure until it takes effect. */
   readonly remainingMs: number;
+  /** It belongs to another system than the one that the failed check names. */
+  readonly isOfOtherSystem?: boolean;
 }
 
 /** The last warnings and errors in a log. */

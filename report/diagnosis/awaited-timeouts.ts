@@ -8,6 +8,7 @@ import { limitMsOf } from '../../core/simulator/host/records/timeout.ts';
 import type { RecordOf, TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import type { Explainer } from './explainer.ts';
 import { describeTimeout } from './time-spent.ts';
+import type { TraceIndex } from './trace-index.ts';
 
 /** Shorter timeouts are ignored, since they are the ticks and retries of ordinary work. */
 const MIN_TIMEOUT_MS = 1_000;
@@ -43,10 +44,30 @@ export function awaitedTimeouts(
   const isIndirect = step.verb === 'run' || step.heldForMs !== undefined;
   const takeover = isIndirect ? events.findLast((event) => traceIndex.takesLead(event)) : undefined;
 
-  return unique([passed, takeover].flatMap((end) => traceIndex.origins.chain(end)))
+  const causes = unique([passed, takeover].flatMap((end) => traceIndex.origins.chain(end)));
+  return causes
     .filter((event) => event.kind === EVENT_KIND.timeout)
     .filter((timeout) => isDuring(timeout) && limitMsOf(timeout) >= MIN_TIMEOUT_MS)
-    .sort((a, b) => a.time - b.time);
+    .sort((a, b) => a.time - b.time)
+    .map((timeout) => withAwaitedSession(timeout, causes, traceIndex));
+}
+
+/**
+ * One timer can expire the sessions of several daemons, each with its own property. Puts first the session of a role that
+ * has reacted. The chain itself may pass through another, since a server logs their ends in one batch.
+ */
+function withAwaitedSession(
+  timeout: RecordOf<'process/timed-out'>,
+  causes: readonly TraceRecord[],
+  traceIndex: TraceIndex,
+): RecordOf<'process/timed-out'> {
+  const roles = new Set(causes.map((event) => traceIndex.programOf(event)));
+  const session = timeout.awaits.find((name) => {
+    const holder = traceIndex.disturbances.holderOf(name);
+    return holder && roles.has(traceIndex.programOf(holder));
+  });
+  if (session === undefined || session === timeout.awaits[0]) return timeout;
+  return { ...timeout, awaits: unique([session, ...timeout.awaits]) };
 }
 
 /** Returns one link for each property (or label, if there is no property): its last expiry, with a count. */

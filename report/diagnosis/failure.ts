@@ -161,7 +161,12 @@ function nowSection(
     drift: context.drift,
     daemons: withRecovery(daemons, context, chainStart),
     pendingTimeouts: isExpectation
-      ? pendingTimeouts(runningTimeouts, hostRecords.end, hostRecords.traceIndex)
+      ? pendingTimeouts(
+          runningTimeouts,
+          hostRecords.end,
+          hostRecords.traceIndex,
+          draft.subject?.plugins,
+        )
       : [],
     awaits: [],
     state: { lines: state.map(english), text: joinTexts(state, '\n') },

@@ -77,8 +77,15 @@ function withDependents(
 }
 
 /** The timeouts after which masters will declare a silent worker dead. Masters poll for this, so no timer shows it. */
-export function workerTimeouts(traceIndex: TraceIndex, endUs: number): PendingTimeout[] {
+export function workerTimeouts(
+  traceIndex: TraceIndex,
+  endUs: number,
+  checkedPlugins: readonly string[],
+): PendingTimeout[] {
   const { registry, cluster } = traceIndex.sources;
+  const namesSystem = registry.plugins.some(
+    ({ name, service }) => service && checkedPlugins.includes(name),
+  );
   const health = new RoleHealth(traceIndex, findInjectedFaults(traceIndex));
 
   return registry.plugins.flatMap(({ name, service }) => {
@@ -99,7 +106,10 @@ export function workerTimeouts(traceIndex: TraceIndex, endUs: number): PendingTi
     // An upper bound: the master may notice up to one polling interval after the limit has passed.
     const remainingMs = (sinceUs - endUs) / 1_000 + limitMs + checkIntervalMs;
     const what = `no heartbeat from a ${silent.program}`;
-    return remainingMs > 0 ? { what, key, limitMs, remainingMs } : [];
+    const isOfOtherSystem = namesSystem && !checkedPlugins.includes(name);
+    return remainingMs > 0
+      ? { what, key, limitMs, remainingMs, ...(isOfOtherSystem && { isOfOtherSystem }) }
+      : [];
   });
 }
 

@@ -140,12 +140,13 @@ export function pendingTimeouts(
   running: readonly RecordOf<'process/timed-out'>[],
   endUs: number,
   traceIndex: TraceIndex,
+  checkedPlugins: readonly string[] = [],
 ): PendingTimeout[] {
   const timers = running.map((record) => {
     const limitMs = limitMsOf(record);
     return { ...describeTimeout(record, traceIndex), limitMs, remainingMs: limitMs };
   });
-  const longestFirst = [...timers, ...workerTimeouts(traceIndex, endUs)].sort(
+  const longestFirst = [...timers, ...workerTimeouts(traceIndex, endUs, checkedPlugins)].sort(
     (a, b) => b.limitMs - a.limitMs,
   );
   return uniqueBy(longestFirst, ({ key }) => key).filter(

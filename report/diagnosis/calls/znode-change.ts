@@ -1,12 +1,13 @@
 /** Finds what last changed the znode of a failed check, or one of its children: a request, or the end of a session. */
 
-import { msg, render, type Text } from '../../../core/base/errors/message.ts';
+import { concat, msg, render, type Text, withRemark } from '../../../core/base/errors/message.ts';
 import { maxBy } from '../../../core/base/util/lists.ts';
 import { nearestStrictly } from '../../../core/plugin/values/names.ts';
 import type { LoggedCall } from '../../../core/result/call-log.ts';
 import type { CauseLink } from '../../../core/result/failure-facts.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import { hostOfLane } from '../../../core/simulator/kernel/host-lanes.ts';
+import { formatPlainSeconds } from '../../../core/simulator/kernel/time.ts';
 import type { TraceRecord } from '../../../core/simulator/kernel/trace.ts';
 import { hexId } from '../../../core/stdlib/java/index.ts';
 import { EPHEMERAL_PREFIX } from '../../../core/zookeeper/events.ts';
@@ -92,12 +93,13 @@ function endOfSession(
   const hasExpired = trace.some(
     ({ kind, data }) => kind === 'zookeeper/session-expired' && data.session === session,
   );
+  const holder = traceIndex.disturbances.holderOf(hexId(session as bigint));
+  const timeout = holder && formatPlainSeconds(Number(holder.data.timeoutMs) * 1_000);
+  const granted = timeout ? concat` ${msg`[report-granted] (granted: ${timeout})`}` : '';
   const sentence = hasExpired
-    ? msg`[expiry-deleted] its session expired, which deleted ${path}`
+    ? withRemark(msg`[expiry-deleted] its session expired, which deleted ${path}`, granted)
     : msg`[close-deleted] its session was closed, which deleted ${path}`;
   const link = { timeMs: closed.time / 1_000, ...render({ sentence }), key: undefined };
-
-  const holder = traceIndex.disturbances.holderOf(hexId(session as bigint));
   if (!holder) return { link: { ...link, host: '', process: 'a client' } };
 
   const host = hostOfLane(cluster.hosts, holder.lane)?.name ?? '';

@@ -165,11 +165,14 @@ function pendingFacts({ pendingTimeouts, conditions }: NowSection): ReportFact[]
   return conditions.some(({ facts }) => facts?.limitMs !== undefined) ? facts.map(asDetail) : facts;
 }
 
-function pendingFact({ what, key, limitMs }: PendingTimeout, at: number): ReportFact {
+function pendingFact(
+  { what, key, limitMs, isOfOtherSystem = false }: PendingTimeout,
+  at: number,
+): ReportFact {
   const text = msg`[report-pending] a timeout is pending: ${what}`;
   return {
     kind: 'timeout',
-    isDetail: at > 0,
+    isDetail: at > 0 || isOfOtherSystem,
     text,
     note: limitNote(key, limitMs),
   };

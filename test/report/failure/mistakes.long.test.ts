@@ -99,6 +99,13 @@ test('a column that is missing is compared with those of the row', async () => {
   expect(await screenOf('misspelled-column.yaml')).toContain('it has item:nmae');
 });
 
+test('of two sessions that expire together, the awaited one gives the property', async () => {
+  const screen = await screenOf('two-sessions.yaml');
+
+  expect(screen).toContain('based on hadoop.zk.timeout-ms');
+  expect(screen).not.toContain('DataNode');
+});
+
 test('waiting does not help in a cluster that has settled in another state', async () => {
   expect(await screenOf('no-failback.yaml')).toContain('would not have passed within 300 s');
 });
