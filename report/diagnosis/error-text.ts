@@ -153,7 +153,19 @@ function innermostException(
   );
   if (lineWithKey && lineWithKey !== line)
     return `${introduction(shortened(line))} … ${lineWithKey}`;
-  return line.endsWith(':') ? `${line} … ${lines.at(-1)}` : line;
+  return line.endsWith(':') ? `${line} … ${listedErrors(message)}` : line;
+}
+
+/** The end of a message that is a list. If it has an error for each of several peers, none of them is left out. */
+function listedErrors(message: readonly string[]): string {
+  const lastList = message.slice(message.findLastIndex((line) => line.endsWith(':')) + 1);
+  const ofPeers = lastList.filter((line) => line.search(ADDRESS_IN_TEXT) === 0);
+  if (ofPeers.length < 2) return message.at(-1)!;
+
+  return ofPeers
+    .map((line) => line.replace(HADOOP_WIKI_LINK, '').split(': '))
+    .map((clauses) => `${clauses[0]}: ${clauses.at(-1)}`)
+    .join('; ');
 }
 
 function introduction(line: string): string {

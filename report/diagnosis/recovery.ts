@@ -22,7 +22,7 @@ export function withRecovery(
   };
 }
 
-/** Adds the event that the check has seen, or else the last changes of the daemons that the failed command has asked. */
+/** Adds the event that the check has seen and the last takeover of that role, or else the last changes of the daemons that the failed command has asked. */
 function withLastChanges(
   health: DaemonHealth,
   { draft, runner, explainer, hostRecords, conditions, command }: FailureContext,
@@ -45,8 +45,16 @@ function withLastChanges(
   const isOnCheckedHost = (record: TraceRecord) =>
     draft.subject?.hosts.includes(explainer.linkTo(record).host);
   const checked = chainStart ?? [...traceIndex.changes].findLast(isOnCheckedHost);
+  const takeover = [...traceIndex.changes].findLast(
+    (change) =>
+      traceIndex.takesLead(change) &&
+      checked !== undefined &&
+      traceIndex.programOf(change) === traceIndex.programOf(checked),
+  );
   const isAsked = (record: TraceRecord) =>
-    command ? command.peers.some((peer) => traceIndex.isEventOf(record, peer)) : record === checked;
+    command
+      ? command.peers.some((peer) => traceIndex.isEventOf(record, peer))
+      : record === checked || record === takeover;
   const seen = traceIndex.sources.trace.filter(isAsked);
 
   const latestFirst = seen

@@ -106,6 +106,10 @@ test('of two sessions that expire together, the awaited one gives the property',
   expect(screen).not.toContain('DataNode');
 });
 
+test('an error that lists several peers names each', async () => {
+  expect(await screenOf('two-journals.yaml')).toMatch(/3:8485: No space left.*4:8485: /);
+});
+
 test('waiting does not help in a cluster that has settled in another state', async () => {
   expect(await screenOf('no-failback.yaml')).toContain('would not have passed within 300 s');
 });
