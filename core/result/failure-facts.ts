@@ -101,6 +101,8 @@ export interface StepRecord extends CauseLink {
   readonly settings?: readonly StepSetting[];
   /** The `stdin` of a command, or the text of a short `write` that has no `settings`. */
   readonly input?: StepInput;
+  /** The terminal that it names. */
+  readonly terminal?: string;
   /** For the first round of a step in a loop: how often the step ran, and when it last began. */
   readonly rounds?: { readonly count: number; readonly lastMs: number };
   /** For a later round: the path of the first. */

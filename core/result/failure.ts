@@ -201,6 +201,8 @@ export interface DaemonHealth {
   /** If the check failed although all daemons work: the last changes of those that it looked at. Empty if the timeline saw none. */
   readonly recovery?: readonly CauseLink[];
   readonly outlastingTimeouts?: readonly OutlastingTimeout[];
+  /** If all broken daemons have one role that needs a majority, and it still has one. */
+  readonly quorum?: { readonly role: string; readonly working: number; readonly size: number };
 }
 
 /** A timeout that a fault would have set off, had it not ended first. */

@@ -16,7 +16,7 @@ type Timer = RecordOf<'process/timed-out'>;
 type Timeout = Omit<OutlastingTimeout, 'faultMs'>;
 
 export function outlastingTimeouts(context: FailureContext): OutlastingTimeout[] {
-  const { draft, runner, hostRecords, command } = context;
+  const { draft, hostRecords, checkedPlugins: plugins } = context;
   const fault = hostRecords.analyzer.faults.at(-1);
   const silences =
     fault?.cutsLinks || fault?.effects.some(({ kind }) => kind === EVENT_KIND.stopped);
@@ -31,8 +31,6 @@ export function outlastingTimeouts(context: FailureContext): OutlastingTimeout[]
   );
   if (overlaps || hasFailedOver) return [];
 
-  const askedRoles = command?.peers.map(({ program }) => program) ?? [];
-  const plugins = draft.subject?.plugins ?? pluginsOf(askedRoles, runner.registry);
   const faultMs = (fault.to - fault.from) / 1_000;
 
   return compact([firstTimer(fault, plugins, context), ...workerLimits(fault, plugins, context)])

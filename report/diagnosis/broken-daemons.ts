@@ -4,6 +4,7 @@ import { unique } from '../../core/base/util/lists.ts';
 import type { HostPlan } from '../../core/plugin/cluster-plan.ts';
 import { leadingStates } from '../../core/plugin/declarations/service.ts';
 import type { BrokenDaemon, DaemonHealth } from '../../core/result/failure.ts';
+import { masterRoleQuorums } from '../../core/scenario/single-points.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
 import { endingOf } from './endings.ts';
@@ -51,7 +52,27 @@ export async function daemonHealth(
   }
 
   const unstarted = unstartedDaemons.length;
-  return { broken, healthy, unstarted, ...(unstarted > 0 && { unstartedDaemons }) };
+  const quorum = unstarted === 0 && remainingQuorum(broken, runner);
+  return {
+    broken,
+    healthy,
+    unstarted,
+    ...(unstarted > 0 && { unstartedDaemons }),
+    ...(quorum && { quorum }),
+  };
+}
+
+function remainingQuorum(
+  broken: readonly BrokenDaemon[],
+  { registry, scenario }: TimelineRunner,
+): DaemonHealth['quorum'] {
+  const [role, ...otherRoles] = unique(broken.map((daemon) => daemon.role));
+  if (!role || otherRoles.length > 0) return undefined;
+  if (masterRoleQuorums(registry.plugins).get(role) !== 'majority') return undefined;
+
+  const size = scenario.cluster.hosts.filter(({ roles }) => roles.includes(role)).length;
+  const working = size - broken.length;
+  return 2 * working > size ? { role, working, size } : undefined;
 }
 
 /**

@@ -9,7 +9,7 @@ import { readConditions } from './conditions.ts';
 import { isOfWorkload } from './diagnose.ts';
 import { findDrift } from './drift.ts';
 import { explainerOf } from './explainer-cache.ts';
-import { pluginsBehindCheck } from './failed-programs.ts';
+import { pluginsBehindCheck, pluginsOf } from './failed-programs.ts';
 import { findAddressMismatches } from './listening-addresses.ts';
 import { lostDaemons } from './lost-daemons.ts';
 import { awaitsSilencedPeer, readRunningTimeouts } from './running-timeouts.ts';
@@ -24,6 +24,8 @@ export interface FailureContext extends EndedRun, CauseSources {
   readonly timers: readonly RecordOf<'process/timed-out'>[];
   /** Those whose peer a fault has silenced. */
   readonly runningTimeouts: readonly RecordOf<'process/timed-out'>[];
+  /** The plugins that the failed check names, or whose daemons the failed command has asked. */
+  readonly checkedPlugins: readonly string[];
   /** The plugins whose daemons can bear on the failed check; undefined if any can. */
   readonly relevantPlugins: ReadonlySet<string> | undefined;
 }
@@ -54,6 +56,8 @@ export async function readFailureContext(
   const evidence = (draft.evidence ?? []).flatMap((ref) => traceIndex.origins.find(ref) ?? []);
   const daemonEvents = evidence.filter((record) => !isOfWorkload(record));
   const failedStep = runner.steps.find(({ path, passed }) => path === draft.step && !passed);
+  const command = failedCommand(failedStep, traceIndex, hostRecords.usage);
+  const askedRoles = command?.peers.map(({ program }) => program) ?? [];
 
   return {
     ...run,
@@ -68,7 +72,8 @@ export async function readFailureContext(
     hostRecords,
     evidence,
     lost: daemonEvents.length > 1 ? lostDaemons(evidence, hostRecords) : [],
-    command: failedCommand(failedStep, traceIndex, hostRecords.usage),
+    command,
+    checkedPlugins: draft.subject?.plugins ?? pluginsOf(askedRoles, runner.registry),
     relevantPlugins: pluginsBehindCheck(draft, runner, hostRecords.usage),
   };
 }

@@ -165,7 +165,7 @@ function nowSection(
           runningTimeouts,
           hostRecords.end,
           hostRecords.traceIndex,
-          draft.subject?.plugins,
+          context.checkedPlugins,
         )
       : [],
     awaits: [],

@@ -73,6 +73,7 @@ export function stepRecords(
       ...periodOf(faults.get(event), periodEvents, sources),
       ...(settings.length > 0 && { settings }),
       ...(input && { input }),
+      ...(step?.verb === 'type' && step.terminal && { terminal: step.terminal }),
       effects: limitEffects(effects.get(event) ?? []),
     };
 

@@ -45,7 +45,9 @@ function deadlineFact(longerRun: LongerRun, sections: FailureSections): ReportFa
   if (!longerRun.hadLimit || !mayChange || hasOtherCause) return undefined;
 
   const extraMs = longerRun.limitMs - (check.atMs - (check.looks?.firstMs ?? check.atMs));
-  const distant = now.pendingTimeouts.find(({ remainingMs }) => remainingMs >= extraMs);
+  const distant = now.pendingTimeouts.find(
+    ({ remainingMs, isOfOtherSystem }) => remainingMs >= extraMs && !isOfOtherSystem,
+  );
   if (!distant) return longerRunFact(longerRun, check);
 
   const rest = duration(Math.ceil(distant.remainingMs / 1_000) * 1_000);

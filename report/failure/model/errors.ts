@@ -19,7 +19,7 @@ import { sanitizeLine } from '../../text/clean.ts';
 import { formatTimestamp } from '../../text/units.ts';
 import { formatOutcome, formatParty, formatRequest } from '../calls.ts';
 import { asDetail, type FailureReport, type ReportFact } from './fact.ts';
-import { blocksDaemon } from './now.ts';
+import { blocksDaemon, restartedHosts } from './now.ts';
 import { duration, eventFact, quotes, roleOn } from './wording.ts';
 
 const MAX_PATH_LENGTH = 40;
@@ -122,21 +122,17 @@ function isSymptom({ host, process, timeMs }: CauseLink, sections: FailureSectio
 /** Whether a working daemon has complained, once, about a host whose daemon was down before and is back. */
 function isAboutRestartedPeer(
   { host, process, sentence, timeMs, times = 1 }: CauseLink,
-  { now, timeline, addresses }: FailureSections,
+  sections: FailureSections,
 ): boolean {
-  const troubled = [...brokenDaemons(now), ...now.conditions.filter(blocksDaemon)];
-  if (times > 1 || troubled.some((daemon) => daemon.host === host && daemon.role === process))
-    return false;
+  const isBroken = brokenDaemons(sections.now).some(
+    (daemon) => daemon.host === host && daemon.role === process,
+  );
+  if (times > 1 || isBroken) return false;
 
-  return timeline.steps
-    .flatMap(({ effects }) => effects)
-    .filter((effect) => effect.kind === 'killed' && effect.timeMs < timeMs)
-    .filter(
-      (kill) => !troubled.some(({ host, role }) => host === kill.host && role === kill.process),
-    )
-    .some((kill) =>
-      addresses.some(({ host, address }) => host === kill.host && hasToken(sentence, address)),
-    );
+  const peers = restartedHosts(sections, timeMs);
+  return sections.addresses.some(
+    (peer) => peers.includes(peer.host) && hasToken(sentence, peer.address),
+  );
 }
 
 /** Omits the error that is shown as the cause, and that of a broken daemon unless the chain adds its source line. */

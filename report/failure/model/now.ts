@@ -53,7 +53,7 @@ export function nowFacts(
 
   const problems = [
     ...daemonFacts(daemonsToShow, markedPlace(check).at.file),
-    ...conditionFacts(conditions, broken.filter(isDown)),
+    ...conditionFacts(conditions, broken.filter(isDown), restartedHosts(sections)),
   ];
   const factsAtEnd = compact([
     ...now.addressMismatches.map(addressFact),
@@ -99,10 +99,23 @@ export function blocksDaemon({ subject, isDegraded }: HostCondition): boolean {
   return !subject && !isDegraded;
 }
 
+/** The hosts on which a step has ended a daemon before this time that works again now. */
+export function restartedHosts({ now, timeline }: FailureSections, beforeMs = Infinity): string[] {
+  const troubled = [...brokenDaemons(now), ...now.conditions.filter(blocksDaemon)];
+  return timeline.steps
+    .flatMap(({ effects = [] }) => effects)
+    .filter(({ kind, timeMs }) => kind === 'killed' && timeMs < beforeMs)
+    .filter(
+      (kill) => !troubled.some(({ host, role }) => host === kill.host && role === kill.process),
+    )
+    .map(({ host }) => host);
+}
+
 /** Merges equal conditions from several hosts into one fact. */
 function conditionFacts(
   conditions: readonly HostCondition[],
   down: readonly BrokenDaemon[],
+  restarted: readonly string[],
 ): ReportFact[] {
   const degradedLast = conditions.toSorted(
     (a, b) => Number(a.isDegraded ?? 0) - Number(b.isDegraded ?? 0),
@@ -114,10 +127,12 @@ function conditionFacts(
 
   // Each code comes once before any comes again, so that many stuck regions cannot hide another condition.
   const firstPerCode = uniqueBy(groups, (alike) => alike[0]!.code);
-  const isCrowded = groups.filter((alike) => !alike[0]!.isDegraded).length >= MANY_CONDITIONS;
+  const stuckCount = groups.filter((alike) => !alike[0]!.isDegraded).length;
+  const isMinor = ({ isDegraded = false, facts }: HostCondition) =>
+    isDegraded && stuckCount >= (restarted.includes(String(facts?.host)) ? 1 : MANY_CONDITIONS);
   return unique([...firstPerCode, ...groups]).map((alike) => ({
     ...conditionFact(alike),
-    isDetail: isConsequence(alike[0]!, down) || (isCrowded && alike[0]!.isDegraded === true),
+    isDetail: isConsequence(alike[0]!, down) || isMinor(alike[0]!),
   }));
 }
 
@@ -194,7 +209,7 @@ function unstartedFact({ daemons }: NowSection): ReportFact | undefined {
 
 /** A list of the daemons that are down suggests an outage, unless it says that the others have carried on. */
 function survivorsFact({ now, check, failedCommands }: FailureSections): ReportFact | undefined {
-  const { broken = [], healthy = 0 } = now.daemons ?? {};
+  const { broken = [], healthy = 0, quorum } = now.daemons ?? {};
   const hasOtherNews =
     now.conditions.length +
       now.pendingTimeouts.length +
@@ -206,10 +221,10 @@ function survivorsFact({ now, check, failedCommands }: FailureSections): ReportF
   if (check.kind !== 'expectation' || hasOtherNews || !areOnlyDown || healthy === 0)
     return undefined;
 
-  return {
-    kind: 'event',
-    text: msg`[report-survivors] the other ${healthy} of ${healthy + broken.length} daemons report no problem`,
-  };
+  const text = quorum
+    ? msg`[report-majority-remains] ${quorum.working} of ${quorum.size} ${quorum.role} daemons remain, which is a majority, and no other daemon reports a problem`
+    : msg`[report-survivors] the other ${healthy} of ${healthy + broken.length} daemons report no problem`;
+  return { kind: 'event', text };
 }
 
 function briefFaultFact({ what, faultMs, key, limitMs }: OutlastingTimeout): ReportFact {
@@ -229,7 +244,7 @@ function recoveryFact({ daemons }: NowSection): ReportFact | undefined {
   const effects = daemons.recovery.map((link) => eventFact(link));
   return {
     kind: 'event',
-    text: msg`[report-recovered] no daemon is down; the last changes were:`,
+    text: msg`[report-recovered] no daemon is down; the last relevant changes were:`,
     effects,
   };
 }

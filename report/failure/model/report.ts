@@ -72,7 +72,7 @@ function withHostNames(fact: ReportFact, hosts: ReadonlyMap<string, string>): Re
     return { ...fact, gist: [gist, ...namesOf(gist, hosts).map(english)].join(' ') };
   if (!QUOTING_KINDS.includes(kind)) return fact;
 
-  const names = namesOf(english(text), hosts);
+  const names = namesOf((kind === 'daemon' && gist) || english(text), hosts);
   return names.length > 0 ? { ...fact, note: joinNotes(note, ...names) } : fact;
 }
 

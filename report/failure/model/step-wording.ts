@@ -114,8 +114,9 @@ function oneLine(text: string): string {
 }
 
 export function stepNote(step: ListedStep): Text | undefined {
-  const { firedMs, endMs = step.laterEndMs, isInForce, rounds } = step;
+  const { firedMs, endMs = step.laterEndMs, isInForce, rounds, terminal } = step;
   return joinNotes(
+    terminal && `(terminal: ${terminal})`,
     firedMs !== undefined && msg`[report-fired] (fired at ${formatTimestamp(firedMs)} s)`,
     endMs !== undefined && msg`[report-until] (until ${formatTimestamp(endMs)} s)`,
     isInForce && endMs === undefined && msg`[report-in-force] (in force)`,

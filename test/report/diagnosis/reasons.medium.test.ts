@@ -24,7 +24,7 @@ test.each([
   async (check) => {
     const run = await play({ cluster: group, timeline: [...EXPIRE, { expect: check }] });
     const { lastChange, awaits } = run.expectFailed();
-    const sentence = 'its session expired, which deleted /group/a';
+    const sentence = 'its session expired, which deleted /group/a (granted: 4 s)';
     expect(lastChange).toMatchObject({ process: 'Member', sentence, place: lineOf('create') });
     expect(awaits).toMatchObject([{ role: 'Member', place: lineOf('idle') }]);
     expect(() => run.expectPassed()).toThrow(sentence);

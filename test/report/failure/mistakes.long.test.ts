@@ -85,6 +85,7 @@ test('the screen omits what is true but beside the point', async () => {
   expect(lowFactor).not.toContain('JournalOutOfSync');
 
   expect(await screenOf('lost-journal-quorum.yaml')).not.toContain('unsynced');
+  expect(await screenOf('reserved-space.yaml')).not.toContain('no segment open');
   expect(await screenOf('lost-node.yaml')).not.toContain('DataNode');
 });
 
@@ -108,6 +109,14 @@ test('of two sessions that expire together, the awaited one gives the property',
 
 test('an error that lists several peers names each', async () => {
   expect(await screenOf('two-journals.yaml')).toMatch(/3:8485: No space left.*4:8485: /);
+});
+
+test.for([
+  ['other-terminal.yaml', 'addauth digest app:… (terminal: a)'],
+  ['stays-down.yaml', 'would not have passed'],
+  ['majority-remains.yaml', '2 of 3 JournalNode daemons remain'],
+])('the screen of %s says `%s`', async ([file, text]) => {
+  expect(await screenOf(file!)).toContain(text);
 });
 
 test('waiting does not help in a cluster that has settled in another state', async () => {

@@ -146,7 +146,12 @@ test('`next` names the longest timeout, and `timeline` omits the state that the 
       link('', { ...event('zookeeper/stepped-down', 'stepped down'), isImportant: true }),
       link('fault: partition', { host: '', process: '', place: { file: 's.yaml', line: 7 } }),
     ],
-    later: { limitMs: 1, hadLimit: true, timeOuts: [timeOut('long', 9e3), timeOut('short', 5e3)] },
+    later: {
+      limitMs: 1,
+      hadLimit: true,
+      heldAfterMs: 1,
+      timeOuts: [timeOut('long', 9e3), timeOut('short', 5e3)],
+    },
   });
   expect(text).toMatch(/timeline .*fault: partition.*\n +→ .*stepped down\n +next/);
   expect(text).toContain('waited for a timeout (9 s, based on long)');

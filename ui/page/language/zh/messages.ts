@@ -745,6 +745,8 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'report-command-times': '（{1} 次）',
   'report-recovered': '没有守护进程停止运行；最近的变化是：',
   'report-undisturbed': '没有守护进程停止运行，且状态均未改变',
+  'report-majority-remains':
+    '{2} 个 {3} 守护进程中仍有 {1} 个在运行，构成多数，其他守护进程也未报告问题',
   'report-survivors': '{2} 个守护进程中的其余 {1} 个均未报告问题',
   'report-later-distant': '期限可能太短：尚未到期的超时最多还需要 {1}',
   'report-old-session-expired': '{1}：其上一个进程的 ZooKeeper 会话过期',
