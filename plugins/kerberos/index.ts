@@ -2,7 +2,7 @@
 
 import { type ClusterPlan, definePlugin, programHeader } from '../../core/plugin/index.ts';
 import { msg, NO_REPLICAS } from '../../core/plugin/internal.ts';
-import { CAN_WRITE, daemonsInReach, mayNotWrite } from '../linux/api.ts';
+import { CAN_WRITE, daemonsInReach, mayNotWrite } from '../basics/api.ts';
 import { kdcHost } from './advice.ts';
 import { realmFiles } from './cluster-realm.ts';
 import { KDC_CONF } from './database.ts';

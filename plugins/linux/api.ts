@@ -1,10 +1,7 @@
 /** The API of `linux` for other plugins: accounts, paths, the ssh client and the shell. */
 
 export * from './deletions.ts';
-export { candidates, decisiveResults, hostsWithRole, overHosts } from './expectations/hosts.ts';
-export { absenceConflict, CONTAINS_OPTION, textMatcher } from './expectations/subject.ts';
 export { baseImage } from './image.ts';
-export { timeWithoutLeader } from './leaders.ts';
 export { accountOf, groupNamesOf, hasPermission, loginEnvironment } from './lib/accounts.ts';
 export { compilePattern, patternChars } from './lib/glob.ts';
 export {
@@ -16,9 +13,6 @@ export {
   serviceUsersInScripts,
 } from './lib/named-folders.ts';
 export { directoryName as dirname, resolvePath } from './lib/paths.ts';
-export { isMajority, serversInReach } from './peers.ts';
-export { indispensableMember, lastWorker, redundantUnless } from './redundant.ts';
-export { CAN_WRITE, cannotWrite, daemonsInReach, isDaemonInReach, mayNotWrite } from './serving.ts';
 export { findUnmodelledConstruct, sourceFile } from './shell/source.ts';
 export { Variables } from './shell/variables.ts';
 export { SSHD_CONFIG, SSHD_CONFIG_PATH } from './ssh/admission.ts';

@@ -2,11 +2,10 @@
 
 import { definePlugin } from '../../core/plugin/index.ts';
 import { withQueries } from '../../core/plugin/internal.ts';
+import { expectations, faults } from '../basics/api.ts';
 import { advice } from './advice.ts';
 import { COMMANDS, SSHD } from './commands/index.ts';
 import { events } from './events.ts';
-import { expectations } from './expectations/index.ts';
-import { faults } from './faults/index.ts';
 import { baseImage } from './image.ts';
 import { serviceUsersInScripts } from './lib/named-folders.ts';
 import { QUERIES } from './queries.ts';

@@ -9,7 +9,7 @@ import {
   type QuorumWorld,
   type Text,
 } from '../../core/plugin/internal.ts';
-import { isMajority, serversInReach } from '../linux/api.ts';
+import { isMajority, serversInReach } from '../basics/api.ts';
 import { ROLE } from './zoo-cfg.ts';
 
 /** The quorum of a ZooKeeper leader: enough voters of its ensemble. */

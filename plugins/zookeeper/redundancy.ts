@@ -7,7 +7,7 @@ import type {
   RedundancyDefinition,
 } from '../../core/plugin/index.ts';
 import { msg, type Text, withRemark } from '../../core/plugin/internal.ts';
-import { indispensableMember, redundantUnless } from '../linux/api.ts';
+import { indispensableMember, redundantUnless } from '../basics/api.ts';
 import { daemonWithExpiredSession, SESSION_ENDINGS } from './expired-sessions.ts';
 import { ROLE } from './zoo-cfg.ts';
 

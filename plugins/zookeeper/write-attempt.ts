@@ -4,7 +4,7 @@ import type { CheckWorld, System, TraceValue, Truth, Verdict } from '../../core/
 import { hostPlan } from '../../core/plugin/internal.ts';
 import { connect, KeeperException } from '../../core/plugin/zookeeper.ts';
 import { javaBoolean } from '../../core/stdlib/java/index.ts';
-import { CAN_WRITE, cannotWrite, mayNotWrite } from '../linux/api.ts';
+import { CAN_WRITE, cannotWrite, mayNotWrite } from '../basics/api.ts';
 import { readTextIfExists } from './commands/java-tool.ts';
 import { jvmFlags, readEnvironment, readProfile } from './commands/zk-env.ts';
 import { isOutage } from './workloads/clients.ts';

@@ -2,7 +2,7 @@
 
 import type { CheckWorld, ProcessView, WritesDefinition } from '../../core/plugin/index.ts';
 import { concat, msg, type Text, withRemark } from '../../core/plugin/internal.ts';
-import { CAN_WRITE, cannotWrite, daemonsInReach } from '../linux/api.ts';
+import { CAN_WRITE, cannotWrite, daemonsInReach } from '../basics/api.ts';
 import { describeShortfall } from './quorum.ts';
 import { ROLE } from './zoo-cfg.ts';
 

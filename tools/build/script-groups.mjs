@@ -48,7 +48,7 @@ export function scriptGroups(pluginEntries) {
     group('plugin-api', byBasePlugin, isIn('core')),
     groupsByUsers(pluginEntries),
     group('zookeeper-engine', importedBy([entryOf('zookeeper')]), isIn('core/zookeeper')),
-    ...PLUGINS.map((name) => group(name, importedBy([entryOf(name)]), isIn(`plugins/${name}`))),
+    ...PLUGINS.map((name) => group(name, importedBy([entryOf(name)]), isPartOf(name))),
   ];
 }
 
@@ -71,6 +71,14 @@ function groupsByUsers(pluginEntries) {
     return `shared-${all.map((uses) => (uses(id, graph) ? 0 : 1)).join('')}`;
   }
   return { debugName: 'shared', name };
+}
+
+/** `linux` also declares the basic checks and faults. */
+function isPartOf(plugin) {
+  const tests = [plugin, ...(plugin === 'linux' ? ['basics'] : [])].map((name) =>
+    isIn(`plugins/${name}`),
+  );
+  return (id) => tests.some((test) => test(id));
 }
 
 function isIn(directory) {

@@ -30,7 +30,7 @@ import {
   decisiveResults,
   overHosts,
   textMatcher,
-} from '../../linux/api.ts';
+} from '../../basics/api.ts';
 import { mayShareEnsemble } from '../ensembles.ts';
 import { serverHosts } from '../zoo-cfg.ts';
 

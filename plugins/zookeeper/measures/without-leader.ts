@@ -1,6 +1,6 @@
 /** `zookeeper.without-leader`: the longest time in which no server led. A standalone server leads. */
 
-import { timeWithoutLeader } from '../../linux/api.ts';
+import { timeWithoutLeader } from '../../basics/api.ts';
 import { ROLE } from '../zoo-cfg.ts';
 
 export const withoutLeader = timeWithoutLeader(

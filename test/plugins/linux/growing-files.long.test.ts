@@ -11,7 +11,7 @@ import {
 } from '../../../core/simulator/host/control/file-answers.ts';
 import { File } from '../../../core/simulator/host/disk/file.ts';
 import { play } from '../../../features/test-api/index.ts';
-import { TextScan } from '../../../plugins/linux/expectations/text-scan.ts';
+import { TextScan } from '../../../plugins/basics/checks/text-scan.ts';
 
 const encode = (text: string) => new TextEncoder().encode(text);
 

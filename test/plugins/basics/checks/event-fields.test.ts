@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { CheckWorld, Matcher, TraceEvent } from '../../../../core/plugin/index.ts';
-import { findEvents, hasFields } from '../../../../plugins/linux/expectations/event-fields.ts';
+import { findEvents, hasFields } from '../../../../plugins/basics/checks/event-fields.ts';
 
 test('each event is tested once, and those of another run anew', () => {
   const tested: unknown[] = [];

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { Peer } from '../../../core/plugin/index.ts';
-import { isMajority } from '../../../plugins/linux/peers.ts';
+import { isMajority } from '../../../plugins/basics/peers.ts';
 
 function isMajorityOf(votes: readonly Partial<Peer>[], ids: readonly number[]): boolean {
   const peers = votes.map((vote, at) => ({ host: 'h', port: 1, id: at + 1, ...vote }));
