@@ -18,20 +18,23 @@ import type {
 import type { OutageResult, TimeSpent } from './outage.ts';
 import type { StepResult } from './step.ts';
 
-/** An operation in a counterexample to linearizability, with its values formatted for display. */
-export interface ShownOperation {
-  readonly client: string;
-  readonly what: string;
-  readonly output: string | undefined;
-  readonly startMs: number;
-  /** Undefined if the operation got no response. */
-  readonly endMs: number | undefined;
-  /** The data model's state after the operation. Absent for the operation that cannot be linearized. */
-  readonly state?: string;
-}
+/**
+ * The failure of a check or run. In the translatable `messages`, all lines of `state` count as one message.
+ *
+ * The released format is flat, so a failure has the required fields of every group, with empty values where they do not
+ * apply.
+ */
+export interface Failure
+  extends CommonFields,
+    CheckFields,
+    CommandFields,
+    InvariantFields,
+    DefectFields,
+    DiagnosisFields,
+    ExperimentFields {}
 
-/** The failure of a check or run. In the translatable `messages`, all lines of `state` count as one message. */
-export interface Failure extends Translatable {
+/** What failed, where and when. These apply to every kind of failure. */
+export interface CommonFields extends Translatable {
   /**
    * `expectation`, `selector`, `invariant`, `always`, `never`, `whenever`, `sometimes`, `fault` (no effect),
    * `strict`, `fails` (required failure missing), `undecided` (a served run was stopped too early), or a code of the error table.
@@ -42,21 +45,21 @@ export interface Failure extends Translatable {
   /** One sentence. */
   readonly message: string;
   readonly at: Span;
+  /** A note shown after the marker in the source excerpt, such as "within 1s..6s since `stop`". */
+  readonly remark?: string | undefined;
   /** Path of the failed step, if any. */
   readonly step: string | undefined;
-  /** For a failure of no step, such as an invariant's: the steps that were running, each group before its steps. */
-  readonly during?: readonly InterruptedStep[];
+  readonly atMs: number;
+  /** The CLI's exit code for this failure: 1 for an ordinary failure, 3 for a defect in code. */
+  readonly exit: 1 | 2 | 3;
+}
+
+/** A failed check, which may also be that of a command's result. */
+export interface CheckFields {
   readonly expected: string | undefined;
   readonly actual: string | undefined;
-  /** If a long `actual` lacks the text of a `contains`: its most similar line, which reports show instead. */
-  readonly nearest?: string;
-  /** If `actual` has a text that it must not have: the lines with that text, which reports show instead. */
-  readonly matched?: string;
-  /** Whether `expected` and `actual` can be compared line by line. */
-  readonly comparable: boolean;
   /** How many times the check was evaluated or the command was run. */
   readonly attempts: number;
-  readonly atMs: number;
   /** Summarizes the attempts, if the check or command ran more than once. */
   readonly looks?: LookSummary | undefined;
   /** The check cannot hold any more, as when a count is already too high. */
@@ -65,6 +68,123 @@ export interface Failure extends Translatable {
   readonly hadHeld?: boolean;
   /** If a check of `eventually` failed: the later ones that failed too. */
   readonly otherFailures?: readonly OtherFailure[];
+  /** The reasons for the failure as structured data, if the check provides them. */
+  readonly violations?: readonly Violation[];
+  /** Events that jointly caused the failure, oldest first, if there are several. */
+  readonly evidence?: readonly CauseLink[];
+  /** The last event that the check has counted, with its fields, or the events between a lost write and the read that missed it. */
+  readonly checkEvents?: readonly CauseLink[];
+  /** For a check of a znode: what last changed it or its children. */
+  readonly lastChange?: CauseLink;
+}
+
+/** A command that gave the wrong result, or none. */
+export interface CommandFields {
+  /** Whether `expected` and `actual` can be compared line by line. */
+  readonly comparable: boolean;
+  /** If a long `actual` lacks the text of a `contains`: its most similar line, which reports show instead. */
+  readonly nearest?: string;
+  /** If `actual` has a text that it must not have: the lines with that text, which reports show instead. */
+  readonly matched?: string;
+  /** For a failed command: the timeouts that it waited for. */
+  readonly waits?: readonly TimeSpent[];
+}
+
+/** A broken invariant, or a history that is not linearizable. */
+export interface InvariantFields {
+  /** For a failure of no step, such as an invariant's: the steps that were running, each group before its steps. */
+  readonly during?: readonly InterruptedStep[];
+  /** For a non-linearizable history: a few operations in a valid order, then the operation that cannot follow. */
+  readonly history?: readonly ShownOperation[];
+}
+
+/** A bug in code, or a limit of the simulator. */
+interface DefectFields {
+  /** A JavaScript stack, if a program threw. */
+  readonly detail: string | undefined;
+}
+
+/** What the diagnosis found, grouped like its sections in report/diagnosis/sections.ts. */
+interface DiagnosisFields extends NowFields, ErrorFields, TimelineFields, CauseFields {
+  /** The commands that failed although no step expected it, and no script handled it, oldest first. */
+  readonly failedCommands?: readonly UnexpectedFailure[];
+  /** If the scenario sets a limit on outages: each workload's longest outage, longest first. */
+  readonly outages?: readonly OutageResult[];
+  /** The calls that bear on the failure, the one with the closest link to the failed check first. */
+  readonly calls?: readonly FailingCall[];
+  /** The hosts whose addresses occur in this failure. */
+  readonly addresses?: readonly { readonly host: string; readonly address: string }[];
+  /** The warning about the cluster that is most closely linked to the failed daemon or client. */
+  readonly warning?: ClusterWarning;
+  readonly cure: string | undefined;
+}
+
+/** The cluster at the end of the run. */
+interface NowFields {
+  /** If the run went on after the failure: the time of `conditions`, `daemons` and `state`. */
+  readonly stateAtMs?: number;
+  /** Why daemons, jobs and regions are waiting at the end of the run, as they say themselves. */
+  readonly conditions?: readonly HostCondition[];
+  /** The daemons that listen on another address than their clients use, at the end of the run. */
+  readonly addressMismatches?: readonly AddressMismatch[];
+  /** What steps have left inconsistent between the hosts of a role, at the end of the run. */
+  readonly drift?: readonly Drift[];
+  /** The daemons that do not work at the end of the run, and the number of those that do. */
+  readonly daemons?: DaemonHealth;
+  /** The timeouts of a minute or more that were still waiting for an unresponsive peer, longest first. */
+  readonly pendingTimeouts?: readonly PendingTimeout[];
+  /** Where the user's roles are waiting, if the check waited for them in vain. */
+  readonly awaits?: readonly RoleAwait[];
+  /** `m1 QuorumPeerMain leader`: the state of the affected processes. */
+  readonly state: readonly string[];
+}
+
+/** The errors that programs reported. */
+interface ErrorFields {
+  /** For a metric that missed its limit: the errors of the workload's operations, most frequent first. */
+  readonly said?: readonly CauseLink[];
+  /** Errors and warnings that daemons logged during the timeline. Recent, repeated ones come first. */
+  readonly daemonErrors?: readonly CauseLink[];
+  /** The last log messages of the process that exited on its own or is stuck. */
+  readonly log?: LogQuote | undefined;
+  /** If operations fail for good: the first errors of the last program that a daemon started and that failed. */
+  readonly childLog?: LogQuote | undefined;
+}
+
+/** What happened, whether or not it led to the failure. */
+interface TimelineFields {
+  /** The properties that the scenario's own file sets in its cluster. */
+  readonly ownSettings?: readonly OwnSetting[];
+  /** The faults and other steps that changed something, with their effects, oldest first. */
+  readonly timeline?: readonly StepRecord[];
+  /** How many steps of a long run are missing from `timeline`. */
+  readonly omittedStepCount?: number;
+  /** The changes of leader since the timeline began, oldest first. */
+  readonly leaderChanges?: readonly LeaderChange[];
+  /** Commands whose failure was tolerated, and edited properties that daemons have not reread, latest first. */
+  readonly actions?: readonly CauseLink[];
+  /** If the cluster has roles of the user: the faults that fired, and their rare events and warnings, oldest first. */
+  readonly ownEvents?: readonly OwnEvent[];
+  /** The last events of the affected hosts, oldest first. */
+  readonly lastEvents: readonly CauseLink[];
+}
+
+/** What led to the failure, and what else may have. */
+interface CauseFields {
+  /** The causal chain from the failure back to a timeline step, most immediate cause first. */
+  readonly causes: readonly CauseLink[];
+  /** The properties of the timeouts in `causes`, or else of those that broke a required service. */
+  readonly timeouts?: readonly string[];
+  /** The latest faults that are not in `causes`, oldest first. */
+  readonly faults?: readonly CauseLink[];
+  /** If no error names its cause: the latest steps that edited a file, oldest first. */
+  readonly suspects?: readonly CauseLink[];
+}
+
+/** What later runs showed, and the command lines that start such runs. */
+interface ExperimentFields {
+  /** The command line that repeats the run, up to the failure if possible. */
+  readonly replay?: string;
   /** What a second run with `within: limitMs` showed. Without `heldAfterMs`, the step failed there too. */
   readonly later?: {
     readonly limitMs: number;
@@ -77,90 +197,25 @@ export interface Failure extends Translatable {
     /** The time-outs that the step waited for, each at the time when it expired. */
     readonly timeOuts?: readonly CauseLink[];
   };
-  /** A note shown after the marker in the source excerpt, such as "within 1s..6s since `stop`". */
-  readonly remark?: string | undefined;
-  /** The reasons for the failure as structured data, if the check provides them. */
-  readonly violations?: readonly Violation[];
-  /** The properties of the timeouts in `causes`, or else of those that broke a required service. */
-  readonly timeouts?: readonly string[];
-  /** Events that jointly caused the failure, oldest first, if there are several. */
-  readonly evidence?: readonly CauseLink[];
-  /** The last event that the check has counted, with its fields, or the events between a lost write and the read that missed it. */
-  readonly checkEvents?: readonly CauseLink[];
-  /** The commands that failed although no step expected it, and no script handled it, oldest first. */
-  readonly failedCommands?: readonly UnexpectedFailure[];
-  /** For a metric that missed its limit: the errors of the workload's operations, most frequent first. */
-  readonly said?: readonly CauseLink[];
-  /** If the scenario sets a limit on outages: each workload's longest outage, longest first. */
-  readonly outages?: readonly OutageResult[];
-  /** For a failed command: the timeouts that it waited for. */
-  readonly waits?: readonly TimeSpent[];
-  /** The timeouts of a minute or more that were still waiting for an unresponsive peer, longest first. */
-  readonly pendingTimeouts?: readonly PendingTimeout[];
-  /** The calls that bear on the failure, the one with the closest link to the failed check first. */
-  readonly calls?: readonly FailingCall[];
-  /** Where the user's roles are waiting, if the check waited for them in vain. */
-  readonly awaits?: readonly RoleAwait[];
-  /** For a check of a znode: what last changed it or its children. */
-  readonly lastChange?: CauseLink;
-  /** Errors and warnings that daemons logged during the timeline. Recent, repeated ones come first. */
-  readonly daemonErrors?: readonly CauseLink[];
-  /** For a non-linearizable history: a few operations in a valid order, then the operation that cannot follow. */
-  readonly history?: readonly ShownOperation[];
-  /** The causal chain from the failure back to a timeline step, most immediate cause first. */
-  readonly causes: readonly CauseLink[];
-  /** The latest faults that are not in `causes`, oldest first. */
-  readonly faults?: readonly CauseLink[];
-  /** If no error names its cause: the latest steps that edited a file, oldest first. */
-  readonly suspects?: readonly CauseLink[];
-  /** Commands whose failure was tolerated, and edited properties that daemons have not reread, latest first. */
-  readonly actions?: readonly CauseLink[];
-  /** If the cluster has roles of the user: the faults that fired, and their rare events and warnings, oldest first. */
-  readonly ownEvents?: readonly OwnEvent[];
-  /** The properties that the scenario's own file sets in its cluster. */
-  readonly ownSettings?: readonly OwnSetting[];
-  /** The faults and other steps that changed something, with their effects, oldest first. */
-  readonly timeline?: readonly StepRecord[];
-  /** How many steps of a long run are missing from `timeline`. */
-  readonly omittedStepCount?: number;
-  /** The changes of leader since the timeline began, oldest first. */
-  readonly leaderChanges?: readonly LeaderChange[];
-  /** The hosts whose addresses occur in this failure. */
-  readonly addresses?: readonly { readonly host: string; readonly address: string }[];
-  /** If the run went on after the failure: the time of `conditions`, `daemons` and `state`. */
-  readonly stateAtMs?: number;
-  /** Why daemons, jobs and regions are waiting at the end of the run, as they say themselves. */
-  readonly conditions?: readonly HostCondition[];
-  /** The daemons that listen on another address than their clients use, at the end of the run. */
-  readonly addressMismatches?: readonly AddressMismatch[];
-  /** What steps have left inconsistent between the hosts of a role, at the end of the run. */
-  readonly drift?: readonly Drift[];
-  /** The daemons that do not work at the end of the run, and the number of those that do. */
-  readonly daemons?: DaemonHealth;
-  /** The last events of the affected hosts, oldest first. */
-  readonly lastEvents: readonly CauseLink[];
-  /** The last log messages of the process that exited on its own or is stuck. */
-  readonly log?: LogQuote | undefined;
-  /** If operations fail for good: the first errors of the last program that a daemon started and that failed. */
-  readonly childLog?: LogQuote | undefined;
-  /** `m1 QuorumPeerMain leader`: the state of the affected processes. */
-  readonly state: readonly string[];
-  /** The CLI's exit code for this failure: 1 for an ordinary failure, 3 for a defect in code. */
-  readonly exit: 1 | 2 | 3;
-  readonly cure: string | undefined;
-  /** The warning about the cluster that is most closely linked to the failed daemon or client. */
-  readonly warning?: ClusterWarning;
-  /** A JavaScript stack, if a program threw. */
-  readonly detail: string | undefined;
-  /** The command line that repeats the run, up to the failure if possible. */
-  readonly replay?: string;
+  /** The command line that finds `passesWithout`. Absent if that was done, or cannot be done. */
+  readonly whyCommand?: string;
   /** With `--why`: properties and steps. Omitting any one of them makes the failed check pass, with other seeds too. */
   readonly passesWithout?: readonly LeftOut[];
   /** With `--why`: raised limits, any one of which makes the failed check pass. */
   readonly passesWith?: readonly RaisedLimit[];
   readonly experiment?: ExperimentResult;
-  /** The command line that finds `passesWithout`. Absent if that was done, or cannot be done. */
-  readonly whyCommand?: string;
+}
+
+/** An operation in a counterexample to linearizability, with its values formatted for display. */
+export interface ShownOperation {
+  readonly client: string;
+  readonly what: string;
+  readonly output: string | undefined;
+  readonly startMs: number;
+  /** Undefined if the operation got no response. */
+  readonly endMs: number | undefined;
+  /** The data model's state after the operation. Absent for the operation that cannot be linearized. */
+  readonly state?: string;
 }
 
 /** A finding of a plugin's advice, as `quorate validate` shows it. */

@@ -10,10 +10,14 @@ import type { Violation } from '../../core/plugin/matchers/world.ts';
 import type { FailingCall, RoleAwait } from '../../core/result/call-log.ts';
 import type {
   BrokenDaemon,
+  CheckFields,
   ClusterWarning,
+  CommandFields,
+  CommonFields,
   DaemonHealth,
   Failure,
   InterruptedStep,
+  InvariantFields,
   LogQuote,
   OtherFailure,
   OwnEvent,
@@ -46,32 +50,14 @@ export interface FailureSections {
   readonly addresses: readonly { readonly host: string; readonly address: string }[];
 }
 
-/** What the failed check reports itself. These fields are stored as they are, and `Failure` documents them. */
-type CheckFields = Pick<
-  Failure,
-  | 'kind'
-  | 'by'
-  | 'message'
-  | 'at'
-  | 'remark'
-  | 'step'
-  | 'expected'
-  | 'actual'
-  | 'matched'
-  | 'nearest'
-  | 'comparable'
-  | 'attempts'
-  | 'looks'
-  | 'atMs'
-  | 'hadHeld'
-  | 'isFinal'
-  | 'history'
-  | 'exit'
-  | 'messages'
+/** What the failed check reports itself. These fields keep their names when they are stored. */
+type ReportedFields = Omit<
+  CommonFields & CheckFields & CommandFields & InvariantFields,
+  'checkEvents' | 'lastChange' | 'waits'
 >;
 
 /** What failed, what it expected, and what it saw. */
-export interface CheckSection extends CheckFields {
+export interface CheckSection extends ReportedFields {
   /** For a failure of no step, such as an invariant's: the steps that were running. */
   readonly during: readonly InterruptedStep[];
   readonly violations: readonly Violation[];
