@@ -12,7 +12,6 @@ import type { Assumption } from '../../core/plugin/declarations/assumption.ts';
 import type { SettingChange } from '../../core/plugin/declarations/procedure.ts';
 import type { Versions } from '../../core/plugin/declarations/releases.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
-import { compareVersions } from '../../core/simulator/host/release.ts';
 import { joinNames } from '../../report/document/wording.ts';
 import { BROKEN_WITHOUT_FAULT, type ImportedHost, openAssumption } from '../import/index.ts';
 import { listChangedNames } from './checksums.ts';
@@ -62,6 +61,16 @@ export interface ReportedCluster {
   readonly sources: SourceRecord | undefined;
   /** The keys that its runs leave out, although they may affect recovery. */
   readonly unmodelledKeys: readonly string[];
+}
+
+/** What a report lacks because the release that wrote it imported files differently. */
+export interface ImportGaps {
+  /** The import knew fewer image variables, so properties and whole files may be missing. */
+  readonly lacksImageSettings: boolean;
+  /** The import replaced the user's rack table with a generated one. */
+  readonly lacksRackTable: boolean;
+  /** The principal that the import assumed for a service had no realm. */
+  readonly lacksRealms: boolean;
 }
 
 /** @param unmodelledKeys the keys of OLD and NEW that the simulation ignores */
@@ -305,21 +314,18 @@ export function listObjectionsToReport(
   ];
 }
 
-/**
- * Whether the setting may differ from an old report's even though the files are unchanged. Before 0.1.4, imports knew
- * fewer image variables, and replaced the user's rack table with a generated one. Before 0.1.9, the principal that
- * they assumed for a service had no realm.
- */
+/** Whether the setting may differ from an old report's even though the files are unchanged. */
 export function isMissingFromReport(
   { file, key, before, after }: SettingChange,
-  versionOfReport: string,
+  gaps: ImportGaps,
   hasPods: boolean,
 ): boolean {
   const gainsRealm = before === `${file.split('-')[0]}/_HOST` && after?.startsWith(`${before}@`);
-  if (gainsRealm && compareVersions(versionOfReport, '0.1.9') < 0) return true;
+  if (gainsRealm && gaps.lacksRealms) return true;
 
-  if (compareVersions(versionOfReport, '0.1.4') >= 0 || isScript(file)) return false;
-  return before === undefined ? hasPods || key === undefined : before.endsWith('/racks.table');
+  if (isScript(file)) return false;
+  if (before === undefined) return gaps.lacksImageSettings && (hasPods || key === undefined);
+  return gaps.lacksRackTable && before.endsWith('/racks.table');
 }
 
 export function notRecorded(changes: readonly SettingChange[]): Objection {

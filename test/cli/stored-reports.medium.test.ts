@@ -8,6 +8,7 @@ import { globSync } from 'tinyglobby';
 import { afterAll, describe, expect, test } from 'vitest';
 import { readOldReport } from '../../cli/commands/assess/old-report.ts';
 import { describeDamage } from '../../core/scenario/schema/published.ts';
+import { packageVersion } from '../../core/scenario/version.ts';
 import { readSaved } from '../../features/real/compare/saved.ts';
 import { packagedValidator } from '../core/scenario/schema/validator.ts';
 import { quorate } from '../support/cli.ts';
@@ -54,6 +55,14 @@ describe('the reports of earlier releases open', () => {
 
   test.each(stored('assess'))('%s', (file) => {
     expect(readOldReport(join(REPORTS, file))?.rows).toMatchObject([{ holds: false }]);
+  });
+
+  test.each([
+    ['0.1.2', false],
+    [packageVersion(), true],
+  ])('and a report of %s is marked as one of this release: %s', (version, isOwnRelease) => {
+    const file = damaged('0.1.2/assess.json', { quorate: version });
+    expect(readOldReport(file)).toMatchObject({ isOwnRelease });
   });
 
   test('also with their keys in another order', () => {

@@ -29,7 +29,7 @@ const SOURCES: Readonly<Record<string, Source>> = {
   assessment: {
     title: 'The JSON report of `quorate assess`',
     file: 'cli/commands/assess/old-report.ts',
-    type: 'OldReport',
+    type: 'StoredReport',
     writesNull: true,
     complete: withHeader(ASSESSMENT_SCHEMA),
   },

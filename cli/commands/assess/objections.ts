@@ -138,8 +138,9 @@ export async function findObjectionsToReport(
   // If NEW does not start, it has no settings, and its rows decide.
   const keyChanges = assessment.settings ? changes : [];
   const unrecorded =
-    keyChanges?.filter((change) => isMissingFromReport(change, old.quorate, files.pods.size > 0)) ??
-    [];
+    keyChanges?.filter((change) =>
+      isMissingFromReport(change, old.importGaps, files.pods.size > 0),
+    ) ?? [];
   const recorded = keyChanges?.filter((change) => !unrecorded.includes(change));
   const objections = listObjectionsToReport(
     reportedCluster(old),

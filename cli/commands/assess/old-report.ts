@@ -8,17 +8,26 @@ import { compact } from '../../../core/base/util/lists.ts';
 import { type DurationRange, formatDuration } from '../../../core/plugin/values/duration.ts';
 import { describeDamage } from '../../../core/scenario/schema/published.ts';
 import { packageVersion } from '../../../core/scenario/version.ts';
+import { compareVersions } from '../../../core/simulator/host/release.ts';
 import type { AssessOptions } from '../../../features/assess/assess.ts';
 import { ASSESSMENT_SCHEMA, type Assessment } from '../../../features/assess/assessment.ts';
 import type { AssessmentComparison } from '../../../features/assess/comparison/against.ts';
 import { waitBeyond } from '../../../features/assess/comparison/policy.ts';
+import type { ImportGaps } from '../../../features/changes/gate.ts';
 import { limitOf } from '../../../features/trials/limits.ts';
 
-export interface OldReport extends Assessment {
+/** The file's content, from which the published schema is generated. */
+interface StoredReport extends Assessment {
   /** The version that wrote it. */
   readonly quorate: string;
   /** Set by `--against`. */
   readonly against?: AssessmentComparison;
+}
+
+/** A stored report, with what follows from the release that wrote it. */
+export interface OldReport extends StoredReport {
+  readonly isOwnRelease: boolean;
+  readonly importGaps: ImportGaps;
 }
 
 /** Returns undefined if the path is no report of Quorate, such as a blueprint. @throws QuorateError assess/bad-old-report */
@@ -47,10 +56,24 @@ export function readOldReport(path: string): OldReport | undefined {
   if (damage) throw refusal(`it is damaged: ${damage}`);
 
   // Parse again to drop the fields that are `null`, so that they read as unset.
-  const report: OldReport = JSON.parse(text, (_, value) => value ?? undefined);
+  const report: StoredReport = JSON.parse(text, (_, value) => value ?? undefined);
   if (report.interrupted) throw refusal('its run was interrupted');
   if (report.isQuick) throw refusal('it was generated with `--quick`');
-  return report;
+  return upgradeReport(report);
+}
+
+function upgradeReport(report: StoredReport): OldReport {
+  const isBefore = (release: string) => compareVersions(report.quorate, release) < 0;
+
+  return {
+    ...report,
+    isOwnRelease: report.quorate === packageVersion(),
+    importGaps: {
+      lacksImageSettings: isBefore('0.1.4'),
+      lacksRackTable: isBefore('0.1.4'),
+      lacksRealms: isBefore('0.1.9'),
+    },
+  };
 }
 
 /** New runs use the old report's uptimes, or rows would differ without a change. */
@@ -73,7 +96,7 @@ export function checkComparable(
   return compact([
     !old.uptime &&
       'The old report did not vary the uptime, so these runs do not either. Generate a new one without `--against`.',
-    old.quorate !== packageVersion() &&
+    !old.isOwnRelease &&
       `The old report was written by Quorate ${old.quorate}, so a row may differ even if you changed nothing.`,
   ]);
 }

@@ -1,7 +1,12 @@
 /** Settings in which a stored report differs only because an earlier release imported the same files differently. */
 
 import { expect, test } from 'vitest';
+import { readOldReport } from '../../../cli/commands/assess/old-report.ts';
 import { isMissingFromReport } from '../../../features/changes/gate.ts';
+
+function importGapsOf(version: string) {
+  return readOldReport(`test/fixtures/reports/${version}/assess.json`)!.importGaps;
+}
 
 test.each([
   ['0.1.8', 'yarn/_HOST', 'yarn/_HOST@LAB', true],
@@ -11,5 +16,21 @@ test.each([
   ['0.1.9', 'yarn/_HOST', 'yarn/_HOST@LAB', false],
 ])('a report of %s may have %s for %s: %s', (version, before, after, expected) => {
   const change = { file: 'yarn-site.xml', key: 'yarn.resourcemanager.principal', before, after };
-  expect(isMissingFromReport(change, version, false)).toBe(expected);
+  expect(isMissingFromReport(change, importGapsOf(version), false)).toBe(expected);
+});
+
+test.each([
+  ['a key of a container', undefined, '0.1.3', true, true],
+  ['the same key in a later report', undefined, '0.1.4', true, false],
+  ['a key that is new in a file', undefined, '0.1.3', false, false],
+  ['a key that the report has', 'yes', '0.1.3', true, false],
+  ["the import's table of racks", '/etc/hadoop/racks.table', '0.1.3', false, true],
+])('whether a report lacks %s', (_, before, version, hasPods, is) => {
+  expect(
+    isMissingFromReport(
+      { file: 'site', key: 'a', before, after: 'no' },
+      importGapsOf(version),
+      hasPods,
+    ),
+  ).toBe(is);
 });

@@ -4,7 +4,6 @@ import { expect, test } from 'vitest';
 import type { Assumption } from '../../../core/plugin/declarations/assumption.ts';
 import {
   isClearOfAssumptions,
-  isMissingFromReport,
   listUntouched,
   needsRollout,
 } from '../../../features/changes/gate.ts';
@@ -67,18 +66,6 @@ test.each([
   });
   const untouched = listUntouched(changes(), context.roles.registry);
   expect([untouched.failures, untouched.services.includes('HDFS')]).toEqual([failures, hasHdfs]);
-});
-
-test.each([
-  ['a key of a container', undefined, '0.1.3', true, true],
-  ['the same key in a later report', undefined, '0.1.4', true, false],
-  ['a key that is new in a file', undefined, '0.1.3', false, false],
-  ['a key that the report has', 'yes', '0.1.3', true, false],
-  ["the import's table of racks", '/etc/hadoop/racks.table', '0.1.3', false, true],
-])('whether a report lacks %s', (_, before, version, hasPods, is) => {
-  expect(
-    isMissingFromReport({ file: 'site', key: 'a', before, after: 'no' }, version, hasPods),
-  ).toBe(is);
 });
 
 test('to name the release of Java for the first time is no upgrade, but to name another is', () => {
