@@ -8,7 +8,6 @@ import { loadPluginsFrom, type PluginSource } from '../plugin/loading/plugin-sou
 import { addProgramRoles, makeRegistry, type Registry } from '../plugin/loading/registry.ts';
 import { areBuiltIn } from '../plugin/loading/reserved.ts';
 import { servingDeclaration } from '../plugin/loading/served-role.ts';
-import { methodAliasesOf } from '../scenario/saved-finding.ts';
 import { type FileTree, programHeader } from '../simulator/host/disk/image.ts';
 import type { MachineOptions } from '../simulator/host/host.ts';
 import { Machine } from '../simulator/host/machine.ts';
@@ -71,7 +70,7 @@ export async function buildMachines(
       programs: sharedPrograms ?? programsOf(registry, spec),
       keepsCalls: host.roles.some((role) => spec.recordedRoles?.includes(role)),
       keepsCallValues: spec.keepsCallValues,
-      methodAliases: methodAliasesOf(spec.cluster),
+      methodAliases: spec.cluster.finding?.methodAliases,
       services: [
         ...registry.plugins.flatMap((plugin) => plugin.services ?? []),
         ...(spec.clientHosts?.includes(host.name) ? [CLIENT_STAND_IN.name] : []),

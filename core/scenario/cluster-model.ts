@@ -11,6 +11,16 @@ import type { WriteBack } from '../simulator/host/disk/write-back.ts';
 import type { SiteLatencies } from '../simulator/host/network/peers.ts';
 import type { RESTART_POLICY_OPTIONS, SYSTEMD_OPTIONS } from './validate/sections.ts';
 
+/** How to run a finding. `saved-finding.ts` derives this from the format of its file. */
+export interface SavedFinding {
+  /** Only for fingerprints. Decisions read the other fields. */
+  readonly format: 1 | 2;
+  /** Whether a run notes a step that no longer has an effect. */
+  readonly notesMissedSteps: boolean;
+  /** Maps a method to the name that it shared with another method, so that `nth` counts calls to both. */
+  readonly methodAliases?: Readonly<Record<string, string>>;
+}
+
 /** For `restart-times`. A JVM starts in about 1 s on an idle machine, and took up to 8 s on a busy one. */
 export const REALISTIC_RESTART_TIME = '1s..10s';
 
@@ -25,7 +35,7 @@ export interface ClusterModel extends ClusterPlan {
   /** The named cluster whose keys replace defaults of the software here, if any. */
   readonly tunedBy?: string;
   /** Set if the scenario is a finding that `quorate explore` has saved. */
-  readonly findingFormat?: 1 | 2;
+  readonly finding?: SavedFinding;
   /** The properties that plugins added even though the user's configuration already assigns every daemon to a host. */
   readonly essentialKeys?: readonly string[];
   /** All loaded plugins, including required and implied ones, as absolute paths or built-in names. */

@@ -1,7 +1,7 @@
 /** A scenario that `quorate explore` has saved must keep showing its bug in later releases. */
 
 import type { LoadedCluster } from './cluster-loader.ts';
-import type { ClusterModel } from './model.ts';
+import type { SavedFinding } from './cluster-model.ts';
 
 /** Every finding's file begins with this text. Files without it are never overwritten. */
 export const FINDING_FILE_PREFIX = '# Found by `quorate explore`';
@@ -9,10 +9,16 @@ export const FINDING_FILE_PREFIX = '# Found by `quorate explore`';
 /** Findings of releases up to 0.1.4 name no format, and count as format 1. */
 export const FINDING_HEADING = `${FINDING_FILE_PREFIX} (format 2)`;
 
-/** Maps a method to the name that it shared with another method in format 1, where `nth` counted calls to both. */
-const FORMER_METHODS = {
-  'zookeeper/multiRead': 'zookeeper/multi',
-  'zookeeper/removeAllWatches': 'zookeeper/removeWatches',
+export const FINDING_BY_FORMAT: Readonly<Record<SavedFinding['format'], SavedFinding>> = {
+  1: {
+    format: 1,
+    notesMissedSteps: false,
+    methodAliases: {
+      'zookeeper/multiRead': 'zookeeper/multi',
+      'zookeeper/removeAllWatches': 'zookeeper/removeWatches',
+    },
+  },
+  2: { format: 2, notesMissedSteps: true },
 };
 
 /** If the file is a finding, sets its cluster up as the release that saved it did. */
@@ -20,12 +26,8 @@ export function withFindingFormat(cluster: LoadedCluster, fileText: string): Loa
   const hasLine = (start: string) => `\n${fileText.trimStart()}`.includes(`\n${start}`);
   if (!hasLine(FINDING_FILE_PREFIX)) return cluster;
   const { model } = cluster;
-  const findingFormat = hasLine(FINDING_HEADING) ? 2 : 1;
+  const finding = FINDING_BY_FORMAT[hasLine(FINDING_HEADING) ? 2 : 1];
   // Findings name their `write-back`, except those of releases up to 0.1.2, whose disks wrote nothing back.
   const { writeBack = 'never' } = model.disk;
-  return { ...cluster, model: { ...model, findingFormat, disk: { ...model.disk, writeBack } } };
-}
-
-export function methodAliasesOf({ findingFormat }: ClusterModel) {
-  return findingFormat === 1 ? FORMER_METHODS : undefined;
+  return { ...cluster, model: { ...model, finding, disk: { ...model.disk, writeBack } } };
 }

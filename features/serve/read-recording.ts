@@ -13,8 +13,10 @@ import { registerInputFile } from '../../core/base/output/inputs.ts';
 import { isRecord } from '../../core/base/util/records.ts';
 import type { ExternalPeers } from '../../core/runner/modes/served-controller.ts';
 import type { NeighbourPlan } from '../../core/runner/specification.ts';
+import type { ClusterModel, SavedFinding } from '../../core/scenario/cluster-model.ts';
 import { isSpan } from '../../core/scenario/fingerprint/inputs.ts';
 import type { ScenarioModel, Step } from '../../core/scenario/model.ts';
+import { FINDING_BY_FORMAT } from '../../core/scenario/saved-finding.ts';
 import { withStoredSubject } from '../../core/scenario/step-title.ts';
 import { buildFingerprint } from '../../core/scenario/version.ts';
 import { inputToMessage } from './real-time.ts';
@@ -81,6 +83,7 @@ export function inputSourceId(
   return cluster.hosts.length + neighbours.length + 2;
 }
 
+type RecordedCluster = ClusterModel & { readonly findingFormat?: SavedFinding['format'] };
 type Line = Readonly<Record<string, unknown>>;
 
 function readLines(path: string): Line[] {
@@ -115,12 +118,18 @@ function parseHeader(line: Line | undefined, path: string): RecordingHeader {
   const { seed, neighbours, clientHosts = [], scenario } = header;
   const lists = [neighbours, clientHosts, scenario?.cluster?.hosts, scenario?.cluster?.plugins];
   if (!Number.isSafeInteger(seed) || !lists.every(Array.isArray)) throw notAHeader();
-  // Default `seedLimits`, which older recordings lack.
-  const { seedLimits = [] } = scenario!;
   return {
     ...(header as RecordingHeader),
-    scenario: { ...withResolvedPlugins(path, scenario!), seedLimits },
+    scenario: upgradeScenario(withResolvedPlugins(path, scenario!)),
   };
+}
+
+/** Older recordings lack `seedLimits`. Up to 0.1.9, they have only the format of a finding. */
+function upgradeScenario(scenario: ScenarioModel): ScenarioModel {
+  const { seedLimits = [] } = scenario;
+  const { findingFormat, ...cluster }: RecordedCluster = scenario.cluster;
+  const upgraded = findingFormat && { finding: FINDING_BY_FORMAT[findingFormat] };
+  return { ...scenario, seedLimits, cluster: { ...cluster, ...upgraded } };
 }
 
 /** Returns a check that inputs are in time order and target the timeline, an external program or a stand-in. */

@@ -9,7 +9,7 @@ import type { StepContext } from '../steps/step-context.ts';
 /** Notes only the first such step, since the later ones depend on it. */
 export function noteMissedStep({ scenario, steps, missedFaults, notes }: StepContext): void {
   const { cluster, timeline } = scenario;
-  if (cluster.findingFormat !== 2) return;
+  if (!cluster.finding?.notesMissedSteps) return;
   const isMissed = (step: Step, at: number) => {
     if (step.verb === 'fault') return missedFaults.has(step);
     const timesFault = step.verb === 'wait' && timeline[at + 1]?.verb === 'fault';

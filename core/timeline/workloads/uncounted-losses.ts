@@ -21,7 +21,7 @@ export function assumedLosses(
   const message = uncountedLosses(model);
   const hint = msg`[use-counting-workload] Remove the check, or use a workload that reads its writes back.`;
   const isGuarded = !hasAcceptedLoss && scenario.without.length === 0;
-  const isMinor = isGuarded || scenario.cluster.findingFormat !== undefined;
+  const isMinor = isGuarded || scenario.cluster.finding !== undefined;
 
   return {
     value: 0,

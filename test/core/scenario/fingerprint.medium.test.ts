@@ -110,3 +110,11 @@ timeline: [{ wait: 1s }, { expect: { role: App, host: m1, is: up } }]
   };
   expect(await fingerprintOf(files)).toBe('c9ae83ed0f9720070158d5d5049089af');
 });
+
+test.each([
+  ['# Found by `quorate explore`', '76e316d43455762906c97c22f74dfbe3'],
+  ['# Found by `quorate explore` (format 2)', '1984b992457ae1494d67f65a7503f280'],
+])('a finding that begins with %s keeps its fingerprint', async (heading, stored) => {
+  const text = `${heading}\nname: a\ncluster: { hosts: [m1] }\nstart: bare\ntimeline: [{ wait: 5s }]`;
+  expect(await fingerprintOf({ 'a.yaml': text })).toBe(stored);
+});

@@ -51,6 +51,19 @@ function damaged(line: number, change: (text: string) => string): string {
 }
 
 describe('a recording', () => {
+  test.each([
+    [1, false, 'zookeeper/multi'],
+    [2, true, undefined],
+  ])('that has only `findingFormat: %i` runs as such a finding', (format, isNoted, alias) => {
+    const path = damaged(1, (header) =>
+      header.replace('"cluster":{', `$&"findingFormat":${format},`),
+    );
+    const { finding } = readRecording(path).scenario.cluster;
+
+    expect(finding?.notesMissedSteps).toBe(isNoted);
+    expect(finding?.methodAliases?.['zookeeper/multiRead']).toBe(alias);
+  });
+
   test('gets a final stop if it lacks one', () => {
     const { inputs, traceHash } = readRecording(recorded('whole.rec'));
     expect(inputs.map(({ to, time }) => [to, time])).toEqual([

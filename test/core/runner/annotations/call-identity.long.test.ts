@@ -86,3 +86,8 @@ test.each([
     isNoted,
   ]);
 });
+
+test('a finding from an earlier release gets no divergence note', async () => {
+  const { vacuous } = (await run(`${KILL}, ${KILL}`, OLD_HEADING)).result;
+  expect(vacuous.map(({ code }) => code)).not.toContain('check/finding-diverged');
+});
