@@ -145,7 +145,9 @@ function checkView(
 ): Verdict<Truth> {
   const { znode } = options;
   if (!newest) {
-    const saw = msg`[no-server-serves] no server is serving requests, so the state of ${znode} is unknown`;
+    const saw = options['seen-from']
+      ? msg`[asked-server-not-serving] the server under \`seen-from\` is not serving requests, so its view of ${znode} is unknown`
+      : msg`[no-server-serves] no server is serving requests, so the state of ${znode} is unknown`;
     return render({ holds: 'unknown' as const, saw, absent: 'no server was serving requests' });
   }
 

@@ -113,6 +113,7 @@ test('an error that lists several peers names each', async () => {
 
 test.for([
   ['other-terminal.yaml', 'addauth digest app:… (terminal: a)'],
+  ['lone-server.yaml', 'the server under `seen-from` is not serving'],
   ['stays-down.yaml', 'would not have passed'],
   ['majority-remains.yaml', '2 of 3 JournalNode daemons remain'],
 ])('the screen of %s says `%s`', async ([file, text]) => {

@@ -1377,6 +1377,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
     '{1} 在 {3} 上位于 {2}，但在 {5} 上位于 {4}；请写出 URI，或用 `host` 指定一个客户端',
   'no-namenode-active': '没有活跃的 NameNode，无法得知 {1} 的情况',
   'no-regionserver-region': '没有 RegionServer 打开 {1} 中包含行 {2} 的 region',
+  'asked-server-not-serving': '`seen-from` 指定的服务器未提供服务，因此它所见的 {1} 状态未知',
   'no-server-serves': '没有服务器在提供服务，无法得知 {1} 的情况',
   not: '不是 {1}',
   'not-bound': '`{1}` 没有定义',
