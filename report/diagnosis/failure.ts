@@ -156,7 +156,11 @@ function nowSection(
 
   return {
     atMs: hasGoneOn ? runner.timeline.now / 1_000 : undefined,
-    conditions: linkedFirst(conditions, relevantPlugins, runner.registry),
+    conditions: linkedFirst(
+      conditions,
+      relevantPlugins ?? new Set(context.checkedPlugins),
+      runner.registry,
+    ),
     addressMismatches: context.addressMismatches,
     drift: context.drift,
     daemons: withRecovery(daemons, context, chainStart),

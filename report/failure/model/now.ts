@@ -128,12 +128,20 @@ function conditionFacts(
   // Each code comes once before any comes again, so that many stuck regions cannot hide another condition.
   const firstPerCode = uniqueBy(groups, (alike) => alike[0]!.code);
   const stuckCount = groups.filter((alike) => !alike[0]!.isDegraded).length;
-  const isMinor = ({ isDegraded = false, facts }: HostCondition) =>
-    isDegraded && stuckCount >= (restarted.includes(String(facts?.host)) ? 1 : MANY_CONDITIONS);
+  // The conditions of the checked system come first.
+  const isOfOtherSystem = (code: string) => pluginOf(code) !== pluginOf(conditions[0]!.code);
+  const isMinor = ({ isDegraded = false, facts, code }: HostCondition) =>
+    isDegraded &&
+    (isOfOtherSystem(code) ||
+      stuckCount >= (restarted.includes(String(facts?.host)) ? 1 : MANY_CONDITIONS));
   return unique([...firstPerCode, ...groups]).map((alike) => ({
     ...conditionFact(alike),
     isDetail: isConsequence(alike[0]!, down) || isMinor(alike[0]!),
   }));
+}
+
+function pluginOf(code: string): string {
+  return code.split('/')[0]!;
 }
 
 /** Whether it only waits for a daemon that is down. Without a host, any daemon of the role matches. */

@@ -86,6 +86,7 @@ test('the screen omits what is true but beside the point', async () => {
 
   expect(await screenOf('lost-journal-quorum.yaml')).not.toContain('unsynced');
   expect(await screenOf('reserved-space.yaml')).not.toContain('no segment open');
+  expect(await screenOf('no-master.yaml')).not.toContain('renewed its lease');
   expect(await screenOf('lost-node.yaml')).not.toContain('DataNode');
 });
 
@@ -114,6 +115,7 @@ test('an error that lists several peers names each', async () => {
 test.for([
   ['other-terminal.yaml', 'addauth digest app:… (terminal: a)'],
   ['lone-server.yaml', 'the server under `seen-from` is not serving'],
+  ['mistyped-safe-mode.yaml', '`hdfs dfsadmin -safemode leav` failed'],
   ['stays-down.yaml', 'would not have passed'],
   ['majority-remains.yaml', '2 of 3 JournalNode daemons remain'],
 ])('the screen of %s says `%s`', async ([file, text]) => {

@@ -1,6 +1,6 @@
 /** `hdfs dfsadmin -safemode`, on every NameNode of a nameservice. */
 
-import { msg } from '../../../../core/plugin/internal.ts';
+import { msg, reportRejection } from '../../../../core/plugin/internal.ts';
 import type { SafeModeAction } from '../../protocols/client-protocol.ts';
 import { pollPause } from '../poll-pause.ts';
 import { type AdminCommand, allNameNodes } from './admin.ts';
@@ -23,7 +23,11 @@ export const safemode: AdminCommand = {
   async run(context, [word = '']) {
     const { sys, client } = context;
     const action = ACTIONS[word.toLowerCase()];
-    if (!action) return sys.fail(0, `Usage: hdfs dfsadmin ${USAGE}`);
+    if (!action) {
+      const usage = `Usage: hdfs dfsadmin ${USAGE}`;
+      reportRejection(sys, `hdfs dfsadmin -safemode ${word}`, usage);
+      return sys.fail(0, usage);
+    }
 
     for (const { name, proxy } of allNameNodes(context) ?? [{ name: '', proxy: client.namenode }]) {
       let isOn = await proxy.setSafeMode({ action, isChecked: false });
