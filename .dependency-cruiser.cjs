@@ -8,6 +8,7 @@ const LAYERS = [
   ['core/zookeeper'],
   ['core/plugin'],
   ['core/result'],
+  ['core/rules'],
   ['core/scenario'],
   ['core/timeline'],
   ['core/trace'],
@@ -25,10 +26,13 @@ const LAYERS = [
 const inAnyOf = (directories) => `^(${directories.join('|')})/`;
 const SOURCE = inAnyOf(['core', 'report', 'features', 'cli', 'plugins', 'ui']);
 
+/** The released interfaces of several layers name the codes of notes. */
+const RELEASED_REPORTS = '^core/rules/released\\.ts$';
+
 const downwards = LAYERS.slice(0, -1).map((layer, number) => ({
   name: `layer-${number}-imports-only-lower-layers`,
   from: { path: inAnyOf(layer) },
-  to: { path: inAnyOf(LAYERS.slice(number).flat()), pathNot: '^$1/' },
+  to: { path: inAnyOf(LAYERS.slice(number).flat()), pathNot: ['^$1/', RELEASED_REPORTS] },
 }));
 
 const rules = [
@@ -80,6 +84,8 @@ const rules = [
         '^core/stdlib/(java|http)/index\\.ts$',
         '^plugins/[^/]+/(api|public/index)\\.ts$',
         '^core/plugin/guest\\.ts$',
+        // The form of a strict rule.
+        '^core/rules/rule\\.ts$',
         '^plugins/$1/',
       ],
     },

@@ -7,9 +7,9 @@ import { idOf } from '../core/plugin/declarations/statement.ts';
 import type { ClusterWarning } from '../core/result/failure.ts';
 import { readNotes } from '../core/result/released-notes.ts';
 import type { ScenarioResult } from '../core/result/result.ts';
+import { IN_START_STAGE } from '../core/rules/commands/script-incomplete.ts';
 import type { LoadedCluster } from '../core/scenario/cluster-loader.ts';
 import type { ScenarioModel } from '../core/scenario/model.ts';
-import { START_GAP_RULE } from '../core/simulator/host/records/gaps.ts';
 import { ProgressBoard } from '../core/workers/progress-board.ts';
 import { CLUSTER_FILE, type ImportedCluster, standInsNamedIn } from '../features/import/index.ts';
 import { loadProject } from '../features/import/load-project.ts';
@@ -69,7 +69,7 @@ export async function bootOnce(imported: ImportedCluster, page: CommandOutput): 
 
 /** The new project is strict, so these would otherwise first show as a failure of its first run. */
 function describeStartGaps(result: ScenarioResult): string[] {
-  const notes = readNotes(result).filter(({ rule }) => rule === START_GAP_RULE);
+  const notes = readNotes(result).filter(({ rule }) => rule === IN_START_STAGE);
   const hint = notes[0]?.hint;
   if (!hint) return [];
 

@@ -2,9 +2,9 @@
 
 import { english } from '../core/base/errors/message.ts';
 import { fillPlaceholders } from '../core/base/errors/quorate-error.ts';
-import { WARNINGS, type WarningCode } from '../core/base/errors/warnings.ts';
 import { groupBy, unique } from '../core/base/util/lists.ts';
 import type { Problem } from '../core/plugin/values/source.ts';
+import { WARNINGS_AND_NOTES } from '../core/rules/levels.ts';
 import { maskValues } from './mask-values.ts';
 import type { ReporterOptions } from './reporter.ts';
 import { formatExcerpt } from './text/excerpt.ts';
@@ -105,7 +105,7 @@ function drawList(problems: readonly Problem[], { style, columns }: ProblemOptio
 
 /** If the warnings differ only in the name that their template starts with, returns the names and the common text. */
 function sharedText(problems: readonly Problem[]) {
-  const template = WARNINGS[problems[0]!.code as WarningCode]?.message ?? '';
+  const template = WARNINGS_AND_NOTES[problems[0]!.code]?.message ?? '';
   const [, subject = '', predicate = ''] = LEADING_NAME.exec(template) ?? [];
   const facts = problems.map(({ messages }) => messages?.message?.facts ?? {});
   const [text, ...otherTexts] = unique(facts.map((values) => fillPlaceholders(predicate, values)));

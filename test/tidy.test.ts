@@ -60,6 +60,13 @@ describe('files', () => {
     const bare = SOURCES.filter((file) => !/^(#!.*\n)?\/\*\*/.test(textOf(file)));
     expect(bare).toEqual([]);
   });
+
+  test('name the code of a note only in a `rules` directory, or in a translation', () => {
+    const naming = SOURCES.filter(
+      (file) => !/\/rules\/|^ui\/page\/language\/|^tools\//.test(file),
+    ).filter((file) => codeOf(file).some((line) => /['"`]check\//.test(line)));
+    expect(naming).toEqual([]);
+  });
 });
 
 /** Has a script that only browsers run. */

@@ -1,7 +1,7 @@
 /** The flags of `quorate run`: validated, without defaults. */
 
 import type { DurationRange } from '../../core/plugin/values/duration.ts';
-import type { StrictLevel } from '../../core/scenario/strict-levels.ts';
+import type { StrictLevel } from '../../core/rules/levels.ts';
 import type { JunitFormat, Shard } from '../../report/reporter.ts';
 import type { SharedFlags } from '../commands/command.ts';
 import type { NameFilter, TagFilter } from '../selection/filters.ts';

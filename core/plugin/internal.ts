@@ -16,6 +16,7 @@ export { lazy } from '../base/util/lazy.ts';
 export { groupBy, removeItem } from '../base/util/lists.ts';
 export { getOrCreate, memoize, setOf } from '../base/util/maps.ts';
 export { every, some } from '../base/util/truth.ts';
+export { carrying } from '../rules/released.ts';
 export { EXAMINER_TERMINAL, MAIN_TERMINAL } from '../simulator/host/control/control.ts';
 export { immutable } from '../simulator/host/control/view-answers.ts';
 export { OPTIONAL_FILE_MARK, parseProgramHeader } from '../simulator/host/disk/image.ts';
@@ -34,6 +35,7 @@ export type { OpenFile } from '../simulator/host/process/streams.ts';
 export { joinBytes } from '../simulator/host/process/streams.ts';
 export { assumeBackport, someValuesOf, unitIn } from '../simulator/host/records/backports.ts';
 export { recordRefusal, refuse } from '../simulator/host/records/caveat.ts';
+export { observe } from '../simulator/host/records/observations.ts';
 export {
   movedPortCaveat,
   noteDifference,
@@ -90,6 +92,7 @@ export { clockErrorMs } from './clock-error.ts';
 export { findNamed, hostPlan, isNamed, namesOf } from './cluster-plan.ts';
 export { type Assumption, equivalent, stated, weighedAsGuess } from './declarations/assumption.ts';
 export type { KeyInRelease } from './declarations/configuration-file.ts';
+export type { InvariantNote } from './declarations/define.ts';
 export {
   type EventTable,
   type EventWithFields,
@@ -155,6 +158,7 @@ export {
   watchCommand,
 } from './launches.ts';
 export { REPLACEABLE } from './loading/reserved.ts';
+export { doubtOf } from './matchers/doubt.ts';
 export { isMasterRole, missingMaster, successorOf, whyNotJoined } from './matchers/joined.ts';
 export { matcherToMessage, testMatcher } from './matchers/match.ts';
 export { matchedLines } from './matchers/matched-lines.ts';

@@ -5,7 +5,7 @@ import type { PluginSource } from '../plugin/loading/plugin-source.ts';
 import type { WindowMode } from '../simulator/kernel/coordinator.ts';
 import type { Executor } from '../simulator/kernel/executor.ts';
 import type { ProgressListener } from '../simulator/kernel/lane.ts';
-import type { TimelineOptions, TimelineRunner } from '../timeline/timeline-runner.ts';
+import type { TimelineOptions, TimelineRun } from '../timeline/timeline-run.ts';
 import type { ReadTracker } from '../timeline/view/reads.ts';
 import type { ClientObservations } from './clients/confirmation.ts';
 import type { CollectorRequests } from './collectors/collectors.ts';
@@ -61,7 +61,7 @@ export interface SimulationOptions
   readonly explainer: RunExplainer;
   readonly makeHosts: (spec: RunSpecification) => Promise<Executor>;
   /** Called before anything of the run is scheduled. */
-  readonly onRunnerCreated?: (runner: TimelineRunner) => void;
+  readonly onRunnerCreated?: (runner: TimelineRun) => void;
   /** Reports the currently running process to the watchdog. */
   readonly progress?: ProgressListener;
   /** Called between look-ahead windows, so that this thread can receive messages. */

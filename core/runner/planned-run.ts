@@ -2,10 +2,10 @@
 
 import { suitsExperiment } from '../result/experiment-result.ts';
 import type { Failure } from '../result/failure.ts';
+import { harmPending } from '../rules/commands/harm-pending.ts';
 import type { ScenarioModel } from '../scenario/model.ts';
 import type { ExternalPeers } from './modes/served-controller.ts';
 import type { ScenarioRef } from './scenario-report.ts';
-import { HARM_PENDING } from './verdict/pending-jobs.ts';
 
 const REGEXP_SYNTAX = /[.*+?^${}()|[\]\\/]/g;
 
@@ -84,7 +84,7 @@ export function replayCommand(run: PlannedRun, failedAt: { file: string; line: n
 
 export function commandForFailure(run: PlannedRun, { by: failedRule, at }: Failure): string {
   // Only the end of the whole timeline shows that a job is still pending.
-  return replayCommand(run, failedRule === HARM_PENDING ? run.scenario.at : at);
+  return replayCommand(run, failedRule === harmPending.code ? run.scenario.at : at);
 }
 
 /** Returns the command that finds the cause of a failure, if `--why` can do so. */

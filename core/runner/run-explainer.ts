@@ -10,7 +10,7 @@ import type { StepResult } from '../result/step.ts';
 import type { Coordinator, RunOutcome } from '../simulator/kernel/coordinator.ts';
 import type { Annotation } from '../simulator/kernel/trace.ts';
 import type { FailureDraft } from '../timeline/outcome.ts';
-import type { TimelineRunner } from '../timeline/timeline-runner.ts';
+import type { TimelineRun } from '../timeline/timeline-run.ts';
 import type { TraceReader } from '../trace/trace-reader.ts';
 import type { SpentLimit } from './collectors/progress.ts';
 import type { MaskLoader } from './plugin-console.ts';
@@ -34,7 +34,7 @@ export interface RunExplainer {
 
 /** A run whose timeline has ended, but whose hosts can still answer. */
 export interface EndedRun {
-  readonly runner: TimelineRunner;
+  readonly runner: TimelineRun;
   readonly coordinator: Coordinator;
   readonly outcome: RunOutcome;
   readonly reader: TraceReader;

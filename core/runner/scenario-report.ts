@@ -1,8 +1,8 @@
 /** A run as part of a suite: how it is identified, and what the suite adds to its result. */
 
 import type { ScenarioResult } from '../result/result.ts';
+import type { StrictLevel } from '../rules/levels.ts';
 import type { SeedLimit } from '../scenario/over-seeds.ts';
-import type { StrictLevel } from '../scenario/strict-levels.ts';
 
 export interface ScenarioRef {
   readonly name: string;

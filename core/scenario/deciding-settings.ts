@@ -9,7 +9,7 @@ import {
   formatDuration,
   formatDurationRange,
 } from '../plugin/values/duration.ts';
-import { type StrictLevel, strictFlags } from './strict-levels.ts';
+import { type StrictLevel, strictFlags } from '../rules/levels.ts';
 import type { UptimeSetting } from './uptime.ts';
 
 /** The loader applies these to the model. */

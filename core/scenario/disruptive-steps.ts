@@ -6,27 +6,32 @@
  * which nothing has happened.
  */
 
-import type { WarningCode } from '../base/errors/warnings.ts';
 import { uniqueBy } from '../base/util/lists.ts';
 import { disruptionsInScript, faultsInstead } from '../plugin/disruptive-commands.ts';
-import { warning } from '../plugin/values/problem.ts';
 import type { Problem } from '../plugin/values/source.ts';
+import { harmRefused } from '../rules/commands/harm-refused.ts';
 import { expectsRefusalIn } from './expected-refusal.ts';
 import { allSteps, type Step } from './model.ts';
 import type { LoadedScenario } from './scenario-loader.ts';
-
-export const HARM_REFUSED = 'check/harm-refused' satisfies WarningCode;
+import { warningsOn } from './validate/rule-warnings.ts';
 
 export function disruptiveSteps({ model, cluster }: LoadedScenario): Problem[] {
-  if (cluster.without.has(HARM_REFUSED)) return [];
+  if (cluster.without.has(harmRefused.code)) return [];
   const isUserCommand = (name: string) => cluster.registry.commands.get(name)?.plugin !== 'linux';
   const harmfulCommands = allSteps(model.timeline)
-    .filter((step) => step.skip === undefined && !acceptsRefusal(step))
+    .filter((step) => step.skip === undefined)
     .flatMap((step) =>
       shellTextsOf(step)
         .flatMap(disruptiveCommandsIn)
         .filter(({ command }) => !isUserCommand(command))
-        .map((facts) => warning(HARM_REFUSED, facts, step.at)),
+        .flatMap((found) => {
+          const certainty = {
+            isCertain: true,
+            isExpected: acceptsRefusal(step),
+            hasFallback: false,
+          };
+          return warningsOn({ kind: 'disruption-refused', ...found, ...certainty }, step.at);
+        }),
     );
   return uniqueBy(harmfulCommands, ({ at, message }) => `${at.file}:${at.line} ${message}`);
 }

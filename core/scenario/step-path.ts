@@ -9,3 +9,6 @@ export const SETUP_PREFIX = `${SETUP_PATH}.`;
 export function isSetupPath(path: string): boolean {
   return path.startsWith(SETUP_PATH);
 }
+
+/** The path of all steps of `eventually`. */
+export const GOALS_PATH = 'end';

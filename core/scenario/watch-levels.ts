@@ -1,6 +1,6 @@
 /** Which watches each strict level applies. */
 
-import type { StrictLevel } from './strict-levels.ts';
+import type { StrictLevel } from '../rules/levels.ts';
 
 export interface WatchRules {
   /**

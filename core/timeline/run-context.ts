@@ -2,10 +2,12 @@
 
 import type { Registry } from '../plugin/loading/registry.ts';
 import type { Span } from '../plugin/values/source.ts';
+import type { Judge } from '../rules/judge.ts';
 import type { ScenarioModel, Step } from '../scenario/model.ts';
 import type { Terminals } from './actions/terminals.ts';
 import type { ClientEvidence } from './assertions/client-evidence.ts';
-import type { NoteLog } from './assertions/notes.ts';
+import type { NamedSubjects } from './assertions/named-subjects.ts';
+import type { Observe } from './observer.ts';
 import type { FailureDraft, FailureReason } from './outcome.ts';
 import type { RandomLabels } from './random-labels.ts';
 import type { TimelineHost } from './timeline.ts';
@@ -23,7 +25,9 @@ export interface RunContext {
   readonly probes: ProbeMonitor;
   readonly terminals: Terminals;
   readonly names: BoundNames;
-  readonly notes: NoteLog;
+  readonly judge: Judge;
+  readonly namedSubjects: NamedSubjects;
+  readonly observe: Observe;
   readonly randomLabels: RandomLabels;
   /** The faults that were skipped, have not fired, or changed nothing. */
   readonly missedFaults: Set<Step>;

@@ -7,7 +7,10 @@
  */
 
 import type { Machine } from '../simulator/host/machine.ts';
-import { annotateMistake, type ProgramMistake } from '../simulator/host/records/mistakes.ts';
+import {
+  annotateObservation,
+  type HostObservation,
+} from '../simulator/host/records/observations.ts';
 import { additionsToBuiltIns, type PluginCode } from './built-in-objects.ts';
 import type { InlineExecutor } from './inline.ts';
 import { globalsOfLoading, OwnGlobals } from './own-globals.ts';
@@ -58,24 +61,21 @@ export function separateRunningProcess(code: PluginCode): void {
   }
   const program = running.program.name;
   if (!firstProgramOfPlugin.has(code)) firstProgramOfPlugin.set(code, program);
-  for (const mistake of sharedProperties(code, program)) annotateMistake(machine.lane, mistake);
+  for (const shared of sharedProperties(code, program)) annotateObservation(machine.lane, shared);
 }
 
 /** Reports the properties of built-in objects that this run's processes may have shared despite their separation. */
-export function findSharedProperties(): ProgramMistake[] {
+export function findSharedProperties(): HostObservation[] {
   return [...firstProgramOfPlugin].flatMap(([code, program]) => sharedProperties(code, program));
 }
 
-function sharedProperties(code: PluginCode, program: string): ProgramMistake[] {
+function sharedProperties(code: PluginCode, program: string): HostObservation[] {
   return additionsToBuiltIns(code)
     .filter(({ holder, key }) => !['function', 'symbol'].includes(typeof Reflect.get(holder, key)))
     .filter(({ holder, key }) => holder !== globalThis || !globalsOfLoading.has(key))
     .map(({ holder, name }) => ({
       program,
-      code: 'check/shared-memory',
-      facts: { name },
-      // A test may have made this global on purpose, to count in it.
-      isMinor: holder === globalThis,
+      observation: { kind: 'shared-property', name, isGlobal: holder === globalThis },
     }));
 }
 

@@ -1,6 +1,6 @@
 /** The keys of a configuration file. docs/reference/command-line.md and `--print-config` use this table. */
 
-import { LATEST_STRICT_LEVEL } from '../../core/scenario/strict-levels.ts';
+import { LATEST_STRICT_LEVEL } from '../../core/rules/levels.ts';
 
 export type ConfigShape = 'text' | 'texts' | 'number' | 'duration' | 'flag' | 'limits' | 'risks';
 

@@ -1,8 +1,8 @@
 /** Reads the settings that decide a run from the project's configuration file. */
 
 import type { Problem } from '../../core/plugin/values/source.ts';
+import { selectedLevel } from '../../core/rules/levels.ts';
 import type { DecidingSettings } from '../../core/scenario/deciding-settings.ts';
-import { selectedLevel } from '../../core/scenario/strict-levels.ts';
 import { keyOf, readStrings, readValue, type ValueParser } from './entries.ts';
 import { type DecidingKey, isMapShape } from './keys.ts';
 import type { LoadedConfig } from './load.ts';

@@ -13,11 +13,7 @@ import {
   parseDurationRange,
 } from '../../core/plugin/values/duration.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
-import {
-  STRICT_LEVEL_CHOICES,
-  STRICT_LEVELS,
-  type StrictLevel,
-} from '../../core/scenario/strict-levels.ts';
+import { STRICT_LEVEL_CHOICES, STRICT_LEVELS, type StrictLevel } from '../../core/rules/levels.ts';
 import { JAVA_PRODUCT, javaReleaseOf } from '../../core/stdlib/java/version.ts';
 
 /** Commander prints the whole message. A configuration file shows its two parts separately. */

@@ -9,26 +9,33 @@ import { english, type Facts, isMessage } from '../../core/base/errors/message.t
 import type { Note } from '../../core/result/note.ts';
 import { readNotes } from '../../core/result/released-notes.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
-import { blankFailure } from '../../core/scenario/blank.ts';
-import { failingLevel, type StrictLevel } from '../../core/scenario/strict-levels.ts';
+import { deadServerAnswered } from '../../core/rules/histories/dead-server-answered.ts';
+import { dirtyRead } from '../../core/rules/histories/dirty-read.ts';
+import { noWriteAfterFault } from '../../core/rules/histories/no-write-after-fault.ts';
+import { serverNotBack } from '../../core/rules/histories/server-not-back.ts';
+import { unexplainedRefusal } from '../../core/rules/histories/unexplained-refusal.ts';
+import { unreadServer } from '../../core/rules/histories/unread-server.ts';
+import { writeWithoutServer } from '../../core/rules/histories/write-without-server.ts';
+import { failingLevel, LATEST_STRICT_LEVEL, type StrictLevel } from '../../core/rules/levels.ts';
+import { applyStrict } from '../../core/runner/verdict/verdict.ts';
 import { type Diagnostic, diagnostic } from '../trials/diagnostic.ts';
 import type { FailureSignature } from '../trials/symptom.ts';
 import type { Storm } from './storm/storm.ts';
 
 const NOT_BACK = 'a server no longer answers after healing';
 const TITLES: Readonly<Record<string, string>> = {
-  'check/write-without-server': 'a write is acknowledged while every server is down',
-  'check/dead-server-answered': 'a request to a dead or paused server succeeds',
-  'check/server-not-back': NOT_BACK,
-  'check/unread-server': NOT_BACK,
-  'check/unexplained-refusal': 'a running server refuses its final read',
-  'check/dirty-read': 'clients read a value that later disappears',
+  [writeWithoutServer.code]: 'a write is acknowledged while every server is down',
+  [deadServerAnswered.code]: 'a request to a dead or paused server succeeds',
+  [serverNotBack.code]: NOT_BACK,
+  [unreadServer.code]: NOT_BACK,
+  [unexplainedRefusal.code]: 'a running server refuses its final read',
+  [dirtyRead.code]: 'clients read a value that later disappears',
 };
 /**
  * These fail a storm only at the project's strict level. A client may fail over by itself, and a service may show
  * uncommitted writes by design, but older projects have had no reason to say so.
  */
-const STRICT_ONLY = ['check/dead-server-answered', 'check/dirty-read'];
+const STRICT_ONLY = [deadServerAnswered.code, dirtyRead.code];
 
 /** Returns the notes that may fail a storm. */
 export function auditNotes(result: ScenarioResult): Note[] {
@@ -43,7 +50,7 @@ export function withTimeToRecover(storm: Storm, result: ScenarioResult): Storm |
   const servers = notes.some(isAboutFormerReader);
   // A workload that no longer tries to write may have finished its writes.
   const writesOf = notes
-    .filter((note) => note.code === 'check/no-write-after-fault' && factsOf(note).attempts !== 0)
+    .filter((note) => note.code === noWriteAfterFault.code && factsOf(note).attempts !== 0)
     .map(({ subject }) => subject);
 
   return servers || writesOf.length > 0 ? { ...storm, awaits: { servers, writesOf } } : undefined;
@@ -55,18 +62,16 @@ export function auditFailure(
   result: ScenarioResult,
   projectLevel: StrictLevel | undefined,
 ): { result: ScenarioResult; symptom: FailureSignature } | undefined {
-  const note = auditNotes(result).find((candidate) => failsStorm(candidate, storm, projectLevel));
-  if (!note) return undefined;
+  const counts = (note: Note) => note.code in TITLES && failsStorm(note, storm, projectLevel);
+  const note = auditNotes(result).find(counts);
+  const judged = applyStrict(result, LATEST_STRICT_LEVEL, counts);
+  if (!note || !judged.failure) return undefined;
 
-  const { code, message, hint = '', at } = note;
-  const failure = {
-    ...blankFailure({ kind: 'strict', by: code, message: english(message), at: at! }),
-    atMs: result.virtualTimeMs,
-    cure: `${english(hint)} The saved scenario fails with \`--strict-level ${failingLevel(note)}\`.`,
-  };
+  const { code, message } = note;
+  const cure = `${judged.failure.cure} The saved scenario fails with \`--strict-level ${failingLevel(note)}\`.`;
   return {
-    result: { ...result, passed: false, failure },
-    symptom: { name: code.replace('check/', ''), title: TITLES[code]!, detail: '', isExact: true },
+    result: { ...judged, failure: { ...judged.failure, message: english(message), cure } },
+    symptom: { name: code.split('/')[1]!, title: TITLES[code]!, detail: '', isExact: true },
   };
 }
 
@@ -80,7 +85,7 @@ export function notesOnAudit(result: ScenarioResult, isReal: boolean): Diagnosti
 }
 
 function failsStorm(note: Note, { awaits }: Storm, projectLevel = 0): boolean {
-  if (note.code === 'check/write-without-server') return true;
+  if (note.code === writeWithoutServer.code) return true;
   if (STRICT_ONLY.includes(note.code)) return projectLevel >= failingLevel(note);
   return awaits?.servers === true && isAboutFormerReader(note);
 }

@@ -1,7 +1,7 @@
 /** Finds how much of the opening a search has left untried, and whether it may pass all the same. */
 
 import { unique } from '../../core/base/util/lists.ts';
-import type { StrictLevel } from '../../core/scenario/strict-levels.ts';
+import type { StrictLevel } from '../../core/rules/levels.ts';
 import type { Coverage, Exploration, UnfinishedOpening } from './exploration.ts';
 import type { OpeningStorm } from './storm/storm.ts';
 

@@ -2,9 +2,9 @@
 
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
+import type { StrictLevel } from '../../core/rules/levels.ts';
 import { blankFailure } from '../../core/scenario/blank.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
-import type { StrictLevel } from '../../core/scenario/strict-levels.ts';
 import type { RunCoverage } from '../../core/trace/coverage.ts';
 import { stepsBeforeEarlyEnd } from '../services/early-end.ts';
 import type { Phase } from '../trials/facts.ts';

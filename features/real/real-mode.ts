@@ -17,7 +17,7 @@ export function realMode(pace: Pacer, slackMs: number): RunMode {
     attach: ({ runner }) => ({
       // Real clients take seconds to start, so the timeline counts from when they are running.
       afterWorkloadsStart() {
-        runner.startedAt = runner.timeline.now;
+        runner.runner.startedAt = runner.timeline.now;
         runner.workloads.countFromNow();
       },
     }),

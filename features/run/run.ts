@@ -5,7 +5,7 @@ import { IMPORT_SOURCE } from '../../core/plugin/loading/loader.ts';
 import type { PluginSource } from '../../core/plugin/loading/plugin-source.ts';
 import { areBuiltIn } from '../../core/plugin/loading/reserved.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
-import { withMistakes } from '../../core/runner/annotations/mistakes.ts';
+import { withHostObservations } from '../../core/runner/annotations/observations.ts';
 import type { ClientObservations } from '../../core/runner/clients/confirmation.ts';
 import { simulateConfirmed } from '../../core/runner/clients/confirmed-run.ts';
 import type { Collected } from '../../core/runner/collectors/collector.ts';
@@ -75,7 +75,7 @@ export async function runScenario(
       ...collected
     } = await simulateConfirmed(scenario, run);
     const shared = options.executor === 'inline' ? findSharedProperties() : [];
-    return { trace: [], ...collected, result: withMistakes(result, shared, scenario) };
+    return { trace: [], ...collected, result: withHostObservations(result, shared, scenario) };
   } finally {
     restoreConsole?.();
     if (options.executor === 'inline') setHostsOfThread(undefined);

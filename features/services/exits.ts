@@ -14,20 +14,18 @@ import { CANNOT_RUN } from '../../core/simulator/host/records/gaps.ts';
 import type { RecordOf, TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import { isAction } from '../../core/timeline/assertions/step-order.ts';
 import type { FailureReason, StepScope } from '../../core/timeline/outcome.ts';
-import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 import { SHORT_WATCH_US } from '../../core/timeline/watch/durations.ts';
 import { mayExpectExits } from './expected-exits.ts';
 import type { MemberExits } from './member-exits.ts';
 import { processOf } from './member-states.ts';
+import { memberExited } from './rules/member-exited.ts';
 
 /** A member without `states` never says that it is ready, so it has started once it has survived this long. */
 const PROBATION_US = 2_000_000;
 
-/**
- * Adds a note if the shell cannot find or execute a client's command. A step that expects a refusal would otherwise
- * accept the failure of a client that is not installed.
- */
-export function noteUnusableClients({ timeline, scenario, view, notes }: TimelineRunner): void {
+/** Observes each client whose command the shell cannot find or execute. */
+export function observeUnusableClients({ timeline, scenario, view, observe }: TimelineRun): void {
   const exitedMembers = new Set<string>();
   timeline.on('node/quit', (record) => exitedMembers.add(processOf(record)));
   timeline.on(EVENT_KIND.exited, (record) => {
@@ -40,12 +38,8 @@ export function noteUnusableClients({ timeline, scenario, view, notes }: Timelin
     );
     if (!program) return;
 
-    const wording = {
-      message: msg`[client-cannot-run] ${program.name} on ${view.hostOf(record.lane)} exited with status ${String(status)}, which means that the shell could not find or execute a command`,
-      hint: msg`[install-client] Install it, on the machine or in the program's image, or correct the command. If the status is intended, turn off \`check/script-incomplete\` in the cluster's \`without\`.`,
-    };
-    const noted = { title: 'command', at: program.command.at };
-    notes.add('check/script-incomplete:real-client', {}, noted, [], { wording });
+    const client = { program: program.name, host: view.hostOf(record.lane), status };
+    observe({ kind: 'client-cannot-run', ...client }, { title: 'command', at: program.command.at });
   });
 }
 
@@ -54,13 +48,10 @@ export function noteUnusableClients({ timeline, scenario, view, notes }: Timelin
  * noticed.
  */
 export function watchRestartedMembers(
-  { scenario, runWatch }: TimelineRunner,
+  { scenario, runWatch }: TimelineRun,
   lastStartUs: number,
 ): void {
-  if (
-    scenario.watchRules?.hasShortWatch &&
-    !scenario.silencedNotes?.includes('check/member-exited')
-  )
+  if (scenario.watchRules?.hasShortWatch && !scenario.silencedNotes?.includes(memberExited.code))
     runWatch?.continueUntil(lastStartUs + SHORT_WATCH_US);
 }
 
@@ -75,7 +66,7 @@ export function watchRestartedMembers(
  * pass, or a step fails.
  */
 export function failOnExitAtStart(
-  runner: TimelineRunner,
+  runner: TimelineRun,
   exits: MemberExits,
 ): Pick<RunHooks, 'onStepBegin' | 'onStepFailure' | 'afterFinalChecks'> {
   const monitor = new StartMonitor(runner, exits);
@@ -101,7 +92,7 @@ class StartMonitor {
   private hasActed = false;
 
   constructor(
-    private readonly runner: TimelineRunner,
+    private readonly runner: TimelineRun,
     private readonly exits: MemberExits,
   ) {}
 
@@ -112,7 +103,7 @@ class StartMonitor {
   }
 
   onState(record: RecordOf<typeof EVENT_KIND.state>): void {
-    const mayExit = this.runner.scenario.silencedNotes?.includes('check/member-exited');
+    const mayExit = this.runner.scenario.silencedNotes?.includes(memberExited.code);
     if (this.startingStep === undefined || mayExit) return;
 
     const program = this.programNamed(record.data.role);

@@ -8,7 +8,7 @@ import { checksOf } from '../../core/timeline/assertions/check-needs.ts';
 import { CheckRun } from '../../core/timeline/assertions/check-run.ts';
 import { stepsAfterSetup } from '../../core/timeline/assertions/step-order.ts';
 import { isStepError } from '../../core/timeline/outcome.ts';
-import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 import type { StepView } from '../../core/timeline/view/step-view.ts';
 import { INSTANT_US } from '../../core/timeline/watch/durations.ts';
 import type { Action } from '../../core/timeline/watch/record.ts';
@@ -43,7 +43,7 @@ export function mayExpectExits(scenario: ScenarioModel): boolean {
  * @param world the view in which `checks` have just passed
  */
 export function findExpected(
-  runner: TimelineRunner,
+  runner: TimelineRun,
   checks: readonly Check[],
   world: StepView,
   exited: readonly ExitedMember[],
@@ -78,7 +78,7 @@ function checksThatSeeExits(checks: readonly Check[]): Check[] {
   });
 }
 
-function holds(runner: TimelineRunner, check: Check, world: StepView): boolean {
+function holds(runner: TimelineRun, check: Check, world: StepView): boolean {
   world.isQuiet = true;
   let run: CheckRun | undefined;
   try {

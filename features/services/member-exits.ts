@@ -1,22 +1,21 @@
 /** The members that have exited although no step has stopped them, and whether a check has expected it. */
 
-import { msg } from '../../core/base/errors/message.ts';
 import { unique } from '../../core/base/util/lists.ts';
 import { type CommandProgram, commandPrograms } from '../../core/scenario/real-members.ts';
 import type { Check } from '../../core/scenario/step-parts.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
-import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 import type { StepView } from '../../core/timeline/view/step-view.ts';
 import { causeBeganUs, type ExitedMember, findExpected } from './expected-exits.ts';
 import { type MemberStates, processOf } from './member-states.ts';
+import type { MemberExit } from './rules/member-exited.ts';
 
 interface Exit extends ExitedMember {
   readonly program: CommandProgram;
   readonly status: string;
   readonly timeUs: number;
-  /** A check has expected the exit, but as the effect of a step that came only afterwards. */
-  isBeforeCause?: boolean;
+  expected: MemberExit['expected'];
 }
 
 export class MemberExits {
@@ -25,7 +24,7 @@ export class MemberExits {
   private readonly expected = new Map<string, Exit>();
 
   constructor(
-    private readonly runner: TimelineRunner,
+    private readonly runner: TimelineRun,
     members: MemberStates,
   ) {
     const { timeline, view } = runner;
@@ -55,10 +54,10 @@ export class MemberExits {
     const causeUs = causeBeganUs(runWatch?.record.actions ?? [], sinceUs ?? timeline.now);
     for (const [id, exit] of this.unexpected) {
       if (!expectedExits.includes(exit)) continue;
-      exit.isBeforeCause = exit.timeUs < causeUs;
+      exit.expected = exit.timeUs < causeUs ? 'later' : 'yes';
       this.unexpected.delete(id);
       this.expected.set(id, exit);
-      this.updateNote(exit.program);
+      this.observeExits(exit.program);
     }
   }
 
@@ -86,40 +85,18 @@ export class MemberExits {
       possibleStates: unique([process.state, ...Object.keys(program.states ?? {})]),
       status: String(record.data.status),
       timeUs: record.time,
+      expected: 'no',
     });
-    this.updateNote(program);
+    this.observeExits(program);
   }
 
-  /** The note is about the unexpected exits, or else those that came too early. Without either, it only informs. */
-  private updateNote({ name, command }: CommandProgram): void {
-    const { notes } = this.runner;
-    const programExitsIn = (exits: ReadonlyMap<string, Exit>) =>
-      [...exits.values()].filter(({ program }) => program.name === name);
-    const [unexpected, expected] = [programExitsIn(this.unexpected), programExitsIn(this.expected)];
-    const early = expected.filter(({ isBeforeCause }) => isBeforeCause);
-    const noted = { title: 'command', at: command.at };
-
-    notes.remove('check/member-exited', command.at);
-    if (unexpected.length === 0 && early.length > 0) {
-      const facts = factsOf(name, early);
-      const wording = {
-        message: msg`[exited-before-cause] ${name} on ${facts.host} had exited with status ${facts.status} before the step that a check expects to stop it`,
-        hint: msg`[name-cause-with-since] Read its output with \`--keep-logs\`. If an earlier step was meant to stop it, name that one in the \`since\` of the check.`,
-      };
-      notes.add('check/member-exited:before-cause', facts, noted, [], { wording });
-      return;
-    }
-
-    const isMinor = unexpected.length === 0;
-    const facts = factsOf(name, isMinor ? expected : unexpected);
-    notes.add('check/member-exited', facts, noted, [], { isMinor });
+  private observeExits({ name, command }: CommandProgram): void {
+    const exits = [...this.unexpected.values(), ...this.expected.values()]
+      .filter(({ program }) => program.name === name)
+      .map(({ process, status, expected }) => ({ host: process.host, status, expected }));
+    this.runner.observe(
+      { kind: 'member-exits', role: name, exits },
+      { title: 'command', at: command.at },
+    );
   }
-}
-
-function factsOf(role: string, exits: readonly Exit[]) {
-  const sorted = exits
-    .map(({ process, status }) => ({ host: process.host, status }))
-    .sort((a, b) => a.host.localeCompare(b.host, 'en', { numeric: true }));
-  const list = (field: 'host' | 'status') => unique(sorted.map((exit) => exit[field])).join(', ');
-  return { role, host: list('host'), status: list('status') };
 }

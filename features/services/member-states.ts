@@ -5,7 +5,7 @@ import type { MemberResult } from '../../core/result/result.ts';
 import { commandPrograms } from '../../core/scenario/real-members.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { RecordOf, TraceRecord } from '../../core/simulator/kernel/trace.ts';
-import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 
 const KEPT_LINES = 10;
 const MAX_LINE_LENGTH = 1_000;
@@ -31,7 +31,7 @@ export class MemberStates {
     return this.members.has(processOf(record));
   }
 
-  attach(runner: TimelineRunner): void {
+  attach(runner: TimelineRun): void {
     const updateOn = (kind: string, update: Update) =>
       runner.timeline.on(kind, (record) => {
         const member = this.members.get(processOf(record));
@@ -69,7 +69,7 @@ export class MemberStates {
    */
   private onStart(
     record: RecordOf<'process/started'>,
-    { scenario: { cluster }, view, failure }: TimelineRunner,
+    { scenario: { cluster }, view, failure }: TimelineRun,
   ): void {
     const [role, host] = [record.data.program, view.hostOf(record.lane)];
     if (failure || !commandPrograms(cluster).some(({ name }) => name === role)) return;

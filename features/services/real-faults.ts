@@ -5,7 +5,7 @@ import { unique } from '../../core/base/util/lists.ts';
 import type { PowerCut, RealFault } from '../../core/result/result.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { LinkRule } from '../../core/simulator/host/network/links.ts';
-import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 import { affectedHosts } from '../../core/timeline/view/affected-hosts.ts';
 import type { FaultRecord } from '../../core/timeline/view/fault-state.ts';
 import { describePowerCut, hasLostAnything } from '../../report/failure/model/power-cuts.ts';
@@ -28,12 +28,12 @@ export interface FaultPeriod {
 
 export class RealFaults {
   /** Unset until the run starts. */
-  private runner: TimelineRunner | undefined;
+  private runner: TimelineRun | undefined;
   private disks: MemberDisks | undefined;
   private readonly starts: { host: string; program: string; atUs: number }[] = [];
 
   /** Call after `members` has been attached. */
-  attach(runner: TimelineRunner, members: MemberStates, disks?: MemberDisks): void {
+  attach(runner: TimelineRun, members: MemberStates, disks?: MemberDisks): void {
     const { timeline, view } = runner;
     this.runner = runner;
     this.disks = disks;
@@ -68,7 +68,7 @@ export class RealFaults {
     return this.periods.map((period) => this.toResult(period, this.runner!));
   }
 
-  private toResult({ id, hosts, startUs, endUs }: FaultPeriod, runner: TimelineRunner): RealFault {
+  private toResult({ id, hosts, startUs, endUs }: FaultPeriod, runner: TimelineRun): RealFault {
     const { faultState, scenario } = runner;
     const { disks } = this;
     const fault = { ...faultState.injected.get(id)!, hosts };

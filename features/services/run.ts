@@ -4,9 +4,9 @@ import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import type { Note } from '../../core/result/note.ts';
 import { readNotes, withNotes } from '../../core/result/released-notes.ts';
 import type { PowerCut } from '../../core/result/result.ts';
+import { notesOn } from '../../core/rules/judge.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
-import { createNote } from '../../core/scenario/strict.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
 import { type RunReport, runScenario } from '../run/run.ts';
 import { inputSourceId } from '../serve/read-recording.ts';
@@ -22,10 +22,9 @@ import {
   withoutSecrets,
 } from './output-secrets.ts';
 import { RealProcesses } from './real-processes.ts';
+import { SERVICES_RULES } from './rules/index.ts';
 import { servicesMode } from './services-mode.ts';
 import { checkVersions } from './versions.ts';
-
-const DROPPED = 'check/delay-dropped-packets';
 
 interface RunnerSettings {
   readonly keepLogs?: string;
@@ -150,6 +149,10 @@ function toResult(cut: MemberPowerCut): PowerCut {
 }
 
 function notesOnDrops({ at, silencedNotes }: ScenarioModel, { delayDrops }: RealProcesses): Note[] {
-  if (delayDrops === 0 || silencedNotes?.includes(DROPPED)) return [];
-  return [createNote('timeline', DROPPED, { count: delayDrops }, at)];
+  const settings = { silencedNotes, rules: SERVICES_RULES };
+  return notesOn(
+    { kind: 'delay-ended', droppedPackets: delayDrops },
+    { title: 'timeline', at },
+    settings,
+  );
 }

@@ -8,15 +8,16 @@ import { servingDeclaration } from '../../core/plugin/loading/served-role.ts';
 import { type RunMode, SIMULATED_MODE } from '../../core/runner/modes/run-mode.ts';
 import { clientPorts } from '../../core/runner/modes/served-controller.ts';
 import { withOutsideLanes } from '../../core/runner/modes/served-mode.ts';
-import { noteIdleDiskFaults } from './disk/idle-faults.ts';
-import { noteLayerFiles, noteSparedData } from './disk/spared-data.ts';
+import { observeIdleDiskFaults } from './disk/idle-faults.ts';
+import { observeLayerFiles, observeSparedData } from './disk/spared-data.ts';
 import { earlyEndHooks } from './early-end.ts';
-import { failOnExitAtStart, noteUnusableClients, watchRestartedMembers } from './exits.ts';
+import { failOnExitAtStart, observeUnusableClients, watchRestartedMembers } from './exits.ts';
 import { findSparedFiles, type SparedFiles } from './image/layer-files.ts';
 import type { KeptOutput } from './kept-output.ts';
 import { MemberExits } from './member-exits.ts';
 import type { MemberStates } from './member-states.ts';
 import type { RealProcesses } from './real-processes.ts';
+import { SERVICES_RULES } from './rules/index.ts';
 
 /** Long enough for a client that is about to give up to print why. */
 const COMMAND_GRACE_US = 5_000_000;
@@ -45,8 +46,9 @@ export function servicesMode(
       members.attach(runner);
       processes.faults.attach(runner, members, processes.disks);
 
+      runner.judge.register(SERVICES_RULES);
       const exits = new MemberExits(runner, members);
-      noteUnusableClients(runner);
+      observeUnusableClients(runner);
       const starts = failOnExitAtStart(runner, exits);
       const stepTimes = stalls.attach(runner);
 
@@ -81,9 +83,12 @@ export function servicesMode(
         },
         async afterFinalChecks() {
           stalls.endTimeline();
-          for (const files of spared) noteLayerFiles(files, runner);
-          noteSparedData({ launches: processes.commands.allFirstLaunches, sinceEpochMs }, runner);
-          if (processes.disks) noteIdleDiskFaults(processes.disks, runner);
+          for (const files of spared) observeLayerFiles(files, runner);
+          observeSparedData(
+            { launches: processes.commands.allFirstLaunches, sinceEpochMs },
+            runner,
+          );
+          if (processes.disks) observeIdleDiskFaults(processes.disks, runner);
           await starts.afterFinalChecks?.();
           if (members.lastStartUs > setupEndUs) watchRestartedMembers(runner, members.lastStartUs);
         },

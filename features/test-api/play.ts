@@ -11,6 +11,7 @@ import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { areBuiltIn } from '../../core/plugin/loading/reserved.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
 import type { StepResult } from '../../core/result/step.ts';
+import { STRICT_LEVEL_CHOICES, STRICT_LEVELS, type StrictLevel } from '../../core/rules/levels.ts';
 import { abortedResult } from '../../core/runner/aborted-run.ts';
 import type { RunOptions } from '../../core/runner/options.ts';
 import { withSeeds } from '../../core/runner/planned-run.ts';
@@ -23,11 +24,6 @@ import {
 import type { LoadedFiles } from '../../core/scenario/load-files.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { commandPrograms } from '../../core/scenario/real-members.ts';
-import {
-  STRICT_LEVEL_CHOICES,
-  STRICT_LEVELS,
-  type StrictLevel,
-} from '../../core/scenario/strict-levels.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import { keepingEnvironment } from '../../core/workers/process-globals.ts';
 import type { ScenarioReport } from '../../report/reporter.ts';
@@ -36,8 +32,7 @@ import { loadProject } from '../import/load-project.ts';
 import { RunDeadline } from '../run/pool/deadline.ts';
 import { watchdogSeconds } from '../run/pool/thread-limits.ts';
 import { Watchdog } from '../run/pool/watchdog.ts';
-import type { RunReport } from '../run/run.ts';
-import { runScenario } from '../run/run.ts';
+import { type RunReport, runScenario } from '../run/run.ts';
 import { inheritedSecrets } from '../services/output-secrets.ts';
 import { runWithCommands } from '../services/run.ts';
 import { type GivenPlugin, GivenPlugins } from './object-plugins.ts';

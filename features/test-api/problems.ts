@@ -1,33 +1,33 @@
 /** The errors in a scenario and the mistakes of its plugins, in the forms that a test runner shows. */
 
 import { english, isMessage } from '../../core/base/errors/message.ts';
-import type { WarningCode } from '../../core/base/errors/warnings.ts';
 import type { PluginDefinition } from '../../core/plugin/declarations/define.ts';
 import type { Problem } from '../../core/plugin/values/source.ts';
 import { isLocated, type Note } from '../../core/result/note.ts';
 import { readNotes } from '../../core/result/released-notes.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
+import { misplacedOption } from '../../core/rules/faults/misplaced-option.ts';
+import { sharedMemory } from '../../core/rules/plugin-code/shared-memory.ts';
+import { undeclaredEvent } from '../../core/rules/plugin-code/undeclared-event.ts';
+import { undeclaredField } from '../../core/rules/plugin-code/undeclared-field.ts';
+import { unknownOption } from '../../core/rules/plugin-code/unknown-option.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { formatProblems } from '../../report/problems.ts';
 import { SecretMask } from '../../report/redaction/secret-mask.ts';
 import { plainFormat } from '../../report/text/style.ts';
 import { prepareWidths } from '../../report/text/width.ts';
 
-const SHARED_MEMORY = 'check/shared-memory';
 const OBJECT_NOTE =
   'all hosts and processes share the variables of a plugin that is passed to `play`. To isolate them, list its file in the cluster instead.';
 
 const MISTAKE_CODES: readonly string[] = [
-  SHARED_MEMORY,
-  'check/unknown-option',
-  'check/misplaced-option',
-] satisfies WarningCode[];
+  sharedMemory.code,
+  unknownOption.code,
+  misplacedOption.code,
+];
 
 /** Existing tests may assert that `warnings` is empty, so these are only printed. */
-const PRINTED_CODES: readonly string[] = [
-  'check/undeclared-event',
-  'check/undeclared-field',
-] satisfies WarningCode[];
+const PRINTED_CODES: readonly string[] = [undeclaredEvent.code, undeclaredField.code];
 
 const emitted = new Set<string>();
 
@@ -85,8 +85,8 @@ export function noteSharedMemory(
   const hasPrograms = objects.some(
     ({ roles, commands, workloads }) => roles ?? commands ?? workloads,
   );
-  if (!hasPrograms || silencedNotes?.includes(SHARED_MEMORY)) return [];
-  warnOnce(OBJECT_NOTE, SHARED_MEMORY);
+  if (!hasPrograms || silencedNotes?.includes(sharedMemory.code)) return [];
+  warnOnce(OBJECT_NOTE, sharedMemory.code);
   return [OBJECT_NOTE];
 }
 

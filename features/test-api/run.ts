@@ -8,6 +8,7 @@ import type { CallLog, LoggedCall } from '../../core/result/call-log.ts';
 import type { Failure } from '../../core/result/failure.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
 import type { StepResult } from '../../core/result/step.ts';
+import { isAboutCheck } from '../../core/rules/levels.ts';
 import { NOT_MODELLED_FAILURE } from '../../core/scenario/fails.ts';
 import { drawFailure } from '../../report/failure/failure.ts';
 import { formatRunFacts, placedText, runNotes } from '../../report/outcome.ts';
@@ -138,7 +139,7 @@ export class PlayedRun<P extends readonly GivenPlugin[] = readonly []> {
     // The warnings about checks are among the notes of the run.
     const warnings = this.#mask()
       .inData(this.warnings)
-      .flatMap(({ code, message, at }) => (code.startsWith('check/') ? [] : { text: message, at }));
+      .flatMap(({ code, message, at }) => (isAboutCheck(code) ? [] : { text: message, at }));
     const notes = (this.#data.notes ?? []).map((text) => ({ text, at: undefined }));
     const lines = [
       `   ${style.bold(result.name)}   ${style.dim(result.file)}`,

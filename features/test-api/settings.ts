@@ -3,8 +3,8 @@
 import { resolve } from 'node:path';
 import { english } from '../../core/base/errors/message.ts';
 import { parseDurationRange } from '../../core/plugin/values/duration.ts';
+import { type StrictLevel, selectedLevel } from '../../core/rules/levels.ts';
 import type { DecidingSettings } from '../../core/scenario/deciding-settings.ts';
-import { type StrictLevel, selectedLevel } from '../../core/scenario/strict-levels.ts';
 import type { UptimeSetting } from '../../core/scenario/uptime.ts';
 import { ConfigProblems } from '../config/problems.ts';
 import { loadProjectSettings, loadSettingsForPlay } from '../config/project-settings.ts';

@@ -2,6 +2,7 @@
 
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
+import type { StrictLevel } from '../../core/rules/levels.ts';
 import { replayOptions } from '../../core/runner/replay/replay.ts';
 import { isExplainedSeed } from '../../core/runner/verdict/decisive-syncs.ts';
 import { preparedForLevel, settleNotes } from '../../core/runner/verdict/verdict.ts';
@@ -9,7 +10,6 @@ import { type DecidingSettings, isSweep } from '../../core/scenario/deciding-set
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import { commandPrograms } from '../../core/scenario/real-members.ts';
 import { leaves } from '../../core/scenario/step-parts.ts';
-import type { StrictLevel } from '../../core/scenario/strict-levels.ts';
 import { collectChecks, pluginPartOf } from '../../core/timeline/assertions/check-needs.ts';
 import type { RunReport } from '../run/run.ts';
 import type { GivenPlugins } from './object-plugins.ts';

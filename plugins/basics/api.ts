@@ -7,4 +7,5 @@ export { faults } from './faults/index.ts';
 export { timeWithoutLeader } from './leaders.ts';
 export { isMajority, serversInReach } from './peers.ts';
 export { indispensableMember, lastWorker, redundantUnless } from './redundant.ts';
+export { BASICS_RULES } from './rules/index.ts';
 export { CAN_WRITE, cannotWrite, daemonsInReach, isDaemonInReach, mayNotWrite } from './serving.ts';

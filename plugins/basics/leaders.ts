@@ -12,6 +12,7 @@ import {
 } from '../../core/plugin/index.ts';
 import {
   blocksNewConnections,
+  doubtOf,
   hostPlan,
   msg,
   type QuorumWorld,
@@ -132,9 +133,12 @@ export function deposedDoubt(
   meant: boolean,
   world: QuorumWorld,
 ): Verdict['doubt'] {
-  const facts = { role: leaders[0]!.program, hosts: leaders.map(({ host }) => host).join(', ') };
-  const doubt = { meant, code: 'check/deposed-leader', facts } as const;
-  return lagOf(leaders, world) ? { ...doubt, rule: 'check/deposed-leader:out-of-sync' } : doubt;
+  return doubtOf(meant, {
+    kind: 'powerless-leaders',
+    role: leaders[0]!.program,
+    hosts: leaders.map(({ host }) => host),
+    isOutOfSync: Boolean(lagOf(leaders, world)),
+  });
 }
 
 export function planOf({ cluster }: QuorumWorld, host: string): HostPlan {

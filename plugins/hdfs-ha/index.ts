@@ -50,6 +50,7 @@ import { QUERIES } from './queries.ts';
 import { redundancy } from './redundancy.ts';
 import { releases } from './releases.ts';
 import { RPC_METHODS } from './rpc-methods.ts';
+import { HDFS_HA_RULES } from './rules/index.ts';
 import { formerScripts } from './scripts/former-scripts.ts';
 import { hdfs } from './scripts/hdfs.ts';
 import { sbinScripts } from './scripts/sbin-scripts.ts';
@@ -127,6 +128,7 @@ export default definePlugin({
   // Order matters: a failed storm is attributed to the first failure mode that matches.
   failureModes: { ...observerModes, ...failoverModes, ...dataModes, ...journalModes },
   workloads: { append, names, reads },
+  rules: HDFS_HA_RULES,
   expectations: { hdfs: hdfsPath, datanode },
   measures: { 'without-active': withoutActive, 'stale-reads': staleReads },
   archives: hadoopArchive(FILES),

@@ -2,13 +2,14 @@
 
 import { definePlugin } from '../../core/plugin/index.ts';
 import { withQueries } from '../../core/plugin/internal.ts';
-import { expectations, faults } from '../basics/api.ts';
+import { BASICS_RULES, expectations, faults } from '../basics/api.ts';
 import { advice } from './advice.ts';
 import { COMMANDS, SSHD } from './commands/index.ts';
 import { events } from './events.ts';
 import { baseImage } from './image.ts';
 import { serviceUsersInScripts } from './lib/named-folders.ts';
 import { QUERIES } from './queries.ts';
+import { LINUX_RULES } from './rules/index.ts';
 
 export default definePlugin({
   name: 'linux',
@@ -32,6 +33,7 @@ export default definePlugin({
   advice,
   faults,
   expectations,
+  rules: [...BASICS_RULES, ...LINUX_RULES],
   image: {
     bare(host, { hosts }) {
       const installed = COMMANDS.filter(({ name }) => !host.absentPrograms?.includes(name));

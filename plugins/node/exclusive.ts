@@ -5,6 +5,7 @@
 
 import type { ProgramPlan } from '../../core/plugin/guest.ts';
 import type { TraceEvent } from '../../core/plugin/index.ts';
+import { carrying, type InvariantNote } from '../../core/plugin/internal.ts';
 import { defineInvariant, type EventOf } from './trace.ts';
 
 /** What is known about one state under `exclusive`. */
@@ -74,21 +75,18 @@ function onAction(
   tracked.last = event;
 }
 
-function noteOn({ role, state, hasRun, last, doubtful }: ExclusiveState) {
+function noteOn({
+  role,
+  state,
+  hasRun,
+  last,
+  doubtful,
+}: ExclusiveState): InvariantNote | undefined {
   if (doubtful) {
-    return {
-      code: 'check/deposed-leader',
-      why: `${role} on ${doubtful.host} acted as ${state} ("${doubtful.data.text}") after another process had, and never left that state in between`,
-      hint: 'This is a split brain, unless it was elected again. If it was, add the line with which it steps down to `states`.',
-    } as const;
+    const { host, data } = doubtful;
+    return carrying({ kind: 'acted-after-successor', role, state, host, line: String(data.text) });
   }
-  if (last || !hasRun) return undefined;
-
-  return {
-    code: 'check/nothing-to-check',
-    why: `no line of ${role} matched the pattern for \`${state}\` under \`exclusive\``,
-    hint: 'Check the pattern, and make sure that the program flushes each line.',
-  } as const;
+  return hasRun && !last ? carrying({ kind: 'exclusive-state-unseen', role, state }) : undefined;
 }
 
 function processOf({ host, pid }: TraceEvent): string {

@@ -31,6 +31,7 @@ import { redundancy } from './redundancy.ts';
 import { releases } from './releases.ts';
 import { resourceManager } from './resourcemanager/role.ts';
 import { RPC_METHODS } from './rpc-methods.ts';
+import { YARN_HA_RULES } from './rules/index.ts';
 import { formerScripts } from './scripts/former-scripts.ts';
 import { startYarn, stopYarn } from './scripts/start-stop-yarn.ts';
 import { yarn } from './scripts/yarn.ts';
@@ -80,6 +81,7 @@ export default definePlugin({
   archives: hadoopArchive(FILES),
   image: { bare: () => underHadoopHome(FILES), configured },
   running,
+  rules: YARN_HA_RULES,
   expectations: { application },
   faults: { 'yarn-ha/behaviour': behaviour },
   invariants,

@@ -6,13 +6,13 @@ import { leadingStates } from '../../core/plugin/declarations/service.ts';
 import type { BrokenDaemon, DaemonHealth } from '../../core/result/failure.ts';
 import { masterRoleQuorums } from '../../core/scenario/single-points.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
-import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 import { endingOf } from './endings.ts';
 import { type FailedCommand, lastErrorOf, type SymptomSources } from './symptoms.ts';
 import type { HostProgram } from './trace-index.ts';
 
 export async function daemonHealth(
-  runner: TimelineRunner,
+  runner: TimelineRun,
   sources: SymptomSources,
   command?: FailedCommand,
 ): Promise<DaemonHealth> {
@@ -64,7 +64,7 @@ export async function daemonHealth(
 
 function remainingQuorum(
   broken: readonly BrokenDaemon[],
-  { registry, scenario }: TimelineRunner,
+  { registry, scenario }: TimelineRun,
 ): DaemonHealth['quorum'] {
   const [role, ...otherRoles] = unique(broken.map((daemon) => daemon.role));
   if (!role || otherRoles.length > 0) return undefined;
@@ -80,7 +80,7 @@ function remainingQuorum(
  * Its own state then only lags behind, as a DataNode's does for one heartbeat after a failover.
  */
 function isUninvolvedWorker(
-  { view, registry }: TimelineRunner,
+  { view, registry }: TimelineRun,
   host: HostPlan,
   role: string,
   command: FailedCommand | undefined,
@@ -123,7 +123,7 @@ async function reasonOf(
  * yet), the defect that it has published, or its own state. Its own state counts as broken if the role lacks a leader
  * or the state is classified as `seeks` (not ready), but never if it is the daemon's idle state.
  */
-function brokenState(runner: TimelineRunner, host: HostPlan, role: string): string | undefined {
+function brokenState(runner: TimelineRun, host: HostPlan, role: string): string | undefined {
   const { view, registry } = runner;
   if (!view.isPowered(host.name)) return 'powered off';
 

@@ -37,7 +37,7 @@ import type { LogWarning } from '../../core/simulator/host/records/log-warnings.
 import type { Coordinator } from '../../core/simulator/kernel/coordinator.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import type { FailureDraft } from '../../core/timeline/outcome.ts';
-import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 import { askHost } from '../../core/trace/host-queries.ts';
 import { CauseAnalyzer, type Diagnosis } from './cause-analyzer.ts';
 import { changesByLines, changesBySteps } from './changes.ts';
@@ -86,7 +86,7 @@ const MAX_LISTED_STEPS = 4;
 export async function readHostRecords(
   coordinator: Coordinator,
   traceIndex: TraceIndex,
-  { scenario, steps }: TimelineRunner,
+  { scenario, steps }: TimelineRun,
   end: number,
 ): Promise<HostRecords> {
   const usage = await Usage.read(coordinator, traceIndex);

@@ -4,7 +4,7 @@ import { unique } from '../../core/base/util/lists.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
 import type { FailureDraft } from '../../core/timeline/outcome.ts';
-import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 import type { Usage } from './usage.ts';
 
 /** The programs of the workloads that the failure is about, such as `hbase/rows`. */
@@ -33,7 +33,7 @@ export function failedPrograms(draft: FailureDraft, scenario: ScenarioModel): st
 /** The plugins whose daemons can bear on the failed check. Undefined if it names no program, since any daemon can then. */
 export function pluginsBehindCheck(
   draft: FailureDraft,
-  { scenario, registry }: TimelineRunner,
+  { scenario, registry }: TimelineRun,
   usage: Usage,
 ): ReadonlySet<string> | undefined {
   const invariantPlugin = registry.invariants.get(draft.by ?? '')?.plugin;

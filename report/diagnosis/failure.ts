@@ -12,7 +12,7 @@ import { LOST_WRITES } from '../../core/scenario/fails.ts';
 import { placeInUsersFile } from '../../core/scenario/set-up-place.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
 import type { FailureDraft } from '../../core/timeline/outcome.ts';
-import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 import { WORKLOAD_KIND } from '../../core/timeline/workloads/operations.ts';
 import { withCalls } from './calls/explain.ts';
 import { findCauses } from './causes.ts';
@@ -239,7 +239,7 @@ function isDuringWait({ time }: TraceRecord, { comparable, looks }: FailureDraft
  */
 function withAddresses(
   sections: FailureSections,
-  { scenario: { cluster }, faultState }: TimelineRunner,
+  { scenario: { cluster }, faultState }: TimelineRun,
 ): FailureSections {
   const mentioned = new Set(JSON.stringify(sections).match(ADDRESS_IN_TEXT));
   // The old address of a host that has moved may be another's by now.

@@ -6,7 +6,7 @@ import type { Registry } from '../../core/plugin/loading/registry.ts';
 import type { ProcessView } from '../../core/plugin/matchers/observed.ts';
 import type { LinkRule } from '../../core/simulator/host/network/links.ts';
 import { formatSeconds, SECOND } from '../../core/simulator/kernel/time.ts';
-import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 import type { ActiveFault } from '../../core/timeline/view/fault-state.ts';
 
 /** Formats cut links: `cut: m2 | m1, m3` for both directions, or with an arrow for one. */
@@ -23,7 +23,7 @@ function cutLinks(rules: readonly LinkRule[]): Text[] {
 }
 
 /** The final state: daemons that run or should run, hosts without power, and active faults. */
-export function describeFinalState(runner: TimelineRunner): Text[] {
+export function describeFinalState(runner: TimelineRun): Text[] {
   const { registry, view, scenario, faultState } = runner;
   const processes = view.processes().filter(({ program }) => registry.roles.has(program));
 
@@ -38,7 +38,7 @@ export function describeFinalState(runner: TimelineRunner): Text[] {
 function describeHost(
   { name, roles }: HostPlan,
   processes: readonly ProcessView[],
-  { view, registry }: TimelineRunner,
+  { view, registry }: TimelineRun,
 ): Text[] {
   if (!view.isPowered(name)) return [msg`[powered-off] ${name} powered off`];
 

@@ -7,7 +7,7 @@ import { findSinglePoints } from '../../core/scenario/single-points.ts';
 import { leaves } from '../../core/scenario/step-parts.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { FailureDraft } from '../../core/timeline/outcome.ts';
-import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 import { failedWorkloads, pluginsBehindCheck } from './failed-programs.ts';
 import { slowStartHint } from './slow-start.ts';
 import { startOrderHint } from './start-order.ts';
@@ -20,7 +20,7 @@ const UNMET_KINDS = ['expectation', 'selector', 'whenever'];
 
 export function fixFor(
   draft: FailureDraft,
-  runner: TimelineRunner,
+  runner: TimelineRun,
   sources: SymptomSources,
 ): Text | undefined {
   const mainHint =
@@ -38,7 +38,7 @@ export function fixFor(
 /** Advises a standby if the failed workload still waits, and needs a role that was lost with a single host. */
 function singlePointHint(
   draft: FailureDraft,
-  runner: TimelineRunner,
+  runner: TimelineRun,
   { traceIndex, usage }: SymptomSources,
 ): Text | undefined {
   const neededRoles = usage.programsBehind(waitingWorkloads(draft, runner));
@@ -56,7 +56,7 @@ function singlePointHint(
 }
 
 /** The single points of failure on the hosts that faults have hit, if their daemons are still down. */
-function lostSinglePoints(runner: TimelineRunner, traceIndex: TraceIndex) {
+function lostSinglePoints(runner: TimelineRun, traceIndex: TraceIndex) {
   const { scenario, registry, view, timeline, faultState } = runner;
   const faultyHosts = unique([...faultState.injected.values()].flatMap(({ hosts }) => hosts));
 
@@ -78,7 +78,7 @@ function lostSinglePoints(runner: TimelineRunner, traceIndex: TraceIndex) {
 }
 
 /** The programs of the failed workloads that have not recovered: a process has failed, or an outage has not ended. */
-function waitingWorkloads(draft: FailureDraft, runner: TimelineRunner): string[] {
+function waitingWorkloads(draft: FailureDraft, runner: TimelineRun): string[] {
   const { workloads, scenario } = runner;
   const waiting = [
     ...workloads.failedProcesses.map(({ program }) => program),
@@ -92,7 +92,7 @@ function waitingWorkloads(draft: FailureDraft, runner: TimelineRunner): string[]
 /** Suggests `heal: daemons` if a daemon that can bear on the failed step has stayed down after its host booted. */
 function notStartedAtBootHint(
   draft: FailureDraft,
-  runner: TimelineRunner,
+  runner: TimelineRun,
   { traceIndex, usage }: SymptomSources,
 ): Text | undefined {
   const { scenario, timeline, view, viewSources, registry } = runner;

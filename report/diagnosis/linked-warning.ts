@@ -6,7 +6,7 @@ import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { rootPluginOf } from '../../core/plugin/loading/reserved.ts';
 import { namesInAdvice } from '../../core/plugin/values/problem.ts';
 import type { ClusterWarning } from '../../core/result/failure.ts';
-import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 import type { FailureContext } from './context.ts';
 import { failedPrograms, pluginsBehind, pluginsOf } from './failed-programs.ts';
 import { isFailedCheck } from './failure-kinds.ts';
@@ -92,7 +92,7 @@ async function readUnusualEntries(
  * Whether the failure has an explanation without any cluster warning. A daemon's error counts only after the setup,
  * because during startup it may be a symptom of the very mistake that a warning describes.
  */
-function isExplained({ cause, now }: DiagnosedSections, { steps }: TimelineRunner): boolean {
+function isExplained({ cause, now }: DiagnosedSections, { steps }: TimelineRun): boolean {
   if (endsAtCause(cause)) return true;
 
   const hasStarted = steps.every(({ setup, passed }) => !setup || passed);

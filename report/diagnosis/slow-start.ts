@@ -2,11 +2,11 @@
 
 import { msg, type Text } from '../../core/base/errors/message.ts';
 import type { FailureDraft } from '../../core/timeline/outcome.ts';
-import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 import type { TraceIndex } from './trace-index.ts';
 
 export function slowStartHint(
-  { scenario: { cluster }, view }: TimelineRunner,
+  { scenario: { cluster }, view }: TimelineRun,
   draft: FailureDraft,
   { sources }: TraceIndex,
 ): Text | undefined {

@@ -7,11 +7,11 @@ import { formatList } from '../../core/plugin/values/problem.ts';
 import { pluginSpan } from '../../core/scenario/plugin-span.ts';
 import { sortByDependencies } from '../../core/scenario/validate/start-roles.ts';
 import type { FailureDraft } from '../../core/timeline/outcome.ts';
-import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 import type { Usage } from './usage.ts';
 
 export function startOrderHint(
-  { registry, scenario, view }: TimelineRunner,
+  { registry, scenario, view }: TimelineRun,
   { at }: FailureDraft,
   usage: Usage,
 ): Text | undefined {

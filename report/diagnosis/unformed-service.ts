@@ -3,10 +3,10 @@
 import { msg, type Text } from '../../core/base/errors/message.ts';
 import { pluginSpan } from '../../core/scenario/plugin-span.ts';
 import type { FailureDraft } from '../../core/timeline/outcome.ts';
-import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 
 export function unformedServiceHint(
-  { registry, scenario, view }: TimelineRunner,
+  { registry, scenario, view }: TimelineRun,
   { at }: FailureDraft,
 ): Text | undefined {
   if (!scenario.hasOwnStages) return undefined;

@@ -5,7 +5,7 @@ import type { Failure } from '../../core/result/failure.ts';
 import type { TimeSpent } from '../../core/result/outage.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
 import { limitMsOf } from '../../core/simulator/host/records/timeout.ts';
-import type { TimelineRunner } from '../../core/timeline/timeline-runner.ts';
+import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 import { MIN_OUTAGE_US, periodLength } from '../../core/timeline/workloads/subject.ts';
 import type { TraceReader } from '../../core/trace/trace-reader.ts';
 import { awaitedTimeouts } from './awaited-timeouts.ts';
@@ -13,7 +13,7 @@ import { explainerOf } from './explainer-cache.ts';
 import { describeTimeout, explainOutage } from './time-spent.ts';
 
 export function explainWaits(
-  runner: TimelineRunner,
+  runner: TimelineRun,
   reader: TraceReader,
   failure: Failure | undefined,
 ): Pick<ScenarioResult, 'outages' | 'longestWait'> {
@@ -36,7 +36,7 @@ export function explainWaits(
   return { ...(outages.length > 0 && { outages }), ...(longestWait && { longestWait }) };
 }
 
-function waitsOfSteps({ steps }: TimelineRunner, reader: TraceReader): TimeSpent[] {
+function waitsOfSteps({ steps }: TimelineRun, reader: TraceReader): TimeSpent[] {
   const explainer = explainerOf(reader);
   return steps
     .flatMap((step) => awaitedTimeouts(step, explainer))

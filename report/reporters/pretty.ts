@@ -4,8 +4,9 @@
  */
 
 import { isMessage } from '../../core/base/errors/message.ts';
-import { isLocated, type Note, STALLED } from '../../core/result/note.ts';
+import { isLocated, type Note } from '../../core/result/note.ts';
 import { readNotes } from '../../core/result/released-notes.ts';
+import { machineTooSlow } from '../../core/rules/real-processes/machine-too-slow.ts';
 import { prepareReportWidths } from '../failure/failure.ts';
 import {
   formatRunFacts,
@@ -140,7 +141,7 @@ class PrettyReporter extends TextReporter {
   /** A stall that may explain a failure comes first, or the reader would look for a defect in the service. */
   private stallHeadline(scenario: ScenarioReport): string[] {
     const isDoubt = ({ code, message }: Note) =>
-      code === STALLED && isMessage(message) && message.code === code;
+      code === machineTooSlow.code && isMessage(message) && message.code === code;
     const note = scenario.failure && readNotes(scenario).filter(isLocated).find(isDoubt);
     return note ? [this.formatNoteLine(toNoteLine(note))] : [];
   }

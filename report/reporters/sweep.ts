@@ -4,7 +4,8 @@ import { english } from '../../core/base/errors/message.ts';
 import { groupBy, unique, uniqueBy } from '../../core/base/util/lists.ts';
 import { IDLE, isLocated } from '../../core/result/note.ts';
 import { readNotes } from '../../core/result/released-notes.ts';
-import { isAboutAllRuns, noteKey } from '../../core/scenario/strict.ts';
+import { noteKey } from '../../core/rules/judge.ts';
+import { isAboutAllRuns } from '../../core/rules/levels.ts';
 import { describeSeed } from '../../core/scenario/uptime.ts';
 import { describeCapped } from '../failure/capped.ts';
 import { formatCaveat, outcomeBadge, placedText, toNoteLine } from '../outcome.ts';
@@ -12,8 +13,7 @@ import type { ScenarioReport } from '../reporter.ts';
 import { formatAssumptions, isStopOrder } from '../summary/assumptions.ts';
 import { describeDecisiveSync } from '../summary/decisive-syncs.ts';
 import { formatReleaseRemarks } from '../summary/release-remarks.ts';
-import type { Style } from '../text/style.ts';
-import { formatNote } from '../text/style.ts';
+import { formatNote, type Style } from '../text/style.ts';
 import { humanDuration, pluralize } from '../text/units.ts';
 
 /** Maximum number of seeds listed on a line. */

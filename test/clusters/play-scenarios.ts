@@ -6,12 +6,11 @@
 import { afterAll, expect, test } from 'vitest';
 import { makeRegistry } from '../../core/plugin/loading/registry.ts';
 import type { Failure } from '../../core/result/failure.ts';
+import { isAboutAllRuns, LATEST_STRICT_LEVEL } from '../../core/rules/levels.ts';
 import { adaptScenario } from '../../core/runner/replay/adapt-scenario.ts';
 import { withPendingJobsVerified } from '../../core/runner/verdict/pending-jobs.ts';
 import { applyStrict } from '../../core/runner/verdict/verdict.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
-import { isAboutAllRuns } from '../../core/scenario/strict.ts';
-import { LATEST_STRICT_LEVEL } from '../../core/scenario/strict-levels.ts';
 import { holdToSaved } from '../real/saved.ts';
 import { Comparison, type Mode } from '../support/compare.ts';
 import { ADD_A_ROW, unexplained } from './unexplained.ts';
@@ -46,7 +45,7 @@ export function playScenarios(
       const strict = applyStrict(
         verified,
         LATEST_STRICT_LEVEL,
-        (code) => isAlone || !isAboutAllRuns(code),
+        ({ code }) => isAlone || !isAboutAllRuns(code),
       );
       expect(told(strict.failure)).toBe('passed');
       const wrongReads = result.workloads.map(({ measures }) => measures['wrong-reads']?.value);

@@ -1,7 +1,7 @@
 /** Plays a scenario at each strict level, on a small cluster with a daemon that does almost nothing. */
 
 import { definePlugin } from '../../core/plugin/index.ts';
-import type { StrictLevel } from '../../core/scenario/strict-levels.ts';
+import type { StrictLevel } from '../../core/rules/levels.ts';
 import { play } from '../../features/test-api/index.ts';
 
 const HOOK = '/root/hook.sh';

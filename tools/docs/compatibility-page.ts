@@ -1,7 +1,7 @@
 /** Fills the table of strict rules in docs/reference/compatibility.md. */
 
 import { groupBy } from '../../core/base/util/lists.ts';
-import { STRICT_RULES } from '../../core/scenario/strict-levels.ts';
+import { STRICT_RULES } from '../../core/rules/levels.ts';
 import { codeList, filledIn, table } from './markdown.ts';
 
 export function compatibilityPage(): string {

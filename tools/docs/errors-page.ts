@@ -1,7 +1,7 @@
 /** docs/reference/errors.md: every error a user can see, from the table that raises them. */
 
 import { ERRORS, type ErrorCode, exitCodeForError } from '../../core/base/errors/table.ts';
-import { WARNINGS } from '../../core/base/errors/warnings.ts';
+import { WARNINGS_AND_NOTES } from '../../core/rules/levels.ts';
 import { table } from './markdown.ts';
 
 /** Advice that tells a reader of the page nothing beyond the note itself. */
@@ -47,7 +47,7 @@ export function errorsPage(): string {
 
 /** Notes keep their advice, since the language reference sends readers here for it. Plugins list their own warnings. */
 function warnings(): string {
-  const all = Object.entries(WARNINGS);
+  const all = Object.entries(WARNINGS_AND_NOTES);
   const warningRows = all
     .filter(([code]) => areaOf(code) !== 'check')
     .map(([code, { message }]) => [`\`${code}\``, message]);

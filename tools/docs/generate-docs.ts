@@ -3,8 +3,6 @@
  * file is not what it would write. Run by `npm run generate`, and by `npm run check`.
  */
 
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
 import { buildIfChanged, CODE } from '../build/stages.mjs';
 import { schemaPages } from '../schemas/schema-pages.ts';
 import { claimsPage } from './claims-page.ts';
@@ -29,6 +27,7 @@ import { releasesPage } from './releases-page.ts';
 import { rolePages } from './role-pages.ts';
 import { startRefusalsFile, valueRefusalsFile } from './start-refusals.ts';
 import { troublesPages } from './troubles-pages.ts';
+import { updateFile } from './update-file.ts';
 import { znodesPage } from './znodes.ts';
 
 // docs/real.md is made from the built plugins.
@@ -65,27 +64,7 @@ const PAGES: Readonly<Record<string, () => string | Promise<string>>> = {
   ...troublesPages,
 };
 
-function current(file: string): string | undefined {
-  try {
-    return readFileSync(file, 'utf8');
-  } catch {
-    return undefined;
-  }
-}
-
-const check = process.argv.includes('--check');
-let stale = 0;
 for (const [file, make] of Object.entries(PAGES)) {
   const text = await make();
-  const page = file.endsWith('.md') ? withRelativeLinks(file, text) : text;
-  if (current(file) === page) continue;
-  if (check) {
-    process.stdout.write(`${file} is not what the code says; run \`npm run generate\`\n`);
-    stale++;
-  } else {
-    mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, page);
-    process.stdout.write(`wrote ${file}\n`);
-  }
+  updateFile(file, file.endsWith('.md') ? withRelativeLinks(file, text) : text);
 }
-process.exitCode = stale > 0 ? 1 : 0;

@@ -53,15 +53,15 @@ export const MUTATION_TARGETS: Readonly<Record<string, MutationTarget>> = {
     ],
   },
   notes: {
-    sources: [
-      'core/scenario/strict.ts',
-      'core/scenario/strict-levels.ts',
-      'core/runner/verdict/*.ts',
-    ],
+    sources: ['core/rules/{judge,levels}.ts', 'core/runner/verdict/*.ts'],
     tests: [
       'test/core/runner/verdict/{strict,verdict,over-seeds-limits}.test.ts',
       'test/core/scenario/strict-levels.test.ts',
     ],
+  },
+  rules: {
+    sources: ['core/rules/*/!(audit).ts', '{features,plugins}/*/rules/!(index).ts'],
+    tests: ['test/core/rules/*.test.ts'],
   },
   watch: {
     sources: ['core/timeline/watch/judge/*.ts'],

@@ -10,18 +10,18 @@ import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { displayPath } from '../../../core/base/util/paths.ts';
 import { problem } from '../../../core/plugin/values/problem.ts';
 import type { Problem } from '../../../core/plugin/values/source.ts';
+import type { StrictLevel } from '../../../core/rules/levels.ts';
 import { InputFingerprints } from '../../../core/scenario/fingerprint/inputs.ts';
 import { type CommandProgram, commandPrograms } from '../../../core/scenario/real-members.ts';
 import type { LoadedScenario } from '../../../core/scenario/scenario-loader.ts';
-import type { StrictLevel } from '../../../core/scenario/strict-levels.ts';
 import { loadProjectSettings } from '../../../features/config/project-settings.ts';
 import { portablePath } from '../../../features/explore/copy-scenario.ts';
-import type {
-  ExploreListener,
-  ExploreOptions,
-  ExploreResult,
+import {
+  type ExploreListener,
+  type ExploreOptions,
+  type ExploreResult,
+  explore,
 } from '../../../features/explore/explore.ts';
-import { explore } from '../../../features/explore/explore.ts';
 import { realJobs } from '../../../features/explore/real/capacity.ts';
 import { RealTrialRunner } from '../../../features/explore/real/runner.ts';
 import { explorationDocument } from '../../../features/explore/report/document.ts';

@@ -1,7 +1,7 @@
 /** `quorate run`: runs scenarios and reports the results. */
 
 import { Option } from 'commander';
-import { LATEST_STRICT_LEVEL } from '../../../core/scenario/strict-levels.ts';
+import { LATEST_STRICT_LEVEL } from '../../../core/rules/levels.ts';
 import {
   readDuration,
   readSeed,

@@ -8,9 +8,9 @@
 
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import { groupBy, unique, uniqueBy } from '../../../core/base/util/lists.ts';
+import type { StrictLevel } from '../../../core/rules/levels.ts';
 import type { PlannedRun } from '../../../core/runner/planned-run.ts';
 import type { LoadedFiles } from '../../../core/scenario/load-scenarios.ts';
-import type { StrictLevel } from '../../../core/scenario/strict-levels.ts';
 import { pluralize } from '../../../report/text/units.ts';
 import { toReportedError } from '../../output/errors.ts';
 import type { Selection } from '../../selection/selection.ts';

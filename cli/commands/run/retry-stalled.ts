@@ -2,9 +2,11 @@
 
 import { joinTexts, msg } from '../../../core/base/errors/message.ts';
 import { compact } from '../../../core/base/util/lists.ts';
-import { type Note, STALLED } from '../../../core/result/note.ts';
+import type { Note } from '../../../core/result/note.ts';
 import { readNotes, withAddedNotes } from '../../../core/result/released-notes.ts';
-import { failingLevel } from '../../../core/scenario/strict-levels.ts';
+import { failingLevel } from '../../../core/rules/levels.ts';
+import { machineTooSlow } from '../../../core/rules/real-processes/machine-too-slow.ts';
+import { memberExited } from '../../../features/services/rules/member-exited.ts';
 import type { ScenarioReport } from '../../../report/reporter.ts';
 import type { ExecutedRun } from './execute-run.ts';
 import type { RunSettings } from './settings.ts';
@@ -44,8 +46,8 @@ export async function withRetries(
 /** A member's exit, or a note that fails the run by itself, may show a rare defect. */
 function hasOtherFinding(report: ScenarioReport, strictLevel = 0): boolean {
   return readNotes(report).some((note) => {
-    if (note.code === 'check/member-exited') return !note.isMinor;
-    return note.code !== STALLED && failingLevel(note) <= strictLevel;
+    if (note.code === memberExited.code) return !note.isMinor;
+    return note.code !== machineTooSlow.code && failingLevel(note) <= strictLevel;
   });
 }
 
@@ -60,6 +62,6 @@ function noteOnDiscarded(report: ScenarioReport, number: number, count: number):
     ' ',
   );
 
-  const stallNote = readNotes(report).find(({ code }) => code === STALLED)!;
+  const stallNote = readNotes(report).find(({ code }) => code === machineTooSlow.code)!;
   return { ...stallNote, message, hint, isMinor: true };
 }

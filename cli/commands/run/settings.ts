@@ -2,11 +2,11 @@
 
 import type { Command } from 'commander';
 import { formatDuration } from '../../../core/plugin/values/duration.ts';
+import { type StrictLevel, selectedLevel } from '../../../core/rules/levels.ts';
 import type { PlannedRun } from '../../../core/runner/planned-run.ts';
 import { settingFlags } from '../../../core/scenario/deciding-settings.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
-import { type StrictLevel, selectedLevel } from '../../../core/scenario/strict-levels.ts';
 import { defaultExecutor } from '../../../core/workers/default-executor.ts';
 import { defaultJobs } from '../../../features/run/pool/default-jobs.ts';
 import { throwConflict } from '../../flags/conflict.ts';

@@ -6,6 +6,7 @@
 
 import type { Text } from '../../base/errors/message.ts';
 import type { Truth } from '../../base/util/truth.ts';
+import type { ReleasedInvariantCode } from '../../rules/released.ts';
 import type { FileTree } from '../../simulator/host/disk/image.ts';
 import type { NotModelled } from '../../simulator/host/records/caveat.ts';
 import type { TraceValue } from '../../simulator/host/system.ts';
@@ -109,6 +110,8 @@ export interface PluginDefinition {
     on: (kind: string, handle: (event: TraceEvent) => void) => void,
     report: (caveat: NotModelled, event: TraceEvent) => void,
   ): void;
+  /** The strict rules for what this plugin observes. Built-in plugins only. */
+  readonly rules?: readonly object[];
   /** Clients that run during the timeline and are measured. */
   readonly workloads?: Readonly<Record<string, WorkloadDefinition>>;
   /** Numbers computed from the trace, for `measure: plugin.name`. */
@@ -334,8 +337,8 @@ export interface InvariantDefinition<S = unknown> {
   notes?(state: NoInfer<S>): readonly InvariantNote[];
 }
 
-interface InvariantNote {
-  readonly code: 'check/deposed-leader' | 'check/nothing-to-check';
+export interface InvariantNote {
+  readonly code: ReleasedInvariantCode;
   readonly why: Text;
   readonly hint: Text;
 }

@@ -23,6 +23,7 @@ const KINDS = {
   ],
   number: ['a positive number', (value) => typeof value === 'number' && value > 0],
   map: ['an object', isRecord],
+  list: ['a list', Array.isArray],
   options: ['an object of `t.*` types', isRecordOf(isType)],
   'texts by name': ['an object of strings', isRecordOf(isText)],
   'lists by name': [
@@ -234,6 +235,7 @@ const PLUGIN: Shape = {
   roleOf: 'function',
   serviceOf: 'function',
   watchCaveats: 'function',
+  rules: 'list',
   service: 'map',
   writes: 'map',
   redundancy: 'map',

@@ -13,7 +13,7 @@ import {
 } from '../values/problem.ts';
 import { comparisonBounds, type QuantityComparison, splitComparison } from '../values/quantity.ts';
 import type { MapEntry, ScalarNode, SourceNode, Span } from '../values/source.ts';
-import type { ReadContext, Type } from '../values/type.ts';
+import { observeValue, type ReadContext, type Type } from '../values/type.ts';
 import { findWildcards, unknownWildcards, WILDCARDS } from './pattern.ts';
 
 export type Matcher =
@@ -71,7 +71,7 @@ export class MatcherReader {
   read(node: SourceNode): Matcher | undefined {
     const matcher = this.parse(node);
     if (matcher && acceptsEverything(matcher))
-      this.context.note?.('check/matches-everything', {}, node);
+      observeValue(this.context, { kind: 'unconditional-matcher' }, node);
     return matcher;
   }
 

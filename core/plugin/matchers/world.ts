@@ -3,6 +3,7 @@
 import type { Facts, Text, Translatable } from '../../base/errors/message.ts';
 import type { WarningCode } from '../../base/errors/warnings.ts';
 import type { Truth } from '../../base/util/truth.ts';
+import type { ReleasedDoubtRule } from '../../rules/released.ts';
 import type { CallFault } from '../../simulator/host/control/call-faults.ts';
 import type { DiskFault } from '../../simulator/host/disk/faults.ts';
 import type { LinkRule } from '../../simulator/host/network/links.ts';
@@ -228,7 +229,7 @@ export interface Doubt {
   readonly code: WarningCode;
   readonly facts: Facts;
   /** Set for a case of the warning that has its own strict level. */
-  readonly rule?: 'check/deposed-leader:out-of-sync' | 'check/deposed-leader:several';
+  readonly rule?: ReleasedDoubtRule;
   /** If true, the note only informs. */
   readonly isMinor?: boolean;
   /** Replaces the texts of the warning, if they do not describe this case. */

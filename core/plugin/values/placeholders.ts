@@ -4,7 +4,7 @@ import { msg, type Text } from '../../base/errors/message.ts';
 import { didYouMean, findHostByName, unknownNameHint } from './names.ts';
 import { formatList, report, substringSpan } from './problem.ts';
 import type { ScalarNode, Span } from './source.ts';
-import type { BoundKind, ReadContext } from './type.ts';
+import { type BoundKind, observeValue, type ReadContext } from './type.ts';
 
 export interface Placeholder {
   readonly start: number;
@@ -54,18 +54,22 @@ export function missingDollarHint(written: string): Text {
   return msg`[dollar-missing] a placeholder starts with \`$\`: write \`${`$${written}`}\``;
 }
 
-export function noteMissingDollar(
+export function observeMissingDollar(
   node: ScalarNode,
   { start, end, name, field }: Placeholder,
   context: ReadContext,
-  isMinor: boolean,
+  { isWordOfFailingCommand }: { isWordOfFailingCommand: boolean },
 ): void {
   const written = node.text.slice(start, end);
   const kind = context.boundKind?.(name);
   const [usualField] = kind && field === undefined ? PLACEHOLDER_FIELDS[kind] : [];
   const meant = usualField ? `\${{ ${name}.${usualField} }}` : `$${written}`;
   const place = { ...node, text: written, at: substringSpan(node, start, end - start) };
-  context.note?.('check/missing-dollar', { written, meant }, place, undefined, isMinor);
+  observeValue(
+    context,
+    { kind: 'braces-without-dollar', written, meant, isWordOfFailingCommand },
+    place,
+  );
 }
 
 function findAll(text: string, pattern: RegExp): Placeholder[] {
@@ -103,7 +107,7 @@ export function checkPlaceholders(node: ScalarNode, context: ReadContext): boole
   for (const placeholder of placeholders)
     isValid = checkPlaceholder(node, placeholder, context) && isValid;
   for (const withoutDollar of findMissingDollars(node.text, context))
-    noteMissingDollar(node, withoutDollar, context, true);
+    observeMissingDollar(node, withoutDollar, context, { isWordOfFailingCommand: false });
   return isValid;
 }
 

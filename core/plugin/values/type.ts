@@ -2,6 +2,7 @@
 
 import type { Facts, Text } from '../../base/errors/message.ts';
 import type { WarningCode } from '../../base/errors/warnings.ts';
+import type { Observation } from '../../base/observation.ts';
 import type { ClusterPlan, ClusterView } from '../cluster-plan.ts';
 import type { KeyFacts } from '../keys/key-facts.ts';
 import { toYamlScalar } from './json-schema.ts';
@@ -145,4 +146,17 @@ export function declare<T, const S extends TypeSpec>(
 /** Returns a `t.*` function for a type that has no parameters other than its settings. */
 export function declares<T>(reading: Reading<T>) {
   return <const S extends TypeSpec = TypeSpec>(spec?: S): Declared<T, S> => declare(spec, reading);
+}
+
+/** A context that reads a scenario, and so has a place for notes. */
+export interface ObservingContext {
+  observe(observation: Observation, node: SourceNode): void;
+}
+
+export function observeValue(
+  context: ReadContext,
+  observation: Observation,
+  node: SourceNode,
+): void {
+  (context as Partial<ObservingContext>).observe?.(observation, node);
 }

@@ -15,7 +15,7 @@ import { CAPPED_TAG } from '../../simulator/host/records/capped.ts';
 import { CERTAIN_BUG, LENIENT } from '../../simulator/host/records/caveat.ts';
 import { DIAGRAM_TAG } from '../../simulator/host/records/diagram.ts';
 import { HIT_CALL_TAG } from '../../simulator/host/records/hit-call.ts';
-import { MISTAKE_TAG } from '../../simulator/host/records/mistakes.ts';
+import { OBSERVATION_TAG } from '../../simulator/host/records/observations.ts';
 import { OPTIONAL_SYNC_TAG } from '../../simulator/host/records/optional-syncs.ts';
 import { RAN_OUT_TAG } from '../../simulator/host/records/timeout.ts';
 import { TEAR_TAG } from '../../simulator/host/records/torn-writes.ts';
@@ -28,7 +28,7 @@ const OTHER_TAGS = [
   CAPPED_TAG,
   DIAGRAM_TAG,
   HIT_CALL_TAG,
-  MISTAKE_TAG,
+  OBSERVATION_TAG,
   OPTIONAL_SYNC_TAG,
   RAN_OUT_TAG,
   TEAR_TAG,

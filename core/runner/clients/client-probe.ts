@@ -16,7 +16,7 @@ import { SECOND } from '../../simulator/kernel/time.ts';
 import type { RecordOf } from '../../simulator/kernel/trace.ts';
 import type { ClientOutcome } from '../../timeline/assertions/client-evidence.ts';
 import { type Instant, spread } from '../../timeline/temporal/client-moments.ts';
-import type { TimelineRunner } from '../../timeline/timeline-runner.ts';
+import type { TimelineRun } from '../../timeline/timeline-run.ts';
 import { ATTEMPT_ENDED, clientProgramName } from './client-program.ts';
 import { SERVER_CHOSEN } from './server-choice.ts';
 
@@ -53,7 +53,7 @@ export class ClientProbe {
   private hosts: readonly string[] = [];
 
   constructor(
-    private readonly runner: TimelineRunner,
+    private readonly runner: TimelineRun,
     /** The index of the server that each client tries first. If undefined, clients choose at random. */
     private readonly firstServer: number | undefined,
   ) {

@@ -9,8 +9,8 @@
 import { msg, type Text } from '../../base/errors/message.ts';
 import { getOrCreate } from '../../base/util/maps.ts';
 import type { Note } from '../../result/note.ts';
+import { noteKey } from '../../rules/judge.ts';
 import type { Leaf } from '../../scenario/step-parts.ts';
-import { noteKey } from '../../scenario/strict.ts';
 import {
   type ClientChange,
   type ClientOutcome,

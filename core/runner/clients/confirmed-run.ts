@@ -22,6 +22,7 @@ import { msg } from '../../base/errors/message.ts';
 import type { Note } from '../../result/note.ts';
 import { withAddedNotes } from '../../result/released-notes.ts';
 import type { StepResult } from '../../result/step.ts';
+import { Judge } from '../../rules/judge.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
 import type {
   ClientChange,
@@ -29,7 +30,6 @@ import type {
   ClientOutcome,
   ServingClaim,
 } from '../../timeline/assertions/client-evidence.ts';
-import { NoteLog } from '../../timeline/assertions/notes.ts';
 import { selectMode } from '../modes/select-mode.ts';
 import type { SimulationOptions } from '../options.ts';
 import { SILENT } from '../plugin-console.ts';
@@ -44,7 +44,6 @@ import {
   type Unconfirmed,
 } from './confirmation.ts';
 
-const NOTE = 'check/serving-unconfirmed';
 /** Enough to get past a minority of seven servers. Each costs a replay. */
 const MAX_FIRST_SERVERS = 4;
 
@@ -98,7 +97,7 @@ export async function simulateConfirmed(
     if (!isFinal && !isInterrupted) continue;
 
     for (const step of result.steps.slice(reportedSteps)) options.onStep(step);
-    const notes = notesOn(scenario, confirmation.unconfirmed);
+    const notes = notesOnUnconfirmed(scenario, confirmation.unconfirmed);
     const ended = isInterrupted
       ? conclude(result, { interrupted: true })
       : withAddedNotes(result, notes);
@@ -146,10 +145,8 @@ async function simulateLive(
 }
 
 function notesWithoutClients(scenario: ScenarioModel, claims: readonly ServingClaim[]): Note[] {
-  const why = msg`[run-not-replayable] this run cannot be replayed, so only the servers were checked`;
   const firstClaim = claims.find(({ servers }) => servers === true);
-  const notes = notesOn(scenario, firstClaim ? [{ check: firstClaim.check, why }] : []);
-  return notes.map((note) => ({ ...note, isMinor: true }));
+  return notesOnUnconfirmed(scenario, firstClaim ? [firstClaim] : []);
 }
 
 /** Every replay draws the same random numbers, so one unlucky choice of a server would fail the clients at all times. */
@@ -182,8 +179,12 @@ async function tryClients(
   return clients ?? { holds: 'unknown', why: msg`[replay-ended-early] the replay ended early` };
 }
 
-function notesOn(scenario: ScenarioModel, unconfirmed: readonly Unconfirmed[]): Note[] {
-  const notes = new NoteLog(scenario);
-  for (const { check, why } of unconfirmed) notes.add(NOTE, { why }, check, [check]);
-  return notes.all.filter(({ code }) => code === NOTE);
+function notesOnUnconfirmed(
+  scenario: ScenarioModel,
+  unconfirmed: readonly (Pick<Unconfirmed, 'check'> & Partial<Unconfirmed>)[],
+): Note[] {
+  const judge = new Judge(scenario);
+  for (const { check, why } of unconfirmed)
+    judge.observe({ kind: 'serving-untested', why }, check, check.excused);
+  return judge.notes;
 }

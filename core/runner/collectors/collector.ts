@@ -5,7 +5,7 @@ import type { RunChart } from '../../result/chart.ts';
 import type { Failure } from '../../result/failure.ts';
 import type { ScenarioResult } from '../../result/result.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
-import type { TimelineRunner } from '../../timeline/timeline-runner.ts';
+import type { TimelineRun } from '../../timeline/timeline-run.ts';
 import type { RunCoverage } from '../../trace/coverage.ts';
 import type { EndedRun, RunExplainer } from '../run-explainer.ts';
 import type { RunSpecification } from '../specification.ts';
@@ -21,7 +21,7 @@ export interface Collector {
   /** The call log also gets the short scalar arguments and results. */
   readonly keepsCallValues?: boolean | undefined;
   /** Called before the run starts. */
-  attach?(runner: TimelineRunner): void;
+  attach?(runner: TimelineRun): void;
   /** Called after the verdict, while the hosts can still answer. */
   collect?(run: FinishedRun): Contribution | Promise<Contribution>;
 }

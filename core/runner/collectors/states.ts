@@ -9,7 +9,7 @@ export function statesCollector(): Collector {
   return {
     attach(runner) {
       let before: Daemons = [];
-      runner.stepDetails.push(() => {
+      runner.results.details.push(() => {
         const daemons = daemonsOf(runner);
         const restartsDaemon = hasRestarted(before, daemons);
         before = daemons;

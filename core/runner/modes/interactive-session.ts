@@ -18,6 +18,7 @@ import type { Executor } from '../../simulator/kernel/executor.ts';
 import { CheckRun } from '../../timeline/assertions/check-run.ts';
 import { checkGoal } from '../../timeline/assertions/final-checks.ts';
 import { isStepError, StepFailure, type StepScope } from '../../timeline/outcome.ts';
+import { bindNames } from '../../timeline/steps/bind.ts';
 import type { StepContext } from '../../timeline/steps/step-context.ts';
 import type { NextPath } from '../../timeline/timeline-mode.ts';
 import type { BoundNames } from '../../timeline/view/names.ts';
@@ -192,7 +193,8 @@ export class InteractiveSession {
 
   /** Evaluates a check by reading host state directly, since a query message would take time and change the trace. */
   private holds(check: Check, scope: StepScope): Promise<boolean> {
-    const { registry, view, notes, clientEvidence, startedAt } = this.context;
+    const { registry, view, judge, observe, namedSubjects, clientEvidence, startedAt } =
+      this.context;
     const world = this.context.stepView({ names: this.namesIn(scope) }, scope.path, startedAt);
 
     const askedProbes: MonitoredProbe[] = [];
@@ -203,7 +205,15 @@ export class InteractiveSession {
 
     return passes(async () => {
       const run = new CheckRun(
-        { registry, view, notes, clientEvidence, probes: { ask, forget() {} } },
+        {
+          registry,
+          view,
+          judge,
+          observe,
+          namedSubjects,
+          clientEvidence,
+          probes: { ask, forget() {} },
+        },
         [check],
         world,
         { onQuietAnswer() {} },
@@ -224,7 +234,7 @@ export class InteractiveSession {
 
   private async bind(bindings: readonly Binding[], scope: StepScope): Promise<boolean> {
     const names = this.namesIn(scope).branch();
-    const isBound = await passes(() => this.context.bind(bindings, names, scope.path));
+    const isBound = await passes(() => bindNames(this.context, bindings, names, scope.path));
     if (isBound) this.extendedNames = names;
     return isBound;
   }

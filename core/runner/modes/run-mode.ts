@@ -4,7 +4,7 @@ import type { Coordinator, Pacer } from '../../simulator/kernel/coordinator.ts';
 import type { Executor } from '../../simulator/kernel/executor.ts';
 import type { LaneMessage } from '../../simulator/kernel/message.ts';
 import type { TimelineHooks, TimelineMode } from '../../timeline/timeline-mode.ts';
-import type { TimelineRunner } from '../../timeline/timeline-runner.ts';
+import type { TimelineRun } from '../../timeline/timeline-run.ts';
 import type { WorkloadHistories } from '../../timeline/workloads/histories.ts';
 import type { TraceReader, TraceReaderSources } from '../../trace/trace-reader.ts';
 import type { RunExplainer } from '../run-explainer.ts';
@@ -33,7 +33,7 @@ export interface RunMode extends TimelineMode {
 }
 
 export interface AttachedRun {
-  readonly runner: TimelineRunner;
+  readonly runner: TimelineRun;
   readonly executor: Executor;
   readonly coordinator: Coordinator;
   readonly explainer: RunExplainer;

@@ -62,7 +62,7 @@ function serve(
     readTrace(() => coordinator.tail().records),
   );
   const controller = new ServedRunController(runner, live, (error) =>
-    runner.failOnException(error),
+    runner.failures.recordException(error),
   );
   live?.onStart({
     inspector,

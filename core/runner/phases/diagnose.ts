@@ -1,7 +1,7 @@
 /** The phase after a failed run: finds the causes of its failure in the trace and on the hosts. */
 
 import type { Failure } from '../../result/failure.ts';
-import { GOALS_PATH } from '../../timeline/assertions/final-checks.ts';
+import { GOALS_PATH } from '../../scenario/step-path.ts';
 import type { FailureDraft } from '../../timeline/outcome.ts';
 import type { TraceReader } from '../../trace/trace-reader.ts';
 import type { Execution } from './execute.ts';

@@ -24,13 +24,14 @@ export async function execute(run: PreparedRun): Promise<Execution> {
 
   const { reason, end, log } = outcome;
   const wasInterrupted = reason === 'interrupted' || hooks.wasStoppedEarly?.() === true;
-  const { failure, failedIn } = runner;
+  const { draft: failure, failedIn } = runner.failures;
   const evidence: ExecutionEvidence = {
     endUs: end,
     wasInterrupted,
     isSweep: options.ofSweep ?? false,
     timelineFailure: failure && { failure, failedIn },
-    stalledStep: reason === 'idle' ? { title: runner.current, at: run.scenario.at } : undefined,
+    stalledStep:
+      reason === 'idle' ? { title: runner.runner.current, at: run.scenario.at } : undefined,
     sightings: runner.sightings,
     historyFailure: wasInterrupted ? undefined : histories.check(end),
     isLossUnknown: runner.workloads.isLossUnknown,

@@ -14,17 +14,17 @@ export async function playOvertime(
   { runner, coordinator, options, startedAtMs }: PreparedRun,
   result: ScenarioResult,
 ): Promise<ScenarioResult & WatchEvidence> {
-  const { runWatch, notes, timeline } = runner;
+  const { runWatch, judge, timeline } = runner;
   if (!runWatch) return result;
   const hasFailed = !result.passed || result.expectedFailure !== undefined;
   if (!timeline.mayResume || hasFailed || options.replays?.length)
     return { ...result, watchRecord: runWatch.record };
 
-  const earlierNotes = notes.all;
+  const earlierNotes = judge.notes;
   runWatch.beginOvertime();
   const interrupted = (await coordinator.resume()) === 'interrupted';
 
-  const newNotes = notes.all.filter((note) => !earlierNotes.includes(note));
+  const newNotes = judge.notes.filter((note) => !earlierNotes.includes(note));
   const watched = {
     ...withAddedNotes(result, newNotes),
     watchRecord: runWatch.record,

@@ -13,7 +13,7 @@ import { errorOfFailedEvent, FAILED_EVENT } from '../../simulator/kernel/failure
 import { monitorInvariants } from '../../timeline/assertions/invariants.ts';
 import { monitorCaveats } from '../../timeline/assertions/trace-caveats.ts';
 import { TimelineHost } from '../../timeline/timeline.ts';
-import { TimelineRunner } from '../../timeline/timeline-runner.ts';
+import { TimelineRun } from '../../timeline/timeline-run.ts';
 import { ObservedCluster } from '../../timeline/view/observed-cluster.ts';
 import { ReadTracker } from '../../timeline/view/reads.ts';
 import type { WorkloadHistories } from '../../timeline/workloads/histories.ts';
@@ -45,7 +45,7 @@ interface Blueprint {
 
 export interface PreparedRun extends Blueprint {
   readonly executor: Executor;
-  readonly runner: TimelineRunner;
+  readonly runner: TimelineRun;
   readonly coordinator: Coordinator;
   readonly histories: WorkloadHistories;
   readonly explainer: RunExplainer;
@@ -126,19 +126,19 @@ function createBlueprint(
 function createRunner(
   { scenario, options, mode, spec, names }: Blueprint,
   registry: Registry,
-): TimelineRunner {
+): TimelineRun {
   const { hosts } = scenario.cluster;
   const lanes = new Map(hosts.map(({ name, index }) => [name, index]));
   const timeline = new TimelineHost(lanes, spec.lookahead);
   timeline.lane.progress = options.progress;
   const { tracker = new ReadTracker() } = options;
   const view = new ObservedCluster(timeline, tracker, names, hosts, mode.maxKeptEvents);
-  return new TimelineRunner(timeline, view, registry, scenario, mode, options);
+  return new TimelineRun(timeline, view, registry, scenario, mode, options);
 }
 
 /** Ends the run at a defect in the code of a host or of the timeline, such as an uncaught exception. */
-function endOnFailure(runner: TimelineRunner, names: readonly string[]): void {
-  runner.timeline.lane.onThrow = (error) => runner.failOnException(error);
+function endOnFailure(runner: TimelineRun, names: readonly string[]): void {
+  runner.timeline.lane.onThrow = (error) => runner.failures.recordException(error);
   runner.timeline.on(FAILED_EVENT, (record) => {
     const error = errorOfFailedEvent(record.data);
     runner.fail({
@@ -153,7 +153,7 @@ function endOnFailure(runner: TimelineRunner, names: readonly string[]): void {
   });
 }
 
-function endAtLimit(runner: TimelineRunner): void {
+function endAtLimit(runner: TimelineRun): void {
   const { timeline, scenario } = runner;
   const { time } = scenario.cluster.limits;
   timeline.lane.at(time + runner.uptimeUs, () =>
@@ -168,18 +168,18 @@ function endAtLimit(runner: TimelineRunner): void {
 }
 
 /** The timeline is the first event of lane 0, so its steps begin once the coordinator runs. */
-function scheduleStart(runner: TimelineRunner): void {
+function scheduleStart(runner: TimelineRun): void {
   const { lane } = runner.timeline;
   lane.at(0, () => {
     lane.markWoken();
-    runner.run().catch((error: unknown) => runner.failOnException(error));
+    runner.runner.run().catch((error: unknown) => runner.failures.recordException(error));
   });
 }
 
 function createCoordinator(
   { options, mode, collectors, spec, names }: Blueprint,
   executor: Executor,
-  runner: TimelineRunner,
+  runner: TimelineRun,
   clients: ClientProbe | undefined,
 ): Coordinator {
   const isOverBudget = budgetGuard(executor, options);
@@ -195,7 +195,7 @@ function createCoordinator(
     yieldToEventLoop: options.yieldToEventLoop,
     interrupted: (time) => {
       // A paced run may still be waiting for its next event.
-      options.onProgress(Math.min(time, mode.pace?.horizon ?? time), runner.current);
+      options.onProgress(Math.min(time, mode.pace?.horizon ?? time), runner.runner.current);
       return clients?.outcome !== undefined || options.interrupted() || isOverBudget(time);
     },
   });
@@ -216,7 +216,7 @@ function budgetGuard(
 }
 
 function traceReaders(
-  runner: TimelineRunner,
+  runner: TimelineRun,
   coordinator: Coordinator,
   names: readonly string[],
 ): PreparedRun['readTrace'] {

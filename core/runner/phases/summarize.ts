@@ -13,9 +13,9 @@ import type { WatchEvidence } from '../../timeline/watch/experiment.ts';
 import { collectCappedTimes } from '../annotations/capped-times.ts';
 import { collectCaveats } from '../annotations/caveats.ts';
 import { withHitCalls } from '../annotations/hit-calls.ts';
-import { collectMistakes } from '../annotations/mistakes.ts';
+import { notesOfHosts } from '../annotations/observations.ts';
 import { collectSyncEffects } from '../annotations/optional-syncs.ts';
-import { noteUntornWrites } from '../annotations/torn-writes.ts';
+import { observeSimulatedTears } from '../annotations/torn-writes.ts';
 import type { Execution } from './execute.ts';
 import type { PreparedRun } from './prepare.ts';
 
@@ -27,18 +27,18 @@ export function summarize(
   { outcome, evidence, histories, annotations }: Execution,
   failure: Failure | undefined,
 ): ScenarioResult & WatchEvidence {
-  noteUntornWrites(annotations, runner);
+  observeSimulatedTears(annotations, runner);
 
   const { registry, measures } = runner;
-  const { exercised } = runner.notes;
+  const exercised = runner.judge.refuted;
   const checkedMeasures = measures.checked;
   const hasOtherRuns = evidence.isSweep || Object.keys(scenario.cell).length > 0;
   const unvariedRestarts = evidence.isSweep ? findUnvariedRestarts(scenario, runner) : [];
 
   const notes = [
-    ...runner.notes.all,
+    ...runner.judge.notes,
     ...(failure ? [] : invariantNotes()),
-    ...collectMistakes(annotations, registry, scenario, (path) => runner.stepTracker.stepAt(path)),
+    ...notesOfHosts(annotations, runner, (path) => runner.stepTracker.stepAt(path)),
   ];
 
   return {

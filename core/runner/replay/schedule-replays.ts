@@ -1,6 +1,6 @@
 /** Applies the replays that pause or suspend a run. */
 
-import type { TimelineRunner } from '../../timeline/timeline-runner.ts';
+import type { TimelineRun } from '../../timeline/timeline-run.ts';
 import { ReplayWatch } from '../../timeline/watch/recorder/replay-watch.ts';
 import { ClientProbe } from '../clients/client-probe.ts';
 import type { Replay } from './replay.ts';
@@ -10,7 +10,7 @@ import type { Replay } from './replay.ts';
  * clients, if a replay runs any. The run ends once they have an outcome.
  */
 export function scheduleReplays(
-  runner: TimelineRunner,
+  runner: TimelineRun,
   replays: readonly Replay[],
 ): ClientProbe | undefined {
   const { lane } = runner.timeline;
@@ -18,7 +18,7 @@ export function scheduleReplays(
   for (const replay of replays) {
     const { until, next } = replay;
     if (replay.next === 'watch')
-      runner.replayWatch = new ReplayWatch(runner, replay.until, replay.steps);
+      runner.watchInReplay(new ReplayWatch(runner, replay.until, replay.steps));
     if (next === 'pause') lane.at(until.timeUs, () => runner.hooks.pause?.());
     if (replay.next === 'run-clients') {
       clients = new ClientProbe(runner, replay.firstServer);

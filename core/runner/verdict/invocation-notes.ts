@@ -1,12 +1,12 @@
-/** The notes that depend on how a scenario is run, and not on what happened in the run. */
+/** Observes what depends on how a scenario is run, and not on what happened in the run. */
 
-import { formatList } from '../../plugin/values/problem.ts';
+import type { Observation } from '../../base/observation.ts';
 import { withAddedNotes } from '../../result/released-notes.ts';
 import type { ScenarioResult } from '../../result/result.ts';
+import { Judge } from '../../rules/judge.ts';
 import { REALISTIC_RESTART_TIME } from '../../scenario/cluster-model.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../scenario/model.ts';
 import { monitoredChecks } from '../../scenario/monitors.ts';
-import { createNote } from '../../scenario/strict.ts';
 
 interface InvocationFacts {
   readonly isSweep: boolean;
@@ -19,25 +19,22 @@ export function withNotesOfInvocation<R extends ScenarioResult>(
   scenario: ScenarioModel,
   { isSweep, isStrict, unvariedRestarts }: InvocationFacts,
 ): R {
-  const [limit] = isSweep ? [] : scenario.seedLimits;
-  const notes = [
-    ...(limit ? [createNote('over-seeds', 'check/one-seed', {}, limit.at)] : []),
-    ...(isStrict && checksNothing(scenario)
-      ? [createNote('timeline', 'check/no-checks', {}, scenario.at)]
-      : []),
-    ...(isSweep && unvariedRestarts.length > 0 ? [restartNote(unvariedRestarts, scenario)] : []),
-  ].filter(({ code }) => !scenario.silencedNotes?.includes(code));
-  return withAddedNotes(result, notes);
+  const {
+    at,
+    seedLimits: [limit],
+  } = scenario;
+  const judge = new Judge(scenario);
+
+  if (limit) judge.observe({ kind: 'seed-limits', isSweep }, { title: 'over-seeds', at: limit.at });
+  if (isStrict) judge.observe(checksOf(scenario), { title: 'timeline', at });
+  if (isSweep) {
+    const restarts = { roles: unvariedRestarts, realisticRange: REALISTIC_RESTART_TIME };
+    judge.observe({ kind: 'unvaried-restarts', ...restarts }, { title: 'restart-times', at });
+  }
+  return withAddedNotes(result, judge.notes);
 }
 
-function restartNote(roles: readonly string[], { at }: ScenarioModel) {
-  const ranges = roles.map((role) => `${role}: ${REALISTIC_RESTART_TIME}`).join(', ');
-  const facts = { roles: formatList(roles), setting: `restart-times: { ${ranges} }` };
-  return createNote('restart-times', 'check/same-restart-times', facts, at);
-}
-
-/** Whether the timeline has steps, but nothing is checked from its first fault on. */
-function checksNothing(scenario: ScenarioModel): boolean {
+function checksOf(scenario: ScenarioModel): Observation<'scenario-checks'> {
   const { timeline, eventually, seedLimits, fails } = scenario;
   const skipped = allSteps(allSteps(timeline).filter(({ skip }) => skip !== undefined));
   const steps = allSteps(timeline).filter((step) => !skipped.includes(step));
@@ -47,13 +44,13 @@ function checksNothing(scenario: ScenarioModel): boolean {
   // Without a fault, this is -1, so the slice below covers all steps.
   const firstFaultIndex = steps.findIndex(({ verb }) => verb === 'fault');
   const finalChecks = allSteps(eventually.flatMap((goal) => goal.steps)).filter(canFail);
-  const hasChecksOutsideTimeline =
-    fails || monitors.length + finalChecks.length + seedLimits.length > 0;
-  return (
-    timeline.length > 0 &&
-    !hasChecksOutsideTimeline &&
-    !steps.slice(firstFaultIndex + 1).some(canFail)
-  );
+
+  return {
+    kind: 'scenario-checks',
+    hasSteps: timeline.length > 0,
+    hasCheckAfterFault: steps.slice(firstFaultIndex + 1).some(canFail),
+    hasOtherChecks: Boolean(fails) || monitors.length + finalChecks.length + seedLimits.length > 0,
+  };
 }
 
 function canFail(step: Step): boolean {

@@ -1,23 +1,21 @@
-/** Turns the known bugs that would certainly have failed the real software into notes, which a strict level can fail. */
+/** Observes the known bugs that a run has met, each at the step that led to it. */
 
 import { messageAt } from '../../base/errors/message.ts';
 import { withAddedNotes } from '../../result/released-notes.ts';
 import type { CaveatResult, ScenarioResult } from '../../result/result.ts';
+import { notesOn } from '../../rules/judge.ts';
 import { allSteps, type ScenarioModel } from '../../scenario/model.ts';
-import { createNote } from '../../scenario/strict.ts';
-
-export const KNOWN_BUG = 'check/known-bug';
 
 export function withKnownBugsNoted(
   result: ScenarioResult,
   scenario: ScenarioModel,
 ): ScenarioResult {
-  if (scenario.silencedNotes?.includes(KNOWN_BUG)) return result;
   const notes = (result.caveats ?? [])
-    .filter(({ kind, isCertain }) => kind === 'known-bug' && isCertain)
-    .map((bug) => {
+    .filter(({ kind }) => kind === 'known-bug')
+    .flatMap((bug) => {
+      const met = { description: messageAt(bug, 'text'), isCertain: bug.isCertain === true };
       const at = stepBefore(bug, result, scenario)?.at ?? scenario.at;
-      return createNote(bug.name, KNOWN_BUG, { bug: messageAt(bug, 'text') }, at);
+      return notesOn({ kind: 'bug-met', ...met }, { title: bug.name, at }, scenario);
     });
   return withAddedNotes(result, notes);
 }

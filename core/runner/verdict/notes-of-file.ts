@@ -3,7 +3,8 @@
 import { groupBy } from '../../base/util/lists.ts';
 import { readNotes, withNotes } from '../../result/released-notes.ts';
 import type { ScenarioResult } from '../../result/result.ts';
-import { isAboutAllRuns, moreSevere, noteKey } from '../../scenario/strict.ts';
+import { moreSevere, noteKey } from '../../rules/judge.ts';
+import { isAboutAllRuns } from '../../rules/levels.ts';
 
 /** The notes go to the last run of the file, unless some run has refuted them. */
 export class NotesOfFile {

@@ -6,12 +6,11 @@
 import { messageAt } from '../../base/errors/message.ts';
 import { readNotes, withNotes } from '../../result/released-notes.ts';
 import type { ScenarioResult } from '../../result/result.ts';
+import { harmPending } from '../../rules/commands/harm-pending.ts';
+import { jobRunning } from '../../rules/commands/job-running.ts';
+import { noteKey, notesOn } from '../../rules/judge.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
-import { createNote, noteKey } from '../../scenario/strict.ts';
-import { JOB_RUNNING } from '../../timeline/assertions/job-disruptions.ts';
 import type { Replayer } from '../replay/replay.ts';
-
-export const HARM_PENDING = 'check/harm-pending';
 
 /** Replaces the notes about running jobs: with one about their disruption, or with none if they are harmless. */
 export async function withPendingJobsVerified(
@@ -20,16 +19,19 @@ export async function withPendingJobsVerified(
   replay: Replayer,
 ): Promise<ScenarioResult> {
   const notes = readNotes(result);
-  const jobs = notes.filter(({ code }) => code === JOB_RUNNING);
-  if (!result.passed || jobs.length === 0 || scenario.silencedNotes?.includes(HARM_PENDING))
+  const jobs = notes.filter(({ code }) => code === jobRunning.code);
+  if (!result.passed || jobs.length === 0 || scenario.silencedNotes?.includes(harmPending.code))
     return result;
 
   const { passed, failure } = await replay({ until: 'end', next: 'await-jobs' });
   const otherNotes = notes.filter((note) => !jobs.includes(note));
-  if (!failure) return passed ? withNotes(result, otherNotes) : result;
+  if (!failure && !passed) return result;
 
-  const blamed = noteKey({ code: JOB_RUNNING, at: failure.at });
-  const { subject, at } = jobs.find((job) => noteKey(job) === blamed) ?? jobs.at(-1)!;
-  const harm = messageAt(failure, 'message');
-  return withNotes(result, [...otherNotes, createNote(subject, HARM_PENDING, { harm }, at!)]);
+  const blamed = noteKey({ code: jobRunning.code, at: failure?.at });
+  const { subject: title, at } = jobs.find((job) => noteKey(job) === blamed) ?? jobs.at(-1)!;
+  const disruption = failure && messageAt(failure, 'message');
+  return withNotes(result, [
+    ...otherNotes,
+    ...notesOn({ kind: 'job-awaited', disruption }, { title, at: at! }),
+  ]);
 }

@@ -5,6 +5,7 @@
 
 import { describeMatcher } from '../../plugin/matchers/match.ts';
 import type { Failure } from '../../result/failure.ts';
+import { type StrictLevel, strictFlags } from '../../rules/levels.ts';
 import { blankFailure } from '../../scenario/blank.ts';
 import {
   distributions,
@@ -12,7 +13,6 @@ import {
   seedsWithoutValue,
   testLimit,
 } from '../../scenario/over-seeds.ts';
-import { type StrictLevel, strictFlags } from '../../scenario/strict-levels.ts';
 import { describeSeed } from '../../scenario/uptime.ts';
 import { commandLine, paramFlags } from '../planned-run.ts';
 import type { ScenarioReport } from '../scenario-report.ts';

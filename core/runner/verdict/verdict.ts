@@ -7,7 +7,7 @@
  * 2. Callers report to `conclude` what only they can see: Ctrl-C, `--timeout`, a thread that died, or a trace that
  *    differs under `--replay` or `--verify-determinism`.
  * 3. `settleNotes` confirms or dismisses the run's notes, with replays if they are needed. A note marks a check that
- *    passed but proves less than it seems to; core/scenario/strict-levels.ts gives the level at which it fails a run.
+ *    passed but proves less than it seems to; its rule (core/rules) has the level at which it fails a run.
  * 4. `SuiteJudge` applies `--strict` to those notes, and whatever depends on the other matrix cells and seeds.
  *
  * Only `conclude` lets a run pass: it must have no failure, and must not have been interrupted. Testing for a failure
@@ -25,19 +25,19 @@
 
 import { english } from '../../base/errors/message.ts';
 import type { Failure } from '../../result/failure.ts';
+import type { Note } from '../../result/note.ts';
 import { readNotes, withNotes } from '../../result/released-notes.ts';
 import type { ScenarioResult } from '../../result/result.ts';
+import { harmPending } from '../../rules/commands/harm-pending.ts';
+import { failingLevel, isAboutAllRuns, type StrictLevel } from '../../rules/levels.ts';
+import { knownBug } from '../../rules/releases/known-bug.ts';
+import { unconfirmedRelease } from '../../rules/releases/unconfirmed-release.ts';
+import type { Rule } from '../../rules/rule.ts';
+import { servingUnconfirmed } from '../../rules/vacuous/serving-unconfirmed.ts';
 import { blankFailure, blankResult } from '../../scenario/blank.ts';
 import type { DecidingSettings } from '../../scenario/deciding-settings.ts';
 import type { ExpectedFailure } from '../../scenario/fails.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
-import { isAboutAllRuns } from '../../scenario/strict.ts';
-import {
-  failingLevel,
-  STRICT_RULES,
-  type StrictLevel,
-  type StrictRule,
-} from '../../scenario/strict-levels.ts';
 import { watchRulesOf } from '../../scenario/watch-levels.ts';
 import {
   applyExpectedFailure,
@@ -57,11 +57,11 @@ import {
   restoreKnownFailure,
 } from './failure-rules.ts';
 import { withNotesOfInvocation } from './invocation-notes.ts';
-import { KNOWN_BUG, withKnownBugsNoted } from './known-bugs.ts';
+import { withKnownBugsNoted } from './known-bugs.ts';
 import { NotesOfFile } from './notes-of-file.ts';
-import { HARM_PENDING, withPendingJobsVerified } from './pending-jobs.ts';
+import { withPendingJobsVerified } from './pending-jobs.ts';
 import { SweepChecker } from './sweep-checker.ts';
-import { UNCONFIRMED_RELEASE, withUnacceptedReleasesNoted } from './unaccepted-releases.ts';
+import { withUnacceptedReleasesNoted } from './unaccepted-releases.ts';
 import { watchChecks } from './watched-checks.ts';
 
 /** A run passes if it was not interrupted and nothing has failed. */
@@ -110,9 +110,9 @@ export function preparedForLevel(
   level: StrictLevel | undefined,
 ): ScenarioModel {
   if (level === undefined) return scenario;
-  const code = 'check/serving-unconfirmed';
+  const { code } = servingUnconfirmed;
   const triesAllMoments =
-    level >= STRICT_RULES[code].level && !scenario.silencedNotes?.includes(code);
+    level >= failingLevel({ code }) && !scenario.silencedNotes?.includes(code);
   const watchRules = watchRulesOf(level, scenario.fails !== undefined);
   return { ...scenario, watchRules, ...(triesAllMoments && { triesAllMoments }) };
 }
@@ -146,7 +146,7 @@ export async function settleNotes(
   }: RunCircumstances = {},
 ): Promise<ScenarioResult> {
   const isStrict = strictLevel !== undefined;
-  const applies = (rule: StrictRule) => isStrict && failingLevel({ rule }) <= strictLevel;
+  const applies = (rule: Rule) => isStrict && failingLevel(rule) <= strictLevel;
 
   let { watchRecord: _record, syncEffects: _effects, unvariedRestarts = [], ...result } = executed;
   let { wallTimeMs } = result;
@@ -162,7 +162,7 @@ export async function settleNotes(
   if (isStrict && result.passed) {
     const { notes, watches } = await watchChecks(executed, scenario, strictLevel, timedReplay);
     result = { ...withNotes(result, notes), ...(listsWatches && { watches }) };
-    if (timedReplay && applies(HARM_PENDING))
+    if (timedReplay && applies(harmPending))
       result = await withPendingJobsVerified(result, scenario, timedReplay);
   }
 
@@ -170,8 +170,8 @@ export async function settleNotes(
     isExplained && timedReplay ? await findDecisiveSyncs(executed, scenario, timedReplay) : [];
   result = { ...result, wallTimeMs, ...(decisiveSyncs.length > 0 && { decisiveSyncs }) };
   // Below that strict level, the run's caveat already reports the known bug.
-  if (applies(KNOWN_BUG)) result = withKnownBugsNoted(result, scenario);
-  if (applies(UNCONFIRMED_RELEASE)) result = withUnacceptedReleasesNoted(result, scenario);
+  if (applies(knownBug)) result = withKnownBugsNoted(result, scenario);
+  if (applies(unconfirmedRelease)) result = withUnacceptedReleasesNoted(result, scenario);
 
   return withNotesOfInvocation(result, scenario, {
     isSweep,
@@ -232,16 +232,16 @@ function judgeInShard(report: ScenarioReport, { strictLevel, seeds }: RunPlace):
   if (!strictLevel) return report;
   const isAlone = seeds.length < 2 && Object.keys(report.cell).length === 0;
   const marked = { ...report, isStrict: true, strictLevel };
-  return applyStrict(marked, strictLevel, (code) => isAlone || !isAboutAllRuns(code));
+  return applyStrict(marked, strictLevel, ({ code }) => isAlone || !isAboutAllRuns(code));
 }
 
 /** Turns the first note that `counts`, and that fails at this level, into the failure of a run that has passed. */
 export function applyStrict<R extends ScenarioResult>(
   result: R,
   level: StrictLevel = 1,
-  counts: (code: string) => boolean = () => true,
+  counts: (note: Note) => boolean = () => true,
 ): R {
-  const note = readNotes(result).find((note) => failingLevel(note) <= level && counts(note.code));
+  const note = readNotes(result).find((note) => failingLevel(note) <= level && counts(note));
   if (!result.passed || !note?.at) return result;
 
   const message = `strict rule ${note.rule}: ${english(note.message)}`;

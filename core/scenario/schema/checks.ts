@@ -3,7 +3,6 @@
  * qualify, the expectation registered first wins, except that `event` always wins, as its fields can have any name.
  */
 
-import { CHECK_NOTE_CODES } from '../../base/errors/warnings.ts';
 import { mapValues } from '../../base/util/records.ts';
 import type { ExpectationDefinition } from '../../plugin/declarations/define.ts';
 import { type Registry, unqualifiedName } from '../../plugin/loading/registry.ts';
@@ -16,6 +15,8 @@ import {
 } from '../../plugin/values/json-schema.ts';
 import type { Options } from '../../plugin/values/type.ts';
 import { t } from '../../plugin/values/types.ts';
+import { CHECK_NOTE_CODES } from '../../rules/levels.ts';
+import { unknownForAWhile } from '../../rules/vacuous/unknown.ts';
 import { COMBINATOR_KEYWORDS } from '../grammar/value-words.ts';
 import { WHENEVER_KEYWORDS } from '../validate/whenever.ts';
 import { toFlowYaml } from './examples.ts';
@@ -67,7 +68,7 @@ export function checkDefinitions(registry: Registry): Record<string, JsonSchema>
     excuse: exemptionSchema(
       'warning',
       choiceSchema([...CHECK_NOTE_CODES], [], 'No such note.'),
-      'check/unknown',
+      unknownForAWhile.code,
     ),
     'check-without-subject': missingSubjectSchema(registry),
   };

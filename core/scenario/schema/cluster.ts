@@ -1,6 +1,5 @@
 /** JSON Schema of cluster files. */
 
-import { WARNINGS } from '../../base/errors/warnings.ts';
 import { mapValues } from '../../base/util/records.ts';
 import type { ConfigurationFile, Options } from '../../plugin/declarations/define.ts';
 import { softwareNames } from '../../plugin/declarations/releases.ts';
@@ -15,6 +14,7 @@ import {
   TEXT_LIST_SCHEMA,
   TEXT_SCHEMA,
 } from '../../plugin/values/json-schema.ts';
+import { WARNINGS_AND_NOTES } from '../../rules/levels.ts';
 import { CLUSTER_KEYWORDS, HOST_KEYWORDS } from '../grammar/cluster-words.ts';
 import { CLUSTER_KEYS, HOST_KEYS } from '../grammar/index.ts';
 import { REMOVED } from '../validate/host-layers.ts';
@@ -157,8 +157,10 @@ function fileName(name: string): string {
 }
 
 function warningSchema({ advice }: Registry): JsonSchema {
-  const names = withWildcards([...Object.keys(WARNINGS), ...advice.keys()]);
-  const builtInDescriptions = Object.values(WARNINGS).map(({ message }) => asSentence(message));
+  const names = withWildcards([...Object.keys(WARNINGS_AND_NOTES), ...advice.keys()]);
+  const builtInDescriptions = Object.values(WARNINGS_AND_NOTES).map(({ message }) =>
+    asSentence(message),
+  );
   const code = withDescription(
     choiceSchema(names, [...builtInDescriptions, ...summarySentences(advice)]),
     'The code of the warning',

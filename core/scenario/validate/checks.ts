@@ -4,17 +4,17 @@
  */
 
 import { msg, type Text } from '../../base/errors/message.ts';
-import { CHECK_NOTE_CODES } from '../../base/errors/warnings.ts';
 import type { EventDefinition } from '../../plugin/declarations/define.ts';
 import { unqualifiedName } from '../../plugin/loading/registry.ts';
 import { MATCHER_KEYS, type Matcher } from '../../plugin/matchers/matcher.ts';
-import type { Selector } from '../../plugin/matchers/selector.ts';
-import { reportUnknownState } from '../../plugin/matchers/selector.ts';
+import { reportUnknownState, type Selector } from '../../plugin/matchers/selector.ts';
 import { unknownNameHint } from '../../plugin/values/names.ts';
 import { defaultedOptions, readOptions } from '../../plugin/values/options.ts';
 import { reportEmpty } from '../../plugin/values/problem.ts';
 import type { MapEntry, MapNode, SourceNode } from '../../plugin/values/source.ts';
 import { t } from '../../plugin/values/types.ts';
+import { CHECK_NOTE_CODES } from '../../rules/levels.ts';
+import { unknownForAWhile } from '../../rules/vacuous/unknown.ts';
 import { belongsUnder, checkOptionHint, tooDeepHint } from '../grammar/step-levels.ts';
 import type { Check } from '../step-parts.ts';
 import { checkFilter } from './event-filters.ts';
@@ -48,11 +48,13 @@ function readExcusedCheck(map: MapNode, scope: Scope): Check | undefined {
   const subjectOptions = scope.registry.expectations.get(map.entries[0]?.key ?? '')?.definition
     .options;
   if (!entryOf(map, 'without') || subjectOptions?.without) return readCheck(map, scope);
-  const excused = readExemptions(map, 'warning', 'check/unknown', scope).flatMap(({ name }) => {
-    if (CHECK_NOTE_CODES.includes(name.text)) return name.text;
-    const hint = unknownWarningHint(name.text, CHECK_NOTE_CODES);
-    return scope.report('cluster/unknown-warning', { name: name.text }, name.at, hint) ?? [];
-  });
+  const excused = readExemptions(map, 'warning', unknownForAWhile.code, scope).flatMap(
+    ({ name }) => {
+      if (CHECK_NOTE_CODES.includes(name.text)) return name.text;
+      const hint = unknownWarningHint(name.text, CHECK_NOTE_CODES);
+      return scope.report('cluster/unknown-warning', { name: name.text }, name.at, hint) ?? [];
+    },
+  );
   const entries = map.entries.filter(({ key }) => key !== 'without');
   const check = scope.withoutNotes(excused, () => readCheck({ ...map, entries }, scope));
   return check && excuse(check, excused);
@@ -122,8 +124,8 @@ function readCheck(map: MapNode, scope: Scope): Check | undefined {
   if (why) return scope.report('language/bad-options', { owner: `\`${key}\``, why }, map.at);
 
   if (entryOf(map, 'contains') && [values.contains].flat().every(isBlank))
-    scope.note('check/matches-everything', {}, map);
-  if (key === 'cluster' && values.cluster === 'redundant') noteNeverRedundant(map, scope);
+    scope.observe({ kind: 'unconditional-matcher' }, map);
+  if (key === 'cluster' && values.cluster === 'redundant') observeRedundancyCheck(map, scope);
   if (key === 'role' && !stateIsKnown(values.role as Selector | string, map, scope))
     return undefined;
 
@@ -161,16 +163,15 @@ function readEventFilters(
   return filters.length === entries.length ? Object.fromEntries(filters) : undefined;
 }
 
-/**
- * Warns if a role's plugin does not implement `redundancy`, since `cluster: redundant` would then stay unknown forever.
- */
-function noteNeverRedundant(check: MapNode, scope: Scope): void {
+function observeRedundancyCheck(check: MapNode, scope: Scope): void {
   const { registry, cluster } = scope;
-  for (const role of new Set(cluster.hosts.flatMap(({ roles }) => roles))) {
+  const systems = [...new Set(cluster.hosts.flatMap(({ roles }) => roles))].flatMap((role) => {
     const plugin = registry.plugins.find(({ name }) => name === registry.roles.get(role)?.plugin);
-    if (plugin && !plugin.redundancy)
-      return scope.note('check/never-redundant', { role, plugin: plugin.name }, check);
-  }
+    return plugin
+      ? { role, plugin: plugin.name, declaresRedundancy: Boolean(plugin.redundancy) }
+      : [];
+  });
+  scope.observe({ kind: 'redundancy-check', systems }, check);
 }
 
 /** `count` takes hosts as well as roles, so a variable that hides a role would silently count a host. */

@@ -1,11 +1,8 @@
-/** Warns about a filter of an event that no value can match, such as `signal: SIGKILL` for `KILL`. */
+/** Compares the filter of an event with the values that its field can have. */
 
-import { msg } from '../../base/errors/message.ts';
 import { unique } from '../../base/util/lists.ts';
 import { testMatcher } from '../../plugin/matchers/match.ts';
 import type { Matcher } from '../../plugin/matchers/matcher.ts';
-import { didYouMean } from '../../plugin/values/names.ts';
-import { formatList } from '../../plugin/values/problem.ts';
 import type { MapEntry } from '../../plugin/values/source.ts';
 import type { Type } from '../../plugin/values/type.ts';
 import type { Scope } from './scope.ts';
@@ -25,14 +22,19 @@ export function checkFilter(
   const values = typeof among === 'string' ? namesOf(among, role, scope) : among;
   // `not: SIGKILL` excludes nothing, for the same reason.
   const positive = matcher.kind === 'not' ? matcher.matcher : matcher;
-  if (values.some((candidate) => testMatcher(positive, candidate))) return;
-
-  const named = values.filter((candidate) => candidate !== '');
   const alias = scope.roles.get(text.toLowerCase())?.role;
-  const hint =
-    didYouMean(alias ?? text.replace(/^SIG/, ''), named) ??
-    msg`[values-are] valid values: ${formatList(named)}`;
-  scope.note('check/cannot-match', { field: key, value: text }, value, hint);
+
+  scope.observe(
+    {
+      kind: 'event-filter',
+      field: key,
+      value: text,
+      canMatch: values.some((candidate) => testMatcher(positive, candidate)),
+      validValues: values.filter((candidate) => candidate !== ''),
+      normalized: alias ?? text.replace(/^SIG/, ''),
+    },
+    value,
+  );
 }
 
 function namesOf(

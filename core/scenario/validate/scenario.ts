@@ -8,6 +8,7 @@ import type { MapNode, Problem, Span } from '../../plugin/values/source.ts';
 import type { ClusterWarning } from '../../result/failure.ts';
 import type { LocatedNote } from '../../result/note.ts';
 import { noteFromProblem } from '../../result/released-notes.ts';
+import { isAboutCheck } from '../../rules/levels.ts';
 import type { LoadedCluster } from '../cluster-loader.ts';
 import type { Param } from '../expand/params.ts';
 import { otherLevelHint } from '../grammar/file-levels.ts';
@@ -22,7 +23,7 @@ import { readNemesis } from './nemesis.ts';
 import { Scope } from './scope.ts';
 import type { ScopeContext, StepSources } from './scope-context.ts';
 import { checkKeys, entryOf, expandNamePattern, readExemptions } from './shape.ts';
-import { noteSingleBraces } from './single-braces.ts';
+import { observeSingleBraces } from './single-braces.ts';
 import {
   defaultStage,
   initialState,
@@ -33,7 +34,7 @@ import {
 } from './stages.ts';
 import { readSteps } from './steps.ts';
 import { SURPRISES } from './surprises.ts';
-import { noteUnusedMatrix, noteUnusedParams } from './unused-values.ts';
+import { observeMatrix, observeParams } from './unused-values.ts';
 import { readWorkloads } from './workloads.ts';
 import { listWrittenKeys } from './written-keys.ts';
 
@@ -111,13 +112,13 @@ export function readScenario(source: ScenarioDocument, problems: Problem[]): Sce
   checkExercise(root, timeline, scope);
 
   const eventually = read('eventually') ?? [];
-  noteSingleBraces([...files.values()], startState.setup, scope);
-  noteUnusedMatrix(unexpanded, scope);
+  observeSingleBraces([...files.values()], startState.setup, scope);
+  observeMatrix(unexpanded, scope);
 
   const givenAt = ({ name, at }: Param) => (source.given.has(name) ? at : undefined);
-  noteUnusedParams(unexpanded, source.params, givenAt, scope);
+  observeParams(unexpanded, source.params, givenAt, scope);
   const clusterWarnings = listAdvice(source.cluster);
-  const silencedNotes = [...source.cluster.without].filter((code) => code.startsWith('check/'));
+  const silencedNotes = [...source.cluster.without].filter((code) => isAboutCheck(code));
 
   return {
     file,

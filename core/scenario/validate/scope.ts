@@ -11,6 +11,7 @@ import { SIZE_LIMITS } from '../../base/errors/limits.ts';
 import { type Facts, type Message, msg, type Text } from '../../base/errors/message.ts';
 import type { ErrorCode } from '../../base/errors/table.ts';
 import type { WarningCode } from '../../base/errors/warnings.ts';
+import type { Observation } from '../../base/observation.ts';
 import type { WorkloadDefinition } from '../../plugin/declarations/workload.ts';
 import {
   clientIndex,
@@ -23,11 +24,11 @@ import { unknownNameHint } from '../../plugin/values/names.ts';
 import { problem, reportWrongShape } from '../../plugin/values/problem.ts';
 import type { MapNode, Problem, ScalarNode, SourceNode, Span } from '../../plugin/values/source.ts';
 import type { BoundKind, ReadContext } from '../../plugin/values/types.ts';
+import { notesOn } from '../../rules/judge.ts';
 import { MAIN_TERMINAL } from '../../simulator/host/control/control.ts';
 import type { ClusterModel } from '../cluster-model.ts';
 import type { StepBase, Titled } from '../step-parts.ts';
 import { type StepTitle, stepTitle } from '../step-title.ts';
-import { createNote } from '../strict.ts';
 import {
   emptyScopeContext,
   type OpenTerminal,
@@ -107,9 +108,12 @@ export class Scope implements ReadContext {
     this.problems.push(problem(...args));
   }
 
+  observe(observation: Observation, node: SourceNode): void {
+    this.context.notes.push(...notesOn(observation, { title: formatOneLine(node), at: node.at }));
+  }
+
   note(code: WarningCode, facts: Facts, node: SourceNode, hint?: Text, isMinor = false): void {
-    const note = createNote(formatOneLine(node), code, facts, node.at, hint);
-    this.context.notes.push({ ...note, isMinor });
+    this.observe({ kind: 'reported', code, facts, hint, isMinor }, node);
   }
 
   /** Calls `read`, and drops the notes with these codes that it gives. */

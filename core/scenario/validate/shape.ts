@@ -15,7 +15,7 @@ import type {
   SourceNode,
   Span,
 } from '../../plugin/values/source.ts';
-import { codeOfRule } from '../strict-levels.ts';
+import { codeOfRule } from '../../rules/levels.ts';
 
 export function entryOf(map: MapNode, key: string): MapEntry | undefined {
   return map.entries.find((entry) => entry.key === key);

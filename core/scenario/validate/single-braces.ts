@@ -1,4 +1,4 @@
-/** Notes `${name}` where `${{ name }}` was meant. Shells and Hadoop expand that form too, so their names are spared. */
+/** Observes `${name}` where `${{ name }}` was meant. Shells and Hadoop expand that form too, so their names are spared. */
 
 import { looksLikeSelector } from '../../plugin/matchers/selector.ts';
 import { createScalarNode, substringSpan } from '../../plugin/values/problem.ts';
@@ -26,7 +26,7 @@ const STEP_FIELDS = ['stdout', 'stderr', 'output', 'exit'];
  * @param files the scenario and the steps files that it uses, as written. They share the shells of the hosts
  * @param setup the steps that run before the timeline
  */
-export function noteSingleBraces(
+export function observeSingleBraces(
   files: readonly MapNode[],
   setup: readonly Step[],
   scope: Scope,
@@ -40,15 +40,15 @@ export function noteSingleBraces(
       .flatMap((text) => (isUnder(PROSE_KEYS, text) ? [] : text.node.text)),
     ...allSteps(setup).flatMap((step) => (step.verb === 'run' ? step.text : [])),
   ];
-  const isUncertain = texts.some((text) => SETS_UNKNOWN_VARIABLES.test(text));
+  const mayBeSetByScript = texts.some((text) => SETS_UNKNOWN_VARIABLES.test(text));
   for (const { name, meant, text, index, written } of suspects) {
     // In `tickTime: ${tickTime}`, the key is not what the value refers to.
     const isOwnKey = text.keys.at(-1) === name;
     if (ENVIRONMENT_NAME.test(name) || (!isOwnKey && isSetElsewhere(name, files, texts, scope)))
       continue;
     const node = createScalarNode(written, substringSpan(text.node, index, written.length));
-    const isMinor = isUncertain || mayBeLiteral(text, index);
-    scope.note('check/single-braces', { written, meant }, node, undefined, isMinor);
+    const certainty = { mayBeLiteral: mayBeLiteral(text, index), mayBeSetByScript };
+    scope.observe({ kind: 'single-braces', written, meant, ...certainty }, node);
   }
 }
 

@@ -1,16 +1,18 @@
 /** Finds where a cluster is probably not the one that its author meant: a system that does not run, or an unasked voter. */
 
-import { msg } from '../../base/errors/message.ts';
 import type { ClusterPlan, HostPlan, PluginDefinition } from '../../plugin/declarations/define.ts';
 import type { Registry } from '../../plugin/loading/registry.ts';
 import { BUILT_IN_PLUGINS } from '../../plugin/loading/reserved.ts';
 import { warning } from '../../plugin/values/problem.ts';
 import type { MapEntry, Problem, Span } from '../../plugin/values/source.ts';
+import { addedVoter } from '../../rules/files/added-voter.ts';
+import { giveRole, noDaemon } from '../../rules/files/no-daemon.ts';
 import { isClusterName, NAME_PREFIX } from '../named-clusters.ts';
 import type { ConfOrigins } from './origins.ts';
+import { warningsOn } from './rule-warnings.ts';
 
 /** The warnings for which `--strict` fails a scenario. */
-export const SURPRISES: readonly string[] = ['cluster/no-daemon', 'cluster/added-voter'];
+export const SURPRISES: readonly string[] = [noDaemon.code, addedVoter.code];
 
 /** Whether the plugin writes keys from the roles. Its system is then meant to run from the start. */
 export function placesDaemons({ conf, wiring, roles }: PluginDefinition): boolean {
@@ -32,16 +34,17 @@ export function pluginsWithoutDaemons(
   return [...named].flatMap(([definition, at]) => {
     const { name: plugin, roles = {}, services = [] } = definition;
     const role = Object.keys(roles).find((name) => !services.includes(name));
-    if (role === undefined || runsAnyRole(cluster, definition)) return [];
-    if (isClusterName(NAME_PREFIX + plugin))
-      return warning('cluster/no-daemon', { plugin, role }, at);
+    if (role === undefined) return [];
+
+    const isRunning = runsAnyRole(cluster, definition);
+    const hasNamedCluster = isClusterName(NAME_PREFIX + plugin);
     // The remaining built-in plugins need no daemons: they support other systems, or their programs are started by
     // steps.
-    if (BUILT_IN_PLUGINS.includes(plugin)) return [];
+    if (!hasNamedCluster && BUILT_IN_PLUGINS.includes(plugin)) return [];
 
-    const code = placesDaemons(definition) ? 'cluster/no-daemon' : 'cluster/unused-roles';
-    const hint = msg`[give-role] Assign one of the plugin's roles to a host, as in \`roles: [${role}]\`.`;
-    return warning(code, { plugin, role }, at, hint);
+    if (hasNamedCluster || placesDaemons(definition))
+      return warningsOn({ kind: 'listed-system', plugin, role, isRunning, hasNamedCluster }, at);
+    return isRunning ? [] : warning('cluster/unused-roles', { plugin, role }, at, giveRole(role));
   });
 }
 
@@ -60,8 +63,10 @@ export function addedVoters(
     const host = hosts.find(({ name }) => name === key);
     const votes = (role: string) => registry.roles.get(role)?.definition.electorate !== undefined;
     const role = host?.roles.find((role) => votes(role) && !isClaimed(key, role));
-    if (role === undefined || !isNamedByDefault(host!, origins)) return [];
-    return warning('cluster/added-voter', { host: key, role }, keyAt);
+    if (role === undefined) return [];
+
+    const voter = { host: key, role, isNamedByDefault: isNamedByDefault(host!, origins) };
+    return warningsOn({ kind: 'unassigned-voter', ...voter }, keyAt);
   });
 }
 

@@ -1,4 +1,4 @@
-/** Notes the matrix keys and parameters that no placeholder uses. */
+/** Observes which matrix keys and parameters the placeholders use. */
 
 import { createScalarNode } from '../../plugin/values/problem.ts';
 import type { MapNode, Span } from '../../plugin/values/source.ts';
@@ -11,7 +11,7 @@ import { textsIn, type WrittenText } from './written-texts.ts';
 /** A value that appears only here makes the cells look different, and changes nothing in their runs. */
 const LABEL_KEYS = ['name', 'note', 'tags'];
 
-export function noteUnusedMatrix(root: MapNode, scope: Scope): void {
+export function observeMatrix(root: MapNode, scope: Scope): void {
   const matrix = entryOf(root, 'matrix')?.value;
   if (matrix?.kind !== 'map') return;
 
@@ -23,16 +23,14 @@ export function noteUnusedMatrix(root: MapNode, scope: Scope): void {
   );
 
   for (const { key: name, keyAt, value } of matrix.entries) {
-    // A key with one value creates no duplicate runs. A use in a label is then enough, and its note only informs.
-    const isSingle = asList(value).length === 1;
-    if ((isSingle ? mentioned : used).has(name)) continue;
-    const facts = { name, meant: `\${{ matrix.${name} }}` };
-    scope.note('check/unused-matrix', facts, createScalarNode(name, keyAt), undefined, isSingle);
+    const use = used.has(name) ? 'in-run' : mentioned.has(name) ? 'in-label' : 'none';
+    const valueCount = asList(value).length;
+    scope.observe({ kind: 'matrix-key', name, valueCount, use }, createScalarNode(name, keyAt));
   }
 }
 
 /** @param givenAt the place of the value that was given for a parameter; undefined if it has its default */
-export function noteUnusedParams(
+export function observeParams(
   root: MapNode,
   params: readonly Param[],
   givenAt: (param: Param) => Span | undefined,
@@ -41,12 +39,11 @@ export function noteUnusedParams(
   if (params.length === 0) return;
 
   const used = usedNames(textsIn(root), 'params');
-  for (const param of params.filter(({ name }) => !used.has(name))) {
+  for (const param of params) {
     const { name } = param;
     const given = givenAt(param);
-    const facts = { name, meant: `\${{ params.${name} }}` };
-    const node = createScalarNode(name, given ?? param.at);
-    scope.note('check/unused-param', facts, node, undefined, given === undefined);
+    const use = { isUsed: used.has(name), isGiven: given !== undefined };
+    scope.observe({ kind: 'parameter', name, ...use }, createScalarNode(name, given ?? param.at));
   }
 }
 

@@ -1,11 +1,11 @@
 /** Collects warnings for a cluster, except those that it disables under `without`. */
 
-import { WARNINGS } from '../../base/errors/warnings.ts';
 import type { Advice } from '../../plugin/declarations/advice.ts';
 import type { ClusterPlan } from '../../plugin/declarations/define.ts';
 import type { Registry } from '../../plugin/loading/registry.ts';
 import { type ProblemSink, report, warning } from '../../plugin/values/problem.ts';
 import type { MapNode, Problem, Span } from '../../plugin/values/source.ts';
+import { WARNINGS_AND_NOTES } from '../../rules/levels.ts';
 import type { ConfReporter } from './conf-layers.ts';
 import { locateConfErrors } from './invalid-conf-value.ts';
 import { type ConfOrigins, WHOLE_FILE } from './origins.ts';
@@ -84,7 +84,7 @@ export class Warnings implements ConfReporter {
   }
 
   #readWithout(): string[] {
-    const names = [...Object.keys(WARNINGS), ...this.registry.advice.keys()];
+    const names = [...Object.keys(WARNINGS_AND_NOTES), ...this.registry.advice.keys()];
     return readExemptions(this.root, 'warning', 'conf/deprecated', this).flatMap(({ name }) => {
       const matching = expandNamePattern(name.text, names);
       if (matching.length > 0) return matching;

@@ -2,7 +2,7 @@
 
 import { msg } from '../../base/errors/message.ts';
 import { schemaRef } from '../../plugin/values/json-schema.ts';
-import { findMissingDollars, noteMissingDollar } from '../../plugin/values/placeholders.ts';
+import { findMissingDollars, observeMissingDollar } from '../../plugin/values/placeholders.ts';
 import type { SourceNode } from '../../plugin/values/source.ts';
 import { t } from '../../plugin/values/types.ts';
 import { plainText } from '../grammar/value-types.ts';
@@ -117,7 +117,8 @@ function noteBracesAsWords(command: SourceNode, scope: Scope): void {
   if (command.kind !== 'scalar') return;
   for (const braces of findMissingDollars(command.text, scope)) {
     const before = command.text.slice(0, braces.start).replace(QUOTED_STRING, '');
-    if (!mayBeText(before)) noteMissingDollar(command, braces, scope, false);
+    if (!mayBeText(before))
+      observeMissingDollar(command, braces, scope, { isWordOfFailingCommand: true });
   }
 }
 

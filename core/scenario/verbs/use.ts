@@ -9,7 +9,7 @@ import { checkParamValue, errorPlaceholder, type Param, readParams } from '../ex
 import { substituteParams } from '../expand/substitute.ts';
 import type { Scope } from '../validate/scope.ts';
 import { entryOf, expectMap, formatOneLine } from '../validate/shape.ts';
-import { noteUnusedParams } from '../validate/unused-values.ts';
+import { observeParams } from '../validate/unused-values.ts';
 import { defineVerb } from './define-verb.ts';
 import type { GroupNameScope } from './steps.ts';
 
@@ -40,7 +40,7 @@ export const use = defineVerb({
     const values = readWith(withEntry, params, path.text, verb, scope);
     const givenAt = ({ name }: Param) =>
       withEntry?.value.kind === 'map' ? entryOf(withEntry.value, name)?.keyAt : undefined;
-    noteUnusedParams(root, params, givenAt, scope);
+    observeParams(root, params, givenAt, scope);
 
     const body = entryOf(root, 'steps');
     const inheritedNames = mentionedNames(values, scope);

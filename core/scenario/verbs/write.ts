@@ -6,6 +6,7 @@ import { checkPlaceholders } from '../../plugin/values/placeholders.ts';
 import { formatList } from '../../plugin/values/problem.ts';
 import type { ScalarNode } from '../../plugin/values/source.ts';
 import { t } from '../../plugin/values/types.ts';
+import { missingDollar } from '../../rules/files/missing-dollar.ts';
 import type { ValueType } from '../grammar/word.ts';
 import type { Scope } from '../validate/scope.ts';
 import { readScalars } from '../validate/shape.ts';
@@ -19,8 +20,7 @@ import { readStepHost } from './place.ts';
  */
 const fileText: ValueType<string> = {
   ...t.text(),
-  read: (node, scope) =>
-    scope.withoutNotes(['check/missing-dollar'], () => t.text().read(node, scope)),
+  read: (node, scope) => scope.withoutNotes([missingDollar.code], () => t.text().read(node, scope)),
 };
 
 export const write = defineVerb({

@@ -1,5 +1,6 @@
 /** The interfaces through which processes, terminals and timeline commands access their machine. */
 
+import type { Observation } from '../../base/observation.ts';
 import type { Lane } from '../kernel/lane.ts';
 import type { RandomStream } from '../kernel/random.ts';
 import type { HostClock } from './clock.ts';
@@ -18,7 +19,6 @@ import type { Caveat } from './records/caveat.ts';
 import type { ExtraSyncs } from './records/extra-syncs.ts';
 import type { Gap } from './records/gaps.ts';
 import type { LogWarnings } from './records/log-warnings.ts';
-import type { Mistake } from './records/mistakes.ts';
 import type { OptionalSyncs } from './records/optional-syncs.ts';
 import type { ExitStatus, ProcessInfo, Program, Signal, Terminal, TraceData } from './system.ts';
 
@@ -129,7 +129,7 @@ export interface Host {
     readonly armed: ArmedFaults;
     readonly calls: CallFaults;
     recordCaveat(process: Process, caveat: Caveat): void;
-    recordMistake(process: Process, mistake: Mistake): void;
+    observe(process: Process, observation: Observation, step?: string): void;
     recordGap(process: Process, gap: Gap): void;
   };
   readonly logWarnings: LogWarnings;

@@ -14,10 +14,10 @@ import { sortByDependencies } from '../../scenario/validate/start-roles.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { Signal } from '../../simulator/host/system.ts';
 import type { RecordOf, TraceRecord } from '../../simulator/kernel/trace.ts';
+import type { RunObserver } from '../observer.ts';
 import type { RunContext } from '../run-context.ts';
 import type { FaultState } from '../view/fault-state.ts';
-import type { BoundNames, StepHandle } from '../view/names.ts';
-import { HIDDEN_PREFIX } from '../view/names.ts';
+import { type BoundNames, HIDDEN_PREFIX, type StepHandle } from '../view/names.ts';
 
 /** How long a host is off in a reboot, unless the fault has `for`. */
 export const REBOOT_US = 60_000_000;
@@ -35,7 +35,7 @@ type ShutdownContext = RunContext & {
   readonly currentAt: Span;
 };
 
-export class Shutdowns {
+export class Shutdowns implements RunObserver {
   /** Host -> its shutdown, from the first signal until it is off. */
   private readonly running = new Map<string, Promise<void>>();
   /** Host -> the command whose time has not come yet, and the place of its step. */
@@ -87,13 +87,15 @@ export class Shutdowns {
     return shutdown;
   }
 
-  /** At the end of a run, adds a note for each scheduled shutdown that has not begun, and so has tested nothing. */
-  noteThoseToCome(): void {
-    for (const [host, { at }] of this.scheduled) {
-      if (this.isGoingDown(host)) continue;
-      const noted = { title: 'shutdown', at };
-      this.context.notes.add('check/shutdown-never-began', { host }, noted, []);
-    }
+  afterFinalChecks(): void {
+    const { mode, observe } = this.context;
+    if (!mode.endsWithTimeline) return;
+
+    for (const [host, { at }] of this.scheduled)
+      observe(
+        { kind: 'scheduled-shutdown', host, hasBegun: this.isGoingDown(host) },
+        { title: 'shutdown', at },
+      );
   }
 
   private onShutdownAsked(host: string, record: RecordOf<'linux/shutdown-asked'>): void {

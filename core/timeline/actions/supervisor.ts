@@ -5,11 +5,16 @@ import type { HostPlan } from '../../plugin/cluster-plan.ts';
 import type { ProcessView } from '../../plugin/declarations/define.ts';
 import type { BrokenDaemon } from '../../result/failure.ts';
 import type { Systemd } from '../../scenario/cluster-model.ts';
+import type { Step } from '../../scenario/model.ts';
+import { GOALS_PATH } from '../../scenario/step-path.ts';
 import { sortByDependencies, startCommand } from '../../scenario/validate/start-roles.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import { annotateGap } from '../../simulator/host/records/gaps.ts';
 import { hostOfLane } from '../../simulator/kernel/host-lanes.ts';
 import type { RecordOf, TraceRecord } from '../../simulator/kernel/trace.ts';
+import { TYPING_VERBS } from '../assertions/step-order.ts';
+import type { RunObserver } from '../observer.ts';
+import type { StepScope } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
 import type { Members } from '../view/members.ts';
 import type { ViewSources } from '../view/step-view.ts';
@@ -56,7 +61,7 @@ function daemonKey(host: HostPlan | undefined, role: string): string {
   return `${host?.name} ${role}`;
 }
 
-export class Supervisor {
+export class Supervisor implements RunObserver {
   /** Host -> the tail of its queue of start commands. */
   private readonly startQueues = new Map<string, Promise<unknown>>();
   /** `daemonKey` -> the times of its restarts. */
@@ -190,6 +195,11 @@ export class Supervisor {
   keepRunning(isOn: boolean): void {
     this.isHealing = isOn;
     if (isOn) this.restartTimesUs.clear();
+  }
+
+  onStepBegin({ verb }: Step, { path }: StepScope): void {
+    const mayStopDaemon = verb === 'fault' || TYPING_VERBS.includes(verb);
+    if (mayStopDaemon && path !== GOALS_PATH) this.keepRunning(false);
   }
 
   private onExited(record: RecordOf<'process/exited'>): void {

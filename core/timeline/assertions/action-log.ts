@@ -4,6 +4,8 @@ import { isDaemonRole } from '../../plugin/loading/registry.ts';
 import type { Step } from '../../scenario/model.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
+import type { RunObserver } from '../observer.ts';
+import type { StepScope } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
 import { isAction, StepOrder, stepsAfterSetup } from './step-order.ts';
 
@@ -22,14 +24,14 @@ export function isPassive({ verb }: Step): boolean {
   return PASSIVE.includes(verb);
 }
 
-export class ActionLog {
+export class ActionLog implements RunObserver {
   readonly order: StepOrder;
   /**
    * When the last action began. Actions in a row count as one, which begins at their first fault or exit.
    *
    * More precisely, a fault that follows a plain command moves this time forward, and so does a command during which a
    * daemon exits. In "write a znode, kill A, kill B", it is the time of the first kill. A command's effect is known
-   * only afterwards, so `ends` corrects what `begins` has set.
+   * only afterwards, so the end of its step corrects this time.
    */
   beganUs: number | undefined;
   isLastActionFault = false;
@@ -45,13 +47,13 @@ export class ActionLog {
     });
   }
 
-  begins(step: Step): void {
+  onStepBegin(step: Step): void {
     if (!this.order.has(step) || !isAction(step)) return;
     if (this.previous === 'nothing' || (step.verb === 'fault' && this.previous === 'command'))
       this.beganUs = this.context.timeline.now;
   }
 
-  ends(step: Step, beganUs: number): void {
+  onStepPass(step: Step, _scope: StepScope, beganUs: number): void {
     if (!this.order.has(step)) return;
     const isFault = step.verb === 'fault';
     if (!isPassive(step)) this.isLastActionFault = isFault;

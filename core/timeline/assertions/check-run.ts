@@ -8,8 +8,9 @@
  * describe the last evaluation. `close` withdraws the probes. `SignalRecording` drives this cycle.
  */
 
-import { type Facts, messageAt, render } from '../../base/errors/message.ts';
-import type { WarningCode } from '../../base/errors/warnings.ts';
+import { messageAt, render } from '../../base/errors/message.ts';
+import type { Observation } from '../../base/observation.ts';
+import { unique } from '../../base/util/lists.ts';
 import { every, not, some, type Truth } from '../../base/util/truth.ts';
 import type {
   BoundValues,
@@ -23,8 +24,8 @@ import { BUILT_IN_PLUGINS } from '../../plugin/loading/reserved.ts';
 import { bindMatchers, combineVerdicts, describedBy } from '../../plugin/matchers/verdict.ts';
 import { expandOptionPlaceholders } from '../../plugin/values/bound-options.ts';
 import type { Values } from '../../plugin/values/types.ts';
+import { observationOfDoubt } from '../../rules/released.ts';
 import { type Check, type Leaf, leaves } from '../../scenario/step-parts.ts';
-import { failingLevel, STRICT_LEVELS } from '../../scenario/strict-levels.ts';
 import type { EventRef } from '../../simulator/kernel/trace.ts';
 import type { CheckSubject } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
@@ -32,7 +33,7 @@ import { UnknownHolders } from '../view/holders.ts';
 import type { MonitoredProbe, ProbeMonitor } from '../view/probe-monitor.ts';
 import type { Reads } from '../view/reads.ts';
 import { SelectionError } from '../view/selection.ts';
-import type { StepView } from '../view/step-view.ts';
+import type { StepView, UnclearSelection } from '../view/step-view.ts';
 import { askServers, properVerdict } from './answers.ts';
 import {
   eventKindsReadByChecks,
@@ -41,7 +42,6 @@ import {
   pluginsNamedBy,
 } from './check-needs.ts';
 import type { OpenQuestion } from './client-evidence.ts';
-import type { CheckDoubt } from './notes.ts';
 
 interface PreparedCheck {
   readonly definition: ExpectationDefinition;
@@ -61,6 +61,14 @@ interface PreparedCheck {
   readonly reads: Readonly<Record<'verdict' | 'further', Reads>>;
 }
 
+/** What a check has observed about its own verdict, with the rule and the lowest level that would reject it. */
+export interface CheckDoubt {
+  readonly check: Leaf;
+  readonly observation: Observation;
+  readonly rule: string | undefined;
+  readonly level: number;
+}
+
 export interface CheckRunOptions {
   /** If set, the queries leave the trace as it is, and the checks get no notes. */
   readonly onQuietAnswer?: () => void;
@@ -76,7 +84,10 @@ const COMBINATORS = {
   not: (truths: readonly Truth[]) => not(every(truths)),
 };
 
-type CheckContext = Pick<RunContext, 'registry' | 'view' | 'notes' | 'clientEvidence'> & {
+type CheckContext = Pick<
+  RunContext,
+  'registry' | 'view' | 'judge' | 'observe' | 'namedSubjects' | 'clientEvidence'
+> & {
   readonly probes: Pick<ProbeMonitor, 'ask' | 'forget'>;
 };
 
@@ -112,7 +123,7 @@ export class CheckRun {
       const pluginView = world.forPlugin(plugin, 0, {
         name: leaf.expectation,
         kinds: new Set(kinds.filter((kind) => registry.events.has(kind))),
-        onUnclear: (code, facts) => this.noteUnclear(leaf, code, facts),
+        onUnclear: (selection) => this.observeSelection(leaf, selection),
       });
       const reads = { verdict: tracker.reads(), further: tracker.reads() };
 
@@ -139,7 +150,7 @@ export class CheckRun {
 
     const subjectName = String(options[unqualifiedName(leaf.expectation)]);
     const find = () => definition.namedSubject?.(options, world);
-    this.context.notes.namedSubjects.add(leaf, subjectName, find);
+    this.context.namedSubjects.add(leaf, subjectName, find);
   }
 
   get isSelectionCurrent(): boolean {
@@ -281,30 +292,31 @@ export class CheckRun {
    * the intended readings would change the combined verdict.
    */
   get doubt(): CheckDoubt | undefined {
+    const doubts = [...this.prepared].flatMap(([check, { verdict }]) => {
+      if (!verdict?.doubt) return [];
+
+      const observation = observationOfDoubt(verdict.doubt);
+      return { check, observation, ...this.context.judge.rate(observation) };
+    });
+
     // Try the lowest strict level first, so that a rule of a higher level cannot change what a lower level reports.
-    for (const level of STRICT_LEVELS) {
-      const doubt = this.doubtAt(level);
-      if (doubt) return doubt;
+    for (const level of unique(doubts.map((doubt) => doubt.level)).sort((a, b) => a - b)) {
+      const counted = doubts.filter((doubt) => doubt.level <= level);
+      if (this.changesVerdict(counted)) return counted[0];
     }
-    return this.doubtAt(Number.POSITIVE_INFINITY);
+    return undefined;
   }
 
   /**
-   * Gives all leaves whose doubt fails at `level` their intended value at once. Returns the first of them if that
-   * changes the combined verdict. In `any: [a, b]`, a doubt about `a` thus does not count while `b` clearly holds.
+   * Gives all these leaves their intended value at once. In `any: [a, b]`, a doubt about `a` thus does not count while
+   * `b` clearly holds.
    */
-  private doubtAt(level: number): CheckDoubt | undefined {
-    for (const [check, { verdict }] of this.prepared) {
-      if (!verdict?.doubt || failingLevel(verdict.doubt) > level) continue;
-      const intendedTruth = this.truthWith((leaf) => {
-        const { holds, doubt } = leaf.verdict!;
-        return doubt && failingLevel(doubt) <= level ? doubt.meant : holds;
-      });
-      return intendedTruth === this.combinedVerdict?.holds
-        ? undefined
-        : { check, ...verdict.doubt };
-    }
-    return undefined;
+  private changesVerdict(doubts: readonly CheckDoubt[]): boolean {
+    const doubted = doubts.map(({ check }) => this.prepared.get(check));
+    const intendedTruth = this.truthWith((leaf) =>
+      doubted.includes(leaf) ? leaf.verdict!.doubt!.meant : leaf.verdict!.holds,
+    );
+    return intendedTruth !== this.combinedVerdict?.holds;
   }
 
   /** The values that `<… as name>` has matched. */
@@ -400,10 +412,15 @@ export class CheckRun {
     return render({ holds: 'unknown' as const, saw: messageAt(error, 'message') });
   }
 
-  private noteUnclear(leaf: Leaf, code: WarningCode, facts: Facts): void {
-    const { onQuietAnswer, isMonitored } = this.settings;
-    const matters = code === 'check/random-hosts' ? isMonitored : !this.follows;
-    if (matters && !onQuietAnswer) this.context.notes.add(code, facts, leaf, [leaf]);
+  private observeSelection(leaf: Leaf, selection: UnclearSelection): void {
+    const { onQuietAnswer, isMonitored = false } = this.settings;
+    if (onQuietAnswer) return;
+
+    const observation =
+      selection.kind === 'random-choice'
+        ? { ...selection, isMonitored }
+        : { ...selection, followsCluster: this.follows };
+    this.context.observe(observation, leaf, [leaf]);
   }
 
   /** The verdict of one of the checks in the last evaluation. */

@@ -5,13 +5,14 @@ import { describeMatcher } from '../../plugin/matchers/match.ts';
 import type { Sighting } from '../../result/result.ts';
 import { labelsOf } from '../../scenario/fails.ts';
 import type { Goal, Step } from '../../scenario/model.ts';
+import { GOALS_PATH } from '../../scenario/step-path.ts';
 import { translatableTitle } from '../../scenario/step-title.ts';
 import { EXAMINER_TERMINAL } from '../../simulator/host/control/control.ts';
+import type { Observe } from '../observer.ts';
 import { type FailureDraft, isStepError, StepFailure, type StepScope } from '../outcome.ts';
 import { openGroup } from '../steps/group.ts';
 import type { StepContext } from '../steps/step-context.ts';
 import type { StepHandle } from '../view/names.ts';
-import type { NoteLog } from './notes.ts';
 
 /** Fails the run if a fault is still waiting for its trigger. `healed` limits this to the faults that a step ends. */
 export function failOnUntriggeredFault(context: StepContext, healed?: readonly StepHandle[]): void {
@@ -29,20 +30,17 @@ export function failOnUntriggeredFault(context: StepContext, healed?: readonly S
   }
 }
 
-/** `heal: everything` also ends the faults that still wait for their trigger, and these have tested nothing. */
-export function noteUntriggeredFaults({ armed, notes }: StepContext): void {
-  for (const { step } of armed.values()) noteIfUntriggered(notes, step, true);
-}
-
-/** Notes a fault whose trigger never fired. The note is withdrawn if it fires in any other round, cell or seed. */
-export function noteIfUntriggered(
-  notes: NoteLog,
+export function observeTriggerEnd(
+  observe: Observe,
   step: Step<'fault'>,
-  isUntriggered: boolean,
+  { hasFired }: { hasFired: boolean },
 ): void {
-  if (step.orSkip) return;
-  const facts = { fault: step.fault, trigger: describeTrigger(step) };
-  notes.addIfVacuous(isUntriggered, 'check/fault-never-fired', facts, step, []);
+  const fault = {
+    fault: step.fault,
+    trigger: describeTrigger(step),
+    isOptional: Boolean(step.orSkip),
+  };
+  observe({ kind: 'trigger-ended', ...fault, hasFired }, step);
 }
 
 function describeTrigger({ armed }: Step<'fault'>): Text {
@@ -55,9 +53,6 @@ function describeTrigger({ armed }: Step<'fault'>): Text {
   );
   return concat`${moment}${filters.join('')}${nth > 1 ? msg`[number] , number ${nth}` : ''}`;
 }
-
-/** The path of all steps of `eventually`. */
-export const GOALS_PATH = 'end';
 
 /** The terminal for `eventually` goals. No step can name it, so a step's `cd` or alias cannot affect the goals. */
 const TERMINAL = '_eventually';
@@ -118,8 +113,8 @@ async function checkAfterFailure(context: StepContext, finalStep: FinalStep): Pr
     context.otherFailures.push({ failure, evidence, countedKinds });
 
     const { fails } = context.scenario;
-    if (fails?.by === 'expectation' && fails.step === undefined)
-      context.notes.add('check/hidden-failure', { check: title }, step, []);
+    const isAnyFailureExpected = fails?.by === 'expectation' && fails.step === undefined;
+    context.observe({ kind: 'further-failure', check: title, isAnyFailureExpected }, step);
   }
 }
 

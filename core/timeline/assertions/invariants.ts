@@ -1,11 +1,11 @@
 /** Evaluates invariants, which are pure reducers over the trace. Skips those that the scenario lists in `without`. */
 
 import { concat, type Text } from '../../base/errors/message.ts';
+import type { Observation } from '../../base/observation.ts';
 import type { InvariantDefinition } from '../../plugin/declarations/define.ts';
 import { eventKind } from '../../plugin/loading/reserved.ts';
 import { idleNote, type Note } from '../../result/note.ts';
-import { createNote } from '../../scenario/strict.ts';
-import type { StrictRule } from '../../scenario/strict-levels.ts';
+import { observationOfInvariantNote } from '../../rules/released.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { RunContext } from '../run-context.ts';
@@ -76,10 +76,12 @@ class InvariantMonitor {
 
   notes(): Note[] {
     const { name, definition, state, context } = this;
-    return [
-      ...excuseNotes(name, definition.excused?.(state), context),
-      ...declaredNotes(name, definition, state, context),
+    const observations: Observation[] = [
+      { kind: 'invariant-ended', excuse: definition.excused?.(state) },
+      ...(definition.notes?.(state) ?? []).map(observationOfInvariantNote),
     ];
+    const subject = { title: name, at: context.scenario.at };
+    return observations.flatMap((observation) => context.judge.notesOn(observation, subject));
   }
 
   private fail(about: TraceRecord, why: Text, hint: Text | undefined): void {
@@ -105,24 +107,4 @@ function idleNotes(
   return monitors
     .filter(({ isIdle, plugin }) => isIdle && startedPlugins.has(plugin))
     .map(({ name }) => idleNote(name, 'none of its events occurred'));
-}
-
-function excuseNotes(name: string, why: Text | undefined, { scenario }: RunContext): Note[] {
-  const code = 'check/loss-excused';
-  if (why === undefined || scenario.silencedNotes?.includes(code)) return [];
-  return [{ ...createNote(name, code, { why }, scenario.at), isMinor: true }];
-}
-
-function declaredNotes(
-  subject: string,
-  definition: InvariantDefinition,
-  state: unknown,
-  { scenario }: RunContext,
-): Note[] {
-  return (definition.notes?.(state) ?? [])
-    .filter(({ code }) => !scenario.silencedNotes?.includes(code))
-    .map(({ code, why, hint }) => {
-      const rule: StrictRule = `${code}:invariant`;
-      return { subject, code, rule, message: why, hint, at: scenario.at };
-    });
 }

@@ -1,5 +1,5 @@
 /**
- * Notes the background jobs that outlive a run. A replay waits for them instead, and fails at their first disruption.
+ * Observes the background jobs that outlive a run. A replay waits for them instead, and fails at their first disruption.
  *
  * A disruption means that a host shuts down, a daemon is signalled, a disruptive command is refused as not modelled, or
  * a check that held stops holding. For example, `(sleep 600; reboot) &` causes its disruption after a short scenario
@@ -9,19 +9,19 @@
 import { msg, type Text } from '../../base/errors/message.ts';
 import { formatDuration } from '../../plugin/values/duration.ts';
 import type { Step } from '../../scenario/model.ts';
+import { GOALS_PATH } from '../../scenario/step-path.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import { hostOfLane } from '../../simulator/kernel/host-lanes.ts';
 import { SHUTDOWN_ASKED } from '../actions/shutdowns.ts';
+import type { RunObserver } from '../observer.ts';
 import { isStepError, StepFailure, type StepScope } from '../outcome.ts';
 import type { StepContext } from '../steps/step-context.ts';
 import type { BackgroundJobs } from '../view/background-jobs.ts';
 import { ifSelected } from '../view/selection.ts';
 import { SIGNAL_STATUSES } from './action-log.ts';
-import { GOALS_PATH } from './final-checks.ts';
 import { Monitor } from './monitor.ts';
 import { isAction } from './step-order.ts';
 
-export const JOB_RUNNING = 'check/job-running';
 /** A replay waits at most this long for a sleeping job. */
 export const LONGEST_JOB_SLEEP_US = 2 * 3_600 * 1_000_000;
 /** A job that keeps working for this long without a disruption, such as a polling loop, counts as harmless. */
@@ -36,7 +36,7 @@ interface PassedCheck {
   readonly scope: StepScope;
 }
 
-export class JobDisruptions {
+export class JobDisruptions implements RunObserver {
   /** The checks since the last action. The commands of `eventually` are checks too. */
   private lastChecks: PassedCheck[] = [];
 
@@ -45,21 +45,26 @@ export class JobDisruptions {
     private readonly jobs: BackgroundJobs,
   ) {}
 
-  stepPassed(step: Step, scope: StepScope): void {
+  onStepPass(step: Step, scope: StepScope): void {
     if (step.verb === 'run' && scope.path === GOALS_PATH) this.lastChecks.push({ step, scope });
     else if (isAction(step)) this.lastChecks = [];
     else if (step.verb === 'expect' && !step.screen) this.lastChecks.push({ step, scope });
   }
 
-  noteRunningJobs(): void {
-    const { notes, view } = this.context;
-    for (const { lane, at } of this.jobs.pending) {
-      const noted = { title: 'background job', at };
-      notes.add(JOB_RUNNING, { host: view.hostOf(lane) }, noted, [], { isMinor: true });
-    }
+  afterFinalChecks(): Promise<void> | undefined {
+    const { scenario, mode, knownFailure, view, observe } = this.context;
+    if (scenario.awaitsJobs) return this.awaitJobs();
+    if (!mode.endsWithTimeline || (scenario.fails && !knownFailure)) return undefined;
+
+    for (const { lane, at } of this.jobs.pending)
+      observe(
+        { kind: 'job-outlived-run', host: view.hostOf(lane) },
+        { title: 'background job', at },
+      );
+    return undefined;
   }
 
-  async awaitJobs(): Promise<void> {
+  private async awaitJobs(): Promise<void> {
     const { context } = this;
     const { always, never } = context.scenario;
     this.failOnDisruption();

@@ -1,20 +1,28 @@
-/**
- * Notes a saved finding that passes without one of its faults, or without a `wait` that times a fault. These steps are
- * optional, so that the scenario can pass once its bug is fixed.
- */
+/** Observes whether the faults of a saved finding, and the waits that time them, have had their effect. */
 
-import type { Step } from '../../scenario/model.ts';
+import type { RunObserver } from '../observer.ts';
 import type { StepContext } from '../steps/step-context.ts';
 
-/** Notes only the first such step, since the later ones depend on it. */
-export function noteMissedStep({ scenario, steps, missedFaults, notes }: StepContext): void {
+export function findingObserver({
+  scenario,
+  steps,
+  missedFaults,
+  observe,
+}: StepContext): RunObserver {
   const { cluster, timeline } = scenario;
-  if (!cluster.finding?.notesMissedSteps) return;
-  const isMissed = (step: Step, at: number) => {
-    if (step.verb === 'fault') return missedFaults.has(step);
-    const timesFault = step.verb === 'wait' && timeline[at + 1]?.verb === 'fault';
-    return timesFault && steps.some(({ path, skipped }) => path === `${at + 1}` && skipped);
+  if (!cluster.finding?.notesMissedSteps) return {};
+
+  return {
+    beforeFinalChecks() {
+      for (const [index, step] of timeline.entries()) {
+        const timesFault = step.verb === 'wait' && timeline[index + 1]?.verb === 'fault';
+        if (step.verb !== 'fault' && !timesFault) continue;
+
+        const isMissed = timesFault
+          ? steps.some(({ path, skipped }) => path === `${index + 1}` && skipped)
+          : missedFaults.has(step);
+        observe({ kind: 'finding-step', hadEffect: !isMissed }, step);
+      }
+    },
   };
-  const missed = timeline.find(isMissed);
-  if (missed) notes.add('check/finding-diverged', {}, missed, [], { isMinor: true });
 }

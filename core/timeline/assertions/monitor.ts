@@ -24,6 +24,7 @@ import { always, never, sometimes, type Throughout } from '../temporal/throughou
 import type { BoundNames } from '../view/names.ts';
 import type { StepView } from '../view/step-view.ts';
 import { CheckRun, evidenceEvents } from './check-run.ts';
+import { observeDoubt, observeMonitored } from './signal-observations.ts';
 import { SignalRecording } from './signal-recording.ts';
 import { isSubjectNamedElsewhere } from './subjects.ts';
 import { type MonitorContext, WheneverMonitor } from './whenever.ts';
@@ -205,25 +206,23 @@ export class Monitor {
     recording.sample();
     if (word === 'sometimes') {
       const seenAt = sometimes(recording.signal);
-      if (seenAt !== undefined) this.context.notes.addDoubt(recording.doubtIn(seenAt, seenAt));
+      if (seenAt !== undefined)
+        observeDoubt(this.context.observe, recording.doubtIn(seenAt, seenAt));
     } else {
       this.failUnlessHeld(entry, JUDGES[word](signalOf(entry)));
-      if (this.context.timeline.endedAt === undefined) this.addNotes(entry);
+      if (this.context.timeline.endedAt === undefined) this.observeEnd(entry);
     }
     recording.close();
   }
 
-  private addNotes({ word, check, recording, absent }: MonitoredCheck): void {
-    const { notes, scenario } = this.context;
-    const noted = { title: `${word}: ${check.title}`, at: check.at };
-    notes.addUnknown(recording, noted, [check]);
-    notes.addDoubt(recording.doubtIn());
-    const isVacuous = absent !== undefined && !isSubjectNamedElsewhere(check, scenario);
-    // The name of an event cannot be misspelt, and that none happened is the point of forbidding it.
-    const isMinor = leaves([check]).every(({ expectation }) => expectation === 'event');
-    notes.addIfVacuous(isVacuous, 'check/nothing-to-check', { why: absent ?? '' }, noted, [check], {
-      isMinor,
-    });
+  private observeEnd({ word, check, recording, absent }: MonitoredCheck): void {
+    const { observe, scenario } = this.context;
+    const subject = { title: `${word}: ${check.title}`, at: check.at };
+    observeMonitored(observe, recording, subject, [check]);
+
+    const isNamedElsewhere = absent !== undefined && isSubjectNamedElsewhere(check, scenario);
+    const readsOnlyEvents = leaves([check]).every(({ expectation }) => expectation === 'event');
+    observe({ kind: 'monitor-ended', absent, isNamedElsewhere, readsOnlyEvents }, subject, [check]);
   }
 
   private failUnlessHeld(

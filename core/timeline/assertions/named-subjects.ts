@@ -7,12 +7,15 @@ import { getOrCreate } from '../../base/util/maps.ts';
 import type { NamedSubject } from '../../plugin/declarations/define.ts';
 import { isPluginSpan } from '../../scenario/plugin-span.ts';
 import type { Leaf } from '../../scenario/step-parts.ts';
+import type { Observe, RunObserver } from '../observer.ts';
 
 type FindSubject = () => NamedSubject | undefined;
 
-export class NamedSubjects {
+export class NamedSubjects implements RunObserver {
   /** A check in a loop can have another subject in each round. */
   private readonly finders = new Map<Leaf, Map<string, FindSubject>>();
+
+  constructor(private readonly observe: Observe) {}
 
   /** @param written the subject, with its placeholders filled in */
   add(check: Leaf, written: string, find: FindSubject): void {
@@ -20,11 +23,14 @@ export class NamedSubjects {
     getOrCreate(this.finders, check, () => new Map()).set(written, find);
   }
 
-  *all(): Iterable<{ readonly check: Leaf; readonly subject: NamedSubject }> {
+  afterFinalChecks(): void {
     for (const [check, finders] of this.finders) {
       for (const find of finders.values()) {
         const subject = find();
-        if (subject) yield { check, subject };
+        if (!subject) continue;
+
+        const { kind: noun, name, known } = subject;
+        this.observe({ kind: 'named-subject', noun, name, known }, check, [check]);
       }
     }
   }

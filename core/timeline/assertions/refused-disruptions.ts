@@ -1,4 +1,4 @@
-/** Notes a disruptive command of the timeline that was refused, whatever became of its exit code. */
+/** Observes a disruptive command of the timeline that was refused, whatever became of its exit code. */
 
 import {
   type CommandDisruption,
@@ -6,24 +6,26 @@ import {
   faultsInstead,
   possibleDisruptionOf,
 } from '../../plugin/disruptive-commands.ts';
-import { acceptsRefusal, HARM_REFUSED } from '../../scenario/disruptive-steps.ts';
+import { acceptsRefusal } from '../../scenario/disruptive-steps.ts';
 import type { Step } from '../../scenario/model.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { RecordOf } from '../../simulator/kernel/trace.ts';
 import { SUPERVISOR_TERMINAL } from '../actions/supervisor.ts';
+import type { Observe, RunObserver } from '../observer.ts';
+import type { StepScope } from '../outcome.ts';
 import type { TimelineHost } from '../timeline.ts';
-import type { NoteLog } from './notes.ts';
+import { TYPING_VERBS } from './step-order.ts';
 
 /** The step during which a process or its ancestor started, or `daemon` if a daemon started it. */
 type Origin = Step | 'daemon';
 
-/** A refusal whose note waits for the host's next program, which may do the same thing instead. */
+/** A refusal that is observed only after the host's next program has started, which may do the same thing. */
 interface PendingRefusal {
   readonly fallbacks: readonly string[];
-  addNote(): void;
+  observe(hasFallback: boolean): void;
 }
 
-export class RefusedDisruptions {
+export class RefusedDisruptions implements RunObserver {
   /** By lane and pid. */
   private readonly origins = new Map<string, Origin>();
   /** By lane and pid. */
@@ -31,13 +33,14 @@ export class RefusedDisruptions {
   /** The steps of the timeline that have typed something, oldest first. */
   private readonly typingSteps: {
     readonly step: Step;
+    readonly path: string;
     readonly text: string;
     isRunning: boolean;
   }[] = [];
   /** By lane. */
   private readonly pending = new Map<number, PendingRefusal>();
 
-  constructor(timeline: TimelineHost, notes: NoteLog) {
+  constructor(timeline: TimelineHost, observe: Observe) {
     timeline.on(EVENT_KIND.started, (record) => this.recordOrigin(record));
     timeline.on(EVENT_KIND.started, ({ lane, pid, data }) => {
       const disruption = possibleDisruptionOf(data.program, data.argv.slice(1));
@@ -55,42 +58,49 @@ export class RefusedDisruptions {
       const disruption = DISRUPTIVE_COMMANDS.find(({ names }) => names.includes(command));
       if (!disruption) return;
 
-      // Unless the refusal itself names the disruption, it is only inferred from the program's arguments.
-      const rule = data.harm ? HARM_REFUSED : 'check/harm-refused:uncertain';
       const origin = this.origins.get(processKey(lane, pid));
       const step = this.stepBehind(command, String(data.terminal), origin);
-      if (!step || acceptsRefusal(step)) return;
+      if (!step) return;
 
-      const addNote = () =>
-        notes.add(rule, { command, instead: faultsInstead(disruption) }, step, []);
-      const { fallbacks } = disruption;
+      const isExpected = acceptsRefusal(step);
+      const refusal = {
+        command,
+        instead: faultsInstead(disruption),
+        isCertain: Boolean(data.harm),
+        isExpected,
+      };
+      const observeRefusal = (hasFallback: boolean) =>
+        observe({ kind: 'disruption-refused', ...refusal, hasFallback }, step);
+      if (isExpected) return observeRefusal(false);
+
       this.settle(lane);
-
+      const { fallbacks } = disruption;
       if (fallbacks && this.typingSteps.some(({ isRunning }) => isRunning))
-        this.pending.set(lane, { fallbacks, addNote });
-      else addNote();
+        this.pending.set(lane, { fallbacks, observe: observeRefusal });
+      else observeRefusal(false);
     });
   }
 
-  /** Returns a function to call when the step has ended. */
-  begins(step: Step): () => void {
+  onStepBegin(step: Step, { path, setup }: StepScope): void {
+    if (setup || !TYPING_VERBS.includes(step.verb)) return;
+
     const text = 'text' in step ? step.text : step.title;
-    const entry = { step, text, isRunning: true };
-    this.typingSteps.push(entry);
-    return () => {
-      entry.isRunning = false;
-      for (const lane of this.pending.keys()) this.settle(lane);
-    };
+    this.typingSteps.push({ step, path, text, isRunning: true });
   }
 
-  /**
-   * Decides a host's pending refusal: adds its note, unless the next program is a fallback, as `dd` is in
-   * `fallocate … || dd …`. Without `nextProgram`, the note is always added.
-   */
+  onStepEnd({ path }: StepScope): void {
+    const ended = this.typingSteps.findLast((typing) => typing.isRunning && typing.path === path);
+    if (!ended) return;
+
+    ended.isRunning = false;
+    for (const lane of this.pending.keys()) this.settle(lane);
+  }
+
+  /** Observes a host's pending refusal. In `fallocate … || dd …`, the next program is a fallback. */
   private settle(lane: number, nextProgram = ''): void {
     const refusal = this.pending.get(lane);
     this.pending.delete(lane);
-    if (refusal && !refusal.fallbacks.includes(nextProgram)) refusal.addNote();
+    refusal?.observe(refusal.fallbacks.includes(nextProgram));
   }
 
   private recordOrigin({ lane, pid, data }: RecordOf<'process/started'>): void {

@@ -2,13 +2,11 @@
 
 import type { Truth } from '../../base/util/truth.ts';
 import type { Verdict } from '../../plugin/matchers/world.ts';
-import { failingLevel } from '../../scenario/strict-levels.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { Sample, TruthSignal } from '../temporal/signal.ts';
 import { type Window, type WindowDecision, within } from '../temporal/within.ts';
 import type { TimelineHost } from '../timeline.ts';
-import type { CheckRun } from './check-run.ts';
-import type { CheckDoubt } from './notes.ts';
+import type { CheckDoubt, CheckRun } from './check-run.ts';
 
 const TICK_US = 100_000;
 
@@ -131,7 +129,7 @@ export class SignalRecording {
     const doubts = this.samples.flatMap(({ time, doubt }, at) =>
       doubt && at >= startIndex && time <= to ? doubt : [],
     );
-    return doubts.sort((a, b) => failingLevel(a) - failingLevel(b))[0];
+    return doubts.sort((a, b) => a.level - b.level)[0];
   }
 
   /** Takes no more samples. */
@@ -150,10 +148,7 @@ export class SignalRecording {
   private store(truth: Truth): void {
     const { doubt } = this.run;
     const last = this.samples.at(-1);
-    const isSameDoubt =
-      last?.doubt?.check === doubt?.check &&
-      last?.doubt?.code === doubt?.code &&
-      last?.doubt?.rule === doubt?.rule;
+    const isSameDoubt = last?.doubt?.check === doubt?.check && last?.doubt?.rule === doubt?.rule;
     if (last?.truth === truth && isSameDoubt) return;
 
     const backdatedTo = last ? undefined : this.options.from;

@@ -1,4 +1,4 @@
-/** Notes an `each Role` that skipped a host because its daemon was dead. Checks and loops include such hosts. */
+/** Observes which hosts an `each Role` has skipped because their daemons were dead. */
 
 import {
   describeSelector,
@@ -6,38 +6,40 @@ import {
   roleSelectorsIn,
   type Selector,
 } from '../../plugin/matchers/selector.ts';
+import type { Subject } from '../../rules/judge.ts';
+import type { Observe } from '../observer.ts';
 import type { StepScope } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
 import type { StepView } from '../view/step-view.ts';
-import type { Noted, NoteLog } from './notes.ts';
 
 interface StepOnHosts {
   readonly context: RunContext;
-  readonly step: Noted & { readonly host: Selector };
+  readonly step: Subject & { readonly host: Selector };
   readonly scope: StepScope;
 }
 
-/** Resolves the `host` of a step, and notes the members that it skips. @throws SelectionError */
+/** Resolves the `host` of a step, and observes the members that it skips. @throws SelectionError */
 export function selectHosts({ context, step, scope }: StepOnHosts): readonly string[] {
   const world = context.stepView(scope, context.randomLabels.of(step, scope.path));
   const hosts = world.hosts(step.host);
-  if (!scope.setup) noteSkippedMembers(context.notes, world, step);
+  if (!scope.setup) observeSelections(context.observe, world, step);
   return hosts;
 }
 
 /** Examines the selectors that `world` has just resolved to hosts. */
-export function noteSkippedMembers(notes: NoteLog, world: StepView, noted: Noted): void {
+export function observeSelections(observe: Observe, world: StepView, subject: Subject): void {
   const selected = new Set([...world.selectedHosts.values()].flat());
   for (const selector of roleSelectorsIn([...world.selectedHosts.keys()]).filter(mayIncludeDead)) {
-    const skipped = world.membersOf(selector).filter((host) => !selected.has(host));
-    if (skipped.length === 0) continue;
-    const facts = {
-      selector: describeSelector(selector),
-      role: selector.role,
-      hosts: skipped.join(', '),
-      members: describeSelector({ ...selector, includesDead: true }),
-      running: describeSelector({ ...selector, includesDead: false }),
-    };
-    notes.add('check/skipped-member', facts, noted, []);
+    observe(
+      {
+        kind: 'role-selection',
+        selector: describeSelector(selector),
+        role: selector.role,
+        skipped: world.membersOf(selector).filter((host) => !selected.has(host)),
+        members: describeSelector({ ...selector, includesDead: true }),
+        running: describeSelector({ ...selector, includesDead: false }),
+      },
+      subject,
+    );
   }
 }

@@ -144,3 +144,6 @@ function untilAction(steps: readonly Step[], from: number): Step[] {
   while (steps[end] && !isAction(steps[end]!)) end++;
   return steps.slice(from, end);
 }
+
+/** The verbs that type into a terminal. */
+export const TYPING_VERBS: readonly Step['verb'][] = ['run', 'type', 'transcript'];

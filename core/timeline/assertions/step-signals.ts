@@ -9,10 +9,10 @@
 import { memoize } from '../../base/util/maps.ts';
 import type { Truth } from '../../base/util/truth.ts';
 import type { Verdict } from '../../plugin/matchers/world.ts';
-import type { Step } from '../../scenario/model.ts';
-import { allSteps } from '../../scenario/model.ts';
+import { allSteps, type Step } from '../../scenario/model.ts';
 import { SECOND } from '../../simulator/kernel/time.ts';
 import { PATIENCE_US } from '../actions/commands.ts';
+import type { RunObserver } from '../observer.ts';
 import { isStepError, type StepScope } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
 import { type Window, type WindowDecision, windowFrom } from '../temporal/within.ts';
@@ -31,7 +31,7 @@ export interface StepSignal {
   readonly decided: Promise<{ readonly window: Window; readonly decision: WindowDecision }>;
 }
 
-export class StepSignals {
+export class StepSignals implements RunObserver {
   /** The signals of steps that have not begun. `key` has the values of the names with which each was opened. */
   private readonly openedAhead = new Map<
     Step,
@@ -41,6 +41,10 @@ export class StepSignals {
   private readonly stepsWithSince = new WeakMap<readonly Step[], readonly CheckingStep[]>();
 
   constructor(private readonly context: RunContext) {}
+
+  onStepPass(_step: Step, scope: StepScope): void {
+    this.openAhead(scope);
+  }
 
   /** Opens the signals of later steps whose `since` has come. A step that begins at this instant opens its own. */
   openAhead(scope: StepScope): void {

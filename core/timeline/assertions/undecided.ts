@@ -1,12 +1,12 @@
 /** Finds a check that has no verdict yet, for a run that is stopped from outside. */
 
+import type { Subject } from '../../rules/judge.ts';
 import { allSteps, type ScenarioModel, type Step } from '../../scenario/model.ts';
 import { monitoredChecks } from '../../scenario/monitors.ts';
 import type { StepContext } from '../steps/step-context.ts';
 import type { Monitor } from './monitor.ts';
-import type { Noted } from './notes.ts';
 
-export interface UndecidedCheck extends Noted {
+export interface UndecidedCheck extends Subject {
   /** The path of the step, if it is running. */
   readonly path?: string;
 }
@@ -49,7 +49,7 @@ export function findUndecidedCheck(
 }
 
 /** A workload and `fails` are decided only when the run ends. */
-function claimAboutWholeRun({ workloads, fails }: ScenarioModel): Noted | undefined {
+function claimAboutWholeRun({ workloads, fails }: ScenarioModel): Subject | undefined {
   const [workload] = workloads;
   if (workload) return { title: `workload: ${workload.name}`, at: workload.at };
   return fails && { title: `fails: ${fails.by}`, at: fails.at };
@@ -69,7 +69,7 @@ function undecidedMonitoredChecks(
   context: StepContext,
   running: readonly Step[],
   waiting: readonly Step[],
-): Noted[] {
+): Subject[] {
   const unfinished = [...running, ...waiting];
   if (areMonitorsStarting(context) || !unfinished.every(isPassive))
     return [...monitoredChecks(context.scenario), ...checksOfGroups(unfinished)];
@@ -89,7 +89,7 @@ function openMonitors({ monitors, stepTracker }: StepContext): Monitor[] {
   return monitors.filter(({ group }) => group === undefined || stepTracker.running.has(group));
 }
 
-function checksOfGroups(steps: readonly Step[]): Noted[] {
+function checksOfGroups(steps: readonly Step[]): Subject[] {
   return steps.filter((step) => step.verb === 'steps').flatMap(monitoredChecks);
 }
 
@@ -99,7 +99,7 @@ function isPassive(step: Step): boolean {
 }
 
 /** The checks of `sometimes` that have not held yet. */
-export function unseenChecks({ monitors }: StepContext): Noted[] {
+export function unseenChecks({ monitors }: StepContext): Subject[] {
   return monitors
     .flatMap(({ sightings }) => sightings)
     .filter(({ seenMs }) => seenMs === undefined)

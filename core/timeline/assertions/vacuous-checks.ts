@@ -6,10 +6,11 @@
  * of the released strict levels 1 and 2 must not change.
  */
 
+import type { PrecedingAction } from '../../rules/vacuous/held-check.ts';
 import { findFixStep } from '../../scenario/exercise.ts';
 import { allSteps, type Step } from '../../scenario/model.ts';
 import type { Check } from '../../scenario/step-parts.ts';
-import type { StrictRule } from '../../scenario/strict-levels.ts';
+import type { RunObserver } from '../observer.ts';
 import type { StepScope } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
 import { isTrueUntil } from '../temporal/throughout.ts';
@@ -24,16 +25,6 @@ import { isAction } from './step-order.ts';
 /** The most steps whose checks are recorded after one action, since each recording costs time at every event. */
 const MAX_MONITORED = 20;
 
-interface Severity {
-  readonly rule: StrictRule;
-  readonly isMinor?: boolean;
-}
-
-const HELD: Severity = { rule: 'check/held-before-fault' };
-const INFORMS: Severity = { ...HELD, isMinor: true };
-/** For a check whose fault is in another list of steps, such as a group. This rule has its own strict level. */
-const HELD_ACROSS_LISTS: Severity = { rule: 'check/held-before-fault:across-lists' };
-
 /** A step, or a rule of `whenever`. */
 type Owner = object;
 
@@ -45,7 +36,7 @@ interface EarlyRecording {
   readonly names: string;
 }
 
-export class VacuousChecks {
+export class VacuousChecks implements RunObserver {
   /** `immediateChecks` before the run, as if every round of every loop ran. Strict level 1 fails only these. */
   private readonly writtenImmediateChecks: readonly Step[];
   private readonly faultHandles: ReadonlySet<string | undefined>;
@@ -74,7 +65,9 @@ export class VacuousChecks {
       : [];
   }
 
-  begins(step: Step, { names }: StepScope): void {
+  onStepBegin(step: Step, { names }: StepScope): void {
+    if (!this.context.mode.findsVacuousChecks) return;
+
     const { timeline, exercise } = this.context.scenario;
     const isFixStep = exercise && step === timeline[findFixStep(timeline.map(({ as }) => as))];
     if (isFixStep) this.monitorGoals(names);
@@ -96,7 +89,7 @@ export class VacuousChecks {
     for (const [rule, monitored] of this.rules) this.monitor(rule, monitored);
   }
 
-  ends(step: Step): void {
+  onStepPass(step: Step): void {
     if (step.as !== undefined) {
       this.actionAtOf.set(step.as, this.actions.beganUs);
       if ('steps' in step && this.actions.isLastActionFault) this.afterFault.add(step.as);
@@ -131,33 +124,24 @@ export class VacuousChecks {
     return hasSameSubjects && isTrueUntil(earlier.recording.signal, time);
   }
 
-  /**
-   * Rates a vacuous check with `within`. If all that it claims is a recovery from a fault, it has passed before the
-   * fault took effect. After a command, or with `for`, `within` merely allows time that may not be needed.
-   *
-   * The check is about the step that its `since` names, or else about the last step before it in its list that is not
-   * passive. If that is a fault, the note has its usual severity. If the check follows a fault only across the edge of
-   * a group, it gets `HELD_ACROSS_LISTS`. Otherwise it only informs.
-   */
-  severityOfHeld(step: Step<'expect'>, { position }: StepScope): Severity {
-    if (step.throughout !== undefined) return INFORMS;
+  /** What a check with `within` is about: the step that its `since` names, or else the last one that is not passive. */
+  actionBefore(step: Step<'expect'>, { position }: StepScope): PrecedingAction {
     const since = step.within?.since;
     if (since !== undefined) {
-      if (this.faultHandles.has(since)) return HELD;
-      return this.afterFault.has(since) ? HELD_ACROSS_LISTS : INFORMS;
+      if (this.faultHandles.has(since)) return 'fault';
+      return this.afterFault.has(since) ? 'fault-across-lists' : 'other';
     }
+
     const before = position?.steps.slice(0, position.index) ?? [];
     const previous = before.findLast((earlier) => !isPassive(earlier));
-    if (previous?.verb === 'fault') return HELD;
+    if (previous?.verb === 'fault') return 'fault';
     // If a command precedes the step in the same list, the check is about that command, and not about a parallel fault.
-    if (previous && this.actions.order.has(previous)) return INFORMS;
-    return this.afterFault.has(step) ? HELD_ACROSS_LISTS : INFORMS;
+    if (previous && this.actions.order.has(previous)) return 'other';
+    return this.afterFault.has(step) ? 'fault-across-lists' : 'other';
   }
 
-  ruleOfImmediate(step: Step): StrictRule {
-    return this.writtenImmediateChecks.includes(step)
-      ? 'check/too-soon'
-      : 'check/too-soon:across-lists';
+  isImmediateAcrossLists(step: Step): boolean {
+    return !this.writtenImmediateChecks.includes(step);
   }
 
   private waitingAfter(action: Step): Step<'expect'>[] {
@@ -180,17 +164,14 @@ export class VacuousChecks {
       this.earlyRecordings.set(owner, { recording, names, openedAt: this.context.timeline.now });
   }
 
-  /**
-   * Notes the goals of an exercise that hold before the student's fix, since an empty submission would earn their
-   * points.
-   */
+  /** Observes whether the goals of an exercise hold before the student's fix. */
   private monitorGoals(names: BoundNames): void {
     for (const { points, steps } of this.context.scenario.eventually) {
       const checks = steps.flatMap(checksOf);
       const hasOnlyChecks = steps.every((step) => checksOf(step).length > 0);
       if (points === 0 || !hasOnlyChecks || !boundValuesKey(this.context, checks, names)) continue;
       recordQuietly(this.context, { checks, names, isFromNow: false }, (holds) => {
-        if (holds) this.context.notes.add('check/goal-already-met', {}, steps[0]!, checks);
+        this.context.observe({ kind: 'goal-before-fix', holds }, steps[0]!, checks);
         return true;
       });
     }

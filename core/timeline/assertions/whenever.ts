@@ -18,6 +18,7 @@ import type { BoundNames } from '../view/names.ts';
 import type { StepView } from '../view/step-view.ts';
 import { CheckRun, evidenceEvents } from './check-run.ts';
 import { describeMiss } from './missed-window.ts';
+import { observeDoubt, observeMonitored } from './signal-observations.ts';
 import { SignalRecording } from './signal-recording.ts';
 import type { VacuousChecks } from './vacuous-checks.ts';
 
@@ -73,12 +74,11 @@ export class WheneverMonitor {
   /** Stops watching the condition, and waits for the answers that are still due. */
   async close(): Promise<void> {
     const { condition, rule, answers } = this;
-    const { notes } = this.context;
+    const { observe } = this.context;
     condition.sample();
     condition.close();
-    notes.addIfVacuous(answers.length === 0, 'check/never-triggered', {}, rule, rule.when);
-    notes.addUnknown(condition, rule, rule.when);
-    notes.addDoubt(condition.doubtIn());
+    observe({ kind: 'whenever-ended', windowCount: answers.length }, rule, rule.when);
+    observeMonitored(observe, condition, rule, rule.when);
     await this.answered();
     this.context.vacuousChecks.forget(this);
   }
@@ -130,7 +130,7 @@ export class WheneverMonitor {
 
     if (decision.kind === 'held') {
       context.hooks.onChecksPassed?.(rule.answer, world, time);
-      this.noteWeakAnswer(recording, time, decision.at);
+      this.observeAnswer(recording, time, decision.at);
       return recording.close();
     }
 
@@ -150,25 +150,20 @@ export class WheneverMonitor {
     });
   }
 
-  /** Notes an answer that held, but is doubtful or may be older than its condition. */
-  private noteWeakAnswer(recording: SignalRecording, openedUs: number, heldUs: number): void {
+  private observeAnswer(recording: SignalRecording, openedUs: number, heldUs: number): void {
     const { rule } = this;
-    const { notes, vacuousChecks, timeline } = this.context;
+    const { observe, vacuousChecks, timeline } = this.context;
     const { run } = recording;
     const heldAtOnce = heldUs === openedUs;
 
     const doubt = recording.doubtIn(heldUs, heldUs);
-    const isVacuous = heldAtOnce && vacuousChecks.wasTrueThroughout(this, run, timeline.now);
+    observeDoubt(observe, doubt);
 
-    // The rule has fired and its claim is true, so the note only informs.
-    const isMinor = true;
-    if (doubt) notes.addDoubt(doubt);
-    else
-      notes.addIfVacuous(isVacuous, 'check/held-before-fault', {}, rule, rule.answer, {
-        isMinor,
-      });
-    // A new line may still follow within the window, so this note only informs too.
-    if (heldAtOnce && run.restsOnLogLine)
-      notes.add('check/old-line', {}, rule, rule.answer, { isMinor });
+    const answer = {
+      wasAlwaysTrue: heldAtOnce && vacuousChecks.wasTrueThroughout(this, run, timeline.now),
+      isInDoubt: doubt !== undefined,
+      restsOnOldLine: heldAtOnce && run.restsOnLogLine,
+    };
+    observe({ kind: 'answer-held', ...answer }, rule, rule.answer);
   }
 }

@@ -3,10 +3,9 @@
 import { messageAt, msg, type Text } from '../../base/errors/message.ts';
 import { isPluginSpan } from '../../scenario/plugin-span.ts';
 import type { Check } from '../../scenario/step-parts.ts';
-import { failingLevel } from '../../scenario/strict-levels.ts';
-import { formatPlainSeconds } from '../../simulator/kernel/time.ts';
 import { evidenceEvents } from '../assertions/check-run.ts';
 import { describeMiss, type Miss } from '../assertions/missed-window.ts';
+import { observeDoubt } from '../assertions/signal-observations.ts';
 import type { SignalRecording } from '../assertions/signal-recording.ts';
 import type { StepSignal } from '../assertions/step-signals.ts';
 import { type Lapse, type PassedChecks, StepFailure, type StepOutcome } from '../outcome.ts';
@@ -30,7 +29,7 @@ export async function runExpect(running: RunningStep<'expect'>): Promise<StepOut
     const holds = () => (recording.truth === true ? true : undefined);
     if (decision.at < beganAt && context.timeline.now < window.deadline)
       await context.timeline.until(holds, window.deadline);
-    if (!scope.setup) addNotes(running, recording, decision, window);
+    if (!scope.setup) observePass(running, recording, decision, window);
     if (!isPluginSpan(step.at))
       context.hooks.onChecksPassed?.(step.checks, recording.run.world, sinceTime(running));
 
@@ -85,60 +84,41 @@ function wasAlwaysTrue(
   );
 }
 
-function addNotes(
+function observePass(
   running: RunningStep<'expect'>,
   recording: SignalRecording,
   held: Held,
   window: Window,
 ): void {
   const {
-    context: { notes },
+    context: { observe, vacuousChecks },
     step,
+    scope,
   } = running;
-
-  const { at, unknownUs } = held;
-  const doubt = recording.doubtIn(at, at + window.lasts);
-  notes.addDoubt(doubt);
-  // One note is enough, provided that it fails every strict level.
-  if (!doubt || failingLevel(doubt) > 1) noteIfVacuous(running, recording, held, window);
-  if (unknownUs === 0) return;
-
-  // The note only informs if the check was unknown for less than half of the lower bound of `within`.
-  const isMinor = 2 * unknownUs < step.within!.min;
-  notes.add('check/unknown', { time: formatPlainSeconds(unknownUs) }, step, step.checks, {
-    isMinor,
-  });
-}
-
-/**
- * Notes a vacuous pass, in the first case that applies:
- *
- * - `held-only-at-first`: the checks held when the window opened, but no longer do.
- * - `held-before-fault`: the step has `within`, but its checks were true all along.
- * - `too-soon`: the step follows the last fault without waiting, and its checks were true all along.
- *
- * `addIfVacuous` is also called for a pass that is not vacuous, since that withdraws the note.
- */
-function noteIfVacuous(
-  running: RunningStep<'expect'>,
-  recording: SignalRecording,
-  held: Held,
-  window: Window,
-): void {
-  const { context, step, scope } = running;
-  const { notes, vacuousChecks } = context;
   const { checks, within } = step;
-  const isVacuous = wasAlwaysTrue(running, recording, held, window);
-  const heldOnlyAtFirst =
-    held.at === window.start && window.lasts === 0 && recording.truth !== true;
-  if (heldOnlyAtFirst && !isVacuous) notes.add('check/held-only-at-first', {}, step, checks);
-  else if (within) {
-    const severity = vacuousChecks.severityOfHeld(step, scope);
-    notes.addIfVacuous(isVacuous, severity.rule, {}, step, checks, severity);
-  } else if (vacuousChecks.immediateChecks.includes(step)) {
-    // The checks straight after the last fault are judged together: if one has reacted to it, none came too soon.
-    for (const noted of isVacuous ? [step] : vacuousChecks.immediateChecks)
-      notes.addIfVacuous(isVacuous, vacuousChecks.ruleOfImmediate(noted), {}, noted, checks);
+  const { at, unknownUs } = held;
+
+  const doubt = recording.doubtIn(at, at + window.lasts);
+  observeDoubt(observe, doubt);
+
+  const check = {
+    wasAlwaysTrue: wasAlwaysTrue(running, recording, held, window),
+    heldOnlyAtFirst: at === window.start && window.lasts === 0 && recording.truth !== true,
+    doubt: doubt?.observation,
+  };
+  const wait = within && {
+    hasFor: step.throughout !== undefined,
+    after: vacuousChecks.actionBefore(step, scope),
+  };
+  observe({ kind: 'check-held', ...check, wait }, step, checks);
+
+  if (within) return observe({ kind: 'window-gaps', unknownUs, minUs: within.min }, step, checks);
+
+  const lastChecks = vacuousChecks.immediateChecks;
+  if (!lastChecks.includes(step)) return;
+  for (const last of check.wasAlwaysTrue ? [step] : lastChecks) {
+    const isAcrossLists = vacuousChecks.isImmediateAcrossLists(last);
+    observe({ kind: 'last-check-held', ...check, isAcrossLists }, last, checks);
   }
 }
 

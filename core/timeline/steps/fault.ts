@@ -22,15 +22,15 @@ import { encodeEventFilter } from '../actions/event-filter.ts';
 import { FaultInjector } from '../actions/fault-injector.ts';
 import { REBOOT_US } from '../actions/shutdowns.ts';
 import type { HungStart } from '../actions/supervisor.ts';
-import { noteIfUntriggered } from '../assertions/final-checks.ts';
-import { noteSkippedMembers } from '../assertions/skipped-members.ts';
+import { observeTriggerEnd } from '../assertions/final-checks.ts';
+import { observeSelections } from '../assertions/skipped-members.ts';
 import { StepFailure, type StepOutcome } from '../outcome.ts';
 import { affectedHosts } from '../view/affected-hosts.ts';
 import type { ActiveFault } from '../view/fault-state.ts';
 import { HIDDEN_PREFIX, type StepHandle } from '../view/names.ts';
 import { SelectionError } from '../view/selection.ts';
 import { failOnHungStart } from './hanging.ts';
-import { checkMissedEffects, noteUnseenWrites } from './missed-effects.ts';
+import { checkMissedEffects, observeWriteTrigger } from './missed-effects.ts';
 import type { RunningStep, StepContext } from './step-context.ts';
 
 export async function runFault(running: RunningStep<'fault'>): Promise<StepOutcome> {
@@ -71,7 +71,7 @@ async function inject(running: RunningStep<'fault'>, id: string): Promise<readon
     throw new StepFailure(message, { kind: 'fault' });
   }
 
-  noteIgnoredOptions(running, definition.ignoredOptions?.(options));
+  observeIgnoredOptions(running, definition.ignoredOptions?.(options));
   const isLasting = faultLasts(definition);
   const handle: StepHandle = { endedAt: undefined, beganAt: undefined };
   const end = () => definition.end?.(injector, options);
@@ -128,15 +128,12 @@ function storeHandle(
   else if (isLasting) scope.names.setHandle(HIDDEN_PREFIX + id, handle);
 }
 
-function noteIgnoredOptions(
+function observeIgnoredOptions(
   { context, step }: RunningStep<'fault'>,
   ignored: ReturnType<NonNullable<FaultDefinition['ignoredOptions']>> = [],
 ): void {
-  for (const { option, why, isMinor = false } of ignored) {
-    const message = msg`[fault-option-ignored] \`${option}\` has no effect, because ${why}`;
-    const wording = { message, hint: msg`[remove-option] Remove it, or use a separate step.` };
-    context.notes.add('check/misplaced-option:in-step', {}, step, [], { isMinor, wording });
-  }
+  for (const { option, why, isMinor: isHarmless = false } of ignored)
+    context.observe({ kind: 'ignored-fault-option', option, why, isHarmless }, step);
 }
 
 async function shutDown(
@@ -199,7 +196,7 @@ function recordFault(
 ) {
   // Note skipped members only for a fault that targets hosts. One that targets processes cannot hit a dead daemon
   // anyway.
-  if (injector.targetPrograms().length === 0) noteSkippedMembers(context.notes, injector, step);
+  if (injector.targetPrograms().length === 0) observeSelections(context.observe, injector, step);
   context.faultState.record(injector.id, {
     name: step.fault,
     title: faultTitle(step),
@@ -267,7 +264,7 @@ function arm(
 
   const actions = planned.filter(({ host }) => host === triggerHost).map(({ control }) => control);
   const target = targetProcess(actions);
-  noteUnseenWrites(running, triggerHost, target.pid);
+  observeWriteTrigger(running, triggerHost, target.pid);
   registerAsArmed(running, fault, triggerHost);
   recordFault(running, planner, handle);
 
@@ -322,7 +319,7 @@ function onTriggerFired(running: RunningStep<'fault'>, fault: PlannedFault): voi
   const { id, handle, definition, planner, options } = fault;
 
   context.missedFaults.delete(step);
-  noteIfUntriggered(context.notes, step, false);
+  observeTriggerEnd(context.observe, step, { hasFired: true });
 
   // The fault may have been healed while the event was in transit.
   if (handle.endedAt !== undefined) {

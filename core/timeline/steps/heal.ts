@@ -1,7 +1,7 @@
 /** `heal`: ends faults, and starts the daemons that are down. */
 
 import { msg } from '../../base/errors/message.ts';
-import { failOnUntriggeredFault, noteUntriggeredFaults } from '../assertions/final-checks.ts';
+import { failOnUntriggeredFault, observeTriggerEnd } from '../assertions/final-checks.ts';
 import { StepFailure } from '../outcome.ts';
 import type { BoundNames, StepHandle } from '../view/names.ts';
 import { untilEffectVisible } from './fault.ts';
@@ -29,7 +29,10 @@ export async function runHeal({ context, step, scope }: RunningStep<'heal'>): Pr
       });
     const isByPerson = scope.byHand || scope.outside;
     if (!isEverything && !isByPerson) failOnUntriggeredFault(context, faults);
-    if (isEverything && !isByPerson) noteUntriggeredFaults(context);
+    if (isEverything && !isByPerson) {
+      for (const armed of context.armed.values())
+        observeTriggerEnd(context.observe, armed.step, { hasFired: false });
+    }
     for (const fault of faults) fault.heal?.();
   }
 

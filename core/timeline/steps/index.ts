@@ -3,6 +3,7 @@
 import type { Step } from '../../scenario/model.ts';
 import type { StepOutcome } from '../outcome.ts';
 import { runAcceptLoss } from './accept-loss.ts';
+import { bindNames } from './bind.ts';
 import { runConfigure } from './configure.ts';
 import { runExpect } from './expect.ts';
 import { runFault } from './fault.ts';
@@ -29,7 +30,7 @@ const RUNNERS: { readonly [V in Step['verb']]: StepRunner<V> } = {
   fault: runFault,
   heal: runHeal,
   'accept-loss': runAcceptLoss,
-  let: ({ context, step, scope }) => context.bind(step.bindings, scope.names, scope.path),
+  let: ({ context, step, scope }) => bindNames(context, step.bindings, scope.names, scope.path),
   steps: runGroup,
   parallel: runParallel,
 };

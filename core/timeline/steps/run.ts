@@ -6,7 +6,7 @@ import { expandPlaceholders } from '../../plugin/values/placeholders.ts';
 import type { CommandResult } from '../../result/step.ts';
 import { commandResult, type TypedCommand, visibleOutput } from '../actions/commands.ts';
 import { compareResult } from '../assertions/compare-result.ts';
-import { noteGaps } from '../assertions/gap-notes.ts';
+import { observeGaps } from '../assertions/gaps.ts';
 import { selectHosts } from '../assertions/skipped-members.ts';
 import { StepFailure, type StepOutcome } from '../outcome.ts';
 import { untilSettled } from './hanging.ts';
@@ -107,7 +107,7 @@ async function attempt(
   }
 
   results.push(commandResult(command, retryCount));
-  for (const typed of run.attempts) noteGaps(running, typed, step.result);
+  for (const typed of run.attempts) observeGaps(running, typed, step.result);
   return true;
 }
 

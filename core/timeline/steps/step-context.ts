@@ -2,13 +2,13 @@
 
 import type { StepResult } from '../../result/step.ts';
 import type { Step } from '../../scenario/model.ts';
-import type { Binding } from '../../scenario/step-parts.ts';
 import type { Commands } from '../actions/commands.ts';
 import type { FileEdits } from '../actions/edits.ts';
 import type { Shutdowns } from '../actions/shutdowns.ts';
 import type { Supervisor } from '../actions/supervisor.ts';
 import type { ActionLog } from '../assertions/action-log.ts';
 import type { FaultEffectChecker } from '../assertions/effects.ts';
+import type { LocatedFailure } from '../assertions/expected-failure.ts';
 import type { Monitor } from '../assertions/monitor.ts';
 import type { StepSignals } from '../assertions/step-signals.ts';
 import type { VacuousChecks } from '../assertions/vacuous-checks.ts';
@@ -17,7 +17,7 @@ import type { RunContext } from '../run-context.ts';
 import type { StepTracker } from '../step-tracker.ts';
 import type { TimelineHooks } from '../timeline-mode.ts';
 import type { FaultState } from '../view/fault-state.ts';
-import type { BoundNames, StepHandle } from '../view/names.ts';
+import type { StepHandle } from '../view/names.ts';
 import type { ViewSources } from '../view/step-view.ts';
 
 export interface RunningStep<V extends Step['verb'] = Step['verb']> {
@@ -53,10 +53,11 @@ export interface StepContext extends RunContext {
   readonly otherFailures: OtherFailureDraft[];
   readonly viewSources: ViewSources;
   readonly armed: Map<string, ArmedStep>;
+  /** The final check that `fails` names, if it has failed. */
+  readonly knownFailure: LocatedFailure | undefined;
   /** Called when a final check with these names has failed. If `fails` names it, the run goes on. */
   setAsideIfKnown(labels: readonly string[]): boolean;
   nextFaultId(name: string): string;
-  bind(bindings: readonly Binding[], names: BoundNames, path: string): Promise<void>;
   runSteps(steps: readonly Step[], scope: StepScope): Promise<void>;
   runStep(step: Step, scope: StepScope): Promise<StepOutcome>;
   /** Runs a step that gets no result, and whose failure does not fail the run. */

@@ -12,7 +12,7 @@ import {
   missedWindowFailure,
   type ResultMismatch,
 } from '../assertions/compare-result.ts';
-import { noteGaps } from '../assertions/gap-notes.ts';
+import { observeGaps } from '../assertions/gaps.ts';
 import { StepFailure, type StepOutcome } from '../outcome.ts';
 import { sourceOf } from '../random-labels.ts';
 import { samplesWhileRunning } from '../temporal/attempts.ts';
@@ -128,7 +128,7 @@ async function typeAndCompare(
       throw withCommands(error, [result()]);
     }
 
-    for (const attempt of attempts) noteGaps(running, attempt, step.result);
+    for (const attempt of attempts) observeGaps(running, attempt, step.result);
     return finish(running, terminal, command, result(), time ?? command.endedAt);
   }
 }

@@ -11,7 +11,7 @@ import type { CommandResult } from '../../result/step.ts';
 import type { PastedCommand, PastedLine } from '../../scenario/verbs/transcript.ts';
 import { commandResult, type TypedCommand, visibleOutput } from '../actions/commands.ts';
 import { mismatchFailure, noPowerMismatch } from '../assertions/compare-result.ts';
-import { noteGaps } from '../assertions/gap-notes.ts';
+import { observeGaps } from '../assertions/gaps.ts';
 import { StepFailure, type StepOutcome } from '../outcome.ts';
 import { untilSettled } from './hanging.ts';
 import type { RunningStep } from './step-context.ts';
@@ -95,7 +95,7 @@ function checkOutput(
   const captures = matchText(expected.join('\n'), actualOutput, scope.names.text);
   if (captures) {
     const output = { kind: 'text', text: expected.join('\n') } as const;
-    noteGaps(run, command, { output, exit: undefined, at: undefined });
+    observeGaps(run, command, { output, exit: undefined, at: undefined });
     return scope.names.bindCaptures(captures);
   }
 

@@ -2,15 +2,18 @@
 
 import type { Registry } from '../../plugin/loading/registry.ts';
 import { isQuery } from '../../plugin/queries.ts';
+import type { StepResult } from '../../result/step.ts';
 import type { Step } from '../../scenario/model.ts';
 import { ENVIRONMENT_CHANGED, EVENT_KIND } from '../../simulator/host/kinds.ts';
 import { changesCluster } from '../assertions/step-order.ts';
+import type { RunObserver } from '../observer.ts';
+import type { StepScope } from '../outcome.ts';
 import type { TimelineHost } from '../timeline.ts';
 import type { BackgroundJobs } from './background-jobs.ts';
 
 const COMMAND_VERBS: readonly Step['verb'][] = ['run', 'transcript'];
 
-export class ChangingSteps {
+export class ChangingSteps implements RunObserver {
   /** Every fault, heal and edit, and each command line unless all its programs declare that they only read. */
   readonly paths = new Set<string>();
   private readonly runningCommands = new Set<string>();
@@ -27,16 +30,16 @@ export class ChangingSteps {
     });
   }
 
-  begins(step: Step, path: string): void {
-    if (!changesCluster(step) || step.verb === 'accept-loss') return;
+  onStepBegin(step: Step, { path, setup }: StepScope): void {
+    if (setup || !changesCluster(step) || step.verb === 'accept-loss') return;
 
     if (COMMAND_VERBS.includes(step.verb)) this.runningCommands.add(path);
     else this.paths.add(path);
   }
 
-  ends(path: string, wasSkipped: boolean): void {
+  onStepResult({ path, skipped }: StepResult): void {
     this.runningCommands.delete(path);
-    if (wasSkipped) this.paths.delete(path);
+    if (skipped) this.paths.delete(path);
   }
 
   /** A program does not know its step, so a change counts for all commands that run in parallel. */

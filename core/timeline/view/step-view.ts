@@ -8,9 +8,8 @@
  * state that both change is kept in objects and maps.
  */
 
-import { concat, english, type Facts, msg, render, type Text } from '../../base/errors/message.ts';
+import { concat, english, msg, render, type Text } from '../../base/errors/message.ts';
 import { QuorateError } from '../../base/errors/quorate-error.ts';
-import type { WarningCode } from '../../base/errors/warnings.ts';
 import { unique, uniqueBy } from '../../base/util/lists.ts';
 import { setOf } from '../../base/util/maps.ts';
 import type { Truth } from '../../base/util/truth.ts';
@@ -108,8 +107,12 @@ export interface CallingCheck {
   /** The kinds of events that it says it reads. */
   readonly kinds: ReadonlySet<string>;
   /** Called if a selector does not select what it seems to. */
-  onUnclear(code: WarningCode, facts: Facts): void;
+  onUnclear(selection: UnclearSelection): void;
 }
+
+export type UnclearSelection =
+  | { readonly kind: 'rest-before-fault' }
+  | { readonly kind: 'random-choice'; readonly selector: string };
 
 type Which = (event: TraceEvent) => boolean;
 
@@ -341,7 +344,7 @@ export class StepView implements CheckWorld, SelectorContext {
       hostsOf: (selector) => this.hostsOfRole(selector),
       lastHit: () => {
         const hosts = [...this.sources.faultState.injected.values()].at(-1)?.hosts ?? [];
-        if (hosts.length === 0) check.onUnclear('check/rest-without-fault', {});
+        if (hosts.length === 0) check.onUnclear({ kind: 'rest-before-fault' });
         return hosts;
       },
     };
@@ -581,7 +584,7 @@ export class StepView implements CheckWorld, SelectorContext {
   shuffle<T>(selector: Selector, items: readonly T[]): readonly T[] {
     const selectorText = describeSelector(selector);
     if (items.length > 1)
-      this.caller.check?.onUnclear('check/random-hosts', { selector: selectorText });
+      this.caller.check?.onUnclear({ kind: 'random-choice', selector: selectorText });
     const label = `timeline/${this.label}/${selectorText}`;
     return new RandomStream(this.sources.seed, label).shuffle(items);
   }

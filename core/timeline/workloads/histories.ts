@@ -77,15 +77,16 @@ export class WorkloadHistories {
     return [...this.histories.values()].some(({ growing }) => growing.isSuspect);
   }
 
-  /** Notes the values that clients have read, and that a final read lacks. */
-  noteDirtyReads(): void {
+  observeDirtyReads(): void {
     for (const history of this.histories.values()) {
       const { workload, model } = history;
-      const values = isCollectionModel(model) && this.verdictOf(history).dirtyValues;
-      if (!values) continue;
+      if (!isCollectionModel(model)) continue;
 
-      const noted = { ...workload, title: workload.name };
-      this.context.notes.add('check/dirty-read', { values }, noted, []);
+      const { dirtyValues } = this.verdictOf(history);
+      this.context.observe(
+        { kind: 'collection-checked', dirtyValues },
+        { title: workload.name, at: workload.at },
+      );
     }
   }
 
@@ -131,7 +132,7 @@ export class WorkloadHistories {
   /** Notes what the histories do not show about the faults and the recovery. Call after the final reads. */
   audit(stoppedUsOf: (workload: string) => number | undefined): void {
     for (const [name, history] of this.histories) {
-      this.auditor?.addNotes({
+      this.auditor?.observe({
         workload: history.workload,
         operations: [...history.operations.values()],
         stoppedUs: stoppedUsOf(name),

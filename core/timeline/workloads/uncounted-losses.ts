@@ -2,6 +2,7 @@
 
 import { type Message, msg } from '../../base/errors/message.ts';
 import type { Measurement } from '../../plugin/matchers/measurement.ts';
+import { READ_WRITES_BACK } from '../../rules/workloads/no-operations.ts';
 import type { WorkloadModel } from '../../scenario/model.ts';
 import type { RunContext } from '../run-context.ts';
 
@@ -19,7 +20,6 @@ export function assumedLosses(
   { hasAcceptedLoss, scenario }: RunContext,
 ): Measurement {
   const message = uncountedLosses(model);
-  const hint = msg`[use-counting-workload] Remove the check, or use a workload that reads its writes back.`;
   const isGuarded = !hasAcceptedLoss && scenario.without.length === 0;
   const isMinor = isGuarded || scenario.cluster.finding !== undefined;
 
@@ -27,6 +27,6 @@ export function assumedLosses(
     value: 0,
     unit: 'count',
     isIdle: isIdle && !isMinor,
-    assumed: { message, hint, isMinor },
+    assumed: { message, hint: READ_WRITES_BACK, isMinor },
   };
 }

@@ -41,6 +41,7 @@ import { timeoutDescription } from '../../simulator/host/records/timeout.ts';
 import type { RuntimeKind } from '../../simulator/kernel/events.ts';
 import type { RecordOf, TraceRecord } from '../../simulator/kernel/trace.ts';
 import { collectChecks } from '../assertions/check-needs.ts';
+import type { RunObserver } from '../observer.ts';
 import { StepFailure } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
 import type { StepHandle } from '../view/names.ts';
@@ -113,7 +114,7 @@ interface RunningWorkload {
   isOutageChecked?: boolean;
 }
 
-export class Workloads {
+export class Workloads implements RunObserver {
   private readonly running = new Map<string, RunningWorkload>();
   /** The last check of each latency measure, such as `writer.p99`, up to the first failure. */
   private readonly latencyChecks = new Map<
@@ -261,42 +262,38 @@ export class Workloads {
     return isOver && this.histories.has(model.name);
   }
 
+  afterFinalChecks(): void {
+    this.histories.observeDirtyReads();
+    for (const { model, workers } of this.running.values())
+      this.context.observe(
+        { kind: 'workload-ended', processes: workers },
+        { title: model.name, at: model.at },
+      );
+    this.histories.audit((workload) => this.stoppedUsOf(workload));
+    this.observeCheckedFailures();
+  }
+
   /** When the workload was asked to stop. Undefined if all its processes ended early. */
-  stoppedUsOf(workload: string): number | undefined {
+  private stoppedUsOf(workload: string): number | undefined {
     const running = this.running.get(workload);
     return running?.workers.some(({ early }) => !early) ? running.stoppedAt : undefined;
   }
 
-  /** A workload that ended with an error has measured or verified only a part. */
-  noteErrors(): void {
-    for (const { model, workers } of this.running.values()) {
-      const { host, errorCode: code } = workers.find(({ errorCode }) => errorCode) ?? {};
-      if (host === undefined || code === undefined) continue;
-      this.context.notes.add(
-        'check/workload-failed',
-        { host, code },
-        { ...model, title: model.name },
-        [],
-      );
-    }
-  }
-
-  /**
-   * Notes operations with an unknown outcome if the scenario checks only `failed`, since its author probably means all
-   * errors. The check is still true, so the note is minor.
-   */
-  noteUncheckedUnknowns(): void {
-    const { scenario, notes } = this.context;
+  private observeCheckedFailures(): void {
+    const { scenario, observe } = this.context;
     const checks = leaves(collectChecks(scenario));
+
     for (const [workload, running] of this.running) {
-      const checkOf = (name: string) =>
-        checks.find(({ options }) => options.measure === `${workload}.${name}`);
-      const check = checkOf('failed');
-      if (!check || ['unknown', 'errors', 'error-rate'].some(checkOf)) continue;
-      const count = Number(running.log.value('unknown', this.extentOf(running)));
-      const isMinor = true;
-      if (count > 0)
-        notes.add('check/unknown-operations', { workload, count }, check, [check], { isMinor });
+      const check = checks.find(({ options }) => options.measure === `${workload}.failed`);
+      if (!check) continue;
+
+      const checkedMetrics = checks
+        .map(({ options }) => String(options.measure))
+        .flatMap((measure) =>
+          measure.startsWith(`${workload}.`) ? measure.slice(workload.length + 1) : [],
+        );
+      const unknownCount = Number(running.log.value('unknown', this.extentOf(running)));
+      observe({ kind: 'failures-checked', workload, checkedMetrics, unknownCount }, check, [check]);
     }
   }
 

@@ -3,6 +3,7 @@
  * silently make a persistent znode.
  */
 
+import { observe } from '../../simulator/host/records/observations.ts';
 import type { System } from '../../simulator/host/system.ts';
 import { CreateMode } from '../protocol/opcodes.ts';
 import type { CreateOptions, MultiOp, ReadOp, ServerChange } from './operations.ts';
@@ -65,13 +66,13 @@ export function checkOptions(
 ): void {
   if (options === undefined || options === null) return;
   // As in `create(path, data, 'ephemeral')`.
-  if (typeof options !== 'object') return report(sys, call, String(options), known, false);
+  if (typeof options !== 'object') return report(sys, call, String(options), known, true);
 
   const unset = known.filter((name) => Reflect.get(options, name) === undefined);
   for (const [name, value] of Object.entries(options)) {
     if (known.includes(name) || value === undefined) continue;
     const candidates = unset.filter((option) => fits(option, name, value));
-    report(sys, call, name, known, !isRequest(name, value, known, unset), candidates);
+    report(sys, call, name, known, isRequest(name, value, known, unset), candidates);
   }
 }
 
@@ -102,7 +103,7 @@ function fits(option: string, name: string, value: unknown): boolean {
 
 /** Checks an argument that must be one of several words, such as a mode. */
 export function checkChoice(sys: Reporter, call: string, given: string, choices: object): void {
-  if (!Object.hasOwn(choices, given)) report(sys, call, String(given), Object.keys(choices), false);
+  if (!Object.hasOwn(choices, given)) report(sys, call, String(given), Object.keys(choices), true);
 }
 
 export function checkCreateOptions(sys: Reporter, call: string, options: CreateOptions = {}): void {
@@ -119,12 +120,8 @@ export function checkWrite(sys: Reporter, operation: MultiOp): void {
   for (const option of OPTIONS_OF.create) {
     const given: unknown = Reflect.get(operation, option);
     if (given === undefined) continue;
-    const isMinor = given === Reflect.get(applied, option);
-    sys.reportMistake({
-      code: 'check/misplaced-option',
-      facts: { call: 'multi', option },
-      isMinor,
-    });
+    const equalsAppliedValue = given === Reflect.get(applied, option);
+    observe(sys, { kind: 'option-beside-operation', option, equalsAppliedValue });
   }
   checkCreateOptions(sys, 'multi', operation.options);
 }
@@ -145,13 +142,8 @@ function report(
   call: string,
   option: string,
   known: readonly string[],
-  isMinor: boolean,
+  isRequest: boolean,
   candidates = known,
 ): void {
-  sys.reportMistake({
-    code: 'check/unknown-option',
-    facts: { call, option, known: known.map((name) => `\`${name}\``).join(', ') },
-    spelling: { given: option, known: candidates },
-    isMinor,
-  });
+  observe(sys, { kind: 'unknown-client-option', call, option, known, candidates, isRequest });
 }

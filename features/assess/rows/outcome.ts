@@ -12,8 +12,10 @@ import { COMMAND_NOT_IN_RELEASE } from '../../../core/result/caveats.ts';
 import type { Failure } from '../../../core/result/failure.ts';
 import { readNotes } from '../../../core/result/released-notes.ts';
 import type { CaveatResult, ScenarioResult } from '../../../core/result/result.ts';
-import { START_GAP_RULE } from '../../../core/simulator/host/records/gaps.ts';
-import { SCRIPT_INCOMPLETE } from '../../../core/simulator/host/records/mistakes.ts';
+import {
+  IN_START_STAGE,
+  scriptIncomplete,
+} from '../../../core/rules/commands/script-incomplete.ts';
 import { consequenceOf } from '../../../report/summary/short-notes.ts';
 import type { RunOutput } from '../../run/pool/run-pool.ts';
 import {
@@ -26,8 +28,12 @@ import {
 import { isUndecided, unfinishedReason } from '../../trials/facts.ts';
 import { type Harm, isSevere, largestHarms } from '../../trials/harm.ts';
 import { limitOf } from '../../trials/limits.ts';
-import type { TrialDaemon } from '../../trials/measurements.ts';
-import { countLosses, measuresOf, processesAt } from '../../trials/measurements.ts';
+import {
+  countLosses,
+  measuresOf,
+  processesAt,
+  type TrialDaemon,
+} from '../../trials/measurements.ts';
 import type { TrialOutput } from '../../trials/runner.ts';
 import type { TestedService } from '../../trials/services.ts';
 import {
@@ -135,7 +141,7 @@ function needsNote(caveat: CaveatResult, { ignoredKeys }: TrialConfig): boolean 
 /** A gap of the start stage would repeat the note that a daemon gets when a row restarts it. */
 function scriptNotes(result: ScenarioResult): Diagnostic[] {
   return readNotes(result)
-    .filter(({ code, rule }) => code === SCRIPT_INCOMPLETE && rule !== START_GAP_RULE)
+    .filter(({ code, rule }) => code === scriptIncomplete.code && rule !== IN_START_STAGE)
     .map(({ code, subject, message }) => {
       const { name = '' } = isMessage(message) ? message.facts : {};
       return diagnostic(code, { program: subject, name }, `${subject}: ${english(message)}.`);

@@ -9,7 +9,7 @@ import { join, posix } from 'node:path';
 import { compact, unique } from '../../../core/base/util/lists.ts';
 import { toPosixPath } from '../../../core/base/util/paths.ts';
 import { formatDuration } from '../../../core/plugin/values/duration.ts';
-import { failingLevel } from '../../../core/scenario/strict-levels.ts';
+import { failingLevel } from '../../../core/rules/levels.ts';
 import { failureReasons } from '../../../report/failure/failure.ts';
 import { faultLines } from '../../services/folder/timeline.ts';
 import { type Phase, violationsOfKind } from '../../trials/facts.ts';

@@ -1,8 +1,8 @@
 /** Decides whether the machine has room for another real storm. */
 
 import { freemem } from 'node:os';
+import type { StrictLevel } from '../../../core/rules/levels.ts';
 import type { ClusterModel } from '../../../core/scenario/model.ts';
-import type { StrictLevel } from '../../../core/scenario/strict-levels.ts';
 import { type MachineResources, machineResources } from '../../run/pool/machine-resources.ts';
 import { startLoadMeter } from './machine-load.ts';
 import { mayHaveOutsideState } from './outside-state.ts';

@@ -1,8 +1,8 @@
 /** Adapts the clients of a real service to its storms: bursts of writes, and keys for every shard. */
 
 import type { ScenarioResult } from '../../../core/result/result.ts';
+import type { StrictLevel } from '../../../core/rules/levels.ts';
 import { LOST_WRITES } from '../../../core/scenario/fails.ts';
-import type { StrictLevel } from '../../../core/scenario/strict-levels.ts';
 import type { RunCoverage } from '../../../core/trace/coverage.ts';
 import { diagnostic } from '../../trials/diagnostic.ts';
 import { unusedName } from '../../trials/handles.ts';

@@ -4,10 +4,16 @@ import { english } from '../../../core/base/errors/message.ts';
 import type { Note } from '../../../core/result/note.ts';
 import { readNotes } from '../../../core/result/released-notes.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
+import {
+  IN_START_STAGE,
+  IN_STEP,
+  scriptIncomplete,
+} from '../../../core/rules/commands/script-incomplete.ts';
+import { unreadServer } from '../../../core/rules/histories/unread-server.ts';
 import { LOST_WRITES } from '../../../core/scenario/fails.ts';
-import { START_GAP_RULE } from '../../../core/simulator/host/records/gaps.ts';
 import { humanDuration } from '../../../report/text/units.ts';
-import { UNSUPPORTED_CALL } from '../../real/disk/isolated-disks.ts';
+import { unsupportedDiskCall } from '../../real/rules/unsupported-disk-call.ts';
+import { memberExited } from '../../services/rules/member-exited.ts';
 import { type Diagnostic, diagnostic } from '../../trials/diagnostic.ts';
 
 /** Why a run counts neither as a pass nor as a finding. */
@@ -21,12 +27,9 @@ const MAX_LAG_MS = 2_000;
 /** A run that fails this quickly has waited for nothing, and starting it keeps any machine busy. */
 const MIN_MEASURED_MS = 5_000;
 /** With these notes, a run has passed without checking all that it should. */
-const UNCHECKED = ['check/unread-server', 'check/script-incomplete'];
+const UNCHECKED = [unreadServer.code, scriptIncomplete.code];
 /** A step may well call an optional tool, so these are only reported. */
-const STEP_GAPS: readonly (string | undefined)[] = [
-  'check/script-incomplete:in-step',
-  START_GAP_RULE,
-];
+const STEP_GAPS: readonly (string | undefined)[] = [IN_STEP, IN_START_STAGE];
 
 /**
  * Returns why the run's verdict cannot be trusted, if there is a reason: it passed with a check left undone, it ended
@@ -40,7 +43,7 @@ export function doubtAbout(result: ScenarioResult, load: number): Doubt | undefi
   if (failure.kind === 'machine/program-threw') return undefined;
   if (failure.exit !== 1) return { kind: 'no-verdict', why: failure.message, hint: failure.cure };
 
-  const unsupportedCall = readNotes(result).find(({ code }) => code === UNSUPPORTED_CALL);
+  const unsupportedCall = readNotes(result).find(({ code }) => code === unsupportedDiskCall.code);
   if (unsupportedCall) return doubtFromNote(unsupportedCall);
 
   const lagMs = realProcesses?.lagMs ?? 0;
@@ -121,7 +124,7 @@ export function notesOnExits(result: ScenarioResult): Diagnostic[] {
   return readNotes(result)
     .filter(
       ({ code, rule, isMinor }) =>
-        (code === 'check/member-exited' || STEP_GAPS.includes(rule)) && !isMinor,
+        (code === memberExited.code || STEP_GAPS.includes(rule)) && !isMinor,
     )
     .map(({ code, message }) =>
       diagnostic(code, { why: english(message) }, `${english(message)}.`),

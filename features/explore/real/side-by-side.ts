@@ -6,6 +6,7 @@
  */
 
 import { setTimeout } from 'node:timers/promises';
+import { dirtyRead } from '../../../core/rules/histories/dirty-read.ts';
 import { isSevere } from '../../trials/harm.ts';
 import { isSameSymptom } from '../../trials/symptom.ts';
 import type { Trial } from '../trial.ts';
@@ -178,8 +179,7 @@ function isCleanPass({ result, doubt, harms }: Trial): boolean {
 
 function hasWrongHistory({ symptom, result }: Trial): boolean {
   return (
-    symptom !== undefined &&
-    (isWrongAtAnySpeed(result) || result.failure!.by === 'check/dirty-read')
+    symptom !== undefined && (isWrongAtAnySpeed(result) || result.failure!.by === dirtyRead.code)
   );
 }
 

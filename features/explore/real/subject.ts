@@ -6,6 +6,7 @@ import type { Nemesis } from '../../../core/scenario/nemesis.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import { SETUP_PREFIX } from '../../../core/scenario/step-path.ts';
 import { failureReasons } from '../../../report/failure/failure.ts';
+import { memberExited } from '../../services/rules/member-exited.ts';
 import { diagnostic } from '../../trials/diagnostic.ts';
 import { portablePath } from '../copy-scenario.ts';
 import type { Pace } from '../storm/pace.ts';
@@ -23,7 +24,7 @@ export function withRealRules(subject: ScenarioUnderTest, model: ScenarioModel):
   // Healing restarts crashed members, so a `never` check must catch crashes. Omit it if the user accepts them, or it
   // would end the storm before its history is checked.
   const mayCrash =
-    model.silencedNotes?.includes('check/member-exited') ||
+    model.silencedNotes?.includes(memberExited.code) ||
     nemesis.accept.some(({ cause }) => cause === CRASH_CAUSE);
   const never = mayCrash ? head.never : [head.never ?? [], { event: 'node/crashed' }].flat();
   const leftOut = (nemesis.kinds ?? [])

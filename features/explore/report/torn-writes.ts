@@ -2,7 +2,7 @@
 
 import { english } from '../../../core/base/errors/message.ts';
 import { maxBy } from '../../../core/base/util/lists.ts';
-import { TEAR_OBSTACLES } from '../../../core/runner/annotations/torn-writes.ts';
+import { TEAR_OBSTACLES } from '../../../core/rules/faults/nothing-torn.ts';
 import type { Coverage } from '../exploration.ts';
 
 export function describeUntornWrites({ tears = {} }: Coverage): string[] {

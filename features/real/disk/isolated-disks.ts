@@ -7,11 +7,12 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { QuorateError } from '../../../core/base/errors/quorate-error.ts';
 import type { Note } from '../../../core/result/note.ts';
+import { notesOn } from '../../../core/rules/judge.ts';
 import type { ClusterModel, ScenarioModel } from '../../../core/scenario/model.ts';
-import { createNote } from '../../../core/scenario/strict.ts';
 import { compiledModule } from '../../../core/workers/compiled.ts';
 import { waitForExitError } from '../machine/exit-error.ts';
 import { loaderAssignments } from '../machine/programs.ts';
+import { REAL_RULES } from '../rules/index.ts';
 import type {
   CutOutcome,
   DiskAction,
@@ -19,8 +20,6 @@ import type {
   ServerMessage,
   ServerSettings,
 } from './protocol.ts';
-
-export const UNSUPPORTED_CALL = 'check/unsupported-disk-call';
 
 /** Starts a command as root of a user namespace. */
 export type RootSpawner = (command: readonly string[], stdio: StdioOptions) => ChildProcess;
@@ -139,10 +138,12 @@ export class IsolatedDisks {
   }
 
   notesOnUnsupportedCalls({ at, silencedNotes }: ScenarioModel): Note[] {
-    if (silencedNotes?.includes(UNSUPPORTED_CALL)) return [];
-    return [...this.hostByUnsupportedCall].map(([call, host]) =>
-      createNote('timeline', UNSUPPORTED_CALL, { host, call }, at),
-    );
+    const unsupportedCalls = [...this.hostByUnsupportedCall].map(([call, host]) => ({
+      call,
+      host,
+    }));
+    const settings = { silencedNotes, rules: REAL_RULES };
+    return notesOn({ kind: 'disks-closed', unsupportedCalls }, { title: 'timeline', at }, settings);
   }
 
   /** Resolves when the server and the data are gone. */

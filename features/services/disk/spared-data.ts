@@ -1,17 +1,12 @@
-/** Notes the data of real processes that a power failure has spared, because they are not on an isolated disk. */
+/** Observes the data of real processes that a power failure has spared, because they are not on an isolated disk. */
 
 import { lstatSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { msg } from '../../../core/base/errors/message.ts';
-import { unique, uniqueBy } from '../../../core/base/util/lists.ts';
-import { formatList } from '../../../core/plugin/values/problem.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
-import type { TimelineRunner } from '../../../core/timeline/timeline-runner.ts';
+import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
 import type { SparedFiles } from '../image/layer-files.ts';
 import type { MemberLaunch } from '../started-commands.ts';
-
-const MAX_NAMED_FILES = 5;
 
 interface RealWriters {
   /** The first launch of each member and client, with its time. */
@@ -20,42 +15,34 @@ interface RealWriters {
   readonly sinceEpochMs: number;
 }
 
-export function noteSparedData(
+export function observeSparedData(
   { launches, sinceEpochMs }: RealWriters,
-  runner: TimelineRunner,
+  runner: TimelineRun,
 ): void {
-  const { scenario, notes } = runner;
+  const { scenario, observe } = runner;
 
   for (const { step, host, atMs } of unsyncedPowerFailures(runner)) {
     const earlier = launches.filter((launch) => launch.host === host && launch.atMs < atMs);
 
     if (scenario.cluster.disk.isolated) {
-      const [file] = earlier.flatMap((launch) => changedScratchFiles(launch, sinceEpochMs));
-      if (file !== undefined) notes.add('check/data-outside-disk', { host, file }, step, []);
+      const paths = earlier.flatMap((launch) => changedScratchFiles(launch, sinceEpochMs));
+      observe({ kind: 'files-spared', host, paths, isInContainer: false }, step);
     } else if (earlier.some(usesDataDirectory) && !hasMember(host, runner)) {
-      const outcome = msg`[client-keeps-data] has used the data directory, which loses no unsynced data`;
-      const fix = msg`[add-synced] Add \`disk: { isolated: true }\` to the cluster. If the check does not depend on such a loss, add \`synced: true\` instead.`;
-      notes.add('check/real-disk:in-step', { host, outcome, fix }, step, []);
+      observe({ kind: 'client-data-spared', host }, step);
     }
   }
 }
 
 /** The note stands at the program's `image`, so that the files of one program cannot hide those of another. */
-export function noteLayerFiles(
+export function observeLayerFiles(
   { host, program, paths }: SparedFiles,
-  { scenario, notes }: TimelineRunner,
+  { scenario, observe }: TimelineRun,
 ): void {
-  // One file from each directory comes first, since a crowd of logs could hide the data.
-  const files = formatList(unique([...uniqueBy(paths, dirname), ...paths]), 'and', MAX_NAMED_FILES);
-  const wording = {
-    message: msg`[data-in-layer] a container on ${host} has written ${files} outside its volumes, where a power failure loses nothing`,
-    hint: msg`[add-volume] If a file holds the service's data, add its directory to \`volumes\`.`,
-  };
   const { at } = commandPrograms(scenario.cluster).find(({ name }) => name === program)!.command;
-  notes.add('check/data-outside-disk', {}, { title: program, at }, [], { wording });
+  observe({ kind: 'files-spared', host, paths, isInContainer: true }, { title: program, at });
 }
 
-function unsyncedPowerFailures({ faultState, stepTracker }: TimelineRunner) {
+function unsyncedPowerFailures({ faultState, stepTracker }: TimelineRun) {
   return [...faultState.powerVictimsOf].flatMap(([id, hosts]) => {
     const { path = '', times } = faultState.injected.get(id) ?? {};
     const step = stepTracker.stepAt(path);
@@ -67,7 +54,7 @@ function unsyncedPowerFailures({ faultState, stepTracker }: TimelineRunner) {
 }
 
 /** A power failure of such a host gets its note when it is injected. */
-function hasMember(host: string, { scenario: { cluster } }: TimelineRunner): boolean {
+function hasMember(host: string, { scenario: { cluster } }: TimelineRun): boolean {
   const { roles } = cluster.hosts.find(({ name }) => name === host)!;
   return commandPrograms(cluster).some(({ name }) => roles.includes(name));
 }

@@ -7,6 +7,7 @@
  */
 
 import type { Span } from '../../../core/plugin/values/source.ts';
+import type { StallEffect } from '../../../core/rules/real-processes/machine-too-slow.ts';
 import type { Check } from '../../../core/scenario/step-parts.ts';
 import type { Stall } from './meter.ts';
 
@@ -16,24 +17,6 @@ export const NOISE_US = 200_000;
 const INSTANT_US = 10_000;
 
 export type Period = readonly [fromUs: number, toUs: number];
-
-/**
- * What a stall may have done:
- * - `extra-time`: let the service meet a limit that it has really missed;
- * - `late-start`: done the same, because the end of the previous step was noticed late;
- * - `hidden`: kept Quorate from seeing a violation, or from seeing that something came too early;
- * - `longer-fault`, `longer-gap`: lengthened a fault, or the wait between an action and a fault;
- * - `late-fault`: made a fault miss the moment at which it aims;
- * - `failure`: caused the run's failure.
- */
-export type StallEffect =
-  | 'extra-time'
-  | 'late-start'
-  | 'hidden'
-  | 'longer-fault'
-  | 'longer-gap'
-  | 'late-fault'
-  | 'failure';
 
 /** Virtual time goes on during the rest of a stall, so only its lag adds time. */
 const EFFECTS_OF_LAG: readonly StallEffect[] = ['extra-time', 'longer-fault', 'longer-gap'];

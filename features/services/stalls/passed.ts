@@ -7,8 +7,8 @@ import type { Step } from '../../../core/scenario/model.ts';
 import type { MonitoredChecks } from '../../../core/scenario/monitors.ts';
 import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import { leaves } from '../../../core/scenario/step-parts.ts';
-import { GOALS_PATH } from '../../../core/timeline/assertions/final-checks.ts';
-import type { TimelineRunner } from '../../../core/timeline/timeline-runner.ts';
+import { GOALS_PATH } from '../../../core/scenario/step-path.ts';
+import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
 import { turnedTrueUs } from '../../../core/timeline/watch/judge/signals.ts';
 import type { RecordedCheck } from '../../../core/timeline/watch/record.ts';
 import { clipped, type Exposure, justBefore, type Period } from './exposure.ts';
@@ -18,7 +18,7 @@ type EndedStep = TimedStep & { readonly result: StepResult };
 
 const CHECKING_VERBS: readonly Step['verb'][] = ['expect', 'run', 'type', 'transcript'];
 
-export function exposuresOfPasses(steps: readonly TimedStep[], runner: TimelineRunner): Exposure[] {
+export function exposuresOfPasses(steps: readonly TimedStep[], runner: TimelineRun): Exposure[] {
   const { scenario, runWatch } = runner;
   const watched = runWatch?.record.checks ?? [];
   const passed = steps.filter(

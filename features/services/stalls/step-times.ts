@@ -12,7 +12,7 @@ import {
 } from '../../../core/scenario/step-parts.ts';
 import { changesCluster, isAction } from '../../../core/timeline/assertions/step-order.ts';
 import type { StepScope } from '../../../core/timeline/outcome.ts';
-import type { TimelineRunner } from '../../../core/timeline/timeline-runner.ts';
+import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
 import type { Period } from './exposure.ts';
 
 interface BegunStep {
@@ -59,7 +59,7 @@ type MetricOptions = Readonly<
 export class StepTimes {
   private readonly begun: BegunStep[] = [];
 
-  constructor(private readonly runner: TimelineRunner) {}
+  constructor(private readonly runner: TimelineRun) {}
 
   onStepBegin(step: Step, scope: StepScope): void {
     if (scope.setup) return;

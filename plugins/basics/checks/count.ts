@@ -13,6 +13,7 @@ import {
 } from '../../../core/plugin/index.ts';
 import {
   concat,
+  doubtOf,
   joinTexts,
   msg,
   render,
@@ -122,7 +123,7 @@ function namesakeDoubt(options: CountOptions, world: CheckWorld): Verdict['doubt
   if (!host || roles.length < items.length) return undefined;
 
   const { holds } = countRoles(roles, { ...options, count: { kind: 'list', items: roles } }, world);
-  return { meant: holds, code: 'check/counted-host', facts: { name: host.name } };
+  return doubtOf(holds, { kind: 'host-named-like-role', name: host.name });
 }
 
 function asRole(selector: Selector, world: CheckWorld): RoleSelector | undefined {

@@ -1,8 +1,22 @@
 /** The options `host` and `any-host`, for checks that look at each of several hosts. */
 
-import type { Truth, Verdict } from '../../../core/plugin/index.ts';
-import { type CheckWorld, describeSelector, type Selector, t } from '../../../core/plugin/index.ts';
-import { every, memoize, msg, setOf, some, type Text } from '../../../core/plugin/internal.ts';
+import {
+  type CheckWorld,
+  describeSelector,
+  type Selector,
+  type Truth,
+  t,
+  type Verdict,
+} from '../../../core/plugin/index.ts';
+import {
+  doubtOf,
+  every,
+  memoize,
+  msg,
+  setOf,
+  some,
+  type Text,
+} from '../../../core/plugin/internal.ts';
 import { planOf } from '../leaders.ts';
 
 export const HOST_OPTIONS = {
@@ -114,8 +128,8 @@ export function overHosts(
   const holds = every(truths);
   if (holds === true || holdsOn.length === 0) return { holds };
 
-  const facts = { hosts: holdsOn.join(', '), selector: describeSelector(options.host ?? ALL) };
-  return { holds, doubt: { meant: true, code: 'check/some-hosts', facts } };
+  const selector = describeSelector(options.host ?? ALL);
+  return { holds, doubt: doubtOf(true, { kind: 'true-on-some-hosts', hosts: holdsOn, selector }) };
 }
 
 /** The results that explain the combined one. Under `not`, these are the hosts that have matched. */

@@ -1,9 +1,15 @@
 /** `{ measure: writer.p99, is: at most 500ms, outside: cut }`: checks a measured number. */
 
-import type { Truth, Verdict } from '../../../core/plugin/index.ts';
-import { type CheckWorld, defineExpectation, type Matcher, t } from '../../../core/plugin/index.ts';
 import {
-  type Facts,
+  type CheckWorld,
+  defineExpectation,
+  type Matcher,
+  type Truth,
+  t,
+  type Verdict,
+} from '../../../core/plugin/index.ts';
+import {
+  doubtOf,
   type Measurement,
   matcherToMessage,
   measureToMessage,
@@ -106,33 +112,23 @@ function doubtAbout(
   { measure, is, holds, isPeriodLimited }: EvaluatedCheck,
   world: CheckWorld,
 ): Verdict['doubt'] {
-  const facts = { measure, workload: measure.split('.')[0]! };
-
   const holdsBecauseIdle = holds === true && measured.isIdle && !world.test(is, 1);
-  if (holdsBecauseIdle) return { meant: 'unknown', code: 'check/no-operations', facts };
+  if (holdsBecauseIdle) return doubtOf('unknown', { kind: 'measured-idle-workload', measure });
 
-  const assumption = assumptionIn(measured, facts);
-  if (assumption) return assumption;
+  if (measured.assumed) {
+    const { message: explanation, isMinor: isLossCaughtAnyway } = measured.assumed;
+    return doubtOf('unknown', { kind: 'losses-uncounted', explanation, isLossCaughtAnyway });
+  }
 
   // A client that had lived on could have measured any larger value.
-  if (measured.hadNoClient && testLowerBound(is, measured.value, world) === 'unknown') {
-    return { meant: 'unknown', code: 'check/dead-client', facts };
-  }
+  if (measured.hadNoClient && testLowerBound(is, measured.value, world) === 'unknown')
+    return doubtOf('unknown', { kind: 'measured-dead-client', measure });
 
   // Without the reads, the value would be 0.
   const restsOnReads = measured.hasOnlyReads && world.test(is, 0) !== holds;
-  if (restsOnReads && isPeriodLimited) return { meant: 'unknown', code: 'check/only-reads', facts };
+  if (restsOnReads && isPeriodLimited)
+    return doubtOf('unknown', { kind: 'counted-only-reads', measure });
   return undefined;
-}
-
-type ReleasedRule = NonNullable<NonNullable<Verdict['doubt']>['rule']>;
-
-function assumptionIn({ assumed }: MeasuredValue, facts: Facts) {
-  if (!assumed) return undefined;
-  const { isMinor, ...wording } = assumed;
-  // The public type lists only the released rules, since programs may read it as a closed set.
-  const rule = 'check/no-operations:not-counted' as string as ReleasedRule;
-  return { meant: 'unknown', code: 'check/no-operations', rule, facts, wording, isMinor } as const;
 }
 
 /** A workload that has done a stated amount of work goes on to do more. */

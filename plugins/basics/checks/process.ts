@@ -1,7 +1,7 @@
 /** `{ process: NameNode, host: m2, is: running }` and `{ role: QuorumPeerMain, host: m2, is: leader }`. */
 
-import type { CheckSubject } from '../../../core/plugin/index.ts';
 import {
+  type CheckSubject,
   type CheckWorld,
   defineExpectation,
   type Matcher,
@@ -12,6 +12,7 @@ import {
   type Verdict,
 } from '../../../core/plugin/index.ts';
 import {
+  doubtOf,
   every,
   joinTexts,
   missingMaster,
@@ -157,11 +158,7 @@ function exitedProcess(
 ): Verdict['doubt'] {
   const hosts = goneFrom.filter((host) => world.lastChange(program, host) !== undefined);
   if (hosts.length === 0) return undefined;
-  return {
-    meant: true,
-    code: 'check/stopped-means-paused',
-    facts: { program, hosts: hosts.join(', ') },
-  };
+  return doubtOf(true, { kind: 'exited-not-stopped', program, hosts });
 }
 
 /** Doubts that one of several hosts leads, if only such a process says so that cannot act as a leader. */

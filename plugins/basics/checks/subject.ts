@@ -1,7 +1,7 @@
 /** Helpers for the checks of processes and roles. */
 
-import type { CheckSubject } from '../../../core/plugin/index.ts';
 import {
+  type CheckSubject,
   type CheckWorld,
   describeSelector,
   type EventPlace,
@@ -12,7 +12,7 @@ import {
   t,
   type Verdict,
 } from '../../../core/plugin/index.ts';
-import { msg, type Text } from '../../../core/plugin/internal.ts';
+import { doubtOf, msg, type Text } from '../../../core/plugin/internal.ts';
 
 /** The role that the selector names or, for other kinds of selector, a description of the selector. */
 export function roleOf(selector: Selector): string {
@@ -39,8 +39,8 @@ export function overRoles(
   const holding = subject.items.filter((_, at) => verdicts[at]!.holds === true);
   if (verdict.holds !== false || holding.length === 0)
     return { ...verdict, doubt: verdicts.find(({ doubt }) => doubt)?.doubt };
-  const facts = { processes: holding.map(describeSelector).join(', ') };
-  return { ...verdict, doubt: { meant: true, code: 'check/some-processes', facts } };
+  const processes = holding.map(describeSelector);
+  return { ...verdict, doubt: doubtOf(true, { kind: 'true-for-some-processes', processes }) };
 }
 
 export function processesOf(world: CheckWorld, role: string): readonly ProcessView[] {

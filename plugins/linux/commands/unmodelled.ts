@@ -6,6 +6,7 @@ import {
   disruptionOf,
   faultsInstead,
   msg,
+  observe,
 } from '../../../core/plugin/internal.ts';
 import { type Command, rawCommand } from '../lib/command.ts';
 import { readText, statOf } from '../lib/files.ts';
@@ -46,7 +47,7 @@ export const UNMODELLED: readonly Command[] = Object.entries(UNMODELLED_REASONS)
         const harm = (await wouldDisrupt(sys, name, args)) && { harm: name };
         sys.caveat({ notModelled: name, what, isRefused: true, ...harm });
         if (name === 'crontab' && !args.some((word) => /^-[lr]$/.test(word)))
-          sys.reportMistake({ code: 'check/job-not-scheduled', facts: { name } });
+          observe(sys, { kind: 'scheduler-called', name });
         return sys.fail(2, `${name}: not modelled: ${reason}`);
       },
     }),

@@ -11,6 +11,7 @@ import {
   disruptionOf,
   disruptionOfRefused,
   faultsInstead,
+  observe,
   recordRefusal,
   SYSRQ_TRIGGER,
   splitList,
@@ -98,10 +99,9 @@ const SCHEDULERS = ['at', 'batch', 'systemd-run'];
 
 /** Reports a program that was not found. The run notes a scheduler, and any program of a daemon's script. */
 export function reportMissingProgram(sys: System, name: string): void {
-  const code = SCHEDULERS.includes(name.split('/').at(-1)!)
-    ? 'check/job-not-scheduled'
-    : 'check/script-incomplete';
-  sys.reportMistake({ code, facts: { name, notFound: name.replace(/^(\/usr)?\/bin\//, '') } });
+  const isScheduler = SCHEDULERS.includes(name.split('/').at(-1)!);
+  const notFound = name.replace(/^(\/usr)?\/bin\//, '');
+  observe(sys, { kind: isScheduler ? 'scheduler-called' : 'program-unavailable', name, notFound });
 }
 
 /** If a write to `path` would be a request to the kernel, records its refusal and returns the message. */

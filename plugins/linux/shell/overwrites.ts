@@ -4,6 +4,7 @@
  */
 
 import type { System, TypedLine } from '../../../core/plugin/index.ts';
+import { observe } from '../../../core/plugin/internal.ts';
 import type { VariableObserver, Variables } from './variables.ts';
 
 /** Tells a child shell its step, and which variables were overwritten. The child removes it at once. */
@@ -53,7 +54,7 @@ export class BranchCommand implements VariableObserver {
     if (!own) return;
     own.reads++;
     if (this.isOverwritten(name) || this.missesSignal(name, own))
-      reportOverwrite(this.sys, name, this.step);
+      observeOverwrite(this.sys, name, this.step);
   }
 
   overwrittenNames(): string[] {
@@ -126,16 +127,12 @@ export function takeInheritedObserver(sys: System): VariableObserver | undefined
     step,
     onAssign: (name) => names.delete(name),
     onRead(name) {
-      if (names.has(name)) reportOverwrite(sys, name, step);
+      if (names.has(name)) observeOverwrite(sys, name, step);
     },
     overwrittenNames: () => [...names],
   };
 }
 
-function reportOverwrite(sys: System, name: string, step: string): void {
-  sys.reportMistake({
-    code: 'check/overwritten-variable',
-    facts: { name, host: sys.host.name },
-    step,
-  });
+function observeOverwrite(sys: System, name: string, step: string): void {
+  observe(sys, { kind: 'overwritten-variable-read', name, host: sys.host.name }, step);
 }

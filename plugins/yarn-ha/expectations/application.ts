@@ -1,16 +1,17 @@
 /** `{ application: word count, is: RUNNING }`: the state or the final status of the newest application of that name. */
 
-import type { Matcher, Truth, Verdict } from '../../../core/plugin/index.ts';
 import {
   type CheckWorld,
   defineExpectation,
   describeMatcher,
+  type Matcher,
   type ProcessView,
   type TraceEvent,
+  type Truth,
   t,
+  type Verdict,
 } from '../../../core/plugin/index.ts';
-import type { Text } from '../../../core/plugin/internal.ts';
-import { msg, render, term } from '../../../core/plugin/internal.ts';
+import { doubtOf, msg, render, type Text, term } from '../../../core/plugin/internal.ts';
 import { APPLICATION_STATES, FINAL_STATUSES, usualStatus } from '../records/application.ts';
 import { applicationIdText, parseAttemptId } from '../records/ids.ts';
 import { type EventOf, traceIn } from '../trace.ts';
@@ -134,7 +135,11 @@ function checkApplication(
   // Who tests only the state of a job that has failed probably means its status.
   const hidesFailure = is && !status && state === 'FINISHED' && finalStatus !== 'SUCCEEDED';
   const meant = hidesFailure ? hasAttempts && world.test(is, finalStatus) : holds;
-  const facts = { application: id, status: finalStatus };
+  const failedJob = {
+    kind: 'finished-unsuccessfully',
+    application: id,
+    status: finalStatus,
+  } as const;
 
   // A job moves on to its next state, and a newer one may take over its name. A further attempt is no such progress.
   const isRetried =
@@ -143,7 +148,7 @@ function checkApplication(
   return render({
     holds,
     saw: describeApplication(application, attempts && count),
-    doubt: meant === holds ? undefined : ({ meant, code: 'check/job-failed', facts } as const),
+    doubt: meant === holds ? undefined : doubtOf(meant, failedJob),
     isTransient: holds,
     isSetback: finalStatus === 'FAILED' || finalStatus === 'KILLED' || isRetried,
     evidence: [!hasAttempts && attempt ? attempt.event : lastChange],

@@ -12,7 +12,7 @@ import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import { hostOfLane } from '../../../core/simulator/kernel/host-lanes.ts';
 import type { TraceRecord } from '../../../core/simulator/kernel/trace.ts';
 import type { FailureDraft } from '../../../core/timeline/outcome.ts';
-import type { TimelineRunner } from '../../../core/timeline/timeline-runner.ts';
+import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
 import { readCallLog } from '../../../core/trace/calls/read-log.ts';
 import { isDown } from '../broken-daemons.ts';
 import type { FailureContext } from '../context.ts';
@@ -136,7 +136,7 @@ function subjectSources(
  * step with a failed or retried command are excluded.
  */
 function unnoticedExits(
-  { steps, startedAt, registry }: TimelineRunner,
+  { steps, startedAt, registry }: TimelineRun,
   { traceIndex }: Explainer,
 ): TraceRecord[] {
   const stepsWithErrors = steps.filter(({ commands }) =>

@@ -5,7 +5,7 @@ import { warning } from '../../../core/plugin/values/problem.ts';
 import { idleNote, type Note } from '../../../core/result/note.ts';
 import { noteToProblem, readNotes, withNotes } from '../../../core/result/released-notes.ts';
 import type { VacuousCheck } from '../../../core/result/result.ts';
-import { createNote } from '../../../core/scenario/strict.ts';
+import { createNote } from '../../support/notes.ts';
 
 const at = { file: 'a.yaml', line: 3, column: 5, length: 1 };
 const EMPTY = { vacuous: [] as VacuousCheck[] };
@@ -38,6 +38,7 @@ test('a note of an older report gets its rule, but is written back without it', 
 });
 
 test('a note from validation is shown like any other warning', () => {
+  const code = 'conf/deprecated';
   const problem = noteToProblem(createNote('c', code, {}, at));
   expect(JSON.stringify(problem)).toBe(JSON.stringify(warning(code, {}, at)));
 });

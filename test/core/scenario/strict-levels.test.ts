@@ -3,8 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { CHECK_NOTE_CODES } from '../../../core/base/errors/warnings.ts';
-import { LATEST_STRICT_LEVEL, STRICT_RULES } from '../../../core/scenario/strict-levels.ts';
+import { CHECK_NOTE_CODES, LATEST_STRICT_LEVEL, STRICT_RULES } from '../../../core/rules/levels.ts';
 import { SURPRISES } from '../../../core/scenario/validate/surprises.ts';
 import { play } from '../../../features/test-api/index.ts';
 import { quorate } from '../../support/cli.ts';

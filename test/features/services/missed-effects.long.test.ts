@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { definePlugin, type FaultWorld } from '../../../core/plugin/index.ts';
-import { failingLevel } from '../../../core/scenario/strict-levels.ts';
+import { failingLevel } from '../../../core/rules/levels.ts';
 import { play } from '../../../features/test-api/index.ts';
 
 const TRAFFIC = 'check/member-traffic';

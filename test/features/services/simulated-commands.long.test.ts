@@ -1,7 +1,7 @@
 /** A simulated command that cannot reach a real process does not prove a refusal. */
 
 import { expect, test } from 'vitest';
-import { failingLevel } from '../../../core/scenario/strict-levels.ts';
+import { failingLevel } from '../../../core/rules/levels.ts';
 import { IDLE, playMember, TWO } from './support.ts';
 
 const CODES = ['check/script-incomplete', 'check/real-disk'];

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { ScenarioResult } from '../../../core/result/result.ts';
-import { STRICT_LEVELS, type StrictLevel } from '../../../core/scenario/strict-levels.ts';
+import { STRICT_LEVELS, type StrictLevel } from '../../../core/rules/levels.ts';
 import type { Dice } from '../draw/dice.ts';
 import { drawFault } from '../draw/faults.ts';
 import { drawSteps, drawUnseeded, type Subject } from './subject.ts';

@@ -1,7 +1,7 @@
 /** The law `moved`: moving steps into a group, a shared file or a one-round loop changes neither the verdict nor the notes. */
 
 import type { ScenarioResult } from '../../../core/result/result.ts';
-import { failingLevel, LATEST_STRICT_LEVEL } from '../../../core/scenario/strict-levels.ts';
+import { failingLevel, LATEST_STRICT_LEVEL } from '../../../core/rules/levels.ts';
 import type { Dice } from '../draw/dice.ts';
 import type { YamlMap } from '../draw/model.ts';
 import { BOUND_HOST } from '../draw/selectors.ts';

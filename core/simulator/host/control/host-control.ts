@@ -1,6 +1,7 @@
 /** Executes the timeline's commands on a host, and the commands of armed faults. */
 
 import { english, messageToNotes } from '../../../base/errors/message.ts';
+import type { Observation } from '../../../base/observation.ts';
 import { getOrCreate } from '../../../base/util/maps.ts';
 import type { PlainValue } from '../../kernel/codec.ts';
 import { conditionsOf } from '../conditions.ts';
@@ -16,7 +17,7 @@ import { mergeStartChanges } from '../process/start-changes.ts';
 import { type Caveat, describeCaveat, qualifiersOf } from '../records/caveat.ts';
 import { annotateGap, GAP_MESSAGE, type Gap } from '../records/gaps.ts';
 import { type HitCall, hitCallToWords } from '../records/hit-call.ts';
-import { annotateMistake, type Mistake, SCRIPT_INCOMPLETE } from '../records/mistakes.ts';
+import { annotateObservation } from '../records/observations.ts';
 import { runningTimeouts } from '../records/timeout.ts';
 import type { SystemError } from '../system.ts';
 import { HostTerminal } from '../terminal/terminals.ts';
@@ -134,22 +135,33 @@ export class HostControl {
       lane.emit(EVENT_KIND.refused, { name, terminal, ...(harm && { harm }) }, process.pid);
       // A disruptive command gets a note of its own.
       if (!harm) this.recordGap(process, { kind: 'refused', name });
-      this.recordMistake(process, { code: SCRIPT_INCOMPLETE, facts: { name } });
+      this.observe(process, { kind: 'program-unavailable', name });
     }
   }
 
-  recordMistake(process: Process, mistake: Mistake): void {
-    if (mistake.code === SCRIPT_INCOMPLETE && mistake.facts.notFound !== undefined) {
-      const name = mistake.facts.name!;
+  observe(process: Process, observation: Observation, step?: string): void {
+    const owner =
+      observation.kind === 'program-unavailable'
+        ? this.recordUnavailable(process, observation)
+        : process;
+    if (owner)
+      annotateObservation(this.machine.lane, { observation, program: owner.program.name, step });
+  }
+
+  /** Returns the daemon or workload whose script has needed the program, if there is one. */
+  private recordUnavailable(
+    process: Process,
+    { name, notFound }: Observation<'program-unavailable'>,
+  ): Process | undefined {
+    if (notFound !== undefined) {
       const path = findInstalled(this.machine.disk, name);
       const offPath = path && { offPath: { host: this.machine.options.self.name, path } };
       this.recordGap(process, { kind: 'missing', name, ...offPath });
+      if (this.isRemovedCommand(process, notFound)) return undefined;
     }
-    if (this.isAboutRemovedCommand(process, mistake)) return;
 
-    if (mistake.code === SCRIPT_INCOMPLETE) process.missing?.add(mistake.facts.name!);
-    const owner = mistake.code === SCRIPT_INCOMPLETE ? this.roleBehind(process) : process;
-    if (owner) annotateMistake(this.machine.lane, { ...mistake, program: owner.program.name });
+    process.missing?.add(name);
+    return this.roleBehind(process);
   }
 
   /** Tells the timeline, if a step can have started the process: in a terminal, or through ssh. */
@@ -165,9 +177,9 @@ export class HostControl {
   }
 
   /** Every host starts with the commands of its shell's plugin. Below level 5, one that is not found is the scenario's doing. */
-  private isAboutRemovedCommand({ program }: Process, { code, facts }: Mistake): boolean {
-    const command = this.machine.options.programs.get(facts.notFound ?? '');
-    return code === SCRIPT_INCOMPLETE && command !== undefined && command.plugin === program.plugin;
+  private isRemovedCommand({ program }: Process, name: string): boolean {
+    const command = this.machine.options.programs.get(name);
+    return command !== undefined && command.plugin === program.plugin;
   }
 
   /** The nearest ancestor that runs a role. Undefined if the process runs one itself. */

@@ -2,6 +2,7 @@
 
 import { getOrCreate } from '../../../base/util/maps.ts';
 import { isSameJson } from '../../../base/util/records.ts';
+import { observationOfMistake } from '../../../rules/released.ts';
 import { isImmutable } from '../control/view-answers.ts';
 import { parseProgramHeader } from '../disk/image.ts';
 import type { Host, ProcessStreams, StartOptions } from '../host.ts';
@@ -17,7 +18,7 @@ import {
 import { type CappedTime, toCappedAnnotation } from '../records/capped.ts';
 import type { Caveat } from '../records/caveat.ts';
 import { MAX_DIAGRAM_ANNOTATIONS, type Shown, toDiagramAnnotation } from '../records/diagram.ts';
-import type { Mistake } from '../records/mistakes.ts';
+import type { EventDeviation, Mistake } from '../records/observations.ts';
 import type { OptionalSync } from '../records/optional-syncs.ts';
 import { RAN_OUT_TAG } from '../records/timeout.ts';
 import { MODELLED_RELEASE, type Release } from '../release.ts';
@@ -87,7 +88,7 @@ export class ProcessSystem implements System {
   private readonly sleepers = new PromiseWaiters();
   /** Event name -> kind. Kept, since the trace would have to hash each newly joined string. */
   private readonly kinds = new Map<string, string>();
-  private reportedMistakes: Set<string> | undefined;
+  private observedDeviations: Set<string> | undefined;
   private lastPublish: { readonly values: Published; readonly names: number } | undefined;
 
   constructor(
@@ -222,8 +223,8 @@ export class ProcessSystem implements System {
     this.guard('observe');
     const { process } = this;
     const kind = this.kinds.get(name) ?? this.addKind(name);
-    const mistakes = process.program.checkEvent?.(name, kind, data);
-    if (mistakes) for (const mistake of mistakes) this.reportWithPlace(mistake);
+    const deviations = process.program.checkEvent?.(name, kind, data);
+    if (deviations) for (const deviation of deviations) this.observeWithPlace(deviation);
     const line = process.program.markLine?.();
     this.checkTraps('before', kind, data);
     if (process.stopped) process.held.add(this.emit.bind(this, kind, data, awaits, line));
@@ -257,7 +258,7 @@ export class ProcessSystem implements System {
 
   reportMistake(mistake: Mistake): void {
     this.guard('reportMistake');
-    this.machine.control.recordMistake(this.process, mistake);
+    this.machine.control.observe(this.process, observationOfMistake(mistake), mistake.step);
   }
 
   reportCapped(capped: CappedTime): void {
@@ -474,15 +475,14 @@ export class ProcessSystem implements System {
     this.exit(SIGPIPE_EXIT_CODE);
   }
 
-  /** Reports a mistake once, since finding its line takes a stack trace. */
-  private reportWithPlace(mistake: Mistake): void {
-    const key = JSON.stringify(mistake);
-    this.reportedMistakes ??= new Set();
-    if (this.reportedMistakes.has(key)) return;
-    this.reportedMistakes.add(key);
-    const line = this.callOrigin()?.place;
-    const facts = { ...mistake.facts, place: line ? ` (${line})` : '' };
-    this.machine.control.recordMistake(this.process, { ...mistake, facts });
+  /** Observes each deviation once, since finding its line takes a stack trace. */
+  private observeWithPlace(deviation: EventDeviation): void {
+    const key = JSON.stringify(deviation);
+    this.observedDeviations ??= new Set();
+    if (this.observedDeviations.has(key)) return;
+
+    this.observedDeviations.add(key);
+    this.machine.control.observe(this.process, { ...deviation, place: this.callOrigin()?.place });
   }
 
   private passCall(stage: 'request' | 'answer', call: RemoteCall, connection: Connection): boolean {

@@ -39,7 +39,7 @@ export function createDnsCache(
   };
   const nowMs = () => clock.monotonicMicros(lane.now) / 1_000;
   const onStaleHit = (name: string) =>
-    control.recordMistake(process, { code: 'check/cached-address', facts: { name } });
+    control.observe(process, { kind: 'resolved-only-from-cache', name });
   return new JavaDnsCache(settings, (name) => net.names.lookUp(name), nowMs, onStaleHit);
 }
 

@@ -1,11 +1,11 @@
 /**
  * A gap is something that a command tried and the simulated host could not do for it, so that its result says nothing
  * about the cluster. Hosts send gaps to the timeline outside the trace, so they do not change its hash.
- * core/timeline/assertions/gap-notes.ts has the rule for them.
+ * core/timeline/assertions/gaps.ts observes those that no step expects.
  */
 
 import type { Lane } from '../../kernel/lane.ts';
-import { annotateMistake, type ProgramMistake, SCRIPT_INCOMPLETE } from './mistakes.ts';
+import { annotateObservation } from './observations.ts';
 
 export type Gap =
   /** A program or script does not exist, or cannot be executed. */
@@ -59,27 +59,13 @@ export interface GapOrigin {
 
 export type ReportedGap = Gap & GapOrigin;
 
-/** For the steps that plugins add to a stage. They are in no file, and many of them may run the same `hadoop-env.sh`. */
-export const START_GAP_RULE = 'check/script-incomplete:in-start';
-
-/**
- * Notes a gap that belongs to no step. For example, an operation of a workload that could not run gets an unknown
- * outcome, and an unknown `delete` can explain any lost write.
- */
-export function annotateGap(
-  lane: Lane,
-  program: string,
-  gap: Gap,
-  rule: NonNullable<ProgramMistake['rule']> = 'check/script-incomplete:in-workload',
-): void {
+/** Observes a gap that belongs to no step in the user's files: one of a workload, a restart or the start stage. */
+export function annotateGap(lane: Lane, program: string, gap: Gap, isInStartStage = false): void {
   if (!('name' in gap)) return;
 
-  annotateMistake(lane, {
-    code: SCRIPT_INCOMPLETE,
-    rule,
-    facts: { name: gap.name, notFound: gap.name },
-    program,
-  });
+  const { name } = gap;
+  const observation = { kind: 'gap-outside-step', name, notFound: name, isInStartStage } as const;
+  annotateObservation(lane, { observation, program });
 }
 
 /** The tag of the message. */

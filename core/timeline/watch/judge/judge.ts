@@ -22,7 +22,7 @@
 
 import type { Note } from '../../../result/note.ts';
 import type { CheckWatch } from '../../../result/watches.ts';
-import type { StrictLevel } from '../../../scenario/strict-levels.ts';
+import type { StrictLevel } from '../../../rules/levels.ts';
 import { type WatchRules, watchRulesOf, withoutReplays } from '../../../scenario/watch-levels.ts';
 import type { Experiment } from '../experiment.ts';
 import type { RecordedCheck } from '../record.ts';
@@ -49,7 +49,8 @@ export type Judgement =
   /** `notes` are all notes of the run, including the new ones. */
   | { readonly notes: readonly Note[]; readonly watches: readonly CheckWatch[] };
 
-const LAST_FROZEN_LEVEL = 4;
+/** The highest level that accepts the excuses in frozen-excuses.ts. */
+const LAST_LENIENT_LEVEL = 4;
 
 export function judgeWatches(run: RecordedRun, made: readonly MadeExperiment[]): Judgement {
   const { record, level } = run;
@@ -111,15 +112,15 @@ function* judgeCheck(
     return { outcome: isExpected ? { kind: 'expected' } : outcome, frozenExcuse: undefined };
   }
 
-  const frozenExcuse = yield* run.level > LAST_FROZEN_LEVEL
-    ? judgeAsFrozen(check, run)
+  const frozenExcuse = yield* run.level > LAST_LENIENT_LEVEL
+    ? judgeLeniently(check, run)
     : findFrozenExcuse(watched, outcome);
   return { outcome, frozenExcuse };
 }
 
-/** Returns the check's outcome at the last frozen level, if that accepts it. Its note must then name a newer rule. */
-function* judgeAsFrozen(check: RecordedCheck, run: RecordedRun): Inquiry<Outcome | undefined> {
-  const watched = toWatched(check, rulesAt(LAST_FROZEN_LEVEL, run), run);
+/** Returns the check's outcome at the last lenient level, if that accepts it. Its note must then name a newer rule. */
+function* judgeLeniently(check: RecordedCheck, run: RecordedRun): Inquiry<Outcome | undefined> {
+  const watched = toWatched(check, rulesAt(LAST_LENIENT_LEVEL, run), run);
   if ('reason' in watched) return undefined;
 
   const outcome = yield* judgeWatch(watched);

@@ -6,12 +6,18 @@
 
 import type { Truth } from '../../../base/util/truth.ts';
 import type { UnwatchedReason } from '../../../result/watches.ts';
-import { LASTING_CHECK_CODES } from '../../../scenario/strict.ts';
+import { heldBeforeFault } from '../../../rules/vacuous/held-before-fault.ts';
+import { tooSoon } from '../../../rules/vacuous/too-soon.ts';
+import { didNotLast } from '../../../rules/watch/did-not-last.ts';
+import { falseLater } from '../../../rules/watch/false-later.ts';
 import type { WatchRules } from '../../../scenario/watch-levels.ts';
 import { INSTANT_US, LONG_WATCH_US, SHORT_WATCH_US } from '../durations.ts';
 import type { RecordedCheck, WatchRecord } from '../record.ts';
 import { isDisruptionBefore, pastSince } from './signals.ts';
 import { overlap } from './subjects.ts';
+
+/** Listing one of these under a check's `without` declares that the check need not stay true. */
+const LASTING_CHECK_CODES = [tooSoon.code, falseLater.code, didNotLast.code];
 
 export interface Watch {
   readonly kind: 'short' | 'long';
@@ -82,7 +88,7 @@ function earlinessOf(
   { longWatch }: WatchRules,
 ): Pick<Watch, 'early' | 'wasUnknown'> {
   if (check.isTooSoon) return { early: 'too-soon' };
-  if (longWatch === 'too-soon' || check.excused.includes('check/held-before-fault'))
+  if (longWatch === 'too-soon' || check.excused.includes(heldBeforeFault.code))
     return { early: undefined };
 
   const isRecent = (timeUs: number) => check.passedUs - timeUs < LONG_WATCH_US;

@@ -11,6 +11,7 @@
 import { messageAt, type Text } from '../../../base/errors/message.ts';
 import type { Step } from '../../../scenario/model.ts';
 import { errorOfFailedEvent, FAILED_EVENT } from '../../../simulator/kernel/failure.ts';
+import type { Dispatch, RunObserver } from '../../observer.ts';
 import {
   isStepError,
   type PassedChecks,
@@ -34,9 +35,7 @@ interface ReplayContext extends WatchContext {
   nextFaultId(name: string): string;
 }
 
-type Dispatch = (step: Step) => Promise<StepOutcome | void>;
-
-export class ReplayWatch {
+export class ReplayWatch implements RunObserver {
   /** Set once the last step of the experiment has begun. It never resolves, and no further step begins. */
   suspension: Promise<never> | undefined;
   private readonly recorder: Recorder;
@@ -81,12 +80,12 @@ export class ReplayWatch {
   }
 
   /** Called when an invariant or a monitor fails. Returns whether the replay goes on nevertheless. */
-  toleratesFailure(): boolean {
+  absorbsFailure(): boolean {
     this.hasOtherFailure = true;
     return this.suspension !== undefined || this.experiment.omitted !== undefined;
   }
 
-  begins(step: Step, { names, path }: StepScope): void {
+  onStepBegin(step: Step, { names, path }: StepScope): void {
     const { recorder, unopened } = this;
     recorder.steps.begins(step, path);
     if (this.experiment.recordsPast) {
@@ -97,13 +96,13 @@ export class ReplayWatch {
     this.suspendIfReady();
   }
 
-  run(step: Step, scope: StepScope, dispatch: Dispatch): ReturnType<Dispatch> {
+  aroundStep(step: Step, scope: StepScope, dispatch: Dispatch): ReturnType<Dispatch> {
     const id = this.recorder.steps.ids.get(step);
     const isVaried = this.experiment.omitted && id !== undefined && !('steps' in step);
     return isVaried ? this.runOnSchedule(step, id, scope, dispatch) : dispatch(step);
   }
 
-  ends(step: Step, { names }: StepScope, beganUs: number, outcome: StepOutcome): void {
+  onStepPass(step: Step, { names }: StepScope, beganUs: number, outcome: StepOutcome): void {
     this.recorder.steps.ends(step, beganUs, outcome);
     for (const watchable of this.recorder.checksOf(step))
       this.open(watchable, names, outcome.passed);
@@ -112,7 +111,7 @@ export class ReplayWatch {
     this.suspendIfReady();
   }
 
-  timelineEnded(monitored: PassedChecks): void {
+  onTimelineEnd(monitored: PassedChecks): void {
     for (const [watchable, { isFromTimelineEnd }] of this.unopened) {
       const { step } = watchable;
       if (step && !isFromTimelineEnd) continue;

@@ -5,10 +5,11 @@
  * ../judge/needs.ts says that the judge needs no more of it. ../record.ts defines the other terms.
  */
 
-import { messageAt, msg, type Text } from '../../../base/errors/message.ts';
+import { messageAt, type Text } from '../../../base/errors/message.ts';
+import type { Subject } from '../../../rules/judge.ts';
 import type { Step } from '../../../scenario/model.ts';
 import type { WatchRules } from '../../../scenario/watch-levels.ts';
-import type { Noted } from '../../assertions/notes.ts';
+import type { RunObserver } from '../../observer.ts';
 import type { FailureReason, PassedChecks, StepOutcome, StepScope } from '../../outcome.ts';
 import type { BoundNames } from '../../view/names.ts';
 import { isSignalNeeded, runNeededUntilUs } from '../judge/needs.ts';
@@ -26,9 +27,9 @@ interface Followed {
   readonly recording: CheckRecording;
 }
 
-export class RunWatch {
+export class RunWatch implements RunObserver {
   /** Whether the run is going on after its last step. */
-  isInOvertime = false;
+  private isInOvertime = false;
   private readonly recorder: Recorder;
   private readonly followed = new Set<Followed>();
   private earliestEndUs = 0;
@@ -62,7 +63,7 @@ export class RunWatch {
     return this.rules.longWatch !== 'too-soon';
   }
 
-  begins(step: Step, { names, path }: StepScope): void {
+  onStepBegin(step: Step, { names, path }: StepScope): void {
     const { recorder } = this;
     recorder.steps.begins(step, path);
     if (!this.recordsSignals) return;
@@ -70,7 +71,7 @@ export class RunWatch {
     if (this.context.actions.order.has(step)) recorder.history.update(names);
   }
 
-  ends(step: Step, { names }: StepScope, beganUs: number, outcome: StepOutcome): void {
+  onStepPass(step: Step, { names }: StepScope, beganUs: number, outcome: StepOutcome): void {
     this.recorder.steps.ends(step, beganUs, outcome);
     for (const check of this.followed) this.closeIfDone(check);
     if (outcome.passed) this.addChecksOf(step, names, outcome.passed);
@@ -80,7 +81,7 @@ export class RunWatch {
   }
 
   /** `always` and `never` end here, so they too may miss what a late action causes. */
-  timelineEnded(monitored: PassedChecks): void {
+  onTimelineEnd(monitored: PassedChecks): void {
     this.recorder.timelineEnded();
     this.addChecksOf(undefined, this.context.names, monitored);
   }
@@ -98,16 +99,21 @@ export class RunWatch {
   }
 
   /** The run's own verdict has been made, so a failure in overtime becomes a note. */
-  failedInOvertime(reason: FailureReason): void {
-    if (reason.kind === 'kernel/too-long') return;
-    const why = msg`[failed-after-last-step] the run failed after its last step: ${reason.message}`;
-    this.noteFailure(why, { title: 'timeline', at: reason.at });
+  absorbsFailure({ kind, message, at }: FailureReason): boolean {
+    if (!this.isInOvertime) return false;
+    if (kind === 'kernel/too-long') return true;
+
+    this.observeFailure({ error: message, isFailureOfRun: true }, { title: 'timeline', at });
     this.context.timeline.end();
+    return true;
   }
 
-  private noteFailure(why: Text, noted: Noted): void {
-    if (this.rules.hasShortWatch)
-      this.context.notes.add('check/not-verified:any-watch', { why }, noted, []);
+  private observeFailure(
+    failure: { error: Text; isFailureOfRun: boolean },
+    subject: Subject,
+  ): void {
+    const { hasShortWatch } = this.rules;
+    this.context.observe({ kind: 'watch-failed', ...failure, hasShortWatch }, subject);
   }
 
   private addChecksOf(step: Step | undefined, names: BoundNames, passed: PassedChecks): void {
@@ -121,7 +127,10 @@ export class RunWatch {
       if (watch.kind === 'none') continue;
 
       const onError = (error: unknown) =>
-        this.noteFailure(messageAt(error as Error, 'message'), check);
+        this.observeFailure(
+          { error: messageAt(error as Error, 'message'), isFailureOfRun: false },
+          check,
+        );
       try {
         const followed = {
           check,

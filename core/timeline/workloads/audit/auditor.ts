@@ -1,19 +1,16 @@
-/** Gathers what the audit needs from a run, and turns its findings into notes. */
+/** Gathers what the audit needs from a run, and observes its findings. */
 
-import { type Facts, isMessage } from '../../../base/errors/message.ts';
 import { unique } from '../../../base/util/lists.ts';
-import type { WorkloadModel } from '../../../scenario/model.ts';
-import { formatPlainSeconds } from '../../../simulator/kernel/time.ts';
-import type { RunContext } from '../../run-context.ts';
-import type { FaultState } from '../../view/fault-state.ts';
-import type { RecordedOperation } from '../recorded.ts';
 import {
   type AuditedFault,
   type AuditedOperation,
-  type AuditFinding,
   type AuditInput,
   auditHistory,
-} from './audit.ts';
+} from '../../../rules/histories/audit.ts';
+import type { WorkloadModel } from '../../../scenario/model.ts';
+import type { RunContext } from '../../run-context.ts';
+import type { FaultState } from '../../view/fault-state.ts';
+import type { RecordedOperation } from '../recorded.ts';
 import { Downtimes } from './downtimes.ts';
 
 interface AuditedHistory extends Pick<AuditInput, 'stoppedUs' | 'hasPatientFinalReads'> {
@@ -32,7 +29,7 @@ export class HistoryAuditor {
     this.downtimes = new Downtimes(context);
   }
 
-  addNotes(history: AuditedHistory): void {
+  observe(history: AuditedHistory): void {
     const { workload, stoppedUs, hasPatientFinalReads } = history;
     const operations = history.operations.map((operation) =>
       auditedOperation(operation, history.isWrite(operation)),
@@ -49,26 +46,11 @@ export class HistoryAuditor {
       hasPatientFinalReads,
     });
 
-    const noted = { ...workload, title: workload.name };
+    const subject = { title: workload.name, at: workload.at };
     for (const finding of findings) {
-      if (this.isRedundant(finding, history)) continue;
-      const facts = { workload: workload.name, ...factsOf(finding) };
-      this.context.notes.add(`check/${finding.kind}`, facts, noted, []);
+      const audited = { workload: workload.name, finding, hasHistoryFailed: history.hasFailed() };
+      this.context.observe({ kind: 'history-audited', ...audited }, subject);
     }
-  }
-
-  /** A history that fails needs no further evidence, and `check/only-reads` already says that writes are missing. */
-  private isRedundant({ kind }: AuditFinding, history: AuditedHistory): boolean {
-    if (kind === 'unread-server') return false;
-
-    const hasOnlyReads = this.context.notes.all.some(
-      ({ code, message }) =>
-        code === 'check/only-reads' &&
-        isMessage(message) &&
-        message.facts.workload === history.workload.name,
-    );
-    const isMissingWrite = kind === 'no-write-after-fault' || kind === 'no-write-during-fault';
-    return (isMissingWrite && hasOnlyReads) || history.hasFailed();
   }
 
   /** On an addressed host without the servers' role, such as a proxy, any daemon may be the one that answers. */
@@ -120,14 +102,4 @@ function auditedOperation(
     answeredBy,
     isFinal,
   };
-}
-
-function factsOf(finding: AuditFinding): Facts {
-  if ('atUs' in finding) {
-    const { kind: _, atUs, ...facts } = finding;
-    return { ...facts, time: formatPlainSeconds(atUs) };
-  }
-
-  const { server, why, hasStoppedServing } = finding;
-  return { server, why, ...(hasStoppedServing && { formerReader: server }) };
 }

@@ -1,10 +1,10 @@
 /** Records when a host had no working process of a role, whether a fault, a command or a crash was the cause. */
 
 import { getOrCreate } from '../../../base/util/maps.ts';
+import type { AuditedFault, Interval } from '../../../rules/histories/audit.ts';
 import { EVENT_KIND } from '../../../simulator/host/kinds.ts';
 import type { TraceRecord } from '../../../simulator/kernel/trace.ts';
 import type { RunContext } from '../../run-context.ts';
-import type { AuditedFault, Interval } from './audit.ts';
 
 export class Downtimes {
   /** By role and host. The first interval lasts until the first start. */

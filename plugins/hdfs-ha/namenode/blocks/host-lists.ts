@@ -4,7 +4,7 @@
  */
 
 import type { System } from '../../../../core/plugin/index.ts';
-import { groupBy, memoize } from '../../../../core/plugin/internal.ts';
+import { groupBy, memoize, observe } from '../../../../core/plugin/internal.ts';
 import {
   addressOf,
   type HostEntry,
@@ -137,8 +137,8 @@ export class HostLists {
     return [...entries.values()];
   }
 
-  private note({ path }: HostListFile, mistake: string): void {
-    this.sys.reportMistake({ code: 'check/host-list-misread', facts: { path, mistake } });
+  private note({ path }: HostListFile, oddity: string): void {
+    observe(this.sys, { kind: 'odd-host-list', path, oddity });
   }
 }
 

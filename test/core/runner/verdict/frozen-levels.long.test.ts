@@ -1,7 +1,7 @@
 /** Scenarios that passed with the release that introduced level 4. They still pass there, with a note that fails level 5. */
 
 import { expect, test } from 'vitest';
-import type { StrictLevel } from '../../../../core/scenario/strict-levels.ts';
+import type { StrictLevel } from '../../../../core/rules/levels.ts';
 import { play } from '../../../../features/test-api/index.ts';
 
 const ZK = 'QuorumPeerMain';

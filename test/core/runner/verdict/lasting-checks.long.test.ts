@@ -1,7 +1,7 @@
 /** In strict mode, a check must stay true for 30 s, unless the timeline changes it or expects it to change. */
 
 import { describe, expect, test } from 'vitest';
-import type { StrictLevel } from '../../../../core/scenario/strict-levels.ts';
+import type { StrictLevel } from '../../../../core/rules/levels.ts';
 import { playAll } from '../../../../features/test-api/index.ts';
 
 const DID_NOT_LAST = 'check/did-not-last';

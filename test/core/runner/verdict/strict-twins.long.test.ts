@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { definePlugin, type System, t } from '../../../../core/plugin/index.ts';
 import { connect } from '../../../../core/plugin/zookeeper.ts';
-import { STRICT_RULES, type StrictRule } from '../../../../core/scenario/strict-levels.ts';
+import { STRICT_RULES } from '../../../../core/rules/levels.ts';
 import { play } from '../../../../features/test-api/index.ts';
 
 async function multi(sys: System, [operation = '']: readonly string[]) {
@@ -33,7 +33,7 @@ const CREATE = `\n  - host: m1\n    run: >\n      multi '{ "create": "/a", X }'`
 type Twins = readonly [scenario: string, wrong: string, harmless: string];
 
 // biome-ignore format: a table
-const TWINS: Partial<Record<StrictRule, Twins>> = {
+const TWINS: Record<string, Twins> = {
   'check/cannot-match': ['[{ expect: { event: process/exited, signal: X, times: 0 } }]', 'SIGKILL', 'KILL'],
   'check/dead-client': [`[{ wait: 3s }, { fault: power-off, host: X }, { wait: 5s }]\n${WORK}\neventually: { measure: w.errors, is: at most 99 }`, 'c1', 'm1'],
   'check/deposed-leader': ['[{ fault: pause, process: X QuorumPeerMain }, { expect: { count: leader QuorumPeerMain, is: 1 }, for: 1s }]', 'leader', 'any follower'],
@@ -60,7 +60,7 @@ const TWINS: Partial<Record<StrictRule, Twins>> = {
 };
 
 /** These need their own cluster or plugin, so their twins are next to their other tests. */
-const TESTED_ELSEWHERE: readonly StrictRule[] = [
+const TESTED_ELSEWHERE: readonly string[] = [
   'check/job-failed', // plugins/yarn-ha/application-check.test.ts
   'check/shared-memory', // core/plugin/process-memory.test.ts
   'cluster/added-voter', // validate/roles.test.ts

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import type { Sighting, VacuousCheck } from '../../../../core/result/result.ts';
+import { noteKey } from '../../../../core/rules/judge.ts';
 import type { Replay } from '../../../../core/runner/replay/replay.ts';
 import type { ExecutionEvidence } from '../../../../core/runner/verdict/failure-rules.ts';
 import {
@@ -16,7 +17,6 @@ import {
 } from '../../../../core/runner/verdict/verdict.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../../../core/scenario/model.ts';
-import { noteKey } from '../../../../core/scenario/strict.ts';
 import { NO_STEPS } from '../../../../core/timeline/assertions/expected-failure.ts';
 import type { FailureDraft } from '../../../../core/timeline/outcome.ts';
 import type { ScenarioReport } from '../../../../report/reporter.ts';

@@ -1,7 +1,7 @@
 /** Runs the case of every option against one kind of program. */
 
 import { describe, expect, test } from 'vitest';
-import { failingLevel, LATEST_STRICT_LEVEL } from '../../../../core/scenario/strict-levels.ts';
+import { failingLevel, LATEST_STRICT_LEVEL } from '../../../../core/rules/levels.ts';
 import { play } from '../../../../features/test-api/index.ts';
 import { builtInRegistry } from '../../../support/built-in.ts';
 import type { Case, Plain } from './case.ts';

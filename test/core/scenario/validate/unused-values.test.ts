@@ -2,8 +2,8 @@
 
 import { describe, expect, test } from 'vitest';
 import { noteToProblem } from '../../../../core/result/released-notes.ts';
+import { failingLevel } from '../../../../core/rules/levels.ts';
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
-import { failingLevel } from '../../../../core/scenario/strict-levels.ts';
 
 const CLUSTER = 'cluster: { hosts: [m1, m2] }';
 

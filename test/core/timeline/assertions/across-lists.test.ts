@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { failingLevel } from '../../../../core/scenario/strict-levels.ts';
+import { failingLevel } from '../../../../core/rules/levels.ts';
 import { play } from '../../../../features/test-api/index.ts';
 import { scratchDirectory } from '../../../support/scratch.ts';
 import { LINUX } from '../../../support/verdicts.ts';

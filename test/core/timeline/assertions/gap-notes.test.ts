@@ -1,7 +1,7 @@
 /** A command that did not run proves nothing. */
 
 import { expect, test } from 'vitest';
-import { failingLevel } from '../../../../core/scenario/strict-levels.ts';
+import { failingLevel } from '../../../../core/rules/levels.ts';
 import { play } from '../../../../features/test-api/index.ts';
 import { resultOf } from '../lamp.ts';
 

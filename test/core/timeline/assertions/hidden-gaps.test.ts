@@ -1,7 +1,7 @@
 /** Gaps that a step's result does not show: in the start stage, in look-ups, and in conditions. They fail only level 5. */
 
 import { expect, test } from 'vitest';
-import { failingLevel } from '../../../../core/scenario/strict-levels.ts';
+import { failingLevel } from '../../../../core/rules/levels.ts';
 import { play } from '../../../../features/test-api/index.ts';
 
 async function gapNotes(scenario: Record<string, unknown>) {

@@ -1,7 +1,7 @@
 /** The handle and the captures of a command that runs on several hosts. */
 
 import { expect, test } from 'vitest';
-import { failingLevel } from '../../../../core/scenario/strict-levels.ts';
+import { failingLevel } from '../../../../core/rules/levels.ts';
 import { play } from '../../../../features/test-api/index.ts';
 import { failureOf, resultOf } from '../lamp.ts';
 

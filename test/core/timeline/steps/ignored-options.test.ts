@@ -1,7 +1,7 @@
 /** An option of a fault that another option overrules. */
 
 import { expect, test } from 'vitest';
-import { failingLevel } from '../../../../core/scenario/strict-levels.ts';
+import { failingLevel } from '../../../../core/rules/levels.ts';
 import { runSteps } from '../lamp.ts';
 
 test.each([

@@ -2,11 +2,11 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { createNote } from '../../../../core/scenario/strict.ts';
 import type { ExperimentResult } from '../../../../core/timeline/watch/experiment.ts';
 import type { MadeExperiment } from '../../../../core/timeline/watch/judge/inquiry.ts';
 import { judgeWatches, type RecordedRun } from '../../../../core/timeline/watch/judge/judge.ts';
 import { NEVER } from '../../../../core/timeline/watch/record.ts';
+import { createNote } from '../../../support/notes.ts';
 import { AT, type ModelStep, recordOf, replayOf } from './model.ts';
 
 const RUNS = { numRuns: 300 };

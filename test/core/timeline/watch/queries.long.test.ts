@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { definePlugin } from '../../../../core/plugin/index.ts';
-import type { StrictLevel } from '../../../../core/scenario/strict-levels.ts';
+import type { StrictLevel } from '../../../../core/rules/levels.ts';
 import { play } from '../../../../features/test-api/index.ts';
 
 const ZK = 'QuorumPeerMain';

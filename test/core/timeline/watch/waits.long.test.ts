@@ -1,7 +1,7 @@
 /** What counts as a wait between a disruption and a check, which the timeline then repairs in time. */
 
 import { expect, test } from 'vitest';
-import type { StrictLevel } from '../../../../core/scenario/strict-levels.ts';
+import type { StrictLevel } from '../../../../core/rules/levels.ts';
 import { play } from '../../../../features/test-api/index.ts';
 
 const ZK = 'QuorumPeerMain';

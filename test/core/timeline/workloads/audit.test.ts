@@ -5,7 +5,7 @@ import {
   type AuditedOperation,
   type AuditInput,
   auditHistory,
-} from '../../../../core/timeline/workloads/audit/audit.ts';
+} from '../../../../core/rules/histories/audit.ts';
 
 type Details = Partial<AuditedOperation>;
 

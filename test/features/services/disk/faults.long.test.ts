@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { definePlugin, type FaultWorld } from '../../../../core/plugin/index.ts';
-import { failingLevel } from '../../../../core/scenario/strict-levels.ts';
+import { failingLevel } from '../../../../core/rules/levels.ts';
 import { doubtAbout } from '../../../../features/explore/real/doubt.ts';
 import { play } from '../../../../features/test-api/index.ts';
 import { quorate } from '../../../support/cli.ts';

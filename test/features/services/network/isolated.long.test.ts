@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { definePlugin, type FaultWorld } from '../../../../core/plugin/index.ts';
-import { failingLevel } from '../../../../core/scenario/strict-levels.ts';
+import { failingLevel } from '../../../../core/rules/levels.ts';
 import { play } from '../../../../features/test-api/index.ts';
 
 const PEER = `'${process.execPath}' '${resolve('test/fixtures/services/peer.cjs')}'`;

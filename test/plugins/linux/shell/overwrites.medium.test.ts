@@ -1,7 +1,7 @@
 /** The note for a parallel branch whose shell variable another branch has overwritten. */
 
 import { expect, test } from 'vitest';
-import { failingLevel } from '../../../../core/scenario/strict-levels.ts';
+import { failingLevel } from '../../../../core/rules/levels.ts';
 import { play } from '../../../../features/test-api/index.ts';
 
 const run = (command: string) => ({ host: 'c1', run: command.replaceAll('HOST', '${{ h }}') });

@@ -1,7 +1,7 @@
 /** Where a real host may answer differently, the step gets a note of level 5. Its harmless neighbour gets none. */
 
 import { expect, test } from 'vitest';
-import { failingLevel } from '../../../../core/scenario/strict-levels.ts';
+import { failingLevel } from '../../../../core/rules/levels.ts';
 import { play } from '../../../../features/test-api/index.ts';
 
 const script = (firstLine: string) => `printf '#!${firstLine}\\ntrue\\n' > s; chmod +x s; sudo ./s`;

@@ -6,8 +6,8 @@ import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { msg } from '../../../../core/base/errors/message.ts';
 import { ERRORS } from '../../../../core/base/errors/table.ts';
-import { WARNINGS } from '../../../../core/base/errors/warnings.ts';
 import { describeNodeKind, problem } from '../../../../core/plugin/values/problem.ts';
+import { WARNINGS_AND_NOTES } from '../../../../core/rules/levels.ts';
 import { LESSON_LEVELS } from '../../../../report/web/embedded.ts';
 import { language, t, translate, translateField } from '../../../../ui/page/language/language.ts';
 import { ERRORS as CHINESE_ERRORS } from '../../../../ui/page/language/zh/errors.ts';
@@ -37,7 +37,7 @@ test('a translated error uses only the facts of its English texts', () => {
       .replaceAll('{%', '{')
       .match(/\{\w+\}/g) ?? [];
   for (const [code, texts] of Object.entries(CHINESE_ERRORS)) {
-    const { message, hint } = { ...ERRORS, ...WARNINGS }[code as keyof typeof CHINESE_ERRORS];
+    const { message, hint } = WARNINGS_AND_NOTES[code] ?? ERRORS[code as keyof typeof ERRORS];
     expect(names([message, hint]), code).toEqual(expect.arrayContaining(names(texts)));
   }
 });

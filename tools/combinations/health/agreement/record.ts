@@ -17,7 +17,7 @@ import type { ScenarioModel } from '../../../../core/scenario/model.ts';
 import type { Check } from '../../../../core/scenario/step-parts.ts';
 import { CheckRun } from '../../../../core/timeline/assertions/check-run.ts';
 import { SignalRecording } from '../../../../core/timeline/assertions/signal-recording.ts';
-import type { TimelineRunner } from '../../../../core/timeline/timeline-runner.ts';
+import type { TimelineRun } from '../../../../core/timeline/timeline-run.ts';
 import { interceptRejections } from '../../../../core/workers/fence.ts';
 import { setHostsOfThread } from '../../../../core/workers/process-globals.ts';
 import { loadProject } from '../../../../features/import/load-project.ts';
@@ -53,7 +53,7 @@ export interface Recorded {
 }
 
 /** Lets a test plant a defect. */
-export type Tamper = (runner: TimelineRunner) => void;
+export type Tamper = (runner: TimelineRun) => void;
 
 export async function record(content: YamlMap, tamper?: Tamper): Promise<Recorded> {
   const scenario = await load(content);
@@ -99,7 +99,7 @@ class Recorder {
   readonly rounds: RecordedRound[] = [];
   private open: { round: RecordedRound; recordings: SignalRecording[] } | undefined;
 
-  constructor(private readonly runner: TimelineRunner) {}
+  constructor(private readonly runner: TimelineRun) {}
 
   stepEnded({ name, commands, passed }: StepResult): void {
     if (name === CHECKS) this.beginRound();

@@ -1,8 +1,8 @@
 /** The note on a `torn` power failure that tears nothing. */
 
 import { expect, test } from 'vitest';
+import { failingLevel } from '../../../../../core/rules/levels.ts';
 import { loadScenarios } from '../../../../../core/scenario/load-scenarios.ts';
-import { failingLevel } from '../../../../../core/scenario/strict-levels.ts';
 import { INLINE, play } from '../../../../support/ways.ts';
 
 async function cutPowerAfter(script: string, options = '') {

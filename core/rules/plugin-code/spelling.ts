@@ -1,0 +1,17 @@
+/** Finds the option or field that a plugin's code probably meant. */
+
+import { nearestStrictly } from '../../plugin/values/names.ts';
+import type { Spelling } from '../released.ts';
+
+const WORD_BOUNDARY = /(?=[A-Z][a-z])|[^A-Za-z]+/;
+
+/** The name that is spelt nearly so, or that is longer or shorter by a word: `ttl` for `ttlMs`, `createMode` for `mode`. */
+export function meantName({ given, known }: Spelling): string | undefined {
+  const words = (name: string) => name.split(WORD_BOUNDARY).map((word) => word.toLowerCase());
+  const isPart = (part: string, whole: string) =>
+    words(part).every((word) => word === 'ms' || words(whole).includes(word));
+  return (
+    nearestStrictly(given, known) ??
+    known.find((name) => isPart(name, given) || isPart(given, name))
+  );
+}

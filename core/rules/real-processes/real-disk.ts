@@ -1,0 +1,155 @@
+/**
+ * A real process uses the machine's disk and clock, and not those of its simulated host. A fault of either then tests
+ * nothing, and a power failure loses none of its unsynced data.
+ *
+ * On an isolated disk, the fault reaches the process. It still tests nothing if the service keeps its data elsewhere.
+ */
+
+import { msg, type Text } from '../../base/errors/message.ts';
+import type { Example, Finding, Rule } from '../rule.ts';
+import { caseOf, isAboutTraffic } from './missed-effect.ts';
+
+declare module '../../base/observation.ts' {
+  interface Observations {
+    /** A fault has its trigger at a `write` call of a real process. */
+    'trigger-at-real-write': { host: string };
+    /** A fault or an unsynced power failure has hit the isolated disk of a real process. */
+    'isolated-disk-hit': { host: string; hasWritten: boolean };
+    /** Without isolated disks, a power failure has hit a host on which only a real client has used the data directory. */
+    'client-data-spared': { host: string };
+  }
+}
+
+const NOT_AFFECTED = msg`[uses-real-disk-and-clock] is not affected, because it uses your machine's disk and clock`;
+const ISOLATE_DISK = msg`[add-synced] Add \`disk: { isolated: true }\` to the cluster. If the check does not depend on such a loss, add \`synced: true\` instead.`;
+
+export const realDisk: Rule = {
+  code: 'check/real-disk',
+  level: 3,
+  since: '0.1.6',
+  cases: {
+    /** The process has no such role, or the fault is a plugin's. */
+    'by-effect': { level: 4, since: '0.1.7' },
+    /** Something other than the effect of a fault misses the process. */
+    'in-step': { level: 5, since: '0.1.9' },
+  },
+  message: 'the real process on {host} {outcome}',
+  hint: '{fix}',
+  judge: {
+    'effect-missed'(missed) {
+      if (isAboutTraffic(missed)) return undefined;
+
+      const { fault, host, effect } = missed;
+      const advice =
+        effect === 'data-loss'
+          ? {
+              outcome: msg`[keeps-unsynced-data] is killed, but loses no unsynced data`,
+              fix: ISOLATE_DISK,
+            }
+          : {
+              outcome: NOT_AFFECTED,
+              fix: msg`[inject-on-simulated-host] Inject the fault on a host that runs no real process.`,
+            };
+      return { case: caseOf(missed), facts: { fault, host, ...advice } };
+    },
+
+    'command-gap': ({ gap, host }) =>
+      gap.kind === 'clock' &&
+      inStep(
+        host,
+        NOT_AFFECTED,
+        msg`[set-clock-elsewhere] Set the clock of a host that runs no real process.`,
+      ),
+
+    'trigger-at-real-write': ({ host }) =>
+      inStep(
+        host,
+        msg`[writes-not-seen] fires this trigger after it has printed a line, because its writes are not seen`,
+        msg`[trigger-on-printed] Use \`after: { event: node/printed }\`, with the \`text\` to wait for.`,
+      ),
+
+    'isolated-disk-hit'({ host, hasWritten }) {
+      if (hasWritten) return 'refuted';
+      return inStep(
+        host,
+        msg`[wrote-no-data] has written nothing to its data directory since the timeline began, so the fault tests no data`,
+        msg`[write-before-fault] Keep the service's files in ${'`${{ data }}`'} or in a volume of its image, and write in the timeline, before the fault. What a stage has written counts as written back.`,
+      );
+    },
+
+    'client-data-spared': ({ host }) =>
+      inStep(
+        host,
+        msg`[client-keeps-data] has used the data directory, which loses no unsynced data`,
+        ISOLATE_DISK,
+      ),
+  },
+};
+
+function inStep(host: string, outcome: Text, fix: Text): Finding {
+  return { case: 'in-step', facts: { host, outcome, fix } };
+}
+
+export function examples(): Example[] {
+  const missed = {
+    kind: 'effect-missed',
+    fault: 'power-off',
+    host: 'm1',
+    effect: 'data-loss',
+    isKnownFromRoles: true,
+  } as const;
+  const command = {
+    kind: 'command-gap',
+    host: 'm1',
+    commandLine: '',
+    roles: [],
+    realPrograms: [],
+  } as const;
+  return [
+    {
+      shows: 'a power failure only kills the process',
+      observation: missed,
+      gives: { says: 'on m1 is killed, but loses no unsynced data' },
+    },
+    {
+      shows: 'the clock of a process that a step has started',
+      observation: { ...missed, effect: 'clock', isKnownFromRoles: false },
+      gives: { case: 'by-effect', says: 'Inject the fault on a host' },
+    },
+    {
+      shows: "a partition is another rule's",
+      observation: { ...missed, effect: 'link' },
+      gives: 'nothing',
+    },
+    {
+      shows: 'a command sets the simulated clock',
+      observation: { ...command, gap: { kind: 'clock' } },
+      gives: { case: 'in-step', says: "on m1 is not affected, because it uses your machine's" },
+    },
+    {
+      shows: 'another kind of gap',
+      observation: { ...command, gap: { kind: 'usage', tool: 'ls' } },
+      gives: 'nothing',
+    },
+    {
+      shows: 'a trigger at its writes',
+      observation: { kind: 'trigger-at-real-write', host: 'm1' },
+      gives: { case: 'in-step', says: 'its writes are not seen' },
+    },
+    {
+      shows: 'the service keeps its data elsewhere',
+      observation: { kind: 'isolated-disk-hit', host: 'm1', hasWritten: false },
+      gives: { case: 'in-step', says: 'has written nothing' },
+    },
+    {
+      shows: 'it has written to the disk',
+      observation: { kind: 'isolated-disk-hit', host: 'm1', hasWritten: true },
+      gives: 'refutation',
+    },
+    {
+      shows: "a client's files survive",
+      observation: { kind: 'client-data-spared', host: 'c1' },
+      gives: { case: 'in-step', says: 'disk: { isolated: true }' },
+    },
+  ];
+}

@@ -1,0 +1,47 @@
+/**
+ * The servers' states can rule out a write, but only a client can show that one succeeds. So `cluster: serving` is
+ * confirmed by clients in replays, and this note says that some moment has remained untested.
+ *
+ * A run that cannot be replayed, as with real processes, has no such clients at all. Its note only informs.
+ */
+
+import { msg, type Text } from '../../base/errors/message.ts';
+import type { Example, Rule } from '../rule.ts';
+
+declare module '../../base/observation.ts' {
+  interface Observations {
+    /** `why` says why the clients gave no answer. It is undefined if the run cannot be replayed. */
+    'serving-untested': { why: Text | undefined };
+  }
+}
+
+export const servingUnconfirmed: Rule = {
+  code: 'check/serving-unconfirmed',
+  level: 2,
+  since: '0.1.5',
+  message: 'no client confirmed it for the whole period: {why}',
+  hint: "Add a command or a workload that writes, and turn this note off in the cluster's `without`.",
+  judge: {
+    'serving-untested'({ why }) {
+      if (why !== undefined) return { facts: { why } };
+
+      const noReplay = msg`[run-not-replayable] this run cannot be replayed, so only the servers were checked`;
+      return { facts: { why: noReplay }, isMinor: true };
+    },
+  },
+};
+
+export function examples(): Example[] {
+  return [
+    {
+      shows: 'a replay gave no answer',
+      observation: { kind: 'serving-untested', why: 'the replay ended early' },
+      gives: { says: 'whole period: the replay ended early' },
+    },
+    {
+      shows: 'without replays, it only informs',
+      observation: { kind: 'serving-untested', why: undefined },
+      gives: { says: 'cannot be replayed', isMinor: true },
+    },
+  ];
+}

@@ -1,0 +1,41 @@
+/**
+ * An invariant has allowed a loss of data because the scenario asked for it, as with a forced format. The reader of a
+ * PASS should know that.
+ */
+
+import type { Text } from '../../base/errors/message.ts';
+import type { Example, Rule } from '../rule.ts';
+
+declare module '../../base/observation.ts' {
+  interface Observations {
+    /** `excuse` is the invariant's own account of the loss, if it has allowed one. */
+    'invariant-ended': { excuse: Text | undefined };
+  }
+}
+
+export const lossExcused: Rule = {
+  code: 'check/loss-excused',
+  level: 'informs',
+  since: '0.1.2',
+  message: 'it allows a data loss that the scenario causes on purpose: {why}',
+  hint: 'Check that the data you need still exists.',
+  judge: {
+    'invariant-ended': ({ excuse }) =>
+      excuse !== undefined && { facts: { why: excuse }, isMinor: true },
+  },
+};
+
+export function examples(): Example[] {
+  return [
+    {
+      shows: 'edits were discarded on request',
+      observation: { kind: 'invariant-ended', excuse: '3 edits were skipped' },
+      gives: { says: 'on purpose: 3 edits were skipped', isMinor: true },
+    },
+    {
+      shows: 'nothing was lost',
+      observation: { kind: 'invariant-ended', excuse: undefined },
+      gives: 'nothing',
+    },
+  ];
+}

@@ -1,0 +1,69 @@
+/**
+ * A power failure loses unsynced data only on the isolated disk. If a service has written elsewhere, in its scratch
+ * directory or in the writable layer of its container, that data is safer than it would be on a real host. Such files
+ * are often only logs, so the note only informs.
+ */
+
+import { msg } from '../../../core/base/errors/message.ts';
+import { unique, uniqueBy } from '../../../core/base/util/lists.ts';
+import { formatList } from '../../../core/plugin/values/problem.ts';
+import type { Example, Rule } from '../../../core/rules/rule.ts';
+
+declare module '../../../core/base/observation.ts' {
+  interface Observations {
+    /** The files that were written before a power failure, outside the isolated disk. */
+    'files-spared': { host: string; paths: readonly string[]; isInContainer: boolean };
+  }
+}
+
+import { dirname } from 'node:path';
+
+const MAX_NAMED_FILES = 5;
+
+export const dataOutsideDisk: Rule = {
+  code: 'check/data-outside-disk',
+  level: 'informs',
+  since: '0.1.9',
+  message:
+    'a real process on {host} has written {file} in its scratch directory, where a power failure loses nothing',
+  hint: "If the file holds the service's data, move it to the data directory.",
+  judge: {
+    'files-spared'({ host, paths, isInContainer }) {
+      const [file] = paths;
+      if (file === undefined) return undefined;
+      if (!isInContainer) return { facts: { host, file } };
+
+      // One file from each directory comes first, since a crowd of logs could hide the data.
+      const files = formatList(
+        unique([...uniqueBy(paths, dirname), ...paths]),
+        'and',
+        MAX_NAMED_FILES,
+      );
+      return {
+        message: msg`[data-in-layer] a container on ${host} has written ${files} outside its volumes, where a power failure loses nothing`,
+        hint: msg`[add-volume] If a file holds the service's data, add its directory to \`volumes\`.`,
+      };
+    },
+  },
+};
+
+export function examples(): Example[] {
+  const spared = { kind: 'files-spared', host: 'm1', isInContainer: false } as const;
+  return [
+    {
+      shows: 'a file in the scratch directory',
+      observation: { ...spared, paths: ['dump.rdb'] },
+      gives: { says: 'on m1 has written dump.rdb' },
+    },
+    {
+      shows: 'the directories of a container come first',
+      observation: { ...spared, isInContainer: true, paths: ['/log/a', '/log/b', '/db/c'] },
+      gives: { says: '`/log/a`, `/db/c` and `/log/b` outside its volumes' },
+    },
+    {
+      shows: 'all data is on the disk',
+      observation: { ...spared, paths: [] },
+      gives: 'nothing',
+    },
+  ];
+}

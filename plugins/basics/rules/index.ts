@@ -1,0 +1,11 @@
+/** Generated from the rules in this directory by `npm run generate`; do not edit. */
+
+import { countedHost } from './counted-host.ts';
+import { someProcesses } from './some-processes.ts';
+import { stoppedMeansPaused } from './stopped-means-paused.ts';
+
+export const BASICS_RULES = [
+  countedHost,
+  someProcesses,
+  stoppedMeansPaused,
+];

@@ -1,0 +1,9 @@
+/** Generated from the rules in this directory by `npm run generate`; do not edit. */
+
+import { jobNotScheduled } from './job-not-scheduled.ts';
+import { overwrittenVariable } from './overwritten-variable.ts';
+
+export const LINUX_RULES = [
+  jobNotScheduled,
+  overwrittenVariable,
+];
