@@ -12,6 +12,7 @@ import type { Point, PointDaemon } from '../../../core/trace/point.ts';
 import { unusedName } from '../../trials/handles.ts';
 import { mayInject, obeysRules } from '../storm/budget.ts';
 import { untilEvent } from '../storm/fault-generator.ts';
+import { ALWAYS, type Chance, ODDS } from '../storm/odds.ts';
 import { drawFailovers, paceOf } from '../storm/pace.ts';
 import {
   createWaitAction,
@@ -44,18 +45,10 @@ export class Link {
     readonly subject: ScenarioUnderTest,
     private readonly before: readonly StormAction[],
     readonly point: Point,
-    private readonly random: RandomStream,
+    readonly random: RandomStream,
   ) {
     this.actions = [...before];
     this.mark = { role: point.role, point: pointName(point), host: point.host };
-  }
-
-  chance(percent: number): boolean {
-    return this.random.chance(percent * 10_000);
-  }
-
-  pick<T>(items: readonly T[]): T {
-    return this.random.pick(items);
   }
 
   ofProcess(kind: string, { host, role }: PointDaemon): StormAction {
@@ -100,14 +93,17 @@ export class Link {
    * Injects a fault into the daemon at the point. Where possible, a `before` or `after` trigger fires it inside the
    * host, so that the daemon cannot run past the point.
    */
-  strikeInside(fault: StormAction, beforePercent = 65): void {
+  strikeInside(
+    fault: StormAction,
+    strikesBefore: Chance = ODDS.chain.strikesBeforeSystemCall,
+  ): void {
     const { kind, name, nthOnHost, nthOfProcess } = this.point;
     const nth = fault.step.process ? nthOfProcess : nthOnHost;
     if (nth === undefined || (kind !== 'event' && kind !== 'system-call'))
       return this.strike(fault);
     const trigger = { [kind === 'event' ? 'event' : 'call']: name, ...(nth > 1 && { nth }) };
     // Both sides of a sync matter: before it the data is not durable, and just after it nothing is acknowledged yet.
-    const isBefore = kind === 'system-call' && name !== 'send' && this.chance(beforePercent);
+    const isBefore = kind === 'system-call' && name !== 'send' && strikesBefore(this.random);
     const step = { ...fault.step, [isBefore ? 'before' : 'after']: trigger };
     this.add({ ...fault, step }, this.untilFired);
   }
@@ -132,7 +128,7 @@ export class Link {
 
   strikeWithAny(faults: readonly StormAction[]): void {
     const allowed = faults.filter((fault) => mayInject(fault, this.subject));
-    if (allowed.length > 0) this.strike(this.pick(allowed));
+    if (allowed.length > 0) this.strike(this.random.pick(allowed));
   }
 
   /** Ends the earlier faults while the new one lasts, and starts the daemons that are down. */
@@ -184,8 +180,8 @@ export class Link {
   /** Cuts the power only for a moment, and starts the daemons again. */
   reboot(options: Plain = {}): void {
     const powerLoss = this.powerOff([this.point.host], { ...options, for: `${OFF_MS}ms` });
-    const beforePercent = options.torn ? 100 : undefined;
-    this.strikeInside(powerLoss, beforePercent);
+    const strikesBefore = options.torn ? ALWAYS : undefined;
+    this.strikeInside(powerLoss, strikesBefore);
     this.actions.push(createWaitAction(2 * OFF_MS));
     this.endEarlierFaults();
   }

@@ -1,12 +1,12 @@
 /**
  * The faults that a chain can inject at a point. They depend only on the kind of point, never on a specific service.
  *
- * `link.wait(min, max)` counts in multiples of the service's failover time, and `link.chance` in percent. A choice that
- * is listed twice is drawn twice as often.
+ * `link.wait(min, max)` counts in multiples of the service's failover time.
  */
 
 import type { Point } from '../../../core/trace/point.ts';
 import { COMBINATION_NAMES } from '../../trials/identifiers.ts';
+import { ALWAYS, type Chance, NEVER, ODDS } from '../storm/odds.ts';
 import { systemOf } from '../storm/role-use.ts';
 import { hostsWithRole, type ScenarioUnderTest } from '../subject.ts';
 import type { Link } from './link.ts';
@@ -44,9 +44,9 @@ function isSeenFromOutside({ kind }: Point): boolean {
   return kind !== 'system-call' && kind !== 'answer';
 }
 
-/** Waits long enough for the other daemons to fail over. With a chance of `healPercent`, earlier faults end first. */
-function waitForFailover(link: Link, { healPercent }: { healPercent: number }): void {
-  if (link.chance(healPercent)) link.endEarlierFaults();
+/** Waits long enough for the other daemons to fail over. Earlier faults may end first. */
+function waitForFailover(link: Link, { heals }: { heals: Chance }): void {
+  if (heals(link.random)) link.endEarlierFaults();
   link.wait(1.3, 1.8);
   // A custom fault usually switches a code path, which has an effect only while its daemon runs. So bring the daemon
   // back.
@@ -78,14 +78,14 @@ function failedCall(
 function signalFault(
   name: string,
   kind: 'kill' | 'pause',
-  { healPercent }: { healPercent: number },
+  { heals }: { heals: Chance },
 ): PointFault {
   return {
     name,
     fits: canSignal,
     add(link) {
       link.strikeInside(link.ofProcess(kind, link.point));
-      waitForFailover(link, { healPercent });
+      waitForFailover(link, { heals });
     },
   };
 }
@@ -100,23 +100,23 @@ const CALL_FAULTS: readonly PointFault[] = [
     fits: isRequest,
     add(link) {
       link.disturbCall('hold-call');
-      waitForFailover(link, { healPercent: 50 });
+      waitForFailover(link, { heals: ODDS.chain.healsEarlierFaults.holdCall });
     },
   },
 ];
 
 const DAEMON_FAULTS: readonly PointFault[] = [
-  signalFault('kill', 'kill', { healPercent: 0 }),
+  signalFault('kill', 'kill', { heals: NEVER }),
   // The daemon restarts before its peers notice, and finds the state that its previous process left behind.
-  signalFault(COMBINATION_NAMES.withRestart('kill'), 'kill', { healPercent: 100 }),
+  signalFault(COMBINATION_NAMES.withRestart('kill'), 'kill', { heals: ALWAYS }),
   // At a call, the request goes out, and its answer is stale when the daemon reads it.
-  signalFault('pause', 'pause', { healPercent: 80 }),
+  signalFault('pause', 'pause', { heals: ODDS.chain.healsEarlierFaults.pause }),
   {
     name: COMBINATION_NAMES.pauseBeforeSending,
     fits: isRequest,
     add(link) {
       link.strikeBeforeSending(link.ofProcess('pause', link.point));
-      waitForFailover(link, { healPercent: 80 });
+      waitForFailover(link, { heals: ODDS.chain.healsEarlierFaults.pause });
     },
   },
   // Partitions the daemon from other daemons, but not from its clients.
@@ -125,19 +125,19 @@ const DAEMON_FAULTS: readonly PointFault[] = [
     fits: isSeenFromOutside,
     add(link) {
       const { host, peer } = link.point;
-      const onlyPeers = peer !== undefined && link.chance(50);
+      const onlyPeers = peer !== undefined && ODDS.chain.partitionsOnlyFromPeerRole(link.random);
       const farSide = hostsWithRole(link.subject, (role) => !onlyPeers || role === peer.role);
       link.strike(link.cut(host, farSide));
-      waitForFailover(link, { healPercent: 80 });
+      waitForFailover(link, { heals: ODDS.chain.healsEarlierFaults.partition });
     },
   },
   {
     name: 'power-off',
     fits: ({ kind }) => kind !== 'answer',
     add(link) {
-      if (link.chance(50)) link.reboot();
+      if (ODDS.chain.rebootsAtOnce(link.random)) link.reboot();
       else link.strikeInside(link.powerOff([link.point.host]));
-      waitForFailover(link, { healPercent: 0 });
+      waitForFailover(link, { heals: NEVER });
     },
   },
   // A daemon may start despite a torn record, and fail only when it rereads what it appended after that record.
@@ -155,7 +155,7 @@ const DAEMON_FAULTS: readonly PointFault[] = [
     fits: ({ kind, name }) => kind === 'system-call' && name !== 'send',
     add(link) {
       const is = link.point.name === 'write' ? 'full' : 'failing';
-      link.strikeInside(link.ofHosts('disk', [link.point.host], { is }), 100);
+      link.strikeInside(link.ofHosts('disk', [link.point.host], { is }), ALWAYS);
       link.wait(0.1, 1.5);
     },
   },
@@ -164,9 +164,9 @@ const DAEMON_FAULTS: readonly PointFault[] = [
     name: 'clock',
     fits: ({ kind }) => kind === 'state',
     add(link) {
-      const step = link.pick([{ behind: '1h' }, { behind: '1m' }, { offset: '1m' }]);
+      const step = link.random.pick([{ behind: '1h' }, { behind: '1m' }, { offset: '1m' }]);
       link.strike(link.ofHosts('clock', [link.point.host], step));
-      waitForFailover(link, { healPercent: 0 });
+      waitForFailover(link, { heals: NEVER });
     },
   },
   {
@@ -186,11 +186,14 @@ const PEER_FAULTS: readonly PointFault[] = [
     add(link) {
       const peer = link.point.peer!;
       const daemonHosts = hostsWithRole(link.subject, () => true);
-      const kill = link.ofProcess('kill', peer);
-      const pause = link.ofProcess('pause', peer);
-      const hostFaults = [link.cut(peer.host, daemonHosts), link.powerOff([peer.host])];
-      link.strikeWithAny([kill, kill, pause, ...hostFaults]);
-      waitForFailover(link, { healPercent: 40 });
+      const faults = {
+        kill: link.ofProcess('kill', peer),
+        pause: link.ofProcess('pause', peer),
+        partition: link.cut(peer.host, daemonHosts),
+        'power-off': link.powerOff([peer.host]),
+      };
+      link.strikeWithAny(ODDS.chain.lostPeer.map((kind) => faults[kind]));
+      waitForFailover(link, { heals: ODDS.chain.healsEarlierFaults.lostPeer });
     },
   },
   // Takes down the whole system that the daemon is calling: ZooKeeper, or HDFS with its DataNodes.
@@ -201,13 +204,12 @@ const PEER_FAULTS: readonly PointFault[] = [
       const { role } = link.point.peer!;
       const system = (name: string) => systemOf(name, link.subject.registry);
       const hosts = hostsWithRole(link.subject, (candidate) => system(candidate) === system(role));
-      const powerOff = link.powerOff(hosts);
-      link.strikeWithAny([
-        powerOff,
-        powerOff,
-        link.ofRole('kill', role),
-        link.ofRole('pause', role),
-      ]);
+      const faults = {
+        'power-off': link.powerOff(hosts),
+        kill: link.ofRole('kill', role),
+        pause: link.ofRole('pause', role),
+      };
+      link.strikeWithAny(ODDS.chain.lostStorage.map((kind) => faults[kind]));
       link.wait(0.1, 1.5);
     },
   },
@@ -221,7 +223,7 @@ function userFault(kind: string): PointFault {
     add(link) {
       const fault = link.drawn(kind);
       if (fault) link.strike(fault);
-      waitForFailover(link, { healPercent: 30 });
+      waitForFailover(link, { heals: ODDS.chain.healsEarlierFaults.customFault });
     },
   };
 }

@@ -2,6 +2,7 @@
 
 import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
 import { WORKLOAD_KIND } from '../../../core/timeline/workloads/operations.ts';
+import { ODDS } from './odds.ts';
 import {
   createWaitAction,
   IF_POSSIBLE,
@@ -32,7 +33,7 @@ export function drawBlackout(
 ): StormAction[] {
   const replicas = random.pick(roles).hosts.filter((host) => hosts.includes(host));
   const majority = random.shuffle(replicas).slice(0, Math.floor(replicas.length / 2) + 1);
-  const isPartial = majority.length > 0 && random.int(0, 3) === 0;
+  const isPartial = majority.length > 0 && ODDS.blackout.hitsOnlyMajority(random);
   const off = hosts.filter((host) => !isPartial || majority.includes(host));
   const fault: StormAction = {
     kind: BLACKOUT_FAULT,

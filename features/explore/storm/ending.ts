@@ -11,13 +11,12 @@ import { unusedName } from '../../trials/handles.ts';
 import { CHECK_NAMES } from '../../trials/identifiers.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
 import { obeysRules } from './budget.ts';
+import { ODDS } from './odds.ts';
 import { drawFailovers, paceOf, untilFailover } from './pace.ts';
 import { SHORT_LIMIT_MICROS } from './scenario.ts';
 import { formatStormDuration, type Storm, type StormAction } from './storm.ts';
 import { mayHit } from './storm-random.ts';
 
-/** The percentage of eligible rounds and deep chains that get a final fault (`lasting`) after healing. */
-const LASTING_PERCENT = 10;
 /**
  * Data loss shows only on a read, so the storm runs long enough after healing for clients to get this many responses.
  */
@@ -53,7 +52,7 @@ export function withEnding(
     formatStormDuration(Math.max(leastMs, drawFailovers(pace, min, max, random)));
   if (storm.combination) return { ...storm, actions, paced: { repair: drawDuration(0.3, 0.3) } };
 
-  if (!loss && losses.length > 0 && random.int(1, 100) <= LASTING_PERCENT) {
+  if (!loss && losses.length > 0 && ODDS.common.endsWithFinalFault(random)) {
     const withFinalFault = {
       ...storm,
       lasting: random.pick(losses),

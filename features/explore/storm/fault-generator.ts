@@ -1,7 +1,7 @@
 /**
  * Draws random faults, operator commands and waits. It knows the kinds of faults, but no specific bug.
  *
- * An item that is listed twice is drawn twice as often. Adding or reordering a draw changes the storms of every seed.
+ * Adding or reordering a draw changes the storms of every seed.
  */
 
 import { type FaultDefinition, faultLasts } from '../../../core/plugin/declarations/define.ts';
@@ -12,6 +12,7 @@ import type { Nemesis } from '../../../core/scenario/nemesis.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import { RandomStream } from '../../../core/simulator/kernel/random.ts';
 import { BLACKOUT_FAULT, drawBlackout } from './blackout.ts';
+import { ODDS } from './odds.ts';
 import {
   createWaitAction,
   formatStormDuration,
@@ -30,26 +31,22 @@ import {
   type TargetRole,
 } from './storm-random.ts';
 
-type Range = readonly [minMs: number, maxMs: number];
-
-/** Fault duration ranges in ms: below any time-out, around a session time-out, around an RPC time-out, above most. */
-const BRIEF: Range = [50, 3_000];
-const SESSION: Range = [3_000, 15_000];
-const CALL: Range = [15_000, 70_000];
-const LONG: Range = [70_000, 150_000];
-const DURATIONS = [BRIEF, SESSION, SESSION, SESSION, CALL, CALL, CALL, LONG];
-const GAPS = [BRIEF, BRIEF, BRIEF, SESSION, SESSION, CALL];
-const LAST_GAPS = [BRIEF, SESSION, SESSION, CALL, CALL];
+/** Ranges of durations: below any timeout, around a session timeout, around an RPC timeout, and above most timeouts. */
+const RANGES_MS = {
+  brief: [50, 3_000],
+  session: [3_000, 15_000],
+  call: [15_000, 70_000],
+  long: [70_000, 150_000],
+} as const;
 /** An overlapping fault begins within this share of the previous fault's duration. */
 const LATEST_OVERLAP_SHARE = 0.7;
-const PPM_PER_PERCENT = 10_000;
 
 /** Faults that can be triggered by a system call or an event. They get double weight, like partitions. */
 const SEVERE_KINDS: readonly string[] = ['kill', 'power-off', 'pause'];
 /** Faults that rarely change the state of a healthy cluster. */
 const MILD_KINDS: readonly string[] = ['delay', 'loss', 'clock'];
-const SYSTEM_CALLS = ['fsync', 'fsync', 'rename', 'write', 'send'];
 
+type Range = readonly [minMs: number, maxMs: number];
 type KindRules = Pick<Nemesis, 'kinds' | 'except'>;
 
 interface FaultDuringCommand {
@@ -111,7 +108,7 @@ export class FaultGenerator {
         ? [kind, kind]
         : kind;
     });
-    return [...new Set(random.shuffle(weighted))].slice(0, random.int(2, 4));
+    return [...new Set(random.shuffle(weighted))].slice(0, ODDS.common.faultKindCount(random));
   }
 
   /**
@@ -151,8 +148,8 @@ export class FaultGenerator {
    * Draws the fault that follows `before`, preceded by any waits and restarts.
    *
    * The fault is timed in one of three ways: by a random delay, by a state change of a role that `before` has affected,
-   * or by a system call after the delay. Unless it waits for a state, it aims at the previous victim or its host half
-   * of the time. The fault is always the last action. The list is empty if the fault has no target.
+   * or by a system call after the delay. Unless it waits for a state, it may aim at the previous victim or its
+   * host. The fault is always the last action. The list is empty if the fault has no target.
    */
   next(
     kinds: readonly string[],
@@ -164,16 +161,17 @@ export class FaultGenerator {
     const interlude = this.drawInterlude(before, random);
 
     const affected = before ? this.rolesAffectedBy(before, interlude.restart) : [];
-    if (affected.length > 0 && percentChance(30, random))
+    if (affected.length > 0 && ODDS.long.waitsForStateChange(random))
       return this.faultAtStateChange(kind, random.pick(affected), interlude, random);
     return this.faultAfterDelay(kind, preferred, interlude, random);
   }
 
-  /** Draws a restart. Half of the time some roles stay down, so that daemons start without their dependencies. */
+  /** Draws a restart. Some roles may stay down, so that daemons start without their dependencies. */
   restart(random: RandomStream): StormAction {
     const targetRoles = this.targets.roles.map(({ role }) => role);
-    const roles = targetRoles.filter(() => random.int(0, 1));
-    const isPartial = roles.length > 0 && roles.length < targetRoles.length && random.int(0, 1);
+    const roles = targetRoles.filter(() => ODDS.long.partialRestartIncludesRole(random));
+    const isPartial =
+      roles.length > 0 && roles.length < targetRoles.length && ODDS.long.restartIsPartial(random);
     return isPartial ? { step: { ...RESTART_DAEMONS_ACTION.step, roles } } : RESTART_DAEMONS_ACTION;
   }
 
@@ -194,7 +192,8 @@ export class FaultGenerator {
     const pluginLosses = losses.filter(({ victims }) => roles.includes(victims![0]!.role ?? ''));
     // Hit only leaders during an undoable command such as a decommission, which may already remove the spare worker.
     const leaderLosses = pluginLosses.filter(hitsLeader);
-    const hitsOnlyLeaders = command.undo || (leaderLosses.length > 0 && random.int(0, 2) > 0);
+    const hitsOnlyLeaders =
+      command.undo || (leaderLosses.length > 0 && ODDS.duringCommand.hitsLeader(random));
     const candidateLosses = hitsOnlyLeaders ? leaderLosses : pluginLosses;
     if (candidateLosses.length === 0) return undefined;
 
@@ -202,7 +201,7 @@ export class FaultGenerator {
     const { role, states } = this.targets.roles.find(
       ({ role }) => role === loss.victims![0]!.role,
     )!;
-    if (states.length === 0 || random.int(0, 2) === 0)
+    if (states.length === 0 || ODDS.duringCommand.isTimedByDelay(random))
       return { command, trigger: this.gap(random).step, lasting: loss };
 
     const state = random.pick(states);
@@ -227,23 +226,25 @@ export class FaultGenerator {
   }
 
   gap(random: RandomStream, isLast = false): StormAction {
-    return createWaitAction(drawMs(isLast ? LAST_GAPS : GAPS, random));
+    return createWaitAction(drawMs(rangesOf(isLast ? ODDS.long.lastGap : ODDS.long.gap), random));
   }
 
   private drawInterlude(before: StormAction | undefined, random: RandomStream): Interlude {
-    // Start most faults before the previous one ends, since overlapping faults find the most bugs.
+    const odds = ODDS.long;
     const lastsMs = parseMicrosOrZero(before?.step.for) / 1_000;
-    const overlaps = lastsMs > 0 && percentChance(60, random);
-    const gaps: Range[] = overlaps ? [[1, Math.ceil(lastsMs * LATEST_OVERLAP_SHARE)]] : GAPS;
+    const overlaps = lastsMs > 0 && odds.overlapsPreviousFault(random);
+    const gaps: Range[] = overlaps
+      ? [[1, Math.ceil(lastsMs * LATEST_OVERLAP_SHARE)]]
+      : rangesOf(odds.gap);
 
     const isOff = before?.kind === 'power-off';
-    const restartPercent = lastsMs > 0 && !isOff ? 15 : 50;
-    const restart =
-      before && percentChance(restartPercent, random) ? this.restart(random) : undefined;
+    const restarts =
+      lastsMs > 0 && !isOff ? odds.restartsAfterTimedFault : odds.restartsAfterInstantFault;
+    const restart = before && restarts(random) ? this.restart(random) : undefined;
 
     // Nothing can start on a host without power, so a restart waits until that fault ends.
     const delayMs = isOff && restart ? lastsMs + 1_000 : drawMs(gaps, random);
-    const isImmediate = !before || (!isOff && percentChance(15, random));
+    const isImmediate = !before || (!isOff && odds.followsImmediately(random));
     return { delay: isImmediate ? [] : [createWaitAction(delayMs)], restart };
   }
 
@@ -333,8 +334,8 @@ export function withTrigger(fault: StormAction, trigger: Plain): StormAction | u
 }
 
 function sometimesAtCall(fault: StormAction, random: RandomStream): StormAction {
-  const call = { call: random.pick(SYSTEM_CALLS), nth: random.int(1, 6) };
-  if (!percentChance(20, random)) return fault;
+  const call = { call: random.pick(ODDS.long.systemCall), nth: ODDS.long.nthSystemCall(random) };
+  if (!ODDS.long.waitsForSystemCall(random)) return fault;
   return withTrigger(fault, { [random.pick(['before', 'after'])]: call }) ?? fault;
 }
 
@@ -343,14 +344,10 @@ function drawRepeatedTarget(
   before: StormAction | undefined,
   random: RandomStream,
 ): PreferredTarget {
-  if (!before || !percentChance(50, random)) return {};
+  if (!before || !ODDS.long.repeatsVictim(random)) return {};
 
   const target = targetOf(before);
-  return target.host && percentChance(40, random) ? { host: target.host } : target;
-}
-
-function percentChance(percent: number, random: RandomStream): boolean {
-  return random.chance(percent * PPM_PER_PERCENT);
+  return target.host && ODDS.long.repeatsOnlyHost(random) ? { host: target.host } : target;
 }
 
 /** Returns a fault's victim as a preferred target: by host, or by state if the host is chosen during the run. */
@@ -359,7 +356,11 @@ function targetOf({ victims: [victim] = [] }: StormAction): PreferredTarget {
 }
 
 function drawDuration(random: RandomStream): string {
-  return formatStormDuration(drawMs(DURATIONS, random));
+  return formatStormDuration(drawMs(rangesOf(ODDS.common.faultDuration), random));
+}
+
+function rangesOf(names: readonly (keyof typeof RANGES_MS)[]): Range[] {
+  return names.map((name) => RANGES_MS[name]);
 }
 
 /** Draws a duration from one of the ranges, rounded to two significant digits. */

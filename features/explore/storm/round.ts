@@ -10,6 +10,7 @@ import type { FaultRandom } from '../../../core/plugin/declarations/storms.ts';
 import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
 import { hostsWithRole, type OwnRole, type ScenarioUnderTest } from '../subject.ts';
 import { untilState } from './fault-generator.ts';
+import { ODDS } from './odds.ts';
 import { drawFailovers, type Pace, untilAnswers } from './pace.ts';
 import { type RoleUse, systemOf } from './role-use.ts';
 import {
@@ -28,7 +29,6 @@ export type Loss = 'cut-off' | 'partition' | 'pause' | 'kill' | 'power-off';
 export type Pattern = (round: Round) => void;
 
 export const CRASHES: readonly Loss[] = ['kill', 'power-off'];
-const ANY_LOSS: readonly Loss[] = ['cut-off', 'cut-off', 'partition', 'pause', 'kill', 'power-off'];
 /**
  * The longest wait for an election, in multiples of the one measured failover. It leaves room because another failover
  * takes longer if its timeouts are random, or if an election has no winner.
@@ -83,10 +83,6 @@ export class Round {
     return hostsWithRole(this.subject, (role) => systems.includes(systemOf(role, registry)!));
   }
 
-  chance(percent: number): boolean {
-    return this.random.chance(percent * 10_000);
-  }
-
   drawMs(minFailovers: number, maxFailovers: number): number {
     return drawFailovers(this.pace, minFailovers, maxFailovers, this.random);
   }
@@ -124,12 +120,12 @@ export class Round {
   }
 
   /** Takes the target away in one of these ways, chosen at random. Does nothing if the rules forbid them all. */
-  lose(target: PreferredTarget, ways: readonly Loss[] = ANY_LOSS): void {
+  lose(target: PreferredTarget, ways: readonly Loss[] = ODDS.round.loss): void {
     const { kinds } = this.subject.generator;
     const allowed = ways.filter((way) => kinds.includes(way === 'cut-off' ? 'partition' : way));
     const way = allowed.length > 0 ? this.random.pick(allowed) : undefined;
     if (way === 'cut-off') this.partition(target, this.hostsWith({ daemons: true }));
-    else if (way === 'partition' && this.chance(75))
+    else if (way === 'partition' && ODDS.round.partitionIsComplete(this.random))
       this.inject(way, target, (random) => ({ between: [random.host(), 'rest'] }));
     else if (way) this.inject(way, target);
   }

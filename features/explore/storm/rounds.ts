@@ -5,23 +5,23 @@
 
 import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
 import type { OwnRole, OwnService, ScenarioUnderTest } from '../subject.ts';
-import { CRASHES, type Loss, type Pattern, Round } from './round.ts';
+import { ODDS } from './odds.ts';
+import { CRASHES, type Pattern, Round } from './round.ts';
 import { RESTART_DAEMONS_ACTION, type StormAction } from './storm.ts';
 import type { PreferredTarget } from './storm-random.ts';
-
-const SILENCES: readonly Loss[] = ['cut-off', 'cut-off', 'cut-off', 'pause'];
 
 /** A leader is replaced without knowing it, and clients come back to it. */
 function deposedLeader(round: Round): void {
   const { leader, successor, followers, all, random } = round;
+  const odds = ODDS.round.deposedLeader;
 
   const stepClockBack = (target: PreferredTarget) => {
     const behind = random.pick([`${round.drawMs(4, 12)}ms`, '1h']);
     round.inject('clock', target, (dice) => ({ host: dice.host(), behind }));
   };
 
-  const clock = random.pick(['back', 'back later', 'back later', 'any', 'right', 'right']);
-  round.lose(leader, SILENCES);
+  const clock = random.pick(odds.clock);
+  round.lose(leader, ODDS.round.silentLoss);
   if (clock === 'back') stepClockBack(leader);
   if (clock === 'any') round.inject('clock', random.pick([leader, followers]));
   round.untilElected();
@@ -29,7 +29,7 @@ function deposedLeader(round: Round): void {
 
   // By now no selector reliably identifies the former leader, so set back the clocks of all members.
   if (clock === 'back later') stepClockBack(all);
-  if (round.chance(75)) round.hideFromClients(successor);
+  if (odds.hidesSuccessor(random)) round.hideFromClients(successor);
   round.wait(1.5, 2.5);
 }
 
@@ -38,13 +38,14 @@ function deposedLeader(round: Round): void {
  */
 function shortReigns(round: Round): void {
   const { leader, successor, followers, all, random } = round;
+  const odds = ODDS.round.shortReigns;
   round.lose(leader);
 
-  for (let reigns = random.pick([1, 1, 2, 3]); reigns > 0; reigns--) {
+  for (let reigns = random.pick(odds.reignCount); reigns > 0; reigns--) {
     round.untilElected();
-    if (round.chance(30)) round.wait(0.002, 0.05);
-    else if (round.chance(25)) round.untilAnswers(1);
-    const restarted = random.pick([undefined, undefined, followers, all]);
+    if (odds.waitsBriefly(random)) round.wait(0.002, 0.05);
+    else if (odds.waitsForAnswer(random)) round.untilAnswers(1);
+    const restarted = { nobody: undefined, followers, all }[random.pick(odds.restarted)];
     if (restarted) round.lose(restarted, CRASHES);
     round.heal();
     if (restarted !== all) round.lose(successor);
@@ -57,12 +58,14 @@ function shortReigns(round: Round): void {
 /** An election is slow, so that its steps overlap with each other and with clients. */
 function slowElection(round: Round): void {
   const { leader, follower, all, random } = round;
-  if (round.chance(25)) {
+  const odds = ODDS.round.slowElection;
+  if (odds.crashesAll(random)) {
     round.lose(all, CRASHES);
     round.heal();
-    if (round.chance(50)) round.lose({ ...all, count: 'any' }, SILENCES);
+    if (odds.silencesOneAfterCrash(random))
+      round.lose({ ...all, count: 'any' }, ODDS.round.silentLoss);
   } else round.lose(leader);
-  if (round.chance(25)) round.slowLinks(all);
+  if (odds.slowsLinksInsteadOfDisk(random)) round.slowLinks(all);
   else round.slowDisk(random.pick([all, follower]));
   round.untilElected();
   round.untilAnswers(2, 5);
@@ -70,8 +73,8 @@ function slowElection(round: Round): void {
 
 /** Right after an answer, all daemons lose what they have not synced. */
 function blackout(round: Round): void {
-  const { followers, all } = round;
-  if (round.chance(30)) round.slowDisk(round.random.pick([all, followers]));
+  const { followers, all, random } = round;
+  if (ODDS.round.blackout.slowsDisk(random)) round.slowDisk(random.pick([all, followers]));
   round.untilAnswers(1, 8);
   round.lose(all, ['power-off']);
   round.heal();
@@ -80,8 +83,8 @@ function blackout(round: Round): void {
 
 /** The followers lose what they have not synced, and elect a leader before the former one returns with its data. */
 function followersBlackout(round: Round): void {
-  const { leader, followers } = round;
-  if (round.chance(30)) round.slowDisk(followers);
+  const { leader, followers, random } = round;
+  if (ODDS.round.blackout.slowsDisk(random)) round.slowDisk(followers);
   round.untilAnswers(1, 8);
   round.lose(leader, ['cut-off']);
   round.reboot(followers);
@@ -91,7 +94,8 @@ function followersBlackout(round: Round): void {
 
 /** Right after an answer, the systems below lose what they have not synced, and the role has to read it back. */
 function storageBlackout(round: Round): void {
-  const hosts = round.storageHosts({ withOwn: round.chance(80) });
+  const withOwn = ODDS.round.storageBlackout.includesOwnSystem(round.random);
+  const hosts = round.storageHosts({ withOwn });
   round.untilAnswers(1);
   round.lose({ hosts }, ['power-off']);
 }
@@ -101,7 +105,7 @@ function laggingFollower(round: Round): void {
   round.lose(round.follower);
   round.untilAnswers(3, 12);
   round.heal();
-  if (round.chance(30)) round.wait(0.01, 0.3);
+  if (ODDS.round.laggingFollower.delaysLossOfLeader(round.random)) round.wait(0.01, 0.3);
   round.lose(round.leader);
   round.untilElected();
   round.untilAnswers(2, 5);
@@ -110,11 +114,12 @@ function laggingFollower(round: Round): void {
 /** Faults of any kind, including those of plugins. An empty target can be any daemon of the cluster. */
 function anyFaults(round: Round): void {
   const { leader, successor, follower, random } = round;
-  round.injectAny(random.pick([leader, leader, follower, {}]));
-  for (let more = random.int(0, 3); more > 0; more--) {
+  const odds = ODDS.round.anyFaults;
+  round.injectAny({ leader, follower, anyone: {} }[random.pick(odds.firstVictim)]);
+  for (let more = odds.extraFaultCount(random); more > 0; more--) {
     round.wait(0, random.pick([0.1, 1.5]));
     round.injectAny(random.pick([successor, follower, {}]));
-    if (round.chance(30)) round.actions.push(RESTART_DAEMONS_ACTION);
+    if (odds.restarts(random)) round.actions.push(RESTART_DAEMONS_ACTION);
   }
   round.wait(0.3, 1.5);
 }

@@ -19,6 +19,7 @@ import type { OwnService, ScenarioUnderTest } from '../subject.ts';
 import { obeysRules } from './budget.ts';
 import { checkedLoss, withEnding } from './ending.ts';
 import { hitsLeader, withTrigger } from './fault-generator.ts';
+import { ODDS } from './odds.ts';
 import { listOpening, type OpeningContext } from './opening.ts';
 import { withOutage } from './outages.ts';
 import { untilAnswers, untilFailover } from './pace.ts';
@@ -73,8 +74,6 @@ const TURNS = {
 } as const;
 /** Every nth round begins after an uptime, which multiplies its cost. No chain builds on such a round. */
 const UPTIME_EVERY = 20;
-/** How a long storm ends. An item that is listed twice is drawn twice as often. */
-const ENDINGS = ['no-loss', 'loss', 'repeated-loss', 'repeated-loss'] as const;
 const CALM_MS = 30_000;
 const WARM_UP_ANSWERS = 6;
 
@@ -181,7 +180,7 @@ export class StormGenerator {
 
   /**
    * Draws the first of these that is due and that the rules allow: a paced storm, a series of blackouts, or a long
-   * storm. One long storm in eight tries a fault during a command. The last resort is a storm with no added fault.
+   * storm. Some long storms try a fault during a command. The last resort is a storm with no added fault.
    */
   next(random: RandomStream, isGuided: boolean): Storm {
     const paced = this.nextPaced(++this.drawnStorms, random);
@@ -228,13 +227,12 @@ export class StormGenerator {
   }
 
   private nextLong(random: RandomStream, isGuided: boolean): Storm {
-    const strategies = [this.fresh, this.targeted, this.mutated];
     const canBeGuided = isGuided && this.corpus.length > 0;
-    const strategy = canBeGuided ? strategies[random.int(0, strategies.length - 1)]! : this.fresh;
+    const strategy = canBeGuided ? random.pick(ODDS.long.strategy) : 'fresh';
 
-    const triesCommand = random.int(0, 7) === 0;
+    const triesCommand = ODDS.duringCommand.isTried(random);
     const commandStorm = triesCommand ? this.duringCommand(random) : undefined;
-    return commandStorm ?? strategy.call(this, random);
+    return commandStorm ?? this[strategy](random);
   }
 
   private swarm(random: RandomStream): Storm | undefined {
@@ -315,9 +313,10 @@ export class StormGenerator {
 
   private baseStorm(random: RandomStream): Storm {
     const { variations } = this.subject;
+    const { variesSetting, appliesKnownFix } = ODDS.common;
     const keys = [
-      ...variations.flatMap((choices) => (random.int(0, 1) ? [random.pick(choices)] : [])),
-      ...this.fixes.filter(() => random.int(0, 4) > 0),
+      ...variations.flatMap((choices) => (variesSetting(random) ? [random.pick(choices)] : [])),
+      ...this.fixes.filter(() => appliesKnownFix(random)),
     ];
     return { ...this.subject.baseStorm(random), keys };
   }
@@ -331,26 +330,27 @@ export class StormGenerator {
 
     const { storm, moment } = random.pick([...point.reachedBy.values()]);
     const { host, role, state, event } = moment;
-    const preferred = random.int(0, 3) > 0 ? { host, role } : {};
+    const preferred = ODDS.targeted.hitsDaemonOfPoint(random) ? { host, role } : {};
     const kinds = generator.pickKinds(random);
     const fault = generator.fault(random.pick(kinds), random, preferred);
     if (!fault) return this.fresh(random);
 
     const actions = actionsLeadingTo(moment, storm);
-    const triesTrigger = preferred.host && !state && random.int(0, 1);
+    const triesTrigger = preferred.host && !state && ODDS.targeted.usesEventTrigger(random);
     const triggered = triesTrigger && withTrigger(fault, { after: { event } });
     if (triggered) actions.push(triggered);
     else actions.push(untilMoment(moment), fault);
 
-    // Half of the time add a second fault, since the states that follow the injected fault are also new.
-    if (random.int(0, 1)) actions.push(...generator.next(kinds, fault, random));
+    // The states that follow the injected fault are also new.
+    if (ODDS.targeted.addsSecondFault(random))
+      actions.push(...generator.next(kinds, fault, random));
     actions.push(generator.gap(random, true));
     return { ...storm, actions, ...this.drawLasting(random) };
   }
 
   /** Takes the least tried of three random points, which are either all state changes or all other events. */
   private drawRarePoint(random: RandomStream): InjectionPoint | undefined {
-    const wantsState = random.int(0, 1) === 0;
+    const wantsState = ODDS.targeted.picksStateChange(random);
     const candidates = [...this.points.values()].filter(({ isState }) => isState === wantsState);
     if (candidates.length === 0) return undefined;
 
@@ -363,7 +363,7 @@ export class StormGenerator {
     const { generator } = this.subject;
     const storm = random.pick(this.corpus);
     const actions = storm.actions.map((action) =>
-      random.int(0, 2) ? action : generator.withNewDuration(action, random),
+      ODDS.mutated.changesDuration(random) ? generator.withNewDuration(action, random) : action,
     );
 
     // Insert after the user's steps and the first generated action.
@@ -371,8 +371,9 @@ export class StormGenerator {
     const at = random.int(earliest, actions.length);
     const before = actions.slice(0, at).findLast(({ victims }) => victims);
     const addedActions = generator.next(generator.pickKinds(random), before, random);
-    const replacedCount = random.int(0, 1);
-    const restarts = random.pick([[], [], [generator.restart(random)]]);
+    const replacedCount = ODDS.mutated.replacedSteps(random);
+    const restart = generator.restart(random);
+    const restarts = random.pick(ODDS.mutated.afterNewFault) === 'restart' ? [restart] : [];
     actions.splice(at, replacedCount, ...addedActions, ...restarts);
 
     const finalGap = 'wait' in actions.at(-1)!.step ? [] : [generator.gap(random, true)];
@@ -381,7 +382,7 @@ export class StormGenerator {
 
   /** Draws an optional final fault, since hidden damage often shows only at the next failover or failback. */
   private drawLasting(random: RandomStream): Pick<Storm, 'lasting' | 'isRepeated'> {
-    const ending = ENDINGS[random.int(0, ENDINGS.length - 1)];
+    const ending = random.pick(ODDS.long.ending);
     const isRepeated = ending === 'repeated-loss';
     const isFailover = (action: StormAction) => action.kind === 'kill' && hitsLeader(action);
     const losses =

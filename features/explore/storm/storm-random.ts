@@ -2,6 +2,7 @@
 
 import type { FaultRandom } from '../../../core/plugin/declarations/storms.ts';
 import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
+import { ODDS } from './odds.ts';
 import type { RoleUse } from './role-use.ts';
 import type { Victim } from './storm.ts';
 
@@ -174,7 +175,7 @@ export class StormRandom implements FaultRandom {
 
   /** Draws one host most of the time, and sometimes two or all. */
   private drawHosts(hosts: readonly string[]): readonly string[] {
-    const count = this.pick([1, 1, 1, 1, 1, 1, 2, hosts.length]);
+    const count = { one: 1, two: 2, all: hosts.length }[this.pick(ODDS.common.victimHosts)];
     const chosen = this.random.shuffle(hosts).slice(0, count);
     if (chosen.length === 0) throw new NoTargetError();
     return hosts.filter((host) => chosen.includes(host));

@@ -14,6 +14,7 @@ import { pointName } from '../chain/link.ts';
 import { isRead } from '../chain/point-faults.ts';
 import { hostsWithRole, type ScenarioUnderTest } from '../subject.ts';
 import { hitsLeader, untilEvent, withTrigger } from './fault-generator.ts';
+import { ODDS } from './odds.ts';
 import { drawLogFailovers, paceOf } from './pace.ts';
 import { createWaitAction, IF_POSSIBLE, type Plain, type StormAction } from './storm.ts';
 import type { PreferredTarget } from './storm-random.ts';
@@ -28,31 +29,25 @@ export interface SwarmContext {
   readonly points: readonly Point[];
 }
 
-/** The kinds that take a member away from its peers. Every storm has one, or the service would never fail over. */
-const DISRUPTIVE_KINDS = ['partition', 'partition', 'pause', 'kill', 'power-off'];
-const CALL_KINDS = ['lose-answer', 'lose-answer', 'lose-answer', 'hold-call', 'fail-call'];
 const CALLS_AT_ONCE = 3;
 /** How often a fault is drawn again to get the options that the storm has enabled. */
 const MAX_OPTION_DRAWS = 12;
 
-/** An item that is listed twice is drawn twice as often. */
 export function drawFeatures(context: SwarmContext): SwarmFeature[] {
   const { subject, random } = context;
   const { kinds, usersKinds } = subject.generator;
   if (kinds.length === 0) return [];
 
-  const disruptive = DISRUPTIVE_KINDS.filter((kind) => kinds.includes(kind));
+  const disruptive = ODDS.swarmFeatures.disruptiveKind.filter((kind) => kinds.includes(kind));
   const features = [ofKind(random.pick(disruptive.length > 0 ? disruptive : kinds), context)];
 
-  for (let more = random.pick([1, 1, 2]); more > 0; more--) {
-    const atPoint = random.pick([
-      atLeadersCall,
-      atLeadersCall,
-      atOwnPoint,
-      undefined,
-      undefined,
-      undefined,
-    ]);
+  for (let more = random.pick(ODDS.swarmFeatures.extraFeatureCount); more > 0; more--) {
+    const timing = random.pick(ODDS.swarmFeatures.extraFeatureTiming);
+    const atPoint = {
+      'leader-call': atLeadersCall,
+      'event-or-system-call': atOwnPoint,
+      'any-time': undefined,
+    }[timing];
     const kind = random.pick([...disruptive, ...kinds, ...usersKinds]);
     features.push(atPoint?.(context) ?? ofKind(kind, context));
   }
@@ -86,13 +81,15 @@ function drawFixedOptions(
 ): ((faultRandom: FaultRandom) => Plain) | undefined {
   const losesData = !subject.isReal || subject.cluster.disk.isolated;
   const canTear = losesData && subject.own?.roles.some(({ use }) => use.usesDisk);
-  if (kind === 'power-off' && canTear && random.int(0, 2) === 0)
+  if (kind === 'power-off' && canTear && ODDS.swarmFeatures.tearsWrites(random))
     return (faultRandom) => ({ host: faultRandom.host(), torn: true });
   if (kind !== 'partition') return undefined;
 
   // A member that is cut off only from the other daemons keeps its clients.
   const daemonHosts = hostsWithRole(subject, () => true);
-  const farSide = random.pick([daemonHosts, daemonHosts, 'rest', undefined]);
+  const farSide = { daemons: daemonHosts, rest: 'rest', 'as-generated': undefined }[
+    random.pick(ODDS.swarmFeatures.partitionFrom)
+  ];
   if (farSide === undefined || daemonHosts.length < 2) return undefined;
   return (faultRandom) => ({ between: [faultRandom.host(), farSide] });
 }
@@ -135,9 +132,10 @@ function atLeadersCall(context: SwarmContext): SwarmFeature | undefined {
  * of a takeover, come only after another fault and from any member. So each member gets the same faults in advance.
  */
 export function drawCallFaults({ subject, random, points }: SwarmContext) {
-  const kinds = CALL_KINDS.filter((kind) => subject.kinds.includes(kind));
+  const kinds = ODDS.swarmFeatures.callFaultKind.filter((kind) => subject.kinds.includes(kind));
   const drawCall = callDealer(points, random);
-  if (kinds.length === 0 || !drawCall || random.int(0, 1) === 0) return undefined;
+  if (kinds.length === 0 || !drawCall || !ODDS.swarmFeatures.armsCallFaults(random))
+    return undefined;
 
   const kind = random.pick(kinds);
   return (): StormAction[] =>
@@ -158,7 +156,7 @@ function callDealer(points: readonly Point[], random: RandomStream): (() => Poin
     ({ role, name, path }) => `${role} ${name} ${path}`,
   );
   const writes = requests.filter((request) => !isRead(request));
-  const calls = writes.length > 0 && random.int(0, 3) > 0 ? writes : requests;
+  const calls = writes.length > 0 && ODDS.swarmFeatures.skipsReadCalls(random) ? writes : requests;
   if (calls.length === 0) return undefined;
 
   let left: Point[] = [];

@@ -3,7 +3,7 @@
  *
  * Booting a cluster and checking it cost more than a fault, so a long storm tries more per second than a short one.
  * The faults come in waves. Within one, any number of members can be down, so the service is checked only between two
- * waves, after healing everything. An item that is listed twice is drawn twice as often.
+ * waves, after healing everything.
  */
 
 import { faultLasts } from '../../../core/plugin/declarations/define.ts';
@@ -13,6 +13,7 @@ import { CHECK_NAMES } from '../../trials/identifiers.ts';
 import type { OwnRole, OwnService } from '../subject.ts';
 import { obeysRules, START_MICROS } from './budget.ts';
 import { untilState } from './fault-generator.ts';
+import { type Chance, ODDS } from './odds.ts';
 import { drawLogFailovers, untilAnswers } from './pace.ts';
 import {
   createWaitAction,
@@ -47,14 +48,9 @@ const GAPS = [
   [0.02, 1.5],
 ] as const;
 const MAX_ELECTION_FAILOVERS = 1.5;
-const RESTART_PERCENTS = [35, 60, 100];
 
-const AIMS = ['leader', 'leader', 'member', 'member', 'member', 'state', 'all', 'cluster'] as const;
-type Aim = (typeof AIMS)[number];
-
-/** What the storm waits for between two strikes. */
-const CUES = ['time', 'time', 'election', 'answers'] as const;
-type Cue = (typeof CUES)[number];
+type Aim = (typeof ODDS.swarm.aim)[number];
+type Cue = (typeof ODDS.swarm.cue)[number];
 
 /** Appends the faults to `base`. The rules of the storms may leave few of them, or none. */
 export function withSwarm(
@@ -65,8 +61,8 @@ export function withSwarm(
 ): Storm {
   const { random } = context;
   const features = drawFeatures(context);
-  const aims = drawSome(AIMS, 3, random);
-  const cues = drawSome(CUES, 3, random);
+  const aims = drawSome(ODDS.swarm.aim, 3, random);
+  const cues = drawSome(ODDS.swarm.cue, 3, random);
   const swarm = new Swarm([...base.actions], own, context);
   const roles = [...own.roles, ...own.roles.filter(({ leads }) => leads)];
 
@@ -103,9 +99,10 @@ function drawTarget(aim: Aim, target: OwnRole, random: RandomStream): PreferredT
   if (aim === 'cluster') return {};
   if (aim === 'all') return { role, count: 'each' };
 
-  // With overlapping faults, several members can claim to lead.
-  if (aim === 'leader' && leads !== undefined && states.includes(leads))
-    return { role, state: leads, count: random.pick(['any', undefined, undefined]) };
+  if (aim === 'leader' && leads !== undefined && states.includes(leads)) {
+    const count = random.pick(ODDS.swarm.whichLeader) === 'any' ? 'any' : undefined;
+    return { role, state: leads, count };
+  }
   if (aim === 'state' && states.length > 0) {
     const state = random.pick([...settledStates, ...states]);
     return { role, state, count: random.pick(['any', 'each']) };
@@ -117,7 +114,7 @@ function drawTarget(aim: Aim, target: OwnRole, random: RandomStream): PreferredT
 class Swarm {
   private readonly durations: FailoverRange;
   private readonly gaps: FailoverRange;
-  private readonly restartPercent: number;
+  private readonly restarts: Chance;
 
   constructor(
     readonly actions: StormAction[],
@@ -126,7 +123,7 @@ class Swarm {
   ) {
     this.durations = context.random.pick(DURATIONS);
     this.gaps = context.random.pick(GAPS);
-    this.restartPercent = context.random.pick(RESTART_PERCENTS);
+    this.restarts = context.random.pick(ODDS.swarm.restarts);
   }
 
   waitFor(cue: Cue, { role, leads }: OwnRole): void {
@@ -136,10 +133,11 @@ class Swarm {
     if (cue === 'election' && leads !== undefined) {
       const withinMs = MAX_ELECTION_FAILOVERS * pace.failoverMs;
       this.actions.push({ step: untilState({ role, state: leads }, withinMs) });
-    } else if (cue === 'answers') this.actions.push(untilAnswers(pace, random.int(1, 6)));
+    } else if (cue === 'answers')
+      this.actions.push(untilAnswers(pace, ODDS.swarm.awaitedAnswers(random)));
     else this.actions.push(createWaitAction(drawLogFailovers(pace, ...this.gaps, random)));
 
-    if (random.int(1, 100) <= this.restartPercent) this.actions.push(RESTART_DAEMONS_ACTION);
+    if (this.restarts(random)) this.actions.push(RESTART_DAEMONS_ACTION);
   }
 
   /** Ends a wave, if one is under way. Without this check, the next restart could free a service that is stuck. */
