@@ -116,6 +116,7 @@ export async function buildSubject(
     causes: listFailureModes(registry, cluster),
     notes: [...clients.notes, ...invalidKinds.map(unfitExampleNote)],
     baseStorm: (random) => ({
+      kind: 'base',
       subject: index,
       seed: random.int(1, MAX_SEED),
       keys: [],

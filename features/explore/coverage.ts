@@ -49,7 +49,7 @@ export function stormCoverage(
   result: ScenarioResult,
   coverage: RunCoverage,
 ): Coverage {
-  const { actions, combination, opening, items } = storm;
+  const { actions } = storm;
   const effective = effectiveActions(storm, result, coverage);
 
   // A point is hit only if each step of its link did its part: the point came, and the fault struck.
@@ -58,11 +58,14 @@ export function stormCoverage(
     actions.every((action) => action.link !== link || effective.includes(action)),
   );
 
+  const combination = storm.kind === 'chain' ? storm.combination : undefined;
   const isCombinationTried =
     hitLinks.at(-1) === links.at(-1) && effective.includes(stormFaults(storm).at(-1)!);
   const struckOpenings = drawnFaults(storm)
     .filter((fault) => effective.includes(fault))
-    .flatMap(({ item }) => (items ? items[item!]!.opening : (opening ?? [])));
+    .flatMap(({ item }) =>
+      storm.kind === 'opening' ? (storm.items?.[item!] ?? storm).opening : [],
+    );
 
   return {
     states: onesByRole(coverage.states),

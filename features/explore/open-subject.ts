@@ -11,8 +11,7 @@ import { buildSubject } from './build-subject.ts';
 import { withOwnService } from './own-service.ts';
 import { requireRunningCluster } from './real/subject.ts';
 import { stormToScenario } from './storm/scenario.ts';
-import type { Storm } from './storm/storm.ts';
-import { createWaitAction, HEAL_EVERYTHING_ACTION } from './storm/storm.ts';
+import { type BaseStorm, createWaitAction, HEAL_EVERYTHING_ACTION } from './storm/storm.ts';
 import type { ScenarioUnderTest } from './subject.ts';
 
 const OBSERVED_MS = 10_000;
@@ -143,7 +142,7 @@ function withPassingChecks(
   return { ...subject, harms, isWhole, baseStorm, notes: [...subject.notes, ...notes] };
 }
 
-function afterStartup(storm: Storm): Storm {
+function afterStartup(storm: BaseStorm): BaseStorm {
   const step = { expect: { cluster: 'whole' }, within: '1m' };
   return storm.actions.length > 0 ? storm : { ...storm, actions: [{ step, isOwn: true }] };
 }

@@ -10,7 +10,7 @@ import type { StormOutput } from './real/runner.ts';
 import type { FaultGenerator } from './storm/fault-generator.ts';
 import type { Pace } from './storm/pace.ts';
 import type { RoleUse } from './storm/role-use.ts';
-import type { Plain, Storm, StormAction } from './storm/storm.ts';
+import type { BaseStorm, Plain, Storm, StormAction } from './storm/storm.ts';
 import type { FaultTargets, TargetRole } from './storm/storm-random.ts';
 
 export interface OwnRole extends TargetRole {
@@ -73,7 +73,7 @@ export interface ScenarioUnderTest {
   /** Notes on faults or checks that are not possible in this cluster. */
   readonly notes: readonly Diagnostic[];
   /** A storm with only the user's own timeline, and no added fault. */
-  baseStorm(random: RandomStream): Storm;
+  baseStorm(random: RandomStream): BaseStorm;
 }
 
 export function hostsWithRole({ cluster }: ScenarioUnderTest, isWanted: (role: string) => boolean) {

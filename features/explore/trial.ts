@@ -43,7 +43,7 @@ const USUAL_STORM_MS = 180_000;
 
 /** Builds a storm's `cluster:` section. If `isLimited`, adds the event limit that stops a livelock. */
 export function buildStormCluster(
-  { keys, actions, isSwarm, outageMs = 0 }: Storm,
+  { kind, keys, actions, outageMs = 0 }: Storm,
   subject: ScenarioUnderTest,
   isLimited: boolean,
 ): unknown {
@@ -52,7 +52,7 @@ export function buildStormCluster(
   );
   const layers = [...[...distinctConfTexts].map((text) => JSON.parse(text)), ...keys];
 
-  const lengthMs = isSwarm ? USUAL_STORM_MS + totalWaitUs(actions) / 1_000 : outageMs;
+  const lengthMs = kind === 'swarm' ? USUAL_STORM_MS + totalWaitUs(actions) / 1_000 : outageMs;
   const events = Math.ceil(subject.maxEvents * Math.max(1, lengthMs / USUAL_STORM_MS));
   const limits = isLimited ? [{ limits: { events } }] : [];
   return applyClusterLayers(subject.written, [...layers.map((conf) => ({ conf })), ...limits]);
@@ -93,7 +93,12 @@ export class StormRunner {
     // A real storm has seen a write and a read before its first fault, and a second run could pass by chance.
     if (this.subjects[storm.subject]!.isReal) return trial;
     // A short storm can end before slow clients have written and read. That is no failure of the service.
-    if (storm.paced && storm.paced.repair !== LONG_TAIL && hasEmptyHistory(result))
+    if (
+      'paced' in storm &&
+      storm.paced &&
+      storm.paced.repair !== LONG_TAIL &&
+      hasEmptyHistory(result)
+    )
       return this.run({ ...storm, paced: { ...storm.paced, repair: LONG_TAIL } }, verifies);
     if (!verifies || !result.passed) return trial;
 

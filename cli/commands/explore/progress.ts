@@ -2,7 +2,7 @@
 
 import { compact } from '../../../core/base/util/lists.ts';
 import type { ExploreListener } from '../../../features/explore/explore.ts';
-import { formatAction } from '../../../features/explore/storm/storm.ts';
+import { formatAction, type Storm } from '../../../features/explore/storm/storm.ts';
 import type { Trial } from '../../../features/explore/trial.ts';
 import { sanitizeLine } from '../../../report/text/clean.ts';
 import { humanDuration, pluralize } from '../../../report/text/units.ts';
@@ -66,11 +66,14 @@ export class Progress {
 
 function formatHeading(number: number, trial: Trial): string {
   const { storm, result, symptom } = trial;
-  const label = storm.opening ?? (storm.isSwarm ? 'swarm' : undefined);
-  const name = label ? ` (${label})` : '';
   const times = `${humanDuration(result.virtualTimeMs)} in ${humanDuration(result.wallTimeMs)}`;
   const failure = symptom ? `: ${symptom.title}` : '';
-  return ` ${markOf(trial)} storm ${number}${name}, ${times}${failure}`;
+  return ` ${markOf(trial)} storm ${number}${labelOf(storm)}, ${times}${failure}`;
+}
+
+function labelOf(storm: Storm): string {
+  if (storm.kind === 'opening') return ` (${storm.opening})`;
+  return storm.kind === 'swarm' ? ' (swarm)' : '';
 }
 
 function markOf({ doubt, symptom }: Trial): string {

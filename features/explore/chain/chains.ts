@@ -13,7 +13,7 @@ import type { Point } from '../../../core/trace/point.ts';
 import { COMBINATION_NAMES } from '../../trials/identifiers.ts';
 import { mayInject, obeysRules } from '../storm/budget.ts';
 import { paceOf } from '../storm/pace.ts';
-import { drawnFaults, type Storm } from '../storm/storm.ts';
+import { type ChainStorm, drawnFaults, type Storm } from '../storm/storm.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
 import { Link, pointName } from './link.ts';
 import { isAnswerToRead, type PointFault, pointFaultsOf } from './point-faults.ts';
@@ -105,7 +105,7 @@ export class Chains {
    *
    * The combination is counted even if no route allows it, so that the next call moves on to another.
    */
-  next(random: RandomStream): Storm | undefined {
+  next(random: RandomStream): ChainStorm | undefined {
     this.chainsDrawn++;
     const search = this.chainsDrawn % DEEP_EVERY === 0 ? 'deep' : 'sweep';
     const [combination] = this.rankCombinations(search, random);
@@ -177,7 +177,11 @@ export class Chains {
   }
 
   /** Returns undefined if the fault does not fit the point, or if the rules forbid it. */
-  private extend({ storm, point, depth }: Route, fault: PointFault, random: RandomStream) {
+  private extend(
+    { storm, point, depth }: Route,
+    fault: PointFault,
+    random: RandomStream,
+  ): ChainStorm | undefined {
     if (!fault.fits(point)) return undefined;
     const link = new Link(this.subject, actionsBefore(storm, point), point, random);
     fault.add(link);
@@ -186,7 +190,8 @@ export class Chains {
     const fits = added.length > 0 && depth + added.length <= MAX_CHAIN_FAULTS;
     if (!isAllowed || !fits || !obeysRules(link, this.subject)) return undefined;
     const { subject, seed, uptimeUs, keys } = storm;
-    return { subject, seed, uptimeUs, keys, actions: link.actions };
+    const { actions } = link;
+    return { kind: 'chain', subject, seed, uptimeUs, keys, actions, paced: {} };
   }
 }
 

@@ -17,7 +17,7 @@ import type { ScenarioUnderTest } from '../subject.ts';
 export function pointsRequestOf(storm: Storm, subject: ScenarioUnderTest): PointsRequest {
   const roles = (subject.own ?? subject.targets).roles.map(({ role }) => role);
   // A swarm storm has too many faults for a chain to build on.
-  if (storm.isSwarm) return { roles, windows: [] };
+  if (storm.kind === 'swarm') return { roles, windows: [] };
 
   const { actions } = storm;
   const { timeline } = stormToScenario(storm, subject);

@@ -386,7 +386,7 @@ function lengthUs(fault: StormAction, storm: Storm): number {
   if (!fault.isUntimed || fault.step.for || drawnFaults(storm).length > 1) return 0;
   const laterActions = actions.slice(actions.indexOf(fault) + 1);
   const [wait, ...otherSteps] = laterActions.filter(({ link, phase }) => !link && !phase);
-  const hasOneFixedWait = otherSteps.length === 0 && (storm.outageMs || storm.opening);
+  const hasOneFixedWait = otherSteps.length === 0 && (storm.outageMs || storm.kind === 'opening');
   return hasOneFixedWait ? parseMicrosOrZero(wait?.step.wait) : 0;
 }
 

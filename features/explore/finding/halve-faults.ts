@@ -5,7 +5,13 @@
  */
 
 import { halves, unique } from '../../../core/base/util/lists.ts';
-import { drawnFaults, type Storm, type StormAction, withoutActions } from '../storm/storm.ts';
+import {
+  drawnFaults,
+  pacedWaitsOf,
+  type Storm,
+  type StormAction,
+  withoutActions,
+} from '../storm/storm.ts';
 import { withRotatedHosts } from './host-sets.ts';
 import { pinRandomSelectors } from './pin-selectors.ts';
 import type { SmallestStorm } from './smallest-storm.ts';
@@ -20,7 +26,7 @@ const OVERLAP_EPISODES = 2;
 
 /** Whether this is a paced storm with more faults than a bug usually needs. */
 export function hasManyFaults(storm: Storm): boolean {
-  return storm.paced !== undefined && drawnFaults(storm).length > FEW_FAULTS;
+  return pacedWaitsOf(storm) !== undefined && drawnFaults(storm).length > FEW_FAULTS;
 }
 
 /** Makes the few cuts that remove the most faults per run. */

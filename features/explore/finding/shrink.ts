@@ -22,8 +22,10 @@ import {
   formatStormDuration,
   isHold,
   isUserAction,
+  pacedWaitsOf,
   type Storm,
   type StormAction,
+  strikesDuringCommand,
 } from '../storm/storm.ts';
 import type { StormRunner, Trial } from '../trial.ts';
 import { dropChangeOfLeader, dropRanges, hasManyFaults, narrowToFailure } from './halve-faults.ts';
@@ -118,9 +120,10 @@ class Shrinker {
 
     if (this.storm.lasting)
       await this.best.tryChange({ actions: this.storm.actions.filter(isUserAction) });
-    if (this.storm.isRepeated) await this.best.tryChange({ isRepeated: undefined });
-    if (this.storm.trigger) await this.best.tryChange({ trigger: undefined });
-    if (this.storm.paced) await this.shrinkPaced();
+    if (this.storm.kind === 'long' && this.storm.isRepeated)
+      await this.best.tryChange({ isRepeated: false });
+    if (strikesDuringCommand(this.storm)) await this.best.tryChange({ trigger: undefined });
+    if (pacedWaitsOf(this.storm)) await this.shrinkPaced();
     else await this.shrinkLong();
     await this.tryOneLongerFault();
     this.isMinimal = !this.best.isInterrupted;

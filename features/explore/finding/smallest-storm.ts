@@ -14,10 +14,13 @@
 
 import { type FailureSignature, isSameSymptom } from '../../trials/symptom.ts';
 import { isWithinBudget } from '../storm/budget.ts';
-import { drawnFaults, type Storm, withoutActions } from '../storm/storm.ts';
+import { drawnFaults, type LongStorm, type Storm, withoutActions } from '../storm/storm.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
 import type { StormRunner, Trial } from '../trial.ts';
 import { isFault } from './step-edits.ts';
+
+/** A change keeps the storm's kind. Besides the common fields, only those of a long storm are ever shrunk. */
+type StormChange = Partial<Omit<LongStorm, 'kind'>>;
 
 export class SmallestStorm {
   private readonly symptom: FailureSignature;
@@ -52,7 +55,7 @@ export class SmallestStorm {
   }
 
   /** Changes the storm, and keeps the result if it fails in the same way. Returns whether it was kept. */
-  async tryChange(change: Partial<Storm>): Promise<boolean> {
+  async tryChange(change: StormChange): Promise<boolean> {
     const storm = { ...this.storm, ...change };
     const { nemesis, cluster } = this.subject;
     if (keyOf(storm) === keyOf(this.storm)) return false;
@@ -69,7 +72,7 @@ export class SmallestStorm {
   }
 
   /** Keeps the first of these changes that fails in the same way. */
-  async tryAny(changes: readonly Partial<Storm>[]): Promise<boolean> {
+  async tryAny(changes: readonly StormChange[]): Promise<boolean> {
     for (const change of changes) if (await this.tryChange(change)) return true;
     return false;
   }

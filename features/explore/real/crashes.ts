@@ -8,11 +8,12 @@ import { withEnding } from '../storm/ending.ts';
 import { isAllowed } from '../storm/fault-generator.ts';
 import { paceOf, untilAnswers } from '../storm/pace.ts';
 import {
+  type BaseStorm,
   createWaitAction,
   formatStormDuration,
   type OpeningStorm,
+  openingStorm,
   type Plain,
-  type Storm,
   type StormAction,
   untimed,
 } from '../storm/storm.ts';
@@ -31,7 +32,7 @@ const DISK_FAULT_MS = { min: 300, max: 2_000 };
  * third hits only that role. Power failures that are aimed at a moment follow them, as part of the same case.
  */
 export function crashesOfAll(
-  base: Storm,
+  base: BaseStorm,
   subject: ScenarioUnderTest,
   random: RandomStream,
 ): OpeningStorm[] {
@@ -48,10 +49,9 @@ export function crashesOfAll(
   const opening = OPENING_NAMES.round('blackout', mainRole.role);
   const untilBurst = untilAnswers(paceOf(subject), ANSWERS_BEFORE_CRASH);
   return crashes
-    .map((crash) => [...base.actions, untilBurst, ...crash])
-    .filter((actions) => obeysRules({ actions }, subject))
-    .map((actions) => withEnding({ ...base, actions, hasBursts: true }, subject, [], random))
-    .map((storm) => ({ ...storm, opening }));
+    .map((crash) => openingStorm(opening, base, [untilBurst, ...crash]))
+    .filter((storm) => obeysRules(storm, subject))
+    .map((storm) => withEnding({ ...storm, hasBursts: true }, subject, [], random));
 }
 
 /** Kills the members if a power failure is forbidden, or would spare one that shares its host with the clients. */

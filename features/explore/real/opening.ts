@@ -2,6 +2,7 @@
 
 import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
 import {
+  type BaseStorm,
   drawnFaults,
   isUserAction,
   type OpeningStorm,
@@ -22,7 +23,7 @@ const RESTARTING_KINDS: readonly unknown[] = ['kill', 'power-off'];
  */
 export function arrangeRealOpening(
   storms: readonly OpeningStorm[],
-  base: Storm,
+  base: BaseStorm,
   subject: ScenarioUnderTest,
   random: RandomStream,
 ): OpeningStorm[] {

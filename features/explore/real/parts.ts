@@ -4,6 +4,7 @@ import type { ScenarioResult } from '../../../core/result/result.ts';
 import {
   createWaitAction,
   drawnFaults,
+  isSeries,
   isUserAction,
   remainingFaultMs,
   type Storm,
@@ -23,7 +24,7 @@ export function sliceParts(
   end: number,
   subject: ScenarioUnderTest,
 ): Storm {
-  if (storm.items) return joinStorms(storm.items.slice(start, end), subject);
+  if (isSeries(storm)) return joinStorms(storm.items.slice(start, end), subject);
 
   const starts = startsOfParts(storm);
   const kept = storm.actions.slice(starts[start], starts[end]);
@@ -47,7 +48,7 @@ export function partsUntilAnomaly({ storm, result }: Trial): number {
   );
 
   // A crash loses writes that precede it. An item begins before its crash, but any other part begins with its fault.
-  const needsNext = lostMs !== undefined && !storm.items;
+  const needsNext = lostMs !== undefined && !isSeries(storm);
   return Math.min(countParts(storm), Math.max(1, lastBegun + (needsNext ? 2 : 1)));
 }
 
@@ -57,8 +58,10 @@ function firstLostWriteMs({ workloads }: ScenarioResult): number | undefined {
 }
 
 /** The index of each part's first action. */
-function startsOfParts({ actions, items }: Storm): number[] {
-  if (items) return items.map((_, index) => actions.findIndex(({ item }) => item === index));
+function startsOfParts(storm: Storm): number[] {
+  const { actions } = storm;
+  if (isSeries(storm))
+    return storm.items.map((_, index) => actions.findIndex(({ item }) => item === index));
 
   const faults = drawnFaults({ actions });
   return actions.flatMap((action, index) => (faults.includes(action) ? index : []));

@@ -5,7 +5,7 @@ import { isSameSymptom } from '../../trials/symptom.ts';
 import type { Reproduction } from '../exploration.ts';
 import { withOneLongerFault } from '../finding/longer-fault.ts';
 import { obeysRules } from '../storm/budget.ts';
-import { drawnFaults, type Storm, withoutActions } from '../storm/storm.ts';
+import { drawnFaults, isSeries, type Storm, withoutActions } from '../storm/storm.ts';
 import type { StormRunner, Trial } from '../trial.ts';
 import { countParts, partsUntilAnomaly, sliceParts } from './parts.ts';
 
@@ -47,7 +47,8 @@ export async function reproduce(
   }
 
   async function trySmaller(storm: Storm): Promise<boolean> {
-    const isAllowed = (storm.items ?? [storm]).every((item) => obeysRules(item, subject));
+    const items: readonly Storm[] = isSeries(storm) ? storm.items : [storm];
+    const isAllowed = items.every((item) => obeysRules(item, subject));
     if (drawnFaults(smallest.storm).length < 2 || !hasTime() || !isAllowed) return false;
 
     const trial = await run(storm);
@@ -68,7 +69,7 @@ export async function reproduce(
   while (isShrinking && isLong(smallest.storm)) isShrinking = await tryFewerParts();
 
   // The checks of a series refer to its faults, so it loses only whole items.
-  if (!smallest.storm.items) {
+  if (!isSeries(smallest.storm)) {
     for (const fault of drawnFaults(smallest.storm).reverse())
       await trySmaller(withoutActions(smallest.storm, (action) => action === fault));
     for (const storm of withOneLongerFault(smallest, subject)) await trySmaller(storm);
@@ -84,14 +85,14 @@ export async function reproduce(
 }
 
 function isLong(storm: Storm): boolean {
-  return storm.items !== undefined || countParts(storm) > FEW_FAULTS;
+  return isSeries(storm) || countParts(storm) > FEW_FAULTS;
 }
 
 /** There is time for only a few runs, so the last parts before the anomaly come first, and then the halves. */
 function rangesToKeep(trial: Trial): (readonly [start: number, end: number])[] {
   const count = countParts(trial.storm);
   const end = partsUntilAnomaly(trial);
-  const lastCount = trial.storm.items ? 1 : FEW_FAULTS;
+  const lastCount = isSeries(trial.storm) ? 1 : FEW_FAULTS;
   const middle = Math.floor(end / 2);
 
   const ranges = [

@@ -12,6 +12,7 @@ import { paceOf, untilFailover } from '../storm/pace.ts';
 import {
   createWaitAction,
   HEAL_EVERYTHING_ACTION,
+  isSeries,
   isUserAction,
   type OpeningStorm,
   type Storm,
@@ -89,8 +90,9 @@ function handleIn(item: number, handle: string, { takenNames }: ScenarioUnderTes
 
 /** The names of the opening's storms that this run has begun. A failure can keep a series from its later items. */
 export function begunOpenings({ storm, result }: Trial): string[] {
+  if (storm.kind !== 'opening') return [];
   const { items, actions, opening } = storm;
-  if (!items) return opening === undefined ? [] : [opening];
+  if (!items) return [opening];
 
   const ranSteps = result.steps.filter(({ skipped }) => !skipped);
   const begunItems = ranSteps.flatMap(({ path }) => actions[Number(path) - 1]?.item ?? []);
@@ -100,7 +102,8 @@ export function begunOpenings({ storm, result }: Trial): string[] {
 
 /** Returns a storm of the items that a failure has kept from running, without repetitions of those that ran. */
 export function restOfSeries(trial: Trial, subject: ScenarioUnderTest): Storm | undefined {
+  if (!isSeries(trial.storm)) return undefined;
   const begun = begunOpenings(trial);
-  const rest = trial.storm.items?.filter(({ opening }) => !begun.includes(opening)) ?? [];
+  const rest = trial.storm.items.filter(({ opening }) => !begun.includes(opening));
   return begun.length > 0 && rest.length > 0 ? joinStorms(rest, subject) : undefined;
 }

@@ -1,6 +1,11 @@
 /** Fits a swarm storm to real processes, whose cost is the time on the clock and not the number of faults. */
 
-import { isUserAction, parseMicrosOrZero, type Storm } from '../storm/storm.ts';
+import {
+  type BaseStorm,
+  isUserAction,
+  parseMicrosOrZero,
+  type SwarmStorm,
+} from '../storm/storm.ts';
 import { withSwarm } from '../storm/swarm.ts';
 import type { SwarmContext } from '../storm/swarm-features.ts';
 import type { OwnService } from '../subject.ts';
@@ -10,7 +15,7 @@ const MAX_STRIKES = 60;
 /** Even a service with slow failovers gets faults that overlap. */
 const MIN_FAULTS = 4;
 
-export function withRealSwarm(base: Storm, own: OwnService, context: SwarmContext): Storm {
+export function withRealSwarm(base: BaseStorm, own: OwnService, context: SwarmContext): SwarmStorm {
   const storm = withSwarm(base, own, context, MAX_STRIKES);
 
   let elapsedUs = 0;

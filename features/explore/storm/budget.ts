@@ -37,11 +37,11 @@ export function mayInject(
 
 /** Whether the storm adds a fault, and respects `nemesis.faults` and `nemesis.spare`. */
 export function obeysRules(
-  storm: Pick<Storm, 'actions' | 'lasting' | 'isSwarm'>,
+  storm: Pick<Storm, 'actions' | 'lasting'> & { readonly kind?: Storm['kind'] },
   { nemesis, cluster }: ScenarioUnderTest,
 ): boolean {
   const { faults, hasFaults, spare = [] } = nemesis;
-  const maxFaults = storm.isSwarm && !hasFaults ? Infinity : faults;
+  const maxFaults = storm.kind === 'swarm' && !hasFaults ? Infinity : faults;
   const faultCount = drawnFaults(storm).length;
   return faultCount > 0 && faultCount <= maxFaults && isWithinBudget(storm, spare, cluster);
 }

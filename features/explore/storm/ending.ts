@@ -3,7 +3,7 @@
  *
  * A "loss" is a fault that the service should survive without healing: an entry of `ScenarioUnderTest.lasting`. The
  * service is checked before healing only if one loss is the only fault, since a correct service may stay down after
- * two. `paced: {}` marks a storm as a round or a chain, but keeps the default waits.
+ * two.
  */
 
 import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
@@ -14,7 +14,15 @@ import { obeysRules } from './budget.ts';
 import { ODDS } from './odds.ts';
 import { drawFailovers, paceOf, untilFailover } from './pace.ts';
 import { SHORT_LIMIT_MICROS } from './scenario.ts';
-import { formatStormDuration, type Storm, type StormAction } from './storm.ts';
+import {
+  type ChainStorm,
+  formatStormDuration,
+  type OpeningStorm,
+  type RoundStorm,
+  type Storm,
+  type StormAction,
+  type SwarmStorm,
+} from './storm.ts';
 import { mayHit } from './storm-random.ts';
 
 /**
@@ -27,12 +35,12 @@ const MIN_ANSWERS = 3;
  * time: fixed and short for a chain of the sweep (`combination`), and random for other storms. Some of those others get
  * a final fault instead, if they have no check before healing.
  */
-export function withEnding(
-  storm: Storm,
+export function withEnding<S extends OpeningStorm | SwarmStorm | RoundStorm | ChainStorm>(
+  storm: S,
   subject: ScenarioUnderTest,
   survivable: readonly StormAction[],
   random: RandomStream,
-): Storm {
+): S {
   const { own } = subject;
   if (!own) return { ...storm, paced: {} };
 
@@ -50,7 +58,8 @@ export function withEnding(
   const leastMs = timeForAnswersMs(pace.answerMs);
   const drawDuration = (min: number, max: number) =>
     formatStormDuration(Math.max(leastMs, drawFailovers(pace, min, max, random)));
-  if (storm.combination) return { ...storm, actions, paced: { repair: drawDuration(0.3, 0.3) } };
+  if (storm.kind === 'chain' && storm.combination)
+    return { ...storm, actions, paced: { repair: drawDuration(0.3, 0.3) } };
 
   if (!loss && losses.length > 0 && ODDS.common.endsWithFinalFault(random)) {
     const withFinalFault = {
@@ -66,9 +75,9 @@ export function withEnding(
 /** Ends a storm whose last steps are a single fault and its wait. `loss` is set if the service should survive that fault. */
 export function withEndingAfter(
   loss: StormAction | undefined,
-  storm: Storm,
+  storm: OpeningStorm,
   subject: ScenarioUnderTest,
-): Storm {
+): OpeningStorm {
   const [fault, wait] = storm.actions.slice(-2) as [StormAction, StormAction];
   const untilFault = { ...storm, actions: storm.actions.slice(0, -1) };
   const hasShortLimit = subject.nemesis.within < SHORT_LIMIT_MICROS;

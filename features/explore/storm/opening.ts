@@ -17,9 +17,11 @@ import { outageLengthMs, singleFaultMs } from './outages.ts';
 import { untilFailover } from './pace.ts';
 import { roundsOfEachPattern } from './rounds.ts';
 import {
+  type BaseStorm,
   createWaitAction,
   drawnFaults,
   type OpeningStorm,
+  openingStorm,
   type Storm,
   type StormAction,
   stormFaults,
@@ -36,7 +38,7 @@ export interface OpeningContext {
   /** The storm without a fault, and its points. */
   readonly calm: { readonly storm: Storm; readonly points: readonly Point[] };
   /** Returns a storm that is ready for its first fault. */
-  baseStorm(): Storm;
+  baseStorm(): BaseStorm;
 }
 
 interface Member {
@@ -98,7 +100,7 @@ function singleFault(
 ): OpeningStorm {
   const base = baseStorm();
   const wait = createWaitAction(singleFaultMs(subject));
-  const storm = { ...base, actions: [...base.actions, fault, wait] };
+  const storm = openingStorm(opening, base, [fault, wait]);
   // After a fault in the user's timeline, the service may have no member to spare.
   const loss = stormFaults(base).length === 0 ? survivableLoss(fault, subject) : undefined;
   // A real member can crash some time after its restart, and the other storms end too soon to see that.
@@ -107,7 +109,7 @@ function singleFault(
       paced: { repair: formatDuration(SHORT_WATCH_US) },
       watchesRestart: true,
     };
-  return { ...withEndingAfter(loss, storm, subject), ...longerWatch, opening };
+  return { ...withEndingAfter(loss, storm, subject), ...longerWatch };
 }
 
 /** Returns one fault, or one for each allowed host if the members differ and no state may select among them. */
@@ -170,10 +172,8 @@ function survivableLoss(
 
 function rounds({ subject, random, baseStorm }: OpeningContext): OpeningStorm[] {
   return roundsOfEachPattern(subject, random).map(({ pattern, role, actions }) => {
-    const base = baseStorm();
-    const storm = { ...base, actions: [...base.actions, ...actions] };
-    const opening = OPENING_NAMES.round(pattern, role);
-    return { ...withEnding(storm, subject, [], random), opening };
+    const storm = openingStorm(OPENING_NAMES.round(pattern, role), baseStorm(), actions);
+    return withEnding(storm, subject, [], random);
   });
 }
 
@@ -202,16 +202,10 @@ function killsAfterCommands({ subject, random, baseStorm }: OpeningContext): Ope
       const loss = isSingle ? { ...kill, step: { ...kill.step, process: member.role } } : kill;
 
       // A service that has just started may have no member that could take over, and would ignore the command.
-      const actions = [
-        ...base.actions,
-        untilFailover(own.pace),
-        command,
-        loss,
-        untilFailover(own.pace),
-      ];
+      const actions = [untilFailover(own.pace), command, loss, untilFailover(own.pace)];
       const name = OPENING_NAMES.killAfterCommand(kind, member.role);
       const opening = OPENING_NAMES.onHost(name, member.host);
-      return { ...withEnding({ ...base, actions }, subject, lasting, random), opening };
+      return withEnding(openingStorm(opening, base, actions), subject, lasting, random);
     });
   });
 }
@@ -230,16 +224,15 @@ function outagesAtEvents({ subject, random, calm }: OpeningContext): OpeningStor
   );
 
   return ['partition', 'pause'].flatMap((kind) =>
-    events.flatMap((point) => {
+    events.flatMap((point): OpeningStorm | [] => {
       const link = new Link(subject, actionsBefore(calm.storm, point), point, random);
       if (kind === 'partition') link.strike(link.cut(point.host, []));
       else link.strikeInside(link.ofProcess(kind, point));
       if (!drawnFaults(link).every((fault) => mayInject(fault, subject))) return [];
 
-      const { paced: _, ...base } = calm.storm;
       const actions = [...link.actions, createWaitAction(outageMs)];
       const opening = OPENING_NAMES.outage(kind, pointName(point), point.role);
-      return { ...base, actions, outageMs, opening };
+      return { ...calm.storm, kind: 'opening', opening, actions, outageMs, paced: undefined };
     }),
   );
 }

@@ -6,7 +6,13 @@ import type { ScenarioUnderTest } from '../subject.ts';
 import { configuredTimeouts } from '../timeouts.ts';
 import { obeysRules } from './budget.ts';
 import { beyondFailoverMs, paceOf } from './pace.ts';
-import { createWaitAction, type Storm, type StormAction, untimed } from './storm.ts';
+import {
+  type BaseStorm,
+  createWaitAction,
+  type OutageStorm,
+  type StormAction,
+  untimed,
+} from './storm.ts';
 import { mayHit, type TargetRole } from './storm-random.ts';
 
 const MINUTE_MS = 60_000;
@@ -36,11 +42,11 @@ type OutageType = (typeof OUTAGE_TYPES)[number];
 
 /** Adds the outage whose turn it is. Undefined if the rules allow none. */
 export function withOutage(
-  base: Storm,
+  base: BaseStorm,
   turn: number,
   subject: ScenarioUnderTest,
   random: RandomStream,
-): Storm | undefined {
+): OutageStorm | undefined {
   const outageMs = outageLengthMs(subject);
   const { roles } = subject.targets;
   const usersRolesFirst = [...roles.filter(({ use }) => use), ...roles.filter(({ use }) => !use)];
@@ -52,7 +58,7 @@ export function withOutage(
   if (outageMs === 0 || faults.length === 0) return undefined;
 
   const actions = [...base.actions, faults[turn % faults.length]!, createWaitAction(outageMs)];
-  return { ...base, actions, outageMs };
+  return { ...base, kind: 'outage', actions, outageMs };
 }
 
 export function outageLengthMs(subject: ScenarioUnderTest): number {

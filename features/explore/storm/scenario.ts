@@ -9,7 +9,14 @@ import { allServedChecks, clientsRecoverSteps } from '../../trials/services.ts';
 import { withBursts } from '../real/clients.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
 import { paceOf, untilFailover } from './pace.ts';
-import { type Plain, RESTART_DAEMONS_ACTION, type Storm, type StormAction } from './storm.ts';
+import {
+  type Plain,
+  pacedWaitsOf,
+  RESTART_DAEMONS_ACTION,
+  type Storm,
+  type StormAction,
+  strikesDuringCommand,
+} from './storm.ts';
 
 /** Lets daemons finish shutting down, because a restart skips those that are still running. */
 const UNTIL_STOPPED = { wait: '30s' };
@@ -31,9 +38,10 @@ export function stormToScenario(
   subject: ScenarioUnderTest,
 ): Plain & { timeline: readonly Plain[] } {
   const isKept = (name: string) => !storm.idle?.includes(name.split('.')[0]!);
+  const hasBursts = storm.kind === 'opening' && storm.hasBursts;
   const workloads = Object.entries(subject.workloads)
     .filter(([name]) => isKept(name))
-    .map(([name, entry]) => [name, storm.hasBursts ? withBursts(entry) : entry]);
+    .map(([name, entry]) => [name, hasBursts ? withBursts(entry) : entry]);
   const harms = subject.harms.filter(isKept).map((measure) => ({ measure, is: 0 }));
   const eventually = [...harms, ...subject.eventually];
 
@@ -64,19 +72,19 @@ export function phaseOfStep(
  * - Otherwise: heal and check. Then, if there is a `lasting` fault, inject it, check, heal and check again.
  */
 function timelineOf(storm: Storm, subject: ScenarioUnderTest): StormTimeline {
-  const { actions, lasting, isRepeated, trigger, skipsAudits } = storm;
+  const { actions, lasting, skipsAudits } = storm;
   const timeline = new StormTimeline(storm, subject);
   for (const action of actions) timeline.addAction(action);
 
   if (!lasting) {
     timeline.healAndUndoCommands();
-  } else if (trigger) {
-    timeline.waitForTrigger(trigger);
+  } else if (strikesDuringCommand(storm)) {
+    timeline.waitForTrigger(storm.trigger);
     timeline.injectLasting(lasting);
     timeline.healAndUndoCommands();
   } else {
     if (actions.some(({ kind }) => kind !== undefined)) timeline.healAndUndoCommands();
-    const injections = isRepeated ? 2 : 1;
+    const injections = storm.kind === 'long' && storm.isRepeated ? 2 : 1;
     for (let count = 0; count < injections; count++) {
       timeline.injectLasting(lasting);
       timeline.heal();
@@ -204,7 +212,7 @@ class StormTimeline {
 
     const { storm, subject } = this;
     const realWait = subject.isReal ? untilFailover(paceOf(subject)).step.wait : undefined;
-    return { ...step, wait: storm.paced?.[after] ?? realWait ?? step.wait };
+    return { ...step, wait: pacedWaitsOf(storm)?.[after] ?? realWait ?? step.wait };
   }
 
   private commandSteps(key: 'audit' | 'undo'): Plain[] {

@@ -25,16 +25,24 @@ import { withOutage } from './outages.ts';
 import { untilAnswers, untilFailover } from './pace.ts';
 import { Rounds } from './rounds.ts';
 import {
+  type BaseStorm,
+  type BlackoutStorm,
   createWaitAction,
   formatStormDuration,
   HEAL_EVERYTHING_ACTION,
   IF_POSSIBLE,
   isUserAction,
+  type LongStorm,
   type OpeningStorm,
+  type OutageStorm,
   type Plain,
+  pacedWaitsOf,
+  type RoundStorm,
   type Storm,
   type StormAction,
+  type SwarmStorm,
   stormFaults,
+  strikesDuringCommand,
   withoutLongWait,
 } from './storm.ts';
 import { withSwarm } from './swarm.ts';
@@ -101,7 +109,7 @@ export class StormGenerator {
   }
 
   /** The storm without a fault. The first chains begin with it. */
-  calm(): Storm {
+  calm(): BaseStorm {
     const { own, seed } = this.subject;
     const base = { ...this.subject.baseStorm(new RandomStream(0, 'calm')), seed };
     if (!own) return base;
@@ -131,10 +139,10 @@ export class StormGenerator {
 
     this.failures.delete(checkedLoss(storm));
     // Do not build on a storm with a `trigger`: its steps are numbered differently, and it must keep a single fault.
-    if (storm.trigger) return;
+    if (strikesDuringCommand(storm)) return;
 
     if (!this.subject.own || !storm.uptimeUs) this.chains.learn(storm, points);
-    if (storm.paced || stormFaults(storm).every(isUserAction)) return;
+    if (pacedWaitsOf(storm) || stormFaults(storm).every(isUserAction)) return;
 
     const seenBefore = this.seenFeatures.size;
     for (const feature of [...pairs, ...transitions.map(String)]) this.seenFeatures.add(feature);
@@ -199,7 +207,7 @@ export class StormGenerator {
   }
 
   /** Draws a long outage, without affecting what `next` draws. */
-  outage(turn: number, random: RandomStream): Storm | undefined {
+  outage(turn: number, random: RandomStream): OutageStorm | undefined {
     return withOutage(this.baseStorm(random), turn, this.subject, random);
   }
 
@@ -226,7 +234,7 @@ export class StormGenerator {
     return undefined;
   }
 
-  private nextLong(random: RandomStream, isGuided: boolean): Storm {
+  private nextLong(random: RandomStream, isGuided: boolean): LongStorm {
     const canBeGuided = isGuided && this.corpus.length > 0;
     const strategy = canBeGuided ? random.pick(ODDS.long.strategy) : 'fresh';
 
@@ -235,7 +243,7 @@ export class StormGenerator {
     return commandStorm ?? this[strategy](random);
   }
 
-  private swarm(random: RandomStream): Storm | undefined {
+  private swarm(random: RandomStream): SwarmStorm | undefined {
     const { subject, chains } = this;
     const { own } = subject;
     if (!own) return undefined;
@@ -248,20 +256,21 @@ export class StormGenerator {
   }
 
   /** The first rounds only run one command each, so that chains can start from it. */
-  private round(random: RandomStream): Storm | undefined {
+  private round(random: RandomStream): RoundStorm | undefined {
     const { own, generator } = this.subject;
     if (!own) return undefined;
     const base = warmedUp(this.baseStorm(random), own);
+    const emptyRound: RoundStorm = { ...base, kind: 'round', paced: {} };
     const kind = this.commandsLeft.pop();
     if (kind) {
       const command = [generator.fault(kind, random)!, untilFailover(own.pace)];
-      return { ...base, actions: [...base.actions, ...this.healingAfter(base), ...command] };
+      return { ...emptyRound, actions: [...base.actions, ...this.healingAfter(base), ...command] };
     }
-    const round = { ...base, actions: [...base.actions, ...this.rounds!.next(random)] };
+    const round = { ...emptyRound, actions: [...base.actions, ...this.rounds!.next(random)] };
     return ++this.drawnRounds % UPTIME_EVERY === 0 ? this.withUptime(round) : round;
   }
 
-  private blackouts(number: number, random: RandomStream): Storm | undefined {
+  private blackouts(number: number, random: RandomStream): BlackoutStorm | undefined {
     const { generator, nemesis, workloads } = this.subject;
     const interval =
       number <= BLACKOUT_TURN.earlyStorms ? BLACKOUT_TURN.everyEarly : BLACKOUT_TURN.everyLater;
@@ -269,10 +278,10 @@ export class StormGenerator {
     const baseStorm = this.baseStorm(random);
     const count = Math.min(MAX_REPEATS, nemesis.faults);
     const actions = generator.blackouts(count, Object.keys(workloads).length > 0, random);
-    return { ...baseStorm, actions: [...baseStorm.actions, ...actions] };
+    return { ...baseStorm, kind: 'blackout', actions: [...baseStorm.actions, ...actions] };
   }
 
-  private fresh(random: RandomStream): Storm {
+  private fresh(random: RandomStream): LongStorm {
     const { generator, nemesis } = this.subject;
     const baseStorm = this.baseStorm(random);
     const kinds = generator.pickKinds(random);
@@ -283,24 +292,24 @@ export class StormGenerator {
     for (let at = 0; at < count; at++)
       actions.push(...generator.next(kinds, actions.at(-1), random));
     const stormActions = [...baseStorm.actions, ...actions, generator.gap(random, true)];
-    return { ...this.withUptime(baseStorm), actions: stormActions, ...this.drawLasting(random) };
+    return this.longStorm(this.withUptime(baseStorm), stormActions, random);
   }
 
   /** Derived storms inherit the uptime. */
-  private withUptime(storm: Storm): Storm {
+  private withUptime<S extends Storm>(storm: S): S {
     if (!this.subject.variesUptime) return storm;
     return { ...storm, uptimeUs: pickUptimeUs(TRIAL_UPTIME, storm.seed) };
   }
 
   /** Draws a storm with a single survivable fault that strikes during an operator's command. */
-  private duringCommand(random: RandomStream): Storm | undefined {
+  private duringCommand(random: RandomStream): LongStorm | undefined {
     const baseStorm = this.baseStorm(random);
     const { generator, isWhole } = this.subject;
     const drawn = generator.faultDuringCommand(this.losses, random);
     if (!drawn || (stormFaults(baseStorm).length > 0 && !isWhole)) return undefined;
     const { command, ...triggeredLoss } = drawn;
     const actions = [...baseStorm.actions, ...this.healingAfter(baseStorm), command];
-    return { ...baseStorm, actions, ...triggeredLoss };
+    return { ...baseStorm, kind: 'long', actions, isRepeated: false, ...triggeredLoss };
   }
 
   /** Heals the faults of the user's timeline, so that the next fault is the only active one. */
@@ -311,7 +320,7 @@ export class StormGenerator {
     return [HEAL_EVERYTHING_ACTION, { step: wholeCheck, phase: 'after-healing' }];
   }
 
-  private baseStorm(random: RandomStream): Storm {
+  private baseStorm(random: RandomStream): BaseStorm {
     const { variations } = this.subject;
     const { variesSetting, appliesKnownFix } = ODDS.common;
     const keys = [
@@ -322,7 +331,7 @@ export class StormGenerator {
   }
 
   /** Replays an earlier storm up to a rarely used injection point, and injects a fault there. */
-  private targeted(random: RandomStream): Storm {
+  private targeted(random: RandomStream): LongStorm {
     const { generator } = this.subject;
     const point = this.drawRarePoint(random);
     if (!point) return this.fresh(random);
@@ -345,7 +354,7 @@ export class StormGenerator {
     if (ODDS.targeted.addsSecondFault(random))
       actions.push(...generator.next(kinds, fault, random));
     actions.push(generator.gap(random, true));
-    return { ...storm, actions, ...this.drawLasting(random) };
+    return this.longStorm(storm, actions, random);
   }
 
   /** Takes the least tried of three random points, which are either all state changes or all other events. */
@@ -359,7 +368,7 @@ export class StormGenerator {
   }
 
   /** Mutates an earlier storm: adds a fault, and changes the durations of some others. */
-  private mutated(random: RandomStream): Storm {
+  private mutated(random: RandomStream): LongStorm {
     const { generator } = this.subject;
     const storm = random.pick(this.corpus);
     const actions = storm.actions.map((action) =>
@@ -377,11 +386,15 @@ export class StormGenerator {
     actions.splice(at, replacedCount, ...addedActions, ...restarts);
 
     const finalGap = 'wait' in actions.at(-1)!.step ? [] : [generator.gap(random, true)];
-    return { ...storm, actions: [...actions, ...finalGap], ...this.drawLasting(random) };
+    return this.longStorm(storm, [...actions, ...finalGap], random);
+  }
+
+  private longStorm(base: Storm, actions: readonly StormAction[], random: RandomStream): LongStorm {
+    return { ...base, kind: 'long', actions, ...this.drawLasting(random) };
   }
 
   /** Draws an optional final fault, since hidden damage often shows only at the next failover or failback. */
-  private drawLasting(random: RandomStream): Pick<Storm, 'lasting' | 'isRepeated'> {
+  private drawLasting(random: RandomStream): Pick<LongStorm, 'lasting' | 'isRepeated'> {
     const ending = random.pick(ODDS.long.ending);
     const isRepeated = ending === 'repeated-loss';
     const isFailover = (action: StormAction) => action.kind === 'kill' && hitsLeader(action);
@@ -404,7 +417,7 @@ function hasOwnElection({ own, isReal }: ScenarioUnderTest): boolean {
 }
 
 /** Clients first write something that can be lost. That takes a few answers, and not the usual long wait. */
-function warmedUp(storm: Storm, { pace }: OwnService): Storm {
+function warmedUp(storm: BaseStorm, { pace }: OwnService): BaseStorm {
   const { actions } = withoutLongWait(storm);
   const answers = untilAnswers(pace, WARM_UP_ANSWERS);
   return { ...storm, actions: [...actions, { ...answers, isOwn: true, isWarmUp: true }] };

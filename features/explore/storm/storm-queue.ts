@@ -70,8 +70,8 @@ export class StormQueue {
 
   /** Call it once the guides have learnt from the storm. */
   markJudged(index: number): void {
-    const { outageMs, opening } = this.waiting.get(index)!.storm;
-    if (outageMs === undefined && opening === undefined) this.regular.judged++;
+    const { kind } = this.waiting.get(index)!.storm;
+    if (kind !== 'outage' && kind !== 'opening') this.regular.judged++;
     this.waiting.delete(index);
     this.drawAhead();
   }

@@ -8,7 +8,83 @@ import type { Plain } from '../../trials/yaml-text.ts';
 
 export type { Plain };
 
-export interface Storm {
+/** One of the seven kinds of generated storm, or the base that they all extend. */
+export type Storm =
+  | BaseStorm
+  | OpeningStorm
+  | SwarmStorm
+  | RoundStorm
+  | ChainStorm
+  | LongStorm
+  | BlackoutStorm
+  | OutageStorm;
+
+/** The user's own timeline. The runs that prepare a search add their own steps to it. */
+export interface BaseStorm extends CommonFields {
+  readonly kind: 'base';
+  /** Set for the run without a fault of a user's own service. */
+  readonly paced?: PacedWaits;
+}
+
+/** One of the fixed storms with which a search begins (opening.ts). */
+export interface OpeningStorm extends CommonFields {
+  readonly kind: 'opening';
+  /** Its name in the report. */
+  readonly opening: string;
+  /** Unset for an outage at an event, which has `outageMs` instead. */
+  readonly paced?: PacedWaits;
+  /** For a series (real/series.ts): the storms that it joins. */
+  readonly items?: readonly OpeningStorm[];
+  /** True if the storm goes on after healing, to see whether a restarted real member crashes. */
+  readonly watchesRestart?: boolean;
+  /** True if the clients of a real service write in bursts. */
+  readonly hasBursts?: boolean;
+}
+
+/** Many overlapping faults (swarm.ts), which `nemesis.faults` limits only if the user has set it. */
+export interface SwarmStorm extends CommonFields {
+  readonly kind: 'swarm';
+  readonly paced: PacedWaits;
+}
+
+/** A short pattern of related faults (rounds.ts). */
+export interface RoundStorm extends CommonFields {
+  readonly kind: 'round';
+  readonly paced: PacedWaits;
+}
+
+/** An earlier storm up to a point, and one more fault there (chain/chains.ts). */
+export interface ChainStorm extends CommonFields {
+  readonly kind: 'chain';
+  readonly paced: PacedWaits;
+  /** The fault and point that a chain of the sweep tries. Unset for a deep chain. */
+  readonly combination?: string;
+}
+
+/** Random faults and waits (storm-generator.ts). */
+export interface LongStorm extends CommonFields {
+  readonly kind: 'long';
+  /** If true, `lasting` is injected a second time after healing, so that leadership fails over and back. */
+  readonly isRepeated: boolean;
+  /** A step that times `lasting` to strike during a command. If set, the storm has no other fault. */
+  readonly trigger?: Plain | undefined;
+}
+
+/** Repeated power failures of all hosts or a majority (blackout.ts). */
+export interface BlackoutStorm extends CommonFields {
+  readonly kind: 'blackout';
+}
+
+/** A single fault that outlasts every configured timeout (outages.ts). */
+export interface OutageStorm extends CommonFields {
+  readonly kind: 'outage';
+  readonly outageMs: number;
+}
+
+/** Overrides the wait before the recovery check, after a fault or after healing. `{}` keeps the default waits. */
+type PacedWaits = Readonly<Partial<Record<'fault' | 'repair', string>>>;
+
+interface CommonFields extends RerunFields {
   /** The index of the scenario under test in the file's matrix. */
   readonly subject: number;
   readonly seed: number;
@@ -19,42 +95,21 @@ export interface Storm {
   readonly actions: readonly StormAction[];
   /** A final fault, injected after healing. It stays active until the clients have recovered. */
   readonly lasting?: StormAction | undefined;
-  /** If true, `lasting` is injected a second time after healing, so that leadership fails over and back. */
-  readonly isRepeated?: boolean | undefined;
-  /** A `wait` step that times `lasting` to strike during a command. If set, the storm has no other fault. */
-  readonly trigger?: Plain | undefined;
-  /** Workloads that the shrinker disabled, since the failure reproduces without them. */
-  readonly idle?: readonly string[];
-  readonly skipsAudits?: boolean;
-  /**
-   * Set for a round or a chain. Its entries override the wait before the recovery check, after a fault or after
-   * healing.
-   */
-  readonly paced?: Readonly<Partial<Record<'fault' | 'repair', string>>>;
-  /** True for a storm of many faults (swarm.ts), which `nemesis.faults` limits only if the user has set it. */
-  readonly isSwarm?: boolean;
-  /** Set for a long outage: its length before any shrinking. */
-  readonly outageMs?: number;
-  /** For a storm of the opening: its name in the report. */
-  readonly opening?: string;
-  /** For a series (real/series.ts): the storms of the opening that it joins. */
-  readonly items?: readonly OpeningStorm[];
-  /** True if the storm goes on after healing, to see whether a restarted real member crashes. */
-  readonly watchesRestart?: boolean;
-  /** True if the clients of a real service write in bursts. */
-  readonly hasBursts?: boolean;
-  /** For a chain of the sweep: the fault and point that it tries. */
-  readonly combination?: string;
-  /** Set by the shrinker if the failure shows without the waits before the checks of a recovery. */
-  readonly skipsWaits?: boolean;
-  /** Set for a second run, which ends by waiting for the servers, or for a write of these workloads (history-audit.ts). */
-  readonly awaits?: { readonly servers: boolean; readonly writesOf: readonly string[] };
-  /** A shorter recovery limit, used only while the shrinker tries candidates. It is never saved in a finding. */
-  readonly shortLimit?: string | undefined;
 }
 
-export interface OpeningStorm extends Storm {
-  readonly opening: string;
+/** What the shrinker and the history audit may change in a storm of any kind, before they run it again. */
+interface RerunFields {
+  /** Workloads that are disabled, since the failure reproduces without them. */
+  readonly idle?: readonly string[];
+  readonly skipsAudits?: boolean;
+  /** True to omit the waits before the checks of a recovery. */
+  readonly skipsWaits?: boolean;
+  /** A shorter recovery limit, used only while the shrinker tries candidates. It is never saved in a finding. */
+  readonly shortLimit?: string | undefined;
+  /** The length of a single long fault, before it is shortened. The shrinker can replace several faults by one. */
+  readonly outageMs?: number;
+  /** Set for a second run, which ends by waiting for the servers, or for a write of these workloads (history-audit.ts). */
+  readonly awaits?: { readonly servers: boolean; readonly writesOf: readonly string[] };
 }
 
 /** One step of the timeline. */
@@ -101,7 +156,31 @@ export const HEAL_EVERYTHING_ACTION: StormAction = { step: { heal: 'everything' 
 /** A history without a write does not pass, so even slow clients get the time for one before the first fault. */
 export const UNTIL_WRITTEN_ACTION: StormAction = { step: { wait: '30s' }, isOwn: true };
 
-export function withoutLongWait(storm: Storm): Storm {
+/** Undefined unless the storm is "paced": timed by the service's failover, as swarm storms, rounds and chains are. */
+export function pacedWaitsOf(storm: Storm): PacedWaits | undefined {
+  return 'paced' in storm ? storm.paced : undefined;
+}
+
+export function isSeries(
+  storm: Storm,
+): storm is OpeningStorm & Required<Pick<OpeningStorm, 'items'>> {
+  return storm.kind === 'opening' && storm.items !== undefined;
+}
+
+export function strikesDuringCommand(storm: Storm): storm is LongStorm & { trigger: Plain } {
+  return storm.kind === 'long' && storm.trigger !== undefined;
+}
+
+/** Appends `actions` to `base`, as the storm of the opening with this name. */
+export function openingStorm(
+  opening: string,
+  base: BaseStorm,
+  actions: readonly StormAction[],
+): OpeningStorm {
+  return { ...base, kind: 'opening', opening, actions: [...base.actions, ...actions] };
+}
+
+export function withoutLongWait(storm: BaseStorm): BaseStorm {
   return withoutActions(storm, (action) => action === UNTIL_WRITTEN_ACTION);
 }
 
@@ -155,7 +234,10 @@ export function drawnFaults(storm: Pick<Storm, 'actions' | 'lasting'>): StormAct
   return stormFaults(storm).filter(({ isOwn }) => !isOwn);
 }
 
-export function withoutActions(storm: Storm, isGone: (action: StormAction) => boolean): Storm {
+export function withoutActions<S extends Storm>(
+  storm: S,
+  isGone: (action: StormAction) => boolean,
+): S {
   const { actions, lasting } = storm;
   return {
     ...storm,

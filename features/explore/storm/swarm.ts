@@ -16,6 +16,7 @@ import { untilState } from './fault-generator.ts';
 import { type Chance, ODDS } from './odds.ts';
 import { drawLogFailovers, untilAnswers } from './pace.ts';
 import {
+  type BaseStorm,
   createWaitAction,
   drawnFaults,
   formatStormDuration,
@@ -23,8 +24,8 @@ import {
   isHold,
   RESTART_DAEMONS_ACTION,
   remainingFaultMs,
-  type Storm,
   type StormAction,
+  type SwarmStorm,
   totalWaitUs,
 } from './storm.ts';
 import type { PreferredTarget } from './storm-random.ts';
@@ -54,11 +55,11 @@ type Cue = (typeof ODDS.swarm.cue)[number];
 
 /** Appends the faults to `base`. The rules of the storms may leave few of them, or none. */
 export function withSwarm(
-  base: Storm,
+  base: BaseStorm,
   own: OwnService,
   context: SwarmContext,
   strikes = STRIKES,
-): Storm {
+): SwarmStorm {
   const { random } = context;
   const features = drawFeatures(context);
   const aims = drawSome(ODDS.swarm.aim, 3, random);
@@ -87,7 +88,7 @@ export function withSwarm(
         swarm.waitFor(cue, role);
     }
   }
-  return { ...base, actions: swarm.actions, isSwarm: true };
+  return { ...base, kind: 'swarm', actions: swarm.actions, paced: {} };
 }
 
 function drawSome<T>(items: readonly T[], count: number, random: RandomStream): T[] {
@@ -180,7 +181,7 @@ class Swarm {
 
     const steps = strike.map((action) => this.withDuration(action, durations));
     const addition = [steps, [...this.untilAllAreBack(), ...steps]].find((actions) =>
-      obeysRules({ actions: [...this.actions, ...actions], isSwarm: true }, subject),
+      obeysRules({ kind: 'swarm', actions: [...this.actions, ...actions] }, subject),
     );
     this.actions.push(...(addition ?? []));
     return addition !== undefined;

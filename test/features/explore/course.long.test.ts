@@ -72,7 +72,7 @@ test('storms that give the same scenario are run once', async () => {
   const trials = new StormRunner(runner, [
     await prepareScenarioUnderTest(loaded!, 0, runner, false),
   ]);
-  const storm = { subject: 0, seed: 1, keys: [], actions: [] };
+  const storm = { kind: 'base' as const, subject: 0, seed: 1, keys: [], actions: [] };
   const before = runner.record.length;
   await Promise.all([trials.run(storm), trials.attempt({ ...storm, skipsAudits: true })]);
   expect(runner.record.length).toBe(before + 1);

@@ -18,7 +18,7 @@ function failedTrial(fields: object, phase?: Phase): Trial {
     ...fields,
   };
   const run = result({ passed: false, failure, steps: [{ path: '1', passed: false }] } as never);
-  const storm = { subject: 0, seed: 1, keys: [], actions: [] };
+  const storm = { kind: 'base' as const, subject: 0, seed: 1, keys: [], actions: [] };
   return {
     storm,
     result: run,

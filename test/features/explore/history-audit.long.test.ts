@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import type { LoadedScenario } from '../../../core/scenario/scenario-loader.ts';
 import { buildSubject } from '../../../features/explore/build-subject.ts';
 import { notesOnAudit } from '../../../features/explore/history-audit.ts';
-import type { Storm } from '../../../features/explore/storm/storm.ts';
+import type { RoundStorm, Storm } from '../../../features/explore/storm/storm.ts';
 import { StormRunner } from '../../../features/explore/trial.ts';
 import { requireNoProblems } from '../../../features/trials/runner.ts';
 import { project } from '../../plugins/node/support.ts';
@@ -44,7 +44,7 @@ async function runStorm(
   refusesSeconds: number,
   address: string,
   projectLevel?: 5,
-  changes?: Partial<Storm>,
+  changes?: Partial<RoundStorm>,
 ) {
   const directory = project({ 'database.cjs': DATABASE, 'store.cjs': STORE });
   const operations = {
@@ -65,7 +65,14 @@ async function runStorm(
   const options = { vary: false, addsWorkloads: true };
   const subject = await buildSubject(loaded[0] as LoadedScenario, 0, runner, options);
 
-  const storm = { subject: 0, seed: 1, keys: [], actions: ACTIONS, paced: { repair: '1s' } };
+  const storm: RoundStorm = {
+    kind: 'round',
+    subject: 0,
+    seed: 1,
+    keys: [],
+    actions: ACTIONS,
+    paced: { repair: '1s' },
+  };
   return new StormRunner(runner, [subject], projectLevel).run({ ...storm, ...changes });
 }
 

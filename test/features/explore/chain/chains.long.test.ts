@@ -56,6 +56,8 @@ async function afterCalmRun(nemesis: string) {
   return { trials, guide };
 }
 
+const combinationOf = (storm: Storm) => (storm.kind === 'chain' ? storm.combination : undefined);
+
 function draw(guide: StormGenerator): Storm[] {
   return Array.from({ length: 200 }, (_, at) => guide.next(new RandomStream(1, `${at}`), true));
 }
@@ -113,7 +115,7 @@ test('every fault of a chain fires at its point, and the careful twin passes', a
 test('the sweep tries every known combination before it repeats one', async () => {
   const { guide } = await afterCalmRun('');
   const { known } = guide.chains;
-  const tried = draw(guide).flatMap(({ combination }) => combination ?? []);
+  const tried = draw(guide).flatMap((storm) => combinationOf(storm) ?? []);
   expect(known.length).toBeGreaterThan(10);
   expect(tried.slice(0, known.length).sort()).toEqual(known.sort());
 });
@@ -179,7 +181,7 @@ test('a fault whose call never comes counts neither for its kind nor for its poi
     );
     const { storm, result, coverage } = await trials.run({ ...chain, actions });
     const { kinds, points, combinations } = stormCoverage(storm, result, coverage!);
-    expect(combinations).toEqual(nth === 1 ? { [chain.combination!]: 1 } : {});
+    expect(combinations).toEqual(nth === 1 ? { [combinationOf(chain)!]: 1 } : {});
     return [kinds, points!.Sender!['rpc/ping (relay.js:57)']];
   };
   expect(await countsWith(1)).toEqual([{ 'lose-answer': 1 }, { seen: 1, hit: 1 }]);

@@ -49,7 +49,7 @@ nemesis: { within: 10s }`,
     await prepareScenarioUnderTest(loaded!, 0, runner, false),
   ]);
   const run = (actions: StormAction[]) =>
-    trials.run({ subject: 0, seed: 1, keys: [], paced: {}, actions });
+    trials.run({ kind: 'round', subject: 0, seed: 1, keys: [], paced: {}, actions });
   return { trials, run };
 }
 
@@ -143,7 +143,7 @@ test('the list of faults omits a held call only if it places one of them', () =>
   const link = { role: 'Server', point: 'rpc/copy' };
   const hold = { step: { fault: 'hold-call', method: 'rpc/copy' }, link };
   const stepsOf = (...actions: StormAction[]) =>
-    faultSteps({ subject: 0, seed: 1, keys: [], actions });
+    faultSteps({ kind: 'long', isRepeated: false, subject: 0, seed: 1, keys: [], actions });
 
   expect(stepsOf(hold, { ...kill('b'), link })).toEqual([
     expect.stringMatching(/kill.*at `rpc\/copy` of the Server$/),

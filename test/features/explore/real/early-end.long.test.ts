@@ -11,6 +11,7 @@ const served = (since: string) => ({
   step: { expect: { measure: 'clients.acknowledged', since, is: 'at least 60' }, within: '1m' },
 });
 const STORM: Storm = {
+  kind: 'base',
   subject: 0,
   seed: 1,
   keys: [],

@@ -8,6 +8,7 @@ import { arrangeRealOpening } from '../../../../features/explore/real/opening.ts
 import { stormToScenario } from '../../../../features/explore/storm/scenario.ts';
 import {
   drawnFaults,
+  openingStorm,
   parseMicrosOrZero,
   type Storm,
 } from '../../../../features/explore/storm/storm.ts';
@@ -105,7 +106,10 @@ test('an accepted cause cannot hide another item', async () => {
 test('a command that must be undone shares no cluster', async () => {
   const { subject, guide } = await search();
   const actions = [{ kind: 'remove', step: { run: 'remove' }, undo: { run: 'add' } }];
-  const cases = ['a', 'b', 'c'].map((opening) => ({ ...guide.calm(), actions, opening }));
+  const cases = ['a', 'b', 'c'].map((opening) => ({
+    ...openingStorm(opening, guide.calm(), []),
+    actions,
+  }));
   const storms = arrangeRealOpening(cases, guide.calm(), subject, new RandomStream(1, 'test'));
   expect(storms.slice(1)).toEqual(cases);
 });
@@ -125,8 +129,8 @@ test("the user's own number of keys stays, with a note", async () => {
 
 test('a swarm storm waits for about a minute', async () => {
   const { guide } = await search({ nemesis: { spare: 'majority of Db' } });
-  const { actions, isSwarm } = guide.next(new RandomStream(1, 'test'), true);
-  expect(isSwarm).toBe(true);
+  const { actions, kind } = guide.next(new RandomStream(1, 'test'), true);
+  expect(kind).toBe('swarm');
   expect(actions.reduce((us, { step }) => us + parseMicrosOrZero(step.wait), 0)).toBeLessThan(
     100e6,
   );
@@ -135,7 +139,7 @@ test('a swarm storm waits for about a minute', async () => {
 test('with an accepted cause, no swarm storm can hide another failure behind it', async () => {
   const nemesis = { accept: [{ cause: 'clients-lost-after-kill', because: 'known' }] };
   const { subject } = await search({ nemesis });
-  expect(new StormGenerator(subject).next(new RandomStream(1, 'a'), true).isSwarm).toBeUndefined();
+  expect(new StormGenerator(subject).next(new RandomStream(1, 'a'), true).kind).not.toBe('swarm');
 });
 
 test.each<[object, object, string[]]>([

@@ -4,7 +4,11 @@ import { expect, test, vi } from 'vitest';
 import { stormCoverage } from '../../../../features/explore/coverage.ts';
 import { reproduce } from '../../../../features/explore/real/reproduce.ts';
 import { joinStorms, restOfSeries } from '../../../../features/explore/real/series.ts';
-import { createWaitAction, stormFaults } from '../../../../features/explore/storm/storm.ts';
+import {
+  createWaitAction,
+  type OpeningStorm,
+  stormFaults,
+} from '../../../../features/explore/storm/storm.ts';
 import { driftTrial, pause } from '../outbox.ts';
 
 const hooks = () => ({ isOver: () => false, onSmaller: vi.fn(), onOtherFailure: vi.fn() });
@@ -59,11 +63,14 @@ test('a long storm is first cut to the last faults before its failure', async ()
 test('a failed series counts the items that ran, leaves the rest, and shrinks to one', async () => {
   const { trial: calm, trials } = await driftTrial();
   const subject = trials.subjects[0]!;
-  const items = [pause('a', 1), pause('b', 20), pause('a', 1)].map((actions, index) => ({
-    ...calm.storm,
-    actions,
-    opening: `item ${index + 1}`,
-  }));
+  const items = [pause('a', 1), pause('b', 20), pause('a', 1)].map(
+    (actions, index): OpeningStorm => ({
+      ...calm.storm,
+      kind: 'opening',
+      actions,
+      opening: `item ${index + 1}`,
+    }),
+  );
   const trial = await trials.run(joinStorms(items, subject));
 
   const { opening } = stormCoverage(trial.storm, trial.result, trial.coverage!);
@@ -77,9 +84,14 @@ test.each([
   [50, 50],
 ])('an item of %d s after a restart ends its watch after %d s', async (seconds, endSeconds) => {
   const { trial: calm, trials } = await driftTrial();
-  const items = [
-    { ...calm.storm, opening: 'watched', watchesRestart: true },
-    { ...calm.storm, opening: 'other', actions: [createWaitAction(seconds * 1_000)] },
+  const items: OpeningStorm[] = [
+    { ...calm.storm, kind: 'opening', opening: 'watched', watchesRestart: true },
+    {
+      ...calm.storm,
+      kind: 'opening',
+      opening: 'other',
+      actions: [createWaitAction(seconds * 1_000)],
+    },
   ];
   const storm = joinStorms(items, trials.subjects[0]!);
   // This cluster has no programs, and so no `node/crashed`.

@@ -6,7 +6,12 @@ import type { LoadedScenario } from '../../../../core/scenario/scenario-loader.t
 import { RandomStream } from '../../../../core/simulator/kernel/random.ts';
 import { prepareScenarioUnderTest } from '../../../../features/explore/open-subject.ts';
 import { isWithinBudget } from '../../../../features/explore/storm/budget.ts';
-import { formatAction, type Storm, stormFaults } from '../../../../features/explore/storm/storm.ts';
+import {
+  formatAction,
+  pacedWaitsOf,
+  type Storm,
+  stormFaults,
+} from '../../../../features/explore/storm/storm.ts';
 import { StormGenerator } from '../../../../features/explore/storm/storm-generator.ts';
 import type { ScenarioUnderTest } from '../../../../features/explore/subject.ts';
 import { runnerInThisThread } from '../support.ts';
@@ -24,7 +29,7 @@ function draw(subject: ScenarioUnderTest): Storm[] {
   );
 }
 
-const isRound = ({ paced }: Storm) => paced !== undefined;
+const isRound = (storm: Storm) => pacedWaitsOf(storm) !== undefined;
 
 test('all storms of an own service go at the pace of its failover', async () => {
   const subject = await open('');
@@ -34,7 +39,7 @@ test('all storms of an own service go at the pace of its failover', async () => 
   const storms = draw(subject).filter(isRound);
   expect(storms).toHaveLength(300);
   expect(storms.some(({ uptimeUs }) => uptimeUs)).toBe(true);
-  for (const storm of storms.filter(({ isSwarm }) => !isSwarm))
+  for (const storm of storms.filter(({ kind }) => kind !== 'swarm'))
     expect(stormFaults(storm).length).toBeLessThanOrEqual(8);
   expect(storms.flatMap(stormFaults).map(formatAction).join('\n')).toMatch(
     /partition, between: \[holding Cache, \[k1, m1, m2\]\] }\n.*clock, host: holding Cache, behind/,
