@@ -14,10 +14,10 @@ import { mayInject, obeysRules } from '../storm/budget.ts';
 import { untilEvent } from '../storm/fault-generator.ts';
 import { ALWAYS, type Chance, ODDS } from '../storm/odds.ts';
 import { drawFailovers, paceOf } from '../storm/pace.ts';
+import { type FaultStep, IF_POSSIBLE } from '../storm/step.ts';
 import {
   createWaitAction,
   HEAL_EVERYTHING_ACTION,
-  IF_POSSIBLE,
   type Plain,
   RESTART_DAEMONS_ACTION,
   type StormAction,
@@ -246,7 +246,7 @@ function faultAction(
   hosts: readonly string[],
   role?: string,
 ): StormAction {
-  const step = { fault: kind, ...options, [IF_POSSIBLE]: true };
+  const step: FaultStep = { fault: kind, ...options, [IF_POSSIBLE]: true };
   return { kind, step, victims: [{ hosts, hitsOne: false, role }], isUntimed: true };
 }
 

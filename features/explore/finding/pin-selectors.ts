@@ -1,7 +1,8 @@
 /** Pins random selectors to the hosts they chose in a run, so that removing a step does not affect other steps. */
 
 import type { RunCoverage } from '../../../core/trace/coverage.ts';
-import type { Plain, Storm, StormAction } from '../storm/storm.ts';
+import type { StormStep } from '../storm/step.ts';
+import type { Storm, StormAction } from '../storm/storm.ts';
 
 const RANDOM_SELECTOR = /^\s*(?:any|(?:majority|minority|\d+) of)\s+/;
 const FREE_TEXT_KEYS = ['run', 'note', 'name'];
@@ -18,7 +19,7 @@ export function pinRandomSelectors(storm: Storm, { choices }: RunCoverage): Stor
   return { ...storm, actions };
 }
 
-function withHosts(step: Plain, choices: RunCoverage['choices']): Plain {
+function withHosts(step: StormStep, choices: RunCoverage['choices']): StormStep {
   const hostsOf = (text: string) => {
     // Fall back to the first recorded choice, since the selector's text differs if the user wrote a role alias.
     const { hosts } = choices.find(({ selector }) => selector === text) ?? choices[0]!;

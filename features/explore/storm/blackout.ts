@@ -3,12 +3,8 @@
 import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
 import { WORKLOAD_KIND } from '../../../core/timeline/workloads/operations.ts';
 import { ODDS } from './odds.ts';
-import {
-  createWaitAction,
-  IF_POSSIBLE,
-  RESTART_DAEMONS_ACTION,
-  type StormAction,
-} from './storm.ts';
+import { IF_POSSIBLE } from './step.ts';
+import { createWaitAction, RESTART_DAEMONS_ACTION, type StormAction } from './storm.ts';
 import type { FaultTargets } from './storm-random.ts';
 
 export const BLACKOUT_FAULT = 'power-off';

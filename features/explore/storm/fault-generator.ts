@@ -14,9 +14,15 @@ import { RandomStream } from '../../../core/simulator/kernel/random.ts';
 import { BLACKOUT_FAULT, drawBlackout } from './blackout.ts';
 import { ODDS } from './odds.ts';
 import {
+  type FaultStep,
+  IF_POSSIBLE,
+  type StormStep,
+  type Trigger,
+  type WaitStep,
+} from './step.ts';
+import {
   createWaitAction,
   formatStormDuration,
-  IF_POSSIBLE,
   type Plain,
   parseMicrosOrZero,
   RESTART_DAEMONS_ACTION,
@@ -51,7 +57,7 @@ type KindRules = Pick<Nemesis, 'kinds' | 'except'>;
 
 interface FaultDuringCommand {
   readonly command: StormAction;
-  readonly trigger: Plain;
+  readonly trigger: StormStep;
   readonly lasting: StormAction;
 }
 
@@ -136,7 +142,7 @@ export class FaultGenerator {
       const options = draw ? draw(faultRandom) : drawByDefinition();
       if (!options) return undefined;
       const durationField = faultLasts(definition) && { for: drawDuration(random) };
-      const step = { fault: kind, ...options, ...durationField, [IF_POSSIBLE]: true };
+      const step: FaultStep = { fault: kind, ...options, ...durationField, [IF_POSSIBLE]: true };
       return this.adapt({ kind, step, victims: faultRandom.victims });
     } catch (error) {
       if (error instanceof NoTargetError) return undefined;
@@ -283,7 +289,7 @@ export class FaultGenerator {
   ): TargetRole[] {
     if (MILD_KINDS.includes(kind)) return [];
 
-    const restartedRoles = restart?.step.roles as readonly string[] | undefined;
+    const restartedRoles = restart?.step.roles;
     return this.targets.roles.filter((target) => {
       const { role, states, leads } = target;
       const isHit = victims.some((victim) => mayHit(victim, target));
@@ -316,18 +322,18 @@ export function hitsLeader({ victims }: StormAction): boolean {
   return victims?.[0]?.hitsOne === true;
 }
 
-export function untilState(preferred: PreferredTarget, withinMs = 15_000): Plain {
+export function untilState(preferred: PreferredTarget, withinMs = 15_000): WaitStep {
   return untilEvent({ event: EVENT_KIND.state, ...preferred }, withinMs);
 }
 
 /** Builds a step that waits for an event, and goes on without it after a time, which it rounds to two digits. */
-export function untilEvent(wait: Plain, withinMs: number): Plain {
+export function untilEvent(wait: Plain, withinMs: number): WaitStep {
   const within = formatStormDuration(Math.ceil(Number(withinMs.toPrecision(2))));
   return { wait, within, [IF_POSSIBLE]: true };
 }
 
 /** Makes a fault fire on a system call or event. Undefined if its kind does not allow that or it hits several hosts. */
-export function withTrigger(fault: StormAction, trigger: Plain): StormAction | undefined {
+export function withTrigger(fault: StormAction, trigger: Trigger): StormAction | undefined {
   const { [IF_POSSIBLE]: _, ...step } = fault.step;
   if (!SEVERE_KINDS.includes(fault.kind ?? '') || Array.isArray(step.host)) return undefined;
   return { ...fault, step: { ...step, ...trigger, [IF_POSSIBLE]: true } };

@@ -9,6 +9,7 @@ import { allServedChecks, clientsRecoverSteps } from '../../trials/services.ts';
 import { withBursts } from '../real/clients.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
 import { paceOf, untilFailover } from './pace.ts';
+import type { StormStep } from './step.ts';
 import {
   type Plain,
   pacedWaitsOf,
@@ -36,7 +37,7 @@ export const SHORT_LIMIT_MICROS = 120e6;
 export function stormToScenario(
   storm: Storm,
   subject: ScenarioUnderTest,
-): Plain & { timeline: readonly Plain[] } {
+): Plain & { timeline: readonly StormStep[] } {
   const isKept = (name: string) => !storm.idle?.includes(name.split('.')[0]!);
   const hasBursts = storm.kind === 'opening' && storm.hasBursts;
   const workloads = Object.entries(subject.workloads)
@@ -98,7 +99,7 @@ function timelineOf(storm: Storm, subject: ScenarioUnderTest): StormTimeline {
 
 /** A timeline under construction. Each public method appends steps. */
 class StormTimeline {
-  readonly steps: Plain[] = [];
+  readonly steps: StormStep[] = [];
   /** The index of a step -> its phase. */
   readonly phases = new Map<number, Phase | undefined>();
   /** The time limit of every check. */
@@ -120,7 +121,7 @@ class StormTimeline {
     this.steps.push(this.stepWithChecks(action));
   }
 
-  waitForTrigger(trigger: Plain): void {
+  waitForTrigger(trigger: StormStep): void {
     if (this.storm.actions.some(({ stops }) => stops))
       this.steps.push(UNTIL_STOPPED, RESTART_DAEMONS_ACTION.step);
     this.steps.push(trigger);
@@ -157,11 +158,11 @@ class StormTimeline {
     this.addCheck('after-healing', checks);
   }
 
-  addAudits(audits: readonly Plain[]): void {
+  addAudits(audits: readonly StormStep[]): void {
     for (const audit of audits) this.steps.push({ ...audit, within: this.within });
   }
 
-  private stepWithChecks({ step, phase, loss }: StormAction): Plain {
+  private stepWithChecks({ step, phase, loss }: StormAction): StormStep {
     const { clients, within } = this;
     if (loss || (phase === 'after-healing' && !step.expect)) {
       const served = allServedChecks(clients, String(step.since));
@@ -175,7 +176,7 @@ class StormTimeline {
   }
 
   /** Adds the step, and the checks that the service returns after it. */
-  private addWithRecovery(step: Plain, phase: keyof typeof RECOVERIES): void {
+  private addWithRecovery(step: StormStep, phase: keyof typeof RECOVERIES): void {
     const { storm, subject, clients, within } = this;
     const {
       after,
@@ -207,7 +208,7 @@ class StormTimeline {
     for (const recoveryStep of recovery) this.add(phase, this.withPacedWait(recoveryStep, after));
   }
 
-  private withPacedWait(step: Plain, after: 'fault' | 'repair'): Plain {
+  private withPacedWait(step: StormStep, after: 'fault' | 'repair'): StormStep {
     if (!step.wait) return step;
 
     const { storm, subject } = this;
@@ -215,8 +216,8 @@ class StormTimeline {
     return { ...step, wait: pacedWaitsOf(storm)?.[after] ?? realWait ?? step.wait };
   }
 
-  private commandSteps(key: 'audit' | 'undo'): Plain[] {
-    return unique(this.storm.actions.flatMap<Plain>((action) => action[key] ?? []));
+  private commandSteps(key: 'audit' | 'undo'): StormStep[] {
+    return unique(this.storm.actions.flatMap<StormStep>((action) => action[key] ?? []));
   }
 
   private addCheck(phase: Phase, expect: readonly Plain[]): void {
@@ -224,7 +225,7 @@ class StormTimeline {
       this.add(phase, { name: CHECK_NAMES[phase], expect, within: this.within });
   }
 
-  private add(phase: Phase, step: Plain): void {
+  private add(phase: Phase, step: StormStep): void {
     if (step.expect) this.phases.set(this.steps.length, phase);
     this.steps.push(step);
   }

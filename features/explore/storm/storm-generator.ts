@@ -24,13 +24,13 @@ import { listOpening, type OpeningContext } from './opening.ts';
 import { withOutage } from './outages.ts';
 import { untilAnswers, untilFailover } from './pace.ts';
 import { Rounds } from './rounds.ts';
+import { IF_POSSIBLE } from './step.ts';
 import {
   type BaseStorm,
   type BlackoutStorm,
   createWaitAction,
   formatStormDuration,
   HEAL_EVERYTHING_ACTION,
-  IF_POSSIBLE,
   isUserAction,
   type LongStorm,
   type OpeningStorm,

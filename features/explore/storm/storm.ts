@@ -5,6 +5,7 @@ import { syntheticSpan, toSourceNode } from '../../../core/scenario/load/plain.t
 import { formatFlow } from '../../../core/scenario/load/write-yaml.ts';
 import type { Phase } from '../../trials/facts.ts';
 import type { Plain } from '../../trials/yaml-text.ts';
+import { IF_POSSIBLE, type StormStep } from './step.ts';
 
 export type { Plain };
 
@@ -67,7 +68,7 @@ export interface LongStorm extends CommonFields {
   /** If true, `lasting` is injected a second time after healing, so that leadership fails over and back. */
   readonly isRepeated: boolean;
   /** A step that times `lasting` to strike during a command. If set, the storm has no other fault. */
-  readonly trigger?: Plain | undefined;
+  readonly trigger?: StormStep | undefined;
 }
 
 /** Repeated power failures of all hosts or a majority (blackout.ts). */
@@ -114,7 +115,7 @@ interface RerunFields {
 
 /** One step of the timeline. */
 export interface StormAction {
-  readonly step: Plain;
+  readonly step: StormStep;
   /** The kind of fault or operator command. Undefined for waits, restarts and checks. */
   readonly kind?: string | undefined;
   /** True if the step comes from the user's timeline, or prepares the storm, as the clients' warm-up does. */
@@ -133,8 +134,8 @@ export interface StormAction {
   readonly isUntimed?: boolean;
   readonly victims?: readonly Victim[];
   /** This field and the next three are set only for commands. `OperatorCommand` describes them. */
-  readonly audit?: Plain | undefined;
-  readonly undo?: Plain | undefined;
+  readonly audit?: StormStep | undefined;
+  readonly undo?: StormStep | undefined;
   readonly stops?: boolean | undefined;
   readonly conf?: Plain | undefined;
 }
@@ -150,7 +151,6 @@ export interface Victim {
   readonly selectedBy?: { readonly role: string; readonly state: string };
 }
 
-export const IF_POSSIBLE = 'if possible';
 export const RESTART_DAEMONS_ACTION: StormAction = { step: { heal: 'daemons' } };
 export const HEAL_EVERYTHING_ACTION: StormAction = { step: { heal: 'everything' } };
 /** A history without a write does not pass, so even slow clients get the time for one before the first fault. */
@@ -167,7 +167,7 @@ export function isSeries(
   return storm.kind === 'opening' && storm.items !== undefined;
 }
 
-export function strikesDuringCommand(storm: Storm): storm is LongStorm & { trigger: Plain } {
+export function strikesDuringCommand(storm: Storm): storm is LongStorm & { trigger: StormStep } {
   return storm.kind === 'long' && storm.trigger !== undefined;
 }
 

@@ -16,7 +16,8 @@ import { hostsWithRole, type ScenarioUnderTest } from '../subject.ts';
 import { hitsLeader, untilEvent, withTrigger } from './fault-generator.ts';
 import { ODDS } from './odds.ts';
 import { drawLogFailovers, paceOf } from './pace.ts';
-import { createWaitAction, IF_POSSIBLE, type Plain, type StormAction } from './storm.ts';
+import { IF_POSSIBLE } from './step.ts';
+import { createWaitAction, type Plain, type StormAction } from './storm.ts';
 import type { PreferredTarget } from './storm-random.ts';
 
 /** One kind of fault with one choice of options. Returns the steps of one strike, or none if it has no victim. */

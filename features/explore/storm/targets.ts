@@ -7,7 +7,8 @@ import type { Registry } from '../../../core/plugin/loading/registry.ts';
 import type { Nemesis } from '../../../core/scenario/nemesis.ts';
 import { findSinglePoints } from '../../../core/scenario/single-points.ts';
 import { ENDED_STATE, type RunCoverage } from '../../../core/trace/coverage.ts';
-import { IF_POSSIBLE, type StormAction, type Victim } from './storm.ts';
+import { IF_POSSIBLE } from './step.ts';
+import type { StormAction, Victim } from './storm.ts';
 import type { FaultTargets, TargetRole } from './storm-random.ts';
 
 /**
