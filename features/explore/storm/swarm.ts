@@ -29,7 +29,7 @@ import {
   totalWaitUs,
 } from './storm.ts';
 import type { PreferredTarget } from './storm-random.ts';
-import { drawCallFaults, drawFeatures, type SwarmContext } from './swarm-features.ts';
+import { chooseCallFaults, chooseFeatures, type SwarmContext } from './swarm-features.ts';
 
 const STRIKES = 20;
 /** The rest of `limits.time` is for the startup, the last strike and the recoveries. */
@@ -61,13 +61,13 @@ export function withSwarm(
   strikes = STRIKES,
 ): SwarmStorm {
   const { random } = context;
-  const features = drawFeatures(context);
+  const features = chooseFeatures(context);
   const aims = drawSome(ODDS.swarm.aim, 3, random);
   const cues = drawSome(ODDS.swarm.cue, 3, random);
   const swarm = new Swarm([...base.actions], own, context);
   const roles = [...own.roles, ...own.roles.filter(({ leads }) => leads)];
 
-  const callFaults = drawCallFaults(context);
+  const callFaults = chooseCallFaults(context);
   const waveLength = random.pick(WAVE_LENGTHS[callFaults ? 'withCallFaults' : 'without']);
 
   // A recovery takes about as long as a strike, so it counts as one.
