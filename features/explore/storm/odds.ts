@@ -1,5 +1,6 @@
 /**
- * The odds of every biased choice that the storm generators make.
+ * The fixed odds of the storm generators. Weights that depend on the cluster, such as those of a role's patterns, and
+ * ranges of times stay with the code that uses them.
  *
  * A function is called with the random stream, and a weighted list is passed to `random.pick`. Changing an entry, or the
  * order of its weights, changes the storms of every seed. So does replacing one helper with another of the same
