@@ -2,12 +2,9 @@
 
 import type { RandomStream } from '../../../core/simulator/kernel/random.ts';
 import { WORKLOAD_KIND } from '../../../core/timeline/workloads/operations.ts';
-import {
-  createWaitAction,
-  IF_POSSIBLE,
-  RESTART_DAEMONS_ACTION,
-  type StormAction,
-} from './storm.ts';
+import { ODDS } from './odds.ts';
+import { IF_POSSIBLE } from './step.ts';
+import { createWaitAction, RESTART_DAEMONS_ACTION, type StormAction } from './storm.ts';
 import type { FaultTargets } from './storm-random.ts';
 
 export const BLACKOUT_FAULT = 'power-off';
@@ -32,7 +29,7 @@ export function drawBlackout(
 ): StormAction[] {
   const replicas = random.pick(roles).hosts.filter((host) => hosts.includes(host));
   const majority = random.shuffle(replicas).slice(0, Math.floor(replicas.length / 2) + 1);
-  const isPartial = majority.length > 0 && random.int(0, 3) === 0;
+  const isPartial = majority.length > 0 && ODDS.blackout.hitsOnlyMajority(random);
   const off = hosts.filter((host) => !isPartial || majority.includes(host));
   const fault: StormAction = {
     kind: BLACKOUT_FAULT,

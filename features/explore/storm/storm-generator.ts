@@ -19,21 +19,30 @@ import type { OwnService, ScenarioUnderTest } from '../subject.ts';
 import { obeysRules } from './budget.ts';
 import { checkedLoss, withEnding } from './ending.ts';
 import { hitsLeader, withTrigger } from './fault-generator.ts';
+import { ODDS } from './odds.ts';
 import { listOpening, type OpeningContext } from './opening.ts';
 import { withOutage } from './outages.ts';
 import { untilAnswers, untilFailover } from './pace.ts';
 import { Rounds } from './rounds.ts';
+import { IF_POSSIBLE } from './step.ts';
 import {
+  type BaseStorm,
+  type BlackoutStorm,
   createWaitAction,
   formatStormDuration,
   HEAL_EVERYTHING_ACTION,
-  IF_POSSIBLE,
   isUserAction,
+  type LongStorm,
   type OpeningStorm,
+  type OutageStorm,
   type Plain,
+  pacedWaitsOf,
+  type RoundStorm,
   type Storm,
   type StormAction,
+  type SwarmStorm,
   stormFaults,
+  strikesDuringCommand,
   withoutLongWait,
 } from './storm.ts';
 import { withSwarm } from './swarm.ts';
@@ -73,8 +82,6 @@ const TURNS = {
 } as const;
 /** Every nth round begins after an uptime, which multiplies its cost. No chain builds on such a round. */
 const UPTIME_EVERY = 20;
-/** How a long storm ends. An item that is listed twice is drawn twice as often. */
-const ENDINGS = ['no-loss', 'loss', 'repeated-loss', 'repeated-loss'] as const;
 const CALM_MS = 30_000;
 const WARM_UP_ANSWERS = 6;
 
@@ -102,7 +109,7 @@ export class StormGenerator {
   }
 
   /** The storm without a fault. The first chains begin with it. */
-  calm(): Storm {
+  calm(): BaseStorm {
     const { own, seed } = this.subject;
     const base = { ...this.subject.baseStorm(new RandomStream(0, 'calm')), seed };
     if (!own) return base;
@@ -132,10 +139,10 @@ export class StormGenerator {
 
     this.failures.delete(checkedLoss(storm));
     // Do not build on a storm with a `trigger`: its steps are numbered differently, and it must keep a single fault.
-    if (storm.trigger) return;
+    if (strikesDuringCommand(storm)) return;
 
     if (!this.subject.own || !storm.uptimeUs) this.chains.learn(storm, points);
-    if (storm.paced || stormFaults(storm).every(isUserAction)) return;
+    if (pacedWaitsOf(storm) || stormFaults(storm).every(isUserAction)) return;
 
     const seenBefore = this.seenFeatures.size;
     for (const feature of [...pairs, ...transitions.map(String)]) this.seenFeatures.add(feature);
@@ -181,7 +188,7 @@ export class StormGenerator {
 
   /**
    * Draws the first of these that is due and that the rules allow: a paced storm, a series of blackouts, or a long
-   * storm. One long storm in eight tries a fault during a command. The last resort is a storm with no added fault.
+   * storm. Some long storms try a fault during a command. The last resort is a storm with no added fault.
    */
   next(random: RandomStream, isGuided: boolean): Storm {
     const paced = this.nextPaced(++this.drawnStorms, random);
@@ -200,7 +207,7 @@ export class StormGenerator {
   }
 
   /** Draws a long outage, without affecting what `next` draws. */
-  outage(turn: number, random: RandomStream): Storm | undefined {
+  outage(turn: number, random: RandomStream): OutageStorm | undefined {
     return withOutage(this.baseStorm(random), turn, this.subject, random);
   }
 
@@ -227,17 +234,16 @@ export class StormGenerator {
     return undefined;
   }
 
-  private nextLong(random: RandomStream, isGuided: boolean): Storm {
-    const strategies = [this.fresh, this.targeted, this.mutated];
+  private nextLong(random: RandomStream, isGuided: boolean): LongStorm {
     const canBeGuided = isGuided && this.corpus.length > 0;
-    const strategy = canBeGuided ? strategies[random.int(0, strategies.length - 1)]! : this.fresh;
+    const strategy = canBeGuided ? random.pick(ODDS.long.strategy) : 'fresh';
 
-    const triesCommand = random.int(0, 7) === 0;
+    const triesCommand = ODDS.duringCommand.isTried(random);
     const commandStorm = triesCommand ? this.duringCommand(random) : undefined;
-    return commandStorm ?? strategy.call(this, random);
+    return commandStorm ?? this[strategy](random);
   }
 
-  private swarm(random: RandomStream): Storm | undefined {
+  private swarm(random: RandomStream): SwarmStorm | undefined {
     const { subject, chains } = this;
     const { own } = subject;
     if (!own) return undefined;
@@ -250,20 +256,21 @@ export class StormGenerator {
   }
 
   /** The first rounds only run one command each, so that chains can start from it. */
-  private round(random: RandomStream): Storm | undefined {
+  private round(random: RandomStream): RoundStorm | undefined {
     const { own, generator } = this.subject;
     if (!own) return undefined;
     const base = warmedUp(this.baseStorm(random), own);
+    const emptyRound: RoundStorm = { ...base, kind: 'round', paced: {} };
     const kind = this.commandsLeft.pop();
     if (kind) {
       const command = [generator.fault(kind, random)!, untilFailover(own.pace)];
-      return { ...base, actions: [...base.actions, ...this.healingAfter(base), ...command] };
+      return { ...emptyRound, actions: [...base.actions, ...this.healingAfter(base), ...command] };
     }
-    const round = { ...base, actions: [...base.actions, ...this.rounds!.next(random)] };
+    const round = { ...emptyRound, actions: [...base.actions, ...this.rounds!.next(random)] };
     return ++this.drawnRounds % UPTIME_EVERY === 0 ? this.withUptime(round) : round;
   }
 
-  private blackouts(number: number, random: RandomStream): Storm | undefined {
+  private blackouts(number: number, random: RandomStream): BlackoutStorm | undefined {
     const { generator, nemesis, workloads } = this.subject;
     const interval =
       number <= BLACKOUT_TURN.earlyStorms ? BLACKOUT_TURN.everyEarly : BLACKOUT_TURN.everyLater;
@@ -271,10 +278,10 @@ export class StormGenerator {
     const baseStorm = this.baseStorm(random);
     const count = Math.min(MAX_REPEATS, nemesis.faults);
     const actions = generator.blackouts(count, Object.keys(workloads).length > 0, random);
-    return { ...baseStorm, actions: [...baseStorm.actions, ...actions] };
+    return { ...baseStorm, kind: 'blackout', actions: [...baseStorm.actions, ...actions] };
   }
 
-  private fresh(random: RandomStream): Storm {
+  private fresh(random: RandomStream): LongStorm {
     const { generator, nemesis } = this.subject;
     const baseStorm = this.baseStorm(random);
     const kinds = generator.pickKinds(random);
@@ -285,24 +292,24 @@ export class StormGenerator {
     for (let at = 0; at < count; at++)
       actions.push(...generator.next(kinds, actions.at(-1), random));
     const stormActions = [...baseStorm.actions, ...actions, generator.gap(random, true)];
-    return { ...this.withUptime(baseStorm), actions: stormActions, ...this.drawLasting(random) };
+    return this.longStorm(this.withUptime(baseStorm), stormActions, random);
   }
 
   /** Derived storms inherit the uptime. */
-  private withUptime(storm: Storm): Storm {
+  private withUptime<S extends Storm>(storm: S): S {
     if (!this.subject.variesUptime) return storm;
     return { ...storm, uptimeUs: pickUptimeUs(TRIAL_UPTIME, storm.seed) };
   }
 
   /** Draws a storm with a single survivable fault that strikes during an operator's command. */
-  private duringCommand(random: RandomStream): Storm | undefined {
+  private duringCommand(random: RandomStream): LongStorm | undefined {
     const baseStorm = this.baseStorm(random);
     const { generator, isWhole } = this.subject;
     const drawn = generator.faultDuringCommand(this.losses, random);
     if (!drawn || (stormFaults(baseStorm).length > 0 && !isWhole)) return undefined;
     const { command, ...triggeredLoss } = drawn;
     const actions = [...baseStorm.actions, ...this.healingAfter(baseStorm), command];
-    return { ...baseStorm, actions, ...triggeredLoss };
+    return { ...baseStorm, kind: 'long', actions, isRepeated: false, ...triggeredLoss };
   }
 
   /** Heals the faults of the user's timeline, so that the next fault is the only active one. */
@@ -313,17 +320,18 @@ export class StormGenerator {
     return [HEAL_EVERYTHING_ACTION, { step: wholeCheck, phase: 'after-healing' }];
   }
 
-  private baseStorm(random: RandomStream): Storm {
+  private baseStorm(random: RandomStream): BaseStorm {
     const { variations } = this.subject;
+    const { variesSetting, appliesKnownFix } = ODDS.common;
     const keys = [
-      ...variations.flatMap((choices) => (random.int(0, 1) ? [random.pick(choices)] : [])),
-      ...this.fixes.filter(() => random.int(0, 4) > 0),
+      ...variations.flatMap((choices) => (variesSetting(random) ? [random.pick(choices)] : [])),
+      ...this.fixes.filter(() => appliesKnownFix(random)),
     ];
     return { ...this.subject.baseStorm(random), keys };
   }
 
   /** Replays an earlier storm up to a rarely used injection point, and injects a fault there. */
-  private targeted(random: RandomStream): Storm {
+  private targeted(random: RandomStream): LongStorm {
     const { generator } = this.subject;
     const point = this.drawRarePoint(random);
     if (!point) return this.fresh(random);
@@ -331,26 +339,27 @@ export class StormGenerator {
 
     const { storm, moment } = random.pick([...point.reachedBy.values()]);
     const { host, role, state, event } = moment;
-    const preferred = random.int(0, 3) > 0 ? { host, role } : {};
+    const preferred = ODDS.targeted.hitsDaemonOfPoint(random) ? { host, role } : {};
     const kinds = generator.pickKinds(random);
     const fault = generator.fault(random.pick(kinds), random, preferred);
     if (!fault) return this.fresh(random);
 
     const actions = actionsLeadingTo(moment, storm);
-    const triesTrigger = preferred.host && !state && random.int(0, 1);
+    const triesTrigger = preferred.host && !state && ODDS.targeted.usesEventTrigger(random);
     const triggered = triesTrigger && withTrigger(fault, { after: { event } });
     if (triggered) actions.push(triggered);
     else actions.push(untilMoment(moment), fault);
 
-    // Half of the time add a second fault, since the states that follow the injected fault are also new.
-    if (random.int(0, 1)) actions.push(...generator.next(kinds, fault, random));
+    // The states that follow the injected fault are also new.
+    if (ODDS.targeted.addsSecondFault(random))
+      actions.push(...generator.next(kinds, fault, random));
     actions.push(generator.gap(random, true));
-    return { ...storm, actions, ...this.drawLasting(random) };
+    return this.longStorm(storm, actions, random);
   }
 
   /** Takes the least tried of three random points, which are either all state changes or all other events. */
   private drawRarePoint(random: RandomStream): InjectionPoint | undefined {
-    const wantsState = random.int(0, 1) === 0;
+    const wantsState = ODDS.targeted.picksStateChange(random);
     const candidates = [...this.points.values()].filter(({ isState }) => isState === wantsState);
     if (candidates.length === 0) return undefined;
 
@@ -359,11 +368,11 @@ export class StormGenerator {
   }
 
   /** Mutates an earlier storm: adds a fault, and changes the durations of some others. */
-  private mutated(random: RandomStream): Storm {
+  private mutated(random: RandomStream): LongStorm {
     const { generator } = this.subject;
     const storm = random.pick(this.corpus);
     const actions = storm.actions.map((action) =>
-      random.int(0, 2) ? action : generator.withNewDuration(action, random),
+      ODDS.mutated.changesDuration(random) ? generator.withNewDuration(action, random) : action,
     );
 
     // Insert after the user's steps and the first generated action.
@@ -371,17 +380,22 @@ export class StormGenerator {
     const at = random.int(earliest, actions.length);
     const before = actions.slice(0, at).findLast(({ victims }) => victims);
     const addedActions = generator.next(generator.pickKinds(random), before, random);
-    const replacedCount = random.int(0, 1);
-    const restarts = random.pick([[], [], [generator.restart(random)]]);
+    const replacedCount = ODDS.mutated.replacedSteps(random);
+    const restart = generator.restart(random);
+    const restarts = random.pick(ODDS.mutated.afterNewFault) === 'restart' ? [restart] : [];
     actions.splice(at, replacedCount, ...addedActions, ...restarts);
 
     const finalGap = 'wait' in actions.at(-1)!.step ? [] : [generator.gap(random, true)];
-    return { ...storm, actions: [...actions, ...finalGap], ...this.drawLasting(random) };
+    return this.longStorm(storm, [...actions, ...finalGap], random);
+  }
+
+  private longStorm(base: Storm, actions: readonly StormAction[], random: RandomStream): LongStorm {
+    return { ...base, kind: 'long', actions, ...this.drawLasting(random) };
   }
 
   /** Draws an optional final fault, since hidden damage often shows only at the next failover or failback. */
-  private drawLasting(random: RandomStream): Pick<Storm, 'lasting' | 'isRepeated'> {
-    const ending = ENDINGS[random.int(0, ENDINGS.length - 1)];
+  private drawLasting(random: RandomStream): Pick<LongStorm, 'lasting' | 'isRepeated'> {
+    const ending = random.pick(ODDS.long.ending);
     const isRepeated = ending === 'repeated-loss';
     const isFailover = (action: StormAction) => action.kind === 'kill' && hitsLeader(action);
     const losses =
@@ -403,7 +417,7 @@ function hasOwnElection({ own, isReal }: ScenarioUnderTest): boolean {
 }
 
 /** Clients first write something that can be lost. That takes a few answers, and not the usual long wait. */
-function warmedUp(storm: Storm, { pace }: OwnService): Storm {
+function warmedUp(storm: BaseStorm, { pace }: OwnService): BaseStorm {
   const { actions } = withoutLongWait(storm);
   const answers = untilAnswers(pace, WARM_UP_ANSWERS);
   return { ...storm, actions: [...actions, { ...answers, isOwn: true, isWarmUp: true }] };

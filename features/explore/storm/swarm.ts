@@ -3,7 +3,7 @@
  *
  * Booting a cluster and checking it cost more than a fault, so a long storm tries more per second than a short one.
  * The faults come in waves. Within one, any number of members can be down, so the service is checked only between two
- * waves, after healing everything. An item that is listed twice is drawn twice as often.
+ * waves, after healing everything.
  */
 
 import { faultLasts } from '../../../core/plugin/declarations/define.ts';
@@ -13,8 +13,10 @@ import { CHECK_NAMES } from '../../trials/identifiers.ts';
 import type { OwnRole, OwnService } from '../subject.ts';
 import { obeysRules, START_MICROS } from './budget.ts';
 import { untilState } from './fault-generator.ts';
+import { type Chance, ODDS } from './odds.ts';
 import { drawLogFailovers, untilAnswers } from './pace.ts';
 import {
+  type BaseStorm,
   createWaitAction,
   drawnFaults,
   formatStormDuration,
@@ -22,12 +24,12 @@ import {
   isHold,
   RESTART_DAEMONS_ACTION,
   remainingFaultMs,
-  type Storm,
   type StormAction,
+  type SwarmStorm,
   totalWaitUs,
 } from './storm.ts';
 import type { PreferredTarget } from './storm-random.ts';
-import { drawCallFaults, drawFeatures, type SwarmContext } from './swarm-features.ts';
+import { chooseCallFaults, chooseFeatures, type SwarmContext } from './swarm-features.ts';
 
 const STRIKES = 20;
 /** The rest of `limits.time` is for the startup, the last strike and the recoveries. */
@@ -47,30 +49,25 @@ const GAPS = [
   [0.02, 1.5],
 ] as const;
 const MAX_ELECTION_FAILOVERS = 1.5;
-const RESTART_PERCENTS = [35, 60, 100];
 
-const AIMS = ['leader', 'leader', 'member', 'member', 'member', 'state', 'all', 'cluster'] as const;
-type Aim = (typeof AIMS)[number];
-
-/** What the storm waits for between two strikes. */
-const CUES = ['time', 'time', 'election', 'answers'] as const;
-type Cue = (typeof CUES)[number];
+type Aim = (typeof ODDS.swarm.aim)[number];
+type Cue = (typeof ODDS.swarm.cue)[number];
 
 /** Appends the faults to `base`. The rules of the storms may leave few of them, or none. */
 export function withSwarm(
-  base: Storm,
+  base: BaseStorm,
   own: OwnService,
   context: SwarmContext,
   strikes = STRIKES,
-): Storm {
+): SwarmStorm {
   const { random } = context;
-  const features = drawFeatures(context);
-  const aims = drawSome(AIMS, 3, random);
-  const cues = drawSome(CUES, 3, random);
+  const features = chooseFeatures(context);
+  const aims = drawSome(ODDS.swarm.aim, 3, random);
+  const cues = drawSome(ODDS.swarm.cue, 3, random);
   const swarm = new Swarm([...base.actions], own, context);
   const roles = [...own.roles, ...own.roles.filter(({ leads }) => leads)];
 
-  const callFaults = drawCallFaults(context);
+  const callFaults = chooseCallFaults(context);
   const waveLength = random.pick(WAVE_LENGTHS[callFaults ? 'withCallFaults' : 'without']);
 
   // A recovery takes about as long as a strike, so it counts as one.
@@ -91,7 +88,7 @@ export function withSwarm(
         swarm.waitFor(cue, role);
     }
   }
-  return { ...base, actions: swarm.actions, isSwarm: true };
+  return { ...base, kind: 'swarm', actions: swarm.actions, paced: {} };
 }
 
 function drawSome<T>(items: readonly T[], count: number, random: RandomStream): T[] {
@@ -103,9 +100,10 @@ function drawTarget(aim: Aim, target: OwnRole, random: RandomStream): PreferredT
   if (aim === 'cluster') return {};
   if (aim === 'all') return { role, count: 'each' };
 
-  // With overlapping faults, several members can claim to lead.
-  if (aim === 'leader' && leads !== undefined && states.includes(leads))
-    return { role, state: leads, count: random.pick(['any', undefined, undefined]) };
+  if (aim === 'leader' && leads !== undefined && states.includes(leads)) {
+    const count = random.pick(ODDS.swarm.whichLeader) === 'any' ? 'any' : undefined;
+    return { role, state: leads, count };
+  }
   if (aim === 'state' && states.length > 0) {
     const state = random.pick([...settledStates, ...states]);
     return { role, state, count: random.pick(['any', 'each']) };
@@ -117,7 +115,7 @@ function drawTarget(aim: Aim, target: OwnRole, random: RandomStream): PreferredT
 class Swarm {
   private readonly durations: FailoverRange;
   private readonly gaps: FailoverRange;
-  private readonly restartPercent: number;
+  private readonly restarts: Chance;
 
   constructor(
     readonly actions: StormAction[],
@@ -126,7 +124,7 @@ class Swarm {
   ) {
     this.durations = context.random.pick(DURATIONS);
     this.gaps = context.random.pick(GAPS);
-    this.restartPercent = context.random.pick(RESTART_PERCENTS);
+    this.restarts = context.random.pick(ODDS.swarm.restarts);
   }
 
   waitFor(cue: Cue, { role, leads }: OwnRole): void {
@@ -136,10 +134,11 @@ class Swarm {
     if (cue === 'election' && leads !== undefined) {
       const withinMs = MAX_ELECTION_FAILOVERS * pace.failoverMs;
       this.actions.push({ step: untilState({ role, state: leads }, withinMs) });
-    } else if (cue === 'answers') this.actions.push(untilAnswers(pace, random.int(1, 6)));
+    } else if (cue === 'answers')
+      this.actions.push(untilAnswers(pace, ODDS.swarm.awaitedAnswers(random)));
     else this.actions.push(createWaitAction(drawLogFailovers(pace, ...this.gaps, random)));
 
-    if (random.int(1, 100) <= this.restartPercent) this.actions.push(RESTART_DAEMONS_ACTION);
+    if (this.restarts(random)) this.actions.push(RESTART_DAEMONS_ACTION);
   }
 
   /** Ends a wave, if one is under way. Without this check, the next restart could free a service that is stuck. */
@@ -182,7 +181,7 @@ class Swarm {
 
     const steps = strike.map((action) => this.withDuration(action, durations));
     const addition = [steps, [...this.untilAllAreBack(), ...steps]].find((actions) =>
-      obeysRules({ actions: [...this.actions, ...actions], isSwarm: true }, subject),
+      obeysRules({ kind: 'swarm', actions: [...this.actions, ...actions] }, subject),
     );
     this.actions.push(...(addition ?? []));
     return addition !== undefined;
