@@ -10,10 +10,10 @@ import { loadConsoleMask } from './redaction/console-mask.ts';
 
 export const RUN_EXPLAINER: RunExplainer = {
   explainFailure,
-  explainWaits: ({ runner, reader }, failure) => explainWaits(runner, reader, failure),
+  explainWaits: ({ timelineRun, reader }, failure) => explainWaits(timelineRun, reader, failure),
   withAwaitedTimeouts: (steps, { reader }) => withAwaitedTimeouts(steps, explainerOf(reader)),
-  spentLimits: ({ runner, reader, annotations }) =>
-    spentLimits(explainerOf(reader).traceIndex, annotations, runner.registry),
+  spentLimits: ({ timelineRun, reader, annotations }) =>
+    spentLimits(explainerOf(reader).traceIndex, annotations, timelineRun.registry),
 
   causesOfLastChange(reader, lanes) {
     const explainer = explainerOf(reader);

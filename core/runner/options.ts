@@ -61,7 +61,7 @@ export interface SimulationOptions
   readonly explainer: RunExplainer;
   readonly makeHosts: (spec: RunSpecification) => Promise<Executor>;
   /** Called before anything of the run is scheduled. */
-  readonly onRunnerCreated?: (runner: TimelineRun) => void;
+  readonly onTimelineCreated?: (timelineRun: TimelineRun) => void;
   /** Reports the currently running process to the watchdog. */
   readonly progress?: ProgressListener;
   /** Called between look-ahead windows, so that this thread can receive messages. */

@@ -34,7 +34,7 @@ export interface RunExplainer {
 
 /** A run whose timeline has ended, but whose hosts can still answer. */
 export interface EndedRun {
-  readonly runner: TimelineRun;
+  readonly timelineRun: TimelineRun;
   readonly coordinator: Coordinator;
   readonly outcome: RunOutcome;
   readonly reader: TraceReader;

@@ -14,11 +14,11 @@ export function realMode(pace: Pacer, slackMs: number): RunMode {
     findsVacuousChecks: false,
     appliesRestartTimes: false,
     pace,
-    attach: ({ runner }) => ({
+    attach: ({ timelineRun }) => ({
       // Real clients take seconds to start, so the timeline counts from when they are running.
       afterWorkloadsStart() {
-        runner.runner.startedAt = runner.timeline.now;
-        runner.workloads.countFromNow();
+        timelineRun.runner.startedAt = timelineRun.timeline.now;
+        timelineRun.workloads.countFromNow();
       },
     }),
   };

@@ -66,14 +66,14 @@ export function watchRestartedMembers(
  * pass, or a step fails.
  */
 export function failOnExitAtStart(
-  runner: TimelineRun,
+  timelineRun: TimelineRun,
   exits: MemberExits,
 ): Pick<RunHooks, 'onStepBegin' | 'onStepFailure' | 'afterFinalChecks'> {
-  const monitor = new StartMonitor(runner, exits);
+  const monitor = new StartMonitor(timelineRun, exits);
 
-  runner.timeline.on(EVENT_KIND.state, (record) => monitor.onState(record));
-  runner.timeline.on(EVENT_KIND.exited, (record) => monitor.onExit(record));
-  runner.timeline.on('node/crashed', (record) => monitor.onCrash(record));
+  timelineRun.timeline.on(EVENT_KIND.state, (record) => monitor.onState(record));
+  timelineRun.timeline.on(EVENT_KIND.exited, (record) => monitor.onExit(record));
+  timelineRun.timeline.on('node/crashed', (record) => monitor.onCrash(record));
 
   return {
     onStepBegin: (step, scope) => monitor.onStepBegin(step, scope),
@@ -92,7 +92,7 @@ class StartMonitor {
   private hasActed = false;
 
   constructor(
-    private readonly runner: TimelineRun,
+    private readonly timelineRun: TimelineRun,
     private readonly exits: MemberExits,
   ) {}
 
@@ -103,7 +103,7 @@ class StartMonitor {
   }
 
   onState(record: RecordOf<typeof EVENT_KIND.state>): void {
-    const mayExit = this.runner.scenario.silencedNotes?.includes(memberExited.code);
+    const mayExit = this.timelineRun.scenario.silencedNotes?.includes(memberExited.code);
     if (this.startingStep === undefined || mayExit) return;
 
     const program = this.programNamed(record.data.role);
@@ -112,7 +112,7 @@ class StartMonitor {
   }
 
   onExit(record: RecordOf<typeof EVENT_KIND.exited>): void {
-    const { scenario, view } = this.runner;
+    const { scenario, view } = this.timelineRun;
     const program = this.programNamed(record.data.program);
     if (!program || this.startingStep === undefined) return;
 
@@ -130,7 +130,7 @@ class StartMonitor {
     if (this.startingStep !== undefined || !this.isFailedStart(record)) return;
 
     const { role, status } = record.data;
-    const { view } = this.runner;
+    const { view } = this.timelineRun;
     const message = msg`[member-did-not-start] ${String(role)} on ${view.hostOf(record.lane)} exited with status ${String(status)} instead of starting`;
     this.failOrPostpone(this.programNamed(role)!, record, message);
   }
@@ -148,7 +148,7 @@ class StartMonitor {
   }
 
   async awaitProbations(): Promise<void> {
-    const { timeline, failure } = this.runner;
+    const { timeline, failure } = this.timelineRun;
     const lastEndUs = Math.max(...this.probationEndsUs.values());
     if (!failure && lastEndUs > timeline.now) await timeline.sleepUntil(lastEndUs);
 
@@ -157,7 +157,7 @@ class StartMonitor {
 
   failIfUnexpected(): void {
     const unexpected = this.postponed.find(({ exit }) => !this.exits.isExpected(exit));
-    if (unexpected && !this.runner.failure) this.runner.fail(unexpected.reason);
+    if (unexpected && !this.timelineRun.failure) this.timelineRun.fail(unexpected.reason);
   }
 
   private failOrPostpone(
@@ -178,12 +178,14 @@ class StartMonitor {
     };
 
     const hasRun = !CANNOT_RUN.includes(Number(exit.data.status ?? exit.data.code));
-    const mayBeExpected = hasRun && !states && mayExpectExits(this.runner.scenario);
+    const mayBeExpected = hasRun && !states && mayExpectExits(this.timelineRun.scenario);
     if (mayBeExpected) this.postponed.push({ exit, reason });
-    else this.runner.fail(reason);
+    else this.timelineRun.fail(reason);
   }
 
   private programNamed(name: unknown): CommandProgram | undefined {
-    return commandPrograms(this.runner.scenario.cluster).find((program) => program.name === name);
+    return commandPrograms(this.timelineRun.scenario.cluster).find(
+      (program) => program.name === name,
+    );
   }
 }

@@ -43,15 +43,17 @@ export function mayExpectExits(scenario: ScenarioModel): boolean {
  * @param world the view in which `checks` have just passed
  */
 export function findExpected(
-  runner: TimelineRun,
+  timelineRun: TimelineRun,
   checks: readonly Check[],
   world: StepView,
   exited: readonly ExitedMember[],
 ): ExitedMember[] {
   if (exited.length === 0) return [];
-  const holding = checksThatSeeExits(checks).filter((check) => holds(runner, check, world.copy()));
+  const holding = checksThatSeeExits(checks).filter((check) =>
+    holds(timelineRun, check, world.copy()),
+  );
   const needsExit = (check: Check, member: ExitedMember) =>
-    !viewsWithoutExit(world, member).some((view) => holds(runner, check, view));
+    !viewsWithoutExit(world, member).some((view) => holds(timelineRun, check, view));
   return exited.filter((member) => holding.some((check) => needsExit(check, member)));
 }
 
@@ -78,11 +80,11 @@ function checksThatSeeExits(checks: readonly Check[]): Check[] {
   });
 }
 
-function holds(runner: TimelineRun, check: Check, world: StepView): boolean {
+function holds(timelineRun: TimelineRun, check: Check, world: StepView): boolean {
   world.isQuiet = true;
   let run: CheckRun | undefined;
   try {
-    run = new CheckRun(runner, [check], world, { onQuietAnswer: () => {} });
+    run = new CheckRun(timelineRun, [check], world, { onQuietAnswer: () => {} });
     return run.evaluate().holds === true;
   } catch (error) {
     if (isStepError(error)) return false;

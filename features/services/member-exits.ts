@@ -24,10 +24,10 @@ export class MemberExits {
   private readonly expected = new Map<string, Exit>();
 
   constructor(
-    private readonly runner: TimelineRun,
+    private readonly timelineRun: TimelineRun,
     members: MemberStates,
   ) {
-    const { timeline, view } = runner;
+    const { timeline, view } = timelineRun;
     timeline.on('node/quit', (record) => this.onQuit(record));
     timeline.on(EVENT_KIND.exited, (record) => {
       const hasQuit = this.unexpected.has(processOf(record)) || this.isExpected(record);
@@ -47,8 +47,10 @@ export class MemberExits {
   }
 
   onChecksPassed(checks: readonly Check[], world: StepView, sinceUs: number | undefined): void {
-    const { runWatch, timeline } = this.runner;
-    const expectedExits = findExpected(this.runner, checks, world, [...this.unexpected.values()]);
+    const { runWatch, timeline } = this.timelineRun;
+    const expectedExits = findExpected(this.timelineRun, checks, world, [
+      ...this.unexpected.values(),
+    ]);
     if (expectedExits.length === 0) return;
 
     const causeUs = causeBeganUs(runWatch?.record.actions ?? [], sinceUs ?? timeline.now);
@@ -72,7 +74,7 @@ export class MemberExits {
   }
 
   private onQuit(record: TraceRecord): void {
-    const { scenario, view } = this.runner;
+    const { scenario, view } = this.timelineRun;
     const program = commandPrograms(scenario.cluster).find(
       ({ name }) => name === record.data.role,
     )!;
@@ -94,7 +96,7 @@ export class MemberExits {
     const exits = [...this.unexpected.values(), ...this.expected.values()]
       .filter(({ program }) => program.name === name)
       .map(({ process, status, expected }) => ({ host: process.host, status, expected }));
-    this.runner.observe(
+    this.timelineRun.observe(
       { kind: 'member-exits', role: name, exits },
       { title: 'command', at: command.at },
     );

@@ -31,15 +31,15 @@ export class MemberStates {
     return this.members.has(processOf(record));
   }
 
-  attach(runner: TimelineRun): void {
+  attach(timelineRun: TimelineRun): void {
     const updateOn = (kind: string, update: Update) =>
-      runner.timeline.on(kind, (record) => {
+      timelineRun.timeline.on(kind, (record) => {
         const member = this.members.get(processOf(record));
-        if (member && !runner.failure)
+        if (member && !timelineRun.failure)
           this.members.set(processOf(record), { ...member, ...update(record.data, member) });
       });
 
-    runner.timeline.on(EVENT_KIND.started, (record) => this.onStart(record, runner));
+    timelineRun.timeline.on(EVENT_KIND.started, (record) => this.onStart(record, timelineRun));
     updateOn('node/printed', ({ text }, { output }) =>
       text === ''
         ? {}

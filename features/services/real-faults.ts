@@ -28,14 +28,14 @@ export interface FaultPeriod {
 
 export class RealFaults {
   /** Unset until the run starts. */
-  private runner: TimelineRun | undefined;
+  private timelineRun: TimelineRun | undefined;
   private disks: MemberDisks | undefined;
   private readonly starts: { host: string; program: string; atUs: number }[] = [];
 
   /** Call after `members` has been attached. */
-  attach(runner: TimelineRun, members: MemberStates, disks?: MemberDisks): void {
-    const { timeline, view } = runner;
-    this.runner = runner;
+  attach(timelineRun: TimelineRun, members: MemberStates, disks?: MemberDisks): void {
+    const { timeline, view } = timelineRun;
+    this.timelineRun = timelineRun;
     this.disks = disks;
 
     timeline.on(EVENT_KIND.started, (record) => {
@@ -47,8 +47,8 @@ export class RealFaults {
 
   /** Omits a fault whose trigger has never fired. */
   get periods(): FaultPeriod[] {
-    if (!this.runner) return [];
-    const { faultState, viewSources } = this.runner;
+    if (!this.timelineRun) return [];
+    const { faultState, viewSources } = this.timelineRun;
 
     return [...faultState.injected].flatMap(([id, fault]) => {
       const { beganAt: startUs } = fault.times;
@@ -65,18 +65,21 @@ export class RealFaults {
   }
 
   get results(): RealFault[] {
-    return this.periods.map((period) => this.toResult(period, this.runner!));
+    return this.periods.map((period) => this.toResult(period, this.timelineRun!));
   }
 
-  private toResult({ id, hosts, startUs, endUs }: FaultPeriod, runner: TimelineRun): RealFault {
-    const { faultState, scenario } = runner;
+  private toResult(
+    { id, hosts, startUs, endUs }: FaultPeriod,
+    timelineRun: TimelineRun,
+  ): RealFault {
+    const { faultState, scenario } = timelineRun;
     const { disks } = this;
     const fault = { ...faultState.injected.get(id)!, hosts };
 
     const links = faultState.linksOf.get(id);
     const effect = links
       ? describeLinks(links, Boolean(scenario.cluster.network.isolated))
-      : describeEffect(fault, disks && powerCutsOf(id, disks.powerCuts, runner));
+      : describeEffect(fault, disks && powerCutsOf(id, disks.powerCuts, timelineRun));
 
     return {
       kind: fault.name,

@@ -39,18 +39,18 @@ export function servicesMode(
     neighbours: [],
     withOwnLanes: (hosts, spec) =>
       withOutsideLanes(hosts, spec, (lane) => gateway.createGate(lane, [])),
-    attach({ runner, histories }) {
+    attach({ timelineRun, histories }) {
       if (kept) kept.histories = histories;
-      processes.servers = clientPorts(runner);
-      gateway.serving = servingDeclaration(runner.registry);
-      members.attach(runner);
-      processes.faults.attach(runner, members, processes.disks);
+      processes.servers = clientPorts(timelineRun);
+      gateway.serving = servingDeclaration(timelineRun.registry);
+      members.attach(timelineRun);
+      processes.faults.attach(timelineRun, members, processes.disks);
 
-      runner.judge.register(SERVICES_RULES);
-      const exits = new MemberExits(runner, members);
-      observeUnusableClients(runner);
-      const starts = failOnExitAtStart(runner, exits);
-      const stepTimes = stalls.attach(runner);
+      timelineRun.judge.register(SERVICES_RULES);
+      const exits = new MemberExits(timelineRun, members);
+      observeUnusableClients(timelineRun);
+      const starts = failOnExitAtStart(timelineRun, exits);
+      const stepTimes = stalls.attach(timelineRun);
 
       let setupEndUs = 0;
       let sinceEpochMs = 0;
@@ -76,21 +76,22 @@ export function servicesMode(
           stepTimes.onChecksPassed(checks);
         },
         afterSetup() {
-          setupEndUs = runner.timeline.now;
+          setupEndUs = timelineRun.timeline.now;
           sinceEpochMs = Date.now();
           stalls.beginTimeline();
           processes.disks?.beginTimeline();
         },
         async afterFinalChecks() {
           stalls.endTimeline();
-          for (const files of spared) observeLayerFiles(files, runner);
+          for (const files of spared) observeLayerFiles(files, timelineRun);
           observeSparedData(
             { launches: processes.commands.allFirstLaunches, sinceEpochMs },
-            runner,
+            timelineRun,
           );
-          if (processes.disks) observeIdleDiskFaults(processes.disks, runner);
+          if (processes.disks) observeIdleDiskFaults(processes.disks, timelineRun);
           await starts.afterFinalChecks?.();
-          if (members.lastStartUs > setupEndUs) watchRestartedMembers(runner, members.lastStartUs);
+          if (members.lastStartUs > setupEndUs)
+            watchRestartedMembers(timelineRun, members.lastStartUs);
         },
       };
     },

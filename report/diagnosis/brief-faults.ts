@@ -48,7 +48,7 @@ export function outlastingTimeouts(context: FailureContext): OutlastingTimeout[]
 function firstTimer(
   fault: InjectedFault,
   plugins: readonly string[],
-  { timers, runner, hostRecords: { usage, traceIndex } }: FailureContext,
+  { timers, timelineRun, hostRecords: { usage, traceIndex } }: FailureContext,
 ): Timeout | undefined {
   const place = { sequence: 0, cause: undefined, kind: EVENT_KIND.timeout };
   const endedWaits = [...usage.audits].flatMap(([lane, { longestWaits }]) =>
@@ -74,8 +74,8 @@ function firstTimer(
     .filter((timer) => isOfFault(timer) && limitMsOf(timer) * 1_000 > fault.to - fault.from)
     .flatMap((timer) => {
       const { what, program, key } = describeTimeout(timer, traceIndex);
-      const [plugin] = pluginsOf([program], runner.registry);
-      const { service } = runner.registry.plugins.find(({ name }) => name === plugin) ?? {};
+      const [plugin] = pluginsOf([program], timelineRun.registry);
+      const { service } = timelineRun.registry.plugins.find(({ name }) => name === plugin) ?? {};
       // A worker's wait for its master changes nothing that a check could see.
       const isOfWorker = service?.workers?.includes(traceIndex.programOf(timer));
       return plugins.includes(plugin ?? '') && !isOfWorker && key && !expiredKeys.includes(key)
@@ -105,7 +105,7 @@ function ofFirstPeer(timer: Timer): Timer {
 function workerLimits(
   fault: InjectedFault,
   plugins: readonly string[],
-  { runner: { registry, scenario }, hostRecords: { traceIndex } }: FailureContext,
+  { timelineRun: { registry, scenario }, hostRecords: { traceIndex } }: FailureContext,
 ): Timeout[] {
   const { cluster } = scenario;
   const isHit = (program: string) =>

@@ -12,7 +12,7 @@ import { type FailedCommand, lastErrorOf, type SymptomSources } from './symptoms
 import type { HostProgram } from './trace-index.ts';
 
 export async function daemonHealth(
-  runner: TimelineRun,
+  timelineRun: TimelineRun,
   sources: SymptomSources,
   command?: FailedCommand,
 ): Promise<DaemonHealth> {
@@ -20,21 +20,21 @@ export async function daemonHealth(
   let healthy = 0;
   const unstartedDaemons: Pick<BrokenDaemon, 'host' | 'role'>[] = [];
 
-  for (const host of runner.scenario.cluster.hosts) {
-    for (const role of unique(runner.viewSources.members.daemonsOn(host))) {
+  for (const host of timelineRun.scenario.cluster.hosts) {
+    for (const role of unique(timelineRun.viewSources.members.daemonsOn(host))) {
       const daemon = { lane: host.index, program: role };
-      const state = brokenState(runner, host, role);
+      const state = brokenState(timelineRun, host, role);
       if (state === undefined) healthy++;
       else if (state === 'gone' && sources.traceIndex.changesOf(daemon).length === 0)
         unstartedDaemons.push({ host: host.name, role });
       else {
-        const nextStart = runner.supervisor.nextStartOf(host, role);
+        const nextStart = timelineRun.supervisor.nextStartOf(host, role);
         const reason = await reasonOf(daemon, state, sources);
-        const hasDefect = runner.view
+        const hasDefect = timelineRun.view
           .running(role)
           .some(({ published }) => published.defect === state);
         const hasOnlyState = !reason.error && !hasDefect;
-        if (hasOnlyState && isUninvolvedWorker(runner, host, role, command)) {
+        if (hasOnlyState && isUninvolvedWorker(timelineRun, host, role, command)) {
           healthy++;
           continue;
         }
@@ -52,7 +52,7 @@ export async function daemonHealth(
   }
 
   const unstarted = unstartedDaemons.length;
-  const quorum = unstarted === 0 && remainingQuorum(broken, runner);
+  const quorum = unstarted === 0 && remainingQuorum(broken, timelineRun);
   return {
     broken,
     healthy,
@@ -123,8 +123,8 @@ async function reasonOf(
  * yet), the defect that it has published, or its own state. Its own state counts as broken if the role lacks a leader
  * or the state is classified as `seeks` (not ready), but never if it is the daemon's idle state.
  */
-function brokenState(runner: TimelineRun, host: HostPlan, role: string): string | undefined {
-  const { view, registry } = runner;
+function brokenState(timelineRun: TimelineRun, host: HostPlan, role: string): string | undefined {
+  const { view, registry } = timelineRun;
   if (!view.isPowered(host.name)) return 'powered off';
 
   const processes = view.running(role);

@@ -23,8 +23,11 @@ export function findCheckEvents({ draft, evidence, explainer }: FailureContext):
   return lastOfEachKind(countedKinds, evidence, explainer);
 }
 
-export function otherFailuresWithEvents({ runner, explainer }: FailureContext): OtherFailure[] {
-  return runner.otherFailures.map(({ failure, evidence, countedKinds }) => {
+export function otherFailuresWithEvents({
+  timelineRun,
+  explainer,
+}: FailureContext): OtherFailure[] {
+  return timelineRun.otherFailures.map(({ failure, evidence, countedKinds }) => {
     const records = evidence.flatMap((ref) => explainer.traceIndex.origins.find(ref) ?? []);
     const checkEvents = lastOfEachKind(countedKinds, records, explainer);
     return checkEvents.length > 0 ? { ...failure, checkEvents } : failure;

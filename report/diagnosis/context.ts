@@ -34,7 +34,7 @@ export async function readFailureContext(
   draft: FailureDraft,
   run: EndedRun,
 ): Promise<FailureContext> {
-  const { runner, outcome, coordinator } = run;
+  const { timelineRun, outcome, coordinator } = run;
   const explainer = explainerOf(run.reader);
   const { traceIndex } = explainer;
   const atMs = Math.min(draft.time, outcome.end) / 1_000;
@@ -42,20 +42,20 @@ export async function readFailureContext(
   // Read the conditions first, because the hosts' time advances while they answer the other queries.
   const conditions = await readConditions(
     coordinator.inspectHost,
-    runner.scenario.cluster.hosts,
-    runner.timeline.now,
+    timelineRun.scenario.cluster.hosts,
+    timelineRun.timeline.now,
   );
   const timers = await readRunningTimeouts(coordinator, traceIndex, outcome.end);
   const hostRecords = await readHostRecords(
     coordinator,
     traceIndex,
-    runner,
+    timelineRun,
     Math.round(atMs * 1_000),
   );
 
   const evidence = (draft.evidence ?? []).flatMap((ref) => traceIndex.origins.find(ref) ?? []);
   const daemonEvents = evidence.filter((record) => !isOfWorkload(record));
-  const failedStep = runner.steps.find(({ path, passed }) => path === draft.step && !passed);
+  const failedStep = timelineRun.steps.find(({ path, passed }) => path === draft.step && !passed);
   const command = failedCommand(failedStep, traceIndex, hostRecords.usage);
   const askedRoles = command?.peers.map(({ program }) => program) ?? [];
 
@@ -73,7 +73,7 @@ export async function readFailureContext(
     evidence,
     lost: daemonEvents.length > 1 ? lostDaemons(evidence, hostRecords) : [],
     command,
-    checkedPlugins: draft.subject?.plugins ?? pluginsOf(askedRoles, runner.registry),
-    relevantPlugins: pluginsBehindCheck(draft, runner, hostRecords.usage),
+    checkedPlugins: draft.subject?.plugins ?? pluginsOf(askedRoles, timelineRun.registry),
+    relevantPlugins: pluginsBehindCheck(draft, timelineRun, hostRecords.usage),
   };
 }

@@ -32,7 +32,7 @@ interface OwnedFailure extends CommandFailure {
  * `ssh`. The first record says where it arose, and the last whether the script handled it.
  */
 export function unexpectedFailures(context: FailureContext): UnexpectedFailure[] {
-  const results = new Map(context.runner.steps.map((result) => [result.path, result]));
+  const results = new Map(context.timelineRun.steps.map((result) => [result.path, result]));
   const failures = ownedFailures(context).filter(
     (failure) => !isExpected(failure, results.get(failure.path)),
   );

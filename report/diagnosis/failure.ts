@@ -55,7 +55,7 @@ export async function explainFailure(draft: FailureDraft, run: EndedRun): Promis
 }
 
 async function diagnoseSections(context: FailureContext): Promise<FailureSections> {
-  const { draft, runner, hostRecords } = context;
+  const { draft, timelineRun, hostRecords } = context;
 
   const waited = waitedSection(context);
   const { diagnosis, section: cause } = await findCauses(draft, context);
@@ -74,22 +74,22 @@ async function diagnoseSections(context: FailureContext): Promise<FailureSection
     errors,
     timeline: timelineSection(context, logs, chainEvents[0]),
     cause,
-    next: { warning, fix: fixFor(draft, runner, hostRecords), longerRun: undefined },
+    next: { warning, fix: fixFor(draft, timelineRun, hostRecords), longerRun: undefined },
     addresses: [],
   };
 
   // Which calls and addresses matter depends on the other sections.
-  return withAddresses(await withCalls(sections, context, chainEvents), runner);
+  return withAddresses(await withCalls(sections, context, chainEvents), timelineRun);
 }
 
 function checkSection(context: FailureContext): CheckSection {
-  const { draft, runner, atMs } = context;
+  const { draft, timelineRun, atMs } = context;
 
   return render({
     kind: draft.kind,
     by: draft.by ?? (draft.kind === 'selector' ? 'expectation' : draft.kind),
     message: draft.message,
-    ...placeInUsersFile(runner.scenario, draft),
+    ...placeInUsersFile(timelineRun.scenario, draft),
     step: draft.step,
     during: draft.during ?? [],
     expected: draft.expected,
@@ -123,9 +123,9 @@ function jointEvidence({ evidence, lost, explainer }: FailureContext): CauseLink
 }
 
 function waitedSection(context: FailureContext): WaitedSection {
-  const { runner, reader, hostRecords, command, runningTimeouts } = context;
+  const { timelineRun, reader, hostRecords, command, runningTimeouts } = context;
   const masterTimeouts = timeoutsBeforeTakeover(runningTimeouts, hostRecords.traceIndex);
-  const outages = runner.workloads.checkedOutages.map(({ model, outage }) =>
+  const outages = timelineRun.workloads.checkedOutages.map(({ model, outage }) =>
     explainOutage(model, outage, reader, masterTimeouts),
   );
 
@@ -136,10 +136,14 @@ function waitedSection(context: FailureContext): WaitedSection {
 }
 
 /** Omits a wait that no timeout explains, since it would only repeat that operations were slow. */
-function outagesBehindLatency({ draft, runner, reader }: FailureContext): WaitedSection['outages'] {
+function outagesBehindLatency({
+  draft,
+  timelineRun,
+  reader,
+}: FailureContext): WaitedSection['outages'] {
   return (draft.violations ?? [])
     .filter((violation) => violation.kind === 'measure')
-    .flatMap(({ measure }) => runner.workloads.outagesBehind(measure))
+    .flatMap(({ measure }) => timelineRun.workloads.outagesBehind(measure))
     .map(({ model, outage }) => explainOutage(model, outage, reader, []))
     .filter(({ spent }) => spent.length > 0);
 }
@@ -149,17 +153,17 @@ function nowSection(
   { daemons }: LogEvidence,
   chainStart: TraceRecord | undefined,
 ): NowSection {
-  const { draft, runner, hostRecords, conditions, runningTimeouts, relevantPlugins } = context;
-  const hasGoneOn = runner.timeline.now > hostRecords.end + MAX_STATE_AGE_US;
+  const { draft, timelineRun, hostRecords, conditions, runningTimeouts, relevantPlugins } = context;
+  const hasGoneOn = timelineRun.timeline.now > hostRecords.end + MAX_STATE_AGE_US;
   const isExpectation = draft.kind === 'expectation';
-  const state = describeFinalState(runner);
+  const state = describeFinalState(timelineRun);
 
   return {
-    atMs: hasGoneOn ? runner.timeline.now / 1_000 : undefined,
+    atMs: hasGoneOn ? timelineRun.timeline.now / 1_000 : undefined,
     conditions: linkedFirst(
       conditions,
       relevantPlugins ?? new Set(context.checkedPlugins),
-      runner.registry,
+      timelineRun.registry,
     ),
     addressMismatches: context.addressMismatches,
     drift: context.drift,
@@ -197,15 +201,15 @@ function timelineSection(
   { userEvents }: LogEvidence,
   chainStart: TraceRecord | undefined,
 ): TimelineSection {
-  const { draft, runner, hostRecords, relevantPlugins } = context;
+  const { draft, timelineRun, hostRecords, relevantPlugins } = context;
   const records = stepRecords(context);
 
   return {
     ...records,
-    ownSettings: isDefect(draft) ? [] : ownSettings(runner.scenario, runner.registry),
+    ownSettings: isDefect(draft) ? [] : ownSettings(timelineRun.scenario, timelineRun.registry),
     leaderChanges: leaderChanges(context, records.steps),
     ineffectiveActions: isFailedCheck(draft)
-      ? ineffectiveActions(runner.steps, hostRecords, relevantPlugins)
+      ? ineffectiveActions(timelineRun.steps, hostRecords, relevantPlugins)
       : [],
     userEvents,
     recentEvents: recentEvents(context, chainStart),

@@ -23,12 +23,12 @@ function cutLinks(rules: readonly LinkRule[]): Text[] {
 }
 
 /** The final state: daemons that run or should run, hosts without power, and active faults. */
-export function describeFinalState(runner: TimelineRun): Text[] {
-  const { registry, view, scenario, faultState } = runner;
+export function describeFinalState(timelineRun: TimelineRun): Text[] {
+  const { registry, view, scenario, faultState } = timelineRun;
   const processes = view.processes().filter(({ program }) => registry.roles.has(program));
 
   return [
-    ...scenario.cluster.hosts.flatMap((host) => describeHost(host, processes, runner)),
+    ...scenario.cluster.hosts.flatMap((host) => describeHost(host, processes, timelineRun)),
     ...[...faultState.active].flatMap(([id, fault]) =>
       describeActiveFault(fault, faultState.linksOf.get(id) ?? []),
     ),

@@ -20,17 +20,17 @@ const UNMET_KINDS = ['expectation', 'selector', 'whenever'];
 
 export function fixFor(
   draft: FailureDraft,
-  runner: TimelineRun,
+  timelineRun: TimelineRun,
   sources: SymptomSources,
 ): Text | undefined {
   const mainHint =
-    singlePointHint(draft, runner, sources) ??
+    singlePointHint(draft, timelineRun, sources) ??
     draft.hint ??
-    startOrderHint(runner, draft, sources.usage) ??
-    unformedServiceHint(runner, draft) ??
-    slowStartHint(runner, draft, sources.traceIndex) ??
-    hintForNotFound(english(draft.actual ?? ''), runner.registry);
-  const hints = compact([mainHint, notStartedAtBootHint(draft, runner, sources)]);
+    startOrderHint(timelineRun, draft, sources.usage) ??
+    unformedServiceHint(timelineRun, draft) ??
+    slowStartHint(timelineRun, draft, sources.traceIndex) ??
+    hintForNotFound(english(draft.actual ?? ''), timelineRun.registry);
+  const hints = compact([mainHint, notStartedAtBootHint(draft, timelineRun, sources)]);
 
   return hints.length > 1 ? joinTexts(hints, ' ') : hints[0];
 }
@@ -38,12 +38,12 @@ export function fixFor(
 /** Advises a standby if the failed workload still waits, and needs a role that was lost with a single host. */
 function singlePointHint(
   draft: FailureDraft,
-  runner: TimelineRun,
+  timelineRun: TimelineRun,
   { traceIndex, usage }: SymptomSources,
 ): Text | undefined {
-  const neededRoles = usage.programsBehind(waitingWorkloads(draft, runner));
-  const guessedRoles = runner.scenario.cluster.unsettled?.guessedRoles ?? [];
-  const points = lostSinglePoints(runner, traceIndex).filter(({ role }) =>
+  const neededRoles = usage.programsBehind(waitingWorkloads(draft, timelineRun));
+  const guessedRoles = timelineRun.scenario.cluster.unsettled?.guessedRoles ?? [];
+  const points = lostSinglePoints(timelineRun, traceIndex).filter(({ role }) =>
     neededRoles.includes(role),
   );
 
@@ -56,8 +56,8 @@ function singlePointHint(
 }
 
 /** The single points of failure on the hosts that faults have hit, if their daemons are still down. */
-function lostSinglePoints(runner: TimelineRun, traceIndex: TraceIndex) {
-  const { scenario, registry, view, timeline, faultState } = runner;
+function lostSinglePoints(timelineRun: TimelineRun, traceIndex: TraceIndex) {
+  const { scenario, registry, view, timeline, faultState } = timelineRun;
   const faultyHosts = unique([...faultState.injected.values()].flatMap(({ hosts }) => hosts));
 
   const isLostToFault = (host: string, program: string) => {
@@ -78,8 +78,8 @@ function lostSinglePoints(runner: TimelineRun, traceIndex: TraceIndex) {
 }
 
 /** The programs of the failed workloads that have not recovered: a process has failed, or an outage has not ended. */
-function waitingWorkloads(draft: FailureDraft, runner: TimelineRun): string[] {
-  const { workloads, scenario } = runner;
+function waitingWorkloads(draft: FailureDraft, timelineRun: TimelineRun): string[] {
+  const { workloads, scenario } = timelineRun;
   const waiting = [
     ...workloads.failedProcesses.map(({ program }) => program),
     ...workloads.checkedOutages.flatMap(({ model, outage }) =>
@@ -92,14 +92,14 @@ function waitingWorkloads(draft: FailureDraft, runner: TimelineRun): string[] {
 /** Suggests `heal: daemons` if a daemon that can bear on the failed step has stayed down after its host booted. */
 function notStartedAtBootHint(
   draft: FailureDraft,
-  runner: TimelineRun,
+  timelineRun: TimelineRun,
   { traceIndex, usage }: SymptomSources,
 ): Text | undefined {
-  const { scenario, timeline, view, viewSources, registry } = runner;
+  const { scenario, timeline, view, viewSources, registry } = timelineRun;
   if (!UNMET_KINDS.includes(draft.kind) || draft.isFinal || scenario.cluster.systemd)
     return undefined;
 
-  const plugins = pluginsBehindCheck(draft, runner, usage);
+  const plugins = pluginsBehindCheck(draft, timelineRun, usage);
   const paths = checkedFiles(draft, traceIndex);
   const canAffectFiles = (host: string, program: string) =>
     paths?.some((path) => usage.hasUsed({ lane: timeline.laneOf(host), program }, path, 0)) ?? true;

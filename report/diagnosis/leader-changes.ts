@@ -10,7 +10,7 @@ import { STEP_KIND } from './origins.ts';
 
 /** A leader that is elected again is no change. Oldest first. */
 export function leaderChanges(
-  { explainer, runner, hostRecords }: FailureContext,
+  { explainer, timelineRun, hostRecords }: FailureContext,
   steps: readonly StepRecord[],
 ): LeaderChange[] {
   const { traceIndex } = explainer;
@@ -35,7 +35,7 @@ export function leaderChanges(
 
     const role = traceIndex.programOf(event);
     const link = explainer.linkTo(event);
-    const group = findGroup(role, link.host, runner.viewSources.members);
+    const group = findGroup(role, link.host, timelineRun.viewSources.members);
     const election = `${role} ${group.groupIndex}`;
 
     if (event.time > firstStep.time && leadingLanes.get(election) !== event.lane) {

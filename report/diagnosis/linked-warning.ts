@@ -45,7 +45,7 @@ export async function linkedWarning(
   sections: DiagnosedSections,
   context: FailureContext,
 ): Promise<ClusterWarning | undefined> {
-  const { scenario, registry } = context.runner;
+  const { scenario, registry } = context.timelineRun;
   const { clusterWarnings = [] } = scenario;
   if (clusterWarnings.length === 0 || !isFailedCheck(context.draft)) return undefined;
 
@@ -61,8 +61,8 @@ async function readFailedPrograms(
   sections: DiagnosedSections,
   context: FailureContext,
 ): Promise<FailedPrograms> {
-  const { draft, runner, hostRecords, command } = context;
-  const { scenario, registry, faultState } = runner;
+  const { draft, timelineRun, hostRecords, command } = context;
+  const { scenario, registry, faultState } = timelineRun;
 
   const suspects = suspectsOf(sections).filter(({ role }) => registry.roles.has(role));
   const programs = [...failedPrograms(draft, scenario), ...suspects.map(({ role }) => role)];
@@ -72,17 +72,20 @@ async function readFailedPrograms(
     errors: [...logEntries, ...quotedErrors(sections, context)].join('\n'),
     ownPlugins: pluginsOf(programs, registry),
     plugins: command ? allPlugins(registry) : pluginsBehind(programs, registry, hostRecords.usage),
-    areUnexplained: faultState.injected.size === 0 && !isExplained(sections, runner),
+    areUnexplained: faultState.injected.size === 0 && !isExplained(sections, timelineRun),
   };
 }
 
 async function readUnusualEntries(
   suspects: readonly Suspect[],
-  { runner, hostRecords }: FailureContext,
+  { timelineRun, hostRecords }: FailureContext,
 ): Promise<string[]> {
   const entries: string[] = [];
   for (const { host, role } of suspects) {
-    const log = await hostRecords.readLog({ lane: runner.timeline.laneOf(host), program: role });
+    const log = await hostRecords.readLog({
+      lane: timelineRun.timeline.laneOf(host),
+      program: role,
+    });
     entries.push(...unusualEntries(log, hostRecords).map(([, text]) => text));
   }
   return entries;
@@ -112,10 +115,10 @@ function suspectsOf({ cause, now }: DiagnosedSections): Suspect[] {
 
 function quotedErrors(
   { errors, waited }: DiagnosedSections,
-  { runner, command }: FailureContext,
+  { timelineRun, command }: FailureContext,
 ): string[] {
   // The error of a workload that has exited appears only in the quoted log.
-  const workloadLog = runner.workloads.failedProcesses.length > 0 ? errors.log : undefined;
+  const workloadLog = timelineRun.workloads.failedProcesses.length > 0 ? errors.log : undefined;
   const otherErrors = compact([
     command?.error?.text,
     ...[...errors.operations, ...errors.logged].map(({ sentence }) => sentence),

@@ -26,15 +26,15 @@ export async function readLogEvidence(
   diagnosis: Diagnosis | undefined,
   outages: readonly OutageResult[],
 ): Promise<LogEvidence> {
-  const { draft, runner, explainer, hostRecords, relevantPlugins } = context;
-  const { startedAt } = runner;
+  const { draft, timelineRun, explainer, hostRecords, relevantPlugins } = context;
+  const { startedAt } = timelineRun;
 
   const childLog = await quote(failedChildLog(context, outages), context, firstLines);
   const userEvents = isFailedCheck(draft) ? await ownEvents(explainer, hostRecords, startedAt) : [];
   const errors = isFailedCheck(draft)
     ? await errorsOfDaemons(hostRecords, startedAt, relevantPlugins)
     : [];
-  const daemons = await daemonHealth(runner, hostRecords, context.command);
+  const daemons = await daemonHealth(timelineRun, hostRecords, context.command);
   const log =
     (await quote(workloadLogs(context), context)) ??
     (await quote(daemonLogs(context, diagnosis), context));
@@ -53,11 +53,11 @@ function quote(
 }
 
 /** Selects the logs of workloads that exited early or did not stop. */
-function workloadLogs({ draft, runner }: FailureContext): LogSource[] {
+function workloadLogs({ draft, timelineRun }: FailureContext): LogSource[] {
   if (!isFailedCheck(draft) || draft.kind !== 'expectation') return [];
 
-  return runner.workloads.failedProcesses.map(({ host, program }) => ({
-    lane: runner.timeline.laneOf(host),
+  return timelineRun.workloads.failedProcesses.map(({ host, program }) => ({
+    lane: timelineRun.timeline.laneOf(host),
     program,
     since: 0,
   }));
@@ -68,14 +68,15 @@ function workloadLogs({ draft, runner }: FailureContext): LogSource[] {
  * host, such as the master of a job.
  */
 function failedChildLog(
-  { runner, reader, explainer }: FailureContext,
+  { timelineRun, reader, explainer }: FailureContext,
   outages: readonly OutageResult[],
 ): LogSource[] {
   if (!outages.some(({ saidFurther }) => saidFurther)) return [];
 
   const { traceIndex } = explainer;
-  const daemons = new Set(runner.scenario.cluster.hosts.flatMap(({ roles }) => roles));
-  const isChild = (program: string) => runner.registry.roles.has(program) && !daemons.has(program);
+  const daemons = new Set(timelineRun.scenario.cluster.hosts.flatMap(({ roles }) => roles));
+  const isChild = (program: string) =>
+    timelineRun.registry.roles.has(program) && !daemons.has(program);
   const exit = reader.trace.findLast(
     (record) => traceIndex.exitedWithError(record) && isChild(traceIndex.programOf(record)),
   );
@@ -87,30 +88,31 @@ function failedChildLog(
 
 /** Selects the log of a livelocked process, else of a daemon that exited with an error, else of the stuck daemons. */
 function daemonLogs(context: FailureContext, diagnosis: Diagnosis | undefined): LogSource[] {
-  const { draft, runner } = context;
+  const { draft, timelineRun } = context;
   const { traceIndex } = context.explainer;
 
   const failedEvent = diagnosis?.parts[0]?.events[0];
   if (failedEvent && isLivelock(draft)) return [{ ...traceIndex.actorOf(failedEvent), since: 0 }];
-  if (!isFailedCheck(draft) || !runner.mode.endsWithTimeline || isAboutScenario(draft)) return [];
+  if (!isFailedCheck(draft) || !timelineRun.mode.endsWithTimeline || isAboutScenario(draft))
+    return [];
 
   const exit = eventsOf(diagnosis?.parts).find((record) => traceIndex.exitedWithError(record));
   if (exit) return [{ ...traceIndex.actorOf(exit), since: 0, until: exit.time }];
 
-  const failedStep = runner.steps.find(({ path }) => path === draft.step);
+  const failedStep = timelineRun.steps.find(({ path }) => path === draft.step);
   const since = (failedStep?.startMs ?? 0) * 1_000;
   return possiblyStuck(context, diagnosis).map(({ lane, program }) => ({ lane, program, since }));
 }
 
 /** Without a diagnosis, any daemon may be what an expectation has waited for. */
 function possiblyStuck(
-  { draft, runner }: FailureContext,
+  { draft, timelineRun }: FailureContext,
   diagnosis: Diagnosis | undefined,
 ): readonly HostProgram[] {
   if (diagnosis) return diagnosis.stuck ?? [];
   if (draft.kind !== 'expectation') return [];
 
-  return runner.scenario.cluster.hosts.flatMap(({ index, roles }) =>
+  return timelineRun.scenario.cluster.hosts.flatMap(({ index, roles }) =>
     roles.map((program) => ({ lane: index, program })),
   );
 }

@@ -25,14 +25,14 @@ export function withRecovery(
 /** Adds the event that the check has seen and the last takeover of that role, or else the last changes of the daemons that the failed command has asked. */
 function withLastChanges(
   health: DaemonHealth,
-  { draft, runner, explainer, hostRecords, conditions, command }: FailureContext,
+  { draft, timelineRun, explainer, hostRecords, conditions, command }: FailureContext,
   chainStart: TraceRecord | undefined,
 ): DaemonHealth {
   const { traceIndex, analyzer, end } = hostRecords;
   const isHealthy =
     health.broken.length + health.unstarted + conditions.length === 0 &&
     !analyzer.faults.some(isInForce);
-  const isInTimeline = ({ time }: TraceRecord) => time > runner.startedAt && time <= end;
+  const isInTimeline = ({ time }: TraceRecord) => time > timelineRun.startedAt && time <= end;
   const lastChange = [...traceIndex.changes].findLast(isInTimeline);
   if (!isHealthy || draft.kind !== 'expectation' || health.healthy === 0) return health;
   if (!lastChange) return command?.error ? health : { ...health, recovery: [] };

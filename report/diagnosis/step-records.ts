@@ -44,7 +44,7 @@ const PERIOD_KINDS: readonly string[] = [
 export function stepRecords(
   context: FailureContext,
 ): Pick<TimelineSection, 'steps' | 'omittedStepCount'> {
-  const { explainer, hostRecords: sources, runner, draft } = context;
+  const { explainer, hostRecords: sources, timelineRun, draft } = context;
   const { traceIndex, end } = sources;
   const trace = traceIndex.sources.trace.filter(({ time }) => time <= end);
   const periodEvents = traceIndex.sources.trace.filter(({ kind }) => PERIOD_KINDS.includes(kind));
@@ -52,12 +52,12 @@ export function stepRecords(
   const effects = effectsByStep(trace, explainer, sources);
 
   const changing = compact(
-    [...runner.changingSteps.paths].map((path) => traceIndex.origins.stepEvent(path)),
+    [...timelineRun.changingSteps.paths].map((path) => traceIndex.origins.stepEvent(path)),
   );
   const stepEvents = unique([...changing, ...faults.keys(), ...effects.keys()])
     .filter(({ data, time }) => time <= end && !isSetupPath(data.path))
     .sort((a, b) => a.sequence - b.sequence);
-  const results = new Map(runner.steps.map((result) => [result.path, result]));
+  const results = new Map(timelineRun.steps.map((result) => [result.path, result]));
 
   const runs = stepEvents.map((event): StepRun => {
     const { path } = event.data;
@@ -65,8 +65,9 @@ export function stepRecords(
     const changes = sources.changes.filter(
       (change) => change.step === event && isLiveSetting(change, sources),
     );
-    const settings = settingsOf(step, changes, runner.registry);
-    const input = settings.length > 0 ? undefined : inputOf(step, runner.scenario.cluster.hosts);
+    const settings = settingsOf(step, changes, timelineRun.registry);
+    const input =
+      settings.length > 0 ? undefined : inputOf(step, timelineRun.scenario.cluster.hosts);
     const record = {
       ...explainer.linkTo(event),
       path,

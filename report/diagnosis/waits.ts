@@ -13,11 +13,11 @@ import { explainerOf } from './explainer-cache.ts';
 import { describeTimeout, explainOutage } from './time-spent.ts';
 
 export function explainWaits(
-  runner: TimelineRun,
+  timelineRun: TimelineRun,
   reader: TraceReader,
   failure: Failure | undefined,
 ): Pick<ScenarioResult, 'outages' | 'longestWait'> {
-  const outages = runner.workloads.longestOutages
+  const outages = timelineRun.workloads.longestOutages
     .filter(({ outage }) => periodLength(outage) >= MIN_OUTAGE_US)
     .map(
       ({ model, outage }) =>
@@ -30,8 +30,9 @@ export function explainWaits(
 
   // A cell is one combination of a matrix. The matrix's table compares the longest waits of its cells, so a cell whose
   // clients did not wait falls back to the timeouts that its steps waited for.
-  const isCell = Object.keys(runner.scenario.cell).length > 0;
-  const waits = clientWaits.length === 0 && isCell ? waitsOfSteps(runner, reader) : clientWaits;
+  const isCell = Object.keys(timelineRun.scenario.cell).length > 0;
+  const waits =
+    clientWaits.length === 0 && isCell ? waitsOfSteps(timelineRun, reader) : clientWaits;
   const longestWait = maxBy(waits, ({ ms }) => ms);
   return { ...(outages.length > 0 && { outages }), ...(longestWait && { longestWait }) };
 }

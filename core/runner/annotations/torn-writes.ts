@@ -7,11 +7,11 @@ import type { TimelineRun } from '../../timeline/timeline-run.ts';
 
 export function observeSimulatedTears(
   annotations: readonly Annotation[],
-  runner: TimelineRun,
+  timelineRun: TimelineRun,
 ): void {
   // The files of real processes are not on the simulated disk.
-  if (commandPrograms(runner.scenario.cluster).length > 0) return;
-  observeTears(readTearAttempts(annotations), runner, { isOfRealProcess: false });
+  if (commandPrograms(timelineRun.scenario.cluster).length > 0) return;
+  observeTears(readTearAttempts(annotations), timelineRun, { isOfRealProcess: false });
 }
 
 export function observeTears(

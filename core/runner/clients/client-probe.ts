@@ -53,11 +53,11 @@ export class ClientProbe {
   private hosts: readonly string[] = [];
 
   constructor(
-    private readonly runner: TimelineRun,
+    private readonly timelineRun: TimelineRun,
     /** The index of the server that each client tries first. If undefined, clients choose at random. */
     private readonly firstServer: number | undefined,
   ) {
-    const { timeline } = runner;
+    const { timeline } = timelineRun;
     timeline.on(ATTEMPT_ENDED, (record) => this.onAttemptEnded(record));
     timeline.on(SERVER_CHOSEN, ({ data }) => {
       const attempts = this.systems.get(data.system)!;
@@ -76,7 +76,7 @@ export class ClientProbe {
    * clients precede the later actions at that time.
    */
   schedule({ atUs, actionsBefore = 0 }: Instant): void {
-    const { timeline } = this.runner;
+    const { timeline } = this.timelineRun;
     let isDue = false;
     const suspendIfDue = () => {
       if (!isDue || timeline.actionCount < actionsBefore) return;
@@ -94,16 +94,16 @@ export class ClientProbe {
   }
 
   private suspend(): void {
-    const { armed, timeline } = this.runner;
+    const { armed, timeline } = this.timelineRun;
     // A fault that waits for its trigger lies in the future, and the clients must not set it off.
     for (const { disarm } of [...armed.values()]) disarm();
     timeline.suspend();
   }
 
   private startProbing(): void {
-    const { runner } = this;
-    const { timeline } = runner;
-    const world = runner.stepView(runner, 'clients');
+    const { timelineRun } = this;
+    const { timeline } = timelineRun;
+    const world = timelineRun.stepView(timelineRun, 'clients');
     this.hosts = clientHosts(world);
 
     for (const { name, writes } of world.systems) {
@@ -128,12 +128,12 @@ export class ClientProbe {
     if (this.firstServer !== undefined) argv.push(`${this.firstServer}`);
 
     for (const host of remainingHosts.splice(0, count))
-      this.runner.timeline.deliver(host, { verb: 'start', program, argv });
+      this.timelineRun.timeline.deliver(host, { verb: 'start', program, argv });
   }
 
   private onAttemptEnded({ lane, data }: RecordOf<'client/attempt-ended'>): void {
     const { system, holds, saw } = data;
-    const host = hostOfLane(this.runner.scenario.cluster.hosts, lane)!.name;
+    const host = hostOfLane(this.timelineRun.scenario.cluster.hosts, lane)!.name;
     const why = msg`[client-failed] a new \`${system}\` client on ${host} could not write: ${saw.split('\n')[0]!}`;
     this.systems.get(system)!.outcomes.push({ holds, why });
     this.startClients(system);
@@ -145,7 +145,7 @@ export class ClientProbe {
 
   /** Reports the first system that fails, because later systems depend on earlier ones. */
   private finish(): void {
-    const outcomes = this.runner.viewSources.systems.map(({ name }) => this.outcomeOf(name));
+    const outcomes = this.timelineRun.viewSources.systems.map(({ name }) => this.outcomeOf(name));
     this.outcome ??= preferredOutcome(outcomes, WORST_FIRST);
   }
 

@@ -76,8 +76,8 @@ export async function simulateConfirmed(
       ...options,
       // Up to the latest change, this run is the same as the previous one.
       silentUntilUs: options.silentUntilUs ?? confirmation.changes.at(-1)?.atUs,
-      onRunnerCreated(runner) {
-        evidence = runner.clientEvidence;
+      onTimelineCreated(timelineRun) {
+        evidence = timelineRun.clientEvidence;
         evidence.schedule(confirmation.changes);
       },
       // A step that follows the first claim may still change, so it is reported at the end.
@@ -119,8 +119,8 @@ async function simulateWith(
   let evidence!: ClientEvidence;
   const run = await simulate(scenario, {
     ...options,
-    onRunnerCreated(runner) {
-      evidence = runner.clientEvidence;
+    onTimelineCreated(timelineRun) {
+      evidence = timelineRun.clientEvidence;
       evidence.schedule(changes);
     },
   });
@@ -136,8 +136,8 @@ async function simulateLive(
   let evidence!: ClientEvidence;
   const run = await simulate(scenario, {
     ...options,
-    onRunnerCreated(runner) {
-      evidence = runner.clientEvidence;
+    onTimelineCreated(timelineRun) {
+      evidence = timelineRun.clientEvidence;
     },
   });
   const notes = notesWithoutClients(scenario, evidence.claims);
@@ -174,7 +174,7 @@ async function tryClients(
     replays: [...replays, { ...probe, next: 'run-clients' }],
     collect: {},
     onStep: () => {},
-    onRunnerCreated: (runner) => runner.clientEvidence.schedule(changes),
+    onTimelineCreated: (timelineRun) => timelineRun.clientEvidence.schedule(changes),
   });
   return clients ?? { holds: 'unknown', why: msg`[replay-ended-early] the replay ended early` };
 }

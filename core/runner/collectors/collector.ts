@@ -21,7 +21,7 @@ export interface Collector {
   /** The call log also gets the short scalar arguments and results. */
   readonly keepsCallValues?: boolean | undefined;
   /** Called before the run starts. */
-  attach?(runner: TimelineRun): void;
+  attach?(timelineRun: TimelineRun): void;
   /** Called after the verdict, while the hosts can still answer. */
   collect?(run: FinishedRun): Contribution | Promise<Contribution>;
 }

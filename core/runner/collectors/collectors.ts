@@ -32,7 +32,7 @@ const COLLECTORS = {
   progress: (): Collector => ({
     collect: (run) => ({
       progress: {
-        steps: begunSteps(run.runner.scenario.timeline, run.runner.stepTracker),
+        steps: begunSteps(run.timelineRun.scenario.timeline, run.timelineRun.stepTracker),
         limits: run.explainer.spentLimits(run),
       },
     }),
@@ -58,10 +58,10 @@ const COLLECTORS = {
   }),
   /** In each workload's result: every outage of a second or more. */
   outages: (): Collector => ({
-    collect({ runner, result }) {
+    collect({ timelineRun, result }) {
       const workloads = result.workloads.map((workload) => ({
         ...workload,
-        outages: runner.workloads.outagesOf(workload.name),
+        outages: timelineRun.workloads.outagesOf(workload.name),
       }));
       return { result: { workloads } };
     },

@@ -33,14 +33,14 @@ export function coverageCollector({ footprints, points }: CoverageSettings = {})
 }
 
 async function pointsOf(
-  { runner, coordinator, outcome, spec }: FinishedRun,
+  { timelineRun, coordinator, outcome, spec }: FinishedRun,
   request: PointsRequest,
 ): Promise<readonly Point[]> {
   return readPoints(request, {
-    registry: runner.registry,
+    registry: timelineRun.registry,
     hosts: await readHostCalls(coordinator, spec.cluster.hosts),
     trace: outcome.log.merged(isCoverageKind),
-    steps: runner.steps,
+    steps: timelineRun.steps,
     lookaheadUs: spec.lookahead,
   });
 }

@@ -7,10 +7,10 @@ type Daemons = ReturnType<RunContext['view']['processes']>;
 
 export function statesCollector(): Collector {
   return {
-    attach(runner) {
+    attach(timelineRun) {
       let before: Daemons = [];
-      runner.results.details.push(() => {
-        const daemons = daemonsOf(runner);
+      timelineRun.results.details.push(() => {
+        const daemons = daemonsOf(timelineRun);
         const restartsDaemon = hasRestarted(before, daemons);
         before = daemons;
         const states = daemons.map(

@@ -11,11 +11,11 @@ export function interactiveMode(base: RunMode, client: InteractiveClient): RunMo
     ...base,
     isReplayable: false,
     attach(run) {
-      const { runner, coordinator, executor, explainer } = run;
+      const { timelineRun, coordinator, executor, explainer } = run;
       const readTrace = () => run.readTrace((wants) => coordinator.visibleRecords(wants));
-      const inspector = new RunInspector(runner, explainer, readTrace);
+      const inspector = new RunInspector(timelineRun, explainer, readTrace);
       client.attachTrace?.(readTrace);
-      const session = new InteractiveSession(runner, client, inspector, executor);
+      const session = new InteractiveSession(timelineRun, client, inspector, executor);
 
       return {
         ...base.attach(run),

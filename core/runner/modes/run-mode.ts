@@ -33,7 +33,7 @@ export interface RunMode extends TimelineMode {
 }
 
 export interface AttachedRun {
-  readonly runner: TimelineRun;
+  readonly timelineRun: TimelineRun;
   readonly executor: Executor;
   readonly coordinator: Coordinator;
   readonly explainer: RunExplainer;

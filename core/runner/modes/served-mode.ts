@@ -55,23 +55,23 @@ export function withOutsideLanes(
 }
 
 function serve(
-  { runner, coordinator, histories, explainer, readTrace }: AttachedRun,
+  { timelineRun, coordinator, histories, explainer, readTrace }: AttachedRun,
   live: LiveConnection | undefined,
 ): RunHooks {
-  const inspector = new RunInspector(runner, explainer, () =>
+  const inspector = new RunInspector(timelineRun, explainer, () =>
     readTrace(() => coordinator.tail().records),
   );
-  const controller = new ServedRunController(runner, live, (error) =>
-    runner.failures.recordException(error),
+  const controller = new ServedRunController(timelineRun, live, (error) =>
+    timelineRun.failures.recordException(error),
   );
   live?.onStart({
     inspector,
-    ports: clientPorts(runner),
-    serving: servingDeclaration(runner.registry),
-    webPorts: () => webPorts(runner),
+    ports: clientPorts(timelineRun),
+    serving: servingDeclaration(timelineRun.registry),
+    webPorts: () => webPorts(timelineRun),
     programs: controller.programs,
     place: () => ({
-      ...inspector.place(runner.names),
+      ...inspector.place(timelineRun.names),
       why: 'end',
       step: undefined,
       failure: undefined,
@@ -80,10 +80,10 @@ function serve(
   });
 
   return {
-    afterSetup: () => live?.onReady(runner.timeline.now),
+    afterSetup: () => live?.onReady(timelineRun.timeline.now),
     async afterFinalChecks() {
       // These failures are reported only at the end of a run, so the run must end.
-      const hasFailed = runner.scenario.fails || histories.check(runner.timeline.now);
+      const hasFailed = timelineRun.scenario.fails || histories.check(timelineRun.timeline.now);
       if (!hasFailed) await controller.runUntilStopped();
     },
     wasStoppedEarly: () => controller.wasStoppedEarly,

@@ -8,7 +8,7 @@ import type { PreparedRun } from './prepare.ts';
 
 /** Returns the result with the details that the collectors add, and the data that they gather beside it. */
 export async function collect(
-  { collectors, explainer, runner, coordinator, spec, names }: PreparedRun,
+  { collectors, explainer, timelineRun, coordinator, spec, names }: PreparedRun,
   { outcome, reader, annotations }: Execution,
   failure: Failure | undefined,
   judged: ScenarioResult,
@@ -16,7 +16,7 @@ export async function collect(
   const hostLanes = spec.cluster.hosts.map(({ index }) => index);
   const run = {
     explainer,
-    runner,
+    timelineRun,
     coordinator,
     spec,
     names,

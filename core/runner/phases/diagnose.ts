@@ -12,12 +12,12 @@ export function diagnose(
   execution: Execution,
   draft: FailureDraft,
 ): Promise<Failure> {
-  const { explainer, runner, coordinator, names } = run;
+  const { explainer, timelineRun, coordinator, names } = run;
   const { outcome, annotations } = execution;
   const reader = readerUpToFailure(run, execution, draft);
 
   return explainer.explainFailure(draft, {
-    runner,
+    timelineRun,
     coordinator,
     outcome,
     reader,

@@ -16,7 +16,7 @@ export interface Execution {
 }
 
 export async function execute(run: PreparedRun): Promise<Execution> {
-  const { runner, coordinator, histories, hooks, options } = run;
+  const { timelineRun, coordinator, histories, hooks, options } = run;
   await histories.open();
 
   // The first event calls `TimelineRunner.run`, which runs the steps.
@@ -24,18 +24,18 @@ export async function execute(run: PreparedRun): Promise<Execution> {
 
   const { reason, end, log } = outcome;
   const wasInterrupted = reason === 'interrupted' || hooks.wasStoppedEarly?.() === true;
-  const { draft: failure, failedIn } = runner.failures;
+  const { draft: failure, failedIn } = timelineRun.failures;
   const evidence: ExecutionEvidence = {
     endUs: end,
     wasInterrupted,
     isSweep: options.ofSweep ?? false,
     timelineFailure: failure && { failure, failedIn },
     stalledStep:
-      reason === 'idle' ? { title: runner.runner.current, at: run.scenario.at } : undefined,
-    sightings: runner.sightings,
+      reason === 'idle' ? { title: timelineRun.runner.current, at: run.scenario.at } : undefined,
+    sightings: timelineRun.sightings,
     historyFailure: wasInterrupted ? undefined : histories.check(end),
-    isLossUnknown: runner.workloads.isLossUnknown,
-    knownFailure: runner.knownFailure,
+    isLossUnknown: timelineRun.workloads.isLossUnknown,
+    knownFailure: timelineRun.knownFailure,
   };
   const reader = run.readTrace((wants) => log.merged(wants), end);
   return { outcome, evidence, histories, reader, annotations: log.annotations(end) };

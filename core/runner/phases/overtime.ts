@@ -11,10 +11,10 @@ import { conclude } from '../verdict/verdict.ts';
 import type { PreparedRun } from './prepare.ts';
 
 export async function playOvertime(
-  { runner, coordinator, options, startedAtMs }: PreparedRun,
+  { timelineRun, coordinator, options, startedAtMs }: PreparedRun,
   result: ScenarioResult,
 ): Promise<ScenarioResult & WatchEvidence> {
-  const { runWatch, judge, timeline } = runner;
+  const { runWatch, judge, timeline } = timelineRun;
   if (!runWatch) return result;
   const hasFailed = !result.passed || result.expectedFailure !== undefined;
   if (!timeline.mayResume || hasFailed || options.replays?.length)

@@ -45,7 +45,7 @@ interface Blueprint {
 
 export interface PreparedRun extends Blueprint {
   readonly executor: Executor;
-  readonly runner: TimelineRun;
+  readonly timelineRun: TimelineRun;
   readonly coordinator: Coordinator;
   readonly histories: WorkloadHistories;
   readonly explainer: RunExplainer;
@@ -77,28 +77,28 @@ export async function prepare(
   const { mode, spec, names } = blueprint;
   const executor = mode.withOwnLanes(await options.makeHosts(spec), spec);
 
-  const runner = createRunner(blueprint, registry);
-  options.onRunnerCreated?.(runner);
-  const clients = scheduleReplays(runner, options.replays ?? []);
-  const invariantNotes = mode.checksInvariants ? monitorInvariants(runner) : () => [];
-  const traceCaveats = options.executor === 'real' ? [] : monitorCaveats(runner);
-  for (const collector of blueprint.collectors) collector.attach?.(runner);
-  endOnFailure(runner, names);
-  if (mode.endsWithTimeline) endAtLimit(runner);
-  scheduleStart(runner);
+  const timelineRun = createTimelineRun(blueprint, registry);
+  options.onTimelineCreated?.(timelineRun);
+  const clients = scheduleReplays(timelineRun, options.replays ?? []);
+  const invariantNotes = mode.checksInvariants ? monitorInvariants(timelineRun) : () => [];
+  const traceCaveats = options.executor === 'real' ? [] : monitorCaveats(timelineRun);
+  for (const collector of blueprint.collectors) collector.attach?.(timelineRun);
+  endOnFailure(timelineRun, names);
+  if (mode.endsWithTimeline) endAtLimit(timelineRun);
+  scheduleStart(timelineRun);
 
-  const coordinator = createCoordinator(blueprint, executor, runner, clients);
-  const readTrace = traceReaders(runner, coordinator, names);
+  const coordinator = createCoordinator(blueprint, executor, timelineRun, clients);
+  const readTrace = traceReaders(timelineRun, coordinator, names);
   const attached = {
-    runner,
+    timelineRun,
     executor,
     coordinator,
     readTrace,
     explainer: options.explainer,
-    histories: runner.histories,
+    histories: timelineRun.histories,
   };
   const hooks = mode.attach(attached);
-  runner.hooks = hooks;
+  timelineRun.hooks = hooks;
   return { ...blueprint, ...attached, hooks, clients, invariantNotes, traceCaveats };
 }
 
@@ -123,7 +123,7 @@ function createBlueprint(
   return { scenario, options, mode, collectors, spec, names, startedAtMs };
 }
 
-function createRunner(
+function createTimelineRun(
   { scenario, options, mode, spec, names }: Blueprint,
   registry: Registry,
 ): TimelineRun {
@@ -137,14 +137,14 @@ function createRunner(
 }
 
 /** Ends the run at a defect in the code of a host or of the timeline, such as an uncaught exception. */
-function endOnFailure(runner: TimelineRun, names: readonly string[]): void {
-  runner.timeline.lane.onThrow = (error) => runner.failures.recordException(error);
-  runner.timeline.on(FAILED_EVENT, (record) => {
+function endOnFailure(timelineRun: TimelineRun, names: readonly string[]): void {
+  timelineRun.timeline.lane.onThrow = (error) => timelineRun.failures.recordException(error);
+  timelineRun.timeline.on(FAILED_EVENT, (record) => {
     const error = errorOfFailedEvent(record.data);
-    runner.fail({
+    timelineRun.fail({
       kind: error.code,
       message: messageAt(error, 'message'),
-      at: runner.currentAt,
+      at: timelineRun.currentAt,
       actual: names[record.lane],
       about: record,
       exit: 3,
@@ -153,14 +153,14 @@ function endOnFailure(runner: TimelineRun, names: readonly string[]): void {
   });
 }
 
-function endAtLimit(runner: TimelineRun): void {
-  const { timeline, scenario } = runner;
+function endAtLimit(timelineRun: TimelineRun): void {
+  const { timeline, scenario } = timelineRun;
   const { time } = scenario.cluster.limits;
-  timeline.lane.at(time + runner.uptimeUs, () =>
-    runner.fail({
+  timeline.lane.at(time + timelineRun.uptimeUs, () =>
+    timelineRun.fail({
       kind: 'kernel/too-long',
       message: msg`[run-reached-limit] the run reached the limit of ${time / 1e6} s of virtual time`,
-      at: runner.currentAt,
+      at: timelineRun.currentAt,
       exit: 3,
       hint: msg`[shorten-scenario-raise] Shorten the scenario, or raise the limit with \`--max-time\` or with \`limits.time\` in the cluster file.`,
     }),
@@ -168,24 +168,24 @@ function endAtLimit(runner: TimelineRun): void {
 }
 
 /** The timeline is the first event of lane 0, so its steps begin once the coordinator runs. */
-function scheduleStart(runner: TimelineRun): void {
-  const { lane } = runner.timeline;
+function scheduleStart(timelineRun: TimelineRun): void {
+  const { lane } = timelineRun.timeline;
   lane.at(0, () => {
     lane.markWoken();
-    runner.runner.run().catch((error: unknown) => runner.failures.recordException(error));
+    timelineRun.runner.run().catch((error: unknown) => timelineRun.failures.recordException(error));
   });
 }
 
 function createCoordinator(
   { options, mode, collectors, spec, names }: Blueprint,
   executor: Executor,
-  runner: TimelineRun,
+  timelineRun: TimelineRun,
   clients: ClientProbe | undefined,
 ): Coordinator {
   const isOverBudget = budgetGuard(executor, options);
   const keepsAll = collectors.some(({ keepsWholeTrace }) => keepsWholeTrace);
 
-  return new Coordinator(executor, runner.timeline, {
+  return new Coordinator(executor, timelineRun.timeline, {
     lanes: names.length,
     lookahead: spec.lookahead,
     windows: options.windows ?? 'reach',
@@ -195,7 +195,7 @@ function createCoordinator(
     yieldToEventLoop: options.yieldToEventLoop,
     interrupted: (time) => {
       // A paced run may still be waiting for its next event.
-      options.onProgress(Math.min(time, mode.pace?.horizon ?? time), runner.runner.current);
+      options.onProgress(Math.min(time, mode.pace?.horizon ?? time), timelineRun.runner.current);
       return clients?.outcome !== undefined || options.interrupted() || isOverBudget(time);
     },
   });
@@ -216,22 +216,22 @@ function budgetGuard(
 }
 
 function traceReaders(
-  runner: TimelineRun,
+  timelineRun: TimelineRun,
   coordinator: Coordinator,
   names: readonly string[],
 ): PreparedRun['readTrace'] {
-  return (read, endUs = runner.timeline.now) =>
+  return (read, endUs = timelineRun.timeline.now) =>
     new TraceReader({
       read,
       names,
-      registry: runner.registry,
-      cluster: runner.scenario.cluster,
+      registry: timelineRun.registry,
+      cluster: timelineRun.scenario.cluster,
       endMs: endUs / 1_000,
-      faultState: runner.faultState,
-      defectChanges: runner.view.defectChanges,
-      outages: () => runner.workloads.outageBars,
-      operations: () => runner.workloads.operationsUntil(endUs),
+      faultState: timelineRun.faultState,
+      defectChanges: timelineRun.view.defectChanges,
+      outages: () => timelineRun.workloads.outageBars,
+      operations: () => timelineRun.workloads.operationsUntil(endUs),
       annotations: () => coordinator.annotations(endUs),
-      stepAt: (path) => runner.stepTracker.stepAt(path),
+      stepAt: (path) => timelineRun.stepTracker.stepAt(path),
     });
 }

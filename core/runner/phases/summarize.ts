@@ -23,22 +23,22 @@ import type { PreparedRun } from './prepare.ts';
 const MIN_STARTUP_SPREAD_MS = 1_000;
 
 export function summarize(
-  { scenario, options, runner, names, invariantNotes, traceCaveats, startedAtMs }: PreparedRun,
+  { scenario, options, timelineRun, names, invariantNotes, traceCaveats, startedAtMs }: PreparedRun,
   { outcome, evidence, histories, annotations }: Execution,
   failure: Failure | undefined,
 ): ScenarioResult & WatchEvidence {
-  observeSimulatedTears(annotations, runner);
+  observeSimulatedTears(annotations, timelineRun);
 
-  const { registry, measures } = runner;
-  const exercised = runner.judge.refuted;
+  const { registry, measures } = timelineRun;
+  const exercised = timelineRun.judge.refuted;
   const checkedMeasures = measures.checked;
   const hasOtherRuns = evidence.isSweep || Object.keys(scenario.cell).length > 0;
-  const unvariedRestarts = evidence.isSweep ? findUnvariedRestarts(scenario, runner) : [];
+  const unvariedRestarts = evidence.isSweep ? findUnvariedRestarts(scenario, timelineRun) : [];
 
   const notes = [
-    ...runner.judge.notes,
+    ...timelineRun.judge.notes,
     ...(failure ? [] : invariantNotes()),
-    ...notesOfHosts(annotations, runner, (path) => runner.stepTracker.stepAt(path)),
+    ...notesOfHosts(annotations, timelineRun, (path) => timelineRun.stepTracker.stepAt(path)),
   ];
 
   return {
@@ -46,22 +46,22 @@ export function summarize(
     interrupted: evidence.wasInterrupted,
     ...(hasOtherRuns && exercised.length > 0 && { exercised }),
     ...(unvariedRestarts.length > 0 && { unvariedRestarts }),
-    ...(runner.replayWatch && { experiment: runner.replayWatch.result }),
-    workloads: runner.workloads.results.map((result) => histories.addTo(result)),
+    ...(timelineRun.replayWatch && { experiment: timelineRun.replayWatch.result }),
+    workloads: timelineRun.workloads.results.map((result) => histories.addTo(result)),
     ...collectCappedTimes(annotations, registry, scenario),
     ...collectSyncEffects(annotations, names),
-    ...collectCaveats(annotations, names, [...runner.shutdowns.caveats, ...traceCaveats]),
+    ...collectCaveats(annotations, names, [...timelineRun.shutdowns.caveats, ...traceCaveats]),
     ...collectAssumptions(scenario),
     ...(options.executor !== 'real' && {
       ...collectSubstitutedReleases(registry.plugins, scenario.cluster.software),
-      ...collectUnconfirmedReleases(registry, scenario.cluster, runner.view.startedPrograms),
+      ...collectUnconfirmedReleases(registry, scenario.cluster, timelineRun.view.startedPrograms),
     }),
-    steps: withHitCalls(runner.steps, annotations, runner.faultState),
-    sightings: runner.sightings,
+    steps: withHitCalls(timelineRun.steps, annotations, timelineRun.faultState),
+    sightings: timelineRun.sightings,
     measures: measures.results,
     ...(checkedMeasures.length > 0 && { checkedMeasures }),
     takeovers: measures.takeovers,
-    rewrites: runner.commands.rewrites,
+    rewrites: timelineRun.commands.rewrites,
     traceHash: outcome.hash,
     traceEvents: outcome.events,
     virtualTimeMs: outcome.end / 1_000,
@@ -72,7 +72,7 @@ export function summarize(
 /** The restarted roles whose start-up time hardly depends on the seed. */
 function findUnvariedRestarts(
   { cluster, cell }: ScenarioModel,
-  { supervisor, registry }: PreparedRun['runner'],
+  { supervisor, registry }: PreparedRun['timelineRun'],
 ): string[] {
   return [...supervisor.restartedRoles].filter((role) => {
     const given = cluster.restartTimes?.[role] ?? cluster.startup[role];

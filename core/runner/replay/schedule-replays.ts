@@ -10,18 +10,18 @@ import type { Replay } from './replay.ts';
  * clients, if a replay runs any. The run ends once they have an outcome.
  */
 export function scheduleReplays(
-  runner: TimelineRun,
+  timelineRun: TimelineRun,
   replays: readonly Replay[],
 ): ClientProbe | undefined {
-  const { lane } = runner.timeline;
+  const { lane } = timelineRun.timeline;
   let clients: ClientProbe | undefined;
   for (const replay of replays) {
     const { until, next } = replay;
     if (replay.next === 'watch')
-      runner.watchInReplay(new ReplayWatch(runner, replay.until, replay.steps));
-    if (next === 'pause') lane.at(until.timeUs, () => runner.hooks.pause?.());
+      timelineRun.watchInReplay(new ReplayWatch(timelineRun, replay.until, replay.steps));
+    if (next === 'pause') lane.at(until.timeUs, () => timelineRun.hooks.pause?.());
     if (replay.next === 'run-clients') {
-      clients = new ClientProbe(runner, replay.firstServer);
+      clients = new ClientProbe(timelineRun, replay.firstServer);
       clients.schedule(replay.until);
     }
   }

@@ -5,17 +5,17 @@ import { commandPrograms } from '../../../core/scenario/real-members.ts';
 import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
 import type { MemberDisks, MemberPowerCut } from './member-disks.ts';
 
-export function observeIdleDiskFaults(disks: MemberDisks, runner: TimelineRun): void {
-  observeUnwrittenDisks(disks, runner);
+export function observeIdleDiskFaults(disks: MemberDisks, timelineRun: TimelineRun): void {
+  observeUnwrittenDisks(disks, timelineRun);
 
   // On other hosts, a write to the simulated disk may have been torn.
-  const { onlyReal } = hostsOfMembers(runner);
+  const { onlyReal } = hostsOfMembers(timelineRun);
   const attempts = disks.powerCuts.flatMap(({ host, tearingFault, tears }) =>
     tearingFault !== undefined && onlyReal.includes(host)
       ? { fault: tearingFault, files: tears }
       : [],
   );
-  observeTears(attempts, runner, { isOfRealProcess: true });
+  observeTears(attempts, timelineRun, { isOfRealProcess: true });
 }
 
 /** Returns the power cuts that a fault has caused. They happen when its command reaches the hosts. */
@@ -31,15 +31,15 @@ export function powerCutsOf(
   return cuts.filter(({ host, atMs }) => hosts.includes(host) && isAtStart(atMs));
 }
 
-function observeUnwrittenDisks({ powerCuts, mounts }: MemberDisks, runner: TimelineRun): void {
-  const { faultState, stepTracker, observe } = runner;
-  const { anyReal } = hostsOfMembers(runner);
+function observeUnwrittenDisks({ powerCuts, mounts }: MemberDisks, timelineRun: TimelineRun): void {
+  const { faultState, stepTracker, observe } = timelineRun;
+  const { anyReal } = hostsOfMembers(timelineRun);
 
   for (const [id, { path, times }] of faultState.injected) {
     const step = stepTracker.stepAt(path);
     if (!step || times.beganAt === undefined) continue;
 
-    const cuts = powerCutsOf(id, powerCuts, runner).filter(({ isSynced }) => !isSynced);
+    const cuts = powerCutsOf(id, powerCuts, timelineRun).filter(({ isSynced }) => !isSynced);
     const faultyHosts = faultState.diskVictimsOf.get(id) ?? [];
     const victims = [
       ...cuts,

@@ -17,17 +17,17 @@ interface RealWriters {
 
 export function observeSparedData(
   { launches, sinceEpochMs }: RealWriters,
-  runner: TimelineRun,
+  timelineRun: TimelineRun,
 ): void {
-  const { scenario, observe } = runner;
+  const { scenario, observe } = timelineRun;
 
-  for (const { step, host, atMs } of unsyncedPowerFailures(runner)) {
+  for (const { step, host, atMs } of unsyncedPowerFailures(timelineRun)) {
     const earlier = launches.filter((launch) => launch.host === host && launch.atMs < atMs);
 
     if (scenario.cluster.disk.isolated) {
       const paths = earlier.flatMap((launch) => changedScratchFiles(launch, sinceEpochMs));
       observe({ kind: 'files-spared', host, paths, isInContainer: false }, step);
-    } else if (earlier.some(usesDataDirectory) && !hasMember(host, runner)) {
+    } else if (earlier.some(usesDataDirectory) && !hasMember(host, timelineRun)) {
       observe({ kind: 'client-data-spared', host }, step);
     }
   }

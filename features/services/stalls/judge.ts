@@ -34,14 +34,14 @@ const NO_DOUBT: StallVerdict = { notes: [], isRepeatable: false };
 
 export class StallJudge {
   /** Unset until the run starts. */
-  private run: { readonly runner: TimelineRun; readonly times: StepTimes } | undefined;
+  private run: { readonly timelineRun: TimelineRun; readonly times: StepTimes } | undefined;
   /** Those of the timeline. No limit depends on the members' start, or on the watch after the final checks. */
   private stalls: readonly Stall[] = [];
 
   constructor(private readonly meter: StallMeter) {}
 
-  attach(runner: TimelineRun): StepTimes {
-    this.run = { runner, times: new StepTimes(runner) };
+  attach(timelineRun: TimelineRun): StepTimes {
+    this.run = { timelineRun, times: new StepTimes(timelineRun) };
     return this.run.times;
   }
 
@@ -60,7 +60,7 @@ export class StallJudge {
   judge({ result, faults, noisySource }: EndedRun): StallVerdict {
     const { run, stalls } = this;
     if (!run || stalls.length === 0 || result.interrupted) return NO_DOUBT;
-    if (run.runner.scenario.silencedNotes?.includes(machineTooSlow.code)) return NO_DOUBT;
+    if (run.timelineRun.scenario.silencedNotes?.includes(machineTooSlow.code)) return NO_DOUBT;
 
     // A stall can also cause the failure that `fails` expects, and so make the run pass.
     const failure = result.failure ?? result.expectedFailure;
@@ -69,11 +69,11 @@ export class StallJudge {
 
     // A stall that could only have hidden a failure is of no interest in a run that has failed anyway.
     const times = run.times.read();
-    const timeline: Period = [run.runner.startedAt, Infinity];
+    const timeline: Period = [run.timelineRun.startedAt, Infinity];
     const failedStep = failure && failedStepOf(failure, times.steps);
     const exposures = [
       ...(failure && !isCertain ? exposuresOfFailure(failure, failedStep, timeline) : []),
-      ...(result.passed ? exposuresOfPasses(times.steps, run.runner) : []),
+      ...(result.passed ? exposuresOfPasses(times.steps, run.timelineRun) : []),
       ...exposuresOfFaults(faults, times),
     ];
     const doubts = doubtsAmong(exposures, stalls).filter((doubt) => !isExcused(doubt));

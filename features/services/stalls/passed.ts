@@ -18,16 +18,21 @@ type EndedStep = TimedStep & { readonly result: StepResult };
 
 const CHECKING_VERBS: readonly Step['verb'][] = ['expect', 'run', 'type', 'transcript'];
 
-export function exposuresOfPasses(steps: readonly TimedStep[], runner: TimelineRun): Exposure[] {
-  const { scenario, runWatch } = runner;
+export function exposuresOfPasses(
+  steps: readonly TimedStep[],
+  timelineRun: TimelineRun,
+): Exposure[] {
+  const { scenario, runWatch } = timelineRun;
   const watched = runWatch?.record.checks ?? [];
   const passed = steps.filter(
     (timed): timed is EndedStep => timed.result?.passed === true && !timed.result.skipped,
   );
 
   // The scenario's monitors end with its last step, before the final reads.
-  const lastStep = runner.steps.findLast(({ path, depth }) => path !== GOALS_PATH && depth === 0);
-  const timeline: Period = [runner.startedAt, toUs(lastStep?.endMs ?? 0)];
+  const lastStep = timelineRun.steps.findLast(
+    ({ path, depth }) => path !== GOALS_PATH && depth === 0,
+  );
+  const timeline: Period = [timelineRun.startedAt, toUs(lastStep?.endMs ?? 0)];
   const exclusiveStates = commandPrograms(scenario.cluster)
     .filter(({ exclusive }) => exclusive)
     .map(({ name, command }): Exposure => {

@@ -59,16 +59,16 @@ type MetricOptions = Readonly<
 export class StepTimes {
   private readonly begun: BegunStep[] = [];
 
-  constructor(private readonly runner: TimelineRun) {}
+  constructor(private readonly timelineRun: TimelineRun) {}
 
   onStepBegin(step: Step, scope: StepScope): void {
     if (scope.setup) return;
-    const startUs = this.runner.timeline.now;
+    const startUs = this.timelineRun.timeline.now;
     this.begun.push({ step, scope, startUs, sinceUs: sinceTimeOf(step, scope), metrics: [] });
   }
 
   onChecksPassed(checks: readonly Check[]): void {
-    const { measures, startedAt, timeline } = this.runner;
+    const { measures, startedAt, timeline } = this.timelineRun;
     const owner = this.begun.findLast(
       ({ step }) => step.verb === 'expect' && step.checks === checks,
     );
@@ -86,10 +86,10 @@ export class StepTimes {
 
   /** Call after the run. */
   read(): TimedSteps {
-    const { runner } = this;
+    const { timelineRun } = this;
     // All steps of `eventually` have the same path.
     const results = new Map(
-      runner.steps.map((result) => [
+      timelineRun.steps.map((result) => [
         `${result.path} ${result.line} ${toUs(result.startMs)}`,
         result,
       ]),
@@ -100,7 +100,7 @@ export class StepTimes {
     let waitsBeforeLastAction = 0;
     let followsAction = false;
     let previous: Step | undefined;
-    let previousEndUs = runner.startedAt;
+    let previousEndUs = timelineRun.startedAt;
 
     for (const begun of this.begun) {
       const { step, scope, startUs } = begun;
@@ -113,7 +113,7 @@ export class StepTimes {
 
       const isGroup = 'steps' in step;
       previous = isGroup ? previous : step;
-      previousEndUs = isGroup ? startUs : toUs(result?.endMs ?? runner.timeline.now / 1_000);
+      previousEndUs = isGroup ? startUs : toUs(result?.endMs ?? timelineRun.timeline.now / 1_000);
       if (isFixedWait(step)) fixedWaits.push([startUs, previousEndUs]);
       if (!changesCluster(step)) continue;
 

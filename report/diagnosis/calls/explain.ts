@@ -50,13 +50,18 @@ export async function withCalls(
   context: FailureContext,
   chain: readonly TraceRecord[],
 ): Promise<FailureSections> {
-  const { draft, runner, explainer, hostRecords, coordinator } = context;
+  const { draft, timelineRun, explainer, hostRecords, coordinator } = context;
   const events = failingEvents(context);
   // The end is exclusive, so add 1 µs to include what happened at the very moment of the failure.
   const endUs = lastRelevantUs(draft, events, hostRecords.end) + 1;
-  const log = await readCallLog(coordinator.inspectHost, runner.scenario.cluster.hosts, endUs, {
-    withRpcArguments: true,
-  });
+  const log = await readCallLog(
+    coordinator.inspectHost,
+    timelineRun.scenario.cluster.hosts,
+    endUs,
+    {
+      withRpcArguments: true,
+    },
+  );
 
   const located = withEventLines(sections, log, explainer);
   if (!isFailedCheck(draft) || isAboutScenario(draft)) return located;
@@ -80,7 +85,7 @@ async function withFailingCalls(
   context: FailureContext,
   evidence: CallEvidence,
 ): Promise<FailureSections> {
-  const { draft, runner, hostRecords, coordinator } = context;
+  const { draft, timelineRun, hostRecords, coordinator } = context;
   const { calls, endUs } = evidence;
 
   const znodeChange =
@@ -91,7 +96,7 @@ async function withFailingCalls(
   const subjects = findSubjects({ ...sources, owner: znodeChange?.owner }, calls);
 
   // The hosts know only where roles wait now, so the run must not have gone on after the failure.
-  const isCurrent = runner.timeline.now < endUs + MAX_AWAIT_AGE_US;
+  const isCurrent = timelineRun.timeline.now < endUs + MAX_AWAIT_AGE_US;
   const awaits = isCurrent ? await findAwaits(subjects, coordinator.inspectHost, hostRecords) : [];
   const longAwaits = awaits.filter(({ sinceMs }) => sinceMs <= endUs / 1_000 - MIN_LONG_WAIT_MS);
   const failingCalls = rankCalls(calls, {
@@ -111,10 +116,10 @@ async function withFailingCalls(
 
 function subjectSources(
   { cause, now }: FailureSections,
-  { draft, runner, explainer, hostRecords, command }: FailureContext,
+  { draft, timelineRun, explainer, hostRecords, command }: FailureContext,
   { events, chain }: CallEvidence,
 ): Omit<SubjectSources, 'owner'> {
-  const stepStartMs = runner.steps.findLast(({ path }) => path === draft.step)?.startMs ?? 0;
+  const stepStartMs = timelineRun.steps.findLast(({ path }) => path === draft.step)?.startMs ?? 0;
   const hasWrongOutput = draft.comparable === true && command !== undefined && !command.error;
   const errorsInChain = cause.chain.filter((link) => quotedError(link) !== undefined);
 
@@ -125,7 +130,7 @@ function subjectSources(
     erring: errorsInChain.map(({ host, process }) => ({ host, role: process })),
     broken: brokenDaemons(now),
     command: command && { programs: command.programs, sinceMs: stepStartMs },
-    unnoticed: unnoticedExits(runner, explainer),
+    unnoticed: unnoticedExits(timelineRun, explainer),
     isTimeout: !VIOLATION_KINDS.includes(draft.kind) && !draft.history && !hasWrongOutput,
     failedUs: hostRecords.end,
   };
@@ -165,16 +170,16 @@ function lastRelevantUs(
 
 function factsOfRun(
   { now }: FailureSections,
-  { runner, explainer, draft }: FailureContext,
+  { timelineRun, explainer, draft }: FailureContext,
   endUs: number,
 ): Omit<RankSources, 'subjects' | 'waiting'> {
   const { trace, cluster } = explainer.traceIndex.sources;
   const firstFault = trace.find(isFault);
-  const firstAction = runner.steps.find(
+  const firstAction = timelineRun.steps.find(
     ({ verb, setup, path }) => !setup && (path === draft.step || !PASSIVE_VERBS.includes(verb)),
   );
   // A step that is still running has no result yet.
-  const actionMs = firstAction?.startMs ?? runner.steps.at(-1)?.endMs ?? 0;
+  const actionMs = firstAction?.startMs ?? timelineRun.steps.at(-1)?.endMs ?? 0;
   const hits = trace
     .filter(({ kind }) => kind === EVENT_KIND.fired)
     .map(({ lane, pid, time }) => ({
@@ -187,10 +192,10 @@ function factsOfRun(
     down: brokenDaemons(now).filter(isDown),
     hits,
     hasFaults: firstFault !== undefined,
-    startedMs: runner.startedAt / 1_000,
+    startedMs: timelineRun.startedAt / 1_000,
     healthyUntilMs: firstFault ? firstFault.time / 1_000 : actionMs,
     endMs: endUs / 1_000,
-    isDaemon: (role) => isDaemonRole(runner.registry, role),
+    isDaemon: (role) => isDaemonRole(timelineRun.registry, role),
   };
 }
 

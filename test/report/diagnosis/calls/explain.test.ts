@@ -19,7 +19,7 @@ test('an event gets the line that emitted it, unless it already has a location',
   const sections = sectionsOf(stub<Failure>({ causes, lastEvents: [], state: [] }));
   const context = stub<FailureContext>({
     draft: { kind: 'fault', exit: 1 },
-    runner: { scenario: { cluster } },
+    timelineRun: { scenario: { cluster } },
     explainer: {
       traceIndex: { origins: { find: () => ({}) }, sources: { cluster } },
       linkTo: () => LINK,

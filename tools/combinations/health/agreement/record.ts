@@ -53,7 +53,7 @@ export interface Recorded {
 }
 
 /** Lets a test plant a defect. */
-export type Tamper = (runner: TimelineRun) => void;
+export type Tamper = (timelineRun: TimelineRun) => void;
 
 export async function record(content: YamlMap, tamper?: Tamper): Promise<Recorded> {
   const scenario = await load(content);
@@ -68,9 +68,9 @@ export async function record(content: YamlMap, tamper?: Tamper): Promise<Recorde
     interrupted: () => false,
     onProgress: () => {},
     onStep: (step) => recorder.stepEnded(step),
-    onRunnerCreated(runner) {
-      tamper?.(runner);
-      recorder = new Recorder(runner);
+    onTimelineCreated(timelineRun) {
+      tamper?.(timelineRun);
+      recorder = new Recorder(timelineRun);
     },
   }).finally(() => setHostsOfThread(undefined));
 
@@ -99,7 +99,7 @@ class Recorder {
   readonly rounds: RecordedRound[] = [];
   private open: { round: RecordedRound; recordings: SignalRecording[] } | undefined;
 
-  constructor(private readonly runner: TimelineRun) {}
+  constructor(private readonly timelineRun: TimelineRun) {}
 
   stepEnded({ name, commands, passed }: StepResult): void {
     if (name === CHECKS) this.beginRound();
@@ -115,7 +115,7 @@ class Recorder {
   }
 
   private beginRound(): void {
-    const { scenario } = this.runner;
+    const { scenario } = this.timelineRun;
     const step = scenario.timeline.filter(({ name }) => name === CHECKS)[this.rounds.length]!;
     const checks = step.verb === 'expect' ? step.checks : [];
 
@@ -127,25 +127,29 @@ class Recorder {
 
   /** A quiet view and quiet queries leave the run as it would be without the check. */
   private viewNow() {
-    const { runner } = this;
-    const world = runner.stepView({ names: runner.names.branch() }, 'agreement', runner.startedAt);
+    const { timelineRun } = this;
+    const world = timelineRun.stepView(
+      { names: timelineRun.names.branch() },
+      'agreement',
+      timelineRun.startedAt,
+    );
     world.isQuiet = true;
     return world;
   }
 
   private startRecording(check: Check, samples: Sample[]): SignalRecording {
-    const { runner } = this;
+    const { timelineRun } = this;
     const onQuietAnswer = () => recording.sample();
-    const run = new CheckRun(runner, [check], this.viewNow(), { onQuietAnswer });
+    const run = new CheckRun(timelineRun, [check], this.viewNow(), { onQuietAnswer });
 
     let last: Verdict<Truth> | undefined;
-    const recording: SignalRecording = new SignalRecording(runner.timeline, run, {
+    const recording: SignalRecording = new SignalRecording(timelineRun.timeline, run, {
       onSample() {
         const verdict = run.verdictOf(check);
-        if (verdict !== last) samples.push(sampleOf(verdict, runner.timeline.now));
+        if (verdict !== last) samples.push(sampleOf(verdict, timelineRun.timeline.now));
         last = verdict;
       },
-      onError: (error) => runner.failed(error, check.at, undefined),
+      onError: (error) => timelineRun.failed(error, check.at, undefined),
     });
     recording.sample();
     return recording;
