@@ -9,7 +9,7 @@ import type { ScenarioResult } from '../result/result.ts';
 import type { StepResult } from '../result/step.ts';
 import type { Coordinator, RunOutcome } from '../simulator/kernel/coordinator.ts';
 import type { Annotation } from '../simulator/kernel/trace.ts';
-import type { FailureDraft } from '../timeline/outcome.ts';
+import type { FailureDraft } from '../timeline/failure-draft.ts';
 import type { TimelineRun } from '../timeline/timeline-run.ts';
 import type { TraceReader } from '../trace/trace-reader.ts';
 import type { SpentLimit } from './collectors/progress.ts';

@@ -12,8 +12,13 @@ import {
   type LocatedFailure,
   NO_STEPS,
 } from './assertions/expected-failure.ts';
+import {
+  type FailureDraft,
+  type FailureReason,
+  isStepError,
+  StepFailure,
+} from './failure-draft.ts';
 import type { RunObserver } from './observer.ts';
-import { type FailureDraft, type FailureReason, isStepError, StepFailure } from './outcome.ts';
 import type { StepResults } from './step-results.ts';
 import type { StepTracker } from './step-tracker.ts';
 import type { TimelineHost } from './timeline.ts';

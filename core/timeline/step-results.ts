@@ -4,7 +4,8 @@ import { english } from '../base/errors/message.ts';
 import type { InterruptedStep } from '../result/failure.ts';
 import type { StepResult } from '../result/step.ts';
 import type { Step } from '../scenario/model.ts';
-import type { StepOutcome, StepScope } from './outcome.ts';
+import type { StepOutcome } from './outcome.ts';
+import type { StepScope } from './step-scope.ts';
 import type { TimelineHost } from './timeline.ts';
 
 export interface BegunStep {

@@ -2,7 +2,7 @@
 
 import type { Step } from '../scenario/model.ts';
 import type { Check } from '../scenario/step-parts.ts';
-import type { StepScope } from './outcome.ts';
+import type { StepScope } from './step-scope.ts';
 import type { StepView } from './view/step-view.ts';
 
 export interface TimelineMode {

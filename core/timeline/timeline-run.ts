@@ -27,17 +27,13 @@ import { NamedSubjects } from './assertions/named-subjects.ts';
 import { RefusedDisruptions } from './assertions/refused-disruptions.ts';
 import { StepSignals } from './assertions/step-signals.ts';
 import { VacuousChecks } from './assertions/vacuous-checks.ts';
+import type { FailureDraft, FailureReason, OtherFailureDraft } from './failure-draft.ts';
 import type { Observe, RunObserver } from './observer.ts';
-import type {
-  FailureDraft,
-  FailureReason,
-  OtherFailureDraft,
-  StepOutcome,
-  StepScope,
-} from './outcome.ts';
+import type { StepOutcome } from './outcome.ts';
 import { RandomLabels } from './random-labels.ts';
 import { RunFailure } from './run-failure.ts';
 import { StepResults } from './step-results.ts';
+import type { StepScope } from './step-scope.ts';
 import { StepTracker } from './step-tracker.ts';
 import { dispatchStep } from './steps/index.ts';
 import type { ArmedStep, StepContext } from './steps/step-context.ts';

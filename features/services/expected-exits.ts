@@ -7,7 +7,7 @@ import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import { checksOf } from '../../core/timeline/assertions/check-needs.ts';
 import { CheckRun } from '../../core/timeline/assertions/check-run.ts';
 import { stepsAfterSetup } from '../../core/timeline/assertions/step-order.ts';
-import { isStepError } from '../../core/timeline/outcome.ts';
+import { isStepError } from '../../core/timeline/failure-draft.ts';
 import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 import type { StepView } from '../../core/timeline/view/step-view.ts';
 import { INSTANT_US } from '../../core/timeline/watch/durations.ts';

@@ -36,7 +36,7 @@ import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { LogWarning } from '../../core/simulator/host/records/log-warnings.ts';
 import type { Coordinator } from '../../core/simulator/kernel/coordinator.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
-import type { FailureDraft } from '../../core/timeline/outcome.ts';
+import type { FailureDraft } from '../../core/timeline/failure-draft.ts';
 import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 import { askHost } from '../../core/trace/host-queries.ts';
 import { CauseAnalyzer, type Diagnosis } from './cause-analyzer.ts';

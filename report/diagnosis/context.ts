@@ -3,7 +3,7 @@
 import type { AddressMismatch, Drift, HostCondition } from '../../core/result/failure-facts.ts';
 import type { EndedRun } from '../../core/runner/run-explainer.ts';
 import type { RecordOf } from '../../core/simulator/kernel/trace.ts';
-import type { FailureDraft } from '../../core/timeline/outcome.ts';
+import type { FailureDraft } from '../../core/timeline/failure-draft.ts';
 import { type CauseSources, readHostRecords } from './causes.ts';
 import { readConditions } from './conditions.ts';
 import { isOfWorkload } from './diagnose.ts';

@@ -2,7 +2,7 @@
 
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
-import type { FailureDraft } from '../../core/timeline/outcome.ts';
+import type { FailureDraft } from '../../core/timeline/failure-draft.ts';
 import { findLivelockEvent } from './blocked-attempts.ts';
 import type { CauseAnalyzer, Diagnosis } from './cause-analyzer.ts';
 import { isFault } from './disturbances.ts';

@@ -3,7 +3,7 @@
 import { unique } from '../../core/base/util/lists.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
-import type { FailureDraft } from '../../core/timeline/outcome.ts';
+import type { FailureDraft } from '../../core/timeline/failure-draft.ts';
 import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 import type { Usage } from './usage.ts';
 

@@ -11,7 +11,7 @@ import type { EndedRun } from '../../core/runner/run-explainer.ts';
 import { LOST_WRITES } from '../../core/scenario/fails.ts';
 import { placeInUsersFile } from '../../core/scenario/set-up-place.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
-import type { FailureDraft } from '../../core/timeline/outcome.ts';
+import type { FailureDraft } from '../../core/timeline/failure-draft.ts';
 import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 import { WORKLOAD_KIND } from '../../core/timeline/workloads/operations.ts';
 import { withCalls } from './calls/explain.ts';

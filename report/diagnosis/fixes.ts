@@ -6,7 +6,7 @@ import { hintForNotFound } from '../../core/scenario/misspelt-command.ts';
 import { findSinglePoints } from '../../core/scenario/single-points.ts';
 import { leaves } from '../../core/scenario/step-parts.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
-import type { FailureDraft } from '../../core/timeline/outcome.ts';
+import type { FailureDraft } from '../../core/timeline/failure-draft.ts';
 import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 import { failedWorkloads, pluginsBehindCheck } from './failed-programs.ts';
 import { slowStartHint } from './slow-start.ts';

@@ -4,7 +4,7 @@ import { groupBy, unique, uniqueBy } from '../../core/base/util/lists.ts';
 import type { CauseLink } from '../../core/result/failure-facts.ts';
 import { EVENT_KIND } from '../../core/simulator/host/kinds.ts';
 import type { TraceRecord } from '../../core/simulator/kernel/trace.ts';
-import type { LostWriteDraft } from '../../core/timeline/outcome.ts';
+import type { LostWriteDraft } from '../../core/timeline/failure-draft.ts';
 import { withoutNumbers } from '../../core/trace/calls/fold.ts';
 import type { Explainer } from './explainer.ts';
 import { countRepeats } from './repeats.ts';

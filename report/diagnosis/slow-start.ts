@@ -1,7 +1,7 @@
 /** Points to `ready-within` if a member of a program still runs, but has not become ready in time. */
 
 import { msg, type Text } from '../../core/base/errors/message.ts';
-import type { FailureDraft } from '../../core/timeline/outcome.ts';
+import type { FailureDraft } from '../../core/timeline/failure-draft.ts';
 import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 import type { TraceIndex } from './trace-index.ts';
 

@@ -6,7 +6,7 @@ import { BUILT_IN_PLUGINS } from '../../core/plugin/loading/reserved.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
 import { pluginSpan } from '../../core/scenario/plugin-span.ts';
 import { sortByDependencies } from '../../core/scenario/validate/start-roles.ts';
-import type { FailureDraft } from '../../core/timeline/outcome.ts';
+import type { FailureDraft } from '../../core/timeline/failure-draft.ts';
 import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 import type { Usage } from './usage.ts';
 

@@ -2,7 +2,7 @@
 
 import { msg, type Text } from '../../core/base/errors/message.ts';
 import { pluginSpan } from '../../core/scenario/plugin-span.ts';
-import type { FailureDraft } from '../../core/timeline/outcome.ts';
+import type { FailureDraft } from '../../core/timeline/failure-draft.ts';
 import type { TimelineRun } from '../../core/timeline/timeline-run.ts';
 
 export function unformedServiceHint(

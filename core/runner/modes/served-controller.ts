@@ -22,12 +22,9 @@ import {
   findUndecidedCheck,
   unseenChecks,
 } from '../../timeline/assertions/undecided.ts';
-import {
-  isStepError,
-  StepFailure,
-  type StepOutcome,
-  type StepScope,
-} from '../../timeline/outcome.ts';
+import { isStepError, StepFailure } from '../../timeline/failure-draft.ts';
+import type { StepOutcome } from '../../timeline/outcome.ts';
+import type { StepScope } from '../../timeline/step-scope.ts';
 import type { StepContext } from '../../timeline/steps/step-context.ts';
 import type { TimelineInput } from '../../timeline/timeline.ts';
 import type { NeighbourPlan } from '../specification.ts';

@@ -2,7 +2,7 @@
 
 import type { Failure } from '../../result/failure.ts';
 import { GOALS_PATH } from '../../scenario/step-path.ts';
-import type { FailureDraft } from '../../timeline/outcome.ts';
+import type { FailureDraft } from '../../timeline/failure-draft.ts';
 import type { TraceReader } from '../../trace/trace-reader.ts';
 import type { Execution } from './execute.ts';
 import type { PreparedRun } from './prepare.ts';

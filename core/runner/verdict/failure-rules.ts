@@ -5,7 +5,7 @@ import type { Span } from '../../plugin/values/source.ts';
 import type { Sighting } from '../../result/result.ts';
 import { type LocatedFailure, NO_STEPS } from '../../timeline/assertions/expected-failure.ts';
 import { sometimesFailure } from '../../timeline/assertions/final-checks.ts';
-import type { FailureDraft } from '../../timeline/outcome.ts';
+import type { FailureDraft } from '../../timeline/failure-draft.ts';
 
 export interface ExecutionEvidence {
   readonly endUs: number;

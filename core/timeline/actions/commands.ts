@@ -22,7 +22,7 @@ import {
 } from '../../simulator/host/records/gaps.ts';
 import type { TypedLine } from '../../simulator/host/system.ts';
 import type { EventRef, RecordOf, TraceRecord } from '../../simulator/kernel/trace.ts';
-import type { StepScope } from '../outcome.ts';
+import type { StepScope } from '../step-scope.ts';
 import type { TimelineHost } from '../timeline.ts';
 import type { ObservedCluster } from '../view/observed-cluster.ts';
 import { CommandGaps } from './command-gaps.ts';

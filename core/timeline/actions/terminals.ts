@@ -1,7 +1,7 @@
 /** Named terminals. Each belongs to one host and is opened by the first step that uses it. */
 
 import { msg } from '../../base/errors/message.ts';
-import { StepFailure } from '../outcome.ts';
+import { StepFailure } from '../failure-draft.ts';
 import type { Commands, TypedCommand } from './commands.ts';
 
 export class NamedTerminal {

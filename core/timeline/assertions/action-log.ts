@@ -5,8 +5,8 @@ import type { Step } from '../../scenario/model.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { RunObserver } from '../observer.ts';
-import type { StepScope } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
+import type { StepScope } from '../step-scope.ts';
 import { isAction, StepOrder, stepsAfterSetup } from './step-order.ts';
 
 const PASSIVE: readonly Step['verb'][] = ['expect', 'wait', 'let'];

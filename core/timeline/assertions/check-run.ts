@@ -27,7 +27,7 @@ import type { Values } from '../../plugin/values/types.ts';
 import { observationOfDoubt } from '../../rules/released.ts';
 import { type Check, type Leaf, leaves } from '../../scenario/step-parts.ts';
 import type { EventRef } from '../../simulator/kernel/trace.ts';
-import type { CheckSubject } from '../outcome.ts';
+import type { CheckSubject } from '../failure-draft.ts';
 import type { RunContext } from '../run-context.ts';
 import { UnknownHolders } from '../view/holders.ts';
 import type { MonitoredProbe, ProbeMonitor } from '../view/probe-monitor.ts';

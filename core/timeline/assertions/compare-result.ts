@@ -13,7 +13,7 @@ import { NOT_MODELLED_FAILURE } from '../../scenario/fails.ts';
 import type { ExitMatcher, ExpectedResult } from '../../scenario/step-parts.ts';
 import { formatPlainSeconds } from '../../simulator/kernel/time.ts';
 import { type TypedCommand, visibleOutput } from '../actions/commands.ts';
-import { StepFailure } from '../outcome.ts';
+import { StepFailure } from '../failure-draft.ts';
 import type { Window } from '../temporal/within.ts';
 import { CommandResults, type HostResult, type OneHostListener } from '../view/command-results.ts';
 import type { BoundNames, StepHandle } from '../view/names.ts';

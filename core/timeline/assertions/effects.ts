@@ -3,7 +3,7 @@
 import { english, msg } from '../../base/errors/message.ts';
 import type { BoundValues, Options } from '../../plugin/declarations/define.ts';
 import type { Step } from '../../scenario/model.ts';
-import { StepFailure } from '../outcome.ts';
+import { StepFailure } from '../failure-draft.ts';
 import type { RunContext } from '../run-context.ts';
 
 interface Pending {

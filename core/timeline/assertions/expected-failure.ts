@@ -18,7 +18,7 @@ import {
   LOST_WRITES,
   NOT_MODELLED_FAILURE,
 } from '../../scenario/fails.ts';
-import type { FailureDraft } from '../outcome.ts';
+import type { FailureDraft } from '../failure-draft.ts';
 
 /** The `as` and `name` values of the steps in which a run failed. */
 export interface FailedSteps {

@@ -1,7 +1,7 @@
 /** Records checks before their step begins. Such a recording leaves the trace and the notes as they are. */
 
 import type { Check } from '../../scenario/step-parts.ts';
-import { isStepError } from '../outcome.ts';
+import { isStepError } from '../failure-draft.ts';
 import type { RunContext } from '../run-context.ts';
 import type { BoundNames } from '../view/names.ts';
 import { namesUsedBy } from './check-needs.ts';

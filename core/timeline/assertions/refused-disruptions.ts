@@ -12,7 +12,7 @@ import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { RecordOf } from '../../simulator/kernel/trace.ts';
 import { SUPERVISOR_TERMINAL } from '../actions/supervisor.ts';
 import type { Observe, RunObserver } from '../observer.ts';
-import type { StepScope } from '../outcome.ts';
+import type { StepScope } from '../step-scope.ts';
 import type { TimelineHost } from '../timeline.ts';
 import { TYPING_VERBS } from './step-order.ts';
 

@@ -8,8 +8,8 @@ import {
 } from '../../plugin/matchers/selector.ts';
 import type { Subject } from '../../rules/judge.ts';
 import type { Observe } from '../observer.ts';
-import type { StepScope } from '../outcome.ts';
 import type { RunContext } from '../run-context.ts';
+import type { StepScope } from '../step-scope.ts';
 import type { StepView } from '../view/step-view.ts';
 
 interface StepOnHosts {

@@ -1,7 +1,7 @@
 /** `accept-loss`: lets the invariants of a plugin begin again, while its daemons are down. */
 
 import { msg } from '../../base/errors/message.ts';
-import { StepFailure } from '../outcome.ts';
+import { StepFailure } from '../failure-draft.ts';
 import type { RunningStep } from './step-context.ts';
 
 /** A stop script returns when it has sent its signal, and the daemon may need a moment more. */

@@ -13,7 +13,8 @@ import {
 } from '../../stdlib/formats/edit-keys.ts';
 import { readHadoopXml } from '../../stdlib/formats/hadoop-xml.ts';
 import { selectHosts } from '../assertions/skipped-members.ts';
-import { StepFailure, type StepOutcome } from '../outcome.ts';
+import { StepFailure } from '../failure-draft.ts';
+import type { StepOutcome } from '../outcome.ts';
 import type { RunningStep, StepContext } from './step-context.ts';
 import { saveFile } from './write.ts';
 

@@ -11,7 +11,7 @@ import {
   visibleOutput,
 } from '../actions/commands.ts';
 import type { HungStart } from '../actions/supervisor.ts';
-import { StepFailure } from '../outcome.ts';
+import { StepFailure } from '../failure-draft.ts';
 import type { Window } from '../temporal/within.ts';
 import type { RunningStep, StepContext } from './step-context.ts';
 

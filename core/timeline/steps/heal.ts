@@ -2,7 +2,7 @@
 
 import { msg } from '../../base/errors/message.ts';
 import { failOnUntriggeredFault, observeTriggerEnd } from '../assertions/final-checks.ts';
-import { StepFailure } from '../outcome.ts';
+import { StepFailure } from '../failure-draft.ts';
 import type { BoundNames, StepHandle } from '../view/names.ts';
 import { untilEffectVisible } from './fault.ts';
 import { failOnHungStart } from './hanging.ts';

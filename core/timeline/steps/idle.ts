@@ -8,7 +8,7 @@ import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import { hostOfLane } from '../../simulator/kernel/host-lanes.ts';
 import type { RecordOf } from '../../simulator/kernel/trace.ts';
 import { restartPolicyOf } from '../actions/container-restarts.ts';
-import { StepFailure } from '../outcome.ts';
+import { StepFailure } from '../failure-draft.ts';
 import type { StepContext } from './step-context.ts';
 
 const EXITS: ReadonlySet<string> = new Set([EVENT_KIND.exited]);

@@ -8,7 +8,8 @@ import { commandResult, type TypedCommand, visibleOutput } from '../actions/comm
 import { compareResult } from '../assertions/compare-result.ts';
 import { observeGaps } from '../assertions/gaps.ts';
 import { selectHosts } from '../assertions/skipped-members.ts';
-import { StepFailure, type StepOutcome } from '../outcome.ts';
+import { StepFailure } from '../failure-draft.ts';
+import type { StepOutcome } from '../outcome.ts';
 import { untilSettled } from './hanging.ts';
 import { bindResults, type FinishedHost } from './host-results.ts';
 import { repeatableCommand } from './repeatable.ts';

@@ -13,7 +13,8 @@ import {
   type ResultMismatch,
 } from '../assertions/compare-result.ts';
 import { observeGaps } from '../assertions/gaps.ts';
-import { StepFailure, type StepOutcome } from '../outcome.ts';
+import { StepFailure } from '../failure-draft.ts';
+import type { StepOutcome } from '../outcome.ts';
 import { sourceOf } from '../random-labels.ts';
 import { samplesWhileRunning } from '../temporal/attempts.ts';
 import type { Sample } from '../temporal/signal.ts';

@@ -12,7 +12,8 @@ import type { PastedCommand, PastedLine } from '../../scenario/verbs/transcript.
 import { commandResult, type TypedCommand, visibleOutput } from '../actions/commands.ts';
 import { mismatchFailure, noPowerMismatch } from '../assertions/compare-result.ts';
 import { observeGaps } from '../assertions/gaps.ts';
-import { StepFailure, type StepOutcome } from '../outcome.ts';
+import { StepFailure } from '../failure-draft.ts';
+import type { StepOutcome } from '../outcome.ts';
 import { untilSettled } from './hanging.ts';
 import type { RunningStep } from './step-context.ts';
 

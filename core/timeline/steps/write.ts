@@ -3,7 +3,8 @@
 import { msg } from '../../base/errors/message.ts';
 import { expandPlaceholders } from '../../plugin/values/placeholders.ts';
 import { selectHosts } from '../assertions/skipped-members.ts';
-import { StepFailure, type StepOutcome } from '../outcome.ts';
+import { StepFailure } from '../failure-draft.ts';
+import type { StepOutcome } from '../outcome.ts';
 import type { RunningStep, StepContext } from './step-context.ts';
 
 export async function runWrite(running: RunningStep<'write'>): Promise<StepOutcome> {

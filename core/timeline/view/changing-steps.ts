@@ -7,7 +7,7 @@ import type { Step } from '../../scenario/model.ts';
 import { ENVIRONMENT_CHANGED, EVENT_KIND } from '../../simulator/host/kinds.ts';
 import { changesCluster } from '../assertions/step-order.ts';
 import type { RunObserver } from '../observer.ts';
-import type { StepScope } from '../outcome.ts';
+import type { StepScope } from '../step-scope.ts';
 import type { TimelineHost } from '../timeline.ts';
 import type { BackgroundJobs } from './background-jobs.ts';
 

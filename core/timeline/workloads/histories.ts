@@ -13,7 +13,7 @@ import { MODEL_OPERATIONS } from '../../plugin/workload/operations.ts';
 import type { HistoryResult, WorkloadResult } from '../../result/result.ts';
 import type { WorkloadModel } from '../../scenario/model.ts';
 import type { RecordOf } from '../../simulator/kernel/trace.ts';
-import type { FailureDraft } from '../outcome.ts';
+import type { FailureDraft } from '../failure-draft.ts';
 import type { RunContext } from '../run-context.ts';
 import type { FaultState } from '../view/fault-state.ts';
 import { HistoryAuditor } from './audit/auditor.ts';

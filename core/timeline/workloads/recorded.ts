@@ -6,7 +6,7 @@ import { valueKey } from '../../plugin/history/value-key.ts';
 import type { HistoryResult } from '../../result/result.ts';
 import { truncate } from '../../scenario/validate/shape.ts';
 import type { RecordOf } from '../../simulator/kernel/trace.ts';
-import type { FailureDraft } from '../outcome.ts';
+import type { FailureDraft } from '../failure-draft.ts';
 
 const MAX_VALUE_LENGTH = 60;
 

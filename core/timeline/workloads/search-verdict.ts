@@ -12,7 +12,7 @@ import {
 } from '../../plugin/history.ts';
 import type { ShownOperation } from '../../result/failure.ts';
 import type { ProgressListener } from '../../simulator/kernel/lane.ts';
-import type { FailureDraft } from '../outcome.ts';
+import type { FailureDraft } from '../failure-draft.ts';
 import { uncheckedHistory, vacuousHistory } from './no-verdict.ts';
 import {
   effectiveOperations,

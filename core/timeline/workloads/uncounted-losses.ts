@@ -1,4 +1,4 @@
-/** `lost` of a workload that never reads its results back. */
+/** The metric `lost` of a workload that never reads its writes back, and so cannot count its losses. */
 
 import { type Message, msg } from '../../base/errors/message.ts';
 import type { Measurement } from '../../plugin/matchers/measurement.ts';
@@ -11,22 +11,23 @@ export function uncountedLosses({ workload }: WorkloadModel): Message {
 }
 
 /**
- * Saved findings check `lost` of every workload, so such a check passes with a note. In other scenarios, the note only
- * informs while the invariants would fail a run that loses data: none is turned off, and no step has accepted a loss.
+ * Returns 0 in place of the metric, marked as assumed, so that a check of it passes with a note
+ * (core/rules/workloads/no-operations.ts).
+ * @param hasNoSuccess the workload had no acknowledged operation in the measured period
  */
 export function assumedLosses(
   model: WorkloadModel,
-  isIdle: boolean,
+  hasNoSuccess: boolean,
   { hasAcceptedLoss, scenario }: RunContext,
 ): Measurement {
-  const message = uncountedLosses(model);
-  const isGuarded = !hasAcceptedLoss && scenario.without.length === 0;
-  const isMinor = isGuarded || scenario.cluster.finding !== undefined;
+  const areInvariantsIntact = !hasAcceptedLoss && scenario.without.length === 0;
+  const isSavedFinding = scenario.cluster.finding !== undefined;
+  const isMinor = areInvariantsIntact || isSavedFinding;
 
   return {
     value: 0,
     unit: 'count',
-    isIdle: isIdle && !isMinor,
-    assumed: { message, hint: READ_WRITES_BACK, isMinor },
+    isIdle: hasNoSuccess && !isMinor,
+    assumed: { message: uncountedLosses(model), hint: READ_WRITES_BACK, isMinor },
   };
 }

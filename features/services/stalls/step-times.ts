@@ -11,7 +11,7 @@ import {
   type TimeLimit,
 } from '../../../core/scenario/step-parts.ts';
 import { changesCluster, isAction } from '../../../core/timeline/assertions/step-order.ts';
-import type { StepScope } from '../../../core/timeline/outcome.ts';
+import type { StepScope } from '../../../core/timeline/step-scope.ts';
 import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
 import type { Period } from './exposure.ts';
 

@@ -11,7 +11,7 @@ import type { CauseLink } from '../../../core/result/failure-facts.ts';
 import { EVENT_KIND } from '../../../core/simulator/host/kinds.ts';
 import { hostOfLane } from '../../../core/simulator/kernel/host-lanes.ts';
 import type { TraceRecord } from '../../../core/simulator/kernel/trace.ts';
-import type { FailureDraft } from '../../../core/timeline/outcome.ts';
+import type { FailureDraft } from '../../../core/timeline/failure-draft.ts';
 import type { TimelineRun } from '../../../core/timeline/timeline-run.ts';
 import { readCallLog } from '../../../core/trace/calls/read-log.ts';
 import { isDown } from '../broken-daemons.ts';

@@ -8,7 +8,8 @@
 import { getOrCreate } from '../../../base/util/maps.ts';
 import { allSteps, type Step } from '../../../scenario/model.ts';
 import { boundValuesKey } from '../../assertions/quiet-recording.ts';
-import { isStepError, type PassedChecks, type RepeatableCommand } from '../../outcome.ts';
+import { isStepError } from '../../failure-draft.ts';
+import type { PassedChecks, RepeatableCommand } from '../../outcome.ts';
 import type { Sample } from '../../temporal/signal.ts';
 import type { BoundNames } from '../../view/names.ts';
 import { NEVER, type RecordedCheck, type RecordedSubject, type WatchRecord } from '../record.ts';

@@ -11,14 +11,10 @@
 import { messageAt, type Text } from '../../../base/errors/message.ts';
 import type { Step } from '../../../scenario/model.ts';
 import { errorOfFailedEvent, FAILED_EVENT } from '../../../simulator/kernel/failure.ts';
+import { isStepError } from '../../failure-draft.ts';
 import type { Dispatch, RunObserver } from '../../observer.ts';
-import {
-  isStepError,
-  type PassedChecks,
-  type RepeatableCommand,
-  type StepOutcome,
-  type StepScope,
-} from '../../outcome.ts';
+import type { PassedChecks, RepeatableCommand, StepOutcome } from '../../outcome.ts';
+import type { StepScope } from '../../step-scope.ts';
 import type { BoundNames } from '../../view/names.ts';
 import type { StepView } from '../../view/step-view.ts';
 import type { Workloads } from '../../workloads/workloads.ts';

@@ -18,7 +18,7 @@ import {
 import { loadScenarios } from '../../../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../../../core/scenario/model.ts';
 import { NO_STEPS } from '../../../../core/timeline/assertions/expected-failure.ts';
-import type { FailureDraft } from '../../../../core/timeline/outcome.ts';
+import type { FailureDraft } from '../../../../core/timeline/failure-draft.ts';
 import type { ScenarioReport } from '../../../../report/reporter.ts';
 import { failure, scenario as report } from '../../../support/results.ts';
 
