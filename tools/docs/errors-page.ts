@@ -75,7 +75,7 @@ ${table(['Code', 'Message', 'What to do'], noteRows)}
 
 const HEAD = `# Errors
 
-<!-- Generated from core/base/errors/ by \`npm run generate\`; do not edit. -->
+<!-- Generated from core/base/errors/ and the strict rules by \`npm run generate\`; do not edit. -->
 
 Every error message has a code. Words in braces are replaced by names or values. The exit status is 2, for
 invalid input, unless the row says 3, for an internal error or a limit. A check or invariant that

@@ -1,6 +1,7 @@
 /** Fills the keyword lists of docs/reference/language.md from the grammar. */
 
 import type { Type } from '../../core/plugin/values/types.ts';
+import { STRICT_RULES } from '../../core/rules/levels.ts';
 import { CLUSTER_KEYWORDS, HOST_KEYWORDS } from '../../core/scenario/grammar/cluster-words.ts';
 import { CLUSTER_KEYS, HOST_KEYS, SCENARIO_KEYS } from '../../core/scenario/grammar/index.ts';
 import { SCENARIO_KEYWORDS } from '../../core/scenario/grammar/scenario-words.ts';
@@ -21,7 +22,7 @@ import {
 import { COMMON_STEP_KEYS } from '../../core/scenario/verbs/common.ts';
 import { VERB_NAMES, type Verb, verbDefinition } from '../../core/scenario/verbs/index.ts';
 import { builtInRegistry } from '../schemas/schema-pages.ts';
-import { code, entry, filledIn, optionList, typeWords, yaml } from './markdown.ts';
+import { code, codeList, entry, filledIn, optionList, typeWords, yaml } from './markdown.ts';
 import { pieceLink } from './plugins-page.ts';
 import { SharedEntries } from './shared-entries.ts';
 
@@ -88,6 +89,7 @@ export async function languagePage(): Promise<string> {
   );
   const modifiers = new SharedEntries();
   return filledIn('docs/reference/language.md', {
+    'informing notes': `These notes are always informational: ${codeList(informingCodes())}.`,
     scenario: words(SCENARIO_KEYWORDS, SCENARIO_KEYS),
     'steps file': words(STEPS_FILE_KEYWORDS),
     cluster: words(CLUSTER_KEYWORDS, CLUSTER_KEYS),
@@ -150,4 +152,8 @@ function sections(all: Readonly<Record<string, Readonly<Record<string, Type<unkn
   return Object.entries(all)
     .map(([name, options]) => `\`${name}\`:\n\n${optionList(options)}`)
     .join('\n\n');
+}
+
+function informingCodes(): string[] {
+  return Object.keys(STRICT_RULES).filter((code) => STRICT_RULES[code]!.level === 'informs');
 }

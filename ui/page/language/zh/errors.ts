@@ -24,7 +24,10 @@ type PageErrorCode =
   | Exclude<Extract<ErrorCode, `${Area}/${string}`>, CommandLineOnly>
   | Extract<WarningCode, `check/${string}` | 'cluster/no-daemon' | 'cluster/added-voter'>;
 
-export const ERRORS: Readonly<Record<PageErrorCode, readonly [message: string, hint: string]>> = {
+type Texts = readonly [message: string, hint: string];
+
+/** A note that is newer than `WarningCode` is shown in English until it is added here. */
+export const ERRORS: Readonly<Record<PageErrorCode, Texts> & Record<`check/${string}`, Texts>> = {
   'kernel/foreign-wake': [
     '{host} 上的 {%process} 等待的不是 `sys` 的调用（最后一次调用：{call}）',
     '只能等待 `sys` 返回的 promise，不能等待真实的定时器、文件、`import()` 或 `crypto`。',
