@@ -155,3 +155,18 @@ export function observationOfInvariantNote(
   const { code, why: message, hint } = note;
   return { kind: 'reported', code, rule: `${code}:invariant`, facts: {}, message, hint };
 }
+
+/** The other way round, for a reader's context that a user has written, which has only `note`. */
+export function reportOfValue(
+  observation: Observation<'unconditional-matcher' | 'braces-without-dollar'>,
+): Pick<Report, 'facts' | 'isMinor'> & { code: ReleasedNoteCode } {
+  if (observation.kind === 'unconditional-matcher')
+    return { code: 'check/matches-everything', facts: {} };
+
+  const { written, meant, isWordOfFailingCommand } = observation;
+  return {
+    code: 'check/missing-dollar',
+    facts: { written, meant },
+    isMinor: !isWordOfFailingCommand,
+  };
+}

@@ -3,6 +3,7 @@
 import type { Facts, Text } from '../../base/errors/message.ts';
 import type { WarningCode } from '../../base/errors/warnings.ts';
 import type { Observation } from '../../base/observation.ts';
+import { reportOfValue } from '../../rules/released.ts';
 import type { ClusterPlan, ClusterView } from '../cluster-plan.ts';
 import type { KeyFacts } from '../keys/key-facts.ts';
 import { toYamlScalar } from './json-schema.ts';
@@ -148,15 +149,18 @@ export function declares<T>(reading: Reading<T>) {
   return <const S extends TypeSpec = TypeSpec>(spec?: S): Declared<T, S> => declare(spec, reading);
 }
 
-/** A context that reads a scenario, and so has a place for notes. */
-export interface ObservingContext {
-  observe(observation: Observation, node: SourceNode): void;
+/** The context of a scenario's validation. */
+interface ObservingContext extends ReadContext {
+  observe?(observation: Observation, node: SourceNode): void;
 }
 
 export function observeValue(
-  context: ReadContext,
-  observation: Observation,
+  context: ObservingContext,
+  observation: Parameters<typeof reportOfValue>[0],
   node: SourceNode,
 ): void {
-  (context as Partial<ObservingContext>).observe?.(observation, node);
+  if (context.observe) return context.observe(observation, node);
+
+  const { code, facts, isMinor } = reportOfValue(observation);
+  context.note?.(code, facts, node, undefined, isMinor);
 }
