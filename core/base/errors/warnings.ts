@@ -101,5 +101,7 @@ export const WARNINGS = {
   },
 } as const satisfies Record<string, ErrorEntry>;
 
+export type InputWarningCode = keyof typeof WARNINGS;
+
 /** The codes that a plugin can report. Those of the notes belong to the strict rules (core/rules). */
-export type WarningCode = keyof typeof WARNINGS | ReleasedNoteCode;
+export type WarningCode = InputWarningCode | ReleasedNoteCode;

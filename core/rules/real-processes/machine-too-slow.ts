@@ -1,9 +1,10 @@
 /**
  * Real processes run on the wall clock. If the machine stalls, a service gets more time than its limit allows, a fault
- * lasts longer, or a deadline is missed. This is observed for each step that a stall could have decided
- * (features/services/stalls).
+ * lasts longer, or a deadline is missed. features/services/stalls observes each step whose margin was smaller than the
+ * stall, as for a `within: 1m` that was met after 59 s.
  *
- * The levels are frozen, and they fail no run whose timeline has little lag in all, so that note only informs.
+ * The note fails a run, unless the whole timeline had less than 200 ms of lag. That is the noise of any machine, and
+ * the note then only informs.
  */
 
 import { joinTexts, msg, type Text } from '../../base/errors/message.ts';

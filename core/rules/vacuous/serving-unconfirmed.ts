@@ -1,6 +1,7 @@
 /**
- * The servers' states can rule out a write, but only a client can show that one succeeds. So `cluster: serving` is
- * confirmed by clients in replays, and this note says that some moment has remained untested.
+ * The servers' states can rule out a write, but only a client can show that one succeeds. So clients confirm `cluster:
+ * serving` in replays (core/runner/clients/confirmed-run.ts). That code observes a moment that remains untested,
+ * because the budget of replays is spent or a replay gave no answer.
  *
  * A run that cannot be replayed, as with real processes, has no such clients at all. Its note only informs.
  */

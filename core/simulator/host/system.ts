@@ -15,7 +15,7 @@ import type { Published, SessionChange } from './published.ts';
 import type { CappedTime } from './records/capped.ts';
 import type { Caveat } from './records/caveat.ts';
 import type { Shown } from './records/diagram.ts';
-import type { EventDeviation, Mistake } from './records/observations.ts';
+import type { Mistake } from './records/observations.ts';
 import type { OptionalSync } from './records/optional-syncs.ts';
 import type { Release } from './release.ts';
 
@@ -803,7 +803,7 @@ export interface Program {
   readonly isUserCode?: boolean;
   /** Returns how an event deviates from its declaration. `name` is the name as written. Not set for built-in programs. */
   readonly checkEvent?:
-    | ((name: string, kind: string, data: TraceData) => readonly EventDeviation[])
+    | ((name: string, kind: string, data: TraceData) => readonly Mistake[])
     | undefined;
   /** True if failure reports show the source line of an uncaught error. */
   readonly keepsCallSites?: boolean;

@@ -1,5 +1,7 @@
 /** The codes by which reports and users' files name errors, warnings, notes, assumptions, messages and events. */
 
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { globSync } from 'tinyglobby';
 import ts from 'typescript';
@@ -21,7 +23,7 @@ export async function readCodes(sources: Sources): Promise<Part> {
       Object.keys(plugin[table] ?? {}).map((key) => eventKind(rootPluginOf(plugin.name), key)),
     );
   const codes: Record<string, Member[]> = {
-    code: leaves([...codesOfTables(sources), ...declared('advice')]),
+    code: leaves([...codesOfTables(sources), ...codesOfRules(sources), ...declared('advice')]),
     assumption: assumptionCodes(sources),
     'message code': leaves(sources.collect(messageCode)),
     event: leaves(declared('events')),
@@ -48,6 +50,12 @@ function codesOfTables(sources: Sources): string[] {
     .map((alias) => sources.checker.getTypeAtLocation(alias))
     .flatMap((type) => (type.isUnion() ? type.types : [type]))
     .flatMap((type) => (type.isStringLiteral() ? type.value : []));
+}
+
+/** Up to 0.1.9, these were in the table of warnings. */
+function codesOfRules({ checkout }: Sources): string[] {
+  const file = join(checkout, 'core/rules/catalogue.json');
+  return existsSync(file) ? Object.keys(JSON.parse(readFileSync(file, 'utf8'))) : [];
 }
 
 /** Each code comes with the names of its facts, because the identifiers under `settled` depend on both. */

@@ -18,7 +18,7 @@ import {
 import { type CappedTime, toCappedAnnotation } from '../records/capped.ts';
 import type { Caveat } from '../records/caveat.ts';
 import { MAX_DIAGRAM_ANNOTATIONS, type Shown, toDiagramAnnotation } from '../records/diagram.ts';
-import type { EventDeviation, Mistake } from '../records/observations.ts';
+import type { Mistake } from '../records/observations.ts';
 import type { OptionalSync } from '../records/optional-syncs.ts';
 import { RAN_OUT_TAG } from '../records/timeout.ts';
 import { MODELLED_RELEASE, type Release } from '../release.ts';
@@ -88,7 +88,7 @@ export class ProcessSystem implements System {
   private readonly sleepers = new PromiseWaiters();
   /** Event name -> kind. Kept, since the trace would have to hash each newly joined string. */
   private readonly kinds = new Map<string, string>();
-  private observedDeviations: Set<string> | undefined;
+  private reportedMistakes: Set<string> | undefined;
   private lastPublish: { readonly values: Published; readonly names: number } | undefined;
 
   constructor(
@@ -223,8 +223,8 @@ export class ProcessSystem implements System {
     this.guard('observe');
     const { process } = this;
     const kind = this.kinds.get(name) ?? this.addKind(name);
-    const deviations = process.program.checkEvent?.(name, kind, data);
-    if (deviations) for (const deviation of deviations) this.observeWithPlace(deviation);
+    const mistakes = process.program.checkEvent?.(name, kind, data);
+    if (mistakes) for (const mistake of mistakes) this.observeWithPlace(mistake);
     const line = process.program.markLine?.();
     this.checkTraps('before', kind, data);
     if (process.stopped) process.held.add(this.emit.bind(this, kind, data, awaits, line));
@@ -475,14 +475,15 @@ export class ProcessSystem implements System {
     this.exit(SIGPIPE_EXIT_CODE);
   }
 
-  /** Observes each deviation once, since finding its line takes a stack trace. */
-  private observeWithPlace(deviation: EventDeviation): void {
-    const key = JSON.stringify(deviation);
-    this.observedDeviations ??= new Set();
-    if (this.observedDeviations.has(key)) return;
+  /** Observes each mistake once, since finding its line takes a stack trace. */
+  private observeWithPlace(mistake: Mistake): void {
+    const key = JSON.stringify(mistake);
+    this.reportedMistakes ??= new Set();
+    if (this.reportedMistakes.has(key)) return;
 
-    this.observedDeviations.add(key);
-    this.machine.control.observe(this.process, { ...deviation, place: this.callOrigin()?.place });
+    this.reportedMistakes.add(key);
+    const located = { ...observationOfMistake(mistake), place: this.callOrigin()?.place };
+    this.machine.control.observe(this.process, located);
   }
 
   private passCall(stage: 'request' | 'answer', call: RemoteCall, connection: Connection): boolean {

@@ -31,9 +31,6 @@ export interface HostObservation {
   readonly step?: string | undefined;
 }
 
-/** How an event differs from its declaration. */
-export type EventDeviation = Observation<'undeclared-event' | 'undeclared-field'>;
-
 export const OBSERVATION_TAG = 'observation';
 
 /** Records an observation of the calling program. */
