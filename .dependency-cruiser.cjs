@@ -27,7 +27,7 @@ const inAnyOf = (directories) => `^(${directories.join('|')})/`;
 const SOURCE = inAnyOf(['core', 'report', 'features', 'cli', 'plugins', 'ui']);
 
 /** The released interfaces of several layers name the codes of notes. */
-const RELEASED_REPORTS = '^core/rules/released\\.ts$';
+const RELEASED_REPORTS = '^core/rules/released/';
 
 const downwards = LAYERS.slice(0, -1).map((layer, number) => ({
   name: `layer-${number}-imports-only-lower-layers`,

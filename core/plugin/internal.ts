@@ -16,7 +16,7 @@ export { lazy } from '../base/util/lazy.ts';
 export { groupBy, removeItem } from '../base/util/lists.ts';
 export { getOrCreate, memoize, setOf } from '../base/util/maps.ts';
 export { every, some } from '../base/util/truth.ts';
-export { carrying } from '../rules/released.ts';
+export { carrying } from '../rules/released/reports.ts';
 export { EXAMINER_TERMINAL, MAIN_TERMINAL } from '../simulator/host/control/control.ts';
 export { immutable } from '../simulator/host/control/view-answers.ts';
 export { OPTIONAL_FILE_MARK, parseProgramHeader } from '../simulator/host/disk/image.ts';

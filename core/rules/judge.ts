@@ -2,12 +2,11 @@
 
 import { renderErrorEntry } from '../base/errors/quorate-error.ts';
 import type { Observation } from '../base/observation.ts';
-import { formatSuggestion } from '../plugin/values/names.ts';
 import type { Span } from '../plugin/values/source.ts';
 import type { LocatedNote, Note } from '../result/note.ts';
 import { CORE_RULES } from './index.ts';
 import { failingLevel, nameOfRule, WARNINGS_AND_NOTES } from './levels.ts';
-import { meantName } from './plugin-code/spelling.ts';
+import { applySuggestion } from './plugin-code/spelling.ts';
 import type { Finding, JudgeContext, Judgement, Rule } from './rule.ts';
 
 /** The step, check or program that an observation is about. Its note is shown at that place. */
@@ -30,7 +29,8 @@ interface Ruling {
 
 /**
  * Judges a stream of observations. It keeps one note for each code and place, so that a loop gives its note once, and
- * nothing else, so that a run can go on for days. The notes are in the order of their first observations.
+ * nothing else, so that a run can go on for days. The notes are in the order of their first observations, but one
+ * that is updated moves to the end.
  */
 export class Judge {
   private readonly rules: Rule[];
@@ -138,27 +138,22 @@ export function moreSevere<N extends Note>(first: N, second: N): N {
 function createNote(rule: Ruling['rule'], finding: Finding, { title, at }: Subject): LocatedNote {
   const { code } = rule;
   const texts =
-    finding.message && finding.hint ? undefined : renderErrorEntry(code, rule, finding.facts ?? {});
+    finding.message === undefined ? renderErrorEntry(code, rule, finding.facts ?? {}) : undefined;
   return {
     subject: title,
     code,
     rule: nameOfRule(rule, finding.case),
     message: finding.message ?? texts!.message,
-    hint: finding.hint ?? texts!.hint,
+    hint: finding.hint ?? texts?.hint,
     at,
     isMinor: finding.isMinor,
   };
 }
 
 function rulingOfPlugin(report: Observation<'reported'>): Ruling {
-  const { code, facts, message, spelling } = report;
-  const meant = report.meant ?? (spelling && meantName(spelling));
-  const finding = {
-    case: report.rule?.split(':')[1],
-    facts,
-    message,
-    hint: report.hint ?? formatSuggestion(meant),
-    isMinor: report.isMinor && meant === undefined,
-  };
-  return { rule: { ...WARNINGS_AND_NOTES[code]!, code }, finding };
+  const { facts, message } = report;
+  const [code = '', ruleCase] = (report.rule ?? report.code).split(':');
+  const { hint, isMinor } = applySuggestion(report);
+  const finding = { case: ruleCase, facts, message, hint: report.hint ?? hint, isMinor };
+  return { rule: { ...WARNINGS_AND_NOTES[code]!, code, ignoresWithout: false }, finding };
 }

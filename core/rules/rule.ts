@@ -42,7 +42,7 @@ export type Judgement = Finding | readonly Finding[] | 'refuted' | false | undef
 export interface Finding {
   readonly case?: string | undefined;
   readonly facts?: Facts;
-  /** These replace the rule's texts, where those do not fit. */
+  /** These replace the rule's texts, where those do not fit. A message needs its own hint. */
   readonly message?: Text | undefined;
   readonly hint?: Text | undefined;
   /** The note only informs, at every level. */

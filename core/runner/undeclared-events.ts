@@ -5,7 +5,7 @@ import type { EventDefinition } from '../plugin/declarations/define.ts';
 import { eventKindsOfPlugin, type Registry, unqualifiedName } from '../plugin/loading/registry.ts';
 import { areBuiltIn } from '../plugin/loading/reserved.ts';
 import { nearest, nearestStrictly } from '../plugin/values/names.ts';
-import { carrying } from '../rules/released.ts';
+import { carrying } from '../rules/released/reports.ts';
 import type { Mistake } from '../simulator/host/records/observations.ts';
 import type { Program, TraceData } from '../simulator/host/system.ts';
 import { WORKLOAD_KIND } from '../timeline/workloads/operations.ts';

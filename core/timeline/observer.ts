@@ -18,7 +18,10 @@ export type Observe = (
 
 export type Dispatch = (step: Step) => Promise<StepOutcome | void>;
 
-/** The runner calls these in the order in which they are listed, and calls each on all observers in turn. */
+/**
+ * The runner calls each of these on all observers in turn, and in the order of this list. Only for a step that fails does
+ * `onStepResult` come before `onStepEnd`.
+ */
 export interface RunObserver {
   onStepBegin?(step: Step, scope: StepScope): void;
   /** Runs the step in the observer's own way. At most one observer has this. */

@@ -127,7 +127,7 @@ export class TimelineRun implements RunnerContext {
     this.uptimeUs = pickUptimeUs(scenario.uptime, options.seed);
     this.faultState = new FaultState(view.tracker.part('faults'));
     this.clientEvidence = new ClientEvidence(timeline, view.tracker.part('clients'));
-    const rules = registry.plugins.flatMap((plugin) => (plugin.rules ?? []) as Rule[]);
+    const rules = registry.plugins.flatMap((plugin) => (plugin.strictRules ?? []) as Rule[]);
     this.judge = new Judge({ silencedNotes: scenario.silencedNotes, rules }, scenario.notes);
     const refusedDisruptions = new RefusedDisruptions(timeline, this.observe);
 

@@ -128,7 +128,7 @@ export default definePlugin({
   // Order matters: a failed storm is attributed to the first failure mode that matches.
   failureModes: { ...observerModes, ...failoverModes, ...dataModes, ...journalModes },
   workloads: { append, names, reads },
-  rules: HDFS_HA_RULES,
+  strictRules: HDFS_HA_RULES,
   expectations: { hdfs: hdfsPath, datanode },
   measures: { 'without-active': withoutActive, 'stale-reads': staleReads },
   archives: hadoopArchive(FILES),

@@ -33,7 +33,7 @@ export default definePlugin({
   advice,
   faults,
   expectations,
-  rules: [...BASICS_RULES, ...LINUX_RULES],
+  strictRules: [...BASICS_RULES, ...LINUX_RULES],
   image: {
     bare(host, { hosts }) {
       const installed = COMMANDS.filter(({ name }) => !host.absentPrograms?.includes(name));

@@ -81,7 +81,7 @@ export default definePlugin({
   archives: hadoopArchive(FILES),
   image: { bare: () => underHadoopHome(FILES), configured },
   running,
-  rules: YARN_HA_RULES,
+  strictRules: YARN_HA_RULES,
   expectations: { application },
   faults: { 'yarn-ha/behaviour': behaviour },
   invariants,

@@ -3,7 +3,7 @@
  * disables a warning with its `without` key, and a plugin adds warnings with its `advice` field.
  */
 
-import type { ReleasedNoteCode } from '../../rules/released.ts';
+import type { ReleasedNoteCode } from '../../rules/released/codes.ts';
 import type { ErrorEntry } from './entry.ts';
 
 export const WARNINGS = {

@@ -6,7 +6,7 @@
 
 import type { Text } from '../../base/errors/message.ts';
 import type { Truth } from '../../base/util/truth.ts';
-import type { ReleasedInvariantCode } from '../../rules/released.ts';
+import type { ReleasedInvariantCode } from '../../rules/released/codes.ts';
 import type { FileTree } from '../../simulator/host/disk/image.ts';
 import type { NotModelled } from '../../simulator/host/records/caveat.ts';
 import type { TraceValue } from '../../simulator/host/system.ts';
@@ -111,7 +111,7 @@ export interface PluginDefinition {
     report: (caveat: NotModelled, event: TraceEvent) => void,
   ): void;
   /** The strict rules for what this plugin observes. Built-in plugins only. */
-  readonly rules?: readonly object[];
+  readonly strictRules?: readonly object[];
   /** Clients that run during the timeline and are measured. */
   readonly workloads?: Readonly<Record<string, WorkloadDefinition>>;
   /** Numbers computed from the trace, for `measure: plugin.name`. */

@@ -235,7 +235,7 @@ const PLUGIN: Shape = {
   roleOf: 'function',
   serviceOf: 'function',
   watchCaveats: 'function',
-  rules: 'list',
+  strictRules: 'list',
   service: 'map',
   writes: 'map',
   redundancy: 'map',

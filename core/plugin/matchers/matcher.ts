@@ -2,6 +2,7 @@
 
 import { msg, type Text } from '../../base/errors/message.ts';
 import { didYouMean } from '../values/names.ts';
+import { observeValue } from '../values/observe.ts';
 import { checkPlaceholders } from '../values/placeholders.ts';
 import {
   createScalarNode,
@@ -13,7 +14,7 @@ import {
 } from '../values/problem.ts';
 import { comparisonBounds, type QuantityComparison, splitComparison } from '../values/quantity.ts';
 import type { MapEntry, ScalarNode, SourceNode, Span } from '../values/source.ts';
-import { observeValue, type ReadContext, type Type } from '../values/type.ts';
+import type { ReadContext, Type } from '../values/type.ts';
 import { findWildcards, unknownWildcards, WILDCARDS } from './pattern.ts';
 
 export type Matcher =

@@ -3,7 +3,7 @@
 import type { Facts, Text, Translatable } from '../../base/errors/message.ts';
 import type { WarningCode } from '../../base/errors/warnings.ts';
 import type { Truth } from '../../base/util/truth.ts';
-import type { ReleasedDoubtRule } from '../../rules/released.ts';
+import type { ReleasedDoubtRule } from '../../rules/released/codes.ts';
 import type { CallFault } from '../../simulator/host/control/call-faults.ts';
 import type { DiskFault } from '../../simulator/host/disk/faults.ts';
 import type { LinkRule } from '../../simulator/host/network/links.ts';

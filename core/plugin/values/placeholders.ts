@@ -2,9 +2,10 @@
 
 import { msg, type Text } from '../../base/errors/message.ts';
 import { didYouMean, findHostByName, unknownNameHint } from './names.ts';
+import { observeValue } from './observe.ts';
 import { formatList, report, substringSpan } from './problem.ts';
 import type { ScalarNode, Span } from './source.ts';
-import { type BoundKind, observeValue, type ReadContext } from './type.ts';
+import type { BoundKind, ReadContext } from './type.ts';
 
 export interface Placeholder {
   readonly start: number;

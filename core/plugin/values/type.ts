@@ -2,8 +2,6 @@
 
 import type { Facts, Text } from '../../base/errors/message.ts';
 import type { WarningCode } from '../../base/errors/warnings.ts';
-import type { Observation } from '../../base/observation.ts';
-import { reportOfValue } from '../../rules/released.ts';
 import type { ClusterPlan, ClusterView } from '../cluster-plan.ts';
 import type { KeyFacts } from '../keys/key-facts.ts';
 import { toYamlScalar } from './json-schema.ts';
@@ -147,20 +145,4 @@ export function declare<T, const S extends TypeSpec>(
 /** Returns a `t.*` function for a type that has no parameters other than its settings. */
 export function declares<T>(reading: Reading<T>) {
   return <const S extends TypeSpec = TypeSpec>(spec?: S): Declared<T, S> => declare(spec, reading);
-}
-
-/** The context of a scenario's validation. */
-interface ObservingContext extends ReadContext {
-  observe?(observation: Observation, node: SourceNode): void;
-}
-
-export function observeValue(
-  context: ObservingContext,
-  observation: Parameters<typeof reportOfValue>[0],
-  node: SourceNode,
-): void {
-  if (context.observe) return context.observe(observation, node);
-
-  const { code, facts, isMinor } = reportOfValue(observation);
-  context.note?.(code, facts, node, undefined, isMinor);
 }

@@ -1,6 +1,6 @@
 /**
  * A background job outlives the run, so no check sees what it does later. Most such jobs are harmless, so the note only
- * informs. A strict run waits for the job in a replay, and then drops this note, or replaces it (harm-pending.ts).
+ * informs. From level 2 on, a replay waits for the job, and then drops this note, or replaces it (harm-pending.ts).
  */
 
 import type { Example, Rule } from '../rule.ts';

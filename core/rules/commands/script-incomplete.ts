@@ -11,12 +11,14 @@ import { msg, type Text } from '../../base/errors/message.ts';
 import type { Observation } from '../../base/observation.ts';
 import type { Gap } from '../../simulator/host/records/gaps.ts';
 import { nameOfRule } from '../levels.ts';
+import { applySuggestion } from '../plugin-code/spelling.ts';
+import type { Suggestion } from '../released/reports.ts';
 import type { Example, Rule } from '../rule.ts';
 
 declare module '../../base/observation.ts' {
   interface Observations {
     /** A script of a daemon or workload needed a program or feature. `notFound` is set for a program. */
-    'program-unavailable': { name: string; notFound?: string | undefined };
+    'program-unavailable': Suggestion & { name: string; notFound?: string | undefined };
     /** A gap that belongs to no step in the user's files. */
     'gap-outside-step': { name: string; notFound: string; isInStartStage: boolean };
     /** A gap of a step that has passed. `roles` are those of all hosts, and `realPrograms` run as real processes. */
@@ -54,8 +56,9 @@ export const scriptIncomplete: Rule = {
     'its script needs `{name}`, which the simulated host lacks, so the real script may behave differently',
   hint: "Provide it as a shell script on the host, or as a plugin command. If the result does not matter, turn this note off in the cluster's `without`.",
   judge: {
-    'program-unavailable': ({ name, notFound }) => ({
+    'program-unavailable': ({ name, notFound, ...suggestion }) => ({
       facts: { name, ...(notFound !== undefined && { notFound }) },
+      ...applySuggestion(suggestion),
     }),
 
     'gap-outside-step'({ name, notFound, isInStartStage }) {
@@ -175,7 +178,22 @@ export function examples(): Example[] {
       gives: { says: 'its script needs `smartctl`' },
     },
     {
-      shows: 'so does an operation of a workload',
+      shows: "a user's plugin says that its result does not matter",
+      observation: { kind: 'program-unavailable', name: 'smartctl', isMinor: true },
+      gives: { says: 'its script needs `smartctl`', isMinor: true },
+    },
+    {
+      shows: 'it also names the program that was meant',
+      observation: {
+        kind: 'program-unavailable',
+        name: 'smartcl',
+        isMinor: true,
+        meant: 'smartctl',
+      },
+      gives: { says: '`smartctl`?' },
+    },
+    {
+      shows: 'an operation of a workload needs a missing program',
       observation: { ...outside, isInStartStage: false },
       gives: { case: 'in-workload', says: 'needs `nproc`' },
     },

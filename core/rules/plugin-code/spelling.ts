@@ -1,7 +1,8 @@
 /** Finds the option or field that a plugin's code probably meant. */
 
-import { nearestStrictly } from '../../plugin/values/names.ts';
-import type { Spelling } from '../released.ts';
+import { formatSuggestion, nearestStrictly } from '../../plugin/values/names.ts';
+import type { Spelling, Suggestion } from '../released/reports.ts';
+import type { Finding } from '../rule.ts';
 
 const WORD_BOUNDARY = /(?=[A-Z][a-z])|[^A-Za-z]+/;
 
@@ -14,4 +15,10 @@ export function meantName({ given, known }: Spelling): string | undefined {
     nearestStrictly(given, known) ??
     known.find((name) => isPart(name, given) || isPart(given, name))
   );
+}
+
+/** A mistake that has an intended name is a misspelling, and so is never minor. */
+export function applySuggestion(suggestion: Suggestion): Pick<Finding, 'hint' | 'isMinor'> {
+  const meant = suggestion.meant ?? (suggestion.spelling && meantName(suggestion.spelling));
+  return { hint: formatSuggestion(meant), isMinor: suggestion.isMinor && meant === undefined };
 }

@@ -1,6 +1,7 @@
 /**
- * An event has a field that its declaration lacks. If a declared field is missing, that is probably a misspelling, and
- * an invariant reads `undefined`. Otherwise it is a spare field, and the note only informs.
+ * An event has a field that its declaration lacks. If it also lacks a declared field that is required or has a similar
+ * name, that is probably a misspelling, and an invariant reads `undefined`. Otherwise it is a spare field, and the note
+ * only informs.
  */
 
 import { formatSuggestion } from '../../plugin/values/names.ts';

@@ -11,7 +11,7 @@ import type { Example, Finding, Rule } from '../rule.ts';
 
 declare module '../../base/observation.ts' {
   interface Observations {
-    /** `isBrief`: the gaps were shorter than half the time, or each has ended within 30 s. */
+    /** `isBrief`: the gaps were shorter than half the time, or have ended and add up to at most 30 s. */
     'monitor-gaps': { unknownUs: number; isBrief: boolean; readsOnlyDisks: boolean };
     /** The time before an `expect` held, in which it had to be false for at least `minUs`. */
     'window-gaps': { unknownUs: number; minUs: number };

@@ -1,6 +1,6 @@
 /**
- * What the rules of the watch share. A strict run keeps watching each check after it has passed, and
- * core/timeline/watch/judge decides whether it has lasted. Levels 3, 4 and 5 each watch more checks or accept fewer
+ * What the rules of the watch share. A strict run keeps watching checks after they have passed, and
+ * core/timeline/watch/judge decides whether they have lasted. Levels 3, 4 and 5 each watch more checks or accept fewer
  * excuses, so a note names the case of the lowest level that rejects its check.
  */
 

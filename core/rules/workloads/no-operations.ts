@@ -2,33 +2,29 @@
  * A metric such as `errors` is 0 only because the workload did nothing that could count. The check observes this as a
  * doubt, unless its limit would accept a 1 too.
  *
- * `lost` is 0 for a workload that never reads its writes back. That note only informs while the invariants would fail a
- * run that loses data, and in a saved finding, which checks `lost` of every workload.
+ * In the case `not-counted`, 0 stands in for a value that nobody measured, and the metric says whether that matters:
+ * - `lost` of a workload that never reads its writes back. The note only informs while the invariants would fail a run
+ *   that loses data, and in a saved finding, which checks `lost` of every workload.
+ * - A plugin's metric that never had a value. The note only informs, since some get one only if things go wrong.
  */
 
-import { type Facts, msg, type Text } from '../../base/errors/message.ts';
+import type { Facts, Text } from '../../base/errors/message.ts';
 import type { Example, Rule } from '../rule.ts';
 
 declare module '../../base/observation.ts' {
   interface Observations {
     'measured-idle-workload': { measure: string };
-    /** `lost` was checked for a workload that does not count it. `explanation` says so. */
-    'losses-uncounted': {
-      explanation: Text;
-      /** No invariant is turned off and no step has accepted a loss, or the scenario is a saved finding. */
-      isLossCaughtAnyway: boolean;
-    };
+    /** A check has passed on the `assumed` value of a measurement. */
+    'metric-assumed': { message: Text; hint: Text; isMinor: boolean };
   }
 }
-
-export const READ_WRITES_BACK = msg`[use-counting-workload] Remove the check, or use a workload that reads its writes back.`;
 
 export const noOperations: Rule = {
   code: 'check/no-operations',
   level: 1,
   since: '0.1.0',
   cases: {
-    /** The workload cannot count `lost` at all. */
+    /** The metric was not measured at all. */
     'not-counted': { level: 5, since: '0.1.9' },
   },
   message: '`{measure}` is 0 only because `{workload}` performed no relevant operations',
@@ -36,11 +32,11 @@ export const noOperations: Rule = {
   judge: {
     'measured-idle-workload': ({ measure }) => ({ facts: factsOfMeasure(measure) }),
 
-    'losses-uncounted': ({ explanation, isLossCaughtAnyway }) => ({
+    'metric-assumed': ({ message, hint, isMinor }) => ({
       case: 'not-counted',
-      message: explanation,
-      hint: READ_WRITES_BACK,
-      isMinor: isLossCaughtAnyway,
+      message,
+      hint,
+      isMinor,
     }),
   },
 };
@@ -51,8 +47,9 @@ export function factsOfMeasure(measure: string): Facts {
 
 export function examples(): Example[] {
   const lost = {
-    kind: 'losses-uncounted',
-    explanation: '`puts` does not count lost writes',
+    kind: 'metric-assumed',
+    message: '`puts` does not count lost writes',
+    hint: 'Use a workload that reads its writes back.',
   } as const;
   return [
     {
@@ -62,12 +59,12 @@ export function examples(): Example[] {
     },
     {
       shows: 'nothing else would notice a loss',
-      observation: { ...lost, isLossCaughtAnyway: false },
+      observation: { ...lost, isMinor: false },
       gives: { case: 'not-counted', says: 'does not count lost writes' },
     },
     {
       shows: 'the invariants would',
-      observation: { ...lost, isLossCaughtAnyway: true },
+      observation: { ...lost, isMinor: true },
       gives: { case: 'not-counted', says: 'reads its writes back', isMinor: true },
     },
   ];

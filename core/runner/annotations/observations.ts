@@ -56,8 +56,10 @@ function toNotes(
   scenario: ScenarioModel,
   stepAt?: StepLookup,
 ): Note[] {
-  const isAbsent = ({ observation }: HostObservation) =>
-    'notFound' in observation && isDeclaredAbsent(scenario.cluster, observation.notFound ?? '');
+  const isAbsent = ({ observation }: HostObservation) => {
+    const facts = observation.kind === 'reported' ? observation.facts : observation;
+    return 'notFound' in facts && isDeclaredAbsent(scenario.cluster, String(facts.notFound ?? ''));
+  };
 
   const notes = observations
     .filter((observed) => !isAbsent(observed))

@@ -108,6 +108,9 @@ export class Scope implements ReadContext {
     this.problems.push(problem(...args));
   }
 
+  /** Tells this object from a wrapper that a user's type has made of it. */
+  readonly unwrapped: ReadContext = this;
+
   observe(observation: Observation, node: SourceNode): void {
     this.context.notes.push(...notesOn(observation, { title: formatOneLine(node), at: node.at }));
   }

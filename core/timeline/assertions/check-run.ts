@@ -24,7 +24,7 @@ import { BUILT_IN_PLUGINS } from '../../plugin/loading/reserved.ts';
 import { bindMatchers, combineVerdicts, describedBy } from '../../plugin/matchers/verdict.ts';
 import { expandOptionPlaceholders } from '../../plugin/values/bound-options.ts';
 import type { Values } from '../../plugin/values/types.ts';
-import { observationOfDoubt } from '../../rules/released.ts';
+import { observationOfDoubt } from '../../rules/released/reports.ts';
 import { type Check, type Leaf, leaves } from '../../scenario/step-parts.ts';
 import type { EventRef } from '../../simulator/kernel/trace.ts';
 import type { CheckSubject } from '../failure-draft.ts';

@@ -5,7 +5,7 @@ import type { Observation } from '../../base/observation.ts';
 import type { InvariantDefinition } from '../../plugin/declarations/define.ts';
 import { eventKind } from '../../plugin/loading/reserved.ts';
 import { idleNote, type Note } from '../../result/note.ts';
-import { observationOfInvariantNote } from '../../rules/released.ts';
+import { observationOfInvariantNote } from '../../rules/released/reports.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
 import type { TraceRecord } from '../../simulator/kernel/trace.ts';
 import type { RunContext } from '../run-context.ts';

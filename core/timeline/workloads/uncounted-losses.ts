@@ -2,9 +2,10 @@
 
 import { type Message, msg } from '../../base/errors/message.ts';
 import type { Measurement } from '../../plugin/matchers/measurement.ts';
-import { READ_WRITES_BACK } from '../../rules/workloads/no-operations.ts';
 import type { WorkloadModel } from '../../scenario/model.ts';
 import type { RunContext } from '../run-context.ts';
+
+const READ_WRITES_BACK = msg`[use-counting-workload] Remove the check, or use a workload that reads its writes back.`;
 
 export function uncountedLosses({ workload }: WorkloadModel): Message {
   return msg`[losses-not-counted] \`${workload}\` does not count lost writes`;

@@ -115,10 +115,7 @@ function doubtAbout(
   const holdsBecauseIdle = holds === true && measured.isIdle && !world.test(is, 1);
   if (holdsBecauseIdle) return doubtOf('unknown', { kind: 'measured-idle-workload', measure });
 
-  if (measured.assumed) {
-    const { message: explanation, isMinor: isLossCaughtAnyway } = measured.assumed;
-    return doubtOf('unknown', { kind: 'losses-uncounted', explanation, isLossCaughtAnyway });
-  }
+  if (measured.assumed) return doubtOf('unknown', { kind: 'metric-assumed', ...measured.assumed });
 
   // A client that had lived on could have measured any larger value.
   if (measured.hadNoClient && testLowerBound(is, measured.value, world) === 'unknown')

@@ -2,7 +2,7 @@
 
 import { getOrCreate } from '../../../base/util/maps.ts';
 import { isSameJson } from '../../../base/util/records.ts';
-import { observationOfMistake } from '../../../rules/released.ts';
+import { observationOfMistake } from '../../../rules/released/reports.ts';
 import { isImmutable } from '../control/view-answers.ts';
 import { parseProgramHeader } from '../disk/image.ts';
 import type { Host, ProcessStreams, StartOptions } from '../host.ts';

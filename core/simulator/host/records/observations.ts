@@ -2,7 +2,7 @@
 
 import type { WarningCode } from '../../../base/errors/warnings.ts';
 import type { Observation } from '../../../base/observation.ts';
-import { carrying } from '../../../rules/released.ts';
+import { carrying } from '../../../rules/released/reports.ts';
 import type { Lane } from '../../kernel/lane.ts';
 import type { Annotation } from '../../kernel/trace.ts';
 
