@@ -60,8 +60,8 @@ export const MUTATION_TARGETS: Readonly<Record<string, MutationTarget>> = {
     ],
   },
   rules: {
-    sources: ['core/rules/*/!(audit).ts', '{features,plugins}/*/rules/!(index).ts'],
-    tests: ['test/core/rules/*.test.ts'],
+    sources: ['core/rules/!(released)/!(audit).ts', '{features,plugins}/*/rules/!(index).ts'],
+    tests: ['test/core/rules/examples.medium.test.ts'],
   },
   watch: {
     sources: ['core/timeline/watch/judge/*.ts'],

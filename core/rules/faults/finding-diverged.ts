@@ -44,5 +44,11 @@ export function examples(): Example[] {
       observation: missed,
       gives: 'nothing',
     },
+    {
+      shows: 'an earlier note of another rule does not count',
+      earlier: [{ kind: 'job-outlived-run', host: 'm1' }],
+      observation: missed,
+      gives: { says: 'had no effect', isMinor: true },
+    },
   ];
 }

@@ -94,5 +94,11 @@ export function examples(): Example[] {
       observation: attempt,
       gives: 'nothing',
     },
+    {
+      shows: 'a note of another rule does not replace this one',
+      earlier: [{ kind: 'trigger-at-real-write', host: 'm1' }],
+      observation: attempt,
+      gives: { says: 'tore no write' },
+    },
   ];
 }

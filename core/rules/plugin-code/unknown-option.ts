@@ -68,6 +68,11 @@ export function examples(): Example[] {
       gives: { says: 'did you mean `mode`' },
     },
     {
+      shows: 'a word too many, and no unit',
+      observation: { ...create, option: 'nodeTtl' },
+      gives: { says: 'did you mean `ttlMs`' },
+    },
+    {
       shows: 'a flag of another client',
       observation: { ...create, option: 'ephemeral', isRequest: true },
       gives: { says: 'use one of these: `mode`, `ttlMs`' },

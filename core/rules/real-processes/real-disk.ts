@@ -149,7 +149,7 @@ export function examples(): Example[] {
     {
       shows: "a client's files survive",
       observation: { kind: 'client-data-spared', host: 'c1' },
-      gives: { case: 'in-step', says: 'disk: { isolated: true }' },
+      gives: { case: 'in-step', says: 'on c1 has used the data directory' },
     },
   ];
 }
