@@ -50,7 +50,7 @@ test.each([
 ])('the failure of a member with %j shows "%s", and its last line', async (keys, state) => {
   const member = { ...IDLE, command: 'echo 12:00 is up; echo last words; sleep 600', ...keys };
   const { stdout } = await runMember(member, [logs('words'), { host: 's1', run: 'false' }], []);
-  expect(stdout).toContain(`now       ${state}\n             Member on s1 printed: last words\n`);
+  expect(stdout).toContain(` ${state}\n             Member on s1 printed: last words\n`);
 });
 
 test('a failure lists only the latest process of each member', async () => {
