@@ -72,6 +72,19 @@ test('a brief pause is compared with the timer of a call, or of a session', asyn
   );
 });
 
+test('of several timeouts that a fault has stayed below, the shortest is named', async () => {
+  expect(await screenOf('brief-isolation.yaml')).toMatch(
+    /lasted 8 s, too short .*15 s, based on ipc.client.rpc-timeout.ms/,
+  );
+});
+
+test("a command that only meets a fault's outage is not listed as a mistake", async () => {
+  const screen = await screenOf('silent-peer.yaml');
+
+  expect(screen).toContain('is looking for a leader');
+  expect(screen).not.toContain('ConnectionLoss');
+});
+
 test.for(['late-expiry.yaml', 'nested-faults.yaml'])(
   'a fault that may have had its effect is not called too short: %s',
   async (file) => {
