@@ -104,7 +104,7 @@ function withRounds(line: StepCandidate, begun: readonly Step[]): StepCandidate 
  *
  * An omitted `wait` becomes a pause of zero length, since its duration is its whole effect. A `heal` or `wait` that
  * refers to an omitted step's handle becomes a pause too. If a fault is omitted, any other `heal` may find nothing to
- * heal, so it is allowed to skip.
+ * heal, so it is allowed to skip. The `heal` that has failed is not, since skipping it would count as a pass.
  */
 export function withoutSteps(
   scenario: ScenarioModel,
@@ -130,7 +130,8 @@ export function withoutSteps(
     if (lostHandles.has(awaitedHandle(step))) return pauseFor(step, run.get(step));
 
     lostHandles.delete(step.as);
-    if (step.verb === 'heal' && lacksFault) return { ...step, orSkip: true };
+    const hasFailed = run.get(step)?.passed === false;
+    if (step.verb === 'heal' && lacksFault && !hasFailed) return { ...step, orSkip: true };
     return step.verb === 'configure' ? withoutKeys(step, candidates) : step;
   };
 

@@ -5,6 +5,7 @@ import { IMPORT_SOURCE } from '../../../core/plugin/loading/loader.ts';
 import type { StepResult } from '../../../core/result/step.ts';
 import { DISK_FILES } from '../../../core/scenario/load/disk-files.ts';
 import { Sources } from '../../../core/scenario/load/sources.ts';
+import type { Step } from '../../../core/scenario/model.ts';
 import { ClusterKeys } from '../../../features/why/cluster-keys.ts';
 import { withoutSteps } from '../../../features/why/steps.ts';
 import { load } from '../../core/scenario/validate/by-roles.ts';
@@ -49,4 +50,20 @@ timeline: [{ wait: 1s }]`);
     );
   expect(await without('maxClientCnxns')).toBeDefined();
   expect(await without('server.3')).toBeUndefined();
+});
+
+test.for([
+  { passed: true, maySkip: true },
+  { passed: false, maySkip: false },
+])('without a fault, only a `heal` that passed may skip: %o', async ({ passed, maySkip }) => {
+  const { scenarios } = await load(
+    'cluster: { hosts: [m1] }\ntimeline: [{ fault: power-off, host: m1 }, { heal: all }]',
+  );
+  const [fault, heal] = scenarios[0]!.timeline as [Step, Step];
+  const run = new Map([[heal, { passed } as StepResult]]);
+
+  const candidate = { steps: [fault], ran: [fault], at: fault.at };
+  const changed = withoutSteps(scenarios[0]!, [candidate], run)!.timeline[1]!;
+
+  expect('orSkip' in changed && changed.orSkip === true).toBe(maySkip);
 });
