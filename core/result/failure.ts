@@ -72,8 +72,10 @@ export interface CheckFields {
   readonly violations?: readonly Violation[];
   /** Events that jointly caused the failure, oldest first, if there are several. */
   readonly evidence?: readonly CauseLink[];
-  /** The last event that the check has counted, with its fields, or the events between a lost write and the read that missed it. */
+  /** The last event that the check has counted, with its fields, or the events that mention a lost value. */
   readonly checkEvents?: readonly CauseLink[];
+  /** The events between a lost write and the read that missed it, whether or not they mention its value. */
+  readonly lossEvents?: readonly CauseLink[];
   /** For a check of a znode: what last changed it or its children. */
   readonly lastChange?: CauseLink;
 }
@@ -189,6 +191,8 @@ interface ExperimentFields {
   readonly later?: {
     readonly limitMs: number;
     readonly hadLimit: boolean;
+    /** The step is a command that should fail, and its repetition may be why it did. */
+    readonly expectsError?: boolean;
     readonly heldAfterMs?: number;
     /** How often the command was typed until it passed, if more than once. */
     readonly timesTyped?: number;

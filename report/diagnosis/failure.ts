@@ -44,6 +44,7 @@ import type {
 import { stepRecords } from './step-records.ts';
 import { ownSettings } from './step-settings.ts';
 import { explainOutage, pendingTimeouts, waitsOfCommand } from './time-spent.ts';
+import { mentionsOfLoss } from './value-mentions.ts';
 
 /** A run takes a moment to stop. If it went on for longer than this, the report says when the final state was read. */
 const MAX_STATE_AGE_US = 100_000;
@@ -107,6 +108,7 @@ function checkSection(context: FailureContext): CheckSection {
     violations: draft.violations ?? [],
     evidence: jointEvidence(context),
     events: findCheckEvents(context),
+    valueMentions: draft.lostWrites && mentionsOfLoss(draft.lostWrites, context.explainer),
     znodeChange: undefined,
     exit: draft.exit,
   });

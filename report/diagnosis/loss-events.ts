@@ -14,7 +14,7 @@ const MAX_EVENTS = 10;
 const MENTIONS_AT_EACH_END = 2;
 /** A server may decide a write's fate just before it arrives, as by taking a snapshot that it installs later. */
 const LEAD_US = 500_000;
-const VALUE_FIELDS = ['value', 'values'];
+export const VALUE_FIELDS = ['value', 'values'];
 
 interface LinkedEvent {
   readonly record: TraceRecord;

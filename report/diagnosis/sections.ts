@@ -53,7 +53,7 @@ export interface FailureSections {
 /** What the failed check reports itself. These fields keep their names when they are stored. */
 type ReportedFields = Omit<
   CommonFields & CheckFields & CommandFields & InvariantFields,
-  'checkEvents' | 'lastChange' | 'waits'
+  'checkEvents' | 'lossEvents' | 'lastChange' | 'waits'
 >;
 
 /** What failed, what it expected, and what it saw. */
@@ -67,6 +67,8 @@ export interface CheckSection extends ReportedFields {
   readonly evidence: readonly CauseLink[];
   /** The last event that the check has counted, with its fields, or the events between a lost write and the read that missed it. */
   readonly events: readonly CauseLink[];
+  /** For a lost write: the events that mention its value. They are only stored. */
+  readonly valueMentions?: readonly CauseLink[] | undefined;
   /** For a check of a znode: what last changed it or its children. */
   readonly znodeChange: CauseLink | undefined;
 }

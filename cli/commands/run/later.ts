@@ -62,7 +62,7 @@ async function replayExtended(
  */
 function laterOutcome(
   failure: Failure,
-  { limitMs, hadLimit, earliestEndMs }: SecondRun,
+  { limitMs, hadLimit, expectsError, earliestEndMs }: SecondRun,
   replayed: ScenarioResult,
 ): Failure['later'] {
   const step = replayed.steps.find(({ path }) => path === failure.step);
@@ -85,6 +85,7 @@ function laterOutcome(
   return {
     limitMs,
     hadLimit,
+    ...(expectsError && { expectsError }),
     ...(step.passed && { heldAfterMs }),
     ...(step.passed && timesTyped > 1 && { timesTyped }),
     ...(timeOuts.length > 0 && { timeOuts }),

@@ -210,7 +210,12 @@ function withEventLines(
 
   return {
     ...sections,
-    check: { ...check, evidence: check.evidence.map(locate), events: check.events.map(locate) },
+    check: {
+      ...check,
+      evidence: check.evidence.map(locate),
+      events: check.events.map(locate),
+      valueMentions: check.valueMentions?.map(locate),
+    },
     timeline: {
       ...timeline,
       steps: timeline.steps.map((step) => ({ ...step, effects: step.effects.map(locate) })),

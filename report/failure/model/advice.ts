@@ -33,6 +33,8 @@ export function adviceFacts(sections: FailureSections): ReportFact[] {
 /** Says how more time would change the result. That it would not is news only if something could still have recovered. */
 function deadlineFact(longerRun: LongerRun, sections: FailureSections): ReportFact | undefined {
   const { check, now, failedCommands } = sections;
+  // A command that should have failed may well do so when it is repeated, as a `create` does.
+  if (longerRun.expectsError && !longerRun.hadLimit) return undefined;
   if (longerRun.heldAfterMs !== undefined || longerRun.wasStopped)
     return longerRunFact(longerRun, check);
 

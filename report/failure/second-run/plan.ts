@@ -28,6 +28,8 @@ export interface SecondRun {
   /** How much longer that is than before. */
   readonly extraMs: number;
   readonly hadLimit: boolean;
+  /** The step is a command that should fail. */
+  readonly expectsError: boolean;
   /** When the step would have ended, had its check been true at once. */
   readonly earliestEndMs: number;
 }
@@ -49,8 +51,6 @@ export function planSecondRun(
   if (step.verb === 'run' && step.result.took) return undefined;
 
   const hadLimit = step.within !== undefined;
-  // A command that should have failed may well do so when it is repeated, as a `create` does.
-  if (step.verb === 'run' && !hadLimit && step.result.exit === 'nonzero') return undefined;
   // A command that hung has already waited longer than the replay would.
   const hasHung = () =>
     failed.commands.some(({ exit, endMs }) => exit === undefined && endMs === 0);
@@ -76,7 +76,15 @@ export function planSecondRun(
   const replay: KeepWaiting = { until: failed, next: 'wait', within };
   const throughoutUs = (step.verb === 'expect' && step.throughout) || 0;
   const earliestEndMs = failed.startMs + throughoutUs / 1_000;
-  return { replay, limitMs: within.max / 1_000, extraMs: extraUs / 1_000, hadLimit, earliestEndMs };
+  const expectsError = step.verb === 'run' && step.result.exit === 'nonzero';
+  return {
+    replay,
+    limitMs: within.max / 1_000,
+    extraMs: extraUs / 1_000,
+    hadLimit,
+    expectsError,
+    earliestEndMs,
+  };
 }
 
 function timeToOutlastUs(pending: readonly PendingTimeout[] = []): number {

@@ -178,3 +178,18 @@ test('the screen names generated mistakes', async () => {
   // A new scenario in clusters/ changes the sample, so the bound leaves room for chance.
   expect(missed.length, missed.join('\n')).toBeLessThanOrEqual(3);
 });
+
+test('JSON keeps the released fields that the screen does not show', async () => {
+  const failureOf = async (file: string) => {
+    const args = ['run', file, '--executor', 'inline', '--reporter', 'json'];
+    const { stdout } = await quorate(args, {}, 'test/fixtures/mistakes');
+    return JSON.parse(stdout).scenarios[0].failure;
+  };
+
+  const { later } = await failureOf('majority-remains.yaml');
+  expect(later).toMatchObject({ hadLimit: false, timesTyped: 2 });
+
+  const { checkEvents = [], lossEvents } = await failureOf('loss.yaml');
+  expect(JSON.stringify(lossEvents)).toContain('which is SMALLER');
+  expect(JSON.stringify(checkEvents)).not.toContain('which is SMALLER');
+});
