@@ -87,6 +87,11 @@ export class RealTimeClock implements Pacer {
     this.wake?.();
   }
 
+  /** Stamps all further inputs later than `timeUs`, so that a client's request cannot overtake the fault before it. */
+  stampAfter(timeUs: number): void {
+    this.latest = Math.max(this.latest, timeUs + 1);
+  }
+
   /** Returns the virtual time, in microseconds, that corresponds to the wall clock now. 0 until `begin` is called. */
   wall(): number {
     return this.origin === undefined ? 0 : Math.floor((now() - this.origin) * 1_000);

@@ -185,7 +185,10 @@ class ServedWorker {
         this.openListeners().catch(this.fail);
       },
       onTimelinePassed: () => this.post({ kind: 'timeline-passed' }),
-      onAnswer: (stepNumber, answer) => this.answer(this.stepRequestIds[stepNumber - 1]!, answer),
+      onAnswer: (stepNumber, answer, effectiveAtUs) => {
+        this.clock.stampAfter(effectiveAtUs);
+        this.answer(this.stepRequestIds[stepNumber - 1]!, answer);
+      },
     };
   }
 

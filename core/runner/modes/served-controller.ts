@@ -56,8 +56,11 @@ export interface LiveConnection {
   onReady(at: number): void;
   /** Called when the timeline has ended and passed. After a failure, the run ends instead. */
   onTimelinePassed(): void;
-  /** Called when a requested step has ended. `asked` is the request's number, starting at 1. */
-  onAnswer(asked: number, answer: StepAnswer): void;
+  /**
+   * Called when a requested step has ended. `asked` is the request's number, starting at 1. The step's commands are
+   * still on their way, and have reached the hosts by the virtual time `effectiveAtUs`.
+   */
+  onAnswer(asked: number, answer: StepAnswer, effectiveAtUs: number): void;
 }
 
 /** Read-only access to a run that serves external clients. Safe to call between look-ahead windows. */
@@ -181,13 +184,15 @@ export class ServedRunController {
     }
 
     if (--this.runningSteps === 0 && this.isStopping) this.endAfter(0);
-    this.live?.onAnswer(requestNumber, {
+    const answer: StepAnswer = {
       passed: error === undefined,
       step: context.steps.findLast((result) => result.path === path),
       hosts: outcome.hosts ?? [],
       failure: error && toStepError(error),
       why: error instanceof StepFailure ? error.draft.kind : undefined,
-    });
+    };
+    const { now, lane } = context.timeline;
+    this.live?.onAnswer(requestNumber, answer, now + lane.lookahead);
   }
 }
 

@@ -3,7 +3,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { ProgressBoard } from '../../../core/workers/progress-board.ts';
 import { runScenario } from '../../../features/run/run.ts';
 import { readRecording } from '../../../features/serve/read-recording.ts';
@@ -74,6 +74,18 @@ test('`hold-call` holds a request until it is healed', async () => {
   await cluster.step({ expect: { znode: '/held', exists: false }, for: '100ms' });
   await cluster.step({ heal: 'held' });
   expect((await held).error).toBe(0);
+});
+
+test('a request never overtakes the fault whose step has just ended', async () => {
+  const slow = await serve({ ...CLUSTER, network: { latency: '1ms' } }, { clients: ['s1'] });
+  onTestFinished(() => slow.close().then(() => {}));
+
+  for (let round = 0; round < 20; round++) {
+    const client = await RawClient.open(slow.clients.s1!);
+    await client.session();
+    await slow.step({ fault: 'fail-call', host: 's1', method: 'create' });
+    await expect(client.create(1, `/round-${round}`, '')).rejects.toThrow('ended');
+  }
 });
 
 test('a four-letter command passes through', async () => {
