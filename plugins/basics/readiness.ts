@@ -10,11 +10,15 @@ export function defectOf(process: ProcessView, world: CheckWorld): string | unde
   const { states = [], standing = {} } = world.roles.get(program) ?? {};
   if (stopped) return 'paused';
   if (state === undefined && states.length > 0) return 'starting';
-  if (state !== undefined && standing[state] === 'seeks' && state !== idleStateOf(process, world))
-    return state;
 
-  const missed = published.waitsFor?.find(({ role, group }) =>
-    world.groupsOf(role).some(({ name }) => name === group),
+  const seeks =
+    state !== undefined && standing[state] === 'seeks' && state !== idleStateOf(process, world);
+  if (seeks && newLeadersOf(process, world).length === 0) return state;
+
+  const missed = published.waitsFor?.find(
+    ({ role, group }) =>
+      world.groupsOf(role).some(({ name }) => name === group) &&
+      !newLeadersOf(process, world).some((leader) => leader.published.group === group),
   );
 
   return (
@@ -22,6 +26,27 @@ export function defectOf(process: ProcessView, world: CheckWorld): string | unde
     (missed && `waiting for ${missed.group}`) ??
     lostLeader(process, world) ??
     whyNotJoined(process, world)
+  );
+}
+
+/**
+ * Returns the leaders of which a worker will learn with its next heartbeat.
+ *
+ * A worker sends heartbeats to each candidate on a timer of its own. After a failover, the old leader may thus answer
+ * "standby" a second before the new one answers "active", and the worker has no leader in between. It serves clients all
+ * the while, and misses no command, since commands come with that answer. So it is ready, but the failover is not over.
+ */
+export function newLeadersOf(worker: ProcessView, world: CheckWorld): ProcessView[] {
+  const master = world.roles.get(worker.program)?.joins?.master;
+  const { standbys = [] } = worker.published;
+  if (master === undefined) return [];
+
+  const { standing = {} } = world.roles.get(master) ?? {};
+  return standbys.flatMap(({ host, port }) =>
+    world
+      .processesOn(host, master)
+      .filter(({ state = '' }) => standing[state] === 'leads')
+      .filter((leader) => world.leads(leader) && world.reaches(worker.host, host, port)),
   );
 }
 

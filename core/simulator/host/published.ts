@@ -37,6 +37,11 @@ export interface Published {
     readonly group?: string;
     readonly at: readonly Peer[];
   }[];
+  /**
+   * For a worker that has had a leader: the other candidates that answer its heartbeats. If one of them has taken over,
+   * the worker learns that with its next heartbeat.
+   */
+  readonly standbys?: readonly Peer[];
   /** Its ZooKeeper sessions, as far as it knows. Set by `sys.reportSession`. */
   readonly sessions?: {
     /** The IDs, in decimal. */
@@ -103,7 +108,7 @@ export function withHostNames(
   published: Published,
   nameOf: (written: string) => string,
 ): Published {
-  const { members, peers, outOfSync, leaders } = published;
+  const { members, peers, outOfSync, leaders, standbys } = published;
   const named = (some: readonly Peer[]) =>
     some.map((peer) => ({ ...peer, host: nameOf(peer.host) }));
 
@@ -112,6 +117,7 @@ export function withHostNames(
     ...(members && { members: members.map(nameOf) }),
     ...(peers && { peers: named(peers) }),
     ...(outOfSync && { outOfSync: named(outOfSync) }),
+    ...(standbys && { standbys: named(standbys) }),
     ...(leaders && { leaders: leaders.map((leader) => ({ ...leader, at: named(leader.at) })) }),
   };
 }

@@ -25,7 +25,7 @@ import {
   withRemark,
 } from '../../../core/plugin/internal.ts';
 import { describeLeaders, lagOf, lossesOf, mayBeLockedOut, planOf } from '../leaders.ts';
-import { defectOf } from '../readiness.ts';
+import { defectOf, newLeadersOf } from '../readiness.ts';
 import { checkRedundant } from '../redundant.ts';
 import { checkServing } from '../serving.ts';
 import { answersByDaemon, askSystems } from '../system-views.ts';
@@ -87,7 +87,10 @@ export const cluster = defineExpectation({
       return isOpen ? { ...failureOf(others), holds: 'unknown' as const } : failureOf(others);
     }
     if (cluster === 'redundant')
-      return withLeaderDoubt(mayRecover(checkRedundant(world, answerOf)), world);
+      return withLeaderDoubt(
+        mayBeSettling(mayRecover(checkRedundant(world, answerOf)), world),
+        world,
+      );
 
     const lockedOut =
       world.linkRules().some(({ blocksNew }) => blocksNew) &&
@@ -104,7 +107,7 @@ export const cluster = defineExpectation({
         ? withRemark(state, joinTexts(['', ...describeLeaders(world)], '; '))
         : state;
     const verdict = render({ holds: true, saw, violations: [], evidence: [] });
-    return cluster === 'led' ? verdict : withLeaderDoubt(verdict, world);
+    return cluster === 'led' ? verdict : withLeaderDoubt(mayBeSettling(verdict, world), world);
   },
 });
 
@@ -115,6 +118,14 @@ function mayHaveUnobservedLeader({ violation }: Defect, world: CheckWorld): bool
 
 function mayRecover(verdict: Verdict<Truth>): Verdict<Truth> {
   return verdict.holds === false ? { ...verdict, isTransient: true } : verdict;
+}
+
+/** A failover is over when every worker has heard of it. */
+function mayBeSettling(verdict: Verdict<Truth>, world: CheckWorld): Verdict<Truth> {
+  const isSettling =
+    verdict.holds === true &&
+    world.processes().some((worker) => newLeadersOf(worker, world).length > 0);
+  return isSettling ? { ...verdict, isSettling } : verdict;
 }
 
 function failureOf(defects: readonly Defect[]): Verdict {

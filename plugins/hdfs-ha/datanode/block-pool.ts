@@ -45,6 +45,8 @@ export class BlockPool implements LinkedPool {
   /** The highest transaction id that an accepted active NameNode has reported. */
   private activeTxId = -1;
   private readonly joining: Lock;
+  /** The NameNodes whose last claim to be active was out of date. */
+  private readonly refused = new WeakSet<NameNodeLink>();
 
   constructor(
     readonly datanode: DataNode,
@@ -56,6 +58,14 @@ export class BlockPool implements LinkedPool {
     ) => Promise<void>,
   ) {
     this.joining = datanode.sys.lock(`block pool ${nameserviceId}`);
+  }
+
+  /** The NameNodes that the next heartbeat would acknowledge, if they had taken over from the active one. */
+  get standbys(): readonly NameNodeLink[] {
+    if (this.activeTxId < 0) return [];
+    return this.links.filter(
+      (link) => link !== this.active && link.registration && !link.error && !this.refused.has(link),
+    );
   }
 
   /** Starts a link to each new address, and stops the links to addresses that are not listed. */
@@ -111,6 +121,7 @@ export class BlockPool implements LinkedPool {
     const { counts, log, sys } = this.datanode;
     const { active, activeTxId } = this;
     counts.HeartbeatsNumOps += 1;
+    this.refused.delete(link);
 
     if (link === active && state === 'active') this.activeTxId = txid;
     else if (link === active) {
@@ -122,6 +133,8 @@ export class BlockPool implements LinkedPool {
       if (txid <= activeTxId && !isMutantOn(sys, 'ignore-claim-txid')) {
         const text = `NN ${link} tried to claim ACTIVE state at txid=${txid} but there was already a more recent claim at txid=${activeTxId}`;
         log.warn(DATANODE_LOG, text);
+        this.refused.add(link);
+        this.datanode.publishNameservices();
         return this.observeClaim(link, txid, 'refused');
       }
 

@@ -50,6 +50,7 @@ interface Pool {
   setNameNodes(addresses: readonly NameNodeAddresses[]): void;
   readonly info: NamespaceInfo | undefined;
   readonly active: { readonly registration: DatanodeRegistration | undefined } | undefined;
+  readonly standbys: readonly { readonly address: NetAddress }[];
   readonly links: readonly {
     readonly address: NetAddress;
     readonly addressText: string;
@@ -198,7 +199,8 @@ export class DataNode {
   }
 
   publishNameservices(): void {
-    const published = publishedLeaders(this.nameservices);
+    const standbys = this.pools.flatMap((pool) => pool.standbys.map(({ address }) => address));
+    const published = { ...publishedLeaders(this.nameservices), standbys };
     // With one nameservice, its state says whether it has joined.
     const isFederated = this.nameservices.size > 1;
     this.sys.publish(
@@ -281,7 +283,7 @@ export class DataNode {
   }
 }
 
-/** Returns the same object for each heartbeat, so that publishing it again costs no comparison. */
+/** Memoized, since each heartbeat publishes it again. */
 const publishedLeaders = memoize((nameservices: DataNode['nameservices']): Published => {
   const leaders = [...nameservices].map(([id, addresses]) => ({
     role: 'NameNode',

@@ -140,7 +140,10 @@ export class NameNodeLink {
       );
       if (this.isStopped) return;
 
-      if (error) this.error = error;
+      if (error) {
+        this.error = error;
+        this.datanode.publishNameservices();
+      }
       if (!error || (isUp && this.isRejection(error))) continue;
       if (isUp) {
         const kind = error.remote ? 'RemoteException' : 'IOException';
