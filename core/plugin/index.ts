@@ -28,7 +28,7 @@ export type { DiskFault } from '../simulator/host/disk/faults.ts';
 export { type FileContent, type FileTree, programHeader } from '../simulator/host/disk/image.ts';
 export { readTicket, type Ticket, ticketPath } from '../simulator/host/kerberos/ticket-cache.ts';
 export type { LinkRule } from '../simulator/host/network/links.ts';
-export type { Peer, Published } from '../simulator/host/published.ts';
+export type { DamagedFile, FileInspection, Peer, Published } from '../simulator/host/published.ts';
 export type { Caveat } from '../simulator/host/records/caveat.ts';
 export type { Shown } from '../simulator/host/records/diagram.ts';
 export type {

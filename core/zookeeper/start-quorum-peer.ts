@@ -16,6 +16,7 @@ import { exposeViews } from './server/views.ts';
 import { argumentError, servingError, startupError } from './start-checks.ts';
 import { Database } from './storage/database.ts';
 import { StorageError } from './storage/files.ts';
+import { inspectDatabase } from './storage/inspection.ts';
 import { schedulePurges } from './storage/purge-task.ts';
 import { traceOf } from './trace.ts';
 import type { QuorumConfig } from './zoo-cfg/quorum-config.ts';
@@ -86,6 +87,7 @@ function serveStandalone(sys: System, config: QuorumConfig, logger: Logger): voi
   const history = { zxid: db.lastZxid, tree: db.tree.digest };
   traceOf(sys).observe('zookeeper/recovered', { server: 0, ...history, epoch: 0, replayed });
   exposeViews(sys, db, clients);
+  inspectDatabase(sys, db, config.maxFieldBytes);
 
   const serve = (error?: SystemError): void => {
     if (error !== undefined) return exitOnError(sys, logger, error);

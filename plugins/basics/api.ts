@@ -6,6 +6,12 @@ export { absenceConflict, CONTAINS_OPTION, textMatcher } from './checks/subject.
 export { faults } from './faults/index.ts';
 export { timeWithoutLeader } from './leaders.ts';
 export { isMajority, serversInReach } from './peers.ts';
-export { indispensableMember, lastWorker, redundantUnless } from './redundant.ts';
+export {
+  damageOf,
+  describeFlaw,
+  indispensableMember,
+  lastWorker,
+  redundantUnless,
+} from './redundant.ts';
 export { BASICS_RULES } from './rules/index.ts';
 export { CAN_WRITE, cannotWrite, daemonsInReach, isDaemonInReach, mayNotWrite } from './serving.ts';

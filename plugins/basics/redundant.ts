@@ -1,6 +1,14 @@
 /** `cluster: redundant`: asks the plugin of each system whether the daemons of a whole cluster are in sync. */
 
-import type { CheckWorld, Peer, RunningSystem, Truth, Verdict } from '../../core/plugin/index.ts';
+import type {
+  CheckWorld,
+  DamagedFile,
+  Peer,
+  ProcessView,
+  RunningSystem,
+  Truth,
+  Verdict,
+} from '../../core/plugin/index.ts';
 import {
   countVotes,
   isHeavyLoss,
@@ -35,6 +43,20 @@ export function lastWorker(role: string, world: CheckWorld): Text | undefined {
   if (inService.length >= Math.min(2, planned.length)) return undefined;
   const out = planned.filter((host) => !inService.includes(host)).map(({ name }) => name);
   return msg`[no-spare-worker] no spare ${role} is available while those on ${out.join(', ')} are decommissioned`;
+}
+
+/** Nothing is known about the files on a faulty disk, which leaves the whole check unknown. */
+export function damageOf(
+  { host, published }: ProcessView,
+  world: CheckWorld,
+): readonly DamagedFile[] {
+  return published.damage === undefined || hasFaultyDisk(host, world) ? [] : published.damage;
+}
+
+export function describeFlaw({ path, flaw }: Pick<DamagedFile, 'path' | 'flaw'>): Text {
+  if (flaw === 'missing') return msg`[file-is-missing] ${path} is missing`;
+  if (flaw === 'read-only') return msg`[directory-is-read-only] it may not write to ${path}`;
+  return msg`[file-is-unreadable] ${path} is corrupt or unreadable`;
 }
 
 export function checkRedundant(world: CheckWorld, answerOf: AnswerOf): Verdict<Truth> {
@@ -86,9 +108,14 @@ function faultyHosts(servers: ReadonlySet<string>, world: CheckWorld): Verdict<T
   return [...servers].flatMap((host) => {
     if (!world.isResolvable(host))
       return unknown(msg`[name-has-fault] the name ${host} does not resolve`);
-    const isStuck = world.diskFaults(host).some(({ kind }) => kind !== 'slow');
-    return isStuck ? unknown(msg`[disk-has-fault] a disk of ${host} has a fault`) : [];
+    return hasFaultyDisk(host, world)
+      ? unknown(msg`[disk-has-fault] a disk of ${host} has a fault`)
+      : [];
   });
+}
+
+function hasFaultyDisk(host: string, world: CheckWorld): boolean {
+  return world.diskFaults(host).some(({ kind }) => kind !== 'slow');
 }
 
 function unknown(saw: Text): Verdict<Truth> {

@@ -2,7 +2,8 @@
 
 import type { CheckWorld, Probe, ProcessView, TraceValue } from '../../core/plugin/index.ts';
 
-export type AnswerOf = (daemon: ProcessView) => TraceValue;
+/** Without `view`, returns the answer to the plugin's `asks`. */
+export type AnswerOf = (daemon: ProcessView, view?: string) => TraceValue;
 
 export function askSystems(world: CheckWorld, part: 'writes' | 'redundancy'): Probe[] {
   return world.systems.flatMap((system) => {
@@ -16,13 +17,28 @@ export function askSystems(world: CheckWorld, part: 'writes' | 'redundancy'): Pr
   });
 }
 
+export function askFurther(world: CheckWorld): Probe[] {
+  return world.systems
+    .flatMap(({ redundancy }) => redundancy?.asksFurther?.(world) ?? [])
+    .map(({ daemon: { host, program }, view, argument }) => ({
+      kind: 'view',
+      host,
+      program,
+      view,
+      argument,
+    }));
+}
+
 export function answersByDaemon(
   answers: readonly TraceValue[],
   probes: readonly Probe[],
 ): AnswerOf {
-  return ({ host, program }) => {
+  return ({ host, program }, view) => {
     const isOwn = (probe: Probe) =>
-      probe.kind === 'view' && probe.host === host && probe.program === program;
+      probe.kind === 'view' &&
+      probe.host === host &&
+      probe.program === program &&
+      probe.view === (view ?? probe.view);
     return answers[probes.findIndex(isOwn)] ?? null;
   };
 }

@@ -1,18 +1,79 @@
-/** HBase's part of `cluster: redundant`: no region is in transition, and a second RegionServer can take regions. */
+/**
+ * HBase's part of `cluster: redundant`: no region is in transition, a second RegionServer can take regions, and the files
+ * from which it would recover them exist. HDFS's part covers the blocks of those files.
+ */
 
-import type { RedundancyDefinition } from '../../core/plugin/index.ts';
-import { msg } from '../../core/plugin/internal.ts';
-import { lastWorker, redundantUnless } from '../zookeeper/api.ts';
+import type { CheckWorld, RedundancyDefinition } from '../../core/plugin/index.ts';
+import { msg, type Text } from '../../core/plugin/internal.ts';
+import { describeFlaw, lastWorker, redundantUnless, touchesFolder } from '../zookeeper/api.ts';
 import { OpenRegions } from './measures/open-regions.ts';
+import type { FilesView } from './regionserver/files-view.ts';
+
+const SERVER = 'HRegionServer';
+/** The events beside which a command's deletions are recorded. */
+const DELETION_KINDS = ['process/exited', 'terminal/waits'];
 
 export const redundancy: RedundancyDefinition = {
-  kinds: OpenRegions.kinds,
-  check(world) {
+  kinds: [...OpenRegions.kinds, ...DELETION_KINDS],
+  asksFurther(world) {
+    const roots = rootsWithDeletions(world);
+    if (roots.length === 0) return [];
+
+    const argument = JSON.stringify(roots);
+    return [
+      ...world.processes(SERVER).map((daemon) => ({ daemon, view: 'files', argument: '' })),
+      ...activeNameNodes(world).map((daemon) => ({ daemon, view: 'file-lengths', argument })),
+    ];
+  },
+  check(world, answerOf) {
     const regions = OpenRegions.of(world);
-    const [table] = regions.tablesNotServedBy(world.processes('HRegionServer'));
-    if (!table) return redundantUnless(lastWorker('HRegionServer', world));
+    const [table] = regions.tablesNotServedBy(world.processes(SERVER));
+    if (!table) return redundantUnless(lastWorker(SERVER, world) ?? fileProblem(world, answerOf));
 
     const why = msg`[hbase-region-in-transition] a region of ${table} is in transition`;
     return { ...redundantUnless(why), isRoutine: regions.isMoving('all', world) };
   },
 };
+
+/** The paths of the root directories in which a command has removed, moved or replaced something. */
+function rootsWithDeletions(world: CheckWorld): string[] {
+  const deletions = DELETION_KINDS.flatMap((kind) => world.eventsOfRun(kind)).flatMap(
+    ({ host, deletion }) => (deletion ? { ...deletion, host } : []),
+  );
+  if (deletions.length === 0) return [];
+
+  const roots = world.eventsOfRun('hbase/region-opened').flatMap(({ data }) => data.root ?? []);
+  return [...new Set(roots.map(String))].filter((root) =>
+    deletions.some((one) => touchesFolder(one, root)),
+  );
+}
+
+function activeNameNodes(world: CheckWorld) {
+  return world.processes('NameNode').filter(({ state }) => state === 'active');
+}
+
+/** A server names a file only after creating it, and drops it before archiving it, so its own work leaves no gap. */
+function fileProblem(
+  world: CheckWorld,
+  answerOf: Parameters<RedundancyDefinition['check']>[1],
+): Text | undefined {
+  const listings = activeNameNodes(world).flatMap(
+    (nameNode) => answerOf(nameNode, 'file-lengths') ?? [],
+  );
+  if (listings.length === 0) return undefined;
+
+  const stored: FilesView = Object.assign({}, ...listings);
+  const roots = rootsWithDeletions(world);
+  for (const server of world.processes(SERVER)) {
+    const needed = Object.entries((answerOf(server, 'files') ?? {}) as FilesView);
+    const [path] =
+      needed
+        .filter(([path]) => roots.some((root) => path.startsWith(`${root}/`)))
+        .find(([path, bytes]) => (stored[path] ?? -1) < bytes) ?? [];
+    if (path === undefined) continue;
+
+    const flaw = describeFlaw({ path, flaw: path in stored ? 'unreadable' : 'missing' });
+    return msg`[hbase-file-lost] the RegionServer on ${server.host} serves its regions, but no other could recover them: ${flaw}`;
+  }
+  return undefined;
+}

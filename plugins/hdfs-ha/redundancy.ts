@@ -10,11 +10,13 @@ import type {
 import { hostPlan, msg, render, type Text, withEvidence } from '../../core/plugin/internal.ts';
 import { acceptsEdits, hasJournal, journalPeers, journalsInReach } from '../journalnode/api.ts';
 import { indispensableMember, isMajority, redundantUnless } from '../zookeeper/api.ts';
+import { askAboutDamage, damageProblem } from './damage.ts';
 import { NAMENODE } from './expectations/namenodes.ts';
 import type { RedundancyView } from './namenode/namesystem/redundancy-view.ts';
 
 export const redundancy: RedundancyDefinition = {
   asks: { role: NAMENODE, view: 'redundancy' },
+  asksFurther: askAboutDamage,
   check(world, answerOf) {
     for (const nameNode of world.processes(NAMENODE)) {
       const view = answerOf(nameNode) as RedundancyView | null;
@@ -31,7 +33,7 @@ export const redundancy: RedundancyDefinition = {
         return withEvidence(redundantUnless(missing), () => lostJournals(nameNode, world));
     }
 
-    return redundantUnless(standbyProblem(world));
+    return redundantUnless(standbyProblem(world) ?? damageProblem(world, answerOf));
   },
 };
 

@@ -7,6 +7,8 @@ export {
   candidates,
   cannotWrite,
   daemonsInReach,
+  damageOf,
+  describeFlaw,
   hostsWithRole,
   indispensableMember,
   isDaemonInReach,

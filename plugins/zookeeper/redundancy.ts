@@ -1,4 +1,4 @@
-/** ZooKeeper's part of `cluster: redundant`: each voter is in sync with its leader, and no daemon's session has expired. */
+/** ZooKeeper's part of `cluster: redundant`: each voter is in sync with its leader, on disk too, and no daemon's session has expired. */
 
 import type {
   CheckWorld,
@@ -7,7 +7,7 @@ import type {
   RedundancyDefinition,
 } from '../../core/plugin/index.ts';
 import { msg, type Text, withRemark } from '../../core/plugin/internal.ts';
-import { indispensableMember, redundantUnless } from '../basics/api.ts';
+import { damageOf, describeFlaw, indispensableMember, redundantUnless } from '../basics/api.ts';
 import { daemonWithExpiredSession, SESSION_ENDINGS } from './expired-sessions.ts';
 import { ROLE } from './zoo-cfg.ts';
 
@@ -19,7 +19,7 @@ export const redundancy: RedundancyDefinition = {
     const [noSpare] = leaders.flatMap(
       ({ published }) => indispensableMember(ROLE, published.peers) ?? [],
     );
-    return redundantUnless(behind ?? noSpare ?? sessionProblem(world));
+    return redundantUnless(behind ?? noSpare ?? diskProblem(world) ?? sessionProblem(world));
   },
 };
 
@@ -30,6 +30,16 @@ function voterBehind(leader: ProcessView, world: CheckWorld): Text | undefined {
   const what = msg`[zookeeper-voter-behind] the voter on ${missing[0].host} is not in sync with the leader`;
   const count = msg`[zookeeper-voters-in-sync]  (in sync: ${total - missing.length} of ${total} voters)`;
   return withRemark(what, count);
+}
+
+/** An observer has no vote, so no write depends on its disk. */
+function diskProblem(world: CheckWorld): Text | undefined {
+  for (const server of world.processes(ROLE)) {
+    const [file] = server.state === 'observer' ? [] : damageOf(server, world);
+    if (file)
+      return msg`[zookeeper-history-damaged] the ZooKeeper server on ${server.host} has its data in memory, but not on disk: ${describeFlaw(file)}`;
+  }
+  return undefined;
 }
 
 function sessionProblem(world: CheckWorld): Text | undefined {

@@ -156,11 +156,18 @@ export interface RedundancyDefinition {
   readonly kinds?: readonly string[];
   /** A view to request from this role's daemons. */
   readonly asks?: { readonly role: string; readonly view: string };
+  /** Views that `check` needs only now, as after damage. It gets their answers by naming the view. */
+  asksFurther?(
+    world: CheckWorld,
+  ): readonly { daemon: ProcessView; view: string; argument: string }[];
   /**
    * Whether all members, standbys and replicas are in sync. Called only while `cluster: whole` holds. Must have no side
    * effects.
    */
-  check(world: CheckWorld, answerOf: (daemon: ProcessView) => TraceValue): Verdict<Truth>;
+  check(
+    world: CheckWorld,
+    answerOf: (daemon: ProcessView, view?: string) => TraceValue,
+  ): Verdict<Truth>;
 }
 
 /** A plugin that has a role running in the cluster. */

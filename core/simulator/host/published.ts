@@ -42,6 +42,8 @@ export interface Published {
    * the worker learns that with its next heartbeat.
    */
   readonly standbys?: readonly Peer[];
+  /** The files that it relies on, and that are not as it left them. Set by `sys.inspectFiles`. */
+  readonly damage?: readonly DamagedFile[];
   /** Its ZooKeeper sessions, as far as it knows. Set by `sys.reportSession`. */
   readonly sessions?: {
     /** The IDs, in decimal. */
@@ -49,6 +51,22 @@ export interface Published {
     /** True if a session has expired since it last opened one. */
     readonly hasExpired: boolean;
   };
+}
+
+export interface DamagedFile {
+  readonly path: string;
+  /** `unreadable` includes corrupt and truncated. Only a directory is `read-only`. */
+  readonly flaw: 'missing' | 'unreadable' | 'read-only';
+  /** What the file holds, if others have it too: the name of a replicated log or store, and a number within that. */
+  readonly holds?: { readonly store: string; readonly id: number };
+}
+
+/** How a daemon's files are checked against what it has in memory. */
+export interface FileInspection {
+  /** The directories to which the daemon must be able to write, and below which it keeps its data. */
+  directories(): readonly string[];
+  /** Reads the files. Must have no side effects. */
+  findDamage(): readonly DamagedFile[];
 }
 
 export type SessionChange = 'opened' | 'closed' | 'expired';

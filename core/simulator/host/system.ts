@@ -11,7 +11,7 @@
 import type { Text } from '../../base/errors/message.ts';
 import type { PlainValue } from '../kernel/plain-value.ts';
 import type { MemberReport } from './member-reports.ts';
-import type { Published, SessionChange } from './published.ts';
+import type { FileInspection, Published, SessionChange } from './published.ts';
 import type { CappedTime } from './records/capped.ts';
 import type { Caveat } from './records/caveat.ts';
 import type { Shown } from './records/diagram.ts';
@@ -636,6 +636,11 @@ export interface System {
    * that `joins` this one. This call does not change the trace. Only a test's own `System` can lack it.
    */
   reportMember?(member: MemberReport): void;
+  /**
+   * Has the host inspect this daemon's files whenever a command changes them, and publish the result as `damage`. The
+   * daemon itself learns nothing. This call does not change the trace. Only a test's own `System` can lack it.
+   */
+  inspectFiles?(inspection: FileInspection): void;
   /**
    * A command that declares `isQuery` calls this if it changes something after all, as a client does that reads its
    * requests from stdin, or if it shows a state that ends by itself. Writing a file or sending a signal says so too. This call does not change the trace.

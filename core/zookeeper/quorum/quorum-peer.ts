@@ -17,6 +17,7 @@ import { servingError } from '../start-checks.ts';
 import { Database } from '../storage/database.ts';
 import { Epochs } from '../storage/epochs.ts';
 import { StorageError } from '../storage/files.ts';
+import { inspectDatabase } from '../storage/inspection.ts';
 import { schedulePurges } from '../storage/purge-task.ts';
 import { traceOf } from '../trace.ts';
 import type { QuorumConfig } from '../zoo-cfg/quorum-config.ts';
@@ -101,6 +102,7 @@ export class QuorumPeer {
     if (this.config.reconfigEnabled) traceMembership(this.sys, this.sid, this.membership.current);
     this.observeHistory(replayed);
     exposeViews(this.sys, this.db, this.clients);
+    inspectDatabase(this.sys, this.db, this.config.maxFieldBytes);
     this.sys.onCommand('expire-session', (argument) => {
       if (typeof argument === 'bigint') this.leader?.expire(argument);
     });

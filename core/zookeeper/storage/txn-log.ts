@@ -37,6 +37,7 @@ export class TxnLog {
   private current: FileHandle | undefined;
   /** The size of the current file in bytes. */
   size = 0;
+  lastAppendedZxid: bigint | undefined;
 
   constructor(
     private readonly disk: Disk,
@@ -73,6 +74,7 @@ export class TxnLog {
     const bytes = output.takePooled();
     this.current.append(bytes);
     this.size += bytes.length;
+    this.lastAppendedZxid = entries.at(-1)!.zxid;
   }
 
   /** Makes all appends durable. `done` is called in a new event. */

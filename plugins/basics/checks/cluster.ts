@@ -28,7 +28,7 @@ import { describeLeaders, lagOf, lossesOf, mayBeLockedOut, planOf } from '../lea
 import { defectOf, newLeadersOf } from '../readiness.ts';
 import { checkRedundant } from '../redundant.ts';
 import { checkServing } from '../serving.ts';
-import { answersByDaemon, askSystems } from '../system-views.ts';
+import { answersByDaemon, askFurther, askSystems } from '../system-views.ts';
 import { withLeaderDoubt } from './several-leaders.ts';
 import { lastChangeOfCandidate, processesOf, roleSubject } from './subject.ts';
 import { plannedRoles } from './transient.ts';
@@ -68,9 +68,11 @@ export const cluster = defineExpectation({
     if (cluster === 'serving') return askSystems(world, 'writes');
     return cluster === 'redundant' ? askSystems(world, 'redundancy') : [];
   },
+  furtherProbes: ({ cluster }, world) => (cluster === 'redundant' ? askFurther(world) : []),
   check(options, world, answers, probes = []) {
     const { cluster } = options;
-    const answerOf = answersByDaemon(answers, probes);
+    const further = cluster === 'redundant' ? askFurther(world) : [];
+    const answerOf = answersByDaemon(answers, [...probes, ...further]);
     if (cluster === 'serving') return explained(mayRecover(checkServing(world, answerOf)), world);
 
     const hasUnready = cluster !== 'led' && hasUnreadyDaemon(world, searchOf(options));

@@ -40,6 +40,12 @@ export class WalManager {
     this.rolledMs = this.server.sys.clock.monotonic();
   }
 
+  /** The WAL files that are being written, or have edits that are not flushed yet. */
+  get neededPaths(): string[] {
+    const unflushed = this.old.filter((log) => !this.isFlushed(log));
+    return [this.main, this.meta, ...unflushed].flatMap((log) => log?.path || []);
+  }
+
   /** Opens the WAL of `hbase:meta`, which only the server that hosts that region has. */
   async openMeta(): Promise<void> {
     if (this.meta) return;
@@ -87,12 +93,14 @@ export class WalManager {
 
   /** Archives the rolled WALs whose edits are all flushed. Runs only after a roll. */
   private async archiveFlushed(): Promise<void> {
-    const flushed = this.flushedEdits();
-    const isDone = ({ last }: (typeof this.old)[number]) =>
-      [...last].every(([region, seq]) => (flushed.get(region) ?? Infinity) >= seq);
-    const done = this.old.filter(isDone);
+    const done = this.old.filter((log) => this.isFlushed(log));
     this.old = this.old.filter((log) => !done.includes(log));
     for (const { path } of done) await this.archive(path);
+  }
+
+  private isFlushed({ last }: WalManager['old'][number]): boolean {
+    const flushed = this.flushedEdits();
+    return [...last].every(([region, seq]) => (flushed.get(region) ?? Infinity) >= seq);
   }
 
   private async archive(path: string): Promise<void> {

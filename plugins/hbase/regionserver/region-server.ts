@@ -34,6 +34,7 @@ import { NodeTracker } from '../zookeeper/node-tracker.ts';
 import { regionServerContent } from '../zookeeper/znode-contents.ts';
 import { regionServerBeans } from './beans.ts';
 import { adminService, clientService } from './client-service.ts';
+import { exposeFiles } from './files-view.ts';
 import { WalManager } from './logs.ts';
 import { procedureService } from './procedure-service.ts';
 import { Regions } from './regions.ts';
@@ -94,6 +95,7 @@ export class HRegionServer {
       this.reportTransition(transition),
     );
     exposeRows(sys, this.regions);
+    exposeFiles(this.server, this.regions, this.logs);
     this.loads = new ServerLoads(this.server, this.regions, this.replication);
 
     this.splitter = new WalSplitter(this.server);

@@ -1,6 +1,6 @@
 /** A read-only view for probes: what a reader would get of some replicas. Unlike a reader, it reports no damage. */
 
-import { SystemError } from '../../../core/plugin/index.ts';
+import { type DamagedFile, SystemError } from '../../../core/plugin/index.ts';
 import { verifiedLength } from '../transfer/crc32c.ts';
 import type { DataNode } from './datanode.ts';
 import type { Replica } from './replica.ts';
@@ -33,6 +33,26 @@ export function exposeReplicas(datanode: DataNode): void {
       return { id, stamp, bytes: data?.length ?? -1, data: withData && data ? data : null };
     });
     return { uuid: datanode.storage.uuid ?? '', replicas };
+  });
+}
+
+/** Tells `cluster: redundant` which replicas of a block pool no reader would get. */
+export function inspectReplicas(datanode: DataNode, poolId: string): void {
+  const { sys, dataset, storage } = datanode;
+  const reader = new VerifyingReader(datanode);
+  const damageOf = ({ id, blockPath: path }: Replica): DamagedFile => ({
+    path,
+    flaw: sys.disk.exists(path) ? 'unreadable' : 'missing',
+    holds: { store: poolId, id },
+  });
+
+  sys.inspectFiles?.({
+    directories: () => storage.volumes.map(({ dir }) => `${dir}/current/${poolId}`),
+    findDamage: () =>
+      dataset.all
+        .filter((replica) => replica.poolId === poolId && replica.visibleBytes > 0)
+        .filter((replica) => !reader.read(replica))
+        .map(damageOf),
   });
 }
 

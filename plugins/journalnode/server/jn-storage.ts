@@ -3,6 +3,7 @@
 import type { System } from '../../../core/plugin/index.ts';
 import { ioError } from '../../../core/stdlib/java/index.ts';
 import type { Logger } from '../../hadoop-common/api.ts';
+import { listEditLogs } from '../edits/edit-log-file.ts';
 import { LAYOUT_VERSION } from '../edits/edit-log-header.ts';
 import { finalizedName, inProgressName, parseSegmentName } from '../edits/segment-name.ts';
 import type { NamespaceInfo } from '../protocol.ts';
@@ -27,6 +28,8 @@ export class JNStorage {
   readonly current: string;
   /** Undefined if the journal is not formatted. */
   identity: JournalIdentity | undefined;
+  /** The last txid of each segment that this process has found or finalized, by path. Only inspection.ts reads it. */
+  readonly finalized = new Map<string, number>();
 
   /** `analyzeStorage`: reads the existing state. @throws JavaException if `VERSION` is incomplete */
   constructor(
@@ -72,6 +75,7 @@ export class JNStorage {
     if (!force) checkEmpty(this.sys, this.root);
     this.log.info(STORAGE_LOGGER, `Formatting journal ${this} with nsid: ${nsInfo.namespaceId}`);
     this.identity = undefined;
+    this.finalized.clear();
     if (disk.exists(this.current)) disk.remove(this.current, { recursive: true });
     disk.mkdir(`${this.current}/paxos`, { parents: true });
 
@@ -107,6 +111,9 @@ export class JNStorage {
       const last = segment?.inProgress ? segment.firstTxId : segment?.lastTxId;
       if (last !== undefined && last < minTxIdToKeep) this.purge(`${this.current}/${name}`);
     }
+    for (const [path, lastTxId] of this.finalized)
+      if (lastTxId < minTxIdToKeep) this.finalized.delete(path);
+
     const paxos = `${this.current}/paxos`;
     for (const name of this.sys.disk.list(paxos)) {
       if (/^\d+$/.test(name) && Number(name) < minTxIdToKeep) this.purge(`${paxos}/${name}`);
@@ -129,6 +136,9 @@ export class JNStorage {
       cTime: Number(cTime),
     };
     disk.mkdir(`${this.current}/paxos`, { parents: true });
+
+    for (const { path, lastTxId, inProgress } of listEditLogs(this.sys, this.current))
+      if (!inProgress) this.finalized.set(path, lastTxId);
   }
 
   private lock(): void {

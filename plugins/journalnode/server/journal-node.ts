@@ -34,6 +34,7 @@ import {
 import { NOT_FORMATTED } from '../quorum.ts';
 import { CACHE_BY_HEAP } from '../releases.ts';
 import { journalNodeBeans } from './beans.ts';
+import { inspectJournal } from './inspection.ts';
 import { hasFormattedJournal, JNStorage } from './jn-storage.ts';
 import { Journal } from './journal.ts';
 import type { JournalHost } from './journal-context.ts';
@@ -219,6 +220,7 @@ class JournalNode implements JournalHost {
     this.log.info(LOGGER.node, `Initializing journal in directory ${root}`);
     const journal = new Journal(this, journalId, new JNStorage(this.sys, this.log, root));
     await journal.recover();
+    inspectJournal(journal);
     return journal;
   }
 

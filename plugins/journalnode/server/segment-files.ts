@@ -125,6 +125,7 @@ export class SegmentFiles {
       throw illegalState(`Unable to finalize edits file ${path}`);
     }
 
+    storage.finalized.set(target, endTxId);
     const facts = { journal: id, first: firstTxId, last: endTxId, digest: written };
     traceOf(host.sys).observe('segment-finalized', facts);
   }

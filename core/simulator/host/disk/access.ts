@@ -30,6 +30,10 @@ export class DiskAccess {
     this.checkMode(path, READ);
   }
 
+  mayWrite(path: string): boolean {
+    return this.allows(path, WRITE);
+  }
+
   /** Checks that the user may write or create a file. @throws SystemError EACCES */
   checkWrite(path: string): void {
     if (this.user === ROOT) return;

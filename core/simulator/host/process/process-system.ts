@@ -4,12 +4,15 @@ import { getOrCreate } from '../../../base/util/maps.ts';
 import { isSameJson } from '../../../base/util/records.ts';
 import { observationOfMistake } from '../../../rules/released/reports.ts';
 import { isImmutable } from '../control/view-answers.ts';
+import { FileInspector } from '../disk/file-inspector.ts';
 import { parseProgramHeader } from '../disk/image.ts';
 import type { Host, ProcessStreams, StartOptions } from '../host.ts';
 import { EVENT_KIND } from '../kinds.ts';
 import { type MemberReport, sendMemberReport } from '../member-reports.ts';
 import {
   afterSessionChange,
+  type DamagedFile,
+  type FileInspection,
   type Published,
   type SessionChange,
   sendPublished,
@@ -314,6 +317,13 @@ export class ProcessSystem implements System {
 
   reportChange(): void {
     this.machine.audit.reportChange(this.process);
+  }
+
+  inspectFiles(inspection: FileInspection): void {
+    const { machine, process } = this;
+    const publish = (damage: readonly DamagedFile[]) => this.publish({ damage });
+    process.fileInspector ??= new FileInspector(machine.lane, machine.disk, process, publish);
+    process.fileInspector.add(inspection, machine.audit.changedPaths);
   }
 
   reportMember({ role, host, id = host, isLive }: MemberReport): void {

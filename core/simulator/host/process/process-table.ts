@@ -124,6 +124,7 @@ export class ProcessTable implements HostProcesses {
     process.alive = false;
     const data = { program: process.program.name, code: status.code, signal: cause };
     lane.emit(EVENT_KIND.exited, data, process.pid, this.machine.audit.takeDeletion(process));
+    for (const { fileInspector } of this.living.values()) fileInspector?.onCommandExit();
 
     for (const timer of process.timers.all) {
       process.timers.remove(timer);

@@ -3,6 +3,7 @@
 import type { ProcessContext } from '../../kernel/lane.ts';
 import type { Cause, EventRef } from '../../kernel/trace.ts';
 import { HeldEffects } from '../control/held-effects.ts';
+import type { FileInspector } from '../disk/file-inspector.ts';
 import type { HeldFile } from '../disk/held-file.ts';
 import type { JavaDnsCache } from '../network/java-dns-cache.ts';
 import type { Published } from '../published.ts';
@@ -118,6 +119,7 @@ export class Process {
   lastObserved: EventRef | undefined;
   startEvent: EventRef | undefined;
   published: Published = {};
+  fileInspector: FileInspector | undefined;
   /** Writes an uncaught failure to the standard error of the process. */
   writeStderr: (text: string) => void = () => {};
 

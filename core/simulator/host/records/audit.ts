@@ -99,6 +99,8 @@ const MAX_TEXT_BYTES = 131_072;
 export class HostAudit {
   readonly failedCommands: FailedCommands;
   readonly longestWaits = new LongestWaits();
+  /** The paths that commands and editors have changed. The root directory stands for those beyond the bound. */
+  readonly changedPaths = new Set<string>();
   private readonly changes: (Omit<FileChange, 'after'> & { file: File | undefined })[] = [];
   private lastDroppedUs: number | null = null;
   private readonly uses = new Map<string, Use>();
@@ -279,6 +281,9 @@ export class HostAudit {
     const file = oldFile ?? this.disk.fileAt(path);
     if (this.changes.length === MAX_ENTRIES) this.lastDroppedUs = this.changes[0]!.time;
     pushBounded(this.changes, { time, pid, path, action, cause, before, file });
+
+    this.changedPaths.add(this.changedPaths.size < MAX_PATHS ? path : '/');
+    for (const { fileInspector } of this.living.values()) fileInspector?.onChange(path);
     return file;
   }
 

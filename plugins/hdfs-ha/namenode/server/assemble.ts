@@ -9,6 +9,7 @@ import { FSEditLog } from '../edit-log/fs-edit-log.ts';
 import { createJournalSets } from '../edit-log/journals.ts';
 import { HAContext } from '../ha/ha-context.ts';
 import { FSImage } from '../image/fs-image.ts';
+import { exposeDamageViews } from '../namesystem/damage-views.ts';
 import { exposeDataNodes } from '../namesystem/datanodes-view.ts';
 import { Namesystem } from '../namesystem/namesystem.ts';
 import { exposePaths } from '../namesystem/path-view.ts';
@@ -64,6 +65,7 @@ export function createNameNodeParts(
   const core: NameNodeCore = { sys, log, rpc, node, image, namesystem, abort };
   const context = new HAContext(core);
   exposeViews(namesystem, context, editLog);
+  exposeDamageViews(namesystem, storage);
   return { core, context, namesystem, rpcServers: [], startedMs: sys.clock.wall() };
 }
 

@@ -1,0 +1,71 @@
+/** Tells `cluster: redundant` whether a server could load its history again. A running server never reads its files. */
+
+import type { DamagedFile } from '../../simulator/host/published.ts';
+import { type Disk, type System, SystemError } from '../../simulator/host/system.ts';
+import { JuteError } from '../protocol/jute.ts';
+import type { Database } from './database.ts';
+import { Epochs } from './epochs.ts';
+import { StorageError, type ZxidFile } from './files.ts';
+import { decodeSnapshotFile } from './snapshot.ts';
+import { TxnLog } from './txn-log.ts';
+
+const COUNTER_MASK = 0xffffffffn;
+
+export function inspectDatabase(sys: System, db: Database, maxFieldBytes?: number): void {
+  sys.inspectFiles?.({
+    directories: () => [...new Set([db.snapshotDirectory, db.logDirectory])],
+    findDamage: () => [
+      ...historyDamage(sys.disk, db, maxFieldBytes),
+      ...epochDamage(sys.disk, db.snapshotDirectory),
+    ],
+  });
+}
+
+/** Older snapshots and logs do not matter, so an operator may purge them. */
+function historyDamage(disk: Disk, db: Database, maxFieldBytes?: number): DamagedFile[] {
+  const decode = ({ path, zxid }: ZxidFile) =>
+    decodeSnapshotFile(disk.read(path), zxid, maxFieldBytes);
+  const snapshots = db.snapshots();
+  const snapshot = snapshots.findLast((file) => ifReadable(() => decode(file)));
+  if (!snapshot && !db.lacksSnapshot) {
+    const path = `${db.snapshotDirectory}/snapshot.*`;
+    return [{ path, flaw: snapshots.length > 0 ? 'unreadable' : 'missing' }];
+  }
+
+  const path = `${db.logDirectory}/log.*`;
+  const baseZxid = snapshot?.zxid ?? 0n;
+  const log = new TxnLog(disk, db.logDirectory, { maxFieldBytes });
+  const logged = ifReadable(() => Array.from(log.from(baseZxid + 1n), ({ zxid }) => zxid));
+  if (!logged) return [{ path, flaw: 'unreadable' }];
+
+  // A follower with a slow disk applies transactions that it has yet to log.
+  const { lastAppendedZxid = db.lastZxid } = db.log;
+  const found = new Set(logged);
+  const hasLostRecent = db
+    .committedLog()
+    .some(({ zxid }) => zxid > baseZxid && zxid <= lastAppendedZxid && !found.has(zxid));
+  const hasGap = logged.some((zxid, at) => !canFollow(logged[at - 1] ?? baseZxid, zxid));
+  return hasLostRecent || hasGap ? [{ path, flaw: 'missing' }] : [];
+}
+
+function canFollow(previous: bigint, zxid: bigint): boolean {
+  return zxid === previous + 1n || (zxid & COUNTER_MASK) === 1n;
+}
+
+function epochDamage(disk: Disk, directory: string): DamagedFile[] {
+  const canLoad = ifReadable(() => {
+    new Epochs(disk, directory).load(0n);
+    return true;
+  });
+  return canLoad ? [] : [{ path: `${directory}/*Epoch`, flaw: 'unreadable' }];
+}
+
+function ifReadable<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    const isDamage = [JuteError, StorageError, SystemError].some((kind) => error instanceof kind);
+    if (isDamage) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,36 @@
+/** Tells `cluster: redundant` which files a journal has lost. A JournalNode reads a segment only when it is asked for it. */
+
+import { type DamagedFile, SystemError } from '../../../core/plugin/index.ts';
+import { listEditLogs } from '../edits/edit-log-file.ts';
+import { scanSegment } from '../edits/segment-scan.ts';
+import type { Journal } from './journal.ts';
+
+export function inspectJournal(journal: Journal): void {
+  const { host, storage } = journal;
+  host.sys.inspectFiles?.({
+    directories: () => (storage.isFormatted ? [storage.current] : []),
+    findDamage: () => (storage.isFormatted ? findDamage(journal) : []),
+  });
+}
+
+function findDamage({ host: { sys }, id, storage, open }: Journal): DamagedFile[] {
+  const version = `${storage.current}/VERSION`;
+  if (!sys.disk.exists(version)) return [{ path: version, flaw: 'missing' }];
+
+  const listed = listEditLogs(sys, storage.current).filter(({ inProgress }) => !inProgress);
+  const lastTxIdByPath = new Map(storage.finalized);
+  for (const { path, lastTxId } of listed) lastTxIdByPath.set(path, lastTxId);
+  if (open && open.last >= open.first)
+    lastTxIdByPath.set(storage.inProgressPath(open.first), open.last);
+
+  return [...lastTxIdByPath].flatMap(([path, lastTxId]): DamagedFile[] => {
+    const holds = { store: id, id: lastTxId };
+    try {
+      const isComplete = scanSegment(sys.disk.read(path)).lastTxId >= lastTxId;
+      return isComplete ? [] : [{ path, flaw: 'unreadable', holds }];
+    } catch (error) {
+      if (!(error instanceof SystemError)) throw error;
+      return [{ path, flaw: error.code === 'ENOENT' ? 'missing' : 'unreadable', holds }];
+    }
+  });
+}
