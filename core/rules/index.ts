@@ -51,6 +51,7 @@ import { noChecks } from './vacuous/no-checks.ts';
 import { nothingToCheck } from './vacuous/nothing-to-check.ts';
 import { oldLine } from './vacuous/old-line.ts';
 import { oneSeed } from './vacuous/one-seed.ts';
+import { servingIncomplete } from './vacuous/serving-incomplete.ts';
 import { servingUnconfirmed } from './vacuous/serving-unconfirmed.ts';
 import { tooSoon } from './vacuous/too-soon.ts';
 import { unknownSubject } from './vacuous/unknown-subject.ts';
@@ -119,6 +120,7 @@ export const CORE_RULES = [
   nothingToCheck,
   oldLine,
   oneSeed,
+  servingIncomplete,
   servingUnconfirmed,
   tooSoon,
   unknownSubject,

@@ -1,7 +1,12 @@
 /** The client that decides `cluster: serving`: it writes a file to each nameservice, as the superuser. */
 
 import type { CheckWorld, System, TraceValue, Truth, Verdict } from '../../core/plugin/index.ts';
-import { Configuration, exceptionOf } from '../hadoop-common/api.ts';
+import {
+  Configuration,
+  exceptionOf,
+  JavaException,
+  resultOrException,
+} from '../hadoop-common/api.ts';
 import { CAN_WRITE, cannotWrite, mayNotWrite, readProfile } from '../zookeeper/api.ts';
 import { HDFS_SITE } from './keys/index.ts';
 import { nameNodeAddress, nameNodeIds, orUnsuffixed } from './nameservices.ts';
@@ -35,16 +40,17 @@ export function attempt(sys: System, given: TraceValue): Promise<Verdict<Truth>>
 /** Runs a write with the environment and the Kerberos ticket of a login, and judges its exception. */
 export async function asHadoopClient(
   sys: System,
-  write: () => Promise<void>,
+  write: () => Promise<Verdict<Truth> | void>,
 ): Promise<Verdict<Truth>> {
   await readProfile(sys);
   const logIn = neededLogin(sys);
   const loginError = logIn && (await exceptionOf(logIn));
   if (loginError) return mayNotWrite(loginError.text);
-  const error = await exceptionOf(write);
-  if (!error) return CAN_WRITE;
-  const isRefusal = REFUSALS.some((ending) => error.javaClass.endsWith(ending));
-  return isRefusal ? mayNotWrite(error.text) : cannotWrite(error.text);
+
+  const result = await resultOrException(write);
+  if (!(result instanceof JavaException)) return result ?? CAN_WRITE;
+  const isRefusal = REFUSALS.some((ending) => result.javaClass.endsWith(ending));
+  return isRefusal ? mayNotWrite(result.text) : cannotWrite(result.text);
 }
 
 /** The URIs by which this host's files name the nameservices. */

@@ -38,7 +38,7 @@ import { yarn } from './scripts/yarn.ts';
 import { service } from './service.ts';
 import { storms } from './storms.ts';
 import { wiring } from './wiring.ts';
-import { attempt } from './write-attempt.ts';
+import { attempt, target } from './write-attempt.ts';
 import { writes } from './writes.ts';
 
 const commands = rejectUnmodelledOptions(ABSENT_OPTIONS, {
@@ -86,7 +86,7 @@ export default definePlugin({
   faults: { 'yarn-ha/behaviour': behaviour },
   invariants,
   service,
-  writes: { ...writes, attempt },
+  writes: { ...writes, target, attempt },
   redundancy,
   storms,
   procedures,

@@ -1,34 +1,79 @@
-/** The client that decides `cluster: serving`: it submits an application, and waits until its master is launched. */
+/**
+ * The client that decides `cluster: serving`: it has a container launched and, if its files say that MapReduce runs on
+ * YARN, runs a job.
+ */
 
-import type { System, Truth, Verdict } from '../../core/plugin/index.ts';
+import type { CheckWorld, System, TraceValue, Truth, Verdict } from '../../core/plugin/index.ts';
 import { ioError } from '../../core/stdlib/java/index.ts';
 import { HadoopProcess, hadoopSite } from '../hadoop-common/api.ts';
 import { asHadoopClient, HDFS_SITE } from '../hdfs-ha/api.ts';
+import { CAN_WRITE, cannotWrite } from '../zookeeper/api.ts';
 import { hasEnded, YarnClient } from './client/yarn-client.ts';
 import { YARN_SITE } from './keys/index.ts';
+import { tryJob, untested } from './trial-job.ts';
 
 const POLL_MS = 500;
+/** Leaves time to report within the five minutes that a client gets. */
+const JOB_DEADLINE_MS = 4 * 60_000;
 /** The master has the size of a MapReduce job's. That plugin depends on this one, so its declarations are out of reach. */
 const MAPRED_SITE = hadoopSite('mapred-site.xml', {}, { keys: {}, renamed: {} });
 const MASTER_MEMORY = { key: 'yarn.app.mapreduce.am.resource.mb', defaultMb: 1_536 };
+const FRAMEWORK = 'mapreduce.framework.name';
+const SHUFFLE = 'mapreduce_shuffle';
 
-export function attempt(sys: System): Promise<Verdict<Truth>> {
+type Target = { readonly nodes: number; readonly hasShuffle: boolean };
+
+export function target(world: CheckWorld): Target {
+  const nodes = world.processes('NodeManager');
+  const hasShuffle = nodes.some(({ published }) => published.services?.includes(SHUFFLE));
+  return { nodes: nodes.length, hasShuffle };
+}
+
+export function attempt(sys: System, given: TraceValue): Promise<Verdict<Truth>> {
+  const { nodes, hasShuffle } = given as Target;
+  const deadlineMs = sys.clock.monotonic() + JOB_DEADLINE_MS;
+
   return asHadoopClient(sys, async () => {
     const process = new HadoopProcess(sys, HDFS_SITE, MAPRED_SITE, YARN_SITE);
     const yarn = new YarnClient(process);
     const [queue = 'default'] = await yarn.runningQueues();
-    const memoryMb = Number(process.conf.get(MASTER_MEMORY.key)) || MASTER_MEMORY.defaultMb;
-    const { applicationId } = await yarn.submit({
-      name: 'serving',
-      command: 'sleep 600',
-      queue,
-      memoryMb,
-    });
+    const applicationId = await launchMaster(process, yarn, queue);
 
-    while (!(await yarn.attempts(applicationId)).some(({ state }) => state === 'LAUNCHED')) {
-      const report = await yarn.status(applicationId);
-      if (report && hasEnded(report)) throw ioError(report.diagnostics);
-      await sys.sleep(POLL_MS);
-    }
+    const framework = process.conf.get(FRAMEWORK)?.trim();
+    if (framework === undefined && !hasShuffle)
+      return untested(
+        `no NodeManager runs \`${SHUFFLE}\`, and \`${FRAMEWORK}\` is not set, so it is unknown whether MapReduce jobs must work`,
+      );
+    if (framework !== 'yarn') return CAN_WRITE;
+    if (!hasShuffle)
+      return cannotWrite(
+        `YARN starts containers, but 0 of ${nodes} NodeManagers run \`${SHUFFLE}\`, so every MapReduce job fails`,
+      );
+
+    // A queue may have room for only one ApplicationMaster.
+    await yarn.kill(applicationId);
+    return tryJob(sys, yarn, queue, deadlineMs);
   });
+}
+
+/** Returns the id of the application. @throws JavaException */
+async function launchMaster(
+  { sys, conf }: HadoopProcess,
+  yarn: YarnClient,
+  queue: string,
+): Promise<string> {
+  const memoryMb = Number(conf.get(MASTER_MEMORY.key)) || MASTER_MEMORY.defaultMb;
+  const { applicationId } = await yarn.submit({
+    name: 'serving',
+    command: 'sleep 600',
+    queue,
+    memoryMb,
+  });
+
+  while (!(await yarn.attempts(applicationId)).some(({ state }) => state === 'LAUNCHED')) {
+    const report = await yarn.status(applicationId);
+    if (report && hasEnded(report)) throw ioError(report.diagnostics);
+    await sys.sleep(POLL_MS);
+  }
+  return applicationId;
 }

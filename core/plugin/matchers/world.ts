@@ -220,6 +220,8 @@ export interface Verdict<H extends Truth = boolean> extends Translatable {
    * and lets the rest of its window run until that is over.
    */
   readonly isSettling?: boolean | undefined;
+  /** For a `writes.attempt` that has succeeded: what it could not test. The check gets an informational note. */
+  readonly untested?: string | undefined;
   /** Describes the observed value, for the report. */
   readonly saw: string;
   /**

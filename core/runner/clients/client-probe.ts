@@ -132,10 +132,10 @@ export class ClientProbe {
   }
 
   private onAttemptEnded({ lane, data }: RecordOf<'client/attempt-ended'>): void {
-    const { system, holds, saw } = data;
+    const { system, holds, saw, untested } = data;
     const host = hostOfLane(this.timelineRun.scenario.cluster.hosts, lane)!.name;
     const why = msg`[client-failed] a new \`${system}\` client on ${host} could not write: ${saw.split('\n')[0]!}`;
-    this.systems.get(system)!.outcomes.push({ holds, why });
+    this.systems.get(system)!.outcomes.push({ holds, why, untested });
     this.startClients(system);
 
     const hasResult = ({ outcomes }: Attempts) =>
@@ -146,7 +146,8 @@ export class ClientProbe {
   /** Reports the first system that fails, because later systems depend on earlier ones. */
   private finish(): void {
     const outcomes = this.timelineRun.viewSources.systems.map(({ name }) => this.outcomeOf(name));
-    this.outcome ??= preferredOutcome(outcomes, WORST_FIRST);
+    const { untested } = outcomes.find((outcome) => outcome.untested) ?? {};
+    this.outcome ??= { ...preferredOutcome(outcomes, WORST_FIRST)!, untested };
   }
 
   private outcomeOf(system: string): ProbeOutcome {

@@ -28,8 +28,13 @@ export function clientProgram(
 
       try {
         const verdict = await attempt()(sys, JSON.parse(target!));
-        const { holds, saw = '' } = properVerdict('writes.attempt', verdict);
-        runtimeTrace(sys).observe(ATTEMPT_ENDED, { system, holds, saw });
+        const { holds, saw = '', untested } = properVerdict('writes.attempt', verdict);
+        runtimeTrace(sys).observe(ATTEMPT_ENDED, {
+          system,
+          holds,
+          saw,
+          ...(untested && { untested }),
+        });
       } catch (error) {
         if (!(error instanceof ProgramError)) throw error;
         runtimeTrace(sys).observe(ATTEMPT_ENDED, {

@@ -41,6 +41,8 @@ export class Confirmation {
   /** What the next run must assume, in order. */
   readonly changes: ClientChange[] = [];
   readonly unconfirmed: Unconfirmed[] = [];
+  /** The checks for which the clients have written, but have left something untested. */
+  readonly incomplete: Unconfirmed[] = [];
 
   /** @param tryClients replays the run with the `changes` so far, and starts clients at that instant */
   constructor(private readonly tryClients: (instant: Instant) => Promise<ClientOutcome>) {}
@@ -63,7 +65,8 @@ export class Confirmation {
       const contradicts = async (timeUs: number) =>
         truthWith(await outcomeAt(timeUs)) !== truthWith(assumed);
 
-      const { holds, why } = await outcomeAt(atUs);
+      const { holds, why, untested } = await outcomeAt(atUs);
+      if (holds === true && untested) this.incomplete.push({ check, why: untested });
       if (holds === 'unknown' && servers === true) this.unconfirmed.push({ check, why });
       if (!(await contradicts(atUs))) continue;
       if (assumed.holds === false && this.changes.length >= MAX_CHANGES) {
@@ -96,8 +99,8 @@ export class Confirmation {
       ...lastByCheck.values(),
     ]);
     const why = msg`[clients-sampled] clients tested only ${chosen.size} of ${claims.length} points in time; \`--strict-level 5\` tests all of them`;
-    const incomplete = claims.filter((claim) => !chosen.has(claim)).map(({ check }) => check);
-    for (const check of new Set(incomplete)) this.unconfirmed.push({ check, why });
+    const skipped = claims.filter((claim) => !chosen.has(claim)).map(({ check }) => check);
+    for (const check of new Set(skipped)) this.unconfirmed.push({ check, why });
     return claims.filter((claim) => chosen.has(claim));
   }
 }

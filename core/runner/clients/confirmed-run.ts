@@ -97,7 +97,7 @@ export async function simulateConfirmed(
     if (!isFinal && !isInterrupted) continue;
 
     for (const step of result.steps.slice(reportedSteps)) options.onStep(step);
-    const notes = notesOnUnconfirmed(scenario, confirmation.unconfirmed);
+    const notes = notesOnUnconfirmed(scenario, confirmation.unconfirmed, confirmation.incomplete);
     const ended = isInterrupted
       ? conclude(result, { interrupted: true })
       : withAddedNotes(result, notes);
@@ -182,9 +182,12 @@ async function tryClients(
 function notesOnUnconfirmed(
   scenario: ScenarioModel,
   unconfirmed: readonly (Pick<Unconfirmed, 'check'> & Partial<Unconfirmed>)[],
+  incomplete: readonly Unconfirmed[] = [],
 ): Note[] {
   const judge = new Judge(scenario);
   for (const { check, why } of unconfirmed)
     judge.observe({ kind: 'serving-untested', why }, check, check.excused);
+  for (const { check, why } of incomplete)
+    judge.observe({ kind: 'serving-partly-tested', why }, check, check.excused);
   return judge.notes;
 }

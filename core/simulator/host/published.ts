@@ -14,6 +14,8 @@ export interface Published {
   readonly id?: number;
   /** The ports on which it serves other daemons. */
   readonly ports?: readonly number[];
+  /** The optional services that it runs, such as a NodeManager's `mapreduce_shuffle`. */
+  readonly services?: readonly string[];
   /** The daemons that it needs in order to lead, for the `quorum` of its role. */
   readonly peers?: readonly Peer[];
   /** The peers to which it has stopped replicating, because they have missed entries. */

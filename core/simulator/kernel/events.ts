@@ -126,7 +126,7 @@ interface WorkloadEvents {
 interface ClientEvents {
   /** `servers` is the number of candidates. */
   'client/server-chosen': { system: string; servers: number };
-  'client/attempt-ended': { system: string; holds: Truth; saw: string };
+  'client/attempt-ended': { system: string; holds: Truth; saw: string; untested?: string };
 }
 
 /** What commands ask the timeline to do. */

@@ -19,6 +19,8 @@ import type { TrackedPart } from '../view/reads.ts';
 export interface ClientOutcome {
   readonly holds: Truth;
   readonly why: Text;
+  /** What a client that has written could not test. */
+  readonly untested?: string | undefined;
 }
 
 /** From this time on, new clients have this outcome. */
