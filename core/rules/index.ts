@@ -61,6 +61,7 @@ import { didNotLast } from './watch/did-not-last.ts';
 import { falseLater } from './watch/false-later.ts';
 import { notVerified } from './watch/not-verified.ts';
 import { resultChanged } from './watch/result-changed.ts';
+import { temporaryResult } from './watch/temporary-result.ts';
 import { deadClient } from './workloads/dead-client.ts';
 import { lossExcused } from './workloads/loss-excused.ts';
 import { noOperations } from './workloads/no-operations.ts';
@@ -130,6 +131,7 @@ export const CORE_RULES = [
   falseLater,
   notVerified,
   resultChanged,
+  temporaryResult,
   deadClient,
   lossExcused,
   noOperations,

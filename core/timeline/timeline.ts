@@ -8,8 +8,9 @@
 import { getOrCreate } from '../base/util/maps.ts';
 import type { Step } from '../scenario/model.ts';
 import { encodeHostCommand, type HostCommand } from '../simulator/host/control/control.ts';
-import { DAEMON_DATA_CHANGED, PROCESS_ACTED } from '../simulator/host/kinds.ts';
+import { DAEMON_DATA_CHANGED, PROCESS_ACTED, SHOWED_TRANSIENT } from '../simulator/host/kinds.ts';
 import { GAP_MESSAGE, type ReportedGap } from '../simulator/host/records/gaps.ts';
+import type { Transient } from '../simulator/host/system.ts';
 import type { PlainValue } from '../simulator/kernel/codec.ts';
 import type { Timeline } from '../simulator/kernel/coordinator.ts';
 import { FAILED_EVENT } from '../simulator/kernel/failure.ts';
@@ -42,6 +43,7 @@ export class TimelineHost implements Timeline {
   actionCount = 0;
   onInput: (input: TimelineInput) => void = () => {};
   onQuietAnswer: (id: number, answer: PlainValue) => void = () => {};
+  onTransientShown: (lane: number, pid: number, shown: Transient) => void = () => {};
   onDaemonDataChanged: (lane: number) => void = () => {};
   onProcessActed: (lane: number, pid: number) => void = () => {};
   onGap: (lane: number, gap: ReportedGap) => void = () => {};
@@ -63,6 +65,7 @@ export class TimelineHost implements Timeline {
       else if (body[0] === 'answer') this.onQuietAnswer(body[1], body[2]);
       else if (body[0] === DAEMON_DATA_CHANGED) this.onDaemonDataChanged(source);
       else if (body[0] === PROCESS_ACTED) this.onProcessActed(source, body[1]);
+      else if (body[0] === SHOWED_TRANSIENT) this.onTransientShown(source, body[1], body[2]);
       else if (body[0] === GAP_MESSAGE) this.onGap(source, body[1]);
       else this.onInput(body as unknown as TimelineInput);
     };

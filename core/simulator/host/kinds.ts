@@ -8,6 +8,8 @@ export const DAEMON_DATA_CHANGED = 'daemon-data-changed';
 
 /** A host's message to the timeline, outside the trace: the process with this pid has done more than read. */
 export const PROCESS_ACTED = 'process-acted';
+/** The tag of the message by which a host says that a command has shown something that ends by itself. */
+export const SHOWED_TRANSIENT = 'showed-transient';
 
 /** A note in the `awaits` of a command line's end: later commands of the terminal inherit something else. */
 export const ENVIRONMENT_CHANGED = 'environment changed';

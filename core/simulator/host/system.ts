@@ -526,6 +526,12 @@ export interface SpawnOptions {
   readonly missing?: Set<string>;
 }
 
+/**
+ * What a query shows that may end by itself: a list of `processes`, which tasks leave when they finish; a `job` that has
+ * not finished; or a `phase` such as safe mode, which ends after a start but lasts if an operator has set it.
+ */
+export type Transient = 'processes' | 'job' | 'phase';
+
 export interface Child {
   /** The child's process ID. */
   readonly pid: number;
@@ -643,9 +649,11 @@ export interface System {
   inspectFiles?(inspection: FileInspection): void;
   /**
    * A command that declares `isQuery` calls this if it changes something after all, as a client does that reads its
-   * requests from stdin, or if it shows a state that ends by itself. Writing a file or sending a signal says so too. This call does not change the trace.
+   * requests from stdin. Writing a file or sending a signal says so too. This call does not change the trace.
    */
   reportChange?(): void;
+  /** A command that declares `isQuery` calls this if it shows something that ends by itself. This call does not change the trace. */
+  reportTransient?(shown: Transient): void;
   /**
    * Records in the result that this program has misused a client. The ZooKeeper client does this for unknown options.
    * This call does not change the trace, but can fail a run with `--strict`.

@@ -7,6 +7,7 @@
 
 import type { Span } from '../../plugin/values/source.ts';
 import { EVENT_KIND } from '../../simulator/host/kinds.ts';
+import type { Transient } from '../../simulator/host/system.ts';
 import type { RecordOf } from '../../simulator/kernel/trace.ts';
 import type { TimelineHost } from '../timeline.ts';
 
@@ -38,6 +39,8 @@ export interface ForegroundListener {
   onCommandEnd(program: string, startedUs: number): void;
   /** Called when the line's shell or one of its programs has done more than read, or has left a job behind. */
   onChange(): void;
+  /** Called when one of its programs has shown something that ends by itself. */
+  onTransient(shown: Transient): void;
 }
 
 export class BackgroundJobs {
@@ -45,7 +48,7 @@ export class BackgroundJobs {
   lastActive: JobProcess | undefined;
   foregroundListener: ForegroundListener | undefined;
   /** Unlike `foregroundListener`, which belongs to the watch, every run has this one. */
-  changeListener: Omit<ForegroundListener, 'onCommandEnd'> | undefined;
+  changeListener: Omit<ForegroundListener, 'onCommandEnd' | 'onTransient'> | undefined;
   private readonly sessionsByTerminal = new Map<string, Session>();
   /** This and the following collections are keyed by `processKey`. */
   private readonly sessions = new Map<string, Session>();
@@ -63,6 +66,9 @@ export class BackgroundJobs {
     timeline.on(EVENT_KIND.exited, ({ lane, pid }) => this.exited(processKey(lane, pid)));
     timeline.onProcessActed = (lane, pid) => {
       if (this.isOfCurrentLine(processKey(lane, pid))) this.reportChange();
+    };
+    timeline.onTransientShown = (lane, pid, shown) => {
+      if (this.isOfCurrentLine(processKey(lane, pid))) this.foregroundListener?.onTransient(shown);
     };
     timeline.on(EVENT_KIND.lineEnded, ({ lane, data }) => {
       const session = this.sessionsByTerminal.get(terminalKey(lane, data.terminal));

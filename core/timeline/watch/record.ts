@@ -14,13 +14,15 @@
  *   effect.
  * - The short watch requires a check to stay true for 30 s, in the timeline as it is written.
  * - The long watch requires an early check to stay true for 16 minutes, if the timeline stops right after it.
- * - A query is a command line that only reads. If a timeline ends with one, it is watched like a check.
+ * - A query is a command line that only reads. If a timeline ends with one, it is watched like a check. The watch of
+ *   any other query can only inform.
  * - An experiment is a replay that stops the timeline at some step, and may omit actions (experiment.ts).
  */
 
 import type { Text } from '../../base/errors/message.ts';
 import type { CheckSubject } from '../../plugin/matchers/world.ts';
 import type { Span } from '../../plugin/values/source.ts';
+import type { Transient } from '../../simulator/host/system.ts';
 import type { Sample } from '../temporal/signal.ts';
 
 /** The position of a step among all steps of the scenario. Each round of a loop has its own. */
@@ -73,6 +75,8 @@ export interface Action {
   readonly stopped: readonly DaemonExit[];
   /** It is a command line whose programs have all only read. */
   readonly isQuery: boolean;
+  /** What its programs have shown that may end by itself. */
+  readonly shown?: readonly Transient[];
   /** The programs for which its command line has waited, in the order in which they ended. */
   readonly programs: readonly ProgramRun[];
 }

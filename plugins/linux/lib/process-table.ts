@@ -45,6 +45,7 @@ export function commandLine(info: ProcessInfo): string {
 }
 
 export function sortedProcesses(sys: System): ProcessInfo[] {
+  sys.reportTransient?.('processes');
   return sys.processes().toSorted((a, b) => a.pid - b.pid);
 }
 

@@ -7,7 +7,7 @@ import { isImmutable } from '../control/view-answers.ts';
 import { FileInspector } from '../disk/file-inspector.ts';
 import { parseProgramHeader } from '../disk/image.ts';
 import type { Host, ProcessStreams, StartOptions } from '../host.ts';
-import { EVENT_KIND } from '../kinds.ts';
+import { EVENT_KIND, SHOWED_TRANSIENT } from '../kinds.ts';
 import { type MemberReport, sendMemberReport } from '../member-reports.ts';
 import {
   afterSessionChange,
@@ -50,6 +50,7 @@ import {
   type TimerOrigin,
   type TraceData,
   type TraceValue,
+  type Transient,
 } from '../system.ts';
 import { findExecutable } from './executables.ts';
 import { PROCESS_ENDED, type Process } from './process.ts';
@@ -317,6 +318,10 @@ export class ProcessSystem implements System {
 
   reportChange(): void {
     this.machine.audit.reportChange(this.process);
+  }
+
+  reportTransient(shown: Transient): void {
+    this.machine.lane.sendToTimelineFirst([SHOWED_TRANSIENT, this.pid, shown]);
   }
 
   inspectFiles(inspection: FileInspection): void {

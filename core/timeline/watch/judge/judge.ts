@@ -23,6 +23,7 @@
 import type { Note } from '../../../result/note.ts';
 import type { CheckWatch } from '../../../result/watches.ts';
 import type { StrictLevel } from '../../../rules/levels.ts';
+import { temporaryResult } from '../../../rules/watch/temporary-result.ts';
 import { type WatchRules, watchRulesOf, withoutReplays } from '../../../scenario/watch-levels.ts';
 import type { Experiment } from '../experiment.ts';
 import type { RecordedCheck } from '../record.ts';
@@ -39,7 +40,7 @@ import {
 import { judgeLongWatch } from './long-watch.ts';
 import { hasOpenNote, type JudgedCheck, type NoteSettings, settledNotes } from './notes.ts';
 import { isFallExpected, isFinalQuery } from './queries.ts';
-import { type NoWatch, selectWatch } from './select-watch.ts';
+import { type NoWatch, selectInformingWatch, selectWatch } from './select-watch.ts';
 import { judgeShortWatch } from './short-watch.ts';
 
 export type RecordedRun = NoteSettings;
@@ -62,10 +63,11 @@ export function judgeWatches(run: RecordedRun, made: readonly MadeExperiment[]):
 
   for (const check of record.checks) {
     if (check.owner === 'wait') continue;
-    if (check.owner === 'query' && !(rules.repeatsQueries && isFinalQuery(check, record))) continue;
 
     const named = { check: check.title, at: check.at };
-    const watched = toWatched(check, rules, run);
+    const watched =
+      check.owner === 'query' ? toWatchedQuery(check, rules, run) : toWatched(check, rules, run);
+    if (!watched) continue;
     if ('reason' in watched) {
       watches.push({ ...named, watch: 'none', outcome: watched.reason });
       continue;
@@ -97,6 +99,20 @@ function toWatched(check: RecordedCheck, rules: WatchRules, run: RecordedRun): W
 
   const isNoted = hasNote && !expectsFailure;
   return { check, record, rules, watch, canReplay: replays === 'possible', isNoted };
+}
+
+function toWatchedQuery(
+  query: RecordedCheck,
+  rules: WatchRules,
+  run: RecordedRun,
+): Watched | NoWatch | undefined {
+  const { record, silencedNotes } = run;
+  if (!rules.repeatsQueries) return undefined;
+  if (isFinalQuery(query, record)) return toWatched(query, rules, run);
+  if (silencedNotes.includes(temporaryResult.code)) return undefined;
+
+  const watch = selectInformingWatch(query, record, rules);
+  return watch && { check: query, record, rules, watch, canReplay: true, isNoted: false };
 }
 
 function* judgeCheck(

@@ -24,6 +24,7 @@ import { formatPlainSeconds } from '../../../simulator/kernel/time.ts';
 import { SHORT_WATCH_US } from '../durations.ts';
 import type { RecordedCheck, WatchRecord } from '../record.ts';
 import type { Outcome } from './inquiry.ts';
+import { isFinalQuery } from './queries.ts';
 import type { Watch } from './select-watch.ts';
 import { type Fall, truthAt } from './signals.ts';
 import { incidentalWaitUs } from './waits.ts';
@@ -132,6 +133,10 @@ function observationOf(
   rules: WatchRules,
   { replays, record }: NoteSettings,
 ): Observation | undefined {
+  const fall = outcome.kind === 'failed' ? outcome.fall : undefined;
+  if (check.owner === 'query' && !isFinalQuery(check, record))
+    return { kind: 'interim-query-repeated', change: fall };
+
   const watched: WatchedCheck = {
     watch:
       watch.kind === 'short' ? 'short' : watch.early === 'while-impaired' ? 'impaired' : 'early',
@@ -146,7 +151,6 @@ function observationOf(
       incidentalWaitUs: incidentalWaitUs({ check, record, rules }),
     };
 
-  const fall = outcome.kind === 'failed' ? outcome.fall : undefined;
   if (check.owner === 'query') return { kind: 'query-repeated', change: fall };
   if (outcome.kind !== 'failed') return undefined;
 

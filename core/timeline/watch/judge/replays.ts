@@ -3,6 +3,7 @@
 import type { Experiment, ExperimentResult } from '../experiment.ts';
 import { NEVER, type RecordedCheck } from '../record.ts';
 import type { Inquiry, Outcome, Watched } from './inquiry.ts';
+import { actionCountAfterQueries } from './queries.ts';
 import { type Fall, firstFalse, wasUnknownBy } from './signals.ts';
 
 export interface Replayed extends ExperimentResult {
@@ -19,10 +20,12 @@ export function* watchInReplay(
   forUs: number,
   variation: Variation = {},
 ): Inquiry<Replayed> {
-  const { id, isFinal } = check;
+  const { id, isFinal, owner } = check;
+  const actionCount =
+    owner === 'query' ? actionCountAfterQueries(check, record) : check.actionCount;
   const result = yield {
     checks: [{ id, forUs, isFromTimelineEnd: isFinal, asksClients: watch.kind === 'long' }],
-    actionCount: isFinal ? record.timelineEnd.actionCount : check.actionCount,
+    actionCount: isFinal ? record.timelineEnd.actionCount : actionCount,
     ...variation,
   };
   const replayed = checkIn(result, id);

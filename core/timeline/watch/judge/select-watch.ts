@@ -13,6 +13,7 @@ import { falseLater } from '../../../rules/watch/false-later.ts';
 import type { WatchRules } from '../../../scenario/watch-levels.ts';
 import { INSTANT_US, LONG_WATCH_US, SHORT_WATCH_US } from '../durations.ts';
 import type { RecordedCheck, WatchRecord } from '../record.ts';
+import { isLastingQuery, showsJobOrPhase } from './queries.ts';
 import { isDisruptionBefore, pastSince } from './signals.ts';
 import { overlap } from './subjects.ts';
 
@@ -57,10 +58,27 @@ export function selectWatch(
   return { kind: 'short', forUs: SHORT_WATCH_US, ...earliness };
 }
 
+/**
+ * Selects the watch of a query that does not end the timeline, or that shows a job or a phase. Each costs a replay, so
+ * only those get one that state a result and give a reason for doubt.
+ */
+export function selectInformingWatch(
+  query: RecordedCheck,
+  record: WatchRecord,
+  rules: WatchRules,
+): Watch | undefined {
+  const watch = selectWatch(query, record, rules);
+  if (watch.kind === 'none' || !query.statesResult) return undefined;
+
+  const mayBePremature = watch.early !== undefined && isImpaired(query);
+  const isDoubtful = mayBePremature || showsJobOrPhase(record.actions[query.actionCount - 1]!);
+  return isDoubtful ? { ...watch, kind: 'long', forUs: LONG_WATCH_US } : undefined;
+}
+
 /** A query is an action too, but gives no other query a reason to change. */
 function followsAction({ owner, actionCount }: RecordedCheck, { actions }: WatchRecord): boolean {
   if (owner !== 'query') return actionCount > 0;
-  return actions.slice(0, actionCount).some(({ isQuery }) => !isQuery);
+  return actions.slice(0, actionCount).some((action) => !isLastingQuery(action));
 }
 
 /** A group that goes on after its last action has said how long its `always` and `never` must hold. */

@@ -4,6 +4,7 @@ import { SECOND } from '../../../simulator/kernel/time.ts';
 import type { RepeatableCommand, ResultChange } from '../../outcome.ts';
 import type { TimelineHost } from '../../timeline.ts';
 import type { CheckSample, CheckSignal } from '../record.ts';
+import type { QueryCauses } from './query-causes.ts';
 import type { StepLog } from './step-log.ts';
 
 /** The interval doubles between these two, since most effects show early. */
@@ -14,7 +15,6 @@ const RETRY_AFTER_US = 5 * SECOND;
 const PATIENCE_US = 5 * 60 * SECOND;
 
 export class QueryRecording {
-  readonly beganTransient = false;
   private readonly samples: CheckSample[] = [];
   private closedUs: number | undefined;
 
@@ -22,7 +22,12 @@ export class QueryRecording {
     private readonly timeline: TimelineHost,
     private readonly steps: StepLog,
     private readonly command: RepeatableCommand,
+    private readonly causes: QueryCauses,
   ) {}
+
+  get beganTransient(): boolean {
+    return this.causes.shown.length > 0;
+  }
 
   get signal(): CheckSignal {
     return { samples: this.samples, until: this.closedUs ?? this.timeline.now };
@@ -52,7 +57,7 @@ export class QueryRecording {
           time: dueUs,
           truth: false,
           saw: change.saw,
-          isSetback: true,
+          isSetback: !this.causes.isNormalChangeSince(lastTrueUs),
           actionCount,
           lastTrueUs,
         });

@@ -16,6 +16,7 @@ import { NEVER, type RecordedCheck, type RecordedSubject, type WatchRecord } fro
 import { CheckHistory } from './check-history.ts';
 import { CheckRecording, type RecordingListener } from './check-recording.ts';
 import { ImpairmentLog } from './impairment-log.ts';
+import { QueryCauses } from './query-causes.ts';
 import { QueryRecording } from './query-recording.ts';
 import { StepLog } from './step-log.ts';
 import type { WatchContext } from './watch-context.ts';
@@ -187,7 +188,8 @@ export class Recorder {
 
   /** Prepares the recording of a query that has been added. Call its `record` next. */
   followQuery(step: Step, command: RepeatableCommand): QueryRecording {
-    const recording = new QueryRecording(this.context.timeline, this.steps, command);
+    const causes = new QueryCauses(this.context, this.steps.actionOf(step)?.shown ?? []);
+    const recording = new QueryRecording(this.context.timeline, this.steps, command, causes);
     this.recordings.set(this.commandIds.get(step)!, recording);
     return recording;
   }

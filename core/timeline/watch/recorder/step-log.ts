@@ -1,9 +1,11 @@
 /** Records the actions and the waits of a timeline. */
 
+import { unique } from '../../../base/util/lists.ts';
 import { isDaemonRole } from '../../../plugin/loading/registry.ts';
 import { isQuery } from '../../../plugin/queries.ts';
 import { allSteps, type Step } from '../../../scenario/model.ts';
 import { EVENT_KIND } from '../../../simulator/host/kinds.ts';
+import type { Transient } from '../../../simulator/host/system.ts';
 import type { RecordOf } from '../../../simulator/kernel/trace.ts';
 import { isSignalEvent } from '../../assertions/action-log.ts';
 import { changesCluster, isAction, stepsAfterSetup } from '../../assertions/step-order.ts';
@@ -44,6 +46,7 @@ export class StepLog {
       onStart: (program, args) => this.noteAccess(isQuery(registry, program, args)),
       onCommandEnd: (program, beganUs) => this.onCommandEnd(program, beganUs),
       onChange: () => this.noteAccess(false),
+      onTransient: (shown) => this.noteShown(shown),
     };
   }
 
@@ -53,9 +56,13 @@ export class StepLog {
 
   /** A line of builtins alone, such as `cd`, changes nothing in the cluster, but reads nothing from it either. */
   wasQuery(step: Step): boolean {
-    const id = this.ids.get(step);
-    const action = this.actions.findLast((candidate) => candidate.step === id);
+    const action = this.actionOf(step);
     return action?.isQuery === true && action.programs.length > 0;
+  }
+
+  actionOf(step: Step): Action | undefined {
+    const id = this.ids.get(step);
+    return this.actions.findLast((candidate) => candidate.step === id);
   }
 
   begins(step: Step, path: string): void {
@@ -115,6 +122,11 @@ export class StepLog {
   private noteAccess(isRead: boolean): void {
     for (const action of this.running.values())
       this.haveOnlyRead.set(action, isRead && this.haveOnlyRead.get(action) !== false);
+  }
+
+  private noteShown(shown: Transient): void {
+    for (const action of this.running.values())
+      action.shown = unique([...(action.shown ?? []), shown]);
   }
 
   private onCommandEnd(program: string, beganUs: number): void {

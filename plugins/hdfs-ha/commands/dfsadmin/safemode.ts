@@ -38,7 +38,7 @@ export const safemode: AdminCommand = {
         isOn = await proxy.setSafeMode({ action, isChecked: false });
       }
       // Safe mode ends by itself after a start.
-      if (isOn) sys.reportChange?.();
+      if (isOn) sys.reportTransient?.('phase');
       sys.print(`Safe mode is ${isOn ? 'ON' : 'OFF'}${name && ` in ${name}`}`);
     }
   },

@@ -95,7 +95,7 @@ async function list(context: ToolContext, line: CommandLine): Promise<number> {
 
 /** An application that has not ended is meant to, so the watch must not expect this output to last. */
 function reportIfUnfinished(sys: ToolContext['sys'], state: ApplicationState): void {
-  if (!['FINISHED', 'FAILED', 'KILLED'].includes(state)) sys.reportChange?.();
+  if (!['FINISHED', 'FAILED', 'KILLED'].includes(state)) sys.reportTransient?.('job');
 }
 
 const stateOf = (name: string): ApplicationState | undefined =>
