@@ -13,12 +13,12 @@ export function defectOf(process: ProcessView, world: CheckWorld): string | unde
 
   const seeks =
     state !== undefined && standing[state] === 'seeks' && state !== idleStateOf(process, world);
-  if (seeks && newLeadersOf(process, world).length === 0) return state;
+  if (seeks && leadersInTouch(process, world).length === 0) return state;
 
   const missed = published.waitsFor?.find(
     ({ role, group }) =>
       world.groupsOf(role).some(({ name }) => name === group) &&
-      !newLeadersOf(process, world).some((leader) => leader.published.group === group),
+      !leadersInTouch(process, world).some((leader) => leader.group === group),
   );
 
   return (
@@ -29,24 +29,28 @@ export function defectOf(process: ProcessView, world: CheckWorld): string | unde
   );
 }
 
+/** Whether the worker has yet to hear of a failover, and will with its next heartbeat. */
+export function isSwitchingLeader(worker: ProcessView, world: CheckWorld): boolean {
+  return leadersInTouch(worker, world).some(({ isFollowed }) => !isFollowed);
+}
+
 /**
- * Returns the leaders of which a worker will learn with its next heartbeat.
- *
  * A worker sends heartbeats to each candidate on a timer of its own. After a failover, the old leader may thus answer
  * "standby" a second before the new one answers "active", and the worker has no leader in between. It serves clients all
- * the while, and misses no command, since commands come with that answer. So it is ready, but the failover is not over.
+ * the while, and misses no command, since commands come with that answer. So a worker is ready if it is in touch with the
+ * leader, whether or not it follows that one yet.
  */
-export function newLeadersOf(worker: ProcessView, world: CheckWorld): ProcessView[] {
-  const master = world.roles.get(worker.program)?.joins?.master;
-  const { standbys = [] } = worker.published;
-  if (master === undefined) return [];
+function leadersInTouch({ program, host, published }: ProcessView, world: CheckWorld) {
+  const master = world.roles.get(program)?.joins?.master;
+  if (master === undefined || !published.contacts) return [];
 
   const { standing = {} } = world.roles.get(master) ?? {};
-  return standbys.flatMap(({ host, port }) =>
+  return published.contacts.flatMap(({ host: at, port, isFollowed }) =>
     world
-      .processesOn(host, master)
+      .processesOn(at, master)
       .filter(({ state = '' }) => standing[state] === 'leads')
-      .filter((leader) => world.leads(leader) && world.reaches(worker.host, host, port)),
+      .filter((leader) => world.leads(leader) && world.reaches(host, at, port))
+      .map((leader) => ({ group: leader.published.group, isFollowed })),
   );
 }
 

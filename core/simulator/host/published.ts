@@ -40,10 +40,10 @@ export interface Published {
     readonly at: readonly Peer[];
   }[];
   /**
-   * For a worker that has had a leader: the other candidates that answer its heartbeats. If one of them has taken over,
-   * the worker learns that with its next heartbeat.
+   * For a worker that has had a leader: the candidates that answer its heartbeats, and whether it takes each for the
+   * leader. If another has taken over, the worker learns that with its next heartbeat.
    */
-  readonly standbys?: readonly Peer[];
+  readonly contacts?: readonly (Peer & { readonly isFollowed: boolean })[];
   /** The files that it relies on, and that are not as it left them. Set by `sys.inspectFiles`. */
   readonly damage?: readonly DamagedFile[];
   /** Its ZooKeeper sessions, as far as it knows. Set by `sys.reportSession`. */
@@ -128,8 +128,8 @@ export function withHostNames(
   published: Published,
   nameOf: (written: string) => string,
 ): Published {
-  const { members, peers, outOfSync, leaders, standbys } = published;
-  const named = (some: readonly Peer[]) =>
+  const { members, peers, outOfSync, leaders, contacts } = published;
+  const named = <P extends Peer>(some: readonly P[]) =>
     some.map((peer) => ({ ...peer, host: nameOf(peer.host) }));
 
   return {
@@ -137,7 +137,7 @@ export function withHostNames(
     ...(members && { members: members.map(nameOf) }),
     ...(peers && { peers: named(peers) }),
     ...(outOfSync && { outOfSync: named(outOfSync) }),
-    ...(standbys && { standbys: named(standbys) }),
+    ...(contacts && { contacts: named(contacts) }),
     ...(leaders && { leaders: leaders.map((leader) => ({ ...leader, at: named(leader.at) })) }),
   };
 }

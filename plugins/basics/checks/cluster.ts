@@ -25,7 +25,7 @@ import {
   withRemark,
 } from '../../../core/plugin/internal.ts';
 import { describeLeaders, lagOf, lossesOf, mayBeLockedOut, planOf } from '../leaders.ts';
-import { defectOf, newLeadersOf } from '../readiness.ts';
+import { defectOf, isSwitchingLeader } from '../readiness.ts';
 import { checkRedundant } from '../redundant.ts';
 import { checkServing } from '../serving.ts';
 import { answersByDaemon, askFurther, askSystems } from '../system-views.ts';
@@ -125,8 +125,7 @@ function mayRecover(verdict: Verdict<Truth>): Verdict<Truth> {
 /** A failover is over when every worker has heard of it. */
 function mayBeSettling(verdict: Verdict<Truth>, world: CheckWorld): Verdict<Truth> {
   const isSettling =
-    verdict.holds === true &&
-    world.processes().some((worker) => newLeadersOf(worker, world).length > 0);
+    verdict.holds === true && world.processes().some((worker) => isSwitchingLeader(worker, world));
   return isSettling ? { ...verdict, isSettling } : verdict;
 }
 

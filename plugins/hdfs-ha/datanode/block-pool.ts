@@ -6,7 +6,7 @@
  * the previous active NameNode ever reported, so a NameNode that missed a failover cannot take over.
  */
 
-import type { Lock } from '../../../core/plugin/index.ts';
+import type { Lock, Published } from '../../../core/plugin/index.ts';
 import { ioError } from '../../../core/stdlib/java/index.ts';
 import { exceptionOf, type HAServiceState, VERSION, withLock } from '../../hadoop-common/api.ts';
 import type { NamespaceInfo } from '../../journalnode/api.ts';
@@ -60,12 +60,16 @@ export class BlockPool implements LinkedPool {
     this.joining = datanode.sys.lock(`block pool ${nameserviceId}`);
   }
 
-  /** The NameNodes that the next heartbeat would acknowledge, if they had taken over from the active one. */
-  get standbys(): readonly NameNodeLink[] {
+  /** The NameNodes whose claim to be active the next heartbeat would acknowledge. Empty before the first such claim. */
+  get contacts(): NonNullable<Published['contacts']> {
     if (this.activeTxId < 0) return [];
-    return this.links.filter(
-      (link) => link !== this.active && link.registration && !link.error && !this.refused.has(link),
-    );
+    return this.links
+      .filter((link) => link.registration && !link.error && !this.refused.has(link))
+      .map((link) => ({
+        host: link.address.host,
+        port: link.address.port,
+        isFollowed: link === this.active,
+      }));
   }
 
   /** Starts a link to each new address, and stops the links to addresses that are not listed. */

@@ -51,7 +51,7 @@ interface Pool {
   setNameNodes(addresses: readonly NameNodeAddresses[]): void;
   readonly info: NamespaceInfo | undefined;
   readonly active: { readonly registration: DatanodeRegistration | undefined } | undefined;
-  readonly standbys: readonly { readonly address: NetAddress }[];
+  readonly contacts: NonNullable<Published['contacts']>;
   readonly links: readonly {
     readonly address: NetAddress;
     readonly addressText: string;
@@ -201,8 +201,8 @@ export class DataNode {
   }
 
   publishNameservices(): void {
-    const standbys = this.pools.flatMap((pool) => pool.standbys.map(({ address }) => address));
-    const published = { ...publishedLeaders(this.nameservices), standbys };
+    const contacts = this.pools.flatMap((pool) => pool.contacts);
+    const published = { ...publishedLeaders(this.nameservices), contacts };
     // With one nameservice, its state says whether it has joined.
     const isFederated = this.nameservices.size > 1;
     this.sys.publish(
