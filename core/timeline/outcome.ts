@@ -44,6 +44,8 @@ export interface PassedChecks {
   viewOf(check: Check): StepView;
   /** Whether the check has passed on a state that ends by itself. */
   isTransient?(check: Check): boolean;
+  /** The end of the step's `within`. */
+  readonly deadlineUs?: number;
   lapseOf?(check: Check): Lapse | undefined;
   /** The step got the note `check/too-soon`. */
   readonly isTooSoon?: boolean;

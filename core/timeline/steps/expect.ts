@@ -39,7 +39,7 @@ export async function runExpect(running: RunningStep<'expect'>): Promise<StepOut
     const isTooSoon =
       context.vacuousChecks.immediateChecks.includes(step) &&
       wasAlwaysTrue(running, recording, decision, window);
-    const passed = { ...handOver(recording, decision), isTooSoon };
+    const passed = { ...handOver(recording, decision), isTooSoon, deadlineUs: window.deadline };
     scope.names.bindCaptures(recording.run.captured);
     return { ...heldAt(running, decision.at), passed };
   } finally {

@@ -7,6 +7,8 @@ export interface WatchedInReplay {
   readonly id: number;
   /** How long to record the check after it has passed. The recording also ends when the check is false. */
   readonly forUs: number;
+  /** Until this time, the recording goes on although the check is false. */
+  readonly outlastsFallsUntilUs?: number;
   /**
    * Whether to record the check from the end of `timeline`, where the workloads still run, instead of from its own
    * step.

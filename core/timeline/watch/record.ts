@@ -161,6 +161,8 @@ export interface RecordedCheck extends DeclaredCheck {
   readonly isFinal: boolean;
   /** It passed on a state that ends by itself, such as an election. */
   readonly isTransient: boolean;
+  /** For a check of the cluster's health: the end of its step's `within`. */
+  readonly healthyByUs?: number | undefined;
   /** Its step got the note `check/too-soon`. */
   readonly isTooSoon: boolean;
   /** It had held in time, as `since` allows, but no longer did when its step ended. */

@@ -40,6 +40,7 @@ import {
 import { judgeLongWatch } from './long-watch.ts';
 import { hasOpenNote, type JudgedCheck, type NoteSettings, settledNotes } from './notes.ts';
 import { isFallExpected, isFinalQuery } from './queries.ts';
+import { findRecovery } from './recovery.ts';
 import { type NoWatch, selectInformingWatch, selectWatch } from './select-watch.ts';
 import { judgeShortWatch } from './short-watch.ts';
 
@@ -143,8 +144,12 @@ function* judgeLeniently(check: RecordedCheck, run: RecordedRun): Inquiry<Outcom
   return isRejection(outcome) ? yield* findFrozenExcuse(watched, outcome) : outcome;
 }
 
-function judgeWatch(watched: Watched): Inquiry<Outcome> {
-  return watched.watch.kind === 'long' ? judgeLongWatch(watched) : judgeShortWatch(watched);
+function* judgeWatch(watched: Watched): Inquiry<Outcome> {
+  const outcome = yield* watched.watch.kind === 'long'
+    ? judgeLongWatch(watched)
+    : judgeShortWatch(watched);
+  if (outcome.kind !== 'failed') return outcome;
+  return (yield* findRecovery(watched, outcome.fall)) ?? outcome;
 }
 
 function isRejection({ kind }: Outcome): boolean {

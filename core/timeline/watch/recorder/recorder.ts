@@ -128,6 +128,8 @@ export class Recorder {
         this.timelineEnd !== undefined &&
         boundValuesKey(context, [check], context.names) !== undefined,
       isTransient: lapse?.wasTransient ?? passed.isTransient?.(check) ?? false,
+      healthyByUs:
+        check.kind === 'check' && check.expectation === 'cluster' ? passed.deadlineUs : undefined,
       isTooSoon: passed.isTooSoon ?? false,
       hasLapsed: lapse !== undefined,
       past: this.pastOf(watchable, names),

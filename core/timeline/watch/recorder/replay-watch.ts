@@ -193,7 +193,9 @@ export class ReplayWatch implements RunObserver {
         recording.close();
         this.endIfAllClosed();
       };
-      const listener = { onFalse: close, onError: (error: unknown) => this.abort(error as Error) };
+      const { outlastsFallsUntilUs = -1 } = request;
+      const onFalse = () => timeline.now > outlastsFallsUntilUs && close();
+      const listener = { onFalse, onError: (error: unknown) => this.abort(error as Error) };
       const recording = this.recorder.follow(watchable, passed, listener, request);
       this.recordings.push(recording);
       recording.start();
