@@ -74,7 +74,11 @@ export function checkRedundant(world: CheckWorld, answerOf: AnswerOf): Verdict<T
   return (
     verdicts.find(({ holds }) => holds === false) ??
     verdicts.find(({ holds }) => holds !== true) ??
-    render({ holds: true, saw: msg`[saw-cluster] the cluster is ${'redundant'}` })
+    render({
+      holds: true,
+      saw: msg`[saw-cluster] the cluster is ${'redundant'}`,
+      doubt: verdicts.find(({ doubt }) => doubt)?.doubt,
+    })
   );
 }
 

@@ -1,8 +1,10 @@
 /** YARN's part of `cluster: redundant`: each NodeManager has registered with the ResourceManager that is active now. */
 
-import type { RedundancyDefinition } from '../../core/plugin/index.ts';
-import { findNamed, hostPlan, msg } from '../../core/plugin/internal.ts';
+import type { CheckWorld, Doubt, RedundancyDefinition } from '../../core/plugin/index.ts';
+import { doubtOf, findNamed, hostPlan, msg } from '../../core/plugin/internal.ts';
+import { plannedKeys } from '../hadoop-common/api.ts';
 import { lastWorker, redundantUnless } from '../zookeeper/api.ts';
+import { FRAMEWORK, MAPRED_SITE, masterMemoryMb, runsShuffle } from './job-needs.ts';
 
 export const redundancy: RedundancyDefinition = {
   asks: { role: 'ResourceManager', view: 'running-nodes' },
@@ -21,10 +23,32 @@ export const redundancy: RedundancyDefinition = {
           !usable.has(host) && world.daemonsOn(hostPlan(cluster, host)).includes(program),
       );
 
-    return redundantUnless(
+    const verdict = redundantUnless(
       missing
         ? msg`[yarn-node-not-running] the active ResourceManager does not list ${missing.host} as RUNNING`
         : lastWorker('NodeManager', world),
     );
+    return verdict.holds === true ? { ...verdict, doubt: doubtAboutJobs(world) } : verdict;
   },
 };
+
+/** A real NodeManager publishes nothing, and so gives no reason for doubt. */
+function doubtAboutJobs(world: CheckWorld): Doubt | undefined {
+  const nodes = world
+    .processes('NodeManager')
+    .filter(({ published }) => published.memoryMb !== undefined);
+  if (nodes.length < 2) return undefined;
+
+  const keys = plannedKeys(hostPlan(world.cluster, nodes[0]!.host), [MAPRED_SITE]);
+  if (keys.get(FRAMEWORK)?.trim() !== 'yarn') return undefined;
+
+  const neededMb = masterMemoryMb(keys);
+  const able = nodes.filter((node) => runsShuffle(node) && node.published.memoryMb! >= neededMb);
+  if (able.length >= 2) return undefined;
+  return doubtOf(false, {
+    kind: 'few-nodes-for-jobs',
+    able: able.length,
+    total: nodes.length,
+    neededMb,
+  });
+}

@@ -30,10 +30,12 @@ export async function tryJob(
   if (code === undefined) return untested('a MapReduce job had not finished after four minutes');
 
   const job = (await yarn.list()).find(({ tags }) => tags?.includes(tag));
-  const why = firstError(errors);
-  if (!job || !hasEnded(job)) return untested(`${sys.user} could not run a MapReduce job: ${why}`);
+  if (!job || !hasEnded(job))
+    return untested(`${sys.user} could not run a MapReduce job: ${lastError(errors)}`);
   if (job.finalStatus === 'SUCCEEDED') return CAN_WRITE;
-  return cannotWrite(`YARN starts containers, but a MapReduce job fails: ${why}`);
+  return cannotWrite(
+    `YARN starts containers, but a MapReduce job fails: ${job.diagnostics.trim()}`,
+  );
 }
 
 export function untested(what: string): Verdict<Truth> {
@@ -58,7 +60,7 @@ async function runUntil(sys: System, argv: readonly string[], deadlineMs: number
 }
 
 /** Picks the line to quote. The verdict does not depend on it. */
-function firstError(output: string): string {
+function lastError(output: string): string {
   const lines = output.trim().split('\n');
-  return lines.find((line) => /Exception|Error|failed with state/.test(line)) ?? lines.at(-1)!;
+  return lines.findLast((line) => /Exception: |Error: /.test(line)) ?? lines.at(-1)!;
 }

@@ -5,28 +5,23 @@
 
 import type { CheckWorld, System, TraceValue, Truth, Verdict } from '../../core/plugin/index.ts';
 import { ioError } from '../../core/stdlib/java/index.ts';
-import { HadoopProcess, hadoopSite } from '../hadoop-common/api.ts';
+import { HadoopProcess } from '../hadoop-common/api.ts';
 import { asHadoopClient, HDFS_SITE } from '../hdfs-ha/api.ts';
 import { CAN_WRITE, cannotWrite } from '../zookeeper/api.ts';
 import { hasEnded, YarnClient } from './client/yarn-client.ts';
+import { FRAMEWORK, MAPRED_SITE, masterMemoryMb, runsShuffle, SHUFFLE } from './job-needs.ts';
 import { YARN_SITE } from './keys/index.ts';
 import { tryJob, untested } from './trial-job.ts';
 
 const POLL_MS = 500;
 /** Leaves time to report within the five minutes that a client gets. */
 const JOB_DEADLINE_MS = 4 * 60_000;
-/** The master has the size of a MapReduce job's. That plugin depends on this one, so its declarations are out of reach. */
-const MAPRED_SITE = hadoopSite('mapred-site.xml', {}, { keys: {}, renamed: {} });
-const MASTER_MEMORY = { key: 'yarn.app.mapreduce.am.resource.mb', defaultMb: 1_536 };
-const FRAMEWORK = 'mapreduce.framework.name';
-const SHUFFLE = 'mapreduce_shuffle';
 
 type Target = { readonly nodes: number; readonly hasShuffle: boolean };
 
 export function target(world: CheckWorld): Target {
   const nodes = world.processes('NodeManager');
-  const hasShuffle = nodes.some(({ published }) => published.services?.includes(SHUFFLE));
-  return { nodes: nodes.length, hasShuffle };
+  return { nodes: nodes.length, hasShuffle: nodes.some(runsShuffle) };
 }
 
 export function attempt(sys: System, given: TraceValue): Promise<Verdict<Truth>> {
@@ -62,12 +57,11 @@ async function launchMaster(
   yarn: YarnClient,
   queue: string,
 ): Promise<string> {
-  const memoryMb = Number(conf.get(MASTER_MEMORY.key)) || MASTER_MEMORY.defaultMb;
   const { applicationId } = await yarn.submit({
     name: 'serving',
     command: 'sleep 600',
     queue,
-    memoryMb,
+    memoryMb: masterMemoryMb(conf),
   });
 
   while (!(await yarn.attempts(applicationId)).some(({ state }) => state === 'LAUNCHED')) {

@@ -16,6 +16,8 @@ export interface Published {
   readonly ports?: readonly number[];
   /** The optional services that it runs, such as a NodeManager's `mapreduce_shuffle`. */
   readonly services?: readonly string[];
+  /** The memory that it offers to tasks. */
+  readonly memoryMb?: number;
   /** The daemons that it needs in order to lead, for the `quorum` of its role. */
   readonly peers?: readonly Peer[];
   /** The peers to which it has stopped replicating, because they have missed entries. */

@@ -1,0 +1,17 @@
+/** What a MapReduce job needs of YARN. That plugin depends on this one, so its declarations are out of reach. */
+
+import type { ProcessView } from '../../core/plugin/index.ts';
+import { hadoopSite } from '../hadoop-common/api.ts';
+
+export const MAPRED_SITE = hadoopSite('mapred-site.xml', {}, { keys: {}, renamed: {} });
+export const FRAMEWORK = 'mapreduce.framework.name';
+export const SHUFFLE = 'mapreduce_shuffle';
+const MASTER_MEMORY = { key: 'yarn.app.mapreduce.am.resource.mb', defaultMb: 1_536 };
+
+export function masterMemoryMb(keys: { get(name: string): string | undefined }): number {
+  return Number(keys.get(MASTER_MEMORY.key)) || MASTER_MEMORY.defaultMb;
+}
+
+export function runsShuffle({ published }: ProcessView): boolean {
+  return published.services?.includes(SHUFFLE) ?? false;
+}
