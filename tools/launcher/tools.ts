@@ -75,6 +75,15 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     usage: 'SEED COUNT [FIRST]',
     command: [...STRIP_TYPES, '--max-semi-space-size=64', 'tools/combinations/health/main.ts'],
   },
+  'combinations:clients': {
+    about: 'hold the health checks against clients, after quiet damage or after each single fault',
+    usage: 'damage SEED COUNT | faults SEED [PATTERN]',
+    command: [
+      ...STRIP_TYPES,
+      '--max-semi-space-size=64',
+      'tools/combinations/health/clients/main.ts',
+    ],
+  },
   'combinations:agreement': {
     about: 'hold the built-in checks against the commands of an operator',
     usage: 'SEED COUNT [FIRST]',

@@ -17,8 +17,8 @@ const built = new URL('../../../dist/features/test-api/index.js', import.meta.ur
 const { play } = (await import(built.href)) as { play: Play };
 
 const totals = {
-  serving: { held: 0, vacuous: 0, broken: 0 },
-  redundant: { held: 0, vacuous: 0, broken: 0 },
+  serving: { held: 0, vacuous: 0, noted: 0, broken: 0 },
+  redundant: { held: 0, vacuous: 0, noted: 0, broken: 0 },
 };
 for (let index = first; index < first + count; index++) {
   for (const healthCase of drawHealthCases(seed, index)) {
@@ -30,6 +30,8 @@ for (let index = first; index < first + count; index++) {
     process.stdout.write(`${line.slice(0, MAX_LINE_LENGTH)}\n`);
   }
 }
-for (const [law, { held, vacuous, broken }] of Object.entries(totals))
-  process.stdout.write(`${law}: ${held} held, ${vacuous} vacuous, ${broken} broken\n`);
+for (const [law, { held, vacuous, noted, broken }] of Object.entries(totals))
+  process.stdout.write(
+    `${law}: ${held} held, ${vacuous} vacuous, ${noted} noted, ${broken} broken\n`,
+  );
 process.exitCode = Object.values(totals).some(({ broken }) => broken > 0) ? 1 : 0;
