@@ -26,9 +26,9 @@ import { BalanceThrottler } from './balance-throttler.ts';
 import type { ReplicaChange } from './change-reports.ts';
 import { DataStorage } from './data-storage.ts';
 import { FsDataset } from './fs-dataset.ts';
+import { inspectReplicas } from './inspection.ts';
 import { DATANODE_LOG } from './log.ts';
 import type { Replica } from './replica.ts';
-import { inspectReplicas } from './replicas-view.ts';
 import { type DataNodeSettings, readSettings } from './settings.ts';
 import { checkVolumeCount, hasEnoughVolumes } from './volume-failures.ts';
 
@@ -141,7 +141,7 @@ export class DataNode {
     const setting = `nsid=${namespaceId};bpid=${blockPoolId};lv=-57;nsInfo=${ns};dnuuid=${storage.uuid}`;
     this.log.info(DATANODE_LOG, `Setting up storage: ${setting}`);
     await withJavaIo(() => dataset.addPool(blockPoolId, storage.volumes));
-    inspectReplicas(this, blockPoolId);
+    inspectReplicas(this.sys, storage, dataset, blockPoolId);
     observeStorageIds(this.sys, { ...info, clusterId: storage.clusterId ?? '' });
   }
 

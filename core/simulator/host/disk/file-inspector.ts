@@ -9,7 +9,6 @@
 
 import type { Lane, LaneEvent } from '../../kernel/lane.ts';
 import { SECOND } from '../../kernel/time.ts';
-import type { Process } from '../process/process.ts';
 import type { DamagedFile, FileInspection } from '../published.ts';
 import { SystemError } from '../system.ts';
 import { DiskAccess } from './access.ts';
@@ -17,6 +16,12 @@ import type { DiskDevice } from './device.ts';
 
 const FIRST_INTERVAL_US = 1 * SECOND;
 const MAX_INTERVAL_US = 8 * SECOND;
+
+interface InspectedProcess {
+  readonly user: string;
+  readonly alive: boolean;
+  readonly stopped: boolean;
+}
 
 export class FileInspector {
   private readonly inspections: FileInspection[] = [];
@@ -26,7 +31,7 @@ export class FileInspector {
   constructor(
     private readonly lane: Lane,
     private readonly disk: DiskDevice,
-    private readonly process: Process,
+    private readonly process: InspectedProcess,
     private readonly publish: (damage: readonly DamagedFile[]) => void,
   ) {}
 

@@ -556,6 +556,18 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts> & Record<`check/${str
     '检查在故障后仅 {time} 就进行了，而后面的步骤结束了中断，因此它不能说明更长的中断会怎样',
     '请在检查之前加一个 `wait`，时长等于要承受的中断。',
   ],
+  'check/temporary-result': [
+    '结果没有持续，{time} 后它自行发生了变化：{saw}',
+    '如果它本应持续，请在这一步之前加一个同样时长的 `wait`。',
+  ],
+  'check/serving-incomplete': [
+    '客户端只证实了其中一部分：{why}',
+    '如果其余部分很重要，请用命令或工作负载来测试。',
+  ],
+  'check/no-spare-for-jobs': [
+    '{total} 个 NodeManager 中只有 {able} 个既有 `mapreduce_shuffle` 又有供 ApplicationMaster 使用的 {neededMb} MB 内存，因此 MapReduce 作业没有备用节点',
+    '请检查其他节点上的 `yarn.nodemanager.aux-services` 和 `yarn.nodemanager.resource.memory-mb`。',
+  ],
   'check/result-changed': [
     '命令给出了预期的结果，但在 {time} 后重复执行时不再如此：{saw}',
     '要查看原因，请先 `wait` 这么久，再重复这一步。如果这一变化符合预期，请以一个期待它的步骤结束时间线。',

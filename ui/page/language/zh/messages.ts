@@ -1229,6 +1229,17 @@ export const MESSAGES: Readonly<Record<string, string>> = {
     '时间线必须从正在运行的集群开始。要测试这次退出，请设置 `uptime: 0s`，并在时间线中使用 `wait`。',
   'hdfs-journal-lags': '{1} 处的 JournalNode 落后于 NameNode',
   'hdfs-no-block-report': '{1} 上的 NameNode 还没有收到 {2} 的块报告',
+  'hdfs-replicas-missing':
+    'NameNode 认为 {2} 的一个块有 {1} 个副本；磁盘上只有 {3} 个（{4} 上的已丢失）',
+  'hdfs-replicas-unreadable':
+    'NameNode 认为 {2} 的一个块有 {1} 个副本；只有 {3} 个可以读取（{4} 上的已损坏）',
+  'hdfs-volume-damaged': 'NameNode 认为 {1} 上的 DataNode 存活，但{2}',
+  'hdfs-journal-damaged': 'NameNode 认为 {1} 上的 JournalNode 已同步，但{2}',
+  'zookeeper-history-damaged': '{1} 上的 ZooKeeper 服务器的数据在内存中，却不在磁盘上：{2}',
+  'hbase-file-lost': '{1} 上的 RegionServer 仍在提供 region，但其他服务器无法恢复它们：{2}',
+  'file-is-missing': '{1} 已丢失',
+  'file-is-unreadable': '{1} 已损坏或无法读取',
+  'directory-is-read-only': '它无权写入 {1}',
   'hdfs-lacks-replicas':
     '{1} 上的 NameNode 有丢失或副本不足的数据块；请查看 `hdfs fsck /`。如果某个 DataNode 的日志中有 ReplicaAlreadyExistsException，请对它运行 `hdfs dfsadmin -triggerBlockReport`',
   'hdfs-too-few-datanodes': '有 {1} 个 DataNode 能从 {2} 上的 NameNode 接收数据块，而它需要 {3} 个',
