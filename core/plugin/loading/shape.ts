@@ -264,6 +264,7 @@ const STORMS: Shape = {
 const HEALTH_CHECK: Shape = { kinds: 'texts', asks: 'texts by name', check: 'function!' };
 
 const WRITES: Shape = { ...HEALTH_CHECK, target: 'function', attempt: 'function' };
+const REDUNDANCY: Shape = { ...HEALTH_CHECK, asksFurther: 'function' };
 
 const HOLDERS: Shape = {
   about: 'text!',
@@ -302,7 +303,7 @@ export function validatePluginShape(value: object, plugin: string): readonly Quo
   const { service, storms, writes, redundancy } = value as Record<string, unknown>;
   if (isRecord(writes)) errors.push(...checkShape(writes, WRITES, plugin, 'its `writes`'));
   if (isRecord(redundancy))
-    errors.push(...checkShape(redundancy, HEALTH_CHECK, plugin, 'its `redundancy`'));
+    errors.push(...checkShape(redundancy, REDUNDANCY, plugin, 'its `redundancy`'));
   if (isRecord(storms)) errors.push(...checkShape(storms, STORMS, plugin, 'its `storms`'));
   if (isRecord(service)) errors.push(...checkShape(service, SERVICE, plugin, 'its `service`'));
 
