@@ -1,12 +1,15 @@
 /**
  * "Heal, and the cluster is whole within two minutes" claims that it is healthy from some moment of that window on. The
  * step passes at the first moment at which it looks healthy, and that can be too early: a follower that was cut off for
- * eight seconds still times out two seconds after the heal, because TCP has yet to retransmit, and then rejoins.
+ * eight seconds still times out two seconds after the heal, because TCP has yet to retransmit, and then rejoins. A master that was
+ * paused finds its session expired, exits, and is started again.
  *
- * Such a fall is the end of the recovery, and no relapse, if no fault was active any more, no daemon has crashed, and the
- * check is true again by the step's own deadline and then lasts for its whole watch. ../record.ts defines the terms.
+ * Such a fall is a part of the recovery, and no relapse, if no fault was active any more, and the check is true again by
+ * the step's own deadline. It must then last for the long watch, which a daemon in a crash loop does not.
+ * ../record.ts defines the terms.
  */
 
+import { LONG_WATCH_US } from '../durations.ts';
 import type { Inquiry, Outcome, Watched } from './inquiry.ts';
 import { checkIn } from './replays.ts';
 import type { Fall } from './signals.ts';
@@ -25,17 +28,17 @@ export function* findRecovery(
     checks: [
       {
         id,
-        forUs: healthyByUs - passedUs + watch.forUs,
+        forUs: healthyByUs - passedUs + LONG_WATCH_US,
         outlastsFallsUntilUs: healthyByUs,
         isFromTimelineEnd: isFinal,
         asksClients: watch.kind === 'long',
       },
     ],
     actionCount: isFinal ? record.timelineEnd.actionCount : check.actionCount,
+    slowsWorkloads: true,
   };
 
   const last = checkIn(replay, id)?.after?.samples.at(-1);
   const hasRecovered = last?.truth === true && last.time <= healthyByUs;
-  const hasCrashed = replay.record?.crashes.some(({ timeUs }) => timeUs > passedUs);
-  return replay.isComplete && hasRecovered && !hasCrashed ? { kind: 'transient' } : undefined;
+  return replay.isComplete && hasRecovered ? { kind: 'transient' } : undefined;
 }
