@@ -80,11 +80,12 @@ function drawDamage(dice: Dice, { hostsByRole }: ShippedCluster, hasAccounts: bo
   const { directory, names } = STORES[role]!;
   const files = `find ${directory} -type f -name '${dice.pick(names)}'`;
   const onDisk = (run: string) => [{ host, run, exit: 'any' }];
-  const rot = `dd if=/dev/zero of={} bs=1 seek=${dice.pick([0, 24, 200])} count=64 conv=notrunc`;
+  const at = dice.pick([0, 24, 60]);
+  const rot = `{ head -c ${at} $f; printf XXXXXXXX; tail -c +${at + 9} $f; } > /tmp/rot; cat /tmp/rot > $f`;
 
   return dice.pick<YamlMap[]>([
     onDisk(`${files} -delete`),
-    onDisk(`${files} -exec ${rot} \\;`),
+    onDisk(`for f in $(${files}); do ${rot}; done`),
     onDisk(`${files} -exec truncate -s ${dice.pick([0, 20])} {} \\;`),
     onDisk(`rm -rf ${directory}`),
     [{ fault: 'disk', host, is: 'full', ...(dice.chance(50) && { free: '64KB' }) }],

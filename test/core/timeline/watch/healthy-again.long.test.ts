@@ -1,0 +1,98 @@
+/** A fault, its heal and `cluster: whole` pass at level 5, unless the cluster does not recover in time. */
+
+import { expect, test } from 'vitest';
+import { play } from '../../../../features/test-api/index.ts';
+
+const WHOLE = { cluster: 'whole' };
+const STRICT = { executor: 'inline', strictLevel: 5 } as const;
+
+test.each([1, 2, 3, 4])('the wait ends after the failover, with seed %i', async (seed) => {
+  const timeline = [
+    { fault: 'restart', process: 'active NameNode', as: 'restart' },
+    { expect: WHOLE, within: '2m' },
+    { never: { count: 'registered DataNode', is: 'at least 1' }, steps: [{ wait: '10s' }] },
+  ];
+  (
+    await play(
+      { cluster: 'quorate/hdfs-ha', uptime: `${9 + seed}s`, timeline },
+      { ...STRICT, seed },
+    )
+  ).expectPassed();
+});
+
+test('a DataNode that is switching to the new NameNode is ready, unless it cannot reach that one', async () => {
+  const failOver = { host: 'c1', run: 'hdfs haadmin -failover nn1 nn2' };
+  const switching = { count: 'registered DataNode', is: 'at least 1' };
+  const failureOf = async (...timeline: object[]) =>
+    (await play({ cluster: 'quorate/hdfs-ha', timeline }, { executor: 'inline' })).failure?.actual;
+
+  const cut = { fault: 'partition', between: ['m4', 'm2'] };
+  expect(await failureOf(cut, failOver, { wait: '5s' }, { expect: WHOLE })).toContain(
+    'DataNode on m4 is registered',
+  );
+
+  const { failure } = await play(
+    {
+      cluster: 'quorate/hdfs-ha',
+      sometimes: switching,
+      timeline: [
+        failOver,
+        {
+          expect: {
+            role: 'DataNode',
+            host: 'each DataNode',
+            is: { matches: 'serving|registered' },
+            ready: true,
+          },
+          for: '10s',
+        },
+      ],
+    },
+    { executor: 'inline' },
+  );
+  expect(failure).toBeUndefined();
+});
+
+async function afterPartition(
+  check: object,
+  heal: object[] = [{ wait: '8s' }, { heal: 'all' }],
+  cut = {},
+) {
+  const timeline = [
+    { fault: 'partition', between: ['leader QuorumPeerMain', 'rest'], ...cut },
+    ...heal,
+    check,
+  ];
+  return (await play({ cluster: 'quorate/zookeeper', timeline }, STRICT)).failure?.by;
+}
+
+test('a timeout just after the heal is part of the recovery, if that ends by the deadline', async () => {
+  expect(await afterPartition({ expect: WHOLE, within: '1m' })).toBeUndefined();
+  expect(await afterPartition({ expect: WHOLE, within: '1s' })).toBe('check/did-not-last');
+});
+
+test('a check that passes while the fault is active has no such excuse', async () => {
+  expect(
+    await afterPartition({ expect: WHOLE, within: '1m' }, [], {
+      between: ['any follower QuorumPeerMain', 'rest'],
+      for: '20s',
+    }),
+  ).toBeDefined();
+});
+
+test('a daemon may exit and be restarted in time, but not again and again', async () => {
+  const without = { warning: 'check/harm-pending', because: 'only the watch is to find the exits' };
+  const cluster = { extends: 'quorate/zookeeper', systemd: { restart: 'always' }, without };
+  const failureAfter = async (script: string) => {
+    const timeline = [
+      { host: 'm1', run: `(sleep 3; ${script}) >/dev/null 2>&1 &` },
+      { expect: WHOLE, within: '1m' },
+    ];
+    return (await play({ cluster, timeline }, STRICT)).failure?.by;
+  };
+
+  expect(await failureAfter('pkill -9 java')).toBeUndefined();
+  expect(await failureAfter('while true; do pkill -9 java; sleep 200; done')).toBe(
+    'check/did-not-last',
+  );
+});

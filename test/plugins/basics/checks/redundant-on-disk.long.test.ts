@@ -1,0 +1,118 @@
+/** `cluster: redundant` goes by the files on disk, and not by what the daemons believe. */
+
+import { expect, test } from 'vitest';
+import { play } from '../../../../features/test-api/index.ts';
+
+const REDUNDANT = { expect: { cluster: 'redundant' } };
+const ONE_NAMENODE = {
+  hosts: { nn: { roles: ['NameNode'] }, 'd[1:3]': { roles: ['DataNode'] }, c1: {} },
+};
+const PUT = { host: 'c1', run: 'seq 500 | hdfs dfs -put - /a' };
+const BLOCK = "$(find /root/hdfs -name 'blk_*' ! -name '*.meta')";
+const ZK_DATA = '/root/zookeeper-3.8.4/data/version-2';
+const JOURNAL = '/root/hdfs/journalnode/main/current';
+const rot = (file: string, offset: number) =>
+  `f=${file}; { head -c ${offset} $f; printf XXXXXXXX; tail -c +${offset + 9} $f; } > /tmp/rot; cat /tmp/rot > $f`;
+
+/** Returns what the last step has seen, or undefined if the scenario passes. */
+async function lastSaw(cluster: object | string, ...timeline: object[]) {
+  const { failure, steps } = await play({ cluster, timeline }, { executor: 'inline' });
+  expect(steps.filter(({ setup }) => !setup)).toHaveLength(timeline.length);
+  return failure && (failure.actual ?? failure.message);
+}
+
+test.each([
+  [`rm ${BLOCK}`, 'counts 3 replicas of a block of /a; 1 on disk (missing on d1, d2)'],
+  [rot(BLOCK, 100), '1 can be read (damaged on d1, d2)'],
+  [`head -c 10 /etc/hosts > ${BLOCK}`, '1 can be read'],
+  ["find /root/hdfs -name '*.meta' -delete", '1 can be read'],
+])('replicas do not count after `%s`', async (run, saw) => {
+  expect(await lastSaw(ONE_NAMENODE, PUT, { host: ['d1', 'd2'], run }, REDUNDANT)).toContain(saw);
+});
+
+test('a replica that was corrupted while its DataNode was down does not count', async () => {
+  const whileDown = { host: 'd1', run: `hdfs --daemon stop datanode; ${rot(BLOCK, 100)}` };
+  const gate = { ...REDUNDANT, within: '1m' };
+  expect(await lastSaw(ONE_NAMENODE, PUT, whileDown, { heal: 'daemons' }, gate)).toContain(
+    '2 can be read',
+  );
+});
+
+test.each([
+  ['it is restored', { host: 'd1', run: 'cat /tmp/saved > $(cat /tmp/path)' }],
+  ['its file is deleted', { host: 'c1', run: 'hdfs dfs -rm /a' }],
+])('a lost replica no longer matters once %s', async (_, remedy) => {
+  const lose = { host: 'd1', run: `echo ${BLOCK} > /tmp/path; mv ${BLOCK} /tmp/saved` };
+  const lacking = { expect: { not: REDUNDANT.expect } };
+  expect(await lastSaw(ONE_NAMENODE, PUT, lose, lacking, remedy, REDUNDANT)).toBeUndefined();
+});
+
+test('a DataNode must be able to write to its volume', async () => {
+  const cluster = { ...ONE_NAMENODE, 'service-accounts': true };
+  const takeOver = { host: 'd1', run: 'chown -R root /root/hdfs/datanode' };
+  expect(await lastSaw(cluster, takeOver, REDUNDANT)).toContain('d1 as live, but it may not write');
+});
+
+test.each([
+  [`rm ${ZK_DATA}/log.*`, 'log.* is missing'],
+  [`rm ${ZK_DATA}/snapshot.*`, 'snapshot.* is missing'],
+  [rot(`$(ls ${ZK_DATA}/log.* | tail -1)`, 40), 'log.* is corrupt'],
+  [`echo x > ${ZK_DATA}/currentEpoch`, 'Epoch is corrupt'],
+])('a ZooKeeper server does not count after `%s`, until it has synced again', async (run, saw) => {
+  const damage = [
+    { host: 'm1', run: 'zkCli.sh create /a x' },
+    { host: 'm1', run },
+  ];
+  expect(await lastSaw('quorate/zookeeper', ...damage, REDUNDANT)).toContain(saw);
+
+  const reset = { host: 'm1', run: `zkServer.sh stop; rm -r ${ZK_DATA}; zkServer.sh start` };
+  expect(
+    await lastSaw('quorate/zookeeper', ...damage, reset, { ...REDUNDANT, within: '1m' }),
+  ).toBeUndefined();
+});
+
+test('old snapshots and logs of ZooKeeper may be purged', async () => {
+  const cluster = { extends: 'quorate/zookeeper', conf: { 'zoo.cfg': { snapCount: 10 } } };
+  const write = { host: 'm1', run: 'for i in $(seq 40); do echo create /n$i; done | zkCli.sh' };
+  const purge = {
+    host: 'm1',
+    run: `test $(ls ${ZK_DATA}/snapshot.* | wc -l) -gt 3 && zkCleanup.sh -n 3 && ls ${ZK_DATA}/snapshot.* | wc -l`,
+    expect: { contains: '3' },
+  };
+  expect(await lastSaw(cluster, write, purge, { ...REDUNDANT, for: '5s' })).toBeUndefined();
+});
+
+test('a JournalNode needs its segments, except those before the checkpoints', async () => {
+  const roll = { host: 'c1', run: 'hdfs dfs -mkdir /a; hdfs dfsadmin -rollEdits' };
+  const clean = { host: 'm3', run: `rm ${JOURNAL}/edits_0*` };
+  expect(await lastSaw('quorate/hdfs-ha', roll, clean, REDUNDANT)).toMatch(
+    /JournalNode on m3 as in sync, but .*edits_0.* is missing/,
+  );
+
+  const conf = {
+    'hdfs-site.xml': { 'dfs.namenode.checkpoint.period': 60, 'dfs.journalnode.enable.sync': false },
+  };
+  const old = { host: 'm3', run: `rm $(ls ${JOURNAL}/edits_0* | head -1)` };
+  expect(
+    await lastSaw({ extends: 'quorate/hdfs-ha', conf }, roll, { wait: '4m' }, old, REDUNDANT),
+  ).toBeUndefined();
+});
+
+test('a JournalNode needs the segment that it is writing', async () => {
+  const empty = { host: 'm3', run: `truncate -s 8 ${JOURNAL}/edits_inprogress_*` };
+  expect(await lastSaw('quorate/hdfs-ha', empty, REDUNDANT)).toContain('is corrupt or unreadable');
+});
+
+test.each([
+  ['/hbase/data/default/t/*/f/*', /could recover them: \/hbase\/data\/default\/t\/.* is missing/],
+  ['/hbase/WALs/m3*/*', /on m3 .* \/hbase\/WALs\/.* is missing/],
+  ['/hbase/oldWALs', /^$/],
+])('HBase after the removal of %s', async (path, saw) => {
+  const store = {
+    host: 'c1',
+    run: 'hbase shell -n',
+    stdin: "create 't', 'f'\nput 't', 'a', 'f:q', 'v'\nflush 't'\n",
+  };
+  const remove = { host: 'c1', run: `hdfs dfs -rm -r '${path}'` };
+  expect((await lastSaw('quorate/hbase', store, remove, REDUNDANT)) ?? '').toMatch(saw);
+});

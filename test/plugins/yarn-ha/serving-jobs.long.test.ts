@@ -1,0 +1,71 @@
+/** For YARN, `cluster: serving` means that a job would finish. */
+
+import { expect, test } from 'vitest';
+import { play } from '../../../features/test-api/index.ts';
+
+const HOSTS = {
+  m1: { roles: ['NameNode', 'ResourceManager'] },
+  'w[1:2]': { roles: ['DataNode', 'NodeManager'] },
+  c1: {},
+};
+const FRAMEWORK = 'mapreduce.framework.name';
+
+const withoutShuffle = (host: string[]) => [
+  { configure: 'yarn-site.xml', host, unset: ['yarn.nodemanager.aux-services'] },
+  { fault: 'restart', process: 'NodeManager', host },
+  { expect: { cluster: 'whole' }, within: '1m' },
+];
+const onClient = (edit: object) => ({ configure: 'mapred-site.xml', host: 'c1', ...edit });
+
+async function check(cluster: string, steps: object[], changes = {}) {
+  const timeline = [...steps, { expect: { cluster } }];
+  const { failure, result } = await play(
+    { cluster: { hosts: HOSTS, ...changes }, timeline },
+    { executor: 'inline' },
+  );
+  const notes = result.vacuous.filter(({ code }) => code?.match(/serving|spare/));
+  return { saw: failure?.actual, notes: notes.map(({ why }) => why) };
+}
+
+test('a cluster whose jobs work is serving, without a note', async () => {
+  expect(await check('serving', [])).toEqual({ notes: [] });
+});
+
+test('the shuffle service is needed only if the files say that MapReduce runs on YARN', async () => {
+  const removed = withoutShuffle(['w1', 'w2']);
+  expect((await check('serving', removed)).saw).toContain('0 of 2 NodeManagers run');
+  expect(await check('serving', [...removed, onClient({ set: { [FRAMEWORK]: 'local' } })])).toEqual(
+    { notes: [] },
+  );
+  expect(await check('serving', [...removed, onClient({ unset: [FRAMEWORK] })])).toEqual({
+    notes: [expect.stringContaining('unknown whether MapReduce jobs must work')],
+  });
+});
+
+test('a job that fails for another reason makes the check false', async () => {
+  const { saw } = await check('serving', [
+    onClient({ set: { 'mapreduce.map.memory.mb': 65_536 } }),
+  ]);
+  expect(saw).toContain('a MapReduce job fails: The required MAP capability is more');
+});
+
+test('a job that this user may not submit gives a note', async () => {
+  const close = { host: 'c1', run: 'HADOOP_USER_NAME=hdfs hdfs dfs -chmod 700 /tmp' };
+  expect(await check('serving', [close], { 'service-accounts': true })).toEqual({
+    notes: [expect.stringMatching(/root could not run a MapReduce job: .*Permission denied/)],
+  });
+});
+
+test('a job that gets no container for its task gives a note', async () => {
+  const hosts = { m1: { roles: ['NameNode', 'DataNode', 'ResourceManager', 'NodeManager'] } };
+  const conf = { 'yarn-site.xml': { 'yarn.nodemanager.resource.memory-mb': 2_048 } };
+  expect(await check('serving', [], { hosts, conf })).toEqual({
+    notes: [expect.stringContaining('had not finished')],
+  });
+});
+
+test('`redundant` gets a note if only one node could run a job', async () => {
+  expect(await check('redundant', withoutShuffle(['w1']))).toEqual({
+    notes: [expect.stringContaining('only 1 of 2 NodeManagers')],
+  });
+});
