@@ -8,7 +8,7 @@ timeline:
   - { fault: power-off, host: active NameNode }
   - { wait: 2m }
   - { heal: everything } # restores power and starts the daemons
-  - { expect: { cluster: whole }, within: 3m } # `whole` means healthy
+  - { expect: { cluster: whole }, within: 3m } # the check for "healthy again"
 eventually: # checked once, after the timeline ends
   - { measure: files.lost, is: 0 }
   - { measure: rows.lost, is: 0 }
