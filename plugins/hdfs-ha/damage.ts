@@ -1,5 +1,5 @@
 /**
- * The part of `cluster: redundant` that goes by the disks of DataNodes and JournalNodes. Their hosts publish which files
+ * The part of `cluster: redundant` that goes by the daemons' disks. Their hosts publish which files
  * are damaged, and the NameNodes say which of those they count on.
  */
 
@@ -24,7 +24,12 @@ export const askAboutDamage: NonNullable<RedundancyDefinition['asksFurther']> = 
 };
 
 export function damageProblem(world: CheckWorld, answerOf: AnswerOf): Text | undefined {
-  return replicaProblem(world, answerOf) ?? volumeProblem(world) ?? segmentProblem(world, answerOf);
+  return (
+    replicaProblem(world, answerOf) ??
+    volumeProblem(world) ??
+    segmentProblem(world, answerOf) ??
+    nameDirectoryProblem(world)
+  );
 }
 
 function damagedFiles(role: string, world: CheckWorld) {
@@ -84,6 +89,14 @@ function segmentProblem(world: CheckWorld, answerOf: AnswerOf): Text | undefined
   return (
     file &&
     msg`[hdfs-journal-damaged] the NameNode counts the JournalNode on ${file.daemon.host} as in sync, but ${describeFlaw(file)}`
+  );
+}
+
+function nameDirectoryProblem(world: CheckWorld): Text | undefined {
+  const [directory] = damagedFiles(NAMENODE, world);
+  return (
+    directory &&
+    msg`[hdfs-name-directory-damaged] the NameNode on ${directory.daemon.host} is running, but could not start a new edit log: ${describeFlaw(directory)}`
   );
 }
 

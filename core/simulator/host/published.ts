@@ -69,8 +69,10 @@ export interface DamagedFile {
 export interface FileInspection {
   /** The directories to which the daemon must be able to write, and below which it keeps its data. */
   directories(): readonly string[];
+  /** True if the directories are copies of each other, so that the daemon can do with one of them. */
+  readonly areCopies?: boolean;
   /** Reads the files. Must have no side effects. */
-  findDamage(): readonly DamagedFile[];
+  findDamage?(): readonly DamagedFile[];
 }
 
 export type SessionChange = 'opened' | 'closed' | 'expired';

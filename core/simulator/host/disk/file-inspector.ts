@@ -77,13 +77,19 @@ export class FileInspector {
   private findDamage(): DamagedFile[] | undefined {
     try {
       return this.inspections.flatMap((inspection) => [
-        ...inspection.findDamage(),
-        ...inspection.directories().flatMap((directory) => this.flawOf(directory) ?? []),
+        ...(inspection.findDamage?.() ?? []),
+        ...this.damagedDirectories(inspection),
       ]);
     } catch (error) {
       if (error instanceof SystemError) return undefined;
       throw error;
     }
+  }
+
+  private damagedDirectories(inspection: FileInspection): DamagedFile[] {
+    const directories = inspection.directories();
+    const damaged = directories.flatMap((directory) => this.flawOf(directory) ?? []);
+    return inspection.areCopies && damaged.length < directories.length ? [] : damaged;
   }
 
   private flawOf(path: string): DamagedFile | undefined {

@@ -66,6 +66,7 @@ export function createNameNodeParts(
   const context = new HAContext(core);
   exposeViews(namesystem, context, editLog);
   exposeDamageViews(namesystem, storage);
+  sys.inspectFiles?.({ directories: () => storage.usable.map(NNStorage.current), areCopies: true });
   return { core, context, namesystem, rpcServers: [], startedMs: sys.clock.wall() };
 }
 

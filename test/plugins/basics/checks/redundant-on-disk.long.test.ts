@@ -71,6 +71,16 @@ test.each([
   ).toBeUndefined();
 });
 
+test('a NameNode needs one of its directories', async () => {
+  const cluster = {
+    ...ONE_NAMENODE,
+    conf: { 'hdfs-site.xml': { 'dfs.namenode.name.dir': '/n1,/n2' } },
+  };
+  const remove = (paths: string) => ({ host: 'nn', run: `rm -r ${paths}` });
+  expect(await lastSaw(cluster, remove('/n1'), REDUNDANT)).toBeUndefined();
+  expect(await lastSaw(cluster, remove('/n1 /n2'), REDUNDANT)).toContain('/n1/current is missing');
+});
+
 test('old snapshots and logs of ZooKeeper may be purged', async () => {
   const cluster = { extends: 'quorate/zookeeper', conf: { 'zoo.cfg': { snapCount: 10 } } };
   const write = { host: 'm1', run: 'for i in $(seq 40); do echo create /n$i; done | zkCli.sh' };
