@@ -18,7 +18,7 @@ export function defectOf(process: ProcessView, world: CheckWorld): string | unde
   const missed = published.waitsFor?.find(
     ({ role, group }) =>
       world.groupsOf(role).some(({ name }) => name === group) &&
-      !leadersInTouch(process, world).some((leader) => leader.group === group),
+      !leadersInTouch(process, world).some((leader) => leader.published.group === group),
   );
 
   return (
@@ -29,9 +29,28 @@ export function defectOf(process: ProcessView, world: CheckWorld): string | unde
   );
 }
 
-/** Whether the worker has yet to hear of a failover, and will with its next heartbeat. */
-export function isSwitchingLeader(worker: ProcessView, world: CheckWorld): boolean {
-  return leadersInTouch(worker, world).some(({ isFollowed }) => !isFollowed);
+/**
+ * Returns another master that calls itself the leader too, and that a worker takes for one of the same cluster. A master
+ * that was paused goes on like that until it finds its session expired, although it can reach its quorum.
+ */
+export function rivalOf(master: ProcessView, world: CheckWorld): ProcessView | undefined {
+  const { standing = {} } = world.roles.get(master.program) ?? {};
+  const leaders = world
+    .processes(master.program)
+    .filter(({ state = '' }) => standing[state] === 'leads');
+  if (!leaders.includes(master)) return undefined;
+
+  const isSharedWith = (other: ProcessView) => (worker: ProcessView) =>
+    [master, other].every((one) => world.hasCounted?.(one, worker.program, worker.host)) ||
+    worker.published.leaders?.some(
+      ({ role, at }) =>
+        role === master.program &&
+        [master, other].every((one) => at.some(({ host }) => host === one.host)),
+    );
+  return leaders
+    .slice(leaders.indexOf(master) + 1)
+    .filter(({ published }) => published.group === master.published.group)
+    .find((other) => world.processes().some(isSharedWith(other)));
 }
 
 /**
@@ -40,17 +59,19 @@ export function isSwitchingLeader(worker: ProcessView, world: CheckWorld): boole
  * the while, and misses no command, since commands come with that answer. So a worker is ready if it is in touch with the
  * leader, whether or not it follows that one yet.
  */
-function leadersInTouch({ program, host, published }: ProcessView, world: CheckWorld) {
+function leadersInTouch(
+  { program, host, published }: ProcessView,
+  world: CheckWorld,
+): ProcessView[] {
   const master = world.roles.get(program)?.joins?.master;
-  if (master === undefined || !published.contacts) return [];
+  if (master === undefined || !published.answeringMasters) return [];
 
   const { standing = {} } = world.roles.get(master) ?? {};
-  return published.contacts.flatMap(({ host: at, port, isFollowed }) =>
+  return published.answeringMasters.flatMap(({ host: at, port }) =>
     world
       .processesOn(at, master)
       .filter(({ state = '' }) => standing[state] === 'leads')
-      .filter((leader) => world.leads(leader) && world.reaches(host, at, port))
-      .map((leader) => ({ group: leader.published.group, isFollowed })),
+      .filter((leader) => world.leads(leader) && world.reaches(host, at, port)),
   );
 }
 

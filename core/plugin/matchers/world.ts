@@ -215,11 +215,6 @@ export interface Verdict<H extends Truth = boolean> extends Translatable {
    * run overlooks a check that is untrue only then.
    */
   readonly isRoutine?: boolean | undefined;
-  /**
-   * True if the check holds, but a change such as a failover has yet to reach every daemon. A step with `within` passes,
-   * and lets the rest of its window run until that is over.
-   */
-  readonly isSettling?: boolean | undefined;
   /** For a `writes.attempt` that has succeeded: what it could not test. The check gets an informational note. */
   readonly untested?: string | undefined;
   /** Describes the observed value, for the report. */

@@ -41,11 +41,8 @@ export interface Published {
     readonly group?: string;
     readonly at: readonly Peer[];
   }[];
-  /**
-   * For a worker that has had a leader: the candidates that answer its heartbeats, and whether it takes each for the
-   * leader. If another has taken over, the worker learns that with its next heartbeat.
-   */
-  readonly contacts?: readonly (Peer & { readonly isFollowed: boolean })[];
+  /** For a worker that has had a leader: the candidates that answer its heartbeats, and that it would follow. */
+  readonly answeringMasters?: readonly Peer[];
   /** The files that it relies on, and that are not as it left them. Set by `sys.inspectFiles`. */
   readonly damage?: readonly DamagedFile[];
   /** Its ZooKeeper sessions, as far as it knows. Set by `sys.reportSession`. */
@@ -132,8 +129,8 @@ export function withHostNames(
   published: Published,
   nameOf: (written: string) => string,
 ): Published {
-  const { members, peers, outOfSync, leaders, contacts } = published;
-  const named = <P extends Peer>(some: readonly P[]) =>
+  const { members, peers, outOfSync, leaders, answeringMasters } = published;
+  const named = (some: readonly Peer[]) =>
     some.map((peer) => ({ ...peer, host: nameOf(peer.host) }));
 
   return {
@@ -141,7 +138,7 @@ export function withHostNames(
     ...(members && { members: members.map(nameOf) }),
     ...(peers && { peers: named(peers) }),
     ...(outOfSync && { outOfSync: named(outOfSync) }),
-    ...(contacts && { contacts: named(contacts) }),
+    ...(answeringMasters && { answeringMasters: named(answeringMasters) }),
     ...(leaders && { leaders: leaders.map((leader) => ({ ...leader, at: named(leader.at) })) }),
   };
 }

@@ -208,10 +208,6 @@ export class CheckRun {
     return [...this.prepared.values()].some(({ verdict }) => verdict?.isRoutine);
   }
 
-  get isSettling(): boolean {
-    return [...this.prepared.values()].some(({ verdict }) => verdict?.isSettling);
-  }
-
   get asksHosts(): boolean {
     return [...this.prepared.values()].some(({ openProbes }) => openProbes.length > 0);
   }

@@ -30,8 +30,6 @@ export async function runExpect(running: RunningStep<'expect'>): Promise<StepOut
     const holds = () => (recording.truth === true ? true : undefined);
     if (decision.at < beganAt && context.timeline.now < window.deadline)
       await context.timeline.until(holds, window.deadline);
-    if (recording.run.isSettling && context.timeline.now < window.deadline)
-      await context.timeline.until(() => !recording.run.isSettling || undefined, window.deadline);
     if (!scope.setup) observePass(running, recording, decision, window);
     if (!isPluginSpan(step.at))
       context.hooks.onChecksPassed?.(step.checks, recording.run.world, sinceTime(running));

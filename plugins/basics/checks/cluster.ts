@@ -25,7 +25,7 @@ import {
   withRemark,
 } from '../../../core/plugin/internal.ts';
 import { describeLeaders, lagOf, lossesOf, mayBeLockedOut, planOf } from '../leaders.ts';
-import { defectOf, isSwitchingLeader } from '../readiness.ts';
+import { defectOf, rivalOf } from '../readiness.ts';
 import { checkRedundant } from '../redundant.ts';
 import { checkServing } from '../serving.ts';
 import { answersByDaemon, askFurther, askSystems } from '../system-views.ts';
@@ -89,10 +89,7 @@ export const cluster = defineExpectation({
       return isOpen ? { ...failureOf(others), holds: 'unknown' as const } : failureOf(others);
     }
     if (cluster === 'redundant')
-      return withLeaderDoubt(
-        mayBeSettling(mayRecover(checkRedundant(world, answerOf)), world),
-        world,
-      );
+      return withLeaderDoubt(mayRecover(checkRedundant(world, answerOf)), world);
 
     const lockedOut =
       world.linkRules().some(({ blocksNew }) => blocksNew) &&
@@ -109,7 +106,7 @@ export const cluster = defineExpectation({
         ? withRemark(state, joinTexts(['', ...describeLeaders(world)], '; '))
         : state;
     const verdict = render({ holds: true, saw, violations: [], evidence: [] });
-    return cluster === 'led' ? verdict : withLeaderDoubt(mayBeSettling(verdict, world), world);
+    return cluster === 'led' ? verdict : withLeaderDoubt(verdict, world);
   },
 });
 
@@ -120,13 +117,6 @@ function mayHaveUnobservedLeader({ violation }: Defect, world: CheckWorld): bool
 
 function mayRecover(verdict: Verdict<Truth>): Verdict<Truth> {
   return verdict.holds === false ? { ...verdict, isTransient: true } : verdict;
-}
-
-/** A failover is over when every worker has heard of it. */
-function mayBeSettling(verdict: Verdict<Truth>, world: CheckWorld): Verdict<Truth> {
-  const isSettling =
-    verdict.holds === true && world.processes().some((worker) => isSwitchingLeader(worker, world));
-  return isSettling ? { ...verdict, isSettling } : verdict;
 }
 
 function failureOf(defects: readonly Defect[]): Verdict {
@@ -257,12 +247,15 @@ function duplicateLeaders(world: CheckWorld): Defect[] {
   });
 }
 
-/** Without an electorate, two masters may belong to separate clusters. So only one that has been replaced counts. */
+/**
+ * Without an electorate, two masters may belong to separate clusters. So only one that has been replaced counts,
+ * or that shares a worker with another.
+ */
 function deposedMasters(role: string, world: CheckWorld): Defect[] {
   if (!isMasterRole(role, world)) return [];
 
   return processesOf(world, role).flatMap((master) => {
-    const successor = successorOf(master, world);
+    const successor = successorOf(master, world) ?? rivalOf(master, world);
     if (!successor) return [];
     const hosts = [master.host, successor.host].toSorted();
     return { violation: { kind: 'two-leaders', role, hosts }, changed: successor.changed };

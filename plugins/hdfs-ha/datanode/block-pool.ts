@@ -6,7 +6,7 @@
  * the previous active NameNode ever reported, so a NameNode that missed a failover cannot take over.
  */
 
-import type { Lock, Published } from '../../../core/plugin/index.ts';
+import type { Lock, Peer } from '../../../core/plugin/index.ts';
 import { ioError } from '../../../core/stdlib/java/index.ts';
 import { exceptionOf, type HAServiceState, VERSION, withLock } from '../../hadoop-common/api.ts';
 import type { NamespaceInfo } from '../../journalnode/api.ts';
@@ -61,15 +61,13 @@ export class BlockPool implements LinkedPool {
   }
 
   /** The NameNodes whose claim to be active the next heartbeat would acknowledge. Empty before the first such claim. */
-  get contacts(): NonNullable<Published['contacts']> {
+  get answeringNameNodes(): readonly Peer[] {
     if (this.activeTxId < 0) return [];
     return this.links
-      .filter((link) => link.registration && !link.error && !this.refused.has(link))
-      .map((link) => ({
-        host: link.address.host,
-        port: link.address.port,
-        isFollowed: link === this.active,
-      }));
+      .filter(
+        (link) => link.registration && !link.error && !link.isOverdue && !this.refused.has(link),
+      )
+      .map(({ address: { host, port } }) => ({ host, port }));
   }
 
   /** Starts a link to each new address, and stops the links to addresses that are not listed. */

@@ -1,6 +1,12 @@
 /** The state that the parts of a DataNode share: settings, storage and block pools. */
 
-import { type Lock, type Published, type System, SystemError } from '../../../core/plugin/index.ts';
+import {
+  type Lock,
+  type Peer,
+  type Published,
+  type System,
+  SystemError,
+} from '../../../core/plugin/index.ts';
 import { immutable, memoize } from '../../../core/plugin/internal.ts';
 import { ioError } from '../../../core/stdlib/java/index.ts';
 import {
@@ -51,7 +57,7 @@ interface Pool {
   setNameNodes(addresses: readonly NameNodeAddresses[]): void;
   readonly info: NamespaceInfo | undefined;
   readonly active: { readonly registration: DatanodeRegistration | undefined } | undefined;
-  readonly contacts: NonNullable<Published['contacts']>;
+  readonly answeringNameNodes: readonly Peer[];
   readonly links: readonly {
     readonly address: NetAddress;
     readonly addressText: string;
@@ -201,8 +207,8 @@ export class DataNode {
   }
 
   publishNameservices(): void {
-    const contacts = this.pools.flatMap((pool) => pool.contacts);
-    const published = { ...publishedLeaders(this.nameservices), contacts };
+    const answeringMasters = this.pools.flatMap((pool) => pool.answeringNameNodes);
+    const published = { ...publishedLeaders(this.nameservices), answeringMasters };
     // With one nameservice, its state says whether it has joined.
     const isFederated = this.nameservices.size > 1;
     this.sys.publish(

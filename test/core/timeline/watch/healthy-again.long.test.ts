@@ -6,11 +6,11 @@ import { play } from '../../../../features/test-api/index.ts';
 const WHOLE = { cluster: 'whole' };
 const STRICT = { executor: 'inline', strictLevel: 5 } as const;
 
-test.each([1, 2, 3, 4])('the wait ends after the failover, with seed %i', async (seed) => {
+test.each([1, 2, 3, 4])('the cluster stays whole after a failover, with seed %i', async (seed) => {
   const timeline = [
     { fault: 'restart', process: 'active NameNode', as: 'restart' },
     { expect: WHOLE, within: '2m' },
-    { never: { count: 'registered DataNode', is: 'at least 1' }, steps: [{ wait: '10s' }] },
+    { expect: WHOLE, for: '10s' },
   ];
   (
     await play(
@@ -30,6 +30,14 @@ test('a DataNode that is switching to the new NameNode is ready, unless it canno
   expect(await failureOf(cut, failOver, { wait: '5s' }, { expect: WHOLE })).toContain(
     'DataNode on m4 is registered',
   );
+
+  const hold = { fault: 'hold-call', process: 'DataNode', host: 'm4', method: 'sendHeartbeat' };
+  const withHeld = await Promise.all(
+    [1, 2].map((nth) =>
+      failureOf({ ...hold, nth }, { wait: '4s' }, failOver, { wait: '9s' }, { expect: WHOLE }),
+    ),
+  );
+  expect(withHeld).toContain('DataNode on m4 is registered');
 
   const { failure } = await play(
     {
@@ -51,6 +59,20 @@ test('a DataNode that is switching to the new NameNode is ready, unless it canno
     { executor: 'inline' },
   );
   expect(failure).toBeUndefined();
+});
+
+test.each([
+  ['yarn-ha', 'ResourceManager', '18s'],
+  ['hbase', 'HMaster', '2m'],
+])('%s is not whole while a resumed %s still calls itself active', async (name, role, pause) => {
+  const timeline = [
+    { fault: 'pause', process: `active ${role}` },
+    { wait: pause },
+    { heal: 'everything' },
+    { expect: WHOLE, within: '1m' },
+    { expect: [{ count: `active ${role}`, is: 1 }, { cluster: 'serving' }] },
+  ];
+  (await play({ cluster: `quorate/${name}`, timeline }, STRICT)).expectPassed();
 });
 
 async function afterPartition(
