@@ -5,7 +5,7 @@
  * paused finds its session expired, exits, and is started again.
  *
  * Such a fall is a part of the recovery, and no relapse, if no fault was active any more, and the check is true again by
- * the step's own deadline. It must then last for the long watch, which a daemon in a crash loop does not.
+ * the step's own deadline. It must then last for the long watch under the full load, which a crash loop does not.
  * ../record.ts defines the terms.
  */
 
@@ -16,7 +16,7 @@ import type { Fall } from './signals.ts';
 
 /** Returns the outcome if the check has recovered in time, in a replay without the later steps. */
 export function* findRecovery(
-  { check, record, watch, rules, canReplay }: Watched,
+  { check, record, rules, canReplay }: Watched,
   fall: Fall,
 ): Inquiry<Outcome | undefined> {
   const { id, isFinal, passedUs, healthyByUs = 0, cluster } = check;
@@ -31,11 +31,10 @@ export function* findRecovery(
         forUs: healthyByUs - passedUs + LONG_WATCH_US,
         outlastsFallsUntilUs: healthyByUs,
         isFromTimelineEnd: isFinal,
-        asksClients: watch.kind === 'long',
+        asksClients: true,
       },
     ],
     actionCount: isFinal ? record.timelineEnd.actionCount : check.actionCount,
-    slowsWorkloads: true,
   };
 
   const last = checkIn(replay, id)?.after?.samples.at(-1);

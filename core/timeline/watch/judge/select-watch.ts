@@ -70,9 +70,9 @@ export function selectInformingWatch(
   const watch = selectWatch(query, record, rules);
   if (watch.kind === 'none' || !query.statesResult) return undefined;
 
-  const mayBePremature = watch.early !== undefined && isImpaired(query);
-  const isDoubtful = mayBePremature || showsJobOrPhase(record.actions[query.actionCount - 1]!);
-  return isDoubtful ? { ...watch, kind: 'long', forUs: LONG_WATCH_US } : undefined;
+  if (showsJobOrPhase(record.actions[query.actionCount - 1]!))
+    return { ...watch, kind: 'long', forUs: LONG_WATCH_US };
+  return isImpaired(query) ? watch : undefined;
 }
 
 /** A query is an action too, but gives no other query a reason to change. */

@@ -3,7 +3,7 @@
  *
  * Output has no subject, so this goes by what the command has declared that it shows, and by what has happened since.
  * `jps` may lose a line if a task has succeeded since the last repetition, and a list of jobs may change at any time.
- * Both hold only while nothing has gone wrong: once a task has failed or a daemon has exited, that may be the cause.
+ * Neither holds once a task has failed, or a daemon has started, paused or exited, since that may be the cause.
  */
 
 import { EVENT_KIND } from '../../../simulator/host/kinds.ts';
@@ -14,7 +14,7 @@ import type { WatchContext } from './watch-context.ts';
 
 export class QueryCauses {
   private lastSuccessUs = Number.NEGATIVE_INFINITY;
-  private hasSetback = false;
+  private hasOtherCause = false;
 
   /** Create it when the query has passed. */
   constructor(
@@ -22,24 +22,37 @@ export class QueryCauses {
     readonly shown: readonly Transient[],
   ) {
     context.timeline.on(EVENT_KIND.exited, (event) => this.onExit(event));
+    for (const kind of [EVENT_KIND.started, EVENT_KIND.stopped])
+      context.timeline.on(kind, (event) => {
+        this.hasOtherCause ||= this.isOfDaemon(event);
+      });
   }
 
   isNormalChangeSince(lastTrueUs: number): boolean {
     const { shown } = this;
-    if (this.hasSetback || shown.includes('phase')) return false;
+    if (this.hasOtherCause || shown.includes('phase')) return false;
     return (
       shown.includes('job') || (shown.includes('processes') && this.lastSuccessUs >= lastTrueUs)
     );
   }
 
-  private onExit({ lane, data: { program, code } }: RecordOf<'process/exited'>): void {
-    const { registry, scenario, timeline, view, viewSources } = this.context;
-    const host = hostOfLane(scenario.cluster.hosts, lane);
-    if (!host || !registry.roles.has(program)) return;
+  private onExit(event: RecordOf<'process/exited'>): void {
+    const { registry, timeline, view } = this.context;
+    const { program, code } = event.data;
+    if (!registry.roles.has(program)) return;
 
-    const isDaemon = viewSources.members.daemonsOn(host).includes(program);
-    const hasFailed = view.lastPublished(program, host.name)?.isUnfinished ?? code !== 0;
-    if (isDaemon || hasFailed) this.hasSetback = true;
+    const hasFailed =
+      view.lastPublished(program, view.hostOf(event.lane))?.isUnfinished ?? code !== 0;
+    if (hasFailed || this.isOfDaemon(event)) this.hasOtherCause = true;
     else this.lastSuccessUs = timeline.now;
+  }
+
+  private isOfDaemon(
+    event: RecordOf<'process/started' | 'process/stopped' | 'process/exited'>,
+  ): boolean {
+    const { scenario, view, viewSources } = this.context;
+    const host = hostOfLane(scenario.cluster.hosts, event.lane);
+    const program = event.data.program ?? view.event(event).process;
+    return host !== undefined && viewSources.members.daemonsOn(host).includes(program);
   }
 }

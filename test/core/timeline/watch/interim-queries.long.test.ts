@@ -31,6 +31,22 @@ test('a later write does not turn the watch off', async () => {
   expect(await judge('quorate/zookeeper', [cut, runs, write], names)).toEqual(CLEAN);
 });
 
+test('a query that has waited for a daemon gets a note if that exits', async () => {
+  const timeline = [
+    { host: 'm1', run: 'zkServer.sh stop; rm /root/zookeeper-3.8.4/data/myid' },
+    { heal: 'daemons' },
+    {
+      host: 'm1',
+      run: 'jps',
+      expect: { contains: 'QuorumPeerMain' },
+      within: '10s',
+      every: '100ms',
+    },
+    { host: 'm2', run: 'zkCli.sh create /a x', within: '1m' },
+  ];
+  expect(await judge('quorate/zookeeper', timeline)).toEqual(noted('QuorumPeerMain'));
+});
+
 const HDFS = { hosts: { nn: { roles: ['NameNode'] }, d1: { roles: ['DataNode'] } } };
 
 test('the safe mode of a start gets a note, and a manual one does not', async () => {
@@ -74,6 +90,15 @@ test('a task may leave `jps` by succeeding, but not by being killed', async () =
 test('a task that succeeds does not excuse the exit of a daemon', async () => {
   const stop = { host: 'm1', run: '(sleep 19; hdfs --daemon stop datanode) >/dev/null 2>&1 &' };
   expect((await judge(YARN, [...JOB, stop, jps('DataNode')])).failure).toBe('check/result-changed');
+});
+
+test('a task that succeeds does not excuse the start of a daemon', async () => {
+  const restart = {
+    host: 'm1',
+    run: 'hdfs --daemon stop datanode; (sleep 12; hdfs --daemon start datanode) >/dev/null 2>&1 &',
+  };
+  const isGone = { host: 'm1', run: 'jps | grep -c DataNode', exit: 1 };
+  expect((await judge(YARN, [...JOB, restart, isGone])).failure).toBe('check/result-changed');
 });
 
 test('a job may finish, but one that is killed gets a note', async () => {
