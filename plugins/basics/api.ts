@@ -15,3 +15,4 @@ export {
 } from './redundant.ts';
 export { BASICS_RULES } from './rules/index.ts';
 export { CAN_WRITE, cannotWrite, daemonsInReach, isDaemonInReach, mayNotWrite } from './serving.ts';
+export type { FurtherAnswerOf } from './system-views.ts';

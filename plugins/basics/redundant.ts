@@ -18,7 +18,7 @@ import {
   withRemark,
 } from '../../core/plugin/internal.ts';
 import { isMajority } from './peers.ts';
-import type { AnswerOf } from './system-views.ts';
+import type { AnswerOf, FurtherAnswerOf } from './system-views.ts';
 
 /** The verdict of a plugin's part, given what is missing, if anything. */
 export function redundantUnless(missing: Text | undefined): Verdict<Truth> {
@@ -50,7 +50,9 @@ export function damageOf(
   { host, published }: ProcessView,
   world: CheckWorld,
 ): readonly DamagedFile[] {
-  return published.damage === undefined || hasFaultyDisk(host, world) ? [] : published.damage;
+  return published.damagedFiles === undefined || hasFaultyDisk(host, world)
+    ? []
+    : published.damagedFiles;
 }
 
 export function describeFlaw({ path, flaw }: Pick<DamagedFile, 'path' | 'flaw'>): Text {
@@ -59,17 +61,24 @@ export function describeFlaw({ path, flaw }: Pick<DamagedFile, 'path' | 'flaw'>)
   return msg`[file-is-unreadable] ${path} is corrupt or unreadable`;
 }
 
-export function checkRedundant(world: CheckWorld, answerOf: AnswerOf): Verdict<Truth> {
+export function checkRedundant(
+  world: CheckWorld,
+  answerOf: AnswerOf,
+  furtherAnswerOf: FurtherAnswerOf,
+): Verdict<Truth> {
   if (world.systems.length === 0) return unknown(msg`[no-system] no host runs a daemon`);
 
   const servers = new Set(
     world.cluster.hosts.filter((host) => world.daemonsOn(host).length > 0).map(({ name }) => name),
   );
   const verdicts = [
-    ...world.systems.map((system) => checkSystem(system, world, answerOf)),
+    ...world.systems.map((system) => checkSystem(system, world, answerOf, furtherAnswerOf)),
     ...faultyLinks(servers, world),
     ...faultyHosts(servers, world),
   ];
+
+  // The strict levels are frozen, so a plugin's doubt can only inform.
+  const { doubt } = verdicts.find((verdict) => verdict.doubt) ?? {};
 
   return (
     verdicts.find(({ holds }) => holds === false) ??
@@ -77,7 +86,7 @@ export function checkRedundant(world: CheckWorld, answerOf: AnswerOf): Verdict<T
     render({
       holds: true,
       saw: msg`[saw-cluster] the cluster is ${'redundant'}`,
-      doubt: verdicts.find(({ doubt }) => doubt)?.doubt,
+      doubt: doubt && { ...doubt, isMinor: true },
     })
   );
 }
@@ -86,8 +95,9 @@ function checkSystem(
   { name, redundancy }: RunningSystem,
   world: CheckWorld,
   answerOf: AnswerOf,
+  furtherAnswerOf: FurtherAnswerOf,
 ): Verdict<Truth> {
-  if (redundancy) return redundancy.check(world, answerOf);
+  if (redundancy) return redundancy.check(world, answerOf, furtherAnswerOf);
   return unknown(
     msg`[plugin-cannot-tell-redundancy] the plugin \`${name}\` does not declare \`redundancy\`, so this check cannot pass. Use \`cluster: whole\` and your own checks instead`,
   );

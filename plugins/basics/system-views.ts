@@ -2,8 +2,8 @@
 
 import type { CheckWorld, Probe, ProcessView, TraceValue } from '../../core/plugin/index.ts';
 
-/** Without `view`, returns the answer to the plugin's `asks`. */
-export type AnswerOf = (daemon: ProcessView, view?: string) => TraceValue;
+export type AnswerOf = (daemon: ProcessView) => TraceValue;
+export type FurtherAnswerOf = (daemon: ProcessView, view: string) => TraceValue;
 
 export function askSystems(world: CheckWorld, part: 'writes' | 'redundancy'): Probe[] {
   return world.systems.flatMap((system) => {
@@ -33,12 +33,22 @@ export function answersByDaemon(
   answers: readonly TraceValue[],
   probes: readonly Probe[],
 ): AnswerOf {
+  return ({ host, program }) => {
+    const isOwn = (probe: Probe) =>
+      probe.kind === 'view' && probe.host === host && probe.program === program;
+    return answers[probes.findIndex(isOwn)] ?? null;
+  };
+}
+
+/** `answers` are those to `askFurther`. */
+export function furtherAnswers(answers: readonly TraceValue[], world: CheckWorld): FurtherAnswerOf {
+  const probes = askFurther(world);
   return ({ host, program }, view) => {
     const isOwn = (probe: Probe) =>
       probe.kind === 'view' &&
       probe.host === host &&
       probe.program === program &&
-      probe.view === (view ?? probe.view);
+      probe.view === view;
     return answers[probes.findIndex(isOwn)] ?? null;
   };
 }

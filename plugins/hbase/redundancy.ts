@@ -5,7 +5,13 @@
 
 import type { CheckWorld, RedundancyDefinition } from '../../core/plugin/index.ts';
 import { msg, type Text } from '../../core/plugin/internal.ts';
-import { describeFlaw, lastWorker, redundantUnless, touchesFolder } from '../zookeeper/api.ts';
+import {
+  describeFlaw,
+  type FurtherAnswerOf,
+  lastWorker,
+  redundantUnless,
+  touchesFolder,
+} from '../zookeeper/api.ts';
 import { OpenRegions } from './measures/open-regions.ts';
 import type { FilesView } from './regionserver/files-view.ts';
 
@@ -25,10 +31,11 @@ export const redundancy: RedundancyDefinition = {
       ...activeNameNodes(world).map((daemon) => ({ daemon, view: 'file-lengths', argument })),
     ];
   },
-  check(world, answerOf) {
+  check(world, _answerOf, furtherAnswerOf = () => null) {
     const regions = OpenRegions.of(world);
     const [table] = regions.tablesNotServedBy(world.processes(SERVER));
-    if (!table) return redundantUnless(lastWorker(SERVER, world) ?? fileProblem(world, answerOf));
+    if (!table)
+      return redundantUnless(lastWorker(SERVER, world) ?? fileProblem(world, furtherAnswerOf));
 
     const why = msg`[hbase-region-in-transition] a region of ${table} is in transition`;
     return { ...redundantUnless(why), isRoutine: regions.isMoving('all', world) };
@@ -53,10 +60,7 @@ function activeNameNodes(world: CheckWorld) {
 }
 
 /** A server names a file only after creating it, and drops it before archiving it, so its own work leaves no gap. */
-function fileProblem(
-  world: CheckWorld,
-  answerOf: Parameters<RedundancyDefinition['check']>[1],
-): Text | undefined {
+function fileProblem(world: CheckWorld, answerOf: FurtherAnswerOf): Text | undefined {
   const listings = activeNameNodes(world).flatMap(
     (nameNode) => answerOf(nameNode, 'file-lengths') ?? [],
   );

@@ -6,11 +6,9 @@
 import type { CheckWorld, ProcessView, RedundancyDefinition } from '../../core/plugin/index.ts';
 import { groupBy, hostPlan, msg, type Text } from '../../core/plugin/internal.ts';
 import { briefList } from '../hadoop-common/api.ts';
-import { damageOf, describeFlaw } from '../zookeeper/api.ts';
+import { damageOf, describeFlaw, type FurtherAnswerOf } from '../zookeeper/api.ts';
 import { NAMENODE } from './expectations/namenodes.ts';
 import type { BlockQuery, CountedReplicas } from './namenode/namesystem/damage-views.ts';
-
-type AnswerOf = Parameters<RedundancyDefinition['check']>[1];
 
 export const askAboutDamage: NonNullable<RedundancyDefinition['asksFurther']> = (world) => {
   const blocks = damagedFiles('DataNode', world).flatMap(({ holds }) => holds ?? []);
@@ -23,7 +21,7 @@ export const askAboutDamage: NonNullable<RedundancyDefinition['asksFurther']> = 
   return views.flatMap((view) => world.processes(NAMENODE).map((daemon) => ({ daemon, ...view })));
 };
 
-export function damageProblem(world: CheckWorld, answerOf: AnswerOf): Text | undefined {
+export function damageProblem(world: CheckWorld, answerOf: FurtherAnswerOf): Text | undefined {
   return (
     replicaProblem(world, answerOf) ??
     volumeProblem(world) ??
@@ -38,7 +36,7 @@ function damagedFiles(role: string, world: CheckWorld) {
     .flatMap((daemon) => damageOf(daemon, world).map((file) => ({ ...file, daemon })));
 }
 
-function replicaProblem(world: CheckWorld, answerOf: AnswerOf): Text | undefined {
+function replicaProblem(world: CheckWorld, answerOf: FurtherAnswerOf): Text | undefined {
   const damaged = damagedFiles('DataNode', world);
   if (damaged.length === 0) return undefined;
 
@@ -80,7 +78,7 @@ function volumeProblem(world: CheckWorld): Text | undefined {
 }
 
 /** No NameNode needs a segment that ends before its checkpoint, so an operator may delete that. */
-function segmentProblem(world: CheckWorld, answerOf: AnswerOf): Text | undefined {
+function segmentProblem(world: CheckWorld, answerOf: FurtherAnswerOf): Text | undefined {
   const isNeeded = (lastTxId: number) =>
     world
       .processes(NAMENODE)

@@ -17,7 +17,7 @@ import type { RedundancyView } from './namenode/namesystem/redundancy-view.ts';
 export const redundancy: RedundancyDefinition = {
   asks: { role: NAMENODE, view: 'redundancy' },
   asksFurther: askAboutDamage,
-  check(world, answerOf) {
+  check(world, answerOf, furtherAnswerOf = () => null) {
     for (const nameNode of world.processes(NAMENODE)) {
       const view = answerOf(nameNode) as RedundancyView | null;
       if (!view) {
@@ -33,7 +33,7 @@ export const redundancy: RedundancyDefinition = {
         return withEvidence(redundantUnless(missing), () => lostJournals(nameNode, world));
     }
 
-    return redundantUnless(standbyProblem(world) ?? damageProblem(world, answerOf));
+    return redundantUnless(standbyProblem(world) ?? damageProblem(world, furtherAnswerOf));
   },
 };
 

@@ -13,5 +13,5 @@ export function masterMemoryMb(keys: { get(name: string): string | undefined }):
 }
 
 export function runsShuffle({ published }: ProcessView): boolean {
-  return published.services?.includes(SHUFFLE) ?? false;
+  return published.auxServices?.includes(SHUFFLE) ?? false;
 }

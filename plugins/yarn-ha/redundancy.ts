@@ -36,14 +36,16 @@ export const redundancy: RedundancyDefinition = {
 function doubtAboutJobs(world: CheckWorld): Doubt | undefined {
   const nodes = world
     .processes('NodeManager')
-    .filter(({ published }) => published.memoryMb !== undefined);
+    .filter(({ published }) => published.taskMemoryMb !== undefined);
   if (nodes.length < 2) return undefined;
 
   const keys = plannedKeys(hostPlan(world.cluster, nodes[0]!.host), [MAPRED_SITE]);
   if (keys.get(FRAMEWORK)?.trim() !== 'yarn') return undefined;
 
   const neededMb = masterMemoryMb(keys);
-  const able = nodes.filter((node) => runsShuffle(node) && node.published.memoryMb! >= neededMb);
+  const able = nodes.filter(
+    (node) => runsShuffle(node) && node.published.taskMemoryMb! >= neededMb,
+  );
   if (able.length >= 2) return undefined;
   return doubtOf(false, {
     kind: 'few-nodes-for-jobs',

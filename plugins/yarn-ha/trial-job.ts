@@ -39,7 +39,7 @@ export async function tryJob(
 }
 
 export function untested(what: string): Verdict<Truth> {
-  return { ...CAN_WRITE, untested: what };
+  return { ...CAN_WRITE, untestedPart: what };
 }
 
 /** `code` is undefined if the command was still running at the deadline. */

@@ -9,6 +9,7 @@ export {
   daemonsInReach,
   damageOf,
   describeFlaw,
+  type FurtherAnswerOf,
   hostsWithRole,
   indispensableMember,
   isDaemonInReach,

@@ -156,7 +156,7 @@ export interface RedundancyDefinition {
   readonly kinds?: readonly string[];
   /** A view to request from this role's daemons. */
   readonly asks?: { readonly role: string; readonly view: string };
-  /** Views that `check` needs only now, as after damage. It gets their answers by naming the view. */
+  /** Views that `check` needs only now, as after damage. It gets their answers from `furtherAnswerOf`. */
   asksFurther?(
     world: CheckWorld,
   ): readonly { daemon: ProcessView; view: string; argument: string }[];
@@ -166,7 +166,8 @@ export interface RedundancyDefinition {
    */
   check(
     world: CheckWorld,
-    answerOf: (daemon: ProcessView, view?: string) => TraceValue,
+    answerOf: (daemon: ProcessView) => TraceValue,
+    furtherAnswerOf?: (daemon: ProcessView, view: string) => TraceValue,
   ): Verdict<Truth>;
 }
 
@@ -216,7 +217,7 @@ export interface Verdict<H extends Truth = boolean> extends Translatable {
    */
   readonly isRoutine?: boolean | undefined;
   /** For a `writes.attempt` that has succeeded: what it could not test. The check gets an informational note. */
-  readonly untested?: string | undefined;
+  readonly untestedPart?: string | undefined;
   /** Describes the observed value, for the report. */
   readonly saw: string;
   /**

@@ -28,7 +28,11 @@ export function clientProgram(
 
       try {
         const verdict = await attempt()(sys, JSON.parse(target!));
-        const { holds, saw = '', untested } = properVerdict('writes.attempt', verdict);
+        const {
+          holds,
+          saw = '',
+          untestedPart: untested,
+        } = properVerdict('writes.attempt', verdict);
         runtimeTrace(sys).observe(ATTEMPT_ENDED, {
           system,
           holds,

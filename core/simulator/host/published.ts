@@ -15,9 +15,9 @@ export interface Published {
   /** The ports on which it serves other daemons. */
   readonly ports?: readonly number[];
   /** The optional services that it runs, such as a NodeManager's `mapreduce_shuffle`. */
-  readonly services?: readonly string[];
+  readonly auxServices?: readonly string[];
   /** The memory that it offers to tasks. */
-  readonly memoryMb?: number;
+  readonly taskMemoryMb?: number;
   /** The daemons that it needs in order to lead, for the `quorum` of its role. */
   readonly peers?: readonly Peer[];
   /** The peers to which it has stopped replicating, because they have missed entries. */
@@ -44,7 +44,7 @@ export interface Published {
   /** For a worker that has had a leader: the candidates that answer its heartbeats, and that it would follow. */
   readonly answeringMasters?: readonly Peer[];
   /** The files that it relies on, and that are not as it left them. Set by `sys.inspectFiles`. */
-  readonly damage?: readonly DamagedFile[];
+  readonly damagedFiles?: readonly DamagedFile[];
   /** Its ZooKeeper sessions, as far as it knows. Set by `sys.reportSession`. */
   readonly sessions?: {
     /** The IDs, in decimal. */

@@ -643,7 +643,7 @@ export interface System {
    */
   reportMember?(member: MemberReport): void;
   /**
-   * Has the host inspect this daemon's files whenever a command changes them, and publish the result as `damage`. The
+   * Has the host inspect this daemon's files whenever a command changes them, and publish the result as `damagedFiles`. The
    * daemon itself learns nothing. This call does not change the trace. Only a test's own `System` can lack it.
    */
   inspectFiles?(inspection: FileInspection): void;

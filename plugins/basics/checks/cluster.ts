@@ -28,7 +28,7 @@ import { describeLeaders, lagOf, lossesOf, mayBeLockedOut, planOf } from '../lea
 import { defectOf, rivalOf } from '../readiness.ts';
 import { checkRedundant } from '../redundant.ts';
 import { checkServing } from '../serving.ts';
-import { answersByDaemon, askFurther, askSystems } from '../system-views.ts';
+import { answersByDaemon, askFurther, askSystems, furtherAnswers } from '../system-views.ts';
 import { withLeaderDoubt } from './several-leaders.ts';
 import { lastChangeOfCandidate, processesOf, roleSubject } from './subject.ts';
 import { plannedRoles } from './transient.ts';
@@ -71,8 +71,7 @@ export const cluster = defineExpectation({
   furtherProbes: ({ cluster }, world) => (cluster === 'redundant' ? askFurther(world) : []),
   check(options, world, answers, probes = []) {
     const { cluster } = options;
-    const further = cluster === 'redundant' ? askFurther(world) : [];
-    const answerOf = answersByDaemon(answers, [...probes, ...further]);
+    const answerOf = answersByDaemon(answers, probes);
     if (cluster === 'serving') return explained(mayRecover(checkServing(world, answerOf)), world);
 
     const hasUnready = cluster !== 'led' && hasUnreadyDaemon(world, searchOf(options));
@@ -88,8 +87,10 @@ export const cluster = defineExpectation({
       const isOpen = others.every((defect) => mayHaveUnobservedLeader(defect, world));
       return isOpen ? { ...failureOf(others), holds: 'unknown' as const } : failureOf(others);
     }
-    if (cluster === 'redundant')
-      return withLeaderDoubt(mayRecover(checkRedundant(world, answerOf)), world);
+    if (cluster === 'redundant') {
+      const furtherAnswerOf = furtherAnswers(answers.slice(probes.length), world);
+      return withLeaderDoubt(mayRecover(checkRedundant(world, answerOf, furtherAnswerOf)), world);
+    }
 
     const lockedOut =
       world.linkRules().some(({ blocksNew }) => blocksNew) &&

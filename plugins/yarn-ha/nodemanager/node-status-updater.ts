@@ -104,7 +104,7 @@ export class NodeStatusUpdater {
     log.info(LOGGER, `Registered with ResourceManager as ${nodeId} with total resource of ${size}`);
     this.process.sys.publish({
       leaders: [{ role: 'ResourceManager', at: trackerAddresses(this.process.conf) }],
-      memoryMb: resource.memoryMb,
+      taskMemoryMb: resource.memoryMb,
     });
     this.enter('registered');
   }

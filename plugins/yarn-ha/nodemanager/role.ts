@@ -88,7 +88,7 @@ async function startNodeManager(process: DaemonProcess): Promise<object> {
   sys.state('connecting');
 
   const services = servicesOf(process);
-  sys.publish({ services });
+  sys.publish({ auxServices: services });
   const { host, port } = parseAddress(conf.read(yarnKeys['yarn.nodemanager.address']));
   const server = new RpcServer(sys, { name: host, port, bind: host, handlers: 20 });
   const web = parseAddress(conf.read(yarnKeys['yarn.nodemanager.webapp.address']));

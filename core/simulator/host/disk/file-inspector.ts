@@ -4,7 +4,7 @@
  *
  * Nothing is read until a command changes a file in the daemon's directories. From then on, the files are inspected
  * after each such change, and again at growing intervals for as long as some are damaged, since the daemon may replace
- * them. The results go to the timeline as `Published.damage`, outside the trace.
+ * them. The results go to the timeline as `Published.damagedFiles`, outside the trace.
  */
 
 import type { Lane, LaneEvent } from '../../kernel/lane.ts';

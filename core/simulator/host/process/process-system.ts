@@ -326,7 +326,7 @@ export class ProcessSystem implements System {
 
   inspectFiles(inspection: FileInspection): void {
     const { machine, process } = this;
-    const publish = (damage: readonly DamagedFile[]) => this.publish({ damage });
+    const publish = (damagedFiles: readonly DamagedFile[]) => this.publish({ damagedFiles });
     process.fileInspector ??= new FileInspector(machine.lane, machine.disk, process, publish);
     process.fileInspector.add(inspection, machine.audit.changedPaths);
   }
