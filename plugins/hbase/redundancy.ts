@@ -13,7 +13,7 @@ import {
   touchesFolder,
 } from '../zookeeper/api.ts';
 import { OpenRegions } from './measures/open-regions.ts';
-import type { FilesView } from './regionserver/files-view.ts';
+import type { NeededFile } from './regionserver/files-view.ts';
 
 const SERVER = 'HRegionServer';
 /** The events beside which a command's deletions are recorded. */
@@ -22,10 +22,10 @@ const DELETION_KINDS = ['process/exited', 'terminal/waits'];
 export const redundancy: RedundancyDefinition = {
   kinds: [...OpenRegions.kinds, ...DELETION_KINDS],
   asksFurther(world) {
-    const roots = rootsWithDeletions(world);
+    const roots = rootsInDoubt(world);
     if (roots.length === 0) return [];
 
-    const argument = JSON.stringify(roots);
+    const argument = JSON.stringify({ roots, user: accountOf(world) });
     return [
       ...world.processes(SERVER).map((daemon) => ({ daemon, view: 'files', argument: '' })),
       ...activeNameNodes(world).map((daemon) => ({ daemon, view: 'file-lengths', argument })),
@@ -42,16 +42,25 @@ export const redundancy: RedundancyDefinition = {
   },
 };
 
-/** The paths of the root directories in which a command has removed, moved or replaced something. */
-function rootsWithDeletions(world: CheckWorld): string[] {
+/** Undefined if HBase has no account of its own. */
+function accountOf({ cluster, roles }: CheckWorld): string | undefined {
+  return cluster.hosts[0]?.hasServiceAccounts && roles.get(SERVER)?.account;
+}
+
+/**
+ * The paths of the root directories in which a command has removed, moved or replaced something. A change of permissions
+ * leaves no such record, so all are in doubt if HBase has an account that can be locked out.
+ */
+function rootsInDoubt(world: CheckWorld): string[] {
   const deletions = DELETION_KINDS.flatMap((kind) => world.eventsOfRun(kind)).flatMap(
     ({ host, deletion }) => (deletion ? { ...deletion, host } : []),
   );
-  if (deletions.length === 0) return [];
+  const isRestricted = accountOf(world) !== undefined;
+  if (deletions.length === 0 && !isRestricted) return [];
 
   const roots = world.eventsOfRun('hbase/region-opened').flatMap(({ data }) => data.root ?? []);
-  return [...new Set(roots.map(String))].filter((root) =>
-    deletions.some((one) => touchesFolder(one, root)),
+  return [...new Set(roots.map(String))].filter(
+    (root) => isRestricted || deletions.some((one) => touchesFolder(one, root)),
   );
 }
 
@@ -66,14 +75,15 @@ function fileProblem(world: CheckWorld, answerOf: FurtherAnswerOf): Text | undef
   );
   if (listings.length === 0) return undefined;
 
-  const stored: FilesView = Object.assign({}, ...listings);
-  const roots = rootsWithDeletions(world);
+  const stored: Record<string, number> = Object.assign({}, ...listings);
+  const roots = rootsInDoubt(world);
+  const isLost = ({ paths, bytes }: NeededFile) =>
+    roots.some((root) => paths[0]!.startsWith(`${root}/`)) &&
+    paths.every((path) => (stored[path] ?? -1) < bytes);
+
   for (const server of world.processes(SERVER)) {
-    const needed = Object.entries((answerOf(server, 'files') ?? {}) as FilesView);
-    const [path] =
-      needed
-        .filter(([path]) => roots.some((root) => path.startsWith(`${root}/`)))
-        .find(([path, bytes]) => (stored[path] ?? -1) < bytes) ?? [];
+    const needed = (answerOf(server, 'files') ?? []) as readonly NeededFile[];
+    const [path] = needed.find(isLost)?.paths ?? [];
     if (path === undefined) continue;
 
     const flaw = describeFlaw({ path, flaw: path in stored ? 'unreadable' : 'missing' });

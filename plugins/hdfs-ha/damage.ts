@@ -3,7 +3,12 @@
  * are damaged, and the NameNodes say which of those they count on.
  */
 
-import type { CheckWorld, ProcessView, RedundancyDefinition } from '../../core/plugin/index.ts';
+import type {
+  CheckWorld,
+  DamagedFile,
+  ProcessView,
+  RedundancyDefinition,
+} from '../../core/plugin/index.ts';
 import { groupBy, hostPlan, msg, type Text } from '../../core/plugin/internal.ts';
 import { briefList } from '../hadoop-common/api.ts';
 import { damageOf, describeFlaw, type FurtherAnswerOf } from '../zookeeper/api.ts';
@@ -77,13 +82,14 @@ function volumeProblem(world: CheckWorld): Text | undefined {
   );
 }
 
-/** No NameNode needs a segment that ends before its checkpoint, so an operator may delete that. */
+/** A NameNode needs no segment of its journal that ends before its checkpoint, so an operator may delete that. */
 function segmentProblem(world: CheckWorld, answerOf: FurtherAnswerOf): Text | undefined {
-  const isNeeded = (lastTxId: number) =>
+  const isNeeded = ({ store, id: lastTxId }: NonNullable<DamagedFile['holds']>) =>
     world
       .processes(NAMENODE)
+      .filter(({ published }) => published.peers?.some(({ log }) => log === store))
       .some((nameNode) => lastTxId > Number(answerOf(nameNode, 'checkpoint')));
-  const file = damagedFiles('JournalNode', world).find(({ holds }) => !holds || isNeeded(holds.id));
+  const file = damagedFiles('JournalNode', world).find(({ holds }) => !holds || isNeeded(holds));
   return (
     file &&
     msg`[hdfs-journal-damaged] the NameNode counts the JournalNode on ${file.daemon.host} as in sync, but ${describeFlaw(file)}`

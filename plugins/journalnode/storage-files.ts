@@ -1,6 +1,6 @@
 /** Helpers for the storage directories of NameNodes, DataNodes and JournalNodes. */
 
-import type { System } from '../../core/plugin/index.ts';
+import { type DamagedFile, ProgramError, type System } from '../../core/plugin/index.ts';
 import { ioError, JavaException, javaDate } from '../../core/stdlib/java/index.ts';
 import type { Logger } from '../hadoop-common/api.ts';
 
@@ -26,6 +26,23 @@ export function readVersion(sys: System, dir: string, required: readonly string[
   const missing = ['layoutVersion', ...required].find((key) => values[key] === undefined);
   if (missing) throw inconsistentState(dir, `file VERSION has ${missing} missing.`);
   return values;
+}
+
+/** For an inspection: what is wrong with a directory's `VERSION`, without which its daemon cannot use the data again. */
+export function versionDamage(
+  sys: System,
+  dir: string,
+  required: readonly string[],
+): DamagedFile[] {
+  const path = `${dir}/current/VERSION`;
+  if (!sys.disk.exists(path)) return [{ path, flaw: 'missing' }];
+  try {
+    readVersion(sys, dir, required);
+    return [];
+  } catch (error) {
+    if (error instanceof ProgramError) return [{ path, flaw: 'unreadable' }];
+    throw error;
+  }
 }
 
 type StorageRole = 'NameNode' | 'DataNode' | 'JournalNode';

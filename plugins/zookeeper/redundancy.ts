@@ -37,7 +37,7 @@ function diskProblem(world: CheckWorld): Text | undefined {
   for (const server of world.processes(ROLE)) {
     const [file] = server.state === 'observer' ? [] : damageOf(server, world);
     if (file)
-      return msg`[zookeeper-history-damaged] the ZooKeeper server on ${server.host} has its data in memory, but not on disk: ${describeFlaw(file)}`;
+      return msg`[zookeeper-history-damaged] the ZooKeeper server on ${server.host} is running, but could not recover from its disk: ${describeFlaw(file)}`;
   }
   return undefined;
 }

@@ -1,6 +1,7 @@
 /** Tells `cluster: redundant` which replicas of a block pool no reader would get. */
 
 import type { DamagedFile, System } from '../../../core/plugin/index.ts';
+import { versionDamage } from '../../journalnode/api.ts';
 import type { DataStorage } from './data-storage.ts';
 import type { FsDataset } from './fs-dataset.ts';
 import type { Replica } from './replica.ts';
@@ -19,12 +20,18 @@ export function inspectReplicas(
     holds: { store: poolId, id },
   });
 
+  const replicaDamage = () =>
+    dataset.all
+      .filter((replica) => replica.poolId === poolId && replica.visibleBytes > 0)
+      .filter((replica) => !reader.read(replica))
+      .map(damageOf);
+
   sys.inspectFiles?.({
-    directories: () => storage.volumes.map(({ dir }) => `${dir}/current/${poolId}`),
-    findDamage: () =>
-      dataset.all
-        .filter((replica) => replica.poolId === poolId && replica.visibleBytes > 0)
-        .filter((replica) => !reader.read(replica))
-        .map(damageOf),
+    directories: () =>
+      storage.volumes.flatMap(({ dir }) => [`${dir}/current`, `${dir}/current/${poolId}`]),
+    findDamage: () => [
+      ...replicaDamage(),
+      ...storage.volumes.flatMap(({ dir }) => versionDamage(sys, dir, ['clusterID', 'storageID'])),
+    ],
   });
 }

@@ -3,20 +3,21 @@
 import { type DamagedFile, SystemError } from '../../../core/plugin/index.ts';
 import { listEditLogs } from '../edits/edit-log-file.ts';
 import { scanSegment } from '../edits/segment-scan.ts';
+import { NAMESPACE_KEYS, versionDamage } from '../storage-files.ts';
 import type { Journal } from './journal.ts';
 
 export function inspectJournal(journal: Journal): void {
   const { host, storage } = journal;
   host.sys.inspectFiles?.({
     directories: () => (storage.isFormatted ? [storage.current] : []),
-    findDamage: () => (storage.isFormatted ? findDamage(journal) : []),
+    findDamage: () =>
+      storage.isFormatted
+        ? [...versionDamage(host.sys, storage.root, NAMESPACE_KEYS), ...segmentDamage(journal)]
+        : [],
   });
 }
 
-function findDamage({ host: { sys }, id, storage, open }: Journal): DamagedFile[] {
-  const version = `${storage.current}/VERSION`;
-  if (!sys.disk.exists(version)) return [{ path: version, flaw: 'missing' }];
-
+function segmentDamage({ host: { sys }, id, storage, open }: Journal): DamagedFile[] {
   const listed = listEditLogs(sys, storage.current).filter(({ inProgress }) => !inProgress);
   const lastTxIdByPath = new Map(storage.finalized);
   for (const { path, lastTxId } of listed) lastTxIdByPath.set(path, lastTxId);

@@ -3,7 +3,7 @@
 import type { TraceValue } from '../../../../core/plugin/index.ts';
 import { permissionText } from '../../commands/fs/format.ts';
 import { blockIdText } from '../../protocols/block-names.ts';
-import { type BlockInfo, expectedStorages, type INode, isComplete } from '../blocks/block-info.ts';
+import { type BlockInfo, expectedStorages, isComplete } from '../blocks/block-info.ts';
 import { storedBlocksOf } from '../blocks/striped-blocks.ts';
 import type { FSDirectory } from './fs-directory.ts';
 import { childNames, lengthOf } from './inode.ts';
@@ -39,11 +39,6 @@ export type LayoutView = {
 export function exposePaths(ns: Namesystem, isServing: () => boolean): void {
   const startedMs = ns.sys.clock.wall();
   ns.sys.expose('path', (path) => pathView(ns.dir, path, isServing()));
-  ns.sys.expose('file-lengths', (argument) =>
-    Object.fromEntries(
-      (JSON.parse(argument) as string[]).flatMap((path) => lengthsBelow(find(ns.dir, path), path)),
-    ),
-  );
   ns.sys.expose('path-with-layout', (path) => {
     const view = pathView(ns.dir, path, isServing());
     view.layout = isServing() ? layoutView(ns, path) : null;
@@ -131,16 +126,7 @@ function pathView(dir: FSDirectory, path: string, serving: boolean): Record<stri
   return view;
 }
 
-function lengthsBelow(
-  inode: INode | null | undefined,
-  path: string,
-): [path: string, bytes: number][] {
-  if (!inode) return [];
-  if (inode.kind === 'file') return [[path, lengthOf(inode)]];
-  return [...inode.children].flatMap(([name, child]) => lengthsBelow(child, `${path}/${name}`));
-}
-
-function find(dir: FSDirectory, path: string) {
+export function find(dir: FSDirectory, path: string) {
   try {
     return dir.lookup(path);
   } catch {

@@ -47,6 +47,13 @@ test.each([
   expect(await lastSaw(ONE_NAMENODE, PUT, lose, lacking, remedy, REDUNDANT)).toBeUndefined();
 });
 
+test('DataNodes and JournalNodes need their `VERSION` files', async () => {
+  const remove = { host: 'd1', run: 'rm /root/hdfs/datanode/current/VERSION' };
+  expect(await lastSaw(ONE_NAMENODE, remove, REDUNDANT)).toContain('VERSION is missing');
+  const overwrite = { host: 'm3', run: `echo x > ${JOURNAL}/VERSION` };
+  expect(await lastSaw('quorate/hdfs-ha', overwrite, REDUNDANT)).toContain('VERSION is corrupt');
+});
+
 test('a DataNode must be able to write to its volume', async () => {
   const cluster = { ...ONE_NAMENODE, 'service-accounts': true };
   const takeOver = { host: 'd1', run: 'chown -R root /root/hdfs/datanode' };
@@ -125,4 +132,23 @@ test.each([
   };
   const remove = { host: 'c1', run: `hdfs dfs -rm -r '${path}'` };
   expect((await lastSaw('quorate/hbase', store, remove, REDUNDANT)) ?? '').toMatch(saw);
+});
+
+test('a cloned table needs the archived file to which it links', async () => {
+  const stdin =
+    "create 't', 'f'\nput 't', 'a', 'f:q', 'v'\nsnapshot 't', 's'\nclone_snapshot 's', 'c'\ndisable 't'\ndrop 't'\n";
+  const clone = { host: 'c1', run: 'hbase shell -n', stdin };
+  const remove = (path: string) => ({ host: 'c1', run: `hdfs dfs -rm -r /hbase/${path}` });
+  expect(await lastSaw('quorate/hbase', clone, remove('oldWALs'), REDUNDANT)).toBeUndefined();
+  expect(await lastSaw('quorate/hbase', clone, remove('archive/data'), REDUNDANT)).toContain(
+    'is missing',
+  );
+});
+
+test('HBase must be able to read its files', async () => {
+  const cluster = { extends: 'quorate/hbase', 'service-accounts': true };
+  const lockOut = { host: 'c1', run: 'HADOOP_USER_NAME=hdfs hdfs dfs -chown -R hdfs /hbase' };
+  expect(await lastSaw(cluster, REDUNDANT, lockOut, REDUNDANT)).toContain(
+    'is corrupt or unreadable',
+  );
 });

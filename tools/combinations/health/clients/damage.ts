@@ -125,5 +125,8 @@ function damageToJobs(dice: Dice, host: readonly string[]): YamlMap[] {
 }
 
 function damageToHBase(dice: Dice): YamlMap[] {
-  return [{ host: 'c1', run: `${HDFS_ADMIN} dfs -rm -r '${dice.pick(HBASE_PATHS)}'`, exit: 'any' }];
+  const verb = dice.pick(['-rm -r', '-rm -r', '-chmod -R 000']);
+  return [
+    { host: 'c1', run: `${HDFS_ADMIN} dfs ${verb} '${dice.pick(HBASE_PATHS)}'`, exit: 'any' },
+  ];
 }

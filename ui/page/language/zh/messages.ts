@@ -1236,7 +1236,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'hdfs-volume-damaged': 'NameNode 认为 {1} 上的 DataNode 存活，但{2}',
   'hdfs-name-directory-damaged': '{1} 上的 NameNode 正在运行，但无法开始新的编辑日志：{2}',
   'hdfs-journal-damaged': 'NameNode 认为 {1} 上的 JournalNode 已同步，但{2}',
-  'zookeeper-history-damaged': '{1} 上的 ZooKeeper 服务器的数据在内存中，却不在磁盘上：{2}',
+  'zookeeper-history-damaged': '{1} 上的 ZooKeeper 服务器正在运行，但无法从磁盘恢复：{2}',
   'hbase-file-lost': '{1} 上的 RegionServer 仍在提供 region，但其他服务器无法恢复它们：{2}',
   'file-is-missing': '{1} 已丢失',
   'file-is-unreadable': '{1} 已损坏或无法读取',
