@@ -102,6 +102,8 @@ export interface ClusterPlan {
   readonly name: string;
   /** The hosts, in the order in which the cluster file lists them. */
   readonly hosts: readonly HostPlan[];
+  /** The properties that plugins have added to the files, as opposed to those that the user has written. */
+  readonly wiredKeys?: readonly string[];
 }
 
 /** Looks up hosts by role. Passed to a configuration key's `from` function to derive the key's value. */

@@ -4,7 +4,13 @@ import type { CheckWorld, Doubt, RedundancyDefinition } from '../../core/plugin/
 import { doubtOf, findNamed, hostPlan, msg } from '../../core/plugin/internal.ts';
 import { plannedKeys } from '../hadoop-common/api.ts';
 import { lastWorker, redundantUnless } from '../zookeeper/api.ts';
-import { FRAMEWORK, MAPRED_SITE, masterMemoryMb, runsShuffle } from './job-needs.ts';
+import {
+  FRAMEWORK,
+  isFrameworkAssumed,
+  MAPRED_SITE,
+  masterMemoryMb,
+  runsShuffle,
+} from './job-needs.ts';
 
 export const redundancy: RedundancyDefinition = {
   asks: { role: 'ResourceManager', view: 'running-nodes' },
@@ -37,7 +43,8 @@ function doubtAboutJobs(world: CheckWorld): Doubt | undefined {
   const nodes = world
     .processes('NodeManager')
     .filter(({ published }) => published.taskMemoryMb !== undefined);
-  if (nodes.length < 2) return undefined;
+  if (nodes.length < 2 || (isFrameworkAssumed(world.cluster) && !nodes.some(runsShuffle)))
+    return undefined;
 
   const keys = plannedKeys(hostPlan(world.cluster, nodes[0]!.host), [MAPRED_SITE]);
   if (keys.get(FRAMEWORK)?.trim() !== 'yarn') return undefined;

@@ -2,40 +2,74 @@
  * Finds out for `cluster: serving` whether a MapReduce job would finish, by running one as a user would. That covers all
  * that a job needs beyond a container: the shuffle service, the class path, and room for its tasks.
  *
- * Only a job that has failed makes the check false. One that this user may not submit, or that is still waiting for a
- * busy or silent node, says nothing about other users or a longer wait, so it is reported as untested.
+ * Users can size their tasks on the command line, and a job can have bad luck. So if the job fails, a second one runs with
+ * tasks as large as the ApplicationMaster, which is known to fit, and only its failure makes the check false. A job that
+ * this user cannot submit, or that is still waiting for a busy or silent node, says nothing about other users or a longer
+ * wait. All these cases are reported as untested.
  */
 
 import type { System, Truth, Verdict } from '../../core/plugin/index.ts';
+import type { HadoopProcess } from '../hadoop-common/api.ts';
 import { CAN_WRITE, cannotWrite } from '../zookeeper/api.ts';
 import { hasEnded, type YarnClient } from './client/yarn-client.ts';
+import { masterMemoryMb } from './job-needs.ts';
 
 const JAR = '"$HADOOP_HOME"/share/hadoop/mapreduce/hadoop-mapreduce-client-jobclient-*-tests.jar';
 const COMMAND = `yarn jar ${JAR} sleep "$@" -m 1 -r 1 -mt 1 -rt 1`;
+const QUEUE = 'mapreduce.job.queuename';
 
-export async function tryJob(
-  sys: System,
+type JobEnd =
+  | { readonly kind: 'succeeded' }
+  | { readonly kind: 'failed' | 'untested'; readonly why: string };
+
+/** `runningQueue` is used unless the client's files name a queue. */
+export async function tryJobs(
+  { sys, conf }: HadoopProcess,
   yarn: YarnClient,
-  queue: string,
+  runningQueue: string,
   deadlineMs: number,
 ): Promise<Verdict<Truth>> {
-  const tag = `serving-${sys.host.name}`.toLowerCase();
-  const options = [`-Dmapreduce.job.tags=${tag}`, `-Dmapreduce.job.queuename=${queue}`];
+  const queue = { [QUEUE]: conf.get(QUEUE) ?? runningQueue };
+  const usual = await runJob(sys, yarn, 'usual', queue, deadlineMs);
+  if (usual.kind === 'succeeded') return CAN_WRITE;
+  if (usual.kind === 'untested') return untested(usual.why);
+
+  const sizeMb = masterMemoryMb(conf);
+  const sizes = { 'mapreduce.map.memory.mb': sizeMb, 'mapreduce.reduce.memory.mb': sizeMb };
+  const resized = await runJob(sys, yarn, 'resized', { ...queue, ...sizes }, deadlineMs);
+  if (resized.kind === 'failed')
+    return cannotWrite(`YARN accepts applications, but MapReduce jobs fail: ${resized.why}`);
+  return untested(`one of two MapReduce jobs failed: ${usual.why}`);
+}
+
+async function runJob(
+  sys: System,
+  yarn: YarnClient,
+  name: string,
+  keys: Readonly<Record<string, string | number>>,
+  deadlineMs: number,
+): Promise<JobEnd> {
+  const tag = `serving-${sys.host.name}-${name}`.toLowerCase();
+  const options = Object.entries({ ...keys, 'mapreduce.job.tags': tag }).map(
+    ([key, value]) => `-D${key}=${value}`,
+  );
   const { code, errors } = await runUntil(
     sys,
     ['bash', '-c', COMMAND, 'bash', ...options],
     deadlineMs,
   );
-  if (code === 0) return CAN_WRITE;
-  if (code === undefined) return untested('a MapReduce job had not finished after four minutes');
+  if (code === 0) return { kind: 'succeeded' };
+  if (code === undefined)
+    return { kind: 'untested', why: 'a MapReduce job had not finished after four minutes' };
 
   const job = (await yarn.list()).find(({ tags }) => tags?.includes(tag));
-  if (!job || !hasEnded(job))
-    return untested(`${sys.user} could not run a MapReduce job: ${lastError(errors)}`);
-  if (job.finalStatus === 'SUCCEEDED') return CAN_WRITE;
-  return cannotWrite(
-    `YARN starts containers, but a MapReduce job fails: ${job.diagnostics.trim()}`,
-  );
+  if (!job || !hasEnded(job) || job.currentAttemptId === '')
+    return {
+      kind: 'untested',
+      why: `${sys.user} could not run a MapReduce job: ${lastError(errors)}`,
+    };
+  if (job.finalStatus === 'SUCCEEDED') return { kind: 'succeeded' };
+  return { kind: 'failed', why: job.diagnostics.trim().split('\n')[0]! };
 }
 
 export function untested(what: string): Verdict<Truth> {

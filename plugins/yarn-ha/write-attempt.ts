@@ -9,23 +9,34 @@ import { HadoopProcess } from '../hadoop-common/api.ts';
 import { asHadoopClient, HDFS_SITE } from '../hdfs-ha/api.ts';
 import { CAN_WRITE, cannotWrite } from '../zookeeper/api.ts';
 import { hasEnded, YarnClient } from './client/yarn-client.ts';
-import { FRAMEWORK, MAPRED_SITE, masterMemoryMb, runsShuffle, SHUFFLE } from './job-needs.ts';
+import {
+  FRAMEWORK,
+  isFrameworkAssumed,
+  MAPRED_SITE,
+  masterMemoryMb,
+  runsShuffle,
+  SHUFFLE,
+} from './job-needs.ts';
 import { YARN_SITE } from './keys/index.ts';
-import { tryJob, untested } from './trial-job.ts';
+import { tryJobs, untested } from './trial-job.ts';
 
 const POLL_MS = 500;
 /** Leaves time to report within the five minutes that a client gets. */
 const JOB_DEADLINE_MS = 4 * 60_000;
 
-type Target = { readonly nodes: number; readonly hasShuffle: boolean };
+type Target = { readonly nodes: number; readonly hasShuffle: boolean; readonly isAssumed: boolean };
 
 export function target(world: CheckWorld): Target {
   const nodes = world.processes('NodeManager');
-  return { nodes: nodes.length, hasShuffle: nodes.some(runsShuffle) };
+  return {
+    nodes: nodes.length,
+    hasShuffle: nodes.some(runsShuffle),
+    isAssumed: isFrameworkAssumed(world.cluster),
+  };
 }
 
 export function attempt(sys: System, given: TraceValue): Promise<Verdict<Truth>> {
-  const { nodes, hasShuffle } = given as Target;
+  const { nodes, hasShuffle, isAssumed } = given as Target;
   const deadlineMs = sys.clock.monotonic() + JOB_DEADLINE_MS;
 
   return asHadoopClient(sys, async () => {
@@ -35,9 +46,10 @@ export function attempt(sys: System, given: TraceValue): Promise<Verdict<Truth>>
     const applicationId = await launchMaster(process, yarn, queue);
 
     const framework = process.conf.get(FRAMEWORK)?.trim();
-    if (framework === undefined && !hasShuffle)
+    const isStated = framework !== undefined && !(isAssumed && framework === 'yarn');
+    if (!isStated && !hasShuffle)
       return untested(
-        `no NodeManager runs \`${SHUFFLE}\`, and \`${FRAMEWORK}\` is not set, so it is unknown whether MapReduce jobs must work`,
+        `no NodeManager runs \`${SHUFFLE}\`, and you have not set \`${FRAMEWORK}\`, so it is unknown whether MapReduce jobs must work`,
       );
     if (framework !== 'yarn') return CAN_WRITE;
     if (!hasShuffle)
@@ -47,7 +59,7 @@ export function attempt(sys: System, given: TraceValue): Promise<Verdict<Truth>>
 
     // A queue may have room for only one ApplicationMaster.
     await yarn.kill(applicationId);
-    return tryJob(sys, yarn, queue, deadlineMs);
+    return tryJobs(process, yarn, queue, deadlineMs);
   });
 }
 

@@ -64,7 +64,7 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
   const release = software && {
     release: releaseDifferencesFor(registry.plugins, software, undefined, isDistribution),
   };
-  const { plans, essentialKeys } = planHosts(hosts, { ...source, ...release });
+  const { plans, essentialKeys, wiredKeys } = planHosts(hosts, { ...source, ...release });
 
   const accounts = readServiceAccounts(root, readContext);
   const absent = readAbsentPrograms(root, readContext);
@@ -87,6 +87,7 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
     ...(tunedBy && { tunedBy }),
     hosts: planned,
     ...(essentialKeys.length > 0 && { essentialKeys }),
+    ...(wiredKeys.length > 0 && { wiredKeys }),
     plugins: source.plugins,
     ...(source.programs.length > 0 && { programs: source.programs }),
     ...(inheritedVariables && { inheritedVariables }),

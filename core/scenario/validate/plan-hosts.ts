@@ -59,7 +59,7 @@ export interface ClusterSource extends ConfContext {
 export function planHosts(
   hosts: readonly HostSource[],
   source: ClusterSource,
-): { plans: HostPlan[]; essentialKeys: readonly string[] } {
+): { plans: HostPlan[]; essentialKeys: readonly string[]; wiredKeys: readonly string[] } {
   const { registry } = source;
   const shared = readConf(entryOf(source.root, 'conf'), source);
   const filesByHost = hosts.map((host) => readConf(host.conf, source, host.name));
@@ -95,6 +95,7 @@ export function planHosts(
   return {
     plans: withImpliedRoles(plans, hosts, source),
     essentialKeys: wired?.essentialKeys ?? [],
+    wiredKeys: wired?.wiredKeys ?? [],
   };
 }
 

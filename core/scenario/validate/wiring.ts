@@ -30,6 +30,8 @@ export interface WiredCluster {
   readonly isIncomplete: boolean;
   /** The keys that were added although the user's own keys place every daemon. */
   readonly essentialKeys: readonly string[];
+  /** All keys that were added. */
+  readonly wiredKeys: readonly string[];
 }
 
 interface Draft {
@@ -77,6 +79,7 @@ class ClusterWiring {
   /** The files of the systems that keep their defaults. Systems that share a file are configured as one. */
   readonly #filesKeepingDefaults = new Set<string>();
   readonly #essentialKeys = new Set<string>();
+  readonly #wiredKeys = new Set<string>();
   readonly #problems: WiringProblems;
 
   constructor(
@@ -111,6 +114,7 @@ class ClusterWiring {
         this.#wiredRoles.has(role) && !intendedRoles.get(host)!.includes(role),
       isIncomplete: this.#problems.hasErrors,
       essentialKeys: [...this.#essentialKeys],
+      wiredKeys: [...this.#wiredKeys],
     };
   }
 
@@ -127,6 +131,7 @@ class ClusterWiring {
         hostFiles.shared.includes(setting) || wiring.essential?.includes(setting.key);
       return mode.adds === 'all' || isEssential === true;
     });
+    for (const { key } of added) this.#wiredKeys.add(key);
     if (mode.adds === 'essential') {
       for (const file of computedFiles(files)) this.#filesKeepingDefaults.add(file);
       for (const { key } of added) this.#essentialKeys.add(key);

@@ -35,6 +35,7 @@ const EXCEPTIONS = {
     'tunedBy',
     'findingFormat',
     'essentialKeys',
+    'wiredKeys',
     'assumed',
     'unsettled',
     'limits',

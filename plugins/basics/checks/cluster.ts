@@ -55,7 +55,7 @@ export const cluster = defineExpectation({
   options: {
     cluster: t.oneOf(['whole', 'led', 'serving', 'redundant'], {
       about:
-        '`led`: in each ensemble or nameservice, every role that can lead has a leader that is not paused and can reach its quorum. `whole`: in addition, every daemon is running, and the current master counts it as a live member. `redundant`: in addition, quorum members are in sync, standby NameNodes are tailing edits, and blocks and workers have a spare in service (no failover is attempted). `serving`: a client of each system could write right now',
+        '`led`: in each ensemble or nameservice, every role that can lead has a leader that is not paused and can reach its quorum. `whole`: in addition, every daemon is running, and the current master counts it as a live member. `redundant`: in addition, quorum members are in sync, standby NameNodes are tailing edits, and blocks and workers have a spare in service (no failover is attempted). `serving`: a new client of each system can write, and MapReduce jobs do not fail',
     }),
   },
   example: { cluster: 'whole' },

@@ -42,11 +42,35 @@ test('the shuffle service is needed only if the files say that MapReduce runs on
   });
 });
 
-test('a job that fails for another reason makes the check false', async () => {
-  const { saw } = await check('serving', [
-    onClient({ set: { 'mapreduce.map.memory.mb': 65_536 } }),
-  ]);
-  expect(saw).toContain('a MapReduce job fails: The required MAP capability is more');
+test('a cluster of roles whose user has turned the services off gets a note, unless it names the framework', async () => {
+  const conf = { 'yarn-site.xml': { 'yarn.nodemanager.aux-services': '' } };
+  expect(await check('serving', [], { conf })).toEqual({
+    notes: [expect.stringContaining('you have not set')],
+  });
+  expect(await check('redundant', [], { conf })).toEqual({ notes: [] });
+
+  const named = { ...conf, 'mapred-site.xml': { [FRAMEWORK]: 'yarn' } };
+  expect((await check('serving', [], { conf: named })).saw).toContain('0 of 2 NodeManagers run');
+});
+
+test('jobs that fail for another reason make the check false', async () => {
+  const removeJar = {
+    host: ['w1', 'w2'],
+    run: 'rm $HADOOP_HOME/share/hadoop/mapreduce/*-client-app-*.jar',
+  };
+  expect((await check('serving', [removeJar])).saw).toMatch(/MapReduce jobs fail: .* AM Container/);
+});
+
+test.each([
+  [
+    { 'mapreduce.map.memory.mb': 65_536 },
+    'one of two MapReduce jobs failed: The required MAP capability',
+  ],
+  [{ 'mapreduce.job.queuename': 'nosuch' }, 'nosuch'],
+])('a default that a command line can override gives a note: %o', async (set, text) => {
+  expect(await check('serving', [onClient({ set })])).toEqual({
+    notes: [expect.stringContaining(text)],
+  });
 });
 
 test('a job that this user may not submit gives a note', async () => {
