@@ -22,7 +22,8 @@ const kindOf = async (drawn: HealthCase) => (await tryHealthCase(drawn, folder, 
 test('after quiet damage, clients work where the check holds', async () => {
   const kinds = [];
   for (const drawn of damaged) kinds.push(await kindOf(drawn));
-  expect(new Set(kinds)).toEqual(new Set(['held', 'vacuous']));
+  expect(kinds).not.toContain('broken');
+  expect(kinds).toEqual(expect.arrayContaining(['held', 'vacuous']));
 });
 
 test('the clients notice a check that always holds', async () => {

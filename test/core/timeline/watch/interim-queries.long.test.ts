@@ -31,20 +31,18 @@ test('a later write does not turn the watch off', async () => {
   expect(await judge('quorate/zookeeper', [cut, runs, write], names)).toEqual(CLEAN);
 });
 
-test('a query that has waited for a daemon gets a note if that exits', async () => {
+test('a query that was retried is watched too, but only while the cluster is impaired', async () => {
+  const without = { warning: 'check/harm-pending', because: 'only the watch is tested' };
+  const cluster = { extends: 'quorate/zookeeper', without };
+  const kill = { fault: 'kill', process: 'QuorumPeerMain', host: 'm3' };
   const timeline = [
-    { host: 'm1', run: 'zkServer.sh stop; rm /root/zookeeper-3.8.4/data/myid' },
-    { heal: 'daemons' },
-    {
-      host: 'm1',
-      run: 'jps',
-      expect: { contains: 'QuorumPeerMain' },
-      within: '10s',
-      every: '100ms',
-    },
-    { host: 'm2', run: 'zkCli.sh create /a x', within: '1m' },
+    { host: 'c1', run: '(sleep 2; touch /flag; sleep 10; rm /flag) >/dev/null 2>&1 &' },
+    { wait: '1ms' },
+    { host: 'c1', run: 'ls /flag', expect: '/flag', within: '10s' },
+    { host: 'c1', run: 'touch /other' },
   ];
-  expect(await judge('quorate/zookeeper', timeline)).toEqual(noted('QuorumPeerMain'));
+  expect(await judge(cluster, [kill, ...timeline])).toEqual(noted('No such file'));
+  expect(await judge(cluster, timeline)).toEqual(CLEAN);
 });
 
 const HDFS = { hosts: { nn: { roles: ['NameNode'] }, d1: { roles: ['DataNode'] } } };
