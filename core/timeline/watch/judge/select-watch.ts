@@ -16,6 +16,7 @@ import type { RecordedCheck, WatchRecord } from '../record.ts';
 import { isLastingQuery, showsJobOrPhase } from './queries.ts';
 import { isDisruptionBefore, pastSince } from './signals.ts';
 import { overlap } from './subjects.ts';
+import { hasWaited } from './waits.ts';
 
 /** Listing one of these under a check's `without` declares that the check need not stay true. */
 const LASTING_CHECK_CODES = [tooSoon.code, falseLater.code, didNotLast.code];
@@ -72,7 +73,12 @@ export function selectInformingWatch(
 
   if (showsJobOrPhase(record.actions[query.actionCount - 1]!))
     return { ...watch, kind: 'long', forUs: LONG_WATCH_US };
-  return isImpaired(query) ? watch : undefined;
+  if (!isImpaired(query)) return undefined;
+
+  // After a wait, the query is about an impairment of that length, so it need not outlast the slowest timeout.
+  return hasWaited({ check: query, record, rules })
+    ? { ...watch, kind: 'short', forUs: SHORT_WATCH_US }
+    : watch;
 }
 
 /** A query is an action too, but gives no other query a reason to change. */
