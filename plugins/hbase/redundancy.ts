@@ -52,13 +52,15 @@ function accountOf({ cluster, roles }: CheckWorld): string | undefined {
  * leaves no such record, so all are in doubt if HBase has an account that can be locked out.
  */
 function rootsInDoubt(world: CheckWorld): string[] {
+  const openings = world.eventsOfRun('hbase/region-opened');
+  // Formatting HDFS deletes everything too, but before HBase has any files.
+  const sinceUs = openings[0]?.time ?? Number.POSITIVE_INFINITY;
   const deletions = DELETION_KINDS.flatMap((kind) => world.eventsOfRun(kind)).flatMap(
-    ({ host, deletion }) => (deletion ? { ...deletion, host } : []),
+    ({ host, time, deletion }) => (deletion && time > sinceUs ? { ...deletion, host } : []),
   );
   const isRestricted = accountOf(world) !== undefined;
-  if (deletions.length === 0 && !isRestricted) return [];
 
-  const roots = world.eventsOfRun('hbase/region-opened').flatMap(({ data }) => data.root ?? []);
+  const roots = openings.flatMap(({ data }) => data.root ?? []);
   return [...new Set(roots.map(String))].filter(
     (root) => isRestricted || deletions.some((one) => touchesFolder(one, root)),
   );
