@@ -28,6 +28,7 @@ import { type WatchRules, watchRulesOf, withoutReplays } from '../../../scenario
 import type { Experiment } from '../experiment.ts';
 import type { RecordedCheck } from '../record.ts';
 import { findFrozenExcuse } from './frozen-excuses.ts';
+import { selectInformingWatch } from './informing-watch.ts';
 import {
   combineExperiments,
   evaluate,
@@ -41,7 +42,7 @@ import { judgeLongWatch } from './long-watch.ts';
 import { hasOpenNote, type JudgedCheck, type NoteSettings, settledNotes } from './notes.ts';
 import { isFallExpected, isFinalQuery } from './queries.ts';
 import { findRecovery } from './recovery.ts';
-import { type NoWatch, selectInformingWatch, selectWatch } from './select-watch.ts';
+import { type NoWatch, selectWatch } from './select-watch.ts';
 import { judgeShortWatch } from './short-watch.ts';
 
 export type RecordedRun = NoteSettings;

@@ -13,10 +13,9 @@ import { falseLater } from '../../../rules/watch/false-later.ts';
 import type { WatchRules } from '../../../scenario/watch-levels.ts';
 import { INSTANT_US, LONG_WATCH_US, SHORT_WATCH_US } from '../durations.ts';
 import type { RecordedCheck, WatchRecord } from '../record.ts';
-import { isLastingQuery, showsJobOrPhase } from './queries.ts';
+import { isLastingQuery } from './queries.ts';
 import { isDisruptionBefore, pastSince } from './signals.ts';
 import { overlap } from './subjects.ts';
-import { hasWaited } from './waits.ts';
 
 /** Listing one of these under a check's `without` declares that the check need not stay true. */
 const LASTING_CHECK_CODES = [tooSoon.code, falseLater.code, didNotLast.code];
@@ -57,28 +56,6 @@ export function selectWatch(
     return { kind: 'long', forUs: LONG_WATCH_US, ...earliness };
   if (!rules.hasShortWatch) return none('level');
   return { kind: 'short', forUs: SHORT_WATCH_US, ...earliness };
-}
-
-/**
- * Selects the watch of a query that does not end the timeline, or that shows a job or a phase. Each costs a replay, so
- * only those get one that state a result and give a reason for doubt.
- */
-export function selectInformingWatch(
-  query: RecordedCheck,
-  record: WatchRecord,
-  rules: WatchRules,
-): Watch | undefined {
-  const watch = selectWatch(query, record, rules);
-  if (watch.kind === 'none' || !query.statesResult) return undefined;
-
-  if (showsJobOrPhase(record.actions[query.actionCount - 1]!))
-    return { ...watch, kind: 'long', forUs: LONG_WATCH_US };
-  if (!isImpaired(query)) return undefined;
-
-  // After a wait, the query is about an impairment of that length, so it need not outlast the slowest timeout.
-  return hasWaited({ check: query, record, rules })
-    ? { ...watch, kind: 'short', forUs: SHORT_WATCH_US }
-    : watch;
 }
 
 /** A query is an action too, but gives no other query a reason to change. */
@@ -157,7 +134,7 @@ function lastDisruption(check: RecordedCheck, { actions, checks }: WatchRecord) 
   return { beganUs: actions[startIndex]!.beganUs, endedUs };
 }
 
-function isImpaired({ cluster, passedUs }: RecordedCheck): boolean {
+export function isImpaired({ cluster, passedUs }: RecordedCheck): boolean {
   const { impairments, isUnsettled, lastDamageUs } = cluster;
   const hasVisibleImpairment = impairments.some(({ kind }) => kind !== 'damage');
   return hasVisibleImpairment || isUnsettled || passedUs - lastDamageUs < LONG_WATCH_US;
