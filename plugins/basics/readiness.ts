@@ -30,27 +30,20 @@ export function defectOf(process: ProcessView, world: CheckWorld): string | unde
 }
 
 /**
- * Returns another master that calls itself the leader too, and that a worker takes for one of the same cluster. A master
- * that was paused goes on like that until it finds its session expired, although it can reach its quorum.
+ * Returns another master of the same election that calls itself the leader too. A master that was paused goes on like
+ * that until it finds its session expired, although it can reach its quorum.
  */
 export function rivalOf(master: ProcessView, world: CheckWorld): ProcessView | undefined {
-  const { standing = {} } = world.roles.get(master.program) ?? {};
-  const leaders = world
-    .processes(master.program)
-    .filter(({ state = '' }) => standing[state] === 'leads');
-  if (!leaders.includes(master)) return undefined;
+  const { election } = master.published;
+  if (election === undefined) return undefined;
 
-  const isSharedWith = (other: ProcessView) => (worker: ProcessView) =>
-    [master, other].every((one) => world.hasCounted?.(one, worker.program, worker.host)) ||
-    worker.published.leaders?.some(
-      ({ role, at }) =>
-        role === master.program &&
-        [master, other].every((one) => at.some(({ host }) => host === one.host)),
+  const { standing = {} } = world.roles.get(master.program) ?? {};
+  const [first, ...others] = world
+    .processes(master.program)
+    .filter(
+      ({ state = '', published }) => standing[state] === 'leads' && published.election === election,
     );
-  return leaders
-    .slice(leaders.indexOf(master) + 1)
-    .filter(({ published }) => published.group === master.published.group)
-    .find((other) => world.processes().some(isSharedWith(other)));
+  return first === master ? others[0] : undefined;
 }
 
 /**

@@ -43,6 +43,10 @@ export interface Published {
   }[];
   /** For a worker that has had a leader: the candidates that answer its heartbeats, and that it would follow. */
   readonly answeringMasters?: readonly Peer[];
+  /** For a master: a name that it shares with exactly those of its role that must not lead while it does. */
+  readonly election?: string;
+  /** For a server: a client has removed or replaced data in a way that `sys.reportDeletion` does not record. */
+  readonly hasUnreportedDeletions?: boolean;
   /** The files that it relies on, and that are not as it left them. Set by `sys.inspectFiles`. */
   readonly damagedFiles?: readonly DamagedFile[];
   /** Its ZooKeeper sessions, as far as it knows. Set by `sys.reportSession`. */

@@ -250,7 +250,7 @@ function duplicateLeaders(world: CheckWorld): Defect[] {
 
 /**
  * Without an electorate, two masters may belong to separate clusters. So only one that has been replaced counts,
- * or that shares a worker with another.
+ * or that has published the same election as another.
  */
 function deposedMasters(role: string, world: CheckWorld): Defect[] {
   if (!isMasterRole(role, world)) return [];

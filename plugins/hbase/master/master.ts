@@ -122,7 +122,9 @@ export class HMaster {
     const { server } = this;
     await server.zk.createBaseNodes();
     const group = server.conf.read(hbaseKeys['zookeeper.znode.parent']).trim();
-    server.sys.publish({ group, peers: zooKeeperPeers(quorumOf(server.conf)) });
+    const peers = zooKeeperPeers(quorumOf(server.conf));
+    const ensemble = peers.map(({ host, port }) => `${host}:${port}`).toSorted();
+    server.sys.publish({ group, peers, election: `${ensemble.join()}${group}` });
     // A master is a RegionServer too. That part looks for the id before an active master can write it.
     if (await server.zk.exists(server.zk.paths.running)) await requireClusterId(server);
     else this.clusterDownSinceMs = server.sys.clock.monotonic();

@@ -21,7 +21,12 @@ import {
   withLock,
 } from '../../hadoop-common/api.ts';
 import { zooKeeperPeers } from '../../zookeeper/api.ts';
-import { addressOfRM, isHaEnabled, localManagerId } from '../client/rm-addresses.ts';
+import {
+  addressOfRM,
+  isHaEnabled,
+  localManagerId,
+  trackerAddresses,
+} from '../client/rm-addresses.ts';
 import { hasYarnBug } from '../history/bugs.ts';
 import { RESOURCEMANAGER_FILES, yarnKeys } from '../keys/index.ts';
 import {
@@ -88,7 +93,9 @@ export class ResourceManager {
       await this.elector.start();
     }
 
-    sys.publish({ peers: this.elector ? zooKeeperPeers(requiredQuorum(conf)) : [] });
+    const peers = this.elector ? zooKeeperPeers(requiredQuorum(conf)) : [];
+    const candidates = this.isHa ? trackerAddresses(conf).map(({ host }) => host) : undefined;
+    sys.publish({ peers, ...(candidates && { election: candidates.toSorted().join() }) });
     sys.expose('running-nodes', () => this.active?.context.nodes.runningHosts ?? []);
     if (this.isHa) await this.transitionToStandby();
     else await this.transitionToActive();

@@ -1,8 +1,8 @@
 /**
  * "Heal, and the cluster is whole within two minutes" claims that it is healthy from some moment of that window on. The
  * step passes at the first moment at which it looks healthy, and that can be too early: a follower that was cut off for
- * eight seconds still times out two seconds after the heal, because TCP has yet to retransmit, and then rejoins. A master that was
- * paused finds its session expired, exits, and is started again.
+ * eight seconds still times out two seconds after the heal, because TCP has yet to retransmit, and then rejoins. A
+ * master that was paused finds its session expired, exits, and is started again.
  *
  * Such a fall is a part of the recovery, and no relapse, if no fault was active any more, and the check is true again by
  * the step's own deadline. It must then last for the long watch under the full load, which a crash loop does not.

@@ -1,6 +1,7 @@
 /** A fault, its heal and `cluster: whole` pass at level 5, unless the cluster does not recover in time. */
 
 import { expect, test } from 'vitest';
+import { definePlugin } from '../../../../core/plugin/index.ts';
 import { play } from '../../../../features/test-api/index.ts';
 
 const WHOLE = { cluster: 'whole' };
@@ -117,4 +118,41 @@ test('a daemon may exit and be restarted in time, but not again and again', asyn
   expect(await failureAfter('while true; do pkill -9 java; sleep 200; done')).toBe(
     'check/did-not-last',
   );
+});
+
+test('masters that share a worker may both lead, unless they publish one election', async () => {
+  const passes = async (election?: string) => {
+    const plugin = definePlugin({
+      name: 'shards',
+      summary: 'Coordinators that share their workers',
+      roles: {
+        Coordinator: {
+          summary: 'Counts the worker',
+          states: ['active'],
+          standing: { active: 'leads' },
+          main(sys) {
+            sys.publish(election ? { election } : {});
+            sys.state('active');
+            sys.reportMember?.({ role: 'Worker', host: 'w1', isLive: true });
+            return sys.forever();
+          },
+        },
+        Worker: {
+          summary: 'Serves',
+          states: ['serving'],
+          joins: { master: 'Coordinator' },
+          main(sys) {
+            sys.state('serving');
+            return sys.forever();
+          },
+        },
+      },
+    });
+    const hosts = { 'm[1:2]': { roles: ['Coordinator'] }, w1: { roles: ['Worker'] } };
+    const scenario = { cluster: { hosts }, timeline: [{ expect: WHOLE }] };
+    return (await play(scenario, { executor: 'inline', plugins: [plugin] })).passed;
+  };
+
+  expect(await passes()).toBe(true);
+  expect(await passes('one')).toBe(false);
 });
