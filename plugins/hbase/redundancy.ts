@@ -49,7 +49,8 @@ function accountOf({ cluster, roles }: CheckWorld): string | undefined {
 
 /**
  * The paths of the root directories in which a command has removed, moved or replaced something. A change of permissions
- * leaves no such record, so all are in doubt if HBase has an account that can be locked out.
+ * leaves no such record, so all are in doubt if HBase has an account that can be locked out. The same holds after a
+ * change through WebHDFS.
  */
 function rootsInDoubt(world: CheckWorld): string[] {
   const openings = world.eventsOfRun('hbase/region-opened');
@@ -58,11 +59,13 @@ function rootsInDoubt(world: CheckWorld): string[] {
   const deletions = DELETION_KINDS.flatMap((kind) => world.eventsOfRun(kind)).flatMap(
     ({ host, time, deletion }) => (deletion && time > sinceUs ? { ...deletion, host } : []),
   );
-  const isRestricted = accountOf(world) !== undefined;
+  const areAllInDoubt =
+    accountOf(world) !== undefined ||
+    world.processes('NameNode').some(({ published }) => published.hasUnreportedDeletions);
 
   const roots = openings.flatMap(({ data }) => data.root ?? []);
   return [...new Set(roots.map(String))].filter(
-    (root) => isRestricted || deletions.some((one) => touchesFolder(one, root)),
+    (root) => areAllInDoubt || deletions.some((one) => touchesFolder(one, root)),
   );
 }
 

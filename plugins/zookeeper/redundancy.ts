@@ -32,10 +32,12 @@ function voterBehind(leader: ProcessView, world: CheckWorld): Text | undefined {
   return withRemark(what, count);
 }
 
-/** An observer has no vote, so no write depends on its disk. */
+/** No write depends on the disk of an observer, or of a server that `reconfig` has removed. */
 function diskProblem(world: CheckWorld): Text | undefined {
   for (const server of world.processes(ROLE)) {
-    const [file] = server.state === 'observer' ? [] : damageOf(server, world);
+    const { id, peers } = server.published;
+    const isVoter = peers?.some((peer) => peer.id === id) ?? true;
+    const [file] = isVoter && server.state !== 'observer' ? damageOf(server, world) : [];
     if (file)
       return msg`[zookeeper-history-damaged] the ZooKeeper server on ${server.host} is running, but could not recover from its disk: ${describeFlaw(file)}`;
   }

@@ -55,6 +55,13 @@ export interface DatabaseOptions {
 /** The zxid reported by a server that may have lost its data. Such a server must not vote. */
 const NO_HISTORY = -1n;
 
+interface AppliedRange {
+  readonly first: bigint;
+  last: bigint;
+  /** True if no transaction has the zxid before `first`. */
+  readonly skipsZxids: boolean;
+}
+
 export class Database {
   tree = DataTree.fresh();
   /** Negotiated time-outs in ms, by session id. */
@@ -68,6 +75,8 @@ export class Database {
   private readonly digests: DigestCheck;
   /** The last committed transactions. Trimmed in bulk, because `shift` is slow on large arrays. */
   private recent: TxnLogEntry[] = [];
+  /** The transactions applied since the tree was loaded, as ranges of consecutive zxids: about one for each epoch. */
+  appliedRanges: AppliedRange[] = [];
   private snapshotsWritten = 0;
 
   constructor(
@@ -135,6 +144,7 @@ export class Database {
     this.tree.countIn(this.treeMetrics);
     this.sessions = snapshot?.sessions ?? new Map();
     this.recent = [];
+    this.appliedRanges = [];
     this.isNew = isEmpty && isEmptyTrusted;
 
     if (isEmpty && !isEmptyTrusted) {
@@ -187,6 +197,7 @@ export class Database {
 
   /** Updates tree and sessions, and adds the transaction to the committed log. */
   apply(header: TxnHeader, txn: Txn, bytes: Uint8Array, digest: TxnDigest | undefined): TxnResult {
+    this.extendAppliedRanges(header.zxid);
     const result = this.tree.apply(header, txn);
     this.digests.applied(this.tree, header.zxid, digest);
     if (txn.type === Op.createSession) this.sessions.set(header.clientId, txn.timeoutMs);
@@ -195,6 +206,13 @@ export class Database {
     this.recent.push({ zxid: header.zxid, bytes });
     if (this.recent.length > 2 * this.options.commitLogCount) this.recent = this.committedLog();
     return result;
+  }
+
+  private extendAppliedRanges(zxid: bigint): void {
+    const range = this.appliedRanges.at(-1);
+    if (range && zxid === range.last + 1n) range.last = zxid;
+    else
+      this.appliedRanges.push({ first: zxid, last: zxid, skipsZxids: zxid > this.lastZxid + 1n });
   }
 
   private countAgain({ path }: CreateTxn): void {
@@ -210,6 +228,7 @@ export class Database {
     this.tree.lastProcessedZxid = zxid;
     this.digests.loaded(this.tree, undefined);
     this.recent = [];
+    this.appliedRanges = [];
   }
 
   /**

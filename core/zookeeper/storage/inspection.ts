@@ -41,15 +41,20 @@ function historyDamage(disk: Disk, db: Database, maxFieldBytes?: number): Damage
   // A follower with a slow disk applies transactions that it has yet to log.
   const { lastAppendedZxid = db.lastZxid } = db.log;
   const found = new Set(logged);
-  const hasLostRecent = db
-    .committedLog()
-    .some(({ zxid }) => zxid > baseZxid && zxid <= lastAppendedZxid && !found.has(zxid));
-  const hasGap = logged.some((zxid, at) => !canFollow(logged[at - 1] ?? baseZxid, zxid));
-  return hasLostRecent || hasGap ? [{ path, flaw: 'missing' }] : [];
+  const lacksBound = db.appliedRanges
+    .flatMap(({ first, last }) => [
+      first,
+      lastAppendedZxid > first && lastAppendedZxid < last ? lastAppendedZxid : last,
+    ])
+    .some((zxid) => zxid > baseZxid && zxid <= lastAppendedZxid && !found.has(zxid));
+  const hasGap = logged.some((zxid, at) => !canFollow(logged[at - 1] ?? baseZxid, zxid, db));
+  return lacksBound || hasGap ? [{ path, flaw: 'missing' }] : [];
 }
 
-function canFollow(previous: bigint, zxid: bigint): boolean {
-  return zxid === previous + 1n || (zxid & COUNTER_MASK) === 1n;
+/** An epoch's counter usually begins at 1, but `testingonly.initialZxid` can set another start. */
+function canFollow(previous: bigint, zxid: bigint, { appliedRanges }: Database): boolean {
+  if (zxid === previous + 1n || (zxid & COUNTER_MASK) === 1n) return true;
+  return appliedRanges.some(({ first, skipsZxids }) => first === zxid && skipsZxids);
 }
 
 function epochDamage(disk: Disk, directory: string): DamagedFile[] {

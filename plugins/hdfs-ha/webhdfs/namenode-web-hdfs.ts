@@ -21,6 +21,7 @@ import { redirection } from './redirect.ts';
 import { remoteException, statusOfError } from './remote-exception.ts';
 import { NotAuthenticated, webUserOf } from './web-login.ts';
 
+const DESTRUCTIVE_OPERATIONS = ['DELETE', 'RENAME', 'TRUNCATE', 'CONCAT', 'CREATE'];
 const IGNORED = ['renameoptions', 'excludedatanodes', 'createflag'];
 
 const JSON_TYPE = 'application/json';
@@ -60,6 +61,8 @@ async function answer(parts: NameNodeParts, request: HttpRequest): Promise<HttpR
     const what = msg`[answer-without] it is ignored, so the response is unchanged`;
     sys.caveat({ notModelled: msg`[webhdfs] ${name} of WebHDFS`, what });
   }
+
+  if (DESTRUCTIVE_OPERATIONS.includes(op)) sys.publish({ hasUnreportedDeletions: true });
 
   const asked: OperationRequest = {
     op,

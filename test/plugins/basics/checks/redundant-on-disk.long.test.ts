@@ -152,3 +152,49 @@ test('HBase must be able to read its files', async () => {
     'is corrupt or unreadable',
   );
 });
+
+test.each([
+  "hdfs dfs -truncate -w 0 '/hbase/data/default/t/*/f/*'",
+  'for m in m1 m2; do curl -s -X DELETE "http://$m:9870/webhdfs/v1/hbase/data/default/t?op=DELETE&recursive=true&user.name=root"; done',
+])('HBase has lost a file after `%s`', async (run) => {
+  const stdin = "create 't', 'f'\nput 't', 'a', 'f:q', 'v'\nflush 't'\n";
+  const store = { host: 'c1', run: 'hbase shell -n', stdin };
+  expect(await lastSaw('quorate/hbase', store, { host: 'c1', run }, REDUNDANT)).toContain(
+    'no other could recover them',
+  );
+});
+
+test('a ZooKeeper server needs the log of an earlier epoch', async () => {
+  const timeline = [
+    { host: 'm1', run: 'zkCli.sh create /a x' },
+    { host: ['m1', 'm2', 'm3'], run: 'zkServer.sh stop' },
+    { heal: 'daemons' },
+    { expect: { cluster: 'whole' }, within: '1m' },
+    { host: 'm1', run: 'for i in $(seq 600); do echo "create /n$i x"; done | zkCli.sh' },
+    { host: 'm1', run: `rm ${ZK_DATA}/log.100000001` },
+  ];
+  expect(await lastSaw('quorate/zookeeper', ...timeline, REDUNDANT)).toContain('log.* is missing');
+});
+
+test('a log that begins at `testingonly.initialZxid` is complete', async () => {
+  const conf = { 'zoo.cfg': { 'testingonly.initialZxid': 4294966995 } };
+  const touch = {
+    host: 'm1',
+    run: `zkCli.sh create /a x; zkCleanup.sh -n 3; touch ${ZK_DATA}/note`,
+  };
+  expect(await lastSaw({ extends: 'quorate/zookeeper', conf }, touch, REDUNDANT)).toBeUndefined();
+});
+
+test('the disk of a server that has left the ensemble does not matter', async () => {
+  const cluster = {
+    extends: 'quorate/zookeeper',
+    hosts: { m4: { roles: ['QuorumPeerMain'] } },
+    conf: { 'zoo.cfg': { reconfigEnabled: true, skipACL: 'yes' } },
+  };
+  const timeline = [
+    { host: 'm1', run: 'zkCli.sh reconfig -remove 4' },
+    { wait: '10s' },
+    { host: 'm4', run: `rm -r ${ZK_DATA}` },
+  ];
+  expect(await lastSaw(cluster, ...timeline, REDUNDANT)).toBeUndefined();
+});

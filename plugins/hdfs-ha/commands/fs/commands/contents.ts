@@ -78,7 +78,9 @@ export const truncate: FsCommand = {
         const sizes = `Current size: ${status.length}, truncate size: ${length}.`;
         throw illegalArgument(`Cannot truncate to a larger file size. ${sizes}`);
       }
-      if (await item.fs.truncate(item.path, length)) return done(item);
+      const isComplete = await item.fs.truncate(item.path, length);
+      item.reportDeletion(sys);
+      if (isComplete) return done(item);
       if (call.has('w')) return recovering.push(item);
 
       const advice = 'Wait for block recovery to complete before further updating this file.';
