@@ -8,7 +8,7 @@
  */
 
 import { type Message, msg, type Text } from '../../base/errors/message.ts';
-import { groupBy, maxBy } from '../../base/util/lists.ts';
+import { compact, groupBy, maxBy, removeItem } from '../../base/util/lists.ts';
 import { getOrCreate } from '../../base/util/maps.ts';
 import type { MeasureSpec, Period } from '../../plugin/declarations/workload.ts';
 import { isStandardMeasure } from '../../plugin/declarations/workload.ts';
@@ -17,6 +17,7 @@ import type { OperationSeries } from '../../result/chart.ts';
 import type { EventRef, RecordOf, TraceRecord } from '../../simulator/kernel/trace.ts';
 import { messageSignature } from './error-messages.ts';
 import { operationSeries, type TimedOperation } from './operation-series.ts';
+import { isInExtent, type MeasureExtent, OperationTally, overlap } from './operation-tally.ts';
 import {
   type LoggedOperation,
   MIN_OUTAGE_US,
@@ -26,14 +27,8 @@ import {
 } from './subject.ts';
 
 const UNNAMED_SUBJECT = '';
-
-/** The periods of a run over which a measure is computed. */
-export interface MeasureExtent {
-  readonly periods: readonly Period[];
-  /** `touching` counts operations that overlap a period, `inside` only those contained in one. */
-  readonly counted: 'all' | 'touching' | 'inside';
-  readonly now: number;
-}
+/** A loop can name a new period in each round, so only the tallies that were read last are kept. */
+const MAX_TALLIES = 64;
 
 export class OperationLog {
   /** `source/measure` -> the event that reported the value of `lost` or of a workload-defined measure. */
@@ -41,8 +36,11 @@ export class OperationLog {
   private readonly operations: LoggedOperation[] = [];
   /** `source/id` -> an operation whose end has not been reported. */
   private readonly pending = new Map<string, LoggedOperation>();
-  /** In the order of their ends. Watched measures that grow with time read it after every event. */
-  private readonly acknowledged: LoggedOperation[] = [];
+  /** In the order of their ends. */
+  private readonly endedOperations: LoggedOperation[] = [];
+  /** The least recently read comes first. */
+  private readonly tallies: OperationTally[] = [];
+  private hasEndedWrite = false;
   /** `source/id` -> an operation that is plotted, but counts for no measure. */
   private readonly historyOnly = new Map<string, TimedOperation>();
   private readonly subjects = new Map<string, OperationSubject>();
@@ -101,8 +99,7 @@ export class OperationLog {
     // A compare-and-set that answers `false` has written nothing.
     if (operation.isWrite && data.output === 'false') operation.isWrite = false;
     operation.answer = { why: data.why as string, event: { lane, sequence } };
-    operation.subject.end(operation, end, time);
-    if (isAcknowledged(operation)) this.acknowledged.push(operation);
+    this.endOperation(operation, end, time);
   }
 
   /** Records a process's exit. If it failed (`gaveUp`), its clients, files or regions are in an outage from now on. */
@@ -112,7 +109,8 @@ export class OperationLog {
       if (key.startsWith(`${source}/`)) this.endForHistory(key, 'unknown', time);
     for (const subject of this.subjects.values()) {
       if (subject.source !== source) continue;
-      subject.abandon(time);
+      for (const operation of [...subject.openOperations])
+        this.endOperation(operation, 'unknown', time);
       if (gaveUp) subject.waitFrom(time);
       else subject.goneAt ??= time;
     }
@@ -156,32 +154,37 @@ export class OperationLog {
     if (name === 'longest-outage') return this.longestOutageValue(extent);
     if (!isStandardMeasure(name, this.ownMeasures)) return this.declaredMeasureValue(name);
 
-    const { periods } = extent;
-    const operations = () => this.operationsIn(extent);
-    const acknowledged = inExtent(this.acknowledged, extent);
+    const tally = this.tallyOf(extent);
+    const { acknowledged, failed, unknown } = tally.counts;
+    const errors = failed + unknown;
 
     switch (name) {
       case 'ops':
-        return operations().length;
+        return acknowledged + errors + inExtent(this.openOperations, extent).length;
       case 'acknowledged':
-        return acknowledged.length;
-      case 'acknowledged-writes':
-        return countWrites(acknowledged);
-      case 'errors':
-        return operations().filter(isError).length;
-      case 'error-rate':
-        return errorRatePpm(operations());
       case 'failed':
       case 'unknown':
-        return operations().filter(({ end }) => end === name).length;
+        return tally.counts[name];
+      case 'acknowledged-writes':
+        return countWrites(tally);
+      case 'errors':
+        return errors;
+      case 'error-rate':
+        // An operation in flight is no success, so it must not lower the rate.
+        return errors + acknowledged === 0
+          ? msg`[no-operation-ended] no operation has ended`
+          : (errors * 1_000_000) / (errors + acknowledged);
       case 'longest-gap':
-        return periodLength(longestGap(acknowledged, periods));
+        return periodLength(tally.longestGap);
       case 'rate': {
-        const durationUs = sum(periods.map(periodLength));
-        return durationUs === 0 ? 0 : (acknowledged.length * 1_000_000) / durationUs;
+        const durationUs = sum(extent.periods.map(periodLength));
+        return durationUs === 0 ? 0 : (acknowledged * 1_000_000) / durationUs;
       }
       default:
-        return percentile(acknowledged, name === 'max' ? 100 : Number(name.slice(1)));
+        return (
+          tally.percentile(name === 'max' ? 100 : Number(name.slice(1))) ??
+          msg`[no-operation-acknowledged] no operation was acknowledged`
+        );
     }
   }
 
@@ -201,8 +204,8 @@ export class OperationLog {
 
   /** Whether the workload writes, but only its reads have succeeded in the extent. */
   hasOnlyRead(extent: MeasureExtent): boolean {
-    const writes = countWrites(inExtent(this.acknowledged, extent));
-    return writes === 0 && this.operations.some(({ isWrite }) => isWrite);
+    if (countWrites(this.tallyOf(extent)) !== 0) return false;
+    return this.hasEndedWrite || this.openOperations.some(({ isWrite }) => isWrite);
   }
 
   outages(now: number): Outage[] {
@@ -238,10 +241,10 @@ export class OperationLog {
       return answers.length > 0 || !waiting ? answers : [waiting];
     }
 
-    const selected = this.operationsIn(extent);
+    const selected = inExtent(this.operations, extent);
     if (name !== 'longest-gap') return firstOfEachError(selected);
 
-    const gap = longestGap(inExtent(this.acknowledged, extent), extent.periods);
+    const gap = this.tallyOf(extent).longestGap;
     const waited = selected.find(
       ({ beganAt, endedAt = 0 }) => beganAt < gap.to && endedAt >= gap.to,
     );
@@ -255,9 +258,41 @@ export class OperationLog {
   ): readonly Outage[] {
     const { counted, periods, now } = extent;
     if (counted === 'all') return subjects.flatMap((subject) => subject.outages(now, true));
-    return periods.flatMap((period) =>
-      subjects.flatMap((subject) => longestAndLast(subject.outages(now, false), period)),
+
+    const tally = this.tallyOf(extent);
+    return periods.flatMap((period, at) =>
+      subjects.flatMap((subject) => {
+        const candidates = [tally.longestEndedOutage(subject, at), subject.latestOutage(now)];
+        return longestAndLast(compact(candidates), period);
+      }),
     );
+  }
+
+  private tallyOf(extent: MeasureExtent): OperationTally {
+    const { tallies } = this;
+    const tally =
+      tallies.findLast((candidate) => candidate.canAdvanceTo(extent)) ??
+      new OperationTally(this.endedOperations, extent);
+    tally.advanceTo(extent);
+
+    removeItem(tallies, tally);
+    tallies.push(tally);
+    if (tallies.length > MAX_TALLIES) tallies.shift();
+    return tally;
+  }
+
+  private get openOperations(): LoggedOperation[] {
+    return [...this.subjects.values()].flatMap(({ openOperations }) => openOperations);
+  }
+
+  private endOperation(
+    operation: LoggedOperation,
+    end: LoggedOperation['end'],
+    time: number,
+  ): void {
+    operation.subject.end(operation, end, time);
+    this.endedOperations.push(operation);
+    if (operation.isWrite) this.hasEndedWrite = true;
   }
 
   private endForHistory(key: string, end: TimedOperation['end'], time: number): void {
@@ -268,12 +303,8 @@ export class OperationLog {
   }
 
   private unserved(extent: MeasureExtent): OperationSubject[] {
-    return [...this.subjects.values()].filter(
-      ({ operations }) =>
-        !operations.findLast(
-          (operation) => isAcknowledged(operation) && isInExtent(operation, extent),
-        ),
-    );
+    const { served } = this.tallyOf(extent);
+    return [...this.subjects.values()].filter((subject) => !served.has(subject));
   }
 
   private findOrAddSubject(source: string, name: Text): OperationSubject {
@@ -282,10 +313,6 @@ export class OperationLog {
       keyInSource(source, name),
       () => new OperationSubject(source, name),
     );
-  }
-
-  private operationsIn(extent: MeasureExtent): readonly LoggedOperation[] {
-    return inExtent(this.operations, extent);
   }
 
   private reportsOf(name: string): TraceRecord[] {
@@ -339,8 +366,7 @@ function firstOfEachError(operations: readonly LoggedOperation[]): readonly Even
 }
 
 function longestAndLast(outages: readonly Outage[], period: Period): readonly Outage[] {
-  const overlap = ({ from, to }: Outage) => Math.min(to, period.to) - Math.max(from, period.from);
-  const longest = maxBy(outages, overlap);
+  const longest = maxBy(outages, (outage) => overlap(outage, period));
   return longest ? clipOutages([longest, outages.at(-1)!], period) : [];
 }
 
@@ -354,65 +380,14 @@ function clipOutages(outages: readonly Outage[], { from, to }: Period): readonly
     .filter((outage) => outage.from <= outage.to);
 }
 
-function isAcknowledged({ end }: LoggedOperation): boolean {
-  return end === 'acknowledged';
-}
-
-function countWrites(operations: readonly LoggedOperation[]): number | Message {
-  if (operations.some(({ isWrite }) => isWrite === undefined))
-    return msg`[writes-not-declared] the workload does not declare which of its operations are writes`;
-  return operations.filter(({ isWrite }) => isWrite).length;
+function countWrites({ writes }: OperationTally): number | Message {
+  return writes.undeclared > 0
+    ? msg`[writes-not-declared] the workload does not declare which of its operations are writes`
+    : writes.declared;
 }
 
 function inExtent(operations: readonly LoggedOperation[], extent: MeasureExtent) {
-  if (extent.counted === 'all') return operations;
   return operations.filter((operation) => isInExtent(operation, extent));
-}
-
-function isInExtent(operation: LoggedOperation, { periods, counted }: MeasureExtent): boolean {
-  const { beganAt, endedAt = Number.POSITIVE_INFINITY } = operation;
-  if (counted === 'all') return true;
-  return periods.some(({ from, to }) =>
-    counted === 'inside' ? beganAt >= from && endedAt <= to : beganAt <= to && endedAt >= from,
-  );
-}
-
-function isError({ end }: LoggedOperation): boolean {
-  return end === 'failed' || end === 'unknown';
-}
-
-/** An operation in flight is no success, so it must not lower the rate. */
-function errorRatePpm(operations: readonly LoggedOperation[]): number | Message {
-  const errors = operations.filter(isError).length;
-  const ended = errors + operations.filter(isAcknowledged).length;
-  return ended === 0
-    ? msg`[no-operation-ended] no operation has ended`
-    : (errors * 1_000_000) / ended;
-}
-
-function longestGap(acknowledged: readonly LoggedOperation[], periods: readonly Period[]): Period {
-  let longest = { from: 0, to: 0 };
-  for (const period of periods) {
-    let { from } = period;
-    const endGapAt = (to: number) => {
-      if (to - from > periodLength(longest)) longest = { from, to };
-      from = to;
-    };
-    for (const { endedAt = 0 } of acknowledged)
-      if (endedAt > from && endedAt < period.to) endGapAt(endedAt);
-    endGapAt(period.to);
-  }
-  return longest;
-}
-
-/** Returns a percentile of the operations' latencies, by the nearest-rank method. */
-function percentile(acknowledged: readonly LoggedOperation[], percent: number): number | Message {
-  if (acknowledged.length === 0)
-    return msg`[no-operation-acknowledged] no operation was acknowledged`;
-  const latenciesUs = acknowledged
-    .map(({ beganAt, endedAt }) => endedAt! - beganAt)
-    .sort((a, b) => a - b);
-  return latenciesUs[Math.max(0, Math.ceil((latenciesUs.length * percent) / 100) - 1)]!;
 }
 
 function sum(numbers: readonly number[]): number {

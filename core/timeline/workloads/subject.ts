@@ -18,6 +18,8 @@ export interface LoggedOperation {
   end: 'acknowledged' | 'failed' | 'unknown' | 'open';
   /** The error message, if any, and the end event. */
   answer: { readonly why: string; readonly event: EventRef } | undefined;
+  /** The outage that its success has ended. */
+  outage: Outage | undefined;
 }
 
 /**
@@ -103,6 +105,7 @@ export class OperationSubject {
       endedAt: undefined,
       end: 'open',
       answer: undefined,
+      outage: undefined,
     };
     this.operations.push(operation);
     this.inFlight.push(operation);
@@ -118,13 +121,18 @@ export class OperationSubject {
     if (end !== 'acknowledged') return;
     const outage = { subject: this, from: this.idleWaitSince!, to: time, endedBy: operation };
     this.idleWaitSince = undefined;
+    operation.outage = outage;
     this.ended.push(outage);
     if (!this.longest || periodLength(outage) > periodLength(this.longest)) this.longest = outage;
   }
 
-  /** Ends all in-flight operations with an unknown result. */
-  abandon(time: number): void {
-    for (const operation of [...this.inFlight]) this.end(operation, 'unknown', time);
+  get openOperations(): readonly LoggedOperation[] {
+    return this.inFlight;
+  }
+
+  /** The ongoing outage, or else the last that has ended. */
+  latestOutage(now: number): Outage | undefined {
+    return this.ongoingOutage(now) ?? this.ended.at(-1);
   }
 
   /** Lists the outages. With `onlyLongest`, lists only the longest finished outage and any ongoing one, for speed. */
@@ -132,9 +140,14 @@ export class OperationSubject {
     let { ended } = this;
     if (onlyLongest) ended = this.longest ? [this.longest] : [];
 
+    const ongoing = this.ongoingOutage(now);
+    return ongoing ? [...ended, ongoing] : ended;
+  }
+
+  private ongoingOutage(now: number): Outage | undefined {
     const to = this.goneAt ?? now;
     const from = this.waitingSince ?? to;
-    return from < to ? [...ended, { subject: this, from, to, endedBy: undefined }] : ended;
+    return from < to ? { subject: this, from, to, endedBy: undefined } : undefined;
   }
 }
 

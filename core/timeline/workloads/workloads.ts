@@ -49,7 +49,8 @@ import type { TrackedPart } from '../view/reads.ts';
 import type { WorkloadHistories } from './histories.ts';
 import { KEY_SUFFIX_VARIABLE, KeySuffixes } from './key-suffixes.ts';
 import { OpenOutages, outageLimitUs } from './open-outages.ts';
-import { type MeasureExtent, OperationLog } from './operation-log.ts';
+import { OperationLog } from './operation-log.ts';
+import type { MeasureExtent } from './operation-tally.ts';
 import {
   HISTORY_ONLY,
   hasPreparation,
