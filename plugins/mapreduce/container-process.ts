@@ -3,7 +3,7 @@
 import { type FileHandle, type System, SystemError } from '../../core/plugin/index.ts';
 import { HadoopProcess } from '../hadoop-common/api.ts';
 import { HDFS_SITE } from '../hdfs-ha/api.ts';
-import { YARN_SITE } from '../yarn-ha/api.ts';
+import { MASTER_JAR, YARN_SITE } from '../yarn-ha/api.ts';
 import { MAPRED_SITE } from './keys.ts';
 
 export function containerProcess(sys: System): HadoopProcess {
@@ -24,9 +24,6 @@ function withSyslog(sys: System): System {
   };
   return Object.create(sys, { stderr: { value: { write } } }) as System;
 }
-
-/** The jar with the ApplicationMaster, in `share/hadoop/mapreduce`. */
-const JAR = /^hadoop-mapreduce-client-app.*\.jar$/;
 
 const MAX_DEPTH = 5;
 const ERROR = 'Error: Could not find or load main class';
@@ -51,9 +48,9 @@ function expanded(sys: System, text: string, depth = 0): string {
 
 function hasJar({ disk }: System, entry: string): boolean {
   const name = entry.slice(entry.lastIndexOf('/') + 1);
-  if (name !== '*') return JAR.test(name) && disk.exists(entry);
+  if (name !== '*') return MASTER_JAR.test(name) && disk.exists(entry);
   try {
-    return disk.list(entry.slice(0, -2)).some((file) => JAR.test(file));
+    return disk.list(entry.slice(0, -2)).some((file) => MASTER_JAR.test(file));
   } catch (error) {
     if (error instanceof SystemError) return false;
     throw error;

@@ -5,6 +5,7 @@ export { MasterClient } from './client/master-client.ts';
 export { addressOfRM, resourceManagerIds } from './client/rm-addresses.ts';
 export { hasEnded, type InternalApplication, YarnClient } from './client/yarn-client.ts';
 export { logResourceTypesLookup, printRow } from './commands/cli/tool.ts';
+export { MASTER_JAR } from './job-needs.ts';
 export { YARN_SITE, yarnKeys } from './keys/index.ts';
 export { mapOutputFiles, SHUFFLE_PORT } from './nodemanager/shuffle-handler.ts';
 export { parseMaxHeapMb } from './nodemanager/virtual-memory.ts';

@@ -1,11 +1,13 @@
 /** What a MapReduce job needs of YARN. That plugin depends on this one, so its declarations are out of reach. */
 
-import type { ClusterPlan, ProcessView } from '../../core/plugin/index.ts';
+import type { ClusterPlan, ProcessView, System } from '../../core/plugin/index.ts';
 import { hadoopSite } from '../hadoop-common/api.ts';
 
 export const MAPRED_SITE = hadoopSite('mapred-site.xml', {}, { keys: {}, renamed: {} });
 export const FRAMEWORK = 'mapreduce.framework.name';
 export const SHUFFLE = 'mapreduce_shuffle';
+/** The jar with the ApplicationMaster, in `share/hadoop/mapreduce`. */
+export const MASTER_JAR = /^hadoop-mapreduce-client-app.*\.jar$/;
 const MASTER_MEMORY = { key: 'yarn.app.mapreduce.am.resource.mb', defaultMb: 1_536 };
 
 export function masterMemoryMb(keys: { get(name: string): string | undefined }): number {
@@ -19,4 +21,21 @@ export function isFrameworkAssumed({ wiredKeys = [] }: ClusterPlan): boolean {
 
 export function runsShuffle({ published }: ProcessView): boolean {
   return published.auxServices?.includes(SHUFFLE) ?? false;
+}
+
+/** Makes a NodeManager publish that a command has removed its MapReduce jar, which only a container would notice. */
+export function inspectJars(sys: System, hadoopHome: string): void {
+  const directory = `${hadoopHome}/share/hadoop/mapreduce`;
+  sys.inspectFiles?.({
+    directories: () => [directory],
+    findDamage() {
+      const files = sys.disk.exists(directory) ? sys.disk.list(directory) : [];
+      const path = `${directory}/hadoop-mapreduce-client-app-*.jar`;
+      return files.some((file) => MASTER_JAR.test(file)) ? [] : [{ path, flaw: 'missing' }];
+    },
+  });
+}
+
+export function hasJars({ published }: ProcessView): boolean {
+  return !published.damagedFiles?.some(({ flaw }) => flaw === 'missing');
 }

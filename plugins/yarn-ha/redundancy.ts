@@ -6,6 +6,7 @@ import { plannedKeys } from '../hadoop-common/api.ts';
 import { lastWorker, redundantUnless } from '../zookeeper/api.ts';
 import {
   FRAMEWORK,
+  hasJars,
   isFrameworkAssumed,
   MAPRED_SITE,
   masterMemoryMb,
@@ -50,9 +51,10 @@ function doubtAboutJobs(world: CheckWorld): Doubt | undefined {
   if (keys.get(FRAMEWORK)?.trim() !== 'yarn') return undefined;
 
   const neededMb = masterMemoryMb(keys);
-  const able = nodes.filter(
-    (node) => runsShuffle(node) && node.published.taskMemoryMb! >= neededMb,
-  );
+  const needsOwnJars = !keys.get('mapreduce.application.framework.path');
+  const able = nodes
+    .filter((node) => runsShuffle(node) && node.published.taskMemoryMb! >= neededMb)
+    .filter((node) => !needsOwnJars || hasJars(node));
   if (able.length >= 2) return undefined;
   return doubtOf(false, {
     kind: 'few-nodes-for-jobs',

@@ -13,6 +13,7 @@ import {
   plannedPort,
   RpcServer,
 } from '../../hadoop-common/api.ts';
+import { inspectJars } from '../job-needs.ts';
 import { YARN_FILES, yarnKeys } from '../keys/index.ts';
 import { MUTANTS } from '../mutants.ts';
 import {
@@ -89,6 +90,7 @@ async function startNodeManager(process: DaemonProcess): Promise<object> {
 
   const services = servicesOf(process);
   sys.publish({ auxServices: services });
+  inspectJars(sys, sys.env.get('HADOOP_HOME') ?? HADOOP_HOME);
   const { host, port } = parseAddress(conf.read(yarnKeys['yarn.nodemanager.address']));
   const server = new RpcServer(sys, { name: host, port, bind: host, handlers: 20 });
   const web = parseAddress(conf.read(yarnKeys['yarn.nodemanager.webapp.address']));

@@ -18,8 +18,8 @@ export const noSpareForJobs: Rule = {
   level: 'informs',
   since: '0.1.10',
   message:
-    'only {able} of {total} NodeManagers have both `mapreduce_shuffle` and {neededMb} MB for an ApplicationMaster, so MapReduce jobs have no spare node',
-  hint: 'Check `yarn.nodemanager.aux-services` and `yarn.nodemanager.resource.memory-mb` on the others.',
+    'only {able} of {total} NodeManagers have the MapReduce jars, `mapreduce_shuffle` and {neededMb} MB for an ApplicationMaster, so MapReduce jobs have no spare node',
+  hint: 'Check `share/hadoop/mapreduce`, `yarn.nodemanager.aux-services` and `yarn.nodemanager.resource.memory-mb` on the others.',
   judge: {
     'few-nodes-for-jobs': ({ able, total, neededMb }) => ({ facts: { able, total, neededMb } }),
   },
@@ -30,7 +30,19 @@ export function examples(): Example[] {
     {
       shows: 'one node is large enough',
       observation: { kind: 'few-nodes-for-jobs', able: 1, total: 4, neededMb: 1_536 },
-      gives: { says: 'only 1 of 4 NodeManagers have both `mapreduce_shuffle` and 1536 MB' },
+      gives: {
+        says: 'only 1 of 4 NodeManagers have the MapReduce jars, `mapreduce_shuffle` and 1536 MB',
+      },
+    },
+    {
+      shows: 'one of two nodes has lost its jars',
+      scenario: `
+        cluster: { hosts: { m1: { roles: [NameNode, ResourceManager] }, "w[1:2]": { roles: [DataNode, NodeManager] } } }
+        timeline:
+          - { host: w1, run: rm $HADOOP_HOME/share/hadoop/mapreduce/*-client-app-*.jar }
+          - { expect: { cluster: redundant }, within: 1m }
+      `,
+      gives: { says: 'only 1 of 2 NodeManagers' },
     },
     {
       shows: 'two nodes can run jobs',

@@ -565,8 +565,8 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts> & Record<`check/${str
     '如果其余部分很重要，请用命令或工作负载来测试。',
   ],
   'check/no-spare-for-jobs': [
-    '{total} 个 NodeManager 中只有 {able} 个既有 `mapreduce_shuffle` 又有供 ApplicationMaster 使用的 {neededMb} MB 内存，因此 MapReduce 作业没有备用节点',
-    '请检查其他节点上的 `yarn.nodemanager.aux-services` 和 `yarn.nodemanager.resource.memory-mb`。',
+    '{total} 个 NodeManager 中只有 {able} 个同时具备 MapReduce 的 jar 包、`mapreduce_shuffle` 和供 ApplicationMaster 使用的 {neededMb} MB 内存，因此 MapReduce 作业没有备用节点',
+    '请检查其他节点上的 `share/hadoop/mapreduce`、`yarn.nodemanager.aux-services` 和 `yarn.nodemanager.resource.memory-mb`。',
   ],
   'check/result-changed': [
     '命令给出了预期的结果，但在 {time} 后重复执行时不再如此：{saw}',
