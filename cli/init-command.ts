@@ -197,6 +197,7 @@ function describeNextSteps(
     '',
     ...(prerequisites ? [` first  ${prerequisites.command}`] : []),
     `  next  ${commands.join(' && ')}`,
+    ...(isPlugin || prerequisites ? [] : [`  then  ${runCommand} --watch   # reruns after each edit`]),
     ...notes.map((note) => `  note  ${note}`),
   ];
 }

@@ -3,15 +3,28 @@
 import { setImmediate } from 'node:timers/promises';
 import { SIGNAL_EXIT, type StopSignal } from '../report/exit-code.ts';
 
+/** Ctrl-Break counts as SIGTERM on Windows, which has no SIGTERM of its own. */
+const SIGNALS = ['SIGINT', 'SIGTERM', ...(process.platform === 'win32' ? ['SIGBREAK'] : [])];
+
 export class SignalHandler {
   signal: StopSignal | undefined;
 
+  private readonly listeners = SIGNALS.map(
+    (name) => [name, () => this.received(name === 'SIGINT' ? name : 'SIGTERM')] as const,
+  );
+
   constructor(public onSignal: () => void = () => {}) {
-    for (const signal of ['SIGINT', 'SIGTERM'] as const) {
-      process.on(signal, () => this.received(signal));
-    }
-    // Treat Ctrl-Break as SIGTERM on Windows, which has no SIGTERM of its own.
-    if (process.platform === 'win32') process.on('SIGBREAK', () => this.received('SIGTERM'));
+    for (const [name, listener] of this.listeners) process.on(name, listener);
+  }
+
+  /** Acts like SIGTERM, unless a signal has already arrived. */
+  interrupt(): void {
+    if (!this.signal) this.received('SIGTERM');
+  }
+
+  /** Gives the signals their default effect again. */
+  close(): void {
+    for (const [name, listener] of this.listeners) process.off(name, listener);
   }
 
   /** Whether a signal has arrived, including one that Node has not dispatched yet. */

@@ -15,6 +15,10 @@ export const CONFIG_FILE_NAMES: readonly string[] = [
   ...[...DATA_EXTENSIONS, ...CODE_EXTENSIONS].map((ending) => `.quoraterc.${ending}`),
 ];
 
+export function isCodeConfig(file: string): boolean {
+  return CODE_EXTENSIONS.some((ending) => file.endsWith(`.${ending}`));
+}
+
 /** Whether a configuration file exists in this folder or a parent, up to the nearest `package.json`. */
 export function hasConfig(directory: string): boolean {
   const names = new Set(listDirectory(directory));

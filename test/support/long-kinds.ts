@@ -65,7 +65,7 @@ export const NOT_GOLDEN = [
 /** A name that ends in a slash stands for a directory. */
 export const WAITING = [
   'cli/commands/completion/shells',
-  'cli/commands/run/watch/watch',
+  'cli/commands/run/watch/',
   'core/scenario/options/real',
   'features/explore/real/',
   'features/interactive/terminal',

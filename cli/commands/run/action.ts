@@ -19,7 +19,7 @@ import { type ExecutedRuns, executeRuns } from './session.ts';
 import { resolveRunSettings } from './settings.ts';
 import { slowRunNote } from './slow-run.ts';
 import { unsavedLogErrors } from './unsaved-logs.ts';
-import { sendToWatch } from './watch/round.ts';
+import { hasLastingCode } from './watch/lasting-code.ts';
 
 /** @throws QuorateError command-line/bad-line, command-line/together, command-line/unwritable */
 export async function runCommand(
@@ -50,7 +50,18 @@ async function runFiles(given: RunArguments): Promise<number> {
   const executed = await executePlan(invocation, plan, info);
   const exitCode = await finish(invocation, plan, info, executed);
   invocation.updates?.write();
+  await releasePool(invocation);
   return exitCode;
+}
+
+/** Closes the pool, unless the next round of `--watch` can use it. After `--bail`, it may still be busy. */
+async function releasePool(invocation: Invocation): Promise<void> {
+  const { round, pool, interruption } = invocation;
+  if (!round || !pool.isIdle || hasLastingCode(invocation)) return pool.close();
+
+  interruption.close();
+  pool.resume();
+  round.keepPool(pool);
 }
 
 async function executePlan(
@@ -85,13 +96,13 @@ async function executePlan(
 
 /** Records the verdicts, closes the reports, and returns the exit code. */
 async function finish(
-  { flags, settings, typed, loaded, mask, reporter, pool, interruption, startedAtMs }: Invocation,
+  { flags, settings, typed, loaded, mask, reporter, round, interruption, startedAtMs }: Invocation,
   { selection, affected }: RunPlan,
   { seed }: RunInfo,
   { scenarios, notRun }: ExecutedRuns,
 ): Promise<number> {
   new LastFailedStore().record(selection.runs, scenarios, { settings, typed, mask });
-  if (affected) sendToWatch({ verdicts: affected.verdictsAfter(scenarios) });
+  if (affected) round?.send({ kind: 'verdicts', verdicts: affected.verdictsAfter(scenarios) });
 
   const unread = loaded.unread.map((file) => ({ name: file, file, seed }));
   const exitCode = await reporter.finish({
@@ -103,7 +114,6 @@ async function finish(
     warnings: loaded.warnings,
     errors: [...selection.errors, ...scenarios.flatMap(unsavedLogErrors)],
   });
-  await pool.close();
 
   const slow = slowRunNote(scenarios, flags);
   if (slow)

@@ -16,9 +16,12 @@ import {
   type RunArguments,
   selectAll,
 } from './run-arguments.ts';
+import { currentRound, type WatchRound } from './watch/serve-rounds.ts';
 
 export interface Invocation extends RunArguments {
   readonly startedAtMs: number;
+  /** Set under `--watch`. */
+  readonly round: WatchRound | undefined;
   readonly pool: RunPool;
   readonly interruption: SignalHandler;
   readonly loaded: LoadedFiles;
@@ -43,8 +46,10 @@ export async function openInvocation(commandLineArguments: RunArguments): Promis
   interactive?.assertTerminal(flags);
 
   // The threads start first, so that they load their code while the files are read.
-  const pool = new RunPool(settings.jobs ?? 1, settings.executor);
+  const round = currentRound();
+  const pool = round?.warmPool ?? new RunPool(settings.jobs ?? 1, settings.executor);
   const interruption = new SignalHandler(() => pool.stopAll());
+  round?.onStop(() => interruption.interrupt());
   const { plugins } = pool;
   const stopped = () => interruption.isSignalled();
   const { given, loaded, selection } = await loadRuns(commandLineArguments, { plugins, stopped });
@@ -65,6 +70,7 @@ export async function openInvocation(commandLineArguments: RunArguments): Promis
   return {
     ...given,
     startedAtMs,
+    round,
     pool,
     interruption,
     loaded,

@@ -11,7 +11,7 @@ import { checkCommands, checkKeepLogs, withImages } from './commands.ts';
 import type { Invocation } from './invocation.ts';
 import { selectShard } from './shard.ts';
 import { AffectedRuns, codeFilesOf } from './watch/affected.ts';
-import { sendToWatch, stateOfWatch, type WatchList } from './watch/round.ts';
+import type { WatchList } from './watch/round.ts';
 
 export interface RunPlan {
   readonly selection: Selection;
@@ -23,14 +23,13 @@ export interface RunPlan {
 
 /** @throws QuorateError command-line/unwritable, and errors of installing the real software */
 export async function planRuns(invocation: Invocation): Promise<RunPlan> {
-  const { loaded, flags, settings, config } = invocation;
-  const watch = stateOfWatch();
-  if (watch) sendToWatch({ list: watchList(loaded, config) });
+  const { loaded, flags, settings, config, round } = invocation;
+  round?.send({ kind: 'files', list: watchList(loaded, config) });
 
   const narrowed = narrowSelection(invocation.selection, loaded, flags);
   checkKeepLogs(invocation.selection, flags);
 
-  const affected = watch && new AffectedRuns(narrowed, watch);
+  const affected = round && new AffectedRuns(narrowed, round.state);
   const selected = await withImages(checkCommands(affected?.selection ?? narrowed, flags));
   const prepared =
     settings.executor === 'real'

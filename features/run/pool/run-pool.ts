@@ -116,6 +116,15 @@ export class RunPool {
     this.stopActive();
   }
 
+  /** Undoes {@link stopAll} for later runs. */
+  resume(): void {
+    this.stopped = false;
+  }
+
+  get isIdle(): boolean {
+    return this.stopFlags.size === 0;
+  }
+
   /** Like {@link stopAll}, but later runs are not affected. */
   stopActive(): void {
     for (const flag of this.stopFlags) Atomics.store(flag, 0, 1);

@@ -1,4 +1,4 @@
-/** `run --watch`: reruns after a file change or a key press. Each rerun is a separate process. */
+/** `run --watch`: reruns after a file change or a key press. */
 
 import { basename, relative, resolve } from 'node:path';
 import { QuorateError } from '../../../../core/base/errors/quorate-error.ts';
@@ -9,7 +9,7 @@ import type { RunFlags } from '../../../flags/run-flags.ts';
 import { readTargets } from '../../../selection/targets.ts';
 import type { Verdicts } from './affected.ts';
 import { WatchedFiles } from './files.ts';
-import { WatchRun } from './round.ts';
+import { RoundProcess } from './round-process.ts';
 
 /** Returns the exit code. @throws QuorateError command-line/watch-in-ci, command-line/bad-line */
 export async function watchCommand(
@@ -27,7 +27,7 @@ const KEYS = 'a all   f failed   r or Enter again   s next seed   q quit';
 const CTRL_C = '\u0003';
 
 /**
- * Runs one round (a child process) at a time. A file change or key press puts the next round's arguments in
+ * Runs one round at a time. A file change or key press puts the next round's arguments in
  * `requestedArgs`, and stops the current round or wakes the idle loop. Setting `exitCode` ends the loop.
  * `args` holds the arguments of the latest round.
  */
@@ -35,7 +35,12 @@ class Watch {
   private readonly originalArgs = withoutFlag(process.argv.slice(2), ['--watch']);
   private readonly style: Style;
   private readonly files: WatchedFiles;
-  private round: WatchRun | undefined;
+  private readonly rounds = new RoundProcess((message) => {
+    if (message.kind === 'files') this.files.setFiles(message.list);
+    if (message.kind === 'verdicts') this.state.verdicts = message.verdicts;
+  });
+  /** Set when code or settings may have changed, which only a new process is sure to see. */
+  private needsNewProcess = false;
   private args: readonly string[] = this.originalArgs;
   private requestedArgs: readonly string[] | undefined;
   private readonly state = { verdicts: {} as Verdicts, restarts: 0, codeChanges: 0 };
@@ -68,20 +73,21 @@ class Watch {
     this.requestedArgs = this.originalArgs;
 
     while (this.exitCode === undefined) {
+      if (this.needsNewProcess) {
+        await this.rounds.close();
+        this.needsNewProcess = false;
+        continue;
+      }
+
       this.args = this.requestedArgs ?? this.args;
       this.requestedArgs = undefined;
-      this.round = new WatchRun(this.args, this.state, (message) => {
-        if ('list' in message) this.files.setFiles(message.list);
-        else this.state.verdicts = message.verdicts;
-      });
-      await this.round.ended;
-      this.round = undefined;
+      await this.rounds.run(this.args, this.state);
       if (this.exitCode === undefined && this.requestedArgs === undefined) await this.idle();
     }
 
     if (stdin.isTTY) stdin.setRawMode(false);
     stdin.off('data', onKeys).pause();
-    await this.files.close();
+    await Promise.all([this.files.close(), this.rounds.close()]);
     return this.exitCode;
   }
 
@@ -101,13 +107,13 @@ class Watch {
 
   private runAffected(args: readonly string[]): void {
     this.requestedArgs = args;
-    this.round?.stop();
+    this.rounds.stop();
     this.wake();
   }
 
   private stop(exitCode: number): void {
     this.exitCode = exitCode;
-    this.round?.stop();
+    this.rounds.stop();
     this.wake();
   }
 
@@ -116,8 +122,12 @@ class Watch {
     this.printStatus(`changed ${names.join(', ')}`);
     const isConfig = (file: string) =>
       file === this.configFile || basename(file).startsWith('quorate.config.');
-    if (files.some(isConfig)) this.state.restarts++;
-    if (files.some((file) => this.files.isCode(file))) this.state.codeChanges++;
+    const hasNewSettings = files.some(isConfig);
+    const hasNewCode = files.some((file) => this.files.isCode(file));
+
+    if (hasNewSettings) this.state.restarts++;
+    if (hasNewCode) this.state.codeChanges++;
+    if (hasNewSettings || hasNewCode) this.needsNewProcess = true;
     this.runAffected(this.requestedArgs ?? this.args);
   }
 
@@ -133,6 +143,8 @@ class Watch {
       case 'r':
       case '\r':
       case '\n':
+        // The same run can differ only by a change that is not watched, such as a new package.
+        this.needsNewProcess = true;
         return this.restart(this.args);
       case 's': {
         this.seed++;

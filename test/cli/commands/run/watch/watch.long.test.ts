@@ -1,13 +1,12 @@
 /** `run --watch` in a child process, with real file changes and key presses. */
 
-import { spawn } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { quorate } from '../../../../support/cli.ts';
+import { Watching } from './watching.ts';
 
-const MAIN = resolve('dist/cli/main.js');
 const folder = mkdtempSync(join(tmpdir(), 'quorate-watch-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
@@ -17,57 +16,6 @@ beforeEach(() => {
   writeFileSync(join(folder, 'package.json'), '{}');
   cpSync('test/fixtures/tagged', join(folder, 'tagged'), { recursive: true });
 });
-
-/** A watching `quorate`, whose screen is read as it grows. */
-class Watching {
-  private screen = '';
-  private readonly child;
-  readonly code: Promise<number | null>;
-
-  constructor(...parameters: string[]) {
-    const environment = { ...process.env, NO_COLOR: '1', CI: undefined, GITHUB_ACTIONS: undefined };
-    this.child = spawn(process.execPath, [MAIN, 'run', ...parameters, '--watch'], {
-      cwd: folder,
-      env: environment,
-    });
-    for (const stream of [this.child.stdout, this.child.stderr]) {
-      stream.setEncoding('utf8').on('data', (text) => {
-        this.screen += text;
-      });
-    }
-    this.code = new Promise((done) => this.child.on('close', done));
-  }
-
-  type(keys: string): void {
-    this.child.stdin.write(keys);
-  }
-
-  kill(signal: NodeJS.Signals): void {
-    this.child.kill(signal);
-  }
-
-  /** What has come since the last call, once it matches. */
-  async shows(pattern: RegExp): Promise<string> {
-    for (;;) {
-      const found = pattern.exec(this.screen);
-      if (found) {
-        const seen = this.screen.slice(0, found.index + found[0].length);
-        this.screen = this.screen.slice(seen.length);
-        return seen;
-      }
-      const more = [this.child.stdout, this.child.stderr].map(
-        (stream) => new Promise<void>((heard) => stream.once('data', () => heard())),
-      );
-      const over = this.code.then(() => Promise.reject(new Error(`it ended:\n${this.screen}`)));
-      await Promise.race([...more, over]);
-    }
-  }
-
-  /** The screen of a round, up to the line that waits for keys. */
-  round(): Promise<string> {
-    return this.shows(/watching \d+ files? .*q quit\n/);
-  }
-}
 
 let watching: Watching | undefined;
 afterEach(async () => {
@@ -81,7 +29,7 @@ function change(file: string, from: string, to: string): void {
 }
 
 test('runs again when a scenario or its cluster changes, and quits with q', async () => {
-  watching = new Watching('tagged');
+  watching = new Watching(folder, 'tagged');
   expect(await watching.round()).toContain('3 passed');
   change('tagged/nets.yaml', 'expect: m1', 'expect: m2');
   const second = await watching.round();
@@ -97,7 +45,7 @@ test('runs again when a scenario or its cluster changes, and quits with q', asyn
 });
 
 test('a new scenario in the folder triggers a run, but other files do not', async () => {
-  watching = new Watching('tagged');
+  watching = new Watching(folder, 'tagged');
   await watching.round();
   writeFileSync(join(folder, 'tagged/notes.txt'), 'nothing');
   cpSync(join(folder, 'tagged/nets.yaml'), join(folder, 'tagged/new.yaml'));
@@ -115,7 +63,7 @@ test('with a glob, an edit of a configuration file runs those who use it, and on
     'tagged/own.yaml',
     'cluster: { extends: quorate/zookeeper, conf: ../etc }\nstart: configured\ntimeline: [wait: 1s]\n',
   );
-  watching = new Watching('tagged/*.yaml');
+  watching = new Watching(folder, 'tagged/*.yaml');
   expect(await watching.round()).toContain('4 passed');
   change('etc/zoo.cfg', '2000', '3000');
   expect(await watching.round()).toMatch(/affects 1 of 4.*own.yaml/s);
@@ -124,7 +72,7 @@ test('with a glob, an edit of a configuration file runs those who use it, and on
 });
 
 test('a mistyped path gets its message, and runs once it exists', async () => {
-  watching = new Watching('tagged/net.yaml');
+  watching = new Watching(folder, 'tagged/net.yaml');
   expect(await watching.round()).toContain('tagged/nets.yaml');
   cpSync(join(folder, 'tagged/nets.yaml'), join(folder, 'tagged/net.yaml'));
   expect(await watching.round()).toContain(' PASS ');
@@ -144,7 +92,7 @@ export default definePlugin({
     join(folder, 'mine.yaml'),
     'cluster: { hosts: { m1: {} }, plugins: [./mine.ts] }\nstart: bare\ntimeline:\n  - { host: m1, run: say }\n',
   );
-  watching = new Watching('mine.yaml');
+  watching = new Watching(folder, 'mine.yaml');
   expect(await watching.round()).toContain('│ one\n');
   writeFileSync(join(folder, 'mine.ts'), plugin('two'));
   const round = await watching.round();
@@ -154,7 +102,7 @@ export default definePlugin({
 
 test('f runs the failures, a runs all, s uses the next seed, and r or Enter repeats', async () => {
   change('tagged/slow.yaml', 'expect: m1', 'expect: m2');
-  watching = new Watching('tagged');
+  watching = new Watching(folder, 'tagged');
   expect(await watching.round()).toContain('1 failed, 2 passed');
   watching.type('f');
   const failed = await watching.round();
@@ -177,7 +125,7 @@ describe('exits cleanly', () => {
     ['SIGINT', 130],
     ['SIGTERM', 143],
   ] as const)('%s during a run', async (signal, code) => {
-    watching = new Watching(resolve('test/fixtures/scenarios/ticks.yaml'));
+    watching = new Watching(folder, resolve('test/fixtures/scenarios/ticks.yaml'));
     await watching.shows(/ticking/);
     watching.kill(signal);
     await watching.shows(/ STOP /);
