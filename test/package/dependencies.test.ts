@@ -17,3 +17,12 @@ test('every runtime dependency has its exact version, its size and a reason', ()
   expect(rows.map(([, name]) => name)).toEqual(Object.keys(dependencies).sort());
   expect(rows.filter(([, , , , why = '']) => why.length < 5)).toEqual([]);
 });
+
+test('every bundled package has its exact version', () => {
+  const { devDependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
+  const page = readFileSync('docs/reference/dependencies.md', 'utf8');
+  const rows = [...page.matchAll(/^\| `([^`]+)` \| (\d[\w.-]+) \| [^|]+ \|$/gm)];
+
+  expect(rows.length).toBeGreaterThan(0);
+  for (const [, name, version] of rows) expect(devDependencies[name!]).toBe(version);
+});
