@@ -7,7 +7,12 @@
 
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { launchInNewProject, ORDINARY_SCENARIOS, README_SCENARIO } from './everyday.ts';
+import {
+  launchInNewProject,
+  ORDINARY_SCENARIOS,
+  PASSING_SCENARIO,
+  readmeScenario,
+} from './everyday.ts';
 import { CACHE_FILLING_RUNS, type Launch, type Measured, measure } from './measure.ts';
 import { BUILD } from './places.ts';
 import { CLUSTERS, fileOf } from './play.ts';
@@ -15,6 +20,7 @@ import {
   busy,
   ensembleOf,
   failover,
+  faultRounds,
   fullStackRackLost,
   idleHour,
   largeFile,
@@ -43,6 +49,7 @@ export interface Command {
   readonly yaml: string;
   readonly flags: readonly string[];
   readonly subcommand?: 'run' | 'validate';
+  readonly exitCode?: number;
   readonly repeats?: number;
   /**
    * The number of unmeasured runs that come first. A new build spends a tenth of a short run on filling its bytecode
@@ -111,9 +118,25 @@ const BUSY = [
   return { short: lasting(minutes), long: { ...lasting(10 * minutes), isOwnOnly: true } };
 });
 
+const strictCase = (name: string, yamls: readonly string[], level?: number): CustomCommand => ({
+  name: `strict: ${name}, ${level ? `level ${level}` : 'plain'}`,
+  words: () => [
+    ...['run', ...yamls.map((yaml) => fileOf(yaml)), ...INLINE, '--jobs', '1'],
+    ...(level ? ['--strict-level', String(level)] : []),
+  ],
+  warmUps: 1,
+});
+
+const PLAIN_SUITE = strictCase('12 scenarios', ORDINARY_SCENARIOS);
+const STRICT_SUITE = strictCase('12 scenarios', ORDINARY_SCENARIOS, 5);
+const FEW_ROUNDS = strictCase('3 rounds', [faultRounds(3)], 5);
+const MANY_ROUNDS = strictCase('30 rounds', [faultRounds(30)], 5);
+
 /** Commands of this build whose CPU times are compared with each other. */
 const PAIRS = [
   [LARGEST_MERGE, MERGE],
+  [STRICT_SUITE, PLAIN_SUITE],
+  [MANY_ROUNDS, FEW_ROUNDS],
   [RACK, UNWATCHED_RACK],
   [LARGEST_RACK, RACK],
   [RACK_BY_DEFAULT, RACK],
@@ -150,12 +173,15 @@ export const SHOWN_COMMANDS: readonly Command[] = [
   ...BUSY.flatMap(({ short, long }) => [short, long]),
 ];
 
-const README = { yaml: README_SCENARIO, flags: DEFAULT, warmUps: CACHE_FILLING_RUNS };
+const README = { yaml: readmeScenario(), flags: DEFAULT, warmUps: CACHE_FILLING_RUNS };
+const PASSING = { ...README, yaml: PASSING_SCENARIO };
 
 const CASES: readonly BenchCase[] = [
-  { ...README, name: 'everyday: readme, inline', flags: INLINE },
-  { ...README, name: 'everyday: readme, threads' },
+  { ...README, name: 'everyday: readme, inline', flags: INLINE, exitCode: 1 },
+  { ...README, name: 'everyday: readme, threads', exitCode: 1 },
   { ...README, name: 'everyday: readme, validate', subcommand: 'validate' },
+  { ...PASSING, name: 'everyday: passing, inline', flags: INLINE },
+  { ...PASSING, name: 'everyday: passing, threads' },
   { name: 'everyday: a project of 12 scenarios', scenarios: ORDINARY_SCENARIOS, warmUps: 1 },
   {
     name: "suite: 20 mixed scenarios, a new project's test script against plain `quorate run`",
@@ -164,6 +190,10 @@ const CASES: readonly BenchCase[] = [
     warmUps: 1,
   },
   { name: 'writer.yaml, threads', yaml: writerExample(), flags: THREADS, warmUps: 1 },
+  PLAIN_SUITE,
+  STRICT_SUITE,
+  FEW_ROUNDS,
+  MANY_ROUNDS,
   merge(2_000, 'json'),
   MERGE,
   LARGEST_MERGE,
@@ -211,7 +241,11 @@ export function launchesOf(benchCase: BenchCase, dist: string): Record<'before' 
   const clusters = existsSync(theirs) ? theirs : CLUSTERS;
   const words = 'words' in benchCase ? benchCase.words(clusters) : wordsOf(benchCase, clusters);
   const wordsBefore = ('words' in benchCase && benchCase.wordsBefore?.(clusters)) || words;
-  return { before: { build: other, words: wordsBefore }, after: { build: BUILD, words } };
+  const { exitCode } = benchCase;
+  return {
+    before: { build: other, words: wordsBefore, exitCode },
+    after: { build: BUILD, words, exitCode },
+  };
 }
 
 /** @param pairs how often both builds run the case, instead of its own `repeats` */

@@ -1,11 +1,17 @@
-/** What users run most: the README's scenario, and a dozen short scenarios in a new project. */
+/** What users run most: the README's scenario, a short one that passes, and a dozen short scenarios in a new project. */
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execute, type Launch } from './measure.ts';
-import { temporaryDirectory } from './places.ts';
+import { SOURCES, temporaryDirectory } from './places.ts';
 
-export const README_SCENARIO = `name: a file survives a crash of the active NameNode
+/** The README's first scenario. It fails, so its time includes the second run and the diagnosis. */
+export function readmeScenario(): string {
+  const readme = readFileSync(join(SOURCES, 'README.md'), 'utf8');
+  return /^```yaml.*?\n(.*?)^```/ms.exec(readme)![1]!;
+}
+
+export const PASSING_SCENARIO = `name: a file survives a crash of the active NameNode
 cluster: quorate/hdfs-ha
 timeline:
   - { host: c1, run: echo hello | hdfs dfs -put - /greeting }

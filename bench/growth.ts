@@ -15,8 +15,8 @@ const MORE_CODE =
   'the same run loads 10 % more code, half of it in the simulated shell and its tools';
 
 const ACCEPTED_GROWTH: readonly AcceptedGrowth[] = [
-  { name: 'everyday: readme, inline', since: '0.1.8', maxRatio: 1.06, reason: MORE_CODE },
-  { name: 'everyday: readme, threads', since: '0.1.8', maxRatio: 1.04, reason: MORE_CODE },
+  { name: 'everyday: passing, inline', since: '0.1.8', maxRatio: 1.06, reason: MORE_CODE },
+  { name: 'everyday: passing, threads', since: '0.1.8', maxRatio: 1.04, reason: MORE_CODE },
   {
     name: 'everyday: a project of 12 scenarios',
     since: '0.1.8',

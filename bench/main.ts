@@ -23,7 +23,8 @@ import { besideTurmoil, type TimesBeside } from './beside-turmoil.ts';
 import { FIGURES } from './cases.ts';
 import { DOCUMENTED_NAMES } from './documented.ts';
 import { compareInstructions } from './instructions.ts';
-import { CLI, SOURCES } from './places.ts';
+import { BUILD, CLI, SOURCES } from './places.ts';
+import { cpuMsPerEdit, watchCases } from './watch.ts';
 import { checkWorstCases } from './worst-cases.ts';
 
 const FILE = join(SOURCES, 'bench/figures.json');
@@ -97,6 +98,14 @@ async function compareWithBuild(dist: string): Promise<void> {
     const range = `${Math.min(...cpuRatios).toFixed(2)}x to ${Math.max(...cpuRatios).toFixed(2)}x`;
     if (cpuRatios.length > 1)
       process.stdout.write(`${range.padStart(29)}  CPU time in ${cpuRatios.length} pairs\n`);
+  }
+  for (const watchCase of watchCases().filter(({ name }) => name.match(only ?? ''))) {
+    const beforeMs = await cpuMsPerEdit(watchCase, resolve(dist));
+    const afterMs = await cpuMsPerEdit(watchCase, BUILD);
+    const ratio = `${(afterMs / beforeMs).toFixed(2)}x`.padStart(6);
+    process.stdout.write(
+      `${cell(beforeMs, 'ms')}${cell(afterMs, 'ms')} ${ratio}  ${watchCase.name}, for each edit\n`,
+    );
   }
   for (const { name, ratio } of ownRatios(rows))
     process.stdout.write(`${`${ratio.toFixed(2)}x`.padStart(29)} in this build: ${name}\n`);

@@ -11,6 +11,8 @@ export interface Launch {
   readonly build: string;
   /** The arguments of `quorate`. */
   readonly words: readonly string[];
+  /** Default: 0. */
+  readonly exitCode?: number | undefined;
   readonly cwd?: string;
   readonly env?: Readonly<Record<string, string>>;
 }
@@ -33,7 +35,7 @@ const REPORT = `process.on('exit', () => {
 const PREDICTABLE_NODE = [process.execPath, '--predictable', '--hash-seed=1', '--random-seed=1'];
 const CACHEGRIND = ['valgrind', '--tool=cachegrind', '--cache-sim=no', '--smc-check=all-non-file'];
 
-const ENVIRONMENT = {
+export const ENVIRONMENT = {
   ...process.env,
   // Node would parse the certificates at each start, whatever the build.
   NODE_EXTRA_CA_CERTS: undefined,
@@ -76,9 +78,9 @@ function refillCache(launch: Launch, userCache: string): void {
   }
 }
 
-/** Returns the standard error. @throws if the command fails, since it may then have done less work */
+/** Returns the standard error. @throws on another exit code than the expected one, since the command may then have done less work */
 export function execute(
-  { build, words, cwd, env }: Launch,
+  { build, words, exitCode = 0, cwd, env }: Launch,
   [program, ...flags]: readonly string[] = [process.execPath],
 ): string {
   // Every release has the command at this path.
@@ -86,7 +88,7 @@ export function execute(
   const options = { cwd, env: { ...ENVIRONMENT, ...env }, encoding: 'utf8' } as const;
   const { status, error, stdout, stderr } = spawnSync(program!, command, options);
   if (error) throw new Error(`cannot run ${program}: ${error.message}`);
-  if (status === 0) return stderr;
+  if (status === exitCode) return stderr;
   throw new Error(
     `quorate ${words.join(' ')} of ${build} exited with ${status}\n${stdout}${stderr}`,
   );

@@ -20,10 +20,22 @@ export function run(command: string, words: readonly string[], folder?: string):
   throw new Error(`${command} ${words[0]} ended with ${status}: ${told}`);
 }
 
-/** `cutime` and `cstime` of `proc(5)`. */
+/** The CPU time of a process, and of its descendants, whether they are running or have ended. */
+export function treeCpuMs(pid: number): number {
+  const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').match(/\d+/g) ?? [];
+  const { ownMs, endedChildrenMs } = cpuTimesOf(pid);
+  return children.reduce((ms, child) => ms + treeCpuMs(Number(child)), ownMs + endedChildrenMs);
+}
+
 function childrenMs(): number {
-  const fields = readFileSync('/proc/self/stat', 'utf8')
+  return cpuTimesOf(process.pid).endedChildrenMs;
+}
+
+/** `utime` and `stime`, and `cutime` and `cstime`, of `proc(5)`. */
+function cpuTimesOf(pid: number): { ownMs: number; endedChildrenMs: number } {
+  const fields = readFileSync(`/proc/${pid}/stat`, 'utf8')
     .replace(/^.*\) /s, '')
     .split(' ');
-  return (Number(fields[13]) + Number(fields[14])) * TICK_MS;
+  const pairMs = (at: number) => (Number(fields[at]) + Number(fields[at + 1])) * TICK_MS;
+  return { ownMs: pairMs(11), endedChildrenMs: pairMs(13) };
 }

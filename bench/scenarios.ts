@@ -241,3 +241,16 @@ timeline:
   - wait: ${hours}h
 `;
 }
+
+/** In strict mode, the check of each round needs a replay from the start. */
+export function faultRounds(rounds: number): string {
+  return `cluster: quorate/zookeeper
+timeline:
+  - repeat: ${rounds}
+    steps:
+      - { fault: kill, process: leader QuorumPeerMain }
+      - { expect: { cluster: led }, within: 1m }
+      - { heal: daemons }
+      - { expect: { cluster: whole }, within: 1m }
+`;
+}

@@ -12,6 +12,11 @@ const ZOOKEEPER = `cluster: quorate/zookeeper
 workloads: { load: { workload: zookeeper/counters, host: c1, every: 1s } }
 timeline:
   - { host: c1, run: "while true; do seq 50 >>/tmp/out; echo srvr | nc m1 2181 >/dev/null; sleep 1; done &" }`;
+/** Fast clients, so that the cost of reading their history shows. */
+const CLIENTS = `cluster: quorate/zookeeper
+workloads: { load: { workload: zookeeper/counters, host: c1, every: 300ms } }
+timeline:
+  - { fault: delay, from: c1, to: m1, by: 1ms, for: 20s, as: slow }`;
 const HDFS = `cluster: quorate/hdfs-ha
 workloads: { load: { workload: hdfs-ha/names, host: c1, every: 1s } }
 timeline:`;
@@ -21,12 +26,32 @@ const HBASE = `cluster: quorate/hbase
 timeline:
   - { host: c1, run: "echo \\"create 't', 'f'\\" | hbase shell -n" }`;
 
+/** Each standard measure, and a value that it never has. */
+const MEASURES = {
+  ops: '1000000',
+  'acknowledged-writes': '1000000',
+  errors: '1000000',
+  'error-rate': '99%',
+  unserved: '1000000',
+  rate: '1000000/s',
+  p99: '1h',
+  'longest-gap': '1h',
+  'longest-outage': '1h',
+};
+
+const MEASURE_CHECKS = Object.entries(MEASURES).flatMap(([name, value]) =>
+  ['', 'since', 'outside'].map((part) => [
+    `measure ${name} ${part}`.trim(),
+    [CLIENTS, `{ measure: load.${name}, ${part && `${part}: slow, `}is: at least ${value} }`],
+  ]),
+);
+
 /** A busy cluster, and a check that never holds there. */
 const CHECKS: Readonly<Record<string, readonly [scenario: string, check: string]>> = {
   log: [HDFS, '{ log: NameNode, host: m1, contains: OutOfMemoryError }'],
   file: [ZOOKEEPER, '{ file: /tmp/out, host: c1, contains: OutOfMemoryError }'],
   event: [ZOOKEEPER, '{ event: workload/ended, times: at least 1000000 }'],
-  measure: [ZOOKEEPER, '{ measure: load.errors, is: at least 1000000 }'],
+  ...Object.fromEntries(MEASURE_CHECKS),
   process: [ZOOKEEPER, '{ process: QuorumPeerMain, host: m1, is: gone }'],
   role: [ZOOKEEPER, '{ role: QuorumPeerMain, host: m1, is: looking }'],
   count: [ZOOKEEPER, '{ count: leader QuorumPeerMain, is: 2 }'],

@@ -1,0 +1,59 @@
+/** Measures the CPU time from an edit to the end of its rerun under `--watch`. */
+
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { median } from './beside-build.ts';
+import { PASSING_SCENARIO, readmeScenario } from './everyday.ts';
+import { ENVIRONMENT } from './measure.ts';
+import { temporaryDirectory } from './places.ts';
+import { treeCpuMs } from './processes.ts';
+
+export interface WatchCase {
+  readonly name: string;
+  readonly yaml: string;
+  readonly executor: 'inline' | 'threads';
+}
+
+const EDITS = 9;
+
+export function watchCases(): WatchCase[] {
+  return Object.entries({ passing: PASSING_SCENARIO, readme: readmeScenario() }).flatMap(
+    ([name, yaml]) =>
+      (['inline', 'threads'] as const).map((executor) => ({
+        name: `watch: ${name}, ${executor}`,
+        yaml,
+        executor,
+      })),
+  );
+}
+
+/** The median over the first edits of a new watch, for all its processes together. */
+export async function cpuMsPerEdit({ yaml, executor }: WatchCase, build: string): Promise<number> {
+  const cwd = temporaryDirectory();
+  const edit = (count: number) =>
+    writeFileSync(join(cwd, 'edited.yaml'), yaml.replace(/^name: /, `name: ${count} `));
+  edit(0);
+
+  const words = ['run', 'edited.yaml', '--watch', '--executor', executor];
+  const watch = spawn(process.execPath, [join(build, 'core/cli/main.js'), ...words], {
+    cwd,
+    env: { ...ENVIRONMENT, CI: undefined },
+    stdio: ['pipe', 'ignore', 'pipe'],
+  });
+
+  const totalsMs: number[] = [];
+  for await (const line of createInterface(watch.stderr)) {
+    if (!line.includes('q quit')) continue;
+    totalsMs.push(treeCpuMs(watch.pid!));
+    if (totalsMs.length > EDITS) break;
+    edit(totalsMs.length);
+  }
+  if (totalsMs.length <= EDITS) throw new Error(`the watch of ${build} has ended by itself`);
+
+  watch.stdin.write('q');
+  await once(watch, 'exit');
+  return median(totalsMs.slice(1).map((totalMs, at) => totalMs - totalsMs[at]!));
+}
