@@ -1,5 +1,6 @@
 /** The cluster that the failures are tried on, with or without changed keys, and its run without a fault. */
 
+import { getOrCreate } from '../../../core/base/util/maps.ts';
 import type { ConfEdit } from '../../../core/stdlib/formats/conf-edit.ts';
 import type { RunOutput } from '../../run/pool/run-pool.ts';
 import type { ClusterDraft } from '../../trials/cluster-files.ts';
@@ -135,7 +136,8 @@ async function baselineOf(
 
   const leadersOf = ({ result: { steps }, chart }: RunOutput) =>
     leadersAt(chart, steps.findLast(({ setup }) => setup)?.endMs ?? 0);
-  const leaders = new Map([[config.seed, Promise.resolve(leadersOf(run))]]);
+  const leaders = leadersBySeed(variant.context, run);
+  leaders.set(config.seed, Promise.resolve(leadersOf(run)));
   return {
     variant,
     config,
@@ -147,4 +149,16 @@ async function baselineOf(
       return leaders.get(seed)!;
     },
   };
+}
+
+const knownLeaders = new WeakMap<VariantContext, Map<string, Map<number, Promise<Leaders>>>>();
+
+/**
+ * Two sets of fixes often differ only in properties that matter after a fault. Their runs without a fault then have the
+ * same trace, and they share the runs that find the leaders for other seeds.
+ */
+function leadersBySeed(context: VariantContext, { result }: TrialOutput) {
+  const byTrace = knownLeaders.get(context) ?? new Map<string, Map<number, Promise<Leaders>>>();
+  knownLeaders.set(context, byTrace);
+  return getOrCreate(byTrace, result.traceHash, () => new Map());
 }

@@ -1,87 +1,22 @@
 /** Trials of a real cluster file in a pool that runs nothing, but answers as a script says. */
 
-import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { definePlugin } from '../../../core/plugin/index.ts';
 import type { Failure } from '../../../core/result/failure.ts';
 import type { ScenarioResult } from '../../../core/result/result.ts';
 import type { StepResult } from '../../../core/result/step.ts';
-import { loadScenarios } from '../../../core/scenario/load-scenarios.ts';
 import type { ScenarioModel } from '../../../core/scenario/model.ts';
-import type { RunPool, RunRequest } from '../../../features/run/pool/run-pool.ts';
-import { GivenPlugins } from '../../../features/test-api/object-plugins.ts';
 import {
   applyClusterLayers,
   requireFirstScenario,
   TrialRunner,
 } from '../../../features/trials/runner.ts';
-import { firstValidCluster } from '../../../features/trials/target.ts';
 import { ClusterVariant, Interrupted } from '../../../features/trials/variant.ts';
-import type { RecordedRun } from '../../../features/trials/verdict.ts';
 import { findWorkingServices } from '../../../features/trials/working-services.ts';
-import { Secrets } from '../../../report/redaction/secrets.ts';
-import { failure, result, step } from './scripted.ts';
+import { failure, step } from './scripted.ts';
+import { cluster, PLUGINS, pluginsWith, ROOT } from './scripted-cluster.ts';
 
-const ROOT = join(process.cwd(), 'nowhere');
 const BROKEN = { failure: failure({ kind: 'invariant', by: 'intact' }) };
-
-function service(name: string, role: string, more: object = {}) {
-  return definePlugin({
-    name,
-    summary: 'A service that never runs',
-    roles: { [role]: { summary: 'A daemon', states: [], main: (sys) => sys.forever() } },
-    workloads: {
-      [`${name}-calls`]: {
-        summary: 'Calls',
-        options: {},
-        example: { workload: `${name}/${name}-calls`, host: 'a' },
-        main: async () => {},
-      },
-    },
-    service: { name: `${role}s` },
-    ...more,
-  });
-}
-
-/** `deskStart` is the step that starts the desks. */
-function pluginsWith(deskStart: object) {
-  return new GivenPlugins([
-    service('store', 'Store', { running: () => [{ host: 'a', run: 'echo store' }] }),
-    service('desk', 'Desk', {
-      service: { name: 'Desks', workers: ['Desk', 'Clerk'] },
-      running: () => [deskStart],
-    }),
-  ]).source();
-}
-
-const PLUGINS = pluginsWith({ host: 'a', run: 'echo desk' });
-
-async function cluster(
-  script: (scenario: ScenarioModel) => Partial<ScenarioResult>,
-  plugins = PLUGINS,
-) {
-  const text = 'plugins: [store, desk]\nhosts: { a: { roles: [Store, Desk] } }';
-  const loaded = await loadScenarios(['lab.yaml'], {
-    cwd: ROOT,
-    texts: new Map([['lab.yaml', text]]),
-    plugins,
-  });
-  expect(loaded.problems).toEqual([]);
-  const original = firstValidCluster(loaded)!;
-  const requests: RunRequest[] = [];
-  const run = async (request: RunRequest) => {
-    requests.push(request);
-    return { result: result(script(request.scenario)) };
-  };
-  const context = {
-    pool: { plugins, run } as unknown as RunPool,
-    root: ROOT,
-    record: [] as RecordedRun[],
-  };
-  const draft = { original, hosts: original.model.hosts, secrets: new Secrets(), edits: [] };
-  return { context, draft, requests };
-}
 
 const scenario = (name: string, timeline = '[]') => ({
   name,
