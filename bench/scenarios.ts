@@ -248,9 +248,8 @@ export function faultRounds(rounds: number): string {
 timeline:
   - repeat: ${rounds}
     steps:
-      - { fault: kill, process: leader QuorumPeerMain }
-      - { expect: { cluster: led }, within: 1m }
-      - { heal: daemons }
-      - { expect: { cluster: whole }, within: 1m }
+      - { fault: restart, process: any follower QuorumPeerMain }
+      - { wait: 10s }
+      - { expect: { count: leader QuorumPeerMain, is: 1 } }
 `;
 }

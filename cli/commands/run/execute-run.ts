@@ -29,6 +29,7 @@ import { withLaterOutcome } from './later.ts';
 import type { ProgressLine } from './progress.ts';
 import type { TranscriptUpdates } from './rewrite.ts';
 import { executorOf, type RunSettings } from './settings.ts';
+import type { SpareThreads } from './spare-threads.ts';
 import type { Experiments } from './why.ts';
 
 export interface RunSession {
@@ -37,6 +38,7 @@ export interface RunSession {
   readonly reporter: ReporterGroup;
   readonly progress?: ProgressLine | undefined;
   readonly pool: RunPool;
+  readonly spareThreads?: SpareThreads | undefined;
   /** Unset for a recording, which has no files and starts no real process. */
   readonly loadAlone?: (file: string) => Promise<LoadedFiles>;
   readonly interruption: SignalHandler;
@@ -57,7 +59,7 @@ export async function executeRun(
   hooks: TaskHooks,
   onFailure: (report: ScenarioReport) => void,
 ): Promise<ExecutedRun> {
-  const { pool, progress, settings, interactiveRun } = session;
+  const { pool, progress, settings, interactiveRun, spareThreads } = session;
   const { scenario, seed, cut, recording, sweep = settings.sweep } = planned;
   if (scenario.skip !== undefined)
     return { report: skippedResult(scenario, { seed, executor: executorOf(scenario, settings) }) };
@@ -71,6 +73,7 @@ export async function executeRun(
   const onRepeat = () => onFailure(withCommands(verified, planned, session));
   const explained =
     isReplayable && !isSweep ? await withLaterOutcome(verified, request, pool, onRepeat) : verified;
+  const settlingFromMs = performance.now();
   const judged = await settleNotes(explained, scenario, {
     strictLevel: settings.strictLevel,
     isSweep,
@@ -78,10 +81,14 @@ export async function executeRun(
     isExplained: isExplainedSeed(seed, sweep),
     listsWatches: settings.verbose,
     replay: isReplayable ? (replay) => pool.replay({ ...request, scenario }, replay) : undefined,
+    runAll: spareThreads && ((tasks) => spareThreads.runAll(tasks)),
   });
   progress?.end(planned);
 
-  const report = withCommands(judged, planned, session);
+  // The times of replays that ran side by side do not add up.
+  const elapsedMs = explained.wallTimeMs + performance.now() - settlingFromMs;
+  const wallTimeMs = Math.min(judged.wallTimeMs, elapsedMs);
+  const report = withCommands({ ...judged, wallTimeMs }, planned, session);
   return { report: { ...report, cut, ...sweepFields(planned, judged) }, chart };
 }
 

@@ -6,7 +6,8 @@ import { OrderedScheduler } from '../../../features/run/pool/ordered-scheduler.t
 import type { RunInfo, RunSummary, ScenarioReport } from '../../../report/reporter.ts';
 import { type ExecutedRun, executeRun, type RunSession, withCommands } from './execute-run.ts';
 import { withRetries } from './retry-stalled.ts';
-import { jobsFor } from './settings.ts';
+import { jobsFor, spareJobsFor } from './settings.ts';
+import { SpareThreads } from './spare-threads.ts';
 
 export type ExecutedRuns = Pick<RunSummary, 'scenarios' | 'notRun'>;
 
@@ -20,6 +21,11 @@ export async function executeRuns(
     settings.bail && !passed && !interrupted;
   const jobs = jobsFor(runs, settings);
   pool.growTo(jobs);
+  const spareThreads = new SpareThreads(
+    pool,
+    Math.min(jobs, runs.length),
+    spareJobsFor(runs, settings),
+  );
   await progress?.expect(runs);
   await reporter.emit('onRunStart', info);
 
@@ -30,7 +36,7 @@ export async function executeRuns(
     begin(index, hooks) {
       const planned = runs[index]!;
       const onFailure = (report: ScenarioReport) => failures.add(index, report);
-      const execute = () => executeRun(planned, session, hooks, onFailure);
+      const execute = () => executeRun(planned, { ...session, spareThreads }, hooks, onFailure);
       const discard = (attempt: ExecutedRun) =>
         completeKeptRun(attempt, planned, info, session, 'the machine stalled');
       return withRetries({ execute, discard }, settings);

@@ -117,6 +117,21 @@ export function jobsFor(runs: readonly PlannedRun[], settings: RunSettings): num
   return settings.jobs ?? defaultJobs({ sizes: runs.map(sizeOf), maxJobs: runs.length });
 }
 
+/** The cores that remain for replays, which run inline. `--jobs` limits runs and replays together. */
+export function spareJobsFor(runs: readonly PlannedRun[], settings: RunSettings): number {
+  const hasRealProcesses = runs.some(
+    ({ scenario }) => commandPrograms(scenario.cluster).length > 0,
+  );
+  if (settings.strictLevel === undefined || hasRealProcesses) return 0;
+
+  const sizes = runs.map(({ scenario }) => ({
+    hosts: scenario.cluster.hosts.length,
+    hasHostThreads: false,
+  }));
+  const capacity = settings.jobs ?? defaultJobs({ sizes, maxJobs: Infinity });
+  return Math.max(0, capacity - Math.min(runs.length, jobsFor(runs, settings)));
+}
+
 function checkConflicts(flags: RunFlags, command: Command): void {
   const isOnCommandLine = (flag: keyof RunFlags) => command.getOptionValueSource(flag) === 'cli';
   const { seeds = [], jobs = 1, trace, update, verifyDeterminism } = flags;

@@ -62,7 +62,7 @@ import { NotesOfFile } from './notes-of-file.ts';
 import { withPendingJobsVerified } from './pending-jobs.ts';
 import { SweepChecker } from './sweep-checker.ts';
 import { withUnacceptedReleasesNoted } from './unaccepted-releases.ts';
-import { watchChecks } from './watched-checks.ts';
+import { type RunAll, watchChecks } from './watched-checks.ts';
 
 /** A run passes if it was not interrupted and nothing has failed. */
 export function conclude<R extends ScenarioResult>(
@@ -130,6 +130,8 @@ export interface RunCircumstances {
   readonly listsWatches?: boolean;
   /** Undefined if the run cannot be replayed. Its notes then stand. */
   readonly replay?: Replayer | undefined;
+  /** By default, the replays of the watch are made one after another. */
+  readonly runAll?: RunAll | undefined;
 }
 
 /** Changes only the notes, and adds the time of the replays. Whether the notes fail the run is up to `SuiteJudge`. */
@@ -143,6 +145,7 @@ export async function settleNotes(
     isExplained,
     listsWatches,
     replay,
+    runAll,
   }: RunCircumstances = {},
 ): Promise<ScenarioResult> {
   const isStrict = strictLevel !== undefined;
@@ -160,7 +163,13 @@ export async function settleNotes(
       : undefined;
 
   if (isStrict && result.passed) {
-    const { notes, watches } = await watchChecks(executed, scenario, strictLevel, timedReplay);
+    const { notes, watches } = await watchChecks(
+      executed,
+      scenario,
+      strictLevel,
+      timedReplay,
+      runAll,
+    );
     result = { ...withNotes(result, notes), ...(listsWatches && { watches }) };
     if (timedReplay && applies(harmPending))
       result = await withPendingJobsVerified(result, scenario, timedReplay);

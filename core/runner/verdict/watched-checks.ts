@@ -11,7 +11,7 @@ import type { ScenarioResult } from '../../result/result.ts';
 import type { CheckWatch } from '../../result/watches.ts';
 import type { StrictLevel } from '../../rules/levels.ts';
 import type { ScenarioModel } from '../../scenario/model.ts';
-import type { WatchEvidence } from '../../timeline/watch/experiment.ts';
+import type { Experiment, WatchEvidence } from '../../timeline/watch/experiment.ts';
 import type { MadeExperiment } from '../../timeline/watch/judge/inquiry.ts';
 import { judgeWatches, type RecordedRun } from '../../timeline/watch/judge/judge.ts';
 import type { Replayer } from '../replay/replay.ts';
@@ -19,11 +19,21 @@ import type { Replayer } from '../replay/replay.ts';
 /** Stands in for the result of a replay that ended without one. */
 const UNFINISHED = { record: undefined, isComplete: false, hasOtherFailure: false } as const;
 
+/** Runs tasks that do not depend on each other, in any order. Returns their results in the given one. */
+export type RunAll = <T>(tasks: readonly (() => Promise<T>)[]) => Promise<T[]>;
+
+const inTurn: RunAll = async (tasks) => {
+  const results = [];
+  for (const task of tasks) results.push(await task());
+  return results;
+};
+
 export async function watchChecks(
   result: ScenarioResult & WatchEvidence,
   { fails, silencedNotes = [] }: ScenarioModel,
   level: StrictLevel,
   replay: Replayer | undefined,
+  runAll: RunAll = inTurn,
 ): Promise<{ notes: readonly Note[]; watches: readonly CheckWatch[] }> {
   const { watchRecord: record, realProcesses } = result;
   const notes = readNotes(result);
@@ -39,17 +49,16 @@ export async function watchChecks(
     replays: replay ? 'possible' : unreplayable,
   };
 
+  const make = async (experiment: Experiment): Promise<MadeExperiment> => {
+    const replayed = await replay!({ until: experiment, next: 'watch', steps: record.steps });
+    const result = replayed.experiment ?? { ...UNFINISHED, error: replayed.failure?.message };
+    return { experiment, result };
+  };
+
   const made: MadeExperiment[] = [];
   for (;;) {
     const judgement = judgeWatches(run, made);
     if ('notes' in judgement) return judgement;
-    for (const experiment of judgement.experiments) {
-      const { steps } = record;
-      const replayed = await replay!({ until: experiment, next: 'watch', steps });
-      made.push({
-        experiment,
-        result: replayed.experiment ?? { ...UNFINISHED, error: replayed.failure?.message },
-      });
-    }
+    made.push(...(await runAll(judgement.experiments.map((experiment) => () => make(experiment)))));
   }
 }

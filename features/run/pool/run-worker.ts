@@ -96,7 +96,8 @@ export default async function runWorker(
       fenced: true,
       secrets: task.traceSecrets && { spellings: task.traceSecrets },
       interrupted: () => Atomics.load(flag, 0) !== 0,
-      onStep: (step) => post({ kind: 'step', step }),
+      // Nobody follows the steps of a replay, and copying them to the main thread is not free.
+      onStep: (step) => !task.options.replays && post({ kind: 'step', step }),
       onProgress: progressReporter(task, post),
     });
     const lines = traceLines(scenario, await withoutSecrets(trace, task));
