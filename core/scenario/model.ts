@@ -111,6 +111,8 @@ export interface WorkloadModel extends Defaulted {
    * In microseconds. This workload slows down while another has been blocked for this long, unless it is blocked too.
    */
   readonly slowAfter?: number;
+  /** This workload slows down while nothing new has happened for this long. */
+  readonly slowWhenQuietUs?: number;
   readonly at: Span;
 }
 

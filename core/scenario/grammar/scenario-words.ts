@@ -73,7 +73,7 @@ export const SCENARIO_KEYWORDS = {
   },
   workloads: {
     about:
-      'Clients that run, and are measured, throughout the timeline. With `slow-after: 90s`, a workload that is not stalled waits four times as long between operations once another workload has been stalled for 90 s. This makes long outages cheaper to simulate',
+      'Clients that run, and are measured, throughout the timeline. With `slow-after: 90s`, a workload that is not stalled waits four times as long between operations once another workload has been stalled for 90 s. With `slow-when-quiet: 30s`, it waits at least 5 s between operations once no step has begun, and no daemon has entered a new state, for 30 s. Both make long outages cheaper to simulate',
     takes: 'workloads',
     example: 'workloads: { counters: { workload: zookeeper/counters, host: c1 } }',
   },
@@ -144,6 +144,12 @@ export const SCENARIO_KEYWORDS = {
 export const PACE_OPTIONS = {
   'slow-after': t.duration({
     about: 'pause four times as long while only other workloads have been stalled for this time',
+    positive: true,
+    optional: true,
+  }),
+  'slow-when-quiet': t.duration({
+    about:
+      'pause at least 5 s while no step has begun, and no daemon has entered a new state, for this time',
     positive: true,
     optional: true,
   }),

@@ -49,7 +49,7 @@ function readWorkload({ key, keyAt, value }: MapEntry, scope: Scope): WorkloadMo
   const writtenOptions = readOptions({ ...definition.options, ...PACE_OPTIONS }, source, scope);
   if (!hosts || !writtenOptions) return undefined;
 
-  const { 'slow-after': slowAfter, ...values } = writtenOptions;
+  const { 'slow-after': slowAfter, 'slow-when-quiet': slowWhenQuietUs, ...values } = writtenOptions;
   const clusterDefaults = definition.fromCluster?.(values as never, scope.cluster) ?? {};
   const options = mapValues({ ...clusterDefaults, ...values }, (value, name) =>
     convertDurationToMillis(definition.options[name], value),
@@ -62,6 +62,7 @@ function readWorkload({ key, keyAt, value }: MapEntry, scope: Scope): WorkloadMo
     options,
     ...defaultedOptions(definition.options, entries),
     ...(slowAfter && { slowAfter }),
+    ...(slowWhenQuietUs && { slowWhenQuietUs }),
     at: keyAt,
   };
 }

@@ -26,6 +26,10 @@ export const STOP_COMMAND = 'stop-workload';
 export const SLOW_COMMAND = 'slow-workload';
 const SLOW_FACTOR = 4;
 
+/** Its argument says whether the run is quiet, so that each pause is repeated until `QUIET_PAUSE_MS` have passed. */
+export const QUIET_COMMAND = 'quiet';
+const QUIET_PAUSE_MS = 5_000;
+
 /** Its argument is the shortest pause from now on, in milliseconds. */
 export const MIN_PAUSE_COMMAND = 'min-pause';
 
@@ -100,6 +104,7 @@ class ProcessOperations implements Operations {
   private readonly knownSubjects = new Set<string>();
   stopping = false;
   private isSlow = false;
+  private isQuiet = false;
   private minPauseMs = 0;
   private nextId = 1;
   private valueCount = 0;
@@ -115,6 +120,9 @@ class ProcessOperations implements Operations {
     sys.onCommand(STOP_COMMAND, () => this.stop());
     sys.onCommand(SLOW_COMMAND, (isSlow) => {
       this.isSlow = isSlow === true;
+    });
+    sys.onCommand(QUIET_COMMAND, (isQuiet) => {
+      this.isQuiet = isQuiet === true;
     });
     sys.onCommand(MIN_PAUSE_COMMAND, (ms) => {
       this.minPauseMs = Number(ms);
@@ -138,7 +146,8 @@ class ProcessOperations implements Operations {
       // A slowed workload repeats its normal pause instead of setting one long timer, so that it can speed up promptly.
       const wait = (pauseCount: number): Timer =>
         sys.timer(Math.max(ms, this.minPauseMs), () => {
-          if (this.isSlow && pauseCount < SLOW_FACTOR) {
+          const staysQuiet = this.isQuiet && ms > 0 && pauseCount * ms < QUIET_PAUSE_MS;
+          if (staysQuiet || (this.isSlow && pauseCount < SLOW_FACTOR)) {
             timer = wait(pauseCount + 1);
             return;
           }

@@ -56,11 +56,13 @@ import {
   hasPreparation,
   MIN_PAUSE_COMMAND,
   noteOf,
+  QUIET_COMMAND,
   SLOW_COMMAND,
   STOP_COMMAND,
   SUBJECT_PREFIX,
   WORKLOAD_KIND,
 } from './operations.ts';
+import { QuietPeriods } from './quiet-periods.ts';
 import { MIN_OUTAGE_US, type Outage, periodLength } from './subject.ts';
 import { assumedLosses, uncountedLosses } from './uncounted-losses.ts';
 
@@ -117,6 +119,7 @@ interface RunningWorkload {
 
 export class Workloads implements RunObserver {
   private readonly running = new Map<string, RunningWorkload>();
+  private readonly quietPeriods: QuietPeriods[] = [];
   /** The last check of each latency measure, such as `writer.p99`, up to the first failure. */
   private readonly latencyChecks = new Map<
     string,
@@ -154,6 +157,7 @@ export class Workloads implements RunObserver {
       this.running.set(model.name, running);
       names.bindHosts(model.name, hosts);
       names.setHandle(model.name, running.handle);
+      this.slowWhenQuiet(running);
 
       const options = mapValues(model.options, (value) => expandDeep(value, names.text));
       const { definition } = context.registry.workloads.get(model.workload)!;
@@ -175,6 +179,17 @@ export class Workloads implements RunObserver {
     const prepares = ({ workload }: WorkloadModel) =>
       hasPreparation(context.registry.workloads.get(workload)!.definition);
     if (scenario.workloads.some(prepares)) this.countFromNow();
+  }
+
+  private slowWhenQuiet(running: RunningWorkload): void {
+    const { slowWhenQuietUs } = running.model;
+    if (slowWhenQuietUs === undefined) return;
+    const onChange = (isQuiet: boolean) => this.sendToWorkers(running, QUIET_COMMAND, isQuiet);
+    this.quietPeriods.push(new QuietPeriods(this.context.timeline, slowWhenQuietUs, onChange));
+  }
+
+  onStepBegin(): void {
+    for (const periods of this.quietPeriods) periods.onStepBegin();
   }
 
   countFromNow(): void {

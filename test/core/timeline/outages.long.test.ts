@@ -81,6 +81,17 @@ eventually: { measure: yarn-ha.job-duration, is: at most 30s }
   ]);
 });
 
+test('`slow-when-quiet` slows a workload from that time after a step until the next step', async () => {
+  const text = `  - { wait: 60s }
+  - { wait: 10s }
+workloads:
+  fine: { workload: rules/pair, host: m1, heals: 1s, slow-when-quiet: 10s }
+`;
+  const { workloads } = (await play(await scenarioOf(text), 1)).result;
+  // Ten rounds a second for twice 10 s, and one in 5 s between them.
+  expect(workloads[0]!.measures.ops!.value / 2 / (200 + 10)).toBeCloseTo(1, 1);
+});
+
 test('`slow-after` slows a workload only while another has been stalled that long', async () => {
   const text = `  - { wait: 60s }
 workloads:
