@@ -13,7 +13,7 @@ import { crc32 } from 'node:zlib';
 import { BytecodeCache } from './bytecode.ts';
 import { onSaveBytecode } from './compiled.ts';
 import { readWithPrefixAndSuffix } from './read-between.ts';
-import { v8FlagsFor } from './short-runs.ts';
+import { V8_FLAGS } from './short-runs.ts';
 import { userCacheDirectory } from './user-cache.ts';
 
 /** Module path -> bundled script, for modules that are imported by URL. Injected by the build. */
@@ -37,7 +37,7 @@ let bytecode: BytecodeCache | undefined;
 
 /** Sets V8's flags. Only for Quorate's own process, before it loads anything. */
 export function expectShortRuns(): void {
-  for (const flag of v8FlagsFor(process.argv[2])) setFlagsFromString(flag);
+  for (const flag of V8_FLAGS) setFlagsFromString(flag);
 }
 
 /** Loads a script of the build by its file name, at most once in each thread. */

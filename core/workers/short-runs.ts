@@ -12,7 +12,7 @@ const DELAYED_OPTIMIZATION = onlyOnNode20(
   '--initial-old-space-size=64',
 );
 
-/** Limits inlining, which pays off only after about 30 s: thousands of functions are warm, but few are hot. */
+/** Limits inlining, since thousands of functions are warm, but few are hot. That holds even for a search of minutes. */
 const LESS_INLINING = onlyOnNode20(
   '--max-inlined-bytecode-size=100',
   '--max-inlined-bytecode-size-cumulative=200',
@@ -52,8 +52,9 @@ export const SHORT_RUN_FLAGS: readonly string[] = [
   ...FEWER_OPTIMIZATIONS,
 ];
 
-/** The flags for a subcommand. `explore` runs for minutes or hours, so it keeps inlining. */
-export function v8FlagsFor(command: string | undefined): readonly string[] {
-  const optimization = command === 'explore' ? DELAYED_OPTIMIZATION : SHORT_RUN_FLAGS;
-  return [...optimization, ...FEW_EARLY_COLLECTIONS, ...SMALL_HEAPS, ...NODE_26_FLAGS];
-}
+export const V8_FLAGS: readonly string[] = [
+  ...SHORT_RUN_FLAGS,
+  ...FEW_EARLY_COLLECTIONS,
+  ...SMALL_HEAPS,
+  ...NODE_26_FLAGS,
+];

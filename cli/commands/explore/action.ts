@@ -68,6 +68,9 @@ type ExploreSettings = Omit<ExploreOptions, 'isOver'>;
  */
 const DEFAULT_RUNS = { builtIn: 100, own: 500, real: 20 };
 
+/** Twice V8's default, so that fewer objects of a storm outlive a minor collection. */
+const YOUNG_GENERATION_MB = 96;
+
 export async function exploreCommand(
   path: string,
   flags: ExploreFlags,
@@ -91,7 +94,7 @@ export async function exploreCommand(
   const { runs, seed, shard } = settings;
 
   // Real storms get their threads as the machine has room for them.
-  const pool = new RunPool(isReal ? 1 : settings.jobs, 'inline');
+  const pool = new RunPool(isReal ? 1 : settings.jobs, 'inline', YOUNG_GENERATION_MB);
   const interruption = new SignalHandler(() => pool.stopAll());
   const durationMs = (flags.for ?? Infinity) / 1_000;
   const isOver = () =>

@@ -74,10 +74,12 @@ export class RunPool {
    * The threads start at once, and load their code while the caller reads files.
    * @param threads the number of concurrent runs
    * @param executor the executor of most runs. It selects the bytecode cache that the threads load
+   * @param youngGenerationMb a larger one than V8's default saves time in a long series of runs
    */
   constructor(
     threads: number,
     private readonly executor?: 'threads' | 'inline' | 'real',
+    private readonly youngGenerationMb?: number,
   ) {
     this.growTo(threads);
   }
@@ -85,7 +87,7 @@ export class RunPool {
   /** Allows this many concurrent runs. A large cluster gets only the size at its first run. */
   growTo(size: number): void {
     if (size <= this.size) return;
-    const group = startThreads(size - this.size, this.executor);
+    const group = startThreads(size - this.size, this.executor, this.youngGenerationMb);
     this.groups.push(group);
     this.size = size;
     warmUp(group, [...this.preloadedPlugins]);
