@@ -133,7 +133,8 @@ function traitsByPlugin(
         ...releaseDifferencesFor(plugins, software, name, isDistribution),
         movedPorts,
       });
-    if (!areBuiltIn([name])) callOrigins.set(name, () => findCallOrigin(isFromUserFile(plugin)));
+    if (!areBuiltIn([name]) && recordedRoles?.length !== 0)
+      callOrigins.set(name, () => findCallOrigin(isFromUserFile(plugin)));
     if (isFromUserFile(plugin) && !recordedRoles) lineMarkers.set(name, markSourceLine);
   }
 

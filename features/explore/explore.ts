@@ -47,6 +47,11 @@ import { RealTrialRunner, removeLogs, saveLogs } from './real/runner.ts';
 import { begunOpenings, restOfSeries } from './real/series.ts';
 import { describeFailure, SideBySide } from './real/side-by-side.ts';
 import { checkedLoss } from './storm/ending.ts';
+import {
+  mayBeDueToSlowClients,
+  mayHaveSlowedClients,
+  withSlowClients,
+} from './storm/slow-clients.ts';
 import { type OpeningStorm, type Storm, withoutActions } from './storm/storm.ts';
 import { StormGenerator } from './storm/storm-generator.ts';
 import { StormQueue, shareOfOpening, stormNumber } from './storm/storm-queue.ts';
@@ -348,7 +353,7 @@ class Explorer {
         const { storm, number } = queue.at(index)!;
         const verifies = verifiesDeterminism && number % VERIFIED_EVERY === 1;
         running++;
-        const outcome = await this.diagnose(await this.trials.run(storm, verifies));
+        const outcome = await this.diagnose(await this.runWithSlowClients(storm, verifies));
         running--;
         if (outcome.trial.symptom) unjudgedFailures++;
         return outcome;
@@ -358,11 +363,34 @@ class Explorer {
     for (let index = 0; !this.hasBailed; index++) {
       const outcome = await scheduler.take(index)?.report;
       if (!outcome) break;
-      await this.judge(queue.at(index)!.number, outcome);
+      await this.judge(queue.at(index)!.number, await this.atFullLoad(outcome));
       if (outcome.trial.symptom) unjudgedFailures--;
       queue.markJudged(index);
       scheduler.fill();
     }
+  }
+
+  /** Returns the storm without `quietMs` if that had no effect, so that it stays out of a finding. */
+  private async runWithSlowClients(storm: Storm, verifies: boolean): Promise<Trial> {
+    const slowed = withSlowClients(storm, this.trials.subjects[storm.subject]!);
+    const trial = await this.trials.run(slowed, verifies);
+    if (mayHaveSlowedClients(trial)) return trial;
+    return { ...trial, storm: { ...trial.storm, quietMs: undefined } };
+  }
+
+  /**
+   * Runs a storm that has failed in a new way again, without slowing its clients. If it then passes, the first failure
+   * counts only if slow clients cannot explain it: a lost write is a bug at any load.
+   */
+  private async atFullLoad(outcome: Outcome): Promise<Outcome> {
+    const { trial, diagnoses } = outcome;
+    if (!trial.symptom || trial.storm.quietMs === undefined) return outcome;
+    if (diagnoses.length > 0 && diagnoses.every((one) => this.findings.isKnown(one)))
+      return outcome;
+
+    const rerun = await this.trials.run({ ...trial.storm, quietMs: undefined });
+    const isCleared = rerun.result.passed && mayBeDueToSlowClients(trial);
+    return rerun.symptom || isCleared ? this.diagnose(rerun) : outcome;
   }
 
   private async diagnose(trial: Trial): Promise<Outcome> {

@@ -102,7 +102,10 @@ export class StormRunner {
       return this.run({ ...storm, paced: { ...storm.paced, repair: LONG_TAIL } }, verifies);
     if (!verifies || !result.passed) return trial;
 
-    const { result: threadsResult } = await this.runner.run(scenario, { executor: 'threads' });
+    const { result: threadsResult } = await this.runner.run(scenario, {
+      executor: 'threads',
+      collect: this.collectionFor(storm),
+    });
     if (threadsResult.interrupted || threadsResult.traceHash === result.traceHash) return trial;
     // A terminated thread leaves a shorter trace, so report its failure instead of comparing the traces.
     if (threadsResult.failure?.exit === 3)
@@ -142,16 +145,16 @@ export class StormRunner {
 
   private runOnce(storm: Storm, scenario: ScenarioModel): Promise<TrialOutput> {
     const { outputs } = this;
-    const subject = this.subjects[storm.subject]!;
     const key = JSON.stringify(this.sourceOf(storm));
     const output =
-      outputs.get(key) ??
-      this.runner.run(scenario, {
-        collect: { coverage: { points: pointsRequestOf(storm, subject) } },
-      });
+      outputs.get(key) ?? this.runner.run(scenario, { collect: this.collectionFor(storm) });
     outputs.set(key, output);
     if (outputs.size > MAX_REMEMBERED_RUNS) outputs.delete(outputs.keys().next().value!);
     return output;
+  }
+
+  private collectionFor(storm: Storm) {
+    return { coverage: { points: pointsRequestOf(storm, this.subjects[storm.subject]!) } };
   }
 
   private async runScenario(storm: Storm, scenario: ScenarioModel): Promise<Trial> {

@@ -7,6 +7,7 @@ import type { Point, PointsRequest } from '../../../core/trace/point.ts';
 import { stormToScenario } from '../storm/scenario.ts';
 import {
   HEAL_EVERYTHING_ACTION,
+  hasUsersSteps,
   isUserAction,
   type Storm,
   type StormAction,
@@ -16,8 +17,12 @@ import type { ScenarioUnderTest } from '../subject.ts';
 /** Asks for the points of the user's own roles, or of all roles if there are none. */
 export function pointsRequestOf(storm: Storm, subject: ScenarioUnderTest): PointsRequest {
   const roles = (subject.own ?? subject.targets).roles.map(({ role }) => role);
-  // A swarm storm has too many faults for a chain to build on.
-  if (storm.kind === 'swarm') return { roles, windows: [] };
+  // No chain builds on a swarm storm, which has too many faults, or on a long outage, which is too slow. Without roles,
+  // the run captures no stack traces, which a fault with `in` among the user's steps would need.
+  if (storm.kind === 'swarm' || storm.outageMs !== undefined) {
+    const needsOrigins = hasUsersSteps(storm) || storm.actions.some(({ step }) => step.in);
+    return { roles: needsOrigins ? roles : [], windows: [] };
+  }
 
   const { actions } = storm;
   const { timeline } = stormToScenario(storm, subject);

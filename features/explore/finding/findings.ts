@@ -82,6 +82,12 @@ export class FindingCollector {
     return this.findingOf(diagnosis, 0).accepted !== undefined;
   }
 
+  /** Whether the failure belongs to a finding that fails the search already. */
+  isKnown(diagnosis: StormDiagnosis): boolean {
+    const group = this.groupOf(diagnosis);
+    return group !== undefined && group.finding.accepted === undefined;
+  }
+
   /** Saves a failure that is not a finding yet. Returns a function that removes its files. */
   saveDraft(trial: Trial, number: number): () => void {
     const draft = this.fileOf(`storm-${number}`);

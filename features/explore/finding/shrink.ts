@@ -18,7 +18,10 @@
  */
 
 import { isSameSymptom } from '../../trials/symptom.ts';
+import { shortLimitMs } from '../storm/pace.ts';
 import {
+  createWaitAction,
+  drawnFaults,
   formatStormDuration,
   isHold,
   isUserAction,
@@ -46,10 +49,8 @@ import {
 
 /** After this many distinct candidates, `shrinkLong` only tries to remove faults. */
 const MAX_RUNS = 60;
-/** A user's service that has not recovered after this many failovers and answers is unlikely to do so later. */
-const SHORT_LIMIT_FAILOVERS = 3;
-const MIN_SHORT_LIMIT_SECONDS = 30;
-const US_PER_SECOND = 1e6;
+/** Irregular, so that they meet periodic work in different phases. */
+const DELAYS_IN_FAILOVERS = [0.013, 0.047, 0.11, 0.23, 0.37, 0.61, 0.89, 1.3];
 
 interface Shrunk {
   readonly trial: Trial;
@@ -81,12 +82,10 @@ async function shrinkWithShortLimit(
   const { own, nemesis } = trials.subjects[failed.storm.subject]!;
   if (!own || !failed.phase || failed.symptom!.isExact) return undefined;
 
-  const { failoverMs, answerMs = 0 } = own.pace;
-  const pacedSeconds = Math.ceil((SHORT_LIMIT_FAILOVERS * (failoverMs + answerMs)) / 1_000);
-  const seconds = Math.max(MIN_SHORT_LIMIT_SECONDS, pacedSeconds);
-  if (seconds * US_PER_SECOND >= nemesis.within) return undefined;
+  const limitMs = shortLimitMs(own.pace);
+  if (limitMs * 1_000 >= nemesis.within) return undefined;
 
-  const storm = { ...failed.storm, shortLimit: formatStormDuration(seconds * 1_000) };
+  const storm = { ...failed.storm, shortLimit: formatStormDuration(limitMs) };
   const shrinker = new Shrinker(new SmallestStorm({ ...failed, storm }, trials, () => {}));
   await shrinker.run();
   // No candidate was accepted, perhaps because this symptom appears only with the full limit.
@@ -126,6 +125,8 @@ class Shrinker {
     if (pacedWaitsOf(this.storm)) await this.shrinkPaced();
     else await this.shrinkLong();
     await this.tryOneLongerFault();
+    while (await this.dropFaultWithOtherTiming()) await this.shrinkPaced();
+    await this.best.tryChange({ quietMs: undefined });
     this.isMinimal = !this.best.isInterrupted;
 
     // Drop the handles that no `heal` uses. Keep `if possible`, since an awaited event may not occur once the bug is
@@ -191,6 +192,27 @@ class Shrinker {
     // The new storm is longer, and that alone may make it fail.
     await this.dropEach(isFault);
     await simplifySteps(this.best);
+  }
+
+  /**
+   * A fault can be needed only because it shifts the timing, so that another fault hits a race. Tries to remove each one
+   * again, with the rest of the storm a little later. Only the storms of a user's own service are cheap enough for that.
+   */
+  private async dropFaultWithOtherTiming(): Promise<boolean> {
+    const { own } = this.best.subject;
+    const { actions } = this.storm;
+    if (!own || drawnFaults(this.storm).length < 2) return false;
+
+    const shorter = actions.flatMap((action, at) =>
+      isFault(action) && !isUserAction(action) ? [withoutStep(actions, at)] : [],
+    );
+    const candidates = DELAYS_IN_FAILOVERS.flatMap((failovers) => {
+      const delay = createWaitAction(Math.ceil(failovers * own.pace.failoverMs));
+      return shorter.map((rest) => ({
+        actions: rest.toSpliced(rest.findLastIndex(isUserAction) + 1, 0, delay),
+      }));
+    });
+    return this.best.tryAny(candidates);
   }
 
   private async dropKeys(): Promise<void> {

@@ -88,12 +88,16 @@ export function withEndingAfter(
     { ...storm, actions: [...beforeWait, wait] },
     subject,
   );
-  const { answerMs, failoverMs } = paceOf(subject);
-  if (answerMs === undefined) return { ...storm, actions, paced: {} };
+  return { ...storm, actions, paced: repairWaitOf(subject) };
+}
 
-  // Half a failover, rounded up to 100 ms, unless the clients need longer.
+/** The wait after healing a single fault: half a failover, rounded up to 100 ms, unless the clients need longer. */
+export function repairWaitOf(subject: ScenarioUnderTest): { repair?: string } {
+  const { answerMs, failoverMs } = paceOf(subject);
+  if (answerMs === undefined) return {};
+
   const repairMs = Math.max(timeForAnswersMs(answerMs), Math.ceil(failoverMs / 200) * 100);
-  return { ...storm, actions, paced: { repair: formatStormDuration(repairMs) } };
+  return { repair: formatStormDuration(repairMs) };
 }
 
 /**

@@ -12,12 +12,13 @@ import { actionsBefore } from '../chain/windows.ts';
 import { arrangeRealOpening } from '../real/opening.ts';
 import { hostsWithRole, type ScenarioUnderTest } from '../subject.ts';
 import { mayInject, obeysRules } from './budget.ts';
-import { withEnding, withEndingAfter } from './ending.ts';
+import { repairWaitOf, withEnding, withEndingAfter } from './ending.ts';
 import { outageLengthMs, singleFaultMs } from './outages.ts';
 import { untilFailover } from './pace.ts';
 import { roundsOfEachPattern } from './rounds.ts';
 import {
   type BaseStorm,
+  type ChainStorm,
   createWaitAction,
   drawnFaults,
   type OpeningStorm,
@@ -235,6 +236,16 @@ function outagesAtEvents({ subject, random, calm }: OpeningContext): OpeningStor
       return { ...calm.storm, kind: 'opening', opening, actions, outageMs, paced: undefined };
     }),
   );
+}
+
+/** Shortens an outage at an event to the length of a single fault. Most bugs at an event need no more. */
+export function briefOutage(
+  { subject: index, seed, uptimeUs, keys, actions }: OpeningStorm,
+  subject: ScenarioUnderTest,
+): ChainStorm {
+  const briefActions = actions.with(-1, createWaitAction(singleFaultMs(subject)));
+  const paced = repairWaitOf(subject);
+  return { kind: 'chain', subject: index, seed, uptimeUs, keys, actions: briefActions, paced };
 }
 
 /**

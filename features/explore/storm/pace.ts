@@ -28,6 +28,9 @@ const MAX_OUTAGE_MS = 15_000;
 /** Clients need some seconds to give up on a silent member. Without an election, the service's timeouts are unknown. */
 const MIN_SINGLE_FAULT_MS = { withElection: 5_000, without: 30_000 };
 
+/** A service that has not reacted after this many failovers and answers is unlikely to do so later. */
+const SHORT_LIMIT = { failovers: 3, minMs: 30_000 };
+
 /** The built-in roles are not measured. Most of their time-outs are shorter than this. */
 const BUILT_IN_PACE: Pace = { failoverMs: 20_000, answerMs: undefined };
 
@@ -63,6 +66,12 @@ function roundMs(ms: number): number {
 export function beyondFailoverMs({ failoverMs, answerMs = 0, sawElection }: Pace): number {
   const ms = Math.ceil((2 * failoverMs + 5 * answerMs) / 1_000) * 1_000;
   return Math.max(ms, MIN_SINGLE_FAULT_MS[sawElection ? 'withElection' : 'without']);
+}
+
+/** The time after which a search expects nothing new, in whole seconds. It confirms that with the user's limit. */
+export function shortLimitMs({ failoverMs, answerMs = 0 }: Pace): number {
+  const pacedMs = Math.ceil((SHORT_LIMIT.failovers * (failoverMs + answerMs)) / 1_000) * 1_000;
+  return Math.max(SHORT_LIMIT.minMs, pacedMs);
 }
 
 export function untilFailover({ failoverMs }: Pace): StormAction {

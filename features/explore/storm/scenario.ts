@@ -11,6 +11,7 @@ import type { ScenarioUnderTest } from '../subject.ts';
 import { paceOf, untilFailover } from './pace.ts';
 import type { StormStep } from './step.ts';
 import {
+  formatStormDuration,
   type Plain,
   pacedWaitsOf,
   RESTART_DAEMONS_ACTION,
@@ -40,9 +41,10 @@ export function stormToScenario(
 ): Plain & { timeline: readonly StormStep[] } {
   const isKept = (name: string) => !storm.idle?.includes(name.split('.')[0]!);
   const hasBursts = storm.kind === 'opening' && storm.hasBursts;
+  const pace = storm.quietMs && { 'slow-when-quiet': formatStormDuration(storm.quietMs) };
   const workloads = Object.entries(subject.workloads)
     .filter(([name]) => isKept(name))
-    .map(([name, entry]) => [name, hasBursts ? withBursts(entry) : entry]);
+    .map(([name, entry]) => [name, { ...(hasBursts ? withBursts(entry) : entry), ...pace }]);
   const harms = subject.harms.filter(isKept).map((measure) => ({ measure, is: 0 }));
   const eventually = [...harms, ...subject.eventually];
 

@@ -20,7 +20,7 @@ import { obeysRules } from './budget.ts';
 import { checkedLoss, withEnding } from './ending.ts';
 import { hitsLeader, withTrigger } from './fault-generator.ts';
 import { ODDS } from './odds.ts';
-import { listOpening, type OpeningContext } from './opening.ts';
+import { briefOutage, listOpening, type OpeningContext } from './opening.ts';
 import { withOutage } from './outages.ts';
 import { untilAnswers, untilFailover } from './pace.ts';
 import { Rounds } from './rounds.ts';
@@ -125,6 +125,10 @@ export class StormGenerator {
       return subject.own ? warmedUp(base, subject.own) : base;
     };
     return listOpening({ subject, random, calm, baseStorm });
+  }
+
+  briefly(outage: OpeningStorm): Storm {
+    return briefOutage(outage, this.subject);
   }
 
   /** False if the rules allow only faults at calls, and no run has shown a call. */

@@ -4,11 +4,14 @@
  * The given storms of the opening come first, or alternate with regular storms. Those are drawn in turn from the
  * generators (`guides`), with a long outage after 4, 12, 24, … of them. A storm's index counts from 0 within this
  * queue. Its number counts from 1 across all shards.
+ *
+ * The opening's outages at events are expensive, and a plugin can declare any number of events. So they come last, each
+ * in a brief version first, and get only a fixed share of the storms.
  */
 
 import { RandomStream } from '../../../core/simulator/kernel/random.ts';
 import type { Shard } from '../../../report/reporter.ts';
-import type { Storm } from './storm.ts';
+import type { OpeningStorm, Storm } from './storm.ts';
 import type { StormGenerator } from './storm-generator.ts';
 
 /**
@@ -25,6 +28,8 @@ const GROWING_FLIGHT = { first: 2, everyStorms: 16 };
 const OUTAGE_GAP = { growth: 4, max: 100 };
 /** During the opening of a simulated custom service, every nth storm is a regular one. */
 const REGULAR_EVERY = 3;
+/** After the rest of that opening, every nth storm is an outage at an event. */
+const EVENT_OUTAGE_EVERY = 4;
 const ONLY_SHARD: Shard = { index: 1, count: 1 };
 
 interface QueueOptions {
@@ -37,7 +42,7 @@ interface QueueOptions {
   /** True if the storms run real processes, in which case none builds on another. */
   readonly isReal: boolean;
   /** The opening of all shards together. */
-  readonly opening: readonly Storm[];
+  readonly opening: readonly OpeningStorm[];
   /** How many storms this shard has already run. */
   readonly earlier: number;
 }
@@ -45,13 +50,16 @@ interface QueueOptions {
 interface NumberedStorm {
   readonly number: number;
   readonly storm: Storm;
+  readonly isRegular: boolean;
 }
 
 /** Long outages are counted apart from the regular storms, which are therefore the same with or without them. */
 export class StormQueue {
   /** Storms that have been generated but not yet evaluated, keyed by index. */
   private readonly waiting = new Map<number, NumberedStorm>();
-  private readonly openingLeft: Storm[];
+  private readonly openingLeft: OpeningStorm[];
+  /** The outages at events whose brief version has not been drawn. */
+  private readonly briefLeft: OpeningStorm[];
   private nextIndex = 0;
   private readonly regular = { drawn: 0, judged: 0 };
   private readonly outages = { drawn: 0, nextAfterRegular: OUTAGE_GAP.growth };
@@ -60,7 +68,12 @@ export class StormQueue {
     private readonly guides: readonly StormGenerator[],
     private readonly options: QueueOptions,
   ) {
-    this.openingLeft = shareOfOpening(options.opening, options.shard);
+    const share = shareOfOpening(options.opening, options.shard);
+    this.briefLeft = share.filter((storm) => this.isOutageAtEvent(storm));
+    this.openingLeft = [
+      ...share.filter((storm) => !this.isOutageAtEvent(storm)),
+      ...this.briefLeft,
+    ];
     this.drawAhead();
   }
 
@@ -70,8 +83,7 @@ export class StormQueue {
 
   /** Call it once the guides have learnt from the storm. */
   markJudged(index: number): void {
-    const { kind } = this.waiting.get(index)!.storm;
-    if (kind !== 'outage' && kind !== 'opening') this.regular.judged++;
+    if (this.waiting.get(index)!.isRegular) this.regular.judged++;
     this.waiting.delete(index);
     this.drawAhead();
   }
@@ -83,16 +95,18 @@ export class StormQueue {
   }
 
   private drawAhead(): void {
-    const { regular, outages, openingLeft } = this;
+    const { regular, outages } = this;
 
     while (this.nextNumber <= this.options.runs && this.hasRoom) {
+      const regularBefore = regular.drawn;
       let storm: Storm | undefined;
-      if (this.isOpeningDue) storm = openingLeft.shift();
+      if (this.isOpeningDue) storm = this.takeOpening();
       else if (regular.drawn === outages.nextAfterRegular) storm = this.drawOutage();
       else storm = this.drawRegular();
 
       const number = this.nextNumber;
-      if (storm) this.waiting.set(this.nextIndex++, { number, storm });
+      const isRegular = regular.drawn > regularBefore;
+      if (storm) this.waiting.set(this.nextIndex++, { number, storm, isRegular });
     }
   }
 
@@ -105,21 +119,40 @@ export class StormQueue {
     return drawn < judged + this.stormsInFlight;
   }
 
-  /** Regular storms never take the place of the opening in a search that has few `runs`. */
   private get isOpeningDue(): boolean {
-    const { hasOwnService, isReal, earlier, runs } = this.options;
-    const { length } = this.openingLeft;
-    if (length === 0) return false;
+    const { hasOwnService, isReal } = this.options;
+    if (this.openingLeft.length === 0) return false;
+    if (!hasOwnService || isReal || !this.hasRunToSpare) return true;
 
-    const hasRunToSpare = this.numberOf(earlier + this.nextIndex + length) <= runs;
-    const isRegularTurn = (this.nextIndex + 1) % REGULAR_EVERY === 0;
-    return !(hasOwnService && !isReal && hasRunToSpare && isRegularTurn);
+    const turn = this.nextIndex + 1;
+    return this.isInFirstPart ? turn % REGULAR_EVERY !== 0 : turn % EVENT_OUTAGE_EVERY === 0;
+  }
+
+  /** No other storm takes the place of the opening in a search that has few `runs`. */
+  private get hasRunToSpare(): boolean {
+    const { earlier, runs } = this.options;
+    return this.numberOf(earlier + this.nextIndex + this.openingLeft.length) <= runs;
+  }
+
+  /** Whether the opening has more left than outages at events. */
+  private get isInFirstPart(): boolean {
+    const [next] = this.openingLeft;
+    return next !== undefined && !this.isOutageAtEvent(next);
+  }
+
+  private isOutageAtEvent({ outageMs }: OpeningStorm): boolean {
+    return outageMs !== undefined && !this.options.isReal;
+  }
+
+  private takeOpening(): Storm | undefined {
+    const outage = !this.isInFirstPart && this.hasRunToSpare ? this.briefLeft.shift() : undefined;
+    return outage ? this.guides[outage.subject]!.briefly(outage) : this.openingLeft.shift();
   }
 
   private drawRegular(): Storm {
     const { seed, isGuided } = this.options;
-    // The opening has long outages of its own, so the count towards the first one begins after it.
-    if (this.openingLeft.length > 0) this.outages.nextAfterRegular++;
+    // The cheap storms of the opening come before the first long outage.
+    if (this.isInFirstPart) this.outages.nextAfterRegular++;
 
     const index = this.regular.drawn++;
     const random = new RandomStream(seed, `storm/${this.numberOf(index)}`);

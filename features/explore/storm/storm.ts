@@ -107,6 +107,8 @@ interface RerunFields {
   readonly skipsWaits?: boolean;
   /** A shorter recovery limit, used only while the shrinker tries candidates. It is never saved in a finding. */
   readonly shortLimit?: string | undefined;
+  /** The clients slow down once nothing new has happened for this long (slow-clients.ts). */
+  readonly quietMs?: number | undefined;
   /** The length of a single long fault, before it is shortened. The shrinker can replace several faults by one. */
   readonly outageMs?: number;
   /** Set for a second run, which ends by waiting for the servers, or for a write of these workloads (history-audit.ts). */
@@ -214,6 +216,13 @@ export function remainingFaultMs(actions: readonly StormAction[]): number {
 
 export function isUserAction(action: StormAction): boolean {
   return action.isOwn === true;
+}
+
+/** Whether the user's timeline has any step. The steps that wait for the clients do not count. */
+export function hasUsersSteps({ actions }: Storm): boolean {
+  const waitsForClients = ({ isWarmUp, phase, step }: StormAction) =>
+    isWarmUp || phase === 'before-faults' || step === UNTIL_WRITTEN_ACTION.step;
+  return actions.some((action) => action.isOwn && !waitsForClients(action));
 }
 
 /** Whether the step holds a call only to place another fault. */

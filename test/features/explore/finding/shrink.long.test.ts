@@ -34,9 +34,15 @@ const PLUGIN = `export default {
 };`;
 const HOSTS = ['a', 'b', 'c'];
 
-async function open() {
+/** The server on `b` cannot start in the second half of any second. */
+const RACY_PLUGIN = PLUGIN.replace(
+  "sys.disk.exists('/root/started')",
+  '$& && sys.clock.wall() % 1_000 >= 500',
+);
+
+async function open(plugin = PLUGIN) {
   const { folder } = project({
-    'p.js': PLUGIN,
+    'p.js': plugin,
     'a.yaml': `cluster:
   plugins: ./p.js
   hosts: { a: { roles: Server }, b: { roles: Server }, c: { roles: Server } }
@@ -94,6 +100,22 @@ test.each([
   const { trials, run } = await open();
   const { trial } = await shrink(await run(healed(fault(kind, HOSTS, options))), trials, () => {});
   expect(stormFaults(trial.storm)).toEqual([fault(kind, ['b'], needed)]);
+});
+
+test('a fault that only shifts the timing of a race is removed', async () => {
+  const { trials, run } = await open(RACY_PLUGIN);
+  // The wait belongs to the fault, as the steps that place a fault at a point do, and is removed with it.
+  const link = { role: 'Server', point: 'send' };
+  const delayed = (ms: number) => [
+    ...[createWaitAction(ms), kill('a')].map((action) => ({ ...action, link })),
+    kill('b'),
+  ];
+  expect((await run([kill('b')])).symptom).toBeUndefined();
+  const failed = await run(delayed(500));
+  expect(failed.symptom).toBeDefined();
+
+  const { trial } = await shrink(failed, trials, () => {});
+  expect(stormFaults(trial.storm).map(({ step }) => step)).toEqual([kill('b').step]);
 });
 
 test('a check does not lose the healing that justifies it', async () => {

@@ -1,0 +1,46 @@
+/** The order of the storms against a user's own service. */
+
+import { expect, test } from 'vitest';
+import type { OpeningStorm } from '../../../../features/explore/storm/storm.ts';
+import type { StormGenerator } from '../../../../features/explore/storm/storm-generator.ts';
+import { StormQueue } from '../../../../features/explore/storm/storm-queue.ts';
+
+const BASE = { subject: 0, seed: 1, keys: [], actions: [] };
+const GUIDE = {
+  next: () => ({ ...BASE, kind: 'round' }),
+  briefly: () => ({ ...BASE, kind: 'chain' }),
+  outage: () => undefined,
+} as unknown as StormGenerator;
+
+/** `f` is a single fault, `b` a brief outage at an event, `L` a long one, and a dot a regular storm. */
+function orderOf(events: number, runs: number): string {
+  const storms = (count: number, more = {}): OpeningStorm[] =>
+    Array(count).fill({ ...BASE, kind: 'opening', opening: '', ...more });
+  const opening = [...storms(events, { outageMs: 180_000 }), ...storms(4)];
+  const queue = new StormQueue([GUIDE], {
+    ...{ runs, opening, seed: 1, shard: undefined, earlier: 0 },
+    ...{ isGuided: true, hasOwnService: true, isReal: false },
+  });
+
+  let order = '';
+  for (let index = 0; queue.at(index); queue.markJudged(index++)) {
+    const { kind, outageMs } = queue.at(index)!.storm;
+    if (kind === 'opening') order += outageMs ? 'L' : 'f';
+    else order += kind === 'chain' ? 'b' : '.';
+  }
+  return order;
+}
+
+test('outages at events come after the rest of the opening, the brief ones first', () => {
+  expect(orderOf(2, 22)).toBe('ff.ff..b...b...L...L..');
+});
+
+test('more events take no turns from the regular storms', () => {
+  const regularIn = (order: string) => order.slice(0, 80).replace(/[^.]/g, '').length;
+  expect(regularIn(orderOf(40, 500))).toBe(regularIn(orderOf(10, 500)));
+});
+
+test('a search with few runs spends them on the opening', () => {
+  expect(orderOf(2, 6)).toBe('ffffLL');
+  expect(orderOf(2, 8)).toBe('ff.ff.LL');
+});
