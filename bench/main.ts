@@ -23,8 +23,8 @@ import { besideTurmoil, type TimesBeside } from './beside-turmoil.ts';
 import { FIGURES } from './cases.ts';
 import { DOCUMENTED_NAMES } from './documented.ts';
 import { compareInstructions } from './instructions.ts';
-import { BUILD, CLI, SOURCES } from './places.ts';
-import { cpuMsPerEdit, watchCases } from './watch.ts';
+import { CLI, SOURCES } from './places.ts';
+import { watchBesideBuild, watchCases } from './watch.ts';
 import { checkWorstCases } from './worst-cases.ts';
 
 const FILE = join(SOURCES, 'bench/figures.json');
@@ -100,9 +100,8 @@ async function compareWithBuild(dist: string): Promise<void> {
       process.stdout.write(`${range.padStart(29)}  CPU time in ${cpuRatios.length} pairs\n`);
   }
   for (const watchCase of watchCases().filter(({ name }) => name.match(only ?? ''))) {
-    const beforeMs = await cpuMsPerEdit(watchCase, resolve(dist));
-    const afterMs = await cpuMsPerEdit(watchCase, BUILD);
-    const ratio = `${(afterMs / beforeMs).toFixed(2)}x`.padStart(6);
+    const { beforeMs, afterMs, cpuRatio } = await watchBesideBuild(watchCase, resolve(dist), pairs);
+    const ratio = `${cpuRatio.toFixed(2)}x`.padStart(6);
     process.stdout.write(
       `${cell(beforeMs, 'ms')}${cell(afterMs, 'ms')} ${ratio}  ${watchCase.name}, for each edit\n`,
     );

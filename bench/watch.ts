@@ -8,7 +8,7 @@ import { createInterface } from 'node:readline';
 import { median } from './beside-build.ts';
 import { PASSING_SCENARIO, readmeScenario } from './everyday.ts';
 import { ENVIRONMENT } from './measure.ts';
-import { temporaryDirectory } from './places.ts';
+import { BUILD, temporaryDirectory } from './places.ts';
 import { treeCpuMs } from './processes.ts';
 
 export interface WatchCase {
@@ -30,8 +30,21 @@ export function watchCases(): WatchCase[] {
   );
 }
 
+/** Alternates between the other build and this one. Returns the medians. */
+export async function watchBesideBuild(watchCase: WatchCase, dist: string, pairs = 1) {
+  const before: number[] = [];
+  const after: number[] = [];
+  for (let pair = 0; pair < pairs; pair++) {
+    before.push(await cpuMsPerEdit(watchCase, dist));
+    after.push(await cpuMsPerEdit(watchCase, BUILD));
+  }
+
+  const cpuRatio = median(after.map((afterMs, pair) => afterMs / before[pair]!));
+  return { beforeMs: median(before), afterMs: median(after), cpuRatio };
+}
+
 /** The median over the first edits of a new watch, for all its processes together. */
-export async function cpuMsPerEdit({ yaml, executor }: WatchCase, build: string): Promise<number> {
+async function cpuMsPerEdit({ yaml, executor }: WatchCase, build: string): Promise<number> {
   const cwd = temporaryDirectory();
   const edit = (count: number) =>
     writeFileSync(join(cwd, 'edited.yaml'), yaml.replace(/^name: /, `name: ${count} `));

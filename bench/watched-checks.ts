@@ -7,6 +7,7 @@ import type { Figure } from './figure.ts';
 import { load, play } from './play.ts';
 
 const SHORT_SECONDS = 100;
+const SHORT_RUNS = 3;
 
 const ZOOKEEPER = `cluster: quorate/zookeeper
 workloads: { load: { workload: zookeeper/counters, host: c1, every: 1s } }
@@ -33,7 +34,7 @@ const MEASURES = {
   errors: '1000000',
   'error-rate': '99%',
   unserved: '1000000',
-  rate: '1000000/s',
+  rate: '1000000',
   p99: '1h',
   'longest-gap': '1h',
   'longest-outage': '1h',
@@ -73,8 +74,12 @@ export const WATCHED_CHECKS: readonly Figure[] = Object.entries(CHECKS).map(
     async measure() {
       const cpuFor = (seconds: number) =>
         cpuOfWait(`${scenario}\n  - { steps: [wait: ${seconds}s], never: ${check} }\n`);
-      // The long run comes first, and so warms up the compiler.
-      return (await cpuFor(10 * SHORT_SECONDS)) / (await cpuFor(SHORT_SECONDS));
+
+      // The first run pays for the compiler, and a single short one is too brief to measure well.
+      await cpuFor(10 * SHORT_SECONDS);
+      let shortUs = 0;
+      for (let run = 0; run < SHORT_RUNS; run++) shortUs += await cpuFor(SHORT_SECONDS);
+      return (await cpuFor(10 * SHORT_SECONDS)) / (shortUs / SHORT_RUNS);
     },
   }),
 );
