@@ -197,7 +197,9 @@ function describeNextSteps(
     '',
     ...(prerequisites ? [` first  ${prerequisites.command}`] : []),
     `  next  ${commands.join(' && ')}`,
-    ...(isPlugin || prerequisites ? [] : [`  then  ${runCommand} --watch   # reruns after each edit`]),
+    ...(isPlugin || prerequisites
+      ? []
+      : [`  then  ${runCommand} --watch   # reruns after each edit`]),
     ...notes.map((note) => `  note  ${note}`),
   ];
 }

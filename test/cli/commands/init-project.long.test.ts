@@ -114,8 +114,11 @@ describe('a project', () => {
       undefined,
       /next {2}npm pack --quiet \S+ && npm install \.\/quorate-\S+tgz && npx quorate run\n/,
     ],
-    ['file:vendor/q.tgz', /next {2}npx quorate run\n.*Commit vendor\/q.tgz/],
-    ['file:../clone', /next {2}npx quorate run\n.*CI cannot access ..\/clone. Run `npm pack/],
+    ['file:vendor/q.tgz', /next {2}npx quorate run\n.*--watch.*\n.*Commit vendor\/q.tgz/],
+    [
+      'file:../clone',
+      /next {2}npx quorate run\n.*--watch.*\n.*CI cannot access ..\/clone. Run `npm pack/,
+    ],
   ])('keeps the usual files of one whose package.json has Quorate as %s', async (quorate, said) => {
     writeFileSync(join(folder, 'package.json'), JSON.stringify({ dependencies: { quorate } }));
     writeFileSync(join(folder, 'README.md'), 'mine\n');
