@@ -74,6 +74,8 @@ export interface LoadedFiles {
   readonly warnings: readonly Problem[];
   /** The content of every file read, keyed by the file name that source locations use. */
   readonly sources: ReadonlyMap<string, string>;
+  /** The absolute paths of the folders that were searched for configuration files. */
+  readonly confDirectories: readonly string[];
   readonly registries: ReadonlyMap<ClusterModel, Registry>;
 }
 
@@ -128,6 +130,7 @@ export async function loadFiles(
     problems: sortProblems(problems).map((found) => withDollarHint(found, sources.texts)),
     warnings: sortProblems(details.flatMap(warningsOf)),
     sources: sources.texts,
+    confDirectories: [...sources.listedDirectories],
     registries: new Map(usedClusters.map(({ model, registry }) => [model, registry])),
   };
 }

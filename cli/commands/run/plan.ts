@@ -55,7 +55,7 @@ export function narrowSelection(
 
 /** The files that affect the run, for `--watch`. */
 function watchList(
-  { sources, registries, loaded }: LoadedFiles,
+  { sources, registries, loaded, confDirectories, problems }: LoadedFiles,
   config?: AppliedConfig,
 ): WatchList {
   const imported = loaded.flatMap(
@@ -65,8 +65,23 @@ function watchList(
   const files = [...sources.keys(), ...imported, ...(config ? [config.file] : [])].map((file) =>
     resolve(file),
   );
-  const codeDirectories = [...new Set(code.map((file) => dirname(file)))];
-  return { files: [...new Set([...files, ...code])], code, codeDirectories };
+
+  // A plugin that does not load is in no cluster, but is usually near the file that names it.
+  const nearBrokenCode = problems.flatMap(({ code, at }) =>
+    code.startsWith('plugin/') && at ? resolve(at.file) : [],
+  );
+  const codeDirectories = [...new Set([...code, ...nearBrokenCode].map((file) => dirname(file)))];
+  const confNames = [...registries.values()].flatMap(({ configurationFiles }) => [
+    ...configurationFiles.keys(),
+  ]);
+
+  return {
+    files: [...new Set([...files, ...code])],
+    code,
+    codeDirectories,
+    conf: { directories: confDirectories, names: [...new Set(confNames)] },
+    isIncomplete: problems.length > 0,
+  };
 }
 
 function openTraces(pattern: string, { runs }: Selection): void {

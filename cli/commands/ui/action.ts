@@ -16,7 +16,7 @@ import { formatNote } from '../../../report/text/style.ts';
 import { pluralize } from '../../../report/text/units.ts';
 import { buildWebPage } from '../../../report/web/page.ts';
 import { CommandOutput } from '../../output/command-output.ts';
-import { WatchedFiles } from '../run/watch/files.ts';
+import { NO_FILES, WatchedFiles } from '../run/watch/files.ts';
 import { removeSolutions } from './homework.ts';
 import { openBrowser } from './open-browser.ts';
 import { PageDirectory, type PageFiles } from './page-files.ts';
@@ -147,11 +147,10 @@ async function serve(
 
   const updateWatchList = () =>
     monitored.setFiles({
+      ...NO_FILES,
       files: compact([...currentFiles.loaded.sources.keys(), project.file]).map((file) =>
         resolve(directory.directory, file),
       ),
-      code: [],
-      codeDirectories: [],
     });
 
   updateWatchList();

@@ -12,6 +12,8 @@ import { findPackagedCluster } from './packaged-clusters.ts';
 export class Sources {
   /** Display name -> text, for all files read so far. */
   readonly texts: Map<string, string>;
+  /** The absolute paths of all folders listed so far. */
+  readonly listedDirectories = new Set<string>();
 
   /** `given` holds in-memory contents that override files on disk, keyed by display name. */
   constructor(
@@ -73,6 +75,7 @@ export class Sources {
   filesIn(directory: string): Listing {
     const path = resolve(this.cwd, directory);
     if (this.files.kindOf(path) !== 'directory') return { files: [], unreadable: [] };
+    this.listedDirectories.add(path);
     const { files, unreadable } = this.files.listRecursively(path);
     return {
       files: files.map((file) => this.nameOf(file)).sort(),

@@ -1,7 +1,7 @@
 /** Watches the files that a run has read, and reports changes after a quiet period. */
 
 import { existsSync } from 'node:fs';
-import { dirname, resolve, sep } from 'node:path';
+import { basename, dirname, resolve, sep } from 'node:path';
 import { type FSWatcher, watch } from 'chokidar';
 import { isDynamicPattern } from 'tinyglobby';
 import { unique } from '../../../../core/base/util/lists.ts';
@@ -12,13 +12,20 @@ import type { WatchList } from './round.ts';
 /** Changes are batched, since an editor can save several files at once. */
 const DEBOUNCE_MS = 50;
 
+export const NO_FILES: WatchList = {
+  files: [],
+  code: [],
+  codeDirectories: [],
+  conf: { directories: [], names: [] },
+  isIncomplete: false,
+};
+
 export class WatchedFiles {
   private readonly watcher: FSWatcher;
   private readonly changed = new Set<string>();
   private files: ReadonlySet<string> = new Set();
   private readonly roots: readonly string[];
-  private code: readonly string[] = [];
-  private codeDirectories: readonly string[] = [];
+  private list = NO_FILES;
   private timer: NodeJS.Timeout | undefined;
 
   /** `paths` are the command line's path arguments. New scenario files in those folders also count as changes. */
@@ -39,16 +46,22 @@ export class WatchedFiles {
     );
   }
 
-  setFiles({ files, code, codeDirectories }: WatchList): void {
-    const unwatched = [...files, ...codeDirectories].filter((file) => !this.files.has(file));
-    this.files = new Set([...files, ...codeDirectories]);
-    this.code = code;
-    this.codeDirectories = codeDirectories;
+  /** After an error the earlier files stay watched, since the fix may be in one that could not be loaded. */
+  setFiles(list: WatchList): void {
+    this.list = list.isIncomplete ? joinLists(this.list, list) : list;
+
+    const paths = [...this.list.files, ...this.directories];
+    const unwatched = paths.filter((path) => !this.files.has(path));
+    this.files = new Set(paths);
     this.watcher.add(unwatched);
   }
 
   get count(): number {
-    return this.files.size - this.codeDirectories.length;
+    return this.list.files.length;
+  }
+
+  private get directories(): string[] {
+    return [...this.list.codeDirectories, ...this.list.conf.directories];
   }
 
   ready(): Promise<void> {
@@ -61,29 +74,36 @@ export class WatchedFiles {
   }
 
   isCode(path: string): boolean {
-    if (this.code.includes(path)) return true;
+    const { code, codeDirectories } = this.list;
+    if (code.includes(path)) return true;
     return (
-      /\.[cm]?[jt]s$/.test(path) &&
-      this.codeDirectories.some((directory) => isInside(path, directory))
+      /\.[cm]?[jt]s$/.test(path) && codeDirectories.some((directory) => isInside(path, directory))
+    );
+  }
+
+  private isConf(path: string): boolean {
+    const { directories, names } = this.list.conf;
+    return (
+      names.includes(basename(path)) && directories.some((directory) => isInside(path, directory))
     );
   }
 
   /**
    * Accepts the wanted paths, their ancestors (which the watcher passes through to reach them), and whatever is below a
-   * root or a code directory, except hidden entries and `node_modules`.
+   * root or a listed directory, except hidden entries and `node_modules`.
    */
   private isWatched(path: string): boolean {
     if ([...this.roots, ...this.files].some((wanted) => isInside(wanted, path))) return true;
     // Test only the segments below the watched directory, which may itself be inside a hidden directory.
-    return [...this.roots, ...this.codeDirectories].some(
+    return [...this.roots, ...this.directories].some(
       (directory) =>
         isInside(path, directory) && !path.slice(directory.length).split(sep).some(isSkipped),
     );
   }
 
   private onFileEvent(path: string): void {
-    if (!this.files.has(path) && !/\.ya?ml$/i.test(path) && !this.isCode(path)) return;
-    if (!this.files.has(path) && isInKeptRun(path)) return;
+    const mayBeInput = /\.ya?ml$/i.test(path) || this.isCode(path) || this.isConf(path);
+    if (!this.files.has(path) && (!mayBeInput || isInKeptRun(path))) return;
 
     this.changed.add(path);
     clearTimeout(this.timer);
@@ -93,6 +113,21 @@ export class WatchedFiles {
       this.onChange(changed);
     }, DEBOUNCE_MS);
   }
+}
+
+function joinLists(earlier: WatchList, latest: WatchList): WatchList {
+  const join = (pick: (list: WatchList) => readonly string[]) =>
+    unique([...pick(earlier), ...pick(latest)]);
+  return {
+    files: join(({ files }) => files),
+    code: join(({ code }) => code),
+    codeDirectories: join(({ codeDirectories }) => codeDirectories),
+    conf: {
+      directories: join(({ conf }) => conf.directories),
+      names: join(({ conf }) => conf.names),
+    },
+    isIncomplete: latest.isIncomplete,
+  };
 }
 
 /** The path itself, or the folder in which a glob begins. */

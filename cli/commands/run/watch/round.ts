@@ -9,6 +9,10 @@ export interface WatchList {
   readonly code: readonly string[];
   /** Plugin folders, in which any code change counts. */
   readonly codeDirectories: readonly string[];
+  /** A new file with one of these names, in one of these folders, would become part of a cluster. */
+  readonly conf: { readonly directories: readonly string[]; readonly names: readonly string[] };
+  /** Set if a file has an error. What that file refers to is then missing from the lists. */
+  readonly isIncomplete: boolean;
 }
 
 export type RoundRequest =

@@ -4,6 +4,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { writeHadoopXml } from '../../../../../core/stdlib/formats/hadoop-xml.ts';
 import { quorate } from '../../../../support/cli.ts';
 import { Watching } from './watching.ts';
 
@@ -52,6 +53,49 @@ test('a new scenario in the folder triggers a run, but other files do not', asyn
   const round = await watching.round();
   expect(round).toContain('changed tagged/new.yaml\n');
   expect(round).toContain('affects 1 of 4');
+});
+
+test('a new file in a configuration folder triggers a run, and so does the fix of one', async () => {
+  const write = (name: string, text: string) => writeFileSync(join(folder, name), text);
+  const site = (value: string) => writeHadoopXml([['hadoop.tmp.dir', value]]);
+  mkdirSync(join(folder, 'etc'));
+  write('etc/hdfs-site.xml', writeHadoopXml([['dfs.replication', '1']]));
+  write(
+    'a.yaml',
+    `cluster: { plugins: [zookeeper, hadoop-common, hdfs-ha], hosts: { m1: {} }, conf: ./etc }
+timeline: [{ host: m1, run: hdfs getconf -confKey hadoop.tmp.dir, expect: /tmp/hadoop-root }]`,
+  );
+  watching = new Watching(folder, 'a.yaml');
+  expect(await watching.round()).toContain(' PASS ');
+
+  write('etc/core-site.xml', site('/x'));
+  expect(await watching.round()).toMatch(/changed etc\/core-site.xml.* FAIL /s);
+
+  write('etc/core-site.xml', '<configuration');
+  expect(await watching.round()).toContain('cluster/bad-xml');
+  write('etc/core-site.xml', site('/tmp/hadoop-root'));
+  expect(await watching.round()).toContain(' PASS ');
+});
+
+test('the fix of a plugin that does not load triggers a run', async () => {
+  const writePlugin = (rest: string) =>
+    writeFileSync(join(folder, 'p.js'), `export default { name: 'p', summary: 'Empty' }${rest}`);
+  writeFileSync(
+    join(folder, 'a.yaml'),
+    'cluster: { plugins: [./p.js], hosts: { m1: {} } }\ntimeline: [{ host: m1, run: hostname, expect: m1 }]',
+  );
+  writePlugin('(');
+  watching = new Watching(folder, 'a.yaml');
+  expect(await watching.round()).toContain('plugin/threw');
+
+  for (const [rest, verdict] of Object.entries({
+    ';': 'PASS',
+    '[': 'plugin/threw',
+    '\n': 'PASS',
+  })) {
+    writePlugin(rest);
+    expect(await watching.round()).toContain(verdict);
+  }
 });
 
 test('with a glob, an edit of a configuration file runs those who use it, and one of the settings runs all', async () => {
