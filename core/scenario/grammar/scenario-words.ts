@@ -73,7 +73,7 @@ export const SCENARIO_KEYWORDS = {
   },
   workloads: {
     about:
-      'Clients that run, and are measured, throughout the timeline. With `slow-after: 90s`, a workload that is not stalled waits four times as long between operations once another workload has been stalled for 90 s. With `slow-when-quiet: 30s`, it waits at least 5 s between operations once no step has begun, and no daemon has entered a new state, for 30 s. Both make long outages cheaper to simulate',
+      'Clients that run, and are measured, throughout the timeline. With `slow-after: 90s`, a workload that is not stalled waits four times as long between operations once another workload has been stalled for 90 s. With `slow-when-quiet: 30s`, it waits at least 5 s between operations once no step has begun, and no daemon has entered a new state, for 30 s. Both make long outages cheaper to simulate, but lower `ops` and `rate`, and lengthen `longest-gap`',
     takes: 'workloads',
     example: 'workloads: { counters: { workload: zookeeper/counters, host: c1 } }',
   },
@@ -141,7 +141,7 @@ export const SCENARIO_KEYWORDS = {
 } as const satisfies Keywords;
 
 /** The options that every workload takes. */
-export const PACE_OPTIONS = {
+const PACE_OPTIONS = {
   'slow-after': t.duration({
     about: 'pause four times as long while only other workloads have been stalled for this time',
     positive: true,
@@ -154,3 +154,11 @@ export const PACE_OPTIONS = {
     optional: true,
   }),
 };
+
+/** A plugin may have declared `slow-when-quiet` before it was built in, and then keeps its own option. */
+export function withPaceOptions<Options extends object>(own: Options) {
+  const all = { ...own, ...PACE_OPTIONS };
+  return 'slow-when-quiet' in own
+    ? ({ ...all, 'slow-when-quiet': own['slow-when-quiet'] } as typeof all)
+    : all;
+}

@@ -11,7 +11,7 @@ import {
   quantitySchema,
   schemaRef,
 } from '../../plugin/values/json-schema.ts';
-import { PACE_OPTIONS } from '../grammar/scenario-words.ts';
+import { withPaceOptions } from '../grammar/scenario-words.ts';
 import {
   closedObject,
   definitionName,
@@ -75,7 +75,7 @@ function kindSchema(kind: string, { options }: WorkloadDefinition): JsonSchema {
   const has = names.length === 0 ? 'has no options' : `has the options ${quotedList(names)}`;
   const needs = requiredOptionNames(options).map((key) => [key, `\`${kind}\` needs \`${key}\`.`]);
   const properties = {
-    ...optionsSchema({ ...options, ...PACE_OPTIONS }),
+    ...optionsSchema(withPaceOptions(options)),
     workload: true,
     host: true,
   };

@@ -10,7 +10,7 @@ import { readSelector } from '../../plugin/matchers/selector.ts';
 import { defaultedOptions, readOptions } from '../../plugin/values/options.ts';
 import { formatList } from '../../plugin/values/problem.ts';
 import type { MapEntry, MapNode, Span } from '../../plugin/values/source.ts';
-import { PACE_OPTIONS } from '../grammar/scenario-words.ts';
+import { withPaceOptions } from '../grammar/scenario-words.ts';
 import type { WorkloadModel } from '../model.ts';
 import type { Scope } from './scope.ts';
 import { entryOf, expectMap, mapAt } from './shape.ts';
@@ -46,10 +46,13 @@ function readWorkload({ key, keyAt, value }: MapEntry, scope: Scope): WorkloadMo
     beside: ['workload', 'host'],
   };
   const { definition } = declared;
-  const writtenOptions = readOptions({ ...definition.options, ...PACE_OPTIONS }, source, scope);
+  const writtenOptions = readOptions(withPaceOptions(definition.options), source, scope);
   if (!hosts || !writtenOptions) return undefined;
 
-  const { 'slow-after': slowAfter, 'slow-when-quiet': slowWhenQuietUs, ...values } = writtenOptions;
+  const { 'slow-after': slowAfter, ...otherValues } = writtenOptions;
+  const { 'slow-when-quiet': quietUs, ...ownValues } = otherValues;
+  const isQuietOwn = 'slow-when-quiet' in definition.options;
+  const values = isQuietOwn ? otherValues : ownValues;
   const clusterDefaults = definition.fromCluster?.(values as never, scope.cluster) ?? {};
   const options = mapValues({ ...clusterDefaults, ...values }, (value, name) =>
     convertDurationToMillis(definition.options[name], value),
@@ -62,7 +65,7 @@ function readWorkload({ key, keyAt, value }: MapEntry, scope: Scope): WorkloadMo
     options,
     ...defaultedOptions(definition.options, entries),
     ...(slowAfter && { slowAfter }),
-    ...(slowWhenQuietUs && { slowWhenQuietUs }),
+    ...(quietUs && !isQuietOwn && { slowWhenQuietUs: quietUs }),
     at: keyAt,
   };
 }

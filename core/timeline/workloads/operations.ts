@@ -144,9 +144,10 @@ class ProcessOperations implements Operations {
       };
 
       // A slowed workload repeats its normal pause instead of setting one long timer, so that it can speed up promptly.
-      const wait = (pauseCount: number): Timer =>
-        sys.timer(Math.max(ms, this.minPauseMs), () => {
-          const staysQuiet = this.isQuiet && ms > 0 && pauseCount * ms < QUIET_PAUSE_MS;
+      const wait = (pauseCount: number): Timer => {
+        const pauseMs = Math.max(ms, this.minPauseMs);
+        return sys.timer(pauseMs, () => {
+          const staysQuiet = this.isQuiet && pauseMs > 0 && pauseCount * pauseMs < QUIET_PAUSE_MS;
           if (staysQuiet || (this.isSlow && pauseCount < SLOW_FACTOR)) {
             timer = wait(pauseCount + 1);
             return;
@@ -154,6 +155,7 @@ class ProcessOperations implements Operations {
           this.onStop.delete(interrupt);
           resolve(!this.stopping);
         });
+      };
 
       let timer = wait(1);
       this.onStop.add(interrupt);
