@@ -25,6 +25,7 @@ import {
 } from '../trials/diagnostic.ts';
 import { OPENING_NAMES } from '../trials/identifiers.ts';
 import type { TrialRunner } from '../trials/runner.ts';
+import { isSameSymptom } from '../trials/symptom.ts';
 import { decideVerdict } from '../trials/verdict.ts';
 import {
   addCoverage,
@@ -40,7 +41,7 @@ import { diagnose, fixAsConfLayer, type StormDiagnosis } from './finding/causes.
 import { FindingCollector, type FindingsListener } from './finding/findings.ts';
 import { notesOnAudit } from './history-audit.ts';
 import { prepareScenarioUnderTest } from './open-subject.ts';
-import { findUnfinishedOpening, openingCases } from './opening-progress.ts';
+import { findUnfinishedOpening, isOpeningRequired, openingCases } from './opening-progress.ts';
 import { untestedShards } from './real/clients.ts';
 import { noteOnDoubt, noteOnPassAlone, noteOnUnconfirmed, notesOnExits } from './real/doubt.ts';
 import { RealTrialRunner, removeLogs, saveLogs } from './real/runner.ts';
@@ -73,6 +74,7 @@ export interface ExploreOptions {
   readonly verifiesDeterminism: boolean;
   /** The project's strict level. Storms are not strict runs, but the audit of histories and the verdict follow it. */
   readonly projectLevel?: StrictLevel | undefined;
+  readonly hasTimeLimit?: boolean;
   /** Returns true once no more storms should start. */
   readonly isOver: () => boolean;
 }
@@ -292,11 +294,13 @@ class Explorer {
   private async runStorms(earlierStorms: number): Promise<void> {
     const hasOwnService = this.trials.subjects.some(({ own }) => own);
     const { guides, opening } = this;
+    const { hasTimeLimit = false, projectLevel } = this.options;
     const queue = new StormQueue(guides, {
       ...this.options,
       hasOwnService,
       isReal: this.trials.subjects.some(({ isReal }) => isReal),
       opening,
+      isOpeningUrgent: hasTimeLimit && isOpeningRequired(projectLevel),
       earlier: earlierStorms,
     });
 
@@ -363,34 +367,42 @@ class Explorer {
     for (let index = 0; !this.hasBailed; index++) {
       const outcome = await scheduler.take(index)?.report;
       if (!outcome) break;
-      await this.judge(queue.at(index)!.number, await this.atFullLoad(outcome));
+      for (const confirmed of await this.atFullLoad(outcome))
+        await this.judge(queue.at(index)!.number, confirmed);
       if (outcome.trial.symptom) unjudgedFailures--;
       queue.markJudged(index);
       scheduler.fill();
     }
   }
 
-  /** Returns the storm without `quietMs` if that had no effect, so that it stays out of a finding. */
+  /**
+   * Returns the storm without `quietMs` if that had no effect, so that it stays out of a finding. A service that has
+   * recovered once its clients slowed down might not have done so otherwise, and so runs again.
+   */
   private async runWithSlowClients(storm: Storm, verifies: boolean): Promise<Trial> {
     const slowed = withSlowClients(storm, this.trials.subjects[storm.subject]!);
     const trial = await this.trials.run(slowed, verifies);
-    if (mayHaveSlowedClients(trial)) return trial;
-    return { ...trial, storm: { ...trial.storm, quietMs: undefined } };
+    if (!mayHaveSlowedClients(trial))
+      return { ...trial, storm: { ...trial.storm, quietMs: undefined } };
+    return trial.result.passed && storm.kind !== 'outage' ? this.trials.run(storm) : trial;
   }
 
   /**
-   * Runs a storm that has failed in a new way again, without slowing its clients. If it then passes, the first failure
-   * counts only if slow clients cannot explain it: a lost write is a bug at any load.
+   * Runs a storm that has failed in a new way again, without slowing its clients. The first failure counts too, unless
+   * the second run repeats it or slow clients can explain it: a lost write is a bug at any load.
    */
-  private async atFullLoad(outcome: Outcome): Promise<Outcome> {
+  private async atFullLoad(outcome: Outcome): Promise<Outcome[]> {
     const { trial, diagnoses } = outcome;
-    if (!trial.symptom || trial.storm.quietMs === undefined) return outcome;
+    if (!trial.symptom || trial.storm.quietMs === undefined) return [outcome];
     if (diagnoses.length > 0 && diagnoses.every((one) => this.findings.isKnown(one)))
-      return outcome;
+      return [outcome];
 
     const rerun = await this.trials.run({ ...trial.storm, quietMs: undefined });
-    const isCleared = rerun.result.passed && mayBeDueToSlowClients(trial);
-    return rerun.symptom || isCleared ? this.diagnose(rerun) : outcome;
+    if (rerun.result.interrupted) return [outcome];
+
+    const isRepeated = rerun.symptom !== undefined && isSameSymptom(rerun.symptom, trial.symptom);
+    if (isRepeated || mayBeDueToSlowClients(trial)) return [await this.diagnose(rerun)];
+    return rerun.symptom ? [outcome, await this.diagnose(rerun)] : [outcome];
   }
 
   private async diagnose(trial: Trial): Promise<Outcome> {

@@ -7,6 +7,10 @@ import type { OpeningStorm } from './storm/storm.ts';
 
 const REQUIRED_FROM_LEVEL: StrictLevel = 5;
 
+export function isOpeningRequired(projectLevel = 0): boolean {
+  return projectLevel >= REQUIRED_FROM_LEVEL;
+}
+
 /** The keys of `coverage.opening` that these storms cover. */
 export function openingCases(storms: readonly OpeningStorm[]): string[] {
   return unique(storms.flatMap((storm) => storm.items ?? storm).map(({ opening }) => opening));
@@ -21,13 +25,13 @@ export function openingCases(storms: readonly OpeningStorm[]): string[] {
 export function findUnfinishedOpening(
   share: readonly OpeningStorm[],
   ranStorms: ReadonlySet<string>,
-  projectLevel = 0,
+  projectLevel?: number,
 ): UnfinishedOpening | undefined {
   const total = openingCases(share).length;
   const untried = openingCases(share).filter((name) => !ranStorms.has(name)).length;
   if (untried === 0) return undefined;
 
-  const isRequired = projectLevel >= REQUIRED_FROM_LEVEL;
+  const isRequired = isOpeningRequired(projectLevel);
   return { untried, total, progress: (total - untried) / total, isRequired };
 }
 

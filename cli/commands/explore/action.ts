@@ -111,7 +111,7 @@ export async function exploreCommand(
     const explored = await explore(
       scenarios,
       runner,
-      { ...settings, isOver, projectLevel },
+      { ...settings, isOver, projectLevel, hasTimeLimit: flags.for !== undefined },
       listener,
     ).finally(() => progress.end());
 

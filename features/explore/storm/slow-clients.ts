@@ -1,6 +1,11 @@
 /**
  * Decides when a search slows its clients. In a long outage, and while a service fails to recover, they cost far more
  * than the daemons, and mostly repeat the same operation.
+ *
+ * A bug may need load: a queue overflows while a member is away, or retries keep a server from recovering. So for a
+ * user's own service, slow clients only find failures sooner, and never stand in for a run at the full load. An outage
+ * at an event runs again later, and any other storm that passes with slow clients runs again at once. Only the long
+ * outages of built-in systems, with built-in clients, can pass without that.
  */
 
 import { violationsOfKind } from '../../trials/facts.ts';
@@ -8,18 +13,49 @@ import { isSevere } from '../../trials/harm.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
 import type { Trial } from '../trial.ts';
 import { paceOf, shortLimitMs } from './pace.ts';
-import { hasUsersSteps, type Storm } from './storm.ts';
+import { hasUsersSteps, type OpeningStorm, parseMicrosOrZero, type Storm } from './storm.ts';
 
-/**
- * The steps of the user may depend on the load, and so may a bug, such as a queue that overflows while a member is
- * away. So the regular long outages keep the full load, unless both the systems and their clients are built in.
- */
+/** The steps of the user may depend on the load, and a workload may use the option's name for one of its own. */
+function canSlowClients(storm: Storm, { isReal, workloads, registry }: ScenarioUnderTest): boolean {
+  const entries = Object.values(workloads);
+  const hasOwnOption = entries.some(
+    ({ workload }) =>
+      'slow-when-quiet' in (registry.workloads.get(workload as string)?.definition.options ?? {}),
+  );
+  return !isReal && !hasUsersSteps(storm) && entries.length > 0 && !hasOwnOption;
+}
+
 export function withSlowClients(storm: Storm, subject: ScenarioUnderTest): Storm {
-  const { own, isReal, addsWorkloads, workloads } = subject;
-  if (isReal || hasUsersSteps(storm) || Object.keys(workloads).length === 0) return storm;
+  if (!canSlowClients(storm, subject)) return storm;
+  const limitMs = shortLimitMs(paceOf(subject));
+  if (!subject.own)
+    return storm.kind === 'outage' && subject.addsWorkloads
+      ? { ...storm, quietMs: limitMs }
+      : storm;
+  if (storm.outageMs !== undefined) return storm;
 
-  const isSlowed = own ? storm.kind !== 'outage' : storm.kind === 'outage' && addsWorkloads;
-  return isSlowed ? { ...storm, quietMs: shortLimitMs(paceOf(subject)) } : storm;
+  // Only a check that waits for a recovery should slow the clients, and none of the storm's own waits.
+  const waitsMs = storm.actions.map(({ step }) =>
+    Math.ceil(parseMicrosOrZero(step.wait && (step.within ?? step.wait)) / 1_000),
+  );
+  return { ...storm, quietMs: Math.max(limitMs, ...waitsMs) + 1_000 };
+}
+
+/** The cheap version of an outage at an event. Undefined if the clients must keep their pace. */
+export function slowedOutage(outage: OpeningStorm, subject: ScenarioUnderTest): Storm | undefined {
+  if (!canSlowClients(outage, subject)) return undefined;
+  const { subject: index, seed, uptimeUs, keys, actions, outageMs } = outage;
+  const quietMs = shortLimitMs(paceOf(subject));
+  return {
+    kind: 'outage',
+    subject: index,
+    seed,
+    uptimeUs,
+    keys,
+    actions,
+    outageMs: outageMs!,
+    quietMs,
+  };
 }
 
 /** False if no step lasted long enough for that. The run would then have been the same at the full load. */

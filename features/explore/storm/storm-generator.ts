@@ -24,6 +24,7 @@ import { briefOutage, listOpening, type OpeningContext } from './opening.ts';
 import { withOutage } from './outages.ts';
 import { untilAnswers, untilFailover } from './pace.ts';
 import { Rounds } from './rounds.ts';
+import { slowedOutage } from './slow-clients.ts';
 import { IF_POSSIBLE } from './step.ts';
 import {
   type BaseStorm,
@@ -129,6 +130,10 @@ export class StormGenerator {
 
   briefly(outage: OpeningStorm): Storm {
     return briefOutage(outage, this.subject);
+  }
+
+  withSlowClients(outage: OpeningStorm): Storm | undefined {
+    return slowedOutage(outage, this.subject);
   }
 
   /** False if the rules allow only faults at calls, and no run has shown a call. */

@@ -5,8 +5,8 @@
  * generators (`guides`), with a long outage after 4, 12, 24, … of them. A storm's index counts from 0 within this
  * queue. Its number counts from 1 across all shards.
  *
- * The opening's outages at events are expensive, and a plugin can declare any number of events. So they come last, each
- * in a brief version first, and get only a fixed share of the storms.
+ * The opening's outages at events are expensive, and a plugin can declare any number of events. So they come last, and
+ * get only a fixed share of the storms. Two cheap versions of each precede them: a brief one, and one with slow clients.
  */
 
 import { RandomStream } from '../../../core/simulator/kernel/random.ts';
@@ -43,6 +43,8 @@ interface QueueOptions {
   readonly isReal: boolean;
   /** The opening of all shards together. */
   readonly opening: readonly OpeningStorm[];
+  /** True if the search must finish its opening before its time is up. Nothing then delays the outages at events. */
+  readonly isOpeningUrgent?: boolean;
   /** How many storms this shard has already run. */
   readonly earlier: number;
 }
@@ -58,8 +60,7 @@ export class StormQueue {
   /** Storms that have been generated but not yet evaluated, keyed by index. */
   private readonly waiting = new Map<number, NumberedStorm>();
   private readonly openingLeft: OpeningStorm[];
-  /** The outages at events whose brief version has not been drawn. */
-  private readonly briefLeft: OpeningStorm[];
+  private readonly cheapOutagesLeft: Storm[];
   private nextIndex = 0;
   private readonly regular = { drawn: 0, judged: 0 };
   private readonly outages = { drawn: 0, nextAfterRegular: OUTAGE_GAP.growth };
@@ -69,10 +70,11 @@ export class StormQueue {
     private readonly options: QueueOptions,
   ) {
     const share = shareOfOpening(options.opening, options.shard);
-    this.briefLeft = share.filter((storm) => this.isOutageAtEvent(storm));
-    this.openingLeft = [
-      ...share.filter((storm) => !this.isOutageAtEvent(storm)),
-      ...this.briefLeft,
+    const postponed = share.filter((storm) => this.isPostponed(storm));
+    this.openingLeft = [...share.filter((storm) => !this.isPostponed(storm)), ...postponed];
+    this.cheapOutagesLeft = [
+      ...postponed.map((outage) => guides[outage.subject]!.briefly(outage)),
+      ...postponed.flatMap((outage) => guides[outage.subject]!.withSlowClients(outage) ?? []),
     ];
     this.drawAhead();
   }
@@ -137,16 +139,17 @@ export class StormQueue {
   /** Whether the opening has more left than outages at events. */
   private get isInFirstPart(): boolean {
     const [next] = this.openingLeft;
-    return next !== undefined && !this.isOutageAtEvent(next);
+    return next !== undefined && !this.isPostponed(next);
   }
 
-  private isOutageAtEvent({ outageMs }: OpeningStorm): boolean {
-    return outageMs !== undefined && !this.options.isReal;
+  private isPostponed({ outageMs }: OpeningStorm): boolean {
+    const { isReal, isOpeningUrgent } = this.options;
+    return outageMs !== undefined && !isReal && !isOpeningUrgent;
   }
 
   private takeOpening(): Storm | undefined {
-    const outage = !this.isInFirstPart && this.hasRunToSpare ? this.briefLeft.shift() : undefined;
-    return outage ? this.guides[outage.subject]!.briefly(outage) : this.openingLeft.shift();
+    const isCheapDue = !this.isInFirstPart && this.hasRunToSpare;
+    return (isCheapDue ? this.cheapOutagesLeft.shift() : undefined) ?? this.openingLeft.shift();
   }
 
   private drawRegular(): Storm {

@@ -25,7 +25,7 @@ export default definePlugin({
     } },
     Front: { summary: 'Forwards', states: [], main(sys) {
       const shard = connectRpc(sys, 's1:7000', { timeoutMs: 50, waitMs: 0 });
-      let backlog = 0, sinceRepair = Infinity, lastMs = sys.clock.monotonic(), absentFromMs;
+      let backlog = 0, sinceRepair = Infinity, lastMs = sys.clock.monotonic(), absentFromMs, isStuck = false;
       serveRpc(sys, 7000, { async ping() {
         const nowMs = sys.clock.monotonic();
         const idleMs = nowMs - lastMs;
@@ -61,36 +61,73 @@ nemesis: { targets: Shard, kinds: [pause] }`,
   });
 }
 
-/** With these few storms, the search ends with the first outages at events, before any regular outage. */
-const OPENING = ['a.yaml', '--runs', '4'];
+/** These few storms include the first outage at an event with slow clients. */
+const SHORT_SEARCH = ['a.yaml', '--runs', '9'];
 
-test('a bug that needs the full load during a long outage is found', async () => {
+test('a bug that needs the full load during a long outage is found by the opening', async () => {
   const here = projectWith("if (backlog === 500) sys.observe('corrupted', {})");
-  const slowed = await here.explore(...OPENING);
-  expect(slowed.code).toBe(0);
-  expect(slowed.longestFaultMs).toBeGreaterThanOrEqual(180_000);
-
-  const { findings } = await here.explore('a.yaml', '--runs', '30', '--bail');
+  const { findings } = await here.explore('a.yaml', '--runs', '2');
   expect(findings).toHaveLength(1);
   expect(findings[0]!.scenario!.text).not.toContain('slow-when-quiet');
+});
+
+test('a stall that lasts as long as the load is a finding', async () => {
+  const here = projectWith(`if (!isUp && nowMs > 1_000) isStuck = true;
+    if (idleMs > 2_000 || backlog > 200) isStuck = false;
+    if (isStuck) throw new ProgramError('overloaded')`);
+  const { findings } = await here.explore('a.yaml', '--runs', '2');
+  expect(findings).toHaveLength(1);
 });
 
 test('a recovery that is late only with slow clients is no finding', async () => {
   const here = projectWith("if (isUp && sinceRepair < 400) throw new ProgramError('warming up')");
-  expect(await here.explore(...OPENING)).toMatchObject({ code: 0, failed: 0 });
+  expect(await here.explore(...SHORT_SEARCH)).toMatchObject({ code: 0, failed: 0 });
 });
 
-test('a stall is confirmed at the full load, and saved without slow clients', async () => {
-  const here = projectWith("if (sinceRepair < Infinity) throw new ProgramError('stuck')");
-  const { findings } = await here.explore(...OPENING);
-  expect(findings).toHaveLength(1);
-  expect(findings[0]!.scenario!.text).not.toContain('slow-when-quiet');
+test('a stall is saved without slow clients, and hides no invariant that they break', async () => {
+  const here = projectWith(`if (backlog > 1 && idleMs > 4_000) sys.observe('corrupted', {});
+    if (sinceRepair < Infinity) throw new ProgramError('stuck')`);
+  const { findings } = await here.explore(...SHORT_SEARCH);
+  const scenarios = findings.map(({ scenario }) => scenario!);
+  const broken = scenarios.find(({ file }) => file.includes('intact'));
+  const stall = scenarios.find((scenario) => scenario !== broken);
+
+  expect(stall!.text).not.toContain('slow-when-quiet');
+  expect(broken!.text).toContain('slow-when-quiet');
+  expect(await here.run('run', broken!.file)).toMatchObject({ code: 1 });
 });
 
-test('a broken invariant that only slow clients show is a finding, which replays', async () => {
-  const here = projectWith("if (backlog > 1 && idleMs > 4_000) sys.observe('corrupted', {})");
-  const { findings } = await here.explore(...OPENING);
-  const { file, text } = findings[0]!.scenario!;
-  expect(text).toContain('slow-when-quiet');
-  expect(await here.run('run', file)).toMatchObject({ code: 1 });
+test('the long watch sees the errors of a client that is slow when quiet', async () => {
+  const here = projectWith(
+    "if (nowMs > 120_000 && nowMs < 300_000) throw new ProgramError('expired'); return",
+  );
+  here.write(
+    'b.yaml',
+    `cluster:
+  plugins: [./front.js]
+  hosts: { f1: { roles: [Front] }, s1: { roles: [Shard] }, c1: {} }
+workloads: { pings: { workload: front/pings, host: c1, slow-when-quiet: 30s } }
+timeline:
+  - wait: 5s
+  - { fault: pause, process: Shard, as: cut }
+  - wait: 2s
+  - expect: { measure: pings.errors, since: cut, is: 0 }`,
+  );
+  here.write('front.js', here.read('front.js').replace('pause(250)', 'pause(50)'));
+  const { stdout } = await here.run('run', 'b.yaml', '--strict-level', '5', '--executor', 'inline');
+  expect(stdout).toContain('check/false-later');
+});
+
+test('a workload keeps its own option `slow-when-quiet`', async () => {
+  const here = projectWith('');
+  const plugin = here
+    .read('front.js')
+    .replace(
+      'options: {}',
+      "options: { 'slow-when-quiet': t.int({ about: 'the pause', default: '250' }) }",
+    )
+    .replace('main(sys, _, operations)', 'main(sys, options, operations)')
+    .replace('pause(250)', "pause(options['slow-when-quiet'] ?? sys.exit(1))");
+  here.write('front.js', plugin);
+  expect(await here.explore(...SHORT_SEARCH)).toMatchObject({ code: 0, storms: 9 });
 });

@@ -9,30 +9,36 @@ const BASE = { subject: 0, seed: 1, keys: [], actions: [] };
 const GUIDE = {
   next: () => ({ ...BASE, kind: 'round' }),
   briefly: () => ({ ...BASE, kind: 'chain' }),
+  withSlowClients: () => ({ ...BASE, kind: 'outage' }),
   outage: () => undefined,
 } as unknown as StormGenerator;
 
-/** `f` is a single fault, `b` a brief outage at an event, `L` a long one, and a dot a regular storm. */
-function orderOf(events: number, runs: number): string {
+/** `f` is a single fault, `b` a brief outage at an event, `s` one with slow clients, `L` the full one, and a dot a regular storm. */
+function orderOf(events: number, runs: number, isOpeningUrgent = false): string {
   const storms = (count: number, more = {}): OpeningStorm[] =>
     Array(count).fill({ ...BASE, kind: 'opening', opening: '', ...more });
   const opening = [...storms(events, { outageMs: 180_000 }), ...storms(4)];
   const queue = new StormQueue([GUIDE], {
     ...{ runs, opening, seed: 1, shard: undefined, earlier: 0 },
-    ...{ isGuided: true, hasOwnService: true, isReal: false },
+    ...{ isGuided: true, hasOwnService: true, isReal: false, isOpeningUrgent },
   });
 
   let order = '';
   for (let index = 0; queue.at(index); queue.markJudged(index++)) {
     const { kind, outageMs } = queue.at(index)!.storm;
     if (kind === 'opening') order += outageMs ? 'L' : 'f';
+    else if (kind === 'outage') order += 's';
     else order += kind === 'chain' ? 'b' : '.';
   }
   return order;
 }
 
-test('outages at events come after the rest of the opening, the brief ones first', () => {
-  expect(orderOf(2, 22)).toBe('ff.ff..b...b...L...L..');
+test('outages at events come after the rest of the opening, the cheap versions first', () => {
+  expect(orderOf(2, 30)).toBe('ff.ff..b...b...s...s...L...L..');
+});
+
+test('nothing delays an opening that must be finished in a given time', () => {
+  expect(orderOf(2, 12, true)).toBe('LL.ff.ff....');
 });
 
 test('more events take no turns from the regular storms', () => {
