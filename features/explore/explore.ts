@@ -25,7 +25,6 @@ import {
 } from '../trials/diagnostic.ts';
 import { OPENING_NAMES } from '../trials/identifiers.ts';
 import type { TrialRunner } from '../trials/runner.ts';
-import { isSameSymptom } from '../trials/symptom.ts';
 import { decideVerdict } from '../trials/verdict.ts';
 import {
   addCoverage,
@@ -48,11 +47,7 @@ import { RealTrialRunner, removeLogs, saveLogs } from './real/runner.ts';
 import { begunOpenings, restOfSeries } from './real/series.ts';
 import { describeFailure, SideBySide } from './real/side-by-side.ts';
 import { checkedLoss } from './storm/ending.ts';
-import {
-  mayBeDueToSlowClients,
-  mayHaveSlowedClients,
-  withSlowClients,
-} from './storm/slow-clients.ts';
+import { mayHaveSlowedClients, notesOnSlowClients, withSlowClients } from './storm/slow-clients.ts';
 import { type OpeningStorm, type Storm, withoutActions } from './storm/storm.ts';
 import { StormGenerator } from './storm/storm-generator.ts';
 import { StormQueue, shareOfOpening, stormNumber } from './storm/storm-queue.ts';
@@ -367,42 +362,32 @@ class Explorer {
     for (let index = 0; !this.hasBailed; index++) {
       const outcome = await scheduler.take(index)?.report;
       if (!outcome) break;
-      for (const confirmed of await this.atFullLoad(outcome))
-        await this.judge(queue.at(index)!.number, confirmed);
+      await this.judge(queue.at(index)!.number, await this.atFullLoad(outcome));
       if (outcome.trial.symptom) unjudgedFailures--;
       queue.markJudged(index);
       scheduler.fill();
     }
   }
 
-  /**
-   * Returns the storm without `quietMs` if that had no effect, so that it stays out of a finding. A service that has
-   * recovered once its clients slowed down might not have done so otherwise, and so runs again.
-   */
+  /** A service that has recovered once its clients slowed down might not have done so otherwise, and so runs again. */
   private async runWithSlowClients(storm: Storm, verifies: boolean): Promise<Trial> {
     const slowed = withSlowClients(storm, this.trials.subjects[storm.subject]!);
     const trial = await this.trials.run(slowed, verifies);
-    if (!mayHaveSlowedClients(trial))
-      return { ...trial, storm: { ...trial.storm, quietMs: undefined } };
-    return trial.result.passed && storm.kind !== 'outage' ? this.trials.run(storm) : trial;
+    const isDoubtful =
+      trial.result.passed && storm.kind !== 'outage' && mayHaveSlowedClients(trial);
+    return isDoubtful ? this.trials.run(storm) : trial;
   }
 
-  /**
-   * Runs a storm that has failed in a new way again, without slowing its clients. The first failure counts too, unless
-   * the second run repeats it or slow clients can explain it: a lost write is a bug at any load.
-   */
-  private async atFullLoad(outcome: Outcome): Promise<Outcome[]> {
+  /** A failure with slow clients counts only if it is known, or shows at the full load too. */
+  private async atFullLoad(outcome: Outcome): Promise<Outcome> {
     const { trial, diagnoses } = outcome;
-    if (!trial.symptom || trial.storm.quietMs === undefined) return [outcome];
+    if (!trial.symptom || trial.storm.quietMs === undefined) return outcome;
     if (diagnoses.length > 0 && diagnoses.every((one) => this.findings.isKnown(one)))
-      return [outcome];
+      return { trial, diagnoses: diagnoses.map(withFullLoad) };
 
     const rerun = await this.trials.run({ ...trial.storm, quietMs: undefined });
-    if (rerun.result.interrupted) return [outcome];
-
-    const isRepeated = rerun.symptom !== undefined && isSameSymptom(rerun.symptom, trial.symptom);
-    if (isRepeated || mayBeDueToSlowClients(trial)) return [await this.diagnose(rerun)];
-    return rerun.symptom ? [outcome, await this.diagnose(rerun)] : [outcome];
+    this.notes.push(...notesOnSlowClients(trial, rerun));
+    return this.diagnose(rerun);
   }
 
   private async diagnose(trial: Trial): Promise<Outcome> {
@@ -509,6 +494,12 @@ class Explorer {
         : [];
     });
   }
+}
+
+/** A finding reruns its storms to tell failures apart, and must not do that with slow clients. */
+function withFullLoad(diagnosis: StormDiagnosis): StormDiagnosis {
+  const { trial } = diagnosis;
+  return { ...diagnosis, trial: { ...trial, storm: { ...trial.storm, quietMs: undefined } } };
 }
 
 function namedInMatrix(storm: OpeningStorm, index: number): OpeningStorm {

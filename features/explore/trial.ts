@@ -146,8 +146,10 @@ export class StormRunner {
   private runOnce(storm: Storm, scenario: ScenarioModel): Promise<TrialOutput> {
     const { outputs } = this;
     const key = JSON.stringify(this.sourceOf(storm));
+    const isPreview = storm.quietMs !== undefined;
     const output =
-      outputs.get(key) ?? this.runner.run(scenario, { collect: this.collectionFor(storm) });
+      outputs.get(key) ??
+      this.runner.run(scenario, { collect: this.collectionFor(storm) }, { isPreview });
     outputs.set(key, output);
     if (outputs.size > MAX_REMEMBERED_RUNS) outputs.delete(outputs.keys().next().value!);
     return output;

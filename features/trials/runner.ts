@@ -41,6 +41,8 @@ export interface TrialOutput extends RunOutput {
 interface RunLabel extends Partial<Pick<RecordedRun, 'subject' | 'source' | 'key'>> {
   /** Keeps the result under `key` for later commands. */
   readonly store?: StoredRuns | undefined;
+  /** A failure of this run is not recorded, because the caller confirms it with another. */
+  readonly isPreview?: boolean;
 }
 
 const runCacheOf = memoize((_: RunPool) => new Map<string, Promise<RunOutput>>());
@@ -106,7 +108,7 @@ export class TrialRunner {
   async run(
     scenario: ScenarioModel,
     options: Partial<RunRequest['options']> = {},
-    { subject = 'judged', source, key, store }: RunLabel = {},
+    { subject = 'judged', source, key, store, isPreview }: RunLabel = {},
   ): Promise<TrialOutput> {
     const { name, seed } = scenario;
     const defaults = { executor: 'inline', perThread: 1, windows: 'reach', ofSweep: true } as const;
@@ -120,7 +122,8 @@ export class TrialRunner {
     const harms = findHarms(output.result, this.registries.get(scenario)!);
 
     const isRecorded = (other: RecordedRun) => other.key === key && other.subject === subject;
-    if (key === undefined || !this.record.some(isRecorded))
+    const isEvidence = !isPreview || output.result.passed;
+    if (isEvidence && (key === undefined || !this.record.some(isRecorded)))
       this.record.push({
         name,
         seed,

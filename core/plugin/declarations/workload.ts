@@ -149,7 +149,8 @@ export interface Operations {
   /** Resolves when the workload is asked to stop. */
   readonly stopped: Promise<void>;
   /**
-   * Waits for 0.5 to 1.5 times `everyMs`, chosen by the seed. Returns false, without waiting
+   * Waits for 0.5 to 1.5 times `everyMs`, chosen by the seed, or longer while the workload is slowed.
+   * Returns false, without waiting
    * further, once the workload must stop.
    */
   pause(everyMs: number): Promise<boolean>;

@@ -126,7 +126,6 @@ class Shrinker {
     else await this.shrinkLong();
     await this.tryOneLongerFault();
     while (await this.dropFaultWithOtherTiming()) await this.shrinkPaced();
-    await this.best.tryChange({ quietMs: undefined });
     this.isMinimal = !this.best.isInterrupted;
 
     // Drop the handles that no `heal` uses. Keep `if possible`, since an awaited event may not occur once the bug is

@@ -6,23 +6,33 @@
  * user's own service, slow clients only find failures sooner, and never stand in for a run at the full load. An outage
  * at an event runs again later, and any other storm that passes with slow clients runs again at once. Only the long
  * outages of built-in systems, with built-in clients, can pass without that.
+ *
+ * A correct service may need load too: a client that pauses for 5 s loses a lease of 3 s. So no finding rests on slow
+ * clients either.
  */
 
-import { violationsOfKind } from '../../trials/facts.ts';
+import { type Diagnostic, diagnostic } from '../../trials/diagnostic.ts';
 import { isSevere } from '../../trials/harm.ts';
+import { isSameSymptom } from '../../trials/symptom.ts';
 import type { ScenarioUnderTest } from '../subject.ts';
 import type { Trial } from '../trial.ts';
 import { paceOf, shortLimitMs } from './pace.ts';
-import { hasUsersSteps, type OpeningStorm, parseMicrosOrZero, type Storm } from './storm.ts';
+import {
+  formatStormDuration,
+  hasUsersSteps,
+  type OpeningStorm,
+  parseMicrosOrZero,
+  type Storm,
+} from './storm.ts';
 
-/** The steps of the user may depend on the load, and a workload may use the option's name for one of its own. */
+/** The steps of the user may depend on the load. An option that the user or the workload has set is left alone. */
 function canSlowClients(storm: Storm, { isReal, workloads, registry }: ScenarioUnderTest): boolean {
   const entries = Object.values(workloads);
-  const hasOwnOption = entries.some(
-    ({ workload }) =>
-      'slow-when-quiet' in (registry.workloads.get(workload as string)?.definition.options ?? {}),
-  );
-  return !isReal && !hasUsersSteps(storm) && entries.length > 0 && !hasOwnOption;
+  const usesOption = entries.some((entry) => {
+    const declared = registry.workloads.get(entry.workload as string)?.definition.options;
+    return 'slow-when-quiet' in { ...declared, ...entry };
+  });
+  return !isReal && !hasUsersSteps(storm) && entries.length > 0 && !usesOption;
 }
 
 export function withSlowClients(storm: Storm, subject: ScenarioUnderTest): Storm {
@@ -65,8 +75,15 @@ export function mayHaveSlowedClients({ storm: { quietMs }, result }: Trial): boo
   return quietMs !== undefined && times.some((ms, at) => at > 0 && ms - times[at - 1]! >= quietMs);
 }
 
-/** Whether slow clients can explain the failure: a recovery that came too late, or too little work. */
-export function mayBeDueToSlowClients({ phase, result, harms }: Trial): boolean {
-  const hasFailedMeasure = violationsOfKind(result.failure?.violations ?? [], 'measure').length > 0;
-  return (phase !== undefined || hasFailedMeasure) && !harms.some(isSevere);
+/** Reports harm that only the run with slow clients had. It may be a bug, or just a lease that they failed to renew. */
+export function notesOnSlowClients(slowed: Trial, full: Trial): Diagnostic[] {
+  const symptom = slowed.symptom!;
+  const isRepeated = isSameSymptom(full.symptom, symptom);
+  if (!slowed.harms.some(isSevere) || isRepeated || full.result.interrupted) return [];
+
+  const option = `slow-when-quiet: ${formatStormDuration(slowed.storm.quietMs!)}`;
+  const text =
+    `With clients that pause 5 s between operations, but not at the full load, ${symptom.title}. That is no finding. ` +
+    `If such pauses must be harmless, add \`${option}\` to the workloads, and search again.`;
+  return [diagnostic('explore/only-with-slow-clients', { symptom: symptom.name }, text)];
 }

@@ -28,8 +28,8 @@ const GROWING_FLIGHT = { first: 2, everyStorms: 16 };
 const OUTAGE_GAP = { growth: 4, max: 100 };
 /** During the opening of a simulated custom service, every nth storm is a regular one. */
 const REGULAR_EVERY = 3;
-/** After the rest of that opening, every nth storm is an outage at an event. */
-const EVENT_OUTAGE_EVERY = 4;
+/** After the rest of that opening, every nth storm is an outage at an event, or a cheap version of one. */
+const EVENT_OUTAGE_EVERY = { cheap: 2, full: 4 };
 const ONLY_SHARD: Shard = { index: 1, count: 1 };
 
 interface QueueOptions {
@@ -127,7 +127,8 @@ export class StormQueue {
     if (!hasOwnService || isReal || !this.hasRunToSpare) return true;
 
     const turn = this.nextIndex + 1;
-    return this.isInFirstPart ? turn % REGULAR_EVERY !== 0 : turn % EVENT_OUTAGE_EVERY === 0;
+    if (this.isInFirstPart) return turn % REGULAR_EVERY !== 0;
+    return turn % EVENT_OUTAGE_EVERY[this.cheapOutagesLeft.length > 0 ? 'cheap' : 'full'] === 0;
   }
 
   /** No other storm takes the place of the opening in a search that has few `runs`. */

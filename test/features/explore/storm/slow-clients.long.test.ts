@@ -84,17 +84,26 @@ test('a recovery that is late only with slow clients is no finding', async () =>
   expect(await here.explore(...SHORT_SEARCH)).toMatchObject({ code: 0, failed: 0 });
 });
 
-test('a stall is saved without slow clients, and hides no invariant that they break', async () => {
-  const here = projectWith(`if (backlog > 1 && idleMs > 4_000) sys.observe('corrupted', {});
-    if (sinceRepair < Infinity) throw new ProgramError('stuck')`);
-  const { findings } = await here.explore(...SHORT_SEARCH);
-  const scenarios = findings.map(({ scenario }) => scenario!);
-  const broken = scenarios.find(({ file }) => file.includes('intact'));
-  const stall = scenarios.find((scenario) => scenario !== broken);
+const BREAKS_WHEN_IDLE = "if (backlog > 1 && idleMs > 4_000) sys.observe('corrupted', {})";
 
-  expect(stall!.text).not.toContain('slow-when-quiet');
-  expect(broken!.text).toContain('slow-when-quiet');
-  expect(await here.run('run', broken!.file)).toMatchObject({ code: 1 });
+test('harm that only slow clients show is a note, and a finding if the user slows them', async () => {
+  const here = projectWith(BREAKS_WHEN_IDLE);
+  const { code, codedNotes } = await here.explore(...SHORT_SEARCH);
+  expect(code).toBe(0);
+  expect(codedNotes!.map(({ code }) => code)).toContain('explore/only-with-slow-clients');
+
+  const workloads =
+    'workloads: { pings: { workload: front/pings, host: c1, slow-when-quiet: 2s } }';
+  here.write('a.yaml', `${here.read('a.yaml')}\n${workloads}`);
+  const { findings } = await here.explore('a.yaml', '--runs', '1');
+  expect(await here.run('run', findings[0]!.scenario!.file)).toMatchObject({ code: 1 });
+});
+
+test('a stall is confirmed at the full load, and saved without slow clients', async () => {
+  const here = projectWith("if (sinceRepair < Infinity) throw new ProgramError('stuck')");
+  const { findings } = await here.explore(...SHORT_SEARCH);
+  expect(findings).toHaveLength(1);
+  expect(findings[0]!.scenario!.text).not.toContain('slow-when-quiet');
 });
 
 test('the long watch sees the errors of a client that is slow when quiet', async () => {

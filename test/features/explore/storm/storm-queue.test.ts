@@ -34,7 +34,7 @@ function orderOf(events: number, runs: number, isOpeningUrgent = false): string 
 }
 
 test('outages at events come after the rest of the opening, the cheap versions first', () => {
-  expect(orderOf(2, 30)).toBe('ff.ff..b...b...s...s...L...L..');
+  expect(orderOf(2, 22)).toBe('ff.ffb.b.s.s...L...L..');
 });
 
 test('nothing delays an opening that must be finished in a given time', () => {
@@ -42,11 +42,11 @@ test('nothing delays an opening that must be finished in a given time', () => {
 });
 
 test('more events take no turns from the regular storms', () => {
-  const regularIn = (order: string) => order.slice(0, 80).replace(/[^.]/g, '').length;
+  const regularIn = (order: string) => order.slice(0, 44).replace(/[^.]/g, '').length;
   expect(regularIn(orderOf(40, 500))).toBe(regularIn(orderOf(10, 500)));
 });
 
 test('a search with few runs spends them on the opening', () => {
   expect(orderOf(2, 6)).toBe('ffffLL');
-  expect(orderOf(2, 8)).toBe('ff.ff.LL');
+  expect(orderOf(2, 8)).toBe('ff.ffbLL');
 });
