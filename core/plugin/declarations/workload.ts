@@ -150,8 +150,7 @@ export interface Operations {
   readonly stopped: Promise<void>;
   /**
    * Waits for 0.5 to 1.5 times `everyMs`, chosen by the seed, or longer while the workload is slowed.
-   * Returns false, without waiting
-   * further, once the workload must stop.
+   * Returns false, without waiting further, once the workload must stop.
    */
   pause(everyMs: number): Promise<boolean>;
   /**
