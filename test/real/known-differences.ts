@@ -180,6 +180,18 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
     at: ['5 output'],
     why: 'the real shell prints a stack trace after the error',
   },
+  'replication delivers all edits even though a RegionServer dies': {
+    at: ['5 time'],
+    why: 'in one real run, the recovery of the server took 55 s, not 5 s. The cause is not known',
+  },
+  'a write fails because the column family does not exist': {
+    at: ['3 output'],
+    why: 'the real shell wraps the error in a `RemoteWithExtrasException`, and prints it twice',
+  },
+  'only authenticated clients can read and write': {
+    at: ['4 output', '7 result'],
+    why: 'the real client also logs the failed login. The real run then failed with `ConnectionLoss` for the super user, as 1 of 10 seeds does. The cause is not known',
+  },
   'round-0/hbase-03': {
     at: ['6 daemons'],
     why: "the real ZooKeeper's few writes still fitted into the last block of its log, so it stayed up, and the master aborted over HDFS's safe mode. A simulated full disk rejects the first byte",

@@ -128,6 +128,11 @@ export const TOOLS: Readonly<Record<string, Tool>> = {
     usage: '--seed N [--count N] [--list] PRODUCT=VERSION…',
     command: [...STRIP_TYPES, 'tools/record/record-real.ts'],
   },
+  'record:shipped': {
+    about: 'record the shipped scenarios that have no real outcome',
+    usage: '[--minutes N] [--keep-logs DIR]',
+    command: [...STRIP_TYPES, 'tools/record/record-shipped.ts'],
+  },
   'record:ext4': {
     about: 'record what ext4 keeps of generated programs at a power failure',
     usage: '[COUNT] [FIRST_SEED]',
