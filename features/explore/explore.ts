@@ -375,7 +375,7 @@ class Explorer {
     const trial = await this.trials.run(slowed, verifies);
     const isDoubtful =
       trial.result.passed && storm.kind !== 'outage' && mayHaveSlowedClients(trial);
-    return isDoubtful ? this.trials.run(storm) : trial;
+    return isDoubtful ? this.trials.run({ ...storm, quietMs: undefined }) : trial;
   }
 
   /** A failure with slow clients counts only if it is known, or shows at the full load too. */
