@@ -83,7 +83,7 @@ export function notesOnSlowClients(slowed: Trial, full: Trial): Diagnostic[] {
 
   const option = `slow-when-quiet: ${formatStormDuration(slowed.storm.quietMs!)}`;
   const text =
-    `With clients that pause 5 s between operations, but not at the full load, ${symptom.title}. That is no finding. ` +
+    `With clients that pause 5 s between operations, but not at the full load, ${symptom.title}. This is not counted as a finding. ` +
     `If such pauses must be harmless, add \`${option}\` to the workloads, and search again.`;
   return [diagnostic('explore/only-with-slow-clients', { symptom: symptom.name }, text)];
 }
