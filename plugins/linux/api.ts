@@ -12,7 +12,7 @@ export {
   namedFolder,
   serviceUsersInScripts,
 } from './lib/named-folders.ts';
-export { directoryName as dirname, resolvePath } from './lib/paths.ts';
+export { baseName, directoryName as dirname, joinPath, resolvePath } from './lib/paths.ts';
 export { findUnmodelledConstruct, sourceFile } from './shell/source.ts';
 export { Variables } from './shell/variables.ts';
 export { SSHD_CONFIG, SSHD_CONFIG_PATH } from './ssh/admission.ts';

@@ -10,20 +10,24 @@ const HOUR_MS = 3_600_000;
 
 /**
  * Deletes files older than the `retained` newest snapshots. Before each deletion, calls `removing`
- * with the message that ZooKeeper would log. @throws SystemError
+ * with the message that ZooKeeper would log.
+ * @param directories absolute paths
+ * @param nameOf how the message spells the path of a file
+ * @throws SystemError
  */
 export function purgeTxnLog(
   sys: System,
   directories: { readonly dataDir: string; readonly dataLogDir: string },
   retained: number,
   removing: (text: string) => void,
+  nameOf: (path: string) => string = (path) => path,
 ): void {
   const db = new Database(sys, { ...directories, commitLogCount: 0, autoCreateDb: true });
-  db.purge(retained, (path) => removing(removalMessage(sys, path)));
+  db.purge(retained, (path) => removing(removalMessage(sys, path, nameOf(path))));
 }
 
-function removalMessage(sys: System, path: string): string {
-  return `Removing file: ${mediumDate(sys.disk.stat(path).modifiedMs)}\t${path}`;
+function removalMessage(sys: System, path: string, name: string = path): string {
+  return `Removing file: ${mediumDate(sys.disk.stat(path).modifiedMs)}\t${name}`;
 }
 
 /** Purges old files now, and then at every purge interval. */

@@ -1,6 +1,6 @@
 /** `org.apache.zookeeper.server.PurgeTxnLog`: deletes old logs and snapshots, for zkCleanup.sh. */
 
-import { resolvePath } from '../../linux/api.ts';
+import { baseName, joinPath, resolvePath } from '../../linux/api.ts';
 import { purgeTxnLog, type System } from '../platform.ts';
 import { javaProgram } from './java-tool.ts';
 
@@ -24,9 +24,19 @@ export const purgeTxnLogMain = javaProgram({
       sys.stdout.write(USAGE);
       return 1;
     }
-    const [dataLogDir = '', dataDir = dataLogDir] = args.slice(0, -2);
-    const count = Number(args.at(-1));
-    purgeTxnLog(sys, { dataDir, dataLogDir }, count, (text) => sys.stdout.write(`${text}\n`));
+
+    const [logs = '', snapshots = logs] = args.slice(0, -2);
+    const dataLogDir = resolvePath(sys.cwd, logs);
+    const dataDir = resolvePath(sys.cwd, snapshots);
+    // Java prints the paths as they were given.
+    const nameOf = (path: string): string => {
+      const name = baseName(path);
+      const directory = name.startsWith('log.') ? logs : snapshots;
+      return joinPath(directory, `version-2/${name}`);
+    };
+
+    const print = (text: string): void => sys.stdout.write(`${text}\n`);
+    purgeTxnLog(sys, { dataDir, dataLogDir }, Number(args.at(-1)), print, nameOf);
     return 0;
   },
 });
