@@ -1,7 +1,11 @@
 /** `init --conf`: adds the files of an imported cluster to a new project, and says what was read. */
 
 import { unique } from '../core/base/util/lists.ts';
-import { acceptanceOf, collectUnconfirmedReleases } from '../core/scenario/unconfirmed-releases.ts';
+import {
+  acceptanceOf,
+  collectUnconfirmedReleases,
+  type UnconfirmedFields,
+} from '../core/scenario/unconfirmed-releases.ts';
 import {
   CLUSTER_FILE,
   describeAssumptions,
@@ -16,6 +20,7 @@ import {
 } from '../features/import/index.ts';
 import { loadProject } from '../features/import/load-project.ts';
 import { starterScenarios } from '../features/trials/starter-scenario.ts';
+import { formatReleaseRemarks } from '../report/summary/release-remarks.ts';
 import { sanitizeLine } from '../report/text/clean.ts';
 import type { Style } from '../report/text/style.ts';
 import { assessWorkflow, validatingWorkflow, WORKFLOW_FILE } from './assess-workflow.ts';
@@ -32,7 +37,8 @@ const NO_WORKFLOW =
 export interface ImportSummary {
   readonly imported: ImportedCluster;
   readonly hasWorkflow: boolean;
-  readonly acceptedReleases: readonly string[];
+  /** What the user must know about the simulated releases. */
+  readonly releaseNotes: readonly string[];
   readonly misspellings: readonly string[];
   /** The lines of the note on the clients that the first scenarios leave out. */
   readonly leftOutClients: readonly string[];
@@ -43,6 +49,7 @@ export async function addImportedFiles(
   files: Map<string, string>,
   imported: ImportedCluster,
   directory: string,
+  acceptsReleases: boolean,
 ): Promise<ImportSummary> {
   files.delete('first.yaml');
   addClusterFiles(files, imported);
@@ -52,10 +59,11 @@ export async function addImportedFiles(
     texts: imported.files,
   });
   const cluster = loaded.find((item) => 'origins' in item);
-  const { unconfirmedReleases = [] } = cluster
-    ? collectUnconfirmedReleases(cluster.registry, cluster.model)
-    : {};
-  files.set(CLUSTER_FILE, files.get(CLUSTER_FILE) + formatAcceptedReleases(unconfirmedReleases));
+  const releases = cluster ? collectUnconfirmedReleases(cluster.registry, cluster.model) : {};
+  if (acceptsReleases) {
+    const acceptance = formatAcceptedReleases(releases.unconfirmedReleases);
+    files.set(CLUSTER_FILE, files.get(CLUSTER_FILE) + acceptance);
+  }
 
   const { findRuledOutClients, describeRuledOutClients } = await import('./ruled-out-clients.ts');
   const ruledOut = cluster && (await findRuledOutClients(imported, cluster));
@@ -72,10 +80,28 @@ export async function addImportedFiles(
   return {
     imported,
     hasWorkflow: files.has(WORKFLOW_FILE),
-    acceptedReleases: unconfirmedReleases.map(acceptanceOf),
+    releaseNotes: describeReleases(releases, acceptsReleases),
     misspellings: shortened(misspellings, '`quorate validate` lists all misspellings'),
     leftOutClients: ruledOut ? describeRuledOutClients(ruledOut) : [],
   };
+}
+
+function describeReleases(
+  { unconfirmedReleases = [], unconfirmedPatches = [] }: UnconfirmedFields,
+  areAccepted: boolean,
+): string[] {
+  const doubt = 'whose simulation was never compared with the real software';
+  const ofLines = unconfirmedReleases
+    .map(acceptanceOf)
+    .map((entry) =>
+      areAccepted
+        ? `${CLUSTER_FILE} accepts ${entry}, ${doubt}`
+        : `runs fail until you add \`accepted-releases: [${entry}]\` to ${CLUSTER_FILE}, for a release ${doubt}`,
+    );
+  const ofPatches = formatReleaseRemarks([{ unconfirmedPatches }]).map(
+    (phrase) => `${phrase}: your patch release may fail where a run passes`,
+  );
+  return [...ofLines, ...ofPatches];
 }
 
 function addClusterFiles(files: Map<string, string>, imported: ImportedCluster): void {
@@ -91,18 +117,14 @@ function addClusterFiles(files: Map<string, string>, imported: ImportedCluster):
 
 /** Also boots the cluster once, and prints how that went. */
 export async function reportImport(
-  { imported, hasWorkflow, acceptedReleases, misspellings, leftOutClients }: ImportSummary,
+  { imported, hasWorkflow, releaseNotes, misspellings, leftOutClients }: ImportSummary,
   page: CommandOutput,
 ): Promise<void> {
   const noteLabel = page.style.yellow(' note ');
   page.print(describeImport(imported, hasWorkflow, page.style));
   page.print(
-    acceptedReleases.map(
-      (entry) =>
-        `${noteLabel}  ${CLUSTER_FILE} accepts ${sanitizeLine(entry)}, whose simulation was never compared with the real software`,
-    ),
+    [...releaseNotes, ...misspellings].map((note) => `${noteLabel}  ${sanitizeLine(note)}`),
   );
-  page.print(misspellings.map((note) => `${noteLabel}  ${sanitizeLine(note)}`));
 
   const { bootOnce } = await import('./first-boot.ts');
   await bootOnce(imported, page);

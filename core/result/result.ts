@@ -95,6 +95,8 @@ export interface ScenarioResult {
   readonly substitutedReleases?: readonly SubstitutedRelease[];
   /** The running releases whose simulation no real run has confirmed. Absent if none. */
   readonly unconfirmedReleases?: readonly UnconfirmedRelease[];
+  /** The running releases of which only another patch release was confirmed. Absent if none. */
+  readonly unconfirmedPatches?: readonly SubstitutedRelease[];
   /** Times that programs asked for and did not get. Absent if none. */
   readonly capped?: readonly CappedResult[];
   /** The keys that have decided whether data survived a power failure, and with that the verdict. Absent if none. */

@@ -6,28 +6,40 @@ import {
   type Product,
   releaseLine,
   runningProducts,
+  type SubstitutedRelease,
   simulatedVersion,
 } from '../plugin/declarations/releases.ts';
 import type { Registry } from '../plugin/loading/registry.ts';
+import type { ScenarioResult } from '../result/result.ts';
 import type { UnconfirmedRelease } from '../result/unconfirmed-release.ts';
+import { compareVersions } from '../simulator/host/release.ts';
 import type { ClusterModel } from './cluster-model.ts';
 
+export type UnconfirmedFields = Pick<ScenarioResult, 'unconfirmedReleases' | 'unconfirmedPatches'>;
+
 /**
- * Returns the field with which a result names its unconfirmed releases. It is absent if there are none.
+ * Returns the fields with which a result names its unconfirmed releases. Empty fields are absent.
  * @param startedPrograms those of a run, whose timeline can start a daemon that no host has as a role
  */
 export function collectUnconfirmedReleases(
   { plugins }: Registry,
   cluster: ClusterModel,
   startedPrograms: Iterable<string> = [],
-): { readonly unconfirmedReleases?: readonly UnconfirmedRelease[] } {
+): UnconfirmedFields {
   const roles = [...cluster.hosts.flatMap((host) => host.roles), ...startedPrograms];
   const products = declaredProducts(plugins);
-  const unconfirmedReleases = runningProducts(plugins, roles).flatMap((product) => [
+  const running = runningProducts(plugins, roles);
+
+  const unconfirmedReleases = running.flatMap((product) => [
     ...unconfirmedServers(product, cluster),
     ...products.flatMap((client) => unconfirmedClient(product, client, cluster)),
   ]);
-  return unconfirmedReleases.length > 0 ? { unconfirmedReleases } : {};
+  const unconfirmedPatches = running.flatMap((product) => unconfirmedPatch(product, cluster));
+
+  return {
+    ...(unconfirmedReleases.length > 0 && { unconfirmedReleases }),
+    ...(unconfirmedPatches.length > 0 && { unconfirmedPatches }),
+  };
 }
 
 /** Returns the entry of `accepted-releases` that accepts this release. */
@@ -41,6 +53,19 @@ function unconfirmedServers(product: Product, cluster: ClusterModel): Unconfirme
   const version = cluster.software?.[product.name] ?? product.modelled;
   const release = unknownRelease(product, cluster) ?? uncomparedRelease(product, version);
   return release ? [withAcceptance(product, release, cluster)] : [];
+}
+
+/** A real run of 2.7.7 confirms its line, but does not vouch for 2.7.1. */
+function unconfirmedPatch(product: Product, { software }: ClusterModel): SubstitutedRelease[] {
+  const { name, title, comparedLines = [], alsoCompared = [] } = product;
+  const version = software?.[name];
+  if (version === undefined || !comparedLines.includes(releaseLine(version))) return [];
+
+  const simulatedAs = fullVersion(product, releaseLine(version));
+  const isKnown = [simulatedAs, ...alsoCompared].some(
+    (known) => compareVersions(known, version) === 0,
+  );
+  return isKnown ? [] : [{ product: name, title, version, simulatedAs }];
 }
 
 /** The library of `client` that `owner` bundles, unless the cluster itself selects that version. */

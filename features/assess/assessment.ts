@@ -1,5 +1,6 @@
 /** The result of `quorate assess`, as plain data. `--reporter json` writes it, with `null` for `undefined`. */
 
+import type { SubstitutedRelease } from '../../core/plugin/declarations/releases.ts';
 import type { StatementData } from '../../core/plugin/declarations/statement.ts';
 import type { OutageResult } from '../../core/result/outage.ts';
 import type { UnconfirmedRelease } from '../../core/result/unconfirmed-release.ts';
@@ -92,6 +93,8 @@ export interface Assessment extends DetectedCluster {
   readonly releases?: readonly SimulatedRelease[];
   /** The running releases whose simulation no real run has confirmed. Absent if none. */
   readonly unconfirmedReleases?: readonly UnconfirmedRelease[];
+  /** The running releases of which only another patch release was confirmed. Absent if none. */
+  readonly unconfirmedPatches?: readonly SubstitutedRelease[];
 }
 
 /** What is known before any run, besides the hosts and their daemons. */

@@ -48,6 +48,8 @@ export interface Exploration {
   readonly substitutedReleases?: readonly SubstitutedRelease[];
   /** The running releases whose simulation no real run has confirmed. Absent if none. */
   readonly unconfirmedReleases?: readonly UnconfirmedRelease[];
+  /** The running releases of which only another patch release was confirmed. Absent if none. */
+  readonly unconfirmedPatches?: readonly SubstitutedRelease[];
   /** What was not tried or checked, and where the real software may differ. */
   readonly notes: readonly string[];
   /** Each of `notes` with its code and facts. Absent in reports up to 0.1.6. */

@@ -8,12 +8,9 @@
  */
 
 import { QuorateError } from '../../core/base/errors/quorate-error.ts';
-import { uniqueBy } from '../../core/base/util/lists.ts';
-import { collectSubstitutedReleases } from '../../core/plugin/declarations/releases.ts';
 import { didYouMean } from '../../core/plugin/values/names.ts';
 import type { StrictLevel } from '../../core/rules/levels.ts';
 import type { LoadedScenario } from '../../core/scenario/scenario-loader.ts';
-import { collectUnconfirmedReleases } from '../../core/scenario/unconfirmed-releases.ts';
 import { RandomStream } from '../../core/simulator/kernel/random.ts';
 import type { Shard } from '../../report/reporter.ts';
 import { OrderedScheduler } from '../run/pool/ordered-scheduler.ts';
@@ -46,6 +43,7 @@ import { noteOnDoubt, noteOnPassAlone, noteOnUnconfirmed, notesOnExits } from '.
 import { RealTrialRunner, removeLogs, saveLogs } from './real/runner.ts';
 import { begunOpenings, restOfSeries } from './real/series.ts';
 import { describeFailure, SideBySide } from './real/side-by-side.ts';
+import { remarkedReleasesOf } from './releases.ts';
 import { checkedLoss } from './storm/ending.ts';
 import { mayHaveSlowedClients, notesOnSlowClients, withSlowClients } from './storm/slow-clients.ts';
 import { type OpeningStorm, type Storm, withoutActions } from './storm/storm.ts';
@@ -88,6 +86,7 @@ export type ExploreResult = StormTotals &
     | 'longestTimeout'
     | 'substitutedReleases'
     | 'unconfirmedReleases'
+    | 'unconfirmedPatches'
     | 'inconclusive'
     | 'unfinishedOpening'
   >;
@@ -239,8 +238,7 @@ class Explorer {
       ...(inconclusive > 0 && { inconclusive }),
       longestFaultMs: this.longestFaultMs,
       longestTimeout: longestTimeout(this.trials.subjects.flatMap(configuredTimeouts)),
-      ...this.substitutedReleases(),
-      ...this.unconfirmedReleases(),
+      ...remarkedReleasesOf(this.trials.subjects),
       ...(listsOtherHarms && { otherHarms }),
     };
   }
@@ -257,25 +255,6 @@ class Explorer {
       ),
     );
     return openingStorms.sort((a, b) => a.turn - b.turn).map(({ storm }) => storm);
-  }
-
-  /** The cells of a matrix can select different releases. */
-  private substitutedReleases(): Pick<Exploration, 'substitutedReleases'> {
-    const substitutions = this.trials.subjects.flatMap(
-      ({ registry, cluster }) =>
-        collectSubstitutedReleases(registry.plugins, cluster.software).substitutedReleases ?? [],
-    );
-    const distinct = uniqueBy(substitutions, ({ product, version }) => `${product} ${version}`);
-    return distinct.length > 0 ? { substitutedReleases: distinct } : {};
-  }
-
-  private unconfirmedReleases(): Pick<Exploration, 'unconfirmedReleases'> {
-    const releases = this.trials.subjects.flatMap(
-      ({ registry, cluster }) =>
-        collectUnconfirmedReleases(registry, cluster).unconfirmedReleases ?? [],
-    );
-    const distinct = uniqueBy(releases, ({ product, version }) => `${product} ${version}`);
-    return distinct.length > 0 ? { unconfirmedReleases: distinct } : {};
   }
 
   private get storms(): number {

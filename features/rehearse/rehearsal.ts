@@ -70,6 +70,8 @@ export interface Rehearsal {
   readonly substitutedReleases?: readonly SubstitutedRelease[];
   /** The running releases whose simulation no real run has confirmed. Absent if none. */
   readonly unconfirmedReleases?: readonly UnconfirmedRelease[];
+  /** The running releases of which only another patch release was confirmed. Absent if none. */
+  readonly unconfirmedPatches?: readonly SubstitutedRelease[];
 }
 
 export interface ServiceOutage {

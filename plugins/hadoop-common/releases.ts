@@ -40,6 +40,7 @@ export const HADOOP: Product = {
   covered: ['2.7.7', '2.10.2', '3.1.4', VERSION, '3.4.3', '3.5.0'],
   oldest: '2.2',
   comparedLines: ['2.7', '2.10', '3.1', '3.3', '3.4', '3.5'],
+  alsoCompared: ['3.4.2'],
   minimumJava: [
     ['3.5', 17],
     ['3.0', 8],

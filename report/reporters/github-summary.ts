@@ -70,8 +70,7 @@ function isPassWithoutRemark(scenario: ScenarioReport): boolean {
     !scenario.caveats &&
     !scenario.decisiveSyncs &&
     !scenario.assumptions &&
-    !scenario.substitutedReleases &&
-    !scenario.unconfirmedReleases &&
+    formatReleaseRemarks([scenario]).length === 0 &&
     locatedNoteLines(scenario).length === 0
   );
 }

@@ -4,14 +4,18 @@ import { unique, uniqueBy } from '../../core/base/util/lists.ts';
 import type { ScenarioResult } from '../../core/result/result.ts';
 import type { UnconfirmedRelease } from '../../core/result/unconfirmed-release.ts';
 
-export type RemarkedReleases = Pick<ScenarioResult, 'substitutedReleases' | 'unconfirmedReleases'>;
+export type RemarkedReleases = Pick<
+  ScenarioResult,
+  'substitutedReleases' | 'unconfirmedReleases' | 'unconfirmedPatches'
+>;
 
-/** The two fields overlap, and saved reports of earlier releases have only the first. */
+/** The first two fields overlap, and saved reports of earlier releases have only the first. */
 export function listRemarkedReleases({
   substitutedReleases = [],
   unconfirmedReleases = [],
+  unconfirmedPatches = [],
 }: RemarkedReleases): Omit<UnconfirmedRelease, 'isAccepted'>[] {
-  const releases = [...substitutedReleases, ...unconfirmedReleases];
+  const releases = [...substitutedReleases, ...unconfirmedReleases, ...unconfirmedPatches];
   return uniqueBy(releases, ({ product, version }) => `${product} ${version}`);
 }
 

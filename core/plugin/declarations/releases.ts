@@ -34,6 +34,8 @@ export interface Product {
    * Undefined for a product that makes no claim about real software.
    */
   readonly comparedLines?: readonly string[];
+  /** The versions outside `covered` that have saved outcomes of the real software. */
+  readonly alsoCompared?: readonly string[];
   /** For a line halfway between two covered ones, the covered version that it resembles. Default: the older one. */
   readonly resembles?: Readonly<Record<string, string>>;
   /** The oldest plausible version. An import ignores lower numbers, which are probably container image versions. */

@@ -40,11 +40,12 @@ function describeNewerDefault(group: readonly { name: string; entry: NewerDefaul
 export function remarkedReleasesOf({
   releases = [],
   unconfirmedReleases = [],
+  unconfirmedPatches = [],
 }: Assessment): RemarkedReleases {
   const substitutedReleases = releases.flatMap(({ simulatedAs, ...release }) =>
     simulatedAs ? { ...release, simulatedAs } : [],
   );
-  return { substitutedReleases, unconfirmedReleases };
+  return { substitutedReleases, unconfirmedReleases, unconfirmedPatches };
 }
 
 /** Returns the table note that names the newer releases in which this row would differ, if any. */

@@ -40,3 +40,31 @@ test('a verdict names a distribution whose unknown base is settled', async () =>
 
   expect(stdout).toMatch(/PASS .*ZooKeeper CDH-7.9.9 simulated as/s);
 });
+
+test('init and every verdict name a patch release, which needs no acceptance', async () => {
+  const { run, read, write } = project({ 'etc/zoo.cfg': zooCfg('zookeeper-3.4.6') });
+  const remark = /ZooKeeper\s+3.4.6\s+simulated\s+as\s+3.4.14/g;
+
+  const init = await run('init', '.', '--conf', 'etc');
+  expect(init.stdout.match(remark)).toHaveLength(1);
+  expect(read('cluster.yaml')).not.toContain('accepted-releases');
+
+  write(
+    'a.yaml',
+    'cluster: ./cluster.yaml\ntimeline: [{ host: all, run: echo ls / | zkCli.sh }]\n',
+  );
+  const { code, stdout } = await run('run', 'a.yaml');
+  expect(code).toBe(0);
+  expect(stdout.match(remark)).toHaveLength(1);
+  expect((await run('assess', 'cluster.yaml', '--quick')).stdout).toMatch(remark);
+  expect((await run('explore', 'cluster.yaml', '--runs', '1')).stdout).toMatch(remark);
+});
+
+test('--no-accept-releases leaves the acceptance to the user', async () => {
+  const { run, write } = project({ 'etc/zoo.cfg': zooCfg('zookeeper-3.7.1') });
+  const init = await run('init', '.', '--conf', 'etc', '--no-accept-releases');
+  expect(init.stdout).toContain('[zookeeper=3.7.1]');
+
+  write('a.yaml', 'cluster: ./cluster.yaml\ntimeline: [{ host: all, run: zkCli.sh create /a }]\n');
+  expect((await run('run', 'a.yaml')).code).toBe(1);
+});

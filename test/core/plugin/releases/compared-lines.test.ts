@@ -11,12 +11,15 @@ const outcomes = releaseOutcomes();
 
 test.each(declaredProducts([hadoop, zookeeper, hbase]))(
   '`comparedLines` of $title lists exactly the lines that have saved outcomes',
-  ({ name, modelled, comparedLines }) => {
+  ({ name, modelled, covered, comparedLines, alsoCompared = [] }) => {
     const versions = outcomes
       .filter(({ product }) => product === name)
       .map(({ saved }) => saved.versions[name]!);
 
     // The outcomes of the modelled release are saved next to the shipped scenarios.
     expect(new Set(comparedLines)).toEqual(new Set([modelled, ...versions].map(releaseLine)));
+    expect(new Set(alsoCompared)).toEqual(
+      new Set(versions.filter((version) => !covered.includes(version))),
+    );
   },
 );

@@ -86,5 +86,19 @@ test.each([
 ])('the bundled clients of HBase %s get the remarks %j', async (hbase, remarks) => {
   const roles = ['QuorumPeerMain', 'NameNode', 'DataNode', 'HMaster', 'HRegionServer'];
   const run = await play(scenarioWith({ hosts: { m1: { roles } }, software: { hbase } }));
+  const { unconfirmedReleases = [] } = run.result;
+  expect(formatReleaseRemarks([{ unconfirmedReleases }])).toEqual(remarks);
+});
+
+test.each([
+  ['3.4.6', ['ZooKeeper 3.4.6 simulated as 3.4.14']],
+  ['3.4.6.2.6.4.0-91', ['ZooKeeper 3.4.6.2.6.4.0-91 simulated as 3.4.14']],
+  ['3.4.14', []],
+  ['3.4', []],
+])('the patch release %s passes level 5 with the remarks %j', async (zookeeper, remarks) => {
+  const run = await play(scenarioWith({ software: { zookeeper } }), { strictLevel: 5 });
+
+  run.expectPassed();
   expect(formatReleaseRemarks([run.result])).toEqual(remarks);
+  expect(run.result).not.toHaveProperty('unconfirmedReleases');
 });
