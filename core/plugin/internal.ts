@@ -37,6 +37,7 @@ export { assumeBackport, someValuesOf, unitIn } from '../simulator/host/records/
 export { recordRefusal, refuse } from '../simulator/host/records/caveat.ts';
 export { observe } from '../simulator/host/records/observations.ts';
 export {
+  hasDifference,
   movedPortCaveat,
   noteDifference,
   type UnmodelledDifference,

@@ -4,6 +4,8 @@ export const Exit = {
   invalidInvocation: 2,
   adminServerFailed: 4,
   snapshotFailed: 10,
+  /** Only before 3.4.9. */
+  logFailed: 11,
   unmatchedCommit: 12,
   truncationFailed: 13,
   electionPortInUse: 14,

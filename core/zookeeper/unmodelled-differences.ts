@@ -34,6 +34,13 @@ export const UNMODELLED_DIFFERENCES = {
     what: msg`[client-resolves-once] a client resolves its servers only once, and before 3.4.11 it fails if any name is unknown`,
     source: '`StaticHostProvider` of 3.4.10 to 3.4.13',
   },
+  wallClockSessions: {
+    product,
+    releases: { before: '3.4.11' },
+    name: msg`[sessions-by-wall-clock] The effect of a clock step on sessions`,
+    what: msg`[step-moves-expiry] a server times sessions by its wall clock, so a step expires them early or late`,
+    source: '`SessionTrackerImpl` of 3.4.6 to 3.4.11',
+  },
   otherElectionAlgorithm: {
     product,
     releases: { before: '3.6' },

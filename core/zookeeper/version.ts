@@ -26,4 +26,6 @@ export const BEHAVIOURS = {
   smallFieldMargin: 'small-field-margin',
   noHashWord: 'no-hash-word',
   lenientSwitches: 'lenient-switches',
+  snapshotAtEverySync: 'snapshot-at-every-sync',
+  exitsOnLogError: 'exits-on-log-error',
 } as const;

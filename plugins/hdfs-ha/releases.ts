@@ -12,6 +12,7 @@ import { BLOCKED_TAKEOVER } from './namenode/ha/blocked-takeover.ts';
 import { METRIC_DIFFERENCES } from './namenode/web/later-metrics.ts';
 import { STOPS_AT_UNKNOWN_NAME, TWO_NAME_NODES } from './nameservices.ts';
 import { EARLY_OBSERVER_READS, OBSERVER_BY_KEY } from './observers.ts';
+import { PATCH_DIFFERENCES } from './patch-differences.ts';
 
 /** The behaviour of releases whose standby counts `dfs.ha.log-roll.period` from the last edit that it has read. */
 export const ROLLS_WHEN_IDLE = 'rolls-when-idle';
@@ -93,6 +94,7 @@ export const releases: ReleaseTable = {
       source: '`hdfs-default.xml` of 3.4.0, `RoundRobinVolumeChoosingPolicy` of 3.4.3',
     },
     ...METRIC_DIFFERENCES,
+    ...PATCH_DIFFERENCES,
     unmodelledRow(BLOCKED_TAKEOVER),
     unmodelledRow(OLD_FSCK_DETAILS),
     ...bugDifferences(BUGS),

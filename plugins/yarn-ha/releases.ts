@@ -6,6 +6,7 @@ import { BUGS } from './history/bugs.ts';
 import { CAPACITY_SCHEDULER, YARN_SITE } from './keys/index.ts';
 import { STAYS_REGISTERED } from './nodemanager/node-status-updater.ts';
 import { REPORTS_UPLOADS_ONCE } from './nodemanager/upload-reports.ts';
+import { EXITS_ON_STORE_ERROR } from './resourcemanager/resource-manager.ts';
 
 export const releases: ReleaseTable = {
   product: HADOOP,
@@ -14,6 +15,13 @@ export const releases: ReleaseTable = {
     Object.values({ ...YARN_SITE.keys, ...CAPACITY_SCHEDULER.keys }),
   ),
   differences: [
+    {
+      before: '2.7.2',
+      behaviour: EXITS_ON_STORE_ERROR,
+      about:
+        'a ResourceManager exits when a write to its state store fails, instead of becoming standby or going on',
+      source: '`RMStateStore` and `ResourceManager` of 2.7.1 and 2.7.2',
+    },
     {
       before: '2.8',
       behaviour: STAYS_REGISTERED,

@@ -92,6 +92,18 @@ export const OLD_DIFFERENCES: readonly ReleaseDifference[] = [
     source: '`FileTxnSnapLog` of 3.4.14 and 3.5.5',
   },
   {
+    before: '3.4.9',
+    behaviour: BEHAVIOURS.exitsOnLogError,
+    about: 'a server exits with status 11 when it cannot write its log, even in an ensemble',
+    source: '`SyncRequestProcessor` of 3.4.6 to 3.4.9',
+  },
+  {
+    before: '3.4.10',
+    behaviour: BEHAVIOURS.snapshotAtEverySync,
+    about: 'a learner writes a snapshot whenever it joins a leader',
+    source: '`Learner` of 3.4.6 to 3.4.10',
+  },
+  {
     before: '3.4.12',
     behaviour: BEHAVIOURS.uncheckedDirectories,
     about: 'a server starts although `dataDir` has logs that belong in `dataLogDir`',

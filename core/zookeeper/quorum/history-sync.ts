@@ -10,6 +10,7 @@ import {
 } from '../protocol/quorum-packet.ts';
 import type { Snapshot } from '../storage/snapshot.ts';
 import { traceOf } from '../trace.ts';
+import { BEHAVIOURS } from '../version.ts';
 import type { BlockingDiskStep, PeerContext } from './role.ts';
 import { receiveSnapshot } from './snapshot-receiver.ts';
 
@@ -53,6 +54,8 @@ export class HistorySync {
     const { sys } = this.parts;
     traceOf(sys).observe('zookeeper/synced', { method, zxid });
     noteBug(sys, KNOWN_BUGS.holeAfterSync);
+    if (method !== 'SNAP' && sys.release.behaviours.includes(BEHAVIOURS.snapshotAtEverySync))
+      this.steps.blockingSnapshot(() => {});
   }
 
   private truncate(zxid: bigint): void {

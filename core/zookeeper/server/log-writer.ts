@@ -12,6 +12,7 @@ import { mutant } from '../mutants.ts';
 import type { Database } from '../storage/database.ts';
 import type { TxnLogEntry } from '../storage/txn-log.ts';
 import { traceOf } from '../trace.ts';
+import { BEHAVIOURS } from '../version.ts';
 import type { QuorumConfig } from '../zoo-cfg/quorum-config.ts';
 import { stalledLog } from './conditions.ts';
 import { javaError, type Logger } from './logger.ts';
@@ -240,6 +241,12 @@ export class LogWriter {
    * its state from disk.
    */
   private writeFailed(error: SystemError): void {
+    if (this.sys.release.behaviours.includes(BEHAVIOURS.exitsOnLogError)) {
+      const text = 'Severe unrecoverable error, exiting';
+      this.logger.error('SyncRequestProcessor', text, javaError(error));
+      this.sys.exit(Exit.logFailed);
+    }
+
     const { onWriteError } = this;
     if (onWriteError === undefined) this.fail(error);
     this.logCause(error);

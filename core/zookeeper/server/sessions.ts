@@ -12,8 +12,10 @@
  */
 
 import { msg } from '../../base/errors/message.ts';
+import { hasDifference, noteDifference } from '../../simulator/host/records/release-difference.ts';
 import type { System } from '../../simulator/host/system.ts';
 import { Code } from '../protocol/codes.ts';
+import { UNMODELLED_DIFFERENCES } from '../unmodelled-differences.ts';
 import { ExpiryQueue } from './expiry-queue.ts';
 import type { SessionOwner } from './request.ts';
 import { firstSessionId } from './session-id.ts';
@@ -50,17 +52,23 @@ export class Sessions {
   private readonly table = new Map<bigint, TrackedSession>();
   private unreported = new Map<bigint, number>();
   private nextId: bigint;
+  /** The wall clock minus the monotonic clock at the start. Undefined if the release ignores the wall clock. */
+  private readonly clockOffsetMs: number | undefined;
 
   /** Restores the sessions in the database, each with its full time-out remaining. */
   constructor(
-    sys: System,
+    private readonly sys: System,
     private readonly rules: SessionOptions,
   ) {
     this.nextId = firstSessionId(rules.serverId, sys.clock.monotonic());
+    const usesWallClock = hasDifference(sys.release, UNMODELLED_DIFFERENCES.wallClockSessions);
+    this.clockOffsetMs = usesWallClock ? clockOffsetMs(sys) : undefined;
+
     const holder = ({ id }: TrackedSession) => `0x${id.toString(16)}`;
 
     const queue = () =>
       new ExpiryQueue(sys, rules.tickTimeMs, ORIGIN, holder, (session) => {
+        this.noteClockStep();
         session.isClosing = true;
         rules.expire(session.id, session.timeoutMs);
       });
@@ -113,6 +121,7 @@ export class Sessions {
     const queue = session && this.queues[session.scope];
     if (session && queue) {
       if (session.isClosing) return false;
+      this.noteClockStep();
       session.timeoutMs = timeoutMs;
       queue.touch(session, timeoutMs);
       return true;
@@ -162,6 +171,13 @@ export class Sessions {
     for (const queue of Object.values(this.queues)) queue.stop();
   }
 
+  private noteClockStep(): void {
+    if (this.clockOffsetMs === undefined) return;
+    const stepMs = Math.abs(clockOffsetMs(this.sys) - this.clockOffsetMs);
+    if (stepMs >= this.rules.tickTimeMs)
+      noteDifference(this.sys, UNMODELLED_DIFFERENCES.wallClockSessions);
+  }
+
   private put(session: TrackedSession): void {
     this.remove(session.id);
     this.table.set(session.id, session);
@@ -173,4 +189,8 @@ export class Sessions {
     if (session) this.queues[session.scope]?.remove(session);
     this.table.delete(id);
   }
+}
+
+function clockOffsetMs({ clock }: System): number {
+  return clock.wall() - clock.monotonic();
 }

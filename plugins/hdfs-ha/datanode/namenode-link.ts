@@ -9,6 +9,7 @@
  * refresh removes the NameNode.
  */
 
+import { noteDifference } from '../../../core/plugin/internal.ts';
 import { ioError } from '../../../core/stdlib/java/index.ts';
 import {
   exceptionOf,
@@ -23,6 +24,7 @@ import {
 } from '../../hadoop-common/api.ts';
 import type { NamespaceInfo } from '../../journalnode/api.ts';
 import { noteBlockTokenChange } from '../block-tokens.ts';
+import { STALE_REPORT_LEASE } from '../patch-differences.ts';
 import {
   DATANODE_PROTOCOL,
   type DatanodeCommand,
@@ -231,6 +233,7 @@ export class NameNodeLink {
     this.error = undefined;
     this.say(`${this} successfully registered with NN`);
 
+    if (this.fullReport.leaseId) noteDifference(sys, STALE_REPORT_LEASE);
     const spreadMs = settings.initialBlockReportMs;
     const dueMs = this.now + (spreadMs > 0 ? sys.random('blockReport').int(0, spreadMs) : 0);
     Object.assign(this.fullReport, { dueMs, isPeriodic: false, leaseId: 0 });

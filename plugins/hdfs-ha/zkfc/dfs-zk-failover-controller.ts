@@ -25,6 +25,7 @@ import {
   ownNameNodeId,
   ownNameserviceId,
 } from '../nameservices.ts';
+import { PATCH_BEHAVIOURS } from '../patch-differences.ts';
 import {
   activeNodeInfoText,
   decodeActiveNodeInfo,
@@ -54,10 +55,11 @@ export function localNameNode(context: HAContext): ControlledService {
 
   const { host: hostname, port } = target.address;
   const zkfcPort = target.zkfcAddress.port;
-  const bindHost =
-    conf.read(hdfsKeys['dfs.namenode.servicerpc-bind-host'], scope, id) ||
-    conf.read(hdfsKeys['dfs.namenode.rpc-bind-host'], scope, id) ||
-    addressOf(sys, hostname);
+  const configuredHost = sys.release.behaviours.includes(PATCH_BEHAVIOURS.zkfcIgnoresBindHost)
+    ? undefined
+    : conf.read(hdfsKeys['dfs.namenode.servicerpc-bind-host'], scope, id) ||
+      conf.read(hdfsKeys['dfs.namenode.rpc-bind-host'], scope, id);
+  const bindHost = configuredHost || addressOf(sys, hostname);
 
   return {
     target,

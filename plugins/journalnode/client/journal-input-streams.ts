@@ -4,6 +4,7 @@
  * majority has them in its caches, or if a JournalNode knows that they are committed.
  */
 
+import { noteDifference } from '../../../core/plugin/internal.ts';
 import { ioError } from '../../../core/stdlib/java/index.ts';
 import { JavaException, resultOrException } from '../../hadoop-common/api.ts';
 import type { EditLogInputStream, EditSelection } from '../edits/journal-manager.ts';
@@ -12,6 +13,7 @@ import { INVALID_TXID } from '../edits/segment-name.ts';
 import { scanSegment } from '../edits/segment-scan.ts';
 import { journalKeys } from '../keys.ts';
 import { isMutantOn } from '../mutants.ts';
+import { NO_EDITS_CACHE } from '../releases.ts';
 import { fetchSegment } from '../server/journal-files.ts';
 import { QJM_LOGGER } from './journal-link.ts';
 import type { Quorum } from './quorum.ts';
@@ -33,6 +35,7 @@ export async function selectInputStreams(
   const wanted = { ...asked, onlyDurableTxns };
   const mayUseCaches =
     asked.inProgressOk && conf.read(journalKeys['dfs.ha.tail-edits.in-progress']);
+  if (mayUseCaches) noteDifference(sys, NO_EDITS_CACHE);
 
   let offers = mayUseCaches ? await resultOrException(() => cached(quorum, wanted)) : undefined;
   if (offers instanceof JavaException) {

@@ -2,12 +2,19 @@
  * Sends a call to all JournalNodes, and waits until enough have answered.
  *
  * After 30% of its time limit, a wait is logged every second; after 70%, as a warning. If the whole
- * process was paused for more than 30% of the limit, that time does not count.
+ * process was paused for more than 30% of the limit, that time does not count, except in old releases.
  */
 
 import { msg } from '../../../core/plugin/internal.ts';
 import { ioError } from '../../../core/stdlib/java/index.ts';
-import { type HadoopKey, JavaException, resultOrException } from '../../hadoop-common/api.ts';
+import {
+  type HadoopKey,
+  JavaException,
+  releaseName,
+  resultOrException,
+} from '../../hadoop-common/api.ts';
+import { journalKeys } from '../keys.ts';
+import { COUNTS_OWN_PAUSE } from '../releases.ts';
 import { type JournalLink, type JournalWriter, QJM_LOGGER } from './journal-link.ts';
 
 const REMINDER_MS = 1_000;
@@ -48,6 +55,9 @@ export class Quorum {
     readonly links: readonly JournalLink[],
   ) {
     this.majority = Math.floor(links.length / 2) + 1;
+    const { sys } = writer;
+    if (sys.release.behaviours.includes(COUNTS_OWN_PAUSE))
+      sys.onPause((pausedMs) => this.noteDangerousPause(pausedMs));
   }
 
   /** @throws JavaException if fewer than `needed` JournalNodes succeed */
@@ -137,7 +147,7 @@ export class Quorum {
       });
 
       const frozenMs = waited() - untilMs;
-      if (frozenMs <= 0.3 * limitMs) continue;
+      if (frozenMs <= 0.3 * limitMs || sys.release.behaviours.includes(COUNTS_OWN_PAUSE)) continue;
 
       due.end += frozenMs;
       log.info(
@@ -148,6 +158,20 @@ export class Quorum {
 
     this.finish(poll);
     return tally;
+  }
+
+  /** Such a pause is harmless between two edits, so a run that survives it was only lucky. */
+  private noteDangerousPause(pausedMs: number): void {
+    const { conf, epoch, isClosed, sys } = this.writer;
+    const limitMs = conf.read(journalKeys['dfs.qjournal.write-txns.timeout.ms']);
+    if (epoch === undefined || isClosed || pausedMs < limitMs) return;
+
+    sys.caveat({
+      bug: COUNTS_OWN_PAUSE,
+      release: releaseName(sys),
+      what: msg`[pause-ends-namenode] if such a pause begins during an edit, the NameNode times out waiting for the JournalNodes, and exits`,
+      isPossible: true,
+    });
   }
 
   private finish(poll: Poll): void {

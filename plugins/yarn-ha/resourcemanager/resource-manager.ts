@@ -48,6 +48,9 @@ import { startWeb } from './web/web-app.ts';
 
 const LOGGER = 'resourcemanager.ResourceManager';
 
+/** The behaviour of releases whose ResourceManager exits if it cannot write to its store, unless it was fenced. */
+export const EXITS_ON_STORE_ERROR = 'exits-on-store-error';
+
 export class ResourceManager {
   readonly id: string | undefined;
   readonly isAutomatic: boolean;
@@ -137,7 +140,7 @@ export class ResourceManager {
         hosts: this.hosts,
         settings: this.settings,
         maxPriority: () => this.maxPriority,
-        storeFailed: (failed, why) => this.storeFailed(failed, why),
+        storeFailed: (failed, why) => this.writeFailed(failed, why),
       });
       this.active = services;
 
@@ -255,9 +258,18 @@ export class ResourceManager {
     }
   }
 
+  private writeFailed(services: ActiveServices, why: JavaException): void {
+    const { log, sys } = this.process;
+    if (isFencing(why) || !sys.release.behaviours.includes(EXITS_ON_STORE_ERROR))
+      return this.storeFailed(services, why);
+
+    const event = 'org.apache.hadoop.yarn.server.resourcemanager.RMFatalEvent';
+    log.error(LOGGER, `Received a ${event} of type STATE_STORE_OP_FAILED. Cause:\n${why.text}`);
+    this.process.terminate(1, why.text);
+  }
+
   private storeFailed(services: ActiveServices, why: JavaException): void {
-    const isFenced = why.javaClass.endsWith('NoAuthException');
-    this.fatal(services, isFenced ? 'STATE_STORE_FENCED' : 'STATE_STORE_OP_FAILED', why.text);
+    this.fatal(services, isFencing(why) ? 'STATE_STORE_FENCED' : 'STATE_STORE_OP_FAILED', why.text);
   }
 
   /** `RMFatalEventDispatcher`: with high availability, every fatal event leads to standby. */
@@ -315,4 +327,8 @@ export class ResourceManager {
     this.since = this.active?.context.clusterTimestamp ?? this.process.sys.clock.wall();
     this.process.sys.state(state, this.active?.context.epoch);
   }
+}
+
+function isFencing({ javaClass }: JavaException): boolean {
+  return javaClass.endsWith('NoAuthException');
 }

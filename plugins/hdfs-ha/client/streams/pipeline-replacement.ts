@@ -9,6 +9,7 @@
 import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { exceptionOf, JavaException, resultOrException } from '../../../hadoop-common/api.ts';
 import { hdfsKeys } from '../../keys/index.ts';
+import { PATCH_BEHAVIOURS } from '../../patch-differences.ts';
 import { datanodeName, datanodeNames } from '../../protocols/block-names.ts';
 import type { DatanodeInfo, ExtendedBlock } from '../../protocols/blocks.ts';
 import type { BlockOpResponse, TransferBlock } from '../../protocols/data-transfer.ts';
@@ -70,7 +71,8 @@ async function addDataNode(
     if (!error) return locations;
     const way = `from ${datanodeName(source)} to ${datanodeName(newcomer)}`;
     log.warn(STREAMER_LOG, `Error transferring data ${way}: ${error.message}`);
-    if (tried + 1 === TRIES) throw error;
+    const triesOnce = client.sys.release.behaviours.includes(PATCH_BEHAVIOURS.oneReplacement);
+    if (triesOnce || tried + 1 === TRIES) throw error;
     return addDataNode(pipeline, [...excluded, newcomer]);
   }
 

@@ -1,6 +1,7 @@
 /** The state that all NameNode operations share, and the locking and edit logging around each call. */
 
 import type { Lock, System } from '../../../../core/plugin/index.ts';
+import { hasDifference, noteDifference } from '../../../../core/plugin/internal.ts';
 import {
   type HAServiceState,
   JAVA,
@@ -12,6 +13,7 @@ import {
 } from '../../../hadoop-common/api.ts';
 import { DEFAULT_EC_POLICY } from '../../erasure/policies.ts';
 import { isMutantOn } from '../../mutants.ts';
+import { SCAN_AFTER_PAUSE } from '../../patch-differences.ts';
 import { FIRST_GROUP_ID } from '../../protocols/block-names.ts';
 import type { ClientProtocol } from '../../protocols/client-protocol.ts';
 import { traceOf } from '../../trace.ts';
@@ -269,9 +271,20 @@ export class Namesystem {
     }
   }
 
+  /** Skips the scan after a long pause of this process, during which it could not have heard any heartbeat. */
   private watchHeartbeats(): void {
-    this.sys.timer(this.settings.heartbeatRecheckMs, () => {
-      if (!this.safeMode.startup) {
+    const { clock, release } = this.sys;
+    const { heartbeatRecheckMs } = this.settings;
+    const dueMs = clock.monotonic() + heartbeatRecheckMs;
+
+    this.sys.timer(heartbeatRecheckMs, () => {
+      const wasPaused = clock.monotonic() - dueMs > heartbeatRecheckMs;
+      if (wasPaused) noteDifference(this.sys, SCAN_AFTER_PAUSE);
+
+      if (wasPaused && !hasDifference(release, SCAN_AFTER_PAUSE)) {
+        const text = 'Skipping next heartbeat scan due to excessive pause';
+        this.context.log.warn('blockmanagement.HeartbeatManager', text);
+      } else if (!this.safeMode.startup) {
         for (const node of this.blocks.datanodes.takeDead()) {
           if (!node.isMaintained) this.blocks.removeNode(node);
         }

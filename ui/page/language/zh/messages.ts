@@ -245,6 +245,19 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'slow-election': '缓慢的选举',
   'attempt-delays-election': '每次尝试连接无响应的服务器都会使选举推迟 5 秒',
   'stale-peer-address': '过时的对端地址',
+  'tailing-without-cache': '不使用编辑日志缓存的进行中日志跟踪',
+  'tails-over-http':
+    '备用 NameNode 通过 HTTP 下载未完成的日志段，并且只应用 JournalNode 已知已提交的编辑',
+  'scan-after-pause': '长时间暂停后的心跳扫描',
+  'scan-races-heartbeats':
+    'NameNode 可能在读取暂停期间到达的心跳之前，就把健康的 DataNode 判为死亡',
+  'pause-ends-namenode':
+    '如果这样的暂停发生在写入编辑期间，NameNode 会因等待 JournalNode 超时而退出',
+  'stale-report-lease': '过期的块报告租约',
+  'keeps-report-lease':
+    '重新注册的 DataNode 会保留旧租约，因此重启后的 NameNode 可能丢弃它的块报告',
+  'sessions-by-wall-clock': '时钟跳变对会话的影响',
+  'step-moves-expiry': '服务器按墙上时钟为会话计时，因此时钟跳变会使会话提前或推迟过期',
   'peer-resolved-once': '服务器从不重新解析对端的地址',
   'old-client-lookup': '旧客户端的名称解析',
   'client-resolves-once':
