@@ -22,7 +22,6 @@ const NAMENODE_EVENTS = [
     line: /Starting services required for (?<state>standby|observer) state/,
   },
 ];
-const WITHOUT_AGENTS = { whyNot: 'the Java agents need the inner classes of Hadoop 3' };
 
 export default {
   accepts: {
@@ -131,18 +130,15 @@ export default {
   faults: { 'hdfs-ha/behaviour': { whyNot: 'it changes the code of the simulated daemon' } },
   expectations: {
     hdfs: {
-      how: 'Java agents read the namespace and verify the replicas inside the daemons of Hadoop 3',
+      how: 'Java agents read the namespace and verify the replicas inside the daemons',
     },
-    datanode: { how: 'a Java agent reads the list inside the active NameNode of Hadoop 3' },
+    datanode: { how: 'a Java agent reads the list inside the active NameNode' },
   },
   releases: [
     {
       product: 'hadoop',
       before: '3.0',
-      roles: { DataNode: { hasUnknownHoldings: true } },
       expectations: {
-        hdfs: WITHOUT_AGENTS,
-        datanode: WITHOUT_AGENTS,
         cluster: {
           how: 'states and members are read from logs',
           only: { cluster: ['led', 'whole'] },

@@ -91,6 +91,10 @@ export default {
           kind: 'yarn-ha/application',
           line: /quorate\.Applications: (?<application>\S+) is (?<state>\w+)(?: with (?<status>\w+))?: (?<name>.*)/,
         },
+        {
+          kind: 'yarn-ha/attempt',
+          line: /(?<attempt>appattempt_\S+) State change from \w+ to (?<state>\w+)/,
+        },
         { kind: 'yarn-ha/node', line: /(?<node>\S+) Node Transitioned from \w+ to (?<state>\w+)/ },
       ],
     },
@@ -127,7 +131,6 @@ export default {
   expectations: {
     application: {
       how: 'a Java agent logs the states inside the active ResourceManager',
-      without: ['attempts'],
     },
   },
   optionalEvents: ['yarn-ha/activated', 'yarn-ha/application-removed'],

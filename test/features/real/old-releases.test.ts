@@ -14,14 +14,7 @@ timeline:
 `;
 
 test.each([
-  [
-    '2.10.2',
-    [
-      'the selector `DataNode of …`',
-      'the check `hdfs`',
-      '`cluster: serving` of the check `cluster`',
-    ],
-  ],
+  ['2.10.2', ['`cluster: serving` of the check `cluster`']],
   ['3.1.4', []],
 ])('real hosts with Hadoop %s lack %j', async (hadoop, expected) => {
   const { root } = tempProject({ 'a.yaml': SCENARIO });

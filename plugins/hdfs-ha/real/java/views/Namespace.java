@@ -1,23 +1,18 @@
 // The views `path`, `path-with-layout`, `datanodes` and `writes` of a real NameNode.
 package quorate;
 
-import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.hadoop.fs.FsServerDefaults;
 import org.apache.hadoop.fs.ParentNotDirectoryException;
 import org.apache.hadoop.fs.StorageType;
+import org.apache.hadoop.hdfs.protocol.DatanodeInfo.AdminStates;
 import org.apache.hadoop.hdfs.protocol.HdfsConstants.DatanodeReportType;
-import org.apache.hadoop.hdfs.server.blockmanagement.BlockInfo;
-import org.apache.hadoop.hdfs.server.blockmanagement.BlockInfoStriped;
 import org.apache.hadoop.hdfs.server.blockmanagement.BlockManager;
-import org.apache.hadoop.hdfs.server.blockmanagement.BlockUnderConstructionFeature;
 import org.apache.hadoop.hdfs.server.blockmanagement.DatanodeDescriptor;
 import org.apache.hadoop.hdfs.server.blockmanagement.DatanodeManager;
-import org.apache.hadoop.hdfs.server.blockmanagement.DatanodeStorageInfo;
-import org.apache.hadoop.hdfs.server.namenode.FSDirectory.DirOp;
 import org.apache.hadoop.hdfs.server.namenode.FSNamesystem;
 import org.apache.hadoop.hdfs.server.namenode.INode;
 import org.apache.hadoop.hdfs.server.namenode.INodeAttributes;
@@ -28,6 +23,11 @@ import org.apache.hadoop.hdfs.server.protocol.DatanodeStorage;
 import org.apache.hadoop.hdfs.server.protocol.StorageReport;
 
 final class Namespace {
+  /** By name, since older releases lack the last two. */
+  private static final Map<String, String> ADMIN_STATES = Map.of(
+      "NORMAL", "in-service", "DECOMMISSION_INPROGRESS", "decommissioning", "DECOMMISSIONED", "decommissioned",
+      "ENTERING_MAINTENANCE", "entering-maintenance", "IN_MAINTENANCE", "in-maintenance");
+
   private final FSNamesystem namesystem;
   private final BlockManager blocks;
 
@@ -36,7 +36,7 @@ final class Namespace {
     this.blocks = namesystem.getBlockManager();
   }
 
-  static Map<String, Object> view(String name, String argument) throws IOException {
+  static Map<String, Object> view(String name, String argument) throws Exception {
     // Only an active NameNode has this thread.
     Thread monitor = Inside.thread("CacheReplicationMonitor");
     if (monitor == null) return name.equals("writes") ? null : Map.of("serving", false);
@@ -71,22 +71,18 @@ final class Namespace {
 
   private static Map<String, Object> dataNode(DatanodeDescriptor node, List<String> liveness) {
     List<String> states = new ArrayList<>(liveness);
-    if (node.isInService()) states.add("in-service");
-    if (node.isDecommissionInProgress()) states.add("decommissioning");
-    if (node.isDecommissioned()) states.add("decommissioned");
-    if (node.isEnteringMaintenance()) states.add("entering-maintenance");
-    if (node.isInMaintenance()) states.add("in-maintenance");
+    states.add(ADMIN_STATES.get(node.getAdminState().name()));
     return Map.of("hostName", node.getHostName(), "address", node.getIpAddr(), "states", states);
   }
 
-  private Map<String, Object> writes() throws IOException {
-    long blockSize = namesystem.getServerDefaults().getBlockSize();
+  private Map<String, Object> writes() throws Exception {
+    long blockSize = ((FsServerDefaults) Inside.field(namesystem, "serverDefaults")).getBlockSize();
     List<Object> targets = new ArrayList<>();
     for (DatanodeDescriptor node : blocks.getDatanodeManager().getDatanodeListForReport(DatanodeReportType.LIVE)) {
-      if (!node.isInService() || !hasRoom(node, blockSize)) continue;
+      if (node.getAdminState() != AdminStates.NORMAL || !hasRoom(node, blockSize)) continue;
       targets.add(Map.of("address", node.getIpAddr(), "port", node.getXferPort()));
     }
-    return Map.of("isInSafeMode", namesystem.isInSafeMode(), "minReplication", blocks.getMinReplication(), "targets", targets);
+    return Map.of("isInSafeMode", namesystem.isInSafeMode(), "minReplication", Inside.field(blocks, "minReplication"), "targets", targets);
   }
 
   private static boolean hasRoom(DatanodeDescriptor node, long blockSize) {
@@ -98,11 +94,11 @@ final class Namespace {
     return false;
   }
 
-  private Map<String, Object> path(String path, boolean withLayout) throws IOException {
+  private Map<String, Object> path(String path, boolean withLayout) throws Exception {
     Map<String, Object> view = new HashMap<>(Map.of("path", path, "serving", true, "exists", false));
     INodesInPath found;
     try {
-      found = namesystem.getFSDirectory().getINodesInPath(path, DirOp.READ);
+      found = Internals.resolve(namesystem.getFSDirectory(), path);
     } catch (ParentNotDirectoryException belowFile) {
       return view;
     }
@@ -129,41 +125,16 @@ final class Namespace {
     return view;
   }
 
-  private Map<String, Object> layout(INodeFile file, int snapshot) {
+  private Map<String, Object> layout(INodeFile file, int snapshot) throws Exception {
     List<Object> all = new ArrayList<>();
-    for (BlockInfo block : file.getBlocks(snapshot)) {
+    // The class of a block depends on the release.
+    for (var block : file.getBlocks(snapshot)) {
       all.add(Map.of("id", Views.idInView(block.getBlockId()), "stamp", block.getGenerationStamp(),
-          "bytes", block.getNumBytes(), "isComplete", block.isComplete(), "locations", locations(block)));
+          "bytes", block.getNumBytes(), "isComplete", block.isComplete(), "locations", Internals.locations(blocks, block)));
     }
-    Map<String, Object> layout = new HashMap<>(Map.of("poolId", blocks.getBlockPoolId(), "blocks", all));
-    layout.put("ecPolicy", file.isStriped() ? file.getErasureCodingPolicyID() : 0);
+    Map<String, Object> layout = new HashMap<>(Map.of("poolId", namesystem.getBlockPoolId(), "blocks", all));
+    layout.put("ecPolicy", Internals.ecPolicy(file));
     layout.put("frozenLength", snapshot == Snapshot.CURRENT_STATE_ID ? null : file.computeFileSize(snapshot));
     return layout;
-  }
-
-  /** Those that DataNodes have reported, or the pipeline while the block is being written. */
-  private List<Object> locations(BlockInfo block) {
-    BlockUnderConstructionFeature open = block.getUnderConstructionFeature();
-    DatanodeStorageInfo[] storages = open == null ? blocks.getStorages(block) : open.getExpectedStorageLocations();
-    Collection<DatanodeDescriptor> corrupt = blocks.getCorruptReplicas(block);
-    List<Object> locations = new ArrayList<>();
-    for (int at = 0; at < storages.length; at++) {
-      DatanodeDescriptor node = storages[at].getDatanodeDescriptor();
-      if (corrupt != null && corrupt.contains(node)) continue;
-      if (open == null && (node.isInMaintenance() || node.isEnteringMaintenance() && !node.isAlive())) continue;
-      int unit = 0;
-      if (block.isStriped()) unit = open == null ? unitOn(storages[at], block) : open.getBlockIndices()[at];
-      locations.add(Map.of("id", Views.idInView(block.getBlockId()) + unit, "uuid", node.getDatanodeUuid(),
-          "address", node.getIpAddr(), "port", node.getXferPort(),
-          "isLive", node.isAlive() && node.isInService() && !blocks.isExcess(node, block)));
-    }
-    return locations;
-  }
-
-  private static int unitOn(DatanodeStorageInfo storage, BlockInfo group) {
-    for (BlockInfoStriped.StorageAndBlockIndex stored : ((BlockInfoStriped) group).getStorageAndIndexInfos()) {
-      if (stored.getStorage() == storage) return stored.getBlockIndex();
-    }
-    throw new IllegalStateException(storage + " has no part of " + group);
   }
 }

@@ -1,7 +1,6 @@
 // The view `replicas` of a real DataNode. It reads the files itself, since the DataNode would act on damage.
 package quorate;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.File;
@@ -25,13 +24,13 @@ final class Replicas {
   /** The view is read ten times a second, so a replica is verified again only when its files have changed. */
   private static final Map<Long, List<Long>> VERIFIED = new HashMap<>();
 
-  static Map<String, Object> view(JsonNode query) {
+  static Map<String, Object> view(Map<?, ?> query) {
     DataNode node = dataNode();
     if (node == null || node.getFSDataset() == null) return null;
     List<Object> replicas = new ArrayList<>();
-    for (JsonNode id : query.get("ids")) {
-      Object replica = node.getFSDataset().getReplica(query.get("poolId").asText(), Views.idInHadoop(id.asLong()));
-      if (replica != null) replicas.add(describe((ReplicaInfo) replica, query.get("withData").asBoolean()));
+    for (Object id : (List<?>) query.get("ids")) {
+      Object replica = node.getFSDataset().getReplica((String) query.get("poolId"), Views.idInHadoop(((Number) id).longValue()));
+      if (replica != null) replicas.add(describe((ReplicaInfo) replica, (Boolean) query.get("withData")));
     }
     return Map.of("uuid", node.getDatanodeUuid(), "replicas", replicas);
   }
@@ -63,14 +62,14 @@ final class Replicas {
   }
 
   private static String read(ReplicaInfo replica, long bytes) throws IOException {
-    try (InputStream data = new FileInputStream(new File(replica.getBlockURI()))) {
+    try (InputStream data = new FileInputStream(Internals.blockFile(replica))) {
       return Base64.getEncoder().encodeToString(data.readNBytes((int) bytes));
     }
   }
 
   private static void verify(ReplicaInfo replica, long bytes) throws IOException {
-    File block = new File(replica.getBlockURI());
-    File meta = new File(replica.getMetadataURI());
+    File block = Internals.blockFile(replica);
+    File meta = Internals.metaFile(replica);
     List<Long> version = List.of(bytes, block.length(), block.lastModified(), meta.length(), meta.lastModified());
     if (version.equals(VERIFIED.get(replica.getBlockId()))) return;
     try (DataInputStream data = open(block); DataInputStream sums = open(meta)) {

@@ -1,14 +1,10 @@
 // Answers the checks `cluster`, `hdfs` and `datanode` inside a real daemon. A client would fail over, retry and report damage.
 package quorate;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.Map;
+import quorate.Internals.Json;
 
 public final class Views {
-  /** Jackson is loaded only when a check asks, so that it does not slow the start of each daemon. */
-  private static final class Json {
-    static final ObjectMapper MAPPER = new ObjectMapper();
-  }
-
   public static void premain(String arguments) {
     Inside.watch(() -> Inside.answer((name, argument) -> Json.MAPPER.writeValueAsString(view(name, argument))));
     if ("namenode".equals(arguments)) Inside.watch(Liveness::logChanges);
@@ -16,8 +12,8 @@ public final class Views {
 
   private static Object view(String name, String argument) throws Exception {
     switch (name) {
-      case "replicas": return Replicas.view(Json.MAPPER.readTree(argument));
-      case "redundancy": return Redundancy.view();
+      case "replicas": return Replicas.view(Json.MAPPER.readValue(argument, Map.class));
+      case "redundancy": return Internals.redundancy();
       default: return Namespace.view(name, argument);
     }
   }
