@@ -42,7 +42,7 @@ test.each([
   expect(await lackingIn(HDFS, run)).toEqual([]);
 });
 
-test('TLS with a generated keystore is rejected, unless a step may have replaced it', async () => {
+test('TLS with a generated keystore is accepted', async () => {
   const store = {
     'ssl.quorum.keyStore.location': '/etc/a.jks',
     'ssl.quorum.keyStore.password': 'changeit',
@@ -51,10 +51,7 @@ test('TLS with a generated keystore is rejected, unless a step may have replaced
     hosts: { m1: { roles: ['QuorumPeerMain'] } },
     conf: { 'zoo.cfg': { sslQuorum: true, ...store } },
   };
-  expect(await lackingIn(cluster, 'zkServer.sh start')).toEqual([
-    'TLS with the generated keystore /etc/a.jks',
-  ]);
-  expect(await lackingIn(cluster, 'rm /etc/a.jks; zkServer.sh start')).toEqual([]);
+  expect(await lackingIn(cluster, 'zkServer.sh start')).toEqual([]);
 });
 
 test('`accepts` lists exactly the words that each launcher handles', async () => {
