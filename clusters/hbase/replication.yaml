@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # All edits are replicated to a second cluster. A RegionServer dies before it has shipped its last edits.
-# Another server finds its queue in ZooKeeper and ships the rest of its log, so both clusters end up identical.
+# After 30 to 60 s, another server claims its queue in ZooKeeper and ships the rest of its log, so both
+# clusters end up identical.
 name: replication delivers all edits even though a RegionServer dies
 cluster:
   extends: ./cluster.yaml
@@ -39,7 +40,7 @@ timeline:
       deleteall 'orders', 'zoe'
       END
   - { fault: kill, process: HRegionServer, host: m3 }
-  - { wait: { event: hbase/server-recovered, host: m1 }, within: 60s }
+  - { wait: { event: hbase/server-recovered, host: m1 }, within: 30s..70s }
   - {
       host: n1,
       run: hbase shell -n,

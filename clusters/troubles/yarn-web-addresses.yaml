@@ -22,9 +22,10 @@ timeline:
     run: yarn jar /root/hadoop-3.3.6/share/hadoop/mapreduce/hadoop-mapreduce-examples-3.3.6.jar pi 1 10
     exit: 1
   - host: m3
-    run: for host in m1 m2 m3; do ssh $host 'cat /root/hadoop-3.3.6/logs/userlogs/*/*/syslog'; done
-    exit: any
-    expect: { output: { contains: "MRClientService.getHttpPort" } }
+    run: |
+      for host in m1 m2 m3; do ssh $host 'cat /root/hadoop-3.3.6/logs/userlogs/*/*/syslog'; done 2>&1 |
+        grep -o MRClientService.getHttpPort | uniq
+    expect: MRClientService.getHttpPort
   - as: fix
     host: all
     run: sed -i 's/webapp-address/webapp.address/' /root/hadoop-3.3.6/etc/hadoop/yarn-site.xml

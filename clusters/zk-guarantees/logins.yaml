@@ -54,8 +54,9 @@ timeline:
     process: leader QuorumPeerMain
   - { expect: { count: leader QuorumPeerMain, except: old, is: 1 }, within: 10s }
   - host: m3
+    note: Without the wait, the read fails if the client tries the dead server first.
     run: |
       sed 's/ann/super/; s/lemon/secret/' /root/ann.conf > super.conf
       export CLIENT_JVMFLAGS="-Djava.security.auth.login.config=/root/super.conf"
-      zkCli.sh -server m1:2181,m2:2181,m3:2181 get /orders
+      zkCli.sh -waitforconnection -server m1:2181,m2:2181,m3:2181 get /orders
     expect: { contains: "100" }

@@ -114,8 +114,8 @@ export const releases: ReleaseTable = {
       about: "an RPC client tries a moved server's old address first on every new connection",
     },
     {
-      before: '3.3.6',
-      source: '`ZKUtil` of ZooKeeper 3.4.14, 3.5.6 and 3.6.3, and a run of 3.1.4',
+      except: [{ since: '3.3.6', before: '3.4' }],
+      source: '`ZKUtil` of ZooKeeper 3.4.14, 3.5.6, 3.6.3 and 3.8.3, and a run of 3.1.4',
       behaviour: DELETES_ZNODES_SINGLY,
       about: '`zkfc -formatZK` can fail while a failover controller is running',
     },

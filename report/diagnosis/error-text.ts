@@ -38,7 +38,7 @@ const DOTTED_NAME = /[\w-]+(?:\.[a-z][\w-]*){2,}/g;
 const STACK_FRAME = /^\s+at (?:async )?(?:.*? \()?(.+?)(?:\?.*?)?:(\d+):\d+\)?$/gm;
 /** Includes the slash before a Windows drive. */
 const FILE_URL_PREFIX = /^file:\/\/(\/(?=\w:))?/;
-const EXCEPTION_INTRODUCTION = /^Caused by: |^.*Unhandled Java exception: /;
+const EXCEPTION_INTRODUCTION = /^Caused by: |^.*Unhandled Java exception: (?:[\w.]+\([\w.$]+\): )?/;
 const EXCEPTION_PACKAGE = /\b(?:[a-z]\w*\.)+(?:\w+\$)?(?=\w+(?:Exception|Error)\b)/g;
 const WRAPPING_EXCEPTIONS = /^(?:\w+Exception: )+(?=\w+Exception: )/;
 export const HADOOP_WIKI_LINK = /; For more details see:.*/;

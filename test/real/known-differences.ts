@@ -1,19 +1,25 @@
 /**
  * Where the simulation is known to differ from a saved outcome of the real software. The tests demand
- * exactly these differences, and docs/evidence/fidelity.md lists them. Remove an entry when its cause is mended.
+ * exactly these differences, and docs/evidence/scenarios.md lists them. Remove an entry when its cause is mended.
  */
 
 import type { OutcomeDifference } from '../../features/real/compare/outcome.ts';
 
 interface KnownDifference {
-  /** `STEP WHAT` for each difference that `quorate compare --json` lists. */
-  readonly at: readonly `${string} ${OutcomeDifference['what']}`[];
+  /** `STEP WHAT` for each difference that `quorate compare --json` lists. A `count` is a `measure` that is no duration. */
+  readonly at: readonly `${string} ${OutcomeDifference['what'] | 'count'}`[];
   readonly why: string;
+}
+
+export function differsInResult({ at }: KnownDifference): boolean {
+  return at.some((difference) => / (result|exit code|lost writes|count)$/.test(difference));
 }
 
 const NO_USAGE_TEXT =
   'both reject an option that this release lacks, but only the real command prints its usage';
-const NO_EXIT_LINE = 'the real server also logs "Exiting JVM with code 2"';
+const OWN_HELP = "Quorate's help texts are in its own words";
+const MISSED_RETRANSMISSION =
+  "the real failover was 3 s faster, so the host was back for the writer's retransmission after 26 s. The simulated writer waits for the next one, after 51 s";
 const LATE_EXIT =
   'the real daemon failed only after the start script had checked it, so the script returned 0';
 
@@ -34,10 +40,6 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
   'hadoop 2.10.2: /jmx and /isActive reflect a failover': {
     at: ['1 output', '2 output'],
     why: 'the real bean lists its attributes in another order, and the older Jetty has another page for status 404. Both fail, since this release has no `/isActive`',
-  },
-  "hadoop 2.10.2: HDFS stays read-only after the NameNode's disk was full": {
-    at: ['1 output'],
-    why: 'the simulated `dd` takes no time, and so prints another speed',
   },
   "hadoop 2.7.7: the active NameNode's host is partitioned and later reconnects [zookeeper: led there]":
     {
@@ -92,7 +94,7 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
   "hadoop 3.4.2: the standby takes over when the active NameNode's host loses power [case: neighbour]":
     {
       at: ['end.2 measure'],
-      why: 'the real writer waited 32 s, and the simulated one 51 s or more. The cause is not known',
+      why: MISSED_RETRANSMISSION,
     },
   'hbase 2.6.4-hadoop3: the master fails to start without hbase.version': {
     at: ['5 output'],
@@ -111,10 +113,6 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
       at: ['12 time'],
       why: 'the real client reconnected 4 s sooner, probably because its kernel repeats a SYN more often (`tcp_syn_linear_timeouts`)',
     },
-  'hbase 2.6.4-hadoop3: an HBase client looks for ZooKeeper on localhost': {
-    at: ['1 output'],
-    why: 'the real shell prints the exception a second time',
-  },
   'YARN refuses jobs and refreshes': {
     at: ['8 output'],
     why: "the real client did not print why the job's only task attempt failed; refusals/one-host.yaml asks the NodeManager",
@@ -142,11 +140,6 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
       '10 output',
     ],
     why: 'the real shell is that of HBase 2.4, which fails on `exit` with `-n`, and whose `zk_dump` does not work with a newer client. The real master also rejects a MOB compaction, whereas the simulation runs a normal one, with a note. `hbck` counts only tables that are a minute old, which they are only after the slow real shells (6)',
-  },
-  'a server rejects an invalid zoo.cfg': { at: ['2.2 output', '3.2 output'], why: NO_EXIT_LINE },
-  'zookeeper 3.10.0: a server rejects an invalid zoo.cfg': {
-    at: ['2.2 output', '3.2 output'],
-    why: NO_EXIT_LINE,
   },
   'a ZooKeeper server fails to start because its data is corrupt': {
     at: ['4 exit code', '4 output'],
@@ -176,21 +169,62 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
     at: ['3 output'],
     why: 'the real warm-up took only 0.7 s, so the region moved before the server had reported, and RegionMover was stuck for a minute. The simulation wins that race, with a note',
   },
-  'a master that lost its local store aborts on the existing hbase:meta': {
-    at: ['5 output'],
-    why: 'the real shell prints a stack trace after the error',
+  "the textbook's lab as printed, with its mistakes fixed one at a time [mended: and hadoop-env.sh]":
+    { at: ['7.1 output'], why: 'the other NameNode won the real election' },
+  'a tour of the HDFS administration commands': { at: ['12 output'], why: OWN_HELP },
+  'an administrator fails over manually with haadmin': { at: ['1 output'], why: OWN_HELP },
+  'a client mistakes the nameservice for a hostname': { at: ['3 output'], why: OWN_HELP },
+  'running formatZK while the ZKFCs are up leaves two active NameNodes': {
+    at: ['9 result'],
+    why: 'the real `-formatZK` hung in a deadlock (ZOOKEEPER-4504), which the simulation only notes',
   },
-  'replication delivers all edits even though a RegionServer dies': {
-    at: ['5 time'],
-    why: 'in one real run, the recovery of the server took 55 s, not 5 s. The cause is not known',
+  "the standby takes over when the active NameNode's host loses power [case: neighbour]": {
+    at: ['end.2 measure'],
+    why: MISSED_RETRANSMISSION,
   },
-  'a write fails because the column family does not exist': {
+  'regions are split, moved and merged': {
+    at: ['6 output'],
+    why: 'the simulated merge is faster, so `list_regions` comes before the server has reported the new region',
+  },
+  'files survive the loss of a rack': {
+    at: ['4 output'],
+    why: 'the replicas were placed on other DataNodes',
+  },
+  'a DataNode fails to start because the old process is still running': {
+    at: ['5 output', '6 output'],
+    why: 'the real log has full class names, and `fuser` prints another pid',
+  },
+  'HDFS stays in safe mode because blocks are missing': {
+    at: ['7 output'],
+    why: 'the real client logs a stack trace with each retry',
+  },
+  'a job fails because its output directory already exists': {
+    at: ['2 output'],
+    why: 'the real exception directly follows a log line, so the comparison drops it with that line',
+  },
+  'a running queue cannot be removed or renamed': {
+    at: ['2 output', 'end.1 output'],
+    why: "the real error has its causes, and a queue's used capacity is rounded differently",
+  },
+  'with two ResourceManagers, every job fails unless their web addresses are set': {
+    at: ['2 output'],
+    why: "the real client also prints the end of the container's standard error",
+  },
+  "a fault expires a healthy client's session": {
+    at: ['6 output'],
+    why: 'the real client logs a warning when its connection closes',
+  },
+  'a removed leader hands over without an election': {
+    at: ['3 result'],
+    why: 'in one real run, the client lost its connection before it had the answer to `reconfig`',
+  },
+  "a client does not trust the servers' certificate": {
+    at: ['2 output'],
+    why: 'the real error has one more cause',
+  },
+  'a block cannot be replicated because its only replica is corrupt': {
     at: ['3 output'],
-    why: 'the real shell wraps the error in a `RemoteWithExtrasException`, and prints it twice',
-  },
-  'only authenticated clients can read and write': {
-    at: ['4 output', '7 result'],
-    why: 'the real client also logs the failed login. The real run then failed with `ConnectionLoss` for the super user, as 1 of 10 seeds does. The cause is not known',
+    why: 'the simulated error quotes another expected checksum',
   },
   'round-0/hbase-03': {
     at: ['6 daemons'],

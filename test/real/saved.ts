@@ -3,6 +3,7 @@
 import { expect } from 'vitest';
 import type { ScenarioResult } from '../../core/result/result.ts';
 import type { ScenarioModel } from '../../core/scenario/model.ts';
+import { aspectsOf } from '../../features/real/compare/aspects.ts';
 import { compareRuns } from '../../features/real/compare/compare.ts';
 import type { OutcomeDifference } from '../../features/real/compare/outcome.ts';
 import { outcomeOf } from '../../features/real/compare/outcome.ts';
@@ -46,7 +47,11 @@ export async function differencesFrom(
 }
 
 export function expectKnown(name: string, differences: readonly OutcomeDifference[]): void {
-  const found = differences.map(({ step, what }) => `${step} ${what}`);
+  const found = differences.map((difference) => {
+    const { step, what } = difference;
+    const isCount = what === 'measure' && aspectsOf([difference]).includes('result');
+    return `${step} ${isCount ? 'count' : what}`;
+  });
   const told = `test/real/known-differences.ts lists other differences from the real software than
 ${JSON.stringify(differences, undefined, 1)}\n`;
   expect(found, told).toEqual(KNOWN_DIFFERENCES[name]?.at ?? []);

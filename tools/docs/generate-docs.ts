@@ -20,11 +20,12 @@ import { namedClustersFile } from './named-clusters.ts';
 import { performancePage } from './performance-page.ts';
 import { pluginApiPage } from './plugin-api-page.ts';
 import { pluginPages } from './plugins-page.ts';
-import { fidelityPage, proofPage } from './proof-page.ts';
+import { proofPage } from './proof-page.ts';
 import { propertiesPage } from './properties-page.ts';
 import { readmePage, realPage } from './real-pages.ts';
 import { releasesPage } from './releases-page.ts';
 import { rolePages } from './role-pages.ts';
+import { scenariosPage } from './scenarios-page.ts';
 import { startRefusalsFile, valueRefusalsFile } from './start-refusals.ts';
 import { troublesPages } from './troubles-pages.ts';
 import { updateFile } from './update-file.ts';
@@ -53,7 +54,7 @@ const PAGES: Readonly<Record<string, () => string | Promise<string>>> = {
   'docs/reference/plugin-api.md': pluginApiPage,
   'docs/reference/properties.md': propertiesPage,
   'docs/evidence/proof.md': proofPage,
-  'docs/evidence/fidelity.md': fidelityPage,
+  'docs/evidence/scenarios.md': scenariosPage,
   'docs/real.md': realPage,
   'docs/reference/releases.md': releasesPage,
   'docs/reference/znodes.md': znodesPage,

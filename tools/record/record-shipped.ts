@@ -40,7 +40,10 @@ async function compare(scenario: ScenarioModel): Promise<ScenarioComparison | un
   onProgress(`${scenario.file} (${scenario.name}), about ${Math.round(plan.estimateMs / 1_000)} s`);
   const options = { slackMs: undefined, keepLogs: flags['keep-logs'], software: {}, onProgress };
   const real = await prepareRealRuns([scenario], options);
-  const comparison = await compareScenario(plan, { pool, real, save: true, onProgress: () => {} });
+  // A real command that hangs would otherwise hold up the whole sweep.
+  const timeoutMs = 3 * plan.estimateMs + 300_000;
+  const context = { pool, real, save: true, timeoutMs, onProgress: () => {} };
+  const comparison = await compareScenario(plan, context);
   page.print(formatComparison(comparison, !agrees(comparison), page.style));
   return comparison;
 }

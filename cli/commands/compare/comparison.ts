@@ -115,6 +115,8 @@ export interface CompareContext {
   /** If undefined, saved outcomes are used instead of the real software. */
   readonly real: RealOptions | undefined;
   readonly save: boolean;
+  /** The limit of the real run. */
+  readonly timeoutMs?: number;
   readonly onProgress: (line: string) => void;
 }
 
@@ -166,7 +168,7 @@ export async function compareScenario(
 
 async function runOnRealHosts(
   { played, first, estimateMs }: ComparisonPlan,
-  { pool, real, onProgress }: CompareContext,
+  { pool, real, timeoutMs, onProgress }: CompareContext,
 ): Promise<ScenarioResult> {
   const progress = new RealProgress(first, estimateMs, onProgress);
   try {
@@ -178,6 +180,7 @@ async function runOnRealHosts(
         executor: 'real',
         runner: real && realRunner(real),
       },
+      timeoutMs,
       onStep: (step) => progress.finished(step),
     });
     return result;

@@ -8,7 +8,7 @@ import type { JuteReader, JuteWriter } from '../protocol/jute.ts';
 import { KeeperState, Op } from '../protocol/opcodes.ts';
 import type { ReplyHeader } from '../protocol/records.ts';
 import { SaslToken } from '../protocol/requests.ts';
-import { clientLogin, type SaslClient } from '../sasl/client-login.ts';
+import { clientLogin, loginContextOf, type SaslClient } from '../sasl/client-login.ts';
 import { JaasError } from '../sasl/jaas.ts';
 import { checkKerberosLogin } from '../sasl/kerberos-notes.ts';
 import { LoginError } from '../sasl/login.ts';
@@ -78,6 +78,11 @@ export class SaslExchange {
 
     if (!client || err !== Code.ok) {
       this.isRunning = false;
+      this.#logger?.error(
+        'ZooKeeperSaslClient',
+        `SASL authentication failed using login context '${loginContextOf(this.#properties)}'.`,
+        "javax.security.sasl.SaslException: Error in authenticating with a Zookeeper Quorum member: the quorum member's saslToken is null.",
+      );
       traceOf(this.sys).observe('zookeeper/login-failed', {
         why: `the server refuses ${client?.user}`,
       });

@@ -28,7 +28,7 @@ export function clientLogin(
   if (path === undefined || !javaBoolean(properties.get('zookeeper.sasl.client') ?? 'true'))
     return undefined;
 
-  const name = properties.get('zookeeper.sasl.clientconfig') ?? 'Client';
+  const name = loginContextOf(properties);
   const section = readJaas(sys, path, properties).get(name);
   if (!section) {
     const text = `No JAAS configuration section named '${name}' was found in specified JAAS configuration file: '${path}'.`;
@@ -41,6 +41,11 @@ export function clientLogin(
   const { options } = login;
   const nonce = () => newNonce(sys.random('sasl client'));
   return new DigestClient(options.get('username') ?? '', options.get('password') ?? '', nonce);
+}
+
+/** The name of the client's section in the JAAS file. */
+export function loginContextOf(properties: ReadonlyMap<string, string>): string {
+  return properties.get('zookeeper.sasl.clientconfig') ?? 'Client';
 }
 
 class DigestClient implements SaslClient {

@@ -279,6 +279,11 @@ export const hbaseKeys = keysWith(USUAL_FACTS, 'hbase-site.xml', {
     'time after which RegionServers are reminded of unclaimed tasks',
     { onChange: rule.untried, readBy: ['HMaster'] },
   ),
+  'replication.sleep.before.failover': ms(
+    30_000,
+    "a RegionServer waits between one and two times this long before it takes over a dead server's replication queues",
+    { onChange: rule.untried, readBy: ['HRegionServer'] },
+  ),
   'hbase.hlog.split.skip.errors': bool(
     false,
     'whether to skip an unreadable log, which loses its edits',

@@ -8,6 +8,8 @@ export const MASKS: RealDefinition['masks'] = [
   // Masks the progress dots, of which the stop scripts print one per second.
   [/^(.*stopping \w+)\.*$/, '$1'],
   [/,\d+,\d{13}\b/g, ',…'],
+  // The same start time, in the encoded name of a WAL.
+  [/(?<=%(25)?2C)\d{13}\b/g, '…'],
   [/^Took [\d.]+ seconds\s*$/, ''],
 
   // A frame of a JRuby stack trace.

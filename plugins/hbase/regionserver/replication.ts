@@ -103,6 +103,10 @@ export class Replication {
   /** `ClaimReplicationQueuesProcedure` */
   async claim(dead: ServerName): Promise<void> {
     const { zk, sys } = this.server;
+    // The pause lets the dead server's last shipments arrive, and spreads the load if many servers have died.
+    const pauseMs = this.server.read('replication.sleep.before.failover');
+    await sys.sleep(sys.random('replication').int(pauseMs, 2 * pauseMs));
+
     let isAllClaimed = true;
     for (const queue of await this.nodes.queuesOf(dead)) {
       const peer = this.peerOf(queue.id);

@@ -6,6 +6,8 @@ import { FilterNotModelled } from '../protocols/row-filter.ts';
 import { RubyError } from './ruby/errors.ts';
 import { rubyToString, type Value } from './ruby/values.ts';
 
+const REMOTE_WRAPPER = 'org.apache.hadoop.hbase.ipc.RemoteWithExtrasException';
+
 const TEXTS: Readonly<Record<string, (error: JavaException, first: string) => string | undefined>> =
   {
     [X.tableNotFound]: (error, first) => `Unknown table ${oneWord(error) ?? first}!`,
@@ -27,12 +29,27 @@ export function toRubyError(error: unknown, args: readonly Value[]): RubyError |
   if (error instanceof RubyError) return error;
   if (!(error instanceof JavaException)) return undefined;
   const translated = TEXTS[error.javaClass]?.(error, rubyToString(args[0] ?? null));
-  // The message of an exception that a server has sent starts with its class.
-  const message = translated ?? (error.remote ? error.text : error.message);
-  const kind =
-    translated === undefined ? `Unhandled Java exception: ${error.javaClass}` : 'RuntimeError';
-  const missing = error instanceof FilterNotModelled ? error.filter : undefined;
-  return new RubyError(kind, message, missing);
+  return translated === undefined
+    ? new UnhandledException(error)
+    : new RubyError('RuntimeError', translated);
+}
+
+/** An exception that the shell does not translate. */
+class UnhandledException extends RubyError {
+  constructor(private readonly exception: JavaException) {
+    // The message of an exception that a server has sent starts with its class.
+    const message = exception.remote ? exception.text : exception.message;
+    const missing = exception instanceof FilterNotModelled ? exception.filter : undefined;
+    super(`Unhandled Java exception: ${exception.javaClass}`, message, missing);
+  }
+
+  /** JRuby prints the root cause twice. For a server's exception, that is the wrapper in which it arrived. */
+  override get fatalText(): string {
+    const { javaClass, remote } = this.exception;
+    const rootClass = remote ? REMOTE_WRAPPER : javaClass;
+    const title = remote ? `${REMOTE_WRAPPER}(${javaClass})` : javaClass;
+    return `Unhandled Java exception: ${title}: ${this.message}\n${rootClass}: ${this.message}`;
+  }
 }
 
 function oneWord({ message }: JavaException): string | undefined {

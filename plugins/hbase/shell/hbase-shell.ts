@@ -88,7 +88,7 @@ async function run(sys: System, conf: Configuration, options: Options): Promise<
     sys.print('ERROR SystemExit: exit');
     return 1;
   } catch (error) {
-    if (error instanceof RubyError) return sys.fail(1, `${error.rubyClass}: ${error.message}`);
+    if (error instanceof RubyError) return sys.fail(1, error.fatalText);
     throw error;
   } finally {
     await session.connection.close();

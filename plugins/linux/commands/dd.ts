@@ -12,6 +12,9 @@ import { readBytes } from '../lib/files.ts';
 import { resolvePath } from '../lib/paths.ts';
 
 const OPERANDS = ['if', 'of', 'bs', 'count', 'skip', 'status', 'conv', 'oflag'];
+const CACHED_START_SECONDS = 0.0001;
+const CACHED_BYTES_PER_SECOND = 1e9;
+
 const FLAGS = ['direct', 'dsync', 'sync', 'fdatasync', 'fsync'];
 export const dd = rawCommand({
   name: 'dd',
@@ -96,8 +99,9 @@ function copiedText(bytes: number): string {
   return `${bytes} bytes (${scaled(bytes, 1_000, 10)}B, ${scaled(bytes, 1_024, 10)}B)`;
 }
 
-function rateText(bytes: number, seconds: number): string {
-  if (seconds === 0) return '0 s, Infinity B/s';
+/** A copy into the page cache takes no virtual time, so it gets the usual speed of one. */
+function rateText(bytes: number, measuredSeconds: number): string {
+  const seconds = measuredSeconds || CACHED_START_SECONDS + bytes / CACHED_BYTES_PER_SECOND;
   return `${Number(seconds.toPrecision(6))} s, ${scaled(bytes / seconds, 1_000, 100)}B/s`;
 }
 

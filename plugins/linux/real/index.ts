@@ -81,6 +81,10 @@ export default {
     // The progress meter of curl. An error can follow on its last line.
     [/^ +% Total +% Received .*|^ +Dload +Upload .*/, ''],
     [/\r *\d+( +[\d.]+[kMG]?){7}( +[\d-]+:[\d-]{2}:[\d-]{2}){3} +[\d.]+[kMG]?/g, ''],
+    // The speed that `dd` reports.
+    [/(?<= copied, ).*B\/s$/, '…'],
+    // Some releases of `ss` leave no blank between its last two headings.
+    [/Address:PortProcess/, 'Address:Port Process'],
     // A simulated archive is a stub of one line.
     [/^Length: \d+ (?=\[application\/octet-stream)|(?<=\.gz’ saved )\[\d+\/\d+\]/, ''],
   ],

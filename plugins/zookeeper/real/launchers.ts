@@ -2,6 +2,9 @@
 
 import type { LauncherSupport } from '../../../core/plugin/real.ts';
 
+const JAAS_OPTION = /^[^#\n]*java\.security\.auth\.login\.config=([^\s"']+)/m;
+const KERBEROS_SERVER = /Server\s*\{[^}]*Krb5LoginModule/;
+
 export const ZK_SERVER: LauncherSupport = {
   options: ['--config'],
   subcommands: ['start', 'start-foreground', 'stop', 'status', 'restart', 'version'],
@@ -12,7 +15,11 @@ export const ZK_SERVER: LauncherSupport = {
     const usesPrometheus = keys['metricsProvider.className']?.endsWith(
       '.PrometheusMetricsProvider',
     );
-    return usesPrometheus ? '`PrometheusMetricsProvider`' : undefined;
+    if (usesPrometheus) return '`PrometheusMetricsProvider`';
+
+    const jaasFile = JAAS_OPTION.exec(call.conf('java.env')?.text ?? '')?.[1];
+    const usesKerberos = jaasFile && KERBEROS_SERVER.test(call.read(jaasFile) ?? '');
+    return usesKerberos ? 'a login with Kerberos' : undefined;
   },
 };
 

@@ -54,6 +54,17 @@ test('TLS with a generated keystore is accepted', async () => {
   expect(await lackingIn(cluster, 'zkServer.sh start')).toEqual([]);
 });
 
+test('a server that logs in with Kerberos is rejected', async () => {
+  const cluster = {
+    hosts: { m1: { roles: ['QuorumPeerMain'] } },
+    conf: {
+      'java.env': 'export SERVER_JVMFLAGS=-Djava.security.auth.login.config=/etc/jaas.conf\n',
+      '/etc/jaas.conf': 'Server { com.sun.security.auth.module.Krb5LoginModule required; };\n',
+    },
+  };
+  expect(await lackingIn(cluster, 'zkServer.sh start || true')).toEqual(['a login with Kerberos']);
+});
+
 test('`accepts` lists exactly the words that each launcher handles', async () => {
   const compared: string[] = [];
   for (const { directory, accepts = {} } of await loadRealPlugins()) {

@@ -65,6 +65,7 @@ hbase>
     1,
     `hbase> status
 Took # secondsUnhandled Java exception: org.apache.zookeeper.KeeperException$NoNodeException: KeeperErrorCode = NoNode for /wrong/master
+org.apache.zookeeper.KeeperException$NoNodeException: KeeperErrorCode = NoNode for /wrong/master
 `,
   ],
   [

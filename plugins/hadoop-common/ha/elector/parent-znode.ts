@@ -1,7 +1,9 @@
 /** The znode below which an election takes place. */
 
+import { msg } from '../../../../core/plugin/internal.ts';
 import { Code, is, KeeperException } from '../../../../core/plugin/zookeeper.ts';
 import { ioError } from '../../../../core/stdlib/java/index.ts';
+import { releaseName } from '../../daemon/version.ts';
 import type { HAContext } from '../ha-context.ts';
 import { ELECTOR_LOG, type ElectorSettings, type Session } from './session.ts';
 
@@ -59,7 +61,7 @@ export class ParentZnode {
 
   /**
    * Deletes the znode and its descendants atomically (`ZKUtil.deleteRecursive`). A failed delete is ignored.
-   * Older releases delete them one by one, and fail if a running elector takes the lock again in between.
+   * Releases other than 3.3.6 delete them one by one, and fail if a running elector takes the lock again in between.
    * @throws JavaException IOException
    */
   async clear(): Promise<void> {
@@ -80,6 +82,13 @@ export class ParentZnode {
           return;
         }
 
+        // The answer to the transaction needs the event thread, which may be waiting for the elector's lock.
+        sys.caveat({
+          bug: 'ZOOKEEPER-4504',
+          release: releaseName(sys),
+          what: msg`[format-deadlocks] \`zkfc -formatZK\` hangs while it deletes the old znodes`,
+          isPossible: true,
+        });
         await client.multi(leavesFirst.map((node) => ({ delete: node }))).catch((error) => {
           if (!(error instanceof KeeperException)) throw error;
         });

@@ -14,6 +14,11 @@ export class RubyError extends Error {
     this.name = rubyClass;
   }
 
+  /** What the shell prints if this error ends it. */
+  get fatalText(): string {
+    return `${this.rubyClass}: ${this.message}`;
+  }
+
   /** If the error is about an unmodelled feature, records that refusal. Called when the error is printed. */
   record(sys: System): void {
     if (this.missing !== undefined) recordRefusal(sys, 'hbase shell', this.missing);
@@ -29,8 +34,8 @@ export function notModelled(what: string): RubyError {
 /** Thrown if the source ends in the middle of a statement, so that the shell asks for another line. */
 export class UnfinishedStatement extends Error {
   constructor(
-    /** What is unfinished: a string, an expression that ends in a comma or operator, or a bracket or block. */
-    readonly within: '"' | "'" | 'expression' | 'bracket',
+    /** What is unfinished: a string, a list of words, an expression that ends in a comma or operator, or a bracket or block. */
+    readonly within: '"' | "'" | ']' | 'expression' | 'bracket',
     readonly depth: number,
   ) {
     super('unexpected end of the text');

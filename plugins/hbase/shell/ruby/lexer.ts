@@ -73,10 +73,9 @@ export function tokenize(source: string, firstLine: number): readonly Token[] {
       throw notModelled('Regular expressions are');
     }
 
-    const words = match(/%[wi]([([{])([^\])}]*)[\])}]/y);
+    const words = match(/%[wi][([{][^\])}]*[\])}]?/y);
     if (words !== '') {
-      const parts = words.slice(3, -1).match(/\S+/g) ?? [];
-      add('words', words, afterSpace, parts.map(bytesOfText));
+      add('words', words, afterSpace, wordsOf(words, depth));
       continue;
     }
 
@@ -97,6 +96,12 @@ export function tokenize(source: string, firstLine: number): readonly Token[] {
 
   add('end', 'end-of-input', true);
   return tokens;
+}
+
+/** @param literal such as `%w[a b]` */
+function wordsOf(literal: string, depth: number): Bytes[] {
+  if (!CLOSING.includes(literal.at(-1)!)) throw new UnfinishedStatement(']', depth);
+  return (literal.slice(3, -1).match(/\S+/g) ?? []).map(bytesOfText);
 }
 
 function isContinued(last: Token | undefined): boolean {

@@ -4,6 +4,7 @@ import { isZeros } from '../../../../core/plugin/internal.ts';
 import { ioError } from '../../../../core/stdlib/java/index.ts';
 import { JavaException } from '../../../hadoop-common/api.ts';
 import type { DatanodeInfo, ExtendedBlock } from '../../protocols/blocks.ts';
+import { checksumMismatch } from '../../protocols/checksum-mismatch.ts';
 import type {
   BlockOpResponse,
   ClientReadStatus,
@@ -48,8 +49,10 @@ export async function readBlockRange(
     for (;;) {
       const { header, data } = await channel.receive<PacketHeader>(readTimeout(client, 0));
       if (header.last) break;
-      if (crc32c(data) !== header.checksum) {
-        throw new JavaException(CHECKSUM_EXCEPTION, `Checksum error: ${src} at ${offset + at}`);
+      const computed = crc32c(data);
+      if (computed !== header.checksum) {
+        const text = checksumMismatch(src, offset + at, header.checksum, computed);
+        throw new JavaException(CHECKSUM_EXCEPTION, text);
       }
       if (!isZeros(data)) bytes.set(data.subarray(0, length - at), at);
       at += data.length;

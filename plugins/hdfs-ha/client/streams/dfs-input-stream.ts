@@ -65,6 +65,9 @@ export class DFSInputStream {
   private async readBlock(from: number, end: number): Promise<Uint8Array> {
     if (!this.isPrefetched(this.blockAt(from))) await this.locateFrom(from);
 
+    // A client gives up at once if its only other source is the replica that has just failed its checksum.
+    let corrupt: { readonly uuid: string; readonly error: JavaException } | undefined;
+
     for (let round = 0; ; round++) {
       const located = this.blockAt(from);
       if (located.striped) {
@@ -77,8 +80,11 @@ export class DFSInputStream {
       const offset = from - located.offset;
       const length = Math.min(located.block.bytes, end - located.offset) - offset;
       for (const node of located.locations.filter(({ uuid }) => !this.deadNodes.has(uuid))) {
+        if (node.uuid === corrupt?.uuid) throw corrupt.error;
         const piece = await this.readFrom(node, located, offset, length);
-        if (piece) return piece;
+        if (!(piece instanceof JavaException)) return piece;
+
+        if (piece.javaClass === CHECKSUM_EXCEPTION) corrupt = { uuid: node.uuid, error: piece };
         this.deadNodes.set(node.uuid, node);
       }
       await this.waitAndRelocate(located, round);
@@ -90,7 +96,7 @@ export class DFSInputStream {
     located: LocatedBlock,
     offset: number,
     length: number,
-  ): Promise<Uint8Array | undefined> {
+  ): Promise<Uint8Array | JavaException> {
     const { client, src } = this;
     const { block } = located;
     const name = extendedName(block);
@@ -120,7 +126,7 @@ export class DFSInputStream {
         client.log.warn(LOG, `Exception while reading from ${what}`, error);
       }
 
-      return undefined;
+      return error;
     }
   }
 

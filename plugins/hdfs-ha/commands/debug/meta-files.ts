@@ -3,6 +3,7 @@
 import { type System, SystemError } from '../../../../core/plugin/index.ts';
 import { ioException, withJavaIo } from '../../../hadoop-common/api.ts';
 import { resolvePath } from '../../../zookeeper/api.ts';
+import { checksumMismatch } from '../../protocols/checksum-mismatch.ts';
 import {
   BYTES_PER_CHECKSUM,
   crc32c,
@@ -45,8 +46,7 @@ export const verifyMeta: DebugCommand = {
     const at = META_HEADER_BYTES + (4 * good) / BYTES_PER_CHECKSUM;
     const expected = new DataView(meta.buffer, meta.byteOffset).getUint32(at);
     const computed = crc32c(data.subarray(good, good + BYTES_PER_CHECKSUM));
-    const sums = `expected=${hex(expected)} but computed=${hex(computed)}, algorithm=CRC32C`;
-    const what = `Checksum CRC32C not matched for file ${blockFile} at position ${good}: ${sums}`;
+    const what = checksumMismatch(blockFile, good, expected, computed);
     sys.print(`verifyChunkedSums error: org.apache.hadoop.fs.ChecksumException: ${what}\n`);
     return 1;
   },
@@ -84,8 +84,4 @@ function read(sys: System, path: string): Uint8Array {
   } catch (error) {
     throw error instanceof SystemError ? new SystemError(error.code, path) : error;
   }
-}
-
-function hex(sum: number): string {
-  return sum.toString(16).toUpperCase();
 }

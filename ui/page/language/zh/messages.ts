@@ -253,6 +253,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
     'NameNode 可能在读取暂停期间到达的心跳之前，就把健康的 DataNode 判为死亡',
   'pause-ends-namenode':
     '如果这样的暂停发生在写入编辑期间，NameNode 会因等待 JournalNode 超时而退出',
+  'format-deadlocks': '`zkfc -formatZK` 在删除旧的 znode 时挂起',
   'stale-report-lease': '过期的块报告租约',
   'keeps-report-lease':
     '重新注册的 DataNode 会保留旧租约，因此重启后的 NameNode 可能丢弃它的块报告',
