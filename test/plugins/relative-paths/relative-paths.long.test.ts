@@ -39,14 +39,14 @@ const GROUPS = [
 function observe(use: string, directory: string, file: string): string {
   const command = use.replace(/@(?!@)/g, directory);
   return `
-    cd /; rm -rf /work; cp -r /fixture /work; cd /work
+    cd /; rm -rf /here; cp -r /fixture /here; cd /here
     (${command}) > /tmp/output 2>&1; echo status $? > ${file}
-    find . | sort | cat /tmp/output - | sed -E 's#/work/##g; s/[0-9:]{8}([,.][0-9]{3})?/TIME/g' >> ${file}`;
+    find . | sort | cat /tmp/output - | sed -E 's#/here/##g; s/[0-9:]{8}([,.][0-9]{3})?/TIME/g' >> ${file}`;
 }
 
 /** The absolute path must work, or equal results would prove nothing. */
 function compare(use: string): string {
-  return `${observe(use, '/work/', '/tmp/absolute')}${observe(use, '', '/tmp/relative')}
+  return `${observe(use, '/here/', '/tmp/absolute')}${observe(use, '', '/tmp/relative')}
     { grep -qx 'status 0' /tmp/absolute || head -4 /tmp/absolute; diff /tmp/absolute /tmp/relative || true; } > /tmp/problem
     [ ! -s /tmp/problem ] || { echo '${use.replaceAll("'", '')}'; cat /tmp/problem; } >> /tmp/problems`;
 }

@@ -93,7 +93,7 @@ export const ZOOKEEPER_FIXTURE = `
   for i in $(seq 1 20); do echo create /n$i x; done | zkCli.sh > /dev/null
   cp -r $ZOOKEEPER_HOME/data data; cp -r $ZOOKEEPER_HOME/conf zk
   cp data/version-2/log.1 log.1; cp data/version-2/snapshot.0 snapshot.0
-  sed 's#^dataDir=.*#dataDir=/work/data#' zk/zoo.cfg > copy.cfg; mkdir own; cp copy.cfg own/zoo.cfg
+  sed 's#^dataDir=.*#dataDir=/here/data#' zk/zoo.cfg > copy.cfg; mkdir own; cp copy.cfg own/zoo.cfg
   keytool -genkeypair -alias a -keyalg RSA -dname CN=a -keystore a.jks -storepass secret
   keytool -exportcert -rfc -alias a -keystore a.jks -storepass secret -file a.pem`;
 
@@ -137,7 +137,7 @@ export const HADOOP_USES: Uses = {
   ],
   DFSAdmin: [`hdfs dfsadmin -fetchImage @empty ${QUIET}`],
   'distribute-exclude.sh': [
-    "sed -i 's#<configuration>#&<property><name>dfs.hosts.exclude</name><value>/work/out</value></property>#' hadoop/hdfs-site.xml; HADOOP_CONF_DIR=/work/hadoop distribute-exclude.sh @hosts",
+    "sed -i 's#<configuration>#&<property><name>dfs.hosts.exclude</name><value>/here/out</value></property>#' hadoop/hdfs-site.xml; HADOOP_CONF_DIR=/here/hadoop distribute-exclude.sh @hosts",
   ],
   FsShell: [
     `hdfs dfs -put @f ${NEW}`,
