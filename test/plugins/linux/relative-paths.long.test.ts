@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import type { Plugin } from '../../../core/plugin/index.ts';
 import { BUILT_IN_PLUGINS } from '../../../core/plugin/loading/reserved.ts';
 import { play } from '../../../features/test-api/index.ts';
-import * as uses from './uses.ts';
+import * as uses from './relative-path-uses.ts';
 
 const NAMES_A_PATH =
   /\b(FILE\d?|DIR|DIRECTORY|PATH|SOURCE|INPUT|HOME|KEY(TAB)?|CACHE)\b|file|[dD]ir\b|<jar>| -l left/;
