@@ -3,12 +3,7 @@
  * rejected as in the real server, with the same message on stderr and exit code 2.
  */
 
-import {
-  assumeBackport,
-  BEHAVIOURS,
-  isVersionInRange,
-  readProperties,
-} from '../../core/plugin/internal.ts';
+import { assumeBackport, BEHAVIOURS, readProperties } from '../../core/plugin/internal.ts';
 import { javaBoolean, javaStartError, reportSmallHeap } from '../../core/stdlib/java/index.ts';
 import { hasPermission, resolvePath } from '../linux/api.ts';
 import type { Command } from './commands/java-tool.ts';
@@ -186,10 +181,6 @@ function refuse(sys: System, error: ConfigFailure): undefined {
     sys.stdout.write(`Caused by: ${causeClass}: ${cause}\n`);
   }
   sys.stderr.write('Invalid config, exiting abnormally\n');
-
-  const version = sys.release.versions.zookeeper;
-  if (version === undefined || isVersionInRange(version, { since: '3.6' }))
-    new Logger(sys).error('ServiceUtils', `Exiting JVM with code ${EXIT_INVALID_INVOCATION}`);
   return undefined;
 }
 

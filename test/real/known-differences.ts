@@ -17,6 +17,7 @@ export function differsInResult({ at }: KnownDifference): boolean {
 
 const NO_USAGE_TEXT =
   'both reject an option that this release lacks, but only the real command prints its usage';
+const NO_EXIT_LINE = 'the real server also logs "Exiting JVM with code 2"';
 const OWN_HELP = "Quorate's help texts are in its own words";
 const MISSED_RETRANSMISSION =
   "the real failover was 3 s faster, so the host was back for the writer's retransmission after 26 s. The simulated writer waits for the next one, after 51 s";
@@ -226,6 +227,12 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
     at: ['3 output'],
     why: 'the simulated error quotes another expected checksum',
   },
+  'a server rejects an invalid zoo.cfg': { at: ['2.2 output', '3.2 output'], why: NO_EXIT_LINE },
+  'zookeeper 3.10.0: a server rejects an invalid zoo.cfg': {
+    at: ['2.2 output', '3.2 output'],
+    why: NO_EXIT_LINE,
+  },
+  'a ZooKeeper server rejects an invalid configuration': { at: ['4 output'], why: NO_EXIT_LINE },
   'round-0/hbase-03': {
     at: ['6 daemons'],
     why: "the real ZooKeeper's few writes still fitted into the last block of its log, so it stayed up, and the master aborted over HDFS's safe mode. A simulated full disk rejects the first byte",
