@@ -70,6 +70,10 @@ export const READ_LATER: readonly Unread[] = [
   { why: 'a region moves to a new server', keys: 'hbase.master.warmup.before.move' },
   { why: 'a cleaner runs', keys: 'hbase.master.logcleaner.ttl hbase.master.hfilecleaner.ttl' },
   { why: 'a log is split through ZooKeeper', keys: 'hbase.splitlog.*' },
+  {
+    why: "the master hands over a dead server's queues",
+    keys: 'replication.sleep.before.failover',
+  },
   { why: 'a log cannot be read', keys: 'hbase.hlog.split.skip.errors' },
   {
     why: 'archiving fails',
