@@ -1,7 +1,7 @@
 /** Executes commands of the active NameNode. */
 
 import { JAVA } from '../../../core/stdlib/java/index.ts';
-import { ioException, JavaException } from '../../hadoop-common/api.ts';
+import { JavaException } from '../../hadoop-common/api.ts';
 import { datanodeName, extendedName } from '../protocols/block-names.ts';
 import type { DatanodeInfo, ExtendedBlock } from '../protocols/blocks.ts';
 import type { BlockDeletion } from '../protocols/datanode-protocol.ts';
@@ -92,19 +92,5 @@ async function transfer(
   const to = targets.map(datanodeName).join(' ');
   const text = `${datanode.registrationText} Starting thread to transfer ${name} to ${to}`;
   log.info(DATANODE_LOG, text);
-  void send(datanode, block, targets);
-}
-
-async function send(
-  datanode: DataNode,
-  block: ExtendedBlock,
-  targets: readonly DatanodeInfo[],
-): Promise<void> {
-  try {
-    await sendReplica(datanode, { block, targets, stage: 'PIPELINE_SETUP_CREATE', clientName: '' });
-  } catch (error) {
-    const what = `Failed to transfer ${extendedName(block)} to ${datanodeName(targets[0]!)} got`;
-    const text = `${datanode.registrationText}:${what}`;
-    datanode.log.warn(DATANODE_LOG, text, ioException(error));
-  }
+  void sendReplica(datanode, { block, targets, stage: 'PIPELINE_SETUP_CREATE', clientName: '' });
 }

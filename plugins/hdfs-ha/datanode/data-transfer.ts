@@ -1,7 +1,13 @@
 /** `DataNode.DataTransfer`: sends a replica to another DataNode, or to a new pipeline member. */
 
 import { ioError } from '../../../core/stdlib/java/index.ts';
-import { extendedName, xferAddress, xferAddresses } from '../protocols/block-names.ts';
+import { ioException } from '../../hadoop-common/api.ts';
+import {
+  datanodeName,
+  extendedName,
+  xferAddress,
+  xferAddresses,
+} from '../protocols/block-names.ts';
 import type { DatanodeInfo, ExtendedBlock } from '../protocols/blocks.ts';
 import {
   type BlockConstructionStage,
@@ -22,8 +28,21 @@ export interface Transfer {
   readonly clientName: string;
 }
 
-/** @throws JavaException */
+/**
+ * Only logs a failure, even if a client has asked for the copy. That client goes on to set up its pipeline, which
+ * works if the copy failed because the target has the replica already.
+ */
 export async function sendReplica(datanode: DataNode, transfer: Transfer): Promise<void> {
+  try {
+    await send(datanode, transfer);
+  } catch (error) {
+    const { block, targets } = transfer;
+    const what = `Failed to transfer ${extendedName(block)} to ${datanodeName(targets[0]!)} got`;
+    datanode.log.warn(DATANODE_LOG, `${datanode.registrationText}:${what}`, ioException(error));
+  }
+}
+
+async function send(datanode: DataNode, transfer: Transfer): Promise<void> {
   const { sys, settings, log } = datanode;
   const { block, targets, stage, clientName } = transfer;
   const target = targets[0] as DatanodeInfo;

@@ -119,6 +119,18 @@ describe('a pipeline', () => {
       on('m1', 'hdfs dfs -cat /h', { stdout: 'hello\nhello\n' }),
     ]);
   });
+
+  test('takes a DataNode that has the replica already, although the copy to it fails', async () => {
+    await run([
+      on('m2', 'echo hello > /tmp/h; hdfs dfs -put /tmp/h /h'),
+      // The NameNode no longer learns of the appends to this replica.
+      { fault: 'partition', between: ['m3', 'm1'], ports: [9000] },
+      on('m2', 'hdfs dfs -appendToFile /tmp/h /h'),
+      on('m2', 'hdfs dfs -appendToFile /tmp/h /h'),
+      on('m3', `grep ReplicaAlreadyExistsException ${LOG('m3')}`),
+      on('m2', 'hdfs dfs -cat /h', { stdout: 'hello\nhello\nhello\n' }),
+    ]);
+  });
 });
 
 describe('a DataNode', () => {

@@ -124,24 +124,27 @@ test.each([
 test.each([
   ['2.7.1', 1],
   ['2.7.2', 2],
-])('a writer of %s tries %i of two unreachable replacements', async (hadoop, tries) => {
-  await caveatsOf({
-    cluster: {
-      software: { hadoop },
-      hosts: { n1: { roles: ['NameNode'] }, 'd[1:5]': { roles: ['DataNode'] }, c1: {} },
-    },
-    timeline: [
-      { fault: 'kill', process: 'DataNode', host: 'd[4:5]' },
-      { host: 'c1', run: 'echo a | hdfs dfs -put - /f' },
-      { fault: 'kill', process: 'DataNode', host: 'd1' },
-      {
-        host: 'c1',
-        run: "echo b | hdfs dfs -appendToFile - /f 2>&1 | grep -c 'Error transferring data'",
-        expect: String(tries),
+])(
+  'a writer of %s tries %i of two unreachable sources for a replacement',
+  async (hadoop, tries) => {
+    await caveatsOf({
+      cluster: {
+        software: { hadoop },
+        hosts: { n1: { roles: ['NameNode'] }, 'd[1:5]': { roles: ['DataNode'] }, c1: {} },
       },
-    ],
-  });
-});
+      timeline: [
+        { fault: 'kill', process: 'DataNode', host: 'd[4:5]' },
+        { host: 'c1', run: 'echo a | hdfs dfs -put - /f' },
+        { fault: 'kill', process: 'DataNode', host: 'd[1:3]' },
+        {
+          host: 'c1',
+          run: "echo b | hdfs dfs -appendToFile - /f 2>&1 | grep -c 'Error transferring data'",
+          expect: String(tries),
+        },
+      ],
+    });
+  },
+);
 
 test.each([
   ['2.7.1', 0],
