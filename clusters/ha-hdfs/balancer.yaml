@@ -35,7 +35,7 @@ timeline:
   - wait: 3m
   - host: m1
     run: |
-      grep balanced hadoop-3.3.6/logs/hadoop-root-balancer-m1.log
+      grep balanced hadoop-3.3.6/logs/hadoop-root-balancer-m1.out
       hdfs dfsadmin -report
       hdfs fsck /
     expect:

@@ -62,6 +62,8 @@ export interface ProcessStreams {
   readonly stdout: Sink;
   readonly stderr: Sink;
   readonly logFile?: string | undefined;
+  /** The stream that writes to `logFile`. Default: `stdout`. */
+  readonly logStream?: 'stdout' | 'stderr';
   /** The descriptors above 2, which children inherit. */
   readonly others?: ReadonlyMap<number, OpenFile> | undefined;
 }

@@ -506,6 +506,8 @@ export interface SpawnOptions {
   readonly stdout?: StreamTarget;
   /** The target of its standard error. */
   readonly stderr?: StreamTarget;
+  /** The stream whose file is the child's log. Default: `stdout`. */
+  readonly logStream?: 'stdout' | 'stderr';
   /** The user to run the child as. Only a privileged process (root or setuid) may choose another user. */
   readonly user?: string;
   /**

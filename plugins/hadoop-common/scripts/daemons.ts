@@ -82,8 +82,9 @@ async function start(call: JavaCall, files: DaemonFiles): Promise<number> {
     { ...call, logFile: files.log },
     {
       stdin: 'null',
-      stdout: { file: files.log, append: true },
-      stderr: 'stdout',
+      stdout: { file: files.out, append: true },
+      stderr: { file: files.log, append: true },
+      logStream: 'stderr',
       detached: true,
     },
   );

@@ -51,13 +51,16 @@ export function childStreams(
     target === 'inherit' ? inherited : sinkOf(machine, parent, target);
   const early = stdout === 'stderr' ? undefined : resolve(stdout, inherited.stdout);
   const errors = stderr === 'stdout' ? early! : resolve(stderr, inherited.stderr);
+  const { logStream = 'stdout' } = options;
+  const logTarget = options[logStream];
 
   return {
     stdin: descriptors?.get(0)?.source ?? sourceOf(machine, inherited, stdin),
     stdout: descriptors?.get(1)?.sink ?? early ?? errors,
     stderr: descriptors?.get(2)?.sink ?? errors,
     others: descriptors ? new Map([...descriptors].filter(([fd]) => fd > 2)) : inherited.others,
-    logFile: typeof stdout === 'object' && 'file' in stdout ? stdout.file : undefined,
+    logFile: typeof logTarget === 'object' && 'file' in logTarget ? logTarget.file : undefined,
+    logStream,
   };
 }
 
@@ -87,7 +90,7 @@ export function attachStreams(
   process.outputs.stdout = streams.stdout;
   process.outputs.stderr = streams.stderr;
   process.logFile = streams.logFile;
-  if (streams.logFile) process.log = streams.stdout.held;
+  if (streams.logFile) process.log = streams[streams.logStream ?? 'stdout'].held;
   if (streams.logFile) machine.table.logs.set(process.program.name, streams.logFile);
   process.writeStderr = (text) => writeIgnoringErrors(streams.stderr, text);
   process.onExit.push((status) => {

@@ -23,7 +23,7 @@ test('a DataNode with a type that does not exist ends, and scripts reach the oth
       on('m1', 'workers.sh jps', { stdout: { contains: ['m1: <pid> NameNode', 'm2: <pid>'] } }),
       on('m1', 'start-balancer.sh'),
       { wait: '3s' },
-      on('m1', 'grep balanced hadoop-3.3.6/logs/hadoop-root-balancer-m1.log'),
+      on('m1', 'grep balanced hadoop-3.3.6/logs/hadoop-root-balancer-m1.out'),
       on('m1', 'refresh-namenodes.sh', { stdout: { contains: 'Refresh of namenodes done.' } }),
     ],
     {
