@@ -6,6 +6,7 @@ import { compact, uniqueBy } from '../../core/base/util/lists.ts';
 import type { ClusterPlan } from '../../core/plugin/cluster-plan.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { areBuiltIn } from '../../core/plugin/loading/reserved.ts';
+import type { Matcher } from '../../core/plugin/matchers/matcher.ts';
 import { roleSelectorsIn, type Selector } from '../../core/plugin/matchers/selector.ts';
 import { findPlaceholders } from '../../core/plugin/values/placeholders.ts';
 import type { Span } from '../../core/plugin/values/source.ts';
@@ -29,16 +30,23 @@ export interface UnsupportedFeature {
   readonly isCheck?: boolean;
 }
 
-const HOST_EVENTS: readonly string[] = [
-  EVENT_KIND.booted,
-  EVENT_KIND.poweredOff,
+const PROCESS_EVENTS: readonly string[] = [
   EVENT_KIND.started,
   EVENT_KIND.exited,
   EVENT_KIND.stopped,
   EVENT_KIND.continued,
+];
+
+const HOST_EVENTS: readonly string[] = [
+  EVENT_KIND.booted,
+  EVENT_KIND.poweredOff,
+  ...PROCESS_EVENTS,
   EVENT_KIND.state,
   ...Object.values(WORKLOAD_KIND),
 ];
+
+/** Text without wildcards or placeholders. */
+const PROGRAM_NAME = /^[\w.-]+$/;
 
 /** Reports each unsupported feature once, at its first use. */
 export function findUnsupportedFeatures(
@@ -220,8 +228,17 @@ export class SupportChecker {
     return process?.kind === 'role' && !this.registry.roles.has(process.role);
   }
 
-  private ofEvent(kind: string, fields: object): string[] {
+  /** Whether a filter of a process event names one program that is neither a daemon nor a workload. */
+  private namesUnreportedProgram(program: Matcher | undefined): boolean {
+    if (program?.kind !== 'text' || !PROGRAM_NAME.test(program.text)) return false;
+    return !this.registry.roles.has(program.text) && !this.registry.workloads.has(program.text);
+  }
+
+  private ofEvent(kind: string, fields: { readonly program?: Matcher }): string[] {
     if (!this.isObservableEvent(kind)) return [`the event \`${kind}\``];
+    if (PROCESS_EVENTS.includes(kind) && this.namesUnreportedProgram(fields.program))
+      return [`the event \`${kind}\` of a program that is not a daemon`];
+
     const loggedFields = this.events.get(kind);
     const unknown = Object.keys(fields).filter(
       (field) => loggedFields && !loggedFields.includes(field),

@@ -68,7 +68,7 @@ export default {
     },
     file: { how: 'reads the file on its host', only: { synced: [false] } },
     log: { how: 'reads the real log' },
-    event: { how: 'has the events of hosts, processes and workloads, and those below' },
+    event: { how: 'has the events of hosts, daemons and workloads, and those below' },
     measure: { how: 'has those of workloads, and those of plugins that need only these events' },
   },
   // Masks background job notices: bash prints them only on a terminal, which shells in real runs do not have.
