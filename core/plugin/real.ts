@@ -167,6 +167,8 @@ export interface RealEvent {
   readonly kind: string;
   /** Matches the log line. Named groups become fields of the event: `12` a number, `0x12` a long. */
   readonly line: RegExp;
+  /** Limits the event to the first match after each line that this matches. */
+  readonly follows?: RegExp;
   /** Constant fields that are not in the line. */
   readonly data?: Readonly<Record<string, TraceValue>>;
 }

@@ -22,6 +22,8 @@ interface Daemon {
   loggedState?: string;
   /** The patterns of the role's confirmations that the log has matched. */
   readonly matched: Set<RegExp>;
+  /** The events whose `follows` the log has matched since they last occurred. */
+  readonly awaited: Set<RealEvent>;
   rank?: number;
   /** For a master: the hosts of the members that it counts as live, by id. */
   readonly members: Map<string, string>;
@@ -66,6 +68,7 @@ export class DaemonStates {
       startedAtMs: performance.now(),
       isUp,
       matched: new Set<RegExp>(),
+      awaited: new Set<RealEvent>(),
       members: new Map<string, string>(),
     };
     this.living.set(pid, daemon);
@@ -82,7 +85,9 @@ export class DaemonStates {
     learnPublished(daemon, role, line);
     const rank = role.rank?.exec(line)?.[1];
     if (rank !== undefined) daemon.rank = Number(rank);
-    const events = (role.events ?? []).flatMap((pattern) => eventIn(line, pattern, pid));
+    const events = (role.events ?? [])
+      .filter((pattern) => isDue(pattern, line, daemon))
+      .flatMap((pattern) => eventIn(line, pattern, pid));
     return [...events, ...this.changeState(pid, daemon, stateAfter(line, daemon, role))];
   }
 
@@ -156,6 +161,13 @@ function learnPublished(daemon: Daemon, role: RealRole, line: string): void {
     ...role.publishedByLine?.(line, before),
   };
   if (Object.keys(changes).length > 0) daemon.published = { ...before, ...changes };
+}
+
+/** Whether a match in this line counts as the event. Updates `awaited`. */
+function isDue(pattern: RealEvent, line: string, { awaited }: Daemon): boolean {
+  if (!pattern.follows) return true;
+  if (pattern.follows.test(line)) awaited.add(pattern);
+  return pattern.line.test(line) && awaited.delete(pattern);
 }
 
 function eventIn(line: string, pattern: RealEvent, pid: number): HostEvent[] {

@@ -55,7 +55,12 @@ export default {
       rank: /((?<=last processed zxid: |NEWLEADER zxid is )0x[\da-f]+(?=[\da-f]{8}\b)|(?<=Synchronized in epoch )\d+|(?<= - FOLLOWING| - OBSERVING)$)/,
       events: [
         { kind: 'zookeeper/looking', line: / - LOOKING$/ },
-        { kind: 'zookeeper/elected', line: / - (?:LEADING|FOLLOWING|OBSERVING)$/ },
+        {
+          kind: 'zookeeper/elected',
+          line: / - (?:LEADING|FOLLOWING|OBSERVING)$/,
+          // After a reconfiguration, a server can take a role without an election.
+          follows: / - LOOKING$/,
+        },
         { kind: 'zookeeper/established', line: /Have quorum of supporters/ },
         { kind: 'zookeeper/following', line: / - FOLLOWING$/ },
         {

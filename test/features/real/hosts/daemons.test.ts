@@ -142,3 +142,15 @@ test('commands do not wait for a RegionServer that has started and finds no mast
   daemons.handleLogLine(1, 'INFO  [main] server.Server: Started @9310ms');
   expect(daemons.isStarting(Infinity)).toBe(false);
 });
+
+test('a role that ZooKeeper takes without looking for a leader is no election', () => {
+  const daemons = new DaemonStates(new Map([['role', zookeeper.roles.QuorumPeerMain]]), () => 0);
+  daemons.handleEvent(startedEvent(1, 'role'));
+  const isElection = (state: string) =>
+    daemons
+      .handleLogLine(1, `QuorumPeer] - ${state}`)
+      .some(({ kind }) => kind === 'zookeeper/elected');
+
+  const states = ['LOOKING', 'FOLLOWING', 'LEADING', 'LOOKING', 'LEADING'];
+  expect(states.map(isElection)).toEqual([false, true, false, false, true]);
+});
