@@ -82,6 +82,11 @@ export const KNOWN_BUGS = {
     msg`[after-failed-write] if a write fails, it keeps appending after the torn record, and the later records are lost at the next start`,
     POSSIBLE,
   ),
+  unansweredReconfig: bug(
+    'unanswered-reconfig',
+    msg`[reconfig-unanswered] a server that changes its role or leader can close its connections before it has answered the committed \`reconfig\``,
+    { ...POSSIBLE, affects: { since: '3.5' } },
+  ),
   loneCheck: bug(
     'check-outside-multi',
     msg`[logs-request-servers] it logs the request, and servers cannot read that record again`,

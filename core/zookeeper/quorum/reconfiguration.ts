@@ -10,6 +10,7 @@
 
 import { SystemError } from '../../simulator/host/system.ts';
 import type { LeaderElection } from '../election/election.ts';
+import { KNOWN_BUGS, noteBug } from '../known-bugs.ts';
 import { type QuorumVerifier, sameMembers, verifierFromText } from '../quorum-verifier.ts';
 import type { ClientPort } from '../server/client-port.ts';
 import { traceOf } from '../trace.ts';
@@ -42,7 +43,7 @@ export class Reconfiguration {
 
   /** Applies a membership that the leader committed. @returns whether the current role ends */
   committed(next: QuorumVerifier, designated: DesignatedLeader | undefined): boolean {
-    const { membership, logger } = this.parts;
+    const { membership, logger, sys } = this.parts;
     const { current: before, isObserver: wasObserver } = membership;
     if (!this.adopt(next, this.restartElection)) return false;
 
@@ -58,6 +59,7 @@ export class Reconfiguration {
     }
 
     const isOver = hasNewRole || isReplaced;
+    if (designated && isOver) noteBug(sys, KNOWN_BUGS.unansweredReconfig);
     this.hasPendingRoleChange = designated !== undefined && (this.hasPendingRoleChange || isOver);
     return isOver;
   }

@@ -168,6 +168,19 @@ describe('caveats', () => {
     );
   });
 
+  test.each([
+    ['leader', ['unanswered-reconfig']],
+    ['any follower', []],
+  ])('a reconfiguration that removes the %s notes %j', async (role, notes) => {
+    const zooCfg = { ...servers, reconfigEnabled: true, skipACL: 'yes' };
+    const { caveats = [] } = await played(
+      { ...ENSEMBLE, conf: { 'zoo.cfg': zooCfg } },
+      { let: { leaving: `${role} QuorumPeerMain` } },
+      { host: 'a', run: 'zkCli.sh reconfig -remove ${{ leaving.id }}' },
+    );
+    expect(caveats.map(({ name }) => name)).toEqual(notes);
+  });
+
   test('an ordinary restart produces no caveats', async () => {
     expect((await played(ENSEMBLE, ...restartedAfter('true'))).caveats).toBeUndefined();
   });

@@ -1,9 +1,7 @@
 /** The znode below which an election takes place. */
 
-import { msg } from '../../../../core/plugin/internal.ts';
 import { Code, is, KeeperException } from '../../../../core/plugin/zookeeper.ts';
 import { ioError } from '../../../../core/stdlib/java/index.ts';
-import { releaseName } from '../../daemon/version.ts';
 import type { HAContext } from '../ha-context.ts';
 import { ELECTOR_LOG, type ElectorSettings, type Session } from './session.ts';
 
@@ -82,13 +80,6 @@ export class ParentZnode {
           return;
         }
 
-        // The answer to the transaction needs the event thread, which may be waiting for the elector's lock.
-        sys.caveat({
-          bug: 'ZOOKEEPER-4504',
-          release: releaseName(sys),
-          what: msg`[format-deadlocks] \`zkfc -formatZK\` hangs while it deletes the old znodes`,
-          isPossible: true,
-        });
         await client.multi(leavesFirst.map((node) => ({ delete: node }))).catch((error) => {
           if (!(error instanceof KeeperException)) throw error;
         });

@@ -99,6 +99,7 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'new-value-ignored': '新的值不起作用',
   'accepts-request-ends': '接受请求，并在应用它时退出',
   'after-failed-fsync': 'fsync 失败后仍继续运行，数据可能永远不会落盘',
+  'reconfig-unanswered': '更换角色或 leader 的服务器可能在回答已提交的 `reconfig` 之前就关闭连接',
   'after-failed-write': '写入失败后在残缺的记录后面继续追加，下次启动时后面的内容会丢失',
   'answer-without': '响应与不加它时相同',
   'calls-not-checked': '不按 hadoop-policy.xml 检查调用',
@@ -253,7 +254,6 @@ export const MESSAGES: Readonly<Record<string, string>> = {
     'NameNode 可能在读取暂停期间到达的心跳之前，就把健康的 DataNode 判为死亡',
   'pause-ends-namenode':
     '如果这样的暂停发生在写入编辑期间，NameNode 会因等待 JournalNode 超时而退出',
-  'format-deadlocks': '`zkfc -formatZK` 在删除旧的 znode 时挂起',
   'stale-report-lease': '过期的块报告租约',
   'keeps-report-lease':
     '重新注册的 DataNode 会保留旧租约，因此重启后的 NameNode 可能丢弃它的块报告',
