@@ -10,12 +10,14 @@ timeline:
   - host: m1
     run: zkCli.sh reconfig -remove 2
     as: removed
-    expect: { output: { contains: Committed new configuration } }
+    exit: any
+    note: the real server can close the connection before it answers, although the change is committed
   - expect:
       - { role: QuorumPeerMain, host: m2, is: follower }
       - { count: leader QuorumPeerMain, is: 1 }
     within: 10s
   - expect: { event: zookeeper/elected, since: removed, times: 0 }
+  - { host: m3, run: zkCli.sh config, expect: { stdout: { not: { contains: server.2= } } } }
   - { host: m3, run: zkCli.sh set /orders 2 }
   - expect: { znode: /orders, is: 2, seen-from: m2 }
     within: 5s

@@ -18,6 +18,7 @@ export function differsInResult({ at }: KnownDifference): boolean {
 const NO_USAGE_TEXT =
   'both reject an option that this release lacks, but only the real command prints its usage';
 const NO_EXIT_LINE = 'the real server also logs "Exiting JVM with code 2"';
+const NO_CAUSES = 'the real error also lists its causes';
 const OWN_HELP = "Quorate's help texts are in its own words";
 const MISSED_RETRANSMISSION =
   "the real failover was 3 s faster, so the host was back for the writer's retransmission after 26 s. The simulated writer waits for the next one, after 51 s";
@@ -204,8 +205,8 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
     why: 'the real exception directly follows a log line, so the comparison drops it with that line',
   },
   'a running queue cannot be removed or renamed': {
-    at: ['2 output', 'end.1 output'],
-    why: "the real error has its causes, and a queue's used capacity is rounded differently",
+    at: ['2 output'],
+    why: NO_CAUSES,
   },
   'with two ResourceManagers, every job fails unless their web addresses are set': {
     at: ['2 output'],
@@ -216,8 +217,8 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
     why: 'the real client logs a warning when its connection closes',
   },
   'a removed leader hands over without an election': {
-    at: ['3 result'],
-    why: 'in one real run, the client lost its connection before it had the answer to `reconfig`',
+    at: ['3 exit code', '3 output'],
+    why: 'in three of five real runs, the client lost its connection before it had the answer to `reconfig`. The simulation only notes that race',
   },
   "a client does not trust the servers' certificate": {
     at: ['2 output'],
@@ -233,6 +234,42 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
     why: NO_EXIT_LINE,
   },
   'a ZooKeeper server rejects an invalid configuration': { at: ['4 output'], why: NO_EXIT_LINE },
+  'a tour of the hdfs dfs commands': {
+    at: ['1 output'],
+    why: OWN_HELP,
+  },
+  'a WebHDFS client keeps writing after a failover': {
+    at: ['1 output', '2 output'],
+    why: 'the real responses have other headers, such as a cookie',
+  },
+  "an exclusive lock passes to the next client when its holder's session expires": {
+    at: ['12 time'],
+    why: 'the real kernel repeats a lost SYN more often (`tcp_syn_linear_timeouts`), so the client reconnected 4 s sooner',
+  },
+  'a new queue is rejected because the capacities do not add up': {
+    at: ['2 output'],
+    why: NO_CAUSES,
+  },
+  'the ResourceManager rejects a NodeManager with too few resources': {
+    at: ['2 exit code'],
+    why: LATE_EXIT,
+  },
+  'a container is killed for exceeding the virtual memory limit': {
+    at: ['1 output'],
+    why: 'the real message has other sizes, and lists the processes of the container',
+  },
+  'a ZooKeeper server refuses to start without myid': {
+    at: ['4 output'],
+    why: NO_EXIT_LINE,
+  },
+  'secureClientPort does not work without Netty': {
+    at: ['end.3 output'],
+    why: 'the real `ss` shows other backlogs and wildcard addresses',
+  },
+  "a server's certificate was issued for a different host": {
+    at: ['4 output'],
+    why: 'the real client also logs each failed verification',
+  },
   'round-0/hbase-03': {
     at: ['6 daemons'],
     why: "the real ZooKeeper's few writes still fitted into the last block of its log, so it stayed up, and the master aborted over HDFS's safe mode. A simulated full disk rejects the first byte",

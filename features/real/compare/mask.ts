@@ -10,6 +10,8 @@ const MASKS: NonNullable<RealDefinition['masks']> = [
     '<date>',
   ],
   [/\b[A-Z][a-z]{2} [A-Z][a-z]{2} +\d+ \d\d:\d\d:\d\d \S+ \d{4}/g, '<date>'],
+  // In HTTP headers, as in `Tue, 05 Jan 2027 14:50:17 GMT`.
+  [/\b[A-Z][a-z]{2}, \d\d [A-Z][a-z]{2} \d{4} \d\d:\d\d:\d\d GMT/g, '<date>'],
   // Java's short date format, as in `1/5/26, 3:10:46 PM GMT`.
   [/\b\d+\/\d+\/\d\d,? \d+:\d\d:\d\d\s[AP]M \S+/g, '<date>'],
   [/\b[A-Z][a-z]{2} \d+, \d{4},? \d+:\d\d:\d\d\s[AP]M/g, '<date>'],

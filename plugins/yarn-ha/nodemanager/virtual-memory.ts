@@ -21,7 +21,11 @@ const UNCOUNTED_MB = 1_024;
 const LEFT_TO_CGROUPS = yarnKeys['yarn.nodemanager.resource.memory.enforced'];
 const CHECK_ENABLED = yarnKeys['yarn.nodemanager.vmem-check-enabled'];
 const RATIO = yarnKeys['yarn.nodemanager.vmem-pmem-ratio'];
-/** Kill delays. The monitor polls every 3 s, and kills at its first poll above twice the limit, else at its second. */
+/**
+ * Kill delays. The monitor polls every 3 s, and kills at its first poll above twice the limit, else at its second.
+ * That of 3.3.6 skips the first poll, so it spares a task that is as short as the simulated ones. Quorate does not,
+ * because the tasks of a real job last longer.
+ */
 const FIRST_LOOK_MS = 500;
 const SECOND_LOOK_MS = 4_500;
 

@@ -143,7 +143,7 @@ export class ClientRMService implements Protocol {
     const found = queueNamed(scheduler.currentQueues, queue);
     if (!found) return null;
 
-    const cluster = scheduler.clusterResource.memoryMb;
+    const guaranteed = Math.floor(scheduler.clusterResource.memoryMb * (found.capacity || 1));
     const used = scheduler.usedBy(found.path).memoryMb;
     const own = [...this.applications.values()].filter(({ queuePath }) => queuePath === found.path);
 
@@ -154,7 +154,7 @@ export class ClientRMService implements Protocol {
       ...(recursive && { runningLeaves: runningLeaves(found) }),
       capacity: found.part,
       maximumCapacity: found.maximumCapacity,
-      currentCapacity: cluster === 0 ? 0 : used / (cluster * (found.capacity || 1)),
+      currentCapacity: guaranteed === 0 ? 0 : used / guaranteed,
       applications: own.map(({ applicationId }) => ({ applicationId })),
     };
   };

@@ -66,3 +66,7 @@ test('a line counts as an echo of `zkCli.sh` only while a prompt awaits it', () 
   expect(mask('create /a failed', event)).toBe('create /a failed');
   expect(mask('create /a failed', [prompt, ...event, 'quit'])).toBe('create /a failed');
 });
+
+test('the date of an HTTP header is masked', () => {
+  expect(mask('Date: Tue, 05 Jan 2027 14:50:17 GMT')).toBe('Date: <date>');
+});
