@@ -231,7 +231,8 @@ export class SupportChecker {
   /** Whether a filter of a process event names one program that is neither a daemon nor a workload. */
   private namesUnreportedProgram(program: Matcher | undefined): boolean {
     if (program?.kind !== 'text' || !PROGRAM_NAME.test(program.text)) return false;
-    return !this.registry.roles.has(program.text) && !this.registry.workloads.has(program.text);
+    const isDaemon = this.realPlugins.some(({ roles = {} }) => Object.hasOwn(roles, program.text));
+    return !isDaemon && !this.registry.workloads.has(program.text);
   }
 
   private ofEvent(kind: string, fields: { readonly program?: Matcher }): string[] {

@@ -19,6 +19,7 @@ const NO_USAGE_TEXT =
   'both reject an option that this release lacks, but only the real command prints its usage';
 const NO_EXIT_LINE = 'the real server also logs "Exiting JVM with code 2"';
 const NO_CAUSES = 'the real error also lists its causes';
+const FULL_CLASS_NAMES = 'the real log has full class names';
 const OWN_HELP = "Quorate's help texts are in its own words";
 const MISSED_RETRANSMISSION =
   "the real failover was 3 s faster, so the host was back for the writer's retransmission after 26 s. The simulated writer waits for the next one, after 51 s";
@@ -269,6 +270,38 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
   "a server's certificate was issued for a different host": {
     at: ['4 output'],
     why: 'the real client also logs each failed verification',
+  },
+  'the full stack survives a power failure on each host in turn': {
+    at: ['end.6 measure'],
+    why: "HBase's clients waited at most 65 s, not 142 to 156 s. The cause is unknown. The real hosts took 10 to 23 s longer to rejoin, so the outages were further apart",
+  },
+  'rack awareness keeps all blocks available when a rack loses power': {
+    at: ['1 output', '3 output', '5 output'],
+    why: 'the replicas were placed on other DataNodes, and two real blocks were still under-replicated at the first report',
+  },
+  'DataNodes refuse to join a reformatted cluster': {
+    at: ['6 output'],
+    why: 'the real command had heard the refusals of two JournalNodes, not one, and prints each',
+  },
+  'failover stalls because the dead host cannot be fenced': {
+    at: ['5 output'],
+    why: FULL_CLASS_NAMES,
+  },
+  'the NameNode rejects a DataNode that is not in the include file': {
+    at: ['4 output'],
+    why: FULL_CLASS_NAMES,
+  },
+  "a job waits because the only node's disk is full": {
+    at: ['3 output'],
+    why: 'the real node reports how much memory and CPU it uses',
+  },
+  'NodeManagers are missing the MapReduce shuffle service': {
+    at: ['2 output'],
+    why: 'the simulated client prints the error once more',
+  },
+  'clients need the JobHistoryServer to query finished jobs': {
+    at: ['2 output', '5 output'],
+    why: 'the real error also lists its causes, and the real job has more counters',
   },
   'round-0/hbase-03': {
     at: ['6 daemons'],
