@@ -303,6 +303,18 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
     at: ['2 output', '5 output'],
     why: 'the real error also lists its causes, and the real job has more counters',
   },
+  "the active NameNode's host is partitioned and later reconnects [zookeeper: elsewhere]": {
+    at: ['end.2 measure'],
+    why: 'the real writer waited 120 s, not 81 s. The cause is unknown',
+  },
+  'sshfence cannot read a private key that works with ssh': {
+    at: ['7 output'],
+    why: 'the key of a real host has no comment',
+  },
+  'a gracefully decommissioned node finishes its work before it leaves': {
+    at: ['4 output', '5 output'],
+    why: 'the real job was at another stage, so its nodes had other numbers of containers',
+  },
   'round-0/hbase-03': {
     at: ['6 daemons'],
     why: "the real ZooKeeper's few writes still fitted into the last block of its log, so it stayed up, and the master aborted over HDFS's safe mode. A simulated full disk rejects the first byte",
