@@ -305,7 +305,7 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
   },
   "the active NameNode's host is partitioned and later reconnects [zookeeper: elsewhere]": {
     at: ['end.2 measure'],
-    why: 'the real writer waited 120 s, not 81 s. The cause is unknown',
+    why: "the real partition began between the NameNode's closing of the file and its answer, and the writer saw the reset only after 120 s, not 81 s",
   },
   'sshfence cannot read a private key that works with ssh': {
     at: ['7 output'],
