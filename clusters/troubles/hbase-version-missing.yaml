@@ -25,7 +25,6 @@ timeline:
   - expect: { log: HMaster, host: m1, contains: "hbase.version file is missing." }
     within: 20s
   - { expect: { process: HMaster, host: m1, is: gone }, within: 30s }
-  - { wait: 5s } # `jps` also shows the JVM that deletes the master's znode as HMaster
   - { as: symptom, host: m1, run: jps }
   - { as: fix, host: m1, run: "hdfs dfs -mv /hbase.version /hbase; start-hbase.sh" }
   - { wait: 20s }

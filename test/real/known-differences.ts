@@ -315,6 +315,10 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
     at: ['4 output', '5 output'],
     why: 'the real job was at another stage, so its nodes had other numbers of containers',
   },
+  'the master fails to start without hbase.version': {
+    at: ['5 output'],
+    why: "the simulated `jps` still shows the JVM that deletes the master's znode",
+  },
   'round-0/hbase-03': {
     at: ['6 daemons'],
     why: "the real ZooKeeper's few writes still fitted into the last block of its log, so it stayed up, and the master aborted over HDFS's safe mode. A simulated full disk rejects the first byte",
