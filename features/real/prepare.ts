@@ -61,7 +61,7 @@ export async function findPlayablePart(
     whole,
     (check) =>
       earlier.find((saved) => mask.inData(saved.check) === mask.inData(writtenText(check)))
-        ?.needs ?? unique(leaves([check]).flatMap((leaf) => checker.ofCheck(leaf))),
+        ?.needs ?? unique(leaves([check]).flatMap((leaf) => checker.ofComparedCheck(leaf))),
   );
   return { ...part, refusals: findUnsupportedFeatures(part.scenario, registry, plugins) };
 }

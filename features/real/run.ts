@@ -24,6 +24,7 @@ import { loadRealPluginsFor } from './plugins.ts';
 import { realMode } from './real-mode.ts';
 import { installationKey, type RealOptions } from './runner.ts';
 import { withSlack } from './slack.ts';
+import { notesOnUnreportedPrograms } from './unreported-programs.ts';
 
 /** @throws QuorateError real/no-isolation, real/host-lost, real/disk-lost, command-line/unwritable */
 export default async function runReal(
@@ -68,9 +69,11 @@ export default async function runReal(
   const disks = executor?.isolatedDisks;
   // The daemons have met errors that no fault has caused.
   if (disks?.mounts.lossError) throw disks.mounts.lossError;
-  const diskNotes = disks?.mounts.notesOnUnsupportedCalls(scenario) ?? [];
-  const noted =
-    diskNotes.length > 0 ? withNotes(result, [...readNotes(result), ...diskNotes]) : result;
+  const notes = [
+    ...(disks?.mounts.notesOnUnsupportedCalls(scenario) ?? []),
+    ...notesOnUnreportedPrograms(scenario, registry, plugins),
+  ];
+  const noted = notes.length > 0 ? withNotes(result, [...readNotes(result), ...notes]) : result;
 
   const products = [...plugins.flatMap((real) => Object.keys(real.versions ?? {})), 'java'];
   const real = {

@@ -6,7 +6,6 @@ import { compact, uniqueBy } from '../../core/base/util/lists.ts';
 import type { ClusterPlan } from '../../core/plugin/cluster-plan.ts';
 import type { Registry } from '../../core/plugin/loading/registry.ts';
 import { areBuiltIn } from '../../core/plugin/loading/reserved.ts';
-import type { Matcher } from '../../core/plugin/matchers/matcher.ts';
 import { roleSelectorsIn, type Selector } from '../../core/plugin/matchers/selector.ts';
 import { findPlaceholders } from '../../core/plugin/values/placeholders.ts';
 import type { Span } from '../../core/plugin/values/source.ts';
@@ -21,6 +20,7 @@ import { loggedEventFields } from './hosts/daemons.ts';
 import { diskOf } from './hosts/equipment.ts';
 import { isReadOnly } from './machine/sandbox.ts';
 import type { RealPlugin } from './plugins.ts';
+import { PROCESS_EVENTS, reportedShare } from './unreported-programs.ts';
 
 export interface UnsupportedFeature {
   /** Names the feature in messages, such as "the fault `disk`". */
@@ -30,13 +30,6 @@ export interface UnsupportedFeature {
   readonly isCheck?: boolean;
 }
 
-const PROCESS_EVENTS: readonly string[] = [
-  EVENT_KIND.started,
-  EVENT_KIND.exited,
-  EVENT_KIND.stopped,
-  EVENT_KIND.continued,
-];
-
 const HOST_EVENTS: readonly string[] = [
   EVENT_KIND.booted,
   EVENT_KIND.poweredOff,
@@ -44,9 +37,6 @@ const HOST_EVENTS: readonly string[] = [
   EVENT_KIND.state,
   ...Object.values(WORKLOAD_KIND),
 ];
-
-/** Text without wildcards or placeholders. */
-const PROGRAM_NAME = /^[\w.-]+$/;
 
 /** Reports each unsupported feature once, at its first use. */
 export function findUnsupportedFeatures(
@@ -172,6 +162,13 @@ export class SupportChecker {
     return [`the check \`${expectation}\` where it needs the event \`${unknown}\``];
   }
 
+  /** Also covers the checks that a real run accepts with a note, although it can never see their event. */
+  ofComparedCheck(check: Extract<Check, { kind: 'check' }>): string[] {
+    if (reportedShare(check, this.registry, this.realPlugins) !== 'none')
+      return this.ofCheck(check);
+    return [`the event \`${check.options.event}\` of a program that is not a daemon`];
+  }
+
   /** The measures of workloads are always supported. */
   ofMeasure(name: string): string[] {
     const measure = this.registry.measures.get(name);
@@ -228,18 +225,8 @@ export class SupportChecker {
     return process?.kind === 'role' && !this.registry.roles.has(process.role);
   }
 
-  /** Whether a filter of a process event names one program that is neither a daemon nor a workload. */
-  private namesUnreportedProgram(program: Matcher | undefined): boolean {
-    if (program?.kind !== 'text' || !PROGRAM_NAME.test(program.text)) return false;
-    const isDaemon = this.realPlugins.some(({ roles = {} }) => Object.hasOwn(roles, program.text));
-    return !isDaemon && !this.registry.workloads.has(program.text);
-  }
-
-  private ofEvent(kind: string, fields: { readonly program?: Matcher }): string[] {
+  private ofEvent(kind: string, fields: object): string[] {
     if (!this.isObservableEvent(kind)) return [`the event \`${kind}\``];
-    if (PROCESS_EVENTS.includes(kind) && this.namesUnreportedProgram(fields.program))
-      return [`the event \`${kind}\` of a program that is not a daemon`];
-
     const loggedFields = this.events.get(kind);
     const unknown = Object.keys(fields).filter(
       (field) => loggedFields && !loggedFields.includes(field),

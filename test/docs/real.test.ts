@@ -61,17 +61,6 @@ test.each([
 });
 
 test.each([
-  ['curl', ['the event `process/exited` of a program that is not a daemon']],
-  ['QuorumPeerMain', []],
-])('real hosts lack for the exit of %s: %j', async (program, lacking) => {
-  const file = join(folder, 'exit.yaml');
-  const check = `{ not: { event: process/exited, program: ${program} } }`;
-  writeFileSync(file, `cluster: quorate/zookeeper\ntimeline: [{ expect: ${check} }]\n`);
-  const { scenarios } = await loadScenarios([file]);
-  expect((await findUnsupported(scenarios[0]!)).map(({ what }) => what)).toEqual(lacking);
-});
-
-test.each([
   [true, 'is: failing', []],
   [true, 'is: hung', ['`is: hung` of the fault `disk`']],
   [true, 'is: full, dir: /tmp', ['`dir` of the fault `disk` on an isolated disk']],

@@ -719,6 +719,10 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts> & Record<`check/${str
     '{host} 上的一个真实进程在它的临时目录中写入了 {file}，断电不会使那里丢失任何内容',
     '如果该文件保存着服务的数据，请把它移到数据目录中。',
   ],
+  'check/unreported-program': [
+    '真实主机只为守护进程和工作负载报告 `{event}`，所以这项检查没有看到其他程序',
+    '请在 `program` 中指定一个守护进程。要检查命令，请使用其 `run` 步骤的 `exit`。',
+  ],
   'check/unsupported-disk-call': [
     '{host} 上的一个进程调用了隔离磁盘不支持的 {call}，所以本次运行的失败未必是服务的问题',
     '请配置服务不使用该调用，或从 `disk` 中去掉 `isolated`。',

@@ -1,0 +1,29 @@
+/** A check counts process events that real hosts may not report, so "it never happened" can hold without evidence. */
+
+import type { Example, Rule } from '../../../core/rules/rule.ts';
+
+declare module '../../../core/base/observation.ts' {
+  interface Observations {
+    'asked-about-unreported-programs': { event: string };
+  }
+}
+
+export const unreportedProgram: Rule = {
+  code: 'check/unreported-program',
+  level: 'informs',
+  since: '0.1.10',
+  message:
+    'real hosts report `{event}` only for daemons and workloads, so this check did not see other programs',
+  hint: 'Name a daemon in `program`. To check a command, use the `exit` of its `run` step.',
+  judge: { 'asked-about-unreported-programs': ({ event }) => [{ facts: { event } }] },
+};
+
+export function examples(): Example[] {
+  return [
+    {
+      shows: 'a check counts the exits of all programs',
+      observation: { kind: 'asked-about-unreported-programs', event: 'process/exited' },
+      gives: { says: '`process/exited` only for daemons' },
+    },
+  ];
+}
