@@ -8,6 +8,9 @@ import type { HBaseServer } from '../server/hbase-server.ts';
 import { peerIdOf, type Queue, ReplicationNodes } from '../zookeeper/replication-nodes.ts';
 import type { ServerManager } from './server-manager.ts';
 
+/** How soon the master notices that a server has died during its pause before a claim. */
+const HEIR_POLL_MS = 1_000;
+
 const PEER_WITHOUT_ZNODE = {
   notModelled: msg`[peer-without-znode] the change of a peer whose znode is deleted`,
   what: msg`[peer-change-fails] the command fails at once. A real master retries forever`,
@@ -109,12 +112,25 @@ export class ReplicationPeers {
     for (;;) {
       const [heir] = this.server.sys.random('replication').shuffle(this.servers.online());
       if (!heir) return;
-      await this.servers.calls.send(heir, (remote) =>
-        remote.claimReplicationQueues({ server: dead }),
-      );
+      await this.handOver(dead, heir);
       // Try another server if the chosen server has died too, because it may have left queues unclaimed.
       if (this.servers.isOnline(heir)) return;
     }
+  }
+
+  /** Ends when `heir` has claimed the queues, or is dead. */
+  private async handOver(dead: ServerName, heir: ServerName): Promise<void> {
+    let waitMs = 0;
+    const claim = () =>
+      this.servers.calls.send(heir, async (remote) => {
+        ({ waitMs } = await remote.claimReplicationQueues({ server: dead }));
+      });
+
+    await claim();
+    if (waitMs === 0) return;
+    for (; waitMs > 0 && this.servers.isOnline(heir); waitMs -= HEIR_POLL_MS)
+      await this.server.sys.sleep(Math.min(waitMs, HEIR_POLL_MS));
+    await claim();
   }
 
   /** Returns the names of the WALs that are still in a replication queue. */

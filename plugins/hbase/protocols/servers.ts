@@ -75,8 +75,8 @@ export interface ExecuteProcedures {
   refreshRpcThrottle(params: object): void;
   /** Has the server drop a peer, or read it from ZooKeeper. */
   setReplicationPeers(params: { id: string; isRemoved: boolean }): void;
-  /** Takes over the replication queues of a dead server. */
-  claimReplicationQueues(params: { server: ServerName }): void;
+  /** Takes over the replication queues of a dead server, unless the answer asks to wait and call again. */
+  claimReplicationQueues(params: { server: ServerName }): { readonly waitMs: number };
 }
 
 export const EXECUTE_PROCEDURES = 'ExecuteProcedures';

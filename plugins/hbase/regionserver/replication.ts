@@ -26,6 +26,8 @@ export class Replication {
   ownId = '';
   private peers: readonly ReplicationPeer[] = [];
   private readonly sources = new Map<string, ReplicationSource>();
+  /** The dead servers for whose queues the pause has begun. */
+  private readonly announcedClaims = new Set<ServerName>();
   /** Whether the current WAL has an edit of a replicated family. */
   private hasEditsInLog = (): boolean => false;
   private readonly nodes: ReplicationNodes;
@@ -100,13 +102,24 @@ export class Replication {
     return path;
   }
 
-  /** `ClaimReplicationQueuesProcedure` */
-  async claim(dead: ServerName): Promise<void> {
-    const { zk, sys } = this.server;
-    // The pause lets the dead server's last shipments arrive, and spreads the load if many servers have died.
-    const pauseMs = this.server.read('replication.sleep.before.failover');
-    await sys.sleep(sys.random('replication').int(pauseMs, 2 * pauseMs));
+  /**
+   * `ClaimReplicationQueuesProcedure`. It begins with a pause, which lets the dead server's last shipments arrive. The
+   * real server pauses outside any call, so the RPC timeout must not apply here either.
+   * @returns how long the master must wait before it calls again, or 0 once the queues are claimed
+   */
+  async claim(dead: ServerName): Promise<{ readonly waitMs: number }> {
+    if (this.announcedClaims.has(dead)) {
+      await this.claimQueues(dead);
+      return { waitMs: 0 };
+    }
 
+    this.announcedClaims.add(dead);
+    const pauseMs = Math.max(1, this.server.read('replication.sleep.before.failover'));
+    return { waitMs: this.server.sys.random('replication').int(pauseMs, 2 * pauseMs) };
+  }
+
+  private async claimQueues(dead: ServerName): Promise<void> {
+    const { zk, sys } = this.server;
     let isAllClaimed = true;
     for (const queue of await this.nodes.queuesOf(dead)) {
       const peer = this.peerOf(queue.id);

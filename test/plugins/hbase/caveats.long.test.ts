@@ -153,3 +153,16 @@ test.each([
   );
   expect(caveats).toEqual(expected);
 });
+
+test('the pause before a claim of replication queues does not count against the RPC timeout', async () => {
+  const caveats = await passes(
+    [
+      shell(`create 't', {NAME => 'f', REPLICATION_SCOPE => 1}; ${ADD_PEER}; ${ROWS}`),
+      { fault: 'kill', process: 'HRegionServer', host: 'HRegionServer of t' },
+      { wait: { event: 'hbase/server-recovered' }, within: '30s..70s' },
+      { ...run('grep SocketTimeoutException $HBASE_HOME/logs/*master*.log'), exit: 1 },
+    ],
+    smallCluster({ 'hbase.rpc.timeout': 10_000 }),
+  );
+  expect(caveats).toEqual([]);
+});
