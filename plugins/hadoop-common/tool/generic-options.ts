@@ -2,6 +2,7 @@
 
 import type { System } from '../../../core/plugin/index.ts';
 import { msg } from '../../../core/plugin/internal.ts';
+import { resolvePath } from '../../zookeeper/api.ts';
 import { Configuration } from '../conf/configuration.ts';
 import type { HadoopSite } from '../conf/hadoop-site.ts';
 import { noteKeysWithoutEffect } from '../conf/keys-without-effect.ts';
@@ -52,7 +53,7 @@ export function applyGenericOptions(
     if (/^-D.+=/.test(word)) properties.push(word.slice(2));
     else if (word === '-D') properties.push(args[++at] ?? '');
     else if (word === '-fs') properties.push(`fs.defaultFS=${args[++at] ?? ''}`);
-    else if (word === '-conf') conf.addFile(sys, args[++at] ?? '');
+    else if (word === '-conf') conf.addFile(sys, resolvePath(sys.cwd, args[++at] ?? ''));
     else if (word === '-files') conf.set('tmpfiles', args[++at] ?? '');
     else if (FOR_JOBS.includes(word)) {
       sys.caveat({ notModelled: word, what: msg`[not-used] \`${args[++at] ?? ''}\` is not used` });

@@ -122,6 +122,7 @@ export const ZOOKEEPER_USES: Uses = {
 
 export const HADOOP_FIXTURE = `
   hdfs dfs -put f /f; echo / > roots; cp -r $HADOOP_HOME/etc/hadoop hadoop
+  echo '<configuration><property><name>fs.defaultFS</name><value>file:///</value></property></configuration>' > local.xml
   cp f block; hdfs debug computeMeta -block /fixture/block -out /fixture/block.meta
   cp $(find ~ /tmp -name 'fsimage_*0' | head -1) image; cp $(find ~ /tmp -name 'edits_inprogress*' | head -1) edits
   cp $HADOOP_HOME/share/hadoop/mapreduce/hadoop-mapreduce-examples-*.jar examples.jar`;
@@ -146,7 +147,7 @@ export const HADOOP_USES: Uses = {
     `hdfs dfs -appendToFile @f ${NEW}`,
     'hdfs dfs -get /f @out',
     'hdfs dfs -getmerge /f @out',
-    'hdfs dfs -conf @hadoop/core-site.xml -cat /f',
+    'hdfs dfs -conf @local.xml -ls /fixture/d',
     'hdfs dfs -fs file:/// -cat @f',
   ],
   hadoop: ['hadoop --config @hadoop fs -cat /f', 'HADOOP_CONF_DIR=@hadoop hadoop fs -cat /f'],
