@@ -15,7 +15,7 @@ import type { DiskHealth } from './disk-health.ts';
 import { type ContainerProgram, parseLaunchCommand } from './launch-command.ts';
 import type { Localizer } from './localizer.ts';
 import type { NMStateStore, StoredContainer } from './state-store.ts';
-import { notePossibleOverrun, virtualMemoryOverrun } from './virtual-memory.ts';
+import { notePossibleEscape, notePossibleOverrun, virtualMemoryOverrun } from './virtual-memory.ts';
 
 const LOGGER = 'container.ContainerImpl';
 const KILLED_BY_SIGNAL: readonly number[] = [137, 143];
@@ -152,6 +152,7 @@ export class NodeContainer {
     this.life.on('OVER_LIMIT', {
       kill: () => {
         log.warn('monitor.ContainersMonitorImpl', text);
+        notePossibleEscape(this.process, this.launch.command);
         this.addDiagnostics(text);
         this.exitStatus = EXIT.beyondVirtualMemory;
         return this.stop();

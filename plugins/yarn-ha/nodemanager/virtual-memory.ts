@@ -18,6 +18,7 @@ const RESERVED = [
 ] as const;
 /** A generous estimate of what a real JVM maps besides: stacks, arenas of malloc, and libraries. */
 const UNCOUNTED_MB = 1_024;
+const TASK_CLASS = 'YarnChild';
 const LEFT_TO_CGROUPS = yarnKeys['yarn.nodemanager.resource.memory.enforced'];
 const CHECK_ENABLED = yarnKeys['yarn.nodemanager.vmem-check-enabled'];
 const RATIO = yarnKeys['yarn.nodemanager.vmem-pmem-ratio'];
@@ -52,6 +53,15 @@ export function virtualMemoryOverrun(
     afterMs: usedMb > 2 * limitMb ? FIRST_LOOK_MS : SECOND_LOOK_MS,
     text: `is running ${Math.round((usedMb - limitMb) * MEGABYTE)}B beyond the 'VIRTUAL' memory limit. Current usage: 0B of ${size(memoryMb)} physical memory used; ${size(usedMb)} of ${size(limitMb)} virtual memory used. Killing container.`,
   };
+}
+
+/** Notes a task that is killed here, but that can end before the real NodeManager has measured it. */
+export function notePossibleEscape({ sys }: HadoopProcess, command: string): void {
+  if (!command.includes(TASK_CLASS)) return;
+  sys.caveat({
+    notModelled: msg`[memory-polls] when the virtual memory of a task is measured`,
+    what: msg`[short-task-spared] the real NodeManager spares a task that ends within 3 to 6 s`,
+  });
 }
 
 /** Notes a container that survives here, but that the real NodeManager may kill. */

@@ -57,6 +57,18 @@ test.each([
   expect(notes.includes("a container's full virtual memory")).toBe(isNoted);
 });
 
+test.each([
+  ['mapreduce.map.java.opts', true],
+  ['yarn.app.mapreduce.am.command-opts', false],
+])('a container that is killed for the heap in %s may be spared: %s', async (key, isNoted) => {
+  const conf = {
+    'yarn-site.xml': { 'yarn.nodemanager.resource.memory.enforced': false },
+    'mapred-site.xml': { [key]: '-Xmx4g', 'mapreduce.map.memory.mb': 1_024 },
+  };
+  const notes = await notesOf({ conf }, [sh(sleepJob(60_000), { exit: 1 })]);
+  expect(notes.includes('when the virtual memory of a task is measured')).toBe(isNoted);
+});
+
 test('a third-party service and a container that cannot be stored get notes', async () => {
   const cluster = yarnSite({
     'yarn.nodemanager.aux-services': 'mapreduce_shuffle,spark',
