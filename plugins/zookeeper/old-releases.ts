@@ -100,7 +100,8 @@ export const OLD_DIFFERENCES: readonly ReleaseDifference[] = [
   {
     before: '3.4.10',
     behaviour: BEHAVIOURS.snapshotAtEverySync,
-    about: 'a learner writes a snapshot whenever it joins a leader',
+    about:
+      'a learner writes a snapshot whenever it joins a leader. The simulated one lacks the transactions of that sync, which are in the log',
     source: '`Learner` of 3.4.6 to 3.4.10',
   },
   {

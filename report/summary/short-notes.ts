@@ -11,6 +11,8 @@ import type { RunInfo, ScenarioReport } from '../reporter.ts';
 import { isStopOrder } from './assumptions.ts';
 import { formatHosts } from './roles.ts';
 
+const IN_RELEASE = 'in-release';
+
 export function shortNotes(
   scenario: ScenarioReport,
   isNoted: RunInfo['isNotedFor'] = () => false,
@@ -48,7 +50,10 @@ export function consequenceOf({ kind, messages }: CaveatResult) {
 
 /** The key by which caveats share a line: the code of their consequence. A caveat without one stands alone. */
 function kindOfCaveat(caveat: CaveatResult): string {
-  return consequenceOf(caveat)?.code ?? `${caveat.kind} ${caveat.name}`;
+  const consequence = consequenceOf(caveat);
+  // The differences of a release begin alike, but have nothing else in common.
+  const isShared = consequence !== undefined && consequence.code !== IN_RELEASE;
+  return isShared ? consequence.code : `${caveat.kind} ${caveat.name}`;
 }
 
 function textOfCaveats(caveats: readonly CaveatResult[]): string {

@@ -119,6 +119,7 @@ export class LogWriter {
 
     this.db.log.sync((error) => {
       if (error !== undefined) {
+        this.exitInEarlyRelease(error);
         if (this.onWriteError) noteBug(this.sys, KNOWN_BUGS.failedFsync);
         this.fail(error);
       }
@@ -241,11 +242,7 @@ export class LogWriter {
    * its state from disk.
    */
   private writeFailed(error: SystemError): void {
-    if (this.sys.release.behaviours.includes(BEHAVIOURS.exitsOnLogError)) {
-      const text = 'Severe unrecoverable error, exiting';
-      this.logger.error('SyncRequestProcessor', text, javaError(error));
-      this.sys.exit(Exit.logFailed);
-    }
+    this.exitInEarlyRelease(error);
 
     const { onWriteError } = this;
     if (onWriteError === undefined) this.fail(error);
@@ -261,6 +258,13 @@ export class LogWriter {
       onWriteError();
       this.onIdle?.();
     });
+  }
+
+  private exitInEarlyRelease(error: SystemError): void {
+    if (!this.sys.release.behaviours.includes(BEHAVIOURS.exitsOnLogError)) return;
+    const text = 'Severe unrecoverable error, exiting';
+    this.logger.error('SyncRequestProcessor', text, javaError(error));
+    this.sys.exit(Exit.logFailed);
   }
 
   private logCause(error: SystemError): void {

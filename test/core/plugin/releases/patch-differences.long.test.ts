@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { play } from '../../../../features/test-api/index.ts';
+import { shortNotes } from '../../../../report/summary/short-notes.ts';
 
 const HA_HOSTS = {
   'z[1:3]': { roles: ['QuorumPeerMain', 'JournalNode', 'DataNode'] },
@@ -231,4 +232,31 @@ test.each([
     ],
   });
   expect(caveats).toEqual(notes);
+});
+
+test('after a failed fsync, ZooKeeper 3.4.8 exits with status 11', async () => {
+  await caveatsOf({
+    cluster: { software: { zookeeper: '3.4.8' }, hosts: ENSEMBLE },
+    timeline: [
+      { host: 'm2', run: 'echo create /a x | zkCli.sh' },
+      { fault: 'disk', host: 'm1', is: 'failing' },
+      { host: 'm2', run: 'echo create /b x | zkCli.sh' },
+      { expect: { event: 'process/exited', host: 'm1', code: 11 }, within: '5s' },
+    ],
+  });
+});
+
+test('each difference of a release has a note of its own on the screen', async () => {
+  const run = await play({
+    cluster: { software: { zookeeper: '3.4.6' }, hosts: ENSEMBLE },
+    timeline: [
+      { host: 'm1', run: '(sleep 30; echo ls /) | zkCli.sh > /dev/null 2>&1 &' },
+      { host: 'm1', run: 'zkCli.sh ls /' },
+      { fault: 'clock', host: 'all', offset: '1m' },
+      { wait: '20s' },
+    ],
+  });
+  const lines = shortNotes(run.result).map(({ text }) => text);
+  expect(lines.join()).toContain('ignores a command');
+  expect(lines.join()).toContain('times sessions by its wall clock');
 });
