@@ -20,9 +20,10 @@ timeline:
   - { host: m1, run: start-dfs.sh }
   - { host: m1, run: hbase-daemon.sh start master }
   - { wait: 5s }
+  - { host: m1, run: echo list | hbase shell -n, note: "`list` works already, so it is no health check" }
   - as: symptom
     host: m1
-    run: echo "list" | hbase shell -n
+    run: echo "create 'orders', 'o'" | hbase shell -n
     exit: 1
     expect:
       {
@@ -34,6 +35,6 @@ eventually:
   - goal: "The master on m1 is active"
     zh: "m1 上的 master 处于 active 状态"
     holds: { role: HMaster, host: m1, is: active }
-  - goal: "A client can list the tables"
-    zh: "客户端可以列出表"
-    holds: { host: m1, run: "echo list | timeout 60 hbase shell -n" }
+  - goal: "A client can list the namespaces"
+    zh: "客户端可以列出命名空间"
+    holds: { host: m1, run: "echo list_namespace | timeout 60 hbase shell -n" }

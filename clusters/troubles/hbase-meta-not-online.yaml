@@ -36,6 +36,6 @@ eventually:
   - goal: "A master is active"
     zh: "有一个 master 处于 active 状态"
     holds: { count: active HMaster, is: 1 }
-  - goal: "A client can list the tables"
-    zh: "客户端可以列出表"
-    holds: { host: m1, run: "echo list | timeout 60 hbase shell -n" }
+  - goal: "A client can list the namespaces"
+    zh: "客户端可以列出命名空间"
+    holds: { host: m1, run: "echo list_namespace | timeout 60 hbase shell -n" }

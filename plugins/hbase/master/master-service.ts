@@ -269,7 +269,14 @@ async function run({ executor }: HMaster, procedure: NewProcedure): Promise<void
   return executor.result(await executor.submit(procedure));
 }
 
-/** Rejects all calls while the master initializes, except status queries and requests to stop. */
+/** The names of tables need no initialized master, only the states of the tables, which are in `hbase:meta`. */
+function isAnswerableListing(master: HMaster, request: Params<'getTableDescriptors'>): boolean {
+  if (!request.wantsNamesOnly) return false;
+  const descriptors = [...master.tables.descriptors.values()];
+  return master.isMetaLoaded || !descriptors.some((table) => isRequested(table, request));
+}
+
+/** Rejects all calls while the master initializes, except status queries, listings and requests to stop. */
 function guarded(
   master: HMaster,
   methods: RpcImplementation<MasterService>,
@@ -278,7 +285,8 @@ function guarded(
   const wrapped = Object.entries(methods).map(([name, method]) => {
     const checked = (params: never, call: never): unknown => {
       checkServing(master);
-      if (master.isInitialized || open.includes(name)) {
+      const isListing = name === 'getTableDescriptors' && isAnswerableListing(master, params);
+      if (master.isInitialized || open.includes(name) || isListing) {
         return (method as (params: never, call: never) => unknown)(params, call);
       }
       throw hbaseException('pleaseHold', 'Master is initializing');

@@ -70,6 +70,7 @@ export class HMaster {
   readonly balancer: Balancer;
   readonly janitor: CatalogJanitor;
   readonly switches: Switches;
+  isMetaLoaded = false;
   /** Settles when `hbase:meta` has been read. */
   readonly metaLoaded: Promise<void>;
   clusterId = '';
@@ -199,6 +200,7 @@ export class HMaster {
     await servers.waitForServers();
     await this.awaitRegion(assignment.metaRegion, assignment.load(this.tables));
     if (isNewStore && isMetaKnown) await this.checkMetaFolder();
+    this.isMetaLoaded = true;
     this.resolveMetaLoaded();
     await this.tables.setState(META_TABLE, 'ENABLED');
     for (const [table, state] of this.tables.states) await this.tables.mirror(table, state);

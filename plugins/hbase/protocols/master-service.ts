@@ -72,6 +72,8 @@ export interface MasterService extends MasterMaintenanceService {
     tableNames?: readonly TableName[];
     namespace?: string;
     includeSysTables: boolean;
+    /** Stands for `getTableNames`, which a master answers while it initializes. */
+    wantsNamesOnly?: boolean;
   }): readonly TableDescriptor[];
   createTable(params: {
     descriptor: TableDescriptor;

@@ -139,7 +139,8 @@ async function existing(shell: Shell, table: string): Promise<TableState> {
 }
 
 async function userTables(shell: Shell, pattern?: Value): Promise<readonly string[]> {
-  const tables = await (await shell.admin()).descriptors();
+  const request = { includeSysTables: false, wantsNamesOnly: true };
+  const tables = await shell.ask((master) => master.getTableDescriptors(request));
   const matches = patternMatcher(pattern);
   return tables
     .map(({ tableName: name }) => name)
