@@ -15,8 +15,9 @@ exercise:
     fix: "重新启动它，再查找停顿的原因：日志中有 Detected pause in JVM or host machine。常见原因是垃圾回收、内存交换和虚拟机被挂起。允许的停顿由 zookeeper.session.timeout 决定。"
 cluster: ../hbase/cluster.yaml
 timeline:
-  - { fault: pause, process: HRegionServer, host: m3, for: 120s }
-  - { wait: 125s }
+  # After 120 s, a real server had lost its connection to the master, and aborted for its expired session instead.
+  - { fault: pause, process: HRegionServer, host: m3, for: 70s }
+  - { wait: 75s }
   - expect:
       log: HRegionServer
       host: m3

@@ -28,6 +28,7 @@ timeline:
       seq 1 40000 | hdfs dfs -put - /numbers
       sleep 3
       hdfs --daemon start balancer
+      until hdfs dfs -test -e /system/balancer.id; do sleep 1; done
       kill -9 $(cat /tmp/hadoop-root-balancer.pid)
   - as: symptom
     host: m1

@@ -13,7 +13,7 @@ exercise:
       - "zkServer.sh start-foreground 在终端上显示服务器退出的原因。"
     reason: "服务器在一秒内就退出了，原因在 logs 目录中日志的末尾。如果磁盘写满，连日志都可能在一行中间中断。用 df -h 查看。"
     fix: "按日志改正。磁盘写满时，删除不需要的文件，再启动服务器。zkCleanup.sh 删除旧的快照和日志，autopurge.purgeInterval 可以定期执行。"
-# A standalone server writes a snapshot when it starts. A member of an ensemble keeps running on a full disk.
+# A standalone server writes a snapshot when it starts. A member of an ensemble can start without one.
 cluster: { name: zk-1, plugins: [zookeeper], hosts: [m1], disk: { capacity: 20MB } }
 timeline:
   - { host: m1, run: zkCli.sh create /orders 1 }

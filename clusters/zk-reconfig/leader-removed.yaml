@@ -17,7 +17,9 @@ timeline:
       - { count: leader QuorumPeerMain, is: 1 }
     within: 10s
   - expect: { event: zookeeper/elected, since: removed, times: 0 }
-  - { host: m3, run: zkCli.sh config, expect: { stdout: { not: { contains: server.2= } } } }
+  - host: m3
+    run: zkCli.sh config
+    expect: { stdout: { lines: { some: [server.1=<...>, server.3=<...>], none: server.2=<...> } } }
   - { host: m3, run: zkCli.sh set /orders 2 }
   - expect: { znode: /orders, is: 2, seen-from: m2 }
     within: 5s

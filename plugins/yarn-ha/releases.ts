@@ -19,7 +19,7 @@ export const releases: ReleaseTable = {
       before: '2.7.2',
       behaviour: EXITS_ON_STORE_ERROR,
       about:
-        'a ResourceManager exits when a write to its state store fails, instead of becoming standby or going on',
+        'a ResourceManager exits when a write to its state store fails, instead of becoming standby or going on, unless another one has fenced it',
       source: '`RMStateStore` and `ResourceManager` of 2.7.1 and 2.7.2',
     },
     {

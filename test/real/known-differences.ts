@@ -219,7 +219,7 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
   },
   'a removed leader hands over without an election': {
     at: ['3 exit code', '3 output'],
-    why: 'in three of five real runs, the client lost its connection before it had the answer to `reconfig`. The simulation only notes that race',
+    why: 'in four of six real runs, the client lost its connection before it had the answer to `reconfig`. The simulation only notes that race',
   },
   "a client does not trust the servers' certificate": {
     at: ['2 output'],
@@ -318,6 +318,26 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
   'the master fails to start without hbase.version': {
     at: ['5 output'],
     why: "the simulated `jps` still shows the JVM that deletes the master's znode",
+  },
+  'a rolling restart of three DataNodes makes the HBase servers abort [excluded: 3]': {
+    at: ['3 daemons'],
+    why: 'the RegionServers abort on both sides, but only the simulated master does too',
+  },
+  'the balancer moves nothing right after the NameNode becomes active': {
+    at: ['2 output', '3 output'],
+    why: 'the numbers of bytes differ by less than 1 %',
+  },
+  'the NameNode rejects a DataNode whose address has no reverse DNS entry': {
+    at: ['6 output'],
+    why: FULL_CLASS_NAMES,
+  },
+  'an administrator activates ResourceManagers manually': {
+    at: ['8 output'],
+    why: OWN_HELP,
+  },
+  'jobs survive a failover with the ResourceManager state in HDFS': {
+    at: ['3 output'],
+    why: 'the real state files are larger',
   },
   'round-0/hbase-03': {
     at: ['6 daemons'],

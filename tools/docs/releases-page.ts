@@ -96,7 +96,8 @@ function rangeOf({
   except = [],
 }: Pick<ReleaseDifference, 'since' | 'before' | 'except'>): string {
   const range = [since && `≥ ${since}`, before && `< ${before}`].filter(Boolean).join(' and ');
-  return except.length === 0 ? range : `${range} (except ${except.map(rangeOf).join('; ')})`;
+  if (except.length === 0) return range;
+  return `${range} (except ${except.map(rangeOf).join('; ')})`.trimStart();
 }
 
 function describe(difference: ReleaseDifference): string {
