@@ -75,7 +75,7 @@ export default {
   masks: [
     // Only an interactive bash reports its background jobs.
     [/^\[\d+\] \d+$/, ''],
-    [/^\[\d+\][+-]? +Done .*/, ''],
+    [/^\[\d+\][+-]? +(Done|Exit \d+) .*/, ''],
     // Without a terminal, bash adds the pid and the command.
     [/^bash: +\d+ Killed .*/, 'Killed'],
     // The progress meter of curl. An error can follow on its last line.
