@@ -1,9 +1,11 @@
 # yaml-language-server: $schema=../../schemas/scenario.json
 # A follower that missed more than the 500 transactions in the leader's memory receives the whole
-# tree (SNAP). This is expensive for a large tree, so do not leave a server down for long in a busy
-# ensemble.
+# tree (SNAP), once the leader has also begun a new log file. This is expensive for a large tree, so
+# do not leave a server down for long in a busy ensemble.
 name: a follower that was down too long receives a full snapshot
-cluster: ./cluster.yaml
+cluster:
+  extends: ./cluster.yaml
+  conf: { zoo.cfg: { snapCount: 200 } } # by default, the log rolls after up to 100,000 transactions
 let: { lead: leader QuorumPeerMain, away: any follower QuorumPeerMain }
 timeline:
   - { host: lead, run: zkCli.sh create /orders 0 }

@@ -27,5 +27,6 @@ export const BEHAVIOURS = {
   noHashWord: 'no-hash-word',
   lenientSwitches: 'lenient-switches',
   snapshotAtEverySync: 'snapshot-at-every-sync',
+  noSyncFromLog: 'no-sync-from-log',
   exitsOnLogError: 'exits-on-log-error',
 } as const;

@@ -112,6 +112,12 @@ export const OLD_DIFFERENCES: readonly ReleaseDifference[] = [
   },
   {
     before: '3.5',
+    behaviour: BEHAVIOURS.noSyncFromLog,
+    about: "a learner that has missed more than the leader's memory holds always gets a snapshot",
+    source: '`LearnerHandler` of 3.4.14 and 3.5.5',
+  },
+  {
+    before: '3.5',
     behaviour: BEHAVIOURS.staticConfiguration,
     about:
       'a server line cannot have a client port, `clientPort` is required, `minSessionTimeout` requires `maxSessionTimeout`, and `/zookeeper/config` does not exist',

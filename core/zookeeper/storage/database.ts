@@ -39,6 +39,8 @@ const MAX_SNAPSHOTS_TRIED = 100;
 const END_MARK: readonly number[] = [0, 0, 0, 1, 0x2f];
 /** `snapshotSizeFactor`: a learner is synced from the log only if that is at most this fraction of a snapshot. */
 const SNAPSHOT_SIZE_FACTOR = 0.33;
+/** The default of `preAllocSize`. */
+const PREALLOCATED_LOG_BYTES = 64 * 1_048_576;
 /** The real server skips a shorter file without a word. */
 const MIN_SNAPSHOT_BYTES = 10;
 
@@ -273,20 +275,24 @@ export class Database {
     replaceFile(this.sys.disk, path, encodeSnapshotFile(this), done, temporary);
   }
 
-  /** Reads the logged transactions from `zxid` on. Returns none if there is a gap or they exceed the size limit. */
+  /**
+   * Reads the logged transactions from `zxid` on. Returns none if there is a gap or they exceed the size limit. The
+   * file in which the reading begins does not count towards that limit, and each later one counts with its
+   * preallocated size. So with a small tree, a learner gets a DIFF of any length until the leader's log rolls.
+   */
   proposalsFromLog(zxid: bigint): TxnLogEntry[] {
+    if (this.sys.release.behaviours.includes(BEHAVIOURS.noSyncFromLog)) return [];
+
     const newest = this.snapshots().at(-1);
     const limit = newest ? this.sys.disk.stat(newest.path).size * SNAPSHOT_SIZE_FACTOR : 0;
     const firstZxid = this.log.firstZxid();
     if (firstZxid === undefined || firstZxid > zxid) return [];
-    const entries: TxnLogEntry[] = [];
-    let size = 0;
-    for (const entry of this.log.from(zxid)) {
-      size += entry.bytes.length;
-      if (size > limit) return [];
-      entries.push({ zxid: entry.zxid, bytes: entry.bytes });
-    }
-    return entries;
+
+    const laterFiles = zxidFiles(this.sys.disk, this.logDirectory, LOG_PREFIX)
+      .slice(1)
+      .filter((file) => file.zxid >= zxid);
+    if (laterFiles.length * PREALLOCATED_LOG_BYTES > limit) return [];
+    return Array.from(this.log.from(zxid), (entry) => ({ zxid: entry.zxid, bytes: entry.bytes }));
   }
 
   /**
