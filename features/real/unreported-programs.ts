@@ -43,9 +43,10 @@ export function notesOnUnreportedPrograms(
 ): Note[] {
   const settings = { silencedNotes: scenario.silencedNotes, rules: REAL_RULES };
   return leaves(collectChecks(scenario))
-    .filter((check) => reportedShare(check, registry, realPlugins) !== 'all')
+    .filter((check) => check.expectation === 'event')
     .flatMap((check) => {
       const event = String(check.options.event);
-      return notesOn({ kind: 'asked-about-unreported-programs', event }, check, settings);
+      const isFullyReported = reportedShare(check, registry, realPlugins) === 'all';
+      return notesOn({ kind: 'real-event-checked', event, isFullyReported }, check, settings);
     });
 }
