@@ -87,7 +87,7 @@ export class LearnerHandler {
   info(): object {
     const { address, port } = this.tcp.remote;
     return {
-      remote_socket_address: `${address}:${port}`,
+      remote_socket_address: `/${address}:${port}`,
       sid: this.sid,
       established: this.establishedMs,
       queued_packets: 0,
