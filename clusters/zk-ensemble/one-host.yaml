@@ -24,7 +24,9 @@ timeline:
           server.3=m1:2883:3883
       - { host: m1, run: "mkdir -p /var/zookeeper/${{ n }}" }
       - { host: m1, run: "echo ${{ n }} > /var/zookeeper/${{ n }}/myid" }
-      - { host: m1, run: "zkServer.sh start zoo${{ n }}.cfg" }
+      - host: m1
+        run: ZOO_LOG_DIR=/var/log/zookeeper/${{ n }} zkServer.sh start zoo${{ n }}.cfg
+        note: without a log directory of their own, the servers overwrite each other's log
   - expect: { count: leader of zookeeper, is: 1 }
     within: 30s
   - host: m1

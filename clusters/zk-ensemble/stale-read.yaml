@@ -18,7 +18,7 @@ timeline:
       - { znode: /price, is: 10, seen-from: behind }
     for: 6s
   - host: behind
-    run: tail -1 reader.txt
+    run: grep -x '[0-9][0-9]' reader.txt
     expect: "10"
     note: asked seconds after the price had changed
   - expect: { role: QuorumPeerMain, host: behind, is: looking }

@@ -17,7 +17,8 @@ export function differsInResult({ at }: KnownDifference): boolean {
 
 const NO_USAGE_TEXT =
   'both reject an option that this release lacks, but only the real command prints its usage';
-const NO_EXIT_LINE = 'the real server also logs "Exiting JVM with code 2"';
+const NO_EXIT_LINE = 'the real server also logs "Exiting JVM" with its code';
+const CLOSE_WARNING = 'the real client logs a warning when its connection closes';
 const NO_CAUSES = 'the real error also lists its causes';
 const FULL_CLASS_NAMES = 'the real log has full class names';
 const OWN_HELP = "Quorate's help texts are in its own words";
@@ -215,7 +216,7 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
   },
   "a fault expires a healthy client's session": {
     at: ['6 output'],
-    why: 'the real client logs a warning when its connection closes',
+    why: CLOSE_WARNING,
   },
   'a removed leader hands over without an election': {
     at: ['3 exit code', '3 output'],
@@ -338,6 +339,50 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
   'jobs survive a failover with the ResourceManager state in HDFS': {
     at: ['3 output'],
     why: 'the real state files are larger',
+  },
+  '/jmx and /isActive reflect a failover': {
+    at: ['7 output'],
+    why: 'the real bean has more metrics, and had not counted the stale storages yet',
+  },
+  'hdfs mover migrates old files to archive storage': {
+    at: ['3 output'],
+    why: 'the real mover took 30 s, not 31 s',
+  },
+  'HBase masters abort when they cannot split logs without HDFS': {
+    at: ['6 daemons'],
+    why: 'both masters abort, but the first real one was still shutting down when the second had ended',
+  },
+  'a rolling restart of HBase while a client writes': {
+    at: ['4 output'],
+    why: 'the real `RegionMover` also logs interrupted threads',
+  },
+  'containers cannot find the MapReduce classes': {
+    at: ['2 output'],
+    why: 'the real client prints the error of the container once more',
+  },
+  "aggregated logs stay available after a job's node is lost": {
+    at: ['2 output', '4 output'],
+    why: 'the real logs have another group, size and order',
+  },
+  'a server without myid refuses to start': {
+    at: ['3 output'],
+    why: NO_EXIT_LINE,
+  },
+  'a server whose ID is not in zoo.cfg refuses to start': {
+    at: ['3 output'],
+    why: NO_EXIT_LINE,
+  },
+  'a rolling restart loses no sessions and no data': {
+    at: ['4 output'],
+    why: CLOSE_WARNING,
+  },
+  'a partitioned follower serves stale reads for a while': {
+    at: ['9 output'],
+    why: CLOSE_WARNING,
+  },
+  'observers sync from followers when observerMasterPort is set': {
+    at: ['6 output'],
+    why: 'the numbers of packets differ',
   },
   'round-0/hbase-03': {
     at: ['6 daemons'],
