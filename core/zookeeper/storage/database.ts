@@ -276,13 +276,26 @@ export class Database {
   }
 
   /**
-   * Reads the logged transactions from `zxid` on. Returns none if there is a gap or they exceed the size limit. The
-   * file in which the reading begins does not count towards that limit, and each later one counts with its
+   * Reads the logged transactions from `zxid` on. Returns none if the log is damaged, has a gap or is too large.
+   * The file in which the reading begins does not count towards that size, and each later one counts with its
    * preallocated size. So with a small tree, a learner gets a DIFF of any length until the leader's log rolls.
    */
   proposalsFromLog(zxid: bigint): TxnLogEntry[] {
     if (this.sys.release.behaviours.includes(BEHAVIOURS.noSyncFromLog)) return [];
+    try {
+      return this.readProposals(zxid);
+    } catch (error) {
+      if (!(error instanceof StorageError)) throw error;
+      this.logger?.error(
+        'ZKDatabase',
+        'Unable to read txnlog from disk',
+        `java.io.IOException: ${error.message}`,
+      );
+      return [];
+    }
+  }
 
+  private readProposals(zxid: bigint): TxnLogEntry[] {
     const newest = this.snapshots().at(-1);
     const limit = newest ? this.sys.disk.stat(newest.path).size * SNAPSHOT_SIZE_FACTOR : 0;
     const firstZxid = this.log.firstZxid();

@@ -261,21 +261,29 @@ test('each difference of a release has a note of its own on the screen', async (
   expect(lines.join()).toContain('times sessions by its wall clock');
 });
 
+const DAMAGE_LOG =
+  'F=$(ls $ZOOKEEPER_HOME/data/version-2/log.*); (head -c 30000 $F; printf XXXX; tail -c +30005 $F) > x; cat x > $F';
+
 test.each([
-  ['3.4.14', 100_000, 'SNAP'],
-  ['3.8.4', 100_000, 'DIFF'],
-  ['3.8.4', 200, 'SNAP'],
-])('%s with snapCount %i sends 600 missed writes by %s', async (zookeeper, snapCount, method) => {
-  await caveatsOf({
-    cluster: { software: { zookeeper }, hosts: ENSEMBLE, conf: { 'zoo.cfg': { snapCount } } },
-    timeline: [
-      { let: { lead: 'leader QuorumPeerMain', away: 'any follower QuorumPeerMain' } },
-      { host: 'lead', run: 'echo create /a 0 | zkCli.sh' },
-      { host: 'away', run: 'zkServer.sh stop' },
-      { host: 'lead', run: 'for i in $(seq 600); do echo set /a $i; done | zkCli.sh' },
-      { host: 'away', run: 'zkServer.sh start' },
-      { expect: { znode: '/a', is: 600, 'seen-from': 'away' }, within: '10s' },
-      { expect: { event: 'zookeeper/synced', host: 'away', method, times: 1 } },
-    ],
-  });
-});
+  ['3.4.14', 100_000, 'true', 'SNAP'],
+  ['3.8.4', 100_000, 'true', 'DIFF'],
+  ['3.8.4', 200, 'true', 'SNAP'],
+  ['3.8.4', 100_000, DAMAGE_LOG, 'SNAP'],
+])(
+  '%s with snapCount %i, after `%s`, sends 600 writes by %s',
+  async (zookeeper, snapCount, command, method) => {
+    await caveatsOf({
+      cluster: { software: { zookeeper }, hosts: ENSEMBLE, conf: { 'zoo.cfg': { snapCount } } },
+      timeline: [
+        { let: { lead: 'leader QuorumPeerMain', away: 'any follower QuorumPeerMain' } },
+        { host: 'lead', run: 'echo create /a 0 | zkCli.sh' },
+        { host: 'away', run: 'zkServer.sh stop' },
+        { host: 'lead', run: 'for i in $(seq 600); do echo set /a $i; done | zkCli.sh' },
+        { host: 'lead', run: command },
+        { host: 'away', run: 'zkServer.sh start' },
+        { expect: { znode: '/a', is: 600, 'seen-from': 'away' }, within: '10s' },
+        { expect: { event: 'zookeeper/synced', host: 'away', method, times: 1 } },
+      ],
+    });
+  },
+);
