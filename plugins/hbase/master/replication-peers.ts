@@ -8,7 +8,7 @@ import type { HBaseServer } from '../server/hbase-server.ts';
 import { peerIdOf, type Queue, ReplicationNodes } from '../zookeeper/replication-nodes.ts';
 import type { ServerManager } from './server-manager.ts';
 
-/** How soon the master notices that a server has died during its pause before a claim. */
+/** How soon the master notices that a server has died during its pause before a claim, or that one has come back. */
 const HEIR_POLL_MS = 1_000;
 
 const PEER_WITHOUT_ZNODE = {
@@ -111,7 +111,11 @@ export class ReplicationPeers {
     if ((await this.nodes.queuesOf(dead)).length === 0) return;
     for (;;) {
       const [heir] = this.server.sys.random('replication').shuffle(this.servers.online());
-      if (!heir) return;
+      if (!heir) {
+        await this.server.sys.sleep(HEIR_POLL_MS);
+        continue;
+      }
+
       await this.handOver(dead, heir);
       // Try another server if the chosen server has died too, because it may have left queues unclaimed.
       if (this.servers.isOnline(heir)) return;

@@ -166,3 +166,15 @@ test('the pause before a claim of replication queues does not count against the 
   );
   expect(caveats).toEqual([]);
 });
+
+test('replication queues are claimed although no server was online for a while', async () => {
+  await passes([
+    shell(`create 't', {NAME => 'f', REPLICATION_SCOPE => 1}; ${ADD_PEER}; ${ROWS}`),
+    { let: { dead: 'HRegionServer of t' } },
+    { fault: 'kill', process: 'HRegionServer', host: 'dead' },
+    wait(25),
+    { fault: 'restart', process: 'any online HRegionServer' },
+    wait(240),
+    { ...run("zkCli.sh ls /hbase/replication/rs | grep '[[ ]${{ dead.host }},'"), exit: 1 },
+  ]);
+});
