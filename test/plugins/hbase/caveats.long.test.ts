@@ -178,3 +178,18 @@ test('replication queues are claimed although no server was online for a while',
     { ...run("zkCli.sh ls /hbase/replication/rs | grep '[[ ]${{ dead.host }},'"), exit: 1 },
   ]);
 });
+
+test.each([
+  ['no table', [], 0],
+  ['a table', [TABLE], 1],
+])('with %s, a master without RegionServers answers `list` or not', async (_, setup, exit) => {
+  await passes([
+    ...setup,
+    { fault: 'kill', process: 'each HRegionServer' },
+    KILL_MASTER,
+    run('hbase-daemon.sh start master'),
+    wait(60),
+    { ...shell('list'), exit },
+    { ...shell('list_namespace'), exit: 1, expect: { output: { contains: 'PleaseHold' } } },
+  ]);
+});
