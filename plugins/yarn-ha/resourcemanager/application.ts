@@ -1,5 +1,6 @@
 /** `RMAppImpl`: the state machine of an application, with its attempts and its recovery. */
 
+import { msg } from '../../../core/plugin/internal.ts';
 import { JavaException } from '../../hadoop-common/api.ts';
 import { yarnKeys } from '../keys/index.ts';
 import type { StateOf } from '../lifecycle.ts';
@@ -21,6 +22,11 @@ import { resourceUsage } from './scheduler/usage.ts';
 const LOGGER = 'rmapp.RMAppImpl';
 const QUEUE_INVALID =
   'org.apache.hadoop.yarn.server.resourcemanager.scheduler.QueueInvalidException';
+const ATTEMPTS_MAY_COUNT = {
+  notModelled: msg`[attempts-lost-in-reboots] the loss of attempts in a reboot`,
+  what: msg`[reboots-use-up-attempts] each reboot of the ApplicationMaster's host can cost a real job an attempt, so it may fail`,
+  isLenient: true,
+};
 
 // biome-ignore format: a table
 const TABLE = transitionTable(
@@ -46,6 +52,7 @@ export class Application implements AttemptOwner {
   readonly attempts: Attempt[] = [];
   /** The nodes that ran its containers, and must clean up when it ends. */
   readonly ranOn = new Set<string>();
+  private readonly shutDownNodes = new Set<string>();
   readonly logAggregation: LogAggregationProgress;
   private readonly life = new Lifecycle(TABLE, 'NEW');
   /** The diagnostics from the kill request, if there was one. */
@@ -212,6 +219,17 @@ export class Application implements AttemptOwner {
       most === globalLimit ? '' : ` (global limit =${globalLimit}; local limit is =${most})`;
     const why = `Application ${applicationId} failed ${most} times${limits} due to ${attempt.diagnostics}. Failing the application.`;
     void this.end('FAILED', 'ATTEMPT_FAILED', why);
+  }
+
+  /**
+   * Notes a job that may not survive the shutdown of its nodes. Here, a container that goes down with its node is
+   * aborted, which costs no attempt. In a real reboot the ApplicationMaster can end first, with status 143, which does.
+   * Any of the nodes counts, since a real ApplicationMaster need not run where the simulated one does.
+   */
+  nodeHasShutDown(nodeId: string): void {
+    this.shutDownNodes.add(nodeId);
+    if (this.shutDownNodes.size >= this.mostAttempts)
+      this.context.process.sys.caveat(ATTEMPTS_MAY_COUNT);
   }
 
   /** The number of failed attempts that count towards the limit. */

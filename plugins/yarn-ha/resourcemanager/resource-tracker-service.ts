@@ -4,7 +4,12 @@ import { DEFAULT_RACK, type RackMapping, type RpcImplementation } from '../../ha
 import { isMutantOn } from '../mutants.ts';
 import type { Heartbeat, ResourceTracker } from '../protocols/resource-tracker.ts';
 import { type ContainerStatus, EXIT, type RegisteredContainer } from '../records/container.ts';
-import { applicationIdText, attemptIdText, parseContainerId } from '../records/ids.ts';
+import {
+  applicationIdText,
+  attemptIdText,
+  parseAttemptId,
+  parseContainerId,
+} from '../records/ids.ts';
 import type { UploadReport } from '../records/log-aggregation.ts';
 import { resourceText } from '../records/resource.ts';
 import { traceOf } from '../trace.ts';
@@ -269,6 +274,10 @@ export class ResourceTrackerService implements Protocol {
       const { containerId } = live.container;
       const lost = { containerId, state: 'COMPLETE', exitStatus: EXIT.aborted } as const;
       nodes.clean(node.nodeId, containerId);
+      if (node.state === 'SHUTDOWN') {
+        const applicationId = applicationIdText(parseAttemptId(live.attemptId));
+        this.context.applications.get(applicationId)?.nodeHasShutDown(node.nodeId);
+      }
       containerEnded(live, { ...lost, diagnostics: LOST_DIAGNOSTICS });
     }
   }

@@ -214,3 +214,20 @@ test('a job of root needs the default history directory below its own staging di
   ]);
   expect(notes).toEqual(['the failure of a job without a history directory']);
 });
+
+test.each([
+  [['w1'], false],
+  [['w1', 'w2'], true],
+])('a job that outlives reboots of %j may fail on a real cluster: %s', async (hosts, isNoted) => {
+  const cluster = {
+    hosts: {
+      m1: { roles: ['NameNode', 'DataNode', 'ResourceManager'] },
+      'w[1:2]': { roles: ['NodeManager'] },
+    },
+    systemd: {},
+  };
+  const reboots = hosts.flatMap((host) => [{ fault: 'reboot', host, for: '5s' }, { wait: '30s' }]);
+  const job = sh(`${sleepJob(200_000).replace('-m 1', '-m 4')} &`);
+  const notes = await notesOf(cluster, [job, { wait: '20s' }, ...reboots]);
+  expect(notes.includes('the loss of attempts in a reboot')).toBe(isNoted);
+});

@@ -170,6 +170,9 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'queue-user-limit': '{1} 的用户限额',
   'queue-master-limit': '{1} 的 ApplicationMaster 限额',
   'queue-limit-exceeded': '容器已经启动，而真实的作业可能需要等待，甚至一直等下去',
+  'attempts-lost-in-reboots': '重启造成的尝试次数损失',
+  'reboots-use-up-attempts':
+    'ApplicationMaster 所在主机每重启一次，真实的作业都可能损失一次尝试，因此可能失败',
   'memory-polls': '测量任务虚拟内存的时机',
   'short-task-spared': '真实的 NodeManager 不会终止在 3 到 6 秒内结束的任务',
   'full-virtual-memory': '容器的全部虚拟内存',
