@@ -19,6 +19,7 @@ timeline:
   - name: from the cut to its end
     never: { event: zookeeper/committed, host: old }
     steps:
+      # On real hosts this is a race: the old leader can step down first.
       - expect: { count: leader QuorumPeerMain, is: 2 }
         within: 9s..12s
         since: cut

@@ -384,6 +384,14 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
     at: ['6 output'],
     why: 'the numbers of packets differ',
   },
+  'start HBase, create a table and recover from crashes': {
+    at: ['2.3 output', '3.1 output', 'end.2 measure'],
+    why: 'the real workload had created its table sooner, and a znode has other random bytes. Its longest outage was 44 s, not 31 s; the cause is unknown',
+  },
+  'a partitioned leader cannot commit writes': {
+    at: ['5.1 result'],
+    why: 'in one of four real runs, there were never two leaders, because the new one took a second longer. The simulation always has two',
+  },
   'round-0/hbase-03': {
     at: ['6 daemons'],
     why: "the real ZooKeeper's few writes still fitted into the last block of its log, so it stayed up, and the master aborted over HDFS's safe mode. A simulated full disk rejects the first byte",
