@@ -25,7 +25,8 @@ const REFUSES =
 const PRINTS = /^(complain|write)$/;
 const PRINTED_REFUSAL = /^(ERROR|FAILED)|is missing at|already running/;
 /** Help, options of the JVM, and errors of a daemon that runs. */
-const NO_REFUSAL = /^usage|^[^a-z]*--?\w+[.=]|not modelled|^\w+ \[|^Error (while|reported)/i;
+const NO_REFUSAL =
+  /^usage|^[^a-z]*--?\w+[.=]|not modelled|^\w+ \[|^Error (while|reported)|read txnlog/i;
 /** These say that the start has failed, and leave the cause to the lines below. */
 const ANNOUNCEMENT =
   /^((Failed|Unable) to start|Error starting|Could not initialize|Exception in|Unexpected exception|Region server exiting|\w+ exiting due to earlier)/;
