@@ -20,7 +20,9 @@ timeline:
   - { host: m1, run: start-dfs.sh }
   - { host: m1, run: hbase-daemon.sh start master }
   - { wait: 5s }
-  - { host: m1, run: echo list | hbase shell -n, note: "`list` works already, so it is no health check" }
+  - host: m1
+    run: echo list | hbase shell -n
+    note: "`list` works already, so it is no health check"
   - as: symptom
     host: m1
     run: echo "create 'orders', 'o'" | hbase shell -n
