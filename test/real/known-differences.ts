@@ -388,6 +388,10 @@ export const KNOWN_DIFFERENCES: Readonly<Record<string, KnownDifference>> = {
     at: ['2.3 output', '3.1 output', 'end.2 measure'],
     why: 'the real workload had created its table sooner, and a znode has other random bytes. Its longest outage was 44 s, not 31 s; the cause is unknown',
   },
+  'a closed file is lost when all its DataNodes lose power [synconclose: false]': {
+    at: ['4 result'],
+    why: 'real hosts without an isolated disk keep unsynced data, so the file survived. The simulation loses it with 9 of 10 seeds',
+  },
   'a partitioned leader cannot commit writes': {
     at: ['5.1 result'],
     why: 'in one of four real runs, there were never two leaders, because the new one took a second longer. The simulation always has two',

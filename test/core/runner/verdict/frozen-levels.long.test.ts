@@ -144,7 +144,7 @@ const CASES: Record<string, readonly [rule: string, scenario: object]> = {
     FALSE_LATER,
     {
       ...SMALL_LOGS,
-      timeline: [FILL_DISK, { wait: '1s' }, { expect: running }],
+      timeline: [FILL_DISK, { wait: '1s' }, { expect: follows }],
     },
   ],
 };
@@ -215,7 +215,7 @@ test('losses of a workload without operations fail level 1', async () => {
 test('an excuse of the frozen levels dismisses no note at level 5', async () => {
   const without = { warning: 'check/false-later', because: 'a test' };
   const cluster = { ...SMALL_LOGS.cluster, without };
-  const timeline = [FILL_DISK, { expect: running }];
+  const timeline = [FILL_DISK, { expect: follows }];
 
   expect((await run({ ...SMALL_LOGS, cluster, timeline }, 5)).failure?.by).toBe('check/too-soon');
 });
