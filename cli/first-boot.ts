@@ -2,7 +2,7 @@
 
 import { english } from '../core/base/errors/message.ts';
 import { unique, uniqueBy } from '../core/base/util/lists.ts';
-import type { ConfigurationFile } from '../core/plugin/declarations/define.ts';
+import type { ConfigurationFile, FileKey } from '../core/plugin/declarations/define.ts';
 import { idOf } from '../core/plugin/declarations/statement.ts';
 import type { ClusterWarning } from '../core/result/failure.ts';
 import { readNotes } from '../core/result/released-notes.ts';
@@ -14,6 +14,7 @@ import { ProgressBoard } from '../core/workers/progress-board.ts';
 import { CLUSTER_FILE, type ImportedCluster, standInsNamedIn } from '../features/import/index.ts';
 import { loadProject } from '../features/import/load-project.ts';
 import { runScenario } from '../features/run/run.ts';
+import { placeOfKey } from '../features/trials/user-keys.ts';
 import { logOf, startFailureOf } from '../features/trials/working-services.ts';
 import { sectionsOf } from '../report/diagnosis/released-fields.ts';
 import { SecretMask } from '../report/redaction/secret-mask.ts';
@@ -134,11 +135,11 @@ function explainFailure(
     ...log.filter((line) => !line.includes(' WARN ')),
   ];
   const setting = settingNamedIn(failureLines, cluster);
+  const advice = setting ? [...hints, describeSetting(setting, { ...cluster, imported })] : hints;
 
   return {
     quotes: [startFailureOf({ result }), ...unique(log).map((line) => `| ${line}`)],
-    // A warning comes with a fix, so add an example correction only if it can name a property.
-    advice: warning && !setting ? hints : [...hints, ...describeCorrection(setting)],
+    advice: advice.length > 0 ? advice : ['`quorate run -v` shows the start with all its logs.'],
   };
 }
 
@@ -155,25 +156,26 @@ export function describeWarning({ message, hint = '', at }: ClusterWarning): str
   return `${at ? `${at.file}:${at.line}` : 'As simulated'}: ${message}. ${hint}`;
 }
 
-/** Finds the first property that the evidence mentions, and formats it as an example entry for `conf:`. */
+/** Finds the first property that the evidence mentions. */
 function settingNamedIn(
   evidence: readonly string[],
   { registry }: LoadedCluster,
-): string | undefined {
+): FileKey | undefined {
   const words = evidence.flatMap((line) => line.match(/[\w.-]*\w/g) ?? []);
   const [setting] = words.flatMap((key) =>
     [...registry.configurationFiles]
       .filter(([, { definition }]) => isPropertyOf(definition, key))
-      .map(([file]) => `${file}: { ${key}: VALUE }`),
+      .map(([file]) => ({ file, key })),
   );
   return setting;
 }
 
-function describeCorrection(setting: string | undefined): string[] {
-  return [
-    `Set the right ${setting ? 'value' : 'properties'} in the source, or in ${CLUSTER_FILE}:`,
-    `  conf: { ${setting ?? 'FILE: { PROPERTY: VALUE }'} }`,
-  ];
+function describeSetting({ file, key }: FileKey, cluster: LoadedCluster): string {
+  const place = placeOfKey(file, key, cluster);
+  const where = `in the source, or under \`conf\` in ${CLUSTER_FILE}`;
+  return place
+    ? `Check \`${key}\` (${place}). Correct it ${where}.`
+    : `Your ${file} does not set \`${key}\`. Set it ${where}.`;
 }
 
 /**

@@ -9,12 +9,15 @@ import {
 import {
   CLUSTER_FILE,
   describeAssumptions,
+  describeFolderDoubts,
+  describeFolderRisk,
   formatAcceptedReleases,
   formatHostTable,
   formatProjectFile,
   type ImportedCluster,
   isStandIn,
   isUrl,
+  listFolderRisks,
   unmeasuredRoles,
   withRestartTimes,
 } from '../features/import/index.ts';
@@ -30,6 +33,7 @@ import { misspellingNotes } from './output/misspellings.ts';
 
 /** Limits the host table and the list of assumptions, so that the whole output fits in 60 lines. */
 const MAX_LISTED_LINES = 14;
+const MAX_LISTED_RISKS = 4;
 const RELEASE_CODES = ['release', 'oldest-release', 'unknown-release'];
 const NO_WORKFLOW =
   'The source is outside the project, so no workflow was created to assess pull requests.';
@@ -141,17 +145,36 @@ function describeImport(imported: ImportedCluster, hasWorkflow: boolean, style: 
   const releases = imported.assumed.filter(({ code = '' }) => RELEASE_CODES.includes(code));
   const ranked = unique([...releases, ...imported.assumed.filter(isStandIn), ...imported.assumed]);
   const notes = shortened(describeAssumptions(ranked), '`quorate run -v` lists all guesses');
-  notes.unshift(...imported.remarks.map(({ why }) => why));
+  notes.unshift(...describeFolderDoubts(imported.pods), ...imported.remarks.map(({ why }) => why));
   if (!hasWorkflow) notes.push(NO_WORKFLOW);
 
   return [
     '',
+    ...describeLostFolders(imported, style),
     `  read  ${imported.source}`,
     '',
     ...table.map((line) => `        ${line}`),
     '',
     ...notes.map((note) => `${style.yellow(' note ')}  ${note}`),
   ];
+}
+
+function describeLostFolders({ pods }: ImportedCluster, style: Style): string[] {
+  const risks = listFolderRisks(pods);
+  const lines = risks.slice(0, MAX_LISTED_RISKS).flatMap((risk) => {
+    const { why, details, fix } = describeFolderRisk(risk);
+    return [
+      `${style.red(' risk ')}  ${sanitizeLine(why)}`,
+      ...[...details, ['Fix', fix]].map(
+        ([label, text]) => `        ${label.padEnd(6)}  ${sanitizeLine(text)}`,
+      ),
+    ];
+  });
+
+  const omitted = risks.length - MAX_LISTED_RISKS;
+  if (omitted > 0)
+    lines.push(`        … and ${omitted} more; \`quorate assess\` lists all folders`);
+  return lines.length > 0 ? [...lines, ''] : [];
 }
 
 function shortened(lines: string[], whereElse: string): string[] {

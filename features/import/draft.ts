@@ -1,7 +1,9 @@
 /** Loads drafts of the cluster file during an import, to reuse the loader's validation and merging of files. */
 
 import { SIZE_LIMITS } from '../../core/base/errors/limits.ts';
-import type { HostPlan, NamedHost } from '../../core/plugin/declarations/define.ts';
+import type { FileKey, HostPlan, NamedHost } from '../../core/plugin/declarations/define.ts';
+import type { Span } from '../../core/plugin/values/source.ts';
+import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
 import type { ClusterModel } from '../../core/scenario/cluster-model.ts';
 import { loadScenarios } from '../../core/scenario/load-scenarios.ts';
 import { type ClusterEntries, formatClusterFile } from './cluster-file.ts';
@@ -20,10 +22,13 @@ export interface DraftHostFiles {
   /** The shared files, for hosts without host-specific ones. */
   readonly anywhere: HostPlan;
   readonly named: readonly NamedHost[];
+  /** Where a host's files set a property. Undefined if the user's files do not have it. */
+  placeOf(host: DiscoveredHost, property: FileKey): Span | undefined;
 }
 
 export interface LoadedDraft {
   readonly plan: ClusterModel;
+  readonly origins: LoadedCluster['origins'];
   /** The text of each file, keyed by its path in the project. */
   readonly files: ReadonlyMap<string, string>;
   /** All that the loader has read, such as included files, by their paths from the project. */
@@ -55,11 +60,12 @@ export class DraftLoader {
     }));
 
     // Load in batches: the loader treats hosts without roles as one ZooKeeper ensemble, whose size is limited.
-    const loaded: HostPlan[] = [];
+    const drafts: LoadedDraft[] = [];
     for (let at = 0; at < hosts.length; at += SIZE_LIMITS.ensemble.most) {
-      const { plan } = await this.load({ hosts: hosts.slice(at, at + SIZE_LIMITS.ensemble.most) });
-      loaded.push(...plan.hosts);
+      drafts.push(await this.load({ hosts: hosts.slice(at, at + SIZE_LIMITS.ensemble.most) }));
     }
+    const loaded = drafts.flatMap(({ plan }) => plan.hosts);
+    const origins = new Map(drafts.flatMap((draft) => [...draft.origins]));
 
     // Leaves out the files that plugins generate from roles, and the addresses that the loader assigns.
     const sourceFiles = layers.files;
@@ -81,6 +87,12 @@ export class DraftLoader {
         address,
         aliases: [...aliases],
       }),
+      placeOf({ name }, { file, key }) {
+        const origin = (origins.get(name) ?? origins.get(OTHER_HOST))?.get(file)?.get(key);
+        if (origin?.kind !== 'written' || origin.at.file === CLUSTER_FILE) return undefined;
+        const { at } = layers.locateInSource({ code: '', message: '', at: origin.at });
+        return layers.derived.has(at.file) ? undefined : at;
+      },
     };
   }
 
@@ -99,11 +111,13 @@ export class DraftLoader {
     ]);
     for (const [path, { text }] of layers.derived) files.set(path, text);
 
-    const { clusters, problems, sources } = await loadScenarios([CLUSTER_FILE], {
+    const { loaded, problems, sources } = await loadScenarios([CLUSTER_FILE], {
       cwd: this.into,
       texts: new Map([...this.input.edited, ...files]),
     });
-    if (clusters[0] && problems.length === 0) return { plan: clusters[0], files, loaded: sources };
+    const cluster = loaded.find((item) => 'origins' in item);
+    if (cluster && problems.length === 0)
+      return { plan: cluster.model, origins: cluster.origins, files, loaded: sources };
 
     // Remove duplicates, since problems in several extracted files can map to the same line of the user's files.
     const located = problems.map((problem) => layers.locateInSource(problem));

@@ -6,12 +6,12 @@
 import { resolve } from 'node:path';
 import { compact, unique, uniqueBy } from '../../core/base/util/lists.ts';
 import { type Assumption, outside, stated } from '../../core/plugin/declarations/assumption.ts';
-import type { HostPlan } from '../../core/plugin/declarations/define.ts';
 import { runningProducts } from '../../core/plugin/declarations/releases.ts';
 import { idOf } from '../../core/plugin/declarations/statement.ts';
 import type { Corrections } from '../../core/scenario/source.ts';
 import { withAcceptedValues } from './accepted-values.ts';
 import { describeAssumptions } from './assumptions.ts';
+import { podsOf } from './container-hosts.ts';
 import { isSettled, NO_CORRECTIONS, placedHosts, withoutCorrected } from './corrections.ts';
 import { assumedDisk } from './disks.ts';
 import { ImportAborted, type LoadedDraft } from './draft.ts';
@@ -46,8 +46,6 @@ import { readRunningCluster, readSavedPages } from './live/running-cluster.ts';
 import { isInTexts } from './named-hosts.ts';
 import { buildSourcePatch } from './patch.ts';
 import { fillInPlaceholders } from './placeholders.ts';
-import type { RolePlacer } from './placement.ts';
-import { type Pod, withLostDirectories } from './pods.ts';
 import { readSource } from './read-source.ts';
 import type { SourceContents } from './reading.ts';
 import { remarksOnEntrypoints, remarksOnReleases } from './remarks.ts';
@@ -57,6 +55,7 @@ import { withStartScripts } from './scripts/start-scripts.ts';
 import { reportTooManyHosts } from './size.ts';
 import { assumptionsAt, isStandIn } from './stand-ins.ts';
 import { PluginCatalog } from './systems.ts';
+import { withUnstartedSystems } from './unstarted.ts';
 import { assume } from './wordings.ts';
 import {
   loadWithExplicitDaemons,
@@ -87,19 +86,32 @@ export async function importCluster(
   const addresses = isUrl(path) ? parseAddresses(path) : undefined;
   const input = new ImportInput(addresses?.map(formatAddress).join(',') ?? path, options.edited);
   const systems = await PluginCatalog.load();
+  let reading: SourceContents | undefined;
   try {
     const read = addresses
       ? await readRunningCluster(addresses, options.connectTo ?? [], systems)
       : ((await readSavedPages(input, systems)) ?? (await readFiles(input, systems)));
-    const reading = read && withAcceptedValues(input, systems, read);
+    reading = read && withAcceptedValues(input, systems, read);
     if (reading && input.problems.length === 0)
       return await clusterOf(input, systems, reading, options);
   } catch (error) {
-    if (error instanceof ImportAborted) return error.result;
+    if (error instanceof ImportAborted) return withUnsetVariables(error.result, reading);
     reportTooManyHosts(error, input);
   }
 
   return { problems: input.problems, sources: input.sources.texts };
+}
+
+/** A value is often invalid only because a variable in it is empty, as in a project without its `.env`. */
+function withUnsetVariables(result: ImportProblems, reading?: SourceContents): ImportProblems {
+  const unset = reading?.assumptions?.find(({ code }) => code === 'unset-variables');
+  if (!unset || unset.affects) return result;
+
+  const problems = result.problems.map(({ messages: _, ...problem }) => ({
+    ...problem,
+    hint: compact([unset.why, problem.hint]).join(' '),
+  }));
+  return { ...result, problems };
 }
 
 async function readFiles(
@@ -107,9 +119,10 @@ async function readFiles(
   systems: PluginCatalog,
 ): Promise<SourceContents | undefined> {
   const contents = readSource(input, systems);
-  return (
-    contents && fillInPlaceholders(input, systems, await withStartScripts(input, systems, contents))
-  );
+  if (!contents) return undefined;
+
+  const started = await withStartScripts(input, systems, contents);
+  return fillInPlaceholders(input, systems, withUnstartedSystems(input, systems, started));
 }
 
 async function clusterOf(
@@ -140,7 +153,8 @@ async function clusterOf(
     into,
     plugins: context.draft.choice.listed,
     hosts: describeHosts(context, files, layout, cluster),
-    pods: podsOf(layout.placement, cluster.plan.hosts, systems),
+    pods: podsOf(context, files.written, cluster.plan.hosts),
+    correctedPods: (hosts) => podsOf(context, files.written, hosts, cluster.plan.hosts),
     client: layout.client,
     assumptions: describeAssumptions(placed.assumed),
     assumed: placed.assumed,
@@ -181,14 +195,14 @@ function collectAssumptions(
   files: ImportedFiles,
   layout: Layout,
 ): { placed: PlacedCluster; guesses: Guess[] } {
-  const { input, systems, reading, texts, copies, corrections } = context;
+  const { input, reading, texts, copies, corrections } = context;
   const { choice, layers } = context.draft;
   const { loaded } = choice;
   const { placement, client } = layout;
   const { running, releases } = runningSoftware(context, layout);
   const distribution = findDistribution(reading, texts);
   const drafted = placement.cluster.hosts;
-  const restarts = restartPoliciesOf(drafted, podsOf(placement, drafted, systems));
+  const restarts = restartPoliciesOf(drafted, podsOf(context, files.written, drafted));
 
   const disk = corrections.hasDiskSize ? undefined : assumedDisk(loaded, drafted);
   const importAssumptions: Assumption[] = [
@@ -318,27 +332,4 @@ function sourceLookups(
       assumptionsAt(at, clusterLines, layers.assumed).length > 0 ||
       (!reading.isPublished && layers.isComposed(at)),
   };
-}
-
-function podsOf(
-  { hosts }: RolePlacer,
-  plans: readonly HostPlan[],
-  systems: PluginCatalog,
-): Map<string, Pod> {
-  const byName = new Map(plans.map((plan) => [plan.name, plan]));
-  return new Map(
-    hosts.flatMap(({ name, machine }) => {
-      if (!machine?.pod) return [];
-
-      const host = byName.get(name)!;
-      const directories = host.roles.flatMap((role) =>
-        systems.hints.flatMap(({ daemons }) => daemons?.[role]?.dataFolders?.(host) ?? []),
-      );
-      const mounts =
-        machine.start?.containers.flatMap((container) =>
-          container.isInit ? [] : container.mounts,
-        ) ?? [];
-      return [[name, withLostDirectories(machine.pod, directories, mounts)]];
-    }),
-  );
 }

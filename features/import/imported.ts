@@ -1,7 +1,7 @@
 /** The result of an import. */
 
 import type { Assumption } from '../../core/plugin/declarations/assumption.ts';
-import type { PluginDefinition } from '../../core/plugin/declarations/define.ts';
+import type { HostPlan, PluginDefinition } from '../../core/plugin/declarations/define.ts';
 import type { Statement } from '../../core/plugin/declarations/statement.ts';
 import type { Problem, Span } from '../../core/plugin/values/source.ts';
 import type { ClusterModel } from '../../core/scenario/cluster-model.ts';
@@ -26,6 +26,8 @@ export interface ImportedCluster {
   readonly hosts: readonly ImportedHost[];
   /** Host name -> pod. Empty unless the source is Kubernetes or Compose. */
   readonly pods: ReadonlyMap<string, Pod>;
+  /** Like `pods`, for these hosts of a project that corrects the import. */
+  correctedPods(hosts: readonly HostPlan[]): ReadonlyMap<string, Pod>;
   /** The host for workloads. It has no daemons, unless the cluster has only one host. */
   readonly client: string;
   /** Sentences on what the source omits or Quorate does not model, and what is used instead. */

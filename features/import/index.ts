@@ -17,6 +17,12 @@ export {
 } from './assumptions.ts';
 export { formatAcceptedReleases, formatProjectFile } from './cluster-file.ts';
 export { NO_CORRECTIONS } from './corrections.ts';
+export {
+  describeFolderDoubts,
+  describeFolderRisk,
+  type FolderRisk,
+  listFolderRisks,
+} from './folder-risks.ts';
 export { formatHostTable } from './host-table.ts';
 export { type ImportOptions, importCluster } from './import-cluster.ts';
 export type * from './imported.ts';

@@ -45,6 +45,8 @@ export interface Replacement {
 export interface PlaceholderContext {
   readonly replacements: readonly Replacement[];
   readonly defaults: ReadonlyMap<string, string>;
+  /** Any host that the files name. */
+  readonly someHost: string | undefined;
   /** Whether a `${name}` refers to another configuration key, and so is no placeholder. */
   isReference(word: string): boolean;
 }
@@ -90,9 +92,17 @@ export class PlaceholderFiller {
   #variableOn(machine: SourceHost | undefined, name: string): string | undefined {
     if (!machine) return undefined;
 
-    const fallback = name === 'HOSTNAME' ? machine.name : this.context.defaults.get(name);
+    const fallback = name === 'HOSTNAME' ? machine.name : this.#defaultOf(name);
     const value = machine.start?.variables.get(name) ?? fallback;
     return this.#isXml ? value?.replaceAll('&', '&amp;').replaceAll('<', '&lt;') : value;
+  }
+
+  /** A default may refer to another one. Docker resolves that when it builds the image, without a container's variables. */
+  #defaultOf(name: string): string | undefined {
+    const { defaults } = this.context;
+    const written = defaults.get(name);
+    const value = written && expandVariables(written, (other) => defaults.get(other));
+    return value?.includes('$') ? undefined : value;
   }
 
   #applySedReplacements(original: string, lookup: VariableLookup): string {
@@ -101,11 +111,23 @@ export class PlaceholderFiller {
       // Skip a word with conflicting replacements, since it is unknown which branch of the script runs.
       if (this.#replacements.some((other) => other.word === word && other.by !== by)) continue;
 
-      const value = expandVariables(by.replace(HOSTNAME_COMMAND, '$HOSTNAME'), lookup);
+      const value = expandVariables(
+        by.replace(HOSTNAME_COMMAND, '$HOSTNAME'),
+        (name) => lookup(name) ?? (name === 'HOSTNAME' ? this.#standInHost(word) : undefined),
+      );
       if (!UNEXPANDED_SYNTAX.test(value))
         text = text.replaceAll(word, () => this.#recordFilled(word, value));
     }
     return text;
+  }
+
+  /** Without containers, the file is filled in as one host's copy, provided that the others' can be derived from it. */
+  #standInHost(word: string): string | undefined {
+    const { name, text } = this.copy;
+    const ownKeys = this.systems.hints.flatMap(({ ownHostKeys = [] }) => ownHostKeys);
+    const keys = this.systems.keysIn(name, text).filter(({ value }) => value.includes(word));
+    const isDerivable = keys.length > 0 && keys.every(({ key }) => ownKeys.includes(key));
+    return isDerivable ? this.context.someHost : undefined;
   }
 
   /**

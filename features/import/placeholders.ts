@@ -7,6 +7,7 @@ import { basename } from 'node:path';
 import { compact } from '../../core/base/util/lists.ts';
 import { getOrCreate } from '../../core/base/util/maps.ts';
 import { stated } from '../../core/plugin/declarations/assumption.ts';
+import { LOCALHOST } from './hosts.ts';
 import { type ImportInput, isDockerfile } from './input.ts';
 import {
   ANY_PLACEHOLDER,
@@ -17,6 +18,7 @@ import {
 } from './placeholder-filler.ts';
 import {
   type ConfFile,
+  isLeftover,
   lastOfEachName,
   readConfFile,
   type SourceContents,
@@ -41,7 +43,8 @@ const SED_OF_SHELL_VARIABLE = /"s[/|#@,~+]\$/;
 const START_OF_SUBSTITUTION = /(?<=["'; ])s[/|#@,~+]/g;
 const UPPER_CASE_WORD = /\b[A-Z][A-Z\d_]+\b/g;
 const UPPER_CASE_PLACEHOLDER = /^\W*[A-Z][A-Z\d_-]{2,}\W*$/;
-const LITERAL_VALUE = /^[\w.,:/-]+$/;
+/** Plain text, and references to other variables. */
+const LITERAL_VALUE = /^([\w.,:/-]|\$\{[A-Z_][A-Z\d_]*\})+$/;
 
 interface Template {
   /** Such as `zoo.cfg.j2`. */
@@ -63,7 +66,7 @@ export function fillInPlaceholders(
 
   const filledIn = new Set<string>();
   const copies = [...reading.copies, ...templates].flatMap((copy) => {
-    if (SHELL_FILE.test(copy.name)) return [copy];
+    if (SHELL_FILE.test(copy.name) || isLeftover(copy.name, reading)) return [copy];
 
     const filler = new PlaceholderFiller(systems, copy, context, templates.includes(copy));
     const versions = filledVersions(input, filler, machines);
@@ -97,6 +100,7 @@ function contextOf(
     // A placeholder for the name of a host serves as that name.
     replacements: scripts.flatMap(replacementsIn).filter(({ word }) => !hostNames.has(word)),
     defaults: defaultsIn(scripts),
+    someHost: systems.hostNamesIn(copies).find((name) => name !== LOCALHOST),
     isReference: (word) =>
       [...namesByText].some(([text, name]) =>
         systems.keysIn(name, text).some(({ key }) => word === `\${${key}}`),
@@ -203,7 +207,7 @@ function replacementsIn(script: string): Replacement[] {
   });
 }
 
-/** Finds defaults for unset container variables: those that scripts and Dockerfiles always set to one literal. */
+/** Finds defaults for unset container variables: those that scripts and Dockerfiles always set to one value. */
 function defaultsIn(scripts: readonly string[]): Map<string, string> {
   const assignments = [...scripts.join('\n').matchAll(ASSIGNMENT)].map(
     ([, name = '', rawValue = '']) => {

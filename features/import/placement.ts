@@ -24,6 +24,7 @@ import type {
 } from '../../core/plugin/declarations/define.ts';
 import { statementOf } from '../../core/plugin/declarations/statement.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
+import { masterRoleQuorums } from '../../core/scenario/single-points.ts';
 import type { DraftHostFiles } from './draft.ts';
 import type { DiscoveredHost, HostRegistry } from './hosts.ts';
 import { isInTexts } from './named-hosts.ts';
@@ -96,12 +97,22 @@ export class RolePlacer {
     const impliedAndPossible = implied.filter(({ machine }) => machine && !machine.isExact);
     const listed = [...shown, ...(implied.length > 0 ? impliedAndPossible : likely)];
     // Prefer hosts that the source lists. Use hosts that only the configuration files mention as a fallback.
-    const chosen = listed.length > 0 ? listed : implied.filter(({ machine }) => !machine);
+    const elsewhere = this.#mayRunElsewhere(role) ? implied.filter(({ machine }) => !machine) : [];
+    const chosen = listed.length > 0 ? listed : elsewhere;
 
     for (const host of chosen) {
       const isGuessed = !read.has(host) && !shown.has(host) && !standIns.includes(host.name);
       this.#roles.get(host)!.set(role, isGuessed);
     }
+  }
+
+  /** A deployment of containers that lacks a daemon is assumed to use an external one only if a service needs it. */
+  #mayRunElsewhere(role: string): boolean {
+    const hasContainers = this.registry.all.some(({ machine }) => machine?.start);
+    const owner = this.plugins.find(({ roles = {} }) => role in roles)!;
+    const isNeeded =
+      masterRoleQuorums(this.plugins).has(role) || owner.service?.workers?.includes(role);
+    return !hasContainers || isNeeded || !owner.service;
   }
 
   /** The hosts to which the files assign a role. A rule that would match every host is ignored. */

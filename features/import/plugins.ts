@@ -4,8 +4,8 @@ import { QuorateError } from '../../core/base/errors/quorate-error.ts';
 import { unique } from '../../core/base/util/lists.ts';
 import type { ImportSource, PluginDefinition } from '../../core/plugin/declarations/define.ts';
 import { type Statement, statementOf } from '../../core/plugin/declarations/statement.ts';
-import { rootPluginOf, withSubPlugins } from '../../core/plugin/loading/reserved.ts';
-import type { SourceContents } from './reading.ts';
+import { rootPluginOf } from '../../core/plugin/loading/reserved.ts';
+import { isLeftover, type SourceContents } from './reading.ts';
 import type { PluginCatalog } from './systems.ts';
 
 export interface PluginChoice {
@@ -47,7 +47,11 @@ export function choosePlugins(
   return {
     listed,
     loaded,
-    files: new Set(loaded.flatMap((plugin) => fileNamesOf(plugin, systems))),
+    files: new Set(
+      loaded
+        .flatMap((plugin) => systems.fileNamesOf(plugin))
+        .filter((name) => !isLeftover(name, reading)),
+    ),
     assumptions: [...leftOut.values()].flat(),
   };
 }
@@ -72,7 +76,8 @@ function findLeftOut(
   const leftOut = new Map<PluginDefinition, Statement[]>();
   for (const plugin of candidates) {
     // An unreadable file cannot show that its system is unused, so keep the plugin.
-    if (hasUnreadableFile(plugin, systems, reading)) continue;
+    const unstarted = reading.unstarted?.get(plugin.name);
+    if (!unstarted && hasUnreadableFile(plugin, systems, reading)) continue;
 
     // Trust a complete list of daemons over the files, which may include some for systems that are not run.
     if (listsAllDaemons && !hasDaemon(plugin, systems, reading)) {
@@ -80,7 +85,7 @@ function findLeftOut(
       continue;
     }
 
-    const reason = plugin.importing?.leftOut?.(hostWithEverything, source);
+    const reason = plugin.importing?.leftOut?.(hostWithEverything, source) ?? unstarted?.reason;
     if (reason !== undefined) leftOut.set(plugin, asStatements(reason));
   }
 
@@ -99,7 +104,7 @@ function nothingToSimulate(path: string, reasons: readonly Statement[]): Quorate
   return new QuorateError('import/nothing-to-play', { path, why });
 }
 
-function withDependencies(
+export function withDependencies(
   plugins: readonly PluginDefinition[],
   systems: PluginCatalog,
 ): PluginDefinition[] {
@@ -123,10 +128,7 @@ function hasDaemon(
   systems: PluginCatalog,
   reading: SourceContents,
 ): boolean {
-  const pluginRoles = withSubPlugins(plugin, systems.plugins).flatMap(({ roles = {} }) =>
-    Object.keys(roles),
-  );
-  return startedRoles(reading).some((role) => pluginRoles.includes(role));
+  return startedRoles(reading).some((role) => systems.rolesOf(plugin).includes(role));
 }
 
 function hasFile(
@@ -134,7 +136,7 @@ function hasFile(
   systems: PluginCatalog,
   { copies }: SourceContents,
 ): boolean {
-  const fileNames = fileNamesOf(plugin, systems);
+  const fileNames = systems.fileNamesOf(plugin);
   return copies.some(({ name }) => fileNames.includes(name) && systems.hasKeys(name));
 }
 
@@ -143,14 +145,8 @@ function hasUnreadableFile(
   systems: PluginCatalog,
   { copies }: SourceContents,
 ): boolean {
-  const fileNames = fileNamesOf(plugin, systems);
+  const fileNames = systems.fileNamesOf(plugin);
   return copies.some(
     ({ name, text }) => fileNames.includes(name) && !systems.isReadable(name, text),
-  );
-}
-
-function fileNamesOf(plugin: PluginDefinition, systems: PluginCatalog): string[] {
-  return withSubPlugins(plugin, systems.plugins).flatMap(({ configuration = {} }) =>
-    Object.keys(configuration),
   );
 }

@@ -1,6 +1,7 @@
 /** The restart behaviour of a host that is a Kubernetes pod or a Compose container. */
 
-import type { DataFolder } from '../../core/plugin/declarations/define.ts';
+import { unique } from '../../core/base/util/lists.ts';
+import type { PodFolder } from './volumes.ts';
 
 export interface Pod {
   readonly kind: 'pod' | 'container';
@@ -10,6 +11,8 @@ export interface Pod {
   readonly resolvesWhenReady: boolean;
   /** True if the pod has no persistent volume, so in production its replacement starts without data. */
   readonly isEphemeral: boolean;
+  /** The data folders of its daemons, and what a replacement does to each. */
+  readonly folders?: readonly PodFolder[];
   /** The folders with data that no persistent volume has. A replacement starts without them. */
   readonly lostFolders?: readonly string[];
   /** Set for a StatefulSet's pod. A rolling update starts at the highest ordinal, and waits `minReadyMs` per pod. */
@@ -67,31 +70,21 @@ export function podReplacementFault(host: string, { keepsAddress }: Pod) {
   return { fault: keepsAddress ? 'power-off' : 'replace', host, synced: true };
 }
 
-/**
- * Sets `lostFolders`. A data directory survives if the innermost mount that contains it is persistent. If no property
- * sets its path, the image may use another one, so any persistent mount is assumed to hold it.
- */
-export function withLostDirectories(
-  pod: Pod,
-  directories: readonly DataFolder[],
-  mounts: readonly { readonly target: string; readonly isPersistent?: boolean }[],
-): Pod {
-  const isKept = ({ path, isDefault }: DataFolder) => {
-    if (isDefault) return mounts.some(({ isPersistent }) => isPersistent);
-    const enclosingMounts = mounts.filter(({ target }) => `${path}/`.startsWith(`${target}/`));
-    const [innermost] = enclosingMounts.toSorted((a, b) => b.target.length - a.target.length);
-    return innermost?.isPersistent;
-  };
+export function withFolders(pod: Pod, folders: readonly PodFolder[]): Pod {
+  const lost = folders.filter(({ fate }) => fate === 'lost');
+  if (lost.length === 0) return { ...pod, folders };
 
-  const lostFolders = [
-    ...new Set(directories.filter((directory) => !isKept(directory)).map(({ path }) => path)),
-  ];
-  if (lostFolders.length === 0) return pod;
-  return { ...pod, lostFolders, isEphemeral: pod.isEphemeral || pod.kind === 'pod' };
+  const lostFolders = unique(lost.map(({ path }) => path));
+  const isEphemeral = pod.isEphemeral || (pod.kind === 'pod' && lost.some(isDataLoss));
+  return { ...pod, folders, lostFolders, isEphemeral };
+}
+
+export function isDataLoss({ fate, isDispensable }: PodFolder): boolean {
+  return fate === 'lost' && !isDispensable;
 }
 
 /** The steps that delete what a replaced pod loses. They belong after its daemons have ended. */
-export function podDataLossSteps(host: string, { lostFolders }: Pod) {
+export function podDataLossSteps(host: string, { lostFolders }: Pick<Pod, 'lostFolders'>) {
   return lostFolders
     ? [{ host, run: `rm -rf ${lostFolders.map((path) => `'${path}'`).join(' ')}` }]
     : [];

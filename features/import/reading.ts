@@ -7,6 +7,7 @@
 
 import { basename, dirname } from 'node:path';
 import type { Assumption } from '../../core/plugin/declarations/assumption.ts';
+import type { Statement } from '../../core/plugin/declarations/statement.ts';
 import type { Span } from '../../core/plugin/values/source.ts';
 import { type ImportInput, isDockerfile } from './input.ts';
 import type { Pod } from './pods.ts';
@@ -49,8 +50,20 @@ export interface SourceContents {
   readonly startTimes?: Readonly<Record<string, number>>;
   /** Commands that save the pages of a running cluster. Empty unless one could not be read. */
   readonly saveCommands?: readonly string[];
+  /** The plugins that have files, but whose daemons no container starts, by name. */
+  readonly unstarted?: ReadonlyMap<string, UnstartedSystem>;
   /** Returns a setter for the keys of a file that the source does not have yet. */
   editNew?(file: string): KeySetter;
+}
+
+export interface UnstartedSystem {
+  readonly reason: Statement;
+  /** The names of its files that no daemon reads. */
+  readonly files: readonly string[];
+}
+
+export function isLeftover(fileName: string, { unstarted }: SourceContents): boolean {
+  return [...(unstarted?.values() ?? [])].some(({ files }) => files.includes(fileName));
 }
 
 export interface SourceHost {
@@ -98,12 +111,23 @@ export interface StartedContainer {
   readonly roles: readonly string[];
   readonly variables: ReadonlyMap<string, string>;
   readonly mounts: readonly Mount[];
+  /** Undefined if the source has no Dockerfile for the image. */
+  readonly builtVolumes?: BuiltVolumes | undefined;
   /** The files that its daemon gets, if a script has written these files and set these variables. */
   confFiles(written: readonly ConfFile[], variables: ReadonlyMap<string, string>): ConfFile[];
 }
 
+/** The volumes that a Dockerfile declares. */
+export interface BuiltVolumes {
+  readonly paths: readonly string[];
+  /** The image that it starts from, which may declare more. */
+  readonly base: string;
+}
+
 export interface Mount {
   readonly target: string;
+  /** The volume's name, or the path of a bind mount. Undefined for an anonymous volume. */
+  readonly source?: string | undefined;
   /** The configuration files, by path below `target` ('' for a single file). If absent, the mount only hides others. */
   readonly files?: readonly { readonly path: string; readonly copy: ConfFile }[];
   /** Reads all its files, by such paths. */

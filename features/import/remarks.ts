@@ -7,14 +7,8 @@ import type { Remark } from './imported.ts';
 import type { ImportContext } from './layout.ts';
 import type { RolePlacer } from './placement.ts';
 import { listSmallFiles } from './reading.ts';
-import { startCommands } from './scripts/project-scripts.ts';
-import { startedBy } from './sources/container.ts';
+import { findStartedRoles } from './scripts/project-scripts.ts';
 import { assume } from './wordings.ts';
-
-/** A line of a Dockerfile such as `CMD ["hdfs", "datanode"]`. */
-const EXEC_FORM = /^[ \t]*(CMD|ENTRYPOINT) +\[.*/gim;
-/** Matches commands that start daemons without naming them, such as `start-dfs.sh` and `start $ROLE`. */
-const STARTS_UNNAMED = /\bstart-\w+\.sh|\b(start|hdfs|yarn|hbase) +["']?\$/;
 
 /**
  * Reports daemons that the configuration places in a container, although the container's command does not name them.
@@ -42,17 +36,8 @@ export function remarksOnEntrypoints(context: ImportContext, placement: RolePlac
  * Returns the roles that no script starts. Empty if the scripts start no daemons, or start some without naming them.
  */
 function unstartedRoles({ input, reading, systems }: ImportContext, roles: string[]): string[] {
-  const scripts = startCommands(input, reading)
-    .join('\n')
-    .replace(EXEC_FORM, (line) => line.replace(/[[\],]/g, ' '));
-  const started = startedBy(scripts, systems);
-  if (started.length === 0 || STARTS_UNNAMED.test(scripts)) return [];
-  // The launcher of a system with one daemon, such as `zkServer.sh`, need not name it.
-  for (const { launchers = [], daemons = {} } of systems.hints) {
-    const pluginRoles = Object.keys(daemons);
-    if (pluginRoles.length === 1 && launchers.some((name) => scripts.includes(name)))
-      started.push(...pluginRoles);
-  }
+  const { started, startsUnnamed } = findStartedRoles(input, systems, reading);
+  if (started.length === 0 || startsUnnamed) return [];
   return roles.filter((role) => !started.includes(role));
 }
 

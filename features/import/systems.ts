@@ -7,6 +7,7 @@ import type {
   HostPlan,
   ImageLayout,
   ImportHints,
+  NamedHost,
   PluginDefinition,
 } from '../../core/plugin/declarations/define.ts';
 import type {
@@ -85,6 +86,18 @@ export class PluginCatalog {
   get withWorkloads(): readonly PluginDefinition[] {
     return this.plugins.filter((plugin) =>
       withSubPlugins(plugin, this.plugins).some((part) => part.workloads),
+    );
+  }
+
+  /** The roles of a plugin and its sub-plugins. */
+  rolesOf(plugin: PluginDefinition): string[] {
+    return withSubPlugins(plugin, this.plugins).flatMap(({ roles = {} }) => Object.keys(roles));
+  }
+
+  /** The configuration files of a plugin and its sub-plugins. */
+  fileNamesOf(plugin: PluginDefinition): string[] {
+    return withSubPlugins(plugin, this.plugins).flatMap(({ configuration = {} }) =>
+      Object.keys(configuration),
     );
   }
 
@@ -251,6 +264,12 @@ export class PluginCatalog {
     return !read || ('includes' in read && read.includes.length === 0);
   }
 
+  /** Returns where the text of an XML file is malformed. */
+  syntaxErrorIn(file: string, text: string): { readonly line: number } | undefined {
+    const read = this.files.get(file)?.format === 'hadoop-xml' ? readHadoopXml(text) : undefined;
+    return read && 'failure' in read ? read.failure : undefined;
+  }
+
   /** Parses a file's keys with their line numbers, replacing deprecated names. Empty if the text is invalid. */
   keysIn(file: string, text: string): { key: string; value: string; line: number }[] {
     const { format, renamed = {} } = this.files.get(file) ?? {};
@@ -288,12 +307,14 @@ export class PluginCatalog {
     return { name: '', address: '', index: 1, conf, roles: [] };
   }
 
-  /** Returns the host names that occur in these files. */
-  hostNamesIn(files: Iterable<{ readonly name: string; readonly text: string }>): string[] {
+  /** Returns the hosts that these files name. */
+  hostsNamedIn(files: Iterable<{ readonly name: string; readonly text: string }>): NamedHost[] {
     const host = this.parseUnchecked(files);
-    return this.plugins
-      .flatMap((plugin) => plugin.namedHosts?.(host) ?? [])
-      .map(({ name }) => name);
+    return this.plugins.flatMap((plugin) => plugin.namedHosts?.(host) ?? []);
+  }
+
+  hostNamesIn(files: Iterable<{ readonly name: string; readonly text: string }>): string[] {
+    return this.hostsNamedIn(files).map(({ name }) => name);
   }
 }
 

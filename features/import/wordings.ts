@@ -43,6 +43,11 @@ export const assume = defineStatements({
     'One daemon has addresses on `{first}` and `{second}`, so they are assumed to be the same host',
   'templates-used': "These templates are assumed to become the hosts' files: {files}",
   'placeholders-filled': 'Start scripts are assumed to fill in {placeholders}',
+  'unstarted-system': 'No container starts {service}, so the simulation omits {files}',
+  'invalid-leftover': {
+    lead: '{place}: {subject} is invalid',
+    rest: 'No daemon of this deployment reads that file.',
+  },
   'idle-hosts': 'These hosts run no simulated daemons, and are omitted: {hosts}',
   'hosts-elsewhere': {
     lead: 'Some daemons run on hosts that the source does not define',

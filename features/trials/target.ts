@@ -240,7 +240,7 @@ function withCorrections(
       ...added.map(describeAssumption),
     ],
     guesses: imported.guesses.filter(isUnsettled),
-    pods: new Map([...imported.pods].filter(([name]) => findNamed(cluster.model.hosts, name))),
+    pods: imported.correctedPods(cluster.model.hosts),
   };
 }
 

@@ -77,11 +77,13 @@ export {
   tableRows,
   webPage,
 } from './http/web-page.ts';
+export * from './import/folders.ts';
 export * from './import/host-lists.ts';
 export { ownValues } from './import/own-properties.ts';
 export * from './import/published.ts';
 export { isClouderaClientConf, releaseOf } from './import/release.ts';
 export * from './import/shared.ts';
+export * from './import/standalone-hbase.ts';
 export { defaultConfFiles, hostsOf, runOnEach, type Steps } from './install.ts';
 export type * from './ipc/alignment.ts';
 export * from './ipc/io-exception.ts';

@@ -1,6 +1,7 @@
 /** Import hints for HBase, whose configuration files never name the primary master and may not name ZooKeeper. */
 
 import type {
+  DataFolder,
   DraftCluster,
   HostPlan,
   ImportHints,
@@ -14,10 +15,14 @@ import {
   assumedConf,
   assumedKeytabs,
   fileOnlyInImage,
+  foldersIn,
   hostOf,
+  hostOfStandaloneHBase,
   hostsIn,
   hostsRunning,
   isLocal,
+  isOnLocalDisk,
+  isStandaloneHBase,
   isWrittenElsewhere,
   placeWorkers,
   plannedKeys,
@@ -58,12 +63,14 @@ export const importing: ImportHints = {
       ],
       namedIn: 'the file `regionservers`',
       place: regionServers,
+      dataFolders: localRoot,
       published: regionServerPages,
     },
     HMaster: {
       names: ['hmaster', 'hbmaster', 'hbasemaster'],
       namedIn: 'the first master as `hbase.master`, and the others in the file `backup-masters`',
       place: masters,
+      dataFolders: localRoot,
       isCounted: areMastersCounted,
       published: masterPages,
     },
@@ -73,15 +80,10 @@ export const importing: ImportHints = {
     /^HBASE_[A-Z_]*OPTS$/.test(variable) ? { script: 'hbase-env.sh' } : undefined,
   namedFiles: (host, source) =>
     filesNamedInScripts(host, source, ['hbase-env.sh'], { HBASE_HOME, HBASE_CONF_DIR }),
-  leftOut(host, { isManaged }) {
-    const keys = writtenKeys(host);
-    const isDistributed =
-      keys.get('hbase.cluster.distributed') === 'true' || host.roles.includes('HRegionServer');
-    const isNamed =
-      keys.get(ROOT)?.includes('hdfs:') || !isLocal(hostOf(keys.get(QUORUM) ?? 'localhost'));
-    return isDistributed || isManaged || (isNamed && !keys.get(ROOT)?.includes('file:'))
-      ? undefined
-      : assume('standalone-hbase');
+  leftOut(host, source) {
+    if (!isStandaloneHBase(host) || source.isManaged) return undefined;
+    const hasStandIn = isAlone(host) && hostOfStandaloneHBase(host, source) !== undefined;
+    return hasStandIn ? undefined : assume('standalone-hbase');
   },
   complete(cluster) {
     const [first] = hostsRunning(cluster, 'HMaster');
@@ -109,6 +111,24 @@ export const importing: ImportHints = {
   },
 };
 
+/** Whether the source has nothing but HBase. */
+function isAlone(host: HostPlan): boolean {
+  const files = Object.values(host.conf).flatMap(({ name, keys }) =>
+    Object.keys(keys).length > 0 ? name : [],
+  );
+  const isOwnFile = (name: string) =>
+    name === SITE || (name === 'zoo.cfg' && hasUnusedZooCfg(host));
+  return (
+    files.includes(SITE) && files.every(isOwnFile) && host.roles.every((role) => role === 'HMaster')
+  );
+}
+
+/** No ZooKeeper server starts without `dataDir`. Such a file was meant for the one that HBase starts, which ignores it. */
+function hasUnusedZooCfg({ conf }: HostPlan): boolean {
+  const keys = conf['zoo.cfg']?.keys;
+  return keys !== undefined && keys.dataDir === undefined;
+}
+
 /** Returns the hosts that HBase implies: without `hbase.zookeeper.quorum`, ZooKeeper runs on the local host. */
 export function namedHosts(host: HostPlan): NamedHost[] {
   const keys = writtenKeys(host);
@@ -123,19 +143,42 @@ export function missingConf(host: HostPlan, _texts: unknown, source: ImportSourc
     ...(source.isManaged ? [] : rootDir(host)),
     ...fileOnlyInImage(source, SITE, 'HMaster'),
     ...distributedMode(host, source),
+    ...withoutUnusedZooCfg(host, source),
     ...ownZooKeeper(host, source),
     ...assumedKeytabs(host, source, SITE, LOGINS),
   ];
 }
 
 /** Assumes `hbase.cluster.distributed=true` if the imported files look like a client's, which often omit the key. */
-function distributedMode(host: HostPlan, { isManaged, listed }: ImportSource): MissingConf[] {
+function distributedMode(host: HostPlan, source: ImportSource): MissingConf[] {
+  const { isManaged, listed } = source;
+  const machine = isManaged ? undefined : hostOfStandaloneHBase(host, source);
+  if (machine !== undefined) return standInOn(machine);
+
   const hasServers =
     listsRegionServers(host) || listed.some(({ shown }) => shown.includes('HRegionServer'));
   if (isManaged || hasServers) return [];
   return assumedConf(weighedAsGuess(assume('hbase-distributed')), {
     [SITE]: unsetKeys(host, { 'hbase.cluster.distributed': 'true' }),
   });
+}
+
+/** Replaces an HBase in one process with separate daemons on its machine. */
+function standInOn(machine: string): MissingConf[] {
+  const assumption: Assumption = {
+    ...assume('hbase-in-several-processes'),
+    affects: { verdicts: 'services', roles: ['HMaster', 'NameNode', 'QuorumPeerMain'] },
+    supply: 'the files of a distributed HBase',
+  };
+  const site = { 'hbase.cluster.distributed': 'true', [QUORUM]: machine };
+  return assumedConf(assumption, { [SITE]: site });
+}
+
+function localRoot(host: HostPlan): DataFolder[] {
+  if (!isOnLocalDisk(plannedKeys(host, HBASE_FILES), ROOT)) return [];
+
+  const root = { name: ROOT, file: SITE, default: undefined };
+  return foldersIn(host, [root], { files: HBASE_FILES, holds: 'the tables of HBase' });
 }
 
 /** Completes `hbase.rootdir` to the full HDFS URI that the simulated HBase needs. */
@@ -177,6 +220,15 @@ function ownZooKeeper(host: HostPlan, { texts, listsHosts }: ImportSource): Miss
     maxSessionTimeout: keys.get('zookeeper.session.timeout')?.trim() ?? '90000',
   };
   return assumedConf(equivalent(assume('hbase-own-zookeeper')), { 'zoo.cfg': zooCfg });
+}
+
+function withoutUnusedZooCfg(host: HostPlan, { listed }: ImportSource): MissingConf[] {
+  const hasServer = listed.some(({ shown }) => shown.includes('QuorumPeerMain'));
+  if (hasServer || !hasUnusedZooCfg(host)) return [];
+
+  const port = writtenKeys(host).get(`${PROPERTY}clientPort`)?.trim() ?? '2181';
+  const text = `tickTime=3000\ndataDir=/tmp/zookeeper\nclientPort=${port}\n`;
+  return [{ ...equivalent(assume('hbase-own-zookeeper')), conf: { 'zoo.cfg': text } }];
 }
 
 function listsRegionServers(host: Pick<HostPlan, 'conf'> | undefined): boolean {

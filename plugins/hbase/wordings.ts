@@ -4,6 +4,11 @@ import { defineStatements } from '../../core/plugin/internal.ts';
 
 export const assume = defineStatements({
   'standalone-hbase': 'HBase in one process on the local disk is not modelled, so it is not played',
+  'hbase-in-several-processes': {
+    lead: 'HBase in one process is not modelled',
+    rest: 'A master, a RegionServer, ZooKeeper and HDFS stand in for it.',
+    names: ['hbase.cluster.distributed'],
+  },
   'hbase-addresses': "HBase's addresses are derived from where the daemons run",
   'hbase-distributed': {
     lead: '`hbase-site.xml` does not set `hbase.cluster.distributed`, as is typical of client files',

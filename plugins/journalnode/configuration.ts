@@ -1,7 +1,7 @@
-/** Finds the hosts that run a JournalNode, from the `qjournal://` URI of the shared edits. */
+/** Finds the hosts that run a JournalNode, from the `qjournal://` URI of the shared edits, and its port and folder. */
 
-import { type HostPlan, isNamed } from '../../core/plugin/index.ts';
-import { plannedKeys, plannedPort } from '../hadoop-common/api.ts';
+import { type DataFolder, type HostPlan, isNamed } from '../../core/plugin/index.ts';
+import { commaSeparatedItems, foldersIn, plannedKeys, plannedPort } from '../hadoop-common/api.ts';
 import { JOURNALNODE_RPC_PORT, journalServersIn } from './client/journal-uri.ts';
 import { JOURNALNODE_FILES, journalKeys } from './keys.ts';
 
@@ -23,4 +23,13 @@ export function journalNodePort(host: Host): number {
     plannedPort(host, journalKeys['dfs.journalnode.rpc-address'], JOURNALNODE_FILES) ??
     JOURNALNODE_RPC_PORT
   );
+}
+
+export function journalFolders(host: HostPlan): DataFolder[] {
+  const nameservices = plannedKeys(host, JOURNALNODE_FILES).get('dfs.nameservices');
+  return foldersIn(host, [journalKeys['dfs.journalnode.edits.dir']], {
+    files: JOURNALNODE_FILES,
+    suffixes: commaSeparatedItems(nameservices).slice(0, 1),
+    holds: 'its copy of the edit log of HDFS',
+  });
 }

@@ -2,11 +2,12 @@
 
 import { definePlugin } from '../../core/plugin/index.ts';
 import { NO_REPLICAS, NO_WRITES } from '../../core/plugin/internal.ts';
-import { foldersIn, siteFile } from '../hadoop-common/api.ts';
+import { siteFile } from '../hadoop-common/api.ts';
+import { journalFolders } from './configuration.ts';
 import { events } from './events.ts';
 import { startJournalNodeSteps } from './install.ts';
 import { invariants } from './invariants/index.ts';
-import { JOURNAL_SITE, journalKeys } from './keys.ts';
+import { JOURNAL_SITE } from './keys.ts';
 import { releases } from './releases.ts';
 import { RPC_METHODS } from './rpc-methods.ts';
 import { journalNode } from './server/journal-node.ts';
@@ -27,7 +28,7 @@ export default definePlugin({
       JournalNode: {
         names: ['journalnode', 'journalnodes', 'jn'],
         published: { beans: ['Hadoop:service=JournalNode,name=JournalNodeInfo'] },
-        dataFolders: foldersIn(journalKeys['dfs.journalnode.edits.dir']),
+        dataFolders: journalFolders,
         namedIn: 'the `hdfs-site.xml` of a NameNode',
       },
     },

@@ -130,12 +130,25 @@ export const importing: ImportHints = {
 /** Only `version-2`: an image writes `myid` again at each start. */
 function dataFolders(host: HostPlan): DataFolder[] {
   const { dataDir, dataLogDir } = host.conf[FILE]?.keys ?? {};
-  return [dataDirOf(host), ...(dataLogDir ? [resolveFromRootHome(dataLogDir.trim())] : [])].map(
-    (folder) => ({
-      path: `${folder}/version-2`,
-      isDefault: dataDir === undefined,
-    }),
-  );
+  // No server starts with such a file, so it is not the one in use.
+  if (host.conf[FILE] && dataDir === undefined) return [];
+
+  const folder = (key: string, configured: string, holds: string): DataFolder => ({
+    path: `${resolveFromRootHome(configured)}/version-2`,
+    configured: configured.replace(/(?<=.)\/+$/, ''),
+    subfolder: 'version-2',
+    isDefault: dataDir === undefined,
+    property: { file: FILE, key },
+    holds,
+  });
+
+  const data = dataDir?.trim() ?? dataDirOf(host);
+  const log = dataLogDir?.trim() || data;
+  if (log === data) return [folder('dataDir', data, 'its copy of the data of ZooKeeper')];
+  return [
+    folder('dataDir', data, 'its ZooKeeper snapshots'),
+    folder('dataLogDir', log, 'its ZooKeeper transaction log'),
+  ];
 }
 
 /** A `zoo.cfg` without server lines for other hosts describes a standalone server. */

@@ -40,6 +40,8 @@ export interface ConfigurationFile {
   readonly readWith?: readonly string[];
   /** Maps deprecated properties to their current names. Deprecated properties cause a warning. */
   readonly renamed?: Readonly<Record<string, string>>;
+  /** Properties that only long-retired releases read. They are reported as obsolete, and never as misspelt. */
+  readonly obsolete?: readonly string[];
   /**
    * Returns the properties that the real software accepts (`*` is a wildcard). If this is set, undeclared properties cause a
    * warning.

@@ -112,6 +112,23 @@ export interface DataFolder {
   readonly path: string;
   /** True if no property sets the path. A container image may then use a different directory. */
   readonly isDefault: boolean;
+  /** The folder as the configuration names it, if that is not `path`. It may be relative, or contain `${user.name}`. */
+  readonly configured?: string;
+  /** The subfolder of `configured` that has all the data, if there is one. */
+  readonly subfolder?: string;
+  /** The property that moves the folder. */
+  readonly property?: FileKey;
+  /** For a default: the property on which it is based, if the files set that one. */
+  readonly basedOn?: FileKey;
+  /** What the daemon keeps there, as a noun phrase such as "its HDFS blocks". */
+  readonly holds?: string;
+  /** True if the service loses no data without the folder, as with a backup. */
+  readonly isDispensable?: boolean;
+}
+
+export interface FileKey {
+  readonly file: string;
+  readonly key: string;
 }
 
 /** What a start script finds in a well-known image. */
@@ -176,6 +193,8 @@ export interface ImportHints {
   readonly daemons?: Readonly<Record<string, DaemonHints>>;
   /** Matches keys whose values are hosts or ports. These values must not contain unresolved placeholders. */
   readonly addressKeys?: RegExp;
+  /** The properties in which a daemon names its own host. `complete` adapts one host's values to the others. */
+  readonly ownHostKeys?: readonly string[];
   /** Returns the keys that the common images derive from the variables of a container. */
   imageKeys?(container: Container): readonly ImageKey[];
   /** Returns the properties that the daemon's arguments set to values that only a shell could compute. */
@@ -183,6 +202,8 @@ export interface ImportHints {
   /** Returns what {@link imageKeys} has to assume about an image that it does not know. */
   imageAssumption?(container: Container): Assumption | undefined;
   imageLayout?(image: string): ImageLayout | undefined;
+  /** Returns the data folder that a well-known image uses if the container does not set this property. */
+  imageFolder?(image: string, key: string): string | undefined;
   /** File -> the names that it has if one host runs several daemons, such as `zoo1.cfg`. */
   readonly numberedFiles?: Readonly<Record<string, RegExp>>;
   /** The name that a distribution gives a file -> the file, such as `zookeeper.properties` -> `zoo.cfg`. */

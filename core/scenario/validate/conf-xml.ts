@@ -1,5 +1,6 @@
 /** Builds a configuration file in Hadoop's XML format. Warns about likely mistakes that Hadoop itself accepts. */
 
+import { msg } from '../../base/errors/message.ts';
 import { getOrCreate, memoize } from '../../base/util/maps.ts';
 import type { ConfigurationFile, ConfPlan } from '../../plugin/declarations/define.ts';
 import { isMissingClass, nearestClass } from '../../plugin/keys/class-names.ts';
@@ -251,7 +252,9 @@ function checkProperty(
   // A key can be called unknown only if its file lists the keys of the real software.
   if (type || !file.known) return;
 
-  const hint = releaseKeys.hintAtOthers(key) ?? formatSuggestion(names.suggest(key));
+  const hint = file.obsolete?.includes(key)
+    ? msg`[obsolete-key] It is obsolete: only very old releases read it.`
+    : (releaseKeys.hintAtOthers(key) ?? formatSuggestion(names.suggest(key)));
   const unknown = warning('conf/unknown-key', { key: writtenKey, name }, keyAt, hint);
   const affectsRecovery = file.bearsOnRecovery?.(writtenKey);
   reporter.warning(affectsRecovery ? { ...unknown, recoveryKey: writtenKey } : unknown);

@@ -6,9 +6,15 @@ import type { Assumption } from '../../../core/plugin/declarations/assumption.ts
 import type { ImportInput } from '../input.ts';
 import { isScriptName, plainScript } from '../placeholders.ts';
 import type { SourceContents } from '../reading.ts';
+import { startedBy } from '../sources/container.ts';
 import type { PluginCatalog } from '../systems.ts';
 import { scriptOf } from './container-sandbox.ts';
 import { assume } from './wordings.ts';
+
+/** A line of a Dockerfile such as `CMD ["hdfs", "datanode"]`. */
+const EXEC_FORM = /^[ \t]*(CMD|ENTRYPOINT) +\[.*/gim;
+/** Matches commands that start daemons without naming them, such as `start-dfs.sh` and `start $ROLE`. */
+const STARTS_UNNAMED = /\bstart-\w+\.sh|\b(start|hdfs|yarn|hbase) +["']?\$/;
 
 /** The texts of everything in the source that may start a daemon, without comments. */
 export function startCommands(input: ImportInput, reading: SourceContents): string[] {
@@ -21,6 +27,31 @@ export function startCommands(input: ImportInput, reading: SourceContents): stri
     for (const [path, text] of texts?.() ?? [])
       if (isScriptName(basename(path || target))) scripts.push(text);
   return unique([...scripts, ...containers.map(scriptOf)]).map(plainScript);
+}
+
+export interface StartedRoles {
+  readonly started: readonly string[];
+  /** True if a script may start further daemons, which it does not name. */
+  readonly startsUnnamed: boolean;
+}
+
+export function findStartedRoles(
+  input: ImportInput,
+  systems: PluginCatalog,
+  reading: SourceContents,
+): StartedRoles {
+  const scripts = startCommands(input, reading)
+    .join('\n')
+    .replace(EXEC_FORM, (line) => line.replace(/[[\],]/g, ' '));
+  const started = startedBy(scripts, systems);
+
+  // The launcher of a system with one daemon, such as `zkServer.sh`, need not name it.
+  for (const { launchers = [], daemons = {} } of systems.hints) {
+    const pluginRoles = Object.keys(daemons);
+    if (pluginRoles.length === 1 && launchers.some((name) => scripts.includes(name)))
+      started.push(...pluginRoles);
+  }
+  return { started, startsUnnamed: STARTS_UNNAMED.test(scripts) };
 }
 
 /**

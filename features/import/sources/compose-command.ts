@@ -1,7 +1,7 @@
 /** The arguments of a Compose service's container. */
 
-import { resolve } from 'node:path';
 import type { ImportInput } from '../input.ts';
+import { readDockerfile } from './compose-build.ts';
 import type { ComposeField } from './compose-model.ts';
 import type { Argv } from './container-command.ts';
 import { readImageCommand } from './dockerfile.ts';
@@ -41,18 +41,13 @@ export function readBuiltCommand(
   service: ComposeField,
   input: ImportInput,
 ): { readonly dockerfile: string; readonly argv: Argv } | undefined {
-  const build = service.get('build');
   // A service's own entry point also discards the image's command.
-  if (!build.exists || service.get('entrypoint').exists) return undefined;
+  const dockerfile = service.get('entrypoint').exists ? undefined : readDockerfile(service, input);
+  if (!dockerfile) return undefined;
 
-  const context = build.get('context').exists ? build.get('context') : build;
-  const fileName = build.get('dockerfile').text ?? service.get('dockerfile').text ?? 'Dockerfile';
-  const dockerfile = resolve(context.path, fileName);
-  const text = input.text(dockerfile);
-  if (text === undefined) return undefined;
-
-  const image = readImageCommand(text, build.get('target').text);
+  const image = readImageCommand(dockerfile.text, dockerfile.target);
   const command = service.get('command').exists ? argvOf(service.get('command')) : image.command;
   const argv = [...image.entrypoint, ...command];
-  return argv.some((word) => /-D(\s*\w+\.|$)/.test(word)) ? { dockerfile, argv } : undefined;
+  const setsProperty = argv.some((word) => /-D(\s*\w+\.|$)/.test(word));
+  return setsProperty ? { dockerfile: dockerfile.path, argv } : undefined;
 }

@@ -5,6 +5,7 @@ import { DISK_FILES } from '../../../core/scenario/load/disk-files.ts';
 import type { DocumentNode } from '../document.ts';
 import { type ConfFile, type Mount, readConfFile } from '../reading.ts';
 import type { PluginCatalog } from '../systems.ts';
+import { readBuiltVolumes } from './compose-build.ts';
 import { argvOf, readBuiltCommand } from './compose-command.ts';
 import type { ComposeField, ComposeModel } from './compose-model.ts';
 import { readVolume } from './compose-volume.ts';
@@ -52,6 +53,7 @@ export class ComposeContainer {
       image,
       command,
       builtCommand: built?.argv,
+      builtVolumes: readBuiltVolumes(service, model),
       replacesEntrypoint: service.get('entrypoint').exists,
       before: hooks('pre_start'),
       after: hooks('post_start'),
@@ -121,8 +123,9 @@ export class ComposeContainer {
 
   /** A volume without files yields a bare `target`, which only hides what is below it. */
   #volume(volume: ComposeField): Mount {
-    const { target, boundPath } = readVolume(this.model, volume);
-    return boundPath === undefined ? { target } : this.#bindMount(boundPath, target, volume);
+    const { target, source, boundPath } = readVolume(this.model, volume);
+    const mount = boundPath === undefined ? { target } : this.#bindMount(boundPath, target, volume);
+    return { ...mount, source };
   }
 
   /** Returns the mount for an item of `configs` or `secrets`. */

@@ -7,6 +7,7 @@ import type { Container } from '../../../core/plugin/declarations/define.ts';
 import type { ImageKey } from '../../../core/plugin/declarations/importing.ts';
 import type { Span } from '../../../core/plugin/values/source.ts';
 import {
+  type BuiltVolumes,
   type ConfFile,
   confFileFromKeys,
   type EditedFiles,
@@ -36,6 +37,7 @@ export interface ContainerSpec {
   readonly command: readonly string[];
   /** `command` as the image's Dockerfile completes it. Only its `-D` options are read. */
   readonly builtCommand?: Argv | undefined;
+  readonly builtVolumes?: BuiltVolumes | undefined;
   /** True if the image's entry point is overridden, so none of its scripts runs before `command`. */
   readonly replacesEntrypoint?: boolean;
   /** The init containers of its pod. */
@@ -55,6 +57,8 @@ export interface ContainerSpec {
 /** Images that start only one daemon: those of these publishers, and those without a publisher, such as `zookeeper`. */
 const ONE_DAEMON_IMAGE =
   /^(docker\.io\/)?(library\/)?((apache|bde2020|bitnami|bitnamilegacy|confluentinc)\/|[^/]+$)/;
+/** The entry point of a container that exists only to hold volumes. */
+const DOES_NOTHING = /^(\/usr)?(\/bin\/)?true$/;
 const PLAIN_PROGRAM = /(^|\/)(hdfs|yarn|mapred|hbase|cp|mkdir|chown|chmod|sleep|echo)$/;
 /** Matches commands that name a daemon without starting it, such as `hdfs namenode -format` or a wait for its port. */
 const STARTS_NO_DAEMON =
@@ -78,6 +82,9 @@ export function detectContainerDaemons(
   systems: PluginCatalog,
 ): Pick<SourceHost, 'roles' | 'likely' | 'isExact'> {
   const { image, command, after = [] } = spec;
+  if (spec.replacesEntrypoint && DOES_NOTHING.test(command.join(' ')))
+    return { roles: [], likely: [], isExact: true };
+
   const started = simpleCommands(command).flatMap(({ argv }) => startedByArgv(argv, systems));
   const mainRoles = started.length > 0 ? started : roleInImageName(image, systems);
   const roles = unique([...mainRoles, ...startedBy(after.join(';'), systems)]);
@@ -230,6 +237,7 @@ export function containerStartContext(
       roles,
       variables,
       mounts,
+      builtVolumes: spec.builtVolumes,
       confFiles,
     };
   };

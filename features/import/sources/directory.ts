@@ -62,7 +62,12 @@ export function readDirectory(
   const hostFiles = [...owners].map(([copy, hostNames]) => ({ ...copy, hosts: hostNames }));
 
   const unowned = files.filter((copy) => !owners.has(copy));
-  const shared = chooseVersions(input, systems, withoutCopiesOfClients(input, systems, unowned));
+  const shared = chooseVersions(
+    input,
+    systems,
+    withoutCopiesOfClients(input, systems, unowned),
+    hostFiles,
+  );
 
   const siteFile = files.find(({ name }) => systems.files.get(name)?.format === 'hadoop-xml');
   const directoryForNewFiles = dirname((siteFile ?? files[0])?.path ?? input.directory);

@@ -1,6 +1,7 @@
-/** Reads the entry point and the default command of an image from its Dockerfile. */
+/** Reads the entry point, the default command and the volumes of an image from its Dockerfile. */
 
 import { plainScript } from '../placeholders.ts';
+import type { BuiltVolumes } from '../reading.ts';
 import type { Argv } from './container-command.ts';
 
 export interface ImageCommand {
@@ -10,6 +11,11 @@ export interface ImageCommand {
 
 const STAGE_START = /^[ \t]*FROM[ \t]+(?:--\S+[ \t]+)*/im;
 const BASE_AND_NAME = /^(\S+)(?:[ \t]+as[ \t]+(\S+))?/;
+const INSTRUCTION = /^[ \t]*(ARG|ENV|VOLUME)[ \t]+(.*)/gim;
+const ASSIGNMENT = /(\w+)=("[^"]*"|'[^']*'|\S*)/g;
+/** `ENV NAME VALUE` */
+const OLD_ASSIGNMENT = /^(\w+)[ \t]+([^=\s]+)\s*$/;
+const REFERENCE = /\$(?:\{(\w+)(?::-([^}]*))?\}|(\w+))/g;
 const NO_COMMAND: ImageCommand = { entrypoint: [], command: [] };
 
 /** Reads the stage `target`, or else the last one. What a base image from a registry defines is unknown. */
@@ -27,6 +33,56 @@ export function readImageCommand(dockerfile: string, target?: string): ImageComm
   }
 
   return target === undefined ? stage : (stages.get(target.toLowerCase()) ?? NO_COMMAND);
+}
+
+interface Stage extends BuiltVolumes {
+  readonly variables: ReadonlyMap<string, string>;
+}
+
+/** Reads the stage `target`, or else the last one. A variable without a value stays in the path. */
+export function readImageVolumes(dockerfile: string, target?: string): BuiltVolumes | undefined {
+  const [preamble = '', ...stageTexts] = plainScript(dockerfile).split(STAGE_START);
+  const { variables: globals } = readStage(preamble, { base: '', paths: [], variables: new Map() });
+
+  const stages = new Map<string, Stage>();
+  let stage: Stage | undefined;
+  for (const text of stageTexts) {
+    const [, baseName = '', name] = BASE_AND_NAME.exec(expand(text, globals).toLowerCase()) ?? [];
+    stage = readStage(
+      text,
+      stages.get(baseName) ?? { base: baseName, paths: [], variables: globals },
+    );
+    if (name !== undefined) stages.set(name, stage);
+  }
+
+  return target === undefined ? stage : stages.get(target.toLowerCase());
+}
+
+function readStage(text: string, inherited: Stage): Stage {
+  const variables = new Map(inherited.variables);
+  const paths = [...inherited.paths];
+  for (const [, keyword = '', written = ''] of text.matchAll(INSTRUCTION)) {
+    const rest = expand(written, variables).trim();
+    if (keyword.toUpperCase() === 'VOLUME') {
+      paths.push(...(parseExecForm(rest) ?? rest.split(/\s+/).map(unquoted)));
+      continue;
+    }
+
+    const assignments = rest.replace(OLD_ASSIGNMENT, '$1=$2').matchAll(ASSIGNMENT);
+    for (const [, name = '', value = ''] of assignments) variables.set(name, unquoted(value));
+  }
+  return { base: inherited.base, paths, variables };
+}
+
+function expand(text: string, variables: Stage['variables']): string {
+  return text.replace(
+    REFERENCE,
+    (reference, braced, fallback, plain) => variables.get(braced ?? plain) ?? fallback ?? reference,
+  );
+}
+
+function unquoted(word: string): string {
+  return word.replace(/^(["'])(.*)\1$/, '$2');
 }
 
 /** A JSON array of strings is the exec form. Docker passes any other text to a shell. */

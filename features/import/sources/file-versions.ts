@@ -34,16 +34,24 @@ interface VersionChoice {
 
 type KeyCounts = ReadonlyMap<ConfFile, number>;
 
+/** @param hostFiles the files in the directories of hosts, which show which cluster is meant */
 export function chooseVersions(
   input: ImportInput,
   systems: PluginCatalog,
   files: readonly ConfFile[],
+  hostFiles: readonly ConfFile[] = [],
 ): Pick<SourceContents, 'copies' | 'foreign' | 'assumptions'> {
   const keyCounts = new Map(
     files.map((copy) => [copy, systems.keysIn(copy.name, copy.text).length]),
   );
-  const main = mainDirectory(keyCounts);
-  const foreign = foreignDirectories(files, main, systems);
+  const besideHosts = foreignDirectories(files, hostFiles, systems);
+  const main = mainDirectory(
+    new Map([...keyCounts].filter(([copy]) => !besideHosts.includes(directoryOf(copy)))),
+  );
+  const foreign = unique([
+    ...besideHosts,
+    ...foreignDirectories(files, filesIn(main, files), systems),
+  ]);
 
   const candidates = files.filter((copy) => !foreign.includes(directoryOf(copy)));
   const bestFirst = versionOrder(files, main, keyCounts);
@@ -54,12 +62,19 @@ export function chooseVersions(
   const directories = foreign.map((directory) => input.nameOf(directory) || '.');
   return {
     copies: choices.map(({ chosen }) => chosen),
-    foreign,
+    foreign: [...foreign, ...projectsOf(besideHosts, [...hostFiles, ...candidates])],
     assumptions: compact([
       foreign.length > 0 && outside(assume('other-clusters', { directories })),
       describeChoices(choices, input, systems),
     ]),
   };
+}
+
+/** The parents of foreign directories, if no file that is used lies below them. Their Dockerfiles are foreign too. */
+function projectsOf(foreign: readonly string[], used: readonly ConfFile[]): string[] {
+  return foreign
+    .map(dirname)
+    .filter((parent) => !used.some(({ path }) => path!.startsWith(parent + sep)));
 }
 
 function directoryOf({ path }: ConfFile): string {
@@ -84,13 +99,12 @@ function mainDirectory(keyCounts: KeyCounts): string {
   return maxBy([...totals.keys()], (directory) => totals.get(directory)!) ?? '';
 }
 
-/** A directory belongs to another cluster if it shares file names with the main directory, but no hosts. */
+/** A directory belongs to another cluster if it shares file names with the main files, but no hosts. */
 function foreignDirectories(
   files: readonly ConfFile[],
-  main: string,
+  mainFiles: readonly ConfFile[],
   systems: PluginCatalog,
 ): string[] {
-  const mainFiles = filesIn(main, files);
   const mainNames = mainFiles.map(({ name }) => name);
   const mainHosts = hostsNamedIn(mainFiles, systems).map(shortName);
   if (mainHosts.length === 0) return [];

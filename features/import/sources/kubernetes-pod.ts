@@ -188,6 +188,7 @@ export class PodReader {
 
     return {
       target,
+      source: name,
       files,
       texts: () => new Map(entries.map(({ path, entry }) => [path, entry.text])),
       volume: isWritable ? posix.join(name ?? '', subPath) : undefined,

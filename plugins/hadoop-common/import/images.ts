@@ -25,6 +25,17 @@ const SITE_OF: Readonly<Record<string, string>> = {
   hbase: 'hbase',
 };
 
+/** The folders that Big Data Europe's images set, with the daemon in the image's name. */
+const EUROPE_FOLDERS: Readonly<Record<string, readonly [daemon: string, path: string]>> = {
+  'dfs.namenode.name.dir': ['namenode', '/hadoop/dfs/name'],
+  'dfs.datanode.data.dir': ['datanode', '/hadoop/dfs/data'],
+};
+
+export function imageFolder(image: string, key: string): string | undefined {
+  const [daemon, path] = EUROPE_FOLDERS[key] ?? [];
+  return image.includes(`bde2020/hadoop-${daemon}`) ? path : undefined;
+}
+
 export function imageKeys({
   variables,
   command,

@@ -73,6 +73,10 @@ const OWN_PROPERTIES: readonly OwnProperty[] = [
 /** The properties that identify a daemon among several NameNodes or ResourceManagers. */
 export const OWN_IDS = OWN_PROPERTIES.filter(isId).map(({ key }) => key);
 
+export const OWN_HOST_KEYS = OWN_PROPERTIES.flatMap(({ key, subject }) =>
+  subject === 'host' ? key : [],
+);
+
 /** Returns a host's value, given the one in the files. Undefined keeps that. */
 type Derive = (host: DraftHost, written: string) => string | undefined;
 

@@ -1,7 +1,6 @@
 /** Helpers that the imports of HDFS, YARN and HBase share. */
 
 import type {
-  DataFolder,
   DraftCluster,
   DraftHost,
   HostPlan,
@@ -10,18 +9,12 @@ import type {
   Placement,
 } from '../../../core/plugin/index.ts';
 import { type Statement, weighedAsGuess } from '../../../core/plugin/internal.ts';
-import { expandVariables } from '../conf/expand.ts';
 import type { HadoopKey } from '../conf/hadoop-key.ts';
 import type { RoleFiles } from '../conf/hadoop-site.ts';
-import { commaSeparatedItems, plannedKeys } from '../conf/planned.ts';
+import { plannedKeys } from '../conf/planned.ts';
 import { readSize } from '../conf/values.ts';
 import { writtenKeys } from '../conf/written-keys.ts';
 import { assume } from './wordings.ts';
-
-const BUILT_IN: Readonly<Record<string, string>> = {
-  'hadoop.tmp.dir': '/tmp/hadoop-root',
-  'user.name': 'root',
-};
 
 export const WITH_DATANODES = assume('with-datanodes');
 
@@ -87,28 +80,6 @@ export function checkFailoverFile(
   const masters = listed.filter(({ shown, variables }) => variables && shown.includes(role));
   if (masters.length < 2 || texts.has(file)) return undefined;
   return `It runs ${masters.length} ${role}s, but has no \`${file}\` and no variables for one. Copy the configuration files out of a running container, and put them next to it.`;
-}
-
-/** Returns a function that lists the local folders in these keys. */
-export function foldersIn(
-  ...declared: readonly HadoopKey<unknown>[]
-): (host: HostPlan) => DataFolder[] {
-  return (host) => {
-    const keys = writtenKeys(host);
-    const property = (name: string) =>
-      keys.get(name) ?? declared.find((key) => key.name === name)?.default ?? BUILT_IN[name];
-    const isDefault = keys.get(declared[0]!.name) === undefined;
-
-    return declared
-      .flatMap(({ name }) =>
-        commaSeparatedItems(
-          expandVariables(property(name) ?? '', { property, env: () => undefined }),
-        ),
-      )
-      .map((folder) => folder.replace(/^(\[\w+\])?(file:\/*(?=\/))?|\/+$/g, ''))
-      .filter((path) => /^\/[^'$]+$/.test(path))
-      .map((path) => ({ path, isDefault }));
-  };
 }
 
 /** Returns a function that reads the space that this key keeps free. */

@@ -35,6 +35,7 @@ export const hbaseFiles: Readonly<Record<string, ConfigurationFile>> = {
   'hbase-site.xml': {
     ...siteFile(HBASE_SITE, ['core-site.xml', 'hdfs-site.xml']),
     path: `${HBASE_CONF_DIR}/hbase-site.xml`,
+    obsolete: ['hbase.master'],
   },
   'hbase-env.sh': hbaseTextFile('hbase-env.sh'),
   regionservers: hbaseTextFile('regionservers'),

@@ -13,7 +13,6 @@ import {
   assumedConf,
   checkFailoverFile,
   fileOnlyInImage,
-  foldersIn,
   type HostLists,
   hostListFiles,
   hostsRunning,
@@ -37,6 +36,7 @@ import {
   ownNameserviceIds,
 } from '../nameservices.ts';
 import { nameserviceKeys, nameserviceOf } from '../wiring.ts';
+import { blockFolders, checkpointFolders, nameFolders } from './folders.ts';
 import { journalPorts, nameNodeValues } from './other-hosts.ts';
 import { dataNodePages, hdfsMembers, nameNodePages } from './published.ts';
 import { assume } from './wordings.ts';
@@ -61,7 +61,7 @@ export const hdfsImportHints: ImportHints = {
       names: ['namenode', 'nn'],
       published: nameNodePages,
       reservedSpace: spaceReservedBy(hdfsKeys['dfs.namenode.resource.du.reserved'], HDFS_FILES),
-      dataFolders: foldersIn(hdfsKeys['dfs.namenode.name.dir'], hdfsKeys['dfs.namenode.edits.dir']),
+      dataFolders: nameFolders,
       namedIn: 'the `core-site.xml` and `hdfs-site.xml` of a NameNode',
     },
     DFSZKFailoverController: { names: ['zkfc', 'failovercontroller'], place: controllers },
@@ -71,11 +71,12 @@ export const hdfsImportHints: ImportHints = {
       place: (cluster) => admittedWorkers(cluster, LISTS, dataNodes(cluster)),
       published: dataNodePages,
       reservedSpace: spaceReservedBy(hdfsKeys['dfs.datanode.du.reserved'], HDFS_FILES),
-      dataFolders: foldersIn(hdfsKeys['dfs.datanode.data.dir']),
+      dataFolders: blockFolders,
     },
     SecondaryNameNode: {
       names: ['secondarynamenode', 'snn'],
       place: secondary,
+      dataFolders: checkpointFolders,
       published: { beans: ['Hadoop:service=SecondaryNameNode,*'] },
     },
   },
@@ -113,7 +114,9 @@ function dataNodes(cluster: DraftCluster): Placement | undefined {
   const [first] = hostsRunning(cluster, 'NameNode');
   if (!first) return undefined;
 
-  const listed = cluster.hosts.filter((host) => isWorker(host) || host.shown.includes('DataNode'));
+  // The start scripts read the master's list, so a worker need not have one.
+  const isListed = (host: DraftHost) => isWorker(host) ?? isWorker({ ...host, conf: first.conf });
+  const listed = cluster.hosts.filter((host) => isListed(host) || host.shown.includes('DataNode'));
   // Treats `workers` as stale if it names no container, since containers start their daemons without it.
   const isStale = first.kind !== undefined && listed.every(({ kind }) => kind === undefined);
   if (isWorker(first) === undefined || isStale) {

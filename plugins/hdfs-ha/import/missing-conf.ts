@@ -15,6 +15,7 @@ import {
   assumedKeytabs,
   commaSeparatedItems,
   hostOf,
+  hostOfStandaloneHBase,
   isWorker,
   namedHosts,
   plannedKeys,
@@ -118,6 +119,7 @@ function defaultFs(
   const shown = listed.find((host) => host.shown.includes('NameNode'))?.names[0];
   const guessed =
     shown ??
+    hostOfStandaloneHBase(host, { listed, named }) ??
     keys.get('dfs.namenode.http-address') ??
     named.find(({ role }) => role === 'ResourceManager')?.name ??
     (listsHosts || named.length > 0 ? 'namenode' : 'localhost');

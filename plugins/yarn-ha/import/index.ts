@@ -34,6 +34,7 @@ import { PORTS } from '../client/rm-addresses.ts';
 import { RESOURCEMANAGER_FILES, YARN_FILES, yarnKeys } from '../keys/index.ts';
 import { plannedManagerOn, plannedManagers } from '../resourcemanager/placement.ts';
 import { managerKeys } from '../wiring.ts';
+import { recoveryFolders, stateStoreFolders } from './folders.ts';
 import { resourceManagerPages, yarnMembers } from './published.ts';
 import { assume } from './wordings.ts';
 
@@ -52,12 +53,14 @@ export const importing: ImportHints = {
       names: ['resourcemanager', 'rm'],
       namedIn: '`yarn.resourcemanager.hostname`',
       place: managers,
+      dataFolders: stateStoreFolders,
       published: resourceManagerPages,
     },
     NodeManager: {
       names: ['nodemanager', 'nodemanagers', 'nm'],
       namedIn: 'the `workers` file',
       place: (cluster) => admittedWorkers(cluster, LISTS, nodeManagers(cluster)),
+      dataFolders: recoveryFolders,
       reservedSpace: spaceReservedBy(
         yarnKeys['yarn.nodemanager.disk-health-checker.min-free-space-per-disk-mb'],
         YARN_FILES,

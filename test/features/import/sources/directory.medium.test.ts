@@ -315,3 +315,30 @@ test('a patch keeps the layout of a site file, and changes a key under its forme
     'hdfs-site.xml': expect.stringContaining('<name>b</name>'),
   });
 });
+
+test("another cluster beside the hosts' directories is not read, and only the master needs `workers`", async () => {
+  const { placed } = await imported({
+    'ash/core-site.xml': HDFS['core-site.xml'],
+    'ash/workers': 'w1\nw2\n',
+    'w/core-site.xml': HDFS['core-site.xml'],
+    'example/conf/core-site.xml': site({ 'fs.defaultFS': 'hdfs://demo:9000' }),
+  });
+  expect(placed).toEqual({ ash: 'NameNode', w1: 'DataNode?', w2: 'DataNode?' });
+});
+
+test("a script may fill in a daemon's own host name", async () => {
+  const { key } = await imported({
+    ...HDFS,
+    'hdfs-site.xml': site({ 'dfs.datanode.hostname': 'HOSTNAME' }),
+    'start.sh': 'sed -i "s/HOSTNAME/$(hostname)/" hdfs-site.xml',
+  });
+  expect(key('w2', 'hdfs-site.xml', 'dfs.datanode.hostname')).toBe('w2');
+});
+
+test('a `zoo.cfg` without `dataDir` beside HBase is not used', async () => {
+  const { key } = await imported({
+    'hbase-site.xml': site({ 'hbase.rootdir': 'file:///data', 'hbase.zookeeper.quorum': 'ash' }),
+    'zoo.cfg': 'clientPort=2181\nserver.1=ash:2181\n',
+  });
+  expect(key('ash', 'zoo.cfg', 'dataDir')).toBeDefined();
+});

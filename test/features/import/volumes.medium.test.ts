@@ -1,0 +1,168 @@
+import { expect, test } from 'vitest';
+import {
+  describeFolderDoubts,
+  describeFolderRisk,
+  listFolderRisks,
+} from '../../../features/import/index.ts';
+import { readUserCluster } from '../../../features/trials/target.ts';
+import { folderWith, imported, site, type Texts } from './support.ts';
+
+const CONF = './conf:/opt/hadoop/etc/hadoop';
+const IMAGE = 'image: apache/hadoop:3.3.6';
+const DATA_DIR = 'dfs.datanode.data.dir';
+
+interface Project {
+  /** The fields of the service `w`, besides its volumes. */
+  readonly service?: string;
+  readonly volumes?: readonly string[];
+  readonly core?: Texts;
+  readonly hdfs?: Texts;
+  readonly files?: Texts;
+}
+
+function compose(project: Project): Texts {
+  const { service = `${IMAGE}, command: hdfs datanode`, volumes = [], core, hdfs, files } = project;
+  return {
+    'compose.yaml': `services:
+  nn: { ${IMAGE}, command: hdfs namenode, volumes: [${CONF}, names:/names] }
+  w: { ${service}, volumes: ${JSON.stringify([CONF, ...volumes])} }
+`,
+    'conf/core-site.xml': site({ 'fs.defaultFS': 'hdfs://nn:8020', ...core }),
+    'conf/hdfs-site.xml': site({ 'dfs.namenode.name.dir': '/names', ...hdfs }),
+    ...files,
+  };
+}
+
+async function fatesOn(host: string, texts: Texts): Promise<string[]> {
+  const { folders = [] } = (await imported(texts)).pods.get(host)!;
+  return folders.map(({ configured, fate }) => `${configured} ${fate}`);
+}
+
+async function risksOf(texts: Texts) {
+  return listFolderRisks((await imported(texts)).pods).map(describeFolderRisk);
+}
+
+test('a risk names the folder, its property, the volume beside it, the loss and both remedies', async () => {
+  const [risk, ...others] = await risksOf(
+    compose({ volumes: ['blocks:/srv/hdfs/blocks'], hdfs: { [DATA_DIR]: 'file:///srv/blocks/' } }),
+  );
+
+  expect(others).toEqual([]);
+  expect(risk!.why).toMatch(/`w` deletes its HDFS blocks: `\/srv\/blocks` is not on a volume/);
+  expect(Object.fromEntries(risk!.details)).toEqual({
+    'Set by': expect.stringMatching(/^`dfs.datanode.data.dir` \(.*conf\/hdfs-site.xml:3\)$/),
+    Volume: expect.stringMatching(/`blocks` .* `\/srv\/hdfs\/blocks`.*hadoop:3.3.6` are unknown/),
+  });
+  expect(risk!.fix).toMatch(/at `\/srv\/blocks`, or .* to `\/srv\/hdfs\/blocks`.* copy .* first/);
+});
+
+test('no folder is moved to a volume that another container mounts too', async () => {
+  const [risk] = await risksOf(compose({ volumes: ['names:/srv/x'], hdfs: { [DATA_DIR]: '/d' } }));
+  expect(risk!.fix).toMatch(/^Mount a volume at `\/d`\. /);
+});
+
+test.each<[string, Project, string[]]>([
+  ['a longer name', { volumes: ['v:/data'], hdfs: { [DATA_DIR]: '/data2' } }, ['/data2 lost']],
+  [
+    'one of two folders',
+    { volumes: ['v:/a'], hdfs: { [DATA_DIR]: '[SSD]file:///a/1, /b' } },
+    ['/a/1 kept', '/b lost'],
+  ],
+  [
+    'a default under hadoop.tmp.dir',
+    { volumes: ['v:/data'], core: { 'hadoop.tmp.dir': '/var/h' } },
+    ['/var/h/dfs/data lost'],
+  ],
+  [
+    "a default that depends on the daemon's user",
+    { volumes: ['v:/tmp/hadoop-root'] },
+    [`/tmp/hadoop-\${user.name}/dfs/data unknown`],
+  ],
+  [
+    'a mount inside the folder',
+    { volumes: ['v:/d/current'], hdfs: { [DATA_DIR]: '/d' } },
+    ['/d kept'],
+  ],
+  [
+    "the folder of Big Data Europe's image",
+    { service: 'image: bde2020/hadoop-datanode', volumes: ['v:/hadoop/dfs/data'] },
+    ['/hadoop/dfs/data kept'],
+  ],
+])('a folder is held against the volumes: %s', async (_, project, fates) => {
+  expect(await fatesOn('w', compose(project))).toEqual(fates);
+});
+
+test.each([
+  ['FROM debian:12\nENV D /srv\nVOLUME ["$D/blocks"]', 'anonymous', undefined],
+  ['FROM debian:12 AS base\nVOLUME /x /srv\nFROM base', 'anonymous', undefined],
+  ['FROM debian:12 AS other\nVOLUME /srv\nFROM debian:12', 'lost', undefined],
+  ['ARG BASE=acme/hadoop\nFROM $BASE\n# VOLUME /srv', 'lost', 'acme/hadoop'],
+])('the volumes of the Dockerfile %j count', async (Dockerfile, fate, unknownImage) => {
+  const service = 'build: ., command: hdfs datanode';
+  const texts = compose({ service, hdfs: { [DATA_DIR]: '/srv/blocks' }, files: { Dockerfile } });
+  const { pods } = await imported(texts);
+
+  expect(pods.get('w')!.folders).toMatchObject([{ fate, unknownImage }]);
+  expect(describeFolderDoubts(pods).join()).toMatch(fate === 'lost' ? /^$/ : /compose down/);
+});
+
+test.each<[string, Texts, string[]]>([
+  ['hdfs secondarynamenode', {}, ['/t/dfs/namesecondary lost']],
+  ['yarn resourcemanager', { 'yarn.resourcemanager.recovery.enabled': 'true' }, []],
+  [
+    'yarn resourcemanager',
+    {
+      'yarn.resourcemanager.recovery.enabled': 'true',
+      'yarn.resourcemanager.fs.state-store.uri': 'file:///rm',
+    },
+    ['/rm lost'],
+  ],
+  [
+    'yarn resourcemanager',
+    {
+      'yarn.resourcemanager.recovery.enabled': 'true',
+      'yarn.resourcemanager.store.class':
+        'org.apache.hadoop.yarn.server.resourcemanager.recovery.LeveldbRMStateStore',
+    },
+    ['/t/yarn/system/rmstore lost'],
+  ],
+  ['yarn nodemanager', {}, []],
+  [
+    'yarn nodemanager',
+    { 'yarn.nodemanager.recovery.enabled': 'true' },
+    ['/t/yarn-nm-recovery lost'],
+  ],
+])('`%s` with %j has these folders', async (command, yarn, fates) => {
+  const texts = compose({
+    service: `${IMAGE}, command: ${command}`,
+    core: { 'hadoop.tmp.dir': '/t' },
+    files: { 'conf/yarn-site.xml': site({ 'yarn.resourcemanager.hostname': 'w', ...yarn }) },
+  });
+  expect(await fatesOn('w', texts)).toEqual(fates);
+});
+
+test('an HBase in one process is simulated on its container, whose root directory is checked', async () => {
+  const texts = {
+    'compose.yaml': `services:
+  app: { image: acme/app }
+  db: { image: acme/hbase, volumes: [./hbase-site.xml:/opt/hbase/conf/hbase-site.xml, d:/data] }
+`,
+    'hbase-site.xml': site({ 'hbase.rootdir': 'file:///var/hbase' }),
+  };
+  const { placed, assumed } = await imported(texts);
+
+  expect(Object.keys(placed)).toEqual(['db']);
+  expect(assumed.map(({ code }) => code)).toContain('hbase-in-several-processes');
+  expect((await risksOf(texts)).map(({ why }) => why)).toEqual([
+    expect.stringContaining('the tables of HBase: `/var/hbase`'),
+  ]);
+});
+
+test("a project's correction of a folder counts", async () => {
+  const folder = folderWith({
+    ...compose({ volumes: ['v:/kept'], hdfs: { [DATA_DIR]: '/kept' } }),
+    'cluster.yaml': `source: ./compose.yaml\nconf: { hdfs-site.xml: { ${DATA_DIR}: /other } }\n`,
+  });
+  const target = await readUserCluster(`${folder}/cluster.yaml`);
+  expect('pods' in target && target.pods.get('w')!.lostFolders).toEqual(['/other']);
+});
