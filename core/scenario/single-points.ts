@@ -103,8 +103,7 @@ function hasEnoughLeft(voters: readonly Voter[], needs: NeededDaemons): boolean 
 }
 
 function adviseRedundancy(role: string, needs: NeededDaemons, voters: readonly Voter[]): Text {
-  if (needs === 'all')
-    return msg`[needs-every-daemon] The service needs every ${role}, so no configuration change helps.`;
+  if (needs === 'all') return msg`[needs-every-daemon] The service needs every ${role}.`;
 
   const lost = voters.filter(({ isLeft }) => !isLeft);
   const lostHosts = unique(lost.map(({ host }) => host));
@@ -118,7 +117,7 @@ function adviseRedundancy(role: string, needs: NeededDaemons, voters: readonly V
       : msg`[some-of-role] ${lost.length} of the ${voters.length} ${role}s`;
   const cause = msg`[hosts-have] ${hostList} ${lostHosts.length > 1 ? 'have' : 'has'} ${share}`;
   const remedy = lost.length > 1 ? adviseSpreading(lostHosts) : adviseAdding(role, needs);
-  return msg`[so-no-key] ${cause}, so no configuration change helps. ${remedy}.`;
+  return msg`[so-no-key] ${cause}, without which the service stops. ${remedy}.`;
 }
 
 /** Several hosts are lost together only if they share a rack or a site. */

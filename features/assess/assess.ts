@@ -33,9 +33,18 @@ import { standInOfAll } from '../trials/working-services.ts';
 import { accountOf } from './account.ts';
 import { type AdviceOptions, Adviser, type AssessmentAdvice } from './advice/advice.ts';
 import { measureMargins } from './advice/tolerances.ts';
-import type { Assessment, FailureTable, NewerDefault, Row, StatedLimit } from './assessment.ts';
+import type {
+  Assessment,
+  FailureTable,
+  Finding,
+  NewerDefault,
+  Row,
+  StatedLimit,
+} from './assessment.ts';
 import { claimsOf } from './comparison/claims.ts';
 import { type AcceptedRisk, resolveRisks, withAcceptance } from './comparison/policy.ts';
+import { derivePredictions, type Prediction } from './findings/derive.ts';
+import { inOrderOfFindings, untested, verifyFindings } from './findings/verify.ts';
 import { isBrokenInAllAlternatives } from './rows/alternatives.ts';
 import {
   type Baseline,
@@ -70,7 +79,10 @@ const SYSTEMD_NOTE =
   ' This counts towards an outage only if `systemd` or a restart policy restarts them.';
 
 export interface AssessOptions
-  extends Omit<BaselineOptions, 'client' | 'guesses' | 'assumed' | 'reread' | 'ignoredKeys'>,
+  extends Omit<
+      BaselineOptions,
+      'client' | 'guesses' | 'assumed' | 'reread' | 'ignoredKeys' | 'pods' | 'keepsFolders'
+    >,
     Omit<AdviceOptions, keyof AssessProgress> {
   /** Selects failures by their names. */
   readonly only: { readonly text: string; test(name: string): boolean } | undefined;
@@ -89,9 +101,11 @@ export interface AssessOptions
 
 export interface AssessProgress
   extends Pick<AdviceOptions, 'onPhase' | 'onFixTested' | 'onFixesConfirmed'> {
-  onClusterDetected(detected: DetectedCluster & Pick<Assessment, 'account'>): void | Promise<void>;
+  onClusterDetected(detected: FaultFreeResult['detected']): void | Promise<void>;
+  /** Called once the rows have contradicted a finding. */
+  onWithdrawn?(finding: Finding): void;
   onRow(row: Row, number: number, total: number): void;
-  /** Called after the first run of each row, and again when all rows are decided. */
+  /** Called at the first failed row, after the first run of each row, and again when all rows are decided. */
   onCauses(table: FailureTable): Promise<void>;
   onSearch(): void;
 }
@@ -110,17 +124,18 @@ interface Setup extends SimulatedCluster {
   readonly baselineOptions: BaselineOptions;
   /** The rows that the cluster can have, for any choice of leaders. */
   readonly possible: readonly SingleFailure[];
+  readonly predictions: readonly Prediction[];
   readonly acceptedRisks: readonly AcceptedRisk[];
 }
 
 interface FaultFreeResult extends BaselineResult {
-  readonly detected: DetectedCluster & Pick<Assessment, 'account'>;
+  readonly detected: DetectedCluster & Pick<Assessment, 'account' | 'findings'>;
 }
 
 interface TestedFailures {
   readonly failures: readonly SingleFailure[];
-  /** The number of failures that `--only` has excluded. */
-  readonly skipped: number;
+  /** `failures`, and those that `--only` has excluded. */
+  readonly candidates: readonly SingleFailure[];
   /** Fewer than `failures` after an interruption. */
   readonly trials: readonly RowTrial[];
 }
@@ -194,9 +209,20 @@ function prepare(target: UserCluster, context: VariantContext, options: AssessOp
     guesses: target.guesses,
     assumed: target.assumed,
     reread: target.reread,
+    pods: target.pods,
     ignoredKeys: ignoredKeys(target.cluster).ofRecovery.map(({ key }) => key),
   };
-  return { ...cluster, target, context, options, possible, acceptedRisks, baselineOptions };
+  const predictions = derivePredictions(target, cluster.layout);
+  return {
+    ...cluster,
+    target,
+    context,
+    options,
+    possible,
+    predictions,
+    acceptedRisks,
+    baselineOptions,
+  };
 }
 
 async function runWithoutFault(setup: Setup, progress: AssessProgress): Promise<FaultFreeResult> {
@@ -220,7 +246,9 @@ function describeCluster(setup: Setup): FaultFreeResult['detected'] {
     describeStartTimes(options.startTimes, SYSTEMD_NOTE),
   ];
   const account = accountOf(target, layout, possible, options.only?.text);
-  return { path: target.path, source: target.source, hosts: target.hosts, assumptions, account };
+  const findings = setup.predictions.map(untested);
+  const { path, source, hosts } = target;
+  return { path, source, hosts, assumptions, account, findings };
 }
 
 /** Runs the selected failures of the services that work. */
@@ -247,7 +275,10 @@ async function runFailures(
   const trials = baseline
     ? await runRows(createTrials(failures, baseline), baseline, setup, progress)
     : [];
-  return { failures, skipped: candidates.length - failures.length, trials };
+
+  for (const finding of verifyFindings(setup.predictions, trials, candidates))
+    if (finding.status === 'withdrawn') progress.onWithdrawn?.(finding);
+  return { failures, candidates, trials };
 }
 
 function risksOf(row: Row, { possible, acceptedRisks }: Setup): AcceptedRisk[] {
@@ -366,7 +397,7 @@ function conclude(setup: Setup, measurements: Measurements): Assessment {
   );
 
   const interrupted = options.isInterrupted();
-  const findings = {
+  const observed = {
     ...detected,
     assumed: identifyAssumptions(target.assumed, draft.secrets),
     services,
@@ -375,7 +406,7 @@ function conclude(setup: Setup, measurements: Measurements): Assessment {
     ...(unknownWithoutFault && { unknownWithoutFault }),
     rows,
   };
-  const claims = claimsOf({ ...findings, interrupted });
+  const claims = claimsOf({ ...observed, interrupted });
   const { status, otherHarms } =
     baseline?.variant.verdict(claims) ?? decideVerdict(context.record, claims);
 
@@ -388,20 +419,23 @@ function conclude(setup: Setup, measurements: Measurements): Assessment {
     ...(advice?.followUpChanges ?? []),
     ...(advice?.structuralChanges ?? []),
   ];
+  const fixIds = [...fixes, ...(advice?.decisions ?? [])].map(({ id }) => id);
+  const skipped = tested.candidates.length - tested.failures.length;
   const isAdviceIncomplete = interrupted && options.givesAdvice && !measurements.isAdviceComplete;
 
   return {
     passed: status === 'pass',
     interrupted,
     ...reportedOptions(options),
-    ...findings,
+    ...observed,
+    findings: verifyFindings(setup.predictions, tested.trials, tested.candidates, fixIds),
     ...(causes && { causes: withConfirmations(causes, fixes) }),
     changes,
     ...otherAdvice,
     ...(options.isQuick && { isQuick: true }),
     ignoredKeys: ignoredKeys(target.cluster),
     ...warningFields(listImportantWarnings(draft)),
-    ...(options.only && { only: { text: options.only.text, skipped: tested.skipped } }),
+    ...(options.only && { only: { text: options.only.text, skipped } }),
     ...(notRun.length > 0 && { notRun }),
     ...(isAdviceIncomplete && { isAdviceIncomplete: true }),
     ...(margins && { margins }),
@@ -477,11 +511,25 @@ async function runRows(
   progress: AssessProgress,
 ): Promise<RowTrial[]> {
   const { options } = setup;
+  const queue = inOrderOfFindings(trials, setup.predictions);
   const done = new Set<RowTrial>();
+  const reportCauses = async () => {
+    const failed = [...done].filter(({ row }) => risksOf(row, setup).length === 0);
+    const table = tableOf(
+      failed.map((trial) => trial.reportedRow),
+      failed,
+      baseline,
+      options,
+    );
+    await progress.onCauses(table);
+    return table.causes!.length > 0;
+  };
+
+  let hasReportedCause = false;
   // Applies `decides` to each undecided trial, and reports the rows in order. A job yields true if its row is decided,
   // false if it needs more runs, and undefined if it was interrupted.
   const decideWith = async (decides: (trial: RowTrial) => Promise<boolean>) => {
-    const undecided = trials.filter((trial) => !done.has(trial));
+    const undecided = queue.filter((trial) => !done.has(trial));
     const scheduler = new OrderedScheduler({
       count: undecided.length,
       // Queue one more job than there are threads, so that no thread idles while a scenario loads.
@@ -496,6 +544,7 @@ async function runRows(
 
       done.add(trial);
       progress.onRow(trial.reportedRow, done.size, trials.length);
+      if (!hasReportedCause) hasReportedCause = await reportCauses();
     }
   };
 
@@ -503,9 +552,7 @@ async function runRows(
   await decideWith((trial) => trial.screen());
 
   if (!options.isInterrupted()) {
-    const failed = [...done].filter(({ row }) => risksOf(row, setup).length === 0);
-    const failedRows = failed.map((trial) => trial.reportedRow);
-    await progress.onCauses(tableOf(failedRows, failed, baseline, options));
+    await reportCauses();
     await decideWith((trial) => trial.decide().then(() => true));
   }
 

@@ -22,6 +22,8 @@ export interface Assessment extends DetectedCluster {
   readonly passed: boolean;
   /** Absent in the reports of earlier releases. */
   readonly account?: PriorAccount;
+  /** The weaknesses that the files alone show, worst first. Absent in reports up to 0.1.9. */
+  readonly findings?: readonly Finding[];
   /** The import's assumptions, with their identifiers. Absent in the reports of earlier releases. */
   readonly assumed?: readonly IdentifiedAssumption[];
   /** A signal stopped the run, so rows are missing. */
@@ -101,6 +103,27 @@ export interface Assessment extends DetectedCluster {
 export interface PriorAccount {
   readonly files: readonly SourceFile[];
   readonly notTried: readonly UntriedFailure[];
+}
+
+export interface Finding {
+  readonly kind: 'lost-folder' | 'single-point' | 'even-quorum' | 'failure-mode';
+  /** The id of its failure mode, which is also that of its cause and its fix. */
+  readonly id?: string;
+  /** `none`: the weakness harms no client in a single failure. */
+  readonly harm: 'data-loss' | 'outage' | 'none';
+  readonly why: string;
+  /** Labelled facts, such as where the property is set. */
+  readonly details: readonly (readonly [label: string, text: string])[];
+  /** Absent if `why` says what to add. */
+  readonly fix?: string;
+  /** The safe values to set. */
+  readonly set?: readonly ChangedKey[];
+  /** Their drawback. */
+  readonly cost?: string | undefined;
+  /** `unconfirmed`: the runs neither show nor contradict it. `withdrawn`: every failure that should show it is survived. */
+  readonly status: 'untested' | 'confirmed' | 'unconfirmed' | 'withdrawn';
+  /** The names of the rows on which the status rests. */
+  readonly rows: readonly string[];
 }
 
 /** A kind of failure that has no row. */

@@ -1,7 +1,7 @@
 /** Which hosts of a cluster are simulated, and which of its services are measured. */
 
 import { groupBy } from '../../core/base/util/lists.ts';
-import type { PluginDefinition } from '../../core/plugin/declarations/define.ts';
+import type { HostPlan, PluginDefinition } from '../../core/plugin/declarations/define.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
 import type { LoadedCluster } from '../../core/scenario/cluster-loader.ts';
 import { masterRoleQuorums } from '../../core/scenario/single-points.ts';
@@ -13,6 +13,7 @@ import { isPluginDeployed, listServices, serviceNameOf } from '../trials/service
 import type { StartTimes } from '../trials/start-times.ts';
 import type { UserCluster } from '../trials/target.ts';
 import type { ClusterLayout } from './rows/failures.ts';
+import { lossSignature } from './rows/pod-rows.ts';
 
 export interface SimulatedCluster {
   readonly draft: ClusterDraft;
@@ -57,7 +58,7 @@ export function chooseSimulatedCluster(
 
 /** Keeps only a few of many equivalent workers. Keeps all if the user defined stages, which may name any host. */
 function fewerHosts(
-  { cluster }: UserCluster,
+  { cluster, pods }: UserCluster,
   equivalence: HostEquivalence,
   rackOf: (host: string) => string | undefined,
   allHosts: boolean,
@@ -69,7 +70,8 @@ function fewerHosts(
   );
 
   const leftOut = new Set<string>();
-  const assumptions = groupBy(workers, (host) => equivalence.of(host)).flatMap((group) => {
+  const kindOf = (host: HostPlan) => equivalence.of(host) + lossSignature(pods.get(host.name));
+  const assumptions = groupBy(workers, kindOf).flatMap((group) => {
     const representatives = pickRepresentativeHosts(group, rackOf);
     if (representatives.length === group.length) return [];
     for (const host of group) if (!representatives.includes(host)) leftOut.add(host.name);

@@ -22,6 +22,8 @@ export interface Evidence {
   readonly facts: FailureFacts;
   /** The report lines of an `assess` cell. */
   readonly lines?: readonly string[];
+  /** The roles that the fault ended, and that were running again at the end of the run. */
+  readonly returnedRoles?: readonly string[];
   /** The report of a failed storm. */
   readonly report?: string;
 }

@@ -1,4 +1,4 @@
-/** The progress of an assessment on stderr: the account, its phases, a line for each row, and the causes and their remedies. */
+/** The progress of an assessment on stderr: the first answer, the account, its phases, a line for each row, and the causes and their remedies. */
 
 import type { AssessProgress } from '../../../features/assess/assess.ts';
 import type { FailureTable, Row } from '../../../features/assess/assessment.ts';
@@ -9,6 +9,10 @@ import {
 } from '../../../features/assess/report/changes.ts';
 import { withContainerNames } from '../../../features/assess/report/container-names.ts';
 import { earlySections } from '../../../features/assess/report/document.ts';
+import {
+  describeWithdrawal,
+  firstAnswerSection,
+} from '../../../features/assess/report/findings.ts';
 import { formatCellOutage, outcomeStatus } from '../../../features/assess/report/grid.ts';
 import { writtenStages } from '../../../features/trials/cluster-files.ts';
 import type { UserCluster } from '../../../features/trials/target.ts';
@@ -34,9 +38,11 @@ export function showProgress(
   const explained = new Set<string>();
   return {
     async onClusterDetected(detected) {
-      bar.write(await renderSections(accountSection(detected), display));
+      const firstAnswer = firstAnswerSection(displayed(detected.findings ?? []));
+      bar.write(await renderSections([...firstAnswer, ...accountSection(detected)], display));
       bar.print('');
     },
+    onWithdrawn: (finding) => bar.print(`   withdrawn: ${describeWithdrawal(displayed(finding))}`),
     onPhase: (name, expectedRuns) => bar.begin(name, expectedRuns),
     onFixTested(tested) {
       for (const line of describeTestedFix(displayed(tested))) bar.print(`   ${line}`);

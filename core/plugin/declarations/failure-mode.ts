@@ -28,6 +28,16 @@ export interface FailureMode {
   change?(cluster: ClusterPlan): readonly KeyChange[] | undefined;
   /** Describes how to simulate a fix that needs more than a property: `saferFix`, or else `fix`. `assess` tests it first. */
   structuralFix?(cluster: ClusterPlan): StructuralFix | undefined;
+  /** Returns a value if the configuration alone shows this weakness. `assess` then reports it before any run. */
+  foresee?(cluster: ClusterPlan): Foresight | undefined;
+}
+
+export interface Foresight {
+  readonly harm: 'data-loss' | 'outage';
+  /** The role whose failure shows the weakness. */
+  readonly role: string;
+  /** Replaces the mode's `fix` for this cluster. */
+  readonly fix?: string;
 }
 
 /** A fix that needs more than a property change. It is simulated, but never written to the user's files. */
@@ -104,6 +114,8 @@ export interface FailureFacts {
   readonly programs: readonly string[];
   /** The clients' errors, and the last 20 warnings and errors in each log. */
   readonly logs: readonly string[];
+  /** True if the same run goes better when the replaced container keeps the folders that are not on a volume. */
+  readonly isDueToLostFolders?: boolean;
   /** The faults and operator commands in the run. */
   readonly faults: readonly FaultFacts[];
 }

@@ -206,6 +206,7 @@ const SECTIONS: Readonly<Record<string, { readonly noun: string; readonly shape:
       saferFix: 'text',
       tooFew: 'text',
       structuralFix: 'function',
+      foresee: 'function',
       change: 'function',
     },
   },

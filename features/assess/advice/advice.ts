@@ -214,7 +214,7 @@ export class Adviser {
     const afterAll = combined && outcomeAfter(row, combined, modes);
 
     return {
-      ...withModes(row, compact([patched, unsafe])),
+      ...withModes(row, compact([patched ?? combined, unsafe])),
       ...(after && { after }),
       ...(afterAll && { afterAll }),
     };

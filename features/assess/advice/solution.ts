@@ -183,9 +183,9 @@ function changedKey(
 }
 
 /** The value that a host sets, or else the release's default, or else the declared default. */
-function presentValue(
+export function presentValue(
   { file, key }: KeyChange,
-  { cluster, registry }: Baseline['config'],
+  { cluster, registry }: Pick<Baseline['config'], 'cluster' | 'registry'>,
 ): ChangedKey['before'] {
   const { hosts } = cluster;
   return (

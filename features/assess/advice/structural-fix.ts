@@ -3,9 +3,10 @@
 import type { HostPlan } from '../../../core/plugin/cluster-plan.ts';
 import type { StructuralFix } from '../../../core/plugin/declarations/failure-mode.ts';
 import type { ClusterDraft } from '../../trials/cluster-files.ts';
-import { listFailureModes, type ResolvedFailureMode } from '../../trials/failure-modes.ts';
+import type { ResolvedFailureMode } from '../../trials/failure-modes.ts';
 import { unusedName } from '../../trials/handles.ts';
 import { type Baseline, baselineWithDraft } from '../rows/baseline.ts';
+import { failureModesOf, LOST_FOLDERS } from '../rows/lost-folders.ts';
 
 /** A range that is reserved for documentation. */
 const SPARE_NETWORK = '203.0.113';
@@ -22,13 +23,13 @@ export async function baselineWithStructuralFix(
     baseline,
     withStructuralFix(baseline.variant.draft, fixed.structuralFix!),
   );
-  const { registry, cluster } = changed.config;
+  const config = { ...changed.config, ...(fixed.id === LOST_FOLDERS && { keepsFolders: true }) };
   const adviceOf = ({ id, set }: ResolvedFailureMode) => JSON.stringify([id, set]);
-  const modes = listFailureModes(registry, cluster).map(
+  const modes = failureModesOf(config).map(
     (mode) =>
       baseline.modes.find((baselineMode) => adviceOf(baselineMode) === adviceOf(mode)) ?? mode,
   );
-  return { ...changed, modes };
+  return { ...changed, config, modes };
 }
 
 function withStructuralFix(

@@ -1,12 +1,14 @@
-/** The report in a terminal without `-v`. It omits details, but nothing that limits the verdict. */
+/** The report in a terminal without `-v`. It omits details, and all but the most important notes. */
 
 import { compact, groupBy, unique } from '../../../core/base/util/lists.ts';
+import { idOf } from '../../../core/plugin/declarations/statement.ts';
 import { type Block, list, type Section, section } from '../../../report/document/document.ts';
 import { joinNames } from '../../../report/document/wording.ts';
 import { pluralize } from '../../../report/text/units.ts';
+import { describeFolderDoubts } from '../../import/index.ts';
 import { otherHarmsSection } from '../../trials/report.ts';
 import { sessionsSection } from '../../trials/sessions.ts';
-import { guessedDaemons } from '../../trials/target.ts';
+import { guessedDaemons, type UserCluster } from '../../trials/target.ts';
 import type { OtherHarm } from '../../trials/verdict.ts';
 import type { Assessment, Row } from '../assessment.ts';
 import { allRows } from '../rows/outcome.ts';
@@ -20,6 +22,7 @@ import {
   prefixTextsWithRowNames,
   textsWithRowNames,
 } from './explanations.ts';
+import { findingsSection } from './findings.ts';
 import { briefFailureTable, isBrokenByFixes } from './grid.ts';
 import {
   brokenSections,
@@ -34,8 +37,13 @@ import { describeReleases } from './releases.ts';
 
 const MAX_NAMED_GUESSES = 6;
 const MAX_NAMED_HOSTS = 3;
+const MAX_NOTES = 5;
 
-export function briefSections(assessment: Assessment, options: ExplainOptions): Section[] {
+export function briefSections(
+  assessment: Assessment,
+  options: ExplainOptions,
+  target: UserCluster,
+): Section[] {
   const { causes = [], ignoredKeys, otherHarms } = assessment;
   const rows = allRows(assessment);
   const withoutCause = rows.filter(
@@ -45,6 +53,7 @@ export function briefSections(assessment: Assessment, options: ExplainOptions): 
 
   return [
     ...brokenSections(assessment),
+    ...findingsSection(assessment, true),
     ...causesSection(assessment, options),
     ...singlePointsSection(assessment),
     ...briefAdvice(assessment),
@@ -58,7 +67,7 @@ export function briefSections(assessment: Assessment, options: ExplainOptions): 
     ...section('Properties with no effect in the simulation', ignored),
     ...limitReasonsSection(assessment),
     ...section('Warnings', list(warningsBeyondCauses(assessment))),
-    ...section('Assumptions and notes', list(briefNotes(assessment))),
+    ...notesSection(rankedNotes(assessment, target)),
   ];
 }
 
@@ -95,12 +104,20 @@ function lossSection(rows: readonly Row[]): Section[] {
   return section('Lost or wrong data', list(losses));
 }
 
-/** Omits warnings that repeat a listed cause. They are recognized by containing that cause's fix. */
-function warningsBeyondCauses({ warnings, causes = [] }: Assessment): string[] {
-  return warnings.filter((warning) => !causes.some(({ fix }) => fix && warning.includes(fix)));
+/** Omits warnings that repeat a listed cause or finding. They are recognized by containing its fix. */
+function warningsBeyondCauses({ warnings, causes = [], findings = [] }: Assessment): string[] {
+  const listed = [...causes, ...findings];
+  return warnings.filter((warning) => !listed.some(({ fix }) => fix && warning.includes(fix)));
 }
 
-function briefNotes(assessment: Assessment): string[] {
+function notesSection(notes: readonly string[]): Section[] {
+  const omitted = notes.length - MAX_NOTES;
+  const rest = omitted > 0 ? ` (\`-v\` and the HTML report have ${omitted} more)` : '';
+  return section(`Assumptions and notes${rest}`, list(notes.slice(0, MAX_NOTES)));
+}
+
+/** What could change a verdict comes first, and what the source states comes last. */
+function rankedNotes(assessment: Assessment, { assumed, pods }: UserCluster): string[] {
   const { hosts, assumptions, account, risks = [], otherHarms = [] } = assessment;
   const aborted = otherHarms.filter(isAbortWithChanges).map(({ of }) => of);
   const rows = allRows(assessment);
@@ -110,18 +127,27 @@ function briefNotes(assessment: Assessment): string[] {
       `${text} Seen ${names.length > 1 ? `in ${names.length} rows` : `when ${names[0]}`}.`,
   );
 
-  return compact([
-    ...describeUnmeasured(assessment),
-    ...assumptions,
-    guesses.length > 0 && `Guessed: ${joinNames(guesses, MAX_NAMED_GUESSES)}.`,
-    ...describeReleases(assessment),
-    ...describeOmissions(account),
-    describeRestarts(rows),
-    aborted.length > 0 && `${joinNames(aborted)} aborted in runs that tested changes.`,
-    risks.length > 0 &&
-      `Known bugs that can occur, but lose no data: ${joinNames(unique(risks.map(({ bug }) => bug)))}.`,
-    ...notes,
-  ]);
+  const openIds = assumed
+    .filter(({ affects, code }) => affects?.verdicts !== 'none' || code === 'invalid-leftover')
+    .map(idOf);
+  const open = assessment.assumed?.filter(({ id }) => openIds.includes(id)) ?? [];
+
+  return unique(
+    compact([
+      ...describeUnmeasured(assessment),
+      ...describeFolderDoubts(pods),
+      ...assumptions.filter((note) => open.some(({ text }) => note.startsWith(text))),
+      guesses.length > 0 && `Guessed: ${joinNames(guesses, MAX_NAMED_GUESSES)}.`,
+      describeRestarts(rows),
+      ...describeReleases(assessment),
+      ...notes,
+      ...describeOmissions(account),
+      aborted.length > 0 && `${joinNames(aborted)} aborted in runs that tested changes.`,
+      risks.length > 0 &&
+        `Known bugs that can occur, but lose no data: ${joinNames(unique(risks.map(({ bug }) => bug)))}.`,
+      ...assumptions,
+    ]),
+  );
 }
 
 function isAbortWithChanges({ kind, subject }: OtherHarm): boolean {

@@ -40,6 +40,7 @@ import type {
 } from '../assessment.ts';
 import { hasLoss } from '../rows/outcome.ts';
 import { describeAcceptance } from './acceptance.ts';
+import { leavesDataLoss } from './findings.ts';
 import { type Fix, rowsOfFix, withoutListedCause } from './fixes-by-cause.ts';
 import {
   beforeAndAfterTable,
@@ -276,8 +277,10 @@ function structuralChangesFor(
   return structuralChanges.filter(({ rows }) => rows.includes(name));
 }
 
-function noFixFound({ isQuick }: Assessment): string {
-  return isQuick
+function noFixFound(assessment: Assessment): string {
+  if (leavesDataLoss(assessment))
+    return 'Fix the volumes first. The search found no further change';
+  return assessment.isQuick
     ? 'The quick search found no safe change that helps'
     : 'No known configuration change helps';
 }

@@ -34,6 +34,7 @@ import { causePanels, causesSection } from './causes.ts';
 import { adviceSections, beforeAndAfterSection, describeFixes } from './changes.ts';
 import { withContainerNames } from './container-names.ts';
 import { type ExplainOptions, explainCells, explainRows, groupByCause } from './explanations.ts';
+import { findingsSection } from './findings.ts';
 import { failureTable, fixedOutcome } from './grid.ts';
 import {
   brokenSections,
@@ -79,7 +80,7 @@ export function assessmentDocument(
     scores: assessmentScores(displayed),
     sections: sectionsOf(displayed, options),
     brief: {
-      details: briefSections(displayed, { ...options, isBrief: true }),
+      details: briefSections(displayed, { ...options, isBrief: true }, target),
       summary: [],
       isVerdictFirst: true,
     },
@@ -105,6 +106,7 @@ function sectionsOf(assessment: Assessment, options: ExplainOptions): Section[] 
   const withPatchAlone = retestedTable(assessment, ({ after, afterAll }) => afterAll && after);
 
   return [
+    ...findingsSection(assessment),
     ...causesSection(assessment, options),
     ...section('Incomplete results', list(describeUnmeasured(assessment))),
     ...accountSection(assessment),

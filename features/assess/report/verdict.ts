@@ -20,6 +20,7 @@ import { allRows, hasLoss } from '../rows/outcome.ts';
 import { describeAcceptedRows } from './acceptance.ts';
 import { allPropertyChanges, describeFixes } from './changes.ts';
 import { causeGroupingKey, describeServiceReturn } from './explanations.ts';
+import { leavesDataLoss } from './findings.ts';
 import {
   describeWorstOutages,
   fixedOutcome,
@@ -59,6 +60,7 @@ export function formatAssessmentVerdict(assessment: Assessment): string {
     harm && describeOtherHarm(harm),
     rows.length > acceptedCount && survivalText(assessment),
     hasConfirmedFixes(assessment) && changesText(assessment),
+    leavesDataLoss(assessment) && 'data that is not on a volume is still lost in a replacement',
     ...missingFailures(assessment.account).map(
       ({ kind }) => `no ${kind} failure was tested, although the files configure ${kind}s`,
     ),

@@ -4,7 +4,7 @@ import { getOrCreate } from '../../../core/base/util/maps.ts';
 import type { ConfEdit } from '../../../core/stdlib/formats/conf-edit.ts';
 import type { RunOutput } from '../../run/pool/run-pool.ts';
 import type { ClusterDraft } from '../../trials/cluster-files.ts';
-import { listFailureModes, type ResolvedFailureMode } from '../../trials/failure-modes.ts';
+import type { ResolvedFailureMode } from '../../trials/failure-modes.ts';
 import type { Leaders } from '../../trials/measurements.ts';
 import { countLosses, leadersAt } from '../../trials/measurements.ts';
 import type { TrialOutput } from '../../trials/runner.ts';
@@ -13,6 +13,7 @@ import { listServices } from '../../trials/services.ts';
 import { ClusterVariant, type VariantContext } from '../../trials/variant.ts';
 import { findWorkingServices, type ServiceCheck } from '../../trials/working-services.ts';
 import type { RowOutcome } from '../assessment.ts';
+import { failureModesOf } from './lost-folders.ts';
 import { outcomeFromResult } from './outcome.ts';
 import { startupScenario, type TrialConfig } from './scenarios.ts';
 import { unknownBecause } from './unknown.ts';
@@ -41,6 +42,8 @@ export type BaselineOptions = Pick<
   | 'assumed'
   | 'reread'
   | 'ignoredKeys'
+  | 'pods'
+  | 'keepsFolders'
 >;
 
 export interface BaselineResult extends Omit<ServiceCheck, 'working'> {
@@ -142,7 +145,7 @@ async function baselineOf(
     variant,
     config,
     outcome: { ...outcome, cells, holds: outcome.holds && unverified.length === 0 },
-    modes: listFailureModes(config.registry, config.cluster),
+    modes: failureModesOf(config),
     leaders(seed) {
       if (!leaders.has(seed))
         leaders.set(seed, variant.run(startupScenario(seed, config)).then(leadersOf));

@@ -10,6 +10,7 @@ import {
 } from '../../trials/failure-modes.ts';
 import type { Cell, FailureCause, Row } from '../assessment.ts';
 import type { Baseline } from './baseline.ts';
+import { LOST_FOLDERS } from './lost-folders.ts';
 import { compareCells, compareOutcomes, hasLoss, truthOfOutcome } from './outcome.ts';
 import type { TrialConfig } from './scenarios.ts';
 
@@ -59,8 +60,8 @@ function rankCause(group: readonly { readonly row: Row; readonly cause: Cause }[
   };
 }
 
-function severityOf({ kind }: Cause, failedCells: readonly Cell[]): number {
-  if (failedCells.some(hasLoss)) return SEVERITY.dataLoss;
+function severityOf({ kind, id }: Cause, failedCells: readonly Cell[]): number {
+  if (id === LOST_FOLDERS || failedCells.some(hasLoss)) return SEVERITY.dataLoss;
   return kind === 'blocker' || kind === 'single-point' ? SEVERITY.permanentOutage : SEVERITY.delay;
 }
 
@@ -96,10 +97,12 @@ export function isCauseKnown(
 }
 
 /**
- * Picks one cause for a row, in this order: its single points of failure; a failure mode that blocks a service which
+ * Picks one cause for a row, in this order: lost folders; its single points of failure; a failure mode that blocks a service which
  * was not seen to recover; a mode that explains a failed cell, trying the worst cell first.
  */
 function mainCause({ row, evidence }: ExplainedRow, modes: readonly ResolvedFailureMode[]): Cause {
+  const ofFolders = evidence.find(({ facts }) => facts.isDueToLostFolders);
+  if (ofFolders) return causeOf('blocker', modes.find(({ id }) => id === LOST_FOLDERS)!, ofFolders);
   if (row.singlePoints.length > 0) return { kind: 'single-point', why: row.singlePoints.join(' ') };
 
   const failed = row.cells

@@ -33,6 +33,7 @@ import {
 import type { Baseline } from './baseline.ts';
 import type { Injection, SingleFailure } from './failures.ts';
 import { bugsOfFailure } from './known-bugs.ts';
+import { LOST_FOLDERS } from './lost-folders.ts';
 import { problemFields, problemsOf, type RowProblem } from './problems.ts';
 import { dependsOn, type TrialConfig } from './scenarios.ts';
 import { type Unknown, unknownBecause } from './unknown.ts';
@@ -89,9 +90,11 @@ function explainCell(at: number, evidence: Evidence, context: RowContext): Cell 
   const cell = outcome.cells[at]!;
   const { plugin } = config.services[at]!;
 
-  const stoppingPoints = points.filter(
-    ({ role }) => cell.needsOperator && dependsOn(plugin, role, config),
-  );
+  // A daemon that came back, or would have with its data, is not what the service lacks.
+  const { returnedRoles = [], facts } = evidence;
+  const stoppingPoints = points
+    .filter(({ role }) => !facts.isDueToLostFolders && !returnedRoles.includes(role))
+    .filter(({ role }) => cell.needsOperator && dependsOn(plugin, role, config));
   const hasSinglePoint = stoppingPoints.length > 0;
   const matching = cell.holds ? [] : matchingModes(evidence, modes);
 
@@ -124,7 +127,9 @@ function matchingModes(
   evidence: Evidence,
   modes: readonly ResolvedFailureMode[],
 ): ResolvedFailureMode[] {
+  // Lost folders cause the symptoms of other modes, too.
   return modes
+    .filter(({ id }) => !evidence.facts.isDueToLostFolders || id === LOST_FOLDERS)
     .filter((mode) => mode.matches(evidence))
     .map((mode) => markIfSuspected(mode, evidence));
 }

@@ -11,7 +11,7 @@ import type { Pod } from '../../import/index.ts';
 import type { HostEquivalence } from '../../trials/host-equivalence.ts';
 import { ROW_NAMES } from '../../trials/identifiers.ts';
 import type { Leaders } from '../../trials/measurements.ts';
-import { podReplacementSteps } from './pod-rows.ts';
+import { lossSignature, podReplacementSteps } from './pod-rows.ts';
 
 const MAX_SERIES = 99;
 
@@ -35,6 +35,8 @@ export interface Injection {
   readonly fault: Readonly<Record<string, unknown>> & { readonly fault: string };
   /** Steps that run right after the fault and bring the daemons back up. */
   readonly followUp?: readonly object[];
+  /** Set if `followUp` deletes folders that are not on a volume: the same steps without that one. */
+  readonly followUpWithoutLoss?: readonly object[];
   readonly hosts: readonly HostPlan[];
   readonly isOfRack?: boolean;
   /** If set, only this daemon fails rather than the whole host. */
@@ -158,7 +160,12 @@ function hostFailures(layout: ClusterLayout): SingleFailure[] {
     const partition = { ...hostFailure(PARTITION, group, follower), similarTo: powerOff.name };
 
     const failures = [powerOff, partition, fullDisk];
-    if (layout.pods.has(target)) failures.push(podReplacement(group, layout));
+    if (layout.pods.has(target)) {
+      const replacements = splitByLostFolders(group, layout).map((part) =>
+        podReplacement(part, layout),
+      );
+      failures.push(...replacements);
+    }
     return failures;
   });
 }
@@ -199,9 +206,23 @@ function hostInjection(fault: HostFault, host: HostPlan, leads: readonly string[
   return { name, fault: fault.step(host.name), hosts: [host], leads };
 }
 
+/** Hosts that are otherwise equivalent may have different volumes. */
+function splitByLostFolders(group: HostGroup, { pods }: ClusterLayout): HostGroup[] {
+  const lossOf = (host: string) => lossSignature(pods.get(host));
+  const names = [group.hosts[0]!.name, ...group.equivalentTargets];
+  const podHosts = group.hosts.filter(({ name }) => pods.has(name));
+
+  return groupBy(podHosts, ({ name }) => lossOf(name)).map((hosts) => {
+    const target = hosts[0]!.name;
+    const equivalentTargets = names.filter(
+      (name) => name !== target && lossOf(name) === lossOf(target),
+    );
+    return { ...group, hosts, equivalentTargets };
+  });
+}
+
 function podReplacement(group: HostGroup, { pods, registry }: ClusterLayout): SingleFailure {
-  const podHosts = group.hosts.filter((host) => pods.has(host.name));
-  const injection = onFirstOf(podHosts, (host) => ({
+  const injection = onFirstOf(group.hosts, (host) => ({
     name: ROW_NAMES.replacedPod(host.name),
     ...podReplacementSteps(host, pods.get(host.name)!, registry),
     hosts: [host],

@@ -1,18 +1,20 @@
 /** Builds the "pod is replaced" failures, for clusters whose hosts are pods or containers. */
 
-import { compact } from '../../../core/base/util/lists.ts';
 import type { HostPlan } from '../../../core/plugin/cluster-plan.ts';
 import type { Registry } from '../../../core/plugin/loading/registry.ts';
 import { formatDuration } from '../../../core/plugin/values/duration.ts';
-import { formatList } from '../../../core/plugin/values/problem.ts';
 import { sortByDependencies, startCommand } from '../../../core/scenario/validate/start-roles.ts';
-import { type Pod, podDataLossSteps, podReplacementFault } from '../../import/index.ts';
+import {
+  describeFolderDoubts,
+  type Pod,
+  podDataLossSteps,
+  podReplacementFault,
+} from '../../import/index.ts';
 
 /** The default of `terminationGracePeriodSeconds`. */
 const GRACE_PERIOD = '30s';
 /** The time between the termination of the old pod and the start of its replacement. */
 const GONE_MS = 20_000;
-const MAX_NAMED_PODS = 4;
 
 /**
  * Returns the steps that replace a pod: its daemons get SIGTERM, as after `kubectl delete pod`, and later restart.
@@ -50,16 +52,26 @@ export function podReplacementSteps(plan: HostPlan, pod: Pod, registry: Registry
 
   const startCommandOf = (role: string) =>
     startCommand(role, registry.roles.get(role)!.definition, { hosts: [plan] });
-  const followUp = [
+  const followUpWith = (lossSteps: readonly object[]) => [
     ...otherStops,
     ...roles.flatMap(terminationSteps),
-    ...podDataLossSteps(host, pod),
+    ...lossSteps,
     ...(pod.resolvesWhenReady ? [unresolvableUntilReady] : []),
     { ...podReplacementFault(host, pod), for: formatDuration(GONE_MS * 1_000), as: 'gone' },
     { wait: 'gone' },
     ...roles.map((role) => ({ host, run: startCommandOf(role), exit: 'any' })),
   ];
-  return { fault: firstStop!, followUp };
+  return {
+    fault: firstStop!,
+    followUp: followUpWith(podDataLossSteps(host, pod)),
+    ...(pod.lostFolders && { followUpWithoutLoss: followUpWith([]) }),
+  };
+}
+
+/** Equal for pods that lose the same kinds of folders. The paths may differ, since they can contain the host's name. */
+export function lossSignature(pod: Pod | undefined): string {
+  const lost = pod?.folders?.filter(({ fate }) => fate === 'lost') ?? [];
+  return lost.map(({ role, property }) => `${role} ${property?.key}`).join();
 }
 
 export function podAssumptions(
@@ -75,12 +87,10 @@ export function podAssumptions(
     kind === 'pod'
       ? ' Its readiness probe is not simulated here, but is in `quorate rehearse`.'
       : '';
-  const ephemeral = servers.flatMap(({ name }) => (pods.get(name)!.lostFolders ? name : []));
 
-  return compact([
+  return [
     `A replaced ${kind} returns after ${GONE_MS / 1_000} s with the same name and ${volume}s.${probeNote}`,
     "JVMs cache an address for 30 s, unless the simulated files override that. An image's `java.security` file is not read.",
-    ephemeral.length > 0 &&
-      `Some data of ${formatList(ephemeral, 'and', MAX_NAMED_PODS)} is not on a ${volume}, so a replacement ${kind} starts without it.`,
-  ]);
+    ...describeFolderDoubts(pods),
+  ];
 }

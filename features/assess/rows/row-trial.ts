@@ -17,7 +17,7 @@ import type { Cell, Row, RowOutcome } from '../assessment.ts';
 import { type OtherCluster, otherClusters } from './alternatives.ts';
 import { assumptionsKey, type OtherOutcome, untestableAssumption } from './assumptions.ts';
 import type { Baseline } from './baseline.ts';
-import { canEndAtLimit, isCauseKnown } from './causes.ts';
+import { canEndAtLimit, isCauseKnown, listCauses } from './causes.ts';
 import { withDataChecked, withLossesOf } from './data-check.ts';
 import { explainRow, relevantAssumptions } from './explain.ts';
 import type { Injection, SingleFailure } from './failures.ts';
@@ -105,6 +105,11 @@ export class RowTrial {
   /** For each cell, the facts of its worst run. */
   get evidence(): Evidence[] {
     return this.baseline.config.services.map((_, at) => this.worstSample(at).evidence[at]!);
+  }
+
+  /** The id of the failure mode that is the row's main cause. */
+  get causeId(): string | undefined {
+    return listCauses([this], this.baseline.modes)[0]?.id;
   }
 
   /** The attempts so far, the worst first, and those that {@link finish} is going to add. */

@@ -13,18 +13,25 @@ import type { Evidence } from '../../trials/failure-modes.ts';
 import { isSevere } from '../../trials/harm.ts';
 import { highestLimitOf, limitOf } from '../../trials/limits.ts';
 import type { Leaders, TrialDaemon } from '../../trials/measurements.ts';
-import { leadersAt } from '../../trials/measurements.ts';
+import { leadersAt, processesAt } from '../../trials/measurements.ts';
 import type { TrialOutput } from '../../trials/runner.ts';
 import type { Cell, RowOutcome } from '../assessment.ts';
 import type { Baseline } from './baseline.ts';
 import { collectFailureEvidence } from './evidence.ts';
 import type { Injection } from './failures.ts';
 import { missedRoles, nextTarget } from './missed-leaders.ts';
-import { compareOutcomes, daemonsDownAt, faultTimeMs, outcomeFromResult } from './outcome.ts';
+import {
+  compareOutcomes,
+  daemonsDownAt,
+  faultTimeMs,
+  hasLoss,
+  outcomeFromResult,
+} from './outcome.ts';
 import { inPhase, problemFields, problemsOf } from './problems.ts';
 import {
   attemptSeed,
   configForAttempt,
+  dependsOn,
   faultScenario,
   hasSetupSteps,
   isTemporaryFault,
@@ -68,6 +75,8 @@ interface RunSetup extends Pick<AttemptResult, 'attempt' | 'leaders' | 'timingNo
 const VERDICT_SLACK_MS = 75_000;
 /** How many seeds may be skipped for missing the worst case, for example when no job runs on the failing host. */
 const MAX_SKIPPED_SEEDS = 2;
+/** A daemon has come back once it has run for this long. One in a crash loop never has. */
+const MIN_UPTIME_MS = 30_000;
 
 /** Runs an attempt only until its verdict is known, since simulating an outage of 20 minutes is expensive. */
 export async function runUntilVerdict(
@@ -95,8 +104,35 @@ export function runUntilRecovery(attempt: RowAttempt, baseline: Baseline): Promi
   return runSample(attempt, baseline, baseline.config.waitMs);
 }
 
-/** Runs the attempt. If the fault misses a leader, retries on an equivalent host or without the worst-case timing. */
+/** Runs the attempt. If a container loses folders and a service stays down or loses data, runs it with them too. */
 async function runSample(
+  attempt: RowAttempt,
+  baseline: Baseline,
+  waitMs: number,
+): Promise<AttemptResult> {
+  const sample = await runOnTarget(attempt, baseline, waitMs);
+  const { config } = baseline;
+  const isHarmed = (cell: Cell) => cell.needsOperator || hasLoss(cell);
+  const losesFolders = attempt.injection.followUpWithoutLoss && !config.keepsFolders;
+  if (!losesFolders || !sample.outcome.cells.some(isHarmed)) return sample;
+
+  const withVolumes = { ...baseline, config: { ...config, keepsFolders: true } };
+  const control = await runOnTarget(sample.attempt, withVolumes, waitMs);
+  const evidence = sample.evidence.map((ofCell, at) => {
+    // A daemon that cannot start without its folders shows their effect, even if something else also stops the service.
+    const needsFolders = (role: string) =>
+      !ofCell.returnedRoles?.includes(role) && dependsOn(config.services[at]!.plugin, role, config);
+    const isBetter =
+      !isHarmed(control.outcome.cells[at]!) ||
+      control.evidence[at]!.returnedRoles?.some(needsFolders) === true;
+    const isDueToLostFolders = isHarmed(sample.outcome.cells[at]!) && isBetter;
+    return { ...ofCell, facts: { ...ofCell.facts, isDueToLostFolders } };
+  });
+  return { ...sample, evidence };
+}
+
+/** If the fault misses a leader, retries on an equivalent host or without the worst-case timing. */
+async function runOnTarget(
   attempt: RowAttempt,
   baseline: Baseline,
   waitMs: number,
@@ -192,9 +228,14 @@ function evaluateRun(
     ...findTakeover(service, injection, run),
     fault: injection.name,
   }));
+  const returnedRoles = findReturnedRoles(injection, run);
   const evidence = cells.map((cell, index) => {
     const limitMs = limitOf(config, cell.service);
-    return collectFailureEvidence(cell, config.services[index]!, result, injection.fault, limitMs);
+    const service = config.services[index]!;
+    return {
+      ...collectFailureEvidence(cell, service, result, injection.fault, limitMs),
+      returnedRoles,
+    };
   });
   const isWaiting = config.services.map(({ handle }) => hasWaitingClients(handle, result));
 
@@ -212,6 +253,17 @@ function evaluateRun(
     isWaiting,
     downAtRepair: daemonsDownAt(repairMs, run, config),
   };
+}
+
+/** Only a kill or a replacement ends a daemon on a host that stays usable. */
+function findReturnedRoles({ fault, hosts, followUp }: Injection, run: TrialOutput): string[] {
+  if (fault.fault !== 'kill' && !followUp) return [];
+
+  const endMs = run.result.virtualTimeMs;
+  return processesAt(run.chart, endMs - 1)
+    .filter(({ host }) => host === hosts[0]!.name)
+    .filter(({ state, fromMs }) => state !== 'starting' && fromMs <= endMs - MIN_UPTIME_MS)
+    .map(({ role }) => role);
 }
 
 function otherTimingNote(reason: string): Diagnostic {

@@ -39,6 +39,9 @@ export interface TrialConfig extends TrialClients {
   readonly reread?: UserCluster['reread'];
   /** Keys that the simulation ignores. The report lists them once, so rows do not repeat the warnings about them. */
   readonly ignoredKeys: readonly string[];
+  readonly pods?: UserCluster['pods'];
+  /** Runs as if all data folders were on volumes. */
+  readonly keepsFolders?: boolean;
 }
 
 /** One run of a failure. Its number determines the seed, the uptime and the time of the fault. */
@@ -281,7 +284,8 @@ function untilFault(attempt: RowAttempt, config: TrialConfig, leaders: Leaders |
   ];
   if (hasMoment) steps.push({ name: STEP_NAMES.worstMoment, steps: moment });
   if (kind !== 'worst-moment') steps.push(...untilOperation(injection, number, config, hasMoment));
-  steps.push({ ...injection.fault, as: 'failure' }, ...(injection.followUp ?? []));
+  const followUp = (config.keepsFolders && injection.followUpWithoutLoss) || injection.followUp;
+  steps.push({ ...injection.fault, as: 'failure' }, ...(followUp ?? []));
 
   const stage = leaders && stageSteps(injection, kind, leaders, config);
   return { stage, steps, moment };

@@ -121,5 +121,13 @@ export const dataModes: Readonly<Record<string, FailureMode>> = {
       const key = hdfsKeys['dfs.replication'];
       return changes.valueOf(key) === 1 ? changes.to(key, String(Math.max(1, replicas))) : [];
     },
+    foresee(cluster) {
+      const nodes = hostsOf(cluster, 'DataNode').length;
+      const replicas = new KeyChanges(cluster, HDFS_FILES).valueOf(hdfsKeys['dfs.replication']);
+      if (nodes === 0 || replicas !== 1) return undefined;
+
+      const fix = 'Add DataNodes, and then set `dfs.replication` to their number, up to 3.';
+      return { harm: 'data-loss', role: 'DataNode', ...(nodes === 1 && { fix }) };
+    },
   },
 };

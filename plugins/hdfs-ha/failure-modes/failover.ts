@@ -3,6 +3,7 @@
 import {
   type ClusterPlan,
   type FailureMode,
+  type Foresight,
   isNamed,
   type KeyChange,
 } from '../../../core/plugin/index.ts';
@@ -17,7 +18,7 @@ import {
   lowerLimits,
   staysDown,
 } from '../../hadoop-common/api.ts';
-import { alwaysFences, isOnlySshfence, methodsIn } from '../advice/fencing.ts';
+import { alwaysFences, isOnlySshfence, methodsIn, onlySshfence } from '../advice/fencing.ts';
 import { HDFS_FILES, hdfsKeys } from '../keys/index.ts';
 import { plannedNameservices } from '../placement.ts';
 
@@ -57,6 +58,7 @@ export const failoverModes: Readonly<Record<string, FailureMode>> = {
       cost: 'It stops every daemon on that host until you switch it on.',
       set: powerFencing(cluster),
     }),
+    foresee: (cluster) => outageIf([...onlySshfence.check(cluster)].length > 0),
   },
   'paused-namenode-stays': {
     matches: (facts) =>
@@ -73,6 +75,7 @@ export const failoverModes: Readonly<Record<string, FailureMode>> = {
     fix: 'Enable automatic failover.',
     cost: 'Each NameNode needs a failover controller on its host, and you must run `hdfs zkfc -formatZK` once.',
     change: automaticFailover,
+    foresee: (cluster) => outageIf(Boolean(automaticFailover(cluster)?.length)),
   },
   'clients-name-one-namenode': {
     matches: (facts) => facts.service !== undefined && staysDown(facts),
@@ -80,6 +83,7 @@ export const failoverModes: Readonly<Record<string, FailureMode>> = {
     fix: 'Set `fs.defaultFS` to the nameservice.',
     cost: 'Paths that name the old NameNode, such as those in a Hive metastore, must be changed too.',
     change: nameserviceAsDefault,
+    foresee: (cluster) => outageIf(nameserviceAsDefault(cluster).length > 0),
   },
   'calls-without-limit': {
     matches: (facts) => failsUnderFault(facts) && facts.timeouts.includes(RPC_TIMEOUT),
@@ -87,13 +91,13 @@ export const failoverModes: Readonly<Record<string, FailureMode>> = {
     why: 'Before Hadoop 3.4, RPC calls have no timeout by default. A client keeps waiting for a hung server, even after another server has taken over.',
     fix: 'Set an RPC timeout.',
     cost: 'A call that takes longer on a busy server times out and is retried.',
-    change(cluster) {
-      const changes = new KeyChanges(cluster, HDFS_FILES);
-      const key = commonKeys[RPC_TIMEOUT];
-      // Clients of Hadoop 2.7 have a limit only if they do not ping.
-      return changes.hasEffect(key)
-        ? changes.lower(key)
-        : changes.to(commonKeys['ipc.client.ping'], 'false');
+    change: limitCalls,
+    foresee(cluster) {
+      const isUnlimited = limitCalls(cluster).some(
+        ({ floor }) => !floor || floor.present === Infinity,
+      );
+      const pings = new KeyChanges(cluster, HDFS_FILES).valueOf(commonKeys['ipc.client.ping']);
+      return outageIf(isUnlimited && pings === true && hostsOf(cluster, 'NameNode').length > 0);
     },
   },
   'slow-connect': {
@@ -136,6 +140,19 @@ export const failoverModes: Readonly<Record<string, FailureMode>> = {
     change: lowerLimits(HDFS_FILES, commonKeys['ha.health-monitor.rpc-timeout.ms']),
   },
 };
+
+function outageIf(isCertain: boolean): Foresight | undefined {
+  return isCertain ? { harm: 'outage', role: 'NameNode' } : undefined;
+}
+
+function limitCalls(cluster: ClusterPlan): KeyChange[] {
+  const changes = new KeyChanges(cluster, HDFS_FILES);
+  const key = commonKeys[RPC_TIMEOUT];
+  // Clients of Hadoop 2.7 have a limit only if they do not ping.
+  return changes.hasEffect(key)
+    ? changes.lower(key)
+    : changes.to(commonKeys['ipc.client.ping'], 'false');
+}
 
 /** Extends every list of methods, since one with a nameservice's suffix overrides the plain one. */
 function powerFencing({ hosts }: ClusterPlan): KeyChange[] {

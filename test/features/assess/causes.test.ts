@@ -17,5 +17,7 @@ test.each([
   const empty = { alike: [], singlePoints: [], problems: [], notes: [], scenarios: [] };
   const row: Row = { name: 'ash loses power', holds: false, cells, ...empty };
 
-  expect(listCauses([{ row, evidence: [{} as Evidence] }], modes)).toMatchObject([{ id }]);
+  expect(listCauses([{ row, evidence: [{ facts: {} } as Evidence] }], modes)).toMatchObject([
+    { id },
+  ]);
 });

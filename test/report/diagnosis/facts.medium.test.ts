@@ -94,7 +94,7 @@ describe('fix', () => {
 eventually: { measure: w.longest-outage, is: at most 1s }
 ${scenarioOf(cluster, ...steps, `expect: { ${check} }`)}`,
       );
-      expect(cure.includes('so no configuration change helps'), cure).toBe(isAdvised);
+      expect(cure.includes('without which the service stops'), cure).toBe(isAdvised);
     },
   );
 });
