@@ -323,7 +323,7 @@ test("another cluster beside the hosts' directories is not read, and only the ma
     'w/core-site.xml': HDFS['core-site.xml'],
     'example/conf/core-site.xml': site({ 'fs.defaultFS': 'hdfs://demo:9000' }),
   });
-  expect(placed).toEqual({ ash: 'NameNode', w1: 'DataNode?', w2: 'DataNode?' });
+  expect(placed).toEqual({ ash: 'NameNode', w1: 'DataNode', w2: 'DataNode' });
 });
 
 test("a script may fill in a daemon's own host name", async () => {
