@@ -8,16 +8,19 @@ import { readUserCluster, type UserCluster } from '../features/trials/target.ts'
 import { sanitizeLine } from '../report/text/clean.ts';
 import { printProgress } from './output/progress-line.ts';
 
+interface SourceOptions {
+  readonly software?: Versions | undefined;
+  readonly connectTo?: readonly string[];
+  readonly onlyStarted?: boolean;
+}
+
 /**
  * @param otherSide the argument for the other side of a change
  * @throws QuorateError import/one-source, and those of the import
  */
 export async function readSourceArgument(
   paths: readonly string[],
-  {
-    software,
-    connectTo,
-  }: { readonly software?: Versions | undefined; readonly connectTo?: readonly string[] },
+  { software, connectTo, onlyStarted }: SourceOptions,
   otherSide?: string,
 ): Promise<UserCluster | ImportProblems> {
   if (paths.length > 1 && !paths.every(isUrl))
@@ -30,6 +33,7 @@ export async function readSourceArgument(
   const cluster = await readUserCluster(path, software, {
     project,
     connectTo,
+    onlyStarted,
     onProgress: printProgress,
   });
   if (!('problems' in cluster)) printSaveCommands(cluster);

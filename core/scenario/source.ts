@@ -20,6 +20,8 @@ export interface Corrections {
   readonly settled: readonly string[];
   readonly hasDiskSize: boolean;
   readonly hasRestarts: boolean;
+  /** Omit the daemons that no container starts. */
+  readonly onlyStarted?: boolean;
 }
 
 interface HostCorrection {
@@ -98,6 +100,9 @@ export function readCorrections(maps: readonly MapNode[], software: Versions): C
       .map(({ text }) => text),
     hasDiskSize: fieldsOf('disk').some(({ key }) => key === 'capacity'),
     hasRestarts: maps.some((map) => entryOf(map, 'systemd') ?? entryOf(map, 'restart-policies')),
+    onlyStarted: /^true$/i.test(
+      maps.flatMap((map) => textOf(map, 'only-started') ?? []).at(-1) ?? '',
+    ),
   };
 }
 

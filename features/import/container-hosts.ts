@@ -1,31 +1,41 @@
 /** Builds the pods of an import, each with the data folders of its daemons. */
 
 import { groupBy } from '../../core/base/util/lists.ts';
-import type { FileKey, HostPlan } from '../../core/plugin/declarations/define.ts';
+import type { FileKey, HostPlan, PluginDefinition } from '../../core/plugin/declarations/define.ts';
 import type { Span } from '../../core/plugin/values/source.ts';
 import type { DraftHostFiles } from './draft.ts';
 import type { ImportContext } from './layout.ts';
+import type { RolePlacer } from './placement.ts';
 import { type Pod, withFolders } from './pods.ts';
-import type { Mount, SourceHost, StartedContainer } from './reading.ts';
-import { podFolders } from './volumes.ts';
+import type { ConfFile, Mount, SourceHost, StartedContainer } from './reading.ts';
+import { startCommands } from './scripts/project-scripts.ts';
+import { type ContainerHost, podFolders } from './volumes.ts';
+
+/** Captures the last argument of `ln -s`. */
+const SYMBOLIC_LINK = /\bln +-\w*s\w* +\S+ +(\/[^\s;&|]+)/g;
 
 /** @param plans the simulated hosts. Those that are not in `imported` have a project's corrections. */
 export function podsOf(
   context: ImportContext,
-  written: DraftHostFiles,
+  { written, placement }: { readonly written: DraftHostFiles; readonly placement: RolePlacer },
   plans: readonly HostPlan[],
   imported: readonly HostPlan[] = plans,
 ): Map<string, Pod> {
-  const { hosts, reading, systems } = context;
+  const { input, hosts, reading, systems } = context;
+  if (!reading.machines?.some(({ pod }) => pod)) return new Map();
+
   const importedByName = new Map(imported.map((plan) => [plan.name, plan]));
   // Compose services that share a network namespace are one host.
   const containersByHost = new Map(
-    groupBy(reading.machines ?? [], ({ name }) => name).map((machines) => [
+    groupBy(reading.machines, ({ name }) => name).map((machines) => [
       machines[0]!.name,
       machines.flatMap(mainContainers),
     ]),
   );
   const sharedVolumes = findSharedVolumes([...containersByHost.values()]);
+  const substitutes = findSubstituteRoles(context, placement);
+  const scripts = startCommands(input, reading).join('\n');
+  const links = Array.from(scripts.matchAll(SYMBOLIC_LINK), ([, path]) => path!);
 
   const pods = new Map<string, Pod>();
   for (const plan of plans) {
@@ -34,33 +44,54 @@ export function podsOf(
     if (!host || !pod || plan.roles.length === 0) continue;
 
     const corrected = correctedKeys(plan, importedByName.get(plan.name) ?? plan);
-    const folders = podFolders(
-      {
-        plan: withKeys({ ...written.of(host), roles: plan.roles }, corrected, plan),
-        kind: pod.kind,
-        containers: containersByHost.get(name)!,
-        placeOf: (property) =>
-          property.key in (corrected.get(property.file) ?? {})
-            ? undefined
-            : (written.placeOf(host, property) ?? placeInBaseFile(name, property, context)),
-        // A claim template gives each pod a volume of its own.
-        isShared: ({ source }) => pod.kind === 'container' && sharedVolumes.has(source),
-      },
-      systems,
+    const roles = plan.roles.filter((role) => !substitutes.includes(role));
+    const isOverridden = ({ file, key }: FileKey) =>
+      key in (corrected.get(file) ?? {}) ||
+      copyOn(name, file, context)?.argumentKeys?.includes(key) === true;
+    const containerHost: ContainerHost = {
+      plan: withKeys({ ...written.of(host), roles }, corrected, plan),
+      kind: pod.kind,
+      containers: containersByHost.get(name)!,
+      links,
+      placeOf: (property) =>
+        isOverridden(property)
+          ? undefined
+          : (written.placeOf(host, property) ?? placeInBaseFile(name, property, context)),
+      isOverridden,
+      isShared: ({ source, isPerPod }) => !isPerPod && sharedVolumes.has(source),
+    };
+    const hasVolume = containerHost.containers.some(({ mounts }) =>
+      mounts.some(({ isPersistent }) => isPersistent),
     );
-    pods.set(plan.name, withFolders(pod, folders));
+    pods.set(plan.name, withFolders(pod, podFolders(containerHost, systems), hasVolume));
   }
   return pods;
+}
+
+/** The roles of systems that the source has no sign of, such as the HDFS that stands in for a local disk. */
+function findSubstituteRoles({ systems, copies }: ImportContext, placement: RolePlacer): string[] {
+  const certainRoles = placement.hosts.flatMap((host) => [
+    ...(host.machine?.likely ?? []),
+    ...[...placement.rolesOf(host)].flatMap(([role, isGuessed]) => (isGuessed ? [] : role)),
+  ]);
+  const isSubstitute = (plugin: PluginDefinition) =>
+    !systems.rolesOf(plugin).some((role) => certainRoles.includes(role)) &&
+    !copies.some(({ name }) => systems.fileNamesOf(plugin).includes(name));
+  return systems.withWorkloads.filter(isSubstitute).flatMap((plugin) => systems.rolesOf(plugin));
+}
+
+function copyOn(host: string, file: string, { copies }: ImportContext): ConfFile | undefined {
+  return copies.findLast(({ name, hosts }) => name === file && hosts?.includes(host));
 }
 
 /** A file that an image generates from variables keeps no places for the properties of the file that it adds them to. */
 function placeInBaseFile(
   host: string,
   { file, key }: FileKey,
-  { input, systems, copies }: ImportContext,
+  context: ImportContext,
 ): Span | undefined {
-  const { origin } =
-    copies.findLast(({ name, hosts }) => name === file && hosts?.includes(host)) ?? {};
+  const { input, systems } = context;
+  const origin = copyOn(host, file, context)?.origin;
   if (origin === undefined) return undefined;
 
   const entry = systems

@@ -16,6 +16,7 @@ export const NO_CORRECTIONS: Corrections = {
   settled: [],
   hasDiskSize: false,
   hasRestarts: false,
+  onlyStarted: true,
 };
 
 export function correctHosts(

@@ -2,17 +2,16 @@
 
 import { compact, groupBy, unique } from '../../core/base/util/lists.ts';
 import { formatList } from '../../core/plugin/values/problem.ts';
-import type { Pod } from './pods.ts';
-import type { PodFolder } from './volumes.ts';
+import type { FolderMove, Pod, PodFolder } from './pods.ts';
 
 const MAX_NAMED = 4;
-const COPY_FIRST = 'Stop the daemon and copy its data there first, or the change itself loses it.';
 
 /** A folder that is off the volumes of these hosts. */
 export interface FolderRisk {
   readonly hosts: readonly string[];
   readonly kind: Pod['kind'];
   readonly folder: PodFolder;
+  readonly harm: 'data-loss' | 'outage' | 'none';
   /** True if the hosts' volumes have different names or paths. */
   readonly hasVariedVolumes: boolean;
 }
@@ -23,44 +22,64 @@ export interface FolderRiskText {
   readonly fix: string;
 }
 
+interface HostFolder {
+  readonly host: string;
+  readonly kind: Pod['kind'];
+  readonly folder: PodFolder;
+}
+
 /** Those that lose data come first. */
 export function listFolderRisks(pods: ReadonlyMap<string, Pod>): FolderRisk[] {
-  const signature = ({
-    folder: { role, configured, place, nearVolume, unknownImage },
-  }: HostFolder) =>
-    JSON.stringify([
-      role,
-      configured,
-      place,
-      nearVolume?.target,
-      nearVolume?.freePath,
-      unknownImage,
-    ]);
+  const signature = ({ folder }: HostFolder) =>
+    JSON.stringify({ ...folder, nearVolume: { ...folder.nearVolume, source: undefined } });
 
-  const risks = groupBy(foldersWithFate('lost', pods), signature).map((group) => ({
+  const risks = groupBy(foldersOf(pods, isRisk), signature).map((group) => ({
     hosts: group.map(({ host }) => host),
     kind: group[0]!.kind,
     folder: group[0]!.folder,
+    harm: harmOf(group[0]!.folder),
     hasVariedVolumes: unique(group.map(({ folder }) => folder.nearVolume?.source)).length > 1,
   }));
-  const rank = ({ folder }: FolderRisk) => Number(folder.isDispensable === true);
-  return risks.sort((a, b) => rank(a) - rank(b));
+  return risks.sort((a, b) => Number(b.harm === 'data-loss') - Number(a.harm === 'data-loss'));
+}
+
+/** An anonymous volume may be intended, but not if it hides the user's own. */
+function isRisk({ fate, nearVolume }: PodFolder): boolean {
+  return fate === 'lost' || (fate === 'anonymous' && nearVolume?.isHidden === true);
+}
+
+function harmOf({ isDispensable, hasCopy }: PodFolder): FolderRisk['harm'] {
+  if (isDispensable) return 'none';
+  return hasCopy ? 'outage' : 'data-loss';
 }
 
 export function describeFolderRisk(risk: FolderRisk): FolderRiskText {
-  const { hosts, kind, folder } = risk;
-  const { configured, holds = 'its data', isPathKnown, unknownImage } = folder;
-  const reason = isPathKnown ? `\`${configured}\` is not on a volume` : 'it has no volume';
-  const doubt = unknownImage ? ', unless its image declares one' : '';
-
   return {
-    why: `Replacing the ${kind} ${formatList(hosts, 'or', MAX_NAMED)} deletes ${holds}: ${reason}${doubt}.`,
+    why: describeLoss(risk),
     details: [
-      ['Set by', describeSetting(folder)],
+      ['Set by', describeSetting(risk.folder)],
       ['Volume', describeVolumes(risk)],
     ],
-    fix: `${describeMove(folder)} ${COPY_FIRST}`,
+    fix: `${describeRemedy(risk)} First copy the data, with its owner, out of the old ${risk.kind}: the change deletes it.`,
   };
+}
+
+function describeLoss({ hosts, kind, folder }: FolderRisk): string {
+  const { configured, holds = 'its data', isPathKnown, unknownImage, mount, hasCopy } = folder;
+  const replacing = `Replacing the ${kind} ${formatList(hosts, 'or', MAX_NAMED)}`;
+  const loss = hasCopy ? `one copy of ${holds}, so the daemon may not start` : holds;
+  if (mount?.kind === 'anonymous')
+    return `${replacing} after \`docker compose down\` loses ${loss}: \`${configured}\` is only on an anonymous volume.`;
+
+  const reason = isPathKnown
+    ? `\`${configured}\` is not on a ${volumeOf(kind)}`
+    : `it has no ${volumeOf(kind)} for data`;
+  const doubt = unknownImage ? ', unless its image declares one' : '';
+  return `${replacing} deletes ${loss}: ${reason}${doubt}.`;
+}
+
+function volumeOf(kind: Pod['kind']): string {
+  return kind === 'pod' ? 'persistent volume' : 'volume';
 }
 
 function describeSetting(folder: PodFolder): string {
@@ -73,55 +92,78 @@ function describeSetting(folder: PodFolder): string {
 }
 
 function describeVolumes({ folder, hasVariedVolumes }: FolderRisk): string {
-  const { nearVolume, unknownImage } = folder;
+  const { nearVolume, unknownImage, mount } = folder;
   const name = hasVariedVolumes ? 'A volume' : `\`${nearVolume?.source}\``;
+  const facts = compact([
+    nearVolume && `${name} is mounted at \`${nearVolume.target}\`.`,
+    mount?.kind === 'temporary' && `The mount at \`${mount.target}\` is temporary.`,
+    mount?.kind === 'anonymous' &&
+      `The anonymous volume at \`${mount.target}\` ${nearVolume?.isHidden ? 'hides it there' : 'comes from the image'}.`,
+  ]);
   return compact([
-    nearVolume ? `${name} is mounted at \`${nearVolume.target}\`.` : 'None is mounted near it.',
-    unknownImage && `Those of the image \`${unknownImage}\` are unknown.`,
+    facts.join(' ') || 'None is mounted near it.',
+    unknownImage && `The volumes of the image \`${unknownImage}\` are unknown.`,
   ]).join(' ');
 }
 
-function describeMove({ configured, isPathKnown, nearVolume, property }: PodFolder): string {
-  if (!isPathKnown) return 'Mount a volume at the folder that the image uses.';
+function describeRemedy({ kind, folder }: FolderRisk): string {
+  const { configured, isPathKnown, nearVolume, property, mount } = folder;
+  const mountVolume = `Mount a ${mount?.kind === 'anonymous' ? 'named volume' : volumeOf(kind)}`;
+  if (!isPathKnown) return `${mountVolume} at the folder that the image uses.`;
 
-  // The path depends on the user who runs the daemon.
-  if (configured.includes('$') && property) {
-    const path = nearVolume?.freePath;
-    return path
-      ? `Set \`${property.key}\` to \`${path}\`.`
-      : `Mount a volume, and set \`${property.key}\` to a folder on it.`;
-  }
+  const move = nearVolume?.move && describeMove(nearVolume.move, property!.key, kind);
+  // No mount can name a path that depends on the daemon's user.
+  if (configured.includes('$'))
+    return move
+      ? `Move ${move}`
+      : `${mountVolume}, and move the folder there with \`${property?.key}\`. Also change any variable or script that names the folder.`;
 
-  const mount = `Mount a volume at \`${configured}\``;
-  if (!nearVolume?.freePath || !property) return `${mount}.`;
-  return `${mount}, or move the folder to \`${nearVolume.freePath}\` with \`${property.key}\`.`;
+  return `${mountVolume} at \`${configured}\`${move ? `, or move ${move}` : '.'}`;
+}
+
+function describeMove(
+  { path, variable, mentions }: FolderMove,
+  key: string,
+  kind: Pod['kind'],
+): string {
+  const variables = mentions.map((name) => `\`${name}\` and `).join('');
+  return `this ${kind}'s folder to \`${path}\` with \`${variable ?? key}\`. A move must include ${variables}any script that names the folder.`;
 }
 
 /** Says which folders the simulation keeps, although a real replacement may not. */
 export function describeFolderDoubts(pods: ReadonlyMap<string, Pod>): string[] {
-  const unknown = foldersWithFate('unknown', pods).filter(({ folder }) => !folder.isDispensable);
-  const anonymous = foldersWithFate('anonymous', pods);
-  const hostsOf = (group: readonly HostFolder[]) =>
-    formatList(unique(group.map(({ host }) => host)), 'and', MAX_NAMED);
-  const keys = unique(unknown.map(({ folder }) => folder.property?.key ?? folder.configured));
-  const paths = unique(anonymous.map(({ folder }) => folder.configured));
+  const unknown = foldersOf(
+    pods,
+    ({ fate, isDispensable }) => fate === 'unknown' && !isDispensable,
+  );
+  const anonymous = foldersOf(pods, (folder) => folder.fate === 'anonymous' && !isRisk(folder));
 
   return compact([
     unknown.length > 0 &&
-      `The files do not show whether ${formatList(keys, 'and', MAX_NAMED)} of ${hostsOf(unknown)} ${keys.length > 1 ? 'are' : 'is'} on a volume. Quorate assumes so; check it in a running container.`,
+      `The files do not show whether a volume holds ${nameFolders(unknown, ({ property, configured }) => property?.key ?? configured)}. Quorate assumes so; check it in a running container.`,
     anonymous.length > 0 &&
-      `Only an anonymous volume holds ${formatList(paths, 'and', MAX_NAMED)} of ${hostsOf(anonymous)}. \`docker compose up\` reuses it, but not after \`docker compose down\`.`,
+      `Only an anonymous volume holds ${nameFolders(anonymous, ({ configured }) => configured)}. \`docker compose up\` reuses it, but not after \`docker compose down\`.`,
   ]);
 }
 
-interface HostFolder {
-  readonly host: string;
-  readonly kind: Pod['kind'];
-  readonly folder: PodFolder;
+/** For example, "`/a` of `m1`; `/b` of `w1` and `w2`". */
+function nameFolders(
+  folders: readonly HostFolder[],
+  nameOf: (folder: PodFolder) => string,
+): string {
+  return groupBy(folders, ({ folder }) => nameOf(folder))
+    .map((group) => {
+      const hosts = formatList(unique(group.map(({ host }) => host)), 'and', MAX_NAMED);
+      return `\`${nameOf(group[0]!.folder)}\` of ${hosts}`;
+    })
+    .join('; ');
 }
 
-function foldersWithFate(fate: PodFolder['fate'], pods: ReadonlyMap<string, Pod>): HostFolder[] {
+function foldersOf(
+  pods: ReadonlyMap<string, Pod>,
+  matches: (folder: PodFolder) => boolean,
+): HostFolder[] {
   return [...pods].flatMap(([host, { kind, folders = [] }]) =>
-    folders.flatMap((folder) => (folder.fate === fate ? { host, kind, folder } : [])),
+    folders.filter(matches).map((folder) => ({ host, kind, folder })),
   );
 }

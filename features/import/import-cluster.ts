@@ -84,7 +84,12 @@ export async function importCluster(
   options: ImportOptions = {},
 ): Promise<ImportedCluster | ImportProblems> {
   const addresses = isUrl(path) ? parseAddresses(path) : undefined;
-  const input = new ImportInput(addresses?.map(formatAddress).join(',') ?? path, options.edited);
+  const { edited, corrections = NO_CORRECTIONS } = options;
+  const input = new ImportInput(
+    addresses?.map(formatAddress).join(',') ?? path,
+    edited,
+    corrections,
+  );
   const systems = await PluginCatalog.load();
   let reading: SourceContents | undefined;
   try {
@@ -153,8 +158,8 @@ async function clusterOf(
     into,
     plugins: context.draft.choice.listed,
     hosts: describeHosts(context, files, layout, cluster),
-    pods: podsOf(context, files.written, cluster.plan.hosts),
-    correctedPods: (hosts) => podsOf(context, files.written, hosts, cluster.plan.hosts),
+    pods: podsOf(context, { ...files, ...layout }, cluster.plan.hosts),
+    correctedPods: (hosts) => podsOf(context, { ...files, ...layout }, hosts, cluster.plan.hosts),
     client: layout.client,
     assumptions: describeAssumptions(placed.assumed),
     assumed: placed.assumed,
@@ -202,7 +207,7 @@ function collectAssumptions(
   const { running, releases } = runningSoftware(context, layout);
   const distribution = findDistribution(reading, texts);
   const drafted = placement.cluster.hosts;
-  const restarts = restartPoliciesOf(drafted, podsOf(context, files.written, drafted));
+  const restarts = restartPoliciesOf(drafted, podsOf(context, { ...files, placement }, drafted));
 
   const disk = corrections.hasDiskSize ? undefined : assumedDisk(loaded, drafted);
   const importAssumptions: Assumption[] = [

@@ -14,6 +14,7 @@ import { problem } from '../../core/plugin/values/problem.ts';
 import type { Problem, Span } from '../../core/plugin/values/source.ts';
 import { DISK_FILES } from '../../core/scenario/load/disk-files.ts';
 import { Sources } from '../../core/scenario/load/sources.ts';
+import type { Corrections } from '../../core/scenario/source.ts';
 import { isMistypedUrl, isUrl, withoutCredentials } from './live/address.ts';
 
 const MAX_FILES = 20_000;
@@ -41,6 +42,8 @@ export class ImportInput {
   readonly skipped: readonly string[] = [];
   /** Whether the folder has no links and nothing that was skipped. */
   readonly isPlain: boolean;
+  /** Whether the import omits the daemons that no container starts. */
+  readonly onlyStarted: boolean;
   readonly problems: Problem[] = [];
   readonly sources: Sources;
   /** The project's files that containers mount, also those that no reader asks for. */
@@ -56,7 +59,9 @@ export class ImportInput {
   constructor(
     readonly path: string,
     readonly edited: ReadonlyMap<string, string> = new Map(),
+    { onlyStarted = false }: Pick<Corrections, 'onlyStarted'> = {},
   ) {
+    this.onlyStarted = onlyStarted;
     this.sources = new Sources(DISK_FILES, process.cwd(), edited);
     this.file = namedFile(path);
     this.directory = this.file ? dirname(this.file) : resolve(path);

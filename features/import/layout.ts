@@ -127,7 +127,16 @@ export async function placeDaemons(context: ImportContext, files: ImportedFiles)
   );
 
   context.announce('placing daemons on');
-  const placement = new RolePlacer(loaded, hosts, source, written, completed, standIns);
+  const onlyStarted = reading.unstarted !== undefined;
+  const placement = new RolePlacer(
+    loaded,
+    hosts,
+    source,
+    written,
+    completed,
+    standIns,
+    onlyStarted,
+  );
   checkNodeNames(hosts, completed.named, placement);
   const [firstHost, secondHost] = placement.hosts;
   if (!firstHost) throw new QuorateError('command-line/no-hosts-in-conf', { folder: input.path });

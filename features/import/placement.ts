@@ -39,6 +39,7 @@ export class RolePlacer {
   /**
    * `written` are the user's files, and `completed` are the same files plus the keys that plugins assume.
    * @param standIns the names of hosts that are a part of a machine in `written`, and so no guess
+   * @param onlyStarted true if the source's containers say which daemons run
    */
   constructor(
     private readonly plugins: readonly PluginDefinition[],
@@ -47,6 +48,7 @@ export class RolePlacer {
     written: DraftHostFiles,
     private readonly completed: DraftHostFiles,
     standIns: readonly string[],
+    private readonly onlyStarted = false,
   ) {
     for (const host of registry.all) this.#roles.set(host, new Map());
     const hinted = plugins.flatMap(({ importing }) => Object.entries(importing?.daemons ?? {}));
@@ -108,11 +110,10 @@ export class RolePlacer {
 
   /** A deployment of containers that lacks a daemon is assumed to use an external one only if a service needs it. */
   #mayRunElsewhere(role: string): boolean {
-    const hasContainers = this.registry.all.some(({ machine }) => machine?.start);
     const owner = this.plugins.find(({ roles = {} }) => role in roles)!;
     const isNeeded =
       masterRoleQuorums(this.plugins).has(role) || owner.service?.workers?.includes(role);
-    return !hasContainers || isNeeded || !owner.service;
+    return !this.onlyStarted || isNeeded || !owner.service;
   }
 
   /** The hosts to which the files assign a role. A rule that would match every host is ignored. */

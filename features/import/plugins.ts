@@ -75,9 +75,12 @@ function findLeftOut(
 
   const leftOut = new Map<PluginDefinition, Statement[]>();
   for (const plugin of candidates) {
-    // An unreadable file cannot show that its system is unused, so keep the plugin.
+    // An unreadable file cannot show that its system is unused, but the containers can.
     const unstarted = reading.unstarted?.get(plugin.name);
-    if (!unstarted && hasUnreadableFile(plugin, systems, reading)) continue;
+    if (hasUnreadableFile(plugin, systems, reading)) {
+      if (unstarted) leftOut.set(plugin, [unstarted.reason]);
+      continue;
+    }
 
     // Trust a complete list of daemons over the files, which may include some for systems that are not run.
     if (listsAllDaemons && !hasDaemon(plugin, systems, reading)) {

@@ -1,7 +1,7 @@
 /** The restart behaviour of a host that is a Kubernetes pod or a Compose container. */
 
 import { unique } from '../../core/base/util/lists.ts';
-import type { PodFolder } from './volumes.ts';
+import type { DataFolder } from '../../core/plugin/declarations/define.ts';
 
 export interface Pod {
   readonly kind: 'pod' | 'container';
@@ -15,6 +15,8 @@ export interface Pod {
   readonly folders?: readonly PodFolder[];
   /** The folders with data that no persistent volume has. A replacement starts without them. */
   readonly lostFolders?: readonly string[];
+  /** True if Kubernetes may restart a daemon without data that it needs, since it makes a new container. */
+  readonly restartsEmpty?: boolean;
   /** Set for a StatefulSet's pod. A rolling update starts at the highest ordinal, and waits `minReadyMs` per pod. */
   readonly statefulSet?: {
     readonly name: string;
@@ -33,6 +35,44 @@ export interface Pod {
     /** The daemons that are known to end their container, and to come back with it. */
     readonly roles: readonly string[];
   };
+}
+
+export interface PodFolder extends DataFolder {
+  readonly role: string;
+  readonly configured: string;
+  /** `anonymous`: Compose reuses its volume for a replacement, but not after `docker compose down`. */
+  readonly fate: 'kept' | 'anonymous' | 'unknown' | 'lost';
+  /** False if the image may use another path. */
+  readonly isPathKnown: boolean;
+  /** `FILE:LINE` of the property that sets the path, or on which its default is based. */
+  readonly place?: string | undefined;
+  /** The innermost mount that contains the folder, if that does not keep it for good. */
+  readonly mount?:
+    | { readonly kind: 'temporary' | 'anonymous'; readonly target: string }
+    | undefined;
+  /** An image whose own volumes are unknown, and might hold a lost folder. */
+  readonly unknownImage?: string | undefined;
+  /** True if another folder of the same daemon has a full copy, and is kept. */
+  readonly hasCopy?: boolean;
+  /** The volume that was probably meant to hold the folder. */
+  readonly nearVolume?: NearVolume | undefined;
+}
+
+export interface NearVolume {
+  readonly source: string | undefined;
+  readonly target: string;
+  /** True if it contains the folder, but an inner mount hides it there. */
+  readonly isHidden: boolean;
+  /** Undefined if the folder cannot safely go there. */
+  readonly move: FolderMove | undefined;
+}
+
+export interface FolderMove {
+  readonly path: string;
+  /** The container's variable for the folder's property, if its image has one. */
+  readonly variable: string | undefined;
+  /** Other variables of the container that name the folder. */
+  readonly mentions: readonly string[];
 }
 
 /** The Kubernetes object or Compose service that a pod belongs to, and how it updates its pods. */
@@ -70,17 +110,22 @@ export function podReplacementFault(host: string, { keepsAddress }: Pod) {
   return { fault: keepsAddress ? 'power-off' : 'replace', host, synced: true };
 }
 
-export function withFolders(pod: Pod, folders: readonly PodFolder[]): Pod {
+/** @param hasVolume whether the pod has a persistent mount. Its daemons are then restarted, even if a default misses it. */
+export function withFolders(pod: Pod, folders: readonly PodFolder[], hasVolume: boolean): Pod {
   const lost = folders.filter(({ fate }) => fate === 'lost');
   if (lost.length === 0) return { ...pod, folders };
 
   const lostFolders = unique(lost.map(({ path }) => path));
-  const isEphemeral = pod.isEphemeral || (pod.kind === 'pod' && lost.some(isDataLoss));
-  return { ...pod, folders, lostFolders, isEphemeral };
-}
-
-export function isDataLoss({ fate, isDispensable }: PodFolder): boolean {
-  return fate === 'lost' && !isDispensable;
+  const hindersRestart = ({ isDispensable, startsWithout, isDefault }: PodFolder) =>
+    !isDispensable && !startsWithout && !(isDefault && hasVolume);
+  const restartsEmpty = pod.kind === 'pod' && lost.some(hindersRestart);
+  return {
+    ...pod,
+    folders,
+    lostFolders,
+    restartsEmpty,
+    isEphemeral: pod.isEphemeral || restartsEmpty,
+  };
 }
 
 /** The steps that delete what a replaced pod loses. They belong after its daemons have ended. */

@@ -50,7 +50,7 @@ export interface SourceContents {
   readonly startTimes?: Readonly<Record<string, number>>;
   /** Commands that save the pages of a running cluster. Empty unless one could not be read. */
   readonly saveCommands?: readonly string[];
-  /** The plugins that have files, but whose daemons no container starts, by name. */
+  /** The plugins that have files, but whose daemons no container starts, by name. Undefined if that is not checked. */
   readonly unstarted?: ReadonlyMap<string, UnstartedSystem>;
   /** Returns a setter for the keys of a file that the source does not have yet. */
   editNew?(file: string): KeySetter;
@@ -136,6 +136,9 @@ export interface Mount {
   readonly volume?: string | undefined;
   /** True if its files outlive the container. */
   readonly isPersistent?: boolean;
+  readonly isReadOnly?: boolean;
+  /** True if each pod gets its own volume of that name, from a claim template. */
+  readonly isPerPod?: boolean;
 }
 
 /** One version of a configuration file, with the hosts that have it. */

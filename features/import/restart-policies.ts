@@ -4,7 +4,7 @@ import { groupBy } from '../../core/base/util/lists.ts';
 import { type Assumption, stated } from '../../core/plugin/declarations/assumption.ts';
 import type { HostPlan } from '../../core/plugin/declarations/define.ts';
 import type { RestartPolicy } from '../../core/scenario/cluster-model.ts';
-import { isDataLoss, type Pod } from './pods.ts';
+import type { Pod } from './pods.ts';
 import { assume } from './wordings.ts';
 
 export function restartPoliciesOf(
@@ -14,12 +14,10 @@ export function restartPoliciesOf(
   const hostPolicies: RestartPolicy[] = [];
   const uncertainHosts: string[] = [];
   for (const { name, roles: hostRoles } of hosts) {
-    const { restart, kind, folders = [] } = pods.get(name) ?? {};
+    const { restart, kind, restartsEmpty } = pods.get(name) ?? {};
     if (!restart || hostRoles.length === 0) continue;
 
-    // Kubernetes makes a new container, which may lack the data that no persistent volume has.
-    const mayLoseData = kind === 'pod' && folders.some(isDataLoss);
-    const roles = hostRoles.filter((role) => !mayLoseData && restart.roles.includes(role));
+    const roles = hostRoles.filter((role) => !restartsEmpty && restart.roles.includes(role));
     const runtime = kind === 'pod' ? 'kubernetes' : 'docker';
     if (roles.length < hostRoles.length) uncertainHosts.push(name);
 

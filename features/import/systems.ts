@@ -6,6 +6,7 @@ import type {
   ConfPlan,
   HostPlan,
   ImageLayout,
+  ImageVolume,
   ImportHints,
   NamedHost,
   PluginDefinition,
@@ -181,6 +182,11 @@ export class PluginCatalog {
 
   imageLayout(image: string): ImageLayout | undefined {
     return this.hints.flatMap((hints) => hints.imageLayout?.(image) ?? [])[0];
+  }
+
+  /** Undefined if they are unknown. */
+  imageVolumes(image: string): readonly ImageVolume[] | undefined {
+    return this.hints.map((hints) => hints.imageVolumes?.(image)).find(Boolean);
   }
 
   /** The declared name of a file, which a distribution may call otherwise. */

@@ -23,11 +23,16 @@ import {
   mayRunDaemon,
   type SourceContents,
   type SourceHost,
+  type StartedContainer,
   type UnstartedSystem,
 } from './reading.ts';
 import { findStartedRoles, type StartedRoles } from './scripts/project-scripts.ts';
 import type { PluginCatalog } from './systems.ts';
 import { assume } from './wordings.ts';
+
+const PLAIN_ENTRYPOINT = /(^|\/)(sh|bash|hdfs|yarn|mapred|hbase)$/;
+/** A name such as `RM_HOST`, which a script fills in. */
+const PLACEHOLDER_NAME = /^[A-Z_][A-Z\d_-]+$/;
 
 interface Deployment {
   readonly systems: PluginCatalog;
@@ -42,6 +47,7 @@ export function withUnstartedSystems(
   reading: SourceContents,
 ): SourceContents {
   const { machines: containers = [], copies } = reading;
+  if (!input.onlyStarted) return reading;
   if (!containers.some(mayRunDaemon) || containers.some(({ start }) => !start)) return reading;
 
   const scripts = findStartedRoles(input, systems, reading);
@@ -97,6 +103,7 @@ function isStarted(plugin: PluginDefinition, deployment: Deployment): boolean {
     ...(container.likely ?? []),
   ]);
   if ([...shown, ...scripts.started].some((role) => roles.includes(role))) return true;
+  if (isNamedAfter(plugin, deployment)) return true;
 
   const fileNames = systems.fileNamesOf(plugin);
   const own = reading.copies.filter(({ name }) => fileNames.includes(name));
@@ -128,6 +135,18 @@ function isStarted(plugin: PluginDefinition, deployment: Deployment): boolean {
     );
 }
 
+/** Whether a container such as `yarn`, or a script such as `start-yarn.sh`, is named after the whole system. */
+function isNamedAfter(
+  { service, name: id }: PluginDefinition,
+  { containers, scripts }: Deployment,
+): boolean {
+  const system = (service?.name ?? id).toLowerCase();
+  return (
+    scripts.startedGroups.some((group) => group === 'all' || system.endsWith(group)) ||
+    containers.some(({ name, roles }) => roles.length === 0 && name.toLowerCase().includes(system))
+  );
+}
+
 /** A plugin stores its data in a file system that it requires, but needs another service only if its files name it. */
 function isUsedBy(
   users: readonly PluginDefinition[],
@@ -152,12 +171,17 @@ function hasDaemonCommand(container: SourceHost): boolean {
 }
 
 function runsScript({ start }: SourceHost): boolean {
-  return start!.commands.some((command) => /\.sh\b/.test(command));
+  const hasOwnEntrypoint = ({ replacesEntrypoint, command }: StartedContainer) =>
+    replacesEntrypoint && !PLAIN_ENTRYPOINT.test(command[0] ?? '');
+  return (
+    start!.commands.some((command) => /\.sh\b/.test(command)) ||
+    start!.containers.some(hasOwnEntrypoint)
+  );
 }
 
 /** A container without a fixed address may have any, and one on the host's network any name. */
 function mayBeNamed(container: SourceHost, name: string, { groups }: SourceContents): boolean {
-  if (container.hasNodeName) return true;
+  if (container.hasNodeName || PLACEHOLDER_NAME.test(name)) return true;
   if (isIPv4(name)) return (container.address ?? name) === name;
 
   const names = [container.name, ...(container.aliases ?? [])].map(shortName);

@@ -1,58 +1,45 @@
 /**
  * Decides what the replacement of a container does to the data folders of its daemons.
  *
- * The innermost mount that contains a folder decides. Under Compose, each `VOLUME` of its Dockerfile is an anonymous
- * mount, unless the service mounts something at the same path. So if an image declares `/hadoop/dfs/name`, a named
- * volume at `/hadoop` does not hold that folder. Kubernetes keeps nothing of an image's volumes.
+ * The innermost mount that contains a folder decides. Under Compose, each `VOLUME` of the image is an anonymous mount,
+ * unless the service mounts something at the same path. So if an image declares `/hadoop/dfs/name`, a named volume at
+ * `/hadoop` does not hold that folder. Kubernetes keeps nothing of an image's volumes. The volumes of a well-known image
+ * can differ by tag, so they explain a loss, but never save a folder that would otherwise be lost.
  *
- * A folder is `lost` only if the files show it. If the image may use another path than the files suggest, any
- * persistent mount could hold the data, and its fate is `unknown`. The simulation then keeps it, with a note.
+ * A folder is `lost` only if the files show it. If the image may use another path than the files suggest, any volume
+ * could hold the data, and its fate is `unknown`. The simulation then keeps it, with a note.
  */
 
 import { posix } from 'node:path';
-import { maxBy, uniqueBy } from '../../core/base/util/lists.ts';
+import { uniqueBy } from '../../core/base/util/lists.ts';
 import type { DataFolder, FileKey, HostPlan } from '../../core/plugin/declarations/define.ts';
 import type { Span } from '../../core/plugin/values/source.ts';
-import type { Pod } from './pods.ts';
+import { findNearVolume, isWithin, mayHoldData, segmentsOf, variableFor } from './near-volume.ts';
+import type { Pod, PodFolder } from './pods.ts';
 import type { Mount, StartedContainer } from './reading.ts';
 import type { PluginCatalog } from './systems.ts';
-
-export interface PodFolder extends DataFolder {
-  readonly role: string;
-  readonly configured: string;
-  /** `anonymous`: Compose reuses its volume for a replacement, but not after `docker compose down`. */
-  readonly fate: 'kept' | 'anonymous' | 'unknown' | 'lost';
-  /** False if the image may use another path. */
-  readonly isPathKnown: boolean;
-  /** `FILE:LINE` of the property that sets the path, or on which its default is based. */
-  readonly place?: string | undefined;
-  /** The volume that was probably meant to hold a lost folder. */
-  readonly nearVolume?: NearVolume | undefined;
-  /** An image whose own volumes are unknown, and might hold a lost folder. */
-  readonly unknownImage?: string | undefined;
-}
-
-interface NearVolume extends Pick<Mount, 'source' | 'target'> {
-  /** A path on it for the folder. Undefined if another daemon might use that path too. */
-  readonly freePath: string | undefined;
-}
 
 export interface ContainerHost {
   /** The host with the user's files, without the import's substitutes. */
   readonly plan: HostPlan;
   readonly kind: Pod['kind'];
   readonly containers: readonly StartedContainer[];
+  /** The paths at which the source's scripts and Dockerfiles create symbolic links. */
+  readonly links: readonly string[];
   placeOf(property: FileKey): Span | undefined;
+  /** Whether the container's command or the project sets this property, over any file. */
+  isOverridden(property: FileKey): boolean;
   /** Whether other hosts mount this volume too. */
   isShared(mount: Mount): boolean;
 }
+
+type DeclaredFolder = Pick<PodFolder, keyof DataFolder | 'role'>;
+type Fate = Pick<PodFolder, 'fate' | 'mount'>;
 
 /** Official images of operating systems and of Java, which declare no volumes. */
 const PLAIN_IMAGE =
   /^(docker\.io\/)?(library\/)?(scratch|alpine|debian|ubuntu|centos|rockylinux|almalinux|fedora|amazonlinux|java|openjdk|eclipse-temurin|amazoncorretto)([:@]|$)/;
 const PLAIN_PATH = /^\/[^'$]+$/;
-const NOT_FOR_DATA = /^\/(etc|run|var\/run|dev|sys|proc)\/|\b(logs?|conf\w*)\b|\.\w+$/;
-const HOST_PATH = /^[./~]/;
 
 export function podFolders(host: ContainerHost, systems: PluginCatalog): PodFolder[] {
   const declared = host.plan.roles.flatMap((role) =>
@@ -60,18 +47,29 @@ export function podFolders(host: ContainerHost, systems: PluginCatalog): PodFold
       .flatMap(({ daemons }) => daemons?.[role]?.dataFolders?.(host.plan) ?? [])
       .map((folder) => ({ ...folder, role, configured: folder.configured ?? folder.path })),
   );
-  const folders = uniqueBy(declared, ({ path, property }) => `${property?.key} ${path}`);
+  const folders = uniqueBy(declared, ({ path, property }) => `${property?.key} ${path}`).map(
+    (folder) => judgeFolder(folder, host, systems),
+  );
 
   return folders.map((folder) => {
-    const judged = judgeFolder(folder, host, systems);
-    if (judged.fate !== 'lost') return judged;
+    if (folder.fate === 'kept' || folder.fate === 'unknown') return folder;
 
-    const others = folders.filter((other) => other !== folder).map(({ configured }) => configured);
-    return { ...judged, nearVolume: findNearVolume(judged, others, host, systems) };
+    const others = folders.filter((other) => other !== folder);
+    const isKeptCopy = ({ fate, property }: PodFolder) =>
+      fate === 'kept' && property?.key === folder.property?.key;
+    const nearVolume = findNearVolume(folder, {
+      containers: containersOf(folder.role, host),
+      otherFolders: others.map(({ configured }) => configured),
+      systems,
+      isShared: host.isShared,
+    });
+    return {
+      ...folder,
+      nearVolume,
+      hasCopy: folder.isMirrored === true && others.some(isKeptCopy),
+    };
   });
 }
-
-type DeclaredFolder = Pick<PodFolder, keyof DataFolder | 'role'>;
 
 function judgeFolder(
   declared: DeclaredFolder,
@@ -81,35 +79,36 @@ function judgeFolder(
   const containers = containersOf(declared.role, host);
   const { image, builtVolumes } = containers[0]!;
   const base = builtVolumes?.base ?? image.replace(/^\.\//, '');
+  const baseVolumes = systems.imageVolumes(base);
 
   const key = declared.isDefault ? declared.property?.key : undefined;
-  const [imagePath] = key
-    ? systems.hints.flatMap((hints) => hints.imageFolder?.(base, key) ?? [])
-    : [];
-  const configured = imagePath ?? declared.configured;
+  const imagePath = key && baseVolumes?.find((volume) => volume.key === key)?.path;
+  const configured = imagePath || declared.configured;
   const setBy = imagePath ? undefined : (declared.basedOn ?? declared.property);
   const at = setBy && host.placeOf(setBy);
   const isPathKnown =
     PLAIN_PATH.test(declared.path) &&
     configured.startsWith('/') &&
-    (imagePath !== undefined || showsPath(declared, containers[0]!, host, systems));
+    !host.links.some((link) => isWithin(configured, link)) &&
+    (Boolean(imagePath) || showsPath(declared, containers[0]!, host, systems));
 
-  const anonymous = builtVolumes?.paths ?? [];
-  const mounts: Mount[] = [
+  const mounts = [
     ...containers.flatMap((container) => container.mounts),
-    ...anonymous.map((path) => ({ target: posix.resolve('/', path), isPersistent: true })),
+    ...anonymousMounts(builtVolumes?.paths ?? []),
   ];
-  const hasAllVolumes = host.kind === 'pod' || PLAIN_IMAGE.test(base);
+  const wellKnown = host.kind === 'pod' ? [] : (baseVolumes ?? []).map(({ path }) => path);
+  const fate = isPathKnown
+    ? fateOf(posix.join(configured, declared.subfolder ?? ''), mounts, anonymousMounts(wellKnown))
+    : fateOfUnknownPath(declared, mounts);
+  const hasAllVolumes = host.kind === 'pod' || baseVolumes || PLAIN_IMAGE.test(base);
 
   return {
     ...declared,
+    ...fate,
     configured,
-    fate: isPathKnown
-      ? fateOf(posix.join(configured, declared.subfolder ?? ''), mounts)
-      : fateOfUnknownPath(declared, mounts, containers),
     isPathKnown,
     place: at && `${at.file}:${at.line}`,
-    unknownImage: hasAllVolumes ? undefined : base,
+    unknownImage: hasAllVolumes || fate.mount ? undefined : base,
   };
 }
 
@@ -130,39 +129,41 @@ function showsPath(
   systems: PluginCatalog,
 ): boolean {
   if (!property) return !isDefault;
-  if (host.placeOf(property) || systems.isStockImage(container.image)) return true;
-
-  const { file, key } = property;
-  const view = { ...container, names: [], mounted: [] };
-  const takesVariables = systems.hints.some((hints) => hints.variableFor?.(view, file, key));
-  return file in host.plan.conf && !takesVariables;
+  if (host.placeOf(property) || host.isOverridden(property)) return true;
+  if (systems.isStockImage(container.image)) return true;
+  return property.file in host.plan.conf && !variableFor(container, property, systems);
 }
 
-function fateOf(path: string, mounts: readonly Mount[]): PodFolder['fate'] {
-  const enclosing = mounts.filter(({ target }) => isWithin(path, target));
-  // Of several mounts at one path, the first counts, which is the service's own.
-  const [innermost] = enclosing.toSorted((a, b) => b.target.length - a.target.length);
-  if (innermost?.isPersistent) return innermost.source === undefined ? 'anonymous' : 'kept';
+function anonymousMounts(paths: readonly string[]): Mount[] {
+  return paths.map((path) => ({ target: posix.resolve('/', path), isPersistent: true }));
+}
+
+function fateOf(path: string, mounts: readonly Mount[], wellKnown: readonly Mount[]): Fate {
+  const own = innermostMount(path, mounts);
+  const innermost = innermostMount(path, [...mounts, ...wellKnown]);
+  if (innermost?.isPersistent && innermost.source !== undefined) return { fate: 'kept' };
+
+  const mount: Fate['mount'] = innermost && {
+    kind: innermost.isPersistent ? 'anonymous' : 'temporary',
+    target: innermost.target,
+  };
+  if (own?.isPersistent) return { fate: 'anonymous', mount };
 
   // A mount inside the folder may hold all that matters, and a variable may stand for a mount's path.
   const mayHold = ({ target, isPersistent }: Mount) =>
-    isPersistent && target.length > (innermost?.target.length ?? 0) && mayOverlap(path, target);
-  return mounts.some(mayHold) ? 'unknown' : 'lost';
+    isPersistent && target.length > (own?.target.length ?? 0) && mayOverlap(path, target);
+  return mounts.some(mayHold) ? { fate: 'unknown' } : { fate: 'lost', mount };
 }
 
-/** Without any volume, the folder is lost wherever it is, provided that the container is known to run the daemon. */
-function fateOfUnknownPath(
-  { path, role }: DeclaredFolder,
-  mounts: readonly Mount[],
-  containers: readonly StartedContainer[],
-): PodFolder['fate'] {
-  const mayBeKept = mounts.some(({ isPersistent }) => isPersistent);
-  const runsDaemon = containers.some(({ roles }) => roles.includes(role));
-  return runsDaemon && !mayBeKept && PLAIN_PATH.test(path) ? 'lost' : 'unknown';
+/** Of several mounts at one path, the first counts. */
+function innermostMount(path: string, mounts: readonly Mount[]): Mount | undefined {
+  const enclosing = mounts.filter(({ target }) => isWithin(path, target));
+  return enclosing.toSorted((a, b) => b.target.length - a.target.length)[0];
 }
 
-function isWithin(path: string, directory: string): boolean {
-  return `${path}/`.startsWith(posix.join(directory, '/'));
+/** Without any volume for data, the folder is lost wherever it is. */
+function fateOfUnknownPath({ path }: DeclaredFolder, mounts: readonly Mount[]): Fate {
+  return { fate: !mounts.some(mayHoldData) && PLAIN_PATH.test(path) ? 'lost' : 'unknown' };
 }
 
 /** Whether one path may be within the other. A variable matches any name, and one at the start any path. */
@@ -178,39 +179,4 @@ function mayOverlap(first: string, second: string): boolean {
 function mayBeSame(pattern: string, name: string): boolean {
   const variableAt = pattern.indexOf('$');
   return variableAt < 0 ? pattern === name : name.startsWith(pattern.slice(0, variableAt));
-}
-
-function segmentsOf(path: string): string[] {
-  return path.split('/').filter(Boolean);
-}
-
-/**
- * Picks the volume whose path shares the most names with the folder's. A bind mount must share one, or be named after
- * the daemon, since most are for scripts and input files.
- */
-function findNearVolume(
-  { role, configured }: PodFolder,
-  otherFolders: readonly string[],
-  host: ContainerHost,
-  systems: PluginCatalog,
-): NearVolume | undefined {
-  const likeness = ({ source = '', target }: Mount) =>
-    segmentsOf(target).filter((name) => segmentsOf(configured).includes(name)).length +
-    Number(systems.rolesIn(`${source} ${target}`).includes(role)) +
-    (HOST_PATH.test(source) ? 0 : 0.5);
-
-  const candidates = containersOf(role, host)
-    .flatMap(({ mounts }) => mounts)
-    .filter(({ isPersistent, source, files = [] }) => isPersistent && source && files.length === 0)
-    .filter((mount) => !NOT_FOR_DATA.test(mount.target) && likeness(mount) > 0);
-  const nearest = maxBy(candidates, likeness);
-  if (!nearest) return undefined;
-
-  const { source, target } = nearest;
-  const name = posix.basename(configured);
-  const path = posix.basename(target) === name ? target : posix.join(target, name);
-  const isTaken = otherFolders.some(
-    (other) => isWithin(path, other) || isWithin(other, path) || posix.basename(other) === name,
-  );
-  return { source, target, freePath: isTaken || host.isShared(nearest) ? undefined : path };
 }

@@ -89,6 +89,8 @@ export interface UserCluster extends DetectedCluster {
 interface ReadOptions extends Pick<ImportOptions, 'edited' | 'connectTo' | 'onProgress'> {
   /** A cluster file with corrections. They are applied to the given path, even if the file names a different source. */
   readonly project?: string | undefined;
+  /** For a source without a project: false keeps the daemons that its files name, but no container starts. */
+  readonly onlyStarted?: boolean | undefined;
 }
 
 /** @throws QuorateError for invalid input that has no source location */
@@ -153,7 +155,7 @@ async function readPlainSource(
   software: Versions = {},
   options: ReadOptions,
 ): ReadResult {
-  const corrections = { ...NO_CORRECTIONS, software };
+  const corrections = { ...NO_CORRECTIONS, software, onlyStarted: options.onlyStarted ?? true };
   const imported = await importCluster(path, { ...options, corrections });
   if ('problems' in imported) return imported;
 

@@ -175,10 +175,18 @@ function standInOn(machine: string): MissingConf[] {
 }
 
 function localRoot(host: HostPlan): DataFolder[] {
-  if (!isOnLocalDisk(plannedKeys(host, HBASE_FILES), ROOT)) return [];
+  const keys = plannedKeys(host, HBASE_FILES);
+  if (!isOnLocalDisk(keys, ROOT)) return [];
 
-  const root = { name: ROOT, file: SITE, default: undefined };
-  return foldersIn(host, [root], { files: HBASE_FILES, holds: 'the tables of HBase' });
+  // A distributed HBase cannot work with the default, so its image must set another.
+  const hasDefault = host.conf[SITE] && keys.get('hbase.cluster.distributed') !== 'true';
+  const temporary = keys.get('hbase.tmp.dir')?.trim() ?? `/tmp/hbase-\${user.name}`;
+  const root = { name: ROOT, file: SITE, default: hasDefault ? `${temporary}/hbase` : undefined };
+  return foldersIn(host, [root], {
+    files: HBASE_FILES,
+    holds: 'the tables of HBase',
+    startsWithout: true,
+  });
 }
 
 /** Completes `hbase.rootdir` to the full HDFS URI that the simulated HBase needs. */

@@ -1,6 +1,6 @@
 /** The keys of `zoo.cfg` that the known container images write from their variables and flags. */
 
-import type { Container, ImageKey } from '../../core/plugin/index.ts';
+import type { Container, ImageKey, ImageVolume } from '../../core/plugin/index.ts';
 import { ROLE } from './zoo-cfg.ts';
 
 const FILE = 'zoo.cfg';
@@ -133,6 +133,12 @@ export function imageOf({
   return START_SCRIPT.test(command.join(' ')) || (has('ZK_') && !has('ZOO_'))
     ? KUBERNETES_EXAMPLE
     : OFFICIAL;
+}
+
+/** These two images declare a volume at the default of each folder. */
+export function imageVolumes(name: string): ImageVolume[] | undefined {
+  const keys = [OFFICIAL, CONFLUENT].find(({ own }) => own!.name.test(name))?.keys;
+  return keys && ['dataDir', 'dataLogDir'].map((key) => ({ path: keys[key]![1]! }));
 }
 
 /** The flags of `start-zookeeper`, keyed by the equivalent environment variables of its older version. */

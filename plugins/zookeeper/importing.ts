@@ -19,7 +19,14 @@ import {
   weighedAsGuess,
 } from '../../core/plugin/internal.ts';
 import { namedServers } from './advice.ts';
-import { BITNAMI, imageKeys, imageOf, OFFICIAL, OFFICIAL_NAME } from './image-keys.ts';
+import {
+  BITNAMI,
+  imageKeys,
+  imageOf,
+  imageVolumes,
+  OFFICIAL,
+  OFFICIAL_NAME,
+} from './image-keys.ts';
 import { filesNamedInScripts } from './named-files.ts';
 import { readServer } from './published.ts';
 import { isSharedMachine, sharedMachines } from './shared-machines.ts';
@@ -103,6 +110,7 @@ export const importing: ImportHints = {
   readServer,
   imageKeys,
   imageAssumption,
+  imageVolumes,
   imageLayout: (image) => (OFFICIAL_NAME.test(image) ? OFFICIAL_LAYOUT : undefined),
   stockImages: /^(docker\.io\/)?((library\/)?zookeeper([:@]|$)|(bitnami\w*|confluentinc)\/)/,
   endsInForeground: (name, script) =>

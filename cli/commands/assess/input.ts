@@ -26,6 +26,7 @@ import { readSourceArgument } from '../../source-argument.ts';
 import type { OutOfScope } from './objections.ts';
 import type { OldReport } from './old-report.ts';
 import { readOldReport, uptimeOfReport } from './old-report.ts';
+import { mayNeedUnstarted, refersToUnstarted } from './unstarted.ts';
 
 /** Durations are in microseconds. */
 export interface AssessFlags extends DocumentFlags, Pick<RunFlags, 'software' | 'seed' | 'jobs'> {
@@ -70,16 +71,26 @@ export async function readInput(
   flags: AssessFlags,
 ): Promise<AssessInput | ImportProblems> {
   const { against } = flags;
-  const target = await readSourceArgument([path, ...urls], flags, against);
-  if ('problems' in target) return target;
+  const read = (onlyStarted: boolean) =>
+    readSourceArgument([path, ...urls], { ...flags, onlyStarted }, against);
+  const started = await read(true);
+  if ('problems' in started) return started;
+
+  const oldReport = against === undefined ? undefined : readOldReport(against);
+  const whole = mayNeedUnstarted(started, flags, oldReport) && (await read(false));
+  const needsWhole =
+    whole && !('problems' in whole) && refersToUnstarted(whole, started, flags, oldReport);
+  const target = needsWhole ? whole : started;
 
   requireSessions(target.cluster, flags.session);
   if (against === undefined) return { target };
-
-  const oldReport = readOldReport(against);
   if (oldReport) return { target, oldReport };
 
-  const oldFiles = await readSourceArgument([against], flags, path);
+  const oldFiles = await readSourceArgument(
+    [against],
+    { ...flags, onlyStarted: !needsWhole },
+    path,
+  );
   if ('problems' in oldFiles) return oldFiles;
   if (target.isFallback && !oldFiles.isFallback)
     throw new QuorateError('assess/only-a-copy', { path, old: against, copy: target.path });

@@ -122,6 +122,10 @@ export interface DataFolder {
   readonly basedOn?: FileKey;
   /** What the daemon keeps there, as a noun phrase such as "its HDFS blocks". */
   readonly holds?: string;
+  /** True if the daemon starts and serves as usual without the folder, although data is lost. */
+  readonly startsWithout?: boolean;
+  /** True if each folder of the property has a full copy. */
+  readonly isMirrored?: boolean;
   /** True if the service loses no data without the folder, as with a backup. */
   readonly isDispensable?: boolean;
 }
@@ -129,6 +133,13 @@ export interface DataFolder {
 export interface FileKey {
   readonly file: string;
   readonly key: string;
+}
+
+/** A `VOLUME` of a well-known image. */
+export interface ImageVolume {
+  readonly path: string;
+  /** The property that the image points at the volume, unless the container sets it. */
+  readonly key?: string;
 }
 
 /** What a start script finds in a well-known image. */
@@ -202,8 +213,8 @@ export interface ImportHints {
   /** Returns what {@link imageKeys} has to assume about an image that it does not know. */
   imageAssumption?(container: Container): Assumption | undefined;
   imageLayout?(image: string): ImageLayout | undefined;
-  /** Returns the data folder that a well-known image uses if the container does not set this property. */
-  imageFolder?(image: string, key: string): string | undefined;
+  /** Returns the data volumes that a well-known image declares. */
+  imageVolumes?(image: string): readonly ImageVolume[] | undefined;
   /** File -> the names that it has if one host runs several daemons, such as `zoo1.cfg`. */
   readonly numberedFiles?: Readonly<Record<string, RegExp>>;
   /** The name that a distribution gives a file -> the file, such as `zookeeper.properties` -> `zoo.cfg`. */

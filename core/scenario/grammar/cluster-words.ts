@@ -157,6 +157,12 @@ export const CLUSTER_KEYWORDS = {
     takes: 'texts',
     example: 'settled: [leveldb-state-store]',
   },
+  'only-started': {
+    about:
+      'Whether to omit the daemons that no container of `source` starts. Otherwise those that its files name are assumed to run elsewhere',
+    takes: t.bool(),
+    example: 'only-started: true',
+  },
   'stand-ins': {
     about:
       'Substitutes that an import used for missing or unmodelled components. If an affected service fails, its verdict is unknown',

@@ -66,6 +66,7 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
   };
   const { plans, essentialKeys, wiredKeys } = planHosts(hosts, { ...source, ...release });
 
+  checkOnlyStarted(root, readContext);
   const accounts = readServiceAccounts(root, readContext);
   const absent = readAbsentPrograms(root, readContext);
   const planned = plans.map((host) => ({ ...host, ...release, ...accounts, ...absent }));
@@ -113,6 +114,12 @@ export function readCluster(source: ClusterSource): ClusterModel | undefined {
     ...(assumed.length > 0 && { assumed }),
     limits,
   };
+}
+
+/** The import has used the value already, but reports no mistake in it. */
+function checkOnlyStarted(root: MapNode, context: ReadContext): void {
+  const node = entryOf(root, 'only-started')?.value;
+  if (node) CLUSTER_KEYWORDS['only-started'].takes.read(node, context);
 }
 
 function readServiceAccounts(root: MapNode, context: ReadContext): { hasServiceAccounts?: true } {

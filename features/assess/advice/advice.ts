@@ -214,10 +214,21 @@ export class Adviser {
     const afterAll = combined && outcomeAfter(row, combined, modes);
 
     return {
-      ...withModes(row, compact([patched ?? combined, unsafe])),
+      ...withModes(row, compact([patched ?? this.combinedOnBaseline, unsafe])),
       ...(after && { after }),
       ...(afterAll && { afterAll }),
     };
+  }
+
+  /** The combined solution, without the failure modes that only a structural change brings about. */
+  private get combinedOnBaseline(): Solution | undefined {
+    const { combined, baseline } = this;
+    return (
+      combined && {
+        ...combined,
+        plan: combined.plan.filter(({ mode }) => baseline.modes.includes(mode)),
+      }
+    );
   }
 
   private proposedLimits(): Pick<Assessment, 'bestLimitMs' | 'proposedLimitsMs'> {

@@ -3,7 +3,7 @@
  * their data folders, the daemons that a service needs, and the failure modes that a configuration shows.
  */
 
-import { compact, unique } from '../../../core/base/util/lists.ts';
+import { compact, groupBy, unique } from '../../../core/base/util/lists.ts';
 import type { Foresight } from '../../../core/plugin/declarations/failure-mode.ts';
 import {
   findSinglePoints,
@@ -36,6 +36,7 @@ export interface Prediction {
 
 type Layout = Omit<ClusterLayout, 'leaders'>;
 
+const SILENT_FAULTS = ['power-off', 'partition', 'pause'];
 const HARMS: readonly Finding['harm'][] = ['data-loss', 'outage', 'none'];
 
 /** The worst comes first. */
@@ -50,36 +51,39 @@ export function derivePredictions(target: UserCluster, layout: Layout): Predicti
 }
 
 function predictLostFolder(risk: FolderRisk): Prediction {
-  const { isDispensable } = risk.folder;
+  const { harm, folder } = risk;
   return {
     finding: {
       kind: 'lost-folder',
       id: LOST_FOLDERS,
-      harm: isDispensable ? 'none' : 'data-loss',
+      harm,
       ...describeFolderRisk(risk),
     },
     isTestedBy: ({ hosts, followUp }) =>
-      !isDispensable && followUp !== undefined && risk.hosts.includes(hosts[0]!.name),
+      harm !== 'none' &&
+      folder.fate === 'lost' &&
+      followUp !== undefined &&
+      risk.hosts.includes(hosts[0]!.name),
     isShownBy: (_, causeId) => causeId === LOST_FOLDERS,
   };
 }
 
 function predictSinglePoints(target: UserCluster, { cluster, registry }: Layout): Prediction[] {
-  const predictions = new Map<string, Prediction>();
-  for (const { name } of cluster.hosts) {
-    for (const { role, advice } of findSinglePoints(cluster, registry, (host) => host === name)) {
-      if (predictions.has(role) || isCountGuessed(role, target)) continue;
+  const points = cluster.hosts
+    .flatMap(({ name }) => findSinglePoints(cluster, registry, (host) => host === name))
+    .filter(({ role }) => !isCountGuessed(role, target));
 
-      predictions.set(role, {
-        finding: { kind: 'single-point', harm: 'outage', why: advice, details: [] },
-        // A daemon can outlive a full disk, and comes back after a replacement.
-        isTestedBy: (injection) =>
-          hits(injection, role) && injection.fault.fault !== 'disk' && !injection.followUp,
-        isShownBy: ({ singlePoints }) => singlePoints.some((text) => text.endsWith(advice)),
-      });
-    }
-  }
-  return [...predictions.values()];
+  return groupBy(points, ({ role }) => role).map((ofRole) => {
+    const { role, advice } = ofRole[0]!;
+    return {
+      finding: { kind: 'single-point', harm: 'outage', why: advice, details: [] },
+      // A daemon can outlive a full disk, and may come back after a kill or a replacement.
+      isTestedBy: (injection) =>
+        hits(injection, role) && SILENT_FAULTS.includes(injection.fault.fault),
+      isShownBy: ({ singlePoints }) =>
+        singlePoints.some((text) => ofRole.some((point) => text.endsWith(point.advice))),
+    };
+  });
 }
 
 /** No single failure can test these. Two voters are a single point of failure already. */
@@ -138,7 +142,8 @@ function predictFailureModes(target: UserCluster): Prediction[] {
           ...(isSafe && { set, cost }),
         },
         isTestedBy: (injection) =>
-          hits(injection, foresight.role) && mode?.needs(faultFacts(injection.fault)) === true,
+          hits(injection, foresight.role) &&
+          (definition.needs?.(faultFacts(injection.fault)) ?? true),
         isShownBy: (_, causeId) => causeId === id,
       },
     ];
@@ -151,10 +156,12 @@ function mayHaveOtherSettings({ role }: Foresight, { assumed }: UserCluster): bo
   return openAssumption(assumed, evidence) !== undefined;
 }
 
-function isCountGuessed(role: string, { guesses }: UserCluster): boolean {
-  return guesses.some(
-    ({ kind, roles, isCounted }) => kind !== 'keys' && !isCounted && roles.includes(role),
-  );
+function isCountGuessed(role: string, { guesses, hosts }: UserCluster): boolean {
+  const guess = guesses.find(({ kind, roles }) => kind !== 'keys' && roles.includes(role));
+  if (guess) return !guess.isCounted;
+
+  const daemons = hosts.flatMap((host) => host.daemons).filter((daemon) => daemon.role === role);
+  return daemons.every(({ isGuessed }) => isGuessed);
 }
 
 function hits({ hosts, role }: Injection, wanted: string): boolean {

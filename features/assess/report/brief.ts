@@ -38,6 +38,8 @@ import { describeReleases } from './releases.ts';
 const MAX_NAMED_GUESSES = 6;
 const MAX_NAMED_HOSTS = 3;
 const MAX_NOTES = 5;
+/** The codes of assumptions that affect no verdict, but say that a part of the source got none. */
+const ABOUT_OMITTED_FILES = ['invalid-leftover', 'unstarted-system', 'standalone-hbase'];
 
 export function briefSections(
   assessment: Assessment,
@@ -128,7 +130,10 @@ function rankedNotes(assessment: Assessment, { assumed, pods }: UserCluster): st
   );
 
   const openIds = assumed
-    .filter(({ affects, code }) => affects?.verdicts !== 'none' || code === 'invalid-leftover')
+    .filter(
+      ({ affects, code = '' }) =>
+        affects?.verdicts !== 'none' || ABOUT_OMITTED_FILES.includes(code),
+    )
     .map(idOf);
   const open = assessment.assumed?.filter(({ id }) => openIds.includes(id)) ?? [];
 

@@ -278,8 +278,7 @@ function structuralChangesFor(
 }
 
 function noFixFound(assessment: Assessment): string {
-  if (leavesDataLoss(assessment))
-    return 'Fix the volumes first. The search found no further change';
+  if (leavesDataLoss(assessment)) return 'The search found no further change';
   return assessment.isQuick
     ? 'The quick search found no safe change that helps'
     : 'No known configuration change helps';

@@ -160,12 +160,7 @@ function hostFailures(layout: ClusterLayout): SingleFailure[] {
     const partition = { ...hostFailure(PARTITION, group, follower), similarTo: powerOff.name };
 
     const failures = [powerOff, partition, fullDisk];
-    if (layout.pods.has(target)) {
-      const replacements = splitByLostFolders(group, layout).map((part) =>
-        podReplacement(part, layout),
-      );
-      failures.push(...replacements);
-    }
+    if (layout.pods.has(target)) failures.push(...podReplacements(group, layout));
     return failures;
   });
 }
@@ -204,6 +199,13 @@ function hostInjection(fault: HostFault, host: HostPlan, leads: readonly string[
   const rowName = fault.rowName(host.name);
   const name = leads.length > 0 ? ROW_NAMES.whileLeading(rowName) : rowName;
   return { name, fault: fault.step(host.name), hosts: [host], leads };
+}
+
+/** A risk that is accepted for one host of the group covers all its rows. */
+function podReplacements(group: HostGroup, layout: ClusterLayout): SingleFailure[] {
+  const rows = splitByLostFolders(group, layout).map((part) => podReplacement(part, layout));
+  const names = rows.flatMap(namesOfFailure);
+  return rows.map((row) => ({ ...row, otherNames: names.filter((name) => name !== row.name) }));
 }
 
 /** Hosts that are otherwise equivalent may have different volumes. */

@@ -20,7 +20,9 @@ export function failureModesOf(config: TrialConfig): ResolvedFailureMode[] {
 }
 
 function lostFolderModes({ pods = new Map(), keepsFolders }: TrialConfig): ResolvedFailureMode[] {
-  const risks = keepsFolders ? [] : listFolderRisks(pods);
+  const risks = keepsFolders
+    ? []
+    : listFolderRisks(pods).filter(({ folder }) => folder.fate === 'lost');
   if (risks.length === 0) return [];
 
   const paths = unique(risks.map(({ folder }) => `\`${folder.configured}\``));
@@ -29,7 +31,7 @@ function lostFolderModes({ pods = new Map(), keepsFolders }: TrialConfig): Resol
   return [
     {
       id: LOST_FOLDERS,
-      why: `${folders} ${are} not on a volume, so a replaced ${risks[0]!.kind} starts without ${them}.`,
+      why: `${folders} ${are} not on a volume that the source mounts, so a replaced ${risks[0]!.kind} can start without ${them}.`,
       fix: 'Copy the data to a volume, and then move the mount or the folder.',
       set: undefined,
       structuralFix: { testedAs: `${folders} on a volume` },

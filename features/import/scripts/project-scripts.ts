@@ -33,6 +33,8 @@ export interface StartedRoles {
   readonly started: readonly string[];
   /** True if a script may start further daemons, which it does not name. */
   readonly startsUnnamed: boolean;
+  /** What such scripts start: `yarn` for `start-yarn.sh`. */
+  readonly startedGroups: readonly string[];
 }
 
 export function findStartedRoles(
@@ -51,7 +53,8 @@ export function findStartedRoles(
     if (pluginRoles.length === 1 && launchers.some((name) => scripts.includes(name)))
       started.push(...pluginRoles);
   }
-  return { started, startsUnnamed: STARTS_UNNAMED.test(scripts) };
+  const startedGroups = Array.from(scripts.matchAll(/\bstart-(\w+)\.sh/g), ([, group]) => group!);
+  return { started, startsUnnamed: STARTS_UNNAMED.test(scripts), startedGroups };
 }
 
 /**

@@ -8,7 +8,7 @@ import type { PluginCatalog } from '../systems.ts';
 import { readBuiltVolumes } from './compose-build.ts';
 import { argvOf, readBuiltCommand } from './compose-command.ts';
 import type { ComposeField, ComposeModel } from './compose-model.ts';
-import { readVolume } from './compose-volume.ts';
+import { isInMemory, isReadOnlyVolume, readVolume } from './compose-volume.ts';
 import type { ContainerSpec, Variable } from './container.ts';
 import { readEnvFile } from './env-file.ts';
 import { visibleFiles } from './mounts.ts';
@@ -109,7 +109,8 @@ export class ComposeContainer {
 
     const volumes = service.get('volumes').items.map((volume) => ({
       ...this.#volume(volume),
-      isPersistent: volume.get('type').text !== 'tmpfs',
+      isPersistent: !isInMemory(this.model, volume),
+      isReadOnly: isReadOnlyVolume(volume),
     }));
 
     // `volumes_from` inherits only volumes.

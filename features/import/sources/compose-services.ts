@@ -11,6 +11,9 @@ import { assume } from './wordings.ts';
 /** Variables for accounts, passwords, memory and the time zone, none of which is simulated. */
 const HARMLESS_VARIABLE = /(^|_)(TZ|UID|GID|USER|PASSWORD|SECRET|HEAP\w*|MEMORY|REGISTRY)$/;
 
+/** The entry point of a container that exists only to hold volumes. */
+const DOES_NOTHING = /^(\/usr)?(\/bin\/)?true$/;
+
 export interface Service {
   readonly name: string;
   readonly field: ComposeField;
@@ -31,7 +34,12 @@ export function startedServices(model: ComposeModel, systems: PluginCatalog) {
     const usesUnset = [...model.unset].some((variable) => !HARMLESS_VARIABLE.test(variable));
     for (const variable of earlier) model.unset.add(variable);
 
-    const daemons = detectContainerDaemons(container.spec, systems);
+    const { spec } = container;
+    const isIdle =
+      model.input.onlyStarted &&
+      spec.replacesEntrypoint &&
+      DOES_NOTHING.test(spec.command.join(' '));
+    const daemons = isIdle ? { roles: [], isExact: true } : detectContainerDaemons(spec, systems);
     return { name, field, container, daemons, usesUnset };
   };
 

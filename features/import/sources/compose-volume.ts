@@ -34,7 +34,12 @@ export function readVolume(model: ComposeModel, volume: ComposeField): ComposeVo
   return { ...facts, boundPath: join(options.get('device').path, subpath) };
 }
 
-/** Apart from `readVolume`, since reading a field reports its unset variables, and an import does not need this one. */
+export function isInMemory(model: ComposeModel, volume: ComposeField): boolean {
+  const { source = '' } = readVolume(model, volume);
+  const types = [volume.get('type'), model.root.get('volumes', source, 'driver_opts', 'type')];
+  return types.some(({ text }) => text === 'tmpfs');
+}
+
 export function isReadOnlyVolume(volume: ComposeField): boolean {
   const [, , modes = ''] = volume.text?.match(VOLUME_PART) ?? [];
   return modes.split(',').includes('ro') || volume.get('read_only').text === 'true';

@@ -57,8 +57,6 @@ export interface ContainerSpec {
 /** Images that start only one daemon: those of these publishers, and those without a publisher, such as `zookeeper`. */
 const ONE_DAEMON_IMAGE =
   /^(docker\.io\/)?(library\/)?((apache|bde2020|bitnami|bitnamilegacy|confluentinc)\/|[^/]+$)/;
-/** The entry point of a container that exists only to hold volumes. */
-const DOES_NOTHING = /^(\/usr)?(\/bin\/)?true$/;
 const PLAIN_PROGRAM = /(^|\/)(hdfs|yarn|mapred|hbase|cp|mkdir|chown|chmod|sleep|echo)$/;
 /** Matches commands that name a daemon without starting it, such as `hdfs namenode -format` or a wait for its port. */
 const STARTS_NO_DAEMON =
@@ -82,9 +80,6 @@ export function detectContainerDaemons(
   systems: PluginCatalog,
 ): Pick<SourceHost, 'roles' | 'likely' | 'isExact'> {
   const { image, command, after = [] } = spec;
-  if (spec.replacesEntrypoint && DOES_NOTHING.test(command.join(' ')))
-    return { roles: [], likely: [], isExact: true };
-
   const started = simpleCommands(command).flatMap(({ argv }) => startedByArgv(argv, systems));
   const mainRoles = started.length > 0 ? started : roleInImageName(image, systems);
   const roles = unique([...mainRoles, ...startedBy(after.join(';'), systems)]);

@@ -188,7 +188,10 @@ export class PodReader {
 
     return {
       target,
-      source: name,
+      source: volume?.get('persistentVolumeClaim', 'claimName').text ?? name,
+      // A host path is on the pod's node, which other pods may share.
+      isPerPod: !volume || volume.has('ephemeral'),
+      isReadOnly: mount.get('readOnly').text === 'true',
       files,
       texts: () => new Map(entries.map(({ path, entry }) => [path, entry.text])),
       volume: isWritable ? posix.join(name ?? '', subPath) : undefined,

@@ -15,7 +15,11 @@ const SCHEME = /^\w+:/;
 
 type FolderKey = Pick<HadoopKey<unknown>, 'name' | 'file' | 'default'>;
 
-interface FolderUse extends Pick<DataFolder, 'holds' | 'isDispensable' | 'subfolder'> {
+interface FolderUse
+  extends Pick<
+    DataFolder,
+    'holds' | 'isDispensable' | 'isMirrored' | 'startsWithout' | 'subfolder'
+  > {
   /** The site files that the daemon reads. */
   readonly files: RoleFiles;
   /** The daemon's nameservice and id, if the properties can have them as suffixes. */

@@ -3,7 +3,7 @@
  * in Apache's images, `HDFS_CONF_dfs_replication` in Big Data Europe's and in images derived from them.
  */
 
-import type { Container, ImageKey } from '../../../core/plugin/index.ts';
+import type { Container, ImageKey, ImageVolume } from '../../../core/plugin/index.ts';
 
 /** `ZOO_CFG_EXTRA` has this form, but is a list of keys for the image of ZooKeeper. */
 const APACHE = /^(?!ZOO_CFG_EXTRA$)([A-Z][\w-]*)[._](XML|CFG)_(.+)$/i;
@@ -25,15 +25,14 @@ const SITE_OF: Readonly<Record<string, string>> = {
   hbase: 'hbase',
 };
 
-/** The folders that Big Data Europe's images set, with the daemon in the image's name. */
-const EUROPE_FOLDERS: Readonly<Record<string, readonly [daemon: string, path: string]>> = {
-  'dfs.namenode.name.dir': ['namenode', '/hadoop/dfs/name'],
-  'dfs.datanode.data.dir': ['datanode', '/hadoop/dfs/data'],
+const EUROPE_VOLUMES: Readonly<Record<string, readonly ImageVolume[]>> = {
+  namenode: [{ path: '/hadoop/dfs/name', key: 'dfs.namenode.name.dir' }],
+  datanode: [{ path: '/hadoop/dfs/data', key: 'dfs.datanode.data.dir' }],
 };
 
-export function imageFolder(image: string, key: string): string | undefined {
-  const [daemon, path] = EUROPE_FOLDERS[key] ?? [];
-  return image.includes(`bde2020/hadoop-${daemon}`) ? path : undefined;
+export function imageVolumes(image: string): readonly ImageVolume[] | undefined {
+  const [, daemon = ''] = /\bbde2020\/hadoop-(namenode|datanode)\b/.exec(image) ?? [];
+  return EUROPE_VOLUMES[daemon];
 }
 
 export function imageKeys({

@@ -12,7 +12,7 @@ import { filesNamedInScripts, isPlainPath } from '../../zookeeper/api.ts';
 import { hostOf, hostsToImport, isLocal } from '../conf/named-hosts.ts';
 import { HADOOP_CONF_DIR, HADOOP_HOME } from '../conf/places.ts';
 import { writtenKeys } from '../conf/written-keys.ts';
-import { computedKeys, imageFolder, imageKeys, variableFor, withoutKnownEdits } from './images.ts';
+import { computedKeys, imageKeys, imageVolumes, variableFor, withoutKnownEdits } from './images.ts';
 import { installation } from './installation.ts';
 import { OWN_HOST_KEYS, OWN_IDS, ownAddresses } from './own-properties.ts';
 import { zooKeeperMembers } from './published.ts';
@@ -31,7 +31,7 @@ export const importing: ImportHints = {
     /^(apache-)?(alluxio|hive|spark|oozie|hue|flink|flume|sqoop|tez|pig|presto|trino|impala|druid|kylin|nifi|zeppelin|ambari-metrics-\w+|ams-hbase|embedded-yarn-ats-hbase)([-_]?[\d.]+(-bin.*)?|[-_]conf\w*)?$/i,
   ownHostKeys: OWN_HOST_KEYS,
   imageKeys,
-  imageFolder,
+  imageVolumes,
   computedKeys,
   variableFor,
   withoutKnownEdits,

@@ -1,6 +1,5 @@
 /** The folders in which the daemons of HDFS keep their data. */
 
-import { compact } from '../../../core/base/util/lists.ts';
 import type { DataFolder, HostPlan } from '../../../core/plugin/index.ts';
 import { foldersIn } from '../../hadoop-common/api.ts';
 import { HDFS_FILES, hdfsKeys } from '../keys/index.ts';
@@ -11,7 +10,7 @@ const STORAGE = { files: HDFS_FILES, subfolder: 'current' };
 export function nameFolders(host: HostPlan): DataFolder[] {
   const keys = [hdfsKeys['dfs.namenode.name.dir'], hdfsKeys['dfs.namenode.edits.dir']];
   const holds = 'the metadata of HDFS';
-  return foldersIn(host, keys, { ...STORAGE, suffixes: suffixesOf(host), holds });
+  return foldersIn(host, keys, { ...STORAGE, suffixes: suffixesOf(host), holds, isMirrored: true });
 }
 
 export function blockFolders(host: HostPlan): DataFolder[] {
@@ -32,6 +31,6 @@ export function checkpointFolders(host: HostPlan): DataFolder[] {
 function suffixesOf(host: HostPlan): string[] {
   return plannedNameservices({ name: '', hosts: [host] }).flatMap(({ id, nameNodes }) => {
     const own = nameNodes.find((nameNode) => nameNode.host === host.name);
-    return own ? compact([id, own.id]) : [];
+    return own ? [id ?? [], own.id ?? []].flat() : [];
   });
 }

@@ -17,7 +17,11 @@ export function stateStoreFolders(host: HostPlan): DataFolder[] {
   const keys = plannedKeys(host, RESOURCEMANAGER_FILES);
   if (keys.get('yarn.resourcemanager.recovery.enabled') !== 'true') return [];
 
-  const use = { files: RESOURCEMANAGER_FILES, holds: "the state of YARN's applications" };
+  const use = {
+    files: RESOURCEMANAGER_FILES,
+    holds: "the state of YARN's applications",
+    startsWithout: true,
+  };
   const store = keys.get(STORE_CLASS.name)?.trim() ?? STORE_CLASS.default!;
   if (store.endsWith('.LeveldbRMStateStore')) return foldersIn(host, [LEVELDB_PATH], use);
 

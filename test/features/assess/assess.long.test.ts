@@ -70,9 +70,7 @@ describe("a user's own role", () => {
     const { rows, changes } = await here.assess('cluster.yaml', '--only', 'killed', '--wait', '2m');
     expect(rows).toMatchObject([
       {
-        singlePoints: [
-          'd1 has the only Desk, so no configuration change helps. Add a second Desk.',
-        ],
+        singlePoints: ['d1 has the only Desk, without which the service stops. Add a second Desk.'],
         cells: [{ needsOperator: true, lost: {} }],
       },
     ]);

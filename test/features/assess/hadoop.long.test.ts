@@ -142,7 +142,7 @@ conf: [./etc, { /etc/racks.txt: ./racks.txt }]
       '--no-advice',
     );
     expect(rows[0]?.singlePoints).toContain(
-      'elm and oak have 2 of the 3 JournalNodes, so no configuration change helps. Spread them over more racks or sites.',
+      'elm and oak have 2 of the 3 JournalNodes, without which the service stops. Spread them over more racks or sites.',
     );
   });
 
@@ -234,7 +234,7 @@ describe('a power failure under the workloads of a new project', () => {
       },
     });
     expect(stdout).toContain(
-      'elm has the only ResourceManager, so no configuration change helps. Add a second ResourceManager.',
+      'elm has the only ResourceManager, without which the service stops. Add a second ResourceManager.',
     );
     expect(stdout).toMatch(/affect recovery.*`dfs.client.retry.policy.enabled`/);
     expect(stdout).toMatch(/affect recovery.*`mapreduce.map.speculative`/);

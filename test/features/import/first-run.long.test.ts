@@ -77,7 +77,9 @@ test('`init` names a mistake in the failed service even if the error does not qu
     }),
   });
   const { stdout } = await cli('init', '--conf', 'etc');
-  expect(stdout).toMatch(/failed to start.*Use the nameservice.*hbase\.rootdir: VALUE/s);
+  expect(stdout).toMatch(
+    /failed to start.*Use the nameservice.*Check `hbase\.rootdir` \(.*hbase-site\.xml:\d/s,
+  );
 });
 
 const NO_SHUFFLE = {

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import { imported, refused, site, type Texts } from './support.ts';
+import { type AssessFlags, readInput } from '../../../cli/commands/assess/input.ts';
+import { readUserCluster } from '../../../features/trials/target.ts';
+import { folderWith, imported, refused, site, type Texts } from './support.ts';
 
 const MOUNT = 'volumes: [./conf:/opt/hadoop/etc/hadoop]';
 const HDFS_ONLY = { nn: 'NameNode', w: 'DataNode' };
@@ -44,6 +46,10 @@ test.each<[string, Texts]>([
 
 test.each<[string, Texts]>([
   ["an image's own script", compose(yarnOn('nn'), 'image: acme/hadoop-namenode')],
+  [
+    'its own entrypoint',
+    compose(yarnOn('nn'), 'image: acme/hadoop, entrypoint: /boot, command: hdfs namenode'),
+  ],
   ['a script of the project', compose({ ...yarnOn('nn'), 'entrypoint.sh': 'start-yarn.sh' })],
 ])('YARN stays if %s may start it', async (_, texts) => {
   expect((await imported(texts)).placed.nn).toBe('NameNode ResourceManager');
@@ -83,4 +89,31 @@ test("a template gets a Dockerfile's default that refers to another one", async 
     'core-site.xml.mustache': site({ 'fs.defaultFS': '{{ADDRESS}}' }),
   });
   expect(key('nn', 'core-site.xml', 'fs.defaultFS')).toBe('hdfs://nn:9000');
+});
+
+test('YARN stays if a script starts it, whichever host its file names', async () => {
+  const { placed } = await imported(
+    compose({ ...yarnOn('old'), 'entrypoint.sh': 'start-yarn.sh' }),
+  );
+  expect(placed.old).toBe('ResourceManager');
+});
+
+test.each([
+  ['', true],
+  ['only-started: true', false],
+])('a project with %j has the daemons that run elsewhere: %s', async (line, hasThem) => {
+  const folder = folderWith({
+    ...compose(yarnOn('old')),
+    'cluster.yaml': `source: ./compose.yaml\n${line}`,
+  });
+  const target = await readUserCluster(`${folder}/cluster.yaml`);
+  expect('hosts' in target && target.hosts.some(({ name }) => name === 'old')).toBe(hasThem);
+});
+
+test.each([
+  [{}, false],
+  [{ limit: [{ service: 'yarn', limitMs: 1_000 }] }, true],
+])('with the flags %j, `assess` has them: %s', async (flags, hasThem) => {
+  const input = await readInput(folderWith(compose(yarnOn('old'))), [], flags as AssessFlags);
+  expect('target' in input && input.target.hosts.some(({ name }) => name === 'old')).toBe(hasThem);
 });

@@ -53,7 +53,7 @@ test('a risk names the folder, its property, the volume beside it, the loss and 
     'Set by': expect.stringMatching(/^`dfs.datanode.data.dir` \(.*conf\/hdfs-site.xml:3\)$/),
     Volume: expect.stringMatching(/`blocks` .* `\/srv\/hdfs\/blocks`.*hadoop:3.3.6` are unknown/),
   });
-  expect(risk!.fix).toMatch(/at `\/srv\/blocks`, or .* to `\/srv\/hdfs\/blocks`.* copy .* first/);
+  expect(risk!.fix).toMatch(/at `\/srv\/blocks`, or .* to `\/srv\/hdfs\/blocks`.* First copy/);
 });
 
 test('no folder is moved to a volume that another container mounts too', async () => {
@@ -61,7 +61,60 @@ test('no folder is moved to a volume that another container mounts too', async (
   expect(risk!.fix).toMatch(/^Mount a volume at `\/d`\. /);
 });
 
+test('no folder is moved to a read-only volume', async () => {
+  const [risk] = await risksOf(compose({ volumes: ['v:/srv/x:ro'], hdfs: { [DATA_DIR]: '/d' } }));
+  expect(risk!.fix).toMatch(/^Mount a volume at `\/d`\. /);
+});
+
+test('a move names the variables that refer to the folder', async () => {
+  const service = `${IMAGE}, command: hdfs datanode, environment: [ENSURE_DIR=/d/current]`;
+  const [risk] = await risksOf(
+    compose({ service, volumes: ['v:/srv'], hdfs: { [DATA_DIR]: '/d' } }),
+  );
+  expect(risk!.fix).toContain('must include `ENSURE_DIR`');
+});
+
+test("an image's volume hides the user's at its parent", async () => {
+  const project = { service: 'image: bde2020/hadoop-datanode', volumes: ['v:/hadoop'] };
+  const [risk] = await risksOf(compose(project));
+  expect(risk!.why).toMatch(/compose down.*`\/hadoop\/dfs\/data` is only on an anonymous volume/);
+});
+
+test('a name folder with a kept copy is an outage, not a loss of data', async () => {
+  const { pods } = await imported(compose({ hdfs: { 'dfs.namenode.name.dir': '/names,/second' } }));
+  expect(listFolderRisks(pods).filter(({ hosts }) => hosts[0] === 'nn')).toMatchObject([
+    { harm: 'outage' },
+  ]);
+});
+
+test('a named volume in memory keeps nothing', async () => {
+  const texts = compose({ volumes: ['v:/d'], hdfs: { [DATA_DIR]: '/d' } });
+  const volumes = 'volumes: { v: { driver_opts: { type: tmpfs, device: tmpfs } } }';
+  expect(await fatesOn('w', { ...texts, 'compose.yaml': texts['compose.yaml'] + volumes })).toEqual(
+    ['/d lost'],
+  );
+});
+
+test('containers without any volume lose their folders, wherever their image has them', async () => {
+  const { pods } = await imported({
+    'compose.yaml': 'services: { master: { image: acme/hadoop }, slave1: { image: acme/hadoop } }',
+    'core-site.xml': site({ 'fs.defaultFS': 'hdfs://master:8020' }),
+    workers: 'slave1',
+  });
+  expect(listFolderRisks(pods).flatMap(({ hosts }) => hosts)).toEqual(['master', 'slave1']);
+});
+
 test.each<[string, Project, string[]]>([
+  [
+    'a symbolic link',
+    {
+      service: 'build: ., command: hdfs datanode',
+      volumes: ['v:/data'],
+      hdfs: { [DATA_DIR]: '/d' },
+      files: { Dockerfile: 'FROM debian\nRUN ln -s /data /d' },
+    },
+    ['/d unknown'],
+  ],
   ['a longer name', { volumes: ['v:/data'], hdfs: { [DATA_DIR]: '/data2' } }, ['/data2 lost']],
   [
     'one of two folders',
