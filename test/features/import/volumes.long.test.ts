@@ -123,7 +123,9 @@ test('the first answer agrees with a simulated replacement of the container', as
   for (let seed = 1; seed <= CASES; seed++) {
     const { daemon, volumes, texts } = generate(seed);
     const cluster = await imported(texts);
-    const isLossPredicted = listFolderRisks(cluster.pods).some(({ hosts }) => hosts.includes('it'));
+    const isLossPredicted = listFolderRisks(cluster.pods).some(
+      ({ hosts, folder }) => hosts.includes('it') && folder.fate === 'lost',
+    );
 
     const timeline = [
       { host: 'it', run: daemon.write },
