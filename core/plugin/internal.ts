@@ -13,7 +13,7 @@ export {
   withRemark,
 } from '../base/errors/message.ts';
 export { lazy } from '../base/util/lazy.ts';
-export { groupBy, removeItem } from '../base/util/lists.ts';
+export { groupBy, removeItem, uniqueBy } from '../base/util/lists.ts';
 export { getOrCreate, memoize, setOf } from '../base/util/maps.ts';
 export { every, some } from '../base/util/truth.ts';
 export { carrying } from '../rules/released/reports.ts';

@@ -5,14 +5,12 @@ import type { FileKey, HostPlan, PluginDefinition } from '../../core/plugin/decl
 import type { Span } from '../../core/plugin/values/source.ts';
 import type { DraftHostFiles } from './draft.ts';
 import type { ImportContext } from './layout.ts';
+import { findLinks } from './links.ts';
 import type { RolePlacer } from './placement.ts';
 import { type Pod, withFolders } from './pods.ts';
 import type { ConfFile, Mount, SourceHost, StartedContainer } from './reading.ts';
 import { startCommands } from './scripts/project-scripts.ts';
 import { type ContainerHost, podFolders } from './volumes.ts';
-
-/** Captures the last argument of `ln -s`. */
-const SYMBOLIC_LINK = /\bln +-\w*s\w* +\S+ +(\/[^\s;&|]+)/g;
 
 /** @param plans the simulated hosts. Those that are not in `imported` have a project's corrections. */
 export function podsOf(
@@ -34,8 +32,7 @@ export function podsOf(
   );
   const sharedVolumes = findSharedVolumes([...containersByHost.values()]);
   const substitutes = findSubstituteRoles(context, placement);
-  const scripts = startCommands(input, reading).join('\n');
-  const links = Array.from(scripts.matchAll(SYMBOLIC_LINK), ([, path]) => path!);
+  const links = startCommands(input, reading).flatMap(findLinks);
 
   const pods = new Map<string, Pod>();
   for (const plan of plans) {

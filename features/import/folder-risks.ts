@@ -36,11 +36,26 @@ export function listFolderRisks(pods: ReadonlyMap<string, Pod>): FolderRisk[] {
   const risks = groupBy(foldersOf(pods, isRisk), signature).map((group) => ({
     hosts: group.map(({ host }) => host),
     kind: group[0]!.kind,
-    folder: group[0]!.folder,
+    folder: withoutHarmfulMove(group[0]!.folder, pods),
     harm: harmOf(group[0]!.folder),
     hasVariedVolumes: unique(group.map(({ folder }) => folder.nearVolume?.source)).length > 1,
   }));
   return risks.sort((a, b) => Number(b.harm === 'data-loss') - Number(a.harm === 'data-loss'));
+}
+
+/** Containers often share a configuration file, in which a move would take another one's folder off its volume. */
+function withoutHarmfulMove(folder: PodFolder, pods: ReadonlyMap<string, Pod>): PodFolder {
+  const { nearVolume, property, configured } = folder;
+  if (!nearVolume?.move || nearVolume.move.variable !== undefined) return folder;
+
+  const alike = foldersOf(
+    pods,
+    (other) => other.property?.key === property?.key && other.configured === configured,
+  );
+  const suitsAll = alike.every(
+    (other) => other.folder.nearVolume?.move?.path === nearVolume.move?.path,
+  );
+  return suitsAll ? folder : { ...folder, nearVolume: { ...nearVolume, move: undefined } };
 }
 
 /** An anonymous volume may be intended, but not if it hides the user's own. */

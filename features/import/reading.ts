@@ -136,6 +136,8 @@ export interface Mount {
   readonly volume?: string | undefined;
   /** True if its files outlive the container. */
   readonly isPersistent?: boolean;
+  /** True if the files do not show that, as for an inline CSI volume, whose driver decides. */
+  readonly mayBeTemporary?: boolean;
   readonly isReadOnly?: boolean;
   /** True if each pod gets its own volume of that name, from a claim template. */
   readonly isPerPod?: boolean;

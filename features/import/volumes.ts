@@ -14,6 +14,7 @@ import { posix } from 'node:path';
 import { uniqueBy } from '../../core/base/util/lists.ts';
 import type { DataFolder, FileKey, HostPlan } from '../../core/plugin/declarations/define.ts';
 import type { Span } from '../../core/plugin/values/source.ts';
+import { followLinks, type SymbolicLink } from './links.ts';
 import { findNearVolume, isWithin, mayHoldData, segmentsOf, variableFor } from './near-volume.ts';
 import type { Pod, PodFolder } from './pods.ts';
 import type { Mount, StartedContainer } from './reading.ts';
@@ -24,8 +25,8 @@ export interface ContainerHost {
   readonly plan: HostPlan;
   readonly kind: Pod['kind'];
   readonly containers: readonly StartedContainer[];
-  /** The paths at which the source's scripts and Dockerfiles create symbolic links. */
-  readonly links: readonly string[];
+  /** Those of the whole source. This host may lack them. */
+  readonly links: readonly SymbolicLink[];
   placeOf(property: FileKey): Span | undefined;
   /** Whether the container's command or the project sets this property, over any file. */
   isOverridden(property: FileKey): boolean;
@@ -86,19 +87,20 @@ function judgeFolder(
   const configured = imagePath || declared.configured;
   const setBy = imagePath ? undefined : (declared.basedOn ?? declared.property);
   const at = setBy && host.placeOf(setBy);
-  const isPathKnown =
-    PLAIN_PATH.test(declared.path) &&
-    configured.startsWith('/') &&
-    !host.links.some((link) => isWithin(configured, link)) &&
-    (Boolean(imagePath) || showsPath(declared, containers[0]!, host, systems));
-
+  const dataPath = posix.join(configured, declared.subfolder ?? '');
   const mounts = [
     ...containers.flatMap((container) => container.mounts),
     ...anonymousMounts(builtVolumes?.paths ?? []),
   ];
+  const isPathKnown =
+    PLAIN_PATH.test(declared.path) &&
+    configured.startsWith('/') &&
+    !dependsOnLinks(dataPath, mounts, host.links) &&
+    (Boolean(imagePath) || showsPath(declared, containers[0]!, host, systems));
+
   const wellKnown = host.kind === 'pod' ? [] : (baseVolumes ?? []).map(({ path }) => path);
   const fate = isPathKnown
-    ? fateOf(posix.join(configured, declared.subfolder ?? ''), mounts, anonymousMounts(wellKnown))
+    ? fateOf(dataPath, mounts, anonymousMounts(wellKnown))
     : fateOfUnknownPath(declared, mounts);
   const hasAllVolumes = host.kind === 'pod' || baseVolumes || PLAIN_IMAGE.test(base);
 
@@ -134,6 +136,26 @@ function showsPath(
   return property.file in host.plan.conf && !variableFor(container, property, systems);
 }
 
+/**
+ * Whether the fate of a path differs with and without the links, which then leaves it open. The path of a mount is
+ * resolved too. So the usual link from `/opt/hadoop` to `/opt/hadoop-3.3.6` changes nothing, but one into a volume does.
+ */
+function dependsOnLinks(
+  path: string,
+  mounts: readonly Mount[],
+  links: readonly SymbolicLink[],
+): boolean {
+  const resolved = followLinks(path, links);
+  if (resolved === path) return false;
+  if (!PLAIN_PATH.test(resolved)) return true;
+
+  const resolvedMounts = mounts.map((mount) => ({
+    ...mount,
+    target: followLinks(mount.target, links),
+  }));
+  return fateOf(resolved, resolvedMounts, []).fate !== fateOf(path, mounts, []).fate;
+}
+
 function anonymousMounts(paths: readonly string[]): Mount[] {
   return paths.map((path) => ({ target: posix.resolve('/', path), isPersistent: true }));
 }
@@ -141,6 +163,7 @@ function anonymousMounts(paths: readonly string[]): Mount[] {
 function fateOf(path: string, mounts: readonly Mount[], wellKnown: readonly Mount[]): Fate {
   const own = innermostMount(path, mounts);
   const innermost = innermostMount(path, [...mounts, ...wellKnown]);
+  if (innermost?.mayBeTemporary) return { fate: 'unknown' };
   if (innermost?.isPersistent && innermost.source !== undefined) return { fate: 'kept' };
 
   const mount: Fate['mount'] = innermost && {

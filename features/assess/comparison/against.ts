@@ -126,6 +126,7 @@ export function compareAssessments(
         ({ name }) =>
           `\`${name}\` is unknown both before and after the change, for an unrelated reason.`,
       ),
+      ...describeNewFolderRisks(old, now),
       ...newDiagnostics(old, now).map(({ text }) => `New: ${text}`),
     ],
   };
@@ -240,6 +241,13 @@ function describeGaps(old: Assessment, now: Assessment, untouched: Untouched | u
   };
 }
 
+/** No row need show these, since only one container is replaced at a time. Reports up to 0.1.9 have no findings. */
+function describeNewFolderRisks({ findings: old }: Assessment, { findings = [] }: Assessment) {
+  return findings
+    .filter(({ kind, why }) => kind === 'lost-folder' && !old?.some((known) => known.why === why))
+    .map(({ why }) => (old ? `New: ${why}` : why));
+}
+
 /** The warnings about the files, and the notes on what is not modelled, that OLD lacks. */
 function newDiagnostics(old: Assessment, now: Assessment): Diagnostic[] {
   const diagnosticsOf = ({ codedWarnings = [], withoutFault }: Assessment) => [
@@ -304,8 +312,11 @@ function compareRows(
   const truth = after.isUnfinished ? 'unknown' : truthOfOutcome(after);
   if (!before) return difference('new', truth);
 
+  // Up to 0.1.9, a daemon that came back without its data counted as a single point of failure.
+  const isRelabelled =
+    !old.findings && now.findings && !after.holds && after.singlePoints.length === 0;
   const { trend, isAcceptable } = compareMeasurements(
-    measurementOf(before, old),
+    measurementOf(isRelabelled ? { ...before, singlePoints: [] } : before, old),
     measurementOf(after, now),
   );
   if (trend === 'same') return [];

@@ -70,6 +70,6 @@ function describeRuns({ kind, status, rows }: Finding): string {
   if (status === 'withdrawn') return `The cluster survived ${when}.`;
 
   return kind === 'lost-folder'
-    ? `No loss showed ${when}, but a run has little data, and replaces only one host.`
+    ? `The clients lost no data ${when}, but a run has little data, and replaces only one host.`
     : `Neither confirmed nor ruled out ${when}.`;
 }

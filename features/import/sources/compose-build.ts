@@ -34,5 +34,18 @@ export function readBuiltVolumes(
     (other) => other.get('build').exists && other.get('image').text === image,
   );
   const dockerfile = builder && readDockerfile(builder, input);
-  return dockerfile && readImageVolumes(dockerfile.text, dockerfile.target);
+  return dockerfile && readImageVolumes(dockerfile.text, dockerfile.target, argumentsOf(builder));
+}
+
+/** An argument without a value takes that of the project's variable, if there is one. */
+function argumentsOf(service: ComposeField): Map<string, string> {
+  const values = new Map<string, string>();
+  for (const args of service.get('build', 'args').each) {
+    const pairs = args.isMap
+      ? args.entries.map(([name, field]) => [name, field.optionalText])
+      : args.items.map(({ optionalText = '' }) => optionalText.split(/=(.*)/s));
+    for (const [name = '', value = args.scope.lookup(name)] of pairs)
+      if (value !== undefined) values.set(name, value);
+  }
+  return values;
 }

@@ -1,6 +1,7 @@
 /** The container of a Compose service: its image, command, variables and mounted files. */
 
 import { basename, dirname, posix, sep } from 'node:path';
+import { uniqueBy } from '../../../core/base/util/lists.ts';
 import { DISK_FILES } from '../../../core/scenario/load/disk-files.ts';
 import type { DocumentNode } from '../document.ts';
 import { type ConfFile, type Mount, readConfFile } from '../reading.ts';
@@ -110,16 +111,21 @@ export class ComposeContainer {
     const volumes = service.get('volumes').items.map((volume) => ({
       ...this.#volume(volume),
       isPersistent: !isInMemory(this.model, volume),
-      isReadOnly: isReadOnlyVolume(volume),
+      isReadOnly: isReadOnlyVolume(volume, 'optionalText'),
     }));
 
+    // A later mount, such as that of an override file, replaces one at the same path.
+    const merged = uniqueBy([...inherited, ...volumes].reverse(), ({ target }) =>
+      posix.resolve('/', target),
+    ).reverse();
+
     // `volumes_from` inherits only volumes.
-    if (chain.length > 0) return [...inherited, ...volumes];
+    if (chain.length > 0) return merged;
     const tmpfsMounts = service.get('tmpfs').texts.map((text) => ({ target: text.split(':')[0]! }));
     const granted = ['configs', 'secrets'].flatMap((kind) =>
       service.get(kind).items.map((grant) => this.#grantedMount(kind, grant)),
     );
-    return [...inherited, ...volumes, ...tmpfsMounts, ...granted];
+    return [...merged, ...tmpfsMounts, ...granted];
   }
 
   /** A volume without files yields a bare `target`, which only hides what is below it. */

@@ -91,6 +91,13 @@ export class ComposeField {
     });
   }
 
+  /** Like `text`, for a field that an import can do without. It reports nothing. */
+  get optionalText(): string | undefined {
+    const { value, scope } = this.definitions.at(-1) ?? {};
+    if (value?.text === undefined || !scope) return undefined;
+    return interpolate(value.text, scope.lookup, () => {});
+  }
+
   get scope(): ComposeScope {
     return this.definitions.at(-1)!.scope;
   }

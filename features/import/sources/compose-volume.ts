@@ -40,7 +40,10 @@ export function isInMemory(model: ComposeModel, volume: ComposeField): boolean {
   return types.some(({ text }) => text === 'tmpfs');
 }
 
-export function isReadOnlyVolume(volume: ComposeField): boolean {
+export function isReadOnlyVolume(
+  volume: ComposeField,
+  reading: 'text' | 'optionalText' = 'text',
+): boolean {
   const [, , modes = ''] = volume.text?.match(VOLUME_PART) ?? [];
-  return modes.split(',').includes('ro') || volume.get('read_only').text === 'true';
+  return modes.split(',').includes('ro') || volume.get('read_only')[reading] === 'true';
 }

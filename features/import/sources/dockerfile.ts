@@ -40,9 +40,14 @@ interface Stage extends BuiltVolumes {
 }
 
 /** Reads the stage `target`, or else the last one. A variable without a value stays in the path. */
-export function readImageVolumes(dockerfile: string, target?: string): BuiltVolumes | undefined {
+export function readImageVolumes(
+  dockerfile: string,
+  target: string | undefined,
+  buildArguments: Stage['variables'],
+): BuiltVolumes | undefined {
   const [preamble = '', ...stageTexts] = plainScript(dockerfile).split(STAGE_START);
-  const { variables: globals } = readStage(preamble, { base: '', paths: [], variables: new Map() });
+  const empty: Stage = { base: '', paths: [], variables: new Map() };
+  const { variables: globals } = readStage(preamble, empty, buildArguments);
 
   const stages = new Map<string, Stage>();
   let stage: Stage | undefined;
@@ -51,6 +56,7 @@ export function readImageVolumes(dockerfile: string, target?: string): BuiltVolu
     stage = readStage(
       text,
       stages.get(baseName) ?? { base: baseName, paths: [], variables: globals },
+      buildArguments,
     );
     if (name !== undefined) stages.set(name, stage);
   }
@@ -58,7 +64,7 @@ export function readImageVolumes(dockerfile: string, target?: string): BuiltVolu
   return target === undefined ? stage : stages.get(target.toLowerCase());
 }
 
-function readStage(text: string, inherited: Stage): Stage {
+function readStage(text: string, inherited: Stage, buildArguments: Stage['variables']): Stage {
   const variables = new Map(inherited.variables);
   const paths = [...inherited.paths];
   for (const [, keyword = '', written = ''] of text.matchAll(INSTRUCTION)) {
@@ -70,6 +76,10 @@ function readStage(text: string, inherited: Stage): Stage {
 
     const assignments = rest.replace(OLD_ASSIGNMENT, '$1=$2').matchAll(ASSIGNMENT);
     for (const [, name = '', value = ''] of assignments) variables.set(name, unquoted(value));
+
+    const argumentNames = keyword.toUpperCase() === 'ARG' ? rest.split(/=\S*\s*|\s+/) : [];
+    for (const [name, value] of buildArguments)
+      if (argumentNames.includes(name)) variables.set(name, value);
   }
   return { base: inherited.base, paths, variables };
 }

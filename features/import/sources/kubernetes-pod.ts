@@ -38,15 +38,17 @@ const OWN_NAME = /^(metadata\.name|spec\.nodeName|status\.(pod|host)IPs?)$/;
 const TIME_ZONE = /^\/etc\/(localtime|timezone)$/;
 const LABEL_OR_ANNOTATION = /^metadata\.(labels|annotations)\['(.*)'\]$/;
 
-/** Volume types that are deleted with their pod. */
-export const EPHEMERAL_VOLUMES = [
-  'emptyDir',
-  'ephemeral',
-  'configMap',
-  'secret',
-  'projected',
-  'downwardAPI',
-];
+/** Volume types that are deleted with their pod, besides `emptyDir`. */
+const EPHEMERAL_VOLUMES = ['ephemeral', 'configMap', 'secret', 'projected', 'downwardAPI'];
+
+export function isEphemeralVolume(volume: DocumentNode): boolean {
+  return isEmptyDir(volume) || EPHEMERAL_VOLUMES.some((type) => volume.has(type));
+}
+
+/** It is the default for a volume that has only a name. */
+function isEmptyDir(volume: DocumentNode): boolean {
+  return volume.has('emptyDir') || volume.entries.length === 1;
+}
 
 export function nameOf(object: DocumentNode): string {
   return object.get('metadata', 'name').text ?? '';
@@ -171,9 +173,7 @@ export class PodReader {
     const target = mount.get('mountPath').text ?? '';
     const subPath =
       mount.get('subPath').text ?? expanded(mount.get('subPathExpr').text ?? '', variables);
-    const volume = this.#spec
-      .get('volumes')
-      .items.find((candidate) => candidate.get('name').text === name);
+    const volume = this.#volumeNamed(name);
 
     const sources = volume ? [volume, ...volume.get('projected', 'sources').items] : [];
     const entries = sources.flatMap((source) => this.#mountedEntries(source, target, subPath));
@@ -183,8 +183,8 @@ export class PodReader {
     });
 
     // A mount without a matching volume refers to a volume claim template, and so is persistent.
-    const isPersistent = !volume || !EPHEMERAL_VOLUMES.some((type) => volume.has(type));
-    const isWritable = isPersistent || volume.has('emptyDir');
+    const isPersistent = !volume || !isEphemeralVolume(volume);
+    const isWritable = isPersistent || isEmptyDir(volume);
 
     return {
       target,
@@ -196,7 +196,15 @@ export class PodReader {
       texts: () => new Map(entries.map(({ path, entry }) => [path, entry.text])),
       volume: isWritable ? posix.join(name ?? '', subPath) : undefined,
       isPersistent,
+      mayBeTemporary: volume?.has('csi') === true,
     };
+  }
+
+  /** A claim template replaces the volume of its name. */
+  #volumeNamed(name: string | undefined): DocumentNode | undefined {
+    const claims = this.owner.get('spec', 'volumeClaimTemplates').items;
+    if (claims.some((claim) => nameOf(claim) === name)) return undefined;
+    return this.#spec.get('volumes').items.find((volume) => volume.get('name').text === name);
   }
 
   /** @param source a volume, or one of the sources of a projected volume */

@@ -5,7 +5,7 @@ import type { DocumentNode } from '../document.ts';
 import type { Pod, Readiness, Workload } from '../pods.ts';
 import type { PluginCatalog } from '../systems.ts';
 import { type ContainerSpec, mainDaemon } from './container.ts';
-import { EPHEMERAL_VOLUMES, nameOf, namespaceOf } from './kubernetes-pod.ts';
+import { isEphemeralVolume, nameOf, namespaceOf } from './kubernetes-pod.ts';
 import { adaptProbeCommand, argvToShellLine } from './probe-command.ts';
 
 const DEFAULT_PERIOD_SECONDS = 10;
@@ -34,7 +34,6 @@ export function readPod(
     minReadyMs: millisOf(owner.get('spec', 'minReadySeconds'), 0),
   };
 
-  const isEphemeral = (volume: DocumentNode) => EPHEMERAL_VOLUMES.some((type) => volume.has(type));
   const policy = spec.get('restartPolicy').text;
   const restart = {
     when: policy === 'OnFailure' ? 'on-failure' : 'always',
@@ -47,7 +46,7 @@ export function readPod(
     resolvesWhenReady,
     isEphemeral:
       owner.get('spec', 'volumeClaimTemplates').items.length === 0 &&
-      spec.get('volumes').items.every(isEphemeral),
+      spec.get('volumes').items.every(isEphemeralVolume),
     workload: {
       ...updateOf(owner, spec),
       probes: spec

@@ -1,6 +1,7 @@
 /** Finds the local folders in which Hadoop's daemons keep their data. */
 
 import type { DataFolder, HostPlan } from '../../../core/plugin/index.ts';
+import { uniqueBy } from '../../../core/plugin/internal.ts';
 import { expandVariables } from '../conf/expand.ts';
 import type { HadoopKey } from '../conf/hadoop-key.ts';
 import type { RoleFiles } from '../conf/hadoop-site.ts';
@@ -43,15 +44,17 @@ export function foldersIn(
     return { file, key: name };
   };
 
-  const folders = new Map<string, DataFolder>();
-  for (const key of keys) {
+  const pathsOf = (key: FolderKey) => [...new Set(localPaths(property(key.name) ?? '', property))];
+
+  // A property with the same folders as an earlier one adds nothing, as with the default of the edit log.
+  const folders: DataFolder[] = [];
+  for (const key of uniqueBy(keys, (candidate) => pathsOf(candidate).sort().join())) {
     const isDefault = conf?.get(key, ...suffixes) === undefined;
     const isBelowSetFolder =
       isDefault && key.default?.includes(TEMPORARY.name) && conf?.get(TEMPORARY) !== undefined;
 
-    for (const configured of localPaths(property(key.name) ?? '', property)) {
-      if (folders.has(configured)) continue;
-      folders.set(configured, {
+    for (const configured of pathsOf(key)) {
+      folders.push({
         ...contents,
         // Simulated daemons run as root.
         path: configured.replace(/\$\{user\.name\}/g, 'root'),
@@ -62,7 +65,7 @@ export function foldersIn(
       });
     }
   }
-  return [...folders.values()];
+  return folders;
 }
 
 /** Whether a property names a local path. One without a scheme is on the default file system. */

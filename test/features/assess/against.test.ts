@@ -478,3 +478,23 @@ test.each([
   );
   expect(found.status).toBe(status);
 });
+
+test('a folder that has left its volume is named, although no row shows the loss', () => {
+  const findings = [{ kind: 'lost-folder', why: '`/d` is not on a volume.' }];
+  const now = { ...assessment(undefined), findings } as unknown as Assessment;
+  const notesSince = (old: Assessment) =>
+    compareAssessments(old, now, { path: 'old', notes: [] }).notes;
+
+  expect(notesSince({ ...now, findings: [] })).toEqual(['New: `/d` is not on a volume.']);
+  expect(notesSince(now)).toEqual([]);
+});
+
+test('a failing row is no better because a report of 0.1.9 called it a single point of failure', () => {
+  const old = assessment({ ...row(200), singlePoints: ['d1 has the only Desk.'] });
+  const now = { ...assessment(row(200)), findings: [] };
+  const rowsSince = (before: Assessment) =>
+    compareAssessments(before, now, { path: 'old', notes: [] }).rows;
+
+  expect(rowsSince(old)).toEqual([]);
+  expect(rowsSince({ ...old, findings: [] })).toMatchObject([{ change: 'better' }]);
+});

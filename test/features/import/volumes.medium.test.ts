@@ -87,6 +87,42 @@ test('a name folder with a kept copy is an outage, not a loss of data', async ()
   ]);
 });
 
+test('a kept copy of the image is no copy of the edit log', async () => {
+  const hdfs = { 'dfs.namenode.name.dir': '/names,/fast', 'dfs.namenode.edits.dir': '/fast' };
+  const [worst] = listFolderRisks((await imported(compose({ hdfs }))).pods);
+  expect(worst).toMatchObject({
+    harm: 'data-loss',
+    folder: { property: { key: 'dfs.namenode.edits.dir' } },
+  });
+});
+
+test("no folder is moved in a file that also sets another container's", async () => {
+  const texts = compose({ volumes: ['v:/srv/x'], hdfs: { [DATA_DIR]: '/d' } });
+  const healthy = `  w2: { ${IMAGE}, command: hdfs datanode, volumes: [${CONF}, v2:/d] }\n`;
+  const [risk] = await risksOf({ ...texts, 'compose.yaml': texts['compose.yaml'] + healthy });
+  expect(risk!.fix).toMatch(/^Mount a volume at `\/d`\. /);
+});
+
+test.each([
+  ['{ name: d }', '', 'lost'],
+  ['{ name: d, csi: { driver: acme } }', '', 'unknown'],
+  ['{ name: d, emptyDir: {} }', '{ metadata: { name: d } }', 'kept'],
+])('the volume %s of a pod with the claim templates [%s] is %s', async (volume, claims, fate) => {
+  const manifest = `apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: zk }
+spec:
+  serviceName: zk
+  volumeClaimTemplates: [${claims}]
+  template:
+    spec:
+      volumes: [${volume}]
+      containers:
+        - { name: zk, image: zookeeper:3.8, volumeMounts: [{ name: d, mountPath: /data }] }
+`;
+  expect(await fatesOn('zk-0', { 'zk.yaml': manifest })).toContain(`/data ${fate}`);
+});
+
 test('a named volume in memory keeps nothing', async () => {
   const texts = compose({ volumes: ['v:/d'], hdfs: { [DATA_DIR]: '/d' } });
   const volumes = 'volumes: { v: { driver_opts: { type: tmpfs, device: tmpfs } } }';
@@ -114,6 +150,56 @@ test.each<[string, Project, string[]]>([
       files: { Dockerfile: 'FROM debian\nRUN ln -s /data /d' },
     },
     ['/d unknown'],
+  ],
+  [
+    'a symbolic link that leads to no volume either',
+    {
+      service: 'build: ., command: hdfs datanode',
+      volumes: ['v:/data'],
+      hdfs: { [DATA_DIR]: '/opt/hadoop/d' },
+      files: { Dockerfile: 'FROM debian\nRUN ln -s /opt/hadoop-3.3.6 /opt/hadoop' },
+    },
+    ['/opt/hadoop/d lost'],
+  ],
+  [
+    'a symbolic link through which the volume is mounted too',
+    {
+      service: 'build: ., command: hdfs datanode',
+      volumes: ['v:/opt/hadoop/d'],
+      hdfs: { [DATA_DIR]: '/opt/hadoop/d' },
+      files: { Dockerfile: 'FROM debian\nRUN ln -s hadoop-3.3.6 /opt/hadoop' },
+    },
+    ['/opt/hadoop/d kept'],
+  ],
+  [
+    'a symbolic link to a variable',
+    {
+      service: 'build: ., command: hdfs datanode',
+      volumes: ['v:/data'],
+      hdfs: { [DATA_DIR]: '/d' },
+      files: { Dockerfile: 'FROM debian\nRUN ln -s $DATA /d' },
+    },
+    ['/d unknown'],
+  ],
+  ...['{ D: /other }', '[D=/other]'].map((args): [string, Project, string[]] => [
+    `the build arguments ${args}`,
+    {
+      service: `build: { context: ., args: ${args} }, command: hdfs datanode`,
+      hdfs: { [DATA_DIR]: '/d' },
+      files: { Dockerfile: 'FROM debian\nARG D=/d\nVOLUME $D' },
+    },
+    ['/d lost'],
+  ]),
+  [
+    "an override file's mount at the same path",
+    {
+      volumes: ['v:/d'],
+      hdfs: { [DATA_DIR]: '/d' },
+      files: {
+        'compose.override.yaml': 'services: { w: { volumes: [{ type: tmpfs, target: /d/ }] } }',
+      },
+    },
+    ['/d lost'],
   ],
   ['a longer name', { volumes: ['v:/data'], hdfs: { [DATA_DIR]: '/data2' } }, ['/data2 lost']],
   [
