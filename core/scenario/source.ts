@@ -3,6 +3,7 @@
  * names them extends it with corrections.
  */
 
+import { booleanOf } from '../base/util/booleans.ts';
 import type { Assumption } from '../plugin/declarations/assumption.ts';
 import type { Versions } from '../plugin/declarations/releases.ts';
 import { expandRanges } from '../plugin/values/host-range.ts';
@@ -100,9 +101,8 @@ export function readCorrections(maps: readonly MapNode[], software: Versions): C
       .map(({ text }) => text),
     hasDiskSize: fieldsOf('disk').some(({ key }) => key === 'capacity'),
     hasRestarts: maps.some((map) => entryOf(map, 'systemd') ?? entryOf(map, 'restart-policies')),
-    onlyStarted: /^true$/i.test(
-      maps.flatMap((map) => textOf(map, 'only-started') ?? []).at(-1) ?? '',
-    ),
+    onlyStarted:
+      booleanOf(maps.flatMap((map) => textOf(map, 'only-started') ?? []).at(-1)) === true,
   };
 }
 

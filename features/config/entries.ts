@@ -1,6 +1,7 @@
 /** Reads the entries of a configuration file, and reports unknown keys and invalid values. */
 
 import { InvalidArgumentError } from 'commander';
+import { booleanOf } from '../../core/base/util/booleans.ts';
 import { didYouMean } from '../../core/plugin/values/names.ts';
 import { describeNodeKind, formatList, problem } from '../../core/plugin/values/problem.ts';
 import type { MapEntry, Problem } from '../../core/plugin/values/source.ts';
@@ -35,7 +36,7 @@ export function readStrings(
 ): readonly string[] | undefined {
   const nodes = shape === 'texts' && value.kind === 'list' ? value.items : [value];
   const texts = nodes.flatMap((node) => (node.kind === 'scalar' ? [node.text] : []));
-  const isFlag = texts[0] === 'true' || texts[0] === 'false';
+  const isFlag = booleanOf(texts[0]) !== undefined;
   if (texts.length === nodes.length && (shape !== 'flag' || isFlag)) return texts;
 
   const wrong = nodes.find((node) => node.kind !== 'scalar') ?? value;
@@ -52,7 +53,7 @@ export function readValue(
   { key, value: { at } }: MapEntry,
   problems: Problem[],
 ): unknown {
-  if (shape === 'flag') return texts[0] === 'true';
+  if (shape === 'flag') return booleanOf(texts[0]);
 
   try {
     return texts.reduce<unknown>((before, text) => read?.(text, before) ?? text, undefined);

@@ -1,5 +1,6 @@
 /** Finds the project's settings for an entry point that has no flags for them. */
 
+import { booleanOf } from '../../core/base/util/booleans.ts';
 import { type DecidingSettings, NO_SETTINGS } from '../../core/scenario/deciding-settings.ts';
 import { hasConfig } from './find.ts';
 import { CONFIG_KEYS, type DecidingKey } from './keys.ts';
@@ -49,7 +50,7 @@ export async function loadSettingsForPlay(
 
   const { entries } = config.root;
   const applyToPlay = entries.find(({ key }) => key === 'applyToPlay')?.value;
-  if (applyToPlay?.kind === 'scalar' && applyToPlay.text === 'false') return { settings };
+  if (applyToPlay?.kind === 'scalar' && booleanOf(applyToPlay.text) === false) return { settings };
   if (applyToPlay) return { settings: readSettings(config) };
 
   const hasDecidingKey = entries.some(({ key }) => CONFIG_KEYS[key as DecidingKey]?.decides);

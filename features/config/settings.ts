@@ -1,5 +1,6 @@
 /** Reads the settings that decide a run from the project's configuration file. */
 
+import { booleanOf } from '../../core/base/util/booleans.ts';
 import type { Problem } from '../../core/plugin/values/source.ts';
 import { selectedLevel } from '../../core/rules/levels.ts';
 import type { DecidingSettings } from '../../core/scenario/deciding-settings.ts';
@@ -21,7 +22,7 @@ const PARSERS = {
   seeds: readSeeds,
   uptime: readDurationRange,
   software: readVersions,
-  strict: (text: string) => text === 'true',
+  strict: (text: string) => booleanOf(text) === true,
   strictLevel: readStrictLevel,
   maxTime: readDuration,
 } satisfies Record<DecidingKey, (text: string, before: never) => unknown>;

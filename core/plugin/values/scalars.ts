@@ -1,6 +1,7 @@
 /** The scalar types of `t.*`. They parse source text, so `022` and 20-digit numbers stay exact. */
 
 import { msg, type Text } from '../../base/errors/message.ts';
+import { booleanOf } from '../../base/util/booleans.ts';
 import type { Parsed } from './duration.ts';
 import { type DurationRange, parseDuration, parseDurationRange } from './duration.ts';
 import type { JsonSchema } from './json-schema.ts';
@@ -90,7 +91,9 @@ const BOOL_CHOICES = msg`[true-false] \`true\` or \`false\``;
 
 /** Only `true` or `false`. */
 const bool = scalarType('bool', schemas.BOOL_SCHEMA, BOOL_CHOICES, ({ text, at }, context) => {
-  if (text === 'true' || text === 'false') return text === 'true';
+  const value = booleanOf(text);
+  if (value !== undefined) return value;
+
   const meant = /^(yes|on|1|true|y)$/i.test(text) ? 'true' : 'false';
   const looksBoolean = /^(yes|on|1|true|y|no|off|0|false|n)$/i.test(text);
   const hint = looksBoolean ? msg`[write] write \`${meant}\`` : undefined;

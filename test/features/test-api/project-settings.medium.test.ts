@@ -56,6 +56,7 @@ test.each([
   ['has a misspelt key', `${SETTINGS}strictLevl: 4\n`, 1],
   ['has a syntax error', 'seed: [', 1],
   ['declines', `${SETTINGS}applyToPlay: false\n`, 0],
+  ['declines in capitals', `${SETTINGS}applyToPlay: FALSE\n`, 0],
   ['has no such settings', 'color: false\n', 0],
 ])('a project that %s keeps the behaviour of 0.1.7', async (_, config, warnings) => {
   const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
@@ -64,6 +65,15 @@ test.each([
   const { passed, uptimeMs, seed } = (await play('s.yaml', { folder: root })).result;
   expect({ passed, uptimeMs, seed }).toEqual(IGNORED);
   expect(warn).toHaveBeenCalledTimes(warnings);
+});
+
+test("a configuration and a scenario may have YAML's other spellings of a boolean", async () => {
+  const { root } = tempProject({
+    'quorate.config.yaml': 'applyToPlay: True\nstrict: TRUE\n',
+    's.yaml': `cluster: { hosts: [m1], network: { isolated: FALSE } }\n${TIMELINE}`,
+  });
+  const { result } = await play('s.yaml', { folder: root });
+  expect(result.failure?.message).toContain('check/no-checks');
 });
 
 test('a misspelt setting is rejected', async () => {
