@@ -16,7 +16,10 @@ export class Calculator {
   private readonly variables = new Map([['obase', whole(10)]]);
   private column = 0;
 
-  constructor(private readonly write: (text: string) => void) {}
+  constructor(
+    private readonly write: (text: string) => void,
+    readonly hasMathLibrary: boolean,
+  ) {}
 
   get scale(): number {
     return Number(this.get('scale').units);

@@ -4,11 +4,13 @@ import { NotModelled } from '../lib/errors.ts';
 import { COMPARISONS } from '../lib/numbers.ts';
 import type { Calculator } from './calculator.ts';
 import * as decimal from './decimal.ts';
+import { exponential, logarithm } from './math-library.ts';
 
 type Decimal = decimal.Decimal;
 type Value = () => Decimal;
 type Statement = () => void;
 type Operation = (left: Decimal, right: Decimal, scale: number) => Decimal;
+type Functions = Readonly<Record<string, (value: Decimal, scale: number) => Decimal>>;
 
 /** An operand is missing, as when a script's variable was empty. Other mistakes cannot be told from unmodelled syntax. */
 export class MissingOperand extends Error {}
@@ -28,11 +30,13 @@ const OPERATIONS: Readonly<Record<string, Operation>> = {
   '^': decimal.power,
 };
 
-const FUNCTIONS: Readonly<Record<string, (value: Decimal, scale: number) => Decimal>> = {
+const FUNCTIONS: Functions = {
   sqrt: decimal.squareRoot,
   scale: ({ scale }) => decimal.whole(scale),
   length: ({ units, scale }) => decimal.whole(Math.max(decimal.digitsOf(units).length, scale)),
 };
+
+const WITH_MATH_LIBRARY: Functions = { ...FUNCTIONS, l: logarithm, e: exponential };
 
 /** @throws NotModelled, MissingOperand */
 export function compileLine(line: string, calculator: Calculator): Statement {
@@ -175,8 +179,9 @@ class Parser {
   }
 
   private call(): Value {
-    if (!Object.hasOwn(FUNCTIONS, this.peek())) this.refuse();
-    const compute = FUNCTIONS[this.tokens.shift()!]!;
+    const functions = this.calculator.hasMathLibrary ? WITH_MATH_LIBRARY : FUNCTIONS;
+    if (!Object.hasOwn(functions, this.peek())) this.refuse();
+    const compute = functions[this.tokens.shift()!]!;
     const argument = this.parenthesized();
     return () => compute(argument(), this.calculator.scale);
   }

@@ -21,7 +21,7 @@ export const bc = command({
     const setting = ['BC_LINE_LENGTH', 'BC_ENV_ARGS'].find((name) => sys.env.has(name));
     if (setting) throw new NotModelled(setting);
 
-    const calculator = new Calculator((text) => sys.stdout.write(text));
+    const calculator = new Calculator((text) => sys.stdout.write(text), options.has('l'));
     if (options.has('l')) calculator.set('scale', whole(MATH_LIBRARY_SCALE));
 
     const program = new TextDecoder().decode(await readToEnd(sys, '-'));

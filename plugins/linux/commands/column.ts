@@ -1,9 +1,12 @@
-/** column -t: aligns the fields of lines, as util-linux does. */
+/** column: arranges lines in columns, or aligns their fields, as util-linux does. */
 
 import { command } from '../lib/command.ts';
 import { NotModelled } from '../lib/errors.ts';
 import { forEachPath, linesOf, orStdin, readToEnd } from '../lib/files.ts';
 import { escapeInBracket } from '../lib/glob.ts';
+
+const DEFAULT_WIDTH = '80';
+const TAB_WIDTH = 8;
 
 /** Latin, Greek and Cyrillic. */
 const NARROW = /[ -~\u00a0-\u02ff\u0370-\u0482]/;
@@ -12,29 +15,57 @@ const WIDE = /[\u3000-\u3029\u3041-\u3096\u30a0-\u30ff\u4e00-\u9fff\uac00-\ud7a3
 
 export const column = command({
   name: 'column',
-  summary: 'Aligns fields as a table',
-  usage: 'column -t [-s SEPARATORS] [-o SEPARATOR] [FILE]...',
+  summary: 'Arranges lines in columns, or aligns their fields as a table',
+  usage: 'column [-x] [-c WIDTH] [-t [-s SEPARATORS] [-o SEPARATOR]] [FILE]...',
   options: {
-    flags: 't',
-    values: 'so',
-    long: { table: 't', separator: 's', 'output-separator': 'o' },
+    flags: 'tx',
+    values: 'cso',
+    long: {
+      table: 't',
+      fillrows: 'x',
+      'output-width': 'c',
+      separator: 's',
+      'output-separator': 'o',
+    },
   },
   async main(sys, options) {
-    if (!options.has('t')) throw new NotModelled('filling columns without -t');
+    if (options.has('t') && options.has('x', 'c')) throw new NotModelled('option -t with -x or -c');
+    const width = options.value('c') ?? sys.env.get('COLUMNS') ?? DEFAULT_WIDTH;
+    if (!options.has('t') && !/^[1-9]\d*$/.test(width)) throw new NotModelled(`the width ${width}`);
 
-    const rows: string[][] = [];
+    const lines: string[] = [];
     const failure = (path: string) => `column: ${path}`;
     const code = await forEachPath(sys, orStdin(options.operands), failure, async (path) => {
       for (const line of linesOf(new TextDecoder().decode(await readToEnd(sys, path)))) {
-        if (line.trim() !== '') rows.push(splitCells(line, options.value('s')));
+        if (line.trim() !== '') lines.push(line);
       }
     });
 
+    if (!options.has('t')) {
+      for (const row of fill(lines, Number(width), options.has('x'))) sys.print(row);
+      return code;
+    }
+
+    const rows = lines.map((line) => splitCells(line, options.value('s')));
     for (const cells of align(rows)) sys.print(cells.join(options.value('o') ?? '  '));
     // Once it has printed a table, the real one forgets a missing file.
     return rows.length > 0 ? 0 : code;
   },
 });
+
+/** All columns have one width, a multiple of the tab width. They are filled downwards, unless `isByRow`. */
+function fill(lines: readonly string[], totalWidth: number, isByRow: boolean): string[] {
+  const tabsIn = (width: number) => Math.floor(width / TAB_WIDTH);
+  const tabsPerColumn = 1 + lines.reduce((most, line) => Math.max(most, tabsIn(widthOf(line))), 0);
+  const columnCount = Math.max(1, Math.floor(tabsIn(totalWidth) / tabsPerColumn));
+
+  const rows = Array.from({ length: Math.ceil(lines.length / columnCount) }, (): string[] => []);
+  for (const [at, line] of lines.entries())
+    rows[isByRow ? Math.floor(at / columnCount) : at % rows.length]!.push(line);
+
+  const padded = (cell: string) => cell + '\t'.repeat(tabsPerColumn - tabsIn(widthOf(cell)));
+  return rows.map((cells) => cells.slice(0, -1).map(padded).join('') + cells.at(-1));
+}
 
 function splitCells(line: string, separators: string | undefined): string[] {
   if (separators === undefined) return line.split(/[ \t]/).filter(Boolean);

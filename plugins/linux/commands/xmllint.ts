@@ -4,23 +4,30 @@ import { XmlError } from '@rgrove/parse-xml';
 import { type System, SystemError } from '../../../core/plugin/index.ts';
 import { formatValues } from '../awk/format.ts';
 import { rawCommand } from '../lib/command.ts';
-import { UsageError } from '../lib/errors.ts';
+import { failureOf, UsageError } from '../lib/errors.ts';
 import { readToEnd } from '../lib/files.ts';
-import { parseOptions } from '../lib/options.ts';
+import { type Options, parseOptions } from '../lib/options.ts';
+import { resolvePath } from '../lib/paths.ts';
 import { parseDocument, type XmlTree } from '../xml/document.ts';
+import { indent, removeBlanks } from '../xml/layout.ts';
 import { serializeDocument, serializeNode } from '../xml/serialize.ts';
 import { evaluateXPath } from '../xml/xpath.ts';
 
-const OPTIONS = { longValues: 'x', long: { xpath: 'x', noout: 'n', nonet: 'N' } };
+const OPTIONS = {
+  values: 'o',
+  longValues: 'x',
+  long: { xpath: 'x', noout: 'n', nonet: 'N', format: 'f', noblanks: 'b', output: 'o' },
+};
+const CANNOT_WRITE = 6;
 const EMPTY_SET = 10;
 
 export const xmllint = rawCommand({
   name: 'xmllint',
-  summary: 'Checks that XML is well-formed, or queries it',
-  usage: 'xmllint [--noout | --xpath EXPRESSION] FILE...',
+  summary: 'Checks that XML is well-formed, and formats or queries it',
+  usage: 'xmllint [--format | --noblanks] [--noout | --xpath EXPRESSION | --output FILE] FILE...',
   async main(sys, args) {
     // Long options may have a single dash.
-    const words = args.map((arg) => arg.replace(/^-[a-z]+$/, '-$&'));
+    const words = args.map((arg) => arg.replace(/^-[a-z]{2,}$/, '-$&'));
     const options = parseOptions(words, OPTIONS);
     if (options.operands.length === 0) throw new UsageError('missing file');
 
@@ -28,9 +35,11 @@ export const xmllint = rawCommand({
     let code = 0;
     for (const file of options.operands) {
       const tree = await readOrReport(sys, file);
+      if (tree && options.has('f', 'b')) removeBlanks(tree.root);
+
       if (!tree) code = 1;
       else if (query !== undefined) code = printResult(sys, tree, query) || code;
-      else if (!options.has('n')) sys.stdout.write(serializeDocument(tree));
+      else if (!options.has('n')) code = writeDocument(sys, tree, options) || code;
     }
     return code;
   },
@@ -47,6 +56,23 @@ async function readOrReport(sys: System, file: string): Promise<XmlTree | undefi
     else throw error;
     return undefined;
   }
+}
+
+/** @returns the exit code */
+function writeDocument(sys: System, tree: XmlTree, options: Options): number {
+  const unit = sys.env.get('XMLLINT_INDENT') ?? '  ';
+  if (options.has('f')) for (const node of tree.root.children) indent(node, unit);
+
+  const text = serializeDocument(tree);
+  const path = options.value('o') ?? '-';
+  if (path === '/dev/null') return 0;
+  if (path === '-' || path === '/dev/stdout') {
+    sys.stdout.write(text);
+    return 0;
+  }
+
+  const reason = failureOf(() => sys.disk.write(resolvePath(sys.cwd, path), text));
+  return reason ? sys.fail(CANNOT_WRITE, `I/O error : ${reason}\nfailed save to ${path}`) : 0;
 }
 
 /** @returns the exit code */

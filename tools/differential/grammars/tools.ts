@@ -26,6 +26,11 @@ export default grammar;
 
 function bc(dice: Dice): string {
   const scale = dice.pick(['', '', 'scale=0; ', 'scale=2; ', 'scale=5;']);
+  if (dice.chance(25)) {
+    const call = `${dice.pick(['l', 'l', 'e'])}(${arithmetic(dice, dice.int(0, 1))})`;
+    return `echo '${scale}${call}${dice.pick(['', ' / l(2)', ' / l(10)'])}' | bc -l`;
+  }
+
   const program = dice.pick([
     arithmetic(dice, 3),
     arithmetic(dice, 2),

@@ -4,8 +4,13 @@ import { grammarOf } from '../text-samples.ts';
 
 export default grammarOf({
   command: `echo '«document»' | xmllint --xpath '«query»' - ¦ echo '«document»' > x; xmllint --xpath '«nodes»' x
-    echo '«document»' | sed '«damage»' > x; xmllint «mode» «files»`,
-  mode: '--noout ¦ -noout ¦ ∅',
+    echo '«document»' | sed '«damage»' > x; xmllint «mode» «files»
+    echo '«document»' | xmllint «layout» - ¦ echo '<a>«part»«part»«part»«part»</a>' > x; xmllint «layout» «output» x; cat x`,
+  mode: '--noout ¦ -noout ¦ ∅ ¦ --format',
+  layout: '--format ¦ --format ¦ --noblanks',
+  output: '∅ ¦ -o x ¦ --output x ¦ --output absent/x 2> /dev/null',
+  part: `⏎␣␣ ¦ ␣ ¦ <b/> ¦ <b>␣</b> ¦ <b>«part»«part»</b> ¦ <b><c/>«part»</b> ¦ <!-- note --> ¦ «content»
+    <b xml:space="preserve">␣<c/>«part»</b>`,
   files: 'x ¦ x ¦ x ¦ absent x ¦ x empty',
   damage: '∅ ¦ ∅ ¦ s/<//«n» ¦ s,/,,«n» ¦ s/amp;// ¦ 1s/^/ / ¦ $d ¦ s/"//«n» ¦ s/note/--/ ¦ $p',
   document: '«prolog»<configuration«namespace»>⏎«entry»⏎  «entry»«entry»⏎</configuration>',

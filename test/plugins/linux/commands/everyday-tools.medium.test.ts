@@ -27,6 +27,15 @@ test.each([
   [`jq -n '[range(300000) | tostring] | length'`, '300000'],
 
   [`echo 'scale=2; 100 * 7 / 9; 1 / 4 > .2' | bc`, '77.77\n1'],
+  [
+    `echo 'l(1024) / l(2); scale=4; e(-1); l(.5)' | bc -l`,
+    '10.00000000000000000010\n.3678\n-.6931',
+  ],
+  ['seq 5 | column -c 24; seq 5 | column -x -c 24', '1\t3\t5\n2\t4\n1\t2\t3\n4\t5'],
+  [
+    `echo '<a> <b><c/></b><d> </d><e>x<c/></e></a>' | xmllint --format - | tail -n +2`,
+    '<a>\n  <b>\n    <c/>\n  </b>\n  <d> </d>\n  <e>x<c/></e>\n</a>',
+  ],
   [`echo " * 100" | bc; echo $?`, '(standard_in) 1: syntax error\n0'],
 
   ['tput setaf 1; tput sgr0; tput cols', '\x1b[31m\x1b(B\x1b[m80'],
@@ -125,7 +134,7 @@ test.each([
   'gzip -l f.gz',
   'passwd -l hdfs',
   'chkconfig --list',
-  'seq 3 | column',
+  'echo "l(2)" | bc',
   `echo '<a/>' | xmllint --xpath //x:a -`,
   `echo '<!DOCTYPE a><a/>' | xmllint -`,
   'seq 3 > f; wget -c -O f m2/f',
