@@ -12,10 +12,6 @@ import {
 } from '../simulator/host/process/streams.ts';
 import type { Connection, Pipe, StreamTarget, System } from '../simulator/host/system.ts';
 
-// For process substitution, bash counts down from 63. The small numbers are those of redirections.
-const FIRST_SUBSTITUTION_FD = 63;
-const LOWEST_SUBSTITUTION_FD = 32;
-
 /** The descriptors with which the process was started. */
 export function descriptorsOf(sys: System): ReadonlyMap<number, OpenFile> {
   const { stdin, stdout, stderr, others = [] } = (sys as ProcessSystem).streams;
@@ -119,27 +115,4 @@ export function endUnusedPipe(pipe: Pipe): void {
   if (sink.hasHadWriter) return;
   sink.addWriter();
   sink.close();
-}
-
-/** Offers bytes under a free name in /dev/fd. Like a pipe, it needs no permission, and works on a full disk. */
-export function createDescriptorFile(
-  sys: System,
-  content: Uint8Array,
-): { path: string; remove(): void } {
-  const { disk } = (sys as ProcessSystem).machine;
-  let fd = FIRST_SUBSTITUTION_FD;
-  while (disk.exists(`/dev/fd/${fd}`)) fd = nextSubstitutionFd(fd);
-
-  const path = `/dev/fd/${fd}`;
-  disk.mkdir('/dev/fd', true);
-  disk.append(path, content, true);
-  const remove = () => {
-    if (disk.exists(path)) disk.remove(path, false);
-  };
-  return { path, remove };
-}
-
-function nextSubstitutionFd(fd: number): number {
-  const isCountingDown = fd > LOWEST_SUBSTITUTION_FD && fd <= FIRST_SUBSTITUTION_FD;
-  return isCountingDown ? fd - 1 : Math.max(FIRST_SUBSTITUTION_FD, fd) + 1;
 }

@@ -170,6 +170,7 @@ export { withEvidence } from './matchers/verdict.ts';
 export { deriveOwnAddress, isLocal } from './own-addresses.ts';
 export { ALWAYS_A_QUERY, type Queries, withQueries } from './queries.ts';
 export { asAccount } from './service-accounts.ts';
+export * from './substitutions.ts';
 export {
   rejectUnmodelledOptions,
   reportIgnoredOptions,

@@ -13,6 +13,7 @@ import type { RelayFactory } from './outside/external-connections.ts';
 import type { Process } from './process/process.ts';
 import type { StartChange } from './process/start-changes.ts';
 import type { OpenFile, Sink, Source } from './process/streams.ts';
+import type { Substitutions } from './process/substitutions.ts';
 import type { HostAudit } from './records/audit.ts';
 import type { CallRecorder } from './records/call-recorder.ts';
 import type { Caveat } from './records/caveat.ts';
@@ -98,6 +99,7 @@ export interface HostProcesses {
   readonly startTimes: Map<string, Program['startup']>;
   /** By program name. Like a unit file, they survive a reboot. */
   readonly startChanges: Map<string, StartChange>;
+  readonly substitutions: Substitutions;
   /** Whether the stand-in of a real process is alive. */
   readonly hasRealProcess: boolean;
   /** Whether a daemon of this host has been a real process, even if it is gone. */

@@ -1,5 +1,7 @@
 /** cat, tac, less and more: print files. The pagers print everything, since simulated terminals have no height. */
 
+import type { InputStream, System } from '../../../core/plugin/index.ts';
+import { substitutionInput } from '../../../core/plugin/internal.ts';
 import { type Command, command, rawCommand } from '../lib/command.ts';
 import { strerror } from '../lib/errors.ts';
 import { forEachPath, orStdin, readBytes, readText } from '../lib/files.ts';
@@ -13,8 +15,22 @@ export const cat = command({
     let code = 0;
     let number = 1;
     let atLineStart = true;
+    const print = (bytes: Uint8Array) => {
+      if (!options.has('n')) return sys.stdout.write(bytes);
+
+      for (const line of new TextDecoder().decode(bytes).split(/(?<=\n)/)) {
+        sys.stdout.write(atLineStart ? `${String(number++).padStart(6)}\t${line}` : line);
+        atLineStart = line.endsWith('\n');
+      }
+    };
 
     for (const path of orStdin(options.operands)) {
+      const running = substitutionInput(sys, path);
+      if (running) {
+        await passOn(sys, running, print);
+        continue;
+      }
+
       let bytes: Uint8Array;
       try {
         bytes = await readBytes(sys, path);
@@ -22,21 +38,19 @@ export const cat = command({
         code = sys.fail(1, `cat: ${path}: ${strerror(error)}`);
         continue;
       }
-
-      if (!options.has('n')) {
-        sys.stdout.write(bytes);
-        continue;
-      }
-
-      for (const line of new TextDecoder().decode(bytes).split(/(?<=\n)/)) {
-        sys.stdout.write(atLineStart ? `${String(number++).padStart(6)}\t${line}` : line);
-        atLineStart = line.endsWith('\n');
-      }
+      print(bytes);
     }
 
     return code;
   },
 });
+
+async function passOn(sys: System, input: InputStream, print: (bytes: Uint8Array) => void) {
+  for (let bytes = await input.readSome(); bytes.length > 0; bytes = await input.readSome()) {
+    if (input.endless) sys.stdout.endless = true;
+    print(bytes);
+  }
+}
 
 export const tac = command({
   name: 'tac',

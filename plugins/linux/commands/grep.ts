@@ -1,9 +1,10 @@
 /** grep: prints lines that match. */
 
-import type { System } from '../../../core/plugin/index.ts';
+import type { InputStream, System } from '../../../core/plugin/index.ts';
+import { substitutionInput } from '../../../core/plugin/internal.ts';
 import { rawCommand } from '../lib/command.ts';
 import { CommandError, NotModelled, strerror } from '../lib/errors.ts';
-import { isDirectory, linesOf, orStdin, readText } from '../lib/files.ts';
+import { isDirectory, linesOf, orStdin, readText, readUntilLines } from '../lib/files.ts';
 import { compilePattern, patternChars } from '../lib/glob.ts';
 import { createPainter, type Painter } from '../lib/grep-colors.ts';
 import { compileGrepPattern, type GrepPattern } from '../lib/grep-pattern.ts';
@@ -182,7 +183,11 @@ class Search {
       if (this.options.has('r')) return this.tree(path);
       return this.reportError(path, 'Is a directory');
     }
-    return path === '-' ? this.input() : this.file(path, path);
+
+    const running = substitutionInput(this.sys, path);
+    const name = path === '-' ? '(standard input)' : path;
+    if (running) return this.substitution(running, name);
+    return path === '-' ? this.input(this.sys.stdin, name) : this.file(path, path);
   }
 
   private async file(path: string, shown: string): Promise<void> {
@@ -203,9 +208,20 @@ class Search {
     return deciding ? deciding.letter === LONG.exclude : rules[0]?.letter === LONG.include;
   }
 
-  /** Searches standard input as it arrives, because the output of `tail -f` never ends. */
-  private async input(): Promise<void> {
-    const { stdin, stdout } = this.sys;
+  /** Unlike a pipeline, the shell does not wait for the command of `<(…)`, so it matters when grep ends. */
+  private async substitution(input: InputStream, name: string): Promise<void> {
+    const needed = this.options.has('q', 'l', 'L') ? 1 : this.maxCount;
+    if (needed === Infinity || this.options.has('A', 'C')) return this.input(input, name);
+
+    const isSelected = (line: string) => this.pattern.test(line) !== this.options.has('v');
+    const bytes = await readUntilLines(input, needed, isSelected);
+    noteFilteredAttributes(this.sys, bytes);
+    this.text(name, new TextDecoder().decode(bytes));
+  }
+
+  /** Searches input as it arrives, because the output of `tail -f` never ends. */
+  private async input(stdin: InputStream, name: string): Promise<void> {
+    const { stdout } = this.sys;
     let remaining = this.maxCount;
     do {
       const bytes = await stdin.readReady();
@@ -213,13 +229,13 @@ class Search {
       if (stdin.endless) stdout.endless = true;
       const text = new TextDecoder().decode(bytes);
       const needed = this.options.has('q', 'l') ? 1 : remaining;
-      remaining -= this.text('(standard input)', text, remaining);
-      this.leaveUnread(text, needed);
+      remaining -= this.text(name, text, remaining);
+      this.leaveUnread(stdin, text, needed);
     } while (stdin.endless && !this.isDone && remaining > 0);
   }
 
   /** grep stops reading once it has the lines that it needs, which can end the pipe's writer. */
-  private leaveUnread(text: string, needed: number): void {
+  private leaveUnread(stdin: InputStream, text: string, needed: number): void {
     if (needed === Infinity) return;
 
     const lines = text.split(/(?<=\n)/);
@@ -230,7 +246,7 @@ class Search {
     if (last === -1) return;
 
     const rest = new TextEncoder().encode(lines.slice(last + 1).join(''));
-    this.sys.stdin.unread?.(rest, READ_AHEAD_BYTES);
+    stdin.unread?.(rest, READ_AHEAD_BYTES);
   }
 
   private get maxCount(): number {

@@ -1,10 +1,11 @@
 /** head and tail: the first or last lines or bytes of files. `tail -f` also prints appended data. */
 
-import type { System } from '../../../core/plugin/index.ts';
+import type { InputStream, System } from '../../../core/plugin/index.ts';
+import { joinBytes, substitutionInput } from '../../../core/plugin/internal.ts';
 import { rawCommand } from '../lib/command.ts';
 import { readDevice, readSize } from '../lib/devices.ts';
 import { CommandError, strerror } from '../lib/errors.ts';
-import { orStdin, readBytes } from '../lib/files.ts';
+import { orStdin, readBytes, readUntilLines } from '../lib/files.ts';
 import { follow, takeFollow } from '../lib/follow.ts';
 import { type Options, parseOptions } from '../lib/options.ts';
 
@@ -77,8 +78,10 @@ async function showParts(sys: System, name: 'head' | 'tail', options: Options): 
   for (const path of orStdin(options.operands)) {
     try {
       const isHeadOfStdin = name === 'head' && path === '-';
+      const running = stopsEarly ? substitutionInput(sys, path) : undefined;
       const bytes =
         readDevice(sys, path, deviceBytes) ??
+        (running && (await readBeginning(running, count))) ??
         (await (isHeadOfStdin ? sys.stdin.readReady() : readBytes(sys, path)));
       printHeader(path);
 
@@ -96,6 +99,17 @@ async function showParts(sys: System, name: 'head' | 'tail', options: Options): 
   }
 
   return code;
+}
+
+async function readBeginning(input: InputStream, { unit, amount }: Count): Promise<Uint8Array> {
+  if (unit === 'lines') return readUntilLines(input, amount);
+
+  const parts: Uint8Array[] = [];
+  for (let length = 0; length < amount && parts.at(-1)?.length !== 0; ) {
+    parts.push(await input.readSome());
+    length += parts.at(-1)!.length;
+  }
+  return joinBytes(parts);
 }
 
 function createHeaderPrinter(sys: System, options: Options): (path: string) => void {

@@ -1,7 +1,12 @@
 /** File access for commands: relative paths, `-` for standard input, `/dev/null`. */
 
-import { type FileStat, type System, SystemError } from '../../../core/plugin/index.ts';
-import { OutputError } from '../../../core/plugin/internal.ts';
+import {
+  type FileStat,
+  type InputStream,
+  type System,
+  SystemError,
+} from '../../../core/plugin/index.ts';
+import { joinBytes, OutputError, substitutionInput } from '../../../core/plugin/internal.ts';
 import { NotModelled, strerror } from './errors.ts';
 import { noteFilteredAttributes } from './jmx-readers.ts';
 import { resolvePath } from './paths.ts';
@@ -67,7 +72,8 @@ export function isDirectory(sys: System, path: string): boolean {
 /** Reads a path, or standard input for `-`. @throws SystemError */
 export async function readBytes(sys: System, path: string): Promise<Uint8Array> {
   const isInput = path === '-' || path === '/dev/stdin';
-  const bytes = isInput ? await sys.stdin.readAll() : readFile(sys, resolvePath(sys.cwd, path));
+  const input = substitutionInput(sys, isInput ? '-' : path) ?? (isInput && sys.stdin);
+  const bytes = input ? await input.readAll() : readFile(sys, resolvePath(sys.cwd, path));
   noteFilteredAttributes(sys, bytes);
   return bytes;
 }
@@ -75,6 +81,27 @@ export async function readBytes(sys: System, path: string): Promise<Uint8Array> 
 function readFile(sys: System, absolute: string): Uint8Array {
   if (absolute === '/dev/null') return new Uint8Array(0);
   return sys.disk.read(absolute);
+}
+
+/** Reads until `count` whole lines are wanted, or the input ends. The result may have more. */
+export async function readUntilLines(
+  input: InputStream,
+  count: number,
+  isWanted: (line: string) => boolean = () => true,
+): Promise<Uint8Array> {
+  const parts: Uint8Array[] = [];
+  const decoder = new TextDecoder();
+  let unfinished = '';
+  for (let missing = count; missing > 0; ) {
+    const part = await input.readSome();
+    if (part.length === 0) break;
+
+    parts.push(part);
+    const lines = (unfinished + decoder.decode(part, { stream: true })).split('\n');
+    unfinished = lines.pop()!;
+    missing -= lines.filter(isWanted).length;
+  }
+  return joinBytes(parts);
 }
 
 /** {@link readBytes}, for a command that prints nothing before the end of its input. @throws NotModelled after `tail -f` */

@@ -1,12 +1,14 @@
 /** Discards terminal input for programs that run until Ctrl-C, such as `tail -f`. */
 
 import type { System } from '../../../core/plugin/index.ts';
+import { launchContextOf } from '../../../core/plugin/internal.ts';
 
 /**
  * Reads the keyboard and ignores it. The terminal then counts as waiting for input, so that a
  * scenario or a user can continue in another terminal while the program runs.
  */
 export async function ignoreKeyboard(sys: System): Promise<void> {
-  if (!sys.stdin.interactive) return;
+  // In `<(…)`, the reader decides when the command line ends.
+  if (!sys.stdin.interactive || launchContextOf(sys).isSubstituted) return;
   while ((await sys.stdin.readLine()) !== undefined);
 }

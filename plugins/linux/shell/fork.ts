@@ -5,7 +5,7 @@
  */
 
 import { type Child, remembered } from '../../../core/plugin/index.ts';
-import { memoize } from '../../../core/plugin/internal.ts';
+import { memoize, SubstitutionPipe } from '../../../core/plugin/internal.ts';
 import { type Command, literalCommand, type Script } from './ast.ts';
 import { childStreams } from './child-streams.ts';
 import { launching } from './launch-context.ts';
@@ -63,8 +63,11 @@ export function fork(
   streams: Streams,
   exitsOnError = shell.runner.endsOnFailure,
 ): Child {
-  // `$(jobs)` and `jobs | …` list the jobs of the parent, but `( jobs )` does not.
-  const seesJobs = 'kind' in body ? body.kind === 'simple' : streams.stdout.to === 'collect';
+  // `$(jobs)`, `<(jobs)` and `jobs | …` list the jobs of the parent, but `( jobs )` does not.
+  const { stdout } = streams;
+  const isSubstituted =
+    stdout.to === 'collect' || (stdout.to === 'pipe' && stdout.pipe instanceof SubstitutionPipe);
+  const seesJobs = 'kind' in body ? body.kind === 'simple' : isSubstituted;
   const state: Omit<ForkedState, 'functions'> = {
     name: shell.name,
     isSh: shell.isSh,

@@ -3,7 +3,6 @@
 import type { Child, ExitStatus, Pipe, System } from '../../../core/plugin/index.ts';
 import { pastLimit } from '../../../core/plugin/index.ts';
 import {
-  createDescriptorFile,
   endUnusedPipe,
   failuresOf,
   isPipeOverfull,
@@ -32,13 +31,11 @@ import { runSimple, startSimple, substitutesInSubshell } from './simple-command.
 import { specialVariable } from './special-variables.ts';
 import { stopwatch } from './stopwatch.ts';
 import { type Streams, writeTo } from './streams.ts';
-import { substitute } from './substitution.ts';
+import { substitute, substituteProcess } from './substitution.ts';
 import { AssignmentError, ReadonlyError } from './variables.ts';
 
 const SIGPIPE_STATUS = 141;
 const SLOW_EXPANSION_MS = 1_000;
-/** Less than this is the cost of starting a few processes or an ssh session, by which real runs vary too. */
-const SLOW_PROCESS_SUBSTITUTION_MS = 100;
 /** The commands that have a status of their own. The others pass on that of a command inside them. */
 const OWN_STATUS = new Set<Command['kind']>(['simple', 'subshell', 'conditional', 'arithmetic']);
 
@@ -466,17 +463,9 @@ class Interpreter implements Runner {
     return this.shell.options.has('nounset');
   }
 
-  /** Runs `<(…)` to its end and stores the output. In bash it runs concurrently with its reader. */
   private async outputFile(body: Script, streams: Streams): Promise<string> {
-    const { sys, status } = this.shell;
-    const startMs = sys.clock.monotonic();
-    const output = await substitute(this.shell, body, streams);
-    if (sys.clock.monotonic() - startMs >= SLOW_PROCESS_SUBSTITUTION_MS)
-      reportSimplification(sys, 'reading `<(…)` while its command still runs');
-
-    const file = createDescriptorFile(sys, output);
+    const file = await substituteProcess(this.shell, body, streams);
     this.outputFiles.push(file);
-    this.shell.status = status;
     return file.path;
   }
 }

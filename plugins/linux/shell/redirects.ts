@@ -5,6 +5,7 @@ import {
   openFileLock,
   openInput,
   openOutput,
+  openSubstitution,
   openText,
   recordLack,
   releaseOutput,
@@ -189,6 +190,8 @@ async function openPath(
   if (path === '/dev/null') return { sink: { to: 'null' }, source: { from: 'null' } };
   const fd = Number(/^\/dev\/fd\/(\d)$/.exec(path)?.[1] ?? STANDARD_PATHS.indexOf(path));
   if (fd >= 0) return duplicate(String(fd), open);
+  const running = mode === 'read' && openSubstitution(shell.sys, path);
+  if (running) return { ...descriptorOf(running), close: running.close };
 
   if (mode === 'read' && /^\/dev\/(zero|u?random)$/.test(path))
     throw new NotModelled(`redirection from ${path}`);

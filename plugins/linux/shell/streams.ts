@@ -36,7 +36,7 @@ export interface Descriptor {
   readonly sink?: Sink | undefined;
   readonly source?: Source | undefined;
   readonly lock?: FileLock | undefined;
-  /** Set with `lock`, and for `/dev/tcp` and `>(…)` in the shell that has opened them. It may be called more than once. */
+  /** Set with `lock`, and for `/dev/tcp`, `<(…)` and `>(…)` in the shell that has opened them. It may be called more than once. */
   readonly close?: () => void;
 }
 

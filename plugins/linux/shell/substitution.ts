@@ -1,26 +1,59 @@
-/** Runs the commands of `$(…)` and `<(…)`, and collects their output. */
+/** Runs the commands of `$(…)` and `<(…)`. */
 
-import { joinBytes, watchHeldOutput } from '../../../core/plugin/internal.ts';
+import type { Child } from '../../../core/plugin/index.ts';
+import {
+  inLaunchContext,
+  joinBytes,
+  offerSubstitution,
+  SubstitutionPipe,
+  watchHeldOutput,
+} from '../../../core/plugin/internal.ts';
 import { type Command, quotedWord, type Script } from './ast.ts';
 import { noteBashism } from './bashisms.ts';
 import { fork } from './fork.ts';
 import type { Shell } from './shell.ts';
 import type { Streams } from './streams.ts';
 
+/** Most commands of `<(…)` end within this time, and their output is then an ordinary file. */
+const HEAD_START_MS = 100;
+
+/** The programs that read a running `<(…)` as the real ones do: as it arrives, or always to its end. */
+const READERS =
+  `cat comm cut diff egrep fgrep grep head md5sum paste sha1sum sha256sum sort tac timeout
+  uniq wc`.split(/\s+/);
+
 export async function substitute(shell: Shell, body: Script, outer: Streams): Promise<Uint8Array> {
   const output: Uint8Array[] = [];
   const collect = (bytes: Uint8Array) => void output.push(bytes);
 
-  const streams = outer.with({ stdout: { to: 'collect', collect } });
-  // A command substitution does not inherit -e in bash.
-  const exitsOnError = shell.options.has('inherit_errexit') && shell.runner.endsOnFailure;
-  const reader = fileReader(body);
-  if (reader) noteBashism(shell, '`$(< FILE)`');
-  const child = fork(shell, reader ?? body, streams, exitsOnError);
+  const child = start(shell, body, outer.with({ stdout: { to: 'collect', collect } }));
   watchHeldOutput(shell.sys, child.pid, ['stdout']);
   shell.substitutionStatus = await shell.runner.waitFor([child], outer);
   shell.status = shell.substitutionStatus;
   return joinBytes(output);
+}
+
+/** Starts the command of `<(…)`, which goes on beside its reader. */
+export async function substituteProcess(
+  shell: Shell,
+  body: Script,
+  outer: Streams,
+): Promise<{ path: string; remove(): void }> {
+  const pipe = new SubstitutionPipe(READERS);
+  const streams = outer.with({ stdout: { to: 'pipe', pipe } });
+  const { exited } = inLaunchContext(shell.sys, { isSubstituted: true }, () =>
+    start(shell, body, streams),
+  );
+  await shell.sys.sleep(HEAD_START_MS, exited);
+  return offerSubstitution(shell.sys, pipe);
+}
+
+function start(shell: Shell, body: Script, streams: Streams): Child {
+  // A command substitution does not inherit -e in bash.
+  const exitsOnError = shell.options.has('inherit_errexit') && shell.runner.endsOnFailure;
+  const reader = fileReader(body);
+  if (reader) noteBashism(shell, '`$(< FILE)`');
+  return fork(shell, reader ?? body, streams, exitsOnError);
 }
 
 /** Converts `$(< file)` to `cat < file`, which has the same result. */

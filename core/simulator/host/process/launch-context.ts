@@ -21,6 +21,8 @@ export interface LaunchContext {
   readonly areErrorsSilenced?: boolean;
   /** Whether the command or an ancestor was started with `&`. */
   readonly isInBackground?: boolean;
+  /** Whether the command or an ancestor is that of `<(…)`. */
+  readonly isSubstituted?: boolean;
   /** Collects the messages of the nearest command that a shell has started. */
   readonly output?: CommandOutput;
   /** The PATH that sudo has passed on, if it is among the ancestors. */

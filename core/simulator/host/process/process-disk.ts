@@ -18,6 +18,7 @@ import {
 } from '../system.ts';
 import { noteKernelAccess, noteKernelLookup, statProcessDirectory } from './kernel-files.ts';
 import { callSite, type Process } from './process.ts';
+import { EARLY_READING } from './substitutions.ts';
 
 export class ProcessDisk implements Disk {
   private readonly access: DiskAccess;
@@ -50,14 +51,14 @@ export class ProcessDisk implements Disk {
 
   read(path: string, offset?: number, length?: number): Uint8Array {
     return this.use(path, () => {
-      this.access.checkRead(path);
+      this.checkRead(path);
       return this.machine.disk.read(path, offset, length);
     });
   }
 
   readText(path: string): string {
     return this.use(path, () => {
-      this.access.checkRead(path);
+      this.checkRead(path);
       return this.machine.disk.readText(path);
     });
   }
@@ -216,6 +217,13 @@ export class ProcessDisk implements Disk {
     this.machine.audit.usesPath(this.process, path);
     this.noteSimplifications(path);
     return this.notingCallSite(read);
+  }
+
+  private checkRead(path: string): void {
+    const { machine, process } = this;
+    this.access.checkRead(path);
+    if (machine.table.substitutions.running.has(path))
+      machine.control.recordGap(process, { kind: 'simplified', name: EARLY_READING });
   }
 
   private noteSimplifications(path: string): void {

@@ -64,7 +64,8 @@ import {
 import { armTimer } from './process-timers.ts';
 import { createClock, createDnsCache, createNetwork } from './process-views.ts';
 import { PromiseWaiters } from './promise-waiters.ts';
-import { BytePipe, ProcessInput, ProcessOutput } from './streams.ts';
+import { BytePipe, ProcessInput, ProcessOutput, type Source } from './streams.ts';
+import { EARLY_READING } from './substitutions.ts';
 import { ProcessLock, ProcessThread } from './threads.ts';
 
 const USAGE_EXIT_CODE = 2;
@@ -116,7 +117,7 @@ export class ProcessSystem implements System {
     this.env = new Map(options.env);
     this.cwd = options.cwd;
     this.streams = options.streams ?? standardStreams(options.terminal);
-    this.stdin = new ProcessInput(process, this.streams.stdin, (wait) => this.until(wait));
+    this.stdin = this.inputFrom(this.streams.stdin);
     this.stdout = new ProcessOutput(process, this.streams.stdout, false, (pipe) =>
       this.checkPipe(pipe),
     );
@@ -520,6 +521,22 @@ export class ProcessSystem implements System {
   }
 
   /** Converts a ready callback into a promise. The reader wakes in a separate event. */
+  inputFrom(source: Source): ProcessInput {
+    return new ProcessInput(this.process, source, (wait) => this.until(wait));
+  }
+
+  /** Waits until these outputs of `<(…)` are ordinary files. Other paths are skipped. */
+  async awaitSubstitutions(paths: readonly string[]): Promise<void> {
+    const { control, disk, table } = this.machine;
+    for (const path of paths) {
+      const pipe = table.substitutions.running.get(path);
+      if (!pipe) continue;
+
+      control.recordGap(this.process, { kind: 'simplified', name: EARLY_READING });
+      table.substitutions.complete(disk, path, await this.inputFrom(pipe).readAll());
+    }
+  }
+
   private until(wait: (ready: () => void) => void): Promise<void> {
     const { machine, process } = this;
     return machine.promise<void>(process, (resolve) =>

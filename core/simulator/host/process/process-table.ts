@@ -17,6 +17,7 @@ import { Process } from './process.ts';
 import { ProcessSystem } from './process-system.ts';
 import type { StartChange } from './start-changes.ts';
 import { type Sink, textSource } from './streams.ts';
+import { Substitutions } from './substitutions.ts';
 
 const FIRST_PID = 1_000;
 const SIGNAL_NUMBER: Readonly<Record<Signal, number>> = {
@@ -33,6 +34,7 @@ export class ProcessTable implements HostProcesses {
   readonly logs = new Map<string, string>();
   readonly startTimes = new Map<string, Program['startup']>();
   readonly startChanges = new Map<string, StartChange>();
+  readonly substitutions = new Substitutions();
   hasHadRealDaemon = false;
   private readonly hooks = new Map<string, Set<string>>();
   private nextPid = FIRST_PID;
@@ -228,7 +230,10 @@ export class ProcessTable implements HostProcesses {
   private runMain(process: Process, sys: ProcessSystem): void {
     const { machine } = this;
     process.running = true;
-    const result = process.program.main(sys, process.argv.slice(1));
+    const { program, argv } = process;
+    const main = () => program.main(sys, argv.slice(1));
+    const awaited = this.substitutions.awaitedBy(program.name, argv, sys.env);
+    const result = awaited.length > 0 ? sys.awaitSubstitutions(awaited).then(main) : main();
     if (!(result instanceof Promise)) return this.end(process, { code: result ?? 0 });
     if (result === sys.never) return;
     process.awaits = true;

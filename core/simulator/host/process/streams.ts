@@ -104,6 +104,11 @@ export class BytePipe implements Sink, Source, Pipe {
     return this.opened;
   }
 
+  /** Whether all writers have closed it. */
+  get hasEnded(): boolean {
+    return this.opened && this.writers === 0;
+  }
+
   /** Whether it holds more than a real pipe could, so that a real writer would still be waiting. */
   get isOverfull(): boolean {
     return this.parts.reduce((sum, part) => sum + part.length, 0) > PIPE_BYTES;
@@ -148,11 +153,11 @@ export class BytePipe implements Sink, Source, Pipe {
 
   take(): Uint8Array | undefined {
     if (this.parts.length > 0) return concatBytes(this.parts.splice(0));
-    return this.opened && this.writers === 0 ? undefined : new Uint8Array(0);
+    return this.hasEnded ? undefined : new Uint8Array(0);
   }
 
   onReady(ready: () => void): void {
-    if (this.parts.length > 0 || (this.opened && this.writers === 0)) ready();
+    if (this.parts.length > 0 || this.hasEnded) ready();
     else this.waiting.push(ready);
   }
 

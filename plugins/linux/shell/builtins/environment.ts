@@ -1,6 +1,11 @@
 /** Builtins that change the shell: export, unset, shift, source, eval, exit, return, let. */
 
-import { recordLack, reportGap, reportSimplification } from '../../../../core/plugin/internal.ts';
+import {
+  awaitSubstitution,
+  recordLack,
+  reportGap,
+  reportSimplification,
+} from '../../../../core/plugin/internal.ts';
 import { NotModelled, strerror } from '../../lib/errors.ts';
 import { parseShellInteger } from '../../lib/numbers.ts';
 import { parseOptions } from '../../lib/options.ts';
@@ -134,6 +139,7 @@ export const source: Builtin = async (call) => {
   const found = file.includes('/') ? undefined : lookUpSourced(shell, file);
   const path = found ?? resolvePath(shell.sys.cwd, file);
 
+  await awaitSubstitution(shell.sys, path);
   let text: string;
   try {
     text = shell.sys.disk.readText(path);

@@ -1,0 +1,45 @@
+/** `<(…)` runs beside its reader. The expected outputs are those of bash 5.2. */
+
+import { expect, test } from 'vitest';
+import { play } from '../../../../features/test-api/index.ts';
+
+const cluster = { plugins: ['linux'], hosts: ['m1'] };
+const LOG = ': > log; (sleep 1; echo a >> log; sleep 2; echo b >> log) &';
+
+test.each([
+  [`${LOG} timeout 9 grep -q b <(tail -n0 -f log); echo $?`, '0', 5],
+  [`${LOG} timeout 4 grep -q c <(tail -f log); echo $?`, '124', 5],
+  [`${LOG} grep -m1 b <(tail -f log | grep --line-buffered .)`, 'b', 5],
+  [`${LOG} head -2 <(tail -f log)`, 'a\nb', 5],
+  [`${LOG} timeout 5 cat <(tail -f log); true`, 'a\nb', 6],
+  [`${LOG} while read -r l; do [ $l = b ] && break; done < <(tail -f log); echo $l`, 'b', 5],
+  ['f() { grep -q ab "$1"; }; f <(printf a; sleep 1; echo b; sleep 99); echo $?', '0', 2],
+  ['grep -q a < <(echo a; sleep 99); echo $?', '0', 1],
+  ['head -c 3 <(printf ab; sleep 1; printf cd; sleep 99)', 'abc', 2],
+  ['paste -d, <(sleep 2; echo a) <(sleep 2; echo b)', 'a,b', 3],
+  ['exec 3< <(sleep 1; echo a; sleep 1; echo b); read -u 3 a; read -u 3 b; echo $a$b', 'ab', 3],
+  ['read -t 1 a < <(sleep 9; echo a); echo $?', '142', 2],
+  ['sleep 9 & [ "$(cat <(jobs -p))" = "$(jobs -p)" ]; wc -l < <(jobs -p); kill $!', '1', 1],
+  ['head -1 <(while echo a; do sleep 1; done); sleep 3; pgrep -c sleep; true', 'a\n0', 4],
+])('`%s` prints %j within %i s, and gets no note', async (run, stdout, seconds) => {
+  const timeline = [{ host: 'm1', run, expect: { stdout, took: `at most ${seconds}s` } }];
+  (await play({ cluster, timeline }, { executor: 'inline', strictLevel: 5 })).expectPassed();
+});
+
+test.each([
+  'jq . <(printf 1; sleep 1; echo 2)',
+  'source <(printf "echo 1"; sleep 1; echo 2)',
+  'bash <(printf "echo 1"; sleep 1; echo 2)',
+  'timeout 5 cp <(printf 1; sleep 1; echo 2) f; cat f',
+  `F=<(printf 1; sleep 1; echo 2) bash -c 'jq . $F'`,
+])('a program that reads its file at once gets all of it: `%s`', async (run) => {
+  const timeline = [{ host: 'm1', run, expect: '12' }];
+  (await play({ cluster, timeline }, { executor: 'inline', strictLevel: 4 })).expectPassed();
+});
+
+test('a substitution gives the same trace inline and in threads', async () => {
+  const timeline = [{ host: 'm1', run: `${LOG} grep -m1 b <(tail -f log)`, expect: 'b' }];
+  const inline = await play({ cluster, timeline }, { executor: 'inline' });
+  const threaded = await play({ cluster, timeline }, { executor: 'threads' });
+  expect(threaded.expectPassed().result.steps).toEqual(inline.expectPassed().result.steps);
+});
