@@ -10,6 +10,7 @@ import {
   programHeader,
 } from '../../core/plugin/index.ts';
 import { memoize, OPTIONAL_FILE_MARK, REPLACEABLE } from '../../core/plugin/internal.ts';
+import { RELEASE_FILES } from './debian.ts';
 import { ARCHIVE_ROOT } from './lib/archives.ts';
 import { SSHD_CONFIG, SSHD_CONFIG_PATH } from './ssh/admission.ts';
 import { installedKeys } from './ssh/keys.ts';
@@ -63,6 +64,7 @@ export function baseImage(
   const tree: Record<string, FileContent> = {
     '/bin': { linkTo: 'usr/bin' },
     '/sbin': { linkTo: 'usr/sbin' },
+    ...RELEASE_FILES,
     '/etc/profile': PROFILE,
     '/etc/hostname': `${host.name}\n`,
     '/etc/hosts': hostsFile(hosts),

@@ -1,6 +1,7 @@
 /** hostname and hostnamectl: the name or the addresses of this host. */
 
 import type { System } from '../../../core/plugin/index.ts';
+import { DEBIAN } from '../debian.ts';
 import { command } from '../lib/command.ts';
 import { NotModelled, strerror } from '../lib/errors.ts';
 
@@ -41,7 +42,7 @@ export const hostnamectl = command({
     if (verb === 'set-hostname') return sys.fail(1, 'Too few arguments.');
     if (verb === 'hostname' || options.has('s')) return sys.print(name);
     return sys.print(` Static hostname: ${name}
-Operating System: Debian GNU/Linux 12 (bookworm)
+Operating System: ${DEBIAN.description}
           Kernel: Linux 6.1.0-18-amd64
     Architecture: x86-64`);
   },

@@ -1,13 +1,14 @@
 /** lsb_release: names the distribution whose tools the hosts imitate. */
 
+import { DEBIAN } from '../debian.ts';
 import { command } from '../lib/command.ts';
 import { NotModelled } from '../lib/errors.ts';
 
 const FACTS = [
   ['i', 'Distributor ID', 'Debian'],
-  ['d', 'Description', 'Debian GNU/Linux 12 (bookworm)'],
-  ['r', 'Release', '12'],
-  ['c', 'Codename', 'bookworm'],
+  ['d', 'Description', DEBIAN.description],
+  ['r', 'Release', DEBIAN.release],
+  ['c', 'Codename', DEBIAN.codename],
 ] as const;
 
 export const lsbRelease = command({

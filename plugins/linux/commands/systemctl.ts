@@ -1,7 +1,7 @@
 /** systemctl, service and chkconfig: control `sshd`, the services of packages, and the daemons under `systemd`. */
 
 import type { SpawnOptions, System } from '../../../core/plugin/index.ts';
-import { reportUnseen } from '../../../core/plugin/internal.ts';
+import { observe, reportUnseen } from '../../../core/plugin/internal.ts';
 import { type Command, command, rawCommand } from '../lib/command.ts';
 import { NotModelled } from '../lib/errors.ts';
 import { expectOperands } from '../lib/options.ts';
@@ -82,15 +82,19 @@ const CHKCONFIG_ACTIONS = new Map([
 export const chkconfig: Command = command({
   name: 'chkconfig',
   summary: 'Enables or disables a service, as systemctl does',
-  usage: 'chkconfig UNIT [on|off]',
-  main(sys, { operands }) {
-    const [name, state] = expectOperands(operands, 0, 2);
+  usage: 'chkconfig [--add] [--level LEVELS] UNIT [on|off]',
+  options: { longValues: 'l', long: { add: 'a', level: 'l' } },
+  main(sys, options) {
+    observe(sys, { kind: 'differs-on-debian', difference: { of: 'program', name: 'chkconfig' } });
+    const [name, state] = expectOperands(options.operands, 0, 2);
     if (name === undefined) throw new NotModelled('the list of all units');
     const action = CHKCONFIG_ACTIONS.get(state);
     if (action === undefined) throw new NotModelled(`the action ${state}`);
 
     const unit = `${name}.service`;
     if (findUnit(sys, unit) || SSHD.test(unit)) {
+      // A unit needs no registration.
+      if (options.has('a')) return 0;
       sys.stderr.write(`Note: Forwarding request to 'systemctl ${action} ${unit}'.\n`);
       return control(sys, action, unit);
     }
@@ -98,7 +102,7 @@ export const chkconfig: Command = command({
     if (sys.disk.exists(`/etc/init.d/${name}`))
       throw new NotModelled('an init script without a unit');
     reportUnseen(sys, 'systemctl', unit);
-    if (state === undefined) return 1;
+    if (state === undefined && !options.has('a')) return 1;
     return sys.fail(1, `error reading information on service ${name}: No such file or directory`);
   },
 });

@@ -1,5 +1,6 @@
 /** which: finds a command on the PATH. */
 
+import { isHiddenFromTests } from '../debian.ts';
 import { command } from '../lib/command.ts';
 import { noteFailedLookup } from '../lib/failed-lookups.ts';
 import { lookUpCommand } from '../shell/lookup.ts';
@@ -12,12 +13,15 @@ export const which = command({
   main(sys, { operands }) {
     let code = operands.length === 0 ? 1 : 0;
     for (const name of operands) {
-      const found = lookUpCommand(sys, name, sys.env.get('PATH'));
-      if (found.found === 'file') sys.print(found.path);
-      else {
-        noteFailedLookup(sys, name);
-        code = 1;
-      }
+      const paths = (sys.env.get('PATH') ?? '').split(':').flatMap((directory) => {
+        const lookup = lookUpCommand(sys, name, directory);
+        return lookup.found === 'file' ? lookup.path : [];
+      });
+      if (paths.length === 0) noteFailedLookup(sys, name);
+
+      const path = paths.find((candidate) => !isHiddenFromTests(sys, candidate));
+      if (path === undefined) code = 1;
+      else sys.print(path);
     }
     return code;
   },

@@ -63,7 +63,7 @@ function hasBean(bytes: Uint8Array): boolean {
 }
 
 /** The filter itself reports a file that it cannot read. */
-function readScript(sys: System, path: string): string {
+export function readScript(sys: System, path: string): string {
   let script = '';
   failureOf(() => {
     script = sys.disk.readText(resolvePath(sys.cwd, path));

@@ -9,6 +9,8 @@ interface Filter {
   namesIn(script: string, args: readonly string[]): string[];
 }
 
+const JQ: Filter = { program: /^jq$/, valueOption: /^--indent$/, namesIn: namesInJq };
+
 const FILTERS: readonly Filter[] = [
   {
     program: /^[ef]?grep$/,
@@ -23,7 +25,7 @@ const FILTERS: readonly Filter[] = [
     namesIn: namesInSed,
   },
   { program: /^g?awk$/, valueOption: /^-[Fv]$/, namesIn: namesInAwk },
-  { program: /^jq$/, valueOption: /^--indent$/, namesIn: namesInJq },
+  JQ,
 ];
 
 const FILE_OPTION = /^(-[a-zA-Z]*f|--file|--from-file)$/;
@@ -42,8 +44,14 @@ export function soughtNames(
   readFile: (path: string) => string,
 ): string[] {
   const filter = FILTERS.find((candidate) => candidate.program.test(program));
-  if (!filter) return [];
+  return filter?.namesIn(scriptOf(filter, args, readFile), args) ?? [];
+}
 
+export function filterOfJq(args: readonly string[], readFile: (path: string) => string): string {
+  return scriptOf(JQ, args, readFile);
+}
+
+function scriptOf(filter: Filter, args: readonly string[], readFile: (path: string) => string) {
   const words = args.flatMap(
     (arg) => /^(--(?:regexp|expression|file))=(.*)/s.exec(arg)?.slice(1) ?? arg,
   );
@@ -58,7 +66,7 @@ export function soughtNames(
     else if (!word.startsWith('-')) operands.push(word);
   }
 
-  return filter.namesIn(scripts.join('\n') || (operands[0] ?? ''), args);
+  return scripts.join('\n') || (operands[0] ?? '');
 }
 
 /** Also true for `running_60` and `Get_mean`. */

@@ -7,8 +7,7 @@ import type { Host } from '../host.ts';
 import type { FileStat } from '../system.ts';
 import type { Process } from './process.ts';
 
-/** `os-release` is no kernel file, but every real host has it too. */
-const KERNEL_PATH = /^\/(proc|sys|dev|etc\/os-release)(\/|$)/;
+const KERNEL_PATH = /^\/(proc|sys|dev)(\/|$)/;
 /** The shell and many tools handle these by name, so it says nothing that the disk lacks them. */
 const HANDLED_BY_NAME = /^\/dev(\/(null|zero|u?random|std(in|out|err)|fd(\/\d+)?))?$/;
 const INIT_PID = 1;

@@ -1,6 +1,7 @@
 /** Builtins that look up a command name: type, command, builtin and hash. */
 
 import { reportSimplification } from '../../../../core/plugin/internal.ts';
+import { isHiddenFromTests } from '../../debian.ts';
 import { NotModelled } from '../../lib/errors.ts';
 import { noteFailedLookup } from '../../lib/failed-lookups.ts';
 import { parseOptions } from '../../lib/options.ts';
@@ -44,7 +45,9 @@ function meaningsOf(shell: Shell, word: string, isBuiltin: IsBuiltin): Meaning[]
     if (lookup.found === 'file') meanings.push({ kind: 'file', text: lookup.path });
   }
   if (meanings.length === 0) noteFailedLookup(shell.sys, word);
-  return meanings;
+  return meanings.filter(
+    ({ kind, text }) => kind !== 'file' || !isHiddenFromTests(shell.sys, text),
+  );
 }
 
 /** For a function, the real one also prints the body. */

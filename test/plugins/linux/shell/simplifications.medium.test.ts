@@ -38,7 +38,9 @@ test.each([
   ],
   ['chmod 700 /d; sudo -u hdfs cat /d/f', 'mkdir /d; touch /d/f; sudo -u hdfs cat /d/f'],
   ['ln -s /var/log l; ls l/..', 'mkdir v1; ln -s v1 current; ls current/..'],
-  ['read -t 1 a < <(sleep 2; echo a)', 'diff <(echo a | sort) <(ssh h echo a)'],
+  ['sed q <(echo a; sleep 2)', 'diff <(echo a | sort) <(ssh h "sleep 2; echo a")'],
+  ['f() { ln -s $1 link; jq . link; }; f <(sleep 2)', 'cat <(sleep 2)'],
+  ['sed q < <(echo a; sleep 2)', 'read a < <(sleep 2; echo a)'],
   ['chmod 700 /d; su hdfs -c "cd /d"', 'mkdir /d; su hdfs -c "cd /d"'],
   ['sudo job', 'echo : > /opt/job; chmod +x /opt/job; PATH=/bin:/opt; sudo /opt/job && sudo id'],
   [
@@ -58,7 +60,7 @@ test.each([
   ['echo a | gzip | read a', 'echo é | read a'],
   ['stat -c %i /etc', 'stat -c "%Y %%i" /etc'],
   ['id > f 2> f', 'id >> f 2>> f; id > f 2>&1'],
-  ['test -f /etc/os-release', 'test -f /etc/hosts'],
+  ['test -f /proc/version', 'test -f /etc/os-release'],
   [`echo é | awk 'gsub(/x*/, "-")'`, `echo é | awk 'gsub(/ */, "")'`],
 ])('`%s` is noted, and `%s` is not', async (noted, harmless) => {
   const timeline = [

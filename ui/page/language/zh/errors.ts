@@ -805,6 +805,10 @@ export const ERRORS: Readonly<Record<PageErrorCode, Texts> & Record<`check/${str
     '运行结束时它仍在 {host} 上运行，因此没有检查能看到它之后的行为',
     '请等待它结束，或将其杀死。严格模式会测试它是否会造成破坏。',
   ],
+  'check/differs-on-debian': [
+    '`{name}` 在这里可以运行，但 Debian 12 没有这个程序',
+    '请使用 `systemctl`，或先检测这个程序是否存在。',
+  ],
   'check/job-not-scheduled': [
     '模拟主机上没有 `{name}`，因此它的作业不会运行',
     '请改用后台作业，例如 `(sleep 60; reboot) &`，或使用带 `at` 的步骤。',

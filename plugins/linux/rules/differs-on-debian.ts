@@ -1,0 +1,70 @@
+/**
+ * Hosts are Debian 12, except that they have jq 1.8 in place of 1.6, and can run `chkconfig`. Users' machines may be of
+ * either kind, so the result stands, and the note says where Debian 12 would give another.
+ */
+
+import { msg } from '../../../core/plugin/internal.ts';
+import type { Example, Rule } from '../../../core/rules/rule.ts';
+
+export type DebianDifference =
+  | { readonly of: 'program' | 'jq-feature'; readonly name: string }
+  | { readonly of: 'jq-empty-input' };
+
+declare module '../../../core/base/observation.ts' {
+  interface Observations {
+    'differs-on-debian': { difference: DebianDifference };
+  }
+}
+
+export const differsOnDebian: Rule = {
+  code: 'check/differs-on-debian',
+  level: 'informs',
+  since: '0.1.10',
+  message: '`{name}` works here, but Debian 12 has no such program',
+  hint: 'Use `systemctl`, or test for the program first.',
+  judge: {
+    'differs-on-debian'({ difference }) {
+      if (difference.of === 'jq-empty-input')
+        return {
+          message: msg`[jq-empty-input] \`jq -e\` got no input and failed, but jq 1.6, which Debian 12 has, succeeds without input`,
+          hint: msg`[jq-empty-input-hint] Write \`jq -en 'input | FILTER'\`, which fails in both releases.`,
+        };
+
+      const { of, name } = difference;
+      if (of === 'program') return { facts: { name } };
+      return {
+        message: msg`[jq-feature] jq 1.6, which Debian 12 has, rejects \`${name}\``,
+        hint: msg`[jq-feature-hint] Do without it, unless your hosts have a newer jq.`,
+      };
+    },
+  },
+};
+
+export function examples(): Example[] {
+  const step = (run: string) => `
+    timeline: [{ host: m1, run: ${JSON.stringify(run)}, exit: any }]
+  `;
+  return [
+    {
+      shows: 'a health check gets no answer',
+      scenario: step('true | jq -e .up'),
+      gives: { says: 'succeeds without input' },
+    },
+    { shows: 'it gets one', scenario: step('echo {} | jq -e .up'), gives: 'nothing' },
+    {
+      shows: 'a filter has a newer function',
+      scenario: step('echo -1 | jq abs'),
+      gives: { says: 'rejects `abs`' },
+    },
+    {
+      shows: 'a script calls a program of Red Hat',
+      scenario: step('chkconfig sshd on'),
+      gives: { says: '`chkconfig` works here' },
+    },
+    {
+      shows: 'it tests for the program first',
+      scenario: step('command -v chkconfig && chkconfig sshd on'),
+      gives: 'nothing',
+    },
+  ];
+}

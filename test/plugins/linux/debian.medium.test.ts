@@ -1,0 +1,64 @@
+/** Scripts that ask which system they are on get the answers of Debian 12. */
+
+import { expect, test } from 'vitest';
+import { play } from '../../../features/test-api/index.ts';
+
+const cluster = {
+  plugins: ['zookeeper'],
+  hosts: { m1: { roles: ['QuorumPeerMain'] } },
+  systemd: {},
+};
+const OWN = `printf '#!/bin/bash\\n' > /usr/local/bin/yum; chmod +x /usr/local/bin/yum`;
+
+test.each([
+  ['. /etc/os-release; echo $ID $VERSION_ID $VERSION_CODENAME', 'debian 12 bookworm'],
+  ['cut -d. -f1 /etc/debian_version; test -f /etc/redhat-release; echo $?', '12\n1'],
+  ['test -d /run/systemd/system; echo $?', '0'],
+  ['command -v chkconfig yum dnf getenforce setenforce apt-get', '/usr/bin/apt-get'],
+  ['which chkconfig || type -p chkconfig || hash yum 2> /dev/null || echo none', 'none'],
+  ['[ -x /sbin/chkconfig ] || [[ -e /usr/bin/yum ]] || echo none', 'none'],
+  [`${OWN}; command -v yum; which yum`, '/usr/local/bin/yum\n/usr/local/bin/yum'],
+  [
+    'chkconfig --add zookeeper && /sbin/chkconfig --level 35 zookeeper off; systemctl is-enabled zookeeper; true',
+    'disabled',
+  ],
+])('`%s` prints %j', async (run, stdout) => {
+  const timeline = [{ host: 'm1', run, expect: { stdout } }];
+  (await play({ cluster, timeline }, { executor: 'inline', strictLevel: 5 })).expectPassed();
+});
+
+async function noteOf(run: string): Promise<string | undefined> {
+  const timeline = [{ host: 'm1', run, exit: 'any' }];
+  const scenario = { cluster: { plugins: ['linux'], hosts: ['m1'] }, timeline };
+  const { result } = await play(scenario, { executor: 'inline', strict: false });
+  return result.vacuous.find(({ code }) => code === 'check/differs-on-debian')?.why;
+}
+
+test.each([
+  ['echo | jq -re .a', 'without input'],
+  [': > f; echo .a > p; jq -ef p f', 'without input'],
+  [`jq -n --arg a b '$a | trim'`, '`trim`'],
+  [`jq -n '"\\(1 | abs)"'`, '`abs`'],
+  [`jq -n '{a: 1} | pick(.a)'`, '`pick(…)`'],
+  [`jq -n '"a" | scan("a"; "g")'`, '`scan(…; …)`'],
+  [`jq -n 'if 1 then if 2 then 3 end else 4 end'`, '`if … then … end`'],
+  [`jq -n '{a: []} | .a.[0]'`, '`.name.[…]`'],
+  [`jq -n '{a: .b // 1}'`, '`{key: … // …}`'],
+  [`jq -n --raw-output0 1`, '`--raw-output0`'],
+])('jq 1.6 differs for `%s`', async (run, part) => {
+  expect(await noteOf(run)).toContain(part);
+});
+
+test.each([
+  'echo 1 | jq -e empty',
+  `true | jq -en 'input | .a'`,
+  'true | jq -es .[]',
+  'true | jq .a',
+  `jq -n '{abs: 1, if: 2} | .abs, {trim}, "trim if" # pick(.a)'`,
+  `jq -n 'def abs: 1; def f(trim): trim; abs, f(1)'`,
+  `jq -n '[1] | add, debug, .[0], (. | .[0]), if .[0] then .[0] elif 2 then 3 else .[0] end'`,
+  `jq -n '{a: (1 + 1), b: -1, c: 1e-3, d: [1 - 1] | length}'`,
+  `jq -n 'abs abs'`,
+])('jq 1.6 gives the same for `%s`', async (run) => {
+  expect(await noteOf(run)).toBeUndefined();
+});
