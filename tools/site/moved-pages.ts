@@ -84,7 +84,6 @@ export const MOVED_PAGES: Readonly<Record<string, string>> = {
   'docs/reference/real-processes.md': 'docs/reference/services.md',
   'docs/partitions.md': 'docs/services.md',
   'docs/plugins-reference.md': 'docs/reference/plugins.md',
-  'docs/upgrading.md': 'CHANGELOG.md',
   'docs/why.md': 'docs/reading-a-failure.md#finding-the-cause',
 };
 
