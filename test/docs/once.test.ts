@@ -23,7 +23,7 @@ test('each property of each file has one row', () => {
   const unsuffixed = names.filter(
     (name) => !(name.endsWith('.*') && names.includes(name.slice(0, -2))),
   );
-  expect(tabulatedNames('| Property | Type |')).toEqual(unsuffixed.sort());
+  expect(tabulatedNames('| Property | Default or type |')).toEqual(unsuffixed.sort());
 });
 
 test('each event has one row', () => {

@@ -21,6 +21,7 @@ import {
   NETWORK_OPTIONS,
 } from '../../core/scenario/validate/sections.ts';
 import { MODIFIERS, VERB_NAMES, VERBS } from '../../core/scenario/verbs/index.ts';
+import { mainClassOf } from '../../plugins/zookeeper/commands/zk-java.ts';
 import { kindOf, said, validators, yamlOf } from '../core/scenario/schema/validator.ts';
 import { builtInRegistry } from '../support/built-in.ts';
 
@@ -107,7 +108,7 @@ describe('the pages of plugins', () => {
     const firstCells = plugins.match(/^\| .*? \| /gm)!.join('');
     expect(
       [...registry.commands.keys()].filter(
-        (name) => !['`', ' '].some((end) => firstCells.includes(`\`${name}${end}`)),
+        (name) => !['`', ' '].some((end) => firstCells.includes(`\`${mainClassOf(name)}${end}`)),
       ),
     ).toEqual([]);
   });

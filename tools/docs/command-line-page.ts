@@ -1,6 +1,6 @@
 /** docs/reference/command-line.md: every subcommand and flag, from the program itself. */
 
-import type { Command, Option } from 'commander';
+import type { Argument, Command, Option } from 'commander';
 import { isHidden } from '../../cli/commands/completion/candidates.ts';
 import { OTHER_NAMES } from '../../cli/flags/other-names.ts';
 import { makeProgram } from '../../cli/program.ts';
@@ -30,6 +30,10 @@ const GLOBAL_FLAGS = ['--config', '--no-config', '--color', '--no-color'];
 /** The examples of `--help` repeat the flag tables and the guides. */
 const EXAMPLES = /^Examples:(?:\n .*)+\n*/m;
 
+/** Lines of `--help` that the table of exit statuses already covers. */
+const USUAL_EXITS =
+  /\n {2}(?:2 {2}invalid input|3 {2}an internal or plugin error(?:, or a limit was reached)?)$/gm;
+
 const visibleOptions = (command: Command) => command.options.filter(({ hidden }) => !hidden);
 const isOtherName = (option: Option) => option.helpGroupHeading === OTHER_NAMES;
 const rowOf = (option: Option) => cellsOf(option).join('|');
@@ -48,8 +52,8 @@ const HEAD = `# The command line
 
 <!-- Generated from the program by \`npm run generate\`; do not edit. -->
 
-\`quorate <command> --help\` prints this reference in a terminal, with examples. \`quorate completion bash\` (or \`zsh\`,
-\`fish\`) prints a script that completes commands and flags.
+\`quorate <command> --help\` prints this reference in a terminal, with examples. Each command's table begins with its
+arguments, in order; those in square brackets are optional.
 `;
 
 const EXITS = `## Exit statuses
@@ -62,7 +66,7 @@ const EXITS = `## Exit statuses
 | 3 | an error in Quorate, a plugin or a reporter; two runs with different traces; or a run reached a limit. \`assess\` and \`rehearse\` report such a run as UNKNOWN, and exit with 1 |
 | 130, 143 | stopped by Ctrl-C or SIGTERM; the report contains the results so far |
 
-If several apply, the highest of 3, 2 and 1 is used. A second Ctrl-C exits immediately.
+If several apply, the highest of 3, 2 and 1 is used. A second Ctrl-C exits immediately. A command's section lists the statuses that mean something else there.
 
 A report, trace or patch overwrites an earlier file only once it is complete, and never overwrites an input.
 `;
@@ -167,11 +171,10 @@ function section(command: Command, common: readonly Option[]): string {
   const options = visibleOptions(command);
   const isCommon = (option: Option) => common.map(rowOf).includes(rowOf(option));
   const own = options.filter((option) => !isCommon(option) && !isOtherName(option));
-  const usage = `quorate ${command.name()} ${command.usage()}`;
-  const parts = [`## quorate ${command.name()}`, `${sentence(command.description())}`, code(usage)];
+  const parts = [`## quorate ${command.name()}`, sentence(command.description())];
   const rows = [
     ...command.registeredArguments.map((argument) => [
-      `\`${argument.name()}\``,
+      `\`${synopsisOf(argument)}\``,
       argument.description,
     ]),
     ...own.map(cellsOf),
@@ -184,10 +187,16 @@ function section(command: Command, common: readonly Option[]): string {
     ),
     ...flagNames('[Other names](#other-names)', options.filter(isOtherName)),
   );
-  const after = afterOptions(command).replace(EXAMPLES, '').trim();
+  const after = afterOptions(command).replace(EXAMPLES, '').replace(USUAL_EXITS, '').trim();
   // For `run`, only the exit statuses remain, which open the page.
   if (after !== '' && command.name() !== 'run') parts.push(code(after));
   return `${parts.join('\n\n')}\n`;
+}
+
+/** As in the usage line of `--help`, so that the page need not repeat that line. */
+function synopsisOf(argument: Argument): string {
+  const name = argument.variadic ? `${argument.name()}...` : argument.name();
+  return argument.required ? `<${name}>` : `[${name}]`;
 }
 
 function flagNames(title: string, options: readonly Option[]): string[] {

@@ -12,6 +12,9 @@ const STOCK_ADVICE: readonly RegExp[] = [
   /^(?:Remove|Add|Keep|Rename|Check|Correct|Close|Start|Use (?:another|one|a smaller))(?: \w+){1,3}\.$/,
 ];
 
+/** A closing sentence that only says how to turn the note off, which the page says once. */
+const HOW_TO_TURN_OFF = / If [^.,]+, (?:turn this note off|put `[^`]+` under|say so under)[^.]+\.$/;
+
 const AREAS: Readonly<Record<string, string>> = {
   'command-line': 'The command line',
   input: 'Finding files',
@@ -56,7 +59,7 @@ function warnings(): string {
     .map(([code, { message, hint }]) => [
       `\`${code}\``,
       message,
-      STOCK_ADVICE.some((stock) => stock.test(hint)) ? '' : hint,
+      STOCK_ADVICE.some((stock) => stock.test(hint)) ? '' : hint.replace(HOW_TO_TURN_OFF, ''),
     ]);
 
   return `## Warnings
@@ -67,7 +70,7 @@ ${table(['Code', 'Message'], warningRows)}
 
 ### Notes
 
-In these messages, "it" is the step, check or program that the note is about. Most notes [fail a strict run](language.md#notes-and-strict-mode).
+In these messages, "it" is the step, check or program that the note is about. Most notes [fail a strict run](language.md#notes-and-strict-mode). If the behaviour is intended, you can usually turn the note off with \`without\`.
 
 ${table(['Code', 'Message', 'What to do'], noteRows)}
 `;

@@ -4,7 +4,11 @@
  */
 
 import { groupBy } from '../../core/base/util/lists.ts';
-import { faultLasts, type PluginDefinition } from '../../core/plugin/declarations/define.ts';
+import {
+  type CommandDefinition,
+  faultLasts,
+  type PluginDefinition,
+} from '../../core/plugin/declarations/define.ts';
 import { STANDARD_MEASURES } from '../../core/plugin/declarations/workload.ts';
 import {
   qualifiedName,
@@ -15,6 +19,7 @@ import { subPluginsOf } from '../../core/plugin/loading/reserved.ts';
 import { toFlowYaml } from '../../core/scenario/schema/examples.ts';
 import { eventTemplate } from '../../core/scenario/schema/sentences.ts';
 import { asSentence } from '../../core/scenario/schema/words.ts';
+import { mainClassOf } from '../../plugins/zookeeper/commands/zk-java.ts';
 import { builtInRegistry } from '../schemas/schema-pages.ts';
 import { BUGS } from './historical-bugs-page.ts';
 import { code, codeList, filledIn, optionList, table, typeWords, yaml } from './markdown.ts';
@@ -24,6 +29,13 @@ import { SharedEntries } from './shared-entries.ts';
 const NOTE = '<!-- Generated from the plugin by `npm run generate`; do not edit. -->';
 
 const MUTANT_PREFIX = 'mutant:';
+const NOT_MODELLED = 'Not modelled: ';
+
+/** Some summaries end with the subcommand that starts the program: `…: hdfs haadmin`. */
+const SUBCOMMAND = /: (\w+ \w+)$/;
+
+const JAVA_NOTE =
+  'Start a Java class by its full name: `java -cp "$ZK_HOME/lib/*" CLASS [ARG]...`.';
 
 /** Kinds of pieces that a scenario names, as the index lists them. */
 const INDEXED = {
@@ -109,7 +121,9 @@ function rolesOf({ roles }: PluginDefinition): string {
   const lines = entriesOf(roles).map(([name, role]) => {
     const { summary, states, aliases = [], hooks = {}, holders } = role;
     const known = states.length === 0 ? 'none' : states.map(code).join(', ');
-    const also = aliases.length === 0 ? '' : ` Also called ${aliases.map(code).join(', ')}.`;
+    // The case of a role's name never matters.
+    const otherNames = aliases.filter((alias) => alias !== name.toLowerCase());
+    const also = otherNames.length === 0 ? '' : ` Also called ${codeList(otherNames)}.`;
     const holds = holders
       ? ` A selector can specify ${holders.about}, as in \`any ${name} of ${holders.example}\`.`
       : '';
@@ -144,27 +158,34 @@ function hookList(title: string, hooks: readonly string[]): string[] {
 
 /** Commands with the same description share a row. */
 function commandsOf({ commands }: PluginDefinition): string {
-  const rows = groupBy(entriesOf(commands), ([, { summary }]) => summary).map((group) => {
-    const { summary, usage } = group[0]![1];
-    // Some summaries end with the subcommand, which the usage shows too.
-    const about = summary.replace(/: (\w+ \w+)$/, (end, typed) =>
-      usage.startsWith(typed) ? '' : end,
-    );
-    return [
-      group.map(([name, command]) => usageOf(name, command.usage)).join(', '),
-      asSentence(about),
-    ];
-  });
-  return rows.length === 0 ? '' : `## Commands\n\n${table(['Command', 'What it does'], rows)}`;
+  const rows = groupBy(entriesOf(commands), ([, { summary }]) => summary).map((group) => [
+    group.map(([name, command]) => usageOf(name, command)).join(', '),
+    asSentence(group[0]![1].summary.replace(SUBCOMMAND, '')),
+  ]);
+  if (rows.length === 0) return '';
+
+  const refused = rows.filter(([, about]) => about!.startsWith(NOT_MODELLED));
+  const working = rows.filter((row) => !refused.includes(row));
+  const reasons = refused.map((row) => row.with(1, row[1]!.slice(NOT_MODELLED.length)));
+  const hasJavaClass = entriesOf(commands).some(([name]) => mainClassOf(name) !== name);
+  return [
+    '## Commands',
+    ...(hasJavaClass ? [JAVA_NOTE] : []),
+    table(['Command', 'What it does'], working),
+    ...(refused.length === 0 ? [] : [table(['Refused command', 'What is not modelled'], reasons)]),
+  ].join('\n\n');
 }
 
-/** The name is added only if the usage does not begin with it, as for a Java class that a script starts. */
-function usageOf(name: string, usage: string): string {
-  const lines = usage
+/** What a user types. The name is added if that does not show it, as for a Java class that a script starts. */
+function usageOf(name: string, { summary, usage }: CommandDefinition): string {
+  const beginsWithName = usage.split(' ')[0] === name;
+  const subcommand = SUBCOMMAND.exec(summary)?.[1];
+  const typed = beginsWithName ? usage.replace(name, subcommand ?? mainClassOf(name)) : usage;
+  const lines = typed
     .split('\n')
     .map((line) => code(line.trim()))
     .join('<br>');
-  return usage.split(' ')[0] === name ? lines : `${lines} (${code(name)})`;
+  return beginsWithName && subcommand === undefined ? lines : `${lines} (${code(name)})`;
 }
 
 function sharedOptions(
@@ -184,13 +205,15 @@ function faultsOf(plugin: PluginDefinition): string {
   return entriesOf(plugin.faults)
     .map(([key, fault]) => {
       const name = qualifiedName(plugin.name, 'faults', key);
-      const lasts = faultLasts(fault) ? 'A [lasting](../plugins.md) fault.' : 'Happens once.';
+      const lasts = faultLasts(fault) ? ' A [lasting](../plugins.md) fault.' : '';
       return [
         `## Fault \`${name}\``,
-        `${asSentence(fault.summary)} ${lasts}`,
+        `${asSentence(fault.summary)}${lasts}`,
         yaml(`- ${toFlowYaml(fault.example)}`),
         sharedOptions(shared, 'fault', name, fault.options),
-      ].join('\n\n');
+      ]
+        .filter((part) => part !== '')
+        .join('\n\n');
     })
     .join('\n\n');
 }

@@ -29,7 +29,13 @@ const KEYS: readonly Key[] = Object.values({
   ...hbaseKeys,
 });
 
-const COLUMNS = ['Property', 'Type', 'Default', 'Meaning'];
+const COLUMNS = ['Property', 'Default or type', 'Meaning'];
+/** The defaults that leave no doubt about their type. */
+const EVIDENT_DEFAULTS: Readonly<Record<string, RegExp>> = {
+  boolean: /^(?:true|false)$/,
+  integer: /^-?\d+$/,
+  string: /^(?!(?:true|false|-?\d+)$)/,
+};
 /** Roles that share this many properties get a separate table. */
 const MIN_ROWS = 5;
 const NO_EFFECT = '; accepted, but has no effect in the simulation';
@@ -60,12 +66,12 @@ function fileSection(name: string, { path, format, keys, base = {} }: Configurat
 
 /** Properties without effect get their own table. Those for TLS between servers join their client counterparts. */
 function plainTables(rows: string[][]): string[] {
-  const inert = rows.filter((row) => row[3]!.includes(NO_EFFECT));
+  const inert = rows.filter((row) => row[2]!.includes(NO_EFFECT));
   const used = groupBy(
     rows.filter((row) => !inert.includes(row)),
     (row) => row.join('|').replace('ssl.quorum.', 'ssl.'),
   ).flatMap((same) => mergeRows(same, 0, ', '));
-  const accepted = inert.map((row) => row.with(3, row[3]!.replace(NO_EFFECT, '')));
+  const accepted = inert.map((row) => row.with(2, row[2]!.replace(NO_EFFECT, '')));
   const caption = 'These are accepted, but have no effect in the simulation:';
   return [table(COLUMNS, used), ...(inert.length === 0 ? [] : [caption, table(COLUMNS, accepted)])];
 }
@@ -73,10 +79,18 @@ function plainTables(rows: string[][]): string[] {
 function plainRow([name, type]: [string, Type<unknown>]): string[] {
   return [
     code(name),
-    type.unit ?? typeWords(type),
-    type.default === undefined ? '' : code(type.default),
+    valueCell(type.unit ?? typeWords(type), type.default),
     asSentence(type.about),
   ];
+}
+
+/** Names the type only if the default does not show it, and marks the default among choices. */
+function valueCell(type: string, usual: string | undefined): string {
+  if (usual === undefined || usual === '') return type;
+
+  const shown = code(usual);
+  if (EVIDENT_DEFAULTS[type]?.test(usual)) return shown;
+  return type.includes(shown) ? type.replace(shown, `${shown} (default)`) : `${shown} (${type})`;
 }
 
 /** A table for each role, one for what several roles use, and one for what has no effect. */
@@ -146,8 +160,7 @@ const SUFFIX = { nameservice: '¹', namenode: '²', id: '³' } as const;
 function hadoopRow(key: Key): string[] {
   return [
     `${code(key.name)}${key.suffixed ? SUFFIX[key.suffixed] : ''}`,
-    takes(key),
-    key.default === undefined || key.default === '' ? '' : code(key.default),
+    valueCell(takes(key), key.default),
     asSentence(key.about) + (key.folder ? ` ${folderSentence(key.folder)}` : ''),
   ];
 }

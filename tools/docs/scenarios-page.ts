@@ -1,4 +1,4 @@
-/** The table that says which shipped scenarios the real software has confirmed, and why not the others. */
+/** The tables of the shipped scenarios that the real software has not fully confirmed, with the reasons. */
 
 import { isPlan, planComparison } from '../../cli/commands/compare/plan.ts';
 import { groupBy, unique } from '../../core/base/util/lists.ts';
@@ -11,12 +11,20 @@ import { filledIn, table } from './markdown.ts';
 import { savedEvidence } from './saved-evidence.ts';
 import { scenarios } from './scenarios.ts';
 
-/** In the order of the table. */
-const VERDICTS = ['differs', 'same result', 'partly same', 'same', 'not compared'] as const;
+/** The heading of the reasons in each table. Scenarios that are the `same` are not listed. */
+const REASON_HEADINGS = {
+  differs: 'Why',
+  'same result': 'Why',
+  'partly same': 'Real hosts lack',
+  unsupported: 'Real hosts do not support',
+  'not compared': 'Why',
+} as const;
+
+const UNSUPPORTED = 'real hosts do not support ';
 
 interface Standing {
   readonly scenario: ScenarioModel;
-  readonly verdict: (typeof VERDICTS)[number];
+  readonly verdict: keyof typeof REASON_HEADINGS | 'same';
   readonly why: string;
 }
 
@@ -24,22 +32,26 @@ const pool = new RunPool(1, 'inline');
 
 export async function scenariosPage(): Promise<string> {
   const standings = await Promise.all(scenarios.map(standingOf)).finally(() => pool.close());
-  const rows = VERDICTS.flatMap((verdict) => {
+  const tableOf = (verdict: keyof typeof REASON_HEADINGS): string => {
     const ofVerdict = standings.filter((standing) => standing.verdict === verdict);
-    return groupBy(ofVerdict, ({ why }) => why).map((group) => [
-      verdict,
+    const rows = groupBy(ofVerdict, ({ why }) => why).map((group) => [
       group[0]!.why,
       linksTo(group.map(({ scenario }) => scenario)),
     ]);
-  });
+    return rows.length === 0 ? '' : table([REASON_HEADINGS[verdict], 'Scenarios'], rows);
+  };
+
   return filledIn('docs/evidence/scenarios.md', {
-    scenarios: table(['Real run', 'Why', 'Scenarios'], rows),
+    differs: tableOf('differs'),
+    'same result': tableOf('same result'),
+    'partly same': tableOf('partly same'),
+    'not compared': `${tableOf('unsupported')}\n\n${tableOf('not compared')}`,
   });
 }
 
 async function standingOf(scenario: ScenarioModel): Promise<Standing> {
   const saved = savedEvidence(scenario);
-  if (!saved) return { scenario, verdict: 'not compared', why: await whyNotCompared(scenario) };
+  if (!saved) return uncomparedStanding(scenario);
 
   const known = KNOWN_DIFFERENCES[scenario.name];
   if (known)
@@ -51,18 +63,21 @@ async function standingOf(scenario: ScenarioModel): Promise<Standing> {
 
   const needs = unique(saved.leftOut?.flatMap((check) => check.needs) ?? []);
   if (needs.length === 0) return { scenario, verdict: 'same', why: '' };
-  return { scenario, verdict: 'partly same', why: `real hosts lack ${needs.join(' and ')}` };
+  return { scenario, verdict: 'partly same', why: needs.join('; ') };
 }
 
 /** One reason is enough, and keeps the table short. Some reasons show only in a run. */
-async function whyNotCompared(scenario: ScenarioModel): Promise<string> {
+async function uncomparedStanding(scenario: ScenarioModel): Promise<Standing> {
   const [refusal] = (await findPlayablePart(scenario)).refusals;
-  if (refusal) return `real hosts do not support ${refusal.what}`;
+  if (refusal) return { scenario, verdict: 'unsupported', why: refusal.what };
   const tried = findFirstTry(scenario);
-  if (!tried) return 'it has not run yet';
+  if (!tried) return { scenario, verdict: 'not compared', why: 'it has not run yet' };
 
   const plan = await planComparison(scenario, 'real', pool);
-  return (isPlan(plan) ? tried.why : plan.why) ?? 'it must run again';
+  const why = (isPlan(plan) ? tried.why : plan.why) ?? 'it must run again';
+  return why.startsWith(UNSUPPORTED)
+    ? { scenario, verdict: 'unsupported', why: why.slice(UNSUPPORTED.length) }
+    : { scenario, verdict: 'not compared', why };
 }
 
 /** Links each file once, and names the cells of a matrix unless the group has them all. */
