@@ -46,8 +46,22 @@ function readsOfFinalState(
   );
   if (isNodeBehind && hasAll(lastRead, acknowledged)) return [];
 
-  const eligible = candidates.filter((read) => !isRetired(read));
-  const identical = eligible.filter(
+  const liveReads = candidates.filter((read) => !isRetired(read));
+  const confirming = readsThatConfirm(lastRead, liveReads, acknowledged);
+  if (confirming.length > 0) return confirming;
+
+  // A retired process may have stopped before its replica caught up. That puts a missing value in doubt, but not a present one.
+  const isNothingMissing = candidates.every((read) => hasAll(read, acknowledged));
+  return isNothingMissing ? [lastRead] : [];
+}
+
+/** Returns those of `reads` that show the same state as `lastRead`. */
+function readsThatConfirm(
+  lastRead: HistoryOperation,
+  reads: readonly HistoryOperation[],
+  acknowledged: readonly string[],
+): HistoryOperation[] {
+  const identical = reads.filter(
     (read) => hasAll(read, valuesOf(lastRead)) && hasAll(lastRead, valuesOf(read)),
   );
   if (identical.length > 0) return identical;
@@ -55,7 +69,7 @@ function readsOfFinalState(
   // A write with an unknown outcome may take effect late, which leaves no doubt about the acknowledged ones.
   const lastValues = new Set(valuesOf(lastRead));
   const surviving = acknowledged.filter((value) => lastValues.has(value));
-  return eligible.filter((read) => hasAll(read, surviving) && hasAll(lastRead, valuesOf(read)));
+  return reads.filter((read) => hasAll(read, surviving) && hasAll(lastRead, valuesOf(read)));
 }
 
 function hasAll(read: HistoryOperation, values: readonly string[]): boolean {

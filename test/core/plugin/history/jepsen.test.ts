@@ -170,6 +170,47 @@ test.each([
   expect(checkSet(history, { allow: ['stale-reads'] })).toMatchObject(result);
 });
 
+const OPEN_READ = [event('invoke', 'read', null, 1)];
+const TIMED_OUT_ADD = [event('invoke', 'add', 7, 1), event('info', 'add', 7, 1)];
+
+test.each([
+  ['a read that times out', [read([1]), RETIREMENT]],
+  ['a read that never ends', [read([1]), OPEN_READ]],
+  ['a write that times out', [read([1]), TIMED_OUT_ADD]],
+  ['a timeout on the same node', [on('a', read([1])), on('a', RETIREMENT)]],
+])('without marks, a read of every acknowledged value stays final before %s', (_, rest) => {
+  expect(checkedSet(lines(write('add', 1), ...rest))).toMatchObject(VALID);
+});
+
+test('without marks, each list keeps its final read if a later read times out', () => {
+  const keys = ['a', 'b'].flatMap((key) => [
+    write('txn', [['append', key, 1]]),
+    [event('invoke', 'txn', [['r', key, null]], 1), event('ok', 'txn', [['r', key, [1]]], 1)],
+  ]);
+  const timeout = ['invoke', 'info'].map((type) => event(type, 'txn', [['r', 'a', null]], 1));
+  expect(checkAppend(parseJepsenHistory(lines(...keys, timeout), 'append'))).toMatchObject(VALID);
+});
+
+test.each([
+  ['precedes a write', [read([1]), write('add', 2)]],
+  ['overlaps a write', [[event('invoke', 'add', 2)], read([1, 2]), [event('ok', 'add', 2)]]],
+  ['lacks a value', [write('add', 2), read([1])]],
+  ['is followed by a read that lacks the value', [read([1]), read([])]],
+  ['differs from that of another process', [read([], 2), read([1])]],
+  ['differs from that of another node', [on('a', read([])), on('b', read([1]))]],
+])('without marks, the read of a retired process is not final if it %s', (_, rest) => {
+  const history = parseJepsenHistory(lines(write('add', 1), ...rest, RETIREMENT), 'set');
+  expect(checkSet(history, { allow: ['stale-reads'] })).toMatchObject(UNDECIDED);
+});
+
+test('without marks, the final read of a retired process shows a rollback', () => {
+  const pending = [event('invoke', 'add', 7, 3)];
+  const text = lines(write('add', 1), pending, read([1, 7], 2), read([1]), RETIREMENT);
+  const history = parseJepsenHistory(text, 'set');
+  expect(checkSet(history).valid).toBe(false);
+  expect(checkSet(history, { allow: ['stale-reads'] }).dirty).toHaveLength(1);
+});
+
 test.each([
   [[1], VALID],
   [[], { lost: [{}] }],
