@@ -46,9 +46,9 @@ test('each accepted loss is still a loss', () => {
   expect(accepted.filter((path) => !losses.has(path))).toEqual([]);
 });
 
-test('no closed set that programs receive has grown, and nothing more is required of them', () => {
+test('no union that programs can read has grown, and nothing more is required of them', () => {
   const acceptedNow = Object.values(ACCEPTED_ADDITIONS[version] ?? {}).flat();
-  const meanings = { value: 'is a new value in a closed set', requirement: 'is newly required' };
+  const meanings = { value: 'widens a union', requirement: 'is newly required' };
   const lines = additions
     .filter(({ path }) => !acceptedNow.includes(path))
     .map(({ path, kind }) => `${path} ${meanings[kind]}`);

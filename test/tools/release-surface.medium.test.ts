@@ -80,6 +80,11 @@ const GROWING = `
   export declare function play(options: Options, sys: System, file: string): Promise<Result>;
   export declare function defineRun(options: Options): Options;
   export declare const watches: Watches;
+  export type Allowance = 'duplicates' | 'stale';
+  export type Fault = { kind: 'crash' } | { kind: 'hang' };
+  export interface Settings { level?: 1 | 2; allow: ('lost' | 'late')[]; plugin: { id: string }; port: number }
+  export interface Disk { open(access: 'read' | 'write'): void; label: string }
+  export declare function check(options: { depth: 'quick' | 'full' }): void;
   export type ReporterFactory = () => { onStep?(step: { verb: 'run' | 'wait' }): void };`;
 
 async function surfaceWithCodes(source: string): Promise<Part> {
@@ -101,6 +106,16 @@ test.each([
   ["'count' | 'duration'", 'string', 'value play () <1> .unit string'],
   ["'down'", "'down' | 'gone'", 'value defineRun (1) .onEnd (1) "gone"'],
   ["'wait'", "'wait' | 'kill'", 'type ReporterFactory () .onStep (1) .verb "kill"'],
+  ["'stale'", "'stale' | 'dirty'", 'type Allowance "dirty"'],
+  ["'hang' }", "'hang' } | { kind: 'slow' }", 'type Fault .kind "slow"'],
+  ['1 | 2', '1 | 2 | 3', 'type Settings .level 3'],
+  ["'late'", "'late' | 'dirty'", 'type Settings .allow [] "dirty"'],
+  ['port: number', 'port: number | string', 'type Settings .port string'],
+  ['port: number', "port: number | 'any'", 'type Settings .port "any"'],
+  ['port: number', 'port: number | number[]', 'type Settings .port []'],
+  ['port: number', 'port: number | { from: number }', 'type Settings .port .from'],
+  ['{ id: string }', '{ id: string } | (() => void)', 'type Settings .plugin ()'],
+  ["'slow'", "'slow' | 'steady'", 'value defineRun () .mode "steady"'],
   ['file: string', 'file: string, seed: number', 'value play (4)'],
   ['acl: string[]', 'zxid: number, acl: string[]', 'value watches .trigger (3)'],
   ['limit?: number', 'limit: number', 'value defineRun (1) .limit'],
@@ -110,7 +125,10 @@ test.each([
 });
 
 test.each([
-  ["'slow'", "'slow' | 'steady'"],
+  ["'full'", "'full' | 'deep'"],
+  ["'write'", "'write' | 'append'"],
+  ['label: string', 'label: string; size: number'],
+  ['label: string', "label: 'ssd' | 'hdd'"],
   ["'a/two': ''", "'a/two': '', 'a/three': ''"],
   ['code: ErrorCode', 'code: ErrorCode; seed: number'],
   ['limit?: number', 'limit?: number; seed?: number'],

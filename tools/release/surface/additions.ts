@@ -1,6 +1,7 @@
 /**
  * Finds the additions that break programs. That depends on who supplies a value: a program may handle every value that
- * it receives, and passes only the arguments and members that were required when it was written.
+ * it receives, and passes only the arguments and members that were required when it was written. It may also handle
+ * every value of an exported type, whoever supplies it, as when it indexes a table by one of its own options.
  */
 
 import { getOrCreate } from '../../../core/base/util/maps.ts';
@@ -16,9 +17,15 @@ interface Pair {
   readonly supplier: Supplier;
 }
 
+interface Found extends Addition {
+  /** The part that has gained the member. */
+  readonly owner: Part;
+  readonly label: string;
+}
+
 export interface Addition {
   readonly path: string;
-  /** `value`: users may receive a new value. `requirement`: they must supply a new argument or property. */
+  /** `value`: users may read a new value. `requirement`: they must supply a new argument or property. */
   readonly kind: 'value' | 'requirement';
 }
 
@@ -33,27 +40,42 @@ const PRIMITIVES = ['string', 'number', 'boolean', 'bigint'];
 
 /** An addition that many paths lead to is listed once, by the shortest. */
 export function findAdditions(released: Part, current: Part): Addition[] {
+  const areas = sharedMembers({ path: '', before: released, now: current, supplier: 'quorate' });
+  const inCalls = search(areas.flatMap(suppliedRoots), RETURNS_ITS_ARGUMENT);
+  // A type alone does not say who supplies it, so it shows what can be read, but not what is required.
+  const inTypes = search(areas.flatMap(exportsOf)).filter(({ kind }) => kind === 'value');
+
   const additions: Addition[] = [];
-  const compared = new Map<Part, Record<Supplier, Set<Part>>>();
   const listed = new Map<Part, Set<string>>();
-  const queue = rootsOf(released, current);
+  for (const { path, kind, owner, label } of [...inCalls, ...inTypes]) {
+    const labels = getOrCreate(listed, owner, () => new Set<string>());
+    if (labels.has(label) || isCode(label, current)) continue;
+    labels.add(label);
+    additions.push({ path, kind });
+  }
+  return additions;
+}
+
+/** Searches breadth first, so that shorter paths come first. */
+function search(roots: readonly Pair[], skippedPaths?: RegExp): Found[] {
+  const found: Found[] = [];
+  const compared = new Map<Part, Record<Supplier, Set<Part>>>();
+  const queue = [...roots];
   for (const pair of queue) {
     const { path, before, now, supplier } = pair;
     const partners = getOrCreate(compared, before, () => ({ quorate: new Set(), user: new Set() }));
-    if (partners[supplier].has(now) || RETURNS_ITS_ARGUMENT.test(path)) continue;
+    if (partners[supplier].has(now) || skippedPaths?.test(path)) continue;
     partners[supplier].add(now);
     // Users only pass such an object back, so it has whatever members it needs.
     if (supplier === 'user' && now.isHandle?.()) continue;
-    const labels = getOrCreate(listed, now, () => new Set<string>());
+
     for (const label of now.members().keys()) {
       const kind = kindOfAddition(pair, label);
-      if (!kind || labels.has(label) || isCode(label, current)) continue;
-      labels.add(label);
-      additions.push({ path: pathTo(path, label), kind });
+      if (kind) found.push({ path: pathTo(path, label), kind, owner: now, label });
     }
     queue.push(...sharedMembers(pair));
   }
-  return additions;
+  return found;
 }
 
 /** The codes of errors, warnings and notes are documented as an open set. A strict rule may add `:variant` to one. */
@@ -62,20 +84,18 @@ function isCode(label: string, surface: Part): boolean {
   return surface.members().get('code')?.members().has(code) ?? false;
 }
 
-/**
- * Where the search starts: the JSON outputs and exported values, which Quorate supplies, and `EXPORTED_BY_USERS`. Other
- * types count only where these lead to them, since a type alone does not say who supplies it.
- */
-function rootsOf(before: Part, now: Part): Pair[] {
-  return sharedMembers({ path: '', before, now, supplier: 'quorate' }).flatMap((area): Pair[] => {
-    if (area.path.startsWith('JSON of ')) return [area];
-    const exported = area.path.startsWith('quorate/') ? sharedMembers(area) : [];
-    return exported.flatMap((pair): Pair[] => {
-      const label = pair.path.slice(area.path.length + 1);
-      if (EXPORTED_BY_USERS.includes(label)) return [{ ...pair, supplier: 'user' }];
-      return label.startsWith('value ') ? [pair] : [];
-    });
+/** What has a known supplier: the JSON outputs and exported values, which Quorate supplies, and `EXPORTED_BY_USERS`. */
+function suppliedRoots(area: Pair): Pair[] {
+  if (area.path.startsWith('JSON of ')) return [area];
+  return exportsOf(area).flatMap((pair): Pair[] => {
+    const label = pair.path.slice(area.path.length + 1);
+    if (EXPORTED_BY_USERS.includes(label)) return [{ ...pair, supplier: 'user' }];
+    return label.startsWith('value ') ? [pair] : [];
   });
+}
+
+function exportsOf(area: Pair): Pair[] {
+  return area.path.startsWith('quorate/') ? sharedMembers(area) : [];
 }
 
 /** The members that both releases have. The supplier flips at each parameter, and so flips back in a callback. */
@@ -89,24 +109,26 @@ function sharedMembers({ path, before, now, supplier }: Pair): Pair[] {
 }
 
 function kindOfAddition(pair: Pair, label: string): Addition['kind'] | undefined {
-  if (LITERAL.test(label) || PRIMITIVES.includes(label))
-    return pair.supplier === 'quorate' && extendsClosedSet(pair.before, label)
-      ? 'value'
-      : undefined;
+  if (pair.supplier === 'quorate' && widens(pair.before, label)) return 'value';
   return isNewlyRequired(pair, label) ? 'requirement' : undefined;
 }
 
 /**
- * Whether `label` widens a union of literals: `"c"` or `string` widens `"a" | "b"`, but `"c"` adds nothing to `string`.
+ * Whether `label` shows a new choice: `"c"`, `string` or an array widens `"a" | "b"`, but `"c"` adds nothing to `string`,
+ * and a new property adds no choice to an object.
  */
-function extendsClosedSet(before: Part, label: string): boolean {
+function widens(before: Part, label: string): boolean {
   const labels = [...before.members().keys()];
-  const primitive = label.startsWith('"') ? 'string' : LITERAL.test(label) ? 'number' : label;
-  return (
-    labels.some((one) => LITERAL.test(one)) &&
-    !labels.includes(label) &&
-    !labels.includes(primitive)
-  );
+  // A type without members, such as `unknown`, may have allowed anything.
+  if (labels.length === 0 || labels.includes(label)) return false;
+
+  if (LITERAL.test(label)) return !labels.includes(label.startsWith('"') ? 'string' : 'number');
+  if (label.startsWith('.') || label === '[key]') return labels.every(isPrimitiveOrArray);
+  return isPrimitiveOrArray(label) || label === '()';
+}
+
+function isPrimitiveOrArray(label: string): boolean {
+  return LITERAL.test(label) || PRIMITIVES.includes(label) || label === '[]';
 }
 
 /**
