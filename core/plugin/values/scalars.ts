@@ -111,18 +111,18 @@ function oneOf(...given: readonly unknown[]): Declared<string, TypeSpec> {
   const choices = (hasChoiceList ? given[0] : given) as readonly string[];
   const spec = hasChoiceList ? (given[1] as TypeSpec | undefined) : undefined;
   const wanted = formatList(choices, 'or');
-  return scalarType('choice', schemas.choiceSchema(choices), wanted, (scalar, context) =>
-    choices.includes(scalar.text)
-      ? scalar.text
-      : reportInvalidChoice(context, scalar, choices, wanted),
-  )(spec);
+  return scalarType('choice', schemas.choiceSchema(choices), wanted, (scalar, context) => {
+    // A plugin in JavaScript may list numbers, and have one of them as its default.
+    const choice = choices.find((one) => String(one) === scalar.text);
+    return choice ?? reportInvalidChoice(context, scalar, choices, wanted);
+  })(spec);
 }
 
 /** Creates a type for a number with a unit, such as `10MB`. */
 function unitType<T>(
   kind: string,
   schema: JsonSchema,
-  wanted: string,
+  wanted: Text,
   parse: (text: string) => Parsed<T>,
 ) {
   return scalarType<T>(kind, schema, wanted, ({ text, at }, context) => {
@@ -131,6 +131,8 @@ function unitType<T>(
     return report(context, 'language/bad-unit', { text, why: parsed.wrong }, at, parsed.hint);
   });
 }
+
+const A_DURATION = msg`[duration-such-as] a duration such as 1m30s`;
 
 const NOT_POSITIVE = {
   wrong: msg`[must-greater-than] must be greater than zero`,
@@ -157,7 +159,7 @@ function duration<const S extends DurationSpec = DurationSpec>(spec?: S): Declar
     return violatesPositive ? NOT_POSITIVE : parsed;
   };
   const schema = schemas.durationSchema(spec?.signed);
-  return unitType('duration', schema, 'duration such as 1m30s', parse)(spec);
+  return unitType('duration', schema, A_DURATION, parse)(spec);
 }
 
 /** A duration, or `never`. */
@@ -165,7 +167,7 @@ export function durationOrNever<const S extends TypeSpec>(spec: S): Declared<num
   const parse = (text: string): Parsed<number | 'never'> =>
     text === 'never' ? { value: text } : parseDuration(text);
   const schema = { anyOf: [schemas.durationSchema(false), { const: 'never' }] };
-  return unitType('duration', schema, 'duration such as 1m30s', parse)(spec);
+  return unitType('duration', schema, A_DURATION, parse)(spec);
 }
 
 export interface DurationRangeSpec extends TypeSpec {
@@ -183,20 +185,35 @@ function durationRange<const S extends DurationRangeSpec = DurationRangeSpec>(
     const parsed = parseDurationRange(text, spec?.single ?? 'same');
     return spec?.positive && 'value' in parsed && parsed.value.min === 0 ? NOT_POSITIVE : parsed;
   };
-  return unitType('range', schemas.DURATION_RANGE_SCHEMA, 'range such as 1s..6s', parse)(spec);
+  return unitType(
+    'range',
+    schemas.DURATION_RANGE_SCHEMA,
+    msg`[range-such-as] a range such as 1s..6s`,
+    parse,
+  )(spec);
 }
 
 /** A size such as `10MB`. The value is in bytes. */
-const bytes = unitType('bytes', schemas.SIZE_SCHEMA, 'size such as 10MB', parseBytes);
+const bytes = unitType(
+  'bytes',
+  schemas.SIZE_SCHEMA,
+  msg`[size-such-as] a size such as 10MB`,
+  parseBytes,
+);
 
 /** A percentage such as `1%`. The value is in parts per million. */
-const percent = unitType('percent', schemas.PERCENT_SCHEMA, 'percentage such as 1%', parsePercent);
+const percent = unitType(
+  'percent',
+  schemas.PERCENT_SCHEMA,
+  msg`[percentage-such-as] a percentage such as 1%`,
+  parsePercent,
+);
 
 /** A bandwidth such as `1Gbit/s`. The value is in bytes per second. */
 const bandwidth = unitType(
   'bandwidth',
   schemas.BANDWIDTH_SCHEMA,
-  'bandwidth such as 1Gbit/s',
+  msg`[bandwidth-such-as] a bandwidth such as 1Gbit/s`,
   parseBandwidth,
 );
 

@@ -123,10 +123,11 @@ export function declare<T, const S extends TypeSpec>(
   { kind, read, schema }: Reading<T>,
 ): Declared<T, S> {
   const about = spec?.about ?? '';
+  const defaultText = spec?.default === undefined ? undefined : asWritten(spec.default);
   const type: Type<T> = {
     kind,
     about,
-    ...(spec?.default !== undefined && { default: spec.default }),
+    ...(defaultText !== undefined && { default: defaultText }),
     optional: spec?.optional ?? false,
     ...(spec?.unit !== undefined && { unit: spec.unit }),
     ...(spec?.from && { from: spec.from }),
@@ -136,10 +137,15 @@ export function declare<T, const S extends TypeSpec>(
     schema: () => ({
       ...schema(),
       ...(about !== '' && { description: about }),
-      ...(spec?.default !== undefined && { default: toYamlScalar(spec.default) }),
+      ...(defaultText !== undefined && { default: toYamlScalar(defaultText) }),
     }),
   };
   return type as Declared<T, S>;
+}
+
+/** A plugin in JavaScript may give `3` or `true` as a default, which means the same as in a scenario. */
+function asWritten(value: string): string {
+  return ['number', 'bigint', 'boolean'].includes(typeof value) ? String(value) : value;
 }
 
 /** Returns a `t.*` function for a type that has no parameters other than its settings. */
