@@ -22,8 +22,9 @@ import { addUi } from './ui/command.ts';
 import { addValidate } from './validate/command.ts';
 
 export const COMMAND_GROUPS: Readonly<Record<string, readonly AddCommand[]>> = {
-  'Write and run scenarios:': [addInit, addRun, addValidate, addShell, addUi, addServe],
-  'Test a real cluster:': [addAssess, addRehearse, addExplore, addCompare],
+  'Everyday commands:': [addInit, addRun, addExplore, addAssess],
+  'Work on a scenario:': [addValidate, addShell, addUi, addServe],
+  'Confirm and plan:': [addCompare, addRehearse],
   'Learn and teach:': [addTroubles, addPractise, addGrade],
   'Look things up:': [addList, addExplain, addPlugins],
   'Tools:': [addConf, addSchema, addMergeReports],

@@ -67,8 +67,9 @@ export const addRun: AddCommand = (program, lazy) =>
       'scenario files, directories or globs (default: the current directory); file.yaml:42 runs the steps ' +
         'up to that line',
     )
+    .optionsGroup('Common options:')
+    .option('-v, --verbose', 'show all output, and each failure in full')
     .addOption(nameOption())
-    .addOption(tagOption())
     .addOption(
       optionWithEnv('--seed <n>', "the random seed (default: the scenario's seed, or 1)", readSeed),
     )
@@ -79,22 +80,23 @@ export const addRun: AddCommand = (program, lazy) =>
         readSeeds,
       ),
     )
-    .addOption(uptimeOption())
+    .option('--watch', 'rerun when a file changes or a key is pressed')
+    .option('--why', 'after a failure, find the steps, properties and limits that cause it')
+    .addOption(allowCommandsOption())
+    .optionsGroup('Select scenarios:')
+    .addOption(tagOption())
+    .option('--last-failed', 'run only the scenarios that failed last time, or all if none failed')
     .option(
       '--shard <part/all>',
       'run one shard, such as 2/8, to split the work across machines; see merge-reports',
       readShard,
     )
-    .addOption(paramOption())
-    .option('--last-failed', 'run only the scenarios that failed last time, or all if none failed')
-    .option('--replay <recording>', 'replay a recording made by `quorate serve --record`')
-    .addOption(
-      new Option(
-        '--list',
-        'like `quorate list`, but also applies flags such as --seeds and --shard',
-      ).helpGroup(OTHER_NAMES),
-    )
     .option('--pass-with-no-tests', 'exit with status 0 if no scenario matches')
+    .option('--replay <recording>', 'replay a recording made by `quorate serve --record`')
+    .optionsGroup('Change what runs:')
+    .addOption(paramOption())
+    .addOption(softwareOption())
+    .addOption(uptimeOption())
     .addOption(
       optionWithEnv(
         '--executor <kind>',
@@ -103,23 +105,7 @@ export const addRun: AddCommand = (program, lazy) =>
         readRunExecutor,
       ),
     )
-    .addOption(
-      optionWithEnv(
-        '-j, --jobs <n>',
-        'how many scenarios to run in parallel (default: one per core; fewer with host threads or limited memory)',
-        readJobs,
-      ),
-    )
-    .option(
-      '-u, --update',
-      'update the output in transcripts and keep matching wildcards; does not change `expect`',
-    )
-    .addOption(
-      new Option(
-        '--strict',
-        'the oldest strict mode, unless a level is configured; see docs/reference/compatibility.md',
-      ).helpGroup(OTHER_NAMES),
-    )
+    .optionsGroup('Strict mode and limits:')
     .addOption(
       optionWithEnv(
         '--strict-level <n>',
@@ -131,18 +117,11 @@ export const addRun: AddCommand = (program, lazy) =>
       '--no-strict',
       'report vacuous checks without failing; overrides the configuration file',
     )
-    .option('--why', 'after a failure, find the steps, properties and limits that cause it')
-    .option(
-      '--why-runs <n>',
-      'like --why, with at most this many runs for each failure (default: 200)',
-      readRunBudget,
-    )
-    .addOption(allowCommandsOption())
     .addOption(
       optionWithEnv(
-        '--retry-stalled <n>',
-        'repeat a run with real processes up to n times if a stall of this machine could have changed its verdict',
-        readRetries,
+        '-j, --jobs <n>',
+        'how many scenarios to run in parallel (default: one per core; fewer with host threads or limited memory)',
+        readJobs,
       ),
     )
     .option('--bail', 'stop after the first scenario that fails')
@@ -156,28 +135,57 @@ export const addRun: AddCommand = (program, lazy) =>
         readDuration,
       ),
     )
-    .option(
-      '--verify-determinism',
-      'run each scenario in several ways, such as inline, in threads and in a second process, ' +
-        'and compare the traces',
-    )
-    .addOption(slackOption())
-    .addOption(keepLogsOption())
-    .addOption(softwareOption())
+    .optionsGroup('Debug a scenario:')
     .option(
       '--break <line>',
       'pause before the step at this line, or at the first `failure`, and open a shell',
       readBreakpoint,
     )
     .option('--pause', 'wait for Enter before each step')
-    .addOption(reporterOption().env('QUORATE_REPORTER'))
-    .addOption(junitFormatOption())
-    .option('--watch', 'rerun when a file changes or a key is pressed')
-    .option('--print-config', 'print all settings and where they come from, then exit')
+    .option(
+      '--why-runs <n>',
+      'like --why, with at most this many runs for each failure (default: 200)',
+      readRunBudget,
+    )
     .option(
       '--trace <file>',
       'write all events to a file as JSON lines; {seed} in the name is replaced by the seed',
     )
-    .option('-v, --verbose', 'show all output, and each failure in full')
+    .option(
+      '-u, --update',
+      'update the output in transcripts and keep matching wildcards; does not change `expect`',
+    )
+    .option(
+      '--verify-determinism',
+      'run each scenario in several ways, such as inline, in threads and in a second process, ' +
+        'and compare the traces',
+    )
+    .optionsGroup('Reports:')
+    .addOption(reporterOption().env('QUORATE_REPORTER'))
+    .addOption(junitFormatOption())
+    .optionsGroup('Real processes:')
+    .addOption(
+      optionWithEnv(
+        '--retry-stalled <n>',
+        'repeat a run with real processes up to n times if a stall of this machine could have changed its verdict',
+        readRetries,
+      ),
+    )
+    .addOption(slackOption())
+    .addOption(keepLogsOption())
+    .optionsGroup('Options:')
+    .option('--print-config', 'print all settings and where they come from, then exit')
+    .addOption(
+      new Option(
+        '--list',
+        'like `quorate list`, but also applies flags such as --seeds and --shard',
+      ).helpGroup(OTHER_NAMES),
+    )
+    .addOption(
+      new Option(
+        '--strict',
+        'the oldest strict mode, unless a level is configured; see docs/reference/compatibility.md',
+      ).helpGroup(OTHER_NAMES),
+    )
     .addHelpText('after', EXAMPLES)
     .action(lazy(async () => (await import('./action.ts')).runCommand));
