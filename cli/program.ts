@@ -10,20 +10,20 @@ import { HELP_LAYOUT } from './help-layout.ts';
 
 const INTRODUCTION = `
 Examples:
-  $ quorate init --cluster hdfs-ha   create a cluster and a first scenario
-  $ quorate run                      run all scenarios in this directory
-  $ quorate shell quorate/hbase      open a shell on a simulated cluster
-  $ quorate assess /etc/hadoop/conf  find out which failures it survives
+  $ quorate init --cluster hdfs-ha       create a test of a simulated cluster
+  $ quorate init --compose compose.yaml  create a test of your real services
+  $ quorate run                          run all scenarios in this directory
+  $ quorate assess /etc/hadoop/conf      find out which failures it survives
 
-A run depends only on its files and its seed (default: 1). The same seed gives
-the same trace.
+Only simulated runs are deterministic: the same files and seed (default: 1) give
+the same trace. Real processes need --allow-commands.
 `;
 
 /** Builds the Commander program. Calls `onExit` once with the exit code when a subcommand finishes. */
 export function makeProgram(version: string, onExit: (exitCode: number) => void): Command {
   const program = new Command('quorate');
   program
-    .description('Runs cluster scenarios written in YAML on a deterministic simulated data centre.')
+    .description('Fault tests for clusters, simulated or real, written in YAML.')
     .version(version, '-V, --version')
     .addHelpText('after', INTRODUCTION)
     .configureHelp(HELP_LAYOUT)
