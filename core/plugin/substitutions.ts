@@ -1,32 +1,64 @@
 /** Lets the built-in shell offer the output of `<(…)`, and its tools read it (simulator/host/process/substitutions.ts). */
 
-import type { ProcessSystem } from '../simulator/host/process/process-system.ts';
+import { MAIN_TERMINAL } from '../simulator/host/control/control.ts';
+import { type ProcessSystem, SIGPIPE_EXIT_CODE } from '../simulator/host/process/process-system.ts';
 import type { OpenFile } from '../simulator/host/process/streams.ts';
 import {
   EARLY_READING,
   isSubstitution,
-  type SubstitutionPipe,
+  SubstitutionPipe,
 } from '../simulator/host/process/substitutions.ts';
 import type { InputStream, System } from '../simulator/host/system.ts';
+import { Keyboard } from '../simulator/host/terminal/keyboard.ts';
 import { reportSimplification } from './launches.ts';
 
-export { SubstitutionPipe } from '../simulator/host/process/substitutions.ts';
+export { SubstitutionPipe };
 
-/** Once the file is removed and its readers have ended, the writer gets SIGPIPE. */
-export function offerSubstitution(
-  sys: System,
-  pipe: SubstitutionPipe,
-): { path: string; remove(): void } {
-  const { disk, table } = (sys as ProcessSystem).machine;
+export interface OfferedSubstitution {
+  readonly path: string;
+  /** Keeps the file until `release` has been called once more. */
+  hold(): void;
+  /** Once the file is removed and its readers have ended, the writer gets SIGPIPE. */
+  release(): void;
+}
+
+export function offerSubstitution(sys: System, pipe: SubstitutionPipe): OfferedSubstitution {
+  const { disk, table, lane } = (sys as ProcessSystem).machine;
   const path = table.substitutions.add(disk, pipe);
   if (pipe.hasEnded) table.substitutions.complete(disk, path, pipe.take() ?? new Uint8Array(0));
 
+  let holders = 1;
   pipe.addReader();
-  const remove = () => {
-    table.substitutions.remove(disk, path);
-    pipe.removeReader((sys as ProcessSystem).machine.lane.now);
+  return {
+    path,
+    hold: () => void holders++,
+    release() {
+      if (--holders > 0) return;
+      // A reader that ends first has seen only what the filters had passed on by then.
+      if (pipe.hasFilters && !pipe.hasEnded) noteEarlyReading(sys);
+      table.substitutions.remove(disk, path);
+      pipe.removeReader(lane.now);
+    },
   };
-  return { path, remove };
+}
+
+export function noteEarlyReading(sys: System): void {
+  reportSimplification(sys, EARLY_READING);
+}
+
+/** For `tail -f`, which notices the end of its reader without a write. */
+export function exitWithSubstitutionReader(sys: System): void {
+  const { machine, process, streams } = sys as ProcessSystem;
+  if (streams.stdout instanceof SubstitutionPipe)
+    streams.stdout.onAbandoned = () => machine.post(process, () => sys.exit(SIGPIPE_EXIT_CODE));
+}
+
+/** Whether this is the command of a `<(…)` that a step waits for, since no later step can type into its terminal. */
+export function isSubstitutedInStep(sys: System): boolean {
+  const { process, streams } = sys as ProcessSystem;
+  const isInStep =
+    streams.stdin instanceof Keyboard && streams.stdin.terminalName === MAIN_TERMINAL;
+  return isInStep && process.launchContext.substitution !== undefined;
 }
 
 /** For a redirection. Undefined unless the path is that of a command that still runs. */
@@ -57,8 +89,7 @@ export function substitutionInput(sys: System, path: string): InputStream | unde
   const source = path === '-' ? streams.stdin : machine.table.substitutions.running.get(path);
   if (!isSubstitution(source)) return undefined;
 
-  if (!source.readerPrograms.includes(process.program.name))
-    reportSimplification(sys, EARLY_READING);
+  if (!source.readerPrograms.includes(process.program.name)) noteEarlyReading(sys);
   return path === '-' ? sys.stdin : (sys as ProcessSystem).inputFrom(source);
 }
 

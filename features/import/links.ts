@@ -1,28 +1,31 @@
-/** The symbolic links that a source's scripts and Dockerfiles create. */
+/** The symbolic links that a source's scripts and Dockerfiles may create. */
 
 import { posix } from 'node:path';
 import { isWithin } from './near-volume.ts';
 
 export interface SymbolicLink {
   readonly path: string;
-  /** Absolute, unless it begins with a variable. */
-  readonly target: string;
+  /** Undefined if it depends on a variable or a directory that the command does not show. */
+  readonly target: string | undefined;
 }
 
-const LINK_COMMAND = /\bln +-\w*s\w* +["']?([^\s"']+)["']? +(\/[^\s;&|]+)/g;
+const LINK_COMMAND = /\bln +(-\w*s\w*) +(\S+) +(\/[^\s;&|]+)/g;
 
+/** `ln -s /a/b /c` creates `/c/b` if `/c` is a directory, and otherwise `/c`. Both are listed. */
 export function findLinks(script: string): SymbolicLink[] {
-  return Array.from(script.matchAll(LINK_COMMAND), ([, target = '', path = '']) => ({
-    path,
-    target: target.startsWith('$') ? target : posix.resolve(posix.dirname(path), target),
-  }));
+  const commands = [...script.replace(/["']/g, '').matchAll(LINK_COMMAND)];
+  return commands.flatMap(([, options = '', written = '', destination = '']) => {
+    const isRelativeToCwd = options.includes('r') && !written.startsWith('/');
+    const isKnown = !/[$~`*]/.test(written) && !isRelativeToCwd;
+    return [destination, posix.join(destination, posix.basename(written))].map((path) => ({
+      path,
+      target: isKnown ? posix.resolve(posix.dirname(path), written) : undefined,
+    }));
+  });
 }
 
-/** Follows each link at most once, so a cycle ends. */
-export function followLinks(path: string, links: readonly SymbolicLink[]): string {
-  const link = links.find((candidate) => isWithin(path, candidate.path));
-  if (!link) return path;
-
-  const others = links.filter((other) => other !== link);
-  return followLinks(posix.join(link.target, posix.relative(link.path, path)), others);
+/** Leaves a path that is outside the link as it is. */
+export function followLink(path: string, link: SymbolicLink): string | undefined {
+  if (!isWithin(path, link.path)) return path;
+  return link.target && posix.join(link.target, posix.relative(link.path, path));
 }

@@ -14,7 +14,7 @@ import { posix } from 'node:path';
 import { uniqueBy } from '../../core/base/util/lists.ts';
 import type { DataFolder, FileKey, HostPlan } from '../../core/plugin/declarations/define.ts';
 import type { Span } from '../../core/plugin/values/source.ts';
-import { followLinks, type SymbolicLink } from './links.ts';
+import { followLink, type SymbolicLink } from './links.ts';
 import { findNearVolume, isWithin, mayHoldData, segmentsOf, variableFor } from './near-volume.ts';
 import type { Pod, PodFolder } from './pods.ts';
 import type { Mount, StartedContainer } from './reading.ts';
@@ -137,7 +137,7 @@ function showsPath(
 }
 
 /**
- * Whether the fate of a path differs with and without the links, which then leaves it open. The path of a mount is
+ * Whether the fate of a path differs with and without any one of the links, which then leaves it open. The path of a mount is
  * resolved too. So the usual link from `/opt/hadoop` to `/opt/hadoop-3.3.6` changes nothing, but one into a volume does.
  */
 function dependsOnLinks(
@@ -145,15 +145,19 @@ function dependsOnLinks(
   mounts: readonly Mount[],
   links: readonly SymbolicLink[],
 ): boolean {
-  const resolved = followLinks(path, links);
-  if (resolved === path) return false;
-  if (!PLAIN_PATH.test(resolved)) return true;
+  const { fate } = fateOf(path, mounts, []);
+  const linksAbove = (inner: string) => links.filter((link) => isWithin(inner, link.path));
 
-  const resolvedMounts = mounts.map((mount) => ({
-    ...mount,
-    target: followLinks(mount.target, links),
-  }));
-  return fateOf(resolved, resolvedMounts, []).fate !== fateOf(path, mounts, []).fate;
+  return linksAbove(path).some((link) => {
+    const resolved = followLink(path, link);
+    if (resolved === undefined || linksAbove(resolved).length > 0) return true;
+
+    const resolvedMounts = mounts.map((mount) => ({
+      ...mount,
+      target: followLink(mount.target, link)!,
+    }));
+    return fateOf(resolved, resolvedMounts, []).fate !== fate;
+  });
 }
 
 function anonymousMounts(paths: readonly string[]): Mount[] {

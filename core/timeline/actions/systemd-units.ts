@@ -24,8 +24,6 @@ export function unitFiles(
 ): FileTree {
   const files: Record<string, FileTree[string]> = {
     [`${UNITS}/multi-user.target.wants`]: { directory: true },
-    // Scripts test for it to learn whether systemd runs.
-    '/run/systemd/system': { directory: true },
   };
 
   for (const role of host.roles.filter((name) => hasUnit(systemd, host, name))) {

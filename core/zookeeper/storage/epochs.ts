@@ -48,6 +48,10 @@ export class Epochs {
     }
   }
 
+  get areStored(): boolean {
+    return [CURRENT, ACCEPTED].every((name) => this.read(name) !== undefined);
+  }
+
   /** Whether the previous process died between {@link prepareCurrent} and {@link commitCurrent}. */
   get wasChanging(): boolean {
     return (this.read(`${CURRENT}.tmp`) ?? -1) > (this.read(CURRENT) ?? 0);

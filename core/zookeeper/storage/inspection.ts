@@ -16,7 +16,7 @@ export function inspectDatabase(sys: System, db: Database, maxFieldBytes?: numbe
     directories: () => [...new Set([db.snapshotDirectory, db.logDirectory])],
     findDamage: () => [
       ...historyDamage(sys.disk, db, maxFieldBytes),
-      ...epochDamage(sys.disk, db.snapshotDirectory),
+      ...epochDamage(sys.disk, db, maxFieldBytes),
     ],
   });
 }
@@ -57,12 +57,21 @@ function canFollow(previous: bigint, zxid: bigint, { appliedRanges }: Database):
   return appliedRanges.some(({ first, skipsZxids }) => first === zxid && skipsZxids);
 }
 
-function epochDamage(disk: Disk, directory: string): DamagedFile[] {
+/** A missing epoch is that of the last zxid. Otherwise the zxid is left out, since it leads the epoch during a sync. */
+function epochDamage(disk: Disk, db: Database, maxFieldBytes?: number): DamagedFile[] {
+  const directory = db.snapshotDirectory;
   const canLoad = ifReadable(() => {
-    new Epochs(disk, directory).load(0n);
+    const epochs = new Epochs(disk, directory);
+    epochs.load(epochs.areStored ? 0n : lastStoredZxid(disk, db, maxFieldBytes));
     return true;
   });
   return canLoad ? [] : [{ path: `${directory}/*Epoch`, flaw: 'unreadable' }];
+}
+
+function lastStoredZxid(disk: Disk, db: Database, maxFieldBytes?: number): bigint {
+  const baseZxid = db.snapshots().at(-1)?.zxid ?? 0n;
+  const log = new TxnLog(disk, db.logDirectory, { maxFieldBytes });
+  return [...log.from(baseZxid + 1n)].at(-1)?.zxid ?? baseZxid;
 }
 
 function ifReadable<T>(read: () => T): T | undefined {

@@ -1,7 +1,11 @@
 /** cat, tac, less and more: print files. The pagers print everything, since simulated terminals have no height. */
 
 import type { InputStream, System } from '../../../core/plugin/index.ts';
-import { substitutionInput } from '../../../core/plugin/internal.ts';
+import {
+  isOutputReadByProgram,
+  noteEarlyReading,
+  substitutionInput,
+} from '../../../core/plugin/internal.ts';
 import { type Command, command, rawCommand } from '../lib/command.ts';
 import { strerror } from '../lib/errors.ts';
 import { forEachPath, orStdin, readBytes, readText } from '../lib/files.ts';
@@ -46,6 +50,9 @@ export const cat = command({
 });
 
 async function passOn(sys: System, input: InputStream, print: (bytes: Uint8Array) => void) {
+  // Most filters would hold back what it passes on.
+  if (isOutputReadByProgram(sys)) noteEarlyReading(sys);
+
   for (let bytes = await input.readSome(); bytes.length > 0; bytes = await input.readSome()) {
     if (input.endless) sys.stdout.endless = true;
     print(bytes);

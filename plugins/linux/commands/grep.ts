@@ -1,7 +1,7 @@
 /** grep: prints lines that match. */
 
 import type { InputStream, System } from '../../../core/plugin/index.ts';
-import { substitutionInput } from '../../../core/plugin/internal.ts';
+import { noteEarlyReading, substitutionInput } from '../../../core/plugin/internal.ts';
 import { rawCommand } from '../lib/command.ts';
 import { CommandError, NotModelled, strerror } from '../lib/errors.ts';
 import { isDirectory, linesOf, orStdin, readText, readUntilLines } from '../lib/files.ts';
@@ -211,7 +211,11 @@ class Search {
   /** Unlike a pipeline, the shell does not wait for the command of `<(…)`, so it matters when grep ends. */
   private async substitution(input: InputStream, name: string): Promise<void> {
     const needed = this.options.has('q', 'l', 'L') ? 1 : this.maxCount;
-    if (needed === Infinity || this.options.has('A', 'C')) return this.input(input, name);
+    if (needed === Infinity) return this.input(input, name, () => noteEarlyReading(this.sys));
+    if (this.options.number('A') ?? this.options.number('C')) {
+      noteEarlyReading(this.sys);
+      return this.input(input, name);
+    }
 
     const isSelected = (line: string) => this.pattern.test(line) !== this.options.has('v');
     const bytes = await readUntilLines(input, needed, isSelected);
@@ -219,14 +223,17 @@ class Search {
     this.text(name, new TextDecoder().decode(bytes));
   }
 
-  /** Searches input as it arrives, because the output of `tail -f` never ends. */
-  private async input(stdin: InputStream, name: string): Promise<void> {
+  /** Searches input as it arrives, because the output of `tail -f` never ends. Each part is searched on its own. */
+  private async input(stdin: InputStream, name: string, onEndless?: () => void): Promise<void> {
     const { stdout } = this.sys;
     let remaining = this.maxCount;
     do {
       const bytes = await stdin.readReady();
       noteFilteredAttributes(this.sys, bytes);
-      if (stdin.endless) stdout.endless = true;
+      if (stdin.endless) {
+        stdout.endless = true;
+        onEndless?.();
+      }
       const text = new TextDecoder().decode(bytes);
       const needed = this.options.has('q', 'l') ? 1 : remaining;
       remaining -= this.text(name, text, remaining);

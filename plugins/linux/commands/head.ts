@@ -73,21 +73,21 @@ async function showParts(sys: System, name: 'head' | 'tail', options: Options): 
   // Limits reads from an endless device such as /dev/zero.
   const deviceBytes = stopsEarly && count.unit === 'bytes' ? count.amount : Infinity;
   const printHeader = createHeaderPrinter(sys, options);
+  const read = (path: string) => {
+    const running = stopsEarly && substitutionInput(sys, path);
+    if (running) return readBeginning(running, count);
+    return name === 'head' && path === '-' ? sys.stdin.readReady() : readBytes(sys, path);
+  };
 
   let code = 0;
   for (const path of orStdin(options.operands)) {
     try {
-      const isHeadOfStdin = name === 'head' && path === '-';
-      const running = stopsEarly ? substitutionInput(sys, path) : undefined;
-      const bytes =
-        readDevice(sys, path, deviceBytes) ??
-        (running && (await readBeginning(running, count))) ??
-        (await (isHeadOfStdin ? sys.stdin.readReady() : readBytes(sys, path)));
+      const bytes = readDevice(sys, path, deviceBytes) ?? (await read(path));
       printHeader(path);
 
       const part = selectPart(name, bytes, count);
       sys.stdout.write(part);
-      if (isHeadOfStdin && stopsEarly)
+      if (path === '-' && stopsEarly)
         sys.stdin.unread?.(bytes.subarray(part.length), READ_AHEAD_BYTES);
     } catch (error) {
       const reason = strerror(error);

@@ -1,7 +1,7 @@
-/** systemctl, service and chkconfig: control `sshd`, the services of packages, and the daemons under `systemd`. */
+/** systemctl, service, chkconfig and update-rc.d: control `sshd`, the services of packages, and the daemons under `systemd`. */
 
 import type { SpawnOptions, System } from '../../../core/plugin/index.ts';
-import { observe, reportUnseen } from '../../../core/plugin/internal.ts';
+import { observe, reportSimplification, reportUnseen } from '../../../core/plugin/internal.ts';
 import { type Command, command, rawCommand } from '../lib/command.ts';
 import { NotModelled } from '../lib/errors.ts';
 import { expectOperands } from '../lib/options.ts';
@@ -104,6 +104,41 @@ export const chkconfig: Command = command({
     reportUnseen(sys, 'systemctl', unit);
     if (state === undefined && !options.has('a')) return 1;
     return sys.fail(1, `error reading information on service ${name}: No such file or directory`);
+  },
+});
+
+const UPDATE_RC_ACTIONS = new Map([
+  ['enable', 'enable'],
+  ['disable', 'disable'],
+  ['defaults', 'enable'],
+  ['remove', 'disable'],
+]);
+
+/** A script that finds no `chkconfig` turns to this. */
+export const updateRc: Command = command({
+  name: 'update-rc.d',
+  summary: 'Enables or disables a service, as systemctl does',
+  usage: 'update-rc.d [-f] UNIT enable|disable|defaults|remove',
+  options: { flags: 'f' },
+  main(sys, { operands: [name, request = '', ...levels] }) {
+    const action = UPDATE_RC_ACTIONS.get(request);
+    if (action === undefined) throw new NotModelled(`the action ${request}`);
+    if (request === action && levels.length > 0) throw new NotModelled('run levels');
+
+    const unit = `${name}.service`;
+    const installed = findUnit(sys, unit);
+    if (!installed && !SSHD.test(unit)) {
+      if (sys.disk.exists(`/etc/init.d/${name}`))
+        throw new NotModelled('an init script without a unit');
+      reportUnseen(sys, 'systemctl', unit);
+      if (request === 'remove') return 0;
+      return sys.fail(1, `update-rc.d: error: unable to read /etc/init.d/${name}`);
+    }
+
+    // `defaults` and `remove` change only the links of an init script, which a service with its own unit ignores.
+    const changesBoot = (!installed || isEnabled(sys, installed)) !== (action === 'enable');
+    if (request !== action && changesBoot) reportSimplification(sys, `\`update-rc.d ${request}\``);
+    return control(sys, action, unit);
   },
 });
 

@@ -19,8 +19,6 @@ const NEWER_FUNCTIONS = new Map(
   }),
 );
 
-const NEWER_FORMATS = ['@base32', '@base32d', '@urid'];
-
 const CODE_TOKEN = /#.*|\.\.|[.$@]?[a-zA-Z_][\w:]*(?<!:)|\d[\d.]*(e[-+]?\d+)?|\S/y;
 /** The text of a string, up to its end or an interpolation. */
 const STRING_PART = /(?:[^"\\]|\\[^(])*("|\\\()/y;
@@ -42,7 +40,7 @@ export function findNewerFeature(filter: string): string | undefined {
 
   for (const [at, token] of tokens.entries()) {
     const [previous = '', next] = [tokens[at - 1], tokens[at + 1]];
-    if (NEWER_FORMATS.includes(token)) return token;
+    if (token === '@urid') return token;
     if (token === '.' && next === '[' && TERM_END.test(previous)) return '.name.[…]';
     if (isKey(at)) continue;
 

@@ -1,6 +1,7 @@
 /** `tail -f`: prints the data that is appended to files, until Ctrl-C. */
 
 import type { System } from '../../../core/plugin/index.ts';
+import { exitWithSubstitutionReader } from '../../../core/plugin/internal.ts';
 import { ignoreKeyboard } from './keyboard.ts';
 import { resolvePath } from './paths.ts';
 
@@ -23,6 +24,7 @@ export function takeFollow(args: readonly string[]): {
 /** Never returns. Reads each file from its end, or from its start after it was truncated. */
 export async function follow(sys: System, paths: readonly string[]): Promise<never> {
   void ignoreKeyboard(sys);
+  exitWithSubstitutionReader(sys);
 
   const sizeOf = (path: string) => {
     const full = resolvePath(sys.cwd, path);

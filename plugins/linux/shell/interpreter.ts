@@ -6,6 +6,7 @@ import {
   endUnusedPipe,
   failuresOf,
   isPipeOverfull,
+  type OfferedSubstitution,
   reportSimplification,
 } from '../../../core/plugin/internal.ts';
 import { accountOf } from '../lib/accounts.ts';
@@ -31,7 +32,7 @@ import { runSimple, startSimple, substitutesInSubshell } from './simple-command.
 import { specialVariable } from './special-variables.ts';
 import { stopwatch } from './stopwatch.ts';
 import { type Streams, writeTo } from './streams.ts';
-import { substitute, substituteProcess } from './substitution.ts';
+import { markFilters, substitute, substituteProcess } from './substitution.ts';
 import { AssignmentError, ReadonlyError } from './variables.ts';
 
 const SIGPIPE_STATUS = 141;
@@ -53,7 +54,7 @@ class Interpreter implements Runner {
   private trapFrames: Shell['frames'] | undefined;
   private readonly runningTraps = new Set<TrapName>();
   /** The files of `<(…)` whose commands are running. */
-  private readonly outputFiles: { remove(): void }[] = [];
+  private readonly outputFiles: OfferedSubstitution[] = [];
   /** The last compound command whose redirection failed. That is a failure of its own, unlike that of its body. */
   private unstarted: Command | undefined;
 
@@ -180,7 +181,7 @@ class Interpreter implements Runner {
     try {
       status = await (isSingle ? this.runCommand(last, streams) : this.runPiped(pipeline, streams));
     } finally {
-      for (const file of this.outputFiles.splice(outerFiles)) file.remove();
+      for (const file of this.outputFiles.splice(outerFiles)) file.release();
     }
 
     this.failuresBefore = failures.count;
@@ -213,6 +214,7 @@ class Interpreter implements Runner {
   ): Promise<Child[]> {
     const children: Child[] = [];
     const last = pipeline.commands.length - 1;
+    if (last > 0) markFilters(this.shell.sys);
     for (const [index, command] of pipeline.commands.entries()) {
       const pipe = index === last ? undefined : this.shell.sys.pipe();
       const before = pipes.at(-1);
@@ -242,7 +244,10 @@ class Interpreter implements Runner {
     const outerFiles = this.outputFiles.length;
     const children = await this.startJob(chain, streams);
     const child = children.at(-1)!;
-    for (const file of this.outputFiles.splice(outerFiles)) child.exited.then(file.remove);
+    // The job may also open those of the commands around it, after they have ended.
+    for (const file of this.outputFiles.slice(0, outerFiles)) file.hold();
+    for (const file of this.outputFiles) child.exited.then(file.release);
+    this.outputFiles.length = outerFiles;
 
     const job = this.shell.jobs.add(
       children,
@@ -298,12 +303,14 @@ class Interpreter implements Runner {
       if (command.kind === 'simple') return await runSimple(this.shell, command, streams);
 
       if (command === this.unstarted) this.unstarted = undefined;
+      const { lastBackgroundPid } = this.shell;
       const open = await openRedirects(
         this.shell,
         command.redirects,
         streams,
         this.expander(streams),
       );
+      if (command.kind === 'subshell') this.shell.lastBackgroundPid = lastBackgroundPid;
       if (command === this.shell.onlyCommand) closeHidden(this.shell, open, streams);
 
       try {

@@ -16,6 +16,8 @@ export interface Prepared {
   readonly argv: readonly string[];
   readonly assignments: readonly (readonly [string, string])[];
   readonly streams: Streams;
+  /** `$!` before the redirections. Bash opens those of a program in its child, where `<(…)` does not change it. */
+  readonly lastBackgroundPid: Shell['lastBackgroundPid'];
 }
 
 export async function prepare(
@@ -34,6 +36,7 @@ export async function prepare(
     return {
       argv,
       assignments,
+      lastBackgroundPid: shell.lastBackgroundPid,
       streams: await openRedirects(shell, command.redirects, streams, expander),
     };
   } catch (error) {

@@ -74,6 +74,7 @@ async function runPrepared(
   if (builtin && command.arrays) return declareArrays(shell, builtin, prepared, command);
   if (builtin) return runBuiltin(shell, builtin, prepared, command);
 
+  shell.lastBackgroundPid = prepared.lastBackgroundPid;
   const hasTraps = [...shell.traps.values()].some((action) => action !== '');
   if (command === shell.finalCommand && !hasTraps) shell.isReplaced = true;
   const child = launchPrepared(shell, prepared, command, shell.variables);
@@ -137,6 +138,7 @@ export async function startSimple(
   const other = expandAlias(shell, command);
   if (other) return fork(shell, other.script, streams);
   const variables = shell.variables.copy();
+  const { lastBackgroundPid } = shell;
   let prepared: Prepared;
   try {
     prepared = await prepare(shell, command, streams, variables);
@@ -149,6 +151,9 @@ export async function startSimple(
     if (!isFailure) throw error;
     shell.complain(streams, error.message, command.line);
     return forkFailure(shell, 1, streams);
+  } finally {
+    // Bash expands the words in the child, so a `<(…)` among them does not change `$!`.
+    shell.lastBackgroundPid = lastBackgroundPid;
   }
 
   const child = startPrepared(shell, command, prepared, streams, variables);

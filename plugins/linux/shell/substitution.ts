@@ -1,9 +1,11 @@
 /** Runs the commands of `$(…)` and `<(…)`. */
 
-import type { Child } from '../../../core/plugin/index.ts';
+import type { Child, System } from '../../../core/plugin/index.ts';
 import {
   inLaunchContext,
   joinBytes,
+  launchContextOf,
+  type OfferedSubstitution,
   offerSubstitution,
   SubstitutionPipe,
   watchHeldOutput,
@@ -38,14 +40,25 @@ export async function substituteProcess(
   shell: Shell,
   body: Script,
   outer: Streams,
-): Promise<{ path: string; remove(): void }> {
+): Promise<OfferedSubstitution> {
+  const { sys } = shell;
   const pipe = new SubstitutionPipe(READERS);
   const streams = outer.with({ stdout: { to: 'pipe', pipe } });
-  const { exited } = inLaunchContext(shell.sys, { isSubstituted: true }, () =>
-    start(shell, body, streams),
-  );
-  await shell.sys.sleep(HEAD_START_MS, exited);
-  return offerSubstitution(shell.sys, pipe);
+  markFilters(sys);
+  const child = inLaunchContext(sys, { substitution: pipe }, () => start(shell, body, streams));
+
+  // `wait $!` finds it, but `jobs` does not list it.
+  shell.jobs.add([child], '', sys, false).settled = true;
+  shell.lastBackgroundPid = child.pid;
+
+  await sys.sleep(HEAD_START_MS, child.exited);
+  return offerSubstitution(sys, pipe);
+}
+
+/** Call it when a shell connects two commands, in case it is itself within `<(…)`. */
+export function markFilters(sys: System): void {
+  const { substitution } = launchContextOf(sys);
+  if (substitution) substitution.hasFilters = true;
 }
 
 function start(shell: Shell, body: Script, streams: Streams): Child {

@@ -13,7 +13,9 @@ const OWN = `printf '#!/bin/bash\\n' > /usr/local/bin/yum; chmod +x /usr/local/b
 test.each([
   ['. /etc/os-release; echo $ID $VERSION_ID $VERSION_CODENAME', 'debian 12 bookworm'],
   ['cut -d. -f1 /etc/debian_version; test -f /etc/redhat-release; echo $?', '12\n1'],
-  ['test -d /run/systemd/system; echo $?', '0'],
+  ['update-rc.d ssh enable && update-rc.d zookeeper defaults; echo $?', '0'],
+  ['update-rc.d zookeeper disable; systemctl is-enabled zookeeper; true', 'disabled'],
+  ['update-rc.d absent enable 2> /dev/null; echo $?; update-rc.d -f absent remove', '1'],
   ['command -v chkconfig yum dnf getenforce setenforce apt-get', '/usr/bin/apt-get'],
   ['which chkconfig || type -p chkconfig || hash yum 2> /dev/null || echo none', 'none'],
   ['[ -x /sbin/chkconfig ] || [[ -e /usr/bin/yum ]] || echo none', 'none'],

@@ -3,6 +3,7 @@
 import { DEFAULT_UMASK } from '../disk/access.ts';
 import type { GapOwner } from '../records/gaps.ts';
 import type { CommandOutput } from './command-output.ts';
+import type { SubstitutionPipe } from './substitutions.ts';
 
 export interface LaunchContext {
   /** The id of the typed command, or 0. */
@@ -21,8 +22,8 @@ export interface LaunchContext {
   readonly areErrorsSilenced?: boolean;
   /** Whether the command or an ancestor was started with `&`. */
   readonly isInBackground?: boolean;
-  /** Whether the command or an ancestor is that of `<(…)`. */
-  readonly isSubstituted?: boolean;
+  /** Set if the command or an ancestor is that of `<(…)`. */
+  readonly substitution?: SubstitutionPipe;
   /** Collects the messages of the nearest command that a shell has started. */
   readonly output?: CommandOutput;
   /** The PATH that sudo has passed on, if it is among the ancestors. */

@@ -69,7 +69,7 @@ import { EARLY_READING } from './substitutions.ts';
 import { ProcessLock, ProcessThread } from './threads.ts';
 
 const USAGE_EXIT_CODE = 2;
-const SIGPIPE_EXIT_CODE = 141;
+export const SIGPIPE_EXIT_CODE = 141;
 /** For the code of a killed process, which runs on until its next system call. */
 const NO_ATTEMPT: CallAttempt = { to() {}, sent() {}, end() {} };
 
@@ -520,7 +520,6 @@ export class ProcessSystem implements System {
     if (!this.process.alive) throw PROCESS_ENDED;
   }
 
-  /** Converts a ready callback into a promise. The reader wakes in a separate event. */
   inputFrom(source: Source): ProcessInput {
     return new ProcessInput(this.process, source, (wait) => this.until(wait));
   }
@@ -537,6 +536,7 @@ export class ProcessSystem implements System {
     }
   }
 
+  /** Converts a ready callback into a promise. The reader wakes in a separate event. */
   private until(wait: (ready: () => void) => void): Promise<void> {
     const { machine, process } = this;
     return machine.promise<void>(process, (resolve) =>

@@ -97,7 +97,7 @@ export class BytePipe implements Sink, Source, Pipe {
   private writers = 0;
   private opened = false;
   private readonly waiting: (() => void)[] = [];
-  private readers = 0;
+  protected readers = 0;
   private abandonedMicros: number | undefined;
 
   get hasHadWriter(): boolean {

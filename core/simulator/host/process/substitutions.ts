@@ -18,9 +18,19 @@ const LOWEST_FD = 32;
 export const EARLY_READING = 'reading `<(…)` while its command still runs';
 
 export class SubstitutionPipe extends BytePipe {
+  /** Whether its command has a pipeline. A real filter passes on its output at other times than ours. */
+  hasFilters = false;
+  /** Called when the last reader has closed it. */
+  onAbandoned: (() => void) | undefined;
+
   /** @param readerPrograms the programs that can read it while it is being written */
   constructor(readonly readerPrograms: readonly string[]) {
     super();
+  }
+
+  override removeReader(nowMicros: number): void {
+    super.removeReader(nowMicros);
+    if (this.readers === 0) this.onAbandoned?.();
   }
 }
 

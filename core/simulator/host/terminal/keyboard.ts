@@ -11,7 +11,10 @@ export class Keyboard implements Source {
   private ready: (() => void) | undefined;
 
   /** @param onWait called synchronously when a process tries to read and no input is buffered */
-  constructor(private readonly onWait: (reader: Process) => void) {}
+  constructor(
+    readonly terminalName: string,
+    private readonly onWait: (reader: Process) => void,
+  ) {}
 
   type(bytes: Uint8Array): void {
     this.add(bytes);

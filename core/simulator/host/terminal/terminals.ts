@@ -197,7 +197,7 @@ export class HostTerminal implements ShellTerminal {
   }
 
   private newKeyboard(): Keyboard {
-    return new Keyboard((process) => {
+    return new Keyboard(this.name, (process) => {
       const { pid, program } = process;
       this.prompt = this.lastScreenLine;
       const data = { terminal: this.name, id: this.lastInputId, program: program.name };

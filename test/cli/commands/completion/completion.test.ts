@@ -21,7 +21,7 @@ describe('candidates', () => {
     [['va'], ['validate']],
     [
       ['run', '--s'],
-      ['--seed', '--seeds', '--shard', '--strict', '--strict-level', '--slack', '--software'],
+      ['--seed', '--seeds', '--shard', '--software', '--strict-level', '--slack', '--strict'],
     ],
     [['run', '--seed', '3', '--see'], ['--seeds']],
     [

@@ -78,6 +78,11 @@ test.each([
   ).toBeUndefined();
 });
 
+test('a ZooKeeper server derives a missing epoch from its last transaction', async () => {
+  const run = `zkCli.sh create /a x; rm ${ZK_DATA}/acceptedEpoch`;
+  expect(await lastSaw('quorate/zookeeper', { host: 'm1', run }, REDUNDANT)).toBeUndefined();
+});
+
 test('a NameNode needs one of its directories', async () => {
   const cluster = {
     ...ONE_NAMENODE,
