@@ -32,6 +32,8 @@ import {
 } from '../../flags/values.ts';
 import type { AddCommand } from '../command.ts';
 
+const STRICT_AND_LIMITS = 'Limits and strict mode:';
+
 const EXAMPLES = `
 Examples:
   $ quorate run clusters/zk-ensemble/lab.yaml
@@ -105,18 +107,7 @@ export const addRun: AddCommand = (program, lazy) =>
         readRunExecutor,
       ),
     )
-    .optionsGroup('Strict mode and limits:')
-    .addOption(
-      optionWithEnv(
-        '--strict-level <n>',
-        `${LATEST_STRICT_LEVEL} turns on strict mode, which fails a scenario if a check is vacuous (passes without proving anything); a lower number keeps an older release's rules`,
-        readStrictLevel,
-      ),
-    )
-    .option(
-      '--no-strict',
-      'report vacuous checks without failing; overrides the configuration file',
-    )
+    .optionsGroup(STRICT_AND_LIMITS)
     .addOption(
       optionWithEnv(
         '-j, --jobs <n>',
@@ -133,6 +124,13 @@ export const addRun: AddCommand = (program, lazy) =>
         '--max-time <duration>',
         "the virtual time limit per scenario (default: the cluster's limits.time)",
         readDuration,
+      ),
+    )
+    .addOption(
+      optionWithEnv(
+        '--strict-level <n>',
+        `${LATEST_STRICT_LEVEL} turns on strict mode, which fails a scenario if a check is vacuous (passes without proving anything); a lower number keeps an older release's rules`,
+        readStrictLevel,
       ),
     )
     .optionsGroup('Debug a scenario:')
@@ -186,6 +184,13 @@ export const addRun: AddCommand = (program, lazy) =>
         '--strict',
         'the oldest strict mode, unless a level is configured; see docs/reference/compatibility.md',
       ).helpGroup(OTHER_NAMES),
+    )
+    // After `--strict`, since Commander otherwise turns strict mode on by default.
+    .addOption(
+      new Option(
+        '--no-strict',
+        'report vacuous checks without failing; overrides the configuration file',
+      ).helpGroup(STRICT_AND_LIMITS),
     )
     .addHelpText('after', EXAMPLES)
     .action(lazy(async () => (await import('./action.ts')).runCommand));
