@@ -122,7 +122,7 @@ function oneOf(...given: readonly unknown[]): Declared<string, TypeSpec> {
 function unitType<T>(
   kind: string,
   schema: JsonSchema,
-  wanted: Text,
+  wanted: string,
   parse: (text: string) => Parsed<T>,
 ) {
   return scalarType<T>(kind, schema, wanted, ({ text, at }, context) => {
@@ -132,7 +132,7 @@ function unitType<T>(
   });
 }
 
-const A_DURATION = msg`[duration-such-as] a duration such as 1m30s`;
+const A_DURATION = 'a duration such as 1m30s';
 
 const NOT_POSITIVE = {
   wrong: msg`[must-greater-than] must be greater than zero`,
@@ -185,27 +185,17 @@ function durationRange<const S extends DurationRangeSpec = DurationRangeSpec>(
     const parsed = parseDurationRange(text, spec?.single ?? 'same');
     return spec?.positive && 'value' in parsed && parsed.value.min === 0 ? NOT_POSITIVE : parsed;
   };
-  return unitType(
-    'range',
-    schemas.DURATION_RANGE_SCHEMA,
-    msg`[range-such-as] a range such as 1s..6s`,
-    parse,
-  )(spec);
+  return unitType('range', schemas.DURATION_RANGE_SCHEMA, 'a range such as 1s..6s', parse)(spec);
 }
 
 /** A size such as `10MB`. The value is in bytes. */
-const bytes = unitType(
-  'bytes',
-  schemas.SIZE_SCHEMA,
-  msg`[size-such-as] a size such as 10MB`,
-  parseBytes,
-);
+const bytes = unitType('bytes', schemas.SIZE_SCHEMA, 'a size such as 10MB', parseBytes);
 
 /** A percentage such as `1%`. The value is in parts per million. */
 const percent = unitType(
   'percent',
   schemas.PERCENT_SCHEMA,
-  msg`[percentage-such-as] a percentage such as 1%`,
+  'a percentage such as 1%',
   parsePercent,
 );
 
@@ -213,7 +203,7 @@ const percent = unitType(
 const bandwidth = unitType(
   'bandwidth',
   schemas.BANDWIDTH_SCHEMA,
-  msg`[bandwidth-such-as] a bandwidth such as 1Gbit/s`,
+  'a bandwidth such as 1Gbit/s',
   parseBandwidth,
 );
 
