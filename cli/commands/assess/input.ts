@@ -26,7 +26,7 @@ import { readSourceArgument } from '../../source-argument.ts';
 import type { OutOfScope } from './objections.ts';
 import type { OldReport } from './old-report.ts';
 import { readOldReport, uptimeOfReport } from './old-report.ts';
-import { mayNeedUnstarted, refersToUnstarted } from './unstarted.ts';
+import { changesUnstarted, mayNeedUnstarted, refersToUnstarted } from './unstarted.ts';
 
 /** Durations are in microseconds. */
 export interface AssessFlags extends DocumentFlags, Pick<RunFlags, 'software' | 'seed' | 'jobs'> {
@@ -77,24 +77,30 @@ export async function readInput(
   if ('problems' in started) return started;
 
   const oldReport = against === undefined ? undefined : readOldReport(against);
-  const whole = mayNeedUnstarted(started, flags, oldReport) && (await read(false));
+  const whole = mayNeedUnstarted(started, flags) && (await read(false));
+  const readOld = (old: string, onlyStarted: boolean) =>
+    readSourceArgument([old], { ...flags, onlyStarted }, path);
+  const oldWhole = whole && against !== undefined && !oldReport && (await readOld(against, false));
+
   const needsWhole =
-    whole && !('problems' in whole) && refersToUnstarted(whole, started, flags, oldReport);
+    isCluster(whole) &&
+    (refersToUnstarted(whole, started, flags, oldReport) ||
+      (isCluster(oldWhole) && changesUnstarted(whole, started, oldWhole)));
   const target = needsWhole ? whole : started;
 
   requireSessions(target.cluster, flags.session);
   if (against === undefined) return { target };
   if (oldReport) return { target, oldReport };
 
-  const oldFiles = await readSourceArgument(
-    [against],
-    { ...flags, onlyStarted: !needsWhole },
-    path,
-  );
+  const oldFiles = await readOld(against, !needsWhole);
   if ('problems' in oldFiles) return oldFiles;
   if (target.isFallback && !oldFiles.isFallback)
     throw new QuorateError('assess/only-a-copy', { path, old: against, copy: target.path });
   return { target, oldFiles };
+}
+
+function isCluster(read: UserCluster | ImportProblems | false): read is UserCluster {
+  return read !== false && !('problems' in read);
 }
 
 /** Checks the flags, and fills in their defaults. */

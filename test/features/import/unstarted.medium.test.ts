@@ -113,7 +113,19 @@ test.each([
 test.each([
   [{}, false],
   [{ limit: [{ service: 'yarn', limitMs: 1_000 }] }, true],
+  [{ startup: { ResourceManager: {} } }, true],
+  [{ only: { text: '/^Resource.*killed/' } }, true],
+  [{ only: { text: 'a node is replaced' } }, false],
 ])('with the flags %j, `assess` has them: %s', async (flags, hasThem) => {
   const input = await readInput(folderWith(compose(yarnOn('old'))), [], flags as AssessFlags);
+  expect('target' in input && input.target.hosts.some(({ name }) => name === 'old')).toBe(hasThem);
+});
+
+test.each([
+  ['old', false],
+  ['older', true],
+])('compared with files whose ResourceManager is on %s, it has them: %s', async (host, hasThem) => {
+  const against = folderWith(compose(yarnOn(host)));
+  const input = await readInput(folderWith(compose(yarnOn('old'))), [], { against } as AssessFlags);
   expect('target' in input && input.target.hosts.some(({ name }) => name === 'old')).toBe(hasThem);
 });
