@@ -9,13 +9,17 @@ export interface SymbolicLink {
   readonly target: string | undefined;
 }
 
-const LINK_COMMAND = /\bln +(-\w*s\w*) +(\S+) +(\/[^\s;&|]+)/g;
+const LINK_COMMAND = /\bln((?: +-\S+)+) +(\S+) +(\/[^\s;&|]+)/g;
+const SYMBOLIC = / -\w*s| --symbolic/;
+const RELATIVE = / -\w*r| --relative/;
 
 /** `ln -s /a/b /c` creates `/c/b` if `/c` is a directory, and otherwise `/c`. Both are listed. */
 export function findLinks(script: string): SymbolicLink[] {
   const commands = [...script.replace(/["']/g, '').matchAll(LINK_COMMAND)];
   return commands.flatMap(([, options = '', written = '', destination = '']) => {
-    const isRelativeToCwd = options.includes('r') && !written.startsWith('/');
+    if (!SYMBOLIC.test(options)) return [];
+
+    const isRelativeToCwd = RELATIVE.test(options) && !written.startsWith('/');
     const isKnown = !/[$~`*]/.test(written) && !isRelativeToCwd;
     return [destination, posix.join(destination, posix.basename(written))].map((path) => ({
       path,

@@ -76,7 +76,15 @@ export function baseImage(
     ...installedKeys('root', '/root'),
   };
 
-  const directories = ['/etc/profile.d', '/var/log', '/var/lib', '/var/run', '/opt', '/home'];
+  const directories = [
+    '/etc/default',
+    '/etc/profile.d',
+    '/var/log',
+    '/var/lib',
+    '/var/run',
+    '/opt',
+    '/home',
+  ];
   for (const path of [...directories, '/usr/local/bin', '/usr/local/sbin', ARCHIVE_ROOT]) {
     tree[path] = { directory: true };
   }

@@ -42,7 +42,7 @@ export function refersToUnstarted(
   return wordsOf(flags.only?.text.toLowerCase() ?? '').some((word) => {
     const hasWord = (name: string) =>
       word.length < MIN_INNER_LENGTH ? name.startsWith(word) : name.includes(word);
-    return word.length > 1 && omitted.some(hasWord) && !kept.some(hasWord);
+    return word !== 'a' && omitted.some(hasWord) && !kept.some(hasWord);
   });
 }
 

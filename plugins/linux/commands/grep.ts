@@ -1,7 +1,11 @@
 /** grep: prints lines that match. */
 
 import type { InputStream, System } from '../../../core/plugin/index.ts';
-import { noteEarlyReading, substitutionInput } from '../../../core/plugin/internal.ts';
+import {
+  isOutputReadByProgram,
+  noteEarlyReading,
+  substitutionInput,
+} from '../../../core/plugin/internal.ts';
 import { rawCommand } from '../lib/command.ts';
 import { CommandError, NotModelled, strerror } from '../lib/errors.ts';
 import { isDirectory, linesOf, orStdin, readText, readUntilLines } from '../lib/files.ts';
@@ -211,7 +215,7 @@ class Search {
   /** Unlike a pipeline, the shell does not wait for the command of `<(…)`, so it matters when grep ends. */
   private async substitution(input: InputStream, name: string): Promise<void> {
     const needed = this.options.has('q', 'l', 'L') ? 1 : this.maxCount;
-    if (needed === Infinity) return this.input(input, name, () => noteEarlyReading(this.sys));
+    if (needed === Infinity) return this.input(input, name, () => this.noteIfPartsMatter());
     if (this.options.number('A') ?? this.options.number('C')) {
       noteEarlyReading(this.sys);
       return this.input(input, name);
@@ -221,6 +225,14 @@ class Search {
     const bytes = await readUntilLines(input, needed, isSelected);
     noteFilteredAttributes(this.sys, bytes);
     this.text(name, new TextDecoder().decode(bytes));
+  }
+
+  /** The real grep counts and keeps context across the parts of its input, and buffers unless it prints to a terminal. */
+  private noteIfPartsMatter(): void {
+    const { sys, options } = this;
+    const hasContext = ['A', 'B', 'C'].some((letter) => options.number(letter));
+    const isBuffered = isOutputReadByProgram(sys) && !options.has(LONG['line-buffered']);
+    if (options.has('c', 'n') || hasContext || isBuffered) noteEarlyReading(sys);
   }
 
   /** Searches input as it arrives, because the output of `tail -f` never ends. Each part is searched on its own. */

@@ -107,10 +107,13 @@ export const chkconfig: Command = command({
   },
 });
 
+const MULTI_USER_LEVEL = '3';
 const UPDATE_RC_ACTIONS = new Map([
   ['enable', 'enable'],
   ['disable', 'disable'],
   ['defaults', 'enable'],
+  // An obsolete form of `defaults`.
+  ['start', 'enable'],
   ['remove', 'disable'],
 ]);
 
@@ -123,7 +126,8 @@ export const updateRc: Command = command({
   main(sys, { operands: [name, request = '', ...levels] }) {
     const action = UPDATE_RC_ACTIONS.get(request);
     if (action === undefined) throw new NotModelled(`the action ${request}`);
-    if (request === action && levels.length > 0) throw new NotModelled('run levels');
+    if (request === action && levels.length > 0 && !levels.includes(MULTI_USER_LEVEL))
+      throw new NotModelled('run levels');
 
     const unit = `${name}.service`;
     const installed = findUnit(sys, unit);
@@ -136,7 +140,7 @@ export const updateRc: Command = command({
     }
 
     // `defaults` and `remove` change only the links of an init script, which a service with its own unit ignores.
-    const changesBoot = (!installed || isEnabled(sys, installed)) !== (action === 'enable');
+    const changesBoot = installed && isEnabled(sys, installed) !== (action === 'enable');
     if (request !== action && changesBoot) reportSimplification(sys, `\`update-rc.d ${request}\``);
     return control(sys, action, unit);
   },

@@ -471,7 +471,7 @@ class Interpreter implements Runner {
   }
 
   private async outputFile(body: Script, streams: Streams): Promise<string> {
-    const file = await substituteProcess(this.shell, body, streams);
+    const file = await substituteProcess(this.shell, body, streams, this.isStartingJob);
     this.outputFiles.push(file);
     return file.path;
   }

@@ -26,6 +26,8 @@ export interface JobListing extends Pick<Job, 'id' | 'firstPid' | 'text'> {
 
 export class Jobs {
   private readonly all: Job[] = [];
+  /** The commands of `<(…)`, for which a plain `wait` waits too. */
+  readonly inputWriters: Job[] = [];
 
   /** @param owner the process that learns of the exits, since that of an overlapping command may end before its jobs */
   constructor(private readonly owner: System) {}
@@ -53,6 +55,11 @@ export class Jobs {
     };
     this.all.push(job);
     return job;
+  }
+
+  /** `wait $!` finds the command of a process substitution, but `jobs` does not list it. */
+  addUnlisted(child: Child, starter: System): Job {
+    return Object.assign(this.add([child], '', starter, false), { settled: true });
   }
 
   /** Waits for a job in the process of `sys`. @returns its exit code */

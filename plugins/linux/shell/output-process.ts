@@ -12,8 +12,9 @@ const DRAIN_MS = 100;
 export function startReader(shell: Shell, body: Script, streams: Streams): Descriptor {
   const pipe = shell.sys.pipe();
   const file = openPipeForWriting(shell.sys, pipe);
-  const { exited } = fork(shell, body, streams.with({ stdin: { from: 'pipe', pipe } }));
-  shell.outputReaders.push({ close: file.close, exited });
+  const child = fork(shell, body, streams.with({ stdin: { from: 'pipe', pipe } }));
+  shell.outputReaders.push({ close: file.close, exited: child.exited });
+  shell.lastBackgroundPid = shell.jobs.addUnlisted(child, shell.sys).pid;
   return { ...descriptorOf(file), close: file.close };
 }
 

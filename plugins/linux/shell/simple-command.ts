@@ -69,12 +69,12 @@ async function runPrepared(
   const builtin = definition ? shellFunction(definition) : BUILTINS.get(word);
   if (!builtin && REFUSED_BUILTINS.has(word)) throw new Refusal(word);
 
+  if (!builtin || word === 'command') shell.lastBackgroundPid = prepared.lastBackgroundPid;
   if (builtin && !definition) noteBashBuiltin(shell, prepared);
   if (definition && isFunctionExported(shell, word)) noteBashism(shell, 'exported functions');
   if (builtin && command.arrays) return declareArrays(shell, builtin, prepared, command);
   if (builtin) return runBuiltin(shell, builtin, prepared, command);
 
-  shell.lastBackgroundPid = prepared.lastBackgroundPid;
   const hasTraps = [...shell.traps.values()].some((action) => action !== '');
   if (command === shell.finalCommand && !hasTraps) shell.isReplaced = true;
   const child = launchPrepared(shell, prepared, command, shell.variables);

@@ -28,7 +28,10 @@ export async function substitute(shell: Shell, body: Script, outer: Streams): Pr
   const output: Uint8Array[] = [];
   const collect = (bytes: Uint8Array) => void output.push(bytes);
 
-  const child = start(shell, body, outer.with({ stdout: { to: 'collect', collect } }));
+  const streams = outer.with({ stdout: { to: 'collect', collect } });
+  // A command substitution does not inherit -e in bash.
+  const exitsOnError = shell.options.has('inherit_errexit') && shell.runner.endsOnFailure;
+  const child = start(shell, body, streams, exitsOnError);
   watchHeldOutput(shell.sys, child.pid, ['stdout']);
   shell.substitutionStatus = await shell.runner.waitFor([child], outer);
   shell.status = shell.substitutionStatus;
@@ -40,18 +43,23 @@ export async function substituteProcess(
   shell: Shell,
   body: Script,
   outer: Streams,
+  isInJob: boolean,
 ): Promise<OfferedSubstitution> {
-  const { sys } = shell;
+  const { sys, signals } = shell;
   const pipe = new SubstitutionPipe(READERS);
   const streams = outer.with({ stdout: { to: 'pipe', pipe } });
   markFilters(sys);
   const child = inLaunchContext(sys, { substitution: pipe }, () => start(shell, body, streams));
 
-  // `wait $!` finds it, but `jobs` does not list it.
-  shell.jobs.add([child], '', sys, false).settled = true;
+  shell.jobs.inputWriters.push(shell.jobs.addUnlisted(child, sys));
   shell.lastBackgroundPid = child.pid;
+  if (!isInJob) {
+    signals.foreground.add(child.pid);
+    void child.exited.then(() => signals.foreground.delete(child.pid));
+  }
 
   await sys.sleep(HEAD_START_MS, child.exited);
+  signals.check();
   return offerSubstitution(sys, pipe);
 }
 
@@ -61,9 +69,7 @@ export function markFilters(sys: System): void {
   if (substitution) substitution.hasFilters = true;
 }
 
-function start(shell: Shell, body: Script, streams: Streams): Child {
-  // A command substitution does not inherit -e in bash.
-  const exitsOnError = shell.options.has('inherit_errexit') && shell.runner.endsOnFailure;
+function start(shell: Shell, body: Script, streams: Streams, exitsOnError?: boolean): Child {
   const reader = fileReader(body);
   if (reader) noteBashism(shell, '`$(< FILE)`');
   return fork(shell, reader ?? body, streams, exitsOnError);

@@ -129,3 +129,9 @@ test.each([
   const input = await readInput(folderWith(compose(yarnOn('old'))), [], { against } as AssessFlags);
   expect('target' in input && input.target.hosts.some(({ name }) => name === 'old')).toBe(hasThem);
 });
+
+test('a pattern of `--only` may have a single letter of such a host', async () => {
+  const flags = { only: { text: '/x[12] loses/' } } as AssessFlags;
+  const input = await readInput(folderWith(compose(yarnOn('x1'))), [], flags);
+  expect('target' in input && input.target.hosts.map(({ name }) => name)).toContain('x1');
+});

@@ -181,18 +181,22 @@ test.each<[string, Project, string[]]>([
     },
     ['/d unknown'],
   ],
-  ...['/scratch/d /data/', '"$SCRATCH"/d /data/d', '~/d /data/d', '/x /data; ln -s /y /x/d'].map(
-    (operands): [string, Project, string[]] => [
-      `the link ${operands}, which may lead off the volume`,
-      {
-        service: 'build: ., command: hdfs datanode',
-        volumes: ['v:/data'],
-        hdfs: { [DATA_DIR]: '/data/d' },
-        files: { Dockerfile: `FROM debian\nRUN ln -s ${operands}` },
-      },
-      ['/data/d unknown'],
-    ],
-  ),
+  ...[
+    '/scratch/d /data/',
+    '"$SCRATCH"/d /data/d',
+    '~/d /data/d',
+    '-f /scratch/d /data/d',
+    '/x /data; ln -s /y /x/d',
+  ].map((operands): [string, Project, string[]] => [
+    `the link ${operands}, which may lead off the volume`,
+    {
+      service: 'build: ., command: hdfs datanode',
+      volumes: ['v:/data'],
+      hdfs: { [DATA_DIR]: '/data/d' },
+      files: { Dockerfile: `FROM debian\nRUN ln -s ${operands}` },
+    },
+    ['/data/d unknown'],
+  ]),
   ...['{ D: /other }', '[D=/other]'].map((args): [string, Project, string[]] => [
     `the build arguments ${args}`,
     {

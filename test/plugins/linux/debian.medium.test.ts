@@ -13,7 +13,10 @@ const OWN = `printf '#!/bin/bash\\n' > /usr/local/bin/yum; chmod +x /usr/local/b
 test.each([
   ['. /etc/os-release; echo $ID $VERSION_ID $VERSION_CODENAME', 'debian 12 bookworm'],
   ['cut -d. -f1 /etc/debian_version; test -f /etc/redhat-release; echo $?', '12\n1'],
-  ['update-rc.d ssh enable && update-rc.d zookeeper defaults; echo $?', '0'],
+  [
+    'update-rc.d ssh enable 2 3 4 5 && update-rc.d -f ssh remove && test -d /etc/default && update-rc.d zookeeper defaults; echo $?',
+    '0',
+  ],
   ['update-rc.d zookeeper disable; systemctl is-enabled zookeeper; true', 'disabled'],
   ['update-rc.d absent enable 2> /dev/null; echo $?; update-rc.d -f absent remove', '1'],
   ['command -v chkconfig yum dnf getenforce setenforce apt-get', '/usr/bin/apt-get'],
@@ -27,6 +30,14 @@ test.each([
 ])('`%s` prints %j', async (run, stdout) => {
   const timeline = [{ host: 'm1', run, expect: { stdout } }];
   (await play({ cluster, timeline }, { executor: 'inline', strictLevel: 5 })).expectPassed();
+});
+
+test('`update-rc.d remove` fails level 5, since a service with its own unit would ignore it', async () => {
+  const timeline = [
+    { host: 'm1', run: 'update-rc.d -f zookeeper remove; echo $?', expect: { stdout: '0' } },
+  ];
+  const { result } = await play({ cluster, timeline }, { executor: 'inline', strictLevel: 5 });
+  expect(result.failure?.message).toContain('update-rc.d remove');
 });
 
 async function noteOf(run: string): Promise<string | undefined> {

@@ -3,7 +3,6 @@
 import { DEFAULT_UMASK } from '../disk/access.ts';
 import type { GapOwner } from '../records/gaps.ts';
 import type { CommandOutput } from './command-output.ts';
-import type { SubstitutionPipe } from './substitutions.ts';
 
 export interface LaunchContext {
   /** The id of the typed command, or 0. */
@@ -22,8 +21,8 @@ export interface LaunchContext {
   readonly areErrorsSilenced?: boolean;
   /** Whether the command or an ancestor was started with `&`. */
   readonly isInBackground?: boolean;
-  /** Set if the command or an ancestor is that of `<(…)`. */
-  readonly substitution?: SubstitutionPipe;
+  /** The pipe of `<(…)`, if the command or an ancestor writes to one. */
+  readonly substitution?: { hasFilters: boolean };
   /** Collects the messages of the nearest command that a shell has started. */
   readonly output?: CommandOutput;
   /** The PATH that sudo has passed on, if it is among the ancestors. */

@@ -20,7 +20,9 @@ export const wait: Builtin = async (call) => {
   const options = parseOptions(call.args, { flags: 'n', ordered: true });
   const { operands } = options;
   const targets =
-    operands.length === 0 ? shell.jobs.open() : operands.map((word) => findJob(call, word));
+    operands.length === 0
+      ? [...shell.jobs.open(), ...shell.jobs.inputWriters]
+      : operands.map((word) => findJob(call, word));
   if (options.has('n'))
     return waitForAny(
       shell,

@@ -60,7 +60,6 @@ test.each([
   ['echo a | gzip | read a', 'echo é | read a'],
   ['stat -c %i /etc', 'stat -c "%Y %%i" /etc'],
   ['id > f 2> f', 'id >> f 2>> f; id > f 2>&1'],
-  ['update-rc.d -f ssh remove', 'update-rc.d ssh defaults'],
   ['test -f /proc/version', 'test -f /etc/os-release'],
   [`echo é | awk 'gsub(/x*/, "-")'`, `echo é | awk 'gsub(/ */, "")'`],
 ])('`%s` is noted, and `%s` is not', async (noted, harmless) => {

@@ -23,6 +23,11 @@ test.each([
     '1\n143',
     1,
   ],
+  ['exec 3< <(sleep 1; echo x > f); wait; cat f', 'x', 2],
+  ['(sleep 1; exit 3) & command cat < <(:); wait $!; echo $?', '3', 2],
+  [`bash -ec 'mapfile a < <(false; echo a); wait $!'; echo $?`, '1', 1],
+  ['echo a > >(sleep 1; cat > f); wait $!; cat f', 'a', 2],
+  ['echo a > log; timeout 2 grep a <(tail -f log); true', 'a', 3],
   ['mapfile a < <(sleep 1; exit 3); wait $!; echo $?', '3', 2],
   ['f() { (sleep 1; cat $1) & }; f <(echo 1); cat <(sleep 2; echo 2)', '1\n2', 3],
   ['echo a > log; grep -q a <(tail -f log); sleep 1; pgrep -c tail; true', '0', 2],
@@ -67,6 +72,23 @@ test('the timeline goes on while a named terminal follows a log', async () => {
     { host: 'm1', run: 'echo seen >> log; sleep 2; ls seen', expect: 'seen' },
   ];
   (await play({ cluster, timeline }, { executor: 'inline', strictLevel: 4 })).expectPassed();
+});
+
+test.each([
+  'while read l; do :; done < <(tail -f log)',
+  'cat <(tail -f log)',
+  'diff <(tail -f log) <(tail -f log)',
+  'grep b <(tail -f log)',
+])('Ctrl-C ends `%s` with its substitutions', async (run) => {
+  for (const waited of ['1ms', '2s']) {
+    const timeline = [
+      { host: 'm1', terminal: 'a', run: `echo a > log; ${run}` },
+      { wait: waited },
+      { host: 'm1', terminal: 'a', type: '^C' },
+      { host: 'm1', run: 'sleep 1; pgrep -c tail; true', expect: '0' },
+    ];
+    (await play({ cluster, timeline }, { executor: 'inline', strictLevel: 5 })).expectPassed();
+  }
 });
 
 test('a substitution gives the same trace inline and in threads', async () => {
