@@ -11,7 +11,6 @@ import { assume } from './wordings.ts';
 /** Variables for accounts, passwords, memory and the time zone, none of which is simulated. */
 const HARMLESS_VARIABLE = /(^|_)(TZ|UID|GID|USER|PASSWORD|SECRET|HEAP\w*|MEMORY|REGISTRY)$/;
 
-/** The entry point of a container that exists only to hold volumes. */
 const DOES_NOTHING = /^(\/usr)?(\/bin\/)?true$/;
 
 export interface Service {
@@ -34,19 +33,16 @@ export function startedServices(model: ComposeModel, systems: PluginCatalog) {
     const usesUnset = [...model.unset].some((variable) => !HARMLESS_VARIABLE.test(variable));
     for (const variable of earlier) model.unset.add(variable);
 
-    const { spec } = container;
-    const isIdle =
-      model.input.onlyStarted &&
-      spec.replacesEntrypoint &&
-      DOES_NOTHING.test(spec.command.join(' '));
-    const daemons = isIdle ? { roles: [], isExact: true } : detectContainerDaemons(spec, systems);
+    const daemons = detectContainerDaemons(container.spec, systems);
     return { name, field, container, daemons, usesUnset };
   };
+  const readAll = (entries: [string, ComposeField][]) =>
+    model.input.onlyStarted ? withIdleVolumeHolders(entries.map(read)) : entries.map(read);
 
   const isActive = ([, field]: [string, ComposeField]) => isInProfiles(model, field);
 
   const defined = [...model.services].filter(([, field]) => field.isMap);
-  const started = defined.filter(isActive).map(read);
+  const started = readAll(defined.filter(isActive));
   const inactive = defined.filter((service) => !isActive(service));
   if (inactive.length === 0) return { started, remarks: [] };
 
@@ -55,7 +51,18 @@ export function startedServices(model: ComposeModel, systems: PluginCatalog) {
     return { started, remarks: [outside(assume('inactive-services', { services }))] };
 
   const allProfiles = { ...assume('all-profiles'), supply: '`COMPOSE_PROFILES` in `.env`' };
-  return { started: defined.map(read), remarks: [allProfiles] };
+  return { started: readAll(defined), remarks: [allProfiles] };
+}
+
+/** A container that exits at once holds volumes for the others. If there are no others, it is taken for its image. */
+function withIdleVolumeHolders(services: Service[]): Service[] {
+  const exitsAtOnce = ({ container: { spec } }: Service) =>
+    spec.replacesEntrypoint && DOES_NOTHING.test(spec.command.join(' '));
+  if (services.filter(hasDaemon).every(exitsAtOnce)) return services;
+
+  return services.map((service) =>
+    exitsAtOnce(service) ? { ...service, daemons: { roles: [], isExact: true } } : service,
+  );
 }
 
 export function isInProfiles({ profiles }: ComposeModel, service: ComposeField): boolean {
