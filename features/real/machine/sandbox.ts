@@ -26,6 +26,8 @@ export const ROOT_ID = 1000;
 
 const TOP_DIRECTORIES = ['/bin', '/sbin', '/lib', '/lib64'];
 const PROGRAMS = ['/usr/bin', '/usr/sbin', '/usr/lib64', '/usr/libexec', '/usr/share'];
+/** The entries of /usr/lib that are not mounted, because a host's image has its own files there. */
+const FROM_IMAGE = ['/usr/lib/jvm', '/usr/lib/os-release'];
 /** The entries of /etc that programs and JDKs need. */
 const IN_ETC = /^(alternatives|ld\.so\.cache|crypto-policies|protocols|services|java(-.*)?)$/;
 const CERTIFICATES = ['/etc/ssl/certs/java', '/etc/pki/java'];
@@ -59,8 +61,7 @@ export function sandboxArguments(
   const exposed = [
     ...TOP_DIRECTORIES.filter((path) => !isLink(path)),
     ...PROGRAMS,
-    // Leave out /usr/lib/jvm, because clusters put their own files there.
-    ...pathsIn('/usr/lib').filter((path) => path !== '/usr/lib/jvm'),
+    ...pathsIn('/usr/lib').filter((path) => !FROM_IMAGE.includes(path)),
     ...pathsIn('/etc').filter((path) => IN_ETC.test(path.slice('/etc/'.length))),
     ...CERTIFICATES,
   ].filter((path) => existsSync(path));
