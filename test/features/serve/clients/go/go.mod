@@ -1,6 +1,6 @@
 module quorate.example/session
 
-go 1.19
+go 1.27
 
 require github.com/go-zookeeper/zk v1.0.4
 
