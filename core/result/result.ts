@@ -182,11 +182,7 @@ export interface UndoneChange {
 
 /** Why a power failure may have tested less than it should. */
 export type DiskLimit =
-  | 'names-survive'
-  | 'kept-by-ext4'
-  | 'early-write-back'
-  | 'relies-on-syncfs'
-  | 'no-rename';
+  'names-survive' | 'kept-by-ext4' | 'early-write-back' | 'relies-on-syncfs' | 'no-rename';
 
 export interface FileLoss {
   /** Relative to the root of the disk. */

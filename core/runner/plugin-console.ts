@@ -9,8 +9,7 @@ export const SILENT = { silentUntilUs: Number.POSITIVE_INFINITY } as const;
 
 /** Where a thread gets the secrets from: the spellings of a mask, or a scenario to search. */
 export type SecretSource =
-  | { readonly spellings: ReadonlyMap<string, string> }
-  | { readonly scenario: ScenarioModel };
+  { readonly spellings: ReadonlyMap<string, string> } | { readonly scenario: ScenarioModel };
 
 export type MaskLoader = (source: SecretSource) => Promise<ConsoleFilter['mask']>;
 

@@ -48,7 +48,7 @@ export class DaemonScope {
 
     let unitsOutside = groupBy([...old, ...next], unitOf);
     // Iterate to a fixed point, since an object in scope can refer to others, as a volume refers to a claim.
-    for (let previousSize = -1; previousSize < this.units.size; ) {
+    for (let previousSize = -1; previousSize < this.units.size;) {
       previousSize = this.units.size;
       const words = wordsOf(this.valuesInScope);
       for (const unitValues of unitsOutside.filter((values) => this.belongs(values, words))) {

@@ -100,7 +100,7 @@ export async function findWorkingServices(
   const unstarted = new Set<string>();
   let initialCluster: LoadedCluster | undefined;
 
-  for (let draft = initialDraft; ; ) {
+  for (let draft = initialDraft; ;) {
     const variant = new ClusterVariant(context, draft, directory);
     const cluster = await variant.cluster();
     initialCluster ??= cluster;

@@ -28,11 +28,7 @@ import { halves } from '../../core/base/util/lists.ts';
  * `no-evidence` that it was invalid or did not reach the check.
  */
 export type ExperimentOutcome =
-  | 'holds'
-  | 'fails'
-  | 'fails-differently'
-  | 'unchanged'
-  | 'no-evidence';
+  'holds' | 'fails' | 'fails-differently' | 'unchanged' | 'no-evidence';
 
 export interface ExperimentAttempt<T> {
   readonly changes: readonly T[];

@@ -19,8 +19,7 @@ const COMMAND = `yarn jar ${JAR} sleep "$@" -m 1 -r 1 -mt 1 -rt 1`;
 const QUEUE = 'mapreduce.job.queuename';
 
 type JobEnd =
-  | { readonly kind: 'succeeded' }
-  | { readonly kind: 'failed' | 'untested'; readonly why: string };
+  { readonly kind: 'succeeded' } | { readonly kind: 'failed' | 'untested'; readonly why: string };
 
 /** `runningQueue` is used unless the client's files name a queue. */
 export async function tryJobs(

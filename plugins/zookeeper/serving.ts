@@ -30,7 +30,7 @@ function rewriteClientAddresses(bytes: Uint8Array, endpoints: Endpoints): Uint8A
   const chunk = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   if (!chunk.includes(MARK)) return bytes;
   const frames: Buffer[] = [];
-  for (let at = 0; at < chunk.length; ) {
+  for (let at = 0; at < chunk.length;) {
     const end = at + 4 <= chunk.length ? at + 4 + chunk.readInt32BE(at) : -1;
     if (end <= at || end > chunk.length) return bytes;
     frames.push(rewriteFrame(chunk.subarray(at + 4, end), endpoints));

@@ -109,7 +109,7 @@ export class ConfFileRedactor {
     // Iterate to a fixed point: keeping a value also keeps the keys that it refers to, in any file.
     const countReferences = () =>
       this.referenced.size + this.mentioned.size + this.scripts.used.size;
-    for (let previousCount = -1; previousCount < countReferences(); ) {
+    for (let previousCount = -1; previousCount < countReferences();) {
       previousCount = countReferences();
       for (const plan of this.plans) this.redactPlan(plan.name, plan);
     }

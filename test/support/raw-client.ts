@@ -105,7 +105,7 @@ export class RawClient {
   async getChildren(xid: number, path: string): Promise<string[]> {
     const { body } = await this.call(xid, 8, text(path), NO);
     const names: string[] = [];
-    for (let at = 4; at < body.length; ) {
+    for (let at = 4; at < body.length;) {
       const end = at + 4 + body.readInt32BE(at);
       names.push(body.subarray(at + 4, end).toString());
       at = end;

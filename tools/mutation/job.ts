@@ -36,13 +36,7 @@ export interface Job {
  * code that runs while modules load but in no test, so worker.ts cannot switch its mutant on.
  */
 export type Status =
-  | 'pending'
-  | 'crashed'
-  | 'hung'
-  | 'killed'
-  | 'survived'
-  | 'not reached'
-  | 'only at load';
+  'pending' | 'crashed' | 'hung' | 'killed' | 'survived' | 'not reached' | 'only at load';
 
 export function readJob(): Job {
   return JSON.parse(readFileSync(JOB, 'utf8'));

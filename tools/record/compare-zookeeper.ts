@@ -97,7 +97,7 @@ async function shrink(
     size >= 1;
     size = size === 1 ? 0 : Math.ceil(size / 2)
   ) {
-    for (let at = 0; at < steps.length && attempt < MAX_SHRINK_RUNS; ) {
+    for (let at = 0; at < steps.length && attempt < MAX_SHRINK_RUNS;) {
       const fewer = [...steps.slice(0, at), ...steps.slice(at + size)];
       if (await differs(fewer)) steps = fewer;
       else at += size;

@@ -36,7 +36,6 @@ async function screensOf(page: Page, name: string): Promise<Record<string, strin
 }
 
 async function settledText(page: Page, previous?: string): Promise<string> {
-  // biome-ignore lint/performance/useDomNodeTextContent: only the text that is shown counts
   const text = await page.innerText('body');
   if (text === previous && !BUSY.test(text)) return text;
   await setTimeout(SETTLED_MS);

@@ -37,12 +37,7 @@ const HOST_PLACEHOLDER = /^\$\{\{\s*([\w-]+)(?:\.host)?\s*\}\}$/;
 const POSITIVE_INTEGER = /^[1-9]\d*$/;
 
 export type Quantifier =
-  | 'one'
-  | 'each'
-  | 'any'
-  | 'majority'
-  | 'minority'
-  | { readonly count: number };
+  'one' | 'each' | 'any' | 'majority' | 'minority' | { readonly count: number };
 
 export type Selector =
   | { readonly kind: 'host'; readonly name: string }

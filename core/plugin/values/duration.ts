@@ -42,8 +42,7 @@ const UNIT_MISSPELLINGS: ReadonlyMap<string, string> = new Map([
 ]);
 
 export type Parsed<T> =
-  | { readonly value: T }
-  | { readonly wrong: Text; readonly hint: Text | undefined };
+  { readonly value: T } | { readonly wrong: Text; readonly hint: Text | undefined };
 
 const EXAMPLES = msg`[use-duration-such] use a duration such as \`500us\`, \`20ms\`, \`6s\`, \`1m30s\`, \`2h\` or \`1d\``;
 

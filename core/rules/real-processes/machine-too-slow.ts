@@ -36,13 +36,7 @@ declare module '../../base/observation.ts' {
  * - `failure`: caused the run's failure.
  */
 export type StallEffect =
-  | 'extra-time'
-  | 'late-start'
-  | 'hidden'
-  | 'longer-fault'
-  | 'longer-gap'
-  | 'late-fault'
-  | 'failure';
+  'extra-time' | 'late-start' | 'hidden' | 'longer-fault' | 'longer-gap' | 'late-fault' | 'failure';
 
 const EXTRA_TIME = msg`[stall-gave-time] The service got more time than the limit allows.`;
 const LATE_FAULT = msg`[stall-delayed-fault] The fault came later than the timeline says.`;

@@ -106,8 +106,7 @@ function describeSchemaError(error: ErrorObject): SchemaError {
 }
 
 type ParsedText =
-  | { readonly data: unknown; readonly find: Finder }
-  | { readonly why: Text; readonly at: Span };
+  { readonly data: unknown; readonly find: Finder } | { readonly why: Text; readonly at: Span };
 
 /** Parses JSON or YAML. One parser is enough, since JSON is a subset of YAML. */
 function readText({ text, placeAt }: TextLayer): ParsedText {

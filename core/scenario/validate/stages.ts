@@ -235,7 +235,7 @@ export function unknownStageProblem(name: string, stages: Stages, at: Span): Pro
 /** Returns the stages up to `name`, first to last; undefined if it cannot be reached. */
 export function stagePath(name: string, stages: Stages): readonly Stage[] | undefined {
   const path: Stage[] = [];
-  for (let next: string | undefined = name; next !== undefined; ) {
+  for (let next: string | undefined = name; next !== undefined;) {
     const stage: Stage | undefined = stages.get(next);
     if (!stage || path.includes(stage)) return undefined;
     path.unshift(stage);

@@ -19,8 +19,7 @@ type NoFields = Record<never, never>;
 type TerminalLine = { terminal: string; id: number };
 
 export type TerminalOutput =
-  | { stream: 'stdout' | 'stderr'; text: string }
-  | { stream: 'typed'; text: string; prompt: string };
+  { stream: 'stdout' | 'stderr'; text: string } | { stream: 'typed'; text: string; prompt: string };
 
 export type OperationEnd = 'acknowledged' | 'failed' | 'unknown';
 

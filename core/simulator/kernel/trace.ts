@@ -28,8 +28,7 @@ export function withReason(
 
 /** A record of any kind. Testing its `kind` narrows the type of its `data`. */
 export type TraceRecord =
-  | { [K in RuntimeKind]: TypedRecord<K> }[RuntimeKind]
-  | TypedRecord<PluginKind>;
+  { [K in RuntimeKind]: TypedRecord<K> }[RuntimeKind] | TypedRecord<PluginKind>;
 
 /** A record of one of the kinds `K`. For a kind that the runtime does not declare, it is any record. */
 export type RecordOf<K extends string> = K extends RuntimeKind ? TypedRecord<K> : TraceRecord;

@@ -220,7 +220,7 @@ function positionLookup(text: string): PositionLookup {
   for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) starts.push(at + 1);
   return (offset) => {
     let line = 1;
-    for (let last = starts.length; line < last; ) {
+    for (let last = starts.length; line < last;) {
       const middle = Math.ceil((line + last) / 2);
       if (starts[middle - 1]! > offset) last = middle - 1;
       else line = middle;

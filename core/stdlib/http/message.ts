@@ -167,7 +167,7 @@ const NO_BODY: Content = { body: new Uint8Array(0), size: 0 };
 /** Decodes a body with `Transfer-Encoding: chunked`. Returns undefined until all chunks have arrived. */
 function joinChunks(bytes: Uint8Array, start: number): Content | undefined {
   const parts: Uint8Array[] = [];
-  for (let at = start; ; ) {
+  for (let at = start; ;) {
     const line = bytes.indexOf(LINE_FEED, at);
     if (line < 0) return undefined;
     const size = Number.parseInt(decoder.decode(bytes.subarray(at, line)), 16) || 0;

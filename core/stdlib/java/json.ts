@@ -12,14 +12,7 @@ export class RawJson {
 }
 
 export type Json =
-  | null
-  | boolean
-  | number
-  | bigint
-  | string
-  | RawJson
-  | readonly Json[]
-  | ReadonlyMap<string, Json>;
+  null | boolean | number | bigint | string | RawJson | readonly Json[] | ReadonlyMap<string, Json>;
 
 /** Values that are each written under the same key, producing duplicate keys in the JSON object. */
 class Repeated {

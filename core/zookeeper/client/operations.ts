@@ -42,9 +42,7 @@ export type ReadOp = { readonly get: string } | { readonly children: string };
 
 /** The result of a `get`, of `children`, or of a read that failed. */
 export type ReadOpResult =
-  | NodeData
-  | { readonly children: readonly string[] }
-  | { readonly error: KeeperException };
+  NodeData | { readonly children: readonly string[] } | { readonly error: KeeperException };
 
 export interface ServerChange {
   /** One line for each new or changed server: `server.4=m4:2888:3888;2181`. */

@@ -89,7 +89,7 @@ export function setWatchesPackets(
   );
 
   const packets: ClientPacket[] = [];
-  for (let at = 0; at < watchedPaths.length; ) {
+  for (let at = 0; at < watchedPaths.length;) {
     const lists: Record<WatchTableName, string[]> = {
       data: [],
       exists: [],

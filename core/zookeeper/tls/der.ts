@@ -29,7 +29,7 @@ export class DerError extends Error {}
 /** Reads consecutive elements up to the end of the bytes. @throws DerError */
 export function readDerElements(bytes: Uint8Array): DerElement[] {
   const elements: DerElement[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const tag = bytes[at]!;
     let from = at + 2;
     let length = bytes[at + 1] ?? Number.NaN;

@@ -4,10 +4,7 @@ import { SystemError } from '../../simulator/host/system.ts';
 
 /** The TLS alert that one side sends when it aborts the handshake. */
 export type Alert =
-  | 'bad_certificate'
-  | 'certificate_expired'
-  | 'certificate_unknown'
-  | 'handshake_failure';
+  'bad_certificate' | 'certificate_expired' | 'certificate_unknown' | 'handshake_failure';
 
 /** Why a certificate is refused. */
 export interface CertificateRejection {

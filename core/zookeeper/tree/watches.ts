@@ -106,7 +106,7 @@ export class WatchTable {
   }
 
   private collectRecursive(path: string, targets: Set<ServerWatcher>): void {
-    for (let at = path; at !== '/'; ) {
+    for (let at = path; at !== '/';) {
       at = at.slice(0, at.lastIndexOf('/')) || '/';
       for (const [watcher, mode] of this.byPath.get(at) ?? []) {
         if (mode === 'recursive') targets.add(watcher);

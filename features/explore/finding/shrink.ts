@@ -171,7 +171,7 @@ class Shrinker {
     await dropRanges(this.best);
 
     // Removing one step can make another unnecessary, so repeat until nothing changes.
-    for (let before: Storm | undefined; before !== this.storm; ) {
+    for (let before: Storm | undefined; before !== this.storm;) {
       before = this.storm;
       await this.dropEach(isFault);
       if (this.best.runs > MAX_RUNS) continue;

@@ -64,10 +64,7 @@ export class DaemonMonitor {
     daemon.killed = signal === 'KILL';
     const isDone = () =>
       !this.living.has(pid) || (!daemon.killed && daemon.stopped === (signal === 'STOP'));
-    for (
-      const deadlineMs = Date.now() + SIGNAL_TIMEOUT_MS;
-      !isDone() && Date.now() < deadlineMs;
-    ) {
+    for (const deadlineMs = Date.now() + SIGNAL_TIMEOUT_MS; !isDone() && Date.now() < deadlineMs;) {
       await setTimeout(5);
       this.pollDaemon(daemon);
     }

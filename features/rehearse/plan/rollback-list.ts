@@ -44,7 +44,7 @@ function align(ids: readonly string[], list: readonly string[]): number[] {
 
   // Match from the end, since the rollback from an earlier step is a suffix of the rollbacks from later steps.
   const positions = ids.map(() => -1);
-  for (let [i, j] = [ids.length, list.length]; i > 0 && j > 0; ) {
+  for (let [i, j] = [ids.length, list.length]; i > 0 && j > 0;) {
     if (ids[i - 1] === list[j - 1]) {
       i--;
       j--;

@@ -65,8 +65,7 @@ export interface RunOutput extends Omit<Collected, 'trace'> {
 
 /** `traceLost` is the error if the trace could not be written. Errors are plain data, to cross threads. */
 export type WorkerResult =
-  | (RunOutput & { readonly traceLost?: unknown })
-  | { readonly error: PlainError };
+  (RunOutput & { readonly traceLost?: unknown }) | { readonly error: PlainError };
 
 /** Progress goes to shared memory every 64 simulation windows. Messages are rarer, as they wake the main thread. */
 const PROGRESS_WINDOWS = 64;

@@ -21,7 +21,7 @@ export function* filledBlocks(path: string): Generator<{ offset: number; bytes: 
   const descriptor = openSync(path, constants.O_RDONLY | constants.O_NOFOLLOW);
   const buffer = Buffer.alloc(BLOCK_BYTES);
   try {
-    for (let offset = 0; ; ) {
+    for (let offset = 0; ;) {
       const bytes = buffer.subarray(0, readSync(descriptor, buffer, 0, BLOCK_BYTES, offset));
       if (bytes.length === 0) return;
       if (!bytes.equals(ZEROS.subarray(0, bytes.length))) yield { offset, bytes };

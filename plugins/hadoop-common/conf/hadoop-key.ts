@@ -16,16 +16,7 @@ import {
 } from './values.ts';
 
 export type KeyKind =
-  | 'text'
-  | 'list'
-  | 'class'
-  | 'classes'
-  | 'choice'
-  | 'number'
-  | 'float'
-  | 'bool'
-  | 'time'
-  | 'size';
+  'text' | 'list' | 'class' | 'classes' | 'choice' | 'number' | 'float' | 'bool' | 'time' | 'size';
 
 /** All that have an HDFS client. NameNodes and DataNodes have one for the trash and for WebHDFS. */
 export const HDFS_USERS = [

@@ -56,7 +56,7 @@ export function monitorHealth(
 
   let isOn = true;
   const run = async () => {
-    for (let known: Health | undefined; isOn; ) {
+    for (let known: Health | undefined; isOn;) {
       let state: HAServiceState | undefined;
       check.sinceMs = sys.clock.monotonic();
 

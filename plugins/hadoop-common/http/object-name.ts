@@ -39,7 +39,7 @@ export function matchesObjectName(pattern: ObjectName, name: string): boolean {
 /** Matches a glob with `*` and `?`. The running time does not grow with the number of stars. */
 function matches(pattern: string, text: string): boolean {
   let [at, star, retry] = [0, -1, 0];
-  for (let read = 0; read < text.length; ) {
+  for (let read = 0; read < text.length;) {
     if (pattern[at] === '*') {
       star = at++;
       retry = read;

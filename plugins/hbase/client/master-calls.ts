@@ -46,7 +46,7 @@ export class MasterCalls {
     const deadlineMs = clock.monotonic() + SYNC_WAIT_MS;
 
     let lastFailure: JavaException | undefined;
-    for (const pauses = this.caller.pauses(); clock.monotonic() < deadlineMs; ) {
+    for (const pauses = this.caller.pauses(); clock.monotonic() < deadlineMs;) {
       const answer = await resultOrException(() =>
         this.call((master) => master.getProcedureResult({ procId })),
       );

@@ -38,7 +38,7 @@ export class Snapshots {
     const { expectedTimeoutMs } = await master.call((remote) => remote.snapshot({ snapshot }));
     const endMs = sys.clock.monotonic() + expectedTimeoutMs;
 
-    for (const pauses = caller.pauses(); sys.clock.monotonic() < endMs; ) {
+    for (const pauses = caller.pauses(); sys.clock.monotonic() < endMs;) {
       await sys.sleep(pauses.next().value);
       if (await master.call((remote) => remote.isSnapshotDone({ name }))) return;
     }

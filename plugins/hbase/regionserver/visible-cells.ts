@@ -110,7 +110,7 @@ function isDeleted(cell: StoredCell, markers: readonly StoredCell[]): boolean {
 /** Where each column begins and ends in sorted `cells`. A row that is often written has thousands of versions. */
 function columnRanges(cells: readonly Cell[]): ColumnRange[] {
   const ranges = [];
-  for (let start = 0; start < cells.length; ) {
+  for (let start = 0; start < cells.length;) {
     const first = cells[start]!;
     const end = firstWhere(cells, (cell) => !isSameColumn(first, cell), start);
     ranges.push({ start, end });

@@ -122,7 +122,7 @@ class Mover {
     const regions = hostsIn(readTextIfExists(sys, this.file) ?? '');
     if (regions.length === 0) return void log.info(LOG, 'No regions to load.Exiting');
 
-    for (const endMs = sys.clock.monotonic() + SERVER_WAIT_MS; sys.clock.monotonic() < endMs; ) {
+    for (const endMs = sys.clock.monotonic() + SERVER_WAIT_MS; sys.clock.monotonic() < endMs;) {
       const live = await this.liveServers();
       const target = live.find((server) => addressOf(server) === this.address);
       if (target) {

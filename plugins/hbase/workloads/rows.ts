@@ -168,7 +168,7 @@ class Client {
   async countLost(sys: System): Promise<number> {
     let lost = 0;
     for (const [key, row] of this.rows) {
-      for (let isAnswered = false; !isAnswered; ) {
+      for (let isAnswered = false; !isAnswered;) {
         try {
           if (!(await this.isRight(key, row))) {
             lost += 1;

@@ -96,7 +96,7 @@ export class DistributedFileSystem implements FileSystem {
 
   async list(path: string): Promise<readonly FileStatus[]> {
     const entries: FileStatus[] = [];
-    for (let startAfter = ''; ; ) {
+    for (let startAfter = ''; ;) {
       const page = await this.client.namenode.getListing({ src: path, startAfter });
       if (!page) throw new JavaException(JAVA.fileNotFound, `File ${path} does not exist.`);
       entries.push(...page.entries);

@@ -77,7 +77,7 @@ export class BlockSender {
     const { offset, length } = this.range;
     const end = offset + length;
     const wanted = this.data.subarray(offset - this.chunks.offset, end - this.chunks.offset);
-    for (let done = 0; done < length; ) {
+    for (let done = 0; done < length;) {
       if (done > 0 && done % BURST.bytes === 0) await this.datanode.sys.sleep(BURST.ms);
       const packets = length - done >= PACKETS_PER_BATCH * PACKET_BYTES ? PACKETS_PER_BATCH : 1;
       const data = wanted.subarray(done, done + packets * PACKET_BYTES);

@@ -77,10 +77,7 @@ export interface GroupStats {
 }
 
 export type SafeModeAction =
-  | 'SAFEMODE_ENTER'
-  | 'SAFEMODE_LEAVE'
-  | 'SAFEMODE_GET'
-  | 'SAFEMODE_FORCE_EXIT';
+  'SAFEMODE_ENTER' | 'SAFEMODE_LEAVE' | 'SAFEMODE_GET' | 'SAFEMODE_FORCE_EXIT';
 
 export const ROLLING_UPGRADE_ACTIONS = ['QUERY', 'PREPARE', 'FINALIZE'] as const;
 
@@ -93,12 +90,7 @@ export interface RollingUpgradeInfo {
 }
 
 export type DatanodeReportType =
-  | 'ALL'
-  | 'LIVE'
-  | 'DEAD'
-  | 'DECOMMISSIONING'
-  | 'ENTERING_MAINTENANCE'
-  | 'IN_MAINTENANCE';
+  'ALL' | 'LIVE' | 'DEAD' | 'DECOMMISSIONING' | 'ENTERING_MAINTENANCE' | 'IN_MAINTENANCE';
 
 /** `SnapshottableDirectoryStatus` */
 export interface SnapshottableDirectory {

@@ -12,7 +12,7 @@ const MODULUS = 2 ** 32;
 export function digestOfEncoded(bytes: Uint8Array): number {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   let digest = 0;
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const checksum = at + 1 + view.getUint32(at + 1);
     digest = (digest + view.getUint32(checksum)) % MODULUS;
     at = checksum + 4;

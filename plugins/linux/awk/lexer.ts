@@ -37,7 +37,7 @@ const KINDS = Object.keys(PATTERNS) as (keyof typeof PATTERNS)[];
 /** @throws CommandError, NotModelled */
 function tokenize(source: string): Token[] {
   const tokens: Token[] = [];
-  for (let at = 0; at < source.length; ) {
+  for (let at = 0; at < source.length;) {
     const { kind: lastKind = '', text: lastText = '' } = tokens.at(-1) ?? {};
     const followsValue = /number|string|name/.test(lastKind) || /^([)\]$]|\+\+|--)$/.test(lastText);
     const kind = KINDS.find((candidate) => {

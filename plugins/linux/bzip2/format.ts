@@ -51,7 +51,7 @@ export async function expandBzip2(bytes: Uint8Array, pause: Pause): Promise<Uint
   if (!isBzip2(bytes)) throw new DamagedData('bad magic number (file not created by bzip2)');
 
   const output = new BitWriter();
-  for (let rest = bytes; isBzip2(rest); ) {
+  for (let rest = bytes; isBzip2(rest);) {
     const reader = new BigEndianReader(rest);
     await readStream(reader, output, pause);
     rest = reader.rest();
@@ -60,7 +60,7 @@ export async function expandBzip2(bytes: Uint8Array, pause: Pause): Promise<Uint
 }
 
 function* splitIntoBlocks(data: Uint8Array): Generator<Block> {
-  for (let at = 0; at < data.length; ) {
+  for (let at = 0; at < data.length;) {
     const start = at;
     const runs = new BitWriter();
     while (at < data.length && runs.length + RUN_PREFIX < BLOCK_UNIT_BYTES)

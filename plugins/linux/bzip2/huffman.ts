@@ -91,7 +91,7 @@ function readTable(reader: BigEndianReader, symbolCount: number): Table {
 }
 
 function readSymbol(reader: BigEndianReader, table: Table): number {
-  for (let code = 1; code < 1 << MAX_CODE_BITS; ) {
+  for (let code = 1; code < 1 << MAX_CODE_BITS;) {
     code = 2 * code + reader.bits(1);
     const symbol = table.get(code);
     if (symbol !== undefined) return symbol;

@@ -105,7 +105,7 @@ async function readBeginning(input: InputStream, { unit, amount }: Count): Promi
   if (unit === 'lines') return readUntilLines(input, amount);
 
   const parts: Uint8Array[] = [];
-  for (let length = 0; length < amount && parts.at(-1)?.length !== 0; ) {
+  for (let length = 0; length < amount && parts.at(-1)?.length !== 0;) {
     parts.push(await input.readSome());
     length += parts.at(-1)!.length;
   }

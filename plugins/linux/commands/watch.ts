@@ -27,7 +27,7 @@ export const watch = command({
     const endsAlone = options.has('e', 'g');
     if (!endsAlone) void ignoreKeyboard(sys);
 
-    for (let last: string | undefined; ; ) {
+    for (let last: string | undefined; ;) {
       const { output, code } = await run(sys, text);
       if (!options.has('t')) {
         const title = `Every ${seconds.toFixed(1)}s: ${text}`;

@@ -29,7 +29,7 @@ export function deflate(data: Uint8Array): Uint8Array {
   const lastSeen = new Int32Array(2 ** HASH_BITS).fill(-WINDOW - 1);
 
   writer.bits(LAST_FIXED_BLOCK, 3);
-  for (let at = 0; at < data.length; ) {
+  for (let at = 0; at < data.length;) {
     const hash = hashAt(data, at);
     const distance = at - lastSeen[hash]!;
     const length = distance <= WINDOW ? matchLength(data, at, distance) : 0;

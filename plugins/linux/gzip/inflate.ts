@@ -29,7 +29,7 @@ const REPEATS: readonly Range[] = [
 /** @throws DamagedData */
 export function inflate(reader: BitReader): Uint8Array {
   const output = new BitWriter();
-  for (let isLast = false; !isLast; ) {
+  for (let isLast = false; !isLast;) {
     isLast = reader.bits(1) === 1;
     const type = reader.bits(2);
     if (type === STORED) copyBlock(reader, output);
@@ -96,7 +96,7 @@ function alphabetOf(lengths: readonly number[]): Alphabet {
 }
 
 function readSymbol(reader: BitReader, alphabet: Alphabet): number {
-  for (let code = 1; code < 2 ** 15; ) {
+  for (let code = 1; code < 2 ** 15;) {
     code = 2 * code + reader.bits(1);
     const symbol = alphabet.get(code);
     if (symbol !== undefined) return symbol;

@@ -64,7 +64,7 @@ function tokenize(filter: string): string[] {
   // For each open parenthesis, whether it began an interpolation.
   const isInterpolation: boolean[] = [];
 
-  for (let at = 0; at < filter.length; ) {
+  for (let at = 0; at < filter.length;) {
     CODE_TOKEN.lastIndex = at;
     const token = CODE_TOKEN.exec(filter)?.[0];
     at += token?.length ?? 1;

@@ -50,7 +50,7 @@ const MAX_LINKS = 40;
 export function realPath({ disk }: System, path: string): string | undefined {
   let real = '';
   let remaining = path.split('/').filter(Boolean);
-  for (let links = 0; remaining.length > 0; ) {
+  for (let links = 0; remaining.length > 0;) {
     const name = remaining.shift();
     const link = disk.readLink(`${real}/${name}`);
     if (!link) real += `/${name}`;
@@ -92,7 +92,7 @@ export async function readUntilLines(
   const parts: Uint8Array[] = [];
   const decoder = new TextDecoder();
   let unfinished = '';
-  for (let missing = count; missing > 0; ) {
+  for (let missing = count; missing > 0;) {
     const part = await input.readSome();
     if (part.length === 0) break;
 

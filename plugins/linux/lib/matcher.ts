@@ -47,7 +47,7 @@ export class Matcher {
   /** The matches that a global substitution replaces. An empty match directly after another does not count. */
   *findAll(text: string): Generator<Match> {
     let previousEnd = -1;
-    for (let match = this.find(text); match; ) {
+    for (let match = this.find(text); match;) {
       const { start, end } = match;
       if (end > previousEnd) yield match;
       previousEnd = end;

@@ -23,20 +23,7 @@ export interface Substitution {
 }
 
 export type PlainName =
-  | '='
-  | 'd'
-  | 'D'
-  | 'F'
-  | 'g'
-  | 'G'
-  | 'h'
-  | 'H'
-  | 'n'
-  | 'N'
-  | 'p'
-  | 'P'
-  | 'x'
-  | 'z';
+  '=' | 'd' | 'D' | 'F' | 'g' | 'G' | 'h' | 'H' | 'n' | 'N' | 'p' | 'P' | 'x' | 'z';
 
 export type Action =
   | Substitution

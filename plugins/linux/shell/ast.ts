@@ -216,11 +216,7 @@ export const PARAMETER_OPERATORS = [
 
 /** `length` is `${#name}`, `keys` is `${!name[@]}`, `names` is `${!prefix@}`, and `@` is a transformation such as `${name@Q}`. */
 export type ParameterOperator =
-  | (typeof PARAMETER_OPERATORS)[number]
-  | 'length'
-  | 'keys'
-  | 'names'
-  | '@';
+  (typeof PARAMETER_OPERATORS)[number] | 'length' | 'keys' | 'names' | '@';
 
 /** Returns a word's text if it has no quotes or expansions, and so could be a keyword; otherwise undefined. */
 export function plainText(word: Word): string | undefined {

@@ -54,7 +54,7 @@ export function decodePairs<K, V>(type: PairType<K, V>, bytes: Uint8Array): Pair
   }
 
   const pairs: Pair<K, V>[] = [];
-  for (let at = 0; ; ) {
+  for (let at = 0; ;) {
     const keyLength = readVInt(bytes, at);
     if (keyLength.value < 0) return pairs;
     const valueLength = readVInt(bytes, at + keyLength.size);

@@ -41,7 +41,7 @@ export async function fetchMapOutputs(task: TaskProcess): Promise<readonly Uint8
     () => fetched.size < maps && failedFetch(sources),
   );
 
-  for (let from = 0; fetched.size < maps; ) {
+  for (let from = 0; fetched.size < maps;) {
     const events = await task.umbilical.getMapCompletionEvents({ from, max: EVENTS_AT_ONCE });
     from += events.length;
 

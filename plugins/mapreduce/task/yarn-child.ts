@@ -64,7 +64,7 @@ async function reportProgress(task: TaskProcess): Promise<void> {
   const { process, umbilical, attemptId } = task;
   const { sys, conf, log } = process;
   const everyMs = conf.read(mapredKeys['mapreduce.task.timeout']) / REPORTS;
-  for (let failures = 0; everyMs > 0; ) {
+  for (let failures = 0; everyMs > 0;) {
     await sys.sleep(everyMs);
     try {
       const { progress } = task;

@@ -69,7 +69,7 @@ export class HeldWatches {
     if (mode === 'standard') table.delete(path);
     if (type === 'children') return mode === 'standard' || mode === 'persistent';
     if (mode !== undefined) return true;
-    for (let at = path; at !== '/'; ) {
+    for (let at = path; at !== '/';) {
       at = parentOf(at);
       if (table.get(at) === 'recursive') return true;
     }

@@ -150,7 +150,7 @@ function originsAfter(edits: readonly TextEdit[], length: number): TextRange[] {
 function align(written: string, value: string, escapes: RegExp): TextRange[] {
   const origins: TextRange[] = [];
   const isBlank = (char: string) => char.trim() === '';
-  for (let start = 0; start < written.length && origins.length < value.length; ) {
+  for (let start = 0; start < written.length && origins.length < value.length;) {
     escapes.lastIndex = start;
     const [escaped, dropped] = escapes.exec(written) ?? [];
     const [char, wanted] = [written[start]!, value[origins.length]!];

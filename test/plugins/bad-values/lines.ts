@@ -43,7 +43,7 @@ function wordsOf(synopsis: string): string[] {
     .replace(/<[^>]*>/g, (name) => name.replace(/[\s|]/g, '_'));
   // `-z,--zxid` has two spellings, and `-{a|b}` is `-a` or `-b`.
   text = text.replace(/,\s*--[\w-]+/g, '').replace('-{', '{-');
-  for (let before = ''; before !== text; ) {
+  for (let before = ''; before !== text;) {
     before = text;
     text = text.replace(/\[([^[\]]*)\]/, (_, inner: string) =>
       /^\s*-|option|arg/i.test(inner) ? '' : inner,

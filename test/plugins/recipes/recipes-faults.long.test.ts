@@ -121,7 +121,7 @@ it.each(SEEDS)('each item of a queue is done once: seed %i', async (seed) => {
   const items = 25;
   const body: Body = async (sys, zk) => {
     const queue = new Queue(zk, '/queue');
-    for (let put = 0; ; ) {
+    for (let put = 0; ;) {
       if (put < items) await queue.put(`${sys.host.name}-${put++}`);
       const taken = await queue.take(1_000);
       if (!taken) continue;

@@ -29,13 +29,7 @@ import { drawWorkloads, noHarmChecks, waitForJobs } from './workloads.ts';
  * - `negated`: a check and its negation follow the faults, so this twin must fail.
  */
 export type TwinKind =
-  | 'renamed'
-  | 'reordered'
-  | 'unrolled'
-  | 'included'
-  | 'substituted'
-  | 'threads'
-  | 'negated';
+  'renamed' | 'reordered' | 'unrolled' | 'included' | 'substituted' | 'threads' | 'negated';
 
 export interface Scenario extends YamlMap {
   readonly cluster: YamlMap;

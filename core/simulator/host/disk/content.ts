@@ -46,7 +46,7 @@ export class PagedContent implements CachedContent<PagedContent> {
     assert(Number.isSafeInteger(position) && position >= 0, 'a file position is a natural number');
     if (write.kind === 'size') return this.resize(write.size);
     const { offset, bytes } = write;
-    for (let done = 0; done < bytes.length; ) {
+    for (let done = 0; done < bytes.length;) {
       const start = (offset + done) % PAGE_BYTES;
       const length = Math.min(PAGE_BYTES - start, bytes.length - done);
       const part = length === bytes.length ? bytes : bytes.subarray(done, done + length);

@@ -4,15 +4,7 @@
  */
 
 export type PacketKind =
-  | 'syn'
-  | 'syn-ack'
-  | 'data'
-  | 'fin'
-  | 'reset'
-  | 'refused'
-  | 'unacknowledged'
-  | 'full'
-  | 'ready';
+  'syn' | 'syn-ack' | 'data' | 'fin' | 'reset' | 'refused' | 'unacknowledged' | 'full' | 'ready';
 
 export interface Packet {
   readonly kind: PacketKind;

@@ -28,7 +28,7 @@ export class BlobStore {
 
   /** Leaves the part of `target` that lies past the end of the blob as it is. */
   read(blob: number, offset: number, target: Uint8Array): void {
-    for (let done = 0; done < target.length; ) {
+    for (let done = 0; done < target.length;) {
       const count = readSync(this.open(blob), target, done, target.length - done, offset + done);
       if (count === 0) return;
       done += count;
@@ -36,7 +36,7 @@ export class BlobStore {
   }
 
   write(blob: number, offset: number, bytes: Uint8Array): void {
-    for (let done = 0; done < bytes.length; )
+    for (let done = 0; done < bytes.length;)
       done += writeSync(this.open(blob), bytes, done, bytes.length - done, offset + done);
   }
 

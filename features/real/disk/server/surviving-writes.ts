@@ -196,7 +196,7 @@ function piecesOf(
   { syncedPages, changesLayout, isCommitted }: UnsyncedWrite & { isCommitted: boolean },
 ): Piece[] {
   const pieces: Piece[] = [];
-  for (let start = 0; start < bytes.length; ) {
+  for (let start = 0; start < bytes.length;) {
     const end = start + PAGE_BYTES - ((offset + start) % PAGE_BYTES);
     const data = {
       kind: 'data',

@@ -21,8 +21,7 @@ export type Task =
 
 /** The outcome of a task. `CRASHED` means that the server died and, for a region task, that its WALs are split. */
 export type TaskResult =
-  | RegionTransition
-  | { readonly code: 'DONE' | 'CRASHED' | 'ERROR'; readonly error?: RemoteError };
+  RegionTransition | { readonly code: 'DONE' | 'CRASHED' | 'ERROR'; readonly error?: RemoteError };
 
 interface PendingTask {
   readonly kind: Task['kind'];

@@ -157,7 +157,7 @@ class Parser {
   /** Adjacent strings are concatenated. */
   private text(first: Token): Node {
     const parts: Node[] = [];
-    for (let token: Token | undefined = first; token; ) {
+    for (let token: Token | undefined = first; token;) {
       for (const part of token.parts ?? []) {
         if (typeof part === 'string') parts.push({ kind: 'value', value: part });
         else parts.push(...parse(part.source, this.variables, token.line).slice(-1));

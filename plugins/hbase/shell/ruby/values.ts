@@ -4,15 +4,7 @@ import { type Bytes, bytesOfText, textOfBytes } from '../../protocols/bytes.ts';
 
 /** A Ruby value. Integers are bigints and floats are numbers. Strings are bytes, so `"\xff"` is a valid row key. */
 export type Value =
-  | null
-  | boolean
-  | bigint
-  | number
-  | Bytes
-  | Sym
-  | readonly Value[]
-  | Hash
-  | RubyObject;
+  null | boolean | bigint | number | Bytes | Sym | readonly Value[] | Hash | RubyObject;
 
 /** A Ruby hash. Keys are strings; a symbol key is stored with a leading colon. */
 export type Hash = Map<string, Value>;

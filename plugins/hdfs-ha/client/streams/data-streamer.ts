@@ -195,7 +195,7 @@ export class DataStreamer {
     const isCurrent = () => pipeline.channel === channel;
     client.sys.thread(`ResponseProcessor for block ${name}`).run(async () => {
       const error = await exceptionOf(async () => {
-        for (let isOver = false; !isOver; ) {
+        for (let isOver = false; !isOver;) {
           const { header } = await channel!.receive<PipelineAck>(readTimeout(client, nodes.length));
           isOver = !isCurrent() || this.handleAck(header, name);
         }

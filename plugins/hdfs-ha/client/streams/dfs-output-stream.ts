@@ -177,7 +177,7 @@ export class DFSOutputStream implements FileOutput {
 
   private takePending(length: number): Uint8Array {
     const pieces: Uint8Array[] = [];
-    for (let at = 0; at < length; ) {
+    for (let at = 0; at < length;) {
       const part = this.pending.shift() as Uint8Array;
       const piece = part.subarray(0, length - at);
       pieces.push(piece);

@@ -52,10 +52,7 @@ const RESTART_TIMEOUT = hdfsKeys['dfs.client.datanode-restart.timeout'];
 const RESTART_POLL_MS = 4_000;
 
 type Stage =
-  | 'PIPELINE_SETUP_CREATE'
-  | 'PIPELINE_SETUP_APPEND'
-  | 'DATA_STREAMING'
-  | 'PIPELINE_CLOSE';
+  'PIPELINE_SETUP_CREATE' | 'PIPELINE_SETUP_APPEND' | 'DATA_STREAMING' | 'PIPELINE_CLOSE';
 
 /** Current stage -> the stage to request from the DataNodes during pipeline recovery. */
 const RECOVERY: Readonly<Record<Stage, BlockConstructionStage>> = {

@@ -54,7 +54,7 @@ async function serve(run: BalancerRun): Promise<number> {
   cleanUpOnSignals(sys, []);
   const intervalMs = conf.read(hdfsKeys['dfs.balancer.service.interval']);
   const retries = conf.read(hdfsKeys['dfs.balancer.service.retries.on.exception']);
-  for (let failures = 0; ; ) {
+  for (let failures = 0; ;) {
     try {
       const code = await balance(run);
       const failed = `Balance failed, error code: ${code - 256}`;

@@ -101,7 +101,7 @@ export async function streamFile(
   take: (bytes: Uint8Array) => void | Promise<void>,
   from = 0,
 ): Promise<number> {
-  for (let at = from; ; ) {
+  for (let at = from; ;) {
     // Reads stop at block ends, so that all blocks before a missing one are delivered.
     const blockEnd = reader.blockOffsets?.find((offset) => offset > at) ?? Infinity;
     const bytes = await reader.read(at, Math.min(BUFFER_BYTES, blockEnd - at));

@@ -159,7 +159,7 @@ class NamenodeFsck {
     if (this.snapshottable.has(path)) await this.check(childOf(path, '.snapshot'), status);
     if (this.options.has('files')) this.out += `${path} <dir>\n`;
     this.dirs++;
-    for (let startAfter = ''; ; ) {
+    for (let startAfter = ''; ;) {
       const page = await this.protocol.getListing({ src: path, startAfter }, this.call);
       for (const child of page?.entries ?? []) await this.check(childOf(path, child.name), child);
       if (!page || page.remaining === 0) return;

@@ -115,7 +115,7 @@ export class EditLogTailer {
 
     const mayAsk = rollPeriodMs >= 0 && this.peers.length > 0;
     let rolledAt: number | undefined;
-    for (let pauseMs = shortestMs; this.loop.running; ) {
+    for (let pauseMs = shortestMs; this.loop.running;) {
       const heldRead = isBusy ? this.stateIds.nextHeldRead() : undefined;
       const isIdle = (await this.readInTurn()) === 0;
       pauseMs = Math.max(shortestMs, isIdle ? Math.min(2 * (pauseMs || 1), longestMs) : 0);

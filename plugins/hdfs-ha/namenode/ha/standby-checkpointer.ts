@@ -64,7 +64,7 @@ export class StandbyCheckpointer implements Canceler {
     const { upgrade } = namesystem;
     upgrade.onImageNeeded = () => this.alarm.stop();
 
-    for (let lastMs = sys.clock.monotonic(); this.isRunning; ) {
+    for (let lastMs = sys.clock.monotonic(); this.isRunning;) {
       if (!this.alarm.running) this.alarm = new DaemonLoop(sys);
       await this.alarm.sleep(upgrade.needsRollbackImage ? ROLLBACK_PAUSE_MS : everyMs);
 

@@ -62,7 +62,7 @@ const RECORD_HEAD = 12;
 export function recordsOf(log: Uint8Array): number[] {
   const view = new DataView(log.buffer, log.byteOffset, log.byteLength);
   const starts: number[] = [];
-  for (let at = HEADER_LENGTH; at + RECORD_HEAD < log.length; ) {
+  for (let at = HEADER_LENGTH; at + RECORD_HEAD < log.length;) {
     starts.push(at);
     at += RECORD_HEAD + view.getInt32(at + 8) + 1;
   }

@@ -85,8 +85,7 @@ function faultsOn(role: Role): Record<string, YamlMap> {
 
 /** `unhealthy` means that the check has failed, and so have the clients. */
 export type SingleFaultResult =
-  | { kind: 'passed' }
-  | { kind: 'unhealthy' | 'rejected'; text: string };
+  { kind: 'passed' } | { kind: 'unhealthy' | 'rejected'; text: string };
 
 export async function trySingleFault(
   { name, scenario, withClients }: SingleFault,

@@ -44,7 +44,7 @@ export const tail: FsCommand = {
   valued: ['s'],
   run: async (call) =>
     call.visit(await call.find(call.args, 'plain'), async (item, { length }) => {
-      for (let at = Math.max(length - END_BYTES, 0); ; ) {
+      for (let at = Math.max(length - END_BYTES, 0); ;) {
         at += await show(call, item, at);
         if (!call.has('f')) return;
         await call.sys.sleep(Number(call.line.values.get('s') ?? POLL_MS.tail));
