@@ -16,10 +16,12 @@ printf 'root:x:0:0::/root:/bin/sh\n%s:x:999:999::/home/%s:/bin/sh\n' "$name" "$n
 printf 'root:x:0:\n%s:x:999:\n' "$name" >base/etc/group
 
 add_libraries() {
-  local library
+  local library path
   for library in $(ldd "$@" 2>/dev/null | grep -o '/[^ ]* ' | sort -u); do
-    mkdir -p "base/usr$(dirname "${library#/usr}")"
-    cp -L "$library" "base/usr${library#/usr}"
+    path=${library#/usr}
+    # The image has no ld.so.cache, so a library from elsewhere, such as /opt, goes where the loader always looks.
+    [[ $path == /lib* ]] || path=/lib/${library##*/}
+    install -D "$library" "base/usr$path"
   done
 }
 
