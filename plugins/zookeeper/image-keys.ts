@@ -177,7 +177,7 @@ function plainKeys(container: Container, image: Image): ImageKey[] {
 
   return Object.entries(image.keys).flatMap(([key, [variable, defaultValue]]): ImageKey[] => {
     const flag = flags.get(variable ?? '');
-    if (flag) return [{ file: FILE, key, value: flag }];
+    if (flag) return [{ file: FILE, key, value: flag, isScriptOption: true }];
 
     const text = container.variables.get(variable ?? '');
     if (!text) return defaultValue ? [{ file: FILE, key, value: defaultValue }] : [];

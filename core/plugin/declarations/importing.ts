@@ -175,6 +175,8 @@ export interface ImageKey {
   readonly variable?: string | undefined;
   /** Whether it is an option on the daemon's command line. */
   readonly isArgument?: boolean;
+  /** Whether it is an option of the image's start script, which writes it into the file. */
+  readonly isScriptOption?: boolean;
 }
 
 export interface RackedHost {

@@ -327,7 +327,10 @@ function generateFile(file: GeneratedFile, context: ImageContext): ConfFile {
     base?.text,
   );
   const argumentKeys = keys.filter(({ isArgument }) => isArgument).map(({ key }) => key);
-  return { ...copy, beside: base?.beside, origin: base?.origin, argumentKeys };
+  const scriptOptionKeys = keys
+    .filter(({ isScriptOption }) => isScriptOption)
+    .map(({ key }) => key);
+  return { ...copy, beside: base?.beside, origin: base?.origin, argumentKeys, scriptOptionKeys };
 }
 
 /**
