@@ -28,6 +28,7 @@ test.each([
   [`bash -ec 'mapfile a < <(false; echo a); wait $!'; echo $?`, '1', 1],
   ['echo a > >(sleep 1; cat > f); wait $!; cat f', 'a', 2],
   ['echo a > log; timeout 2 grep a <(tail -f log); true', 'a', 3],
+  ['echo a > log; timeout 2 grep --line-buffered a <(tail -f log) | cat', 'a', 3],
   ['mapfile a < <(sleep 1; exit 3); wait $!; echo $?', '3', 2],
   ['f() { (sleep 1; cat $1) & }; f <(echo 1); cat <(sleep 2; echo 2)', '1\n2', 3],
   ['echo a > log; grep -q a <(tail -f log); sleep 1; pgrep -c tail; true', '0', 2],
@@ -52,6 +53,8 @@ test.each([
 test.each([
   'timeout 2 grep -q a <(tail -f log | cat)',
   'timeout 2 grep -n a <(tail -f log)',
+  'timeout 2 grep -A1 a <(tail -f log)',
+  'timeout 2 grep a <(tail -f log) | cat',
   'grep -m1 -A1 a <(tail -f log)',
   'cat <(echo a; sleep 3) | timeout 1 grep -q a',
 ])('`%s` depends on when a filter prints, and fails level 5', async (run) => {
