@@ -43,7 +43,7 @@ export function podsOf(
     const corrected = correctedKeys(plan, importedByName.get(plan.name) ?? plan);
     const roles = plan.roles.filter((role) => !substitutes.includes(role));
     const isOverridden = ({ file, key }: FileKey) =>
-      key in (corrected.get(file) ?? {}) || isSetByCommand(copyOn(name, file, context), key);
+      key in (corrected.get(file) ?? {}) || isSetByContainer(copyOn(name, file, context), key);
     const containerHost: ContainerHost = {
       plan: withKeys({ ...written.of(host), roles }, corrected, plan),
       kind: pod.kind,
@@ -80,8 +80,8 @@ function copyOn(host: string, file: string, { copies }: ImportContext): ConfFile
   return copies.findLast(({ name, hosts }) => name === file && hosts?.includes(host));
 }
 
-function isSetByCommand(copy: ConfFile | undefined, key: string): boolean {
-  return [copy?.argumentKeys, copy?.scriptOptionKeys].some((keys) => keys?.includes(key));
+function isSetByContainer(copy: ConfFile | undefined, key: string): boolean {
+  return [copy?.argumentKeys, copy?.explicitKeys].some((keys) => keys?.includes(key));
 }
 
 /** A file that an image generates from variables keeps no places for the properties of the file that it adds them to. */

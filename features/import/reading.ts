@@ -161,8 +161,8 @@ export interface ConfFile {
   readonly edit: KeySetter;
   /** The keys in `text` that come from a container's command line. */
   readonly argumentKeys?: readonly string[];
-  /** Those that come from the options of its start script. */
-  readonly scriptOptionKeys?: readonly string[];
+  /** Those that the container sets in another way that has no place, such as an option of its start script. */
+  readonly explicitKeys?: readonly string[];
   /** Set if `text` is a guess. */
   readonly assumption?: Assumption | undefined;
 }

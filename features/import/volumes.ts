@@ -28,7 +28,7 @@ export interface ContainerHost {
   /** Those of the whole source. This host may lack them. */
   readonly links: readonly SymbolicLink[];
   placeOf(property: FileKey): Span | undefined;
-  /** Whether the container's command or the project sets this property, over any file. */
+  /** Whether the container or the project sets this property, over any file. */
   isOverridden(property: FileKey): boolean;
   /** Whether other hosts mount this volume too. */
   isShared(mount: Mount): boolean;
@@ -80,7 +80,7 @@ function judgeFolder(
   const containers = containersOf(declared.role, host);
   const { image, builtVolumes } = containers[0]!;
   const base = builtVolumes?.base ?? image.replace(/^\.\//, '');
-  const baseVolumes = systems.imageVolumes(base);
+  const baseVolumes = systems.imageVolumes(withoutMirror(base));
 
   const key = declared.isDefault ? declared.property?.key : undefined;
   const imagePath = key && baseVolumes?.find((volume) => volume.key === key)?.path;
@@ -114,6 +114,15 @@ function judgeFolder(
   };
 }
 
+/**
+ * Removes a registry that precedes a publisher, as in `mirror.gcr.io/library/zookeeper`. A name without one, such as
+ * `registry.example.com/zookeeper`, may be anyone's build.
+ */
+function withoutMirror(image: string): string {
+  const [registry = '', ...path] = image.split('/');
+  return /\w[.:]\w/.test(registry) && path.length >= 2 ? path.slice(-2).join('/') : image;
+}
+
 /** The containers that run a daemon, or all if none is known to. A sidecar's mounts do not hold its data. */
 function containersOf(role: string, { containers }: ContainerHost): readonly StartedContainer[] {
   const running = containers.filter(({ roles }) => roles.includes(role));
@@ -132,7 +141,7 @@ function showsPath(
 ): boolean {
   if (!property) return !isDefault;
   if (host.placeOf(property) || host.isOverridden(property)) return true;
-  if (systems.isStockImage(container.image)) return true;
+  if (systems.isStockImage(withoutMirror(container.image))) return true;
   return property.file in host.plan.conf && !variableFor(container, property, systems);
 }
 

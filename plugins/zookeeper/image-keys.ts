@@ -177,7 +177,7 @@ function plainKeys(container: Container, image: Image): ImageKey[] {
 
   return Object.entries(image.keys).flatMap(([key, [variable, defaultValue]]): ImageKey[] => {
     const flag = flags.get(variable ?? '');
-    if (flag) return [{ file: FILE, key, value: flag, isScriptOption: true }];
+    if (flag) return [{ file: FILE, key, value: flag, isExplicit: true }];
 
     const text = container.variables.get(variable ?? '');
     if (!text) return defaultValue ? [{ file: FILE, key, value: defaultValue }] : [];
@@ -232,7 +232,7 @@ function extraKeys({ variables }: Container): ImageKey[] {
       return [{ file: FILE, key: name.replaceAll('_', '.'), value: text, variable }];
 
     const pairs = [...text.matchAll(/([^\s=]+)=(\S*)/g)];
-    return pairs.map(([, key = '', value = '']) => ({ file: FILE, key, value }));
+    return pairs.map(([, key = '', value = '']) => ({ file: FILE, key, value, isExplicit: true }));
   });
 }
 

@@ -42,6 +42,9 @@ import {
   serverId,
 } from './zoo-cfg.ts';
 
+const ON_DOCKER_HUB = /^(docker\.io\/)?((library\/)?zookeeper([:@]|$)|(bitnami\w*|confluentinc)\/)/;
+const OF_KUBERNETES = /^((registry\.k8s|k8s\.gcr)\.io|google[_-]containers)\/kubernetes-zookeeper:/;
+
 const FILE = 'zoo.cfg';
 const ID_VARIABLES = ['ZOO_MY_ID', 'ZOO_SERVER_ID', 'ZOOKEEPER_SERVER_ID'];
 const LISTEN_ADDRESSES = [
@@ -112,7 +115,7 @@ export const importing: ImportHints = {
   imageAssumption,
   imageVolumes,
   imageLayout: (image) => (OFFICIAL_NAME.test(image) ? OFFICIAL_LAYOUT : undefined),
-  stockImages: /^(docker\.io\/)?((library\/)?zookeeper([:@]|$)|(bitnami\w*|confluentinc)\/)/,
+  stockImages: new RegExp(`${ON_DOCKER_HUB.source}|${OF_KUBERNETES.source}`),
   endsInForeground: (name, script) =>
     FOREGROUND.some(({ image, end }) => name.includes(image) && end.test(script)),
   launchers: ['zkServer.sh', 'start-zookeeper', 'zookeeper-server-start.sh'],

@@ -175,8 +175,8 @@ export interface ImageKey {
   readonly variable?: string | undefined;
   /** Whether it is an option on the daemon's command line. */
   readonly isArgument?: boolean;
-  /** Whether it is an option of the image's start script, which writes it into the file. */
-  readonly isScriptOption?: boolean;
+  /** True if it has no `variable`, but is no default either: a start script's option or a list of pairs sets it. */
+  readonly isExplicit?: boolean;
 }
 
 export interface RackedHost {

@@ -327,10 +327,8 @@ function generateFile(file: GeneratedFile, context: ImageContext): ConfFile {
     base?.text,
   );
   const argumentKeys = keys.filter(({ isArgument }) => isArgument).map(({ key }) => key);
-  const scriptOptionKeys = keys
-    .filter(({ isScriptOption }) => isScriptOption)
-    .map(({ key }) => key);
-  return { ...copy, beside: base?.beside, origin: base?.origin, argumentKeys, scriptOptionKeys };
+  const explicitKeys = keys.filter(({ isExplicit }) => isExplicit).map(({ key }) => key);
+  return { ...copy, beside: base?.beside, origin: base?.origin, argumentKeys, explicitKeys };
 }
 
 /**

@@ -321,3 +321,20 @@ test("a project's correction of a folder counts", async () => {
   const target = await readUserCluster(`${folder}/cluster.yaml`);
   expect('pods' in target && target.pods.get('w')!.lostFolders).toEqual(['/other']);
 });
+
+test.each([
+  ['image: acme/zookeeper, environment: [ZOO_CFG_EXTRA=dataLogDir=/log]', '/log lost'],
+  ['image: acme/zookeeper, command: start-zookeeper --data_log_dir=/log', '/log lost'],
+  ['image: mirror.gcr.io/library/zookeeper:3.9', '/datalog lost'],
+  ['image: public.ecr.aws/docker/library/zookeeper', '/datalog lost'],
+  ['image: public.ecr.aws/bitnami/zookeeper', '/bitnami/zookeeper/data lost'],
+  [
+    'image: registry.k8s.io/kubernetes-zookeeper:1.0, command: start-zookeeper --servers=1',
+    '/var/lib/zookeeper/data lost',
+  ],
+  ['image: registry.example.com/zookeeper', '/datalog unknown'],
+  ['image: ghcr.io/acme/zookeeper', '/datalog unknown'],
+])('with a volume at /data, a service with `%s` has %s', async (service, fate) => {
+  const texts = { 'compose.yaml': `services: { zk: { ${service}, volumes: ['d:/data'] } }` };
+  expect(await fatesOn('zk', texts)).toContain(fate);
+});
