@@ -11,17 +11,12 @@ export interface AcceptedGrowth {
   readonly reason: string;
 }
 
-const MORE_CODE =
-  'the same run loads 10 % more code, half of it in the simulated shell and its tools';
-
 const ACCEPTED_GROWTH: readonly AcceptedGrowth[] = [
-  { name: 'everyday: passing, inline', since: '0.1.8', maxRatio: 1.06, reason: MORE_CODE },
-  { name: 'everyday: passing, threads', since: '0.1.8', maxRatio: 1.04, reason: MORE_CODE },
   {
-    name: 'everyday: a project of 12 scenarios',
-    since: '0.1.8',
-    maxRatio: 1.28,
-    reason: '`init` selects strict level 5, with its longer watches. At level 4, the ratio is 1.06',
+    name: 'everyday: passing, inline',
+    since: '0.1.9',
+    maxRatio: 1.08,
+    reason: 'a fixed cost in a short run. Half of it came with one module for each strict rule',
   },
 ];
 
