@@ -334,6 +334,7 @@ test.each([
   ],
   ['image: registry.example.com/zookeeper', '/datalog unknown'],
   ['image: ghcr.io/acme/zookeeper', '/datalog unknown'],
+  ['image: acme/library/zookeeper', '/datalog unknown'],
 ])('with a volume at /data, a service with `%s` has %s', async (service, fate) => {
   const texts = { 'compose.yaml': `services: { zk: { ${service}, volumes: ['d:/data'] } }` };
   expect(await fatesOn('zk', texts)).toContain(fate);
