@@ -161,7 +161,7 @@ export interface ConfFile {
   readonly edit: KeySetter;
   /** The keys in `text` that come from a container's command line. */
   readonly argumentKeys?: readonly string[];
-  /** Those that the container sets in another way that has no place, such as an option of its start script. */
+  /** The keys in `text` that come from a start script's options, or from a variable that lists several. */
   readonly explicitKeys?: readonly string[];
   /** Set if `text` is a guess. */
   readonly assumption?: Assumption | undefined;

@@ -115,8 +115,8 @@ function judgeFolder(
 }
 
 /**
- * Removes a registry that precedes a publisher, as in `mirror.gcr.io/library/zookeeper`. A name without one, such as
- * `registry.example.com/zookeeper`, may be anyone's build.
+ * Removes a registry that precedes a publisher, as in `mirror.gcr.io/library/zookeeper`. A name without a publisher,
+ * such as `registry.example.com/zookeeper`, may be anyone's build.
  */
 function withoutMirror(image: string): string {
   const [registry = '', ...path] = image.split('/');

@@ -54,7 +54,7 @@ export function startedServices(model: ComposeModel, systems: PluginCatalog) {
   return { started: readAll(defined), remarks: [allProfiles] };
 }
 
-/** A container that exits at once holds volumes for the others. If there are no others, it is taken for its image. */
+/** A container that exits at once only holds volumes for the others. If all do, their images' daemons are assumed. */
 function withIdleVolumeHolders(services: Service[]): Service[] {
   const exitsAtOnce = ({ container: { spec } }: Service) =>
     spec.replacesEntrypoint && DOES_NOTHING.test(spec.command.join(' '));
