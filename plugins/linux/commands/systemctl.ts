@@ -171,6 +171,8 @@ async function control(sys: System, action: string, name: string, isQuiet = fals
 
   // Only sshd is left, which has no unit file.
   if (action === 'status') return printSshdStatus(sys, isRunning);
+  if (action === 'disable')
+    observe(sys, { kind: 'differs-on-debian', difference: { of: 'sshd-disabled' } });
   if (action === 'enable' || action === 'disable') return 0;
   if (action === 'stop') throw new NotModelled('a host without sshd');
   if (!STARTING_ACTIONS.includes(action)) throw new NotModelled(`the action ${action}`);

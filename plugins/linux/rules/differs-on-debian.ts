@@ -1,6 +1,6 @@
 /**
- * Hosts are Debian 12, except that they have jq 1.8 in place of 1.6, and can run `chkconfig`. Users' machines may be of
- * either kind, so the result stands, and the note says where Debian 12 would give another.
+ * Hosts are Debian 12, except that they have jq 1.8 in place of 1.6, can run `chkconfig`, and always start sshd. The
+ * result stands, and the note says where Debian 12 would give another.
  */
 
 import { msg } from '../../../core/plugin/internal.ts';
@@ -8,7 +8,8 @@ import type { Example, Rule } from '../../../core/rules/rule.ts';
 
 export type DebianDifference =
   | { readonly of: 'program' | 'jq-feature'; readonly name: string }
-  | { readonly of: 'jq-empty-input' };
+  | { readonly of: 'jq-empty-input' }
+  | { readonly of: 'sshd-disabled' };
 
 declare module '../../../core/base/observation.ts' {
   interface Observations {
@@ -28,6 +29,12 @@ export const differsOnDebian: Rule = {
         return {
           message: msg`[jq-empty-input] \`jq -e\` got no input and failed, but jq 1.6, which Debian 12 has, succeeds without input`,
           hint: msg`[jq-empty-input-hint] Write \`jq -en 'input | FILTER'\`, which fails in both releases.`,
+        };
+
+      if (difference.of === 'sshd-disabled')
+        return {
+          message: msg`[sshd-disabled] disabling sshd has no effect here, but a real host would boot without it`,
+          hint: msg`[sshd-disabled-hint] Do not rely on ssh to this host after a reboot.`,
         };
 
       const { of, name } = difference;
@@ -56,6 +63,12 @@ export function examples(): Example[] {
       scenario: step('echo -1 | jq abs'),
       gives: { says: 'rejects `abs`' },
     },
+    {
+      shows: 'a script disables sshd',
+      scenario: step('systemctl disable ssh'),
+      gives: { says: 'would boot without it' },
+    },
+    { shows: 'it enables sshd', scenario: step('systemctl enable ssh'), gives: 'nothing' },
     {
       shows: 'a script calls a program of Red Hat',
       scenario: step('chkconfig sshd on'),
